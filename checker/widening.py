@@ -31,7 +31,7 @@ Rooms = Mapping[str, int]
 
 def rooms_of(instance: Instance) -> dict[str, int]:
     """The sizes of this instance that its spec leaves out, by name."""
-    return {room.name: int(room) for v in instance.vars.values() for room in rooms_in(v.type)}
+    return {room.name: int(room) for v in instance.vars.values() for room in rooms_in(v.type)} | instance.depths
 
 
 def is_narrow(result: Result) -> bool:
@@ -197,7 +197,7 @@ def explored(instance: Instance, limits: Limits, explore: Explore, small: bool =
         elif first and _ended_early(result, limits):
             if limits.time_limit == 0:
                 return instance, result.with_(stopped_by="time")
-            first, instance = False, _again(instance, wider({}, result.needed))
+            first, instance = False, _again(instance, wider(instance.depths, result.needed))
         elif narrow and result.verdict is Verdict.UNKNOWN and result.stopped_by in ("time", "memory", "disk"):
             if result.distinct_states < narrow[1].distinct_states and not result.message:  # the message names saved levels
                 return narrow[0], narrow[1].with_(stopped_by=result.stopped_by)
@@ -249,8 +249,11 @@ def _narrowed(instance: Instance, needed: Rooms) -> tuple[Instance, bool]:
     from spectrace.checker.instances import explore_with
 
     least = {name: needed.get(name, 0) for name in rooms_of(instance)}
-    rooms = {name: min(n, 0) - 1 if name.startswith(LEAST) else max(n, 0) + 1 for name, n in least.items()}
-    with explore_with(_bound(instance, {**instance.model.rooms, **rooms}), TRIED, False) as (exploration, result):
+    rooms = {name: min(n, 0) - 1 if name.startswith(LEAST) else max(n, 0) + 1 for name, n in least.items()} | instance.depths
+    with explore_with(_bound(instance, {**instance.model.rooms, **rooms}), TRIED, False) as (
+        exploration,
+        result,
+    ):
         return exploration.instance, result.stopped_by is None
 
 

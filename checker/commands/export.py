@@ -41,6 +41,12 @@ def tla(instance: Instance) -> Files:
     """A module and its configuration for TLC.  Raises Mistake if TLC cannot represent the instance."""
     from spectrace.checker.report.tla import Exporter
 
+    if instance.depths:
+        from spectrace.checker.widening import tried
+
+        instance, enough = tried(instance)
+        for name, n in () if enough else instance.depths.items():
+            sys.stderr.write(f"warning: the {name} is limited to {n} calls; TLC reports a fault where more are needed\n")
     exporter = Exporter(instance, symmetry=False, deadlock=True)
     module, config = exporter.text()
     sys.stderr.writelines(f"warning: {w}\n" for w in exporter.numbers.warnings)

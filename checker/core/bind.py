@@ -111,7 +111,8 @@ class Assembly:
             scenarios=() if self.overridden else tuple(s for s in m.scenarios if self.decl.name in s.instances),
         )
         instance = cutting(instance, b, self.decl.bound) if self.decl.bound else instance
-        return cutting_steps(instance, b.expr(self.decl.steps, {})) if self.decl.steps else instance
+        instance = cutting_steps(instance, b.expr(self.decl.steps, {})) if self.decl.steps else instance
+        return replace(instance, depths={room.name: int(room) for room in b.unfolding.depths.values()})
 
     # a local instance differs in these
 

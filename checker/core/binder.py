@@ -18,8 +18,8 @@ from spectrace.checker.core.instance import Message
 from spectrace.checker.core.meaning import Fault, evaluate
 from spectrace.checker.core.model import Model, VarDecl
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh, number
-from spectrace.checker.core.recursion import Unfolding
-from spectrace.checker.core.rooms import Open, room, rooms_in, sized
+from spectrace.checker.core.recursion import Unfolding, inlined
+from spectrace.checker.core.rooms import Open, TooNarrow, room, rooms_in, sized
 from spectrace.checker.core.subsets import premise, sized_subsets
 from spectrace.checker.core.subtyping import TypeMismatch, card_of, join, loose, most, trim
 from spectrace.checker.core.traversal import free, parts, rewrite
@@ -93,11 +93,15 @@ class Binder:
         try:
             return evaluate(self.expr(e, {}), {})
         except Fault as f:
+            if f.needs:
+                raise TooNarrow(f.needs) from None
             raise BindError(f"this has no value here: {f.text}", e.span) from None
 
     def expr(self, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
         """The expression, typed for this instance; `env` types the locals."""
         out = self._expr(e, env)
+        if getattr(e, "primed", False):  # also what it was replaced by
+            out = rewrite(out, lambda x: replace(x, primed=True) if isinstance(x, ir.Read | ir.Sent) else x)
         if out.span is None and e.span is not None:
             out = replace(out, span=e.span)
         return self._fold(out)
@@ -207,13 +211,10 @@ class Binder:
     def _call(self, e: ir.Call, env: dict[str, types.Type]) -> ir.Expr:
         d = self.model.defs[e.name]
         if e.name in self.unfolding.names:
-            found = self.unfolding.call(e, d, [self.expr(a, env) for a in e.args])
-            return rewrite(found, lambda x: replace(x, primed=True) if isinstance(x, ir.Read) else x) if e.primed else found
+            return self.unfolding.call(e, d, [self.expr(a, env) for a in e.args])
         args = [fit(self.expr(a, env), self.type(t), n) for a, (n, t) in zip(e.args, d.params, strict=True)]
         body = self.expr(d.body, {n: a.type for a, (n, _) in zip(args, d.params, strict=True)})
-        for a, (n, _) in reversed(list(zip(args, d.params, strict=True))):
-            body = ir.Let(body.type, n, a, body, span=e.span)
-        return body
+        return inlined(d, args, body, e.span)
 
     def _set_of(self, e: ir.SetOf, env: dict[str, types.Type]) -> ir.Expr:
         d = self._domain(e.domain, env)

@@ -12,6 +12,7 @@ from spectrace.checker.core import ir, types
 from spectrace.checker.core.bounds import BEYOND
 from spectrace.checker.core.instance import Instance, hidden
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh
+from spectrace.checker.core.total import TotalExpressions
 from spectrace.checker.core.traversal import rewrite
 
 
@@ -27,7 +28,11 @@ def cutting_steps(instance: Instance, allowed: ir.Expr) -> Instance:
         old = before.setdefault(e.var, ir.LetStmt(fresh(e.var), e))
         return ir.Local(e.type, old.name, span=e.span)
 
-    after = rewrite(allowed, look)
+    def searched(e: ir.Expr) -> ir.Expr:
+        """The network before the step is kept like any variable."""
+        return TotalExpressions(instance).sent(e) if isinstance(e, ir.Sent) else e
+
+    after = rewrite(rewrite(allowed, searched), look)
     cut = ir.IfStmt(after, (), (ir.Assign(BEYOND, (), TRUE),), span=allowed.span)
     actions = tuple(replace(a, body=(*a.body[: a.drawn], *before.values(), *a.body[a.drawn :], cut)) for a in instance.actions)
     variables = {BEYOND: hidden(BEYOND, types.BOOL, False, "bound"), **instance.vars}

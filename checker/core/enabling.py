@@ -6,12 +6,14 @@ put in the place of later reads.  What follows the last condition does not matte
 
 from __future__ import annotations
 
+from abc import ABC, abstractmethod
+from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.instance import Message
-from spectrace.checker.core.model import Action
+from spectrace.checker.core.model import Action, Model
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, both, either, fresh, number
 from spectrace.checker.core.traversal import assigned, parts, reads, rewrite, statements, subst
 from spectrace.checker.core.typed import build, elem, fit
@@ -23,15 +25,75 @@ State = dict[str, ir.Expr]
 def enabled(binder: Any, e: ir.Enabled, args: list[ir.Expr | None]) -> ir.Expr:
     """The condition under which the action can be taken; an argument that is None may be anything."""
     found: ir.Expr = FALSE
-    for a in reversed(binder.model.actions):
-        if a.process == e.process and e.action == (a.receive.message if a.receive else a.name):
-            guard = Guard(binder, e, a).whole(args)
-            found = guard if found == FALSE else either(guard, found)
+    for a in reversed(meant(binder.model, e)):
+        guard = Guard(binder, e, a).whole(args)
+        found = guard if found == FALSE else either(guard, found)
     return found
 
 
-class Guard:
-    """The condition of one action."""
+def meant(model: Model, e: ir.Enabled) -> list[Action]:
+    """The action of this name, or the handlers of this message."""
+    return [a for a in model.actions if a.process == e.process and e.action == (a.receive.message if a.receive else a.name)]
+
+
+class Conditions(ABC):
+    """Statements as a condition.  Subclasses build the expressions: of an instance, or of a model."""
+
+    def drawn(self, body: tuple[ir.Stmt, ...], args: Sequence[ir.Expr | None]) -> tuple[ir.Stmt, ...]:
+        """The body with the given members of quorums, which its first statements choose."""
+        out = list(body)
+        for i, (choice, arg) in enumerate(zip(body, args, strict=False)):
+            if arg is not None and isinstance(choice, ir.Choose):
+                same = self.same(ir.Local(choice.type, choice.name), arg)
+                out[i] = replace(choice, where=both(choice.where, same))
+        return tuple(out)
+
+    def block(self, body: tuple[ir.Stmt, ...], state: State) -> ir.Expr:
+        """Can the statements be run from this state, in which some variables have new values?"""
+        if not any(isinstance(s, ir.Require | ir.Choose) for s in statements(body)):
+            return TRUE
+        s, rest = body[0], body[1:]
+        match s:
+            case ir.Require():
+                return both(self.now(s.cond, state), self.block(rest, state))
+            case ir.LetStmt():
+                return ir.Let(types.BOOL, s.name, self.now(s.value, state), self.block(rest, state), span=s.span)
+            case ir.Choose():
+                inner = both(self.now(s.where, state), self.block(rest, state))
+                return ir.Quant(types.BOOL, "exists", s.name, self.now(s.domain, state), inner, span=s.span)
+            case ir.Assign():
+                old = state.get(s.var) or self.read(s.var)
+                path = tuple(p if isinstance(p, str) else self.now(p, state) for p in s.path)
+                return self.block(rest, {**state, s.var: self.put(old, path, self.now(s.value, state))})
+            case ir.IfStmt():
+                then, orelse = self.block((*s.then, *rest), state), self.block((*s.orelse, *rest), state)
+                return ir.If(types.BOOL, self.now(s.cond, state), then, orelse, span=s.span)
+        self.unread(s, rest)
+        return self.block(rest, state)
+
+    @abstractmethod
+    def same(self, a: ir.Expr, b: ir.Expr) -> ir.Expr:
+        """a == b"""
+
+    @abstractmethod
+    def read(self, var: str) -> ir.Expr:
+        """A variable before the step."""
+
+    @abstractmethod
+    def put(self, old: ir.Expr, path: tuple[ir.Expr | str, ...], value: ir.Expr) -> ir.Expr:
+        """A value with another one at a path."""
+
+    @abstractmethod
+    def now(self, e: ir.Expr, state: State) -> ir.Expr:
+        """The expression with new values in the place of variables."""
+
+    @abstractmethod
+    def unread(self, s: ir.Stmt, rest: tuple[ir.Stmt, ...]) -> None:
+        """Raises if what a loop or a `send` does matters for later conditions."""
+
+
+class Guard(Conditions):
+    """The condition of one action of an instance."""
 
     def __init__(self, binder: Any, e: ir.Enabled, action: Action) -> None:
         self.binder, self.e, self.action = binder, e, action
@@ -51,7 +113,7 @@ class Guard:
             env |= dict(zip(a.receive.fields, (t for _, t in message.payload.fields), strict=True))
             if a.receive.sender and message.sender:
                 env[a.receive.sender] = message.sender
-        found = self.block(self._drawn(binder.block(a.body, env), [] if a.receive else args[len(params) :]), {})
+        found = self.block(self.drawn(binder.block(a.body, env), [] if a.receive else args[len(params) :]), {})
         for past in ("stopped", "byzantine"):
             if me is not None and (gone := f"{past} {a.process}") in binder.vars:
                 found = both(apply("not", apply("in_set", me, ir.Read(binder.vars[gone], gone))), found)
@@ -65,15 +127,6 @@ class Guard:
             else:
                 found = ir.Let(types.BOOL, own.name, fit(arg, t, ir.base_name(name)), found, span=self.e.span)
         return found
-
-    def _drawn(self, body: tuple[ir.Stmt, ...], args: list[ir.Expr | None]) -> tuple[ir.Stmt, ...]:
-        """The body with the given members of quorums, which its first statements choose."""
-        out = list(body)
-        for i, (choice, arg) in enumerate(zip(body, args, strict=False)):
-            if arg is not None and isinstance(choice, ir.Choose):
-                same = build("eq", (ir.Local(choice.type, choice.name), arg))
-                out[i] = replace(choice, where=both(choice.where, same))
-        return tuple(out)
 
     # messages
 
@@ -116,35 +169,26 @@ class Guard:
 
     # statements
 
-    def block(self, body: tuple[ir.Stmt, ...], state: State) -> ir.Expr:
-        """Can the statements be run from this state, in which some variables have new values?"""
-        if not any(isinstance(s, ir.Require | ir.Choose) for s in statements(body)):
-            return TRUE
-        s, rest = body[0], body[1:]
-        match s:
-            case ir.Require():
-                return both(self.now(s.cond, state), self.block(rest, state))
-            case ir.LetStmt():
-                return ir.Let(types.BOOL, s.name, self.now(s.value, state), self.block(rest, state), span=s.span)
-            case ir.Choose():
-                inner = both(self.now(s.where, state), self.block(rest, state))
-                return ir.Quant(types.BOOL, "exists", s.name, self.now(s.domain, state), inner, span=s.span)
-            case ir.Assign():
-                old = state.get(s.var) or ir.Read(self.binder.vars[s.var], s.var)
-                path = tuple(p if isinstance(p, str) else self.now(p, state) for p in s.path)
-                return self.block(rest, {**state, s.var: put(old, path, self.now(s.value, state))})
-            case ir.IfStmt():
-                then, orelse = self.block((*s.then, *rest), state), self.block((*s.orelse, *rest), state)
-                return ir.If(types.BOOL, self.now(s.cond, state), then, orelse, span=s.span)
-        self._unread(s, rest)
-        return self.block(rest, state)
+    def same(self, a: ir.Expr, b: ir.Expr) -> ir.Expr:
+        return build("eq", (a, b))
+
+    def read(self, var: str) -> ir.Expr:
+        return ir.Read(self.binder.vars[var], var)
+
+    def put(self, old: ir.Expr, path: tuple[ir.Expr | str, ...], value: ir.Expr) -> ir.Expr:
+        if not path:
+            return fit(value, old.type)
+        at, rest = path[0], path[1:]
+        if isinstance(at, str):
+            new = self.put(build("field", (old,), at), rest, value)
+            return fit(build("with_field", (old, new), at), old.type)
+        new = self.put(build("index", (old, at)), rest, value)
+        return fit(build("with_index", (old, at, new)), old.type)
 
     def now(self, e: ir.Expr, state: State) -> ir.Expr:
-        """The expression with new values in the place of variables."""
         return rewrite(e, lambda x: state.get(x.var, x) if isinstance(x, ir.Read) and not x.primed else x) if state else e
 
-    def _unread(self, s: ir.Stmt, rest: tuple[ir.Stmt, ...]) -> None:
-        """What a loop or a `send` does must not matter for later conditions."""
+    def unread(self, s: ir.Stmt, rest: tuple[ir.Stmt, ...]) -> None:
         sent = {x.message for x in statements((s,)) if isinstance(x, ir.Send)}
         written = assigned((s,)) | {self.binder.messages[m].var for m in sent}
         for x in statements(rest):
@@ -161,16 +205,4 @@ def asked(e: ir.Expr) -> set[str]:
     return ({e.message} if isinstance(e, ir.Sent) else set()).union(*map(asked, parts(e)))
 
 
-def put(old: ir.Expr, path: tuple[ir.Expr | str, ...], value: ir.Expr) -> ir.Expr:
-    """A value with another one at a path."""
-    if not path:
-        return fit(value, old.type)
-    at, rest = path[0], path[1:]
-    if isinstance(at, str):
-        new = put(build("field", (old,), at), rest, value)
-        return fit(build("with_field", (old, new), at), old.type)
-    new = put(build("index", (old, at)), rest, value)
-    return fit(build("with_index", (old, at, new)), old.type)
-
-
-__all__ = ["enabled"]
+__all__ = ["Conditions", "enabled", "meant"]

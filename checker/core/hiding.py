@@ -10,7 +10,8 @@ from dataclasses import replace
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.model import Model
-from spectrace.checker.core.traversal import parts, without
+from spectrace.checker.core.traversal import without
+from spectrace.checker.core.uses import used
 from spectrace.checker.errors import BindError
 
 
@@ -24,7 +25,7 @@ def hiding(m: Model, ghosts: Iterable[str]) -> Model:
             raise is_hidden(read[0], v)
 
     def blind(*es: ir.Expr | None) -> bool:
-        return hidden.isdisjoint(_reads(m, [e for e in es if e is not None]))
+        return not any(isinstance(x, ir.Read) and x.var in hidden for x in used(m, *filter(None, es)))
 
     return replace(
         m,
@@ -40,21 +41,6 @@ def hiding(m: Model, ghosts: Iterable[str]) -> Model:
 def is_hidden(name: str, at: ir.Node) -> BindError:
     """The error that something reads a hidden ghost."""
     return BindError(f"this reads `{name}`, which the instance hides", at.span, "a ghost that depends on it can be hidden, too")
-
-
-def _reads(m: Model, todo: list[ir.Expr]) -> set[str]:
-    """The variables that expressions read, also through definitions."""
-    found, called = set[str](), set[str]()
-    while todo:
-        match e := todo.pop():
-            case ir.Read():
-                found.add(e.var)
-            case ir.Call():
-                todo += e.args if e.name in called else [*e.args, m.defs[e.name].body]
-                called.add(e.name)
-            case _:
-                todo += parts(e)
-    return found
 
 
 __all__ = ["hiding", "is_hidden"]

@@ -141,6 +141,7 @@ class Instance:
     temporal: tuple[Temporal, ...] = ()
     refinements: tuple[Refinement, ...] = ()
     scenarios: tuple[Scenario, ...] = ()
+    depths: dict[str, int] = field(default_factory=dict)  # the rooms for the depth of recursive definitions
 
     def __repr__(self) -> str:
         sizes = ", ".join(f"{n} = {v}" for n, v in self.sizes.items())

@@ -163,17 +163,20 @@ class Fit(Expr):
 @dataclass(frozen=True)
 class Sent(Expr):
     """Is a matching message in the network: ever sent (set) or in flight (bag, fifo)?  None matches any field, addressee `to` or
-    `sender` (levels model and instance)."""
+    `sender` (levels model and instance).  `primed`: after the step."""
 
     message: str
     args: tuple[Expr | None, ...]
     to: Expr | None = None
     sender: Expr | None = None
+    primed: bool = False
 
 
 @dataclass(frozen=True)
 class InFlight(Expr):
     """The number of messages in flight (bag, fifo), or of different messages ever sent (set) (level model only)."""
+
+    primed: bool = False
 
 
 @dataclass(frozen=True)
@@ -184,6 +187,7 @@ class Enabled(Expr):
     action: str
     process: str | None
     args: tuple[Expr | None, ...]
+    primed: bool = False
 
 
 @dataclass(frozen=True)
@@ -191,6 +195,7 @@ class Byzantine(Expr):
     """The set of Byzantine processes of a type; for a single process a bool (level model only)."""
 
     process: str
+    primed: bool = False
 
 
 # ── statements: run top to bottom, atomically ────────────────────────────────────────────────────────────────────────

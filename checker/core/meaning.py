@@ -95,7 +95,8 @@ def _over_elements(e: ir.Expr, env: Env, world: World) -> Value:
             return Map((k, evaluate(e.body, {**env, e.name: k}, world)) for k in types.values(e.type.key))
         case ir.Sent():
             wanted = _wanted(e, env, world)  # strict: the arguments may fault even if the network is empty
-            return any(_matches(wanted, m) for m in in_network(world, e.message))
+            then = World(world.instance, world.after or {}) if e.primed else world
+            return any(_matches(wanted, m) for m in in_network(then, e.message))
     raise AssertionError(f"not an instance-level expression: {e}")
 
 

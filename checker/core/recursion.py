@@ -3,27 +3,34 @@
 A call that has begun with the same arguments before would go on for ever, as the state does not change meanwhile.  So a row of
 calls of one definition is at most as long as there are different arguments; at its end stands a fault.  Types get narrower on
 the way (`f(n - 1)` of 0..5 is a call with 0..4), and where a condition is decided, only one branch is unfolded.
+
+If that is too deep, as for `seq[T]` or `int`, the depth is a size that the spec leaves out (rooms.py).  With room for everything
+the definition is not unfolded but called (functions.py).
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from contextlib import contextmanager
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
 from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
 from spectrace.checker.core import ir, types
+from spectrace.checker.core.functions import Function
 from spectrace.checker.core.model import Def
-from spectrace.checker.core.operators.table import apply, fresh
+from spectrace.checker.core.operators.table import apply, fresh, number
 from spectrace.checker.core.records import Same
-from spectrace.checker.core.rooms import Room
-from spectrace.checker.core.traversal import parts, rebuilt
+from spectrace.checker.core.rooms import DEPTH, EVERY, LARGEST, PLENTY, Room, room
+from spectrace.checker.core.traversal import free, parts, reads, rebuilt
 from spectrace.checker.core.typed import fit
+from spectrace.checker.core.uses import used
 from spectrace.checker.core.values import Value
 from spectrace.checker.errors import BindError
+from spectrace.checker.source import Span
 
 MAX_CALLS = 1000  # unfolded calls of one expression
+MAX_DEPTH = 100  # of unfolded calls
 
 
 def calls(e: ir.Expr) -> Iterator[ir.Call]:
@@ -54,6 +61,17 @@ def _recursive(defs: Same[dict[str, Def]]) -> frozenset[str]:
     return frozenset(found)
 
 
+def inlined(d: Def, args: Sequence[ir.Expr], body: ir.Expr, span: Span | None = None) -> ir.Expr:
+    """The body of a definition, with its parameters bound to the arguments."""
+    for a, (n, _) in reversed(list(zip(args, d.params, strict=True))):
+        body = ir.Let(body.type, n, a, body, span=span)
+    return body
+
+
+class TooMany(Exception):
+    """More than MAX_CALLS calls would be unfolded."""
+
+
 class Unfolding:
     """The calls that are being unfolded, and how many there were."""
 
@@ -62,6 +80,9 @@ class Unfolding:
         self.active: dict[str, tuple[int, int | None]] = {}  # how often each definition has begun, and how often it can
         self.calls = 0
         self.idle = False
+        self.depths: dict[str, Room] = {}  # of the definitions that are too deep to be unfolded to their end
+        self.room: Room | None = None  # for the depth of the current call
+        self.bodies: dict[str, Any] | None = None  # of the Function that is being made
 
     @contextmanager
     def unused(self) -> Iterator[None]:
@@ -71,26 +92,50 @@ class Unfolding:
         self.idle = before
 
     def call(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
-        """The call, its arguments typed for the instance."""
+        """The call, its arguments typed for the instance.  Raises BindError."""
+        if self.bodies is not None:
+            return self._looked_up(d, args)
+        if self.active:
+            return self._unfolded(e, d, args)
+        depth = room(self.binder.model.rooms, DEPTH + ir.base_name(d.name))
+        too_deep = (d.name in self.depths or depth.name in self.binder.model.rooms) and any(map(free, args))  # as is known
+        if not too_deep and (found := self._tried(e, d, args, None)) is not None:
+            return found
+        self.depths[d.name] = depth
+        found = self._function(d, args) if EVERY in self.binder.model.rooms else self._tried(e, d, args, depth)
+        if found is None:
+            text = f"`{ir.base_name(d.name)}` calls itself too often here, perhaps without end"
+            hint = f"{MAX_CALLS:,} calls can be written out, {MAX_DEPTH} deep; a variable (a ghost) can keep the result instead"
+            raise BindError(text, e.span, hint)
+        return found
+
+    def _tried(self, e: ir.Call, d: Def, args: list[ir.Expr], depth: Room | None) -> ir.Expr | None:
+        """An outermost call, unfolded so deep or to its end; None if these are too many calls."""
+        self.calls, self.room, idle = 0, depth, self.idle
+        with suppress(TooMany, RecursionError):
+            return self._unfolded(e, d, args)
+        self.active, self.idle = {}, idle
+        return None
+
+    def _unfolded(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
         args = [_narrowed(a, self.binder.type(t), n) for a, (n, t) in zip(args, d.params, strict=True)]
-        outermost, before = not self.active, self.active.get(d.name)
+        before = self.active.get(d.name)
         begun, most = before or (0, _different([self.binder.type(t) for _, t in d.params]))
         result = types.plainest(self.binder.type(d.body.type))
+        t = _exactly(self.binder.type(d.body.type), result)
         if self.idle or any(_misfit(a) for a in args):
-            body: ir.Expr = ir.Const(_exactly(self.binder.type(d.body.type), result), result)
+            body: ir.Expr = ir.Const(t, result)
         elif begun == most:
-            body = apply("endless", attr=_exactly(self.binder.type(d.body.type), result))
+            body = apply("endless", attr=t)
+        elif begun == self.room:
+            deeper = ir.Fit(types.Int(0, self.room), number(begun + 1), f"the calls of `{ir.base_name(d.name)}`", span=e.span)
+            body = ir.Let(t, fresh("depth"), deeper, apply("endless", attr=t))
         else:
-            self.calls = 1 if outermost else self.calls + 1
-            if self.calls > MAX_CALLS:
-                self._refuse(e, d, f"`{{}}` calls itself too often here: more than {MAX_CALLS:,} calls would be written out")
+            self.calls += 1
+            if self.calls > MAX_CALLS or begun > MAX_DEPTH:
+                raise TooMany
             self.active[d.name] = begun + 1, most
-            try:
-                body = self._body(d, args)
-            except RecursionError:
-                if outermost:
-                    self._refuse(e, d, "the calls of `{}` are nested too deeply here to be written out")
-                raise
+            body = self._body(d, args)
             del self.active[d.name]
             if before is not None:
                 self.active[d.name] = before
@@ -107,17 +152,41 @@ class Unfolding:
         body = self.binder.expr(_renamed(d.body, known), {new: a.type for new, a in zip(names, args, strict=True)})
         return _named(body, list(zip(names, args, strict=True)), d)
 
-    def _refuse(self, e: ir.Call, d: Def, why: str) -> None:
-        endless = [n for n, t in d.params if isinstance(t, types.Int) and t.lo is None and t.hi is None]
-        long = [n for n, t in d.params if isinstance(t, types.Seq) and not isinstance(t.cap, int | ir.Expr)]
-        hint = (
-            f"say how long `{ir.base_name(long[0])}` can be, as in `seq[T, 4]`"
-            if long
-            else f"`{ir.base_name(endless[0])}: int` may be any number: give it a range"
-            if endless
-            else "arguments with fewer values, or a variable (a ghost) that keeps the result"
-        )
-        raise BindError(why.format(ir.base_name(d.name)), e.span, hint)
+    def _function(self, d: Def, args: list[ir.Expr]) -> ir.Expr | None:
+        """The call as a look-up in a Function; None if it asks about messages, which a Function does not see."""
+        model, variables = self.binder.model, self.binder.vars
+        if any(isinstance(x, ir.Sent | ir.Enabled | ir.InFlight) for x in used(model, d.body)):
+            return None
+        bodies = self.bodies = {}
+        inner = self._looked_up(d, args)
+        self.bodies = None
+        me = dict(zip((n for n, _ in d.params), args, strict=True)).get("self")
+        read = sorted({v for _, body in bodies.values() for v in reads(body)})
+        own = frozenset(v for v in read if me and v in model.vars and model.vars[v].process == d.process)
+        cells = [apply("index", ir.Read(variables[v], v), me) if me and v in own else ir.Read(variables[v], v) for v in read]
+        key = apply("tuple", *parts(inner.args[1]), *cells)
+        function = ir.Const(types.MapOf(key.type, inner.type), Function(d.name, bodies, tuple(read), own))
+        return replace(inner, args=(function, key))
+
+    def _looked_up(self, d: Def, args: list[ir.Expr]) -> ir.Apply:
+        """A call within a Function."""
+        assert self.bodies is not None
+        params, result = {n: _roomy(self.binder.type(t)) for n, t in d.params}, _roomy(self.binder.type(d.body.type))
+        if d.name not in self.bodies:
+            self.bodies[d.name] = None
+            self.bodies[d.name] = tuple(params), fit(self.binder.expr(d.body, params), result)
+        key = apply("tuple", *(fit(a, t, ir.base_name(n)) for a, (n, t) in zip(args, params.items(), strict=True)))
+        return ir.Apply(result, "index", (ir.Local(types.MapOf(key.type, result), d.name), key))
+
+
+def _roomy(t: types.Type) -> types.Type:
+    """The type with room for everything, where it has no size."""
+    match t := types.rebuild(t, _roomy):
+        case types.Int(None, None):
+            return types.Int(-LARGEST, LARGEST - 1)
+        case types.Seq(_, None) | types.BagOf(_, None):
+            return replace(t, cap=PLENTY[EVERY])
+    return t
 
 
 def _named(body: ir.Expr, args: list[tuple[str, ir.Expr]], at: ir.Node) -> ir.Expr:
@@ -178,7 +247,11 @@ def _different(params: list[types.Type]) -> int | None:
 
 
 def _exactly(t: types.Type, v: Value) -> types.Type:
-    return types.Int(v, v) if isinstance(t, types.Int) else t
+    """The type of the plainest value v, with sizes where t has none."""
+    if isinstance(t, types.Int):
+        return types.Int(v, v)
+    t = types.rebuild(t, lambda part: _exactly(part, types.plainest(part)) if _different([part]) is None else part)
+    return replace(t, cap=0) if isinstance(t, types.Seq | types.BagOf) and t.cap is None else t
 
 
 def _renamed(e: ir.Expr, known: dict[str, str | ir.Const]) -> ir.Expr:
@@ -196,4 +269,4 @@ def _renamed(e: ir.Expr, known: dict[str, str | ir.Const]) -> ir.Expr:
     return rebuilt(e, lambda x: _renamed(x, known))
 
 
-__all__ = ["Unfolding", "recursive"]
+__all__ = ["Unfolding", "inlined", "recursive"]

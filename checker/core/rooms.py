@@ -23,6 +23,7 @@ PLENTY: Mapping[str, int] = {EVERY: 1 << 30}  # for those who store nothing
 LARGEST = 1 << 62  # and for their numbers
 NO_ROOM = "there is no room for"  # begins the text of a fault that is none of the spec
 LEAST, MOST = "least ", "most "  # before the names of the ends of a range
+DEPTH, FIRST_DEPTH = "depth of ", 5  # before the name of a recursive definition; how deep it is unfolded at first
 
 
 @dataclass(frozen=True)
@@ -54,6 +55,8 @@ def room(rooms: Mapping[str, int], name: str) -> Room:
     """The room for a size that is left out.  rooms: those that are not the first ones."""
     if name in rooms:
         return Room(rooms[name], name)
+    if name.startswith(DEPTH):
+        return Room(rooms.get(EVERY, FIRST_DEPTH), name)
     most, elements = (LARGEST, rooms[EVERY]) if EVERY in rooms else (NUMBERS, FIRST)
     return Room(-most if name.startswith(LEAST) else most - 1 if name.startswith(MOST) else elements, name)
 
@@ -90,6 +93,8 @@ def wider(rooms: Mapping[str, int], needs: Mapping[str, int], times: float = 1.5
 
 
 def _more(name: str, n: int, times: float) -> int:
+    if name.startswith(DEPTH):  # the number of calls may grow exponentially
+        return n + n // 3
     if name.startswith((LEAST, MOST)):  # whole bits
         bits = int(abs(n) * times).bit_length()
         return min(n, 0) and -(1 << bits) if name.startswith(LEAST) else (1 << bits) - 1 if n > 0 else 0
@@ -163,6 +168,7 @@ def _within(n: int, end: types.Bound, inside: bool, found: dict[str, int]) -> bo
 
 
 __all__ = [
+    "DEPTH",
     "EVERY",
     "FIRST",
     "LEAST",

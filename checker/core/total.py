@@ -133,7 +133,7 @@ class TotalExpressions:
     def sent(self, e: ir.Sent) -> ir.Expr:
         """`sent M(…)` as an expression over the network variable."""
         m = self.instance.messages[e.message]
-        net, wanted = self.read(m.var), self._wanted(e)
+        net, wanted = replace(self.read(m.var), primed=e.primed), self._wanted(e)
         if isinstance(net.type, Set) and isinstance(net.type.elem, Record) and net.type.cap is None:
             return self._by_content(m, net, wanted)
         return self._by_search(m, net, wanted)

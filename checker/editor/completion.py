@@ -50,7 +50,7 @@ EXPRESSION = (
 )
 TYPES = ("bool", "int", "set", "seq", "bag", "map")
 ITEMS = ("fault", "expect", "bound", "volatile", "durable", "hide", "slow", "network", "asks", "fair", "unfair", *COUNTS)
-STAGES = ("action", "on", "if", "while", "either", "or", "fair")  # between the steps of `steps`
+STAGES = ("action", "on", "await", "if", "while", "break", "continue", "either", "or", "fair")  # in `steps`
 NAMED_TYPES = ("sort", "enum", "type", "record", "quorum")
 HEADS = {"action", "on", "if", "elif", "else", "for", "fair", "strongly", "jointly"}
 BINDERS = re.compile(r"\b(?:forall|exists|for)\s+(\w+(?:\s*,\s*\w+)*)\s*(?::\s*(\w+)|in\s+([^.]+?)(?=\.\s|\bif\b|[}\])]|$))")

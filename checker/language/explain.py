@@ -50,17 +50,15 @@ SYNONYMS = {
     ),
     **dict.fromkeys(["from", "use", "include", "INSTANCE"], "`import queue` brings the names `queue.put` and so on"),
     **dict.fromkeys(["module", "MODULE", "spec"], "`protocol NAME` begins a spec"),
-    **dict.fromkeys(["break", "continue", "goto"], "an action is one step; `steps` are taken in order"),
+    **dict.fromkeys(["break", "continue", "goto"], "an action is one step; `break` and `continue` stand between `steps`"),
     **dict.fromkeys(["view", "VIEW"], "`hide g` in an instance leaves the ghost `g` out of its states"),
     **dict.fromkeys(["constraint", "CONSTRAINT", "ACTION_CONSTRAINT"], "`bound EXPR` in an instance; with primes it cuts steps"),
     "return": "an action returns nothing; what others shall know is sent",
 }
 
 IN_STEPS = {  # words between the steps of `steps`
-    **dict.fromkeys(
-        ["await", "require", "when", "wait", "receive"], "an `action` waits until its `require` is true, `on M` for M"
-    ),
-    **dict.fromkeys(["goto", "break", "continue", "return"], "`if` and `while` say which step is next"),
+    **dict.fromkeys(["require", "when", "wait", "receive"], "`await EXPR` waits for a condition, `on M` for a message"),
+    **dict.fromkeys(["goto", "return"], "`if`, `while` and `break` say which step is next"),
     **dict.fromkeys(["loop", "repeat", "forever"], "write `while true`"),
     **dict.fromkeys(["step", "atomic", "label"], "write `action`"),
     "for": "`while` repeats steps",
@@ -356,7 +354,7 @@ GROUPS: list[tuple[str, str, str]] = [
     ("a variable, definition, action or `on …`", "ON DURABLE",
      "IMPORT STEPS VAR GHOST DURABLE DEF ACTION ON JOINTLY STRONGLY FAIR _DEDENT"),
     ("a step, `if`, `while` or `either`", "WHILE EITHER",
-     "WHILE EITHER IF PASS ACTION ON JOINTLY STRONGLY FAIR _DEDENT ELIF ELSE OR"),
+     "WHILE EITHER AWAIT BREAK CONTINUE IF PASS ACTION ON JOINTLY STRONGLY FAIR _DEDENT ELIF ELSE OR"),
     ("a statement", "REQUIRE SEND",
      "REQUIRE LET CHOOSE IF FOR PASS SEND NAME NUMBER TRUE FALSE NONE SELF SENT LPAR LSQB LBRACE _DEDENT ELIF ELSE"),
     ("an expression", "NAME FORALL", "NAME NUMBER TRUE FALSE NONE SELF SENT LPAR LSQB LBRACE NOT MINUS FORALL EXISTS ENABLED"),

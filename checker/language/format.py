@@ -233,6 +233,10 @@ class Formatter:
                         number = (x.ors[i - 1] if 0 < i <= len(x.ors) else x.span).line
                         self.open([Text("or" if i else "either", number)], indent, number)
                         self.stages(then, indent)
+                case s.StepAwait():
+                    self.unit([word("await ", x), Nest(expr(x.cond))], indent, x.span.line)
+                case s.StepJump():
+                    self.unit([word(x.word, x)], indent, x.span.line)
                 case s.Pass():
                     self.statement(x, indent)
                 case _:

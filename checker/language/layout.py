@@ -21,7 +21,7 @@ STAGES = frozenset(["IF", "ELIF", "ELSE", "WHILE", "EITHER", "OR"])  # between t
 OTHER_HEADS = frozenset(["PROTOCOL", "IMPORT", "STEPS", "PROCESS", "SINGLE", "REFINES", "INSTANCE"])
 BLOCK_HEADS = STAGES | (STATEMENT_HEADS - {"DEF"}) | SCENARIO_HEADS | OTHER_HEADS
 BRACKETS = {"(": 1, "[": 1, "{": 1, ")": -1, "]": -1, "}": -1}
-DECLARATION_WORDS = frozenset(w.upper() for w in (*DECLARATIONS, *MEMBERS))
+DECLARATION_WORDS = frozenset(w.upper() for w in (*DECLARATIONS, *MEMBERS, "await", "break", "continue", "either", "while"))
 
 
 class BadIndent(Exception):

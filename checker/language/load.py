@@ -27,7 +27,7 @@ from spectrace.checker.language.resolve import Resolver, each
 from spectrace.checker.language.scenarios import Given, Scenarios
 from spectrace.checker.language.scope import TRUE, LocalName, Scope, element
 from spectrace.checker.language.statements import Statements
-from spectrace.checker.language.steps import listed, write_out
+from spectrace.checker.language.steps import awaiting, listed, write_out
 from spectrace.checker.language.typenames import TypeReader
 from spectrace.checker.language.unused import warn_unused
 from spectrace.checker.source import Source, Span
@@ -98,7 +98,7 @@ class Loader:
 
     def __init__(self, tree: s.File, source: Source, report: Report, read: Read = read_file) -> None:
         self.imports = Imports(source, report, read_once, read)
-        tree = distinguished(self.imports.taken_in(tree))
+        tree = awaiting(distinguished(self.imports.taken_in(tree)))
         self.tree, self.source, self.report = write_out(tree, report), report.source, report
         self.resolver = Resolver(self.tree, self.source, report)
         self.names: Names = self.resolver.resolve()

@@ -10,8 +10,7 @@ from dataclasses import replace
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.operators import CALLS
-from spectrace.checker.core.recursion import calls
-from spectrace.checker.core.traversal import reads, rebuilt
+from spectrace.checker.core.traversal import rebuilt
 from spectrace.checker.core.types import BOOL, INT, Int, Option, Record, Set, Type, Union, Unknown
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.names import Process, Variable, nearest
@@ -278,9 +277,9 @@ class Lookup(Typing):
             return self.bad(e.span)
         if not self._is_variable(root):
             errors = len(self.report.errors)
-            found = self._after(self.expr(e.base), e)
+            found = self._after(plain := self.expr(e.base), e)
             wrong = isinstance(found.type, Unknown) or len(self.report.errors) > errors
-            if not reads(found) and not any(calls(found)) and not wrong:
+            if found == plain and not wrong:
                 expected = "a prime on a variable, or on what looks at one"
                 self.report.error("E408", f"`{self.text(root)}` is not a variable", root.span, expected)
             return replace(found, span=e.span)
@@ -291,32 +290,13 @@ class Lookup(Typing):
 
     def _after(self, x: ir.Expr, e: s.Prime) -> ir.Expr:
         """An expression as it is after the step: with every variable in it, and in the definitions that it calls."""
-        match x:
-            case ir.Read():
-                if x.primed:
-                    self.report.error("E408", "a prime inside of a prime", e.span, "one prime, on the whole or on its parts")
-                return replace(x, primed=True)
-            case ir.Sent() | ir.InFlight():
-                what = f"`{self.text(e.base)}` asks what was sent, and that is known only of before the step"
-                self.report.error("E408", what, e.span, "a prime on what variables say")
-            case ir.Enabled():
-                what = f"`{self.text(e.base)}` asks what is enabled, and that is known only of before the step"
-                self.report.error("E408", what, e.span, "a prime on what variables say")
-                return self.bad(e.span)
-            case ir.Call():
-                args = [self._after(a, e) for a in x.args]
-                d = next((d for d in self.names.all_defs() if d.key == x.name), None)
-                if d is None or d.body is None:
-                    return replace(x, args=tuple(args))
-                if d.cycle:  # it is written out when the sizes are known
-                    if d.footprint.sent or d.footprint.enabled:
-                        what = f"`{d.name}` asks what was sent or is enabled, and that is known only of before the step"
-                        self.report.error("E408", what, e.span, "a prime on what variables say")
-                    return replace(x, args=tuple(args), primed=True)
-                found = self._after(d.body, e)
-                for (name, t), a in reversed(list(zip(d.locals, args, strict=False))):
-                    found = ir.Let(found.type, name, ir.Fit(t, a, ir.base_name(name), span=a.span), found, span=x.span)
-                return found
+        if isinstance(x, ir.Read | ir.Sent | ir.InFlight | ir.Enabled | ir.Byzantine | ir.Call):
+            if x.primed:
+                self.report.error("E408", "a prime inside of a prime", e.span, "one prime, on the whole or on its parts")
+                return x
+            x = replace(x, primed=True)
+        if isinstance(x, ir.Call):
+            return replace(x, args=tuple(self._after(a, e) for a in x.args))
         return rebuilt(x, lambda part: self._after(part, e))
 
     def _is_variable(self, e: s.Expr) -> bool:

@@ -7,6 +7,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
+from functools import partial
+from itertools import count
+from typing import Any
 
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.imports import nodes
@@ -27,6 +30,34 @@ class Branch:
 
 Next = Branch | str
 After = Callable[[], Next]
+
+
+def awaiting(tree: s.File) -> s.File:
+    """The tree with an action for each `await`: `Await`, `Await_2` and so on, in the order of the text."""
+    members = [d for owner in tree.decls for d in _members(owner)]
+    inside = list(nodes([d for d in members if isinstance(d, s.StepsDecl)]))
+    if not any(isinstance(x, s.StepAwait) for x in inside):
+        return tree
+    taken = {x.name.name for x in (*members, *inside) if isinstance(x, s.ActionDecl | s.MessageDecl)}
+    names = (name for n in count(1) if (name := f"Await_{n}" if n > 1 else "Await") not in taken)
+
+    def written(x: Any) -> Any:
+        match x:
+            case list():
+                return [written(y) for y in x]
+            case s.StepAwait():
+                return s.ActionDecl(x.span, s.Ident(behind(x.span), next(names)), None, [s.Require(x.span, x.cond)])
+            case s.ProcessDecl():
+                return replace(x, members=written(x.members))
+            case s.StepsDecl() | s.StepWhile():
+                return replace(x, body=written(x.body))
+            case s.StepIf():
+                return replace(x, arms=[(c, written(body)) for c, body in x.arms], orelse=written(x.orelse))
+            case s.StepEither():
+                return replace(x, choices=written(x.choices))
+        return x
+
+    return replace(tree, decls=written(tree.decls))
 
 
 def write_out(tree: s.File, report: Report) -> s.File:
@@ -97,14 +128,17 @@ class Steps:
         self.ends = False
         self.looping: list[s.StepWhile] = []  # those through which no step has been found yet
         self.made: list[s.Decl] = []
+        self.jumps: dict[int, After] = {}  # where each `break` and `continue` leads, by its identity
 
     def declarations(self, enums: list[s.Decl]) -> Iterator[s.Decl]:
         """The variable, the actions and the handlers.  Its type goes to `enums`."""
         d = self.d
         self._look_back(d)
         self._label(d.body)
+        steps = list(self._walk(d.body, self._end, {}))
         first = self._enter(d.body, 0, self._end)
-        self._walk(d.body, self._end)
+        for x, follow in steps:
+            self._step(x, follow())
         kind = self._free("".join(part[:1].upper() + part[1:] for part in d.name.name.split("_")) + "Step")
         self.taken.add(kind)
         enums.append(s.EnumDecl(d.span, s.Ident(self.here, kind), self.members, steps=True))
@@ -190,7 +224,7 @@ class Steps:
                 yield from self._firsts(first)
             else:
                 text = "an alternative begins with a step, as that is what is chosen"
-                self.report.error("E422", text, first.span, "`action` or `on`")
+                self.report.error("E422", text, first.span, "`action`, `on` or `await`")
 
     # ── order ──
 
@@ -207,6 +241,8 @@ class Steps:
                 return found
             case s.Pass():
                 return self._enter(stages, i + 1, after)
+            case s.StepJump():
+                return self.jumps[id(x)]()
             case s.StepWhile():
                 return self._loop(x, stages, i, after)
         return self.labels[id(x)]
@@ -223,24 +259,27 @@ class Steps:
             return inside
         return Branch(x.cond, inside, self._enter(stages, i + 1, after))
 
-    def _walk(self, stages: list[s.Stage], after: After) -> None:
-        """Writes out the steps of a block."""
+    def _walk(
+        self, stages: list[s.Stage], after: After, loop: dict[str, After]
+    ) -> Iterator[tuple[s.ActionDecl | s.Handler, After]]:
+        """The steps of a block, each with what follows it.  loop: where `break` and `continue` lead."""
         for i, x in enumerate(stages):
-
-            def follow(i: int = i) -> Next:
-                return self._enter(stages, i + 1, after)
-
+            again, follow = (partial(self._enter, stages, at, after) for at in (i, i + 1))
             match x:
                 case s.ActionDecl() | s.Handler():
-                    self._step(x, follow())
+                    yield x, follow
                 case s.StepIf():
                     for body in [*(body for _, body in x.arms), x.orelse or []]:
-                        self._walk(body, follow)
+                        yield from self._walk(body, follow, loop)
                 case s.StepWhile():
-                    self._walk(x.body, lambda i=i: self._enter(stages, i, after))  # type: ignore[misc]
+                    yield from self._walk(x.body, again, {"break": follow, "continue": again})
                 case s.StepEither():
                     for body in x.choices:
-                        self._walk(body, follow)
+                        yield from self._walk(body, follow, loop)
+                case s.StepJump():
+                    self.jumps[id(x)] = loop.get(x.word, follow)
+                    if not loop:
+                        self.report.error("E422", f"`{x.word}` outside a loop", x.span, "a `while` around it")
 
     # ── what is written ──
 
@@ -287,4 +326,4 @@ def _ident(x: s.ActionDecl | s.Handler) -> s.Ident:
     return x.name if isinstance(x, s.ActionDecl) else x.message
 
 
-__all__ = ["listed", "write_out"]
+__all__ = ["awaiting", "listed", "write_out"]

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+import spectrace
 from spectrace.checker.core import ir
 from spectrace.checker.core.bind import bind, expression
 from spectrace.checker.core.initial import initial_states
@@ -117,3 +118,19 @@ invariant I: forall enabled: N. sent M to enabled from enabled implies f(g(N))
 liveness L: forall enabled: bool. enabled leads_to enabled Tell
 """
     assert load_model(Source("t.spec", text)).temporal
+
+
+WAITING = (Path(__file__).parents[1] / "exports" / "features" / "waiting.spec").read_text()
+
+
+@pytest.mark.parametrize("instance", ["sets", "bags", "channels"])
+def test_a_cluster_sees_the_network_before_and_after_a_step(instance, tmp_path) -> None:
+    (path := tmp_path / "waiting.spec").write_text(WAITING)
+    assert spectrace.run(path, instance).exit == 0
+    path.write_text(WAITING + "invariant Deaf: not enabled Answer(_, 2)\n")
+    assert "Deaf" in str(spectrace.run(path, instance))
+
+
+def test_a_bound_of_steps_sees_what_was_sent_before() -> None:
+    text = "message M\nvar x: 0..2 = 0\naction A\n    send M\n    x += 1\ninstance i:\n    bound x' == x or not sent M\n"
+    assert spectrace.check(load_model(Source("t.spec", text))).distinct_states == 2

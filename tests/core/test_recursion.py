@@ -3,15 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 from itertools import islice
 from typing import Any
 
 import pytest
 
+import spectrace
 from spectrace.checker.core import types
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.depth import at_most
 from spectrace.checker.core.meaning import Fault, World, evaluate
+from spectrace.checker.core.rooms import PLENTY
 from spectrace.checker.core.values import Id
 from spectrace.checker.errors import BindError
 from spectrace.checker.language import load_model
@@ -101,14 +104,48 @@ def test_unfolded_calls_have_the_value_of_the_calls(name: str) -> None:
     assert ends
 
 
+LEDGER = """
+sort Node
+param most: int
+process Node
+    var log: seq[1..2] = []
+    var balance: int = 0
+    def upto(i: int): int = 0 if i <= 0 else log[i - 1] + upto(i - 1)
+    action Add(x: 1..2)
+        require len(log) < most
+        log += [x]
+        balance := upto(len(log))
+def total(s: seq[1..2]): int = 0 if s == [] else s[0] + total(s[1:])
+invariant Sum: forall n: Node. total(log[n]) == balance[n] and balance[n] == sum(log[n])
+invariant Small: forall n: Node. total(log[n]) < 12
+instance one: Node = 1, most = 20
+"""
+
+
+def test_calls_are_unfolded_as_deep_as_the_states_need(tmp_path) -> None:
+    (path := tmp_path / "ledger.spec").write_text(LEDGER)
+    for engine in ("native", "python"):
+        result = spectrace.check(path, engine=engine)
+        assert (result.property, len(result.trace)) == ("Small", 6)
+    assert "Small" in str(spectrace.run(path))
+
+
+def with_plenty(definition: str, x: int) -> Any:
+    model = load_model(Source("t.spec", f"var x: int = 0\n{definition}\ninvariant I: f(x) == 0\ninstance main:\n"))
+    instance = bind(replace(model, rooms=PLENTY))
+    return evaluate(instance.properties[0].expr.args[0], {}, World(instance, {"x": x}))
+
+
+def test_without_stored_states_calls_go_to_any_depth() -> None:
+    assert with_plenty("def f(n: int): int = 0 if n == 0 else n + f(n - 1)", 7000) == sum(range(7001))
+    with pytest.raises(Fault, match="without end"):
+        with_plenty("def f(n: int): int = g(-n)\ndef g(n: int): int = f(n)", 1)
+
+
 def test_what_would_be_too_long() -> None:
-    head = "protocol t\nvar x: 0..99 = 0\n"
-    for text, why in [
-        ("def f(n: int): int = f(n - 1) if n != 0 else 0\ninvariant I: f(x) == 0\n", "calls of `f` are nested too deeply"),
-        ("def f(n: 0..99): int = f(n - 1) + f(n - 2) if n > 1 else 0\ninvariant I: f(x) == 0\n", "too often"),
-    ]:
-        with pytest.raises(BindError, match=why):
-            bind(load_model(Source("t.spec", head + text + "instance main: slow\n")))
+    text = "var x: 0..99 = 0\ndef f(n: 0..99): int = f(n - 1) + f(n - 2) if n > 1 else 0\ninvariant I: f(x) == 0\ninstance i:\n"
+    with pytest.raises(BindError, match="too often"):
+        bind(replace(load_model(Source("t.spec", text)), rooms={"depth of f": 30}))
 
 
 def test_a_map_that_is_known() -> None:

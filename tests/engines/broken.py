@@ -23,7 +23,22 @@ from spectrace.checker.core.ir import Expr
 from spectrace.checker.core.meaning import Fault, State, World, evaluate, in_network, successors
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.subtyping import TypeMismatch
-from spectrace.checker.core.types import Bool, Enum, Infinite, Int, MapOf, Option, Record, Seq, Set, Sort, Tuple, Type, card
+from spectrace.checker.core.types import (
+    Bool,
+    Enum,
+    Infinite,
+    Int,
+    MapOf,
+    Option,
+    Record,
+    Seq,
+    Set,
+    Sort,
+    Tuple,
+    Type,
+    Union,
+    card,
+)
 from spectrace.checker.engines.python.explore import key
 from spectrace.checker.engines.smt.induction import FULL
 from spectrace.checker.engines.smt.unbounded import names, sequences
@@ -134,6 +149,8 @@ class Concrete:
                 return Opt(FALSE, None) if v is None else Opt(TRUE, self.value(e, v))
             case Record(_, fs):
                 return Parts(tuple(self.value(f, x) for (_, f), x in zip(fs, v.values, strict=True)), t.name)
+            case Union(vs):
+                return self.value(next(r for r in vs if r.name == v.name), v)
             case Tuple(es):
                 return Parts(tuple(self.value(e, x) for e, x in zip(es, v, strict=True)))
             case Set(e):
@@ -182,7 +199,7 @@ class Concrete:
     def possible(self, said: list[F]) -> bool:
         """Can this be, as far as the solver knows?"""
         formulas = [skolem(f.pos) for f in said]
-        return self.u._check([*formulas, *self.u.background(), *self.u.everywhere, *self.known], SECONDS, 0) != z3.unsat  # type: ignore[no-any-return]
+        return self.u._check([*formulas, *self.u.background(formulas), *self.u.everywhere, *self.known], SECONDS, 0) != z3.unsat  # type: ignore[no-any-return]
 
 
 def excluded(u: Unbounded, e: Event) -> str | None:

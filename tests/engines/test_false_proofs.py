@@ -4,15 +4,19 @@ every solver, and what is wrong there is no proof by any method."""
 from __future__ import annotations
 
 import random
+from contextlib import suppress
 from dataclasses import replace
 
 import pytest
 from broken import Event, events, excluded, instances
 from defects import ANY_SIZE, ONE_SIZE
 from open_specs import write
+from rich_specs import write_rich
 
+from spectrace.checker.api import explore
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
+from spectrace.checker.core.rooms import NO_ROOM, PLENTY
 from spectrace.checker.engines.python.explore import Explorer
 from spectrace.checker.engines.replay import Disagreement
 from spectrace.checker.engines.smt.bmc import check as bmc
@@ -20,11 +24,12 @@ from spectrace.checker.engines.smt.induction import FULL
 from spectrace.checker.engines.smt.terms import TooLarge
 from spectrace.checker.engines.smt.unbounded.induction import encode
 from spectrace.checker.engines.smt.unbounded.shapes import Refused
-from spectrace.checker.errors import SpecErrors
+from spectrace.checker.errors import BindError, SpecErrors, Unable
 from spectrace.checker.language import load_model
 from spectrace.checker.proving.induction import Attempt, Settings
 from spectrace.checker.source import Source
 from spectrace.checker.verdict import Limits, Result, Verdict
+from spectrace.checker.widening import unlimited
 
 MOST = 3  # events of an instance
 STATES = 60  # of an instance in which something wrong is looked for
@@ -38,7 +43,7 @@ def model_of(text: str) -> Model | None:
         return None
 
 
-def false_claim(seed: int) -> str | None:
+def false_claim(seed: int, write=write) -> str | None:
     """What an encoding without sizes excludes, though it happens at small ones; None: nothing that was looked at."""
     spec, rng = write(seed, counted=False), random.Random(seed)
     if (model := model_of(spec.text)) is None:
@@ -47,7 +52,7 @@ def false_claim(seed: int) -> str | None:
         encoded = encode(model, next(iter(model.instances.values())), {})
     except Refused:
         return None
-    for instance in instances(model, [*spec.sorts, *spec.numbers], rng, 3):
+    for instance in instances(replace(model, rooms=PLENTY), [*spec.sorts, *spec.numbers], rng, 3):
         for e in some(list(events(instance)), rng):
             if (what := excluded(encoded, e)) is not None:
                 return f"{what} at {instance.sizes}, from {e.before} to {e.after}\n\n{spec.text}"
@@ -60,7 +65,7 @@ def some(happened: list[Event], rng: random.Random) -> list[Event]:
     return [*rng.sample(happened, min(1, len(happened))), *rng.sample(last, min(MOST - 1, len(last)))]
 
 
-def wrong(seed: int) -> tuple[Instance, Result] | None:
+def wrong(seed: int, write) -> tuple[Instance, Result] | None:
     """An instance of a random spec in which the definition finds something wrong, other than a full network."""
     spec, rng = write(seed), random.Random(seed)
     if (model := model_of(spec.text)) is None:
@@ -68,7 +73,7 @@ def wrong(seed: int) -> tuple[Instance, Result] | None:
     for _ in range(len(model.properties)):
         for instance in instances(model, [*spec.sorts, *spec.numbers], rng, 3):
             result = Explorer(instance, Limits(max_states=STATES), deadlock=False).run()
-            if result.trace is not None and not result.message.endswith(FULL):
+            if result.trace is not None and not result.message.endswith(FULL) and NO_ROOM not in result.message:
                 break
         else:
             return None
@@ -78,9 +83,9 @@ def wrong(seed: int) -> tuple[Instance, Result] | None:
     return None
 
 
-def false_proof(seed: int) -> str | None:
+def false_proof(seed: int, write=write) -> str | None:
     """A method that proves what is wrong, or finds something else."""
-    found = wrong(seed)
+    found = wrong(seed, write)
     if found is None:
         return None
     instance, result = found
@@ -97,6 +102,22 @@ def false_proof(seed: int) -> str | None:
                 return f"induction: holds, not {said}"
     except TooLarge:
         return None
+    return None
+
+
+def other_states(seed: int, write) -> str | None:
+    """How the native search, which makes room and unfolds calls, differs from the definition, which does neither."""
+    if (model := model_of(write(seed).text)) is None:
+        return None
+    for instance in instances(model, [], random.Random(seed), 1):
+        limits = Limits(max_depth=3)
+        expected = Explorer(unlimited(instance), replace(limits, max_states=300), deadlock=False).run()
+        if expected.stopped_by == "states" or "without end" in expected.message:
+            return None
+        with suppress(Unable, BindError):
+            found = explore(instance, limits, deadlock=False, symmetry=False)
+            ours, theirs = (("step", len(r.trace)) if r.trace is not None else r.distinct_states for r in (found, expected))
+            return None if ours == theirs else f"{ours}, not {theirs}\n\n{model.source.text}"
     return None
 
 
@@ -127,3 +148,9 @@ def test_each_mistake_in_an_encoding_is_found(monkeypatch: pytest.MonkeyPatch, w
 def test_many_false_specs(chunk: int) -> None:
     seeds = range(80 * chunk + 100, 80 * chunk + 180)
     assert [x for seed in seeds for x in (false_claim(seed), false_proof(seed)) if x] == []
+
+
+@pytest.mark.parametrize("look", [false_claim, false_proof, other_states])
+@pytest.mark.parametrize("seeds", [range(3), pytest.param(range(3, 80), marks=pytest.mark.slow)], ids=["few", "many"])
+def test_specs_with_the_whole_language(look, seeds) -> None:
+    assert [x for seed in seeds if (x := look(seed, write_rich))] == []

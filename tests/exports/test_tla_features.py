@@ -74,10 +74,11 @@ def test_every_feature_is_exported() -> None:
         assert module and configuration
 
 
-def test_features_go_together() -> None:
-    model = load_model(Source("together", TEXTS["together"]))
-    native, slow = (spectrace.check(model, engine=engine) for engine in ("native", "python"))
-    assert native.verdict == slow.verdict == "holds" and native.distinct_states == slow.distinct_states > 100
+@pytest.mark.parametrize("name", ["together", "waiting"])
+def test_features_go_together(name: str) -> None:
+    model = load_model(Source(name, TEXTS[name]))
+    native, slow = (spectrace.check(model, engine=engine, symmetry=False) for engine in ("native", "python"))
+    assert native.verdict == slow.verdict == "holds" and native.distinct_states == slow.distinct_states > 30
 
 
 @pytest.mark.slow

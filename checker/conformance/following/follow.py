@@ -27,7 +27,7 @@ from spectrace.checker.core.meaning import Fault, State
 from spectrace.checker.core.model import Property
 from spectrace.checker.core.records import Same
 from spectrace.checker.core.types import MapOf, Seq
-from spectrace.checker.core.values import Map, Rec, Value
+from spectrace.checker.core.values import Bag, Map, Rec, Value
 from spectrace.checker.engines.python.compiled import Compiled, Disabled, Predicate, Step, chosen
 from spectrace.checker.engines.python.module import TooLarge
 
@@ -35,9 +35,11 @@ EVERY = 200  # the first EVERY relevant steps are all checked, of the next EVERY
 
 
 class MessageLog:
-    """Messages that were sent, indexed by any of their fields: `values in log.seen(name, positions)`."""
+    """Messages that were sent, indexed by any of their fields: `values in log.seen(name, positions)`.  `after`: for step
+    properties, the log after the step."""
 
     def __init__(self) -> None:
+        self.after: MessageLog | None = None
         self.all: Counter[Rec] = Counter()
         self.total = 0
         self.found: dict[tuple[str, tuple[int, ...]], Counter[Any]] = {}
@@ -119,6 +121,12 @@ class Follower:
         self.state: State = self._shared(next(initial_states(instance)), self.sequences)
         self.log = MessageLog()
         self.logged = {name for p in self.compiled.predicates for name in p.asks}  # messages that a property asks about
+        read = [m for m in instance.messages.values() if any(p.depends({m.var}) for p in self.compiled.predicates)]
+        self.networks = {m.name: m.var for m in read}  # kept in the state, as `enabled` of a handler reads them there
+        self.logged |= self.networks.keys()
+        self.earlier = MessageLog()  # the log before the last step, of the messages that step properties ask about
+        self.lagging = {name for p in self.compiled.predicates if p.property.kind == "step" for name in p.asks}
+        self.changes: tuple[tuple[Rec, int], ...] = ()  # from `earlier` to `log`
         self.counts = IN_FLIGHT in instance.vars
         if self.counts:
             self.logged = set(instance.messages)
@@ -145,6 +153,7 @@ class Follower:
         other = copy(self)
         other.log, other.relevant_steps, other.started = self.log.copy(), self.relevant_steps.copy(), set(self.started)
         other.open, other.witnesses, other.discarded = list(self.open), dict(self.witnesses), self.discarded.copy()
+        other.earlier = self.earlier.copy()
         return other
 
     def own(self, process: str, me: Value) -> State:
@@ -182,17 +191,28 @@ class Follower:
             raise NotEnabled(self.compiled.place(result))
         state, sent = result
         self.state = self._shared(state, step.writes & self.sequences)
+        for m, n in self.changes:
+            self.earlier.add(m, n)
+        self.changes = ()
         if received is not None and self.instance.network != "set" and received.name in self.logged:
-            self.log.add(received, -1)
+            self._count(received, -1)
         for m in sent:
             if m.name in self.logged and (self.instance.network != "set" or m not in self.log.all):
-                self.log.add(m)
+                self._count(m, 1)
         if self.discarded:
             for m in self.discarded.after(self.state, step.writes, [m for m in sent if m in self.log.all]):
-                self.log.add(m, -1)
+                self._count(m, -1)
         if self.counts:
             self.state = {**self.state, IN_FLIGHT: self.log.total}
         return list(sent)
+
+    def _count(self, m: Rec, n: int) -> None:
+        """A message enters the network (1), or leaves it (-1)."""
+        self.log.add(m, n)
+        if m.name in self.lagging:
+            self.changes += ((m, n),)
+        if var := self.networks.get(m.name):
+            self.state = {**self.state, var: _changed(self.state[var], m, n)}
 
     def start(self, who: Value, me: Value, own: State) -> Finding | None:
         """A process has started with these initial values."""
@@ -224,7 +244,9 @@ class Follower:
     def check(self, before: State, step: Step, sent: Iterable[Rec], received: Rec | None) -> Finding | None:
         """Checks the properties after a step."""
         self.taken += 1
-        return self._check(before, {*step.writes, *(m.name for m in sent), *([received.name] if received else []), IN_FLIGHT})
+        messages = {*(m.name for m in sent), *([received.name] if received else []), *self.networks.values(), IN_FLIGHT}
+        self.earlier.after = self.log
+        return self._check(before, {*step.writes, *messages})
 
     def _check(self, before: State, written: set[str] | None) -> Finding | None:
         try:
@@ -232,7 +254,7 @@ class Follower:
                 if self._is_due(p, written) and not p.holds(self.state, self.state, self.log):
                     return Finding("invariant", p.property.name)
             for q in self.steps_kept if written is not None else ():
-                if not q.holds(before, self.state, self.log):
+                if not q.holds(before, self.state, self.earlier):
                     return Finding("step", q.property.name)
             breach = self.cheap_properties.breach(None if written is None else before, self.state)
             if breach:
@@ -260,6 +282,18 @@ class Follower:
             if self._is_due(q, written) and q.holds(self.state, self.state, self.log):
                 self.witnesses[q.property.name] = self.taken
         self.open = [q for q in self.open if q.property.name not in self.witnesses]
+
+
+def _changed(network: Value, m: Rec, n: int) -> Value:
+    """A network with one more message (1), or without the first copy of it (-1)."""
+    if isinstance(network, frozenset):
+        return network | {m} if n > 0 else network - {m}
+    if isinstance(network, Bag):
+        return network.add(m, n) if network[m] + n >= 0 else network
+    *_, to, sender = m.values
+    queue = network[sender][to]
+    at = queue.index(m) if m in queue else len(queue)
+    return network.set(sender, network[sender].set(to, (*queue, m) if n > 0 else (*queue[:at], *queue[at + 1 :])))
 
 
 @lru_cache(maxsize=4)

@@ -25,8 +25,8 @@ def _index(args: Args, _: Any) -> types.Type:
     raise TypeMismatch(f"a map or sequence, not {types.show(args[0])}", 0)
 
 
-def _at(_: Apply, c: Any, i: Any) -> Any:
-    if isinstance(c, Map):
+def _at(n: Apply, c: Any, i: Any) -> Any:
+    if isinstance(n.args[0].type, types.MapOf):
         return c[i]
     if not 0 <= i < len(c):
         raise Undefined(f"index {i} of a sequence of length {len(c)}")

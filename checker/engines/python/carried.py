@@ -27,7 +27,7 @@ def fields_of(name: str, e: ir.Expr, wanted: bool) -> frozenset[Field] | None:
         match e:
             case ir.Const(value=bool(v)):
                 return frozenset() if v != wanted else None
-            case ir.Sent() if wanted:
+            case ir.Sent(primed=False) if wanted:
                 args = [a.value if isinstance(a, ir.Fit) else a for a in e.args]
                 at = [i for i, a in enumerate(args) if isinstance(a, ir.Local) and a.name in same]
                 known = tuple(

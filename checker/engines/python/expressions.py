@@ -226,9 +226,9 @@ class Expressions(Loops):
         given = [t for t in texts if t is not None]
         if self.log:
             at = tuple(i for i, t in enumerate(texts) if t is not None)
-            seen = self._asked(f"LOG.seen({m.name!r}, {at!r})")
+            seen = self._asked(f"LOG{'.after' * e.primed}.seen({m.name!r}, {at!r})")
             return f"(({', '.join(given)}{',' if given else ''}) in {seen})"
-        content = self.var(m.var)
+        content = self.var(m.var, e.primed)
         if self.instance.network != "fifo" and len(given) == len(texts):
             return f"(Rec({m.name!r}, {self._op_seq(e, *given)}) in {content})"  # type: ignore[arg-type]
         tests = [f"{x}.values[{i}] == {t}" for x in ("m",) for i, t in enumerate(texts) if t is not None]

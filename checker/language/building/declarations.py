@@ -111,6 +111,12 @@ class Declarations(Children):
     def step_either(self, c: list[Any]) -> s.StepEither:
         return s.StepEither(span_of(c[0]), nodes(c), [span_of(x) for x in c if isinstance(x, Token) and x == "or"])
 
+    def step_await(self, c: list[Any]) -> s.StepAwait:
+        return s.StepAwait(head(c), c[1])
+
+    def step_jump(self, c: list[Any]) -> s.StepJump:
+        return s.StepJump(span_of(c[0]), str(c[0]))
+
     def process(self, c: list[Any]) -> s.Decl:
         single = c[0] == "single"
         return s.ProcessDecl(over(c[: 2 + single]), self.ident(c[1 + single]), single, nodes(c))

@@ -203,7 +203,19 @@ class StepEither(Node):
     ors: list[Span] = field(compare=False, repr=False, default_factory=list)
 
 
-Stage: TypeAlias = "ActionDecl | Handler | Pass | StepIf | StepWhile | StepEither"
+@dataclass(slots=True)
+class StepAwait(Node):
+    cond: Expr
+
+
+@dataclass(slots=True)
+class StepJump(Node):
+    """`break` or `continue`"""
+
+    word: str
+
+
+Stage: TypeAlias = "ActionDecl | Handler | Pass | StepIf | StepWhile | StepEither | StepAwait | StepJump"
 
 
 @dataclass(slots=True)

@@ -97,7 +97,7 @@ class AnySize:
         asserted[-1:] = [deepen(f, constants(asserted)) for f in asserted[-1:]]
         names = {z3.Bool(f"given {i}"): c for i, c in enumerate(given)}
         extra = [z3.Implies(n, skolem(self._here(c).pos)) for n, c in names.items()]
-        return [*asserted, *extra, *self.encoded.local(asserted), *self.encoded.background()], names
+        return [*asserted, *extra, *self.encoded.local(asserted), *self.encoded.background([*asserted, *extra])], names
 
     def _case(self, case: list[F], given: list[Clause]) -> frozenset[Clause] | None:
         """The clauses with which the formulas are unsatisfiable; None if there are none."""

@@ -19,4 +19,4 @@ single process Other
 def can_go(n: Node) = enabled(Go(n, _))
 invariant A: enabled(Up(3, 4)) or enabled(Gone) or enabled(x + 1)  #!
 invariant B: enabled(Go(_, 1)) and enabled(M(_, _)) and enabled(M(_))  #!
-step C: enabled(Up)' or enabled(Up(1))  #!
+step C: enabled(Up)' or enabled(Up(1))

@@ -11,6 +11,6 @@ action A
     x := 1
     send M
 step Good: more() implies more()' and (x + 1)' > 0
-step Asks: asked()'  #!
+step Asks: asked()'
 step Twice: (x' + 1)' > 0  #!
 step Constant: 3' == 3  #!

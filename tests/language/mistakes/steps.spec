@@ -36,3 +36,7 @@ process Node
 steps wrong
     require g == 1  #!
 invariant I: mine[g] == Go and endless == Nowhere  #!
+steps jumping
+    action Jump
+        pass
+    break  #!

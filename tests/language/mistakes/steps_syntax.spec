@@ -6,7 +6,7 @@ steps colon:  #!
     action A
         x := 1
 steps words
-    await x == 3  #!
+    wait x == 3  #!
     loop  #!
         action B
             x := 0

@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-from typing import Any
+from dataclasses import dataclass, replace
+from typing import Any, Self
 
 import z3
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.model import Def
 from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.recursion import recursive
-from spectrace.checker.engines.smt.unbounded import names, sequences
+from spectrace.checker.engines.smt.unbounded import arranging, names, sequences
+from spectrace.checker.engines.smt.unbounded.enabling import enabled
 from spectrace.checker.engines.smt.unbounded.formula import (
     FALSE,
     TRUE,
@@ -27,6 +27,7 @@ from spectrace.checker.engines.smt.unbounded.formula import (
     unknown,
 )
 from spectrace.checker.engines.smt.unbounded.operators import Operators
+from spectrace.checker.engines.smt.unbounded.recursion import called
 from spectrace.checker.engines.smt.unbounded.shapes import (
     Cut,
     Lit,
@@ -52,12 +53,16 @@ class Evaluator(Operators):
 
     state: dict[str, Value]
     net: Net
-    after: dict[str, Value] | None = None
+    after: tuple[dict[str, Value], Net] | None = None
+
+    def when(self, e: ir.Expr) -> Self:
+        """The state in which an expression is evaluated: for a primed one that after the step."""
+        return replace(self, state=self.after[0], net=self.after[1]) if self.after and getattr(e, "primed", False) else self
 
     def value(self, e: ir.Expr, env: Env) -> Value:
         """The value of an expression.  Raises Refused."""
         try:
-            return self._value(e, env)
+            return self.when(e)._value(e, env)
         except Refused as why:
             why.node = why.node or (e if e.span else None)
             raise
@@ -76,9 +81,7 @@ class Evaluator(Operators):
             case ir.Local():
                 return env[e.name]
             case ir.Read():
-                states = self.after if e.primed else self.state
-                assert states is not None
-                return states[e.var]
+                return self.state[e.var]
             case ir.If():
                 c = self.formula(e.cond, env)
                 if is_true(c):
@@ -109,7 +112,7 @@ class Evaluator(Operators):
             case ir.Size():
                 raise Refused(f"len({e.sort}): sizes are not known here", COUNTING, e)
             case ir.Enabled():
-                raise Refused(f"`enabled {e.action}`", "say the guard in a `def`, for the action and the property")
+                return self.value(enabled(self.w.model, self.w.stopping, e), env)
             case ir.InFlight():
                 raise Refused("in_flight: how many messages there are is not known here", "ask for single ones: `sent M(…)`")
         raise Refused(f"`{type(e).__name__.lower()}` has no encoding for any size")
@@ -145,16 +148,11 @@ class Evaluator(Operators):
     def _call(self, e: ir.Call, env: Env) -> Value:
         if e.name in self.w.model.quorums:
             raise Refused(f"the family {e.name} as a value", f"quantify over it: `exists q: {e.name}. …`")
-        d = self.definition(e)
-        args = {n: self.fit(t, self.value(a, env)) for a, (n, t) in zip(e.args, d.params, strict=True)}
-        return self.value(d.body, args)
+        d, args = self.w.model.defs[e.name], self.arguments(e, env)
+        return called(self, d, [*args.values()])[1] if e.name in recursive(self.w.model.defs) else self.value(d.body, args)
 
-    def definition(self, e: ir.Call) -> Def:
-        """What is called.  Refuses what could only be unfolded for one size."""
-        if e.name in recursive(self.w.model.defs):
-            hint = "keep the result in a ghost, and say in a lemma what it is"
-            raise Refused(f"`{ir.base_name(e.name)}`, which calls itself", hint, e)
-        return self.w.model.defs[e.name]
+    def arguments(self, e: ir.Call, env: Env) -> Env:
+        return {n: self.fit(t, self.value(a, env)) for a, (n, t) in zip(e.args, self.w.model.defs[e.name].params, strict=True)}
 
     def _quantified(self, e: ir.Quant | ir.Fold | ir.SetOf, env: Env, body: Any, kind: str | None = None) -> F:
         """`body` for all or some elements of the domain."""
@@ -216,7 +214,7 @@ class Evaluator(Operators):
 
             return Members(of, gathered)
         if e.kind == "concat":
-            raise Refused("a sequence that is made of others", "say it of single elements, or of positions")
+            return self._listed(e, env)
         if e.kind == "sum" or not isinstance(e.type, types.Int):
             raise Refused(f"a {e.kind} over a set", COUNTING if e.kind == "sum" else "")
         sort = self.w.sort(e.type)
@@ -234,6 +232,31 @@ class Evaluator(Operators):
             return said
 
         return Cut(sort, cut(self.w.ge), cut(self.w.gt))
+
+    def _listed(self, e: ir.Fold, env: Env) -> Sequence:
+        """[item for i in a range if a condition]"""
+        if not (isinstance(e.body, ir.Apply) and e.body.op == "seq"):
+            raise Refused("a sequence with several `for`", "say it of single elements, or of positions")
+        (item,), (first, length), w = e.body.args, self._range(e.domain, env), self.w
+
+        def at(i: Any) -> Env:
+            return {**env, e.name: Term(i) if isinstance(first, Lit) and first.n == 0 else w.plus(first, Term(i), 1)}
+
+        if isinstance(length, Lit) and length.n == 0:
+            return Sequence(item.type, length, None)
+        whole = Sequence(item.type, length, lambda i: w.settle(self.value(item, at(i)), sequences.POSITION))
+        return arranging.filtered(w, whole, lambda i: self.formula(e.where, at(i)))
+
+    def _range(self, d: ir.Expr, env: Env) -> tuple[Value, Value]:
+        """The first of a range of numbers, and how many they are."""
+        assert isinstance(d, ir.Apply)
+        if not self.w.numbers:
+            raise NeedsNumbers
+        args = [self.value(a, env) for a in d.args] or [Lit(n) if type(n) is int else Term(n) for n in self.w.bounds(d.attr)]
+        if d.op == "indices":
+            return Lit(0), args[0].length
+        n = self.w.plus(self.w.plus(args[1], args[0], -1), Lit(int(d.op != "range")), 1)
+        return args[0], self.w.merge(self.w.less(sequences.NUMBER, n, Lit(0)), Lit(0), n)
 
     def _sent(self, e: ir.Sent, env: Env) -> F:
         fields = self.w.relations.fields(e.message)

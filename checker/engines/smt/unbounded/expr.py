@@ -7,7 +7,9 @@ from __future__ import annotations
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.operators import TABLE
+from spectrace.checker.core.recursion import recursive
 from spectrace.checker.engines.smt.unbounded import sequences
+from spectrace.checker.engines.smt.unbounded.enabling import enabled
 from spectrace.checker.engines.smt.unbounded.evaluate import Env, Evaluator
 from spectrace.checker.engines.smt.unbounded.formula import (
     TRUE,
@@ -16,9 +18,9 @@ from spectrace.checker.engines.smt.unbounded.formula import (
     both,
     choose,
     implies,
-    is_true,
     negation,
 )
+from spectrace.checker.engines.smt.unbounded.recursion import called
 from spectrace.checker.engines.smt.unbounded.shapes import (
     Lit,
     Opt,
@@ -44,7 +46,9 @@ class Expressions(Evaluator):
                 inner = {**env, e.name: self.value(e.value, env)}
                 return both(self.defined(e.value, env), self.defined(e.body, inner))
             case ir.Call():
-                return self._defined_call(e, env)
+                return self.when(e)._defined_call(e, env)
+            case ir.Enabled():
+                return self.when(e).defined(enabled(self.w.model, self.w.stopping, e), env)
             case ir.Fit():
                 return both(self.defined(e.value, env), self._fits(e, env))
             case ir.Quant():
@@ -66,14 +70,10 @@ class Expressions(Evaluator):
         return TRUE if isinstance(e, ir.Call) and e.name in self.w.model.quorums else self.defined(e, env)
 
     def _defined_call(self, e: ir.Call, env: Env) -> F:
-        d = self.definition(e)
-        fine = (both(self.defined(a, env), self.given(t, a, env)) for a, (_, t) in zip(e.args, d.params, strict=True))
-        args = all_of(fine)
-        if not e.args and is_true(args):
-            return self.defined(d.body, {})
-        return both(
-            args, self.defined(d.body, {n: self.fit(t, self.value(a, env)) for a, (n, t) in zip(e.args, d.params, strict=True)})
-        )
+        d, args = self.w.model.defs[e.name], self.arguments(e, env)
+        fine = all_of(both(self.defined(a, env), self.given(t, a, env)) for a, (_, t) in zip(e.args, d.params, strict=True))
+        again = e.name in recursive(self.w.model.defs)
+        return both(fine, called(self, d, [*args.values()])[0] if again else self.defined(d.body, args))
 
     def _fits(self, e: ir.Fit, env: Env) -> F:
         return self.given(e.type, e.value, env)

@@ -7,7 +7,7 @@ equivalent.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from itertools import count, product
 from math import prod
@@ -197,9 +197,8 @@ def alternates(f: Any, asserted: bool = True) -> bool:
     return kind in JUNCTORS and any(alternates(c, asserted) for c in f.children())
 
 
-def constants(fs: Iterable[Any]) -> dict[str, list[Any]]:
-    """The constants of uninterpreted sorts in formulas, by sort."""
-    found: dict[str, list[Any]] = {}
+def _applied(fs: Iterable[Any]) -> Iterator[tuple[Any, int]]:
+    """The terms in formulas, each once, with the number of their arguments."""
     seen: set[int] = set()
     c, kept = CONTEXT.ref(), list(fs)  # the formulas keep their parts alive
     todo = [f.ast for f in kept]
@@ -211,8 +210,21 @@ def constants(fs: Iterable[Any]) -> dict[str, list[Any]]:
         if (kind := z3.Z3_get_ast_kind(c, ast)) == z3.Z3_QUANTIFIER_AST:
             todo.append(z3.Z3_get_quantifier_body(c, ast))
         elif kind == z3.Z3_APP_AST:
-            if n := z3.Z3_get_app_num_args(c, ast):
-                todo += [z3.Z3_get_app_arg(c, ast, i) for i in range(n)]
-            elif _kind(e := z3.ExprRef(ast, CONTEXT)) == z3.Z3_OP_UNINTERPRETED and e.sort_kind() == z3.Z3_UNINTERPRETED_SORT:
-                found.setdefault(e.sort().name(), []).append(e)
+            n = z3.Z3_get_app_num_args(c, ast)
+            todo += [z3.Z3_get_app_arg(c, ast, i) for i in range(n)]
+            yield ast, n
+
+
+def applications(fs: Iterable[Any], functions: bool = True) -> list[Any]:
+    """The uninterpreted constants in formulas, and the applications of uninterpreted `functions`."""
+    terms = (z3.ExprRef(ast, CONTEXT) for ast, n in _applied(fs) if functions or not n)
+    return [e for e in terms if _kind(e) == z3.Z3_OP_UNINTERPRETED]
+
+
+def constants(fs: Iterable[Any]) -> dict[str, list[Any]]:
+    """The constants of uninterpreted sorts in formulas, by sort."""
+    found: dict[str, list[Any]] = {}
+    for e in applications(fs, functions=False):
+        if e.sort_kind() == z3.Z3_UNINTERPRETED_SORT:
+            found.setdefault(e.sort().name(), []).append(e)
     return {s: sorted(cs, key=lambda e: e.decl().name()) for s, cs in found.items()}

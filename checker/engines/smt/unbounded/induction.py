@@ -9,7 +9,7 @@ left out.
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
@@ -72,6 +72,7 @@ class Unbounded:
         self.state = self._located()
         self.net = of(self.w.relations)
         self.steps = steps(self.model, self.decl)
+        self.w.stopping = frozenset(s.process for s in self.steps if s.kind == "stop")
 
         def named(kind: str) -> tuple[str, ...]:
             return tuple(x.name for x in self.model.properties if x.kind == kind)
@@ -221,7 +222,7 @@ class Unbounded:
         found = self._then.get((name, id(way)))
         if found is None:
             prop = self.props[name]
-            step = Expressions(self.w, self.state, self.net, way.state)
+            step = Expressions(self.w, self.state, self.net, (way.state, way.net))
             after = step if prop.kind == "step" else Expressions(self.w, way.state, way.net)
             found = self._then[name, id(way)] = self._good(prop, after)
         return found
@@ -253,7 +254,7 @@ class Unbounded:
         """The formulas of the first attempt: with Skolem constants, and totality only at these."""
         asserted = [skolem(f.pos) for f in case]
         asserted[-1:] = [deepen(f, constants(asserted)) for f in asserted[-1:]]
-        return [*asserted, *self.local(asserted), *self.background()]
+        return [*asserted, *self.local(asserted), *self.background(asserted)]
 
     def _decide(self, case: list[F], needed: tuple[str, ...] | None, timeout: float | None, kind: str) -> str:
         """The answer to one case, by several encodings and random seeds."""
@@ -335,9 +336,10 @@ class Unbounded:
         enum = next((list(ms.values()) for s, ms in self.w.enums.values() if s == sort), None)
         return enum if enum is not None else found.get(sort.name(), [])
 
-    def background(self) -> list[Any]:
-        """The axioms that hold in every state."""
+    def background(self, asserted: Iterable[Any] = ()) -> list[Any]:
+        """The axioms that hold in every state, and those of the functions in what is asserted."""
         return [
+            *self.w.definitions.axioms([*asserted, *self.assumed, *self.still]),
             *self.w.orders(),
             *self.w.quorum_axioms(),
             *self.symbols.axioms,

@@ -12,6 +12,7 @@ from typing import Any
 from spectrace.checker.core import ir
 from spectrace.checker.core.traversal import reads, statements
 from spectrace.checker.core.types import MapOf, Set, Type
+from spectrace.checker.core.uses import used
 from spectrace.checker.engines.smt.unbounded.expr import Env
 from spectrace.checker.engines.smt.unbounded.formula import (
     F,
@@ -21,7 +22,6 @@ from spectrace.checker.engines.smt.unbounded.formula import (
     implies,
     negation,
 )
-from spectrace.checker.engines.smt.unbounded.removal import parts
 from spectrace.checker.engines.smt.unbounded.shapes import Members, Refused, Table, Value
 from spectrace.checker.engines.smt.unbounded.state import Pattern, empty
 from spectrace.checker.engines.smt.unbounded.ways import Way
@@ -56,7 +56,7 @@ class Loops(Writer):
     def _commute(self, s: ir.ForAll) -> None:
         """Refuses bodies in which one element could see what another sends."""
         sent = {b.message for b in statements(s.body) if isinstance(b, ir.Send)}
-        for x in parts(self.model, s):
+        for x in used(self.model, s):
             if isinstance(x, ir.Sent) and x.message in sent:
                 raise Refused("a `for` that asks for what it sends", "ask before the `for`, and name the answer with `let`", x)
 

@@ -67,6 +67,10 @@ def sequence(n: int) -> str:
     return f"sequence {n}"
 
 
+def definition(n: int) -> str:
+    return f"definition {n} "
+
+
 def shown(name: str) -> str:
     """The name of a sort in messages."""
     return name.removeprefix(SORT).removeprefix(ORDERED)

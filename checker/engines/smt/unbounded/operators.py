@@ -7,7 +7,7 @@ from typing import Any
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.subtyping import join, variants
-from spectrace.checker.engines.smt.unbounded import sequences
+from spectrace.checker.engines.smt.unbounded import arranging, sequences
 from spectrace.checker.engines.smt.unbounded.arithmetic import remainder
 from spectrace.checker.engines.smt.unbounded.formula import (
     F,
@@ -188,6 +188,11 @@ class Operators:
 
     def _op_slice(self, e: ir.Apply, s: Sequence, a: Value, b: Value) -> Value:
         return sequences.part(self.w, e.type.elem, s, a, b)  # type: ignore[attr-defined]
+
+    def _op_sorted(self, _: ir.Apply, c: Sequence | Members) -> Value:
+        if not self.w.numbers:
+            raise NeedsNumbers
+        return arranging.sorted_items(self.w, c) if isinstance(c, Sequence) else arranging.sorted_numbers(self.w, c)
 
     def _op_elems(self, e: ir.Apply, s: Sequence) -> Value:
         return Members(e.type.elem, lambda x: sequences.has(self.w, s, x))  # type: ignore[attr-defined]

@@ -10,9 +10,10 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from spectrace.checker.core.ir import Assign, Call, Expr, Node, Read, Send, Sent, Stmt
+from spectrace.checker.core.ir import Assign, Read, Send, Sent
 from spectrace.checker.core.model import Action, Model
 from spectrace.checker.core.traversal import statements
+from spectrace.checker.core.uses import used
 from spectrace.checker.engines.smt.unbounded.expr import Expressions, Theory
 from spectrace.checker.engines.smt.unbounded.formula import F, all_of, any_of, both, implies, negation, some, unknown
 from spectrace.checker.engines.smt.unbounded.shapes import Refused, Value
@@ -82,7 +83,7 @@ class Discarded:
         }
         for a in self.handlers.values():
             assert a.receive and a.receive.discard
-            if any(isinstance(x, Sent) for x in parts(self.model, a.receive.discard)):
+            if any(isinstance(x, Sent) for x in used(self.model, a.receive.discard)):
                 raise Refused("`discard` that depends on what was sent", "say it with a variable of the process", a)
 
     def useless(self, here: Expressions, step: Step) -> Iterator[Useless]:
@@ -103,18 +104,7 @@ class Discarded:
 
     def _reads(self, a: Action) -> set[str]:
         assert a.receive and a.receive.discard
-        return {x.var for x in parts(self.model, a.receive.discard) if isinstance(x, Read)}
-
-
-def parts(model: Model, e: Node, seen: frozenset[str] = frozenset()) -> Iterator[Node]:
-    """An expression or statement, everything in it, and the definitions that it uses."""
-    yield e
-    for value in vars(e).values():
-        for x in value if isinstance(value, tuple) else (value,):
-            if isinstance(x, Expr | Stmt):
-                yield from parts(model, x, seen)
-    if isinstance(e, Call) and e.name in model.defs and e.name not in seen:
-        yield from parts(model, model.defs[e.name].body, seen | {e.name})
+        return {x.var for x in used(self.model, a.receive.discard) if isinstance(x, Read)}
 
 
 class Useless(Kind):

@@ -14,6 +14,7 @@ from spectrace.checker.core.subtyping import variants
 from spectrace.checker.engines.smt.unbounded import names, sequences
 from spectrace.checker.engines.smt.unbounded.arithmetic import LINEAR
 from spectrace.checker.engines.smt.unbounded.claims import meetings, never_empty
+from spectrace.checker.engines.smt.unbounded.definitions import Definitions
 from spectrace.checker.engines.smt.unbounded.formula import (
     FALSE,
     TRUE,
@@ -51,6 +52,8 @@ class Theory(World):
         super().__init__(numbers)
         self.model, self.params = model, params
         self.relations = Relations(self, model.messages)
+        self.definitions = Definitions()
+        self.stopping: frozenset[str | None] = frozenset()  # the processes that may stop
         self.quorums: set[str] = set()
         self._never_empty: dict[str, bool] = {}
         self._sequences: dict[types.Type, tuple[Any, Any, Symbols]] = {}

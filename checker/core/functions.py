@@ -1,0 +1,64 @@
+"""Recursive definitions that are called, not unfolded: for those who take steps in Python and store no states.
+
+In an expression such a definition is a constant map, whose values are computed when they are looked up.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from spectrace.checker.core import ir
+from spectrace.checker.core.meaning import Fault, World, evaluate
+from spectrace.checker.core.operators import TABLE
+from spectrace.checker.core.values import Map, Value
+
+MAX_NESTED = 100_000  # calls; more are taken to have no end
+
+Arguments = tuple[Value, ...]
+
+
+class Pending(Exception):
+    """The result of a call is needed first.  args: the name of the definition, and its arguments."""
+
+
+class Results(dict[Arguments, Value]):
+    """The calls of one definition that have ended."""
+
+    def __init__(self, name: str) -> None:
+        self.name = name
+
+    def __missing__(self, args: Arguments) -> Value:
+        raise Pending(self.name, args)
+
+
+@dataclass(frozen=True, eq=False)
+class Function:
+    """A key is the arguments of the definition `name`, followed by the values of the variables in `reads`.  Of those in `own` it
+    has only the cell of `self`.  bodies: parameters and body of each definition; there, a local of its name is its Results."""
+
+    name: str
+    bodies: dict[str, tuple[tuple[str, ...], ir.Expr]]
+    reads: tuple[str, ...]
+    own: frozenset[str]
+
+    def __getitem__(self, key: Arguments) -> Value:
+        """Raises Fault.  The calls wait in a list, as Python's stack is too small for a long sequence."""
+        params = self.bodies[self.name][0]
+        first, cells = key[: len(params)], zip(self.reads, key[len(params) :], strict=True)
+        world = World(None, {v: Map([(first[params.index("self")], x)]) if v in self.own else x for v, x in cells})
+        results = {name: Results(name) for name in self.bodies}
+        waiting = {(self.name, first): None}
+        while waiting:
+            name, args = next(reversed(waiting))
+            params, body = self.bodies[name]
+            try:
+                results[name][args] = evaluate(body, {**results, **dict(zip(params, args, strict=True))}, world)
+                waiting.popitem()
+            except Pending as call:
+                if call.args in waiting or len(waiting) > MAX_NESTED:
+                    raise Fault(body, TABLE["endless"].fault) from None
+                waiting[call.args] = None
+        return results[self.name][first]
+
+
+__all__ = ["Function"]

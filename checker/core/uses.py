@@ -1,0 +1,23 @@
+"""Everything that a piece of a model consists of, through the definitions that it calls."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from spectrace.checker.core import ir
+from spectrace.checker.core.model import Model
+
+
+def used(model: Model, *nodes: ir.Node) -> Iterator[ir.Node]:
+    """These expressions or statements, all their parts, and those of the definitions that they call."""
+    todo, called = list(reversed(nodes)), set[str]()
+    while todo:
+        yield (node := todo.pop())
+        if isinstance(node, ir.Call) and node.name in model.defs and node.name not in called:
+            called.add(node.name)
+            todo.append(model.defs[node.name].body)
+        inner = [x for value in vars(node).values() for x in (value if isinstance(value, tuple) else (value,))]
+        todo += [x for x in reversed(inner) if isinstance(x, ir.Expr | ir.Stmt)]
+
+
+__all__ = ["used"]

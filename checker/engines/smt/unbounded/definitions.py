@@ -1,0 +1,78 @@
+"""Functions that only axioms describe: positions in a filtered or sorted sequence, results of recursive definitions.
+
+Invariant: in every state such functions exist, whatever the values of the bound variables around them.  So the axioms exclude no
+state, and a query needs only those of the functions that it mentions.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, field
+from typing import Any
+
+import z3
+
+from spectrace.checker.engines.smt.unbounded import names
+from spectrace.checker.engines.smt.unbounded.formula import applications
+
+NUMBERED = re.compile(r"!\d+")  # ends the names that `unknown` makes
+INT = z3.IntSort()
+
+
+@dataclass
+class Definition:
+    """prefix: of the names of its functions.  made: whatever its maker wants to use again."""
+
+    prefix: str
+    axioms: list[Any] = field(default_factory=list)
+    made: Any = None
+
+
+@dataclass(frozen=True)
+class Family:
+    """Functions of whole numbers that also depend on the bound variables `around` them.  new: they have no axioms yet."""
+
+    definition: Definition
+    around: list[Any]
+    new: bool
+
+    def function(self, name: str, arity: int = 1) -> Callable[..., Any]:
+        f = z3.Function(self.definition.prefix + name, *(x.sort() for x in self.around), *[INT] * arity, INT)
+        return lambda *xs: f(*self.around, *xs)
+
+    def axiom(self, xs: list[Any], given: Iterable[Any], *said: Any) -> None:
+        """For all xs, what is given implies what is said."""
+        if self.new:
+            rule, bound = z3.Implies(z3.And(*given), z3.And(*said)), [*self.around, *xs]
+            self.definition.axioms.append(z3.ForAll(bound, rule) if bound else rule)
+
+
+class Definitions:
+    """The definitions of one encoding."""
+
+    def __init__(self) -> None:
+        self.known: dict[Any, Definition] = {}
+
+    def of(self, key: Any) -> Definition:
+        return self.known.setdefault(key, Definition(names.definition(len(self.known))))
+
+    def family(self, kind: str, formula: Any, *xs: Any) -> Family:
+        """The functions for a formula about xs.  Formulas that differ only in the names of variables share them."""
+        free = (c for c in applications([formula], functions=False) if NUMBERED.search(c.decl().name()))
+        around = [c for c in free if not any(c.eq(x) for x in xs)]
+        plain = z3.substitute(formula, *((c, z3.Const(f"argument {i}", c.sort())) for i, c in enumerate([*xs, *around])))
+        numbers: dict[str, int] = {}
+        text = NUMBERED.sub(lambda n: f"!{numbers.setdefault(n[0], len(numbers))}", " ".join(plain.sexpr().split()))
+        found = self.of((kind, text, *(c.sort().name() for c in around)))
+        return Family(found, around, not found.axioms)
+
+    def axioms(self, formulas: list[Any]) -> list[Any]:
+        """The axioms of the functions in these formulas, and of those in the axioms."""
+        left, found = list(self.known.values()), []
+        while left and formulas:
+            mentioned = {f.decl().name() for f in applications(formulas)}
+            used = {d.prefix: d for d in left if any(name.startswith(d.prefix) for name in mentioned)}
+            left, formulas = [d for d in left if d.prefix not in used], [a for d in used.values() for a in d.axioms]
+            found += formulas
+        return found
