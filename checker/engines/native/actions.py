@@ -10,15 +10,20 @@ from typing import Any
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.layout import layout
+from spectrace.checker.core.operators.table import apply
 from spectrace.checker.core.packing import StateLayout
 from spectrace.checker.core.program import Site, StepCheck
 from spectrace.checker.core.traversal import assigned, reads, statements
+from spectrace.checker.engines.native import memos
 from spectrace.checker.engines.native.costs import ACTION_BUDGET, STEP_BUDGET, Costs, judging
-from spectrace.checker.engines.native.emit import Bit, Fn, Num, signed
+from spectrace.checker.engines.native.emit import UNROLLED_WORDS, Bit, Fn, Num, signed
 from spectrace.checker.engines.native.expressions import Env, Expressions
+from spectrace.checker.engines.native.fields import NARROW
 from spectrace.checker.engines.native.filters import is_filter, write_filter
 from spectrace.checker.engines.native.module import Module
 from spectrace.checker.engines.native.operands import Mem, Val
+
+FILTER = [("ptr noalias", "row"), ("ptr noalias", "memo")]
 
 
 class Actions(Expressions):
@@ -35,11 +40,13 @@ class Actions(Expressions):
         bound: ir.Expr | None = None,
         settled: frozenset[ir.Assign] = frozenset(),
         starts: bool = False,
+        memo: bool = False,
     ) -> None:
-        """settled: filters that removed nothing from the source state.  starts: the statements make the initial states."""
+        """settled: filters that removed nothing from the source state.  starts: the statements make the initial states.  memo:
+        the function has the parameter `%memo`."""
         super().__init__(fn, module, state, costs)
         self.sites, self.steps, self.bound, self.starts = sites, steps, bound, starts
-        self.settled = settled
+        self.settled, self.memo = settled, memo
         self.body: tuple[ir.Stmt, ...] = ()
         self.written: dict[str, set[str]] = {}  # see _written_beside
         self.dirty = False
@@ -62,7 +69,10 @@ class Actions(Expressions):
         match s:
             case ir.Require():
                 go = self.fn.fresh("go")
-                self.branch(s.cond, go, fail, env)
+                if self.memo and (bit := memos.guard(self, s.cond, env)) is not None:
+                    self.fn.branch(bit, go, fail)
+                else:
+                    self.branch(s.cond, go, fail, env)
                 self.fn.label(go)
                 self.block(rest, env, fail, k)
             case ir.Check():
@@ -177,7 +187,7 @@ class Actions(Expressions):
         at = self.fn.load(self.counter)
         row = self.fn.new(f"call i64 @llvm.umin.i64(i64 {at}, i64 %cap)")
         to = self.fn.word("%out", self.fn.bin("mul", row, self.state.words))
-        self.fn.copy(to, self.cur, self.state.words)
+        self.fn.copy(to, self.cur, self.state.words, UNROLLED_WORDS if self.memo else NARROW)
         self.cur, self.dirty = to, True
 
     def _assign(self, s: ir.Assign, env: Env) -> None:
@@ -240,18 +250,21 @@ class Actions(Expressions):
         """Calls the function of a filter, unless it cannot remove anything."""
         key = ("filter", s)
         if key not in self.module.filters:
-            fn = Fn(f"filter{len(self.module.filters)}", [("ptr noalias", "row")], "void", "nounwind", "internal")
+            fn = Fn(f"filter{len(self.module.filters)}", FILTER, "void", "nounwind", "internal")
             self.module.filters[key] = fn
             inner = Expressions(fn, self.module, self.state, self.costs)
             inner.cur = "%row"
             slot = self.state.slots[s.var]
-            write_filter(inner, s.value, Val(s.value.type, mem=Mem("%row", slot.word, slot.shift)))
+            write_filter(inner, s.value, Val(s.value.type, mem=Mem("%row", slot.word, slot.shift)), self.memo)
             fn.ret("void")
-        look, after = self.fn.fresh("look"), self.fn.fresh("after")
+        look, some, after = (self.fn.fresh(x) for x in ("look", "some", "after"))
         if s in self.settled:
             self.fn.branch(self._changed(reads(s.value) & self._written_beside(s)), look, after)
             self.fn.label(look)
-        self.fn.line(f"call void @{self.module.filters[key].name}(ptr {self.cur})")
+        if self.memo:  # a call costs more
+            self.fn.branch(self.fn.icmp("ne", self.num(self.value(apply("len", s.value.domain), {})), 0), some, after)  # type: ignore[attr-defined]
+            self.fn.label(some)
+        self.fn.line(f"call void @{self.module.filters[key].name}(ptr {self.cur}, ptr {'%memo' if self.memo else 'null'})")
         self.fn.label(after)
 
     def _written_beside(self, f: ir.Assign) -> set[str]:
@@ -285,8 +298,26 @@ class Actions(Expressions):
             self.fn.store(self.fn.bin("add", self.fn.load("%event", 0), 1), "%event", 0)
             self.fn.jump(done)
             self.fn.label(keep)
-        self.fn.store(self.fn.bin("add", self.fn.load(self.counter), 1), self.counter)
+        kept = self._is_kept() if self.memo else True
+        if self.state.words > NARROW and kept is not True:  # by a jump, the next successor need not wait for this one
+            self.fn.branch(kept, new := self.fn.fresh("new"), done)
+            self.fn.label(new)
+            self.fn.line("call void @llvm.sideeffect()")
+            kept = True
+        self.fn.store(self.fn.bin("add", self.fn.load(self.counter), self.fn.zext(kept)), self.counter)
         self.fn.label(done)
+
+    def _is_kept(self) -> Bit:
+        """A search with a memo needs no successor that equals the source.  The event counts all."""
+        fn = self.fn
+        fn.store(fn.bin("add", fn.load("%event", 3), 1), "%event", 3)
+        written = [word for word, mask in enumerate(self.state.mask(assigned(self.body))) if mask]
+        if len(written) > UNROLLED_WORDS:
+            return True
+        different = fn.zext(fn.new("icmp eq ptr %memo, null"))
+        for word in written:
+            different = fn.bin("or", different, fn.differ(self.cur, "%src", word))
+        return fn.icmp("ne", different, 0)
 
     def _judge(self) -> None:
         """Step properties, from the source to the new row.  If they are short, they are inlined, and LLVM removes what the action

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass
 from itertools import pairwise
 from typing import Any
 
@@ -12,7 +11,9 @@ from spectrace.checker.core.ir import Check, Expr, If
 from spectrace.checker.core.operators.table import FALSE, apply
 from spectrace.checker.core.packing import StateLayout, state_layout
 from spectrace.checker.core.program import Program, Site
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.traversal import reads, statements
+from spectrace.checker.engines.native import memos
 from spectrace.checker.engines.native.actions import Actions
 from spectrace.checker.engines.native.costs import PREDICATE_BUDGET, STEP_BUDGET, Costs, judging
 from spectrace.checker.engines.native.differences import Differences
@@ -38,7 +39,8 @@ ACT = [
 JUDGE = [("ptr noalias nocapture readonly", "src"), ("ptr noalias nocapture readonly", "row"), ("ptr noalias", "event")]
 CHECK = [("ptr nocapture readonly", "src"), ("ptr nocapture readonly", "old"), ("i64", "want")]
 MAX_PREDICATES = 62
-IMPROVED = ("expand", "check", "touched", "refine", "permute", "key")  # functions that may be exchanged while a search runs
+MEMO = ("ptr noalias", "memo")
+IMPROVED = ("expand", "successors", "check", "screen", "touched", "refine", "permute", "key")  # exchanged while a search runs
 SECONDS_PER_LINE = 50e-6  # that LLVM takes to optimise a module, about
 SAVED = 0.4  # of the time of a search, if its code is optimised
 UNROLLED = 1.5  # times longer than a draft is the code that is optimised
@@ -138,9 +140,12 @@ class Compiler:
             raise Unsupported(f"more than {MAX_PREDICATES} properties")
         if judging(p.steps, self.costs) > STEP_BUDGET:
             self._judge()
+        if memo := not self.draft:
+            self._screen([q.expr for q in p.predicates])
+            self._without_memo()
         for i, a in enumerate(p.actions):
-            self._action(f"act{i}", a.body, True)
-        self._expand("expand", [f"act{i}" for i in range(len(p.actions))])
+            self._action(f"act{i}", a.body, True, memo)
+        self._expand("successors" if memo else "expand", [f"act{i}" for i in range(len(p.actions))], memo)
         self._action("start", p.initial, False)
         self._expand("initial", ["start"])
         self._check("check", [q.expr for q in p.predicates])
@@ -164,8 +169,20 @@ class Compiler:
         fn.ret("void")
         self.functions.append(fn)
 
-    def _action(self, name: str, body: tuple[Any, ...], is_step: bool) -> None:
-        fn = Fn(name, ACT, "i64", "nounwind", "internal")
+    def _screen(self, exprs: list[Expr]) -> None:
+        """`check` with a memo, for the predicates that cost more than their look-ups."""
+        found, costs = memos.groups(self.layout, exprs), Costs(PREDICATE_BUDGET)
+        covered = [e for k, e in enumerate(exprs) if any(bits >> k & 1 for bits in found.values())]
+        if sum(map(costs, covered)) > memos.MIN_COST * len(found):
+            self.functions.append(fn := Fn("screen", [*CHECK, MEMO], "i64", "nounwind"))
+            memos.screen(fn, self.module, found)
+
+    def _without_memo(self) -> None:
+        self.functions.append(fn := Fn("expand", EXPAND, "i64", "nounwind"))
+        fn.ret("i64 " + fn.new("call i64 @successors(ptr %src, ptr %out, i64 %cap, ptr %stats, ptr %result, ptr null) noinline"))
+
+    def _action(self, name: str, body: tuple[Any, ...], is_step: bool, memo: bool = False) -> None:
+        fn = Fn(name, ACT + [MEMO] * memo, "i64", "nounwind", "internal")
         p = self.program
         gen = Actions(
             fn,
@@ -177,6 +194,7 @@ class Compiler:
             p.bound,
             settled=self.settled if is_step else frozenset(),
             starts=not is_step,
+            memo=memo,
         )
         if not is_step:
             gen.cur = fn.alloca(self.layout.words)
@@ -186,31 +204,39 @@ class Compiler:
         fn.ret(f"i64 {fn.load(gen.counter)}")
         self.functions.append(fn)
 
-    def _expand(self, name: str, acts: list[str]) -> None:
+    def _expand(self, name: str, acts: list[str], memo: bool = False) -> None:
         """Runs all actions; adds to the statistics only if the buffer was large enough."""
-        fn = Fn(name, EXPAND, "i64", "nounwind")
+        fn = Fn(name, EXPAND + [MEMO] * memo, "i64", "nounwind")
         event = fn.alloca(4)
         fn.zero(event, 4)
+        rows: Any = 0
         counts: list[Any] = [0]
         cut: list[Any] = [0]
         for a in acts:
-            args = f"ptr %src, ptr %out, i64 %cap, i64 {fn.num(counts[-1])}, ptr {event}"
-            counts.append(fn.new(f"call i64 @{a}({args})"))
+            args = f"ptr %src, ptr %out, i64 %cap, i64 {fn.num(rows)}, ptr {event}" + ", ptr %memo" * memo
+            rows = fn.new(f"call i64 @{a}({args})")
+            counts.append(fn.load(event, 3) if memo else rows)
             cut.append(fn.load(event, 0) if self.program.bound is not None else 0)
         full, fits, done = fn.fresh("full"), fn.fresh("fits"), fn.fresh("done")
-        fn.branch(fn.icmp("ule", counts[-1], "%cap"), fits, full)
+        fn.branch(fn.icmp("ule", rows, "%cap"), fits, full)
         fn.label(fits)
-        if name == "expand":
+        if counts[-1] != rows:
+            idle, counted = fn.fresh("idle"), fn.fresh("counted")
+            fn.branch(fn.new("icmp ne ptr %memo, null"), idle, counted)
+            fn.label(idle)
+            fn.store(fn.bin("sub", counts[-1], rows), "%memo")
+            fn.label(counted)
+        if name != "initial":
             for i, ((before, after), (was, now)) in enumerate(zip(pairwise(counts), pairwise(cut), strict=True)):
                 taken = fn.bin("sub", after, before)
                 if self.counts_cut:
                     taken = fn.bin("add", taken, fn.bin("sub", now, was))
                 fn.store(fn.bin("add", fn.load("%stats", i), taken), "%stats", i)
-        self._report(fn, event, counts[-1] if name == "expand" else None)
+        self._report(fn, event, counts[-1] if name != "initial" else None)
         fn.jump(done)
         fn.label(full)
         fn.label(done)
-        fn.ret(f"i64 {fn.num(counts[-1])}")
+        fn.ret(f"i64 {fn.num(rows)}")
         self.functions.append(fn)
 
     def _report(self, fn: Fn, event: str, count: Any) -> None:

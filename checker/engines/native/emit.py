@@ -187,9 +187,9 @@ class Fn:
     def store(self, value: Num, ptr: str, index: Num = 0, bits: int = 64) -> None:
         self.line(f"store i{bits} {self.num(value, bits)}, ptr {self.word(ptr, index)}, align 8")
 
-    def copy(self, to: str, source: str, words: int) -> None:
-        """Copies words that do not overlap."""
-        if words <= 8:
+    def copy(self, to: str, source: str, words: int, singly: int = 8) -> None:
+        """Copies words that do not overlap; up to `singly` one by one, so that LLVM knows their values."""
+        if words <= singly:
             for v, i in [(self.load(source, i), i) for i in range(words)]:
                 self.store(v, to, i)
         else:
@@ -315,6 +315,8 @@ declare i64 @llvm.x86.bmi.pext.64(i64, i64)
 declare i64 @llvm.x86.bmi.pdep.64(i64, i64)
 """
 DECLARATIONS = """
+declare i1 @llvm.expect.i1(i1, i1)
+declare void @llvm.sideeffect()
 declare i64 @llvm.ctpop.i64(i64)
 declare i64 @llvm.cttz.i64(i64, i1)
 declare void @llvm.memcpy.p0.p0.i64(ptr, ptr, i64, i1)

@@ -311,7 +311,7 @@ class Expressions(Values):
         return bit
 
     def lanes(self, rows: Rows) -> Lanes:
-        return Lanes(self.fn, self.state, self.cur, self.after, rows, self.module.extracts)
+        return Lanes(self.fn, self.state, self.cur, self.after, rows, self.module.extracts, self.costs.draft)
 
     def _in_lanes(self, e: ir.Quant, env: Env) -> Bit | None:
         return in_lanes(self.lanes, e, {n: v.const.value for n, v in env.items() if v.const is not None}, self.costs(e))
@@ -491,7 +491,7 @@ class Expressions(Values):
 
 
 def _one_more(e: ir.Apply) -> ir.Expr | None:
-    """`fits(s | {x})` for a set in slots, as a condition that does not build the union."""
+    """`fits(s | {x})` for a set with a capacity, as a condition that does not build the union."""
     match e:
         case ir.Apply(
             op="fits",
@@ -500,9 +500,9 @@ def _one_more(e: ir.Apply) -> ir.Expr | None:
         ):
             if isinstance(new, ir.Apply) and new.op == "set" and len(new.args) == 1:
                 (x,) = new.args
-                if t.elem == elem == x.type and t.cap is not None and t.cap <= cap and not is_mask(t):  # type: ignore[operator]
+                if t.elem == elem == x.type and t.cap is not None and t.cap <= cap:  # type: ignore[operator]
                     inside = ir.Apply(types.BOOL, "in_set", (x, s))
-                    return ir.If(types.BOOL, inside, TRUE, apply("lt", apply("len", s), number(cap)))
+                    return ir.If(types.BOOL, apply("lt", apply("len", s), number(cap)), TRUE, inside)
     return None
 
 

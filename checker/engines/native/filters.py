@@ -2,7 +2,7 @@
 
 Actions of specs that discard messages end with such filters, so they run in every transition, and usually remove nothing.  Three
 things make them cheap.  A filter runs only if the step changed a variable that it reads (`settled`).  If it depends on a few
-fields of an element, it is evaluated for all their values at once (lanes.py), and each element looks up its bit.  The elements
+fields of an element, it is evaluated for all their values at once (filter_tables.py).  The elements
 that stay are moved together with instructions that extract bits, a word of slots at a time.
 Invariant: the slots stay sorted, and those beyond the length are zero.
 """
@@ -11,23 +11,22 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from itertools import product
-from math import prod
 from typing import TypeGuard
 
-from spectrace.checker.core.ir import Apply, Assign, Const, Expr, Local, Read, SetOf, Stmt
+from spectrace.checker.core.ir import Assign, Const, Expr, Local, Read, SetOf, Stmt
 from spectrace.checker.core.layout import Array, is_mask, layout
-from spectrace.checker.core.operators.table import apply
 from spectrace.checker.core.program import Program
-from spectrace.checker.core.traversal import assigned, free, parts, reads, rewrite
-from spectrace.checker.core.types import Record, Set, Type, card, values
-from spectrace.checker.engines.native.emit import Num, ones, signed
+from spectrace.checker.core.traversal import assigned, free, reads
+from spectrace.checker.core.types import Set
+from spectrace.checker.engines.native.emit import Fn, Num, ones
 from spectrace.checker.engines.native.expressions import Expressions
-from spectrace.checker.engines.native.lanes import LANES, Stuck
+from spectrace.checker.engines.native.filter_tables import Table, bit_of, looked_up, table_of
+from spectrace.checker.engines.native.lanes import LANES
 from spectrace.checker.engines.native.operands import Mem, Val
 
 STRAIGHT_LINES = 80  # most code for a condition that is evaluated without jumps
 PACKED_WORDS = 8  # most words of slots that are packed without a loop
+FEW_SLOTS = 2  # that are not worth a vector
 
 
 # which assignments are filters
@@ -59,25 +58,42 @@ def _ends_with(f: Assign, body: tuple[Stmt, ...]) -> bool:
 # the code
 
 
-def write_filter(gen: Expressions, e: Expr, place: Val) -> None:
-    """Replaces the set at a place by the result of the filter `e`."""
+def write_filter(gen: Expressions, e: Expr, place: Val, memo: bool) -> None:
+    """Replaces the set at a place by the result of the filter `e`.  memo: the function has the parameter `%memo`,
+    and the set is not empty."""
     assert isinstance(e, SetOf) and isinstance(e.type, Set) and place.mem
     if is_mask(e.type):
-        gen.store(place.mem, gen.value(e, {}))
+        if layout(e.type).wide:
+            _cleared(gen, e, place)
+        else:
+            gen.store(place.mem, gen.value(e, {}))
         return
     array = layout(e.type).array
     assert array
     if array.per and array.bits and array.n <= LANES:
-        _packed(gen, e, place, array)
+        _packed(gen, e, place, array, memo)
     else:
         _moved(gen, e, place, None)
 
 
-def _packed(gen: Expressions, e: SetOf, place: Val, array: Array) -> None:
+def _cleared(gen: Expressions, e: SetOf, place: Val) -> None:
+    """Clears the bits of a mask whose elements do not stay."""
+    fn = gen.fn
+    with fn.bits(fn.load(words := gen.address(place)), layout(e.type).words, words) as (i, more, _):
+        gen.branch(e.where, more, gone := fn.fresh("gone"), {e.name: gen.unrank(i, e.body.type)})
+        fn.label(gone)
+        gen.set_bit(place, i, on=False)  # of a word that the loop has read
+
+
+def _packed(gen: Expressions, e: SetOf, place: Val, array: Array, memo: bool) -> None:
     fn = gen.fn
     n = gen.length(place)
-    kept = _kept(gen, e, place, array, n)
     some, done = fn.fresh("some"), fn.fresh("done")
+    table = table_of(gen, e, memo)
+    if table and place.mem and memo and gen.module.extracts and array.n > FEW_SLOTS:
+        kept = fn.bin("and", looked_up(gen, table, place.mem, array), fn.bin("lshr", -1, fn.bin("sub", 64, n)))
+    else:
+        kept = _kept(gen, e, place, array, table)
     fn.branch(fn.icmp("eq", fn.popcount(kept), n), done, some)
     fn.label(some)
     words = -(-array.n // array.per)
@@ -89,14 +105,14 @@ def _packed(gen: Expressions, e: SetOf, place: Val, array: Array) -> None:
     fn.label(done)
 
 
-def _kept(gen: Expressions, e: SetOf, place: Val, array: Array, n: Num) -> Num:
+def _kept(gen: Expressions, e: SetOf, place: Val, array: Array, table: Table | None) -> Num:
     """Bit i: slot i stays."""
-    fn, table = gen.fn, _table(gen, e)
+    fn, n = gen.fn, gen.length(place)
     kept = fn.alloca()
     fn.store(0, kept)
     with _slots(gen, place, array, n) as (i, x, more):
         env = {e.name: x}
-        bit = _looked_up(gen, x, *table) if table else _straight(gen, e.where, env)
+        bit = bit_of(gen, table, gen.raw(x)) if table else _straight(gen, e.where, env)
         if bit is None:
             stay, bit = fn.fresh("stay"), 1
             gen.branch(e.where, stay, more, env)
@@ -113,43 +129,6 @@ def _straight(gen: Expressions, cond: Expr, env: dict[str, Val]) -> Num | None:
         del gen.fn.body[mark:]
         return None
     return gen.fn.zext(bit)
-
-
-Fields = list[tuple[str, Type]]
-
-
-def _table(gen: Expressions, e: SetOf) -> tuple[Num, Fields] | None:
-    """If the filter depends on a few fields with few values: a mask with a bit for each combination (the first field changes
-    fastest), and the fields."""
-    t = e.body.type
-    if not isinstance(t, Record):
-        return None
-    fields: Fields = [(f, ft) for f, ft in t.fields if apply("field", e.body, attr=f) in set(_terms(e.where))]
-    known = {apply("field", e.body, attr=f): Local(ft, f"{e.name} {f}") for f, ft in fields}
-    cond = rewrite(e.where, lambda x: known.get(x, x) if isinstance(x, Apply) and x.op == "field" else x)
-    if e.name in free(cond) or not fields or prod(card(ft) for _, ft in fields) > LANES:
-        return None
-    rows = list(product(*(list(values(ft)) for _, ft in reversed(fields))))
-    named = {known_.name: [row[-1 - k] for row in rows] for k, known_ in enumerate(known.values())}
-    mark = len(gen.fn.body)
-    try:
-        return gen.lanes(named).mask(cond, named), fields
-    except Stuck:
-        del gen.fn.body[mark:]
-        return None
-
-
-def _terms(e: Expr) -> Iterator[Expr]:
-    yield e
-    for p in parts(e):
-        yield from _terms(p)
-
-
-def _looked_up(gen: Expressions, x: Val, table: Num, fields: Fields) -> Num:
-    at: Num = 0
-    for f, t in reversed(fields):
-        at = gen.fn.bin("add", gen.fn.bin("mul", at, card(t)), gen.rank(gen.part(x, x.type.index(f))))  # type: ignore[attr-defined]
-    return gen.fn.bin("and", gen.fn.bin("lshr", table, at), 1)
 
 
 @contextmanager
@@ -179,31 +158,28 @@ def _pack(gen: Expressions, kept: Num, place: Val, array: Array, words: int) -> 
     first, low = m.word + array.slot.word, m.shift + array.slot.shift
     sizes = [min(array.per, array.n - w * array.per) for w in range(words)]
     old = [fn.load(m.ptr, first + w) for w in range(words)]
-    for w, size in enumerate(sizes):
-        fn.store(fn.bin("and", old[w], signed(~(ones(size * array.bits) << low))), m.ptr, first + w)
-    before: Num = 0
-    for w, size in enumerate(sizes):
+    packed: list[Num] = []
+    for w, size in reversed(list(enumerate(sizes))):
         stay = fn.bin("and", fn.bin("lshr", kept, w * array.per), ones(size))
         bits = fn.bin("mul", fn.deposit(stay, sum(1 << low + j * array.bits for j in range(size))), ones(array.bits))
-        _append(gen, fn.extract(old[w], bits), before, m.ptr, first, low, array, words)
-        before = fn.bin("add", before, fn.popcount(stay))
+        by = fn.bin("mul", fn.popcount(stay), array.bits)
+        packed = _prepended(fn, fn.extract(old[w], bits), by, packed, array.per * array.bits)
+    for w, size in enumerate(sizes):
+        others = fn.bin("and", old[w], ~(ones(size * array.bits) << low))
+        fn.store(fn.bin("or", others, fn.bin("shl", packed[w], low)), m.ptr, first + w)
 
 
-def _append(gen: Expressions, found: Num, before: Num, ptr: str, first: int, low: int, array: Array, words: int) -> None:
-    """Writes the slots `found` after the first `before` ones, into one word or two."""
-    fn, width = gen.fn, array.per * array.bits
-    at = fn.bin("udiv", before, array.per)
-    by = fn.bin("mul", fn.bin("sub", before, fn.bin("mul", at, array.per)), array.bits)
-    here = fn.bin("and", fn.bin("shl", found, by), signed(ones(width)))
-    _or_into(gen, ptr, fn.bin("add", at, first), fn.bin("shl", here, low))
-    if words > 1 and before != 0:
-        rest = fn.select(fn.icmp("eq", by, 0), 0, fn.bin("lshr", found, fn.bin("sub", width, by)))
-        last = fn.select(fn.icmp("ult", at, words - 1), fn.bin("add", at, 1), words - 1)
-        _or_into(gen, ptr, fn.bin("add", last, first), rest)
+def _prepended(fn: Fn, first: Num, bits: Num, rest: list[Num], width: int) -> list[Num]:
+    """The `bits` bits of `first`, followed by the rest, in words of `width` bits."""
 
+    def shifted(op: str, word: Num, by: Num) -> Num:
+        return fn.bin(op, word, by) if width < 64 else fn.select(fn.icmp("eq", by, 64), 0, fn.bin(op, word, by))
 
-def _or_into(gen: Expressions, ptr: str, word: Num, bits: Num) -> None:
-    gen.fn.store(gen.fn.bin("or", gen.fn.load(ptr, word), bits), ptr, word)
+    words = [first]
+    for word in rest:
+        words[-1] = fn.bin("or", words[-1], fn.bin("and", shifted("shl", word, bits), ones(width)))
+        words.append(shifted("lshr", word, fn.bin("sub", width, bits)))
+    return words
 
 
 def _moved(gen: Expressions, e: SetOf, place: Val, kept: Num | None) -> None:

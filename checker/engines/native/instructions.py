@@ -213,5 +213,15 @@ def call3(_context: Any, function: Any, a: Any, b: Any, c: Any) -> Any:
 
 
 @intrinsic
+def call4(_context: Any, function: Any, a: Any, b: Any, c: Any, d: Any) -> Any:
+    return _call(4)
+
+
+@intrinsic
 def call5(_context: Any, function: Any, a: Any, b: Any, c: Any, d: Any, e: Any) -> Any:
     return _call(5)
+
+
+@intrinsic
+def call6(_context: Any, function: Any, a: Any, b: Any, c: Any, d: Any, e: Any, f: Any) -> Any:
+    return _call(6)

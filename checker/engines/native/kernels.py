@@ -20,7 +20,6 @@ from .fields import (
     BUDGET,
     CANON,
     CAP,
-    CHECK,
     COUNT,
     CURSOR,
     DEADLOCK,
@@ -50,6 +49,8 @@ from .fields import (
     MAX_ENDS,
     MAX_FAULTS,
     ME,
+    MEMO,
+    NARROW,
     NEED,
     NO_PARENT,
     NOTED,
@@ -64,11 +65,13 @@ from .fields import (
     REMEMBERED,
     ROOM,
     ROUTE,
+    SCREEN,
     SLICE,
     SOURCE,
     STATES,
     STATS,
     STEPS,
+    SUCCESSORS,
     TABLE,
     TOUCHED,
     TRANSITIONS,
@@ -79,7 +82,9 @@ from .fields import (
 from .instructions import (
     call2,
     call3,
+    call4,
     call5,
+    call6,
     get,
     get32,
     load,
@@ -97,6 +102,7 @@ from .table import HELPER, PART, copy, digest, group_of, less, owner, unlike
 # Common row sizes, for which the innermost loop is specialised.  Typed, or Numba would compile a function for each literal.
 W1, W2, W3, W4 = (np.int64(n) for n in (1, 2, 3, 4))
 
+LAG = 32  # rows that are hashed before the group of an earlier one is read
 TOGETHER = 60  # rows of a batch that have a bit each in one word
 LOW = np.uint64(0xFFFFFFFF)
 HIGH = np.uint64(0xFFFFFFFF00000000)
@@ -151,17 +157,38 @@ def before(p, parent):
     return arena + np.int64(parent) // p[PARTS] * 8 * p[WORDS] if arena else np.int64(0)
 
 
+@njit(**PART)
+def fetch_alike(p, first, last):
+    """For the rows first..last-1 of the batch, prefetch a stored row with the same tag.  Their groups have been prefetched."""
+    arena, table, hashes, bits, width = p[ARENA], p[TABLE], p[HASHES], p[BITS], 8 * p[WORDS]
+    for j in range(first, last):
+        mixed = get(hashes, j)
+        group = table + group_of(mixed, bits)
+        alike = tagged(group, mixed)
+        row = arena + ((np.int64(get(group, lowest(alike) & 7) & LOW) - 1) * width & -np.int64(alike != 0))
+        prefetch(row)
+        if width > 16:  # it may lie in several cache lines
+            prefetch(row + width // 2)
+            prefetch(row + width - 8)
+
+
+@njit(**PART)
+def look_ahead(p, rows, first, last):
+    """Hash the rows first..last-1 of the batch.  Memory answers while the next states are expanded."""
+    table, hashes, bits, words = p[TABLE], p[HASHES], p[BITS], p[WORDS]
+    for j in range(first, last):
+        mixed = digest(rows + j * 8 * words, words)
+        put(hashes, j, mixed)
+        prefetch(table + group_of(mixed, bits))
+    fetch_alike(p, first - LAG if first > LAG else 0, last - LAG)
+
+
 @njit(**HELPER)
 def insert(p, rows, parents, n, words):
     """Insert the `n` rows whose hashes are in HASHES.  Their groups have been prefetched."""
     arena, table, count = p[ARENA], p[TABLE], p[COUNT]
     hashes, quota, bits = p[HASHES], p[QUOTA], p[BITS]
     width, mask, farthest = 8 * words, (GROUP_BYTES << bits) - 1, p[FAR]
-    for j in range(n):  # prefetch a row with the same tag
-        mixed = get(hashes, j)
-        group = table + group_of(mixed, bits)
-        entry = get(group, lowest(tagged(group, mixed)) & 7)
-        prefetch(arena + (np.int64(entry & LOW) - 1) * width)
     for j in range(n):
         mixed, row = get(hashes, j), rows + j * width
         offset, known, away = group_of(mixed, bits), False, 0
@@ -206,7 +233,7 @@ def settle(p, rows, parents, n):
             row = p[ARENA] + state * 8 * p[WORDS]
             old = before(p, get32(p[PARENTS], state))
             want = p[WANT] & call2(p[TOUCHED], row, old) if old else p[WANT]
-            hits = call3(p[CHECK], row, old, want) if want else 0
+            hits = call4(p[SCREEN], row, old, want, p[MEMO]) if want else 0
             if hits:
                 note_bits(p, PREDICATES, hits, state)
 
@@ -363,7 +390,8 @@ def crowded(p):
 def explore(p):
     """Expand sources of this partition, insert the successors it owns, route the others. Returns why it stopped."""
     width, cap, event, me, parts = 8 * p[WORDS], p[CAP], p[EVENT], p[ME], p[PARTS]
-    expand, stats, batch = p[EXPAND], p[STATS], p[GATHER]
+    expand, memo, stats, batch = p[SUCCESSORS], p[MEMO], p[STATS], p[GATHER]
+    direct = parts == 1 and p[WORDS] > NARROW
     own = p[LANES] + 8 * LANE * me
     rows, parents = load(own, 0), load(own, 1)
     source, budget, status = p[SOURCE], p[BUDGET], GOING
@@ -386,20 +414,22 @@ def explore(p):
             store(event, 1, 0)
             store(event, 2, 0)
             store(event, 3, 0)
-            n = call5(expand, row, out, cap, stats, event)
+            n = call6(expand, row, out, cap, stats, event, memo)
             if n > cap:
                 p[NEED] = n
                 status = ENLARGE
                 break
-            cut = load(event, 0) - cut
-            transitions += n + cut
-            work += n + 1
-            if n == 0 or (load(event, 1) | load(event, 2)) != 0:
-                note_expansion(p, source, n, cut)
+            cut, steps = load(event, 0) - cut, n + load(memo, 0)
+            transitions += steps + cut
+            work += steps + 1
+            if steps == 0 or (load(event, 1) | load(event, 2)) != 0:
+                note_expansion(p, source, steps, cut)
             if p[CANON]:
                 is_new(p[RECENT_RAW], p[REMEMBERED], row, digest(row, p[WORDS]), p[WORDS])
                 n = canonise(p, out, n)
             name_parent(parents, fill, n, source * parts + me)
+            if direct:
+                look_ahead(p, rows, fill, fill + n)
             fill += n
             source += 1
             if load(p[HALT], 0):
@@ -407,9 +437,11 @@ def explore(p):
         if load(p[HALT], 0):
             source, status = first, SLICE
             break
-        fill = sift(p, rows, parents, fill, first, source)
+        if not direct:
+            fill = sift(p, rows, parents, fill, first, source)
         if parts > 1:
             fill = route(p, fill)
+        fetch_alike(p, fill - LAG if direct and fill > LAG else 0, fill)
         settle(p, rows, parents, fill)
         budget -= work
         p[TRANSITIONS] += transitions
@@ -480,6 +512,7 @@ def absorb(p, lane):
             mixed = digest(rows + j * width, words)
             put(hashes, j, mixed)
             prefetch(table + group_of(mixed, bits))
+        fetch_alike(p, np.int64(0), n)
         settle(p, rows, load(lane, 1) + 4 * p[CURSOR], n)
         p[CURSOR] += n
         if p[FULL]:

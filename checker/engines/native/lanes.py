@@ -27,6 +27,7 @@ from spectrace.checker.engines.native.emit import Bit, Fn, Num, ones, signed
 LANES = 64
 MAX_LINES = 300  # of code for one quantifier
 MAX_NODES = 1000  # that are visited for one quantifier
+DRAFT_NODES = 120  # the same in a draft, which must be written quickly
 MAX_VALUES = 16  # of a part of the state over which a condition is tabulated
 
 UNDEFINED: Value = object()
@@ -110,8 +111,9 @@ class Lanes:
     """Masks over some lanes.  `rows`: the value of each name in each lane; `now`, `after`: pointers to the states before and
     after a step; `extract`: the machine has instructions that extract and deposit bits."""
 
-    def __init__(self, fn: Fn, state: StateLayout, now: str, after: str, rows: Rows, extract: bool) -> None:
+    def __init__(self, fn: Fn, state: StateLayout, now: str, after: str, rows: Rows, extract: bool, draft: bool) -> None:
         self.fn, self.state, self.now, self.after, self.extract = fn, state, now, after, extract
+        self.most = DRAFT_NODES if draft else MAX_NODES
         self.n = len(next(iter(rows.values())))
         self.full = signed(ones(self.n))
         self.start, self.work = len(self.fn.body), 0
@@ -123,7 +125,7 @@ class Lanes:
     def mask(self, e: Expr, rows: Rows) -> Num:
         """In which lanes a condition is true.  Raises Stuck."""
         self.work += 1
-        if self.work > MAX_NODES or len(self.fn.body) - self.start > MAX_LINES:
+        if self.work > self.most or len(self.fn.body) - self.start > MAX_LINES:
             raise Stuck
         if self.closed(e, rows):
             return self.constant(e, rows)

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import field
 from typing import Any
 
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.engines.native.emit import Fn, signed
 from spectrace.checker.engines.native.rounds import Rounds
 from spectrace.checker.engines.native.shortcuts import ALL, Shortcuts
@@ -13,7 +14,8 @@ from spectrace.checker.engines.native.shortcuts import ALL, Shortcuts
 @dataclass
 class Module:
     """globals: constants too large for a register.  helpers, filters: functions made on demand.  extracts: the processor has
-    BMI2.  stuck: names of quantifiers that cannot be evaluated without jumps.  halts: some loop checks whether it should stop."""
+    BMI2.  stuck: names of quantifiers that cannot be evaluated without jumps.  halts: some loop checks whether it should stop.
+    tables: how many there are in the memo."""
 
     globals: dict[str, str] = field(default_factory=dict)
     helpers: dict[tuple[str, Any], Fn] = field(default_factory=dict)
@@ -22,6 +24,7 @@ class Module:
     stuck: set[str] = field(default_factory=set)
     rounds: Rounds = field(default_factory=Rounds)
     halts: bool = False
+    tables: int = 0
     shortcuts: Shortcuts = ALL
 
     def constant(self, words: list[int]) -> str:

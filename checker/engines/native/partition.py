@@ -25,7 +25,7 @@ MAX_LAST_LOAD = 7 / 8  # the same, if there is no memory for a larger table
 FIRST_BITS, MAX_BITS = 13, 29  # log2 of the number of groups in the table
 FIRST_CAP = 1 << 10  # successors of one state that fit at first
 FIRST_BYTES = 1 << 20  # most memory for these
-BATCH_BYTES = 1 << 20  # most memory of a batch
+BATCH_BYTES = 1 << 14  # most memory of a batch: it should stay in the first cache of the processor
 RECENT_BYTES = 1 << 18  # most memory of the cache of recent successors: it should stay in that of the processor
 LANE_BYTES = 1 << 20
 HELD_ENTRIES = 1 << 10  # entries set aside while the table is doubled: usually enough
@@ -39,6 +39,8 @@ class Kernel:
 
     stop, watch: masks of predicates; the first end the search, of the others the first witness is recorded.
     touched: a function that says which predicates may differ between two rows.
+    successors, screen: `expand` and `check` with a memo as last argument (memos.py).  The first may leave out successors that
+    equal their source, and writes their number to word 0 of the memo.
     sorts: the sizes of the symmetric sorts; empty: no symmetry.  faults: the number of fault sites.
     forget: the address of the tables that say what may be forgotten of a row (forget_tables.py).
     halts: addresses of cells that make the functions return at once (see halt.py).
@@ -60,6 +62,8 @@ class Kernel:
     check_deadlock: bool = True
     faults: int = k.MAX_FAULTS
     halts: tuple[int, ...] = ()
+    successors: int = 0
+    screen: int = 0
 
     @property
     def merges(self) -> bool:
@@ -114,6 +118,8 @@ class Partition:
         self._place()
 
     def put(self, **fields: int) -> None:
+        if fields.get("WANT", 0) & ~int(self.p[k.WANT]):  # the memo knows only of the predicates that were wanted
+            self._new_memo()
         for name, value in fields.items():
             self.p[getattr(k, name)] = value
 
@@ -126,6 +132,12 @@ class Partition:
     def _use(self, kernel: Kernel) -> None:
         """`touched` needs the rows before canonisation, so it is not used where rows are merged."""
         self.put(EXPAND=kernel.expand, CHECK=kernel.check, TOUCHED=0 if kernel.merges else kernel.touched)
+        self.put(SUCCESSORS=kernel.successors or kernel.expand, SCREEN=kernel.screen or kernel.check)
+        self._new_memo()
+
+    def _new_memo(self) -> None:
+        self.tables = Region(8 * k.MEMO_WORDS, 8 * k.MEMO_WORDS)
+        self.put(MEMO=self.tables.address)
 
     def __getattr__(self, name: str) -> int:
         """The fields, in lower case."""

@@ -266,6 +266,8 @@ class Exploration:
             self.compiled.sorts if self.symmetry else (),
             check_deadlock=self.deadlock and not self.guesses,
             touched=at["touched"] if self.shortcuts.touched else 0,
+            successors=at.get("successors", 0),
+            screen=at.get("screen", 0),
             faults=len(self.compiled.sites),
             halts=self.compiled.halts,
             forget=self._tables.address if self._tables else 0,

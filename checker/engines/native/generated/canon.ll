@@ -1,4 +1,4 @@
-; made from a809de4f07352bf1ad0c1786733a020bd4b2eb3247342b40e36316753f0b0d97
+; made from c8cb1232554e536a7ea959ffffec7c575f22a59933338ec55d438bb62bfa567c
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 8

@@ -1,4 +1,4 @@
-; made from 97c75c93f4c23f8257a2dad6e3ea67ec3e94477b80080620a22e3d2dab193892
+; made from 2585fb240ce4f5eea0592add341693135ffc031a9fb3be1bb1d0e6bf4b85cbc6
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr

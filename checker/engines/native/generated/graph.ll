@@ -1,4 +1,4 @@
-; made from f52e09ad3db981411869336cbfd90b4f372161206277eba1badb17a4236351bf
+; made from 52c121c62bed127f4a20445e0cef2748daca4183c1faca30fd023b5fb0527bb8
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null

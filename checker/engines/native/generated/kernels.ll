@@ -1,4 +1,4 @@
-; made from fe53066b97ab93fd705b013707a7307b56bf777cc4c3c50885ed9c9b99dd53e9
+; made from f1d5da2dc4cbca363a63a8044ec8641c57d9cae4ff2357bbef738547752e36b0
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4
@@ -38,927 +38,7 @@ define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounw
   %37 = phi i64 [ %15, %12 ], [ %15, %31 ], [ %28, %17 ]
   ret i64 %37
 }
-define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2, i64 %3, i64 %4) nounwind {
-  %6 = getelementptr i8, ptr %1, i64 128
-  %7 = load i64, ptr %6, align 8
-  %8 = load i64, ptr %1, align 8
-  %9 = getelementptr i8, ptr %1, i64 80
-  %10 = load i64, ptr %9, align 8
-  %11 = getelementptr i8, ptr %1, i64 104
-  %12 = load i64, ptr %11, align 8
-  %13 = getelementptr i8, ptr %1, i64 240
-  %14 = load i64, ptr %13, align 8
-  %15 = getelementptr i8, ptr %1, i64 144
-  %16 = load i64, ptr %15, align 8
-  %17 = getelementptr i8, ptr %1, i64 112
-  %18 = load i64, ptr %17, align 8
-  switch i64 %8, label %430 [
-    i64 1, label %19
-    i64 2, label %150
-    i64 3, label %284
-  ]
-19:
-  %20 = shl i64 64, %18
-  %21 = add nsw i64 %20, -1
-  %22 = getelementptr i8, ptr %1, i64 120
-  %23 = load i64, ptr %22, align 8
-  %24 = icmp slt i64 %4, 1
-  br i1 %24, label %99, label %25
-25:
-  %26 = sub nsw i64 64, %18
-  %27 = add i64 %10, -8
-  br label %106
-28:
-  %29 = sub nsw i64 64, %18
-  %30 = add i64 %10, -8
-  %31 = getelementptr i8, ptr %1, i64 96
-  %32 = getelementptr i8, ptr %1, i64 152
-  br label %135
-33:
-  %34 = phi i64 [ 0, %135 ], [ %73, %70 ]
-  %35 = phi i64 [ %146, %135 ], [ %72, %70 ]
-  %36 = add nsw i64 %35, %12
-  %37 = inttoptr i64 %36 to ptr
-  %38 = load <8 x i64>, ptr %37, align 64
-  %39 = xor <8 x i64> %38, %148
-  %40 = icmp ult <8 x i64> %39, splat (i64 4294967296)
-  %41 = bitcast <8 x i1> %40 to i8
-  %42 = icmp eq i8 %41, 0
-  br i1 %42, label %66, label %43
-43:
-  %44 = zext i8 %41 to i64
-  %45 = load i64, ptr %149, align 8
-  br label %46
-46:
-  %47 = phi i64 [ %44, %43 ], [ %60, %46 ]
-  %48 = tail call i64 @llvm.cttz.i64(i64 %47, i1 false)
-  %49 = shl nuw nsw i64 %48, 3
-  %50 = add i64 %49, %36
-  %51 = inttoptr i64 %50 to ptr
-  %52 = load i64, ptr %51, align 8
-  %53 = shl i64 %52, 3
-  %54 = and i64 %53, 34359738360
-  %55 = add i64 %30, %54
-  %56 = inttoptr i64 %55 to ptr
-  %57 = load i64, ptr %56, align 8
-  %58 = icmp eq i64 %57, %45
-  %59 = add nsw i64 %47, -1
-  %60 = and i64 %59, %47
-  %61 = icmp eq i64 %60, 0
-  %62 = select i1 %61, i1 true, i1 %58
-  br i1 %62, label %63, label %46
-63:
-  %64 = xor i1 %61, true
-  %65 = select i1 %64, i1 true, i1 %58
-  br i1 %65, label %102, label %66
-66:
-  %67 = icmp eq <8 x i64> %38, zeroinitializer
-  %68 = bitcast <8 x i1> %67 to i8
-  %69 = icmp eq i8 %68, 0
-  br i1 %69, label %70, label %74
-70:
-  %71 = add nsw i64 %35, 64
-  %72 = and i64 %71, %21
-  %73 = add nuw nsw i64 %34, 1
-  br label %33
-74:
-  %75 = icmp eq i64 %137, %16
-  br i1 %75, label %76, label %77
-76:
-  store i64 1, ptr %32, align 8
-  br label %102
-77:
-  %78 = shl nsw i64 %137, 3
-  %79 = add nsw i64 %78, %10
-  %80 = load i64, ptr %149, align 8
-  %81 = inttoptr i64 %79 to ptr
-  store i64 %80, ptr %81, align 8
-  %82 = load i64, ptr %31, align 8
-  %83 = shl i64 %138, 2
-  %84 = add i64 %83, %3
-  %85 = inttoptr i64 %84 to ptr
-  %86 = load i32, ptr %85, align 4
-  %87 = shl i64 %137, 2
-  %88 = add i64 %82, %87
-  %89 = inttoptr i64 %88 to ptr
-  store i32 %86, ptr %89, align 4
-  %90 = add nsw i64 %137, 1
-  %91 = tail call i8 @llvm.cttz.i8(i8 %68, i1 true)
-  %92 = and i64 %143, -4294967296
-  %93 = or i64 %92, %90
-  %94 = shl nuw nsw i8 %91, 3
-  %95 = zext nneg i8 %94 to i64
-  %96 = add i64 %36, %95
-  %97 = inttoptr i64 %96 to ptr
-  store i64 %93, ptr %97, align 8
-  %98 = tail call i64 @llvm.smax.i64(i64 %34, i64 %136)
-  br label %102
-99:
-  %100 = phi i64 [ %7, %19 ], [ %103, %102 ]
-  %101 = phi i64 [ %23, %19 ], [ %104, %102 ]
-  store i64 %100, ptr %6, align 8
-  store i64 %101, ptr %22, align 8
-  br label %642
-102:
-  %103 = phi i64 [ %90, %77 ], [ %16, %76 ], [ %137, %63 ]
-  %104 = phi i64 [ %98, %77 ], [ %136, %76 ], [ %136, %63 ]
-  %105 = icmp eq i64 %4, %139
-  br i1 %105, label %99, label %135
-106:
-  %107 = phi i64 [ 0, %25 ], [ %108, %106 ]
-  %108 = add nuw nsw i64 %107, 1
-  %109 = shl i64 %107, 3
-  %110 = add i64 %109, %14
-  %111 = inttoptr i64 %110 to ptr
-  %112 = load i64, ptr %111, align 8
-  %113 = lshr i64 %112, %26
-  %114 = shl nsw i64 %113, 6
-  %115 = add nsw i64 %114, %12
-  %116 = inttoptr i64 %115 to ptr
-  %117 = load <8 x i64>, ptr %116, align 64
-  %118 = insertelement <8 x i64> poison, i64 %112, i64 0
-  %119 = shufflevector <8 x i64> %118, <8 x i64> poison, <8 x i32> zeroinitializer
-  %120 = xor <8 x i64> %119, %117
-  %121 = icmp ult <8 x i64> %120, splat (i64 4294967296)
-  %122 = bitcast <8 x i1> %121 to i8
-  %123 = zext i8 %122 to i64
-  %124 = tail call i64 @llvm.cttz.i64(i64 %123, i1 false)
-  %125 = shl nuw nsw i64 %124, 3
-  %126 = and i64 %125, 56
-  %127 = add i64 %126, %115
-  %128 = inttoptr i64 %127 to ptr
-  %129 = load i64, ptr %128, align 8
-  %130 = shl i64 %129, 3
-  %131 = and i64 %130, 34359738360
-  %132 = add i64 %27, %131
-  %133 = inttoptr i64 %132 to ptr
-  tail call void @llvm.prefetch.p0(ptr %133, i32 0, i32 3, i32 1)
-  %134 = icmp eq i64 %4, %108
-  br i1 %134, label %28, label %106
-135:
-  %136 = phi i64 [ %23, %28 ], [ %104, %102 ]
-  %137 = phi i64 [ %7, %28 ], [ %103, %102 ]
-  %138 = phi i64 [ 0, %28 ], [ %139, %102 ]
-  %139 = add nuw nsw i64 %138, 1
-  %140 = shl i64 %138, 3
-  %141 = add i64 %140, %14
-  %142 = inttoptr i64 %141 to ptr
-  %143 = load i64, ptr %142, align 8
-  %144 = add nsw i64 %140, %2
-  %145 = lshr i64 %143, %29
-  %146 = shl nsw i64 %145, 6
-  %147 = insertelement <8 x i64> poison, i64 %143, i64 0
-  %148 = shufflevector <8 x i64> %147, <8 x i64> poison, <8 x i32> zeroinitializer
-  %149 = inttoptr i64 %144 to ptr
-  br label %33
-150:
-  %151 = shl i64 64, %18
-  %152 = add nsw i64 %151, -1
-  %153 = getelementptr i8, ptr %1, i64 120
-  %154 = load i64, ptr %153, align 8
-  %155 = icmp slt i64 %4, 1
-  br i1 %155, label %232, label %156
-156:
-  %157 = sub nsw i64 64, %18
-  %158 = add i64 %10, -16
-  br label %239
-159:
-  %160 = sub nsw i64 64, %18
-  %161 = add i64 %10, -16
-  %162 = getelementptr i8, ptr %1, i64 96
-  %163 = getelementptr i8, ptr %1, i64 152
-  br label %268
-164:
-  %165 = phi i64 [ 0, %268 ], [ %206, %203 ]
-  %166 = phi i64 [ %280, %268 ], [ %205, %203 ]
-  %167 = add nsw i64 %166, %12
-  %168 = inttoptr i64 %167 to ptr
-  %169 = load <8 x i64>, ptr %168, align 64
-  %170 = xor <8 x i64> %169, %282
-  %171 = icmp ult <8 x i64> %170, splat (i64 4294967296)
-  %172 = bitcast <8 x i1> %171 to i8
-  %173 = icmp eq i8 %172, 0
-  br i1 %173, label %199, label %174
-174:
-  %175 = zext i8 %172 to i64
-  %176 = load <2 x i64>, ptr %283, align 8
-  br label %177
-177:
-  %178 = phi i64 [ %175, %174 ], [ %193, %177 ]
-  %179 = tail call i64 @llvm.cttz.i64(i64 %178, i1 false)
-  %180 = shl nuw nsw i64 %179, 3
-  %181 = add i64 %180, %167
-  %182 = inttoptr i64 %181 to ptr
-  %183 = load i64, ptr %182, align 8
-  %184 = shl i64 %183, 4
-  %185 = and i64 %184, 68719476720
-  %186 = add i64 %161, %185
-  %187 = inttoptr i64 %186 to ptr
-  %188 = load <2 x i64>, ptr %187, align 8
-  %189 = icmp ne <2 x i64> %188, %176
-  %190 = bitcast <2 x i1> %189 to i2
-  %191 = icmp eq i2 %190, 0
-  %192 = add nsw i64 %178, -1
-  %193 = and i64 %192, %178
-  %194 = icmp eq i64 %193, 0
-  %195 = select i1 %194, i1 true, i1 %191
-  br i1 %195, label %196, label %177
-196:
-  %197 = xor i1 %194, true
-  %198 = select i1 %197, i1 true, i1 %191
-  br i1 %198, label %235, label %199
-199:
-  %200 = icmp eq <8 x i64> %169, zeroinitializer
-  %201 = bitcast <8 x i1> %200 to i8
-  %202 = icmp eq i8 %201, 0
-  br i1 %202, label %203, label %207
-203:
-  %204 = add nsw i64 %166, 64
-  %205 = and i64 %204, %152
-  %206 = add nuw nsw i64 %165, 1
-  br label %164
-207:
-  %208 = icmp eq i64 %270, %16
-  br i1 %208, label %209, label %210
-209:
-  store i64 1, ptr %163, align 8
-  br label %235
-210:
-  %211 = shl nsw i64 %270, 4
-  %212 = add nsw i64 %211, %10
-  %213 = inttoptr i64 %212 to ptr
-  %214 = load <2 x i64>, ptr %283, align 8
-  store <2 x i64> %214, ptr %213, align 8
-  %215 = load i64, ptr %162, align 8
-  %216 = shl i64 %271, 2
-  %217 = add i64 %216, %3
-  %218 = inttoptr i64 %217 to ptr
-  %219 = load i32, ptr %218, align 4
-  %220 = shl i64 %270, 2
-  %221 = add i64 %215, %220
-  %222 = inttoptr i64 %221 to ptr
-  store i32 %219, ptr %222, align 4
-  %223 = add nsw i64 %270, 1
-  %224 = tail call i8 @llvm.cttz.i8(i8 %201, i1 true)
-  %225 = and i64 %276, -4294967296
-  %226 = or i64 %225, %223
-  %227 = shl nuw nsw i8 %224, 3
-  %228 = zext nneg i8 %227 to i64
-  %229 = add i64 %167, %228
-  %230 = inttoptr i64 %229 to ptr
-  store i64 %226, ptr %230, align 8
-  %231 = tail call i64 @llvm.smax.i64(i64 %165, i64 %269)
-  br label %235
-232:
-  %233 = phi i64 [ %7, %150 ], [ %236, %235 ]
-  %234 = phi i64 [ %154, %150 ], [ %237, %235 ]
-  store i64 %233, ptr %6, align 8
-  store i64 %234, ptr %153, align 8
-  br label %642
-235:
-  %236 = phi i64 [ %223, %210 ], [ %16, %209 ], [ %270, %196 ]
-  %237 = phi i64 [ %231, %210 ], [ %269, %209 ], [ %269, %196 ]
-  %238 = icmp eq i64 %4, %272
-  br i1 %238, label %232, label %268
-239:
-  %240 = phi i64 [ 0, %156 ], [ %241, %239 ]
-  %241 = add nuw nsw i64 %240, 1
-  %242 = shl i64 %240, 3
-  %243 = add i64 %242, %14
-  %244 = inttoptr i64 %243 to ptr
-  %245 = load i64, ptr %244, align 8
-  %246 = lshr i64 %245, %157
-  %247 = shl nsw i64 %246, 6
-  %248 = add nsw i64 %247, %12
-  %249 = inttoptr i64 %248 to ptr
-  %250 = load <8 x i64>, ptr %249, align 64
-  %251 = insertelement <8 x i64> poison, i64 %245, i64 0
-  %252 = shufflevector <8 x i64> %251, <8 x i64> poison, <8 x i32> zeroinitializer
-  %253 = xor <8 x i64> %252, %250
-  %254 = icmp ult <8 x i64> %253, splat (i64 4294967296)
-  %255 = bitcast <8 x i1> %254 to i8
-  %256 = zext i8 %255 to i64
-  %257 = tail call i64 @llvm.cttz.i64(i64 %256, i1 false)
-  %258 = shl nuw nsw i64 %257, 3
-  %259 = and i64 %258, 56
-  %260 = add i64 %259, %248
-  %261 = inttoptr i64 %260 to ptr
-  %262 = load i64, ptr %261, align 8
-  %263 = shl i64 %262, 4
-  %264 = and i64 %263, 68719476720
-  %265 = add i64 %158, %264
-  %266 = inttoptr i64 %265 to ptr
-  tail call void @llvm.prefetch.p0(ptr %266, i32 0, i32 3, i32 1)
-  %267 = icmp eq i64 %4, %241
-  br i1 %267, label %159, label %239
-268:
-  %269 = phi i64 [ %154, %159 ], [ %237, %235 ]
-  %270 = phi i64 [ %7, %159 ], [ %236, %235 ]
-  %271 = phi i64 [ 0, %159 ], [ %272, %235 ]
-  %272 = add nuw nsw i64 %271, 1
-  %273 = shl i64 %271, 3
-  %274 = add i64 %273, %14
-  %275 = inttoptr i64 %274 to ptr
-  %276 = load i64, ptr %275, align 8
-  %277 = shl nsw i64 %271, 4
-  %278 = add nsw i64 %277, %2
-  %279 = lshr i64 %276, %160
-  %280 = shl nsw i64 %279, 6
-  %281 = insertelement <8 x i64> poison, i64 %276, i64 0
-  %282 = shufflevector <8 x i64> %281, <8 x i64> poison, <8 x i32> zeroinitializer
-  %283 = inttoptr i64 %278 to ptr
-  br label %164
-284:
-  %285 = shl i64 64, %18
-  %286 = add nsw i64 %285, -1
-  %287 = getelementptr i8, ptr %1, i64 120
-  %288 = load i64, ptr %287, align 8
-  %289 = icmp slt i64 %4, 1
-  br i1 %289, label %376, label %290
-290:
-  %291 = sub nsw i64 64, %18
-  %292 = add i64 %10, -24
-  br label %383
-293:
-  %294 = sub nsw i64 64, %18
-  %295 = add i64 %10, -24
-  %296 = getelementptr i8, ptr %1, i64 96
-  %297 = getelementptr i8, ptr %1, i64 152
-  br label %412
-298:
-  %299 = phi i64 [ 0, %412 ], [ %347, %344 ]
-  %300 = phi i64 [ %424, %412 ], [ %346, %344 ]
-  %301 = add nsw i64 %300, %12
-  %302 = inttoptr i64 %301 to ptr
-  %303 = load <8 x i64>, ptr %302, align 64
-  %304 = xor <8 x i64> %303, %426
-  %305 = icmp ult <8 x i64> %304, splat (i64 4294967296)
-  %306 = bitcast <8 x i1> %305 to i8
-  %307 = icmp eq i8 %306, 0
-  br i1 %307, label %340, label %308
-308:
-  %309 = zext i8 %306 to i64
-  %310 = load <2 x i64>, ptr %427, align 8
-  %311 = load i64, ptr %429, align 8
-  br label %312
-312:
-  %313 = phi i64 [ %309, %308 ], [ %334, %312 ]
-  %314 = tail call i64 @llvm.cttz.i64(i64 %313, i1 false)
-  %315 = shl nuw nsw i64 %314, 3
-  %316 = add i64 %315, %301
-  %317 = inttoptr i64 %316 to ptr
-  %318 = load i64, ptr %317, align 8
-  %319 = and i64 %318, 4294967295
-  %320 = mul nuw nsw i64 %319, 24
-  %321 = add i64 %295, %320
-  %322 = inttoptr i64 %321 to ptr
-  %323 = load <2 x i64>, ptr %322, align 8
-  %324 = icmp ne <2 x i64> %323, %310
-  %325 = bitcast <2 x i1> %324 to i2
-  %326 = add i64 %321, 16
-  %327 = inttoptr i64 %326 to ptr
-  %328 = load i64, ptr %327, align 8
-  %329 = icmp ne i64 %328, %311
-  %330 = zext i1 %329 to i2
-  %331 = or i2 %330, %325
-  %332 = icmp eq i2 %331, 0
-  %333 = add nsw i64 %313, -1
-  %334 = and i64 %333, %313
-  %335 = icmp eq i64 %334, 0
-  %336 = select i1 %335, i1 true, i1 %332
-  br i1 %336, label %337, label %312
-337:
-  %338 = xor i1 %335, true
-  %339 = select i1 %338, i1 true, i1 %332
-  br i1 %339, label %379, label %340
-340:
-  %341 = icmp eq <8 x i64> %303, zeroinitializer
-  %342 = bitcast <8 x i1> %341 to i8
-  %343 = icmp eq i8 %342, 0
-  br i1 %343, label %344, label %348
-344:
-  %345 = add nsw i64 %300, 64
-  %346 = and i64 %345, %286
-  %347 = add nuw nsw i64 %299, 1
-  br label %298
-348:
-  %349 = icmp eq i64 %414, %16
-  br i1 %349, label %350, label %351
-350:
-  store i64 1, ptr %297, align 8
-  br label %379
-351:
-  %352 = mul nsw i64 %414, 24
-  %353 = add nsw i64 %352, %10
-  %354 = inttoptr i64 %353 to ptr
-  %355 = load <2 x i64>, ptr %427, align 8
-  store <2 x i64> %355, ptr %354, align 8
-  %356 = load i64, ptr %429, align 8
-  %357 = add i64 %353, 16
-  %358 = inttoptr i64 %357 to ptr
-  store i64 %356, ptr %358, align 8
-  %359 = load i64, ptr %296, align 8
-  %360 = shl i64 %415, 2
-  %361 = add i64 %360, %3
-  %362 = inttoptr i64 %361 to ptr
-  %363 = load i32, ptr %362, align 4
-  %364 = shl i64 %414, 2
-  %365 = add i64 %359, %364
-  %366 = inttoptr i64 %365 to ptr
-  store i32 %363, ptr %366, align 4
-  %367 = add nsw i64 %414, 1
-  %368 = tail call i8 @llvm.cttz.i8(i8 %342, i1 true)
-  %369 = and i64 %420, -4294967296
-  %370 = or i64 %369, %367
-  %371 = shl nuw nsw i8 %368, 3
-  %372 = zext nneg i8 %371 to i64
-  %373 = add i64 %301, %372
-  %374 = inttoptr i64 %373 to ptr
-  store i64 %370, ptr %374, align 8
-  %375 = tail call i64 @llvm.smax.i64(i64 %299, i64 %413)
-  br label %379
-376:
-  %377 = phi i64 [ %7, %284 ], [ %380, %379 ]
-  %378 = phi i64 [ %288, %284 ], [ %381, %379 ]
-  store i64 %377, ptr %6, align 8
-  store i64 %378, ptr %287, align 8
-  br label %642
-379:
-  %380 = phi i64 [ %367, %351 ], [ %16, %350 ], [ %414, %337 ]
-  %381 = phi i64 [ %375, %351 ], [ %413, %350 ], [ %413, %337 ]
-  %382 = icmp eq i64 %4, %416
-  br i1 %382, label %376, label %412
-383:
-  %384 = phi i64 [ 0, %290 ], [ %385, %383 ]
-  %385 = add nuw nsw i64 %384, 1
-  %386 = shl i64 %384, 3
-  %387 = add i64 %386, %14
-  %388 = inttoptr i64 %387 to ptr
-  %389 = load i64, ptr %388, align 8
-  %390 = lshr i64 %389, %291
-  %391 = shl nsw i64 %390, 6
-  %392 = add nsw i64 %391, %12
-  %393 = inttoptr i64 %392 to ptr
-  %394 = load <8 x i64>, ptr %393, align 64
-  %395 = insertelement <8 x i64> poison, i64 %389, i64 0
-  %396 = shufflevector <8 x i64> %395, <8 x i64> poison, <8 x i32> zeroinitializer
-  %397 = xor <8 x i64> %396, %394
-  %398 = icmp ult <8 x i64> %397, splat (i64 4294967296)
-  %399 = bitcast <8 x i1> %398 to i8
-  %400 = zext i8 %399 to i64
-  %401 = tail call i64 @llvm.cttz.i64(i64 %400, i1 false)
-  %402 = shl nuw nsw i64 %401, 3
-  %403 = and i64 %402, 56
-  %404 = add i64 %403, %392
-  %405 = inttoptr i64 %404 to ptr
-  %406 = load i64, ptr %405, align 8
-  %407 = and i64 %406, 4294967295
-  %408 = mul nuw nsw i64 %407, 24
-  %409 = add i64 %292, %408
-  %410 = inttoptr i64 %409 to ptr
-  tail call void @llvm.prefetch.p0(ptr %410, i32 0, i32 3, i32 1)
-  %411 = icmp eq i64 %4, %385
-  br i1 %411, label %293, label %383
-412:
-  %413 = phi i64 [ %288, %293 ], [ %381, %379 ]
-  %414 = phi i64 [ %7, %293 ], [ %380, %379 ]
-  %415 = phi i64 [ 0, %293 ], [ %416, %379 ]
-  %416 = add nuw nsw i64 %415, 1
-  %417 = shl i64 %415, 3
-  %418 = add i64 %417, %14
-  %419 = inttoptr i64 %418 to ptr
-  %420 = load i64, ptr %419, align 8
-  %421 = mul nuw nsw i64 %415, 24
-  %422 = add nsw i64 %421, %2
-  %423 = lshr i64 %420, %294
-  %424 = shl nsw i64 %423, 6
-  %425 = insertelement <8 x i64> poison, i64 %420, i64 0
-  %426 = shufflevector <8 x i64> %425, <8 x i64> poison, <8 x i32> zeroinitializer
-  %427 = inttoptr i64 %422 to ptr
-  %428 = add i64 %422, 16
-  %429 = inttoptr i64 %428 to ptr
-  br label %298
-430:
-  %431 = shl nsw i64 %8, 3
-  %432 = shl i64 64, %18
-  %433 = add nsw i64 %432, -1
-  %434 = getelementptr i8, ptr %1, i64 120
-  %435 = load i64, ptr %434, align 8
-  %436 = icmp slt i64 %4, 1
-  br i1 %436, label %590, label %437
-437:
-  %438 = sub nsw i64 64, %18
-  br label %597
-439:
-  %440 = sub nsw i64 64, %18
-  %441 = icmp sgt i64 %8, 3
-  %442 = and i64 %8, 2
-  %443 = icmp eq i64 %442, 0
-  %444 = and i64 %8, 1
-  %445 = icmp eq i64 %444, 0
-  %446 = getelementptr i8, ptr %1, i64 96
-  %447 = getelementptr i8, ptr %1, i64 152
-  br label %627
-448:
-  %449 = phi i64 [ 0, %627 ], [ %535, %532 ]
-  %450 = phi i64 [ %639, %627 ], [ %534, %532 ]
-  %451 = add nsw i64 %450, %12
-  %452 = inttoptr i64 %451 to ptr
-  %453 = load <8 x i64>, ptr %452, align 64
-  %454 = xor <8 x i64> %453, %641
-  %455 = icmp ult <8 x i64> %454, splat (i64 4294967296)
-  %456 = bitcast <8 x i1> %455 to i8
-  %457 = icmp eq i8 %456, 0
-  br i1 %457, label %528, label %458
-458:
-  %459 = zext i8 %456 to i64
-  br label %460
-460:
-  %461 = phi i64 [ %459, %458 ], [ %522, %518 ]
-  %462 = tail call i64 @llvm.cttz.i64(i64 %461, i1 false)
-  %463 = shl nuw nsw i64 %462, 3
-  %464 = add i64 %463, %451
-  %465 = inttoptr i64 %464 to ptr
-  %466 = load i64, ptr %465, align 8
-  %467 = and i64 %466, 4294967295
-  %468 = add nsw i64 %467, -1
-  %469 = mul nsw i64 %468, %431
-  %470 = add nsw i64 %469, %10
-  br i1 %441, label %471, label %488
-471:
-  %472 = phi i64 [ %484, %471 ], [ 0, %460 ]
-  %473 = phi i64 [ %485, %471 ], [ 0, %460 ]
-  %474 = shl nsw i64 %473, 3
-  %475 = add nsw i64 %474, %470
-  %476 = add nsw i64 %474, %637
-  %477 = inttoptr i64 %475 to ptr
-  %478 = load <4 x i64>, ptr %477, align 8
-  %479 = inttoptr i64 %476 to ptr
-  %480 = load <4 x i64>, ptr %479, align 8
-  %481 = icmp ne <4 x i64> %478, %480
-  %482 = bitcast <4 x i1> %481 to i4
-  %483 = zext i4 %482 to i64
-  %484 = or i64 %472, %483
-  %485 = add nuw nsw i64 %473, 4
-  %486 = add nuw nsw i64 %473, 8
-  %487 = icmp sgt i64 %486, %8
-  br i1 %487, label %488, label %471
-488:
-  %489 = phi i64 [ 0, %460 ], [ %484, %471 ]
-  %490 = phi i64 [ 0, %460 ], [ %485, %471 ]
-  br i1 %443, label %504, label %491
-491:
-  %492 = shl nsw i64 %490, 3
-  %493 = add nsw i64 %492, %470
-  %494 = add nsw i64 %492, %637
-  %495 = inttoptr i64 %493 to ptr
-  %496 = load <2 x i64>, ptr %495, align 8
-  %497 = inttoptr i64 %494 to ptr
-  %498 = load <2 x i64>, ptr %497, align 8
-  %499 = icmp ne <2 x i64> %496, %498
-  %500 = bitcast <2 x i1> %499 to i2
-  %501 = zext i2 %500 to i64
-  %502 = or i64 %489, %501
-  %503 = add nsw i64 %490, 2
-  br label %504
-504:
-  %505 = phi i64 [ %502, %491 ], [ %489, %488 ]
-  %506 = phi i64 [ %503, %491 ], [ %490, %488 ]
-  br i1 %445, label %518, label %507
-507:
-  %508 = shl i64 %506, 3
-  %509 = add i64 %508, %470
-  %510 = inttoptr i64 %509 to ptr
-  %511 = load i64, ptr %510, align 8
-  %512 = add i64 %508, %637
-  %513 = inttoptr i64 %512 to ptr
-  %514 = load i64, ptr %513, align 8
-  %515 = icmp ne i64 %511, %514
-  %516 = zext i1 %515 to i64
-  %517 = or i64 %505, %516
-  br label %518
-518:
-  %519 = phi i64 [ %517, %507 ], [ %505, %504 ]
-  %520 = icmp eq i64 %519, 0
-  %521 = add nsw i64 %461, -1
-  %522 = and i64 %521, %461
-  %523 = icmp eq i64 %522, 0
-  %524 = select i1 %523, i1 true, i1 %520
-  br i1 %524, label %525, label %460
-525:
-  %526 = xor i1 %523, true
-  %527 = select i1 %526, i1 true, i1 %520
-  br i1 %527, label %593, label %528
-528:
-  %529 = icmp eq <8 x i64> %453, zeroinitializer
-  %530 = bitcast <8 x i1> %529 to i8
-  %531 = icmp eq i8 %530, 0
-  br i1 %531, label %532, label %536
-532:
-  %533 = add nsw i64 %450, 64
-  %534 = and i64 %533, %433
-  %535 = add nuw nsw i64 %449, 1
-  br label %448
-536:
-  %537 = icmp eq i64 %628, %16
-  br i1 %537, label %538, label %539
-538:
-  store i64 1, ptr %447, align 8
-  br label %593
-539:
-  %540 = mul nsw i64 %628, %431
-  %541 = add nsw i64 %540, %10
-  br i1 %441, label %542, label %553
-542:
-  %543 = phi i64 [ %550, %542 ], [ 0, %539 ]
-  %544 = shl nsw i64 %543, 3
-  %545 = add nsw i64 %544, %637
-  %546 = add nsw i64 %544, %541
-  %547 = inttoptr i64 %546 to ptr
-  %548 = inttoptr i64 %545 to ptr
-  %549 = load <4 x i64>, ptr %548, align 8
-  store <4 x i64> %549, ptr %547, align 8
-  %550 = add nuw nsw i64 %543, 4
-  %551 = add nuw nsw i64 %543, 8
-  %552 = icmp sgt i64 %551, %8
-  br i1 %552, label %553, label %542
-553:
-  %554 = phi i64 [ 0, %539 ], [ %550, %542 ]
-  br i1 %443, label %563, label %555
-555:
-  %556 = shl nsw i64 %554, 3
-  %557 = add nsw i64 %556, %637
-  %558 = add nsw i64 %556, %541
-  %559 = inttoptr i64 %558 to ptr
-  %560 = inttoptr i64 %557 to ptr
-  %561 = load <2 x i64>, ptr %560, align 8
-  store <2 x i64> %561, ptr %559, align 8
-  %562 = add nsw i64 %554, 2
-  br label %563
-563:
-  %564 = phi i64 [ %562, %555 ], [ %554, %553 ]
-  br i1 %445, label %572, label %565
-565:
-  %566 = shl i64 %564, 3
-  %567 = add i64 %566, %637
-  %568 = inttoptr i64 %567 to ptr
-  %569 = load i64, ptr %568, align 8
-  %570 = add i64 %566, %541
-  %571 = inttoptr i64 %570 to ptr
-  store i64 %569, ptr %571, align 8
-  br label %572
-572:
-  %573 = load i64, ptr %446, align 8
-  %574 = shl i64 %630, 2
-  %575 = add i64 %574, %3
-  %576 = inttoptr i64 %575 to ptr
-  %577 = load i32, ptr %576, align 4
-  %578 = shl i64 %628, 2
-  %579 = add i64 %573, %578
-  %580 = inttoptr i64 %579 to ptr
-  store i32 %577, ptr %580, align 4
-  %581 = add nsw i64 %628, 1
-  %582 = tail call i8 @llvm.cttz.i8(i8 %530, i1 true)
-  %583 = and i64 %635, -4294967296
-  %584 = or i64 %583, %581
-  %585 = shl nuw nsw i8 %582, 3
-  %586 = zext nneg i8 %585 to i64
-  %587 = add i64 %451, %586
-  %588 = inttoptr i64 %587 to ptr
-  store i64 %584, ptr %588, align 8
-  %589 = tail call i64 @llvm.smax.i64(i64 %449, i64 %629)
-  br label %593
-590:
-  %591 = phi i64 [ %435, %430 ], [ %595, %593 ]
-  %592 = phi i64 [ %7, %430 ], [ %594, %593 ]
-  store i64 %592, ptr %6, align 8
-  store i64 %591, ptr %434, align 8
-  br label %642
-593:
-  %594 = phi i64 [ %581, %572 ], [ %16, %538 ], [ %628, %525 ]
-  %595 = phi i64 [ %589, %572 ], [ %629, %538 ], [ %629, %525 ]
-  %596 = icmp eq i64 %4, %631
-  br i1 %596, label %590, label %627
-597:
-  %598 = phi i64 [ 0, %437 ], [ %599, %597 ]
-  %599 = add nuw nsw i64 %598, 1
-  %600 = shl i64 %598, 3
-  %601 = add i64 %600, %14
-  %602 = inttoptr i64 %601 to ptr
-  %603 = load i64, ptr %602, align 8
-  %604 = lshr i64 %603, %438
-  %605 = shl nsw i64 %604, 6
-  %606 = add nsw i64 %605, %12
-  %607 = inttoptr i64 %606 to ptr
-  %608 = load <8 x i64>, ptr %607, align 64
-  %609 = insertelement <8 x i64> poison, i64 %603, i64 0
-  %610 = shufflevector <8 x i64> %609, <8 x i64> poison, <8 x i32> zeroinitializer
-  %611 = xor <8 x i64> %610, %608
-  %612 = icmp ult <8 x i64> %611, splat (i64 4294967296)
-  %613 = bitcast <8 x i1> %612 to i8
-  %614 = zext i8 %613 to i64
-  %615 = tail call i64 @llvm.cttz.i64(i64 %614, i1 false)
-  %616 = shl nuw nsw i64 %615, 3
-  %617 = and i64 %616, 56
-  %618 = add i64 %617, %606
-  %619 = inttoptr i64 %618 to ptr
-  %620 = load i64, ptr %619, align 8
-  %621 = and i64 %620, 4294967295
-  %622 = add nsw i64 %621, -1
-  %623 = mul nsw i64 %622, %431
-  %624 = add nsw i64 %623, %10
-  %625 = inttoptr i64 %624 to ptr
-  tail call void @llvm.prefetch.p0(ptr %625, i32 0, i32 3, i32 1)
-  %626 = icmp eq i64 %4, %599
-  br i1 %626, label %439, label %597
-627:
-  %628 = phi i64 [ %7, %439 ], [ %594, %593 ]
-  %629 = phi i64 [ %435, %439 ], [ %595, %593 ]
-  %630 = phi i64 [ 0, %439 ], [ %631, %593 ]
-  %631 = add nuw nsw i64 %630, 1
-  %632 = shl i64 %630, 3
-  %633 = add i64 %632, %14
-  %634 = inttoptr i64 %633 to ptr
-  %635 = load i64, ptr %634, align 8
-  %636 = mul nsw i64 %630, %431
-  %637 = add nsw i64 %636, %2
-  %638 = lshr i64 %635, %440
-  %639 = shl nsw i64 %638, 6
-  %640 = insertelement <8 x i64> poison, i64 %635, i64 0
-  %641 = shufflevector <8 x i64> %640, <8 x i64> poison, <8 x i32> zeroinitializer
-  br label %448
-642:
-  %643 = phi i64 [ %592, %590 ], [ %377, %376 ], [ %233, %232 ], [ %100, %99 ]
-  %644 = getelementptr i8, ptr %1, i64 48
-  %645 = load i64, ptr %644, align 8
-  %646 = icmp eq i64 %645, 0
-  br i1 %646, label %778, label %647
-647:
-  %648 = sub i64 %643, %7
-  %649 = icmp slt i64 %648, 1
-  br i1 %649, label %778, label %650
-650:
-  %651 = getelementptr i8, ptr %1, i64 80
-  %652 = getelementptr i8, ptr %1, i64 96
-  %653 = getelementptr i8, ptr %1, i64 24
-  %654 = getelementptr i8, ptr %1, i64 72
-  %655 = getelementptr i8, ptr %1, i64 88
-  %656 = getelementptr i8, ptr %1, i64 16
-  %657 = getelementptr i8, ptr %1, i64 312
-  %658 = getelementptr i8, ptr %1, i64 320
-  br label %659
-659:
-  %660 = phi i64 [ %648, %650 ], [ %662, %776 ]
-  %661 = phi i64 [ %7, %650 ], [ %663, %776 ]
-  %662 = add nsw i64 %660, -1
-  %663 = add i64 %661, 1
-  %664 = load i64, ptr %651, align 8
-  %665 = shl nsw i64 %661, 3
-  %666 = load i64, ptr %1, align 8
-  %667 = mul nsw i64 %665, %666
-  %668 = add nsw i64 %667, %664
-  %669 = load i64, ptr %652, align 8
-  %670 = shl i64 %661, 2
-  %671 = add i64 %669, %670
-  %672 = inttoptr i64 %671 to ptr
-  %673 = load i32, ptr %672, align 4
-  %674 = zext i32 %673 to i64
-  %675 = load i64, ptr %653, align 8
-  %676 = icmp eq i64 %675, 0
-  %677 = icmp eq i32 %673, -1
-  %678 = select i1 %676, i1 true, i1 %677
-  br i1 %678, label %722, label %679
-679:
-  %680 = load i64, ptr %654, align 8
-  %681 = icmp eq i64 %680, 1
-  br i1 %681, label %682, label %686
-682:
-  %683 = shl i64 %666, 3
-  %684 = mul i64 %683, %674
-  %685 = add nsw i64 %684, %664
-  br label %779
-686:
-  %687 = load i64, ptr %655, align 8
-  %688 = icmp eq i64 %680, 0
-  br i1 %688, label %689, label %693
-689:
-  %690 = inttoptr i64 %687 to ptr
-  %691 = load i64, ptr %690, align 8
-  %692 = icmp eq i64 %691, 0
-  br i1 %692, label %722, label %705
-693:
-  %694 = srem i64 %674, %680
-  %695 = sdiv i64 %674, %680
-  %696 = icmp eq i64 %694, 0
-  %697 = tail call i64 @llvm.smin.i64(i64 %680, i64 0)
-  %698 = select i1 %696, i64 0, i64 %697
-  %699 = add nsw i64 %698, %694
-  %700 = shl i64 %699, 3
-  %701 = add i64 %700, %687
-  %702 = inttoptr i64 %701 to ptr
-  %703 = load i64, ptr %702, align 8
-  %704 = icmp eq i64 %703, 0
-  br i1 %704, label %722, label %709
-705:
-  %706 = phi i64 [ %703, %709 ], [ %691, %689 ]
-  %707 = phi i64 [ %716, %709 ], [ 0, %689 ]
-  %708 = add nsw i64 %707, %706
-  br label %779
-709:
-  %710 = icmp slt i64 %680, 0
-  %711 = icmp ne i64 %694, 0
-  %712 = and i1 %710, %711
-  %713 = sext i1 %712 to i64
-  %714 = add nsw i64 %695, %713
-  %715 = shl i64 %666, 3
-  %716 = mul i64 %715, %714
-  br label %705
-717:
-  %718 = load i64, ptr %644, align 8
-  %719 = inttoptr i64 %675 to ptr
-  %720 = tail call i64 %719(i64 %668, i64 %780)
-  %721 = and i64 %720, %718
-  br label %724
-722:
-  %723 = load i64, ptr %644, align 8
-  br label %724
-724:
-  %725 = phi i64 [ %780, %717 ], [ 0, %722 ]
-  %726 = phi i64 [ %721, %717 ], [ %723, %722 ]
-  %727 = icmp eq i64 %726, 0
-  br i1 %727, label %776, label %728
-728:
-  %729 = load i64, ptr %656, align 8
-  %730 = inttoptr i64 %729 to ptr
-  %731 = tail call i64 %730(i64 %668, i64 %725, i64 %726)
-  %732 = icmp eq i64 %731, 0
-  br i1 %732, label %776, label %733
-733:
-  %734 = phi i64 [ %773, %772 ], [ %731, %728 ]
-  %735 = phi i64 [ %774, %772 ], [ 0, %728 ]
-  %736 = and i64 %734, 1
-  %737 = icmp eq i64 %736, 0
-  br i1 %737, label %772, label %738
-738:
-  %739 = load i64, ptr %657, align 8
-  %740 = shl i64 %735, 3
-  %741 = add i64 %739, %740
-  %742 = inttoptr i64 %741 to ptr
-  %743 = load i64, ptr %742, align 8
-  %744 = icmp slt i64 %743, 1
-  br i1 %744, label %770, label %745
-745:
-  %746 = add nsw i64 %743, -1
-  %747 = load i64, ptr %651, align 8
-  %748 = load i64, ptr %1, align 8
-  %749 = shl nsw i64 %748, 3
-  %750 = mul nsw i64 %749, %661
-  %751 = add nsw i64 %750, %747
-  %752 = mul nsw i64 %749, %746
-  %753 = add nsw i64 %752, %747
-  %754 = tail call i64 @llvm.smax.i64(i64 %748, i64 0)
-  br label %755
-755:
-  %756 = phi i64 [ 0, %745 ], [ %761, %760 ]
-  %757 = icmp eq i64 %756, %754
-  br i1 %757, label %771, label %760
-758:
-  %759 = icmp ult i64 %765, %768
-  br i1 %759, label %770, label %771
-760:
-  %761 = add nuw i64 %756, 1
-  %762 = shl i64 %756, 3
-  %763 = add i64 %751, %762
-  %764 = inttoptr i64 %763 to ptr
-  %765 = load i64, ptr %764, align 8
-  %766 = add i64 %753, %762
-  %767 = inttoptr i64 %766 to ptr
-  %768 = load i64, ptr %767, align 8
-  %769 = icmp eq i64 %765, %768
-  br i1 %769, label %755, label %758
-770:
-  store i64 %663, ptr %742, align 8
-  br label %771
-771:
-  store i64 1, ptr %658, align 8
-  br label %772
-772:
-  %773 = ashr i64 %734, 1
-  %774 = add nuw nsw i64 %735, 1
-  %775 = icmp eq i64 %773, 0
-  br i1 %775, label %776, label %733
-776:
-  %777 = icmp sgt i64 %660, 1
-  br i1 %777, label %659, label %778
-778:
-  store ptr null, ptr %0, align 8
-  ret void
-779:
-  %780 = phi i64 [ %708, %705 ], [ %685, %682 ]
-  %781 = icmp eq i64 %780, 0
-  br i1 %781, label %722, label %717
-}
-define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1, i64 %2, i64 %3) nounwind {
   %5 = load i64, ptr %1, align 8
   %6 = getelementptr i8, ptr %1, i64 264
   %7 = load i64, ptr %6, align 8
@@ -1164,6 +244,788 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1
 180:
   br i1 %149, label %87, label %79
 }
+define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr %1, i64 %2, i64 %3, i64 %4) nounwind {
+  %6 = getelementptr i8, ptr %1, i64 128
+  %7 = load i64, ptr %6, align 8
+  %8 = load i64, ptr %1, align 8
+  %9 = getelementptr i8, ptr %1, i64 80
+  %10 = load i64, ptr %9, align 8
+  %11 = getelementptr i8, ptr %1, i64 104
+  %12 = load i64, ptr %11, align 8
+  %13 = getelementptr i8, ptr %1, i64 240
+  %14 = load i64, ptr %13, align 8
+  %15 = getelementptr i8, ptr %1, i64 144
+  %16 = load i64, ptr %15, align 8
+  %17 = getelementptr i8, ptr %1, i64 112
+  %18 = load i64, ptr %17, align 8
+  switch i64 %8, label %334 [
+    i64 1, label %19
+    i64 2, label %118
+    i64 3, label %220
+  ]
+19:
+  %20 = shl i64 64, %18
+  %21 = add nsw i64 %20, -1
+  %22 = getelementptr i8, ptr %1, i64 120
+  %23 = load i64, ptr %22, align 8
+  %24 = icmp slt i64 %4, 1
+  br i1 %24, label %96, label %25
+25:
+  %26 = sub nsw i64 64, %18
+  %27 = add i64 %10, -8
+  %28 = getelementptr i8, ptr %1, i64 96
+  %29 = getelementptr i8, ptr %1, i64 152
+  br label %103
+30:
+  %31 = phi i64 [ 0, %103 ], [ %70, %67 ]
+  %32 = phi i64 [ %114, %103 ], [ %69, %67 ]
+  %33 = add nsw i64 %32, %12
+  %34 = inttoptr i64 %33 to ptr
+  %35 = load <8 x i64>, ptr %34, align 64
+  %36 = xor <8 x i64> %35, %116
+  %37 = icmp ult <8 x i64> %36, splat (i64 4294967296)
+  %38 = bitcast <8 x i1> %37 to i8
+  %39 = icmp eq i8 %38, 0
+  br i1 %39, label %63, label %40
+40:
+  %41 = zext i8 %38 to i64
+  %42 = load i64, ptr %117, align 8
+  br label %43
+43:
+  %44 = phi i64 [ %41, %40 ], [ %57, %43 ]
+  %45 = tail call i64 @llvm.cttz.i64(i64 %44, i1 false)
+  %46 = shl nuw nsw i64 %45, 3
+  %47 = add i64 %46, %33
+  %48 = inttoptr i64 %47 to ptr
+  %49 = load i64, ptr %48, align 8
+  %50 = shl i64 %49, 3
+  %51 = and i64 %50, 34359738360
+  %52 = add i64 %27, %51
+  %53 = inttoptr i64 %52 to ptr
+  %54 = load i64, ptr %53, align 8
+  %55 = icmp eq i64 %54, %42
+  %56 = add nsw i64 %44, -1
+  %57 = and i64 %56, %44
+  %58 = icmp eq i64 %57, 0
+  %59 = select i1 %58, i1 true, i1 %55
+  br i1 %59, label %60, label %43
+60:
+  %61 = xor i1 %58, true
+  %62 = select i1 %61, i1 true, i1 %55
+  br i1 %62, label %99, label %63
+63:
+  %64 = icmp eq <8 x i64> %35, zeroinitializer
+  %65 = bitcast <8 x i1> %64 to i8
+  %66 = icmp eq i8 %65, 0
+  br i1 %66, label %67, label %71
+67:
+  %68 = add nsw i64 %32, 64
+  %69 = and i64 %68, %21
+  %70 = add nuw nsw i64 %31, 1
+  br label %30
+71:
+  %72 = icmp eq i64 %105, %16
+  br i1 %72, label %73, label %74
+73:
+  store i64 1, ptr %29, align 8
+  br label %99
+74:
+  %75 = shl nsw i64 %105, 3
+  %76 = add nsw i64 %75, %10
+  %77 = load i64, ptr %117, align 8
+  %78 = inttoptr i64 %76 to ptr
+  store i64 %77, ptr %78, align 8
+  %79 = load i64, ptr %28, align 8
+  %80 = shl i64 %106, 2
+  %81 = add i64 %80, %3
+  %82 = inttoptr i64 %81 to ptr
+  %83 = load i32, ptr %82, align 4
+  %84 = shl i64 %105, 2
+  %85 = add i64 %79, %84
+  %86 = inttoptr i64 %85 to ptr
+  store i32 %83, ptr %86, align 4
+  %87 = add nsw i64 %105, 1
+  %88 = tail call i8 @llvm.cttz.i8(i8 %65, i1 true)
+  %89 = and i64 %111, -4294967296
+  %90 = or i64 %89, %87
+  %91 = shl nuw nsw i8 %88, 3
+  %92 = zext nneg i8 %91 to i64
+  %93 = add i64 %33, %92
+  %94 = inttoptr i64 %93 to ptr
+  store i64 %90, ptr %94, align 8
+  %95 = tail call i64 @llvm.smax.i64(i64 %31, i64 %104)
+  br label %99
+96:
+  %97 = phi i64 [ %7, %19 ], [ %100, %99 ]
+  %98 = phi i64 [ %23, %19 ], [ %101, %99 ]
+  store i64 %97, ptr %6, align 8
+  store i64 %98, ptr %22, align 8
+  br label %514
+99:
+  %100 = phi i64 [ %87, %74 ], [ %16, %73 ], [ %105, %60 ]
+  %101 = phi i64 [ %95, %74 ], [ %104, %73 ], [ %104, %60 ]
+  %102 = icmp eq i64 %107, %4
+  br i1 %102, label %96, label %103
+103:
+  %104 = phi i64 [ %23, %25 ], [ %101, %99 ]
+  %105 = phi i64 [ %7, %25 ], [ %100, %99 ]
+  %106 = phi i64 [ 0, %25 ], [ %107, %99 ]
+  %107 = add nuw nsw i64 %106, 1
+  %108 = shl i64 %106, 3
+  %109 = add i64 %108, %14
+  %110 = inttoptr i64 %109 to ptr
+  %111 = load i64, ptr %110, align 8
+  %112 = add nsw i64 %108, %2
+  %113 = lshr i64 %111, %26
+  %114 = shl nsw i64 %113, 6
+  %115 = insertelement <8 x i64> poison, i64 %111, i64 0
+  %116 = shufflevector <8 x i64> %115, <8 x i64> poison, <8 x i32> zeroinitializer
+  %117 = inttoptr i64 %112 to ptr
+  br label %30
+118:
+  %119 = shl i64 64, %18
+  %120 = add nsw i64 %119, -1
+  %121 = getelementptr i8, ptr %1, i64 120
+  %122 = load i64, ptr %121, align 8
+  %123 = icmp slt i64 %4, 1
+  br i1 %123, label %197, label %124
+124:
+  %125 = sub nsw i64 64, %18
+  %126 = add i64 %10, -16
+  %127 = getelementptr i8, ptr %1, i64 96
+  %128 = getelementptr i8, ptr %1, i64 152
+  br label %204
+129:
+  %130 = phi i64 [ 0, %204 ], [ %171, %168 ]
+  %131 = phi i64 [ %216, %204 ], [ %170, %168 ]
+  %132 = add nsw i64 %131, %12
+  %133 = inttoptr i64 %132 to ptr
+  %134 = load <8 x i64>, ptr %133, align 64
+  %135 = xor <8 x i64> %134, %218
+  %136 = icmp ult <8 x i64> %135, splat (i64 4294967296)
+  %137 = bitcast <8 x i1> %136 to i8
+  %138 = icmp eq i8 %137, 0
+  br i1 %138, label %164, label %139
+139:
+  %140 = zext i8 %137 to i64
+  %141 = load <2 x i64>, ptr %219, align 8
+  br label %142
+142:
+  %143 = phi i64 [ %140, %139 ], [ %158, %142 ]
+  %144 = tail call i64 @llvm.cttz.i64(i64 %143, i1 false)
+  %145 = shl nuw nsw i64 %144, 3
+  %146 = add i64 %145, %132
+  %147 = inttoptr i64 %146 to ptr
+  %148 = load i64, ptr %147, align 8
+  %149 = shl i64 %148, 4
+  %150 = and i64 %149, 68719476720
+  %151 = add i64 %126, %150
+  %152 = inttoptr i64 %151 to ptr
+  %153 = load <2 x i64>, ptr %152, align 8
+  %154 = icmp ne <2 x i64> %153, %141
+  %155 = bitcast <2 x i1> %154 to i2
+  %156 = icmp eq i2 %155, 0
+  %157 = add nsw i64 %143, -1
+  %158 = and i64 %157, %143
+  %159 = icmp eq i64 %158, 0
+  %160 = select i1 %159, i1 true, i1 %156
+  br i1 %160, label %161, label %142
+161:
+  %162 = xor i1 %159, true
+  %163 = select i1 %162, i1 true, i1 %156
+  br i1 %163, label %200, label %164
+164:
+  %165 = icmp eq <8 x i64> %134, zeroinitializer
+  %166 = bitcast <8 x i1> %165 to i8
+  %167 = icmp eq i8 %166, 0
+  br i1 %167, label %168, label %172
+168:
+  %169 = add nsw i64 %131, 64
+  %170 = and i64 %169, %120
+  %171 = add nuw nsw i64 %130, 1
+  br label %129
+172:
+  %173 = icmp eq i64 %206, %16
+  br i1 %173, label %174, label %175
+174:
+  store i64 1, ptr %128, align 8
+  br label %200
+175:
+  %176 = shl nsw i64 %206, 4
+  %177 = add nsw i64 %176, %10
+  %178 = inttoptr i64 %177 to ptr
+  %179 = load <2 x i64>, ptr %219, align 8
+  store <2 x i64> %179, ptr %178, align 8
+  %180 = load i64, ptr %127, align 8
+  %181 = shl i64 %207, 2
+  %182 = add i64 %181, %3
+  %183 = inttoptr i64 %182 to ptr
+  %184 = load i32, ptr %183, align 4
+  %185 = shl i64 %206, 2
+  %186 = add i64 %180, %185
+  %187 = inttoptr i64 %186 to ptr
+  store i32 %184, ptr %187, align 4
+  %188 = add nsw i64 %206, 1
+  %189 = tail call i8 @llvm.cttz.i8(i8 %166, i1 true)
+  %190 = and i64 %212, -4294967296
+  %191 = or i64 %190, %188
+  %192 = shl nuw nsw i8 %189, 3
+  %193 = zext nneg i8 %192 to i64
+  %194 = add i64 %132, %193
+  %195 = inttoptr i64 %194 to ptr
+  store i64 %191, ptr %195, align 8
+  %196 = tail call i64 @llvm.smax.i64(i64 %130, i64 %205)
+  br label %200
+197:
+  %198 = phi i64 [ %7, %118 ], [ %201, %200 ]
+  %199 = phi i64 [ %122, %118 ], [ %202, %200 ]
+  store i64 %198, ptr %6, align 8
+  store i64 %199, ptr %121, align 8
+  br label %514
+200:
+  %201 = phi i64 [ %188, %175 ], [ %16, %174 ], [ %206, %161 ]
+  %202 = phi i64 [ %196, %175 ], [ %205, %174 ], [ %205, %161 ]
+  %203 = icmp eq i64 %208, %4
+  br i1 %203, label %197, label %204
+204:
+  %205 = phi i64 [ %122, %124 ], [ %202, %200 ]
+  %206 = phi i64 [ %7, %124 ], [ %201, %200 ]
+  %207 = phi i64 [ 0, %124 ], [ %208, %200 ]
+  %208 = add nuw nsw i64 %207, 1
+  %209 = shl i64 %207, 3
+  %210 = add i64 %209, %14
+  %211 = inttoptr i64 %210 to ptr
+  %212 = load i64, ptr %211, align 8
+  %213 = shl nsw i64 %207, 4
+  %214 = add nsw i64 %213, %2
+  %215 = lshr i64 %212, %125
+  %216 = shl nsw i64 %215, 6
+  %217 = insertelement <8 x i64> poison, i64 %212, i64 0
+  %218 = shufflevector <8 x i64> %217, <8 x i64> poison, <8 x i32> zeroinitializer
+  %219 = inttoptr i64 %214 to ptr
+  br label %129
+220:
+  %221 = shl i64 64, %18
+  %222 = add nsw i64 %221, -1
+  %223 = getelementptr i8, ptr %1, i64 120
+  %224 = load i64, ptr %223, align 8
+  %225 = icmp slt i64 %4, 1
+  br i1 %225, label %309, label %226
+226:
+  %227 = sub nsw i64 64, %18
+  %228 = add i64 %10, -24
+  %229 = getelementptr i8, ptr %1, i64 96
+  %230 = getelementptr i8, ptr %1, i64 152
+  br label %316
+231:
+  %232 = phi i64 [ 0, %316 ], [ %280, %277 ]
+  %233 = phi i64 [ %328, %316 ], [ %279, %277 ]
+  %234 = add nsw i64 %233, %12
+  %235 = inttoptr i64 %234 to ptr
+  %236 = load <8 x i64>, ptr %235, align 64
+  %237 = xor <8 x i64> %236, %330
+  %238 = icmp ult <8 x i64> %237, splat (i64 4294967296)
+  %239 = bitcast <8 x i1> %238 to i8
+  %240 = icmp eq i8 %239, 0
+  br i1 %240, label %273, label %241
+241:
+  %242 = zext i8 %239 to i64
+  %243 = load <2 x i64>, ptr %331, align 8
+  %244 = load i64, ptr %333, align 8
+  br label %245
+245:
+  %246 = phi i64 [ %242, %241 ], [ %267, %245 ]
+  %247 = tail call i64 @llvm.cttz.i64(i64 %246, i1 false)
+  %248 = shl nuw nsw i64 %247, 3
+  %249 = add i64 %248, %234
+  %250 = inttoptr i64 %249 to ptr
+  %251 = load i64, ptr %250, align 8
+  %252 = and i64 %251, 4294967295
+  %253 = mul nuw nsw i64 %252, 24
+  %254 = add i64 %228, %253
+  %255 = inttoptr i64 %254 to ptr
+  %256 = load <2 x i64>, ptr %255, align 8
+  %257 = icmp ne <2 x i64> %256, %243
+  %258 = bitcast <2 x i1> %257 to i2
+  %259 = add i64 %254, 16
+  %260 = inttoptr i64 %259 to ptr
+  %261 = load i64, ptr %260, align 8
+  %262 = icmp ne i64 %261, %244
+  %263 = zext i1 %262 to i2
+  %264 = or i2 %263, %258
+  %265 = icmp eq i2 %264, 0
+  %266 = add nsw i64 %246, -1
+  %267 = and i64 %266, %246
+  %268 = icmp eq i64 %267, 0
+  %269 = select i1 %268, i1 true, i1 %265
+  br i1 %269, label %270, label %245
+270:
+  %271 = xor i1 %268, true
+  %272 = select i1 %271, i1 true, i1 %265
+  br i1 %272, label %312, label %273
+273:
+  %274 = icmp eq <8 x i64> %236, zeroinitializer
+  %275 = bitcast <8 x i1> %274 to i8
+  %276 = icmp eq i8 %275, 0
+  br i1 %276, label %277, label %281
+277:
+  %278 = add nsw i64 %233, 64
+  %279 = and i64 %278, %222
+  %280 = add nuw nsw i64 %232, 1
+  br label %231
+281:
+  %282 = icmp eq i64 %318, %16
+  br i1 %282, label %283, label %284
+283:
+  store i64 1, ptr %230, align 8
+  br label %312
+284:
+  %285 = mul nsw i64 %318, 24
+  %286 = add nsw i64 %285, %10
+  %287 = inttoptr i64 %286 to ptr
+  %288 = load <2 x i64>, ptr %331, align 8
+  store <2 x i64> %288, ptr %287, align 8
+  %289 = load i64, ptr %333, align 8
+  %290 = add i64 %286, 16
+  %291 = inttoptr i64 %290 to ptr
+  store i64 %289, ptr %291, align 8
+  %292 = load i64, ptr %229, align 8
+  %293 = shl i64 %319, 2
+  %294 = add i64 %293, %3
+  %295 = inttoptr i64 %294 to ptr
+  %296 = load i32, ptr %295, align 4
+  %297 = shl i64 %318, 2
+  %298 = add i64 %292, %297
+  %299 = inttoptr i64 %298 to ptr
+  store i32 %296, ptr %299, align 4
+  %300 = add nsw i64 %318, 1
+  %301 = tail call i8 @llvm.cttz.i8(i8 %275, i1 true)
+  %302 = and i64 %324, -4294967296
+  %303 = or i64 %302, %300
+  %304 = shl nuw nsw i8 %301, 3
+  %305 = zext nneg i8 %304 to i64
+  %306 = add i64 %234, %305
+  %307 = inttoptr i64 %306 to ptr
+  store i64 %303, ptr %307, align 8
+  %308 = tail call i64 @llvm.smax.i64(i64 %232, i64 %317)
+  br label %312
+309:
+  %310 = phi i64 [ %7, %220 ], [ %313, %312 ]
+  %311 = phi i64 [ %224, %220 ], [ %314, %312 ]
+  store i64 %310, ptr %6, align 8
+  store i64 %311, ptr %223, align 8
+  br label %514
+312:
+  %313 = phi i64 [ %300, %284 ], [ %16, %283 ], [ %318, %270 ]
+  %314 = phi i64 [ %308, %284 ], [ %317, %283 ], [ %317, %270 ]
+  %315 = icmp eq i64 %320, %4
+  br i1 %315, label %309, label %316
+316:
+  %317 = phi i64 [ %224, %226 ], [ %314, %312 ]
+  %318 = phi i64 [ %7, %226 ], [ %313, %312 ]
+  %319 = phi i64 [ 0, %226 ], [ %320, %312 ]
+  %320 = add nuw nsw i64 %319, 1
+  %321 = shl i64 %319, 3
+  %322 = add i64 %321, %14
+  %323 = inttoptr i64 %322 to ptr
+  %324 = load i64, ptr %323, align 8
+  %325 = mul nuw nsw i64 %319, 24
+  %326 = add nsw i64 %325, %2
+  %327 = lshr i64 %324, %227
+  %328 = shl nsw i64 %327, 6
+  %329 = insertelement <8 x i64> poison, i64 %324, i64 0
+  %330 = shufflevector <8 x i64> %329, <8 x i64> poison, <8 x i32> zeroinitializer
+  %331 = inttoptr i64 %326 to ptr
+  %332 = add i64 %326, 16
+  %333 = inttoptr i64 %332 to ptr
+  br label %231
+334:
+  %335 = shl nsw i64 %8, 3
+  %336 = shl i64 64, %18
+  %337 = add nsw i64 %336, -1
+  %338 = getelementptr i8, ptr %1, i64 120
+  %339 = load i64, ptr %338, align 8
+  %340 = icmp slt i64 %4, 1
+  br i1 %340, label %492, label %341
+341:
+  %342 = sub nsw i64 64, %18
+  %343 = icmp sgt i64 %8, 3
+  %344 = and i64 %8, 2
+  %345 = icmp eq i64 %344, 0
+  %346 = and i64 %8, 1
+  %347 = icmp eq i64 %346, 0
+  %348 = getelementptr i8, ptr %1, i64 96
+  %349 = getelementptr i8, ptr %1, i64 152
+  br label %499
+350:
+  %351 = phi i64 [ %511, %499 ], [ %436, %434 ]
+  %352 = phi i64 [ 0, %499 ], [ %437, %434 ]
+  %353 = add nsw i64 %351, %12
+  %354 = inttoptr i64 %353 to ptr
+  %355 = load <8 x i64>, ptr %354, align 64
+  %356 = xor <8 x i64> %355, %513
+  %357 = icmp ult <8 x i64> %356, splat (i64 4294967296)
+  %358 = bitcast <8 x i1> %357 to i8
+  %359 = icmp eq i8 %358, 0
+  br i1 %359, label %430, label %360
+360:
+  %361 = zext i8 %358 to i64
+  br label %362
+362:
+  %363 = phi i64 [ %361, %360 ], [ %424, %420 ]
+  %364 = tail call i64 @llvm.cttz.i64(i64 %363, i1 false)
+  %365 = shl nuw nsw i64 %364, 3
+  %366 = add i64 %365, %353
+  %367 = inttoptr i64 %366 to ptr
+  %368 = load i64, ptr %367, align 8
+  %369 = and i64 %368, 4294967295
+  %370 = add nsw i64 %369, -1
+  %371 = mul nsw i64 %370, %335
+  %372 = add nsw i64 %371, %10
+  br i1 %343, label %373, label %390
+373:
+  %374 = phi i64 [ %386, %373 ], [ 0, %362 ]
+  %375 = phi i64 [ %387, %373 ], [ 0, %362 ]
+  %376 = shl nsw i64 %375, 3
+  %377 = add nsw i64 %376, %372
+  %378 = add nsw i64 %376, %509
+  %379 = inttoptr i64 %377 to ptr
+  %380 = load <4 x i64>, ptr %379, align 8
+  %381 = inttoptr i64 %378 to ptr
+  %382 = load <4 x i64>, ptr %381, align 8
+  %383 = icmp ne <4 x i64> %380, %382
+  %384 = bitcast <4 x i1> %383 to i4
+  %385 = zext i4 %384 to i64
+  %386 = or i64 %374, %385
+  %387 = add nuw nsw i64 %375, 4
+  %388 = add nuw nsw i64 %375, 8
+  %389 = icmp sgt i64 %388, %8
+  br i1 %389, label %390, label %373
+390:
+  %391 = phi i64 [ 0, %362 ], [ %386, %373 ]
+  %392 = phi i64 [ 0, %362 ], [ %387, %373 ]
+  br i1 %345, label %406, label %393
+393:
+  %394 = shl nsw i64 %392, 3
+  %395 = add nsw i64 %394, %372
+  %396 = add nsw i64 %394, %509
+  %397 = inttoptr i64 %395 to ptr
+  %398 = load <2 x i64>, ptr %397, align 8
+  %399 = inttoptr i64 %396 to ptr
+  %400 = load <2 x i64>, ptr %399, align 8
+  %401 = icmp ne <2 x i64> %398, %400
+  %402 = bitcast <2 x i1> %401 to i2
+  %403 = zext i2 %402 to i64
+  %404 = or i64 %391, %403
+  %405 = add nsw i64 %392, 2
+  br label %406
+406:
+  %407 = phi i64 [ %404, %393 ], [ %391, %390 ]
+  %408 = phi i64 [ %405, %393 ], [ %392, %390 ]
+  br i1 %347, label %420, label %409
+409:
+  %410 = shl i64 %408, 3
+  %411 = add i64 %410, %372
+  %412 = inttoptr i64 %411 to ptr
+  %413 = load i64, ptr %412, align 8
+  %414 = add i64 %410, %509
+  %415 = inttoptr i64 %414 to ptr
+  %416 = load i64, ptr %415, align 8
+  %417 = icmp ne i64 %413, %416
+  %418 = zext i1 %417 to i64
+  %419 = or i64 %407, %418
+  br label %420
+420:
+  %421 = phi i64 [ %419, %409 ], [ %407, %406 ]
+  %422 = icmp eq i64 %421, 0
+  %423 = add nsw i64 %363, -1
+  %424 = and i64 %423, %363
+  %425 = icmp eq i64 %424, 0
+  %426 = select i1 %425, i1 true, i1 %422
+  br i1 %426, label %427, label %362
+427:
+  %428 = xor i1 %425, true
+  %429 = select i1 %428, i1 true, i1 %422
+  br i1 %429, label %495, label %430
+430:
+  %431 = icmp eq <8 x i64> %355, zeroinitializer
+  %432 = bitcast <8 x i1> %431 to i8
+  %433 = icmp eq i8 %432, 0
+  br i1 %433, label %434, label %438
+434:
+  %435 = add nsw i64 %351, 64
+  %436 = and i64 %435, %337
+  %437 = add nuw nsw i64 %352, 1
+  br label %350
+438:
+  %439 = icmp eq i64 %500, %16
+  br i1 %439, label %440, label %441
+440:
+  store i64 1, ptr %349, align 8
+  br label %495
+441:
+  %442 = mul nsw i64 %500, %335
+  %443 = add nsw i64 %442, %10
+  br i1 %343, label %444, label %455
+444:
+  %445 = phi i64 [ %452, %444 ], [ 0, %441 ]
+  %446 = shl nsw i64 %445, 3
+  %447 = add nsw i64 %446, %509
+  %448 = add nsw i64 %446, %443
+  %449 = inttoptr i64 %448 to ptr
+  %450 = inttoptr i64 %447 to ptr
+  %451 = load <4 x i64>, ptr %450, align 8
+  store <4 x i64> %451, ptr %449, align 8
+  %452 = add nuw nsw i64 %445, 4
+  %453 = add nuw nsw i64 %445, 8
+  %454 = icmp sgt i64 %453, %8
+  br i1 %454, label %455, label %444
+455:
+  %456 = phi i64 [ 0, %441 ], [ %452, %444 ]
+  br i1 %345, label %465, label %457
+457:
+  %458 = shl nsw i64 %456, 3
+  %459 = add nsw i64 %458, %509
+  %460 = add nsw i64 %458, %443
+  %461 = inttoptr i64 %460 to ptr
+  %462 = inttoptr i64 %459 to ptr
+  %463 = load <2 x i64>, ptr %462, align 8
+  store <2 x i64> %463, ptr %461, align 8
+  %464 = add nsw i64 %456, 2
+  br label %465
+465:
+  %466 = phi i64 [ %464, %457 ], [ %456, %455 ]
+  br i1 %347, label %474, label %467
+467:
+  %468 = shl i64 %466, 3
+  %469 = add i64 %468, %509
+  %470 = inttoptr i64 %469 to ptr
+  %471 = load i64, ptr %470, align 8
+  %472 = add i64 %468, %443
+  %473 = inttoptr i64 %472 to ptr
+  store i64 %471, ptr %473, align 8
+  br label %474
+474:
+  %475 = load i64, ptr %348, align 8
+  %476 = shl i64 %502, 2
+  %477 = add i64 %476, %3
+  %478 = inttoptr i64 %477 to ptr
+  %479 = load i32, ptr %478, align 4
+  %480 = shl i64 %500, 2
+  %481 = add i64 %475, %480
+  %482 = inttoptr i64 %481 to ptr
+  store i32 %479, ptr %482, align 4
+  %483 = add nsw i64 %500, 1
+  %484 = tail call i8 @llvm.cttz.i8(i8 %432, i1 true)
+  %485 = and i64 %507, -4294967296
+  %486 = or i64 %485, %483
+  %487 = shl nuw nsw i8 %484, 3
+  %488 = zext nneg i8 %487 to i64
+  %489 = add i64 %353, %488
+  %490 = inttoptr i64 %489 to ptr
+  store i64 %486, ptr %490, align 8
+  %491 = tail call i64 @llvm.smax.i64(i64 %352, i64 %501)
+  br label %495
+492:
+  %493 = phi i64 [ %339, %334 ], [ %497, %495 ]
+  %494 = phi i64 [ %7, %334 ], [ %496, %495 ]
+  store i64 %494, ptr %6, align 8
+  store i64 %493, ptr %338, align 8
+  br label %514
+495:
+  %496 = phi i64 [ %483, %474 ], [ %16, %440 ], [ %500, %427 ]
+  %497 = phi i64 [ %491, %474 ], [ %501, %440 ], [ %501, %427 ]
+  %498 = icmp eq i64 %503, %4
+  br i1 %498, label %492, label %499
+499:
+  %500 = phi i64 [ %7, %341 ], [ %496, %495 ]
+  %501 = phi i64 [ %339, %341 ], [ %497, %495 ]
+  %502 = phi i64 [ 0, %341 ], [ %503, %495 ]
+  %503 = add nuw nsw i64 %502, 1
+  %504 = shl i64 %502, 3
+  %505 = add i64 %504, %14
+  %506 = inttoptr i64 %505 to ptr
+  %507 = load i64, ptr %506, align 8
+  %508 = mul nsw i64 %502, %335
+  %509 = add nsw i64 %508, %2
+  %510 = lshr i64 %507, %342
+  %511 = shl nsw i64 %510, 6
+  %512 = insertelement <8 x i64> poison, i64 %507, i64 0
+  %513 = shufflevector <8 x i64> %512, <8 x i64> poison, <8 x i32> zeroinitializer
+  br label %350
+514:
+  %515 = phi i64 [ %494, %492 ], [ %310, %309 ], [ %198, %197 ], [ %97, %96 ]
+  %516 = getelementptr i8, ptr %1, i64 48
+  %517 = load i64, ptr %516, align 8
+  %518 = icmp eq i64 %517, 0
+  br i1 %518, label %652, label %519
+519:
+  %520 = sub i64 %515, %7
+  %521 = icmp slt i64 %520, 1
+  br i1 %521, label %652, label %522
+522:
+  %523 = getelementptr i8, ptr %1, i64 80
+  %524 = getelementptr i8, ptr %1, i64 96
+  %525 = getelementptr i8, ptr %1, i64 24
+  %526 = getelementptr i8, ptr %1, i64 72
+  %527 = getelementptr i8, ptr %1, i64 88
+  %528 = getelementptr i8, ptr %1, i64 376
+  %529 = getelementptr i8, ptr %1, i64 384
+  %530 = getelementptr i8, ptr %1, i64 312
+  %531 = getelementptr i8, ptr %1, i64 320
+  br label %532
+532:
+  %533 = phi i64 [ %520, %522 ], [ %535, %650 ]
+  %534 = phi i64 [ %7, %522 ], [ %536, %650 ]
+  %535 = add nsw i64 %533, -1
+  %536 = add i64 %534, 1
+  %537 = load i64, ptr %523, align 8
+  %538 = shl nsw i64 %534, 3
+  %539 = load i64, ptr %1, align 8
+  %540 = mul nsw i64 %538, %539
+  %541 = add nsw i64 %540, %537
+  %542 = load i64, ptr %524, align 8
+  %543 = shl i64 %534, 2
+  %544 = add i64 %542, %543
+  %545 = inttoptr i64 %544 to ptr
+  %546 = load i32, ptr %545, align 4
+  %547 = zext i32 %546 to i64
+  %548 = load i64, ptr %525, align 8
+  %549 = icmp eq i64 %548, 0
+  %550 = icmp eq i32 %546, -1
+  %551 = select i1 %549, i1 true, i1 %550
+  br i1 %551, label %595, label %552
+552:
+  %553 = load i64, ptr %526, align 8
+  %554 = icmp eq i64 %553, 1
+  br i1 %554, label %555, label %559
+555:
+  %556 = shl i64 %539, 3
+  %557 = mul i64 %556, %547
+  %558 = add nsw i64 %557, %537
+  br label %653
+559:
+  %560 = load i64, ptr %527, align 8
+  %561 = icmp eq i64 %553, 0
+  br i1 %561, label %562, label %566
+562:
+  %563 = inttoptr i64 %560 to ptr
+  %564 = load i64, ptr %563, align 8
+  %565 = icmp eq i64 %564, 0
+  br i1 %565, label %595, label %578
+566:
+  %567 = srem i64 %547, %553
+  %568 = sdiv i64 %547, %553
+  %569 = icmp eq i64 %567, 0
+  %570 = tail call i64 @llvm.smin.i64(i64 %553, i64 0)
+  %571 = select i1 %569, i64 0, i64 %570
+  %572 = add nsw i64 %571, %567
+  %573 = shl i64 %572, 3
+  %574 = add i64 %573, %560
+  %575 = inttoptr i64 %574 to ptr
+  %576 = load i64, ptr %575, align 8
+  %577 = icmp eq i64 %576, 0
+  br i1 %577, label %595, label %582
+578:
+  %579 = phi i64 [ %576, %582 ], [ %564, %562 ]
+  %580 = phi i64 [ %589, %582 ], [ 0, %562 ]
+  %581 = add nsw i64 %580, %579
+  br label %653
+582:
+  %583 = icmp slt i64 %553, 0
+  %584 = icmp ne i64 %567, 0
+  %585 = and i1 %583, %584
+  %586 = sext i1 %585 to i64
+  %587 = add nsw i64 %568, %586
+  %588 = shl i64 %539, 3
+  %589 = mul i64 %588, %587
+  br label %578
+590:
+  %591 = load i64, ptr %516, align 8
+  %592 = inttoptr i64 %548 to ptr
+  %593 = tail call i64 %592(i64 %541, i64 %654)
+  %594 = and i64 %593, %591
+  br label %597
+595:
+  %596 = load i64, ptr %516, align 8
+  br label %597
+597:
+  %598 = phi i64 [ %654, %590 ], [ 0, %595 ]
+  %599 = phi i64 [ %594, %590 ], [ %596, %595 ]
+  %600 = icmp eq i64 %599, 0
+  br i1 %600, label %650, label %601
+601:
+  %602 = load i64, ptr %528, align 8
+  %603 = load i64, ptr %529, align 8
+  %604 = inttoptr i64 %602 to ptr
+  %605 = tail call i64 %604(i64 %541, i64 %598, i64 %599, i64 %603)
+  %606 = icmp eq i64 %605, 0
+  br i1 %606, label %650, label %607
+607:
+  %608 = phi i64 [ %647, %646 ], [ %605, %601 ]
+  %609 = phi i64 [ %648, %646 ], [ 0, %601 ]
+  %610 = and i64 %608, 1
+  %611 = icmp eq i64 %610, 0
+  br i1 %611, label %646, label %612
+612:
+  %613 = load i64, ptr %530, align 8
+  %614 = shl i64 %609, 3
+  %615 = add i64 %613, %614
+  %616 = inttoptr i64 %615 to ptr
+  %617 = load i64, ptr %616, align 8
+  %618 = icmp slt i64 %617, 1
+  br i1 %618, label %644, label %619
+619:
+  %620 = add nsw i64 %617, -1
+  %621 = load i64, ptr %523, align 8
+  %622 = load i64, ptr %1, align 8
+  %623 = shl nsw i64 %622, 3
+  %624 = mul nsw i64 %623, %534
+  %625 = add nsw i64 %624, %621
+  %626 = mul nsw i64 %623, %620
+  %627 = add nsw i64 %626, %621
+  %628 = tail call i64 @llvm.smax.i64(i64 %622, i64 0)
+  br label %629
+629:
+  %630 = phi i64 [ 0, %619 ], [ %635, %634 ]
+  %631 = icmp eq i64 %630, %628
+  br i1 %631, label %645, label %634
+632:
+  %633 = icmp ult i64 %639, %642
+  br i1 %633, label %644, label %645
+634:
+  %635 = add nuw i64 %630, 1
+  %636 = shl i64 %630, 3
+  %637 = add i64 %625, %636
+  %638 = inttoptr i64 %637 to ptr
+  %639 = load i64, ptr %638, align 8
+  %640 = add i64 %627, %636
+  %641 = inttoptr i64 %640 to ptr
+  %642 = load i64, ptr %641, align 8
+  %643 = icmp eq i64 %639, %642
+  br i1 %643, label %629, label %632
+644:
+  store i64 %536, ptr %616, align 8
+  br label %645
+645:
+  store i64 1, ptr %531, align 8
+  br label %646
+646:
+  %647 = ashr i64 %608, 1
+  %648 = add nuw nsw i64 %609, 1
+  %649 = icmp eq i64 %647, 0
+  br i1 %649, label %650, label %607
+650:
+  %651 = icmp sgt i64 %533, 1
+  br i1 %651, label %532, label %652
+652:
+  store ptr null, ptr %0, align 8
+  ret void
+653:
+  %654 = phi i64 [ %581, %578 ], [ %558, %555 ]
+  %655 = icmp eq i64 %654, 0
+  br i1 %655, label %595, label %590
+}
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 define i64 @explore(ptr %0, i64 %1) nounwind {
@@ -1181,1913 +1043,2150 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %12 = load i64, ptr %11, align 8
   %13 = getelementptr i8, ptr %0, i64 72
   %14 = load i64, ptr %13, align 8
-  %15 = getelementptr i8, ptr %0, i64 8
+  %15 = getelementptr i8, ptr %0, i64 368
   %16 = load i64, ptr %15, align 8
-  %17 = getelementptr i8, ptr %0, i64 296
+  %17 = getelementptr i8, ptr %0, i64 384
   %18 = load i64, ptr %17, align 8
-  %19 = getelementptr i8, ptr %0, i64 232
+  %19 = getelementptr i8, ptr %0, i64 296
   %20 = load i64, ptr %19, align 8
-  %21 = getelementptr i8, ptr %0, i64 272
+  %21 = getelementptr i8, ptr %0, i64 232
   %22 = load i64, ptr %21, align 8
-  %23 = mul nsw i64 %12, 24
-  %24 = add nsw i64 %22, %23
-  %25 = inttoptr i64 %24 to ptr
-  %26 = load i64, ptr %25, align 8
-  %27 = add i64 %24, 8
-  %28 = inttoptr i64 %27 to ptr
-  %29 = load i64, ptr %28, align 8
-  %30 = getelementptr i8, ptr %0, i64 160
+  %23 = icmp eq i64 %14, 1
+  %24 = icmp sgt i64 %5, 4
+  %25 = select i1 %23, i1 %24, i1 false
+  %26 = getelementptr i8, ptr %0, i64 272
+  %27 = load i64, ptr %26, align 8
+  %28 = mul nsw i64 %12, 24
+  %29 = add nsw i64 %27, %28
+  %30 = inttoptr i64 %29 to ptr
   %31 = load i64, ptr %30, align 8
-  %32 = getelementptr i8, ptr %0, i64 336
-  %33 = load i64, ptr %32, align 8
-  %34 = getelementptr i8, ptr %0, i64 168
-  %35 = getelementptr i8, ptr %0, i64 360
-  %36 = getelementptr i8, ptr %0, i64 128
-  %37 = add i64 %20, %8
-  %38 = getelementptr i8, ptr %0, i64 136
-  %39 = icmp sgt i64 %14, 1
-  %40 = getelementptr i8, ptr %0, i64 280
-  %41 = icmp sgt i64 %20, 0
-  %42 = getelementptr i8, ptr %0, i64 80
-  %43 = inttoptr i64 %10 to ptr
-  %44 = add i64 %10, 8
-  %45 = inttoptr i64 %44 to ptr
-  %46 = add i64 %10, 16
-  %47 = inttoptr i64 %46 to ptr
-  %48 = add i64 %10, 24
-  %49 = inttoptr i64 %48 to ptr
-  %50 = inttoptr i64 %16 to ptr
-  %51 = getelementptr i8, ptr %0, i64 312
-  %52 = getelementptr i8, ptr %0, i64 320
-  %53 = getelementptr i8, ptr %0, i64 56
-  %54 = getelementptr i8, ptr %0, i64 32
-  %55 = getelementptr i8, ptr %0, i64 256
-  %56 = getelementptr i8, ptr %0, i64 264
-  %57 = getelementptr i8, ptr %0, i64 224
-  %58 = getelementptr i8, ptr %0, i64 240
-  %59 = getelementptr i8, ptr %0, i64 104
-  %60 = getelementptr i8, ptr %0, i64 112
-  %61 = getelementptr i8, ptr %0, i64 248
-  %62 = getelementptr i8, ptr %0, i64 328
-  %63 = getelementptr i8, ptr %0, i64 152
-  %64 = getelementptr i8, ptr %0, i64 176
-  %65 = getelementptr i8, ptr %0, i64 184
-  %66 = getelementptr i8, ptr %0, i64 200
-  %67 = getelementptr i8, ptr %0, i64 344
-  %68 = getelementptr i8, ptr %0, i64 352
-  %69 = getelementptr i8, ptr %0, i64 192
-  br label %70
-70:
-  %71 = phi i64 [ %33, %2 ], [ %1597, %1595 ]
-  %72 = phi i64 [ %31, %2 ], [ %449, %1595 ]
-  br label %73
-73:
-  %74 = load i64, ptr %34, align 8
-  %75 = icmp eq i64 %72, %74
-  br i1 %75, label %76, label %127
+  %32 = add i64 %29, 8
+  %33 = inttoptr i64 %32 to ptr
+  %34 = load i64, ptr %33, align 8
+  %35 = getelementptr i8, ptr %0, i64 160
+  %36 = load i64, ptr %35, align 8
+  %37 = getelementptr i8, ptr %0, i64 336
+  %38 = load i64, ptr %37, align 8
+  %39 = getelementptr i8, ptr %0, i64 168
+  %40 = getelementptr i8, ptr %0, i64 360
+  %41 = getelementptr i8, ptr %0, i64 128
+  %42 = add i64 %22, %8
+  %43 = getelementptr i8, ptr %0, i64 136
+  %44 = icmp sgt i64 %14, 1
+  %45 = getelementptr i8, ptr %0, i64 280
+  %46 = icmp sgt i64 %22, 0
+  %47 = getelementptr i8, ptr %0, i64 80
+  %48 = inttoptr i64 %10 to ptr
+  %49 = add i64 %10, 8
+  %50 = inttoptr i64 %49 to ptr
+  %51 = add i64 %10, 16
+  %52 = inttoptr i64 %51 to ptr
+  %53 = add i64 %10, 24
+  %54 = inttoptr i64 %53 to ptr
+  %55 = inttoptr i64 %16 to ptr
+  %56 = inttoptr i64 %18 to ptr
+  %57 = getelementptr i8, ptr %0, i64 312
+  %58 = getelementptr i8, ptr %0, i64 320
+  %59 = getelementptr i8, ptr %0, i64 56
+  %60 = getelementptr i8, ptr %0, i64 32
+  %61 = getelementptr i8, ptr %0, i64 256
+  %62 = getelementptr i8, ptr %0, i64 264
+  %63 = getelementptr i8, ptr %0, i64 104
+  %64 = getelementptr i8, ptr %0, i64 240
+  %65 = getelementptr i8, ptr %0, i64 112
+  %66 = getelementptr i8, ptr %0, i64 224
+  %67 = getelementptr i8, ptr %0, i64 248
+  %68 = getelementptr i8, ptr %0, i64 328
+  %69 = getelementptr i8, ptr %0, i64 152
+  %70 = getelementptr i8, ptr %0, i64 176
+  %71 = getelementptr i8, ptr %0, i64 184
+  %72 = getelementptr i8, ptr %0, i64 200
+  %73 = getelementptr i8, ptr %0, i64 344
+  %74 = getelementptr i8, ptr %0, i64 352
+  %75 = getelementptr i8, ptr %0, i64 192
+  br label %76
 76:
-  %77 = load i64, ptr %13, align 8
-  %78 = icmp sgt i64 %77, 1
-  br i1 %78, label %1651, label %79
+  %77 = phi i64 [ %38, %2 ], [ %1817, %1816 ]
+  %78 = phi i64 [ %36, %2 ], [ %608, %1816 ]
+  br label %79
 79:
-  %80 = load i64, ptr %52, align 8
-  %81 = icmp eq i64 %80, 0
-  br i1 %81, label %82, label %1651
+  %80 = load i64, ptr %39, align 8
+  %81 = icmp eq i64 %78, %80
+  br i1 %81, label %82, label %133
 82:
-  %83 = load i64, ptr %36, align 8
-  %84 = icmp eq i64 %83, %72
-  br i1 %84, label %1651, label %85
+  %83 = load i64, ptr %13, align 8
+  %84 = icmp sgt i64 %83, 1
+  br i1 %84, label %1859, label %85
 85:
-  %86 = load i64, ptr %64, align 8
-  %87 = load i64, ptr %65, align 8
-  %88 = icmp eq i64 %86, %87
-  br i1 %88, label %1651, label %89
-89:
-  %90 = load i64, ptr %66, align 8
-  %91 = icmp eq i64 %90, 1024
-  br i1 %91, label %1651, label %92
-92:
-  %93 = load i64, ptr %67, align 8
-  %94 = load i64, ptr %62, align 8
-  %95 = inttoptr i64 %93 to ptr
-  store i64 %94, ptr %95, align 8
-  %96 = load i64, ptr %9, align 8
-  %97 = inttoptr i64 %96 to ptr
-  %98 = load i64, ptr %97, align 8
-  %99 = add i64 %93, 8
-  %100 = inttoptr i64 %99 to ptr
-  store i64 %98, ptr %100, align 8
-  %101 = load i64, ptr %68, align 8
-  %102 = icmp slt i64 %101, 1
-  br i1 %102, label %116, label %103
-103:
-  %104 = add i64 %93, 16
-  br label %105
-105:
-  %106 = phi i64 [ 0, %103 ], [ %107, %105 ]
-  %107 = add nuw nsw i64 %106, 1
-  %108 = shl i64 %106, 3
-  %109 = load i64, ptr %17, align 8
-  %110 = add i64 %109, %108
-  %111 = inttoptr i64 %110 to ptr
-  %112 = load i64, ptr %111, align 8
-  %113 = add i64 %104, %108
-  %114 = inttoptr i64 %113 to ptr
-  store i64 %112, ptr %114, align 8
-  %115 = icmp eq i64 %107, %101
-  br i1 %115, label %116, label %105
-116:
-  %117 = load i64, ptr %69, align 8
-  %118 = load i64, ptr %66, align 8
-  %119 = load i64, ptr %36, align 8
-  %120 = shl i64 %118, 3
-  %121 = add i64 %120, %117
-  %122 = inttoptr i64 %121 to ptr
-  store i64 %119, ptr %122, align 8
-  %123 = load i64, ptr %66, align 8
-  %124 = add nsw i64 %123, 1
-  store i64 %124, ptr %66, align 8
-  %125 = load i64, ptr %64, align 8
-  %126 = add nsw i64 %125, 1
-  store i64 %126, ptr %64, align 8
-  store i64 %119, ptr %34, align 8
-  br label %73
-127:
-  %128 = icmp slt i64 %71, 1
-  br i1 %128, label %1651, label %129
-129:
-  %130 = load i64, ptr %35, align 8
-  %131 = inttoptr i64 %130 to ptr
-  %132 = load i64, ptr %131, align 8
-  %133 = icmp eq i64 %132, 0
-  br i1 %133, label %134, label %1651
-134:
-  %135 = load i64, ptr %36, align 8
-  %136 = add i64 %37, %135
-  %137 = load i64, ptr %38, align 8
-  %138 = icmp sgt i64 %136, %137
-  br i1 %138, label %1651, label %139
-139:
-  br i1 %39, label %140, label %167
+  %86 = load i64, ptr %58, align 8
+  %87 = icmp eq i64 %86, 0
+  br i1 %87, label %88, label %1859
+88:
+  %89 = load i64, ptr %41, align 8
+  %90 = icmp eq i64 %89, %78
+  br i1 %90, label %1859, label %91
+91:
+  %92 = load i64, ptr %70, align 8
+  %93 = load i64, ptr %71, align 8
+  %94 = icmp eq i64 %92, %93
+  br i1 %94, label %1859, label %95
+95:
+  %96 = load i64, ptr %72, align 8
+  %97 = icmp eq i64 %96, 1024
+  br i1 %97, label %1859, label %98
+98:
+  %99 = load i64, ptr %73, align 8
+  %100 = load i64, ptr %68, align 8
+  %101 = inttoptr i64 %99 to ptr
+  store i64 %100, ptr %101, align 8
+  %102 = load i64, ptr %9, align 8
+  %103 = inttoptr i64 %102 to ptr
+  %104 = load i64, ptr %103, align 8
+  %105 = add i64 %99, 8
+  %106 = inttoptr i64 %105 to ptr
+  store i64 %104, ptr %106, align 8
+  %107 = load i64, ptr %74, align 8
+  %108 = icmp slt i64 %107, 1
+  br i1 %108, label %122, label %109
+109:
+  %110 = add i64 %99, 16
+  br label %111
+111:
+  %112 = phi i64 [ 0, %109 ], [ %113, %111 ]
+  %113 = add nuw nsw i64 %112, 1
+  %114 = shl i64 %112, 3
+  %115 = load i64, ptr %19, align 8
+  %116 = add i64 %115, %114
+  %117 = inttoptr i64 %116 to ptr
+  %118 = load i64, ptr %117, align 8
+  %119 = add i64 %110, %114
+  %120 = inttoptr i64 %119 to ptr
+  store i64 %118, ptr %120, align 8
+  %121 = icmp eq i64 %113, %107
+  br i1 %121, label %122, label %111
+122:
+  %123 = load i64, ptr %75, align 8
+  %124 = load i64, ptr %72, align 8
+  %125 = load i64, ptr %41, align 8
+  %126 = shl i64 %124, 3
+  %127 = add i64 %126, %123
+  %128 = inttoptr i64 %127 to ptr
+  store i64 %125, ptr %128, align 8
+  %129 = load i64, ptr %72, align 8
+  %130 = add nsw i64 %129, 1
+  store i64 %130, ptr %72, align 8
+  %131 = load i64, ptr %70, align 8
+  %132 = add nsw i64 %131, 1
+  store i64 %132, ptr %70, align 8
+  store i64 %125, ptr %39, align 8
+  br label %79
+133:
+  %134 = icmp slt i64 %77, 1
+  br i1 %134, label %1859, label %135
+135:
+  %136 = load i64, ptr %40, align 8
+  %137 = inttoptr i64 %136 to ptr
+  %138 = load i64, ptr %137, align 8
+  %139 = icmp eq i64 %138, 0
+  br i1 %139, label %140, label %1859
 140:
-  %141 = load i64, ptr %13, align 8
-  %142 = icmp slt i64 %141, 1
-  br i1 %142, label %159, label %143
-143:
-  %144 = load i64, ptr %21, align 8
-  %145 = add i64 %144, 16
-  %146 = load i64, ptr %11, align 8
-  br label %147
-147:
-  %148 = phi i64 [ 0, %143 ], [ %157, %147 ]
-  %149 = phi i64 [ 0, %143 ], [ %150, %147 ]
-  %150 = add nuw nsw i64 %149, 1
-  %151 = mul i64 %149, 24
-  %152 = add i64 %145, %151
-  %153 = inttoptr i64 %152 to ptr
-  %154 = load i64, ptr %153, align 8
-  %155 = icmp eq i64 %149, %146
-  %156 = tail call i64 @llvm.smax.i64(i64 %154, i64 %148)
-  %157 = select i1 %155, i64 %148, i64 %156
-  %158 = icmp eq i64 %150, %141
-  br i1 %158, label %159, label %147
-159:
-  %160 = phi i64 [ 0, %140 ], [ %157, %147 ]
-  %161 = load i64, ptr %19, align 8
-  %162 = add nsw i64 %161, %160
-  %163 = load i64, ptr %7, align 8
-  %164 = add nsw i64 %162, %163
-  %165 = load i64, ptr %40, align 8
-  %166 = icmp sgt i64 %164, %165
-  br i1 %166, label %1651, label %167
-167:
-  %168 = icmp slt i64 %72, %74
-  %169 = select i1 %168, i1 %41, i1 false
-  br i1 %169, label %170, label %445
-170:
-  %171 = phi i64 [ %1640, %1638 ], [ %72, %167 ]
-  %172 = phi i64 [ %1639, %1638 ], [ 0, %167 ]
-  %173 = phi i64 [ %191, %1638 ], [ 0, %167 ]
-  %174 = phi i64 [ %193, %1638 ], [ 0, %167 ]
-  %175 = load i64, ptr %42, align 8
-  %176 = mul nsw i64 %171, %6
-  %177 = add nsw i64 %175, %176
-  %178 = mul nsw i64 %172, %6
-  %179 = add nsw i64 %178, %26
-  %180 = load i64, ptr %43, align 8
-  store i64 0, ptr %45, align 8
-  store i64 0, ptr %47, align 8
-  store i64 0, ptr %49, align 8
-  %181 = tail call i64 %50(i64 %177, i64 %179, i64 %8, i64 %18, i64 %10)
-  %182 = icmp sgt i64 %181, %8
-  br i1 %182, label %183, label %187
-183:
-  store i64 %181, ptr %57, align 8
-  %184 = load i64, ptr %35, align 8
-  %185 = inttoptr i64 %184 to ptr
-  %186 = load i64, ptr %185, align 8
-  br label %437
-187:
-  %188 = load i64, ptr %43, align 8
-  %189 = sub i64 %173, %180
-  %190 = add i64 %189, %181
-  %191 = add i64 %190, %188
-  %192 = add nsw i64 %174, 1
-  %193 = add i64 %192, %181
-  %194 = icmp eq i64 %181, 0
-  br i1 %194, label %200, label %195
-195:
-  %196 = load i64, ptr %45, align 8
-  %197 = load i64, ptr %47, align 8
-  %198 = or i64 %197, %196
-  %199 = icmp eq i64 %198, 0
-  br i1 %199, label %337, label %200
-200:
-  %201 = load i64, ptr %9, align 8
-  %202 = add i64 %201, 8
-  %203 = inttoptr i64 %202 to ptr
-  %204 = load i64, ptr %203, align 8
-  %205 = add i64 %201, 16
-  %206 = inttoptr i64 %205 to ptr
-  %207 = load i64, ptr %206, align 8
-  %208 = icmp eq i64 %207, 0
-  br i1 %208, label %335, label %209
-209:
-  %210 = add nsw i64 %171, 1
-  br label %211
-211:
-  %212 = phi i64 [ %252, %250 ], [ 64, %209 ]
-  %213 = phi i64 [ %251, %250 ], [ %207, %209 ]
-  %214 = and i64 %213, 1
-  %215 = icmp eq i64 %214, 0
-  br i1 %215, label %250, label %216
-216:
-  %217 = load i64, ptr %51, align 8
-  %218 = shl i64 %212, 3
-  %219 = add i64 %217, %218
-  %220 = inttoptr i64 %219 to ptr
-  %221 = load i64, ptr %220, align 8
-  %222 = icmp slt i64 %221, 1
-  br i1 %222, label %248, label %223
-223:
-  %224 = add nsw i64 %221, -1
-  %225 = load i64, ptr %42, align 8
-  %226 = load i64, ptr %0, align 8
-  %227 = shl nsw i64 %226, 3
-  %228 = mul nsw i64 %227, %171
-  %229 = add nsw i64 %228, %225
-  %230 = mul nsw i64 %227, %224
-  %231 = add nsw i64 %230, %225
-  %232 = tail call i64 @llvm.smax.i64(i64 %226, i64 0)
-  br label %233
-233:
-  %234 = phi i64 [ 0, %223 ], [ %239, %238 ]
-  %235 = icmp eq i64 %234, %232
-  br i1 %235, label %249, label %238
-236:
-  %237 = icmp ult i64 %243, %246
-  br i1 %237, label %248, label %249
-238:
-  %239 = add nuw i64 %234, 1
-  %240 = shl i64 %234, 3
-  %241 = add i64 %229, %240
-  %242 = inttoptr i64 %241 to ptr
-  %243 = load i64, ptr %242, align 8
-  %244 = add i64 %231, %240
-  %245 = inttoptr i64 %244 to ptr
-  %246 = load i64, ptr %245, align 8
-  %247 = icmp eq i64 %243, %246
-  br i1 %247, label %233, label %236
-248:
-  store i64 %210, ptr %220, align 8
-  br label %249
-249:
-  store i64 1, ptr %52, align 8
-  br label %250
-250:
-  %251 = ashr i64 %213, 1
-  %252 = add nuw nsw i64 %212, 1
-  %253 = icmp eq i64 %251, 0
-  br i1 %253, label %335, label %211
-254:
-  %255 = icmp slt i64 %204, 1048577
-  %256 = shl i64 %204, 3
-  %257 = add i64 %256, 1024
-  %258 = select i1 %255, i64 %257, i64 8389632
-  %259 = load i64, ptr %51, align 8
-  %260 = add i64 %259, %258
-  %261 = inttoptr i64 %260 to ptr
-  %262 = load i64, ptr %261, align 8
-  %263 = icmp slt i64 %262, 1
-  br i1 %263, label %331, label %264
-264:
-  %265 = add nsw i64 %262, -1
-  %266 = load i64, ptr %42, align 8
-  %267 = load i64, ptr %0, align 8
-  %268 = shl nsw i64 %267, 3
-  %269 = mul nsw i64 %268, %171
-  %270 = add nsw i64 %269, %266
-  %271 = mul nsw i64 %268, %265
-  %272 = add nsw i64 %271, %266
-  %273 = tail call i64 @llvm.smax.i64(i64 %267, i64 0)
-  br label %274
-274:
-  %275 = phi i64 [ 0, %264 ], [ %280, %279 ]
-  %276 = icmp eq i64 %275, %273
-  br i1 %276, label %334, label %279
-277:
-  %278 = icmp ult i64 %284, %287
-  br i1 %278, label %331, label %334
-279:
-  %280 = add nuw i64 %275, 1
-  %281 = shl i64 %275, 3
-  %282 = add i64 %270, %281
-  %283 = inttoptr i64 %282 to ptr
-  %284 = load i64, ptr %283, align 8
-  %285 = add i64 %272, %281
-  %286 = inttoptr i64 %285 to ptr
-  %287 = load i64, ptr %286, align 8
-  %288 = icmp eq i64 %284, %287
-  br i1 %288, label %274, label %277
-289:
-  %290 = icmp eq i64 %188, %180
-  %291 = select i1 %194, i1 %290, i1 false
-  br i1 %291, label %292, label %337
-292:
-  %293 = add i64 %201, 24
+  %141 = load i64, ptr %41, align 8
+  %142 = add i64 %42, %141
+  %143 = load i64, ptr %43, align 8
+  %144 = icmp sgt i64 %142, %143
+  br i1 %144, label %1859, label %145
+145:
+  br i1 %44, label %146, label %173
+146:
+  %147 = load i64, ptr %13, align 8
+  %148 = icmp slt i64 %147, 1
+  br i1 %148, label %165, label %149
+149:
+  %150 = load i64, ptr %26, align 8
+  %151 = add i64 %150, 16
+  %152 = load i64, ptr %11, align 8
+  br label %153
+153:
+  %154 = phi i64 [ 0, %149 ], [ %163, %153 ]
+  %155 = phi i64 [ 0, %149 ], [ %156, %153 ]
+  %156 = add nuw nsw i64 %155, 1
+  %157 = mul i64 %155, 24
+  %158 = add i64 %151, %157
+  %159 = inttoptr i64 %158 to ptr
+  %160 = load i64, ptr %159, align 8
+  %161 = icmp eq i64 %155, %152
+  %162 = tail call i64 @llvm.smax.i64(i64 %160, i64 %154)
+  %163 = select i1 %161, i64 %154, i64 %162
+  %164 = icmp eq i64 %156, %147
+  br i1 %164, label %165, label %153
+165:
+  %166 = phi i64 [ 0, %146 ], [ %163, %153 ]
+  %167 = load i64, ptr %21, align 8
+  %168 = add nsw i64 %167, %166
+  %169 = load i64, ptr %7, align 8
+  %170 = add nsw i64 %168, %169
+  %171 = load i64, ptr %45, align 8
+  %172 = icmp sgt i64 %170, %171
+  br i1 %172, label %1859, label %173
+173:
+  %174 = icmp slt i64 %78, %80
+  %175 = select i1 %174, i1 %46, i1 false
+  br i1 %175, label %176, label %604
+176:
+  %177 = phi i64 [ %585, %583 ], [ %78, %173 ]
+  %178 = phi i64 [ %584, %583 ], [ 0, %173 ]
+  %179 = phi i64 [ %199, %583 ], [ 0, %173 ]
+  %180 = phi i64 [ %201, %583 ], [ 0, %173 ]
+  %181 = load i64, ptr %47, align 8
+  %182 = mul nsw i64 %177, %6
+  %183 = add nsw i64 %181, %182
+  %184 = mul nsw i64 %178, %6
+  %185 = add nsw i64 %184, %31
+  %186 = load i64, ptr %48, align 8
+  store i64 0, ptr %50, align 8
+  store i64 0, ptr %52, align 8
+  store i64 0, ptr %54, align 8
+  %187 = tail call i64 %55(i64 %183, i64 %185, i64 %8, i64 %20, i64 %10, i64 %18)
+  %188 = icmp sgt i64 %187, %8
+  br i1 %188, label %189, label %193
+189:
+  store i64 %187, ptr %66, align 8
+  %190 = load i64, ptr %40, align 8
+  %191 = inttoptr i64 %190 to ptr
+  %192 = load i64, ptr %191, align 8
+  br label %596
+193:
+  %194 = load i64, ptr %48, align 8
+  %195 = load i64, ptr %56, align 8
+  %196 = add nsw i64 %195, %187
+  %197 = sub i64 %179, %186
+  %198 = add i64 %197, %194
+  %199 = add i64 %198, %196
+  %200 = add nsw i64 %180, 1
+  %201 = add i64 %200, %196
+  %202 = icmp eq i64 %196, 0
+  br i1 %202, label %208, label %203
+203:
+  %204 = load i64, ptr %50, align 8
+  %205 = load i64, ptr %52, align 8
+  %206 = or i64 %205, %204
+  %207 = icmp eq i64 %206, 0
+  br i1 %207, label %345, label %208
+208:
+  %209 = load i64, ptr %9, align 8
+  %210 = add i64 %209, 8
+  %211 = inttoptr i64 %210 to ptr
+  %212 = load i64, ptr %211, align 8
+  %213 = add i64 %209, 16
+  %214 = inttoptr i64 %213 to ptr
+  %215 = load i64, ptr %214, align 8
+  %216 = icmp eq i64 %215, 0
+  br i1 %216, label %343, label %217
+217:
+  %218 = add nsw i64 %177, 1
+  br label %219
+219:
+  %220 = phi i64 [ %260, %258 ], [ 64, %217 ]
+  %221 = phi i64 [ %259, %258 ], [ %215, %217 ]
+  %222 = and i64 %221, 1
+  %223 = icmp eq i64 %222, 0
+  br i1 %223, label %258, label %224
+224:
+  %225 = load i64, ptr %57, align 8
+  %226 = shl i64 %220, 3
+  %227 = add i64 %225, %226
+  %228 = inttoptr i64 %227 to ptr
+  %229 = load i64, ptr %228, align 8
+  %230 = icmp slt i64 %229, 1
+  br i1 %230, label %256, label %231
+231:
+  %232 = add nsw i64 %229, -1
+  %233 = load i64, ptr %47, align 8
+  %234 = load i64, ptr %0, align 8
+  %235 = shl nsw i64 %234, 3
+  %236 = mul nsw i64 %235, %177
+  %237 = add nsw i64 %236, %233
+  %238 = mul nsw i64 %235, %232
+  %239 = add nsw i64 %238, %233
+  %240 = tail call i64 @llvm.smax.i64(i64 %234, i64 0)
+  br label %241
+241:
+  %242 = phi i64 [ 0, %231 ], [ %247, %246 ]
+  %243 = icmp eq i64 %242, %240
+  br i1 %243, label %257, label %246
+244:
+  %245 = icmp ult i64 %251, %254
+  br i1 %245, label %256, label %257
+246:
+  %247 = add nuw i64 %242, 1
+  %248 = shl i64 %242, 3
+  %249 = add i64 %237, %248
+  %250 = inttoptr i64 %249 to ptr
+  %251 = load i64, ptr %250, align 8
+  %252 = add i64 %239, %248
+  %253 = inttoptr i64 %252 to ptr
+  %254 = load i64, ptr %253, align 8
+  %255 = icmp eq i64 %251, %254
+  br i1 %255, label %241, label %244
+256:
+  store i64 %218, ptr %228, align 8
+  br label %257
+257:
+  store i64 1, ptr %58, align 8
+  br label %258
+258:
+  %259 = ashr i64 %221, 1
+  %260 = add nuw nsw i64 %220, 1
+  %261 = icmp eq i64 %259, 0
+  br i1 %261, label %343, label %219
+262:
+  %263 = icmp slt i64 %212, 1048577
+  %264 = shl i64 %212, 3
+  %265 = add i64 %264, 1024
+  %266 = select i1 %263, i64 %265, i64 8389632
+  %267 = load i64, ptr %57, align 8
+  %268 = add i64 %267, %266
+  %269 = inttoptr i64 %268 to ptr
+  %270 = load i64, ptr %269, align 8
+  %271 = icmp slt i64 %270, 1
+  br i1 %271, label %339, label %272
+272:
+  %273 = add nsw i64 %270, -1
+  %274 = load i64, ptr %47, align 8
+  %275 = load i64, ptr %0, align 8
+  %276 = shl nsw i64 %275, 3
+  %277 = mul nsw i64 %276, %177
+  %278 = add nsw i64 %277, %274
+  %279 = mul nsw i64 %276, %273
+  %280 = add nsw i64 %279, %274
+  %281 = tail call i64 @llvm.smax.i64(i64 %275, i64 0)
+  br label %282
+282:
+  %283 = phi i64 [ 0, %272 ], [ %288, %287 ]
+  %284 = icmp eq i64 %283, %281
+  br i1 %284, label %342, label %287
+285:
+  %286 = icmp ult i64 %292, %295
+  br i1 %286, label %339, label %342
+287:
+  %288 = add nuw i64 %283, 1
+  %289 = shl i64 %283, 3
+  %290 = add i64 %278, %289
+  %291 = inttoptr i64 %290 to ptr
+  %292 = load i64, ptr %291, align 8
+  %293 = add i64 %280, %289
   %294 = inttoptr i64 %293 to ptr
   %295 = load i64, ptr %294, align 8
-  %296 = icmp eq i64 %295, 0
-  br i1 %296, label %297, label %337
+  %296 = icmp eq i64 %292, %295
+  br i1 %296, label %282, label %285
 297:
-  %298 = load i64, ptr %53, align 8
-  %299 = icmp eq i64 %298, 0
-  br i1 %299, label %337, label %300
+  %298 = icmp eq i64 %194, %186
+  %299 = select i1 %202, i1 %298, i1 false
+  br i1 %299, label %300, label %345
 300:
-  %301 = load i64, ptr %51, align 8
-  %302 = add i64 %301, 1024
-  %303 = inttoptr i64 %302 to ptr
-  %304 = load i64, ptr %303, align 8
-  %305 = icmp slt i64 %304, 1
-  br i1 %305, label %331, label %306
-306:
-  %307 = add nsw i64 %304, -1
-  %308 = load i64, ptr %42, align 8
-  %309 = load i64, ptr %0, align 8
-  %310 = shl nsw i64 %309, 3
-  %311 = mul nsw i64 %310, %171
-  %312 = add nsw i64 %311, %308
-  %313 = mul nsw i64 %310, %307
-  %314 = add nsw i64 %313, %308
-  %315 = tail call i64 @llvm.smax.i64(i64 %309, i64 0)
-  br label %316
-316:
-  %317 = phi i64 [ 0, %306 ], [ %322, %321 ]
-  %318 = icmp eq i64 %317, %315
-  br i1 %318, label %334, label %321
-319:
-  %320 = icmp ult i64 %326, %329
-  br i1 %320, label %331, label %334
-321:
-  %322 = add nuw i64 %317, 1
-  %323 = shl i64 %317, 3
-  %324 = add i64 %312, %323
-  %325 = inttoptr i64 %324 to ptr
-  %326 = load i64, ptr %325, align 8
-  %327 = add i64 %314, %323
-  %328 = inttoptr i64 %327 to ptr
-  %329 = load i64, ptr %328, align 8
-  %330 = icmp eq i64 %326, %329
-  br i1 %330, label %316, label %319
-331:
-  %332 = phi ptr [ %261, %254 ], [ %261, %277 ], [ %303, %319 ], [ %303, %300 ]
-  %333 = add nsw i64 %171, 1
-  store i64 %333, ptr %332, align 8
-  br label %334
-334:
-  store i64 1, ptr %52, align 8
-  br label %337
-335:
-  %336 = icmp eq i64 %204, 0
-  br i1 %336, label %289, label %254
-337:
-  %338 = load i64, ptr %54, align 8
-  %339 = icmp eq i64 %338, 0
-  br i1 %339, label %406, label %340
-340:
-  %341 = load i64, ptr %55, align 8
-  %342 = load i64, ptr %56, align 8
-  %343 = load i64, ptr %0, align 8
-  %344 = add nsw i64 %343, -1
-  %345 = icmp slt i64 %343, 2
-  br i1 %345, label %346, label %375
-346:
-  %347 = phi i64 [ -7046029254386353131, %375 ], [ -7046029254386353131, %340 ], [ %404, %384 ]
-  %348 = and i64 %343, 1
-  %349 = icmp eq i64 %348, 0
-  br i1 %349, label %356, label %350
-350:
-  %351 = shl i64 %344, 3
-  %352 = add i64 %351, %177
-  %353 = inttoptr i64 %352 to ptr
-  %354 = load i64, ptr %353, align 8
-  %355 = xor i64 %354, %347
-  br label %356
-356:
-  %357 = phi i64 [ %355, %350 ], [ %347, %346 ]
-  %358 = lshr i64 %357, 32
-  %359 = xor i64 %358, %357
-  %360 = mul i64 %359, -2960836687051489901
-  %361 = lshr i64 %360, 32
-  %362 = xor i64 %361, %360
-  %363 = mul i64 %362, -2960836687051489901
-  %364 = lshr i64 %363, 32
-  %365 = xor i64 %364, %363
-  %366 = or i64 %365, 4294967296
-  %367 = and i64 %366, %342
-  %368 = shl i64 %343, 3
-  %369 = mul i64 %368, %367
-  %370 = add nsw i64 %369, %341
-  %371 = icmp sgt i64 %343, 3
-  br i1 %371, label %1604, label %372
-372:
-  %373 = and i64 %343, 2
-  %374 = icmp eq i64 %373, 0
-  br i1 %374, label %1627, label %1618
-375:
-  %376 = and i64 %344, -9223372036854775807
-  %377 = icmp eq i64 %376, 1
-  %378 = lshr i64 %344, 1
-  %379 = zext i1 %377 to i64
-  %380 = add nuw nsw i64 %378, %379
-  %381 = icmp eq i64 %380, 0
-  br i1 %381, label %346, label %382
-382:
-  %383 = add i64 %177, 8
-  br label %384
-384:
-  %385 = phi i64 [ -7046029254386353131, %382 ], [ %404, %384 ]
-  %386 = phi i64 [ 0, %382 ], [ %389, %384 ]
-  %387 = phi i64 [ %380, %382 ], [ %388, %384 ]
-  %388 = add nsw i64 %387, -1
-  %389 = add nuw i64 %386, 2
-  %390 = shl i64 %386, 3
-  %391 = add i64 %390, %177
-  %392 = inttoptr i64 %391 to ptr
-  %393 = load i64, ptr %392, align 8
-  %394 = xor i64 %393, -2960836687051489901
-  %395 = add i64 %383, %390
-  %396 = inttoptr i64 %395 to ptr
-  %397 = load i64, ptr %396, align 8
-  %398 = xor i64 %397, %385
-  %399 = zext i64 %394 to i128
-  %400 = zext i64 %398 to i128
-  %401 = mul nuw i128 %400, %399
-  %402 = lshr i128 %401, 64
-  %403 = xor i128 %402, %401
-  %404 = trunc i128 %403 to i64
-  %405 = icmp samesign ugt i64 %387, 1
-  br i1 %405, label %384, label %346
-406:
-  %407 = phi i64 [ %1637, %1636 ], [ %181, %337 ]
-  %408 = mul nsw i64 %171, %14
-  %409 = add nsw i64 %408, %12
-  %410 = shl i64 %409, 32
-  %411 = or i64 %410, %409
-  %412 = trunc i64 %409 to i32
-  %413 = shl i64 %172, 2
-  %414 = add i64 %413, %29
-  %415 = inttoptr i64 %414 to ptr
-  store i32 %412, ptr %415, align 4
-  %416 = add nsw i64 %172, 1
-  %417 = lshr i64 %416, 1
-  br label %421
-418:
-  %419 = add i64 %407, -20
-  %420 = icmp slt i64 %419, 1
-  br i1 %420, label %1638, label %429
-421:
-  %422 = phi i64 [ 0, %406 ], [ %423, %421 ]
-  %423 = add nuw nsw i64 %422, 1
-  %424 = add nuw i64 %422, %417
-  %425 = shl i64 %424, 3
-  %426 = add i64 %425, %29
-  %427 = inttoptr i64 %426 to ptr
-  store i64 %411, ptr %427, align 8
-  %428 = icmp eq i64 %423, 10
-  br i1 %428, label %418, label %421
+  %301 = add i64 %209, 24
+  %302 = inttoptr i64 %301 to ptr
+  %303 = load i64, ptr %302, align 8
+  %304 = icmp eq i64 %303, 0
+  br i1 %304, label %305, label %345
+305:
+  %306 = load i64, ptr %59, align 8
+  %307 = icmp eq i64 %306, 0
+  br i1 %307, label %345, label %308
+308:
+  %309 = load i64, ptr %57, align 8
+  %310 = add i64 %309, 1024
+  %311 = inttoptr i64 %310 to ptr
+  %312 = load i64, ptr %311, align 8
+  %313 = icmp slt i64 %312, 1
+  br i1 %313, label %339, label %314
+314:
+  %315 = add nsw i64 %312, -1
+  %316 = load i64, ptr %47, align 8
+  %317 = load i64, ptr %0, align 8
+  %318 = shl nsw i64 %317, 3
+  %319 = mul nsw i64 %318, %177
+  %320 = add nsw i64 %319, %316
+  %321 = mul nsw i64 %318, %315
+  %322 = add nsw i64 %321, %316
+  %323 = tail call i64 @llvm.smax.i64(i64 %317, i64 0)
+  br label %324
+324:
+  %325 = phi i64 [ 0, %314 ], [ %330, %329 ]
+  %326 = icmp eq i64 %325, %323
+  br i1 %326, label %342, label %329
+327:
+  %328 = icmp ult i64 %334, %337
+  br i1 %328, label %339, label %342
+329:
+  %330 = add nuw i64 %325, 1
+  %331 = shl i64 %325, 3
+  %332 = add i64 %320, %331
+  %333 = inttoptr i64 %332 to ptr
+  %334 = load i64, ptr %333, align 8
+  %335 = add i64 %322, %331
+  %336 = inttoptr i64 %335 to ptr
+  %337 = load i64, ptr %336, align 8
+  %338 = icmp eq i64 %334, %337
+  br i1 %338, label %324, label %327
+339:
+  %340 = phi ptr [ %269, %262 ], [ %269, %285 ], [ %311, %327 ], [ %311, %308 ]
+  %341 = add nsw i64 %177, 1
+  store i64 %341, ptr %340, align 8
+  br label %342
+342:
+  store i64 1, ptr %58, align 8
+  br label %345
+343:
+  %344 = icmp eq i64 %212, 0
+  br i1 %344, label %297, label %262
+345:
+  %346 = load i64, ptr %60, align 8
+  %347 = icmp eq i64 %346, 0
+  br i1 %347, label %414, label %348
+348:
+  %349 = load i64, ptr %61, align 8
+  %350 = load i64, ptr %62, align 8
+  %351 = load i64, ptr %0, align 8
+  %352 = add nsw i64 %351, -1
+  %353 = icmp slt i64 %351, 2
+  br i1 %353, label %354, label %383
+354:
+  %355 = phi i64 [ -7046029254386353131, %383 ], [ -7046029254386353131, %348 ], [ %412, %392 ]
+  %356 = and i64 %351, 1
+  %357 = icmp eq i64 %356, 0
+  br i1 %357, label %364, label %358
+358:
+  %359 = shl i64 %352, 3
+  %360 = add i64 %359, %183
+  %361 = inttoptr i64 %360 to ptr
+  %362 = load i64, ptr %361, align 8
+  %363 = xor i64 %362, %355
+  br label %364
+364:
+  %365 = phi i64 [ %363, %358 ], [ %355, %354 ]
+  %366 = lshr i64 %365, 32
+  %367 = xor i64 %366, %365
+  %368 = mul i64 %367, -2960836687051489901
+  %369 = lshr i64 %368, 32
+  %370 = xor i64 %369, %368
+  %371 = mul i64 %370, -2960836687051489901
+  %372 = lshr i64 %371, 32
+  %373 = xor i64 %372, %371
+  %374 = or i64 %373, 4294967296
+  %375 = and i64 %374, %350
+  %376 = shl i64 %351, 3
+  %377 = mul i64 %376, %375
+  %378 = add nsw i64 %377, %349
+  %379 = icmp sgt i64 %351, 3
+  br i1 %379, label %1824, label %380
+380:
+  %381 = and i64 %351, 2
+  %382 = icmp eq i64 %381, 0
+  br i1 %382, label %1847, label %1838
+383:
+  %384 = and i64 %352, -9223372036854775807
+  %385 = icmp eq i64 %384, 1
+  %386 = lshr i64 %352, 1
+  %387 = zext i1 %385 to i64
+  %388 = add nuw nsw i64 %386, %387
+  %389 = icmp eq i64 %388, 0
+  br i1 %389, label %354, label %390
+390:
+  %391 = add i64 %183, 8
+  br label %392
+392:
+  %393 = phi i64 [ -7046029254386353131, %390 ], [ %412, %392 ]
+  %394 = phi i64 [ 0, %390 ], [ %397, %392 ]
+  %395 = phi i64 [ %388, %390 ], [ %396, %392 ]
+  %396 = add nsw i64 %395, -1
+  %397 = add nuw i64 %394, 2
+  %398 = shl i64 %394, 3
+  %399 = add i64 %398, %183
+  %400 = inttoptr i64 %399 to ptr
+  %401 = load i64, ptr %400, align 8
+  %402 = xor i64 %401, -2960836687051489901
+  %403 = add i64 %391, %398
+  %404 = inttoptr i64 %403 to ptr
+  %405 = load i64, ptr %404, align 8
+  %406 = xor i64 %405, %393
+  %407 = zext i64 %402 to i128
+  %408 = zext i64 %406 to i128
+  %409 = mul nuw i128 %408, %407
+  %410 = lshr i128 %409, 64
+  %411 = xor i128 %410, %409
+  %412 = trunc i128 %411 to i64
+  %413 = icmp samesign ugt i64 %395, 1
+  br i1 %413, label %392, label %354
+414:
+  %415 = phi i64 [ %1857, %1856 ], [ %187, %345 ]
+  %416 = mul nsw i64 %177, %14
+  %417 = add nsw i64 %416, %12
+  %418 = shl i64 %417, 32
+  %419 = or i64 %418, %417
+  %420 = trunc i64 %417 to i32
+  %421 = shl i64 %178, 2
+  %422 = add i64 %421, %34
+  %423 = inttoptr i64 %422 to ptr
+  store i32 %420, ptr %423, align 4
+  %424 = add nsw i64 %178, 1
+  %425 = lshr i64 %424, 1
+  br label %429
+426:
+  %427 = add i64 %415, -20
+  %428 = icmp slt i64 %427, 1
+  br i1 %428, label %1858, label %437
 429:
-  %430 = phi i64 [ %431, %429 ], [ 20, %418 ]
-  %431 = add nuw i64 %430, 1
-  %432 = add nsw i64 %430, %172
-  %433 = shl i64 %432, 2
-  %434 = add i64 %433, %29
+  %430 = phi i64 [ 0, %414 ], [ %431, %429 ]
+  %431 = add nuw nsw i64 %430, 1
+  %432 = add nuw i64 %430, %425
+  %433 = shl i64 %432, 3
+  %434 = add i64 %433, %34
   %435 = inttoptr i64 %434 to ptr
-  store i32 %412, ptr %435, align 4
-  %436 = icmp eq i64 %431, %407
-  br i1 %436, label %1638, label %429
+  store i64 %419, ptr %435, align 8
+  %436 = icmp eq i64 %431, 10
+  br i1 %436, label %426, label %429
 437:
-  %438 = phi i64 [ %186, %183 ], [ %1643, %1638 ]
-  %439 = phi i64 [ 4, %183 ], [ 0, %1638 ]
-  %440 = phi i64 [ %171, %183 ], [ %1640, %1638 ]
-  %441 = phi i64 [ %172, %183 ], [ %1639, %1638 ]
-  %442 = phi i64 [ %173, %183 ], [ %191, %1638 ]
-  %443 = phi i64 [ %174, %183 ], [ %193, %1638 ]
-  %444 = icmp eq i64 %438, 0
-  br i1 %444, label %445, label %1651
+  %438 = phi i64 [ %439, %437 ], [ 20, %426 ]
+  %439 = add nuw i64 %438, 1
+  %440 = add nsw i64 %438, %178
+  %441 = shl i64 %440, 2
+  %442 = add i64 %441, %34
+  %443 = inttoptr i64 %442 to ptr
+  store i32 %420, ptr %443, align 4
+  %444 = icmp eq i64 %439, %415
+  br i1 %444, label %1858, label %437
 445:
-  %446 = phi i64 [ %443, %437 ], [ 0, %167 ]
-  %447 = phi i64 [ %442, %437 ], [ 0, %167 ]
-  %448 = phi i64 [ %441, %437 ], [ 0, %167 ]
-  %449 = phi i64 [ %440, %437 ], [ %72, %167 ]
-  %450 = phi i64 [ %439, %437 ], [ 0, %167 ]
-  %451 = load i64, ptr %0, align 8
-  %452 = load i64, ptr %58, align 8
-  %453 = load i64, ptr %59, align 8
-  %454 = load i64, ptr %60, align 8
-  %455 = load i64, ptr %61, align 8
-  %456 = load i64, ptr %56, align 8
-  switch i64 %451, label %1127 [
-    i64 1, label %457
-    i64 2, label %592
-    i64 3, label %754
-    i64 4, label %942
-  ]
-457:
-  %458 = load i64, ptr %42, align 8
-  %459 = load i64, ptr %13, align 8
-  %460 = icmp eq i64 %459, 1
-  %461 = sub i64 %449, %72
-  %462 = icmp slt i64 %461, 1
-  br i1 %462, label %463, label %503
-463:
-  %464 = icmp slt i64 %448, 1
-  br i1 %464, label %1491, label %527
+  %446 = load i64, ptr %63, align 8
+  %447 = load i64, ptr %64, align 8
+  %448 = load i64, ptr %0, align 8
+  %449 = icmp slt i64 %415, 1
+  br i1 %449, label %518, label %450
+450:
+  %451 = load i64, ptr %65, align 8
+  %452 = add nsw i64 %448, -1
+  %453 = icmp slt i64 %448, 2
+  %454 = and i64 %452, -9223372036854775807
+  %455 = icmp eq i64 %454, 1
+  %456 = lshr i64 %452, 1
+  %457 = zext i1 %455 to i64
+  %458 = add nuw nsw i64 %456, %457
+  %459 = and i64 %448, 1
+  %460 = icmp eq i64 %459, 0
+  %461 = shl i64 %452, 3
+  %462 = sub nsw i64 64, %451
+  %463 = icmp eq i64 %458, 0
+  %464 = select i1 %453, i1 true, i1 %463
+  br label %575
 465:
-  %466 = icmp eq i64 %590, 0
-  br i1 %466, label %500, label %467
+  %466 = phi i64 [ -7046029254386353131, %575 ], [ %512, %492 ]
+  br i1 %460, label %472, label %467
 467:
-  %468 = phi i64 [ %498, %467 ], [ %537, %465 ]
-  %469 = phi i64 [ %473, %467 ], [ %590, %465 ]
-  %470 = tail call i64 @llvm.cttz.i64(i64 %469, i1 true)
-  %471 = add nsw i64 %470, %539
-  %472 = add nsw i64 %469, -1
-  %473 = and i64 %472, %469
-  %474 = shl i64 %471, 3
-  %475 = add i64 %474, %452
-  %476 = inttoptr i64 %475 to ptr
-  %477 = load i64, ptr %476, align 8
-  %478 = lshr i64 %477, %535
-  %479 = shl nsw i64 %478, 6
-  %480 = select i1 %460, i64 %479, i64 0
-  %481 = add nsw i64 %480, %453
-  %482 = inttoptr i64 %481 to ptr
-  tail call void @llvm.prefetch.p0(ptr %482, i32 0, i32 3, i32 1)
-  %483 = add nsw i64 %474, %26
-  %484 = shl i64 %468, 3
-  %485 = add nsw i64 %484, %26
-  %486 = inttoptr i64 %483 to ptr
-  %487 = load i64, ptr %486, align 8
-  %488 = inttoptr i64 %485 to ptr
-  store i64 %487, ptr %488, align 8
-  %489 = add i64 %484, %452
-  %490 = inttoptr i64 %489 to ptr
-  store i64 %477, ptr %490, align 8
-  %491 = shl i64 %471, 2
-  %492 = add i64 %491, %29
-  %493 = inttoptr i64 %492 to ptr
-  %494 = load i32, ptr %493, align 4
-  %495 = shl i64 %468, 2
-  %496 = add i64 %495, %29
-  %497 = inttoptr i64 %496 to ptr
-  store i32 %494, ptr %497, align 4
-  %498 = add nsw i64 %468, 1
-  %499 = icmp eq i64 %473, 0
-  br i1 %499, label %500, label %467
-500:
-  %501 = phi i64 [ %537, %465 ], [ %537, %536 ], [ %498, %467 ]
-  %502 = icmp samesign ugt i64 %538, 1
-  br i1 %502, label %536, label %1491
-503:
-  %504 = phi i64 [ %506, %503 ], [ %461, %457 ]
-  %505 = phi i64 [ %507, %503 ], [ %72, %457 ]
-  %506 = add nsw i64 %504, -1
-  %507 = add i64 %505, 1
-  %508 = shl nsw i64 %505, 3
-  %509 = add nsw i64 %508, %458
-  %510 = inttoptr i64 %509 to ptr
-  %511 = load i64, ptr %510, align 8
-  %512 = xor i64 %511, -7046029254386353131
-  %513 = lshr i64 %512, 32
-  %514 = xor i64 %513, %512
-  %515 = mul i64 %514, -2960836687051489901
-  %516 = lshr i64 %515, 32
-  %517 = xor i64 %516, %515
-  %518 = mul i64 %517, -2960836687051489901
-  %519 = lshr i64 %518, 32
-  %520 = xor i64 %519, %518
-  %521 = or i64 %520, 4294967296
-  %522 = and i64 %521, %456
-  %523 = shl nsw i64 %522, 3
-  %524 = add nsw i64 %523, %455
-  %525 = inttoptr i64 %524 to ptr
-  store i64 %511, ptr %525, align 8
-  %526 = icmp samesign ugt i64 %504, 1
-  br i1 %526, label %503, label %463
-527:
-  %528 = urem i64 %448, 60
-  %529 = icmp ne i64 %528, 0
-  %530 = udiv i64 %448, 60
-  %531 = zext i1 %529 to i64
-  %532 = add nuw nsw i64 %530, %531
-  %533 = icmp eq i64 %532, 0
-  br i1 %533, label %1491, label %534
-534:
-  %535 = sub nsw i64 64, %454
-  br label %536
-536:
-  %537 = phi i64 [ 0, %534 ], [ %501, %500 ]
-  %538 = phi i64 [ %532, %534 ], [ %540, %500 ]
-  %539 = phi i64 [ 0, %534 ], [ %541, %500 ]
+  %468 = add i64 %582, %461
+  %469 = inttoptr i64 %468 to ptr
+  %470 = load i64, ptr %469, align 8
+  %471 = xor i64 %470, %466
+  br label %472
+472:
+  %473 = phi i64 [ %471, %467 ], [ %466, %465 ]
+  %474 = lshr i64 %473, 32
+  %475 = xor i64 %474, %473
+  %476 = mul i64 %475, -2960836687051489901
+  %477 = lshr i64 %476, 32
+  %478 = xor i64 %477, %476
+  %479 = mul i64 %478, -2960836687051489901
+  %480 = lshr i64 %479, 32
+  %481 = xor i64 %480, %479
+  %482 = or i64 %481, 4294967296
+  %483 = add i64 %580, %447
+  %484 = inttoptr i64 %483 to ptr
+  store i64 %482, ptr %484, align 8
+  %485 = lshr i64 %482, %462
+  %486 = shl nsw i64 %485, 6
+  %487 = add nsw i64 %486, %446
+  %488 = inttoptr i64 %487 to ptr
+  tail call void @llvm.prefetch.p0(ptr %488, i32 0, i32 3, i32 1)
+  %489 = icmp samesign ugt i64 %576, 1
+  br i1 %489, label %575, label %514
+490:
+  %491 = add i64 %582, 8
+  br label %492
+492:
+  %493 = phi i64 [ -7046029254386353131, %490 ], [ %512, %492 ]
+  %494 = phi i64 [ 0, %490 ], [ %497, %492 ]
+  %495 = phi i64 [ %458, %490 ], [ %496, %492 ]
+  %496 = add nsw i64 %495, -1
+  %497 = add nuw i64 %494, 2
+  %498 = shl i64 %494, 3
+  %499 = add i64 %498, %582
+  %500 = inttoptr i64 %499 to ptr
+  %501 = load i64, ptr %500, align 8
+  %502 = xor i64 %501, -2960836687051489901
+  %503 = add i64 %491, %498
+  %504 = inttoptr i64 %503 to ptr
+  %505 = load i64, ptr %504, align 8
+  %506 = xor i64 %505, %493
+  %507 = zext i64 %502 to i128
+  %508 = zext i64 %506 to i128
+  %509 = mul nuw i128 %508, %507
+  %510 = lshr i128 %509, 64
+  %511 = xor i128 %510, %509
+  %512 = trunc i128 %511 to i64
+  %513 = icmp sgt i64 %495, 1
+  br i1 %513, label %492, label %465
+514:
+  %515 = load i64, ptr %63, align 8
+  %516 = load i64, ptr %64, align 8
+  %517 = load i64, ptr %0, align 8
+  br label %518
+518:
+  %519 = phi i64 [ %517, %514 ], [ %448, %445 ]
+  %520 = phi i64 [ %516, %514 ], [ %447, %445 ]
+  %521 = phi i64 [ %515, %514 ], [ %446, %445 ]
+  %522 = tail call i64 @llvm.smax.i64(i64 %178, i64 32)
+  %523 = load i64, ptr %47, align 8
+  %524 = shl nsw i64 %519, 3
+  %525 = sub i64 %178, %522
+  %526 = add i64 %415, %525
+  %527 = icmp slt i64 %526, 1
+  br i1 %527, label %583, label %528
+528:
+  %529 = add nsw i64 %522, -32
+  %530 = load i64, ptr %65, align 8
+  %531 = sub nsw i64 64, %530
+  %532 = icmp sgt i64 %519, 2
+  %533 = lshr exact i64 %524, 1
+  %534 = add i64 %524, -8
+  br label %537
+535:
+  %536 = icmp samesign ugt i64 %538, 1
+  br i1 %536, label %537, label %583
+537:
+  %538 = phi i64 [ %526, %528 ], [ %540, %535 ]
+  %539 = phi i64 [ %529, %528 ], [ %541, %535 ]
   %540 = add nsw i64 %538, -1
-  %541 = add i64 %539, 60
-  %542 = tail call i64 @llvm.smin.i64(i64 %541, i64 %448)
-  %543 = sub i64 %542, %539
-  %544 = tail call i64 @llvm.smax.i64(i64 %543, i64 0)
-  %545 = icmp slt i64 %543, 1
-  br i1 %545, label %500, label %546
-546:
-  %547 = phi i64 [ %549, %546 ], [ %544, %536 ]
-  %548 = phi i64 [ %550, %546 ], [ %539, %536 ]
-  %549 = add nsw i64 %547, -1
-  %550 = add i64 %548, 1
-  %551 = shl i64 %548, 3
-  %552 = add nsw i64 %551, %26
-  %553 = inttoptr i64 %552 to ptr
-  %554 = load i64, ptr %553, align 8
-  %555 = xor i64 %554, -7046029254386353131
-  %556 = lshr i64 %555, 32
-  %557 = xor i64 %556, %555
-  %558 = mul i64 %557, -2960836687051489901
-  %559 = lshr i64 %558, 32
-  %560 = xor i64 %559, %558
-  %561 = mul i64 %560, -2960836687051489901
-  %562 = lshr i64 %561, 32
-  %563 = xor i64 %562, %561
-  %564 = or i64 %563, 4294967296
-  %565 = add i64 %551, %452
-  %566 = inttoptr i64 %565 to ptr
-  store i64 %564, ptr %566, align 8
-  %567 = icmp samesign ugt i64 %547, 1
-  br i1 %567, label %546, label %568
-568:
-  %569 = phi i64 [ %590, %568 ], [ 0, %546 ]
-  %570 = phi i64 [ %572, %568 ], [ %544, %546 ]
-  %571 = phi i64 [ %573, %568 ], [ %539, %546 ]
-  %572 = add nsw i64 %570, -1
-  %573 = add i64 %571, 1
-  %574 = shl i64 %571, 3
-  %575 = add nsw i64 %574, %26
-  %576 = add i64 %574, %452
-  %577 = inttoptr i64 %576 to ptr
-  %578 = load i64, ptr %577, align 8
-  %579 = and i64 %578, %456
-  %580 = shl nsw i64 %579, 3
-  %581 = add nsw i64 %580, %455
-  %582 = inttoptr i64 %575 to ptr
-  %583 = load i64, ptr %582, align 8
-  %584 = inttoptr i64 %581 to ptr
-  %585 = load i64, ptr %584, align 8
-  %586 = icmp ne i64 %583, %585
-  %587 = zext i1 %586 to i64
-  store i64 %583, ptr %584, align 8
-  %588 = sub nsw i64 %571, %539
-  %589 = shl nuw i64 %587, %588
-  %590 = or i64 %589, %569
-  %591 = icmp samesign ugt i64 %570, 1
-  br i1 %591, label %568, label %465
-592:
-  %593 = load i64, ptr %42, align 8
-  %594 = load i64, ptr %13, align 8
-  %595 = icmp eq i64 %594, 1
-  %596 = sub i64 %449, %72
-  %597 = icmp slt i64 %596, 1
-  br i1 %597, label %598, label %640
-598:
-  %599 = icmp slt i64 %448, 1
-  br i1 %599, label %1491, label %675
-600:
-  %601 = icmp eq i64 %752, 0
-  br i1 %601, label %637, label %602
-602:
-  %603 = phi i64 [ %635, %602 ], [ %685, %600 ]
-  %604 = phi i64 [ %608, %602 ], [ %752, %600 ]
-  %605 = tail call i64 @llvm.cttz.i64(i64 %604, i1 true)
-  %606 = add nsw i64 %605, %687
-  %607 = add nsw i64 %604, -1
-  %608 = and i64 %607, %604
-  %609 = shl i64 %606, 3
-  %610 = add i64 %609, %452
-  %611 = inttoptr i64 %610 to ptr
-  %612 = load i64, ptr %611, align 8
-  %613 = lshr i64 %612, %683
-  %614 = shl nsw i64 %613, 6
-  %615 = select i1 %595, i64 %614, i64 0
-  %616 = add nsw i64 %615, %453
-  %617 = inttoptr i64 %616 to ptr
-  tail call void @llvm.prefetch.p0(ptr %617, i32 0, i32 3, i32 1)
-  %618 = shl nsw i64 %606, 4
-  %619 = add nsw i64 %618, %26
-  %620 = shl nsw i64 %603, 4
-  %621 = add nsw i64 %620, %26
-  %622 = inttoptr i64 %621 to ptr
-  %623 = inttoptr i64 %619 to ptr
-  %624 = load <2 x i64>, ptr %623, align 8
-  store <2 x i64> %624, ptr %622, align 8
-  %625 = shl i64 %603, 3
-  %626 = add i64 %625, %452
-  %627 = inttoptr i64 %626 to ptr
-  store i64 %612, ptr %627, align 8
-  %628 = shl i64 %606, 2
-  %629 = add i64 %628, %29
-  %630 = inttoptr i64 %629 to ptr
-  %631 = load i32, ptr %630, align 4
-  %632 = shl i64 %603, 2
-  %633 = add i64 %632, %29
-  %634 = inttoptr i64 %633 to ptr
-  store i32 %631, ptr %634, align 4
-  %635 = add nsw i64 %603, 1
-  %636 = icmp eq i64 %608, 0
-  br i1 %636, label %637, label %602
-637:
-  %638 = phi i64 [ %685, %600 ], [ %685, %684 ], [ %635, %602 ]
-  %639 = icmp samesign ugt i64 %686, 1
-  br i1 %639, label %684, label %1491
-640:
-  %641 = phi i64 [ %658, %640 ], [ %596, %592 ]
-  %642 = phi i64 [ %659, %640 ], [ %72, %592 ]
-  %643 = shl nsw i64 %642, 4
-  %644 = add nsw i64 %643, %593
-  %645 = add i64 %644, 8
-  %646 = inttoptr i64 %644 to ptr
+  %541 = add nuw i64 %539, 1
+  %542 = shl i64 %539, 3
+  %543 = add i64 %542, %520
+  %544 = inttoptr i64 %543 to ptr
+  %545 = load i64, ptr %544, align 8
+  %546 = lshr i64 %545, %531
+  %547 = shl nsw i64 %546, 6
+  %548 = add nsw i64 %547, %521
+  %549 = inttoptr i64 %548 to ptr
+  %550 = load <8 x i64>, ptr %549, align 64
+  %551 = insertelement <8 x i64> poison, i64 %545, i64 0
+  %552 = shufflevector <8 x i64> %551, <8 x i64> poison, <8 x i32> zeroinitializer
+  %553 = xor <8 x i64> %552, %550
+  %554 = icmp ult <8 x i64> %553, splat (i64 4294967296)
+  %555 = bitcast <8 x i1> %554 to i8
+  %556 = zext i8 %555 to i64
+  %557 = tail call i64 @llvm.cttz.i64(i64 %556, i1 false)
+  %558 = shl nuw nsw i64 %557, 3
+  %559 = and i64 %558, 56
+  %560 = add i64 %559, %548
+  %561 = inttoptr i64 %560 to ptr
+  %562 = load i64, ptr %561, align 8
+  %563 = and i64 %562, 4294967295
+  %564 = add nsw i64 %563, -1
+  %565 = mul nsw i64 %564, %524
+  %566 = icmp eq i8 %555, 0
+  %567 = select i1 %566, i64 0, i64 %565
+  %568 = add nsw i64 %567, %523
+  %569 = inttoptr i64 %568 to ptr
+  tail call void @llvm.prefetch.p0(ptr %569, i32 0, i32 3, i32 1)
+  br i1 %532, label %570, label %535
+570:
+  %571 = add nsw i64 %568, %533
+  %572 = inttoptr i64 %571 to ptr
+  tail call void @llvm.prefetch.p0(ptr %572, i32 0, i32 3, i32 1)
+  %573 = add i64 %534, %568
+  %574 = inttoptr i64 %573 to ptr
+  tail call void @llvm.prefetch.p0(ptr %574, i32 0, i32 3, i32 1)
+  br label %535
+575:
+  %576 = phi i64 [ %415, %450 ], [ %578, %472 ]
+  %577 = phi i64 [ %178, %450 ], [ %579, %472 ]
+  %578 = add nsw i64 %576, -1
+  %579 = add i64 %577, 1
+  %580 = shl i64 %577, 3
+  %581 = mul nsw i64 %580, %448
+  %582 = add nsw i64 %581, %31
+  br i1 %464, label %465, label %490
+583:
+  %584 = add nsw i64 %415, %178
+  %585 = add nsw i64 %177, 1
+  %586 = load i64, ptr %40, align 8
+  %587 = inttoptr i64 %586 to ptr
+  %588 = load i64, ptr %587, align 8
+  %589 = icmp eq i64 %588, 0
+  %590 = icmp slt i64 %585, %80
+  %591 = select i1 %589, i1 %590, i1 false
+  %592 = icmp slt i64 %584, %22
+  %593 = select i1 %591, i1 %592, i1 false
+  %594 = icmp slt i64 %201, 4096
+  %595 = select i1 %593, i1 %594, i1 false
+  br i1 %595, label %176, label %596
+596:
+  %597 = phi i64 [ %192, %189 ], [ %588, %583 ]
+  %598 = phi i64 [ 4, %189 ], [ 0, %583 ]
+  %599 = phi i64 [ %177, %189 ], [ %585, %583 ]
+  %600 = phi i64 [ %178, %189 ], [ %584, %583 ]
+  %601 = phi i64 [ %179, %189 ], [ %199, %583 ]
+  %602 = phi i64 [ %180, %189 ], [ %201, %583 ]
+  %603 = icmp eq i64 %597, 0
+  br i1 %603, label %604, label %1859
+604:
+  %605 = phi i64 [ %602, %596 ], [ 0, %173 ]
+  %606 = phi i64 [ %601, %596 ], [ 0, %173 ]
+  %607 = phi i64 [ %600, %596 ], [ 0, %173 ]
+  %608 = phi i64 [ %599, %596 ], [ %78, %173 ]
+  %609 = phi i64 [ %598, %596 ], [ 0, %173 ]
+  %610 = load i64, ptr %64, align 8
+  %611 = load i64, ptr %0, align 8
+  br i1 %25, label %1757, label %612
+612:
+  %613 = load i64, ptr %63, align 8
+  %614 = load i64, ptr %65, align 8
+  %615 = load i64, ptr %67, align 8
+  %616 = load i64, ptr %62, align 8
+  switch i64 %611, label %1287 [
+    i64 1, label %617
+    i64 2, label %752
+    i64 3, label %914
+    i64 4, label %1102
+  ]
+617:
+  %618 = load i64, ptr %47, align 8
+  %619 = load i64, ptr %13, align 8
+  %620 = icmp eq i64 %619, 1
+  %621 = sub i64 %608, %78
+  %622 = icmp slt i64 %621, 1
+  br i1 %622, label %623, label %663
+623:
+  %624 = icmp slt i64 %607, 1
+  br i1 %624, label %1651, label %687
+625:
+  %626 = icmp eq i64 %750, 0
+  br i1 %626, label %660, label %627
+627:
+  %628 = phi i64 [ %658, %627 ], [ %697, %625 ]
+  %629 = phi i64 [ %633, %627 ], [ %750, %625 ]
+  %630 = tail call i64 @llvm.cttz.i64(i64 %629, i1 true)
+  %631 = add nsw i64 %630, %699
+  %632 = add nsw i64 %629, -1
+  %633 = and i64 %632, %629
+  %634 = shl i64 %631, 3
+  %635 = add i64 %634, %610
+  %636 = inttoptr i64 %635 to ptr
+  %637 = load i64, ptr %636, align 8
+  %638 = lshr i64 %637, %695
+  %639 = shl nsw i64 %638, 6
+  %640 = select i1 %620, i64 %639, i64 0
+  %641 = add nsw i64 %640, %613
+  %642 = inttoptr i64 %641 to ptr
+  tail call void @llvm.prefetch.p0(ptr %642, i32 0, i32 3, i32 1)
+  %643 = add nsw i64 %634, %31
+  %644 = shl i64 %628, 3
+  %645 = add nsw i64 %644, %31
+  %646 = inttoptr i64 %643 to ptr
   %647 = load i64, ptr %646, align 8
-  %648 = xor i64 %647, -2960836687051489901
-  %649 = inttoptr i64 %645 to ptr
-  %650 = load i64, ptr %649, align 8
-  %651 = xor i64 %650, -7046029254386353131
-  %652 = zext i64 %648 to i128
-  %653 = zext i64 %651 to i128
-  %654 = mul nuw i128 %653, %652
-  %655 = lshr i128 %654, 64
-  %656 = xor i128 %655, %654
-  %657 = trunc i128 %656 to i64
-  %658 = add nsw i64 %641, -1
-  %659 = add i64 %642, 1
-  %660 = lshr i64 %657, 32
-  %661 = xor i64 %660, %657
-  %662 = mul i64 %661, -2960836687051489901
-  %663 = lshr i64 %662, 32
-  %664 = xor i64 %663, %662
-  %665 = mul i64 %664, -2960836687051489901
-  %666 = lshr i64 %665, 32
-  %667 = xor i64 %666, %665
-  %668 = or i64 %667, 4294967296
-  %669 = and i64 %668, %456
-  %670 = shl nsw i64 %669, 4
-  %671 = add nsw i64 %670, %455
-  %672 = inttoptr i64 %671 to ptr
-  %673 = load <2 x i64>, ptr %646, align 8
-  store <2 x i64> %673, ptr %672, align 8
-  %674 = icmp samesign ugt i64 %641, 1
-  br i1 %674, label %640, label %598
-675:
-  %676 = urem i64 %448, 60
-  %677 = icmp ne i64 %676, 0
-  %678 = udiv i64 %448, 60
-  %679 = zext i1 %677 to i64
-  %680 = add nuw nsw i64 %678, %679
-  %681 = icmp eq i64 %680, 0
-  br i1 %681, label %1491, label %682
-682:
-  %683 = sub nsw i64 64, %454
-  br label %684
-684:
-  %685 = phi i64 [ 0, %682 ], [ %638, %637 ]
-  %686 = phi i64 [ %680, %682 ], [ %688, %637 ]
-  %687 = phi i64 [ 0, %682 ], [ %689, %637 ]
-  %688 = add nsw i64 %686, -1
-  %689 = add i64 %687, 60
-  %690 = tail call i64 @llvm.smin.i64(i64 %689, i64 %448)
-  %691 = sub i64 %690, %687
-  %692 = tail call i64 @llvm.smax.i64(i64 %691, i64 0)
-  %693 = icmp slt i64 %691, 1
-  br i1 %693, label %637, label %694
+  %648 = inttoptr i64 %645 to ptr
+  store i64 %647, ptr %648, align 8
+  %649 = add i64 %644, %610
+  %650 = inttoptr i64 %649 to ptr
+  store i64 %637, ptr %650, align 8
+  %651 = shl i64 %631, 2
+  %652 = add i64 %651, %34
+  %653 = inttoptr i64 %652 to ptr
+  %654 = load i32, ptr %653, align 4
+  %655 = shl i64 %628, 2
+  %656 = add i64 %655, %34
+  %657 = inttoptr i64 %656 to ptr
+  store i32 %654, ptr %657, align 4
+  %658 = add nsw i64 %628, 1
+  %659 = icmp eq i64 %633, 0
+  br i1 %659, label %660, label %627
+660:
+  %661 = phi i64 [ %697, %625 ], [ %697, %696 ], [ %658, %627 ]
+  %662 = icmp samesign ugt i64 %698, 1
+  br i1 %662, label %696, label %1651
+663:
+  %664 = phi i64 [ %666, %663 ], [ %621, %617 ]
+  %665 = phi i64 [ %667, %663 ], [ %78, %617 ]
+  %666 = add nsw i64 %664, -1
+  %667 = add i64 %665, 1
+  %668 = shl nsw i64 %665, 3
+  %669 = add nsw i64 %668, %618
+  %670 = inttoptr i64 %669 to ptr
+  %671 = load i64, ptr %670, align 8
+  %672 = xor i64 %671, -7046029254386353131
+  %673 = lshr i64 %672, 32
+  %674 = xor i64 %673, %672
+  %675 = mul i64 %674, -2960836687051489901
+  %676 = lshr i64 %675, 32
+  %677 = xor i64 %676, %675
+  %678 = mul i64 %677, -2960836687051489901
+  %679 = lshr i64 %678, 32
+  %680 = xor i64 %679, %678
+  %681 = or i64 %680, 4294967296
+  %682 = and i64 %681, %616
+  %683 = shl nsw i64 %682, 3
+  %684 = add nsw i64 %683, %615
+  %685 = inttoptr i64 %684 to ptr
+  store i64 %671, ptr %685, align 8
+  %686 = icmp samesign ugt i64 %664, 1
+  br i1 %686, label %663, label %623
+687:
+  %688 = urem i64 %607, 60
+  %689 = icmp ne i64 %688, 0
+  %690 = udiv i64 %607, 60
+  %691 = zext i1 %689 to i64
+  %692 = add nuw nsw i64 %690, %691
+  %693 = icmp eq i64 %692, 0
+  br i1 %693, label %1651, label %694
 694:
-  %695 = phi i64 [ %712, %694 ], [ %692, %684 ]
-  %696 = phi i64 [ %713, %694 ], [ %687, %684 ]
-  %697 = shl nsw i64 %696, 4
-  %698 = add nsw i64 %697, %26
-  %699 = add i64 %698, 8
-  %700 = inttoptr i64 %698 to ptr
-  %701 = load i64, ptr %700, align 8
-  %702 = xor i64 %701, -2960836687051489901
-  %703 = inttoptr i64 %699 to ptr
-  %704 = load i64, ptr %703, align 8
-  %705 = xor i64 %704, -7046029254386353131
-  %706 = zext i64 %702 to i128
-  %707 = zext i64 %705 to i128
-  %708 = mul nuw i128 %707, %706
-  %709 = lshr i128 %708, 64
-  %710 = xor i128 %709, %708
-  %711 = trunc i128 %710 to i64
-  %712 = add nsw i64 %695, -1
-  %713 = add i64 %696, 1
-  %714 = lshr i64 %711, 32
-  %715 = xor i64 %714, %711
-  %716 = mul i64 %715, -2960836687051489901
-  %717 = lshr i64 %716, 32
-  %718 = xor i64 %717, %716
-  %719 = mul i64 %718, -2960836687051489901
-  %720 = lshr i64 %719, 32
-  %721 = xor i64 %720, %719
-  %722 = or i64 %721, 4294967296
-  %723 = shl i64 %696, 3
-  %724 = add i64 %723, %452
-  %725 = inttoptr i64 %724 to ptr
-  store i64 %722, ptr %725, align 8
-  %726 = icmp samesign ugt i64 %695, 1
-  br i1 %726, label %694, label %727
-727:
-  %728 = phi i64 [ %752, %727 ], [ 0, %694 ]
-  %729 = phi i64 [ %731, %727 ], [ %692, %694 ]
-  %730 = phi i64 [ %732, %727 ], [ %687, %694 ]
-  %731 = add nsw i64 %729, -1
-  %732 = add i64 %730, 1
-  %733 = shl nsw i64 %730, 4
-  %734 = add nsw i64 %733, %26
-  %735 = shl i64 %730, 3
-  %736 = add i64 %735, %452
+  %695 = sub nsw i64 64, %614
+  br label %696
+696:
+  %697 = phi i64 [ 0, %694 ], [ %661, %660 ]
+  %698 = phi i64 [ %692, %694 ], [ %700, %660 ]
+  %699 = phi i64 [ 0, %694 ], [ %701, %660 ]
+  %700 = add nsw i64 %698, -1
+  %701 = add i64 %699, 60
+  %702 = tail call i64 @llvm.smin.i64(i64 %701, i64 %607)
+  %703 = sub i64 %702, %699
+  %704 = tail call i64 @llvm.smax.i64(i64 %703, i64 0)
+  %705 = icmp slt i64 %703, 1
+  br i1 %705, label %660, label %706
+706:
+  %707 = phi i64 [ %709, %706 ], [ %704, %696 ]
+  %708 = phi i64 [ %710, %706 ], [ %699, %696 ]
+  %709 = add nsw i64 %707, -1
+  %710 = add i64 %708, 1
+  %711 = shl i64 %708, 3
+  %712 = add nsw i64 %711, %31
+  %713 = inttoptr i64 %712 to ptr
+  %714 = load i64, ptr %713, align 8
+  %715 = xor i64 %714, -7046029254386353131
+  %716 = lshr i64 %715, 32
+  %717 = xor i64 %716, %715
+  %718 = mul i64 %717, -2960836687051489901
+  %719 = lshr i64 %718, 32
+  %720 = xor i64 %719, %718
+  %721 = mul i64 %720, -2960836687051489901
+  %722 = lshr i64 %721, 32
+  %723 = xor i64 %722, %721
+  %724 = or i64 %723, 4294967296
+  %725 = add i64 %711, %610
+  %726 = inttoptr i64 %725 to ptr
+  store i64 %724, ptr %726, align 8
+  %727 = icmp samesign ugt i64 %707, 1
+  br i1 %727, label %706, label %728
+728:
+  %729 = phi i64 [ %750, %728 ], [ 0, %706 ]
+  %730 = phi i64 [ %732, %728 ], [ %704, %706 ]
+  %731 = phi i64 [ %733, %728 ], [ %699, %706 ]
+  %732 = add nsw i64 %730, -1
+  %733 = add i64 %731, 1
+  %734 = shl i64 %731, 3
+  %735 = add nsw i64 %734, %31
+  %736 = add i64 %734, %610
   %737 = inttoptr i64 %736 to ptr
   %738 = load i64, ptr %737, align 8
-  %739 = and i64 %738, %456
-  %740 = shl nsw i64 %739, 4
-  %741 = add nsw i64 %740, %455
-  %742 = inttoptr i64 %734 to ptr
-  %743 = load <2 x i64>, ptr %742, align 8
+  %739 = and i64 %738, %616
+  %740 = shl nsw i64 %739, 3
+  %741 = add nsw i64 %740, %615
+  %742 = inttoptr i64 %735 to ptr
+  %743 = load i64, ptr %742, align 8
   %744 = inttoptr i64 %741 to ptr
-  %745 = load <2 x i64>, ptr %744, align 8
-  %746 = icmp ne <2 x i64> %743, %745
-  %747 = bitcast <2 x i1> %746 to i2
-  %748 = icmp ne i2 %747, 0
-  %749 = zext i1 %748 to i64
-  store <2 x i64> %743, ptr %744, align 8
-  %750 = sub nsw i64 %730, %687
-  %751 = shl nuw i64 %749, %750
-  %752 = or i64 %751, %728
-  %753 = icmp samesign ugt i64 %729, 1
-  br i1 %753, label %727, label %600
-754:
-  %755 = load i64, ptr %42, align 8
-  %756 = load i64, ptr %13, align 8
-  %757 = icmp eq i64 %756, 1
-  %758 = sub i64 %449, %72
-  %759 = icmp slt i64 %758, 1
-  br i1 %759, label %760, label %807
+  %745 = load i64, ptr %744, align 8
+  %746 = icmp ne i64 %743, %745
+  %747 = zext i1 %746 to i64
+  store i64 %743, ptr %744, align 8
+  %748 = sub nsw i64 %731, %699
+  %749 = shl nuw i64 %747, %748
+  %750 = or i64 %749, %729
+  %751 = icmp samesign ugt i64 %730, 1
+  br i1 %751, label %728, label %625
+752:
+  %753 = load i64, ptr %47, align 8
+  %754 = load i64, ptr %13, align 8
+  %755 = icmp eq i64 %754, 1
+  %756 = sub i64 %608, %78
+  %757 = icmp slt i64 %756, 1
+  br i1 %757, label %758, label %800
+758:
+  %759 = icmp slt i64 %607, 1
+  br i1 %759, label %1651, label %835
 760:
-  %761 = icmp slt i64 %448, 1
-  br i1 %761, label %1491, label %849
+  %761 = icmp eq i64 %912, 0
+  br i1 %761, label %797, label %762
 762:
-  %763 = icmp eq i64 %940, 0
-  br i1 %763, label %804, label %764
-764:
-  %765 = phi i64 [ %802, %764 ], [ %859, %762 ]
-  %766 = phi i64 [ %770, %764 ], [ %940, %762 ]
-  %767 = tail call i64 @llvm.cttz.i64(i64 %766, i1 true)
-  %768 = add nsw i64 %767, %861
-  %769 = add nsw i64 %766, -1
-  %770 = and i64 %769, %766
-  %771 = shl i64 %768, 3
-  %772 = add i64 %771, %452
-  %773 = inttoptr i64 %772 to ptr
-  %774 = load i64, ptr %773, align 8
-  %775 = lshr i64 %774, %857
-  %776 = shl nsw i64 %775, 6
-  %777 = select i1 %757, i64 %776, i64 0
-  %778 = add nsw i64 %777, %453
-  %779 = inttoptr i64 %778 to ptr
-  tail call void @llvm.prefetch.p0(ptr %779, i32 0, i32 3, i32 1)
-  %780 = mul nsw i64 %768, 24
-  %781 = add nsw i64 %780, %26
-  %782 = mul nsw i64 %765, 24
-  %783 = add nsw i64 %782, %26
-  %784 = inttoptr i64 %783 to ptr
-  %785 = inttoptr i64 %781 to ptr
-  %786 = load <2 x i64>, ptr %785, align 8
-  store <2 x i64> %786, ptr %784, align 8
-  %787 = add i64 %781, 16
-  %788 = inttoptr i64 %787 to ptr
-  %789 = load i64, ptr %788, align 8
-  %790 = add i64 %783, 16
-  %791 = inttoptr i64 %790 to ptr
-  store i64 %789, ptr %791, align 8
-  %792 = shl i64 %765, 3
-  %793 = add i64 %792, %452
+  %763 = phi i64 [ %795, %762 ], [ %845, %760 ]
+  %764 = phi i64 [ %768, %762 ], [ %912, %760 ]
+  %765 = tail call i64 @llvm.cttz.i64(i64 %764, i1 true)
+  %766 = add nsw i64 %765, %847
+  %767 = add nsw i64 %764, -1
+  %768 = and i64 %767, %764
+  %769 = shl i64 %766, 3
+  %770 = add i64 %769, %610
+  %771 = inttoptr i64 %770 to ptr
+  %772 = load i64, ptr %771, align 8
+  %773 = lshr i64 %772, %843
+  %774 = shl nsw i64 %773, 6
+  %775 = select i1 %755, i64 %774, i64 0
+  %776 = add nsw i64 %775, %613
+  %777 = inttoptr i64 %776 to ptr
+  tail call void @llvm.prefetch.p0(ptr %777, i32 0, i32 3, i32 1)
+  %778 = shl nsw i64 %766, 4
+  %779 = add nsw i64 %778, %31
+  %780 = shl nsw i64 %763, 4
+  %781 = add nsw i64 %780, %31
+  %782 = inttoptr i64 %781 to ptr
+  %783 = inttoptr i64 %779 to ptr
+  %784 = load <2 x i64>, ptr %783, align 8
+  store <2 x i64> %784, ptr %782, align 8
+  %785 = shl i64 %763, 3
+  %786 = add i64 %785, %610
+  %787 = inttoptr i64 %786 to ptr
+  store i64 %772, ptr %787, align 8
+  %788 = shl i64 %766, 2
+  %789 = add i64 %788, %34
+  %790 = inttoptr i64 %789 to ptr
+  %791 = load i32, ptr %790, align 4
+  %792 = shl i64 %763, 2
+  %793 = add i64 %792, %34
   %794 = inttoptr i64 %793 to ptr
-  store i64 %774, ptr %794, align 8
-  %795 = shl i64 %768, 2
-  %796 = add i64 %795, %29
-  %797 = inttoptr i64 %796 to ptr
-  %798 = load i32, ptr %797, align 4
-  %799 = shl i64 %765, 2
-  %800 = add i64 %799, %29
-  %801 = inttoptr i64 %800 to ptr
-  store i32 %798, ptr %801, align 4
-  %802 = add nsw i64 %765, 1
-  %803 = icmp eq i64 %770, 0
-  br i1 %803, label %804, label %764
-804:
-  %805 = phi i64 [ %859, %762 ], [ %859, %858 ], [ %802, %764 ]
-  %806 = icmp samesign ugt i64 %860, 1
-  br i1 %806, label %858, label %1491
-807:
-  %808 = phi i64 [ %825, %807 ], [ %758, %754 ]
-  %809 = phi i64 [ %826, %807 ], [ %72, %754 ]
-  %810 = mul nsw i64 %809, 24
-  %811 = add nsw i64 %810, %755
-  %812 = add i64 %811, 8
-  %813 = inttoptr i64 %811 to ptr
-  %814 = load i64, ptr %813, align 8
-  %815 = xor i64 %814, -2960836687051489901
-  %816 = inttoptr i64 %812 to ptr
-  %817 = load i64, ptr %816, align 8
-  %818 = xor i64 %817, -7046029254386353131
-  %819 = zext i64 %815 to i128
-  %820 = zext i64 %818 to i128
-  %821 = mul nuw i128 %820, %819
-  %822 = lshr i128 %821, 64
-  %823 = xor i128 %822, %821
-  %824 = trunc i128 %823 to i64
-  %825 = add nsw i64 %808, -1
-  %826 = add i64 %809, 1
-  %827 = add i64 %811, 16
-  %828 = inttoptr i64 %827 to ptr
-  %829 = load i64, ptr %828, align 8
-  %830 = xor i64 %829, %824
-  %831 = lshr i64 %830, 32
-  %832 = xor i64 %831, %830
-  %833 = mul i64 %832, -2960836687051489901
-  %834 = lshr i64 %833, 32
-  %835 = xor i64 %834, %833
-  %836 = mul i64 %835, -2960836687051489901
-  %837 = lshr i64 %836, 32
-  %838 = xor i64 %837, %836
-  %839 = or i64 %838, 4294967296
-  %840 = and i64 %839, %456
-  %841 = mul nsw i64 %840, 24
-  %842 = add nsw i64 %841, %455
-  %843 = inttoptr i64 %842 to ptr
-  %844 = load <2 x i64>, ptr %813, align 8
-  store <2 x i64> %844, ptr %843, align 8
-  %845 = load i64, ptr %828, align 8
-  %846 = add i64 %842, 16
-  %847 = inttoptr i64 %846 to ptr
-  store i64 %845, ptr %847, align 8
-  %848 = icmp samesign ugt i64 %808, 1
-  br i1 %848, label %807, label %760
-849:
-  %850 = urem i64 %448, 60
-  %851 = icmp ne i64 %850, 0
-  %852 = udiv i64 %448, 60
-  %853 = zext i1 %851 to i64
-  %854 = add nuw nsw i64 %852, %853
-  %855 = icmp eq i64 %854, 0
-  br i1 %855, label %1491, label %856
-856:
-  %857 = sub nsw i64 64, %454
-  br label %858
-858:
-  %859 = phi i64 [ 0, %856 ], [ %805, %804 ]
-  %860 = phi i64 [ %854, %856 ], [ %862, %804 ]
-  %861 = phi i64 [ 0, %856 ], [ %863, %804 ]
-  %862 = add nsw i64 %860, -1
-  %863 = add i64 %861, 60
-  %864 = tail call i64 @llvm.smin.i64(i64 %863, i64 %448)
-  %865 = sub i64 %864, %861
-  %866 = tail call i64 @llvm.smax.i64(i64 %865, i64 0)
-  %867 = icmp slt i64 %865, 1
-  br i1 %867, label %804, label %868
-868:
-  %869 = phi i64 [ %886, %868 ], [ %866, %858 ]
-  %870 = phi i64 [ %887, %868 ], [ %861, %858 ]
-  %871 = mul nsw i64 %870, 24
-  %872 = add nsw i64 %871, %26
-  %873 = add i64 %872, 8
-  %874 = inttoptr i64 %872 to ptr
-  %875 = load i64, ptr %874, align 8
-  %876 = xor i64 %875, -2960836687051489901
-  %877 = inttoptr i64 %873 to ptr
-  %878 = load i64, ptr %877, align 8
-  %879 = xor i64 %878, -7046029254386353131
-  %880 = zext i64 %876 to i128
-  %881 = zext i64 %879 to i128
-  %882 = mul nuw i128 %881, %880
-  %883 = lshr i128 %882, 64
-  %884 = xor i128 %883, %882
-  %885 = trunc i128 %884 to i64
-  %886 = add nsw i64 %869, -1
-  %887 = add i64 %870, 1
-  %888 = add i64 %872, 16
-  %889 = inttoptr i64 %888 to ptr
-  %890 = load i64, ptr %889, align 8
-  %891 = xor i64 %890, %885
-  %892 = lshr i64 %891, 32
-  %893 = xor i64 %892, %891
-  %894 = mul i64 %893, -2960836687051489901
-  %895 = lshr i64 %894, 32
-  %896 = xor i64 %895, %894
-  %897 = mul i64 %896, -2960836687051489901
-  %898 = lshr i64 %897, 32
-  %899 = xor i64 %898, %897
-  %900 = or i64 %899, 4294967296
-  %901 = shl i64 %870, 3
-  %902 = add i64 %901, %452
-  %903 = inttoptr i64 %902 to ptr
-  store i64 %900, ptr %903, align 8
-  %904 = icmp samesign ugt i64 %869, 1
-  br i1 %904, label %868, label %905
-905:
-  %906 = phi i64 [ %940, %905 ], [ 0, %868 ]
-  %907 = phi i64 [ %909, %905 ], [ %866, %868 ]
-  %908 = phi i64 [ %910, %905 ], [ %861, %868 ]
-  %909 = add nsw i64 %907, -1
-  %910 = add i64 %908, 1
-  %911 = mul nsw i64 %908, 24
-  %912 = add nsw i64 %911, %26
-  %913 = shl i64 %908, 3
-  %914 = add i64 %913, %452
-  %915 = inttoptr i64 %914 to ptr
-  %916 = load i64, ptr %915, align 8
-  %917 = and i64 %916, %456
-  %918 = mul nsw i64 %917, 24
-  %919 = add nsw i64 %918, %455
-  %920 = inttoptr i64 %912 to ptr
-  %921 = load <2 x i64>, ptr %920, align 8
-  %922 = inttoptr i64 %919 to ptr
-  %923 = load <2 x i64>, ptr %922, align 8
-  %924 = icmp ne <2 x i64> %921, %923
-  %925 = bitcast <2 x i1> %924 to i2
-  %926 = add i64 %912, 16
-  %927 = inttoptr i64 %926 to ptr
-  %928 = load i64, ptr %927, align 8
-  %929 = add i64 %919, 16
-  %930 = inttoptr i64 %929 to ptr
-  %931 = load i64, ptr %930, align 8
-  %932 = icmp ne i64 %928, %931
-  %933 = zext i1 %932 to i2
-  %934 = or i2 %933, %925
-  %935 = icmp ne i2 %934, 0
-  %936 = zext i1 %935 to i64
-  store <2 x i64> %921, ptr %922, align 8
-  %937 = load i64, ptr %927, align 8
-  store i64 %937, ptr %930, align 8
-  %938 = sub nsw i64 %908, %861
-  %939 = shl nuw i64 %936, %938
-  %940 = or i64 %939, %906
-  %941 = icmp samesign ugt i64 %907, 1
-  br i1 %941, label %905, label %762
-942:
-  %943 = load i64, ptr %42, align 8
-  %944 = load i64, ptr %13, align 8
-  %945 = icmp eq i64 %944, 1
-  %946 = sub i64 %449, %72
-  %947 = icmp slt i64 %946, 1
-  br i1 %947, label %989, label %1069
-948:
-  %949 = add nsw i64 %1070, -1
-  %950 = add i64 %1071, 1
-  %951 = lshr i64 %987, 32
-  %952 = xor i64 %951, %987
-  %953 = mul i64 %952, -2960836687051489901
-  %954 = lshr i64 %953, 32
-  %955 = xor i64 %954, %953
-  %956 = mul i64 %955, -2960836687051489901
-  %957 = lshr i64 %956, 32
-  %958 = xor i64 %957, %956
-  %959 = or i64 %958, 4294967296
-  %960 = and i64 %959, %456
-  %961 = shl nsw i64 %960, 5
-  %962 = add nsw i64 %961, %455
-  %963 = inttoptr i64 %962 to ptr
-  %964 = inttoptr i64 %1073 to ptr
-  %965 = load <4 x i64>, ptr %964, align 8
-  store <4 x i64> %965, ptr %963, align 8
-  %966 = icmp sgt i64 %1070, 1
-  br i1 %966, label %1069, label %989
+  store i32 %791, ptr %794, align 4
+  %795 = add nsw i64 %763, 1
+  %796 = icmp eq i64 %768, 0
+  br i1 %796, label %797, label %762
+797:
+  %798 = phi i64 [ %845, %760 ], [ %845, %844 ], [ %795, %762 ]
+  %799 = icmp samesign ugt i64 %846, 1
+  br i1 %799, label %844, label %1651
+800:
+  %801 = phi i64 [ %818, %800 ], [ %756, %752 ]
+  %802 = phi i64 [ %819, %800 ], [ %78, %752 ]
+  %803 = shl nsw i64 %802, 4
+  %804 = add nsw i64 %803, %753
+  %805 = add i64 %804, 8
+  %806 = inttoptr i64 %804 to ptr
+  %807 = load i64, ptr %806, align 8
+  %808 = xor i64 %807, -2960836687051489901
+  %809 = inttoptr i64 %805 to ptr
+  %810 = load i64, ptr %809, align 8
+  %811 = xor i64 %810, -7046029254386353131
+  %812 = zext i64 %808 to i128
+  %813 = zext i64 %811 to i128
+  %814 = mul nuw i128 %813, %812
+  %815 = lshr i128 %814, 64
+  %816 = xor i128 %815, %814
+  %817 = trunc i128 %816 to i64
+  %818 = add nsw i64 %801, -1
+  %819 = add i64 %802, 1
+  %820 = lshr i64 %817, 32
+  %821 = xor i64 %820, %817
+  %822 = mul i64 %821, -2960836687051489901
+  %823 = lshr i64 %822, 32
+  %824 = xor i64 %823, %822
+  %825 = mul i64 %824, -2960836687051489901
+  %826 = lshr i64 %825, 32
+  %827 = xor i64 %826, %825
+  %828 = or i64 %827, 4294967296
+  %829 = and i64 %828, %616
+  %830 = shl nsw i64 %829, 4
+  %831 = add nsw i64 %830, %615
+  %832 = inttoptr i64 %831 to ptr
+  %833 = load <2 x i64>, ptr %806, align 8
+  store <2 x i64> %833, ptr %832, align 8
+  %834 = icmp samesign ugt i64 %801, 1
+  br i1 %834, label %800, label %758
+835:
+  %836 = urem i64 %607, 60
+  %837 = icmp ne i64 %836, 0
+  %838 = udiv i64 %607, 60
+  %839 = zext i1 %837 to i64
+  %840 = add nuw nsw i64 %838, %839
+  %841 = icmp eq i64 %840, 0
+  br i1 %841, label %1651, label %842
+842:
+  %843 = sub nsw i64 64, %614
+  br label %844
+844:
+  %845 = phi i64 [ 0, %842 ], [ %798, %797 ]
+  %846 = phi i64 [ %840, %842 ], [ %848, %797 ]
+  %847 = phi i64 [ 0, %842 ], [ %849, %797 ]
+  %848 = add nsw i64 %846, -1
+  %849 = add i64 %847, 60
+  %850 = tail call i64 @llvm.smin.i64(i64 %849, i64 %607)
+  %851 = sub i64 %850, %847
+  %852 = tail call i64 @llvm.smax.i64(i64 %851, i64 0)
+  %853 = icmp slt i64 %851, 1
+  br i1 %853, label %797, label %854
+854:
+  %855 = phi i64 [ %872, %854 ], [ %852, %844 ]
+  %856 = phi i64 [ %873, %854 ], [ %847, %844 ]
+  %857 = shl nsw i64 %856, 4
+  %858 = add nsw i64 %857, %31
+  %859 = add i64 %858, 8
+  %860 = inttoptr i64 %858 to ptr
+  %861 = load i64, ptr %860, align 8
+  %862 = xor i64 %861, -2960836687051489901
+  %863 = inttoptr i64 %859 to ptr
+  %864 = load i64, ptr %863, align 8
+  %865 = xor i64 %864, -7046029254386353131
+  %866 = zext i64 %862 to i128
+  %867 = zext i64 %865 to i128
+  %868 = mul nuw i128 %867, %866
+  %869 = lshr i128 %868, 64
+  %870 = xor i128 %869, %868
+  %871 = trunc i128 %870 to i64
+  %872 = add nsw i64 %855, -1
+  %873 = add i64 %856, 1
+  %874 = lshr i64 %871, 32
+  %875 = xor i64 %874, %871
+  %876 = mul i64 %875, -2960836687051489901
+  %877 = lshr i64 %876, 32
+  %878 = xor i64 %877, %876
+  %879 = mul i64 %878, -2960836687051489901
+  %880 = lshr i64 %879, 32
+  %881 = xor i64 %880, %879
+  %882 = or i64 %881, 4294967296
+  %883 = shl i64 %856, 3
+  %884 = add i64 %883, %610
+  %885 = inttoptr i64 %884 to ptr
+  store i64 %882, ptr %885, align 8
+  %886 = icmp samesign ugt i64 %855, 1
+  br i1 %886, label %854, label %887
+887:
+  %888 = phi i64 [ %912, %887 ], [ 0, %854 ]
+  %889 = phi i64 [ %891, %887 ], [ %852, %854 ]
+  %890 = phi i64 [ %892, %887 ], [ %847, %854 ]
+  %891 = add nsw i64 %889, -1
+  %892 = add i64 %890, 1
+  %893 = shl nsw i64 %890, 4
+  %894 = add nsw i64 %893, %31
+  %895 = shl i64 %890, 3
+  %896 = add i64 %895, %610
+  %897 = inttoptr i64 %896 to ptr
+  %898 = load i64, ptr %897, align 8
+  %899 = and i64 %898, %616
+  %900 = shl nsw i64 %899, 4
+  %901 = add nsw i64 %900, %615
+  %902 = inttoptr i64 %894 to ptr
+  %903 = load <2 x i64>, ptr %902, align 8
+  %904 = inttoptr i64 %901 to ptr
+  %905 = load <2 x i64>, ptr %904, align 8
+  %906 = icmp ne <2 x i64> %903, %905
+  %907 = bitcast <2 x i1> %906 to i2
+  %908 = icmp ne i2 %907, 0
+  %909 = zext i1 %908 to i64
+  store <2 x i64> %903, ptr %904, align 8
+  %910 = sub nsw i64 %890, %847
+  %911 = shl nuw i64 %909, %910
+  %912 = or i64 %911, %888
+  %913 = icmp samesign ugt i64 %889, 1
+  br i1 %913, label %887, label %760
+914:
+  %915 = load i64, ptr %47, align 8
+  %916 = load i64, ptr %13, align 8
+  %917 = icmp eq i64 %916, 1
+  %918 = sub i64 %608, %78
+  %919 = icmp slt i64 %918, 1
+  br i1 %919, label %920, label %967
+920:
+  %921 = icmp slt i64 %607, 1
+  br i1 %921, label %1651, label %1009
+922:
+  %923 = icmp eq i64 %1100, 0
+  br i1 %923, label %964, label %924
+924:
+  %925 = phi i64 [ %962, %924 ], [ %1019, %922 ]
+  %926 = phi i64 [ %930, %924 ], [ %1100, %922 ]
+  %927 = tail call i64 @llvm.cttz.i64(i64 %926, i1 true)
+  %928 = add nsw i64 %927, %1021
+  %929 = add nsw i64 %926, -1
+  %930 = and i64 %929, %926
+  %931 = shl i64 %928, 3
+  %932 = add i64 %931, %610
+  %933 = inttoptr i64 %932 to ptr
+  %934 = load i64, ptr %933, align 8
+  %935 = lshr i64 %934, %1017
+  %936 = shl nsw i64 %935, 6
+  %937 = select i1 %917, i64 %936, i64 0
+  %938 = add nsw i64 %937, %613
+  %939 = inttoptr i64 %938 to ptr
+  tail call void @llvm.prefetch.p0(ptr %939, i32 0, i32 3, i32 1)
+  %940 = mul nsw i64 %928, 24
+  %941 = add nsw i64 %940, %31
+  %942 = mul nsw i64 %925, 24
+  %943 = add nsw i64 %942, %31
+  %944 = inttoptr i64 %943 to ptr
+  %945 = inttoptr i64 %941 to ptr
+  %946 = load <2 x i64>, ptr %945, align 8
+  store <2 x i64> %946, ptr %944, align 8
+  %947 = add i64 %941, 16
+  %948 = inttoptr i64 %947 to ptr
+  %949 = load i64, ptr %948, align 8
+  %950 = add i64 %943, 16
+  %951 = inttoptr i64 %950 to ptr
+  store i64 %949, ptr %951, align 8
+  %952 = shl i64 %925, 3
+  %953 = add i64 %952, %610
+  %954 = inttoptr i64 %953 to ptr
+  store i64 %934, ptr %954, align 8
+  %955 = shl i64 %928, 2
+  %956 = add i64 %955, %34
+  %957 = inttoptr i64 %956 to ptr
+  %958 = load i32, ptr %957, align 4
+  %959 = shl i64 %925, 2
+  %960 = add i64 %959, %34
+  %961 = inttoptr i64 %960 to ptr
+  store i32 %958, ptr %961, align 4
+  %962 = add nsw i64 %925, 1
+  %963 = icmp eq i64 %930, 0
+  br i1 %963, label %964, label %924
+964:
+  %965 = phi i64 [ %1019, %922 ], [ %1019, %1018 ], [ %962, %924 ]
+  %966 = icmp samesign ugt i64 %1020, 1
+  br i1 %966, label %1018, label %1651
 967:
-  %968 = phi i64 [ -7046029254386353131, %1069 ], [ %987, %967 ]
-  %969 = phi i64 [ 2, %1069 ], [ %971, %967 ]
-  %970 = phi i64 [ 0, %1069 ], [ %972, %967 ]
-  %971 = add nsw i64 %969, -1
-  %972 = add nuw nsw i64 %970, 2
-  %973 = shl i64 %970, 3
-  %974 = add i64 %973, %1073
-  %975 = inttoptr i64 %974 to ptr
-  %976 = load i64, ptr %975, align 8
-  %977 = xor i64 %976, -2960836687051489901
-  %978 = add i64 %1074, %973
-  %979 = inttoptr i64 %978 to ptr
-  %980 = load i64, ptr %979, align 8
-  %981 = xor i64 %980, %968
-  %982 = zext i64 %977 to i128
-  %983 = zext i64 %981 to i128
-  %984 = mul nuw i128 %983, %982
-  %985 = lshr i128 %984, 64
-  %986 = xor i128 %985, %984
-  %987 = trunc i128 %986 to i64
-  %988 = icmp samesign ugt i64 %969, 1
-  br i1 %988, label %967, label %948
-989:
-  %990 = icmp slt i64 %448, 1
-  br i1 %990, label %1491, label %1075
-991:
-  %992 = add nsw i64 %1095, -1
-  %993 = add i64 %1096, 1
-  %994 = lshr i64 %1027, 32
-  %995 = xor i64 %994, %1027
+  %968 = phi i64 [ %985, %967 ], [ %918, %914 ]
+  %969 = phi i64 [ %986, %967 ], [ %78, %914 ]
+  %970 = mul nsw i64 %969, 24
+  %971 = add nsw i64 %970, %915
+  %972 = add i64 %971, 8
+  %973 = inttoptr i64 %971 to ptr
+  %974 = load i64, ptr %973, align 8
+  %975 = xor i64 %974, -2960836687051489901
+  %976 = inttoptr i64 %972 to ptr
+  %977 = load i64, ptr %976, align 8
+  %978 = xor i64 %977, -7046029254386353131
+  %979 = zext i64 %975 to i128
+  %980 = zext i64 %978 to i128
+  %981 = mul nuw i128 %980, %979
+  %982 = lshr i128 %981, 64
+  %983 = xor i128 %982, %981
+  %984 = trunc i128 %983 to i64
+  %985 = add nsw i64 %968, -1
+  %986 = add i64 %969, 1
+  %987 = add i64 %971, 16
+  %988 = inttoptr i64 %987 to ptr
+  %989 = load i64, ptr %988, align 8
+  %990 = xor i64 %989, %984
+  %991 = lshr i64 %990, 32
+  %992 = xor i64 %991, %990
+  %993 = mul i64 %992, -2960836687051489901
+  %994 = lshr i64 %993, 32
+  %995 = xor i64 %994, %993
   %996 = mul i64 %995, -2960836687051489901
   %997 = lshr i64 %996, 32
   %998 = xor i64 %997, %996
-  %999 = mul i64 %998, -2960836687051489901
-  %1000 = lshr i64 %999, 32
-  %1001 = xor i64 %1000, %999
-  %1002 = or i64 %1001, 4294967296
-  %1003 = shl i64 %1096, 3
-  %1004 = add i64 %1003, %452
-  %1005 = inttoptr i64 %1004 to ptr
-  store i64 %1002, ptr %1005, align 8
-  %1006 = icmp sgt i64 %1095, 1
-  br i1 %1006, label %1094, label %1100
-1007:
-  %1008 = phi i64 [ -7046029254386353131, %1094 ], [ %1027, %1007 ]
-  %1009 = phi i64 [ 2, %1094 ], [ %1011, %1007 ]
-  %1010 = phi i64 [ 0, %1094 ], [ %1012, %1007 ]
-  %1011 = add nsw i64 %1009, -1
-  %1012 = add nuw nsw i64 %1010, 2
-  %1013 = shl i64 %1010, 3
-  %1014 = add i64 %1013, %1098
-  %1015 = inttoptr i64 %1014 to ptr
-  %1016 = load i64, ptr %1015, align 8
-  %1017 = xor i64 %1016, -2960836687051489901
-  %1018 = add i64 %1099, %1013
-  %1019 = inttoptr i64 %1018 to ptr
-  %1020 = load i64, ptr %1019, align 8
-  %1021 = xor i64 %1020, %1008
-  %1022 = zext i64 %1017 to i128
-  %1023 = zext i64 %1021 to i128
-  %1024 = mul nuw i128 %1023, %1022
-  %1025 = lshr i128 %1024, 64
-  %1026 = xor i128 %1025, %1024
-  %1027 = trunc i128 %1026 to i64
-  %1028 = icmp samesign ugt i64 %1009, 1
-  br i1 %1028, label %1007, label %991
-1029:
-  %1030 = icmp eq i64 %1125, 0
-  br i1 %1030, label %1066, label %1031
-1031:
-  %1032 = phi i64 [ %1064, %1031 ], [ %1085, %1029 ]
-  %1033 = phi i64 [ %1037, %1031 ], [ %1125, %1029 ]
-  %1034 = tail call i64 @llvm.cttz.i64(i64 %1033, i1 true)
-  %1035 = add nsw i64 %1034, %1087
-  %1036 = add nsw i64 %1033, -1
-  %1037 = and i64 %1036, %1033
-  %1038 = shl i64 %1035, 3
-  %1039 = add i64 %1038, %452
-  %1040 = inttoptr i64 %1039 to ptr
-  %1041 = load i64, ptr %1040, align 8
-  %1042 = lshr i64 %1041, %1083
-  %1043 = shl nsw i64 %1042, 6
-  %1044 = select i1 %945, i64 %1043, i64 0
-  %1045 = add nsw i64 %1044, %453
-  %1046 = inttoptr i64 %1045 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1046, i32 0, i32 3, i32 1)
-  %1047 = shl nsw i64 %1032, 5
-  %1048 = add nsw i64 %1047, %26
-  %1049 = shl nsw i64 %1035, 5
-  %1050 = add nsw i64 %1049, %26
-  %1051 = inttoptr i64 %1048 to ptr
-  %1052 = inttoptr i64 %1050 to ptr
-  %1053 = load <4 x i64>, ptr %1052, align 8
-  store <4 x i64> %1053, ptr %1051, align 8
-  %1054 = shl i64 %1032, 3
-  %1055 = add i64 %1054, %452
-  %1056 = inttoptr i64 %1055 to ptr
-  store i64 %1041, ptr %1056, align 8
-  %1057 = shl i64 %1035, 2
-  %1058 = add i64 %1057, %29
-  %1059 = inttoptr i64 %1058 to ptr
-  %1060 = load i32, ptr %1059, align 4
-  %1061 = shl i64 %1032, 2
-  %1062 = add i64 %1061, %29
+  %999 = or i64 %998, 4294967296
+  %1000 = and i64 %999, %616
+  %1001 = mul nsw i64 %1000, 24
+  %1002 = add nsw i64 %1001, %615
+  %1003 = inttoptr i64 %1002 to ptr
+  %1004 = load <2 x i64>, ptr %973, align 8
+  store <2 x i64> %1004, ptr %1003, align 8
+  %1005 = load i64, ptr %988, align 8
+  %1006 = add i64 %1002, 16
+  %1007 = inttoptr i64 %1006 to ptr
+  store i64 %1005, ptr %1007, align 8
+  %1008 = icmp samesign ugt i64 %968, 1
+  br i1 %1008, label %967, label %920
+1009:
+  %1010 = urem i64 %607, 60
+  %1011 = icmp ne i64 %1010, 0
+  %1012 = udiv i64 %607, 60
+  %1013 = zext i1 %1011 to i64
+  %1014 = add nuw nsw i64 %1012, %1013
+  %1015 = icmp eq i64 %1014, 0
+  br i1 %1015, label %1651, label %1016
+1016:
+  %1017 = sub nsw i64 64, %614
+  br label %1018
+1018:
+  %1019 = phi i64 [ 0, %1016 ], [ %965, %964 ]
+  %1020 = phi i64 [ %1014, %1016 ], [ %1022, %964 ]
+  %1021 = phi i64 [ 0, %1016 ], [ %1023, %964 ]
+  %1022 = add nsw i64 %1020, -1
+  %1023 = add i64 %1021, 60
+  %1024 = tail call i64 @llvm.smin.i64(i64 %1023, i64 %607)
+  %1025 = sub i64 %1024, %1021
+  %1026 = tail call i64 @llvm.smax.i64(i64 %1025, i64 0)
+  %1027 = icmp slt i64 %1025, 1
+  br i1 %1027, label %964, label %1028
+1028:
+  %1029 = phi i64 [ %1046, %1028 ], [ %1026, %1018 ]
+  %1030 = phi i64 [ %1047, %1028 ], [ %1021, %1018 ]
+  %1031 = mul nsw i64 %1030, 24
+  %1032 = add nsw i64 %1031, %31
+  %1033 = add i64 %1032, 8
+  %1034 = inttoptr i64 %1032 to ptr
+  %1035 = load i64, ptr %1034, align 8
+  %1036 = xor i64 %1035, -2960836687051489901
+  %1037 = inttoptr i64 %1033 to ptr
+  %1038 = load i64, ptr %1037, align 8
+  %1039 = xor i64 %1038, -7046029254386353131
+  %1040 = zext i64 %1036 to i128
+  %1041 = zext i64 %1039 to i128
+  %1042 = mul nuw i128 %1041, %1040
+  %1043 = lshr i128 %1042, 64
+  %1044 = xor i128 %1043, %1042
+  %1045 = trunc i128 %1044 to i64
+  %1046 = add nsw i64 %1029, -1
+  %1047 = add i64 %1030, 1
+  %1048 = add i64 %1032, 16
+  %1049 = inttoptr i64 %1048 to ptr
+  %1050 = load i64, ptr %1049, align 8
+  %1051 = xor i64 %1050, %1045
+  %1052 = lshr i64 %1051, 32
+  %1053 = xor i64 %1052, %1051
+  %1054 = mul i64 %1053, -2960836687051489901
+  %1055 = lshr i64 %1054, 32
+  %1056 = xor i64 %1055, %1054
+  %1057 = mul i64 %1056, -2960836687051489901
+  %1058 = lshr i64 %1057, 32
+  %1059 = xor i64 %1058, %1057
+  %1060 = or i64 %1059, 4294967296
+  %1061 = shl i64 %1030, 3
+  %1062 = add i64 %1061, %610
   %1063 = inttoptr i64 %1062 to ptr
-  store i32 %1060, ptr %1063, align 4
-  %1064 = add nsw i64 %1032, 1
-  %1065 = icmp eq i64 %1037, 0
-  br i1 %1065, label %1066, label %1031
-1066:
-  %1067 = phi i64 [ %1085, %1029 ], [ %1085, %1084 ], [ %1064, %1031 ]
-  %1068 = icmp sgt i64 %1086, 1
-  br i1 %1068, label %1084, label %1491
-1069:
-  %1070 = phi i64 [ %949, %948 ], [ %946, %942 ]
-  %1071 = phi i64 [ %950, %948 ], [ %72, %942 ]
-  %1072 = shl nsw i64 %1071, 5
-  %1073 = add nsw i64 %1072, %943
-  %1074 = add i64 %1073, 8
-  br label %967
-1075:
-  %1076 = urem i64 %448, 60
-  %1077 = icmp ne i64 %1076, 0
-  %1078 = udiv i64 %448, 60
-  %1079 = zext i1 %1077 to i64
-  %1080 = add nuw nsw i64 %1078, %1079
-  %1081 = icmp eq i64 %1080, 0
-  br i1 %1081, label %1491, label %1082
-1082:
-  %1083 = sub nsw i64 64, %454
-  br label %1084
-1084:
-  %1085 = phi i64 [ 0, %1082 ], [ %1067, %1066 ]
-  %1086 = phi i64 [ %1080, %1082 ], [ %1088, %1066 ]
-  %1087 = phi i64 [ 0, %1082 ], [ %1089, %1066 ]
-  %1088 = add nsw i64 %1086, -1
-  %1089 = add i64 %1087, 60
-  %1090 = tail call i64 @llvm.smin.i64(i64 %1089, i64 %448)
-  %1091 = sub i64 %1090, %1087
-  %1092 = tail call i64 @llvm.smax.i64(i64 %1091, i64 0)
-  %1093 = icmp slt i64 %1091, 1
-  br i1 %1093, label %1066, label %1094
-1094:
-  %1095 = phi i64 [ %992, %991 ], [ %1092, %1084 ]
-  %1096 = phi i64 [ %993, %991 ], [ %1087, %1084 ]
-  %1097 = shl nsw i64 %1096, 5
-  %1098 = add nsw i64 %1097, %26
-  %1099 = add i64 %1098, 8
-  br label %1007
-1100:
-  %1101 = phi i64 [ %1125, %1100 ], [ 0, %991 ]
-  %1102 = phi i64 [ %1104, %1100 ], [ %1092, %991 ]
-  %1103 = phi i64 [ %1105, %1100 ], [ %1087, %991 ]
-  %1104 = add nsw i64 %1102, -1
-  %1105 = add i64 %1103, 1
-  %1106 = shl nsw i64 %1103, 5
-  %1107 = add nsw i64 %1106, %26
-  %1108 = shl i64 %1103, 3
-  %1109 = add i64 %1108, %452
-  %1110 = inttoptr i64 %1109 to ptr
-  %1111 = load i64, ptr %1110, align 8
-  %1112 = and i64 %1111, %456
-  %1113 = shl nsw i64 %1112, 5
-  %1114 = add nsw i64 %1113, %455
-  %1115 = inttoptr i64 %1107 to ptr
-  %1116 = load <4 x i64>, ptr %1115, align 8
-  %1117 = inttoptr i64 %1114 to ptr
-  %1118 = load <4 x i64>, ptr %1117, align 8
-  %1119 = icmp ne <4 x i64> %1116, %1118
-  %1120 = bitcast <4 x i1> %1119 to i4
-  %1121 = icmp ne i4 %1120, 0
-  %1122 = zext i1 %1121 to i64
-  store <4 x i64> %1116, ptr %1117, align 8
-  %1123 = sub nsw i64 %1103, %1087
-  %1124 = shl nuw i64 %1122, %1123
-  %1125 = or i64 %1124, %1101
-  %1126 = icmp sgt i64 %1102, 1
-  br i1 %1126, label %1100, label %1029
+  store i64 %1060, ptr %1063, align 8
+  %1064 = icmp samesign ugt i64 %1029, 1
+  br i1 %1064, label %1028, label %1065
+1065:
+  %1066 = phi i64 [ %1100, %1065 ], [ 0, %1028 ]
+  %1067 = phi i64 [ %1069, %1065 ], [ %1026, %1028 ]
+  %1068 = phi i64 [ %1070, %1065 ], [ %1021, %1028 ]
+  %1069 = add nsw i64 %1067, -1
+  %1070 = add i64 %1068, 1
+  %1071 = mul nsw i64 %1068, 24
+  %1072 = add nsw i64 %1071, %31
+  %1073 = shl i64 %1068, 3
+  %1074 = add i64 %1073, %610
+  %1075 = inttoptr i64 %1074 to ptr
+  %1076 = load i64, ptr %1075, align 8
+  %1077 = and i64 %1076, %616
+  %1078 = mul nsw i64 %1077, 24
+  %1079 = add nsw i64 %1078, %615
+  %1080 = inttoptr i64 %1072 to ptr
+  %1081 = load <2 x i64>, ptr %1080, align 8
+  %1082 = inttoptr i64 %1079 to ptr
+  %1083 = load <2 x i64>, ptr %1082, align 8
+  %1084 = icmp ne <2 x i64> %1081, %1083
+  %1085 = bitcast <2 x i1> %1084 to i2
+  %1086 = add i64 %1072, 16
+  %1087 = inttoptr i64 %1086 to ptr
+  %1088 = load i64, ptr %1087, align 8
+  %1089 = add i64 %1079, 16
+  %1090 = inttoptr i64 %1089 to ptr
+  %1091 = load i64, ptr %1090, align 8
+  %1092 = icmp ne i64 %1088, %1091
+  %1093 = zext i1 %1092 to i2
+  %1094 = or i2 %1093, %1085
+  %1095 = icmp ne i2 %1094, 0
+  %1096 = zext i1 %1095 to i64
+  store <2 x i64> %1081, ptr %1082, align 8
+  %1097 = load i64, ptr %1087, align 8
+  store i64 %1097, ptr %1090, align 8
+  %1098 = sub nsw i64 %1068, %1021
+  %1099 = shl nuw i64 %1096, %1098
+  %1100 = or i64 %1099, %1066
+  %1101 = icmp samesign ugt i64 %1067, 1
+  br i1 %1101, label %1065, label %922
+1102:
+  %1103 = load i64, ptr %47, align 8
+  %1104 = load i64, ptr %13, align 8
+  %1105 = icmp eq i64 %1104, 1
+  %1106 = sub i64 %608, %78
+  %1107 = icmp slt i64 %1106, 1
+  br i1 %1107, label %1149, label %1229
+1108:
+  %1109 = add nsw i64 %1230, -1
+  %1110 = add i64 %1231, 1
+  %1111 = lshr i64 %1147, 32
+  %1112 = xor i64 %1111, %1147
+  %1113 = mul i64 %1112, -2960836687051489901
+  %1114 = lshr i64 %1113, 32
+  %1115 = xor i64 %1114, %1113
+  %1116 = mul i64 %1115, -2960836687051489901
+  %1117 = lshr i64 %1116, 32
+  %1118 = xor i64 %1117, %1116
+  %1119 = or i64 %1118, 4294967296
+  %1120 = and i64 %1119, %616
+  %1121 = shl nsw i64 %1120, 5
+  %1122 = add nsw i64 %1121, %615
+  %1123 = inttoptr i64 %1122 to ptr
+  %1124 = inttoptr i64 %1233 to ptr
+  %1125 = load <4 x i64>, ptr %1124, align 8
+  store <4 x i64> %1125, ptr %1123, align 8
+  %1126 = icmp sgt i64 %1230, 1
+  br i1 %1126, label %1229, label %1149
 1127:
-  %1128 = shl i64 %451, 3
-  %1129 = load i64, ptr %42, align 8
-  %1130 = load i64, ptr %13, align 8
-  %1131 = icmp eq i64 %1130, 1
-  %1132 = sub i64 %449, %72
-  %1133 = icmp slt i64 %1132, 1
-  br i1 %1133, label %1194, label %1134
-1134:
-  %1135 = add nsw i64 %451, -1
-  %1136 = icmp slt i64 %451, 2
-  %1137 = and i64 %1135, -9223372036854775807
-  %1138 = icmp eq i64 %1137, 1
-  %1139 = lshr i64 %1135, 1
-  %1140 = zext i1 %1138 to i64
-  %1141 = add nuw nsw i64 %1139, %1140
-  %1142 = and i64 %451, 1
-  %1143 = icmp eq i64 %1142, 0
-  %1144 = shl i64 %1135, 3
-  %1145 = icmp sgt i64 %451, 3
-  %1146 = and i64 %451, 2
-  %1147 = icmp eq i64 %1146, 0
-  br label %1363
-1148:
-  %1149 = phi i64 [ -7046029254386353131, %1363 ], [ %1192, %1172 ]
-  br i1 %1143, label %1155, label %1150
-1150:
-  %1151 = add i64 %1369, %1144
-  %1152 = inttoptr i64 %1151 to ptr
-  %1153 = load i64, ptr %1152, align 8
-  %1154 = xor i64 %1153, %1149
-  br label %1155
-1155:
-  %1156 = phi i64 [ %1154, %1150 ], [ %1149, %1148 ]
+  %1128 = phi i64 [ -7046029254386353131, %1229 ], [ %1147, %1127 ]
+  %1129 = phi i64 [ 2, %1229 ], [ %1131, %1127 ]
+  %1130 = phi i64 [ 0, %1229 ], [ %1132, %1127 ]
+  %1131 = add nsw i64 %1129, -1
+  %1132 = add nuw nsw i64 %1130, 2
+  %1133 = shl i64 %1130, 3
+  %1134 = add i64 %1133, %1233
+  %1135 = inttoptr i64 %1134 to ptr
+  %1136 = load i64, ptr %1135, align 8
+  %1137 = xor i64 %1136, -2960836687051489901
+  %1138 = add i64 %1234, %1133
+  %1139 = inttoptr i64 %1138 to ptr
+  %1140 = load i64, ptr %1139, align 8
+  %1141 = xor i64 %1140, %1128
+  %1142 = zext i64 %1137 to i128
+  %1143 = zext i64 %1141 to i128
+  %1144 = mul nuw i128 %1143, %1142
+  %1145 = lshr i128 %1144, 64
+  %1146 = xor i128 %1145, %1144
+  %1147 = trunc i128 %1146 to i64
+  %1148 = icmp samesign ugt i64 %1129, 1
+  br i1 %1148, label %1127, label %1108
+1149:
+  %1150 = icmp slt i64 %607, 1
+  br i1 %1150, label %1651, label %1235
+1151:
+  %1152 = add nsw i64 %1255, -1
+  %1153 = add i64 %1256, 1
+  %1154 = lshr i64 %1187, 32
+  %1155 = xor i64 %1154, %1187
+  %1156 = mul i64 %1155, -2960836687051489901
   %1157 = lshr i64 %1156, 32
   %1158 = xor i64 %1157, %1156
   %1159 = mul i64 %1158, -2960836687051489901
   %1160 = lshr i64 %1159, 32
   %1161 = xor i64 %1160, %1159
-  %1162 = mul i64 %1161, -2960836687051489901
-  %1163 = lshr i64 %1162, 32
-  %1164 = xor i64 %1163, %1162
-  %1165 = or i64 %1164, 4294967296
-  %1166 = and i64 %1165, %456
-  %1167 = mul i64 %1166, %1128
-  %1168 = add nsw i64 %1167, %455
-  br i1 %1145, label %1370, label %1169
-1169:
-  br i1 %1147, label %1391, label %1382
-1170:
-  %1171 = add i64 %1369, 8
-  br label %1172
-1172:
-  %1173 = phi i64 [ -7046029254386353131, %1170 ], [ %1192, %1172 ]
-  %1174 = phi i64 [ %1141, %1170 ], [ %1176, %1172 ]
-  %1175 = phi i64 [ 0, %1170 ], [ %1177, %1172 ]
-  %1176 = add nsw i64 %1174, -1
-  %1177 = add nuw i64 %1175, 2
-  %1178 = shl i64 %1175, 3
-  %1179 = add i64 %1178, %1369
-  %1180 = inttoptr i64 %1179 to ptr
-  %1181 = load i64, ptr %1180, align 8
-  %1182 = xor i64 %1181, -2960836687051489901
-  %1183 = add i64 %1171, %1178
-  %1184 = inttoptr i64 %1183 to ptr
-  %1185 = load i64, ptr %1184, align 8
-  %1186 = xor i64 %1185, %1173
-  %1187 = zext i64 %1182 to i128
-  %1188 = zext i64 %1186 to i128
-  %1189 = mul nuw i128 %1188, %1187
-  %1190 = lshr i128 %1189, 64
-  %1191 = xor i128 %1190, %1189
-  %1192 = trunc i128 %1191 to i64
-  %1193 = icmp sgt i64 %1174, 1
-  br i1 %1193, label %1172, label %1148
-1194:
-  %1195 = icmp slt i64 %448, 1
-  br i1 %1195, label %1491, label %1402
-1196:
-  %1197 = phi i64 [ 0, %1409 ], [ %1361, %1360 ]
-  %1198 = phi i64 [ %1407, %1409 ], [ %1200, %1360 ]
-  %1199 = phi i64 [ 0, %1409 ], [ %1201, %1360 ]
-  %1200 = add nsw i64 %1198, -1
-  %1201 = add i64 %1199, 60
-  %1202 = tail call i64 @llvm.smin.i64(i64 %1201, i64 %448)
-  %1203 = sub i64 %1202, %1199
-  %1204 = tail call i64 @llvm.smax.i64(i64 %1203, i64 0)
-  %1205 = icmp slt i64 %1203, 1
-  br i1 %1205, label %1360, label %1426
-1206:
-  %1207 = phi i64 [ -7046029254386353131, %1426 ], [ %1250, %1230 ]
-  br i1 %1418, label %1213, label %1208
-1208:
-  %1209 = add i64 %1432, %1419
-  %1210 = inttoptr i64 %1209 to ptr
-  %1211 = load i64, ptr %1210, align 8
-  %1212 = xor i64 %1211, %1207
-  br label %1213
-1213:
-  %1214 = phi i64 [ %1212, %1208 ], [ %1207, %1206 ]
-  %1215 = lshr i64 %1214, 32
-  %1216 = xor i64 %1215, %1214
-  %1217 = mul i64 %1216, -2960836687051489901
-  %1218 = lshr i64 %1217, 32
-  %1219 = xor i64 %1218, %1217
-  %1220 = mul i64 %1219, -2960836687051489901
-  %1221 = lshr i64 %1220, 32
-  %1222 = xor i64 %1221, %1220
-  %1223 = or i64 %1222, 4294967296
-  %1224 = shl i64 %1428, 3
-  %1225 = add i64 %1224, %452
-  %1226 = inttoptr i64 %1225 to ptr
-  store i64 %1223, ptr %1226, align 8
-  %1227 = icmp samesign ugt i64 %1427, 1
-  br i1 %1227, label %1426, label %1433
-1228:
-  %1229 = add i64 %1432, 8
-  br label %1230
-1230:
-  %1231 = phi i64 [ -7046029254386353131, %1228 ], [ %1250, %1230 ]
-  %1232 = phi i64 [ %1416, %1228 ], [ %1234, %1230 ]
-  %1233 = phi i64 [ 0, %1228 ], [ %1235, %1230 ]
-  %1234 = add nsw i64 %1232, -1
-  %1235 = add nuw i64 %1233, 2
-  %1236 = shl i64 %1233, 3
-  %1237 = add i64 %1236, %1432
-  %1238 = inttoptr i64 %1237 to ptr
-  %1239 = load i64, ptr %1238, align 8
-  %1240 = xor i64 %1239, -2960836687051489901
-  %1241 = add i64 %1229, %1236
-  %1242 = inttoptr i64 %1241 to ptr
-  %1243 = load i64, ptr %1242, align 8
-  %1244 = xor i64 %1243, %1231
-  %1245 = zext i64 %1240 to i128
-  %1246 = zext i64 %1244 to i128
-  %1247 = mul nuw i128 %1246, %1245
-  %1248 = lshr i128 %1247, 64
-  %1249 = xor i128 %1248, %1247
-  %1250 = trunc i128 %1249 to i64
-  %1251 = icmp sgt i64 %1232, 1
-  br i1 %1251, label %1230, label %1206
-1252:
-  %1253 = phi i64 [ %1265, %1252 ], [ 0, %1433 ]
-  %1254 = phi i64 [ %1266, %1252 ], [ 0, %1433 ]
-  %1255 = shl nsw i64 %1254, 3
-  %1256 = add nsw i64 %1255, %1440
-  %1257 = add nsw i64 %1255, %1447
-  %1258 = inttoptr i64 %1256 to ptr
-  %1259 = load <4 x i64>, ptr %1258, align 8
-  %1260 = inttoptr i64 %1257 to ptr
-  %1261 = load <4 x i64>, ptr %1260, align 8
-  %1262 = icmp ne <4 x i64> %1259, %1261
-  %1263 = bitcast <4 x i1> %1262 to i4
-  %1264 = zext i4 %1263 to i64
-  %1265 = or i64 %1253, %1264
-  %1266 = add nuw nsw i64 %1254, 4
-  %1267 = add nuw nsw i64 %1254, 8
-  %1268 = icmp sgt i64 %1267, %451
-  br i1 %1268, label %1269, label %1252
-1269:
-  %1270 = phi i64 [ 0, %1433 ], [ %1265, %1252 ]
-  %1271 = phi i64 [ 0, %1433 ], [ %1266, %1252 ]
-  br i1 %1422, label %1285, label %1272
-1272:
-  %1273 = shl nsw i64 %1271, 3
-  %1274 = add nsw i64 %1273, %1440
-  %1275 = add nsw i64 %1273, %1447
-  %1276 = inttoptr i64 %1274 to ptr
-  %1277 = load <2 x i64>, ptr %1276, align 8
-  %1278 = inttoptr i64 %1275 to ptr
-  %1279 = load <2 x i64>, ptr %1278, align 8
-  %1280 = icmp ne <2 x i64> %1277, %1279
-  %1281 = bitcast <2 x i1> %1280 to i2
-  %1282 = zext i2 %1281 to i64
-  %1283 = or i64 %1270, %1282
-  %1284 = add nsw i64 %1271, 2
-  br label %1285
-1285:
-  %1286 = phi i64 [ %1283, %1272 ], [ %1270, %1269 ]
-  %1287 = phi i64 [ %1284, %1272 ], [ %1271, %1269 ]
-  br i1 %1418, label %1299, label %1288
-1288:
-  %1289 = shl i64 %1287, 3
-  %1290 = add i64 %1289, %1440
-  %1291 = inttoptr i64 %1290 to ptr
-  %1292 = load i64, ptr %1291, align 8
-  %1293 = add i64 %1289, %1447
-  %1294 = inttoptr i64 %1293 to ptr
-  %1295 = load i64, ptr %1294, align 8
-  %1296 = icmp ne i64 %1292, %1295
-  %1297 = zext i1 %1296 to i64
-  %1298 = or i64 %1286, %1297
-  br label %1299
-1299:
-  %1300 = phi i64 [ %1298, %1288 ], [ %1286, %1285 ]
-  %1301 = icmp ne i64 %1300, 0
-  %1302 = zext i1 %1301 to i64
-  br i1 %1420, label %1303, label %1314
-1303:
-  %1304 = phi i64 [ %1311, %1303 ], [ 0, %1299 ]
-  %1305 = shl nsw i64 %1304, 3
-  %1306 = add nsw i64 %1305, %1440
-  %1307 = add nsw i64 %1305, %1447
-  %1308 = inttoptr i64 %1307 to ptr
-  %1309 = inttoptr i64 %1306 to ptr
-  %1310 = load <4 x i64>, ptr %1309, align 8
-  store <4 x i64> %1310, ptr %1308, align 8
-  %1311 = add nuw nsw i64 %1304, 4
-  %1312 = add nuw nsw i64 %1304, 8
-  %1313 = icmp sgt i64 %1312, %451
-  br i1 %1313, label %1314, label %1303
-1314:
-  %1315 = phi i64 [ 0, %1299 ], [ %1311, %1303 ]
-  br i1 %1422, label %1324, label %1316
-1316:
-  %1317 = shl nsw i64 %1315, 3
-  %1318 = add nsw i64 %1317, %1440
-  %1319 = add nsw i64 %1317, %1447
-  %1320 = inttoptr i64 %1319 to ptr
-  %1321 = inttoptr i64 %1318 to ptr
-  %1322 = load <2 x i64>, ptr %1321, align 8
-  store <2 x i64> %1322, ptr %1320, align 8
-  %1323 = add nsw i64 %1315, 2
-  br label %1324
-1324:
-  %1325 = phi i64 [ %1323, %1316 ], [ %1315, %1314 ]
-  br i1 %1418, label %1333, label %1326
-1326:
-  %1327 = shl i64 %1325, 3
-  %1328 = add i64 %1327, %1440
-  %1329 = inttoptr i64 %1328 to ptr
-  %1330 = load i64, ptr %1329, align 8
-  %1331 = add i64 %1327, %1447
-  %1332 = inttoptr i64 %1331 to ptr
-  store i64 %1330, ptr %1332, align 8
-  br label %1333
-1333:
-  %1334 = sub nsw i64 %1436, %1199
-  %1335 = shl nuw i64 %1302, %1334
-  %1336 = or i64 %1335, %1434
-  %1337 = icmp sgt i64 %1435, 1
-  br i1 %1337, label %1433, label %1338
-1338:
-  %1339 = icmp eq i64 %1336, 0
-  br i1 %1339, label %1360, label %1340
-1340:
-  %1341 = phi i64 [ %1346, %1478 ], [ %1336, %1338 ]
-  %1342 = phi i64 [ %1489, %1478 ], [ %1197, %1338 ]
-  %1343 = tail call i64 @llvm.cttz.i64(i64 %1341, i1 true)
-  %1344 = add nsw i64 %1343, %1199
-  %1345 = add nsw i64 %1341, -1
-  %1346 = and i64 %1345, %1341
-  %1347 = shl i64 %1344, 3
-  %1348 = add i64 %1347, %452
-  %1349 = inttoptr i64 %1348 to ptr
-  %1350 = load i64, ptr %1349, align 8
-  %1351 = lshr i64 %1350, %1423
-  %1352 = shl nsw i64 %1351, 6
-  %1353 = select i1 %1131, i64 %1352, i64 0
-  %1354 = add nsw i64 %1353, %453
-  %1355 = inttoptr i64 %1354 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1355, i32 0, i32 3, i32 1)
-  %1356 = mul nsw i64 %1344, %1128
-  %1357 = add nsw i64 %1356, %26
-  %1358 = mul nsw i64 %1342, %1128
-  %1359 = add nsw i64 %1358, %26
-  br i1 %1420, label %1448, label %1459
-1360:
-  %1361 = phi i64 [ %1197, %1338 ], [ %1197, %1196 ], [ %1489, %1478 ]
-  %1362 = icmp sgt i64 %1198, 1
-  br i1 %1362, label %1196, label %1491
-1363:
-  %1364 = phi i64 [ %1132, %1134 ], [ %1366, %1400 ]
-  %1365 = phi i64 [ %72, %1134 ], [ %1367, %1400 ]
-  %1366 = add nsw i64 %1364, -1
-  %1367 = add i64 %1365, 1
-  %1368 = mul nsw i64 %1365, %1128
-  %1369 = add nsw i64 %1368, %1129
-  br i1 %1136, label %1148, label %1170
-1370:
-  %1371 = phi i64 [ %1378, %1370 ], [ 0, %1155 ]
-  %1372 = shl nsw i64 %1371, 3
-  %1373 = add nsw i64 %1372, %1369
-  %1374 = add nsw i64 %1372, %1168
-  %1375 = inttoptr i64 %1374 to ptr
-  %1376 = inttoptr i64 %1373 to ptr
-  %1377 = load <4 x i64>, ptr %1376, align 8
-  store <4 x i64> %1377, ptr %1375, align 8
-  %1378 = add nuw nsw i64 %1371, 4
-  %1379 = add nuw nsw i64 %1371, 8
-  %1380 = icmp sgt i64 %1379, %451
-  br i1 %1380, label %1381, label %1370
-1381:
-  br i1 %1147, label %1391, label %1382
-1382:
-  %1383 = phi i64 [ 0, %1169 ], [ %1378, %1381 ]
-  %1384 = shl nsw i64 %1383, 3
-  %1385 = add nsw i64 %1384, %1369
-  %1386 = add nsw i64 %1384, %1168
-  %1387 = inttoptr i64 %1386 to ptr
-  %1388 = inttoptr i64 %1385 to ptr
-  %1389 = load <2 x i64>, ptr %1388, align 8
-  store <2 x i64> %1389, ptr %1387, align 8
-  %1390 = add nsw i64 %1383, 2
-  br label %1391
-1391:
-  %1392 = phi i64 [ %1390, %1382 ], [ %1378, %1381 ], [ 0, %1169 ]
-  br i1 %1143, label %1400, label %1393
-1393:
-  %1394 = shl i64 %1392, 3
-  %1395 = add i64 %1394, %1369
-  %1396 = inttoptr i64 %1395 to ptr
-  %1397 = load i64, ptr %1396, align 8
-  %1398 = add i64 %1394, %1168
-  %1399 = inttoptr i64 %1398 to ptr
-  store i64 %1397, ptr %1399, align 8
-  br label %1400
-1400:
-  %1401 = icmp samesign ugt i64 %1364, 1
-  br i1 %1401, label %1363, label %1194
-1402:
-  %1403 = urem i64 %448, 60
-  %1404 = icmp ne i64 %1403, 0
-  %1405 = udiv i64 %448, 60
-  %1406 = zext i1 %1404 to i64
-  %1407 = add nuw nsw i64 %1405, %1406
-  %1408 = icmp eq i64 %1407, 0
-  br i1 %1408, label %1491, label %1409
-1409:
-  %1410 = add nsw i64 %451, -1
-  %1411 = icmp slt i64 %451, 2
-  %1412 = and i64 %1410, -9223372036854775807
-  %1413 = icmp eq i64 %1412, 1
-  %1414 = lshr i64 %1410, 1
-  %1415 = zext i1 %1413 to i64
-  %1416 = add nuw nsw i64 %1414, %1415
-  %1417 = and i64 %451, 1
-  %1418 = icmp eq i64 %1417, 0
-  %1419 = shl i64 %1410, 3
-  %1420 = icmp sgt i64 %451, 3
-  %1421 = and i64 %451, 2
-  %1422 = icmp eq i64 %1421, 0
-  %1423 = sub nsw i64 64, %454
-  %1424 = icmp eq i64 %1416, 0
-  %1425 = select i1 %1411, i1 true, i1 %1424
-  br label %1196
-1426:
-  %1427 = phi i64 [ %1429, %1213 ], [ %1204, %1196 ]
-  %1428 = phi i64 [ %1430, %1213 ], [ %1199, %1196 ]
-  %1429 = add nsw i64 %1427, -1
-  %1430 = add i64 %1428, 1
-  %1431 = mul nsw i64 %1428, %1128
-  %1432 = add nsw i64 %1431, %26
-  br i1 %1425, label %1206, label %1228
-1433:
-  %1434 = phi i64 [ %1336, %1333 ], [ 0, %1213 ]
-  %1435 = phi i64 [ %1437, %1333 ], [ %1204, %1213 ]
-  %1436 = phi i64 [ %1438, %1333 ], [ %1199, %1213 ]
-  %1437 = add nsw i64 %1435, -1
-  %1438 = add i64 %1436, 1
-  %1439 = mul nsw i64 %1436, %1128
-  %1440 = add nsw i64 %1439, %26
-  %1441 = shl i64 %1436, 3
-  %1442 = add i64 %1441, %452
-  %1443 = inttoptr i64 %1442 to ptr
-  %1444 = load i64, ptr %1443, align 8
-  %1445 = and i64 %1444, %456
-  %1446 = mul i64 %1445, %1128
-  %1447 = add nsw i64 %1446, %455
-  br i1 %1420, label %1252, label %1269
+  %1162 = or i64 %1161, 4294967296
+  %1163 = shl i64 %1256, 3
+  %1164 = add i64 %1163, %610
+  %1165 = inttoptr i64 %1164 to ptr
+  store i64 %1162, ptr %1165, align 8
+  %1166 = icmp sgt i64 %1255, 1
+  br i1 %1166, label %1254, label %1260
+1167:
+  %1168 = phi i64 [ -7046029254386353131, %1254 ], [ %1187, %1167 ]
+  %1169 = phi i64 [ 2, %1254 ], [ %1171, %1167 ]
+  %1170 = phi i64 [ 0, %1254 ], [ %1172, %1167 ]
+  %1171 = add nsw i64 %1169, -1
+  %1172 = add nuw nsw i64 %1170, 2
+  %1173 = shl i64 %1170, 3
+  %1174 = add i64 %1173, %1258
+  %1175 = inttoptr i64 %1174 to ptr
+  %1176 = load i64, ptr %1175, align 8
+  %1177 = xor i64 %1176, -2960836687051489901
+  %1178 = add i64 %1259, %1173
+  %1179 = inttoptr i64 %1178 to ptr
+  %1180 = load i64, ptr %1179, align 8
+  %1181 = xor i64 %1180, %1168
+  %1182 = zext i64 %1177 to i128
+  %1183 = zext i64 %1181 to i128
+  %1184 = mul nuw i128 %1183, %1182
+  %1185 = lshr i128 %1184, 64
+  %1186 = xor i128 %1185, %1184
+  %1187 = trunc i128 %1186 to i64
+  %1188 = icmp samesign ugt i64 %1169, 1
+  br i1 %1188, label %1167, label %1151
+1189:
+  %1190 = icmp eq i64 %1285, 0
+  br i1 %1190, label %1226, label %1191
+1191:
+  %1192 = phi i64 [ %1224, %1191 ], [ %1245, %1189 ]
+  %1193 = phi i64 [ %1197, %1191 ], [ %1285, %1189 ]
+  %1194 = tail call i64 @llvm.cttz.i64(i64 %1193, i1 true)
+  %1195 = add nsw i64 %1194, %1247
+  %1196 = add nsw i64 %1193, -1
+  %1197 = and i64 %1196, %1193
+  %1198 = shl i64 %1195, 3
+  %1199 = add i64 %1198, %610
+  %1200 = inttoptr i64 %1199 to ptr
+  %1201 = load i64, ptr %1200, align 8
+  %1202 = lshr i64 %1201, %1243
+  %1203 = shl nsw i64 %1202, 6
+  %1204 = select i1 %1105, i64 %1203, i64 0
+  %1205 = add nsw i64 %1204, %613
+  %1206 = inttoptr i64 %1205 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1206, i32 0, i32 3, i32 1)
+  %1207 = shl nsw i64 %1192, 5
+  %1208 = add nsw i64 %1207, %31
+  %1209 = shl nsw i64 %1195, 5
+  %1210 = add nsw i64 %1209, %31
+  %1211 = inttoptr i64 %1208 to ptr
+  %1212 = inttoptr i64 %1210 to ptr
+  %1213 = load <4 x i64>, ptr %1212, align 8
+  store <4 x i64> %1213, ptr %1211, align 8
+  %1214 = shl i64 %1192, 3
+  %1215 = add i64 %1214, %610
+  %1216 = inttoptr i64 %1215 to ptr
+  store i64 %1201, ptr %1216, align 8
+  %1217 = shl i64 %1195, 2
+  %1218 = add i64 %1217, %34
+  %1219 = inttoptr i64 %1218 to ptr
+  %1220 = load i32, ptr %1219, align 4
+  %1221 = shl i64 %1192, 2
+  %1222 = add i64 %1221, %34
+  %1223 = inttoptr i64 %1222 to ptr
+  store i32 %1220, ptr %1223, align 4
+  %1224 = add nsw i64 %1192, 1
+  %1225 = icmp eq i64 %1197, 0
+  br i1 %1225, label %1226, label %1191
+1226:
+  %1227 = phi i64 [ %1245, %1189 ], [ %1245, %1244 ], [ %1224, %1191 ]
+  %1228 = icmp sgt i64 %1246, 1
+  br i1 %1228, label %1244, label %1651
+1229:
+  %1230 = phi i64 [ %1109, %1108 ], [ %1106, %1102 ]
+  %1231 = phi i64 [ %1110, %1108 ], [ %78, %1102 ]
+  %1232 = shl nsw i64 %1231, 5
+  %1233 = add nsw i64 %1232, %1103
+  %1234 = add i64 %1233, 8
+  br label %1127
+1235:
+  %1236 = urem i64 %607, 60
+  %1237 = icmp ne i64 %1236, 0
+  %1238 = udiv i64 %607, 60
+  %1239 = zext i1 %1237 to i64
+  %1240 = add nuw nsw i64 %1238, %1239
+  %1241 = icmp eq i64 %1240, 0
+  br i1 %1241, label %1651, label %1242
+1242:
+  %1243 = sub nsw i64 64, %614
+  br label %1244
+1244:
+  %1245 = phi i64 [ 0, %1242 ], [ %1227, %1226 ]
+  %1246 = phi i64 [ %1240, %1242 ], [ %1248, %1226 ]
+  %1247 = phi i64 [ 0, %1242 ], [ %1249, %1226 ]
+  %1248 = add nsw i64 %1246, -1
+  %1249 = add i64 %1247, 60
+  %1250 = tail call i64 @llvm.smin.i64(i64 %1249, i64 %607)
+  %1251 = sub i64 %1250, %1247
+  %1252 = tail call i64 @llvm.smax.i64(i64 %1251, i64 0)
+  %1253 = icmp slt i64 %1251, 1
+  br i1 %1253, label %1226, label %1254
+1254:
+  %1255 = phi i64 [ %1152, %1151 ], [ %1252, %1244 ]
+  %1256 = phi i64 [ %1153, %1151 ], [ %1247, %1244 ]
+  %1257 = shl nsw i64 %1256, 5
+  %1258 = add nsw i64 %1257, %31
+  %1259 = add i64 %1258, 8
+  br label %1167
+1260:
+  %1261 = phi i64 [ %1285, %1260 ], [ 0, %1151 ]
+  %1262 = phi i64 [ %1264, %1260 ], [ %1252, %1151 ]
+  %1263 = phi i64 [ %1265, %1260 ], [ %1247, %1151 ]
+  %1264 = add nsw i64 %1262, -1
+  %1265 = add i64 %1263, 1
+  %1266 = shl nsw i64 %1263, 5
+  %1267 = add nsw i64 %1266, %31
+  %1268 = shl i64 %1263, 3
+  %1269 = add i64 %1268, %610
+  %1270 = inttoptr i64 %1269 to ptr
+  %1271 = load i64, ptr %1270, align 8
+  %1272 = and i64 %1271, %616
+  %1273 = shl nsw i64 %1272, 5
+  %1274 = add nsw i64 %1273, %615
+  %1275 = inttoptr i64 %1267 to ptr
+  %1276 = load <4 x i64>, ptr %1275, align 8
+  %1277 = inttoptr i64 %1274 to ptr
+  %1278 = load <4 x i64>, ptr %1277, align 8
+  %1279 = icmp ne <4 x i64> %1276, %1278
+  %1280 = bitcast <4 x i1> %1279 to i4
+  %1281 = icmp ne i4 %1280, 0
+  %1282 = zext i1 %1281 to i64
+  store <4 x i64> %1276, ptr %1277, align 8
+  %1283 = sub nsw i64 %1263, %1247
+  %1284 = shl nuw i64 %1282, %1283
+  %1285 = or i64 %1284, %1261
+  %1286 = icmp sgt i64 %1262, 1
+  br i1 %1286, label %1260, label %1189
+1287:
+  %1288 = shl i64 %611, 3
+  %1289 = load i64, ptr %47, align 8
+  %1290 = load i64, ptr %13, align 8
+  %1291 = icmp eq i64 %1290, 1
+  %1292 = sub i64 %608, %78
+  %1293 = icmp slt i64 %1292, 1
+  br i1 %1293, label %1354, label %1294
+1294:
+  %1295 = add nsw i64 %611, -1
+  %1296 = icmp slt i64 %611, 2
+  %1297 = and i64 %1295, -9223372036854775807
+  %1298 = icmp eq i64 %1297, 1
+  %1299 = lshr i64 %1295, 1
+  %1300 = zext i1 %1298 to i64
+  %1301 = add nuw nsw i64 %1299, %1300
+  %1302 = and i64 %611, 1
+  %1303 = icmp eq i64 %1302, 0
+  %1304 = shl i64 %1295, 3
+  %1305 = icmp sgt i64 %611, 3
+  %1306 = and i64 %611, 2
+  %1307 = icmp eq i64 %1306, 0
+  br label %1523
+1308:
+  %1309 = phi i64 [ -7046029254386353131, %1523 ], [ %1352, %1332 ]
+  br i1 %1303, label %1315, label %1310
+1310:
+  %1311 = add i64 %1529, %1304
+  %1312 = inttoptr i64 %1311 to ptr
+  %1313 = load i64, ptr %1312, align 8
+  %1314 = xor i64 %1313, %1309
+  br label %1315
+1315:
+  %1316 = phi i64 [ %1314, %1310 ], [ %1309, %1308 ]
+  %1317 = lshr i64 %1316, 32
+  %1318 = xor i64 %1317, %1316
+  %1319 = mul i64 %1318, -2960836687051489901
+  %1320 = lshr i64 %1319, 32
+  %1321 = xor i64 %1320, %1319
+  %1322 = mul i64 %1321, -2960836687051489901
+  %1323 = lshr i64 %1322, 32
+  %1324 = xor i64 %1323, %1322
+  %1325 = or i64 %1324, 4294967296
+  %1326 = and i64 %1325, %616
+  %1327 = mul i64 %1326, %1288
+  %1328 = add nsw i64 %1327, %615
+  br i1 %1305, label %1530, label %1329
+1329:
+  br i1 %1307, label %1551, label %1542
+1330:
+  %1331 = add i64 %1529, 8
+  br label %1332
+1332:
+  %1333 = phi i64 [ -7046029254386353131, %1330 ], [ %1352, %1332 ]
+  %1334 = phi i64 [ %1301, %1330 ], [ %1336, %1332 ]
+  %1335 = phi i64 [ 0, %1330 ], [ %1337, %1332 ]
+  %1336 = add nsw i64 %1334, -1
+  %1337 = add nuw i64 %1335, 2
+  %1338 = shl i64 %1335, 3
+  %1339 = add i64 %1338, %1529
+  %1340 = inttoptr i64 %1339 to ptr
+  %1341 = load i64, ptr %1340, align 8
+  %1342 = xor i64 %1341, -2960836687051489901
+  %1343 = add i64 %1331, %1338
+  %1344 = inttoptr i64 %1343 to ptr
+  %1345 = load i64, ptr %1344, align 8
+  %1346 = xor i64 %1345, %1333
+  %1347 = zext i64 %1342 to i128
+  %1348 = zext i64 %1346 to i128
+  %1349 = mul nuw i128 %1348, %1347
+  %1350 = lshr i128 %1349, 64
+  %1351 = xor i128 %1350, %1349
+  %1352 = trunc i128 %1351 to i64
+  %1353 = icmp sgt i64 %1334, 1
+  br i1 %1353, label %1332, label %1308
+1354:
+  %1355 = icmp slt i64 %607, 1
+  br i1 %1355, label %1651, label %1562
+1356:
+  %1357 = phi i64 [ 0, %1569 ], [ %1521, %1520 ]
+  %1358 = phi i64 [ %1567, %1569 ], [ %1360, %1520 ]
+  %1359 = phi i64 [ 0, %1569 ], [ %1361, %1520 ]
+  %1360 = add nsw i64 %1358, -1
+  %1361 = add i64 %1359, 60
+  %1362 = tail call i64 @llvm.smin.i64(i64 %1361, i64 %607)
+  %1363 = sub i64 %1362, %1359
+  %1364 = tail call i64 @llvm.smax.i64(i64 %1363, i64 0)
+  %1365 = icmp slt i64 %1363, 1
+  br i1 %1365, label %1520, label %1586
+1366:
+  %1367 = phi i64 [ -7046029254386353131, %1586 ], [ %1410, %1390 ]
+  br i1 %1578, label %1373, label %1368
+1368:
+  %1369 = add i64 %1592, %1579
+  %1370 = inttoptr i64 %1369 to ptr
+  %1371 = load i64, ptr %1370, align 8
+  %1372 = xor i64 %1371, %1367
+  br label %1373
+1373:
+  %1374 = phi i64 [ %1372, %1368 ], [ %1367, %1366 ]
+  %1375 = lshr i64 %1374, 32
+  %1376 = xor i64 %1375, %1374
+  %1377 = mul i64 %1376, -2960836687051489901
+  %1378 = lshr i64 %1377, 32
+  %1379 = xor i64 %1378, %1377
+  %1380 = mul i64 %1379, -2960836687051489901
+  %1381 = lshr i64 %1380, 32
+  %1382 = xor i64 %1381, %1380
+  %1383 = or i64 %1382, 4294967296
+  %1384 = shl i64 %1588, 3
+  %1385 = add i64 %1384, %610
+  %1386 = inttoptr i64 %1385 to ptr
+  store i64 %1383, ptr %1386, align 8
+  %1387 = icmp samesign ugt i64 %1587, 1
+  br i1 %1387, label %1586, label %1593
+1388:
+  %1389 = add i64 %1592, 8
+  br label %1390
+1390:
+  %1391 = phi i64 [ -7046029254386353131, %1388 ], [ %1410, %1390 ]
+  %1392 = phi i64 [ %1576, %1388 ], [ %1394, %1390 ]
+  %1393 = phi i64 [ 0, %1388 ], [ %1395, %1390 ]
+  %1394 = add nsw i64 %1392, -1
+  %1395 = add nuw i64 %1393, 2
+  %1396 = shl i64 %1393, 3
+  %1397 = add i64 %1396, %1592
+  %1398 = inttoptr i64 %1397 to ptr
+  %1399 = load i64, ptr %1398, align 8
+  %1400 = xor i64 %1399, -2960836687051489901
+  %1401 = add i64 %1389, %1396
+  %1402 = inttoptr i64 %1401 to ptr
+  %1403 = load i64, ptr %1402, align 8
+  %1404 = xor i64 %1403, %1391
+  %1405 = zext i64 %1400 to i128
+  %1406 = zext i64 %1404 to i128
+  %1407 = mul nuw i128 %1406, %1405
+  %1408 = lshr i128 %1407, 64
+  %1409 = xor i128 %1408, %1407
+  %1410 = trunc i128 %1409 to i64
+  %1411 = icmp sgt i64 %1392, 1
+  br i1 %1411, label %1390, label %1366
+1412:
+  %1413 = phi i64 [ %1425, %1412 ], [ 0, %1593 ]
+  %1414 = phi i64 [ %1426, %1412 ], [ 0, %1593 ]
+  %1415 = shl nsw i64 %1414, 3
+  %1416 = add nsw i64 %1415, %1600
+  %1417 = add nsw i64 %1415, %1607
+  %1418 = inttoptr i64 %1416 to ptr
+  %1419 = load <4 x i64>, ptr %1418, align 8
+  %1420 = inttoptr i64 %1417 to ptr
+  %1421 = load <4 x i64>, ptr %1420, align 8
+  %1422 = icmp ne <4 x i64> %1419, %1421
+  %1423 = bitcast <4 x i1> %1422 to i4
+  %1424 = zext i4 %1423 to i64
+  %1425 = or i64 %1413, %1424
+  %1426 = add nuw nsw i64 %1414, 4
+  %1427 = add nuw nsw i64 %1414, 8
+  %1428 = icmp sgt i64 %1427, %611
+  br i1 %1428, label %1429, label %1412
+1429:
+  %1430 = phi i64 [ 0, %1593 ], [ %1425, %1412 ]
+  %1431 = phi i64 [ 0, %1593 ], [ %1426, %1412 ]
+  br i1 %1582, label %1445, label %1432
+1432:
+  %1433 = shl nsw i64 %1431, 3
+  %1434 = add nsw i64 %1433, %1600
+  %1435 = add nsw i64 %1433, %1607
+  %1436 = inttoptr i64 %1434 to ptr
+  %1437 = load <2 x i64>, ptr %1436, align 8
+  %1438 = inttoptr i64 %1435 to ptr
+  %1439 = load <2 x i64>, ptr %1438, align 8
+  %1440 = icmp ne <2 x i64> %1437, %1439
+  %1441 = bitcast <2 x i1> %1440 to i2
+  %1442 = zext i2 %1441 to i64
+  %1443 = or i64 %1430, %1442
+  %1444 = add nsw i64 %1431, 2
+  br label %1445
+1445:
+  %1446 = phi i64 [ %1443, %1432 ], [ %1430, %1429 ]
+  %1447 = phi i64 [ %1444, %1432 ], [ %1431, %1429 ]
+  br i1 %1578, label %1459, label %1448
 1448:
-  %1449 = phi i64 [ %1456, %1448 ], [ 0, %1340 ]
-  %1450 = shl nsw i64 %1449, 3
-  %1451 = add nsw i64 %1450, %1357
-  %1452 = add nsw i64 %1450, %1359
-  %1453 = inttoptr i64 %1452 to ptr
-  %1454 = inttoptr i64 %1451 to ptr
-  %1455 = load <4 x i64>, ptr %1454, align 8
-  store <4 x i64> %1455, ptr %1453, align 8
-  %1456 = add nuw nsw i64 %1449, 4
-  %1457 = add nuw nsw i64 %1449, 8
-  %1458 = icmp sgt i64 %1457, %451
-  br i1 %1458, label %1459, label %1448
+  %1449 = shl i64 %1447, 3
+  %1450 = add i64 %1449, %1600
+  %1451 = inttoptr i64 %1450 to ptr
+  %1452 = load i64, ptr %1451, align 8
+  %1453 = add i64 %1449, %1607
+  %1454 = inttoptr i64 %1453 to ptr
+  %1455 = load i64, ptr %1454, align 8
+  %1456 = icmp ne i64 %1452, %1455
+  %1457 = zext i1 %1456 to i64
+  %1458 = or i64 %1446, %1457
+  br label %1459
 1459:
-  %1460 = phi i64 [ 0, %1340 ], [ %1456, %1448 ]
-  br i1 %1422, label %1469, label %1461
-1461:
-  %1462 = shl nsw i64 %1460, 3
-  %1463 = add nsw i64 %1462, %1357
-  %1464 = add nsw i64 %1462, %1359
-  %1465 = inttoptr i64 %1464 to ptr
-  %1466 = inttoptr i64 %1463 to ptr
-  %1467 = load <2 x i64>, ptr %1466, align 8
-  store <2 x i64> %1467, ptr %1465, align 8
-  %1468 = add nsw i64 %1460, 2
-  br label %1469
-1469:
-  %1470 = phi i64 [ %1468, %1461 ], [ %1460, %1459 ]
-  br i1 %1418, label %1478, label %1471
-1471:
-  %1472 = shl i64 %1470, 3
-  %1473 = add i64 %1472, %1357
-  %1474 = inttoptr i64 %1473 to ptr
-  %1475 = load i64, ptr %1474, align 8
-  %1476 = add i64 %1472, %1359
-  %1477 = inttoptr i64 %1476 to ptr
-  store i64 %1475, ptr %1477, align 8
-  br label %1478
-1478:
-  %1479 = shl i64 %1342, 3
-  %1480 = add i64 %1479, %452
-  %1481 = inttoptr i64 %1480 to ptr
-  store i64 %1350, ptr %1481, align 8
-  %1482 = shl i64 %1344, 2
-  %1483 = add i64 %1482, %29
-  %1484 = inttoptr i64 %1483 to ptr
-  %1485 = load i32, ptr %1484, align 4
-  %1486 = shl i64 %1342, 2
-  %1487 = add i64 %1486, %29
-  %1488 = inttoptr i64 %1487 to ptr
-  store i32 %1485, ptr %1488, align 4
-  %1489 = add nsw i64 %1342, 1
-  %1490 = icmp eq i64 %1346, 0
-  br i1 %1490, label %1360, label %1340
-1491:
-  %1492 = phi i64 [ %1361, %1360 ], [ %805, %804 ], [ %638, %637 ], [ %501, %500 ], [ 0, %527 ], [ 0, %463 ], [ 0, %675 ], [ 0, %598 ], [ 0, %849 ], [ 0, %760 ], [ 0, %1075 ], [ 0, %989 ], [ 0, %1402 ], [ 0, %1194 ], [ %1067, %1066 ]
-  br i1 %39, label %1493, label %1595
+  %1460 = phi i64 [ %1458, %1448 ], [ %1446, %1445 ]
+  %1461 = icmp ne i64 %1460, 0
+  %1462 = zext i1 %1461 to i64
+  br i1 %1580, label %1463, label %1474
+1463:
+  %1464 = phi i64 [ %1471, %1463 ], [ 0, %1459 ]
+  %1465 = shl nsw i64 %1464, 3
+  %1466 = add nsw i64 %1465, %1600
+  %1467 = add nsw i64 %1465, %1607
+  %1468 = inttoptr i64 %1467 to ptr
+  %1469 = inttoptr i64 %1466 to ptr
+  %1470 = load <4 x i64>, ptr %1469, align 8
+  store <4 x i64> %1470, ptr %1468, align 8
+  %1471 = add nuw nsw i64 %1464, 4
+  %1472 = add nuw nsw i64 %1464, 8
+  %1473 = icmp sgt i64 %1472, %611
+  br i1 %1473, label %1474, label %1463
+1474:
+  %1475 = phi i64 [ 0, %1459 ], [ %1471, %1463 ]
+  br i1 %1582, label %1484, label %1476
+1476:
+  %1477 = shl nsw i64 %1475, 3
+  %1478 = add nsw i64 %1477, %1600
+  %1479 = add nsw i64 %1477, %1607
+  %1480 = inttoptr i64 %1479 to ptr
+  %1481 = inttoptr i64 %1478 to ptr
+  %1482 = load <2 x i64>, ptr %1481, align 8
+  store <2 x i64> %1482, ptr %1480, align 8
+  %1483 = add nsw i64 %1475, 2
+  br label %1484
+1484:
+  %1485 = phi i64 [ %1483, %1476 ], [ %1475, %1474 ]
+  br i1 %1578, label %1493, label %1486
+1486:
+  %1487 = shl i64 %1485, 3
+  %1488 = add i64 %1487, %1600
+  %1489 = inttoptr i64 %1488 to ptr
+  %1490 = load i64, ptr %1489, align 8
+  %1491 = add i64 %1487, %1607
+  %1492 = inttoptr i64 %1491 to ptr
+  store i64 %1490, ptr %1492, align 8
+  br label %1493
 1493:
-  %1494 = load i64, ptr %0, align 8
-  %1495 = load i64, ptr %58, align 8
-  %1496 = load i64, ptr %21, align 8
-  %1497 = load i64, ptr %13, align 8
-  %1498 = load i64, ptr %11, align 8
-  %1499 = mul nsw i64 %1498, 24
-  %1500 = add nsw i64 %1499, %1496
-  %1501 = inttoptr i64 %1500 to ptr
-  %1502 = load i64, ptr %1501, align 8
-  %1503 = add i64 %1500, 8
-  %1504 = inttoptr i64 %1503 to ptr
-  %1505 = load i64, ptr %1504, align 8
-  %1506 = icmp slt i64 %1492, 1
-  %1507 = add i64 %1500, 16
-  %1508 = inttoptr i64 %1507 to ptr
-  br i1 %1506, label %1593, label %1509
-1509:
-  %1510 = shl nsw i64 %1494, 3
-  %1511 = icmp sgt i64 %1494, 3
-  %1512 = and i64 %1494, 2
-  %1513 = icmp eq i64 %1512, 0
-  %1514 = and i64 %1494, 1
-  %1515 = icmp eq i64 %1514, 0
-  br label %1516
-1516:
-  %1517 = phi i64 [ 0, %1509 ], [ %1518, %1572 ]
-  %1518 = add nuw nsw i64 %1517, 1
-  %1519 = shl i64 %1517, 3
-  %1520 = add i64 %1519, %1495
-  %1521 = inttoptr i64 %1520 to ptr
-  %1522 = load i64, ptr %1521, align 8
-  %1523 = and i64 %1522, 4294967295
-  %1524 = mul i64 %1523, %1497
-  %1525 = lshr i64 %1524, 32
-  %1526 = mul nuw nsw i64 %1525, 24
-  %1527 = add nsw i64 %1526, %1496
-  %1528 = icmp eq i64 %1525, %1498
-  %1529 = add i64 %1527, 16
-  %1530 = inttoptr i64 %1529 to ptr
-  %1531 = load i64, ptr %1530, align 8
-  %1532 = load i64, ptr %1508, align 8
-  %1533 = shl i64 %1532, 3
-  %1534 = add i64 %1533, %1495
+  %1494 = sub nsw i64 %1596, %1359
+  %1495 = shl nuw i64 %1462, %1494
+  %1496 = or i64 %1495, %1594
+  %1497 = icmp sgt i64 %1595, 1
+  br i1 %1497, label %1593, label %1498
+1498:
+  %1499 = icmp eq i64 %1496, 0
+  br i1 %1499, label %1520, label %1500
+1500:
+  %1501 = phi i64 [ %1506, %1638 ], [ %1496, %1498 ]
+  %1502 = phi i64 [ %1649, %1638 ], [ %1357, %1498 ]
+  %1503 = tail call i64 @llvm.cttz.i64(i64 %1501, i1 true)
+  %1504 = add nsw i64 %1503, %1359
+  %1505 = add nsw i64 %1501, -1
+  %1506 = and i64 %1505, %1501
+  %1507 = shl i64 %1504, 3
+  %1508 = add i64 %1507, %610
+  %1509 = inttoptr i64 %1508 to ptr
+  %1510 = load i64, ptr %1509, align 8
+  %1511 = lshr i64 %1510, %1583
+  %1512 = shl nsw i64 %1511, 6
+  %1513 = select i1 %1291, i64 %1512, i64 0
+  %1514 = add nsw i64 %1513, %613
+  %1515 = inttoptr i64 %1514 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1515, i32 0, i32 3, i32 1)
+  %1516 = mul nsw i64 %1504, %1288
+  %1517 = add nsw i64 %1516, %31
+  %1518 = mul nsw i64 %1502, %1288
+  %1519 = add nsw i64 %1518, %31
+  br i1 %1580, label %1608, label %1619
+1520:
+  %1521 = phi i64 [ %1357, %1498 ], [ %1357, %1356 ], [ %1649, %1638 ]
+  %1522 = icmp sgt i64 %1358, 1
+  br i1 %1522, label %1356, label %1651
+1523:
+  %1524 = phi i64 [ %1292, %1294 ], [ %1526, %1560 ]
+  %1525 = phi i64 [ %78, %1294 ], [ %1527, %1560 ]
+  %1526 = add nsw i64 %1524, -1
+  %1527 = add i64 %1525, 1
+  %1528 = mul nsw i64 %1525, %1288
+  %1529 = add nsw i64 %1528, %1289
+  br i1 %1296, label %1308, label %1330
+1530:
+  %1531 = phi i64 [ %1538, %1530 ], [ 0, %1315 ]
+  %1532 = shl nsw i64 %1531, 3
+  %1533 = add nsw i64 %1532, %1529
+  %1534 = add nsw i64 %1532, %1328
   %1535 = inttoptr i64 %1534 to ptr
-  store i64 %1522, ptr %1535, align 8
-  %1536 = mul nsw i64 %1519, %1494
-  %1537 = add nsw i64 %1536, %1502
-  %1538 = inttoptr i64 %1527 to ptr
-  %1539 = load i64, ptr %1538, align 8
-  %1540 = mul nsw i64 %1510, %1531
-  %1541 = add nsw i64 %1539, %1540
-  br i1 %1511, label %1542, label %1553
+  %1536 = inttoptr i64 %1533 to ptr
+  %1537 = load <4 x i64>, ptr %1536, align 8
+  store <4 x i64> %1537, ptr %1535, align 8
+  %1538 = add nuw nsw i64 %1531, 4
+  %1539 = add nuw nsw i64 %1531, 8
+  %1540 = icmp sgt i64 %1539, %611
+  br i1 %1540, label %1541, label %1530
+1541:
+  br i1 %1307, label %1551, label %1542
 1542:
-  %1543 = phi i64 [ %1550, %1542 ], [ 0, %1516 ]
+  %1543 = phi i64 [ 0, %1329 ], [ %1538, %1541 ]
   %1544 = shl nsw i64 %1543, 3
-  %1545 = add nsw i64 %1544, %1537
-  %1546 = add nsw i64 %1544, %1541
+  %1545 = add nsw i64 %1544, %1529
+  %1546 = add nsw i64 %1544, %1328
   %1547 = inttoptr i64 %1546 to ptr
   %1548 = inttoptr i64 %1545 to ptr
-  %1549 = load <4 x i64>, ptr %1548, align 8
-  store <4 x i64> %1549, ptr %1547, align 8
-  %1550 = add nuw nsw i64 %1543, 4
-  %1551 = add nuw nsw i64 %1543, 8
-  %1552 = icmp sgt i64 %1551, %1494
-  br i1 %1552, label %1553, label %1542
+  %1549 = load <2 x i64>, ptr %1548, align 8
+  store <2 x i64> %1549, ptr %1547, align 8
+  %1550 = add nsw i64 %1543, 2
+  br label %1551
+1551:
+  %1552 = phi i64 [ %1550, %1542 ], [ %1538, %1541 ], [ 0, %1329 ]
+  br i1 %1303, label %1560, label %1553
 1553:
-  %1554 = phi i64 [ 0, %1516 ], [ %1550, %1542 ]
-  br i1 %1513, label %1563, label %1555
-1555:
-  %1556 = shl nsw i64 %1554, 3
-  %1557 = add nsw i64 %1556, %1537
-  %1558 = add nsw i64 %1556, %1541
+  %1554 = shl i64 %1552, 3
+  %1555 = add i64 %1554, %1529
+  %1556 = inttoptr i64 %1555 to ptr
+  %1557 = load i64, ptr %1556, align 8
+  %1558 = add i64 %1554, %1328
   %1559 = inttoptr i64 %1558 to ptr
-  %1560 = inttoptr i64 %1557 to ptr
-  %1561 = load <2 x i64>, ptr %1560, align 8
-  store <2 x i64> %1561, ptr %1559, align 8
-  %1562 = add nsw i64 %1554, 2
-  br label %1563
-1563:
-  %1564 = phi i64 [ %1562, %1555 ], [ %1554, %1553 ]
-  br i1 %1515, label %1572, label %1565
-1565:
-  %1566 = shl i64 %1564, 3
-  %1567 = add i64 %1566, %1537
-  %1568 = inttoptr i64 %1567 to ptr
-  %1569 = load i64, ptr %1568, align 8
-  %1570 = add i64 %1566, %1541
-  %1571 = inttoptr i64 %1570 to ptr
-  store i64 %1569, ptr %1571, align 8
-  br label %1572
-1572:
-  %1573 = add i64 %1527, 8
-  %1574 = inttoptr i64 %1573 to ptr
-  %1575 = load i64, ptr %1574, align 8
-  %1576 = shl i64 %1517, 2
-  %1577 = add i64 %1576, %1505
-  %1578 = inttoptr i64 %1577 to ptr
-  %1579 = load i32, ptr %1578, align 4
-  %1580 = shl i64 %1531, 2
-  %1581 = add i64 %1575, %1580
-  %1582 = inttoptr i64 %1581 to ptr
-  store i32 %1579, ptr %1582, align 4
-  %1583 = add nsw i64 %1531, 1
-  store i64 %1583, ptr %1530, align 8
-  %1584 = load i64, ptr %60, align 8
-  %1585 = sub nsw i64 64, %1584
-  %1586 = lshr i64 %1522, %1585
-  %1587 = shl nsw i64 %1586, 6
-  %1588 = load i64, ptr %59, align 8
-  %1589 = select i1 %1528, i64 %1587, i64 0
-  %1590 = add nsw i64 %1589, %1588
-  %1591 = inttoptr i64 %1590 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1591, i32 0, i32 3, i32 1)
-  %1592 = icmp eq i64 %1518, %1492
-  br i1 %1592, label %1593, label %1516
+  store i64 %1557, ptr %1559, align 8
+  br label %1560
+1560:
+  %1561 = icmp samesign ugt i64 %1524, 1
+  br i1 %1561, label %1523, label %1354
+1562:
+  %1563 = urem i64 %607, 60
+  %1564 = icmp ne i64 %1563, 0
+  %1565 = udiv i64 %607, 60
+  %1566 = zext i1 %1564 to i64
+  %1567 = add nuw nsw i64 %1565, %1566
+  %1568 = icmp eq i64 %1567, 0
+  br i1 %1568, label %1651, label %1569
+1569:
+  %1570 = add nsw i64 %611, -1
+  %1571 = icmp slt i64 %611, 2
+  %1572 = and i64 %1570, -9223372036854775807
+  %1573 = icmp eq i64 %1572, 1
+  %1574 = lshr i64 %1570, 1
+  %1575 = zext i1 %1573 to i64
+  %1576 = add nuw nsw i64 %1574, %1575
+  %1577 = and i64 %611, 1
+  %1578 = icmp eq i64 %1577, 0
+  %1579 = shl i64 %1570, 3
+  %1580 = icmp sgt i64 %611, 3
+  %1581 = and i64 %611, 2
+  %1582 = icmp eq i64 %1581, 0
+  %1583 = sub nsw i64 64, %614
+  %1584 = icmp eq i64 %1576, 0
+  %1585 = select i1 %1571, i1 true, i1 %1584
+  br label %1356
+1586:
+  %1587 = phi i64 [ %1589, %1373 ], [ %1364, %1356 ]
+  %1588 = phi i64 [ %1590, %1373 ], [ %1359, %1356 ]
+  %1589 = add nsw i64 %1587, -1
+  %1590 = add i64 %1588, 1
+  %1591 = mul nsw i64 %1588, %1288
+  %1592 = add nsw i64 %1591, %31
+  br i1 %1585, label %1366, label %1388
 1593:
-  %1594 = load i64, ptr %1508, align 8
-  store i64 0, ptr %1508, align 8
-  br label %1595
-1595:
-  %1596 = phi i64 [ %1594, %1593 ], [ %1492, %1491 ]
-  store ptr null, ptr %4, align 8
-  call fastcc void @0(ptr %4, ptr nonnull %0, i64 %26, i64 %29, i64 %1596)
-  %1597 = sub nsw i64 %71, %446
-  %1598 = load i64, ptr %62, align 8
-  %1599 = add nsw i64 %1598, %447
-  store i64 %1599, ptr %62, align 8
-  %1600 = load i64, ptr %63, align 8
-  %1601 = icmp eq i64 %1600, 0
-  %1602 = select i1 %1601, i64 %450, i64 6
-  %1603 = icmp eq i64 %1602, 0
-  br i1 %1603, label %70, label %1651
-1604:
-  %1605 = phi i64 [ %1612, %1604 ], [ 0, %356 ]
-  %1606 = shl nsw i64 %1605, 3
-  %1607 = add nsw i64 %1606, %177
-  %1608 = add nsw i64 %1606, %370
-  %1609 = inttoptr i64 %1608 to ptr
-  %1610 = inttoptr i64 %1607 to ptr
-  %1611 = load <4 x i64>, ptr %1610, align 8
-  store <4 x i64> %1611, ptr %1609, align 8
-  %1612 = add nuw nsw i64 %1605, 4
-  %1613 = add nuw nsw i64 %1605, 8
-  %1614 = icmp sgt i64 %1613, %343
-  br i1 %1614, label %1615, label %1604
-1615:
-  %1616 = and i64 %343, 2
-  %1617 = icmp eq i64 %1616, 0
-  br i1 %1617, label %1627, label %1618
-1618:
-  %1619 = phi i64 [ 0, %372 ], [ %1612, %1615 ]
-  %1620 = shl nsw i64 %1619, 3
-  %1621 = add nsw i64 %1620, %177
-  %1622 = add nsw i64 %1620, %370
-  %1623 = inttoptr i64 %1622 to ptr
-  %1624 = inttoptr i64 %1621 to ptr
-  %1625 = load <2 x i64>, ptr %1624, align 8
-  store <2 x i64> %1625, ptr %1623, align 8
-  %1626 = add nsw i64 %1619, 2
-  br label %1627
-1627:
-  %1628 = phi i64 [ %1626, %1618 ], [ %1612, %1615 ], [ 0, %372 ]
-  br i1 %349, label %1636, label %1629
+  %1594 = phi i64 [ %1496, %1493 ], [ 0, %1373 ]
+  %1595 = phi i64 [ %1597, %1493 ], [ %1364, %1373 ]
+  %1596 = phi i64 [ %1598, %1493 ], [ %1359, %1373 ]
+  %1597 = add nsw i64 %1595, -1
+  %1598 = add i64 %1596, 1
+  %1599 = mul nsw i64 %1596, %1288
+  %1600 = add nsw i64 %1599, %31
+  %1601 = shl i64 %1596, 3
+  %1602 = add i64 %1601, %610
+  %1603 = inttoptr i64 %1602 to ptr
+  %1604 = load i64, ptr %1603, align 8
+  %1605 = and i64 %1604, %616
+  %1606 = mul i64 %1605, %1288
+  %1607 = add nsw i64 %1606, %615
+  br i1 %1580, label %1412, label %1429
+1608:
+  %1609 = phi i64 [ %1616, %1608 ], [ 0, %1500 ]
+  %1610 = shl nsw i64 %1609, 3
+  %1611 = add nsw i64 %1610, %1517
+  %1612 = add nsw i64 %1610, %1519
+  %1613 = inttoptr i64 %1612 to ptr
+  %1614 = inttoptr i64 %1611 to ptr
+  %1615 = load <4 x i64>, ptr %1614, align 8
+  store <4 x i64> %1615, ptr %1613, align 8
+  %1616 = add nuw nsw i64 %1609, 4
+  %1617 = add nuw nsw i64 %1609, 8
+  %1618 = icmp sgt i64 %1617, %611
+  br i1 %1618, label %1619, label %1608
+1619:
+  %1620 = phi i64 [ 0, %1500 ], [ %1616, %1608 ]
+  br i1 %1582, label %1629, label %1621
+1621:
+  %1622 = shl nsw i64 %1620, 3
+  %1623 = add nsw i64 %1622, %1517
+  %1624 = add nsw i64 %1622, %1519
+  %1625 = inttoptr i64 %1624 to ptr
+  %1626 = inttoptr i64 %1623 to ptr
+  %1627 = load <2 x i64>, ptr %1626, align 8
+  store <2 x i64> %1627, ptr %1625, align 8
+  %1628 = add nsw i64 %1620, 2
+  br label %1629
 1629:
-  %1630 = shl i64 %1628, 3
-  %1631 = add i64 %1630, %177
-  %1632 = inttoptr i64 %1631 to ptr
-  %1633 = load i64, ptr %1632, align 8
-  %1634 = add i64 %1630, %370
-  %1635 = inttoptr i64 %1634 to ptr
-  store i64 %1633, ptr %1635, align 8
-  br label %1636
-1636:
-  store i64 0, ptr %3, align 8
-  call fastcc void @1(ptr %3, ptr nonnull %0, i64 %179, i64 %181)
-  %1637 = load i64, ptr %3, align 8
-  br label %406
+  %1630 = phi i64 [ %1628, %1621 ], [ %1620, %1619 ]
+  br i1 %1578, label %1638, label %1631
+1631:
+  %1632 = shl i64 %1630, 3
+  %1633 = add i64 %1632, %1517
+  %1634 = inttoptr i64 %1633 to ptr
+  %1635 = load i64, ptr %1634, align 8
+  %1636 = add i64 %1632, %1519
+  %1637 = inttoptr i64 %1636 to ptr
+  store i64 %1635, ptr %1637, align 8
+  br label %1638
 1638:
-  %1639 = add nsw i64 %407, %172
-  %1640 = add nsw i64 %171, 1
-  %1641 = load i64, ptr %35, align 8
-  %1642 = inttoptr i64 %1641 to ptr
-  %1643 = load i64, ptr %1642, align 8
-  %1644 = icmp eq i64 %1643, 0
-  %1645 = icmp slt i64 %1640, %74
-  %1646 = select i1 %1644, i1 %1645, i1 false
-  %1647 = icmp slt i64 %1639, %20
-  %1648 = select i1 %1646, i1 %1647, i1 false
-  %1649 = icmp slt i64 %193, 4096
-  %1650 = select i1 %1648, i1 %1649, i1 false
-  br i1 %1650, label %170, label %437
+  %1639 = shl i64 %1502, 3
+  %1640 = add i64 %1639, %610
+  %1641 = inttoptr i64 %1640 to ptr
+  store i64 %1510, ptr %1641, align 8
+  %1642 = shl i64 %1504, 2
+  %1643 = add i64 %1642, %34
+  %1644 = inttoptr i64 %1643 to ptr
+  %1645 = load i32, ptr %1644, align 4
+  %1646 = shl i64 %1502, 2
+  %1647 = add i64 %1646, %34
+  %1648 = inttoptr i64 %1647 to ptr
+  store i32 %1645, ptr %1648, align 4
+  %1649 = add nsw i64 %1502, 1
+  %1650 = icmp eq i64 %1506, 0
+  br i1 %1650, label %1520, label %1500
 1651:
-  %1652 = phi i64 [ 2, %76 ], [ 2, %89 ], [ 2, %85 ], [ 2, %82 ], [ 2, %79 ], [ %1602, %1595 ], [ 1, %437 ], [ 1, %129 ], [ 3, %134 ], [ 1, %127 ], [ 5, %159 ]
-  %1653 = phi i64 [ %71, %76 ], [ %71, %89 ], [ %71, %85 ], [ %71, %82 ], [ %71, %79 ], [ %1597, %1595 ], [ %71, %437 ], [ %71, %129 ], [ %71, %134 ], [ %71, %127 ], [ %71, %159 ]
-  %1654 = phi i64 [ %72, %76 ], [ %72, %89 ], [ %72, %85 ], [ %72, %82 ], [ %72, %79 ], [ %449, %1595 ], [ %72, %437 ], [ %72, %129 ], [ %72, %134 ], [ %72, %127 ], [ %72, %159 ]
-  store i64 %1654, ptr %30, align 8
-  store i64 %1653, ptr %32, align 8
-  ret i64 %1652
+  %1652 = phi i64 [ 0, %1354 ], [ %1521, %1520 ], [ %965, %964 ], [ %798, %797 ], [ %661, %660 ], [ 0, %687 ], [ 0, %623 ], [ 0, %835 ], [ 0, %758 ], [ 0, %1009 ], [ 0, %920 ], [ 0, %1235 ], [ 0, %1149 ], [ 0, %1562 ], [ %1227, %1226 ]
+  %1653 = load i64, ptr %64, align 8
+  %1654 = load i64, ptr %0, align 8
+  br i1 %44, label %1655, label %1757
+1655:
+  %1656 = load i64, ptr %26, align 8
+  %1657 = load i64, ptr %13, align 8
+  %1658 = load i64, ptr %11, align 8
+  %1659 = mul nsw i64 %1658, 24
+  %1660 = add nsw i64 %1659, %1656
+  %1661 = inttoptr i64 %1660 to ptr
+  %1662 = load i64, ptr %1661, align 8
+  %1663 = add i64 %1660, 8
+  %1664 = inttoptr i64 %1663 to ptr
+  %1665 = load i64, ptr %1664, align 8
+  %1666 = icmp slt i64 %1652, 1
+  %1667 = add i64 %1660, 16
+  %1668 = inttoptr i64 %1667 to ptr
+  br i1 %1666, label %1753, label %1669
+1669:
+  %1670 = shl nsw i64 %1654, 3
+  %1671 = icmp sgt i64 %1654, 3
+  %1672 = and i64 %1654, 2
+  %1673 = icmp eq i64 %1672, 0
+  %1674 = and i64 %1654, 1
+  %1675 = icmp eq i64 %1674, 0
+  br label %1676
+1676:
+  %1677 = phi i64 [ 0, %1669 ], [ %1678, %1732 ]
+  %1678 = add nuw nsw i64 %1677, 1
+  %1679 = shl i64 %1677, 3
+  %1680 = add i64 %1679, %1653
+  %1681 = inttoptr i64 %1680 to ptr
+  %1682 = load i64, ptr %1681, align 8
+  %1683 = and i64 %1682, 4294967295
+  %1684 = mul i64 %1683, %1657
+  %1685 = lshr i64 %1684, 32
+  %1686 = mul nuw nsw i64 %1685, 24
+  %1687 = add nsw i64 %1686, %1656
+  %1688 = icmp eq i64 %1685, %1658
+  %1689 = add i64 %1687, 16
+  %1690 = inttoptr i64 %1689 to ptr
+  %1691 = load i64, ptr %1690, align 8
+  %1692 = load i64, ptr %1668, align 8
+  %1693 = shl i64 %1692, 3
+  %1694 = add i64 %1693, %1653
+  %1695 = inttoptr i64 %1694 to ptr
+  store i64 %1682, ptr %1695, align 8
+  %1696 = mul nsw i64 %1679, %1654
+  %1697 = add nsw i64 %1696, %1662
+  %1698 = inttoptr i64 %1687 to ptr
+  %1699 = load i64, ptr %1698, align 8
+  %1700 = mul nsw i64 %1670, %1691
+  %1701 = add nsw i64 %1699, %1700
+  br i1 %1671, label %1702, label %1713
+1702:
+  %1703 = phi i64 [ %1710, %1702 ], [ 0, %1676 ]
+  %1704 = shl nsw i64 %1703, 3
+  %1705 = add nsw i64 %1704, %1697
+  %1706 = add nsw i64 %1704, %1701
+  %1707 = inttoptr i64 %1706 to ptr
+  %1708 = inttoptr i64 %1705 to ptr
+  %1709 = load <4 x i64>, ptr %1708, align 8
+  store <4 x i64> %1709, ptr %1707, align 8
+  %1710 = add nuw nsw i64 %1703, 4
+  %1711 = add nuw nsw i64 %1703, 8
+  %1712 = icmp sgt i64 %1711, %1654
+  br i1 %1712, label %1713, label %1702
+1713:
+  %1714 = phi i64 [ 0, %1676 ], [ %1710, %1702 ]
+  br i1 %1673, label %1723, label %1715
+1715:
+  %1716 = shl nsw i64 %1714, 3
+  %1717 = add nsw i64 %1716, %1697
+  %1718 = add nsw i64 %1716, %1701
+  %1719 = inttoptr i64 %1718 to ptr
+  %1720 = inttoptr i64 %1717 to ptr
+  %1721 = load <2 x i64>, ptr %1720, align 8
+  store <2 x i64> %1721, ptr %1719, align 8
+  %1722 = add nsw i64 %1714, 2
+  br label %1723
+1723:
+  %1724 = phi i64 [ %1722, %1715 ], [ %1714, %1713 ]
+  br i1 %1675, label %1732, label %1725
+1725:
+  %1726 = shl i64 %1724, 3
+  %1727 = add i64 %1726, %1697
+  %1728 = inttoptr i64 %1727 to ptr
+  %1729 = load i64, ptr %1728, align 8
+  %1730 = add i64 %1726, %1701
+  %1731 = inttoptr i64 %1730 to ptr
+  store i64 %1729, ptr %1731, align 8
+  br label %1732
+1732:
+  %1733 = add i64 %1687, 8
+  %1734 = inttoptr i64 %1733 to ptr
+  %1735 = load i64, ptr %1734, align 8
+  %1736 = shl i64 %1677, 2
+  %1737 = add i64 %1736, %1665
+  %1738 = inttoptr i64 %1737 to ptr
+  %1739 = load i32, ptr %1738, align 4
+  %1740 = shl i64 %1691, 2
+  %1741 = add i64 %1735, %1740
+  %1742 = inttoptr i64 %1741 to ptr
+  store i32 %1739, ptr %1742, align 4
+  %1743 = add nsw i64 %1691, 1
+  store i64 %1743, ptr %1690, align 8
+  %1744 = load i64, ptr %65, align 8
+  %1745 = sub nsw i64 64, %1744
+  %1746 = lshr i64 %1682, %1745
+  %1747 = shl nsw i64 %1746, 6
+  %1748 = load i64, ptr %63, align 8
+  %1749 = select i1 %1688, i64 %1747, i64 0
+  %1750 = add nsw i64 %1749, %1748
+  %1751 = inttoptr i64 %1750 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1751, i32 0, i32 3, i32 1)
+  %1752 = icmp eq i64 %1678, %1652
+  br i1 %1752, label %1753, label %1676
+1753:
+  %1754 = load i64, ptr %1668, align 8
+  store i64 0, ptr %1668, align 8
+  %1755 = load i64, ptr %64, align 8
+  %1756 = load i64, ptr %0, align 8
+  br label %1757
+1757:
+  %1758 = phi i64 [ %1756, %1753 ], [ %1654, %1651 ], [ %611, %604 ]
+  %1759 = phi i64 [ %1755, %1753 ], [ %1653, %1651 ], [ %610, %604 ]
+  %1760 = phi i64 [ %1754, %1753 ], [ %1652, %1651 ], [ %607, %604 ]
+  %1761 = icmp sgt i64 %1760, 32
+  %1762 = and i1 %25, %1761
+  %1763 = add nsw i64 %1760, -32
+  %1764 = select i1 %1762, i64 %1763, i64 0
+  %1765 = load i64, ptr %47, align 8
+  %1766 = load i64, ptr %63, align 8
+  %1767 = shl nsw i64 %1758, 3
+  %1768 = sub i64 %1760, %1764
+  %1769 = icmp slt i64 %1768, 1
+  br i1 %1769, label %1816, label %1770
+1770:
+  %1771 = load i64, ptr %65, align 8
+  %1772 = sub nsw i64 64, %1771
+  %1773 = icmp sgt i64 %1758, 2
+  %1774 = lshr exact i64 %1767, 1
+  %1775 = add i64 %1767, -8
+  br label %1778
+1776:
+  %1777 = icmp samesign ugt i64 %1779, 1
+  br i1 %1777, label %1778, label %1816
+1778:
+  %1779 = phi i64 [ %1768, %1770 ], [ %1781, %1776 ]
+  %1780 = phi i64 [ %1764, %1770 ], [ %1782, %1776 ]
+  %1781 = add nsw i64 %1779, -1
+  %1782 = add nuw i64 %1780, 1
+  %1783 = shl i64 %1780, 3
+  %1784 = add i64 %1783, %1759
+  %1785 = inttoptr i64 %1784 to ptr
+  %1786 = load i64, ptr %1785, align 8
+  %1787 = lshr i64 %1786, %1772
+  %1788 = shl nsw i64 %1787, 6
+  %1789 = add nsw i64 %1788, %1766
+  %1790 = inttoptr i64 %1789 to ptr
+  %1791 = load <8 x i64>, ptr %1790, align 64
+  %1792 = insertelement <8 x i64> poison, i64 %1786, i64 0
+  %1793 = shufflevector <8 x i64> %1792, <8 x i64> poison, <8 x i32> zeroinitializer
+  %1794 = xor <8 x i64> %1793, %1791
+  %1795 = icmp ult <8 x i64> %1794, splat (i64 4294967296)
+  %1796 = bitcast <8 x i1> %1795 to i8
+  %1797 = zext i8 %1796 to i64
+  %1798 = tail call i64 @llvm.cttz.i64(i64 %1797, i1 false)
+  %1799 = shl nuw nsw i64 %1798, 3
+  %1800 = and i64 %1799, 56
+  %1801 = add i64 %1800, %1789
+  %1802 = inttoptr i64 %1801 to ptr
+  %1803 = load i64, ptr %1802, align 8
+  %1804 = and i64 %1803, 4294967295
+  %1805 = add nsw i64 %1804, -1
+  %1806 = mul nsw i64 %1805, %1767
+  %1807 = icmp eq i8 %1796, 0
+  %1808 = select i1 %1807, i64 0, i64 %1806
+  %1809 = add nsw i64 %1808, %1765
+  %1810 = inttoptr i64 %1809 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1810, i32 0, i32 3, i32 1)
+  br i1 %1773, label %1811, label %1776
+1811:
+  %1812 = add nsw i64 %1809, %1774
+  %1813 = inttoptr i64 %1812 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1813, i32 0, i32 3, i32 1)
+  %1814 = add i64 %1775, %1809
+  %1815 = inttoptr i64 %1814 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1815, i32 0, i32 3, i32 1)
+  br label %1776
+1816:
+  store ptr null, ptr %4, align 8
+  call fastcc void @1(ptr %4, ptr nonnull %0, i64 %31, i64 %34, i64 %1760)
+  %1817 = sub nsw i64 %77, %605
+  %1818 = load i64, ptr %68, align 8
+  %1819 = add nsw i64 %1818, %606
+  store i64 %1819, ptr %68, align 8
+  %1820 = load i64, ptr %69, align 8
+  %1821 = icmp eq i64 %1820, 0
+  %1822 = select i1 %1821, i64 %609, i64 6
+  %1823 = icmp eq i64 %1822, 0
+  br i1 %1823, label %76, label %1859
+1824:
+  %1825 = phi i64 [ %1832, %1824 ], [ 0, %364 ]
+  %1826 = shl nsw i64 %1825, 3
+  %1827 = add nsw i64 %1826, %183
+  %1828 = add nsw i64 %1826, %378
+  %1829 = inttoptr i64 %1828 to ptr
+  %1830 = inttoptr i64 %1827 to ptr
+  %1831 = load <4 x i64>, ptr %1830, align 8
+  store <4 x i64> %1831, ptr %1829, align 8
+  %1832 = add nuw nsw i64 %1825, 4
+  %1833 = add nuw nsw i64 %1825, 8
+  %1834 = icmp sgt i64 %1833, %351
+  br i1 %1834, label %1835, label %1824
+1835:
+  %1836 = and i64 %351, 2
+  %1837 = icmp eq i64 %1836, 0
+  br i1 %1837, label %1847, label %1838
+1838:
+  %1839 = phi i64 [ 0, %380 ], [ %1832, %1835 ]
+  %1840 = shl nsw i64 %1839, 3
+  %1841 = add nsw i64 %1840, %183
+  %1842 = add nsw i64 %1840, %378
+  %1843 = inttoptr i64 %1842 to ptr
+  %1844 = inttoptr i64 %1841 to ptr
+  %1845 = load <2 x i64>, ptr %1844, align 8
+  store <2 x i64> %1845, ptr %1843, align 8
+  %1846 = add nsw i64 %1839, 2
+  br label %1847
+1847:
+  %1848 = phi i64 [ %1846, %1838 ], [ %1832, %1835 ], [ 0, %380 ]
+  br i1 %357, label %1856, label %1849
+1849:
+  %1850 = shl i64 %1848, 3
+  %1851 = add i64 %1850, %183
+  %1852 = inttoptr i64 %1851 to ptr
+  %1853 = load i64, ptr %1852, align 8
+  %1854 = add i64 %1850, %378
+  %1855 = inttoptr i64 %1854 to ptr
+  store i64 %1853, ptr %1855, align 8
+  br label %1856
+1856:
+  store i64 0, ptr %3, align 8
+  call fastcc void @0(ptr %3, ptr nonnull %0, i64 %185, i64 %187)
+  %1857 = load i64, ptr %3, align 8
+  br label %414
+1858:
+  br i1 %25, label %445, label %583
+1859:
+  %1860 = phi i64 [ 2, %82 ], [ 2, %95 ], [ 2, %91 ], [ 2, %88 ], [ 2, %85 ], [ %1822, %1816 ], [ 1, %596 ], [ 1, %135 ], [ 3, %140 ], [ 1, %133 ], [ 5, %165 ]
+  %1861 = phi i64 [ %77, %82 ], [ %77, %95 ], [ %77, %91 ], [ %77, %88 ], [ %77, %85 ], [ %1817, %1816 ], [ %77, %596 ], [ %77, %135 ], [ %77, %140 ], [ %77, %133 ], [ %77, %165 ]
+  %1862 = phi i64 [ %78, %82 ], [ %78, %95 ], [ %78, %91 ], [ %78, %88 ], [ %78, %85 ], [ %608, %1816 ], [ %78, %596 ], [ %78, %135 ], [ %78, %140 ], [ %78, %133 ], [ %78, %165 ]
+  store i64 %1862, ptr %35, align 8
+  store i64 %1861, ptr %37, align 8
+  ret i64 %1860
 }
 define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -3136,7 +3235,7 @@ define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %41, label %44, label %42
 42:
   store i64 0, ptr %5, align 8
-  call fastcc void @1(ptr %5, ptr nonnull %0, i64 %8, i64 %35)
+  call fastcc void @0(ptr %5, ptr nonnull %0, i64 %8, i64 %35)
   %43 = load i64, ptr %5, align 8
   br label %44
 44:
@@ -3387,18 +3486,18 @@ define i64 @absorb(ptr %0, i64 %1, i64 %2) nounwind {
   %8 = getelementptr i8, ptr %0, i64 104
   %9 = load i64, ptr %8, align 8
   %10 = shl nsw i64 %5, 3
-  %11 = add i64 %2, 16
-  %12 = inttoptr i64 %11 to ptr
-  %13 = load i64, ptr %12, align 8
-  %14 = getelementptr i8, ptr %0, i64 232
-  %15 = load i64, ptr %14, align 8
-  %16 = getelementptr i8, ptr %0, i64 288
-  %17 = load i64, ptr %16, align 8
-  %18 = icmp slt i64 %17, %13
-  br i1 %18, label %19, label %123
-19:
-  %20 = getelementptr i8, ptr %0, i64 112
-  %21 = load i64, ptr %20, align 8
+  %11 = getelementptr i8, ptr %0, i64 112
+  %12 = add i64 %2, 16
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i64, ptr %13, align 8
+  %15 = getelementptr i8, ptr %0, i64 232
+  %16 = load i64, ptr %15, align 8
+  %17 = getelementptr i8, ptr %0, i64 288
+  %18 = load i64, ptr %17, align 8
+  %19 = icmp slt i64 %18, %14
+  br i1 %19, label %20, label %173
+20:
+  %21 = load i64, ptr %11, align 8
   %22 = getelementptr i8, ptr %0, i64 360
   %23 = getelementptr i8, ptr %0, i64 128
   %24 = getelementptr i8, ptr %0, i64 136
@@ -3414,121 +3513,178 @@ define i64 @absorb(ptr %0, i64 %1, i64 %2) nounwind {
   %34 = icmp eq i64 %33, 0
   %35 = shl i64 %26, 3
   %36 = sub nsw i64 64, %21
-  %37 = add i64 %2, 8
-  %38 = inttoptr i64 %37 to ptr
-  %39 = getelementptr i8, ptr %0, i64 152
-  %40 = icmp eq i64 %32, 0
-  %41 = select i1 %27, i1 true, i1 %40
-  br label %42
-42:
-  %43 = phi i64 [ %17, %19 ], [ %118, %121 ]
-  %44 = load i64, ptr %22, align 8
-  %45 = inttoptr i64 %44 to ptr
-  %46 = load i64, ptr %45, align 8
-  %47 = icmp eq i64 %46, 0
-  br i1 %47, label %48, label %129
-48:
-  %49 = load i64, ptr %23, align 8
-  %50 = add nsw i64 %49, %15
-  %51 = load i64, ptr %24, align 8
-  %52 = icmp sgt i64 %50, %51
-  br i1 %52, label %129, label %53
-53:
-  %54 = sub nsw i64 %13, %43
-  %55 = tail call i64 @llvm.smin.i64(i64 %54, i64 %15)
-  %56 = load i64, ptr %25, align 8
-  %57 = mul nsw i64 %43, %10
-  %58 = add nsw i64 %56, %57
-  %59 = icmp slt i64 %55, 1
-  br i1 %59, label %112, label %124
-60:
-  %61 = phi i64 [ -7046029254386353131, %124 ], [ %108, %88 ]
-  br i1 %34, label %67, label %62
-62:
-  %63 = add i64 %128, %35
-  %64 = inttoptr i64 %63 to ptr
-  %65 = load i64, ptr %64, align 8
-  %66 = xor i64 %65, %61
-  br label %67
-67:
-  %68 = phi i64 [ %66, %62 ], [ %61, %60 ]
-  %69 = lshr i64 %68, 32
-  %70 = xor i64 %69, %68
-  %71 = mul i64 %70, -2960836687051489901
-  %72 = lshr i64 %71, 32
-  %73 = xor i64 %72, %71
-  %74 = mul i64 %73, -2960836687051489901
-  %75 = lshr i64 %74, 32
-  %76 = xor i64 %75, %74
-  %77 = or i64 %76, 4294967296
-  %78 = shl i64 %125, 3
-  %79 = add i64 %78, %7
-  %80 = inttoptr i64 %79 to ptr
-  store i64 %77, ptr %80, align 8
-  %81 = lshr i64 %77, %36
-  %82 = shl nsw i64 %81, 6
-  %83 = add nsw i64 %82, %9
-  %84 = inttoptr i64 %83 to ptr
-  tail call void @llvm.prefetch.p0(ptr %84, i32 0, i32 3, i32 1)
-  %85 = icmp eq i64 %55, %126
-  br i1 %85, label %110, label %124
-86:
-  %87 = add i64 %128, 8
-  br label %88
-88:
-  %89 = phi i64 [ -7046029254386353131, %86 ], [ %108, %88 ]
-  %90 = phi i64 [ %32, %86 ], [ %92, %88 ]
-  %91 = phi i64 [ 0, %86 ], [ %93, %88 ]
-  %92 = add nsw i64 %90, -1
-  %93 = add nuw i64 %91, 2
-  %94 = shl i64 %91, 3
-  %95 = add i64 %94, %128
-  %96 = inttoptr i64 %95 to ptr
-  %97 = load i64, ptr %96, align 8
-  %98 = xor i64 %97, -2960836687051489901
-  %99 = add i64 %87, %94
-  %100 = inttoptr i64 %99 to ptr
-  %101 = load i64, ptr %100, align 8
-  %102 = xor i64 %101, %89
-  %103 = zext i64 %98 to i128
-  %104 = zext i64 %102 to i128
-  %105 = mul nuw i128 %104, %103
-  %106 = lshr i128 %105, 64
-  %107 = xor i128 %106, %105
-  %108 = trunc i128 %107 to i64
-  %109 = icmp sgt i64 %90, 1
-  br i1 %109, label %88, label %60
-110:
-  %111 = load i64, ptr %16, align 8
-  br label %112
-112:
-  %113 = phi i64 [ %111, %110 ], [ %43, %53 ]
-  %114 = load i64, ptr %38, align 8
-  %115 = shl nsw i64 %113, 2
-  %116 = add nsw i64 %115, %114
-  call fastcc void @0(ptr %4, ptr nonnull %0, i64 %58, i64 %116, i64 %55)
-  %117 = load i64, ptr %16, align 8
-  %118 = add nsw i64 %117, %55
-  store i64 %118, ptr %16, align 8
-  %119 = load i64, ptr %39, align 8
-  %120 = icmp eq i64 %119, 0
-  br i1 %120, label %121, label %129
-121:
-  %122 = icmp slt i64 %118, %13
-  br i1 %122, label %42, label %123
-123:
-  store i64 0, ptr %12, align 8
-  store i64 0, ptr %16, align 8
-  br label %129
+  %37 = getelementptr i8, ptr %0, i64 80
+  %38 = add i64 %2, 8
+  %39 = inttoptr i64 %38 to ptr
+  %40 = getelementptr i8, ptr %0, i64 152
+  %41 = icmp eq i64 %32, 0
+  %42 = select i1 %27, i1 true, i1 %41
+  br label %43
+43:
+  %44 = phi i64 [ %18, %20 ], [ %168, %171 ]
+  %45 = load i64, ptr %22, align 8
+  %46 = inttoptr i64 %45 to ptr
+  %47 = load i64, ptr %46, align 8
+  %48 = icmp eq i64 %47, 0
+  br i1 %48, label %49, label %179
+49:
+  %50 = load i64, ptr %23, align 8
+  %51 = add nsw i64 %50, %16
+  %52 = load i64, ptr %24, align 8
+  %53 = icmp sgt i64 %51, %52
+  br i1 %53, label %179, label %54
+54:
+  %55 = sub nsw i64 %14, %44
+  %56 = tail call i64 @llvm.smin.i64(i64 %55, i64 %16)
+  %57 = load i64, ptr %25, align 8
+  %58 = mul nsw i64 %44, %10
+  %59 = add nsw i64 %57, %58
+  %60 = icmp sgt i64 %56, 0
+  br i1 %60, label %174, label %162
+61:
+  %62 = phi i64 [ -7046029254386353131, %174 ], [ %109, %89 ]
+  br i1 %34, label %68, label %63
+63:
+  %64 = add i64 %178, %35
+  %65 = inttoptr i64 %64 to ptr
+  %66 = load i64, ptr %65, align 8
+  %67 = xor i64 %66, %62
+  br label %68
+68:
+  %69 = phi i64 [ %67, %63 ], [ %62, %61 ]
+  %70 = lshr i64 %69, 32
+  %71 = xor i64 %70, %69
+  %72 = mul i64 %71, -2960836687051489901
+  %73 = lshr i64 %72, 32
+  %74 = xor i64 %73, %72
+  %75 = mul i64 %74, -2960836687051489901
+  %76 = lshr i64 %75, 32
+  %77 = xor i64 %76, %75
+  %78 = or i64 %77, 4294967296
+  %79 = shl i64 %175, 3
+  %80 = add i64 %79, %7
+  %81 = inttoptr i64 %80 to ptr
+  store i64 %78, ptr %81, align 8
+  %82 = lshr i64 %78, %36
+  %83 = shl nsw i64 %82, 6
+  %84 = add nsw i64 %83, %9
+  %85 = inttoptr i64 %84 to ptr
+  tail call void @llvm.prefetch.p0(ptr %85, i32 0, i32 3, i32 1)
+  %86 = icmp eq i64 %56, %176
+  br i1 %86, label %111, label %174
+87:
+  %88 = add i64 %178, 8
+  br label %89
+89:
+  %90 = phi i64 [ -7046029254386353131, %87 ], [ %109, %89 ]
+  %91 = phi i64 [ 0, %87 ], [ %94, %89 ]
+  %92 = phi i64 [ %32, %87 ], [ %93, %89 ]
+  %93 = add nsw i64 %92, -1
+  %94 = add nuw i64 %91, 2
+  %95 = shl i64 %91, 3
+  %96 = add i64 %95, %178
+  %97 = inttoptr i64 %96 to ptr
+  %98 = load i64, ptr %97, align 8
+  %99 = xor i64 %98, -2960836687051489901
+  %100 = add i64 %88, %95
+  %101 = inttoptr i64 %100 to ptr
+  %102 = load i64, ptr %101, align 8
+  %103 = xor i64 %102, %90
+  %104 = zext i64 %99 to i128
+  %105 = zext i64 %103 to i128
+  %106 = mul nuw i128 %105, %104
+  %107 = lshr i128 %106, 64
+  %108 = xor i128 %107, %106
+  %109 = trunc i128 %108 to i64
+  %110 = icmp sgt i64 %92, 1
+  br i1 %110, label %89, label %61
+111:
+  %112 = load i64, ptr %37, align 8
+  %113 = load i64, ptr %8, align 8
+  %114 = load i64, ptr %6, align 8
+  %115 = load i64, ptr %0, align 8
+  %116 = shl nsw i64 %115, 3
+  %117 = load i64, ptr %11, align 8
+  %118 = sub nsw i64 64, %117
+  %119 = icmp sgt i64 %115, 2
+  %120 = lshr exact i64 %116, 1
+  %121 = add i64 %116, -8
+  br label %124
+122:
+  %123 = icmp eq i64 %126, %56
+  br i1 %123, label %160, label %124
 124:
-  %125 = phi i64 [ %126, %67 ], [ 0, %53 ]
+  %125 = phi i64 [ 0, %111 ], [ %126, %122 ]
   %126 = add nuw nsw i64 %125, 1
-  %127 = mul nsw i64 %125, %10
-  %128 = add nsw i64 %127, %58
-  br i1 %41, label %60, label %86
-129:
-  %130 = phi i64 [ 0, %123 ], [ 6, %112 ], [ 1, %42 ], [ 3, %48 ]
-  ret i64 %130
+  %127 = shl i64 %125, 3
+  %128 = add i64 %127, %114
+  %129 = inttoptr i64 %128 to ptr
+  %130 = load i64, ptr %129, align 8
+  %131 = lshr i64 %130, %118
+  %132 = shl nsw i64 %131, 6
+  %133 = add nsw i64 %132, %113
+  %134 = inttoptr i64 %133 to ptr
+  %135 = load <8 x i64>, ptr %134, align 64
+  %136 = insertelement <8 x i64> poison, i64 %130, i64 0
+  %137 = shufflevector <8 x i64> %136, <8 x i64> poison, <8 x i32> zeroinitializer
+  %138 = xor <8 x i64> %137, %135
+  %139 = icmp ult <8 x i64> %138, splat (i64 4294967296)
+  %140 = bitcast <8 x i1> %139 to i8
+  %141 = zext i8 %140 to i64
+  %142 = tail call i64 @llvm.cttz.i64(i64 %141, i1 false)
+  %143 = shl nuw nsw i64 %142, 3
+  %144 = and i64 %143, 56
+  %145 = add i64 %144, %133
+  %146 = inttoptr i64 %145 to ptr
+  %147 = load i64, ptr %146, align 8
+  %148 = and i64 %147, 4294967295
+  %149 = add nsw i64 %148, -1
+  %150 = mul nsw i64 %149, %116
+  %151 = icmp eq i8 %140, 0
+  %152 = select i1 %151, i64 0, i64 %150
+  %153 = add nsw i64 %152, %112
+  %154 = inttoptr i64 %153 to ptr
+  tail call void @llvm.prefetch.p0(ptr %154, i32 0, i32 3, i32 1)
+  br i1 %119, label %155, label %122
+155:
+  %156 = add nsw i64 %153, %120
+  %157 = inttoptr i64 %156 to ptr
+  tail call void @llvm.prefetch.p0(ptr %157, i32 0, i32 3, i32 1)
+  %158 = add i64 %121, %153
+  %159 = inttoptr i64 %158 to ptr
+  tail call void @llvm.prefetch.p0(ptr %159, i32 0, i32 3, i32 1)
+  br label %122
+160:
+  %161 = load i64, ptr %17, align 8
+  br label %162
+162:
+  %163 = phi i64 [ %161, %160 ], [ %44, %54 ]
+  %164 = load i64, ptr %39, align 8
+  %165 = shl nsw i64 %163, 2
+  %166 = add nsw i64 %165, %164
+  call fastcc void @1(ptr %4, ptr nonnull %0, i64 %59, i64 %166, i64 %56)
+  %167 = load i64, ptr %17, align 8
+  %168 = add nsw i64 %167, %56
+  store i64 %168, ptr %17, align 8
+  %169 = load i64, ptr %40, align 8
+  %170 = icmp eq i64 %169, 0
+  br i1 %170, label %171, label %179
+171:
+  %172 = icmp slt i64 %168, %14
+  br i1 %172, label %43, label %173
+173:
+  store i64 0, ptr %13, align 8
+  store i64 0, ptr %17, align 8
+  br label %179
+174:
+  %175 = phi i64 [ %176, %68 ], [ 0, %54 ]
+  %176 = add nuw nsw i64 %175, 1
+  %177 = mul nsw i64 %175, %10
+  %178 = add nsw i64 %177, %59
+  br i1 %42, label %61, label %87
+179:
+  %180 = phi i64 [ 0, %173 ], [ 6, %162 ], [ 1, %43 ], [ 3, %49 ]
+  ret i64 %180
 }
 define i64 @deal(ptr readonly %0, i64 %1, i64 %2, i64 %3, ptr %4, i64 %5, i64 %6) nounwind {
   %8 = load i64, ptr %0, align 8

@@ -1,4 +1,4 @@
-; made from c01cc2ecac8d92d08ec62ad26ecd24b3c9756be5a82aa694ea2061604d10011e
+; made from 8d1791a4df540c986619a876c8062c198e66cb2a659e6c017892b44f6e3f9ae8
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @wander(ptr %0, i64 %1, i64 %2) nounwind {

@@ -1,4 +1,4 @@
-; made from 3af25e2ad8d5113bd777bc0558e84cab6a21ce7eaf8b4673ef690edf1d08d065
+; made from 7ef5d7b44384a553f10bd549f010cec5ebdac135203d7719db99f3e973976e2a
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, i64 %6) nounwind {
   %8 = getelementptr i8, ptr %2, i64 72

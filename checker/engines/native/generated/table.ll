@@ -1,4 +1,4 @@
-; made from 6beb9ec57400e941e04dc33e6e1f91c115990d09b72af2d5451eacf096c21962
+; made from 5b75f551719ebad2dd763618b64752270d64a440a6ac421085996e71f3535c39
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @widen(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {

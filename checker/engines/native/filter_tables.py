@@ -1,0 +1,96 @@
+"""The condition of a filter for all values of a few fields at once: a bit mask, in which each slot looks up its bit."""
+
+from __future__ import annotations
+
+from spectrace.checker.core import ir, types
+from spectrace.checker.core.layout import Array, layout
+from spectrace.checker.core.packing import pack
+from spectrace.checker.core.records import dataclass
+from spectrace.checker.core.traversal import free, rewrite
+from spectrace.checker.engines.native import memos
+from spectrace.checker.engines.native.emit import Num, ones
+from spectrace.checker.engines.native.expressions import Expressions
+from spectrace.checker.engines.native.lanes import LANES, Rows, Stuck
+from spectrace.checker.engines.native.operands import Mem
+
+
+@dataclass(frozen=True)
+class Field:
+    type: types.Type
+    shift: int
+    bits: int
+
+
+@dataclass(frozen=True)
+class Table:
+    """The packed `fields` of an element, side by side, are its index in the mask."""
+
+    fields: list[Field]
+    mask: Num
+
+
+def table_of(gen: Expressions, e: ir.SetOf, memo: bool) -> Table | None:
+    """None if the condition reads too much of an element, or takes too much code."""
+    t = e.body.type
+    if not isinstance(t, types.Record):
+        return None
+
+    def named(x: ir.Expr) -> ir.Expr:
+        if isinstance(x, ir.Apply) and x.op == "field" and x.args[0] == e.body:
+            return ir.Local(x.type, f"{e.name} {x.attr}")
+        return x
+
+    cond, places = rewrite(e.where, named), zip(t.fields, layout(t).parts, strict=True)
+    fields = {name: Field(of, at.shift, layout(of).bits) for (f, of), at in places if (name := f"{e.name} {f}") in free(cond)}
+    at, lanes = 0, 1 << sum(f.bits for f in fields.values())
+    if e.name in free(cond) or not fields or lanes > LANES:
+        return None
+    rows: Rows = {}
+    for name, f in fields.items():
+        packed = {pack(f.type, v)[0]: v for v in types.values(f.type)}
+        rows[name] = [packed.get(i >> at & ones(f.bits), packed[0]) for i in range(lanes)]  # no slot has the other bit patterns
+        at += f.bits
+    mask = _mask(gen, cond, rows, memo)
+    return None if mask is None else Table(list(fields.values()), mask)
+
+
+def _mask(gen: Expressions, cond: ir.Expr, rows: Rows, memo: bool) -> Num | None:
+    fn, mark = gen.fn, len(gen.fn.body)
+    try:
+        found = gen.lanes(rows).mask(cond, rows)
+    except Stuck:
+        del fn.body[mark:]
+        return None
+    where = memos.few_bits(gen, cond) if memo else None
+    if where is None or len(fn.body) - mark < memos.MIN_LINES:
+        return found
+    del fn.body[mark:]
+    return memos.remembered(gen, memos.key_of(fn, gen.module, gen.cur, where), lambda: gen.lanes(rows).mask(cond, rows))
+
+
+def looked_up(gen: Expressions, table: Table, m: Mem, array: Array) -> Num:
+    """Bit i: the table's bit for slot i, used or not.  Eight slots at a time, as a vector."""
+    fn, bits = gen.fn, sum(f.bits for f in table.fields)
+    key, width = sum(ones(f.bits) << f.shift for f in table.fields), max(32, 1 << bits)
+    vector = f"<8 x i{width}>"
+    one = fn.new(f"insertelement {vector} poison, i{width} {fn.resized(table.mask, 64, width)}, i32 0")
+    every = fn.new(f"shufflevector {vector} {one}, {vector} poison, <8 x i32> zeroinitializer")
+    found: Num = 0
+    for first in (i for i in range(array.n) if i % array.per % 8 == 0):
+        at, n = array.at(first), min(8, array.n - first, array.per - first % array.per)
+        word = fn.bin("lshr", fn.load(m.ptr, fn.bin("add", m.word, at.word)), fn.bin("add", m.shift, at.shift))
+        keys = fn.extract(word, sum(key << i * array.bits for i in range(n)))
+        octets = fn.new(f"bitcast i64 {fn.deposit(keys, sum(ones(bits) << 8 * i for i in range(n)))} to <8 x i8>")
+        shifted = fn.new(f"lshr {vector} {every}, {fn.new(f'zext <8 x i8> {octets} to {vector}')}")
+        mask = fn.new(f"bitcast <8 x i1> {fn.new(f'trunc {vector} {shifted} to <8 x i1>')} to i8")
+        found = fn.bin("or", found, fn.bin("shl", fn.bin("and", fn.resized(mask, 8, 64, sign=False), ones(n)), first))
+    return found
+
+
+def bit_of(gen: Expressions, table: Table, element: Num) -> Num:
+    """The table's bit for one packed element."""
+    fn = gen.fn
+    at: Num = 0
+    for f in reversed(table.fields):
+        at = fn.bin("or", fn.bin("shl", at, f.bits), fn.bin("and", fn.bin("lshr", element, f.shift), ones(f.bits)))
+    return fn.bin("and", fn.bin("lshr", table.mask, at), 1)

@@ -1,0 +1,185 @@
+"""Results that depend on a small part of the state are remembered: guards, filters, and that properties hold.
+
+Each thread of a search has a memo, with a direct-mapped table for each such place in the code.  An entry has all the bits that
+its result depends on, so a hit is exact.  Word 0 of a memo is not part of a table (see `partition.Kernel`).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from itertools import product
+from math import prod
+from operator import or_
+
+from spectrace.checker.core import ir, types
+from spectrace.checker.core.packing import StateLayout, unrank
+from spectrace.checker.core.pieces import footprint, pieces
+from spectrace.checker.core.records import dataclass
+from spectrace.checker.core.traversal import free, subst
+from spectrace.checker.engines.native.emit import Bit, Fn, Num
+from spectrace.checker.engines.native.expressions import Env, Expressions
+from spectrace.checker.engines.native.fields import MEMO_WORDS
+from spectrace.checker.engines.native.module import Module
+
+TABLE_WORDS = 1 << 12
+KEY_WORDS, KEY_BITS = 6, 63  # of a state, that a key can have
+SHARE = 0.5  # of the bits of a state, that a key can have
+FEW_BITS = 30
+MIN_COST, MIN_LINES = 150, 30  # of an expression, and of straight code, that is worth a look-up
+MAX_CASES = 64  # combinations of the parameters of a guard
+MULTIPLIER = 0x9E3779B97F4A7C15
+
+Footprint = tuple[int, ...]
+
+
+@dataclass(frozen=True)
+class Entry:
+    """The place of a key in a table.  Results follow the key."""
+
+    fn: Fn
+    at: str
+    key: Sequence[Num]
+
+    def hit(self) -> Bit:
+        different: Num = 0
+        for i, word in enumerate(self.key):
+            different = self.fn.bin("or", different, self.fn.bin("xor", word, self.fn.load(self.at, i)))
+        return self.fn.icmp("eq", different, 0)
+
+    def fill(self, *results: Num) -> None:
+        for i, word in enumerate((*self.key, *results)):
+            self.fn.store(word, self.at, i)
+
+
+def has_room(module: Module) -> bool:
+    return (module.tables + 2) * TABLE_WORDS <= MEMO_WORDS
+
+
+def entry(fn: Fn, module: Module, key: Sequence[Num], results: int) -> Entry:
+    """The entry for a key in a new table of `%memo`.  At first all its words are 0."""
+    module.tables += 1
+    size = (len(key) + results - 1).bit_length()
+    mixed: Num = 0
+    for i, word in enumerate(key):
+        mixed = fn.bin("add", mixed, fn.bin("mul", word, pow(MULTIPLIER, i + 1, 1 << 64)))
+    slot = fn.bin("lshr", mixed, 65 - TABLE_WORDS.bit_length() + size)
+    at = fn.bin("add", fn.bin("shl", slot, size), module.tables * TABLE_WORDS)
+    return Entry(fn, fn.new(f"getelementptr i64, ptr %memo, i64 {at}"), key)  # not `inbounds`: it may be null
+
+
+def key_of(fn: Fn, module: Module, row: str, where: Footprint) -> list[Num]:
+    """Up to KEY_BITS bits of a row as a key, which is never 0."""
+    if not module.extracts:
+        return [fn.bin("or", fn.load(row, word), ~mask) for word, mask in enumerate(where) if mask] or [1]
+    key: Num = 1
+    for word, mask in enumerate(where):
+        key = fn.bin("or", fn.bin("shl", key, mask.bit_count()), fn.extract(fn.load(row, word), mask)) if mask else key
+    return [key]
+
+
+def remembered(gen: Expressions, key: list[Num], compute: Callable[[], Num]) -> Num:
+    """What `compute` gives for this key.  `%memo` may be null."""
+    fn = gen.fn
+    cell, found = fn.alloca(), entry(fn, gen.module, key, 1)
+    look, hit, miss, keep, done = (fn.fresh(x) for x in ("look", "hit", "miss", "keep", "done"))
+    there = fn.new("icmp ne ptr %memo, null")
+    fn.branch(_likely(fn, there), look, miss)
+    fn.label(look)
+    fn.branch(_likely(fn, found.hit()), hit, miss)
+    fn.label(hit)
+    fn.store(fn.load(found.at, len(key)), cell)
+    fn.jump(done)
+    fn.label(miss)
+    fn.store(compute(), cell)
+    fn.branch(there, keep, done)
+    fn.label(keep)
+    found.fill(fn.load(cell))
+    fn.label(done)
+    return fn.load(cell)
+
+
+def _likely(fn: Fn, c: Bit) -> Bit:
+    return fn.new(f"call i1 @llvm.expect.i1(i1 {fn.bit(c)}, i1 true)")
+
+
+def few_bits(gen: Expressions, cond: ir.Expr) -> Footprint | None:
+    """The footprint of a condition, if it is so small that nearly all look-ups will hit."""
+    where = footprint(gen.state, cond)
+    return where if _bits(where) <= FEW_BITS and has_room(gen.module) else None
+
+
+def _bits(where: Footprint) -> int:
+    return sum(map(int.bit_count, where))
+
+
+def _is_small(state: StateLayout, where: Footprint) -> bool:
+    """Will many states agree in these bits?"""
+    return _bits(where) <= min(KEY_BITS, _bits(state.mask(state.types)) * SHARE) and sum(map(bool, where)) <= KEY_WORDS
+
+
+def guard(gen: Expressions, cond: ir.Expr, env: Env) -> Bit | None:
+    """A costly condition, if it reads few bits for each value of its parameters."""
+    if gen.costs(cond) < MIN_COST or not has_room(gen.module):
+        return None
+    fn, given = gen.fn, {n: env[n] for n in sorted(free(cond) - {""})}
+    known: dict[str, ir.Expr] = {n: v.const for n, v in given.items() if v.const is not None}
+    varying = {n: v.type for n, v in given.items() if n not in known}
+    if not all(map(types.is_scalar, varying.values())) or prod(map(types.card, varying.values())) > MAX_CASES:
+        return None
+    cases: list[Footprint] = []
+    for values in product(*([ir.Const(t, unrank(t, i)) for i in range(types.card(t))] for t in varying.values())):
+        cases.append(footprint(gen.state, subst(cond, known | dict(zip(varying, values, strict=True)))))
+        if not _is_small(gen.state, cases[-1]):
+            return None
+    columns = {word: list(masks) for word, masks in enumerate(zip(*cases, strict=True)) if any(masks)}
+    if len(columns) > KEY_WORDS:
+        return None
+    case: Num = 0
+    for name, t in varying.items():
+        case = fn.bin("add", fn.bin("mul", case, types.card(t)), gen.rank(env[name]))
+    key = [fn.bin("and", fn.load(gen.cur, w), fn.load(gen.module.constant(masks), case)) for w, masks in columns.items()]
+    true = remembered(gen, [*key, fn.bin("add", case, 1)], lambda: fn.zext(gen.bit(gen.value(cond, env))))
+    return fn.icmp("ne", true, 0)
+
+
+def groups(state: StateLayout, predicates: list[ir.Expr]) -> dict[Footprint, int]:
+    """Small footprints, each with the mask of the predicates that have a piece within it.  Of a predicate, all pieces are in
+    groups, or none."""
+    parts: list[tuple[Footprint, int]] = []
+    for k, e in enumerate(predicates):
+        splits = ([footprint(state, piece) for piece in pieces(e, most)] for most in (1, 4, 8))
+        parts += [(part, 1 << k) for part in next((s for s in splits if all(_is_small(state, p) for p in s)), [])]
+    found: dict[Footprint, int] = {}
+    for part, bit in sorted(parts, key=lambda p: -_bits(p[0])):
+        joined = ((old, tuple(map(or_, old, part))) for old in found)
+        alike = ((old, new) for old, new in joined if _is_small(state, new) and _bits(new) - _bits(old) <= _bits(part) // 3)
+        old, new = next(alike, (part, part))
+        found[new] = found.pop(old, 0) | found.get(new, 0) | bit
+    return found
+
+
+def screen(fn: Fn, module: Module, found: dict[Footprint, int]) -> None:
+    """The body of a function that calls `check`, but not for predicates that were false in states with the same footprints."""
+    entries: list[Entry] = []
+    unknown: Num = 0
+    covered = 0
+    for where, bits in found.items():
+        covered |= bits
+        known: Bit = False
+        if has_room(module):
+            entries.append(entry(fn, module, key_of(fn, module, "%src", where), 0))
+            known = entries[-1].hit()
+        unknown = fn.bin("or", unknown, fn.select(known, 0, bits))
+    want = fn.bin("and", "%want", fn.bin("or", unknown, ~covered))
+    look, keep, done, nothing = (fn.fresh(x) for x in ("look", "keep", "done", "nothing"))
+    fn.branch(fn.icmp("ne", want, 0), look, nothing)
+    fn.label(look)
+    hits = fn.new(f"call i64 @check(ptr %src, ptr %old, i64 {want}) noinline")
+    fn.branch(fn.icmp("eq", hits, 0), keep, done)
+    fn.label(keep)
+    for one in entries:
+        one.fill()
+    fn.label(done)
+    fn.ret(f"i64 {hits}")
+    fn.label(nothing)
+    fn.leave()

@@ -1,0 +1,97 @@
+"""Optimised code remembers results and leaves out idle steps.  With tiny tables for everything, no result changes."""
+
+import random
+from contextlib import suppress
+
+import pytest
+import shipped
+from agreement import TooLarge, agree
+from hypothesis import given, settings
+from hypothesis import strategies as st
+from machine import compile_search
+from models import Dice, Impossible, write
+from test_filters import COMMON, discards, in_a_row, specs
+
+from spectrace.checker.core.bind import bind
+from spectrace.checker.engines.native import compile, memos
+from spectrace.checker.engines.native.machine import can_extract
+from spectrace.checker.engines.native.run import Exploration
+from spectrace.checker.errors import BindError
+
+VOTES = """
+sort Node
+var level: map Node -> 0..3 = {n: 0 for n in Node}
+var seen: set[0..3] = {}
+action Rise(n: Node)
+    require level[n] < 3 and level[n] in seen
+    level[n] += 1
+action See(k: 0..3)
+    require k == 0 or exists n: Node. level[n] == k
+    seen += {k}
+invariant Low: exists n: Node. level[n] < 3 or 3 not in seen
+reachable All: len(seen) == 4
+instance i: Node = 2
+"""
+
+
+@pytest.fixture
+def eager(tmp_path, monkeypatch):
+    compile_search()
+    monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
+    for name, value in {"MIN_COST": 0, "MIN_LINES": 0, "TABLE_WORDS": 32, "SHARE": 1}.items():
+        monkeypatch.setattr(memos, name, value)
+    kernel = Exploration._kernel
+
+    def optimised(self):
+        if not self.compiled.addresses["successors"]:
+            self.compiled.improve()
+        return kernel(self)
+
+    monkeypatch.setattr(Exploration, "_kernel", optimised)
+
+
+@pytest.mark.parametrize("extracts", [True, False])
+def test_guards_and_properties(eager, extracts, monkeypatch):
+    monkeypatch.setattr(compile, "extracts", lambda: extracts and can_extract())
+    assert agree(VOTES).result.property == "Low"
+
+
+@pytest.mark.parametrize("place", ["guard", "groups"])
+def test_a_key_that_lacks_bits_is_noticed(eager, place, monkeypatch):
+    whole, footprint = getattr(memos, place), memos.footprint
+
+    def careless(*args):
+        with monkeypatch.context() as patch:
+            patch.setattr(memos, "footprint", lambda *a: tuple(mask & 0x5555 for mask in footprint(*a)))
+            return whole(*args)
+
+    monkeypatch.setattr(memos, place, careless)
+    with pytest.raises(AssertionError):
+        agree(VOTES)
+
+
+@pytest.mark.parametrize("examples", [2, pytest.param(25, marks=pytest.mark.slow)])
+def test_random_filters(eager, examples):
+    @settings(COMMON, max_examples=examples)
+    @given(st.one_of(specs(), discards(), in_a_row()))
+    def run(text):
+        with suppress(TooLarge):
+            agree(text)
+
+    run()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(30))
+def test_random_specs(eager, seed):
+    with suppress(TooLarge, BindError, Impossible):
+        agree(write(Dice(random.Random(seed).randint)))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("spec", "name"), [("lamport_paxos", "small"), ("raft", "four_terms"), ("paxos", "small")])
+def test_shipped_counts(eager, spec, name):
+    instance = bind(shipped.load(spec), name)
+    exploration = Exploration(instance, symmetry=False)
+    assert exploration.run(threads=2).distinct_states == instance.expect.counts["states"].number
+    exploration.close()
