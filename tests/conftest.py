@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 from hypothesis import core
+from hypothesis.internal.conjecture import providers
 
 ROOT = Path(__file__).parent.parent
 os.environ["PYTHONPATH"] = str(ROOT)
@@ -17,6 +18,13 @@ if sys.dont_write_bytecode:  # each of the many processes would compile all modu
     sys.pycache_prefix = str(ROOT / ".pytest_cache" / "bytecode")
     os.environ["PYTHONPYCACHEPREFIX"] = sys.pycache_prefix
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
+
+gc.set_threshold(100_000, 20, 100)  # as in the command line: most objects stay
+os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
+
+# Hypothesis would parse every loaded module for constants to try: slow, and the examples would depend on the other tests.
+if hasattr(providers, "is_local_module_file"):
+    providers.is_local_module_file = lambda _: False
 
 
 def pytest_runtest_setup(item: pytest.Item) -> None:

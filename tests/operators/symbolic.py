@@ -119,15 +119,15 @@ class Columns:
 
     def _of(self, ast: Any) -> int:
         """Parts first, without recursion: terms are deep."""
-        todo = [(ast, _parts(ast))]
+        todo = [(ast, None)]
         while todo:
-            node, parts = todo[-1]
-            missing = [p for p in parts if p.value not in self.known] if node.value not in self.known else []
-            if missing:
-                todo += [(p, _parts(p)) for p in missing]
+            node, parts = todo.pop()
+            if node.value in self.known:
                 continue
-            todo.pop()
-            if node.value not in self.known:
+            if parts is None:
+                parts = _parts(node)
+                todo += [(node, parts), *((p, None) for p in parts)]
+            else:
                 self.known[node.value] = self._computed(node, [self.known[p.value] for p in parts])
         return self.known[ast.value]
 

@@ -69,7 +69,7 @@ def hold(case: Case, defined: Expr, value: Expr, batch: Batch, function: str, ro
     natively = batch.run(function, case.vars, value.type, rows)
     symbolic = symbolically(case, defined, value, rows)
     for i, (row, want) in enumerate(zip(rows, expected, strict=True)):
-        here = f"{case.name}: {row}, which is {show_value(want)}"
+        here = case.name, row, "which is", "not defined" if want is NOT_DEFINED else want
         is_defined = want is not NOT_DEFINED
         assert evaluate(defined, {}, World(None, row)) is is_defined, f"defined? {here}"
         assert (natively[i] is not None) is is_defined, f"defined natively? {here}"
