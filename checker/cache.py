@@ -12,7 +12,6 @@ from __future__ import annotations
 import contextlib
 import fcntl
 import hashlib
-import multiprocessing
 import os
 import stat
 import sys
@@ -83,6 +82,8 @@ def _digest(name: str, data: bytes) -> bytes:
 
 def _tell(what: str, problems: list[str]) -> None:
     """Warns once, and not in child processes."""
+    import multiprocessing
+
     if not _warned and multiprocessing.parent_process() is None:
         with contextlib.suppress(OSError, ValueError, AttributeError):  # stderr may be closed
             sys.stderr.write(f"warning: {what} ({'; '.join(problems)}); SPECTRACE_CACHE_DIR names another folder\n")

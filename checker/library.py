@@ -15,6 +15,7 @@ import shlex
 import sys
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from functools import cache
 from pathlib import Path
 
 from spectrace.checker.files import replace
@@ -37,8 +38,12 @@ def root() -> Path | None:
 
 def shipped() -> dict[str, Path]:
     """All shipped specs by name, sorted."""
+    return dict(_shipped_in(root()))
+
+
+@cache
+def _shipped_in(here: Path | None) -> dict[str, Path]:
     found: dict[str, Path] = {}
-    here = root()
     for path in sorted(here.glob("*/*.spec")) if here else []:
         folder = path.parent.name
         if folder == MODULES:

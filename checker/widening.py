@@ -9,13 +9,14 @@ import json
 import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from spectrace.checker import cache, models
 from spectrace.checker.core.meaning import Fault, World, evaluate
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.rooms import EVERY, LEAST, MOST, NO_ROOM, PLENTY, Room, reached, rooms_in, wider
 from spectrace.checker.core.types import Set, Type, card, children
 from spectrace.checker.origin import code_version, name_of

@@ -11,6 +11,7 @@ import os
 import signal
 import sys
 from collections.abc import Callable
+from functools import cache
 from importlib import import_module
 from typing import Annotated, Any, NoReturn, get_type_hints
 
@@ -59,16 +60,19 @@ class Commands(TyperGroup):
         return list(COMMANDS)
 
     def get_command(self, ctx: Any, cmd_name: str) -> Any:
-        if cmd_name not in COMMANDS:
-            return None
-        module = import_module(f"{COMMANDS[cmd_name][0]}.{cmd_name}")
-        single = typer.Typer(add_completion=False, rich_markup_mode=None, context_settings=HELP)
-        single.command(cmd_name)(module.command)
-        return _quick(typer.main.get_command(single), module.command)
+        return _command(cmd_name) if cmd_name in COMMANDS else None
 
     def format_commands(self, ctx: Any, formatter: Any) -> None:
         with formatter.section("Commands"):
             formatter.write_dl([(name, text) for name, (_, text) in COMMANDS.items()])
+
+
+@cache
+def _command(name: str) -> Any:
+    module = import_module(f"{COMMANDS[name][0]}.{name}")
+    single = typer.Typer(add_completion=False, rich_markup_mode=None, context_settings=HELP)
+    single.command(name)(module.command)
+    return _quick(typer.main.get_command(single), module.command)
 
 
 def _quick(command: Any, function: Callable[..., Any]) -> Any:

@@ -12,11 +12,12 @@ value fits comes first.
 from __future__ import annotations
 
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import field
 from math import gcd
 
 from spectrace.checker.core.ir import Apply, Const, Expr, Fit, If, Let, Local, Quant, SetOf
 from spectrace.checker.core.operators.table import TRUE
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.traversal import parts, reads, rebuilt, subst
 from spectrace.checker.core.types import BOOL, Int
 

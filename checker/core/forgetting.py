@@ -5,8 +5,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.values import Rec, Value
 
 Local = tuple[Value, ...]  # the values of a process's variables

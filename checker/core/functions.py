@@ -5,11 +5,10 @@ In an expression such a definition is a constant map, whose values are computed 
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from spectrace.checker.core import ir
 from spectrace.checker.core.meaning import Fault, World, evaluate
 from spectrace.checker.core.operators import TABLE
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.values import Map, Value
 
 MAX_NESTED = 100_000  # calls; more are taken to have no end

@@ -8,12 +8,13 @@ infinitely often.  Steps that do not change the state are ignored.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass, field
+from dataclasses import field
 
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.meaning import Outcome, State, World, evaluate, successors
 from spectrace.checker.core.model import Temporal
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.values import Value
 
 Env = dict[str, Value]

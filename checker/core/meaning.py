@@ -47,29 +47,28 @@ NOWHERE = World(None, {})
 
 def evaluate(e: ir.Expr, env: Env, world: World = NOWHERE) -> Value:
     """The value of an expression.  Raises Fault."""
-    match e:
-        case ir.Apply():
-            args = []
-            for a in e.args:  # a comprehension would slow down every call of this function
-                args.append(evaluate(a, env, world))
-            try:
-                return TABLE[e.op].meaning(e, *args)
-            except Undefined as why:
-                raise Fault(e, str(why)) from None
-        case ir.Const():
-            return e.value
-        case ir.Local():
-            return env[e.name]
-        case ir.Read():
-            state = world.after if e.primed else world.state
-            assert state is not None
-            return state[e.var]
-        case ir.If():
-            return evaluate(e.then if evaluate(e.cond, env, world) else e.orelse, env, world)
-        case ir.Let():
-            return evaluate(e.body, {**env, e.name: evaluate(e.value, env, world)}, world)
-        case ir.Fit():
-            return fit(e, evaluate(e.value, env, world), e.type)
+    if type(e) is ir.Apply:  # `match` would take twice as long
+        args = []
+        for a in e.args:  # a comprehension would slow down every call of this function
+            args.append(evaluate(a, env, world))
+        try:
+            return TABLE[e.op].meaning(e, *args)
+        except Undefined as why:
+            raise Fault(e, str(why)) from None
+    if type(e) is ir.Local:
+        return env[e.name]
+    if type(e) is ir.Const:
+        return e.value
+    if type(e) is ir.Read:
+        state = world.after if e.primed else world.state
+        assert state is not None
+        return state[e.var]
+    if type(e) is ir.If:
+        return evaluate(e.then if evaluate(e.cond, env, world) else e.orelse, env, world)
+    if type(e) is ir.Let:
+        return evaluate(e.body, {**env, e.name: evaluate(e.value, env, world)}, world)
+    if type(e) is ir.Fit:
+        return fit(e, evaluate(e.value, env, world), e.type)
     return _over_elements(e, env, world)
 
 

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
 
 from spectrace.checker.core.layout import WORD, Slot, TooWide, is_number, layout, place, table, tabled
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import (
     BagOf,
     Bool,

@@ -27,4 +27,6 @@ class Tree:
         object.__setattr__(self, name, result)  # the dataclasses are frozen; a look at `__dict__` would make them slower
 
     def __getstate__(self) -> dict[str, Any]:
+        if self._hash is None and self._free is None and self._reads is None:
+            return self.__dict__
         return {name: x for name, x in self.__dict__.items() if not name.startswith("_")}

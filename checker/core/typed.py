@@ -78,6 +78,8 @@ def _element_op(op: str, args: tuple[ir.Expr, ...], span: Span | None) -> ir.Exp
 
 def fit(e: ir.Expr, t: types.Type, what: str = "", span: Span | None = None) -> ir.Expr:
     """`e` as a value of type t, converted by a Fit if necessary.  Missing bounds of t are taken from the type of `e`."""
+    if e.type is t:
+        return e
     t = settled(e.type, t)
     if e.type == t:
         return e

@@ -10,7 +10,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import cache
-from itertools import combinations_with_replacement, product
+from itertools import combinations_with_replacement, product, repeat
+from operator import itemgetter
 from typing import Any
 
 from spectrace.checker.core.records import dataclass
@@ -327,31 +328,32 @@ def _product(ts: Any) -> Iterator[tuple[Value, ...]]:
 
 def member(v: Value, t: Type) -> bool:
     """Is `v` a value of the finite type `t`?  Only ranges and capacities are checked: inference has checked the rest."""
+    if v is None:
+        return type(t) is Option
+    if type(t) is Int:  # `match` would take three times as long
+        return not (isinstance(t.lo, int) and isinstance(t.hi, int)) or t.lo <= v <= t.hi
+    if type(t) in (Bool, Enum, Sort):
+        return True
+    if type(t) is Option:
+        return member(v, t.elem)
+    if type(t) is Record:
+        return v.name == t.name and all(map(member, v.values, map(itemgetter(1), t.fields)))
+    return _holds_members(v, t)
+
+
+def _holds_members(v: Value, t: Type) -> bool:
     match t:
-        case Option(e):
-            return v is None or member(v, e)
-        case _ if v is None:
-            return False
-        case Bool() | Enum() | Sort():
-            return True
         case Seq(Int(int(lo), int(hi)), int(cap)):  # as below, for long sequences
             return len(v) <= cap and (not v or (lo <= min(v) and max(v) <= hi))
-        case Int(int(lo), int(hi)):
-            return bool(lo <= v <= hi)
-        case Record(n, fs):
-            return v.name == n and all(member(x, f) for x, (_, f) in zip(v.values, fs, strict=True))
-        case Union(vs):
-            return any(v.name == r.name and member(v, r) for r in vs)
-        case Tuple(es):
-            return all(member(x, e) for x, e in zip(v, es, strict=True))
-        case Set(e, cap) | Seq(e, cap):
-            return (cap is None or len(v) <= cap) and all(member(x, e) for x in v)  # type: ignore[operator]
-        case BagOf(e, cap):
-            return (cap is None or len(v) <= cap) and all(member(x, e) for x in v)  # type: ignore[operator]
-        case MapOf(_, e):
-            return all(member(x, e) for x in (v.image() if isinstance(v, Sparse) else v.values()))
-        case _:
-            return True
+        case Set() | Seq() | BagOf():
+            return (t.cap is None or len(v) <= t.cap) and all(map(member, v, repeat(t.elem)))  # type: ignore[operator]
+        case Union():
+            return any(v.name == r.name and member(v, r) for r in t.variants)
+        case Tuple():
+            return all(member(x, e) for x, e in zip(v, t.elems, strict=True))
+        case MapOf():
+            return all(map(member, v.image() if isinstance(v, Sparse) else v.values(), repeat(t.val)))
+    return True
 
 
 def show(t: Type) -> str:

@@ -7,10 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.operators.table import simple
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.subtyping import ordered
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.lookup import Lookup

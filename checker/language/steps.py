@@ -6,11 +6,12 @@ What stands between two steps is decided at the end of the first: there the vari
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import partial
 from itertools import count
 from typing import Any
 
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.imports import nodes
 from spectrace.checker.language.names import Report

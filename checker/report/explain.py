@@ -8,13 +8,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import field
 from typing import Any
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import Env, Fault, World, evaluate
 from spectrace.checker.core.operators.table import FALSE, TRUE
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.traversal import free
 from spectrace.checker.core.values import Value
 from spectrace.checker.report.display import Display, natural

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 
 from spectrace.checker.core import types
 from spectrace.checker.core.instance import Instance, Var
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.rooms import LEAST, Room
 
 MESSAGES = {"bag": "messages in the network", "fifo": "messages in a channel"}

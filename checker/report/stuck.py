@@ -4,7 +4,7 @@ ends."""
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.instance import Instance, Transition
@@ -21,6 +21,7 @@ from spectrace.checker.core.meaning import (
     evaluate,
     take,
 )
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import BOOL, card, show
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.report.display import Display

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import lru_cache
 from itertools import combinations
 from typing import Any
 
@@ -10,6 +11,16 @@ from spectrace.checker.core.ir import Apply, Const, Expr, Fold, Local, Quant, Se
 from spectrace.checker.core.operators.logic import least_first
 from spectrace.checker.core.operators.table import TRUE, Args, Row, Undefined, apply, both, fresh, is_int, number, want
 from spectrace.checker.core.subtyping import TypeMismatch, join, loose, most, ordered, trim
+
+
+def _all(t: types.Type) -> frozenset[Any]:
+    return _few(t) or frozenset(types.values(t))
+
+
+@lru_cache(maxsize=256)
+def _few(t: types.Type) -> frozenset[Any] | None:
+    """The values of a small type: quantifiers ask for them again and again."""
+    return frozenset(types.values(t)) if types.card(t) <= 1024 else None
 
 
 def collection(t: types.Type, position: int = 0) -> types.Type:
@@ -317,9 +328,9 @@ ROWS = [
         "all",
         "`T`, a type name as a set: all its values",
         _all_of,
-        lambda n: frozenset(types.values(n.attr)),
-        native=lambda g, n: g.constant(n.type, frozenset(types.values(n.attr))),
-        smt=lambda s, n: s.constant(n.type, frozenset(types.values(n.attr))),
+        lambda n: _all(n.attr),
+        native=lambda g, n: g.constant(n.type, _all(n.attr)),
+        smt=lambda s, n: s.constant(n.type, _all(n.attr)),
     ),
     Row(
         "minset",

@@ -12,11 +12,11 @@ operator is defined: `lower` has put a Check before it.
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
 from typing import Any
 
 from spectrace.checker.core import types
 from spectrace.checker.core.ir import Apply, Const, Expr, If, Let, Local, Read
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.subtyping import TypeMismatch
 
 Args = tuple[types.Type, ...]

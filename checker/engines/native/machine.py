@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import cache
 from typing import Any
 
 import llvmlite
@@ -10,23 +11,29 @@ import llvmlite.binding as llvm
 SLOW_BMI2 = ("bdver4", "znver1", "znver2")  # LLVM's names of processors on which these instructions take up to 300 cycles
 
 
+@cache
+def _processor() -> tuple[str, str]:
+    """Its name and its features.  A virtual machine is slow to tell them."""
+    return llvm.get_host_cpu_name(), llvm.get_host_cpu_features().flatten()
+
+
 def machine(opt: int = 2) -> Any:
     """The target: this processor, with all its instructions.  Each engine owns a target, and deletes it in the end."""
     llvm.initialize_native_target()
     llvm.initialize_native_asmprinter()
     target = llvm.Target.from_default_triple()
-    features = llvm.get_host_cpu_features().flatten()
-    return target.create_target_machine(cpu=llvm.get_host_cpu_name(), features=features, opt=opt, codemodel="jitdefault")
+    name, features = _processor()
+    return target.create_target_machine(cpu=name, features=features, opt=opt, codemodel="jitdefault")
 
 
 def can_extract() -> bool:
     """Has this processor instructions that extract and deposit bits (BMI2)?"""
-    return bool(llvm.get_host_cpu_features().get("bmi2"))
+    return "+bmi2" in _processor()[1].split(",")
 
 
 def extracts() -> bool:
     """Are they also quick?"""
-    return can_extract() and llvm.get_host_cpu_name() not in SLOW_BMI2
+    return can_extract() and _processor()[0] not in SLOW_BMI2
 
 
 def compile_ir(ir: str, thorough: bool = True) -> bytes:
@@ -68,5 +75,5 @@ def engine_of(code: bytes) -> Any:
 
 def machine_key() -> str:
     """What object code depends on beside its source: the compiler and the processor."""
-    processor = f"{llvm.get_host_cpu_name()} {llvm.get_host_cpu_features().flatten()}"
+    processor = " ".join(_processor())
     return f"{llvmlite.__version__} {llvm.llvm_version_info} {processor}"

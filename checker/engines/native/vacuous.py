@@ -4,7 +4,7 @@ conditions of invariants `A implies B`, which hold vacuously if A is never true.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from spectrace.checker.core.binder import closed_term
 from spectrace.checker.core.instance import Instance
@@ -12,6 +12,7 @@ from spectrace.checker.core.ir import Expr, If, Let, Quant, Require
 from spectrace.checker.core.lower import Lowering
 from spectrace.checker.core.operators.table import TRUE, apply
 from spectrace.checker.core.program import Program
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.traversal import free
 from spectrace.checker.core.types import BOOL
 from spectrace.checker.engines.native.compile import MAX_PREDICATES, compile_program

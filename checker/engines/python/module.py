@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import warnings
+from functools import lru_cache
+from types import CodeType
 from typing import Any
 
 from spectrace.checker.core import ir
@@ -63,8 +65,13 @@ class Module:
 
     def execute(self) -> dict[str, Any]:
         """Compiles the module.  Returns its functions by name."""
-        with warnings.catch_warnings():
-            warnings.simplefilter("ignore", SyntaxWarning)  # generated code may contain `3 is not None`
-            code = compile(self.source, f"<{self.instance.model.name}>", "exec")
-        exec(code, self.space)
+        exec(_code(self.source, self.instance.model.name), self.space)
         return self.space
+
+
+@lru_cache(maxsize=256)
+def _code(source: str, name: str) -> CodeType:
+    """Several logs or seeds of one spec often need the same module."""
+    with warnings.catch_warnings():
+        warnings.simplefilter("ignore", SyntaxWarning)  # generated code may contain `3 is not None`
+        return compile(source, f"<{name}>", "exec")
