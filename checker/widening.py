@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING, Any
 from spectrace.checker import cache, models
 from spectrace.checker.core.meaning import Fault, World, evaluate
 from spectrace.checker.core.records import dataclass
+from spectrace.checker.core.recursion import recursive
 from spectrace.checker.core.rooms import EVERY, LEAST, MOST, NO_ROOM, PLENTY, Room, reached, rooms_in, wider
 from spectrace.checker.core.types import Set, Type, card, children
 from spectrace.checker.origin import code_version, name_of
@@ -44,6 +45,8 @@ def needs(instance: Instance, result: Result) -> dict[str, int]:
     """What must be larger, if that is why a search has ended."""
     if not is_narrow(result):
         return {}
+    if result.growing:  # in an abstract spec
+        return result.growing
     if result.trace is None:  # it cannot begin
         return {name: 2 * n + 1 for name, n in rooms_of(instance).items()}
     state: State = result.trace.states[-1]
@@ -125,13 +128,13 @@ def _again(instance: Instance, rooms: Rooms) -> Instance:
 
 def unlimited(instance: Instance) -> Instance:
     """The same instance for those who take steps by the definition and store no states: with room for everything."""
-    return _bound(instance, PLENTY) if rooms_of(instance) else instance
+    limited = rooms_of(instance) or recursive(instance.model.defs)  # a scenario may call what nothing else does
+    return _bound(instance, PLENTY) if limited and instance.model.rooms != PLENTY else instance
 
 
 def stored(instance: Instance, state: State | None = None) -> Instance:
     """The same instance for an engine that stores states, with little room, but enough for this state."""
-    rooms = rooms_of(instance)
-    if all(abs(n) < PLENTY[EVERY] for n in rooms.values()):
+    if EVERY not in instance.model.rooms:
         return instance
     found: dict[str, int] = {}
     for name, v in (state or {}).items():

@@ -7,16 +7,17 @@ each fair behaviour must be mapped to a fair one.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from itertools import pairwise
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.instance import Instance, Refinement, Var
+from spectrace.checker.core.instance import Instance, Refinement, Transition, Var
 from spectrace.checker.core.liveness import Graph, Promise, endless, graph, kept
-from spectrace.checker.core.meaning import State, World, evaluate, successors
+from spectrace.checker.core.meaning import Outcome, State, World, evaluate, successors
 from spectrace.checker.core.model import Model
+from spectrace.checker.core.rooms import TooNarrow
 from spectrace.checker.core.values import Value
 
 
@@ -55,10 +56,21 @@ def mapped(instance: Instance, r: Refinement, state: State) -> State:
 
 
 def allowed(r: Refinement, before: State | None, after: State) -> bool:
-    """Can the abstract protocol go from one state to the other?  `before` None: can it begin there?"""
+    """Can the abstract protocol go from one state to the other?  `before` None: can it begin there?  Raises TooNarrow."""
     if before is None:
         return any(True for _ in initial_states(r.abstract, lambda v, me, found: _only(after, v, me, found)))
-    return before == after or any(o.state == after for a in r.abstract.actions for o in successors(r.abstract, a, before))
+    return before == after or any(o.state == after for _, o in _outcomes(r, r.abstract.actions, before))
+
+
+def _outcomes(r: Refinement, actions: Iterable[Transition], state: State) -> Iterator[tuple[Transition, Outcome]]:
+    """The outcomes of abstract actions.  After the last one raises TooNarrow if some lacked room: these may be steps, too."""
+    needs: dict[str, int] = {}
+    for a in actions:
+        for o in successors(r.abstract, a, state):
+            needs |= (o.fault and o.fault.needs) or {}
+            yield a, o
+    if needs:
+        raise TooNarrow(needs)
 
 
 def _only(state: State, v: Var, me: Value, found: list[Value]) -> list[Value]:
@@ -119,7 +131,7 @@ class Promises:
         """The steps to other states."""
         key, r = frozenset(state.items()), self.refinement
         if key not in self._known:
-            found = [(o, kept(r.abstract, a, o)) for a in r.abstract.actions if a.fair for o in successors(r.abstract, a, state)]
+            found = [(o, kept(r.abstract, a, o)) for a, o in _outcomes(r, (a for a in r.abstract.actions if a.fair), state)]
             self._known[key] = [(o.state, promises) for o, promises in found if o.state not in (None, state)]
         return self._known[key]
 

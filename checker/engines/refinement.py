@@ -8,6 +8,7 @@ from spectrace.checker.core.instance import Instance, Refinement
 from spectrace.checker.core.meaning import World, evaluate
 from spectrace.checker.core.operators.table import TRUE
 from spectrace.checker.core.refinement import allowed, mapped
+from spectrace.checker.core.rooms import NO_ROOM, TooNarrow
 from spectrace.checker.deadline import Full, Late
 from spectrace.checker.engines.endless import unfinished
 from spectrace.checker.engines.replay import Disagreement, as_step, outcomes
@@ -33,6 +34,8 @@ def checked(refinements: Iterable[Refinement], result: Result, check: Callable[[
     """The result after the refinements were checked; if a limit comes first, `holds` becomes `unknown`."""
     try:
         return check()
+    except TooNarrow as narrow:  # see checker/widening.py
+        return result.with_(verdict=Verdict.SPEC_FAULT, message=f"{NO_ROOM} a step of the abstract spec", growing=narrow.needs)
     except Late:
         why = "time"
     except Full:

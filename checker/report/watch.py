@@ -11,6 +11,7 @@ from spectrace.checker.core.ir import Expr
 from spectrace.checker.core.meaning import Fault, World, evaluate
 from spectrace.checker.report.display import Change, Display
 from spectrace.checker.verdict import State
+from spectrace.checker.widening import unlimited
 
 
 @dataclass(frozen=True)
@@ -46,7 +47,7 @@ def watched(instance: Instance, texts: Iterable[str]) -> Watched | None:
         return None
     phrases = Phrases(instance.model)
     found = [(text, phrases.read(text, "property", "--watch")) for text in given]
-    return Watched(instance, tuple((text, expression(instance, e, {})) for text, e in found))
+    return Watched(instance, tuple((text, expression(unlimited(instance), e, {})) for text, e in found))
 
 
 __all__ = ["Watched", "watched"]

@@ -73,11 +73,11 @@ def follow(instance: Instance, scenario: Scenario, limits: Limits | None = None,
     """Looks for a shortest behaviour that follows a scenario.  start: where it begins.  Raises BindError, Unable."""
     limits = limits or Limits()
     began = time.perf_counter()
+    narrow, instance = stored(instance, start), unlimited(instance)
     todo = lines(instance, scenario)
     if not todo:
         return Following(scenario, "possible")
-    narrow = stored(instance, start)
-    wide, small = following(unlimited(instance), todo, start), following(narrow, todo, start)
+    wide, small = following(instance, todo, start), following(narrow, lines(narrow, scenario), start)
     few = min(COMPILED_FROM, limits.max_states or COMPILED_FROM)
     search = slowly(wide, replace(limits, max_states=few))
     if search.result.stopped_by != "states" or few == limits.max_states:

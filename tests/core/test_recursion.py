@@ -156,3 +156,49 @@ instance main:
 """
     instance = bind(load_model(Source("t.spec", text)))
     assert evaluate(instance.vars["x"].init, {}) is True
+
+
+ONES = """
+var q: seq[0..1] = []
+def total(s: seq[0..1]): int = 0 if s == [] else s[0] + total(s[1:])
+action Add(x: 0..1)
+    require len(q) < 9
+    q += [x]
+terminal: true
+"""
+
+
+@pytest.mark.parametrize(("ones", "verdict"), [(6, "holds"), (9, "holds"), (10, "violated")])
+def test_calls_in_a_scenario_alone(ones, verdict) -> None:
+    text = f"{ONES}scenario s\n    ...\n    expect total(q) == {ones}\ninstance i:\n"
+    assert spectrace.check(load_model(Source("t.spec", text))).verdict == verdict
+
+
+@pytest.mark.parametrize(("ones", "verdict"), [(9, "holds"), (8, "violated")])
+def test_calls_in_an_abstract_spec_alone(ones, verdict, tmp_path) -> None:
+    (tmp_path / "few.spec").write_text("protocol few" + ONES.replace("len(q) < 9", f"total(q) < {ones}"))
+    (tmp_path / "t.spec").write_text(f"{ONES}refines few\ninstance i:\n")
+    for engine in ("native", "python"):
+        assert spectrace.check(tmp_path / "t.spec", engine=engine).verdict == verdict
+
+
+def test_calls_in_a_mapping_alone(tmp_path) -> None:
+    (tmp_path / "counter.spec").write_text("protocol counter\nvar n: int = 0\naction Up\n    n += 50\n")
+    (tmp_path / "t.spec").write_text(f"{ONES}refines counter\n    n = 50 * total(q)\ninstance i:\n")
+    assert spectrace.check(tmp_path / "t.spec").verdict == "holds"
+
+
+def test_an_abstract_step_that_lacks_room_is_still_owed(tmp_path) -> None:
+    """63 is the greatest number for which there is room at first."""
+    (tmp_path / "counter.spec").write_text("protocol counter\nvar n: int = 0\nfair action Up\n    n += 1\n")
+    text = "var n: 0..63 = 0\nfair action Up\n    require n < 63\n    n += 1\nterminal: true\nrefines counter\ninstance i:\n"
+    (tmp_path / "t.spec").write_text(text)
+    assert spectrace.check(tmp_path / "t.spec").property == "counter"
+
+
+def test_calls_in_a_property_alone(tmp_path) -> None:
+    text = ONES.replace("< 9", "< 6") + "invariant Few: total(q) < {}\ninstance i:\n"
+    (path := tmp_path / "t.spec").write_text(text.format(7))
+    assert {name for t in spectrace.weaken(path, kinds=["require", "comparison"]).trials for name in t.by} == {"Few"}
+    path.write_text(text.format(6))
+    assert spectrace.prove(path).verdict == spectrace.prove(path, method="bmc", depth=7).verdict == "violated"

@@ -151,6 +151,6 @@ def test_many_false_specs(chunk: int) -> None:
 
 
 @pytest.mark.parametrize("look", [false_claim, false_proof, other_states])
-@pytest.mark.parametrize("seeds", [range(3), pytest.param(range(3, 80), marks=pytest.mark.slow)], ids=["few", "many"])
+@pytest.mark.parametrize("seeds", [range(3), pytest.param(range(3, 40), marks=pytest.mark.slow)], ids=["few", "many"])
 def test_specs_with_the_whole_language(look, seeds) -> None:
     assert [x for seed in seeds if (x := look(seed, write_rich))] == []

@@ -18,6 +18,7 @@ import numpy as np
 
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.lower import Lowering, lower
+from spectrace.checker.core.meaning import Fault, World, evaluate
 from spectrace.checker.core.packing import StateLayout
 from spectrace.checker.core.program import Program, Site
 from spectrace.checker.core.rooms import NO_ROOM
@@ -70,6 +71,8 @@ class Variant(Exploration):
         narrow = [e for e in found.events if self._lacks_room(e)]
         false = [self._false(e) for e in found.events if e not in narrow]
         for k, p in enumerate(self.program.predicates):
+            if p.kind == "fault" and k in found.witnesses and self._asks_beyond_room(found.witnesses[k][0]):
+                return Seen(found.distinct, [], "size")
             missing = k not in found.witnesses and found.stopped_by is None
             if missing if p.kind == "reachable" else k in found.witnesses:
                 false.append("spec fault" if p.kind == "fault" else p.name)
@@ -82,6 +85,16 @@ class Variant(Exploration):
             return False
         found = faults(self.instance, self.compiled.layout.unpack([int(w) for w in self.last(event.state_id)]))
         return bool(found) and all(NO_ROOM in text for text, _ in found)
+
+    def _asks_beyond_room(self, state_id: int) -> bool:
+        """The same of a property."""
+        world = World(self.instance, self.compiled.layout.unpack([int(w) for w in self.last(state_id)]))
+        try:
+            for p, _ in self.instance.asked():
+                evaluate(p.expr, {}, world)
+        except Fault as fault:
+            return bool(fault.needs)
+        return False
 
     def _false(self, event: Event) -> str:
         """The name of what ended a search."""
