@@ -355,7 +355,7 @@ def _explore_natively(
             exploration = Distributed(instance, cluster, symmetry, deadlock)
         result = exploration.run(limits, threads, progress, folder, disk)
     try:
-        if exploration.in_memory and not widening.is_narrow(result):
+        if exploration.in_memory:
             result.needed, result.growing = widening.used(exploration, result)
         if not reduce and result.seconds["explore"] > LONG:
             from spectrace.checker.reduction.explore import advice

@@ -197,7 +197,7 @@ def explored(instance: Instance, limits: Limits, explore: Explore, small: bool =
             narrow = instance, result.with_(**unknown, stopped_by="time", growing=needed)
             if limits.time_limit == 0:
                 return narrow
-            instance = widened(instance, needed, 4.0 if first else 1.5)
+            instance = widened(instance, needed, 4.0) if first else widened(instance, _tight(instance, result.needed) | needed)
         elif first and _ended_early(result, limits):
             if limits.time_limit == 0:
                 return instance, result.with_(stopped_by="time")
@@ -208,6 +208,12 @@ def explored(instance: Instance, limits: Limits, explore: Explore, small: bool =
             return instance, result if result.needed else result.with_(growing=narrow[1].growing)
         else:
             return instance, result
+
+
+def _tight(instance: Instance, used: Rooms) -> dict[str, int]:
+    """The sizes that are near their room.  They grow with the one that was too small, or they would end the next search."""
+    rooms = rooms_of(instance)
+    return {name: used[name] for name, n in wider({}, used).items() if abs(n) > abs(rooms.get(name, n))}
 
 
 def _ended_early(result: Result, limits: Limits) -> bool:

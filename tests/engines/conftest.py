@@ -14,6 +14,6 @@ DRAFTS = {"test_reduction"}  # all shipped specs, most of them explored in less 
 def optimised_code(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
     module = request.module.__name__
     if module in OPTIMISED | {"test_lanes", "test_filters"}:
-        monkeypatch.setattr(lanes, "DRAFT_NODES", lanes.MAX_NODES)
+        monkeypatch.setattr(lanes, "DRAFT_SPLITS", lanes.MAX_NODES)
     if module in OPTIMISED or (module not in DRAFTS and request.node.get_closest_marker("slow")):
         monkeypatch.setattr(compile, "SECONDS_PER_LINE", 0.0)

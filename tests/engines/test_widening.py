@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -13,6 +14,7 @@ from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.errors import BindError, SpecErrors
+from spectrace.checker.instances import explore_with
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
 from spectrace.checker.verdict import Limits, Result
@@ -235,3 +237,18 @@ def test_walks_make_room() -> None:
 def test_lack_of_room_notices_no_change() -> None:
     found = spectrace.weaken(load_model(Source("open.spec", GROWS)), kinds=["require", "assignment"])
     assert [(t.verdict, t.by) for t in found.trials] == [("undecided", []), *[("noticed", ["Even"])] * 2]
+
+
+def test_sizes_near_their_room_grow_together() -> None:
+    text = "var a: seq[0..1] = [1]\nvar b: seq[bool] = []\naction A\n    require len(b) < 9\n    a += [1]\n    b += [true]\n"
+    model = load_model(Source("two.spec", text + "terminal: true\ninstance i:\n"))
+    instance = bind(replace(model, rooms=dict.fromkeys(widening.rooms_of(bind(model)), 8)))
+    searched = []
+
+    def explore(instance, limits, _):
+        searched.append(instance)
+        with explore_with(instance, limits, False, grows=False) as (exploration, result):
+            return result.with_(needed=widening.used(exploration, result)[0])
+
+    assert len(widening.rooms_of(instance)) == 2
+    assert widening.explored(instance, Limits(), explore)[1].distinct_states == 10 and len(searched) == 2

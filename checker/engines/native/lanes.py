@@ -27,7 +27,7 @@ from spectrace.checker.engines.native.emit import Bit, Fn, Num, ones, signed
 LANES = 64
 MAX_LINES = 300  # of code for one quantifier
 MAX_NODES = 1000  # that are visited for one quantifier
-DRAFT_NODES = 120  # the same in a draft, which must be written quickly
+DRAFT_SPLITS = 1  # tabulations within one another in a draft, which must be written quickly
 MAX_VALUES = 16  # of a part of the state over which a condition is tabulated
 
 UNDEFINED: Value = object()
@@ -113,7 +113,7 @@ class Lanes:
 
     def __init__(self, fn: Fn, state: StateLayout, now: str, after: str, rows: Rows, extract: bool, draft: bool) -> None:
         self.fn, self.state, self.now, self.after, self.extract = fn, state, now, after, extract
-        self.most = DRAFT_NODES if draft else MAX_NODES
+        self.splits = DRAFT_SPLITS if draft else MAX_NODES  # that may still begin
         self.n = len(next(iter(rows.values())))
         self.full = signed(ones(self.n))
         self.start, self.work = len(self.fn.body), 0
@@ -125,7 +125,7 @@ class Lanes:
     def mask(self, e: Expr, rows: Rows) -> Num:
         """In which lanes a condition is true.  Raises Stuck."""
         self.work += 1
-        if self.work > self.most or len(self.fn.body) - self.start > MAX_LINES:
+        if self.work > MAX_NODES or len(self.fn.body) - self.start > MAX_LINES:
             raise Stuck
         if self.closed(e, rows):
             return self.constant(e, rows)
@@ -148,7 +148,12 @@ class Lanes:
                     for p, q in zip(self.planes(a, rows), self.planes(b, rows), strict=True):
                         differ = self.fn.bin("or", differ, self.fn.bin("xor", p, q))
                     return self.flip(differ)
-        return self.split(e, rows)
+        if not self.splits:
+            raise Stuck
+        self.splits -= 1
+        found = self.split(e, rows)
+        self.splits += 1
+        return found
 
     # expressions that do not depend on the state
 
