@@ -22,7 +22,7 @@ from spectrace.checker.core.recursion import Unfolding, inlined
 from spectrace.checker.core.rooms import Open, TooNarrow, room, rooms_in, sized
 from spectrace.checker.core.subsets import premise, sized_subsets
 from spectrace.checker.core.subtyping import TypeMismatch, card_of, join, loose, most, trim
-from spectrace.checker.core.traversal import free, parts, rewrite
+from spectrace.checker.core.traversal import binds, free, parts, rewrite, subst
 from spectrace.checker.core.typed import build, elem, elem_type, fit
 from spectrace.checker.core.values import Bag, Value
 from spectrace.checker.errors import BindError
@@ -214,7 +214,12 @@ class Binder:
             return self.unfolding.call(e, d, [self.expr(a, env) for a in e.args])
         args = [fit(self.expr(a, env), self.type(t), n) for a, (n, t) in zip(e.args, d.params, strict=True)]
         body = self.expr(d.body, {n: a.type for a, (n, _) in zip(args, d.params, strict=True)})
-        return inlined(d, args, body, e.span)
+        params = list(d.params)
+        for i, (name, t) in enumerate(d.params):
+            if name != "self" and any(binds(later, name) for later in args[i + 1 :]):  # as in f(a, f(b, c))
+                params[i] = fresh(ir.base_name(name)), t
+                body = subst(body, {name: ir.Local(args[i].type, params[i][0])})
+        return inlined(params, args, body, e.span)
 
     def _set_of(self, e: ir.SetOf, env: dict[str, types.Type]) -> ir.Expr:
         d = self._domain(e.domain, env)

@@ -61,9 +61,11 @@ def _recursive(defs: Same[dict[str, Def]]) -> frozenset[str]:
     return frozenset(found)
 
 
-def inlined(d: Def, args: Sequence[ir.Expr], body: ir.Expr, span: Span | None = None) -> ir.Expr:
+def inlined(
+    params: Sequence[tuple[str, types.Type]], args: Sequence[ir.Expr], body: ir.Expr, span: Span | None = None
+) -> ir.Expr:
     """The body of a definition, with its parameters bound to the arguments."""
-    for a, (n, _) in reversed(list(zip(args, d.params, strict=True))):
+    for a, (n, _) in reversed(list(zip(args, params, strict=True))):
         body = ir.Let(body.type, n, a, body, span=span)
     return body
 

@@ -10,6 +10,7 @@ from typing import Any
 from spectrace.checker.core import ir
 
 Env = dict[str, ir.Expr]
+BINDERS = ir.Quant, ir.Fold, ir.SetOf, ir.Mapping, ir.Let
 LEAVES = frozenset((ir.Const, ir.Local, ir.Read))  # most expressions; `match` would compare them with each other kind first
 
 
@@ -97,8 +98,23 @@ def reads(e: ir.Expr) -> frozenset[str]:
 
 
 def subst(e: ir.Expr, env: Env) -> ir.Expr:
-    """Replaces free locals.  Binder names are unique, so none is captured."""
-    return rewrite(e, lambda x: env.get(x.name, x) if isinstance(x, ir.Local) else x)
+    """Replaces free locals.  A name is bound again where one call of a definition stands within another."""
+
+    def go(x: ir.Expr) -> ir.Expr:
+        if type(x) in LEAVES:
+            return env.get(x.name, x) if type(x) is ir.Local else x
+        if not isinstance(x, BINDERS) or x.name not in env:
+            return rebuilt(x, go)
+        rest = {name: value for name, value in env.items() if name != x.name}
+        outside, inside = (tuple(n for n in names if hasattr(x, n)) for names in (("value", "domain"), ("where", "body")))
+        return _with(_with(x, go, *outside), lambda part: subst(part, rest), *inside)
+
+    return go(e)
+
+
+def binds(e: ir.Expr, name: str) -> bool:
+    """Is this name bound somewhere in the expression?"""
+    return (isinstance(e, BINDERS) and e.name == name) or any(binds(part, name) for part in parts(e))
 
 
 def rewrite(e: ir.Expr, f: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:

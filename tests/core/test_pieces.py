@@ -7,11 +7,17 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from worlds import formulas, lowered, numbered, states
 
+import spectrace
+from spectrace.checker.core.bind import bind
+from spectrace.checker.core.ir import Let
+from spectrace.checker.core.lower import lower
 from spectrace.checker.core.meaning import World, evaluate
 from spectrace.checker.core.miniscope import miniscope
 from spectrace.checker.core.packing import state_layout
 from spectrace.checker.core.pieces import footprint, pieces
-from spectrace.checker.core.traversal import reads
+from spectrace.checker.core.traversal import reads, rewrite, subst
+from spectrace.checker.language import load_model
+from spectrace.checker.source import Source
 
 
 @pytest.mark.parametrize("examples", [15, pytest.param(150, marks=pytest.mark.slow)])
@@ -45,3 +51,31 @@ def test_pieces_look_at_their_own_part_of_the_state() -> None:
     first, second = (footprint(layout, piece)[0] for piece in pieces(e, 2))
     assert (first.bit_count(), second.bit_count(), first & second) == (3, 3, 0)
     assert len(pieces(e)) == 4
+
+
+NESTED = """
+enum Key = a, b
+var m: map Key -> 0..2 = {k: 0 for k in Key}
+def low(k: Key, rest: bool) = m[k] < 2 and rest
+action Up
+    m[b] += 1
+invariant Low: forall x in 0..1. low(a, low(b, x >= 0))
+instance i:
+"""
+
+
+def test_a_definition_in_an_argument_of_itself() -> None:
+    """The inner call binds the name of the parameter again."""
+    instance = bind(load_model(Source("nested.spec", NESTED)))
+    program = lower(instance)
+    places = state_layout(program.vars)
+    assert footprint(places, program.predicates[-1].expr) == places.mask(["m"])
+    assert spectrace.explore(instance).property == "Low"
+
+
+def test_a_definition_in_an_argument_of_one_that_calls_it() -> None:
+    text = NESTED.replace("low(a, low", "first(low") + "def first(rest: bool) = low(a, rest)\n"
+    program = lower(bind(load_model(Source("nested.spec", text))))
+    e = program.predicates[-1].expr
+    flat = rewrite(e, lambda x: subst(x.body, {x.name: x.value}) if isinstance(x, Let) and x.name.startswith("rest") else x)
+    assert footprint(state_layout(program.vars), flat) == (0b1111,)

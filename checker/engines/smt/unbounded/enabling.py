@@ -80,7 +80,7 @@ class Guard(Conditions):
             return replace(e, args=args)
         if e.name in recursive(self.model.defs):
             raise Refused(f"`enabled` of an action that changes what `{ir.base_name(e.name)}` reads, and then calls it", HINT, e)
-        return inlined(d, args, self.now(d.body, state))
+        return inlined(d.params, args, self.now(d.body, state))
 
     def unread(self, s: ir.Stmt, rest: tuple[ir.Stmt, ...]) -> None:
         written, sent = assigned((s,)), {x.message for x in used(self.model, s) if isinstance(x, ir.Send)}
