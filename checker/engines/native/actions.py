@@ -261,8 +261,9 @@ class Actions(Expressions):
         if s in self.settled:
             self.fn.branch(self._changed(reads(s.value) & self._written_beside(s)), look, after)
             self.fn.label(look)
-        if self.memo:  # a call costs more
-            self.fn.branch(self.fn.icmp("ne", self.num(self.value(apply("len", s.value.domain), {})), 0), some, after)  # type: ignore[attr-defined]
+        if self.memo:  # many sets are empty
+            n = self.value(apply("len", ir.Read(s.value.type, s.var)), {})
+            self.fn.branch(self.fn.icmp("ne", self.num(n), 0), some, after)
             self.fn.label(some)
         self.fn.line(f"call void @{self.module.filters[key].name}(ptr {self.cur}, ptr {'%memo' if self.memo else 'null'})")
         self.fn.label(after)
@@ -302,7 +303,7 @@ class Actions(Expressions):
         if self.state.words > NARROW and kept is not True:  # by a jump, the next successor need not wait for this one
             self.fn.branch(kept, new := self.fn.fresh("new"), done)
             self.fn.label(new)
-            self.fn.line("call void @llvm.sideeffect()")
+            self.fn.line("call void @llvm.sideeffect()")  # or LLVM would remove the jump
             kept = True
         self.fn.store(self.fn.bin("add", self.fn.load(self.counter), self.fn.zext(kept)), self.counter)
         self.fn.label(done)

@@ -2,8 +2,8 @@
 
 Actions of specs that discard messages end with such filters, so they run in every transition, and usually remove nothing.  Three
 things make them cheap.  A filter runs only if the step changed a variable that it reads (`settled`).  If it depends on a few
-fields of an element, it is evaluated for all their values at once (filter_tables.py).  The elements
-that stay are moved together with instructions that extract bits, a word of slots at a time.
+fields of an element, it is evaluated for all their values at once (filter_tables.py).  The elements that stay are moved together
+with instructions that extract bits, a word of slots at a time.
 Invariant: the slots stay sorted, and those beyond the length are zero.
 """
 

@@ -24,7 +24,7 @@ from spectrace.checker.engines.native.module import Module
 TABLE_WORDS = 1 << 12
 KEY_WORDS, KEY_BITS = 6, 63  # of a state, that a key can have
 SHARE = 0.5  # of the bits of a state, that a key can have
-FEW_BITS = 30
+FEW_BITS = 30  # of the key of a filter
 MIN_COST, MIN_LINES = 150, 30  # of an expression, and of straight code, that is worth a look-up
 MAX_CASES = 64  # combinations of the parameters of a guard
 MULTIPLIER = 0x9E3779B97F4A7C15

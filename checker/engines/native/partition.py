@@ -266,6 +266,7 @@ class Partition:
         if self.halt[0]:
             self.best[:] = best
             self.put(NOTED=noted)
+            self._new_memo()
         return status
 
     def lane_to(self, part: int) -> int:
