@@ -16,11 +16,13 @@ from spectrace.checker.api import bind, explore
 from spectrace.checker.commands import options
 from spectrace.checker.commands.prove import Asked, encodable, instance_of, settings_of, without_sizes
 from spectrace.checker.core.instance import Instance
+from spectrace.checker.instances import explore_with
 from spectrace.checker.report.answer import Report
 from spectrace.checker.report.output import emit, is_stdout, save
 from spectrace.checker.report.pictures.states import StateGraph
 from spectrace.checker.report.trace import to_itf
 from spectrace.checker.settings import Mistake, Size
+from spectrace.checker.verdict import Limits
 
 if TYPE_CHECKING:
     from spectrace.checker.engines.smt.plan import Query
@@ -30,6 +32,7 @@ Files = dict[str, str]  # name: text
 
 ANSWERS = 60.0  # seconds in which our own solver answers the questions of an export
 PER_QUESTION = 10.0  # seconds for the answer of our own solver to a question of a proof
+DEPTHS = Limits(max_states=1_000_000)  # of the search for the depth of recursion; by time, modules would differ by machine
 
 
 def graph(instance: Instance, form: str, every: bool = False) -> Files:
@@ -42,9 +45,8 @@ def tla(instance: Instance) -> Files:
     from spectrace.checker.report.tla import Exporter
 
     if instance.depths:
-        from spectrace.checker.widening import tried
-
-        instance, enough = tried(instance)
+        with explore_with(instance, DEPTHS, False) as (exploration, result):
+            instance, enough = exploration.instance, result.stopped_by in (None, "event")
         for name, n in () if enough else instance.depths.items():
             sys.stderr.write(f"warning: the {name} is limited to {n} calls; TLC reports a fault where more are needed\n")
     exporter = Exporter(instance, symmetry=False, deadlock=True)

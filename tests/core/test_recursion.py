@@ -10,6 +10,8 @@ from typing import Any
 import pytest
 
 import spectrace
+from spectrace.checker import widening
+from spectrace.checker.commands import export
 from spectrace.checker.core import types
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.depth import at_most
@@ -202,3 +204,9 @@ def test_calls_in_a_property_alone(tmp_path) -> None:
     assert {name for t in spectrace.weaken(path, kinds=["require", "comparison"]).trials for name in t.by} == {"Few"}
     path.write_text(text.format(6))
     assert spectrace.prove(path).verdict == spectrace.prove(path, method="bmc", depth=7).verdict == "violated"
+
+
+def test_an_export_is_as_deep_as_the_states_need_on_a_slow_machine(monkeypatch, capsys) -> None:
+    instance = bind(load_model(Source("t.spec", ONES + "invariant Few: total(q) < 10\ninstance i:\n")))
+    monkeypatch.setattr(widening, "TRIED", replace(widening.TRIED, time_limit=1e-9))
+    assert export.tla(instance)["t.tla"].count("SubSeq") >= 9 and not capsys.readouterr().err
