@@ -1,6 +1,6 @@
 """Explores an instance again with more room, until all sizes that its spec leaves out are large enough (core/rooms.py).
 
-A breadth-first search meets most values that need more room early, in small levels, so to begin again costs little.
+A breadth-first search meets most values that need more room early, in small levels, so to begin again is mostly cheap.
 """
 
 from __future__ import annotations
@@ -260,10 +260,7 @@ def _narrowed(instance: Instance, needed: Rooms) -> tuple[Instance, bool]:
 
     least = {name: needed.get(name, 0) for name in rooms_of(instance)}
     rooms = {name: min(n, 0) - 1 if name.startswith(LEAST) else max(n, 0) + 1 for name, n in least.items()} | instance.depths
-    with explore_with(_bound(instance, {**instance.model.rooms, **rooms}), TRIED, False) as (
-        exploration,
-        result,
-    ):
+    with explore_with(_bound(instance, {**instance.model.rooms, **rooms}), TRIED, False) as (exploration, result):
         return exploration.instance, result.stopped_by is None
 
 

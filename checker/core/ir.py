@@ -5,8 +5,9 @@ There are three levels, each with fewer kinds of nodes than the one before (veri
   instance  parameters are constants, types are finite, numbers have exact intervals, calls are inlined.
   program   expressions are total: a Check stands before everything that can fault.  There is no Send: networks are variables.
 
-If is the only lazy node; `and`, `or` and `implies` are written with it.  Binder names are unique ("v#3" for the user's v), so
-substitution cannot capture.  A quantifier faults if its body faults for any element, so no order of evaluation can be observed.
+If is the only lazy node; `and`, `or` and `implies` are written with it.  Each binder of the text has a name of its own
+("v#3" for the user's v), which all inlined calls of a definition share.
+A quantifier faults if its body faults for any element, so no order of evaluation can be observed.
 """
 
 from __future__ import annotations

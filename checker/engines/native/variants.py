@@ -87,7 +87,7 @@ class Variant(Exploration):
         return bool(found) and all(NO_ROOM in text for text, _ in found)
 
     def _asks_beyond_room(self, state_id: int) -> bool:
-        """The same of a property."""
+        """Does a property fault in this state only for lack of room?"""
         world = World(self.instance, self.compiled.layout.unpack([int(w) for w in self.last(state_id)]))
         try:
             for p, _ in self.instance.asked():

@@ -15,14 +15,14 @@ import z3
 
 from spectrace.checker.engines.smt.unbounded import names
 from spectrace.checker.engines.smt.unbounded.formula import applications
+from spectrace.checker.engines.smt.unbounded.sequences import POSITION
 
 NUMBERED = re.compile(r"!\d+")  # ends the names that `unknown` makes
-INT = z3.IntSort()
 
 
 @dataclass
 class Definition:
-    """prefix: of the names of its functions.  made: whatever its maker wants to use again."""
+    """prefix: of the names of its functions.  made: of a recursive definition, its functions (recursion.py)."""
 
     prefix: str
     axioms: list[Any] = field(default_factory=list)
@@ -38,7 +38,7 @@ class Family:
     new: bool
 
     def function(self, name: str, arity: int = 1) -> Callable[..., Any]:
-        f = z3.Function(self.definition.prefix + name, *(x.sort() for x in self.around), *[INT] * arity, INT)
+        f = z3.Function(self.definition.prefix + name, *(x.sort() for x in self.around), *[POSITION] * arity, POSITION)
         return lambda *xs: f(*self.around, *xs)
 
     def axiom(self, xs: list[Any], given: Iterable[Any], *said: Any) -> None:
