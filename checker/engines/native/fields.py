@@ -25,6 +25,8 @@ FIELDS = (
     "HALT",
     # the spec's functions that take a memo, and its address
     "SUCCESSORS", "SCREEN", "MEMO",
+    # rows are the same state if so many of their first words are equal
+    "COMPARED",
 )
 (
     WORDS, EXPAND, CHECK, TOUCHED, CANON, PLAN, WANT, DEADLOCK, ME, PARTS,
@@ -35,6 +37,7 @@ FIELDS = (
     KEPT, ACTIONS,
     HALT,
     SUCCESSORS, SCREEN, MEMO,
+    COMPARED,
 ) = range(len(FIELDS))
 
 # why a kernel returned: (go on), budget spent, end of the level, no room for rows, buffer too small, lane full, too many states

@@ -203,7 +203,7 @@ def find_targets(parts, firsts, q, first, last, targets, turns):
             continue
         mixed = get(q[HASHES], slot)
         k = owner(mixed, len(parts))
-        state = seek(parts[k, TABLE], parts[k, BITS], parts[k, ARENA], words, row, mixed)
+        state = seek(parts[k, TABLE], parts[k, BITS], parts[k, ARENA], words, words, row, mixed)
         targets[edge] = -1 if state < 0 else firsts[k] + state
 
 

@@ -20,6 +20,7 @@ from .fields import (
     BUDGET,
     CANON,
     CAP,
+    COMPARED,
     COUNT,
     CURSOR,
     DEADLOCK,
@@ -177,14 +178,14 @@ def look_ahead(p, rows, first, last):
     """Hash the rows first..last-1 of the batch.  Memory answers while the next states are expanded."""
     table, hashes, bits, words = p[TABLE], p[HASHES], p[BITS], p[WORDS]
     for j in range(first, last):
-        mixed = digest(rows + j * 8 * words, words)
+        mixed = digest(rows + j * 8 * words, p[COMPARED])
         put(hashes, j, mixed)
         prefetch(table + group_of(mixed, bits))
     fetch_alike(p, first - LAG if first > LAG else 0, last - LAG)
 
 
 @njit(**HELPER)
-def insert(p, rows, parents, n, words):
+def insert(p, rows, parents, n, words, compared):
     """Insert the `n` rows whose hashes are in HASHES.  Their groups have been prefetched."""
     arena, table, count = p[ARENA], p[TABLE], p[COUNT]
     hashes, quota, bits = p[HASHES], p[QUOTA], p[BITS]
@@ -196,7 +197,7 @@ def insert(p, rows, parents, n, words):
             alike = tagged(table + offset, mixed)
             while alike and not known:
                 entry = get(table + offset, lowest(alike))
-                known = not unlike(arena + (np.int64(entry & LOW) - 1) * width, row, words)
+                known = not unlike(arena + (np.int64(entry & LOW) - 1) * width, row, compared)
                 alike &= alike - 1
             free = 0 if known else vacant(table + offset)
             if known or free:
@@ -220,14 +221,14 @@ def insert(p, rows, parents, n, words):
 def settle(p, rows, parents, n):
     """`insert`, and evaluate the wanted predicates in the rows that were new."""
     first = p[COUNT]
-    if p[WORDS] == 1:
-        insert(p, rows, parents, n, W1)
+    if p[WORDS] > 3 or p[COMPARED] < p[WORDS]:
+        insert(p, rows, parents, n, p[WORDS], p[COMPARED])
+    elif p[WORDS] == 1:
+        insert(p, rows, parents, n, W1, W1)
     elif p[WORDS] == 2:
-        insert(p, rows, parents, n, W2)
-    elif p[WORDS] == 3:
-        insert(p, rows, parents, n, W3)
+        insert(p, rows, parents, n, W2, W2)
     else:
-        insert(p, rows, parents, n, p[WORDS])
+        insert(p, rows, parents, n, W3, W3)
     if p[WANT]:
         for state in range(first, p[COUNT]):
             row = p[ARENA] + state * 8 * p[WORDS]
@@ -391,7 +392,7 @@ def explore(p):
     """Expand sources of this partition, insert the successors it owns, route the others. Returns why it stopped."""
     width, cap, event, me, parts = 8 * p[WORDS], p[CAP], p[EVENT], p[ME], p[PARTS]
     expand, memo, stats, batch = p[SUCCESSORS], p[MEMO], p[STATS], p[GATHER]
-    direct = parts == 1 and p[WORDS] > NARROW
+    direct = parts == 1 and (p[WORDS] > NARROW or p[COMPARED] < p[WORDS])
     own = p[LANES] + 8 * LANE * me
     rows, parents = load(own, 0), load(own, 1)
     source, budget, status = p[SOURCE], p[BUDGET], GOING
@@ -509,7 +510,7 @@ def absorb(p, lane):
         n = fill - p[CURSOR] if fill - p[CURSOR] < batch else batch
         rows = load(lane, 0) + p[CURSOR] * width
         for j in range(n):
-            mixed = digest(rows + j * width, words)
+            mixed = digest(rows + j * width, p[COMPARED])
             put(hashes, j, mixed)
             prefetch(table + group_of(mixed, bits))
         fetch_alike(p, np.int64(0), n)

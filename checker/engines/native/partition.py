@@ -44,6 +44,7 @@ class Kernel:
     sorts: the sizes of the symmetric sorts; empty: no symmetry.  faults: the number of fault sites.
     forget: the address of the tables that say what may be forgotten of a row (forget_tables.py).
     halts: addresses of cells that make the functions return at once (see halt.py).
+    compared: of rows that agree in so many first words, only the first is kept; this needs a single partition.  0: all words.
     """
 
     words: int
@@ -64,6 +65,7 @@ class Kernel:
     halts: tuple[int, ...] = ()
     successors: int = 0
     screen: int = 0
+    compared: int = 0
 
     @property
     def merges(self) -> bool:
@@ -100,7 +102,7 @@ class Partition:
         self.parents = Region(min(memory, ids * 4), scattered=True)
         self.table = Region(max(min(memory, k.GROUP_BYTES << MAX_BITS), k.GROUP_BYTES << FIRST_BITS), scattered=True)
         self.batch = max(8, min(k.BATCH, BATCH_BYTES // (8 * self.words)))
-        self.put(ME=me, PARTS=parts, WORDS=kernel.words, GATHER=self.batch)
+        self.put(ME=me, PARTS=parts, WORDS=kernel.words, COMPARED=kernel.compared or kernel.words, GATHER=self.batch)
         self._use(kernel)
         self.put(DEADLOCK=kernel.check_deadlock, QUOTA=NO_LIMIT, BITS=FIRST_BITS, LAST=NO_LIMIT)
         self.put(STATS=address_of(self.stats), EVENT=address_of(self.event), BEST=address_of(self.best))

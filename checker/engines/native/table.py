@@ -12,6 +12,7 @@ from numba import njit
 from .fields import (
     ARENA,
     BITS,
+    COMPARED,
     FAR,
     GROUP,
     GROUP_BYTES,
@@ -186,14 +187,14 @@ def widen(p, held, room):
 
 
 @njit(**PART)
-def seek(table, bits, arena, words, row, mixed):
+def seek(table, bits, arena, words, compared, row, mixed):
     """The local number of the row with this hash, or -1."""
     mask, offset = (GROUP_BYTES << bits) - 1, group_of(mixed, bits)
     while True:
         alike = tagged(table + offset, mixed)
         while alike:
             state = np.int64(get(table + offset, lowest(alike)) & LOW) - 1
-            if not unlike(arena + 8 * words * state, row, words):
+            if not unlike(arena + 8 * words * state, row, compared):
                 return state
             alike &= alike - 1
         if vacant(table + offset):
@@ -204,7 +205,7 @@ def seek(table, bits, arena, words, row, mixed):
 @njit(**PART)
 def find(p, row):
     """The local number of a row, or -1."""
-    return seek(p[TABLE], p[BITS], p[ARENA], p[WORDS], row, digest(row, p[WORDS]))
+    return seek(p[TABLE], p[BITS], p[ARENA], p[WORDS], p[COMPARED], row, digest(row, p[COMPARED]))
 
 
 @kernel("int64(int64[::1], int64)")

@@ -1,4 +1,4 @@
-; made from 52c121c62bed127f4a20445e0cef2748daca4183c1faca30fd023b5fb0527bb8
+; made from f8a647c4a6a91a97acce9ec4d4fb9da6beaa828b29f92aa593279f33adcf4d60
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null

@@ -1,4 +1,4 @@
-; made from f1d5da2dc4cbca363a63a8044ec8641c57d9cae4ff2357bbef738547752e36b0
+; made from 08894025fb939b336839ec4cf62ac273fd0843f515d2885c1870abbe2f3a24d2
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4
@@ -248,613 +248,613 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %6 = getelementptr i8, ptr %1, i64 128
   %7 = load i64, ptr %6, align 8
   %8 = load i64, ptr %1, align 8
-  %9 = getelementptr i8, ptr %1, i64 80
-  %10 = load i64, ptr %9, align 8
-  %11 = getelementptr i8, ptr %1, i64 104
-  %12 = load i64, ptr %11, align 8
-  %13 = getelementptr i8, ptr %1, i64 240
-  %14 = load i64, ptr %13, align 8
-  %15 = getelementptr i8, ptr %1, i64 144
-  %16 = load i64, ptr %15, align 8
-  %17 = getelementptr i8, ptr %1, i64 112
-  %18 = load i64, ptr %17, align 8
-  switch i64 %8, label %334 [
-    i64 1, label %19
-    i64 2, label %118
-    i64 3, label %220
-  ]
-19:
-  %20 = shl i64 64, %18
-  %21 = add nsw i64 %20, -1
-  %22 = getelementptr i8, ptr %1, i64 120
+  %9 = icmp sgt i64 %8, 3
+  %10 = getelementptr i8, ptr %1, i64 392
+  %11 = load i64, ptr %10, align 8
+  %12 = icmp slt i64 %11, %8
+  %13 = select i1 %9, i1 true, i1 %12
+  %14 = getelementptr i8, ptr %1, i64 80
+  %15 = load i64, ptr %14, align 8
+  %16 = getelementptr i8, ptr %1, i64 104
+  %17 = load i64, ptr %16, align 8
+  %18 = getelementptr i8, ptr %1, i64 240
+  %19 = load i64, ptr %18, align 8
+  %20 = getelementptr i8, ptr %1, i64 144
+  %21 = load i64, ptr %20, align 8
+  %22 = getelementptr i8, ptr %1, i64 112
   %23 = load i64, ptr %22, align 8
-  %24 = icmp slt i64 %4, 1
-  br i1 %24, label %96, label %25
-25:
-  %26 = sub nsw i64 64, %18
-  %27 = add i64 %10, -8
-  %28 = getelementptr i8, ptr %1, i64 96
-  %29 = getelementptr i8, ptr %1, i64 152
-  br label %103
-30:
-  %31 = phi i64 [ 0, %103 ], [ %70, %67 ]
-  %32 = phi i64 [ %114, %103 ], [ %69, %67 ]
-  %33 = add nsw i64 %32, %12
-  %34 = inttoptr i64 %33 to ptr
-  %35 = load <8 x i64>, ptr %34, align 64
-  %36 = xor <8 x i64> %35, %116
-  %37 = icmp ult <8 x i64> %36, splat (i64 4294967296)
-  %38 = bitcast <8 x i1> %37 to i8
-  %39 = icmp eq i8 %38, 0
-  br i1 %39, label %63, label %40
-40:
-  %41 = zext i8 %38 to i64
-  %42 = load i64, ptr %117, align 8
-  br label %43
-43:
-  %44 = phi i64 [ %41, %40 ], [ %57, %43 ]
-  %45 = tail call i64 @llvm.cttz.i64(i64 %44, i1 false)
-  %46 = shl nuw nsw i64 %45, 3
-  %47 = add i64 %46, %33
+  br i1 %13, label %24, label %208
+24:
+  %25 = shl nsw i64 %8, 3
+  %26 = shl i64 64, %23
+  %27 = add nsw i64 %26, -1
+  %28 = getelementptr i8, ptr %1, i64 120
+  %29 = load i64, ptr %28, align 8
+  %30 = icmp slt i64 %4, 1
+  br i1 %30, label %186, label %31
+31:
+  %32 = sub nsw i64 64, %23
+  %33 = icmp sgt i64 %11, 3
+  %34 = and i64 %11, 2
+  %35 = icmp eq i64 %34, 0
+  %36 = and i64 %11, 1
+  %37 = icmp eq i64 %36, 0
+  %38 = and i64 %8, 2
+  %39 = icmp eq i64 %38, 0
+  %40 = and i64 %8, 1
+  %41 = icmp eq i64 %40, 0
+  %42 = getelementptr i8, ptr %1, i64 96
+  %43 = getelementptr i8, ptr %1, i64 152
+  br label %193
+44:
+  %45 = phi i64 [ 0, %193 ], [ %131, %128 ]
+  %46 = phi i64 [ %205, %193 ], [ %130, %128 ]
+  %47 = add nsw i64 %46, %17
   %48 = inttoptr i64 %47 to ptr
-  %49 = load i64, ptr %48, align 8
-  %50 = shl i64 %49, 3
-  %51 = and i64 %50, 34359738360
-  %52 = add i64 %27, %51
-  %53 = inttoptr i64 %52 to ptr
-  %54 = load i64, ptr %53, align 8
-  %55 = icmp eq i64 %54, %42
-  %56 = add nsw i64 %44, -1
-  %57 = and i64 %56, %44
-  %58 = icmp eq i64 %57, 0
-  %59 = select i1 %58, i1 true, i1 %55
-  br i1 %59, label %60, label %43
-60:
-  %61 = xor i1 %58, true
-  %62 = select i1 %61, i1 true, i1 %55
-  br i1 %62, label %99, label %63
-63:
-  %64 = icmp eq <8 x i64> %35, zeroinitializer
-  %65 = bitcast <8 x i1> %64 to i8
-  %66 = icmp eq i8 %65, 0
-  br i1 %66, label %67, label %71
+  %49 = load <8 x i64>, ptr %48, align 64
+  %50 = xor <8 x i64> %49, %207
+  %51 = icmp ult <8 x i64> %50, splat (i64 4294967296)
+  %52 = bitcast <8 x i1> %51 to i8
+  %53 = icmp eq i8 %52, 0
+  br i1 %53, label %124, label %54
+54:
+  %55 = zext i8 %52 to i64
+  br label %56
+56:
+  %57 = phi i64 [ %55, %54 ], [ %118, %114 ]
+  %58 = tail call i64 @llvm.cttz.i64(i64 %57, i1 false)
+  %59 = shl nuw nsw i64 %58, 3
+  %60 = add i64 %59, %47
+  %61 = inttoptr i64 %60 to ptr
+  %62 = load i64, ptr %61, align 8
+  %63 = and i64 %62, 4294967295
+  %64 = add nsw i64 %63, -1
+  %65 = mul nsw i64 %64, %25
+  %66 = add nsw i64 %65, %15
+  br i1 %33, label %67, label %84
 67:
-  %68 = add nsw i64 %32, 64
-  %69 = and i64 %68, %21
-  %70 = add nuw nsw i64 %31, 1
-  br label %30
-71:
-  %72 = icmp eq i64 %105, %16
-  br i1 %72, label %73, label %74
-73:
-  store i64 1, ptr %29, align 8
-  br label %99
-74:
-  %75 = shl nsw i64 %105, 3
-  %76 = add nsw i64 %75, %10
-  %77 = load i64, ptr %117, align 8
-  %78 = inttoptr i64 %76 to ptr
-  store i64 %77, ptr %78, align 8
-  %79 = load i64, ptr %28, align 8
-  %80 = shl i64 %106, 2
-  %81 = add i64 %80, %3
-  %82 = inttoptr i64 %81 to ptr
-  %83 = load i32, ptr %82, align 4
-  %84 = shl i64 %105, 2
-  %85 = add i64 %79, %84
-  %86 = inttoptr i64 %85 to ptr
-  store i32 %83, ptr %86, align 4
-  %87 = add nsw i64 %105, 1
-  %88 = tail call i8 @llvm.cttz.i8(i8 %65, i1 true)
-  %89 = and i64 %111, -4294967296
-  %90 = or i64 %89, %87
-  %91 = shl nuw nsw i8 %88, 3
-  %92 = zext nneg i8 %91 to i64
-  %93 = add i64 %33, %92
-  %94 = inttoptr i64 %93 to ptr
-  store i64 %90, ptr %94, align 8
-  %95 = tail call i64 @llvm.smax.i64(i64 %31, i64 %104)
-  br label %99
-96:
-  %97 = phi i64 [ %7, %19 ], [ %100, %99 ]
-  %98 = phi i64 [ %23, %19 ], [ %101, %99 ]
-  store i64 %97, ptr %6, align 8
-  store i64 %98, ptr %22, align 8
-  br label %514
-99:
-  %100 = phi i64 [ %87, %74 ], [ %16, %73 ], [ %105, %60 ]
-  %101 = phi i64 [ %95, %74 ], [ %104, %73 ], [ %104, %60 ]
-  %102 = icmp eq i64 %107, %4
-  br i1 %102, label %96, label %103
+  %68 = phi i64 [ %81, %67 ], [ 0, %56 ]
+  %69 = phi i64 [ %80, %67 ], [ 0, %56 ]
+  %70 = shl nsw i64 %68, 3
+  %71 = add nsw i64 %70, %66
+  %72 = add nsw i64 %70, %203
+  %73 = inttoptr i64 %71 to ptr
+  %74 = load <4 x i64>, ptr %73, align 8
+  %75 = inttoptr i64 %72 to ptr
+  %76 = load <4 x i64>, ptr %75, align 8
+  %77 = icmp ne <4 x i64> %74, %76
+  %78 = bitcast <4 x i1> %77 to i4
+  %79 = zext i4 %78 to i64
+  %80 = or i64 %69, %79
+  %81 = add nuw nsw i64 %68, 4
+  %82 = add nuw nsw i64 %68, 8
+  %83 = icmp sgt i64 %82, %11
+  br i1 %83, label %84, label %67
+84:
+  %85 = phi i64 [ 0, %56 ], [ %81, %67 ]
+  %86 = phi i64 [ 0, %56 ], [ %80, %67 ]
+  br i1 %35, label %100, label %87
+87:
+  %88 = shl nsw i64 %85, 3
+  %89 = add nsw i64 %88, %66
+  %90 = add nsw i64 %88, %203
+  %91 = inttoptr i64 %89 to ptr
+  %92 = load <2 x i64>, ptr %91, align 8
+  %93 = inttoptr i64 %90 to ptr
+  %94 = load <2 x i64>, ptr %93, align 8
+  %95 = icmp ne <2 x i64> %92, %94
+  %96 = bitcast <2 x i1> %95 to i2
+  %97 = zext i2 %96 to i64
+  %98 = or i64 %86, %97
+  %99 = add nsw i64 %85, 2
+  br label %100
+100:
+  %101 = phi i64 [ %99, %87 ], [ %85, %84 ]
+  %102 = phi i64 [ %98, %87 ], [ %86, %84 ]
+  br i1 %37, label %114, label %103
 103:
-  %104 = phi i64 [ %23, %25 ], [ %101, %99 ]
-  %105 = phi i64 [ %7, %25 ], [ %100, %99 ]
-  %106 = phi i64 [ 0, %25 ], [ %107, %99 ]
-  %107 = add nuw nsw i64 %106, 1
-  %108 = shl i64 %106, 3
-  %109 = add i64 %108, %14
-  %110 = inttoptr i64 %109 to ptr
-  %111 = load i64, ptr %110, align 8
-  %112 = add nsw i64 %108, %2
-  %113 = lshr i64 %111, %26
-  %114 = shl nsw i64 %113, 6
-  %115 = insertelement <8 x i64> poison, i64 %111, i64 0
-  %116 = shufflevector <8 x i64> %115, <8 x i64> poison, <8 x i32> zeroinitializer
-  %117 = inttoptr i64 %112 to ptr
-  br label %30
-118:
-  %119 = shl i64 64, %18
-  %120 = add nsw i64 %119, -1
-  %121 = getelementptr i8, ptr %1, i64 120
-  %122 = load i64, ptr %121, align 8
-  %123 = icmp slt i64 %4, 1
-  br i1 %123, label %197, label %124
+  %104 = shl i64 %101, 3
+  %105 = add i64 %104, %66
+  %106 = inttoptr i64 %105 to ptr
+  %107 = load i64, ptr %106, align 8
+  %108 = add i64 %104, %203
+  %109 = inttoptr i64 %108 to ptr
+  %110 = load i64, ptr %109, align 8
+  %111 = icmp ne i64 %107, %110
+  %112 = zext i1 %111 to i64
+  %113 = or i64 %102, %112
+  br label %114
+114:
+  %115 = phi i64 [ %113, %103 ], [ %102, %100 ]
+  %116 = icmp eq i64 %115, 0
+  %117 = add nsw i64 %57, -1
+  %118 = and i64 %117, %57
+  %119 = icmp eq i64 %118, 0
+  %120 = select i1 %119, i1 true, i1 %116
+  br i1 %120, label %121, label %56
+121:
+  %122 = xor i1 %119, true
+  %123 = select i1 %122, i1 true, i1 %116
+  br i1 %123, label %189, label %124
 124:
-  %125 = sub nsw i64 64, %18
-  %126 = add i64 %10, -16
-  %127 = getelementptr i8, ptr %1, i64 96
-  %128 = getelementptr i8, ptr %1, i64 152
-  br label %204
-129:
-  %130 = phi i64 [ 0, %204 ], [ %171, %168 ]
-  %131 = phi i64 [ %216, %204 ], [ %170, %168 ]
-  %132 = add nsw i64 %131, %12
-  %133 = inttoptr i64 %132 to ptr
-  %134 = load <8 x i64>, ptr %133, align 64
-  %135 = xor <8 x i64> %134, %218
-  %136 = icmp ult <8 x i64> %135, splat (i64 4294967296)
-  %137 = bitcast <8 x i1> %136 to i8
-  %138 = icmp eq i8 %137, 0
-  br i1 %138, label %164, label %139
-139:
-  %140 = zext i8 %137 to i64
-  %141 = load <2 x i64>, ptr %219, align 8
-  br label %142
-142:
-  %143 = phi i64 [ %140, %139 ], [ %158, %142 ]
-  %144 = tail call i64 @llvm.cttz.i64(i64 %143, i1 false)
-  %145 = shl nuw nsw i64 %144, 3
-  %146 = add i64 %145, %132
-  %147 = inttoptr i64 %146 to ptr
-  %148 = load i64, ptr %147, align 8
-  %149 = shl i64 %148, 4
-  %150 = and i64 %149, 68719476720
-  %151 = add i64 %126, %150
-  %152 = inttoptr i64 %151 to ptr
-  %153 = load <2 x i64>, ptr %152, align 8
-  %154 = icmp ne <2 x i64> %153, %141
-  %155 = bitcast <2 x i1> %154 to i2
-  %156 = icmp eq i2 %155, 0
-  %157 = add nsw i64 %143, -1
-  %158 = and i64 %157, %143
-  %159 = icmp eq i64 %158, 0
-  %160 = select i1 %159, i1 true, i1 %156
-  br i1 %160, label %161, label %142
+  %125 = icmp eq <8 x i64> %49, zeroinitializer
+  %126 = bitcast <8 x i1> %125 to i8
+  %127 = icmp eq i8 %126, 0
+  br i1 %127, label %128, label %132
+128:
+  %129 = add nsw i64 %46, 64
+  %130 = and i64 %129, %27
+  %131 = add nuw nsw i64 %45, 1
+  br label %44
+132:
+  %133 = icmp eq i64 %195, %21
+  br i1 %133, label %134, label %135
+134:
+  store i64 1, ptr %43, align 8
+  br label %189
+135:
+  %136 = mul nsw i64 %195, %25
+  %137 = add nsw i64 %136, %15
+  br i1 %9, label %138, label %149
+138:
+  %139 = phi i64 [ %146, %138 ], [ 0, %135 ]
+  %140 = shl nsw i64 %139, 3
+  %141 = add nsw i64 %140, %203
+  %142 = add nsw i64 %140, %137
+  %143 = inttoptr i64 %142 to ptr
+  %144 = inttoptr i64 %141 to ptr
+  %145 = load <4 x i64>, ptr %144, align 8
+  store <4 x i64> %145, ptr %143, align 8
+  %146 = add nuw nsw i64 %139, 4
+  %147 = add nuw nsw i64 %139, 8
+  %148 = icmp sgt i64 %147, %8
+  br i1 %148, label %149, label %138
+149:
+  %150 = phi i64 [ 0, %135 ], [ %146, %138 ]
+  br i1 %39, label %159, label %151
+151:
+  %152 = shl nsw i64 %150, 3
+  %153 = add nsw i64 %152, %203
+  %154 = add nsw i64 %152, %137
+  %155 = inttoptr i64 %154 to ptr
+  %156 = inttoptr i64 %153 to ptr
+  %157 = load <2 x i64>, ptr %156, align 8
+  store <2 x i64> %157, ptr %155, align 8
+  %158 = add nsw i64 %150, 2
+  br label %159
+159:
+  %160 = phi i64 [ %158, %151 ], [ %150, %149 ]
+  br i1 %41, label %168, label %161
 161:
-  %162 = xor i1 %159, true
-  %163 = select i1 %162, i1 true, i1 %156
-  br i1 %163, label %200, label %164
-164:
-  %165 = icmp eq <8 x i64> %134, zeroinitializer
-  %166 = bitcast <8 x i1> %165 to i8
-  %167 = icmp eq i8 %166, 0
-  br i1 %167, label %168, label %172
+  %162 = shl i64 %160, 3
+  %163 = add i64 %162, %203
+  %164 = inttoptr i64 %163 to ptr
+  %165 = load i64, ptr %164, align 8
+  %166 = add i64 %162, %137
+  %167 = inttoptr i64 %166 to ptr
+  store i64 %165, ptr %167, align 8
+  br label %168
 168:
-  %169 = add nsw i64 %131, 64
-  %170 = and i64 %169, %120
-  %171 = add nuw nsw i64 %130, 1
-  br label %129
-172:
-  %173 = icmp eq i64 %206, %16
-  br i1 %173, label %174, label %175
-174:
-  store i64 1, ptr %128, align 8
-  br label %200
-175:
-  %176 = shl nsw i64 %206, 4
-  %177 = add nsw i64 %176, %10
-  %178 = inttoptr i64 %177 to ptr
-  %179 = load <2 x i64>, ptr %219, align 8
-  store <2 x i64> %179, ptr %178, align 8
-  %180 = load i64, ptr %127, align 8
-  %181 = shl i64 %207, 2
-  %182 = add i64 %181, %3
-  %183 = inttoptr i64 %182 to ptr
-  %184 = load i32, ptr %183, align 4
-  %185 = shl i64 %206, 2
-  %186 = add i64 %180, %185
-  %187 = inttoptr i64 %186 to ptr
-  store i32 %184, ptr %187, align 4
-  %188 = add nsw i64 %206, 1
-  %189 = tail call i8 @llvm.cttz.i8(i8 %166, i1 true)
-  %190 = and i64 %212, -4294967296
-  %191 = or i64 %190, %188
-  %192 = shl nuw nsw i8 %189, 3
-  %193 = zext nneg i8 %192 to i64
-  %194 = add i64 %132, %193
-  %195 = inttoptr i64 %194 to ptr
-  store i64 %191, ptr %195, align 8
-  %196 = tail call i64 @llvm.smax.i64(i64 %130, i64 %205)
-  br label %200
-197:
-  %198 = phi i64 [ %7, %118 ], [ %201, %200 ]
-  %199 = phi i64 [ %122, %118 ], [ %202, %200 ]
-  store i64 %198, ptr %6, align 8
-  store i64 %199, ptr %121, align 8
+  %169 = load i64, ptr %42, align 8
+  %170 = shl i64 %196, 2
+  %171 = add i64 %170, %3
+  %172 = inttoptr i64 %171 to ptr
+  %173 = load i32, ptr %172, align 4
+  %174 = shl i64 %195, 2
+  %175 = add i64 %169, %174
+  %176 = inttoptr i64 %175 to ptr
+  store i32 %173, ptr %176, align 4
+  %177 = add nsw i64 %195, 1
+  %178 = tail call i8 @llvm.cttz.i8(i8 %126, i1 true)
+  %179 = and i64 %201, -4294967296
+  %180 = or i64 %179, %177
+  %181 = shl nuw nsw i8 %178, 3
+  %182 = zext nneg i8 %181 to i64
+  %183 = add i64 %47, %182
+  %184 = inttoptr i64 %183 to ptr
+  store i64 %180, ptr %184, align 8
+  %185 = tail call i64 @llvm.smax.i64(i64 %45, i64 %194)
+  br label %189
+186:
+  %187 = phi i64 [ %7, %24 ], [ %190, %189 ]
+  %188 = phi i64 [ %29, %24 ], [ %191, %189 ]
+  store i64 %187, ptr %6, align 8
+  store i64 %188, ptr %28, align 8
   br label %514
-200:
-  %201 = phi i64 [ %188, %175 ], [ %16, %174 ], [ %206, %161 ]
-  %202 = phi i64 [ %196, %175 ], [ %205, %174 ], [ %205, %161 ]
-  %203 = icmp eq i64 %208, %4
-  br i1 %203, label %197, label %204
-204:
-  %205 = phi i64 [ %122, %124 ], [ %202, %200 ]
-  %206 = phi i64 [ %7, %124 ], [ %201, %200 ]
-  %207 = phi i64 [ 0, %124 ], [ %208, %200 ]
-  %208 = add nuw nsw i64 %207, 1
-  %209 = shl i64 %207, 3
-  %210 = add i64 %209, %14
-  %211 = inttoptr i64 %210 to ptr
+189:
+  %190 = phi i64 [ %177, %168 ], [ %21, %134 ], [ %195, %121 ]
+  %191 = phi i64 [ %185, %168 ], [ %194, %134 ], [ %194, %121 ]
+  %192 = icmp eq i64 %197, %4
+  br i1 %192, label %186, label %193
+193:
+  %194 = phi i64 [ %29, %31 ], [ %191, %189 ]
+  %195 = phi i64 [ %7, %31 ], [ %190, %189 ]
+  %196 = phi i64 [ 0, %31 ], [ %197, %189 ]
+  %197 = add nuw nsw i64 %196, 1
+  %198 = shl i64 %196, 3
+  %199 = add i64 %198, %19
+  %200 = inttoptr i64 %199 to ptr
+  %201 = load i64, ptr %200, align 8
+  %202 = mul nsw i64 %196, %25
+  %203 = add nsw i64 %202, %2
+  %204 = lshr i64 %201, %32
+  %205 = shl nsw i64 %204, 6
+  %206 = insertelement <8 x i64> poison, i64 %201, i64 0
+  %207 = shufflevector <8 x i64> %206, <8 x i64> poison, <8 x i32> zeroinitializer
+  br label %44
+208:
+  %209 = shl i64 64, %23
+  %210 = add nsw i64 %209, -1
+  %211 = getelementptr i8, ptr %1, i64 120
   %212 = load i64, ptr %211, align 8
-  %213 = shl nsw i64 %207, 4
-  %214 = add nsw i64 %213, %2
-  %215 = lshr i64 %212, %125
-  %216 = shl nsw i64 %215, 6
-  %217 = insertelement <8 x i64> poison, i64 %212, i64 0
-  %218 = shufflevector <8 x i64> %217, <8 x i64> poison, <8 x i32> zeroinitializer
-  %219 = inttoptr i64 %214 to ptr
-  br label %129
+  %213 = icmp slt i64 %4, 1
+  switch i64 %8, label %405 [
+    i64 1, label %214
+    i64 2, label %308
+  ]
+214:
+  br i1 %213, label %286, label %215
+215:
+  %216 = sub nsw i64 64, %23
+  %217 = add i64 %15, -8
+  %218 = getelementptr i8, ptr %1, i64 96
+  %219 = getelementptr i8, ptr %1, i64 152
+  br label %293
 220:
-  %221 = shl i64 64, %18
-  %222 = add nsw i64 %221, -1
-  %223 = getelementptr i8, ptr %1, i64 120
-  %224 = load i64, ptr %223, align 8
-  %225 = icmp slt i64 %4, 1
-  br i1 %225, label %309, label %226
-226:
-  %227 = sub nsw i64 64, %18
-  %228 = add i64 %10, -24
-  %229 = getelementptr i8, ptr %1, i64 96
-  %230 = getelementptr i8, ptr %1, i64 152
-  br label %316
-231:
-  %232 = phi i64 [ 0, %316 ], [ %280, %277 ]
-  %233 = phi i64 [ %328, %316 ], [ %279, %277 ]
-  %234 = add nsw i64 %233, %12
-  %235 = inttoptr i64 %234 to ptr
-  %236 = load <8 x i64>, ptr %235, align 64
-  %237 = xor <8 x i64> %236, %330
-  %238 = icmp ult <8 x i64> %237, splat (i64 4294967296)
-  %239 = bitcast <8 x i1> %238 to i8
-  %240 = icmp eq i8 %239, 0
-  br i1 %240, label %273, label %241
-241:
-  %242 = zext i8 %239 to i64
-  %243 = load <2 x i64>, ptr %331, align 8
-  %244 = load i64, ptr %333, align 8
-  br label %245
-245:
-  %246 = phi i64 [ %242, %241 ], [ %267, %245 ]
-  %247 = tail call i64 @llvm.cttz.i64(i64 %246, i1 false)
-  %248 = shl nuw nsw i64 %247, 3
-  %249 = add i64 %248, %234
-  %250 = inttoptr i64 %249 to ptr
-  %251 = load i64, ptr %250, align 8
-  %252 = and i64 %251, 4294967295
-  %253 = mul nuw nsw i64 %252, 24
-  %254 = add i64 %228, %253
-  %255 = inttoptr i64 %254 to ptr
-  %256 = load <2 x i64>, ptr %255, align 8
-  %257 = icmp ne <2 x i64> %256, %243
-  %258 = bitcast <2 x i1> %257 to i2
-  %259 = add i64 %254, 16
-  %260 = inttoptr i64 %259 to ptr
-  %261 = load i64, ptr %260, align 8
-  %262 = icmp ne i64 %261, %244
-  %263 = zext i1 %262 to i2
-  %264 = or i2 %263, %258
-  %265 = icmp eq i2 %264, 0
-  %266 = add nsw i64 %246, -1
-  %267 = and i64 %266, %246
-  %268 = icmp eq i64 %267, 0
-  %269 = select i1 %268, i1 true, i1 %265
-  br i1 %269, label %270, label %245
-270:
-  %271 = xor i1 %268, true
-  %272 = select i1 %271, i1 true, i1 %265
-  br i1 %272, label %312, label %273
-273:
-  %274 = icmp eq <8 x i64> %236, zeroinitializer
-  %275 = bitcast <8 x i1> %274 to i8
-  %276 = icmp eq i8 %275, 0
-  br i1 %276, label %277, label %281
-277:
-  %278 = add nsw i64 %233, 64
-  %279 = and i64 %278, %222
-  %280 = add nuw nsw i64 %232, 1
-  br label %231
-281:
-  %282 = icmp eq i64 %318, %16
-  br i1 %282, label %283, label %284
-283:
-  store i64 1, ptr %230, align 8
-  br label %312
-284:
-  %285 = mul nsw i64 %318, 24
-  %286 = add nsw i64 %285, %10
-  %287 = inttoptr i64 %286 to ptr
-  %288 = load <2 x i64>, ptr %331, align 8
-  store <2 x i64> %288, ptr %287, align 8
-  %289 = load i64, ptr %333, align 8
-  %290 = add i64 %286, 16
-  %291 = inttoptr i64 %290 to ptr
-  store i64 %289, ptr %291, align 8
-  %292 = load i64, ptr %229, align 8
-  %293 = shl i64 %319, 2
-  %294 = add i64 %293, %3
-  %295 = inttoptr i64 %294 to ptr
-  %296 = load i32, ptr %295, align 4
-  %297 = shl i64 %318, 2
-  %298 = add i64 %292, %297
-  %299 = inttoptr i64 %298 to ptr
-  store i32 %296, ptr %299, align 4
-  %300 = add nsw i64 %318, 1
-  %301 = tail call i8 @llvm.cttz.i8(i8 %275, i1 true)
-  %302 = and i64 %324, -4294967296
-  %303 = or i64 %302, %300
-  %304 = shl nuw nsw i8 %301, 3
-  %305 = zext nneg i8 %304 to i64
-  %306 = add i64 %234, %305
-  %307 = inttoptr i64 %306 to ptr
-  store i64 %303, ptr %307, align 8
-  %308 = tail call i64 @llvm.smax.i64(i64 %232, i64 %317)
-  br label %312
+  %221 = phi i64 [ 0, %293 ], [ %260, %257 ]
+  %222 = phi i64 [ %304, %293 ], [ %259, %257 ]
+  %223 = add nsw i64 %222, %17
+  %224 = inttoptr i64 %223 to ptr
+  %225 = load <8 x i64>, ptr %224, align 64
+  %226 = xor <8 x i64> %225, %306
+  %227 = icmp ult <8 x i64> %226, splat (i64 4294967296)
+  %228 = bitcast <8 x i1> %227 to i8
+  %229 = icmp eq i8 %228, 0
+  br i1 %229, label %253, label %230
+230:
+  %231 = zext i8 %228 to i64
+  %232 = load i64, ptr %307, align 8
+  br label %233
+233:
+  %234 = phi i64 [ %231, %230 ], [ %247, %233 ]
+  %235 = tail call i64 @llvm.cttz.i64(i64 %234, i1 false)
+  %236 = shl nuw nsw i64 %235, 3
+  %237 = add i64 %236, %223
+  %238 = inttoptr i64 %237 to ptr
+  %239 = load i64, ptr %238, align 8
+  %240 = shl i64 %239, 3
+  %241 = and i64 %240, 34359738360
+  %242 = add i64 %217, %241
+  %243 = inttoptr i64 %242 to ptr
+  %244 = load i64, ptr %243, align 8
+  %245 = icmp eq i64 %244, %232
+  %246 = add nsw i64 %234, -1
+  %247 = and i64 %246, %234
+  %248 = icmp eq i64 %247, 0
+  %249 = select i1 %248, i1 true, i1 %245
+  br i1 %249, label %250, label %233
+250:
+  %251 = xor i1 %248, true
+  %252 = select i1 %251, i1 true, i1 %245
+  br i1 %252, label %289, label %253
+253:
+  %254 = icmp eq <8 x i64> %225, zeroinitializer
+  %255 = bitcast <8 x i1> %254 to i8
+  %256 = icmp eq i8 %255, 0
+  br i1 %256, label %257, label %261
+257:
+  %258 = add nsw i64 %222, 64
+  %259 = and i64 %258, %210
+  %260 = add nuw nsw i64 %221, 1
+  br label %220
+261:
+  %262 = icmp eq i64 %295, %21
+  br i1 %262, label %263, label %264
+263:
+  store i64 1, ptr %219, align 8
+  br label %289
+264:
+  %265 = shl nsw i64 %295, 3
+  %266 = add nsw i64 %265, %15
+  %267 = load i64, ptr %307, align 8
+  %268 = inttoptr i64 %266 to ptr
+  store i64 %267, ptr %268, align 8
+  %269 = load i64, ptr %218, align 8
+  %270 = shl i64 %296, 2
+  %271 = add i64 %270, %3
+  %272 = inttoptr i64 %271 to ptr
+  %273 = load i32, ptr %272, align 4
+  %274 = shl i64 %295, 2
+  %275 = add i64 %269, %274
+  %276 = inttoptr i64 %275 to ptr
+  store i32 %273, ptr %276, align 4
+  %277 = add nsw i64 %295, 1
+  %278 = tail call i8 @llvm.cttz.i8(i8 %255, i1 true)
+  %279 = and i64 %301, -4294967296
+  %280 = or i64 %279, %277
+  %281 = shl nuw nsw i8 %278, 3
+  %282 = zext nneg i8 %281 to i64
+  %283 = add i64 %223, %282
+  %284 = inttoptr i64 %283 to ptr
+  store i64 %280, ptr %284, align 8
+  %285 = tail call i64 @llvm.smax.i64(i64 %221, i64 %294)
+  br label %289
+286:
+  %287 = phi i64 [ %7, %214 ], [ %290, %289 ]
+  %288 = phi i64 [ %212, %214 ], [ %291, %289 ]
+  store i64 %287, ptr %6, align 8
+  store i64 %288, ptr %211, align 8
+  br label %514
+289:
+  %290 = phi i64 [ %277, %264 ], [ %21, %263 ], [ %295, %250 ]
+  %291 = phi i64 [ %285, %264 ], [ %294, %263 ], [ %294, %250 ]
+  %292 = icmp eq i64 %297, %4
+  br i1 %292, label %286, label %293
+293:
+  %294 = phi i64 [ %212, %215 ], [ %291, %289 ]
+  %295 = phi i64 [ %7, %215 ], [ %290, %289 ]
+  %296 = phi i64 [ 0, %215 ], [ %297, %289 ]
+  %297 = add nuw nsw i64 %296, 1
+  %298 = shl i64 %296, 3
+  %299 = add i64 %298, %19
+  %300 = inttoptr i64 %299 to ptr
+  %301 = load i64, ptr %300, align 8
+  %302 = add nsw i64 %298, %2
+  %303 = lshr i64 %301, %216
+  %304 = shl nsw i64 %303, 6
+  %305 = insertelement <8 x i64> poison, i64 %301, i64 0
+  %306 = shufflevector <8 x i64> %305, <8 x i64> poison, <8 x i32> zeroinitializer
+  %307 = inttoptr i64 %302 to ptr
+  br label %220
+308:
+  br i1 %213, label %382, label %309
 309:
-  %310 = phi i64 [ %7, %220 ], [ %313, %312 ]
-  %311 = phi i64 [ %224, %220 ], [ %314, %312 ]
-  store i64 %310, ptr %6, align 8
-  store i64 %311, ptr %223, align 8
-  br label %514
-312:
-  %313 = phi i64 [ %300, %284 ], [ %16, %283 ], [ %318, %270 ]
-  %314 = phi i64 [ %308, %284 ], [ %317, %283 ], [ %317, %270 ]
-  %315 = icmp eq i64 %320, %4
-  br i1 %315, label %309, label %316
-316:
-  %317 = phi i64 [ %224, %226 ], [ %314, %312 ]
-  %318 = phi i64 [ %7, %226 ], [ %313, %312 ]
-  %319 = phi i64 [ 0, %226 ], [ %320, %312 ]
-  %320 = add nuw nsw i64 %319, 1
-  %321 = shl i64 %319, 3
-  %322 = add i64 %321, %14
-  %323 = inttoptr i64 %322 to ptr
-  %324 = load i64, ptr %323, align 8
-  %325 = mul nuw nsw i64 %319, 24
-  %326 = add nsw i64 %325, %2
-  %327 = lshr i64 %324, %227
-  %328 = shl nsw i64 %327, 6
-  %329 = insertelement <8 x i64> poison, i64 %324, i64 0
-  %330 = shufflevector <8 x i64> %329, <8 x i64> poison, <8 x i32> zeroinitializer
-  %331 = inttoptr i64 %326 to ptr
-  %332 = add i64 %326, 16
-  %333 = inttoptr i64 %332 to ptr
-  br label %231
-334:
-  %335 = shl nsw i64 %8, 3
-  %336 = shl i64 64, %18
-  %337 = add nsw i64 %336, -1
-  %338 = getelementptr i8, ptr %1, i64 120
-  %339 = load i64, ptr %338, align 8
-  %340 = icmp slt i64 %4, 1
-  br i1 %340, label %492, label %341
-341:
-  %342 = sub nsw i64 64, %18
-  %343 = icmp sgt i64 %8, 3
-  %344 = and i64 %8, 2
-  %345 = icmp eq i64 %344, 0
-  %346 = and i64 %8, 1
-  %347 = icmp eq i64 %346, 0
-  %348 = getelementptr i8, ptr %1, i64 96
-  %349 = getelementptr i8, ptr %1, i64 152
-  br label %499
-350:
-  %351 = phi i64 [ %511, %499 ], [ %436, %434 ]
-  %352 = phi i64 [ 0, %499 ], [ %437, %434 ]
-  %353 = add nsw i64 %351, %12
-  %354 = inttoptr i64 %353 to ptr
-  %355 = load <8 x i64>, ptr %354, align 64
-  %356 = xor <8 x i64> %355, %513
-  %357 = icmp ult <8 x i64> %356, splat (i64 4294967296)
-  %358 = bitcast <8 x i1> %357 to i8
-  %359 = icmp eq i8 %358, 0
-  br i1 %359, label %430, label %360
+  %310 = sub nsw i64 64, %23
+  %311 = add i64 %15, -16
+  %312 = getelementptr i8, ptr %1, i64 96
+  %313 = getelementptr i8, ptr %1, i64 152
+  br label %389
+314:
+  %315 = phi i64 [ 0, %389 ], [ %356, %353 ]
+  %316 = phi i64 [ %401, %389 ], [ %355, %353 ]
+  %317 = add nsw i64 %316, %17
+  %318 = inttoptr i64 %317 to ptr
+  %319 = load <8 x i64>, ptr %318, align 64
+  %320 = xor <8 x i64> %319, %403
+  %321 = icmp ult <8 x i64> %320, splat (i64 4294967296)
+  %322 = bitcast <8 x i1> %321 to i8
+  %323 = icmp eq i8 %322, 0
+  br i1 %323, label %349, label %324
+324:
+  %325 = zext i8 %322 to i64
+  %326 = load <2 x i64>, ptr %404, align 8
+  br label %327
+327:
+  %328 = phi i64 [ %325, %324 ], [ %343, %327 ]
+  %329 = tail call i64 @llvm.cttz.i64(i64 %328, i1 false)
+  %330 = shl nuw nsw i64 %329, 3
+  %331 = add i64 %330, %317
+  %332 = inttoptr i64 %331 to ptr
+  %333 = load i64, ptr %332, align 8
+  %334 = shl i64 %333, 4
+  %335 = and i64 %334, 68719476720
+  %336 = add i64 %311, %335
+  %337 = inttoptr i64 %336 to ptr
+  %338 = load <2 x i64>, ptr %337, align 8
+  %339 = icmp ne <2 x i64> %338, %326
+  %340 = bitcast <2 x i1> %339 to i2
+  %341 = icmp eq i2 %340, 0
+  %342 = add nsw i64 %328, -1
+  %343 = and i64 %342, %328
+  %344 = icmp eq i64 %343, 0
+  %345 = select i1 %344, i1 true, i1 %341
+  br i1 %345, label %346, label %327
+346:
+  %347 = xor i1 %344, true
+  %348 = select i1 %347, i1 true, i1 %341
+  br i1 %348, label %385, label %349
+349:
+  %350 = icmp eq <8 x i64> %319, zeroinitializer
+  %351 = bitcast <8 x i1> %350 to i8
+  %352 = icmp eq i8 %351, 0
+  br i1 %352, label %353, label %357
+353:
+  %354 = add nsw i64 %316, 64
+  %355 = and i64 %354, %210
+  %356 = add nuw nsw i64 %315, 1
+  br label %314
+357:
+  %358 = icmp eq i64 %391, %21
+  br i1 %358, label %359, label %360
+359:
+  store i64 1, ptr %313, align 8
+  br label %385
 360:
-  %361 = zext i8 %358 to i64
-  br label %362
-362:
-  %363 = phi i64 [ %361, %360 ], [ %424, %420 ]
-  %364 = tail call i64 @llvm.cttz.i64(i64 %363, i1 false)
-  %365 = shl nuw nsw i64 %364, 3
-  %366 = add i64 %365, %353
-  %367 = inttoptr i64 %366 to ptr
-  %368 = load i64, ptr %367, align 8
-  %369 = and i64 %368, 4294967295
-  %370 = add nsw i64 %369, -1
-  %371 = mul nsw i64 %370, %335
-  %372 = add nsw i64 %371, %10
-  br i1 %343, label %373, label %390
-373:
-  %374 = phi i64 [ %386, %373 ], [ 0, %362 ]
-  %375 = phi i64 [ %387, %373 ], [ 0, %362 ]
-  %376 = shl nsw i64 %375, 3
-  %377 = add nsw i64 %376, %372
-  %378 = add nsw i64 %376, %509
-  %379 = inttoptr i64 %377 to ptr
-  %380 = load <4 x i64>, ptr %379, align 8
-  %381 = inttoptr i64 %378 to ptr
-  %382 = load <4 x i64>, ptr %381, align 8
-  %383 = icmp ne <4 x i64> %380, %382
-  %384 = bitcast <4 x i1> %383 to i4
-  %385 = zext i4 %384 to i64
-  %386 = or i64 %374, %385
-  %387 = add nuw nsw i64 %375, 4
-  %388 = add nuw nsw i64 %375, 8
-  %389 = icmp sgt i64 %388, %8
-  br i1 %389, label %390, label %373
-390:
-  %391 = phi i64 [ 0, %362 ], [ %386, %373 ]
-  %392 = phi i64 [ 0, %362 ], [ %387, %373 ]
-  br i1 %345, label %406, label %393
-393:
-  %394 = shl nsw i64 %392, 3
-  %395 = add nsw i64 %394, %372
-  %396 = add nsw i64 %394, %509
-  %397 = inttoptr i64 %395 to ptr
-  %398 = load <2 x i64>, ptr %397, align 8
-  %399 = inttoptr i64 %396 to ptr
-  %400 = load <2 x i64>, ptr %399, align 8
-  %401 = icmp ne <2 x i64> %398, %400
-  %402 = bitcast <2 x i1> %401 to i2
-  %403 = zext i2 %402 to i64
-  %404 = or i64 %391, %403
-  %405 = add nsw i64 %392, 2
-  br label %406
-406:
-  %407 = phi i64 [ %404, %393 ], [ %391, %390 ]
-  %408 = phi i64 [ %405, %393 ], [ %392, %390 ]
-  br i1 %347, label %420, label %409
-409:
-  %410 = shl i64 %408, 3
-  %411 = add i64 %410, %372
-  %412 = inttoptr i64 %411 to ptr
-  %413 = load i64, ptr %412, align 8
-  %414 = add i64 %410, %509
-  %415 = inttoptr i64 %414 to ptr
-  %416 = load i64, ptr %415, align 8
-  %417 = icmp ne i64 %413, %416
-  %418 = zext i1 %417 to i64
-  %419 = or i64 %407, %418
-  br label %420
-420:
-  %421 = phi i64 [ %419, %409 ], [ %407, %406 ]
-  %422 = icmp eq i64 %421, 0
-  %423 = add nsw i64 %363, -1
-  %424 = and i64 %423, %363
-  %425 = icmp eq i64 %424, 0
-  %426 = select i1 %425, i1 true, i1 %422
-  br i1 %426, label %427, label %362
-427:
-  %428 = xor i1 %425, true
-  %429 = select i1 %428, i1 true, i1 %422
-  br i1 %429, label %495, label %430
-430:
-  %431 = icmp eq <8 x i64> %355, zeroinitializer
-  %432 = bitcast <8 x i1> %431 to i8
-  %433 = icmp eq i8 %432, 0
-  br i1 %433, label %434, label %438
-434:
-  %435 = add nsw i64 %351, 64
-  %436 = and i64 %435, %337
-  %437 = add nuw nsw i64 %352, 1
-  br label %350
-438:
-  %439 = icmp eq i64 %500, %16
-  br i1 %439, label %440, label %441
-440:
-  store i64 1, ptr %349, align 8
-  br label %495
-441:
-  %442 = mul nsw i64 %500, %335
-  %443 = add nsw i64 %442, %10
-  br i1 %343, label %444, label %455
-444:
-  %445 = phi i64 [ %452, %444 ], [ 0, %441 ]
-  %446 = shl nsw i64 %445, 3
-  %447 = add nsw i64 %446, %509
-  %448 = add nsw i64 %446, %443
-  %449 = inttoptr i64 %448 to ptr
-  %450 = inttoptr i64 %447 to ptr
-  %451 = load <4 x i64>, ptr %450, align 8
-  store <4 x i64> %451, ptr %449, align 8
-  %452 = add nuw nsw i64 %445, 4
-  %453 = add nuw nsw i64 %445, 8
-  %454 = icmp sgt i64 %453, %8
-  br i1 %454, label %455, label %444
-455:
-  %456 = phi i64 [ 0, %441 ], [ %452, %444 ]
-  br i1 %345, label %465, label %457
-457:
-  %458 = shl nsw i64 %456, 3
-  %459 = add nsw i64 %458, %509
-  %460 = add nsw i64 %458, %443
-  %461 = inttoptr i64 %460 to ptr
-  %462 = inttoptr i64 %459 to ptr
-  %463 = load <2 x i64>, ptr %462, align 8
-  store <2 x i64> %463, ptr %461, align 8
-  %464 = add nsw i64 %456, 2
-  br label %465
-465:
-  %466 = phi i64 [ %464, %457 ], [ %456, %455 ]
-  br i1 %347, label %474, label %467
-467:
-  %468 = shl i64 %466, 3
-  %469 = add i64 %468, %509
-  %470 = inttoptr i64 %469 to ptr
-  %471 = load i64, ptr %470, align 8
-  %472 = add i64 %468, %443
-  %473 = inttoptr i64 %472 to ptr
-  store i64 %471, ptr %473, align 8
-  br label %474
-474:
-  %475 = load i64, ptr %348, align 8
-  %476 = shl i64 %502, 2
-  %477 = add i64 %476, %3
-  %478 = inttoptr i64 %477 to ptr
-  %479 = load i32, ptr %478, align 4
-  %480 = shl i64 %500, 2
-  %481 = add i64 %475, %480
-  %482 = inttoptr i64 %481 to ptr
-  store i32 %479, ptr %482, align 4
-  %483 = add nsw i64 %500, 1
-  %484 = tail call i8 @llvm.cttz.i8(i8 %432, i1 true)
-  %485 = and i64 %507, -4294967296
-  %486 = or i64 %485, %483
-  %487 = shl nuw nsw i8 %484, 3
-  %488 = zext nneg i8 %487 to i64
-  %489 = add i64 %353, %488
-  %490 = inttoptr i64 %489 to ptr
-  store i64 %486, ptr %490, align 8
-  %491 = tail call i64 @llvm.smax.i64(i64 %352, i64 %501)
-  br label %495
-492:
-  %493 = phi i64 [ %339, %334 ], [ %497, %495 ]
-  %494 = phi i64 [ %7, %334 ], [ %496, %495 ]
-  store i64 %494, ptr %6, align 8
-  store i64 %493, ptr %338, align 8
+  %361 = shl nsw i64 %391, 4
+  %362 = add nsw i64 %361, %15
+  %363 = inttoptr i64 %362 to ptr
+  %364 = load <2 x i64>, ptr %404, align 8
+  store <2 x i64> %364, ptr %363, align 8
+  %365 = load i64, ptr %312, align 8
+  %366 = shl i64 %392, 2
+  %367 = add i64 %366, %3
+  %368 = inttoptr i64 %367 to ptr
+  %369 = load i32, ptr %368, align 4
+  %370 = shl i64 %391, 2
+  %371 = add i64 %365, %370
+  %372 = inttoptr i64 %371 to ptr
+  store i32 %369, ptr %372, align 4
+  %373 = add nsw i64 %391, 1
+  %374 = tail call i8 @llvm.cttz.i8(i8 %351, i1 true)
+  %375 = and i64 %397, -4294967296
+  %376 = or i64 %375, %373
+  %377 = shl nuw nsw i8 %374, 3
+  %378 = zext nneg i8 %377 to i64
+  %379 = add i64 %317, %378
+  %380 = inttoptr i64 %379 to ptr
+  store i64 %376, ptr %380, align 8
+  %381 = tail call i64 @llvm.smax.i64(i64 %315, i64 %390)
+  br label %385
+382:
+  %383 = phi i64 [ %7, %308 ], [ %386, %385 ]
+  %384 = phi i64 [ %212, %308 ], [ %387, %385 ]
+  store i64 %383, ptr %6, align 8
+  store i64 %384, ptr %211, align 8
   br label %514
-495:
-  %496 = phi i64 [ %483, %474 ], [ %16, %440 ], [ %500, %427 ]
-  %497 = phi i64 [ %491, %474 ], [ %501, %440 ], [ %501, %427 ]
-  %498 = icmp eq i64 %503, %4
-  br i1 %498, label %492, label %499
-499:
-  %500 = phi i64 [ %7, %341 ], [ %496, %495 ]
-  %501 = phi i64 [ %339, %341 ], [ %497, %495 ]
-  %502 = phi i64 [ 0, %341 ], [ %503, %495 ]
-  %503 = add nuw nsw i64 %502, 1
-  %504 = shl i64 %502, 3
-  %505 = add i64 %504, %14
-  %506 = inttoptr i64 %505 to ptr
-  %507 = load i64, ptr %506, align 8
-  %508 = mul nsw i64 %502, %335
-  %509 = add nsw i64 %508, %2
-  %510 = lshr i64 %507, %342
-  %511 = shl nsw i64 %510, 6
-  %512 = insertelement <8 x i64> poison, i64 %507, i64 0
-  %513 = shufflevector <8 x i64> %512, <8 x i64> poison, <8 x i32> zeroinitializer
-  br label %350
+385:
+  %386 = phi i64 [ %373, %360 ], [ %21, %359 ], [ %391, %346 ]
+  %387 = phi i64 [ %381, %360 ], [ %390, %359 ], [ %390, %346 ]
+  %388 = icmp eq i64 %393, %4
+  br i1 %388, label %382, label %389
+389:
+  %390 = phi i64 [ %212, %309 ], [ %387, %385 ]
+  %391 = phi i64 [ %7, %309 ], [ %386, %385 ]
+  %392 = phi i64 [ 0, %309 ], [ %393, %385 ]
+  %393 = add nuw nsw i64 %392, 1
+  %394 = shl i64 %392, 3
+  %395 = add i64 %394, %19
+  %396 = inttoptr i64 %395 to ptr
+  %397 = load i64, ptr %396, align 8
+  %398 = shl nsw i64 %392, 4
+  %399 = add nsw i64 %398, %2
+  %400 = lshr i64 %397, %310
+  %401 = shl nsw i64 %400, 6
+  %402 = insertelement <8 x i64> poison, i64 %397, i64 0
+  %403 = shufflevector <8 x i64> %402, <8 x i64> poison, <8 x i32> zeroinitializer
+  %404 = inttoptr i64 %399 to ptr
+  br label %314
+405:
+  br i1 %213, label %489, label %406
+406:
+  %407 = sub nsw i64 64, %23
+  %408 = add i64 %15, -24
+  %409 = getelementptr i8, ptr %1, i64 96
+  %410 = getelementptr i8, ptr %1, i64 152
+  br label %496
+411:
+  %412 = phi i64 [ %508, %496 ], [ %459, %457 ]
+  %413 = phi i64 [ 0, %496 ], [ %460, %457 ]
+  %414 = add nsw i64 %412, %17
+  %415 = inttoptr i64 %414 to ptr
+  %416 = load <8 x i64>, ptr %415, align 64
+  %417 = xor <8 x i64> %416, %510
+  %418 = icmp ult <8 x i64> %417, splat (i64 4294967296)
+  %419 = bitcast <8 x i1> %418 to i8
+  %420 = icmp eq i8 %419, 0
+  br i1 %420, label %453, label %421
+421:
+  %422 = zext i8 %419 to i64
+  %423 = load <2 x i64>, ptr %511, align 8
+  %424 = load i64, ptr %513, align 8
+  br label %425
+425:
+  %426 = phi i64 [ %422, %421 ], [ %447, %425 ]
+  %427 = tail call i64 @llvm.cttz.i64(i64 %426, i1 false)
+  %428 = shl nuw nsw i64 %427, 3
+  %429 = add i64 %428, %414
+  %430 = inttoptr i64 %429 to ptr
+  %431 = load i64, ptr %430, align 8
+  %432 = and i64 %431, 4294967295
+  %433 = mul nuw nsw i64 %432, 24
+  %434 = add i64 %408, %433
+  %435 = inttoptr i64 %434 to ptr
+  %436 = load <2 x i64>, ptr %435, align 8
+  %437 = icmp ne <2 x i64> %436, %423
+  %438 = bitcast <2 x i1> %437 to i2
+  %439 = add i64 %434, 16
+  %440 = inttoptr i64 %439 to ptr
+  %441 = load i64, ptr %440, align 8
+  %442 = icmp ne i64 %441, %424
+  %443 = zext i1 %442 to i2
+  %444 = or i2 %443, %438
+  %445 = icmp eq i2 %444, 0
+  %446 = add nsw i64 %426, -1
+  %447 = and i64 %446, %426
+  %448 = icmp eq i64 %447, 0
+  %449 = select i1 %448, i1 true, i1 %445
+  br i1 %449, label %450, label %425
+450:
+  %451 = xor i1 %448, true
+  %452 = select i1 %451, i1 true, i1 %445
+  br i1 %452, label %492, label %453
+453:
+  %454 = icmp eq <8 x i64> %416, zeroinitializer
+  %455 = bitcast <8 x i1> %454 to i8
+  %456 = icmp eq i8 %455, 0
+  br i1 %456, label %457, label %461
+457:
+  %458 = add nsw i64 %412, 64
+  %459 = and i64 %458, %210
+  %460 = add nuw nsw i64 %413, 1
+  br label %411
+461:
+  %462 = icmp eq i64 %497, %21
+  br i1 %462, label %463, label %464
+463:
+  store i64 1, ptr %410, align 8
+  br label %492
+464:
+  %465 = mul nsw i64 %497, 24
+  %466 = add nsw i64 %465, %15
+  %467 = inttoptr i64 %466 to ptr
+  %468 = load <2 x i64>, ptr %511, align 8
+  store <2 x i64> %468, ptr %467, align 8
+  %469 = load i64, ptr %513, align 8
+  %470 = add i64 %466, 16
+  %471 = inttoptr i64 %470 to ptr
+  store i64 %469, ptr %471, align 8
+  %472 = load i64, ptr %409, align 8
+  %473 = shl i64 %499, 2
+  %474 = add i64 %473, %3
+  %475 = inttoptr i64 %474 to ptr
+  %476 = load i32, ptr %475, align 4
+  %477 = shl i64 %497, 2
+  %478 = add i64 %472, %477
+  %479 = inttoptr i64 %478 to ptr
+  store i32 %476, ptr %479, align 4
+  %480 = add nsw i64 %497, 1
+  %481 = tail call i8 @llvm.cttz.i8(i8 %455, i1 true)
+  %482 = and i64 %504, -4294967296
+  %483 = or i64 %482, %480
+  %484 = shl nuw nsw i8 %481, 3
+  %485 = zext nneg i8 %484 to i64
+  %486 = add i64 %414, %485
+  %487 = inttoptr i64 %486 to ptr
+  store i64 %483, ptr %487, align 8
+  %488 = tail call i64 @llvm.smax.i64(i64 %413, i64 %498)
+  br label %492
+489:
+  %490 = phi i64 [ %212, %405 ], [ %494, %492 ]
+  %491 = phi i64 [ %7, %405 ], [ %493, %492 ]
+  store i64 %491, ptr %6, align 8
+  store i64 %490, ptr %211, align 8
+  br label %514
+492:
+  %493 = phi i64 [ %480, %464 ], [ %21, %463 ], [ %497, %450 ]
+  %494 = phi i64 [ %488, %464 ], [ %498, %463 ], [ %498, %450 ]
+  %495 = icmp eq i64 %500, %4
+  br i1 %495, label %489, label %496
+496:
+  %497 = phi i64 [ %7, %406 ], [ %493, %492 ]
+  %498 = phi i64 [ %212, %406 ], [ %494, %492 ]
+  %499 = phi i64 [ 0, %406 ], [ %500, %492 ]
+  %500 = add nuw nsw i64 %499, 1
+  %501 = shl i64 %499, 3
+  %502 = add i64 %501, %19
+  %503 = inttoptr i64 %502 to ptr
+  %504 = load i64, ptr %503, align 8
+  %505 = mul nuw nsw i64 %499, 24
+  %506 = add nsw i64 %505, %2
+  %507 = lshr i64 %504, %407
+  %508 = shl nsw i64 %507, 6
+  %509 = insertelement <8 x i64> poison, i64 %504, i64 0
+  %510 = shufflevector <8 x i64> %509, <8 x i64> poison, <8 x i32> zeroinitializer
+  %511 = inttoptr i64 %506 to ptr
+  %512 = add i64 %506, 16
+  %513 = inttoptr i64 %512 to ptr
+  br label %411
 514:
-  %515 = phi i64 [ %494, %492 ], [ %310, %309 ], [ %198, %197 ], [ %97, %96 ]
+  %515 = phi i64 [ %491, %489 ], [ %383, %382 ], [ %287, %286 ], [ %187, %186 ]
   %516 = getelementptr i8, ptr %1, i64 48
   %517 = load i64, ptr %516, align 8
   %518 = icmp eq i64 %517, 0
@@ -1052,2141 +1052,2153 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %21 = getelementptr i8, ptr %0, i64 232
   %22 = load i64, ptr %21, align 8
   %23 = icmp eq i64 %14, 1
-  %24 = icmp sgt i64 %5, 4
-  %25 = select i1 %23, i1 %24, i1 false
-  %26 = getelementptr i8, ptr %0, i64 272
-  %27 = load i64, ptr %26, align 8
-  %28 = mul nsw i64 %12, 24
-  %29 = add nsw i64 %27, %28
-  %30 = inttoptr i64 %29 to ptr
-  %31 = load i64, ptr %30, align 8
-  %32 = add i64 %29, 8
-  %33 = inttoptr i64 %32 to ptr
-  %34 = load i64, ptr %33, align 8
-  %35 = getelementptr i8, ptr %0, i64 160
-  %36 = load i64, ptr %35, align 8
-  %37 = getelementptr i8, ptr %0, i64 336
-  %38 = load i64, ptr %37, align 8
-  %39 = getelementptr i8, ptr %0, i64 168
-  %40 = getelementptr i8, ptr %0, i64 360
-  %41 = getelementptr i8, ptr %0, i64 128
-  %42 = add i64 %22, %8
-  %43 = getelementptr i8, ptr %0, i64 136
-  %44 = icmp sgt i64 %14, 1
-  %45 = getelementptr i8, ptr %0, i64 280
-  %46 = icmp sgt i64 %22, 0
-  %47 = getelementptr i8, ptr %0, i64 80
-  %48 = inttoptr i64 %10 to ptr
-  %49 = add i64 %10, 8
-  %50 = inttoptr i64 %49 to ptr
-  %51 = add i64 %10, 16
-  %52 = inttoptr i64 %51 to ptr
-  %53 = add i64 %10, 24
-  %54 = inttoptr i64 %53 to ptr
-  %55 = inttoptr i64 %16 to ptr
-  %56 = inttoptr i64 %18 to ptr
-  %57 = getelementptr i8, ptr %0, i64 312
-  %58 = getelementptr i8, ptr %0, i64 320
-  %59 = getelementptr i8, ptr %0, i64 56
-  %60 = getelementptr i8, ptr %0, i64 32
-  %61 = getelementptr i8, ptr %0, i64 256
-  %62 = getelementptr i8, ptr %0, i64 264
-  %63 = getelementptr i8, ptr %0, i64 104
-  %64 = getelementptr i8, ptr %0, i64 240
-  %65 = getelementptr i8, ptr %0, i64 112
-  %66 = getelementptr i8, ptr %0, i64 224
-  %67 = getelementptr i8, ptr %0, i64 248
-  %68 = getelementptr i8, ptr %0, i64 328
-  %69 = getelementptr i8, ptr %0, i64 152
-  %70 = getelementptr i8, ptr %0, i64 176
-  %71 = getelementptr i8, ptr %0, i64 184
-  %72 = getelementptr i8, ptr %0, i64 200
-  %73 = getelementptr i8, ptr %0, i64 344
-  %74 = getelementptr i8, ptr %0, i64 352
-  %75 = getelementptr i8, ptr %0, i64 192
-  br label %76
-76:
-  %77 = phi i64 [ %38, %2 ], [ %1817, %1816 ]
-  %78 = phi i64 [ %36, %2 ], [ %608, %1816 ]
-  br label %79
-79:
-  %80 = load i64, ptr %39, align 8
-  %81 = icmp eq i64 %78, %80
-  br i1 %81, label %82, label %133
-82:
-  %83 = load i64, ptr %13, align 8
-  %84 = icmp sgt i64 %83, 1
-  br i1 %84, label %1859, label %85
-85:
-  %86 = load i64, ptr %58, align 8
-  %87 = icmp eq i64 %86, 0
-  br i1 %87, label %88, label %1859
-88:
-  %89 = load i64, ptr %41, align 8
-  %90 = icmp eq i64 %89, %78
-  br i1 %90, label %1859, label %91
-91:
-  %92 = load i64, ptr %70, align 8
-  %93 = load i64, ptr %71, align 8
-  %94 = icmp eq i64 %92, %93
-  br i1 %94, label %1859, label %95
+  br i1 %23, label %24, label %30
+24:
+  %25 = icmp sgt i64 %5, 4
+  br i1 %25, label %30, label %26
+26:
+  %27 = getelementptr i8, ptr %0, i64 392
+  %28 = load i64, ptr %27, align 8
+  %29 = icmp slt i64 %28, %5
+  br label %30
+30:
+  %31 = phi i1 [ true, %24 ], [ %29, %26 ], [ false, %2 ]
+  %32 = getelementptr i8, ptr %0, i64 272
+  %33 = load i64, ptr %32, align 8
+  %34 = mul nsw i64 %12, 24
+  %35 = add nsw i64 %33, %34
+  %36 = inttoptr i64 %35 to ptr
+  %37 = load i64, ptr %36, align 8
+  %38 = add i64 %35, 8
+  %39 = inttoptr i64 %38 to ptr
+  %40 = load i64, ptr %39, align 8
+  %41 = getelementptr i8, ptr %0, i64 160
+  %42 = load i64, ptr %41, align 8
+  %43 = getelementptr i8, ptr %0, i64 336
+  %44 = load i64, ptr %43, align 8
+  %45 = getelementptr i8, ptr %0, i64 168
+  %46 = getelementptr i8, ptr %0, i64 360
+  %47 = getelementptr i8, ptr %0, i64 128
+  %48 = add i64 %22, %8
+  %49 = getelementptr i8, ptr %0, i64 136
+  %50 = icmp sgt i64 %14, 1
+  %51 = getelementptr i8, ptr %0, i64 280
+  %52 = icmp sgt i64 %22, 0
+  %53 = getelementptr i8, ptr %0, i64 80
+  %54 = inttoptr i64 %10 to ptr
+  %55 = add i64 %10, 8
+  %56 = inttoptr i64 %55 to ptr
+  %57 = add i64 %10, 16
+  %58 = inttoptr i64 %57 to ptr
+  %59 = add i64 %10, 24
+  %60 = inttoptr i64 %59 to ptr
+  %61 = inttoptr i64 %16 to ptr
+  %62 = inttoptr i64 %18 to ptr
+  %63 = getelementptr i8, ptr %0, i64 312
+  %64 = getelementptr i8, ptr %0, i64 320
+  %65 = getelementptr i8, ptr %0, i64 56
+  %66 = getelementptr i8, ptr %0, i64 32
+  %67 = getelementptr i8, ptr %0, i64 256
+  %68 = getelementptr i8, ptr %0, i64 264
+  %69 = getelementptr i8, ptr %0, i64 104
+  %70 = getelementptr i8, ptr %0, i64 240
+  %71 = getelementptr i8, ptr %0, i64 112
+  %72 = getelementptr i8, ptr %0, i64 392
+  %73 = getelementptr i8, ptr %0, i64 224
+  %74 = getelementptr i8, ptr %0, i64 248
+  %75 = getelementptr i8, ptr %0, i64 328
+  %76 = getelementptr i8, ptr %0, i64 152
+  %77 = getelementptr i8, ptr %0, i64 176
+  %78 = getelementptr i8, ptr %0, i64 184
+  %79 = getelementptr i8, ptr %0, i64 200
+  %80 = getelementptr i8, ptr %0, i64 344
+  %81 = getelementptr i8, ptr %0, i64 352
+  %82 = getelementptr i8, ptr %0, i64 192
+  br label %83
+83:
+  %84 = phi i64 [ %44, %30 ], [ %1825, %1824 ]
+  %85 = phi i64 [ %42, %30 ], [ %616, %1824 ]
+  br label %86
+86:
+  %87 = load i64, ptr %45, align 8
+  %88 = icmp eq i64 %85, %87
+  br i1 %88, label %89, label %140
+89:
+  %90 = load i64, ptr %13, align 8
+  %91 = icmp sgt i64 %90, 1
+  br i1 %91, label %1867, label %92
+92:
+  %93 = load i64, ptr %64, align 8
+  %94 = icmp eq i64 %93, 0
+  br i1 %94, label %95, label %1867
 95:
-  %96 = load i64, ptr %72, align 8
-  %97 = icmp eq i64 %96, 1024
-  br i1 %97, label %1859, label %98
+  %96 = load i64, ptr %47, align 8
+  %97 = icmp eq i64 %96, %85
+  br i1 %97, label %1867, label %98
 98:
-  %99 = load i64, ptr %73, align 8
-  %100 = load i64, ptr %68, align 8
-  %101 = inttoptr i64 %99 to ptr
-  store i64 %100, ptr %101, align 8
-  %102 = load i64, ptr %9, align 8
-  %103 = inttoptr i64 %102 to ptr
-  %104 = load i64, ptr %103, align 8
-  %105 = add i64 %99, 8
-  %106 = inttoptr i64 %105 to ptr
-  store i64 %104, ptr %106, align 8
-  %107 = load i64, ptr %74, align 8
-  %108 = icmp slt i64 %107, 1
-  br i1 %108, label %122, label %109
-109:
-  %110 = add i64 %99, 16
-  br label %111
-111:
-  %112 = phi i64 [ 0, %109 ], [ %113, %111 ]
-  %113 = add nuw nsw i64 %112, 1
-  %114 = shl i64 %112, 3
-  %115 = load i64, ptr %19, align 8
-  %116 = add i64 %115, %114
-  %117 = inttoptr i64 %116 to ptr
-  %118 = load i64, ptr %117, align 8
-  %119 = add i64 %110, %114
-  %120 = inttoptr i64 %119 to ptr
-  store i64 %118, ptr %120, align 8
-  %121 = icmp eq i64 %113, %107
-  br i1 %121, label %122, label %111
-122:
-  %123 = load i64, ptr %75, align 8
-  %124 = load i64, ptr %72, align 8
-  %125 = load i64, ptr %41, align 8
-  %126 = shl i64 %124, 3
-  %127 = add i64 %126, %123
-  %128 = inttoptr i64 %127 to ptr
-  store i64 %125, ptr %128, align 8
-  %129 = load i64, ptr %72, align 8
-  %130 = add nsw i64 %129, 1
-  store i64 %130, ptr %72, align 8
-  %131 = load i64, ptr %70, align 8
-  %132 = add nsw i64 %131, 1
-  store i64 %132, ptr %70, align 8
-  store i64 %125, ptr %39, align 8
-  br label %79
-133:
-  %134 = icmp slt i64 %77, 1
-  br i1 %134, label %1859, label %135
-135:
-  %136 = load i64, ptr %40, align 8
-  %137 = inttoptr i64 %136 to ptr
-  %138 = load i64, ptr %137, align 8
-  %139 = icmp eq i64 %138, 0
-  br i1 %139, label %140, label %1859
+  %99 = load i64, ptr %77, align 8
+  %100 = load i64, ptr %78, align 8
+  %101 = icmp eq i64 %99, %100
+  br i1 %101, label %1867, label %102
+102:
+  %103 = load i64, ptr %79, align 8
+  %104 = icmp eq i64 %103, 1024
+  br i1 %104, label %1867, label %105
+105:
+  %106 = load i64, ptr %80, align 8
+  %107 = load i64, ptr %75, align 8
+  %108 = inttoptr i64 %106 to ptr
+  store i64 %107, ptr %108, align 8
+  %109 = load i64, ptr %9, align 8
+  %110 = inttoptr i64 %109 to ptr
+  %111 = load i64, ptr %110, align 8
+  %112 = add i64 %106, 8
+  %113 = inttoptr i64 %112 to ptr
+  store i64 %111, ptr %113, align 8
+  %114 = load i64, ptr %81, align 8
+  %115 = icmp slt i64 %114, 1
+  br i1 %115, label %129, label %116
+116:
+  %117 = add i64 %106, 16
+  br label %118
+118:
+  %119 = phi i64 [ 0, %116 ], [ %120, %118 ]
+  %120 = add nuw nsw i64 %119, 1
+  %121 = shl i64 %119, 3
+  %122 = load i64, ptr %19, align 8
+  %123 = add i64 %122, %121
+  %124 = inttoptr i64 %123 to ptr
+  %125 = load i64, ptr %124, align 8
+  %126 = add i64 %117, %121
+  %127 = inttoptr i64 %126 to ptr
+  store i64 %125, ptr %127, align 8
+  %128 = icmp eq i64 %120, %114
+  br i1 %128, label %129, label %118
+129:
+  %130 = load i64, ptr %82, align 8
+  %131 = load i64, ptr %79, align 8
+  %132 = load i64, ptr %47, align 8
+  %133 = shl i64 %131, 3
+  %134 = add i64 %133, %130
+  %135 = inttoptr i64 %134 to ptr
+  store i64 %132, ptr %135, align 8
+  %136 = load i64, ptr %79, align 8
+  %137 = add nsw i64 %136, 1
+  store i64 %137, ptr %79, align 8
+  %138 = load i64, ptr %77, align 8
+  %139 = add nsw i64 %138, 1
+  store i64 %139, ptr %77, align 8
+  store i64 %132, ptr %45, align 8
+  br label %86
 140:
-  %141 = load i64, ptr %41, align 8
-  %142 = add i64 %42, %141
-  %143 = load i64, ptr %43, align 8
-  %144 = icmp sgt i64 %142, %143
-  br i1 %144, label %1859, label %145
-145:
-  br i1 %44, label %146, label %173
-146:
-  %147 = load i64, ptr %13, align 8
-  %148 = icmp slt i64 %147, 1
-  br i1 %148, label %165, label %149
-149:
-  %150 = load i64, ptr %26, align 8
-  %151 = add i64 %150, 16
-  %152 = load i64, ptr %11, align 8
-  br label %153
+  %141 = icmp slt i64 %84, 1
+  br i1 %141, label %1867, label %142
+142:
+  %143 = load i64, ptr %46, align 8
+  %144 = inttoptr i64 %143 to ptr
+  %145 = load i64, ptr %144, align 8
+  %146 = icmp eq i64 %145, 0
+  br i1 %146, label %147, label %1867
+147:
+  %148 = load i64, ptr %47, align 8
+  %149 = add i64 %48, %148
+  %150 = load i64, ptr %49, align 8
+  %151 = icmp sgt i64 %149, %150
+  br i1 %151, label %1867, label %152
+152:
+  br i1 %50, label %153, label %180
 153:
-  %154 = phi i64 [ 0, %149 ], [ %163, %153 ]
-  %155 = phi i64 [ 0, %149 ], [ %156, %153 ]
-  %156 = add nuw nsw i64 %155, 1
-  %157 = mul i64 %155, 24
-  %158 = add i64 %151, %157
-  %159 = inttoptr i64 %158 to ptr
-  %160 = load i64, ptr %159, align 8
-  %161 = icmp eq i64 %155, %152
-  %162 = tail call i64 @llvm.smax.i64(i64 %160, i64 %154)
-  %163 = select i1 %161, i64 %154, i64 %162
-  %164 = icmp eq i64 %156, %147
-  br i1 %164, label %165, label %153
-165:
-  %166 = phi i64 [ 0, %146 ], [ %163, %153 ]
-  %167 = load i64, ptr %21, align 8
-  %168 = add nsw i64 %167, %166
-  %169 = load i64, ptr %7, align 8
-  %170 = add nsw i64 %168, %169
-  %171 = load i64, ptr %45, align 8
-  %172 = icmp sgt i64 %170, %171
-  br i1 %172, label %1859, label %173
-173:
-  %174 = icmp slt i64 %78, %80
-  %175 = select i1 %174, i1 %46, i1 false
-  br i1 %175, label %176, label %604
-176:
-  %177 = phi i64 [ %585, %583 ], [ %78, %173 ]
-  %178 = phi i64 [ %584, %583 ], [ 0, %173 ]
-  %179 = phi i64 [ %199, %583 ], [ 0, %173 ]
-  %180 = phi i64 [ %201, %583 ], [ 0, %173 ]
-  %181 = load i64, ptr %47, align 8
-  %182 = mul nsw i64 %177, %6
-  %183 = add nsw i64 %181, %182
-  %184 = mul nsw i64 %178, %6
-  %185 = add nsw i64 %184, %31
-  %186 = load i64, ptr %48, align 8
-  store i64 0, ptr %50, align 8
-  store i64 0, ptr %52, align 8
-  store i64 0, ptr %54, align 8
-  %187 = tail call i64 %55(i64 %183, i64 %185, i64 %8, i64 %20, i64 %10, i64 %18)
-  %188 = icmp sgt i64 %187, %8
-  br i1 %188, label %189, label %193
-189:
-  store i64 %187, ptr %66, align 8
-  %190 = load i64, ptr %40, align 8
-  %191 = inttoptr i64 %190 to ptr
-  %192 = load i64, ptr %191, align 8
-  br label %596
-193:
-  %194 = load i64, ptr %48, align 8
-  %195 = load i64, ptr %56, align 8
-  %196 = add nsw i64 %195, %187
-  %197 = sub i64 %179, %186
-  %198 = add i64 %197, %194
-  %199 = add i64 %198, %196
-  %200 = add nsw i64 %180, 1
-  %201 = add i64 %200, %196
-  %202 = icmp eq i64 %196, 0
-  br i1 %202, label %208, label %203
-203:
-  %204 = load i64, ptr %50, align 8
-  %205 = load i64, ptr %52, align 8
-  %206 = or i64 %205, %204
-  %207 = icmp eq i64 %206, 0
-  br i1 %207, label %345, label %208
-208:
-  %209 = load i64, ptr %9, align 8
-  %210 = add i64 %209, 8
-  %211 = inttoptr i64 %210 to ptr
-  %212 = load i64, ptr %211, align 8
-  %213 = add i64 %209, 16
-  %214 = inttoptr i64 %213 to ptr
-  %215 = load i64, ptr %214, align 8
-  %216 = icmp eq i64 %215, 0
-  br i1 %216, label %343, label %217
-217:
-  %218 = add nsw i64 %177, 1
-  br label %219
-219:
-  %220 = phi i64 [ %260, %258 ], [ 64, %217 ]
-  %221 = phi i64 [ %259, %258 ], [ %215, %217 ]
-  %222 = and i64 %221, 1
+  %154 = load i64, ptr %13, align 8
+  %155 = icmp slt i64 %154, 1
+  br i1 %155, label %172, label %156
+156:
+  %157 = load i64, ptr %32, align 8
+  %158 = add i64 %157, 16
+  %159 = load i64, ptr %11, align 8
+  br label %160
+160:
+  %161 = phi i64 [ 0, %156 ], [ %170, %160 ]
+  %162 = phi i64 [ 0, %156 ], [ %163, %160 ]
+  %163 = add nuw nsw i64 %162, 1
+  %164 = mul i64 %162, 24
+  %165 = add i64 %158, %164
+  %166 = inttoptr i64 %165 to ptr
+  %167 = load i64, ptr %166, align 8
+  %168 = icmp eq i64 %162, %159
+  %169 = tail call i64 @llvm.smax.i64(i64 %167, i64 %161)
+  %170 = select i1 %168, i64 %161, i64 %169
+  %171 = icmp eq i64 %163, %154
+  br i1 %171, label %172, label %160
+172:
+  %173 = phi i64 [ 0, %153 ], [ %170, %160 ]
+  %174 = load i64, ptr %21, align 8
+  %175 = add nsw i64 %174, %173
+  %176 = load i64, ptr %7, align 8
+  %177 = add nsw i64 %175, %176
+  %178 = load i64, ptr %51, align 8
+  %179 = icmp sgt i64 %177, %178
+  br i1 %179, label %1867, label %180
+180:
+  %181 = icmp slt i64 %85, %87
+  %182 = select i1 %181, i1 %52, i1 false
+  br i1 %182, label %183, label %612
+183:
+  %184 = phi i64 [ %593, %591 ], [ %85, %180 ]
+  %185 = phi i64 [ %592, %591 ], [ 0, %180 ]
+  %186 = phi i64 [ %206, %591 ], [ 0, %180 ]
+  %187 = phi i64 [ %208, %591 ], [ 0, %180 ]
+  %188 = load i64, ptr %53, align 8
+  %189 = mul nsw i64 %184, %6
+  %190 = add nsw i64 %188, %189
+  %191 = mul nsw i64 %185, %6
+  %192 = add nsw i64 %191, %37
+  %193 = load i64, ptr %54, align 8
+  store i64 0, ptr %56, align 8
+  store i64 0, ptr %58, align 8
+  store i64 0, ptr %60, align 8
+  %194 = tail call i64 %61(i64 %190, i64 %192, i64 %8, i64 %20, i64 %10, i64 %18)
+  %195 = icmp sgt i64 %194, %8
+  br i1 %195, label %196, label %200
+196:
+  store i64 %194, ptr %73, align 8
+  %197 = load i64, ptr %46, align 8
+  %198 = inttoptr i64 %197 to ptr
+  %199 = load i64, ptr %198, align 8
+  br label %604
+200:
+  %201 = load i64, ptr %54, align 8
+  %202 = load i64, ptr %62, align 8
+  %203 = add nsw i64 %202, %194
+  %204 = sub i64 %186, %193
+  %205 = add i64 %204, %201
+  %206 = add i64 %205, %203
+  %207 = add nsw i64 %187, 1
+  %208 = add i64 %207, %203
+  %209 = icmp eq i64 %203, 0
+  br i1 %209, label %215, label %210
+210:
+  %211 = load i64, ptr %56, align 8
+  %212 = load i64, ptr %58, align 8
+  %213 = or i64 %212, %211
+  %214 = icmp eq i64 %213, 0
+  br i1 %214, label %352, label %215
+215:
+  %216 = load i64, ptr %9, align 8
+  %217 = add i64 %216, 8
+  %218 = inttoptr i64 %217 to ptr
+  %219 = load i64, ptr %218, align 8
+  %220 = add i64 %216, 16
+  %221 = inttoptr i64 %220 to ptr
+  %222 = load i64, ptr %221, align 8
   %223 = icmp eq i64 %222, 0
-  br i1 %223, label %258, label %224
+  br i1 %223, label %350, label %224
 224:
-  %225 = load i64, ptr %57, align 8
-  %226 = shl i64 %220, 3
-  %227 = add i64 %225, %226
-  %228 = inttoptr i64 %227 to ptr
-  %229 = load i64, ptr %228, align 8
-  %230 = icmp slt i64 %229, 1
-  br i1 %230, label %256, label %231
+  %225 = add nsw i64 %184, 1
+  br label %226
+226:
+  %227 = phi i64 [ %267, %265 ], [ 64, %224 ]
+  %228 = phi i64 [ %266, %265 ], [ %222, %224 ]
+  %229 = and i64 %228, 1
+  %230 = icmp eq i64 %229, 0
+  br i1 %230, label %265, label %231
 231:
-  %232 = add nsw i64 %229, -1
-  %233 = load i64, ptr %47, align 8
-  %234 = load i64, ptr %0, align 8
-  %235 = shl nsw i64 %234, 3
-  %236 = mul nsw i64 %235, %177
-  %237 = add nsw i64 %236, %233
-  %238 = mul nsw i64 %235, %232
-  %239 = add nsw i64 %238, %233
-  %240 = tail call i64 @llvm.smax.i64(i64 %234, i64 0)
-  br label %241
-241:
-  %242 = phi i64 [ 0, %231 ], [ %247, %246 ]
-  %243 = icmp eq i64 %242, %240
-  br i1 %243, label %257, label %246
-244:
-  %245 = icmp ult i64 %251, %254
-  br i1 %245, label %256, label %257
-246:
-  %247 = add nuw i64 %242, 1
-  %248 = shl i64 %242, 3
-  %249 = add i64 %237, %248
-  %250 = inttoptr i64 %249 to ptr
-  %251 = load i64, ptr %250, align 8
-  %252 = add i64 %239, %248
-  %253 = inttoptr i64 %252 to ptr
-  %254 = load i64, ptr %253, align 8
-  %255 = icmp eq i64 %251, %254
-  br i1 %255, label %241, label %244
-256:
-  store i64 %218, ptr %228, align 8
-  br label %257
-257:
-  store i64 1, ptr %58, align 8
-  br label %258
-258:
-  %259 = ashr i64 %221, 1
-  %260 = add nuw nsw i64 %220, 1
-  %261 = icmp eq i64 %259, 0
-  br i1 %261, label %343, label %219
-262:
-  %263 = icmp slt i64 %212, 1048577
-  %264 = shl i64 %212, 3
-  %265 = add i64 %264, 1024
-  %266 = select i1 %263, i64 %265, i64 8389632
-  %267 = load i64, ptr %57, align 8
-  %268 = add i64 %267, %266
-  %269 = inttoptr i64 %268 to ptr
-  %270 = load i64, ptr %269, align 8
-  %271 = icmp slt i64 %270, 1
-  br i1 %271, label %339, label %272
-272:
-  %273 = add nsw i64 %270, -1
-  %274 = load i64, ptr %47, align 8
-  %275 = load i64, ptr %0, align 8
-  %276 = shl nsw i64 %275, 3
-  %277 = mul nsw i64 %276, %177
-  %278 = add nsw i64 %277, %274
-  %279 = mul nsw i64 %276, %273
-  %280 = add nsw i64 %279, %274
-  %281 = tail call i64 @llvm.smax.i64(i64 %275, i64 0)
-  br label %282
-282:
-  %283 = phi i64 [ 0, %272 ], [ %288, %287 ]
-  %284 = icmp eq i64 %283, %281
-  br i1 %284, label %342, label %287
-285:
-  %286 = icmp ult i64 %292, %295
-  br i1 %286, label %339, label %342
-287:
-  %288 = add nuw i64 %283, 1
-  %289 = shl i64 %283, 3
-  %290 = add i64 %278, %289
-  %291 = inttoptr i64 %290 to ptr
-  %292 = load i64, ptr %291, align 8
-  %293 = add i64 %280, %289
-  %294 = inttoptr i64 %293 to ptr
-  %295 = load i64, ptr %294, align 8
-  %296 = icmp eq i64 %292, %295
-  br i1 %296, label %282, label %285
-297:
-  %298 = icmp eq i64 %194, %186
-  %299 = select i1 %202, i1 %298, i1 false
-  br i1 %299, label %300, label %345
-300:
-  %301 = add i64 %209, 24
-  %302 = inttoptr i64 %301 to ptr
-  %303 = load i64, ptr %302, align 8
-  %304 = icmp eq i64 %303, 0
-  br i1 %304, label %305, label %345
-305:
-  %306 = load i64, ptr %59, align 8
-  %307 = icmp eq i64 %306, 0
-  br i1 %307, label %345, label %308
-308:
-  %309 = load i64, ptr %57, align 8
-  %310 = add i64 %309, 1024
-  %311 = inttoptr i64 %310 to ptr
-  %312 = load i64, ptr %311, align 8
-  %313 = icmp slt i64 %312, 1
-  br i1 %313, label %339, label %314
-314:
-  %315 = add nsw i64 %312, -1
-  %316 = load i64, ptr %47, align 8
-  %317 = load i64, ptr %0, align 8
-  %318 = shl nsw i64 %317, 3
-  %319 = mul nsw i64 %318, %177
-  %320 = add nsw i64 %319, %316
-  %321 = mul nsw i64 %318, %315
-  %322 = add nsw i64 %321, %316
-  %323 = tail call i64 @llvm.smax.i64(i64 %317, i64 0)
-  br label %324
-324:
-  %325 = phi i64 [ 0, %314 ], [ %330, %329 ]
-  %326 = icmp eq i64 %325, %323
-  br i1 %326, label %342, label %329
-327:
-  %328 = icmp ult i64 %334, %337
-  br i1 %328, label %339, label %342
-329:
-  %330 = add nuw i64 %325, 1
-  %331 = shl i64 %325, 3
-  %332 = add i64 %320, %331
-  %333 = inttoptr i64 %332 to ptr
-  %334 = load i64, ptr %333, align 8
-  %335 = add i64 %322, %331
-  %336 = inttoptr i64 %335 to ptr
-  %337 = load i64, ptr %336, align 8
-  %338 = icmp eq i64 %334, %337
-  br i1 %338, label %324, label %327
-339:
-  %340 = phi ptr [ %269, %262 ], [ %269, %285 ], [ %311, %327 ], [ %311, %308 ]
-  %341 = add nsw i64 %177, 1
-  store i64 %341, ptr %340, align 8
-  br label %342
-342:
-  store i64 1, ptr %58, align 8
-  br label %345
-343:
-  %344 = icmp eq i64 %212, 0
-  br i1 %344, label %297, label %262
-345:
-  %346 = load i64, ptr %60, align 8
-  %347 = icmp eq i64 %346, 0
-  br i1 %347, label %414, label %348
-348:
-  %349 = load i64, ptr %61, align 8
-  %350 = load i64, ptr %62, align 8
-  %351 = load i64, ptr %0, align 8
-  %352 = add nsw i64 %351, -1
-  %353 = icmp slt i64 %351, 2
-  br i1 %353, label %354, label %383
-354:
-  %355 = phi i64 [ -7046029254386353131, %383 ], [ -7046029254386353131, %348 ], [ %412, %392 ]
-  %356 = and i64 %351, 1
-  %357 = icmp eq i64 %356, 0
-  br i1 %357, label %364, label %358
-358:
-  %359 = shl i64 %352, 3
-  %360 = add i64 %359, %183
-  %361 = inttoptr i64 %360 to ptr
-  %362 = load i64, ptr %361, align 8
-  %363 = xor i64 %362, %355
-  br label %364
-364:
-  %365 = phi i64 [ %363, %358 ], [ %355, %354 ]
-  %366 = lshr i64 %365, 32
-  %367 = xor i64 %366, %365
-  %368 = mul i64 %367, -2960836687051489901
-  %369 = lshr i64 %368, 32
-  %370 = xor i64 %369, %368
-  %371 = mul i64 %370, -2960836687051489901
-  %372 = lshr i64 %371, 32
-  %373 = xor i64 %372, %371
-  %374 = or i64 %373, 4294967296
-  %375 = and i64 %374, %350
-  %376 = shl i64 %351, 3
-  %377 = mul i64 %376, %375
-  %378 = add nsw i64 %377, %349
-  %379 = icmp sgt i64 %351, 3
-  br i1 %379, label %1824, label %380
-380:
-  %381 = and i64 %351, 2
-  %382 = icmp eq i64 %381, 0
-  br i1 %382, label %1847, label %1838
-383:
-  %384 = and i64 %352, -9223372036854775807
-  %385 = icmp eq i64 %384, 1
-  %386 = lshr i64 %352, 1
-  %387 = zext i1 %385 to i64
-  %388 = add nuw nsw i64 %386, %387
+  %232 = load i64, ptr %63, align 8
+  %233 = shl i64 %227, 3
+  %234 = add i64 %232, %233
+  %235 = inttoptr i64 %234 to ptr
+  %236 = load i64, ptr %235, align 8
+  %237 = icmp slt i64 %236, 1
+  br i1 %237, label %263, label %238
+238:
+  %239 = add nsw i64 %236, -1
+  %240 = load i64, ptr %53, align 8
+  %241 = load i64, ptr %0, align 8
+  %242 = shl nsw i64 %241, 3
+  %243 = mul nsw i64 %242, %184
+  %244 = add nsw i64 %243, %240
+  %245 = mul nsw i64 %242, %239
+  %246 = add nsw i64 %245, %240
+  %247 = tail call i64 @llvm.smax.i64(i64 %241, i64 0)
+  br label %248
+248:
+  %249 = phi i64 [ 0, %238 ], [ %254, %253 ]
+  %250 = icmp eq i64 %249, %247
+  br i1 %250, label %264, label %253
+251:
+  %252 = icmp ult i64 %258, %261
+  br i1 %252, label %263, label %264
+253:
+  %254 = add nuw i64 %249, 1
+  %255 = shl i64 %249, 3
+  %256 = add i64 %244, %255
+  %257 = inttoptr i64 %256 to ptr
+  %258 = load i64, ptr %257, align 8
+  %259 = add i64 %246, %255
+  %260 = inttoptr i64 %259 to ptr
+  %261 = load i64, ptr %260, align 8
+  %262 = icmp eq i64 %258, %261
+  br i1 %262, label %248, label %251
+263:
+  store i64 %225, ptr %235, align 8
+  br label %264
+264:
+  store i64 1, ptr %64, align 8
+  br label %265
+265:
+  %266 = ashr i64 %228, 1
+  %267 = add nuw nsw i64 %227, 1
+  %268 = icmp eq i64 %266, 0
+  br i1 %268, label %350, label %226
+269:
+  %270 = icmp slt i64 %219, 1048577
+  %271 = shl i64 %219, 3
+  %272 = add i64 %271, 1024
+  %273 = select i1 %270, i64 %272, i64 8389632
+  %274 = load i64, ptr %63, align 8
+  %275 = add i64 %274, %273
+  %276 = inttoptr i64 %275 to ptr
+  %277 = load i64, ptr %276, align 8
+  %278 = icmp slt i64 %277, 1
+  br i1 %278, label %346, label %279
+279:
+  %280 = add nsw i64 %277, -1
+  %281 = load i64, ptr %53, align 8
+  %282 = load i64, ptr %0, align 8
+  %283 = shl nsw i64 %282, 3
+  %284 = mul nsw i64 %283, %184
+  %285 = add nsw i64 %284, %281
+  %286 = mul nsw i64 %283, %280
+  %287 = add nsw i64 %286, %281
+  %288 = tail call i64 @llvm.smax.i64(i64 %282, i64 0)
+  br label %289
+289:
+  %290 = phi i64 [ 0, %279 ], [ %295, %294 ]
+  %291 = icmp eq i64 %290, %288
+  br i1 %291, label %349, label %294
+292:
+  %293 = icmp ult i64 %299, %302
+  br i1 %293, label %346, label %349
+294:
+  %295 = add nuw i64 %290, 1
+  %296 = shl i64 %290, 3
+  %297 = add i64 %285, %296
+  %298 = inttoptr i64 %297 to ptr
+  %299 = load i64, ptr %298, align 8
+  %300 = add i64 %287, %296
+  %301 = inttoptr i64 %300 to ptr
+  %302 = load i64, ptr %301, align 8
+  %303 = icmp eq i64 %299, %302
+  br i1 %303, label %289, label %292
+304:
+  %305 = icmp eq i64 %201, %193
+  %306 = select i1 %209, i1 %305, i1 false
+  br i1 %306, label %307, label %352
+307:
+  %308 = add i64 %216, 24
+  %309 = inttoptr i64 %308 to ptr
+  %310 = load i64, ptr %309, align 8
+  %311 = icmp eq i64 %310, 0
+  br i1 %311, label %312, label %352
+312:
+  %313 = load i64, ptr %65, align 8
+  %314 = icmp eq i64 %313, 0
+  br i1 %314, label %352, label %315
+315:
+  %316 = load i64, ptr %63, align 8
+  %317 = add i64 %316, 1024
+  %318 = inttoptr i64 %317 to ptr
+  %319 = load i64, ptr %318, align 8
+  %320 = icmp slt i64 %319, 1
+  br i1 %320, label %346, label %321
+321:
+  %322 = add nsw i64 %319, -1
+  %323 = load i64, ptr %53, align 8
+  %324 = load i64, ptr %0, align 8
+  %325 = shl nsw i64 %324, 3
+  %326 = mul nsw i64 %325, %184
+  %327 = add nsw i64 %326, %323
+  %328 = mul nsw i64 %325, %322
+  %329 = add nsw i64 %328, %323
+  %330 = tail call i64 @llvm.smax.i64(i64 %324, i64 0)
+  br label %331
+331:
+  %332 = phi i64 [ 0, %321 ], [ %337, %336 ]
+  %333 = icmp eq i64 %332, %330
+  br i1 %333, label %349, label %336
+334:
+  %335 = icmp ult i64 %341, %344
+  br i1 %335, label %346, label %349
+336:
+  %337 = add nuw i64 %332, 1
+  %338 = shl i64 %332, 3
+  %339 = add i64 %327, %338
+  %340 = inttoptr i64 %339 to ptr
+  %341 = load i64, ptr %340, align 8
+  %342 = add i64 %329, %338
+  %343 = inttoptr i64 %342 to ptr
+  %344 = load i64, ptr %343, align 8
+  %345 = icmp eq i64 %341, %344
+  br i1 %345, label %331, label %334
+346:
+  %347 = phi ptr [ %276, %269 ], [ %276, %292 ], [ %318, %334 ], [ %318, %315 ]
+  %348 = add nsw i64 %184, 1
+  store i64 %348, ptr %347, align 8
+  br label %349
+349:
+  store i64 1, ptr %64, align 8
+  br label %352
+350:
+  %351 = icmp eq i64 %219, 0
+  br i1 %351, label %304, label %269
+352:
+  %353 = load i64, ptr %66, align 8
+  %354 = icmp eq i64 %353, 0
+  br i1 %354, label %421, label %355
+355:
+  %356 = load i64, ptr %67, align 8
+  %357 = load i64, ptr %68, align 8
+  %358 = load i64, ptr %0, align 8
+  %359 = add nsw i64 %358, -1
+  %360 = icmp slt i64 %358, 2
+  br i1 %360, label %361, label %390
+361:
+  %362 = phi i64 [ -7046029254386353131, %390 ], [ -7046029254386353131, %355 ], [ %419, %399 ]
+  %363 = and i64 %358, 1
+  %364 = icmp eq i64 %363, 0
+  br i1 %364, label %371, label %365
+365:
+  %366 = shl i64 %359, 3
+  %367 = add i64 %366, %190
+  %368 = inttoptr i64 %367 to ptr
+  %369 = load i64, ptr %368, align 8
+  %370 = xor i64 %369, %362
+  br label %371
+371:
+  %372 = phi i64 [ %370, %365 ], [ %362, %361 ]
+  %373 = lshr i64 %372, 32
+  %374 = xor i64 %373, %372
+  %375 = mul i64 %374, -2960836687051489901
+  %376 = lshr i64 %375, 32
+  %377 = xor i64 %376, %375
+  %378 = mul i64 %377, -2960836687051489901
+  %379 = lshr i64 %378, 32
+  %380 = xor i64 %379, %378
+  %381 = or i64 %380, 4294967296
+  %382 = and i64 %381, %357
+  %383 = shl i64 %358, 3
+  %384 = mul i64 %383, %382
+  %385 = add nsw i64 %384, %356
+  %386 = icmp sgt i64 %358, 3
+  br i1 %386, label %1832, label %387
+387:
+  %388 = and i64 %358, 2
   %389 = icmp eq i64 %388, 0
-  br i1 %389, label %354, label %390
+  br i1 %389, label %1855, label %1846
 390:
-  %391 = add i64 %183, 8
-  br label %392
-392:
-  %393 = phi i64 [ -7046029254386353131, %390 ], [ %412, %392 ]
-  %394 = phi i64 [ 0, %390 ], [ %397, %392 ]
-  %395 = phi i64 [ %388, %390 ], [ %396, %392 ]
-  %396 = add nsw i64 %395, -1
-  %397 = add nuw i64 %394, 2
-  %398 = shl i64 %394, 3
-  %399 = add i64 %398, %183
-  %400 = inttoptr i64 %399 to ptr
-  %401 = load i64, ptr %400, align 8
-  %402 = xor i64 %401, -2960836687051489901
-  %403 = add i64 %391, %398
-  %404 = inttoptr i64 %403 to ptr
-  %405 = load i64, ptr %404, align 8
-  %406 = xor i64 %405, %393
-  %407 = zext i64 %402 to i128
-  %408 = zext i64 %406 to i128
-  %409 = mul nuw i128 %408, %407
-  %410 = lshr i128 %409, 64
-  %411 = xor i128 %410, %409
-  %412 = trunc i128 %411 to i64
-  %413 = icmp samesign ugt i64 %395, 1
-  br i1 %413, label %392, label %354
-414:
-  %415 = phi i64 [ %1857, %1856 ], [ %187, %345 ]
-  %416 = mul nsw i64 %177, %14
-  %417 = add nsw i64 %416, %12
-  %418 = shl i64 %417, 32
-  %419 = or i64 %418, %417
-  %420 = trunc i64 %417 to i32
-  %421 = shl i64 %178, 2
-  %422 = add i64 %421, %34
-  %423 = inttoptr i64 %422 to ptr
-  store i32 %420, ptr %423, align 4
-  %424 = add nsw i64 %178, 1
-  %425 = lshr i64 %424, 1
-  br label %429
-426:
-  %427 = add i64 %415, -20
-  %428 = icmp slt i64 %427, 1
-  br i1 %428, label %1858, label %437
-429:
-  %430 = phi i64 [ 0, %414 ], [ %431, %429 ]
-  %431 = add nuw nsw i64 %430, 1
-  %432 = add nuw i64 %430, %425
-  %433 = shl i64 %432, 3
-  %434 = add i64 %433, %34
-  %435 = inttoptr i64 %434 to ptr
-  store i64 %419, ptr %435, align 8
-  %436 = icmp eq i64 %431, 10
-  br i1 %436, label %426, label %429
-437:
-  %438 = phi i64 [ %439, %437 ], [ 20, %426 ]
-  %439 = add nuw i64 %438, 1
-  %440 = add nsw i64 %438, %178
-  %441 = shl i64 %440, 2
-  %442 = add i64 %441, %34
-  %443 = inttoptr i64 %442 to ptr
-  store i32 %420, ptr %443, align 4
-  %444 = icmp eq i64 %439, %415
-  br i1 %444, label %1858, label %437
-445:
-  %446 = load i64, ptr %63, align 8
-  %447 = load i64, ptr %64, align 8
-  %448 = load i64, ptr %0, align 8
-  %449 = icmp slt i64 %415, 1
-  br i1 %449, label %518, label %450
-450:
-  %451 = load i64, ptr %65, align 8
-  %452 = add nsw i64 %448, -1
-  %453 = icmp slt i64 %448, 2
-  %454 = and i64 %452, -9223372036854775807
-  %455 = icmp eq i64 %454, 1
-  %456 = lshr i64 %452, 1
-  %457 = zext i1 %455 to i64
-  %458 = add nuw nsw i64 %456, %457
-  %459 = and i64 %448, 1
-  %460 = icmp eq i64 %459, 0
-  %461 = shl i64 %452, 3
-  %462 = sub nsw i64 64, %451
-  %463 = icmp eq i64 %458, 0
-  %464 = select i1 %453, i1 true, i1 %463
-  br label %575
-465:
-  %466 = phi i64 [ -7046029254386353131, %575 ], [ %512, %492 ]
-  br i1 %460, label %472, label %467
-467:
-  %468 = add i64 %582, %461
-  %469 = inttoptr i64 %468 to ptr
-  %470 = load i64, ptr %469, align 8
-  %471 = xor i64 %470, %466
-  br label %472
-472:
-  %473 = phi i64 [ %471, %467 ], [ %466, %465 ]
-  %474 = lshr i64 %473, 32
-  %475 = xor i64 %474, %473
-  %476 = mul i64 %475, -2960836687051489901
-  %477 = lshr i64 %476, 32
-  %478 = xor i64 %477, %476
-  %479 = mul i64 %478, -2960836687051489901
-  %480 = lshr i64 %479, 32
-  %481 = xor i64 %480, %479
-  %482 = or i64 %481, 4294967296
-  %483 = add i64 %580, %447
-  %484 = inttoptr i64 %483 to ptr
-  store i64 %482, ptr %484, align 8
-  %485 = lshr i64 %482, %462
-  %486 = shl nsw i64 %485, 6
-  %487 = add nsw i64 %486, %446
-  %488 = inttoptr i64 %487 to ptr
-  tail call void @llvm.prefetch.p0(ptr %488, i32 0, i32 3, i32 1)
-  %489 = icmp samesign ugt i64 %576, 1
-  br i1 %489, label %575, label %514
-490:
-  %491 = add i64 %582, 8
-  br label %492
-492:
-  %493 = phi i64 [ -7046029254386353131, %490 ], [ %512, %492 ]
-  %494 = phi i64 [ 0, %490 ], [ %497, %492 ]
-  %495 = phi i64 [ %458, %490 ], [ %496, %492 ]
-  %496 = add nsw i64 %495, -1
-  %497 = add nuw i64 %494, 2
-  %498 = shl i64 %494, 3
-  %499 = add i64 %498, %582
-  %500 = inttoptr i64 %499 to ptr
-  %501 = load i64, ptr %500, align 8
-  %502 = xor i64 %501, -2960836687051489901
-  %503 = add i64 %491, %498
-  %504 = inttoptr i64 %503 to ptr
-  %505 = load i64, ptr %504, align 8
-  %506 = xor i64 %505, %493
-  %507 = zext i64 %502 to i128
-  %508 = zext i64 %506 to i128
-  %509 = mul nuw i128 %508, %507
-  %510 = lshr i128 %509, 64
-  %511 = xor i128 %510, %509
-  %512 = trunc i128 %511 to i64
-  %513 = icmp sgt i64 %495, 1
-  br i1 %513, label %492, label %465
-514:
-  %515 = load i64, ptr %63, align 8
-  %516 = load i64, ptr %64, align 8
-  %517 = load i64, ptr %0, align 8
-  br label %518
-518:
-  %519 = phi i64 [ %517, %514 ], [ %448, %445 ]
-  %520 = phi i64 [ %516, %514 ], [ %447, %445 ]
-  %521 = phi i64 [ %515, %514 ], [ %446, %445 ]
-  %522 = tail call i64 @llvm.smax.i64(i64 %178, i64 32)
-  %523 = load i64, ptr %47, align 8
-  %524 = shl nsw i64 %519, 3
-  %525 = sub i64 %178, %522
-  %526 = add i64 %415, %525
-  %527 = icmp slt i64 %526, 1
-  br i1 %527, label %583, label %528
-528:
-  %529 = add nsw i64 %522, -32
-  %530 = load i64, ptr %65, align 8
-  %531 = sub nsw i64 64, %530
-  %532 = icmp sgt i64 %519, 2
-  %533 = lshr exact i64 %524, 1
-  %534 = add i64 %524, -8
-  br label %537
-535:
-  %536 = icmp samesign ugt i64 %538, 1
-  br i1 %536, label %537, label %583
-537:
-  %538 = phi i64 [ %526, %528 ], [ %540, %535 ]
-  %539 = phi i64 [ %529, %528 ], [ %541, %535 ]
-  %540 = add nsw i64 %538, -1
-  %541 = add nuw i64 %539, 1
-  %542 = shl i64 %539, 3
-  %543 = add i64 %542, %520
-  %544 = inttoptr i64 %543 to ptr
-  %545 = load i64, ptr %544, align 8
-  %546 = lshr i64 %545, %531
-  %547 = shl nsw i64 %546, 6
-  %548 = add nsw i64 %547, %521
+  %391 = and i64 %359, -9223372036854775807
+  %392 = icmp eq i64 %391, 1
+  %393 = lshr i64 %359, 1
+  %394 = zext i1 %392 to i64
+  %395 = add nuw nsw i64 %393, %394
+  %396 = icmp eq i64 %395, 0
+  br i1 %396, label %361, label %397
+397:
+  %398 = add i64 %190, 8
+  br label %399
+399:
+  %400 = phi i64 [ -7046029254386353131, %397 ], [ %419, %399 ]
+  %401 = phi i64 [ 0, %397 ], [ %404, %399 ]
+  %402 = phi i64 [ %395, %397 ], [ %403, %399 ]
+  %403 = add nsw i64 %402, -1
+  %404 = add nuw i64 %401, 2
+  %405 = shl i64 %401, 3
+  %406 = add i64 %405, %190
+  %407 = inttoptr i64 %406 to ptr
+  %408 = load i64, ptr %407, align 8
+  %409 = xor i64 %408, -2960836687051489901
+  %410 = add i64 %398, %405
+  %411 = inttoptr i64 %410 to ptr
+  %412 = load i64, ptr %411, align 8
+  %413 = xor i64 %412, %400
+  %414 = zext i64 %409 to i128
+  %415 = zext i64 %413 to i128
+  %416 = mul nuw i128 %415, %414
+  %417 = lshr i128 %416, 64
+  %418 = xor i128 %417, %416
+  %419 = trunc i128 %418 to i64
+  %420 = icmp samesign ugt i64 %402, 1
+  br i1 %420, label %399, label %361
+421:
+  %422 = phi i64 [ %1865, %1864 ], [ %194, %352 ]
+  %423 = mul nsw i64 %184, %14
+  %424 = add nsw i64 %423, %12
+  %425 = shl i64 %424, 32
+  %426 = or i64 %425, %424
+  %427 = trunc i64 %424 to i32
+  %428 = shl i64 %185, 2
+  %429 = add i64 %428, %40
+  %430 = inttoptr i64 %429 to ptr
+  store i32 %427, ptr %430, align 4
+  %431 = add nsw i64 %185, 1
+  %432 = lshr i64 %431, 1
+  br label %436
+433:
+  %434 = add i64 %422, -20
+  %435 = icmp slt i64 %434, 1
+  br i1 %435, label %1866, label %444
+436:
+  %437 = phi i64 [ 0, %421 ], [ %438, %436 ]
+  %438 = add nuw nsw i64 %437, 1
+  %439 = add nuw i64 %437, %432
+  %440 = shl i64 %439, 3
+  %441 = add i64 %440, %40
+  %442 = inttoptr i64 %441 to ptr
+  store i64 %426, ptr %442, align 8
+  %443 = icmp eq i64 %438, 10
+  br i1 %443, label %433, label %436
+444:
+  %445 = phi i64 [ %446, %444 ], [ 20, %433 ]
+  %446 = add nuw i64 %445, 1
+  %447 = add nsw i64 %445, %185
+  %448 = shl i64 %447, 2
+  %449 = add i64 %448, %40
+  %450 = inttoptr i64 %449 to ptr
+  store i32 %427, ptr %450, align 4
+  %451 = icmp eq i64 %446, %422
+  br i1 %451, label %1866, label %444
+452:
+  %453 = load i64, ptr %69, align 8
+  %454 = load i64, ptr %70, align 8
+  %455 = load i64, ptr %0, align 8
+  %456 = icmp slt i64 %422, 1
+  br i1 %456, label %523, label %457
+457:
+  %458 = load i64, ptr %71, align 8
+  %459 = sub nsw i64 64, %458
+  br label %580
+460:
+  %461 = phi i64 [ -7046029254386353131, %488 ], [ -7046029254386353131, %580 ], [ %517, %497 ]
+  %462 = and i64 %588, 1
+  %463 = icmp eq i64 %462, 0
+  br i1 %463, label %470, label %464
+464:
+  %465 = shl i64 %589, 3
+  %466 = add i64 %465, %587
+  %467 = inttoptr i64 %466 to ptr
+  %468 = load i64, ptr %467, align 8
+  %469 = xor i64 %468, %461
+  br label %470
+470:
+  %471 = phi i64 [ %469, %464 ], [ %461, %460 ]
+  %472 = lshr i64 %471, 32
+  %473 = xor i64 %472, %471
+  %474 = mul i64 %473, -2960836687051489901
+  %475 = lshr i64 %474, 32
+  %476 = xor i64 %475, %474
+  %477 = mul i64 %476, -2960836687051489901
+  %478 = lshr i64 %477, 32
+  %479 = xor i64 %478, %477
+  %480 = or i64 %479, 4294967296
+  %481 = add i64 %585, %454
+  %482 = inttoptr i64 %481 to ptr
+  store i64 %480, ptr %482, align 8
+  %483 = lshr i64 %480, %459
+  %484 = shl nsw i64 %483, 6
+  %485 = add nsw i64 %484, %453
+  %486 = inttoptr i64 %485 to ptr
+  tail call void @llvm.prefetch.p0(ptr %486, i32 0, i32 3, i32 1)
+  %487 = icmp samesign ugt i64 %581, 1
+  br i1 %487, label %580, label %519
+488:
+  %489 = and i64 %589, -9223372036854775807
+  %490 = icmp eq i64 %489, 1
+  %491 = lshr i64 %589, 1
+  %492 = zext i1 %490 to i64
+  %493 = add nuw nsw i64 %491, %492
+  %494 = icmp eq i64 %493, 0
+  br i1 %494, label %460, label %495
+495:
+  %496 = add i64 %587, 8
+  br label %497
+497:
+  %498 = phi i64 [ -7046029254386353131, %495 ], [ %517, %497 ]
+  %499 = phi i64 [ 0, %495 ], [ %502, %497 ]
+  %500 = phi i64 [ %493, %495 ], [ %501, %497 ]
+  %501 = add nsw i64 %500, -1
+  %502 = add nuw i64 %499, 2
+  %503 = shl i64 %499, 3
+  %504 = add i64 %503, %587
+  %505 = inttoptr i64 %504 to ptr
+  %506 = load i64, ptr %505, align 8
+  %507 = xor i64 %506, -2960836687051489901
+  %508 = add i64 %496, %503
+  %509 = inttoptr i64 %508 to ptr
+  %510 = load i64, ptr %509, align 8
+  %511 = xor i64 %510, %498
+  %512 = zext i64 %507 to i128
+  %513 = zext i64 %511 to i128
+  %514 = mul nuw i128 %513, %512
+  %515 = lshr i128 %514, 64
+  %516 = xor i128 %515, %514
+  %517 = trunc i128 %516 to i64
+  %518 = icmp samesign ugt i64 %500, 1
+  br i1 %518, label %497, label %460
+519:
+  %520 = load i64, ptr %69, align 8
+  %521 = load i64, ptr %70, align 8
+  %522 = load i64, ptr %0, align 8
+  br label %523
+523:
+  %524 = phi i64 [ %522, %519 ], [ %455, %452 ]
+  %525 = phi i64 [ %521, %519 ], [ %454, %452 ]
+  %526 = phi i64 [ %520, %519 ], [ %453, %452 ]
+  %527 = tail call i64 @llvm.smax.i64(i64 %185, i64 32)
+  %528 = load i64, ptr %53, align 8
+  %529 = shl nsw i64 %524, 3
+  %530 = sub i64 %185, %527
+  %531 = add i64 %422, %530
+  %532 = icmp slt i64 %531, 1
+  br i1 %532, label %591, label %533
+533:
+  %534 = add nsw i64 %527, -32
+  %535 = load i64, ptr %71, align 8
+  %536 = sub nsw i64 64, %535
+  %537 = icmp sgt i64 %524, 2
+  %538 = lshr exact i64 %529, 1
+  %539 = add i64 %529, -8
+  br label %542
+540:
+  %541 = icmp samesign ugt i64 %543, 1
+  br i1 %541, label %542, label %591
+542:
+  %543 = phi i64 [ %531, %533 ], [ %545, %540 ]
+  %544 = phi i64 [ %534, %533 ], [ %546, %540 ]
+  %545 = add nsw i64 %543, -1
+  %546 = add nuw i64 %544, 1
+  %547 = shl i64 %544, 3
+  %548 = add i64 %547, %525
   %549 = inttoptr i64 %548 to ptr
-  %550 = load <8 x i64>, ptr %549, align 64
-  %551 = insertelement <8 x i64> poison, i64 %545, i64 0
-  %552 = shufflevector <8 x i64> %551, <8 x i64> poison, <8 x i32> zeroinitializer
-  %553 = xor <8 x i64> %552, %550
-  %554 = icmp ult <8 x i64> %553, splat (i64 4294967296)
-  %555 = bitcast <8 x i1> %554 to i8
-  %556 = zext i8 %555 to i64
-  %557 = tail call i64 @llvm.cttz.i64(i64 %556, i1 false)
-  %558 = shl nuw nsw i64 %557, 3
-  %559 = and i64 %558, 56
-  %560 = add i64 %559, %548
-  %561 = inttoptr i64 %560 to ptr
-  %562 = load i64, ptr %561, align 8
-  %563 = and i64 %562, 4294967295
-  %564 = add nsw i64 %563, -1
-  %565 = mul nsw i64 %564, %524
-  %566 = icmp eq i8 %555, 0
-  %567 = select i1 %566, i64 0, i64 %565
-  %568 = add nsw i64 %567, %523
-  %569 = inttoptr i64 %568 to ptr
-  tail call void @llvm.prefetch.p0(ptr %569, i32 0, i32 3, i32 1)
-  br i1 %532, label %570, label %535
-570:
-  %571 = add nsw i64 %568, %533
-  %572 = inttoptr i64 %571 to ptr
-  tail call void @llvm.prefetch.p0(ptr %572, i32 0, i32 3, i32 1)
-  %573 = add i64 %534, %568
+  %550 = load i64, ptr %549, align 8
+  %551 = lshr i64 %550, %536
+  %552 = shl nsw i64 %551, 6
+  %553 = add nsw i64 %552, %526
+  %554 = inttoptr i64 %553 to ptr
+  %555 = load <8 x i64>, ptr %554, align 64
+  %556 = insertelement <8 x i64> poison, i64 %550, i64 0
+  %557 = shufflevector <8 x i64> %556, <8 x i64> poison, <8 x i32> zeroinitializer
+  %558 = xor <8 x i64> %557, %555
+  %559 = icmp ult <8 x i64> %558, splat (i64 4294967296)
+  %560 = bitcast <8 x i1> %559 to i8
+  %561 = zext i8 %560 to i64
+  %562 = tail call i64 @llvm.cttz.i64(i64 %561, i1 false)
+  %563 = shl nuw nsw i64 %562, 3
+  %564 = and i64 %563, 56
+  %565 = add i64 %564, %553
+  %566 = inttoptr i64 %565 to ptr
+  %567 = load i64, ptr %566, align 8
+  %568 = and i64 %567, 4294967295
+  %569 = add nsw i64 %568, -1
+  %570 = mul nsw i64 %569, %529
+  %571 = icmp eq i8 %560, 0
+  %572 = select i1 %571, i64 0, i64 %570
+  %573 = add nsw i64 %572, %528
   %574 = inttoptr i64 %573 to ptr
   tail call void @llvm.prefetch.p0(ptr %574, i32 0, i32 3, i32 1)
-  br label %535
+  br i1 %537, label %575, label %540
 575:
-  %576 = phi i64 [ %415, %450 ], [ %578, %472 ]
-  %577 = phi i64 [ %178, %450 ], [ %579, %472 ]
-  %578 = add nsw i64 %576, -1
-  %579 = add i64 %577, 1
-  %580 = shl i64 %577, 3
-  %581 = mul nsw i64 %580, %448
-  %582 = add nsw i64 %581, %31
-  br i1 %464, label %465, label %490
-583:
-  %584 = add nsw i64 %415, %178
-  %585 = add nsw i64 %177, 1
-  %586 = load i64, ptr %40, align 8
-  %587 = inttoptr i64 %586 to ptr
-  %588 = load i64, ptr %587, align 8
-  %589 = icmp eq i64 %588, 0
-  %590 = icmp slt i64 %585, %80
-  %591 = select i1 %589, i1 %590, i1 false
-  %592 = icmp slt i64 %584, %22
-  %593 = select i1 %591, i1 %592, i1 false
-  %594 = icmp slt i64 %201, 4096
-  %595 = select i1 %593, i1 %594, i1 false
-  br i1 %595, label %176, label %596
-596:
-  %597 = phi i64 [ %192, %189 ], [ %588, %583 ]
-  %598 = phi i64 [ 4, %189 ], [ 0, %583 ]
-  %599 = phi i64 [ %177, %189 ], [ %585, %583 ]
-  %600 = phi i64 [ %178, %189 ], [ %584, %583 ]
-  %601 = phi i64 [ %179, %189 ], [ %199, %583 ]
-  %602 = phi i64 [ %180, %189 ], [ %201, %583 ]
-  %603 = icmp eq i64 %597, 0
-  br i1 %603, label %604, label %1859
+  %576 = add nsw i64 %573, %538
+  %577 = inttoptr i64 %576 to ptr
+  tail call void @llvm.prefetch.p0(ptr %577, i32 0, i32 3, i32 1)
+  %578 = add i64 %539, %573
+  %579 = inttoptr i64 %578 to ptr
+  tail call void @llvm.prefetch.p0(ptr %579, i32 0, i32 3, i32 1)
+  br label %540
+580:
+  %581 = phi i64 [ %422, %457 ], [ %583, %470 ]
+  %582 = phi i64 [ %185, %457 ], [ %584, %470 ]
+  %583 = add nsw i64 %581, -1
+  %584 = add i64 %582, 1
+  %585 = shl i64 %582, 3
+  %586 = mul nsw i64 %585, %455
+  %587 = add nsw i64 %586, %37
+  %588 = load i64, ptr %72, align 8
+  %589 = add nsw i64 %588, -1
+  %590 = icmp slt i64 %588, 2
+  br i1 %590, label %460, label %488
+591:
+  %592 = add nsw i64 %422, %185
+  %593 = add nsw i64 %184, 1
+  %594 = load i64, ptr %46, align 8
+  %595 = inttoptr i64 %594 to ptr
+  %596 = load i64, ptr %595, align 8
+  %597 = icmp eq i64 %596, 0
+  %598 = icmp slt i64 %593, %87
+  %599 = select i1 %597, i1 %598, i1 false
+  %600 = icmp slt i64 %592, %22
+  %601 = select i1 %599, i1 %600, i1 false
+  %602 = icmp slt i64 %208, 4096
+  %603 = select i1 %601, i1 %602, i1 false
+  br i1 %603, label %183, label %604
 604:
-  %605 = phi i64 [ %602, %596 ], [ 0, %173 ]
-  %606 = phi i64 [ %601, %596 ], [ 0, %173 ]
-  %607 = phi i64 [ %600, %596 ], [ 0, %173 ]
-  %608 = phi i64 [ %599, %596 ], [ %78, %173 ]
-  %609 = phi i64 [ %598, %596 ], [ 0, %173 ]
-  %610 = load i64, ptr %64, align 8
-  %611 = load i64, ptr %0, align 8
-  br i1 %25, label %1757, label %612
+  %605 = phi i64 [ %199, %196 ], [ %596, %591 ]
+  %606 = phi i64 [ 4, %196 ], [ 0, %591 ]
+  %607 = phi i64 [ %184, %196 ], [ %593, %591 ]
+  %608 = phi i64 [ %185, %196 ], [ %592, %591 ]
+  %609 = phi i64 [ %186, %196 ], [ %206, %591 ]
+  %610 = phi i64 [ %187, %196 ], [ %208, %591 ]
+  %611 = icmp eq i64 %605, 0
+  br i1 %611, label %612, label %1867
 612:
-  %613 = load i64, ptr %63, align 8
-  %614 = load i64, ptr %65, align 8
-  %615 = load i64, ptr %67, align 8
-  %616 = load i64, ptr %62, align 8
-  switch i64 %611, label %1287 [
-    i64 1, label %617
-    i64 2, label %752
-    i64 3, label %914
-    i64 4, label %1102
+  %613 = phi i64 [ %610, %604 ], [ 0, %180 ]
+  %614 = phi i64 [ %609, %604 ], [ 0, %180 ]
+  %615 = phi i64 [ %608, %604 ], [ 0, %180 ]
+  %616 = phi i64 [ %607, %604 ], [ %85, %180 ]
+  %617 = phi i64 [ %606, %604 ], [ 0, %180 ]
+  br i1 %31, label %1659, label %618
+618:
+  %619 = load i64, ptr %0, align 8
+  %620 = load i64, ptr %70, align 8
+  %621 = load i64, ptr %69, align 8
+  %622 = load i64, ptr %71, align 8
+  %623 = load i64, ptr %74, align 8
+  %624 = load i64, ptr %68, align 8
+  switch i64 %619, label %1295 [
+    i64 1, label %625
+    i64 2, label %760
+    i64 3, label %922
+    i64 4, label %1110
   ]
-617:
-  %618 = load i64, ptr %47, align 8
-  %619 = load i64, ptr %13, align 8
-  %620 = icmp eq i64 %619, 1
-  %621 = sub i64 %608, %78
-  %622 = icmp slt i64 %621, 1
-  br i1 %622, label %623, label %663
-623:
-  %624 = icmp slt i64 %607, 1
-  br i1 %624, label %1651, label %687
 625:
-  %626 = icmp eq i64 %750, 0
-  br i1 %626, label %660, label %627
-627:
-  %628 = phi i64 [ %658, %627 ], [ %697, %625 ]
-  %629 = phi i64 [ %633, %627 ], [ %750, %625 ]
-  %630 = tail call i64 @llvm.cttz.i64(i64 %629, i1 true)
-  %631 = add nsw i64 %630, %699
-  %632 = add nsw i64 %629, -1
-  %633 = and i64 %632, %629
-  %634 = shl i64 %631, 3
-  %635 = add i64 %634, %610
-  %636 = inttoptr i64 %635 to ptr
-  %637 = load i64, ptr %636, align 8
-  %638 = lshr i64 %637, %695
-  %639 = shl nsw i64 %638, 6
-  %640 = select i1 %620, i64 %639, i64 0
-  %641 = add nsw i64 %640, %613
-  %642 = inttoptr i64 %641 to ptr
-  tail call void @llvm.prefetch.p0(ptr %642, i32 0, i32 3, i32 1)
-  %643 = add nsw i64 %634, %31
-  %644 = shl i64 %628, 3
-  %645 = add nsw i64 %644, %31
-  %646 = inttoptr i64 %643 to ptr
-  %647 = load i64, ptr %646, align 8
-  %648 = inttoptr i64 %645 to ptr
-  store i64 %647, ptr %648, align 8
-  %649 = add i64 %644, %610
+  %626 = load i64, ptr %53, align 8
+  %627 = load i64, ptr %13, align 8
+  %628 = icmp eq i64 %627, 1
+  %629 = sub i64 %616, %85
+  %630 = icmp slt i64 %629, 1
+  br i1 %630, label %631, label %671
+631:
+  %632 = icmp slt i64 %615, 1
+  br i1 %632, label %1659, label %695
+633:
+  %634 = icmp eq i64 %758, 0
+  br i1 %634, label %668, label %635
+635:
+  %636 = phi i64 [ %666, %635 ], [ %705, %633 ]
+  %637 = phi i64 [ %641, %635 ], [ %758, %633 ]
+  %638 = tail call i64 @llvm.cttz.i64(i64 %637, i1 true)
+  %639 = add nsw i64 %638, %707
+  %640 = add nsw i64 %637, -1
+  %641 = and i64 %640, %637
+  %642 = shl i64 %639, 3
+  %643 = add i64 %642, %620
+  %644 = inttoptr i64 %643 to ptr
+  %645 = load i64, ptr %644, align 8
+  %646 = lshr i64 %645, %703
+  %647 = shl nsw i64 %646, 6
+  %648 = select i1 %628, i64 %647, i64 0
+  %649 = add nsw i64 %648, %621
   %650 = inttoptr i64 %649 to ptr
-  store i64 %637, ptr %650, align 8
-  %651 = shl i64 %631, 2
-  %652 = add i64 %651, %34
-  %653 = inttoptr i64 %652 to ptr
-  %654 = load i32, ptr %653, align 4
-  %655 = shl i64 %628, 2
-  %656 = add i64 %655, %34
-  %657 = inttoptr i64 %656 to ptr
-  store i32 %654, ptr %657, align 4
-  %658 = add nsw i64 %628, 1
-  %659 = icmp eq i64 %633, 0
-  br i1 %659, label %660, label %627
-660:
-  %661 = phi i64 [ %697, %625 ], [ %697, %696 ], [ %658, %627 ]
-  %662 = icmp samesign ugt i64 %698, 1
-  br i1 %662, label %696, label %1651
-663:
-  %664 = phi i64 [ %666, %663 ], [ %621, %617 ]
-  %665 = phi i64 [ %667, %663 ], [ %78, %617 ]
-  %666 = add nsw i64 %664, -1
-  %667 = add i64 %665, 1
-  %668 = shl nsw i64 %665, 3
-  %669 = add nsw i64 %668, %618
-  %670 = inttoptr i64 %669 to ptr
-  %671 = load i64, ptr %670, align 8
-  %672 = xor i64 %671, -7046029254386353131
-  %673 = lshr i64 %672, 32
-  %674 = xor i64 %673, %672
-  %675 = mul i64 %674, -2960836687051489901
-  %676 = lshr i64 %675, 32
-  %677 = xor i64 %676, %675
-  %678 = mul i64 %677, -2960836687051489901
-  %679 = lshr i64 %678, 32
-  %680 = xor i64 %679, %678
-  %681 = or i64 %680, 4294967296
-  %682 = and i64 %681, %616
-  %683 = shl nsw i64 %682, 3
-  %684 = add nsw i64 %683, %615
-  %685 = inttoptr i64 %684 to ptr
-  store i64 %671, ptr %685, align 8
-  %686 = icmp samesign ugt i64 %664, 1
-  br i1 %686, label %663, label %623
-687:
-  %688 = urem i64 %607, 60
-  %689 = icmp ne i64 %688, 0
-  %690 = udiv i64 %607, 60
-  %691 = zext i1 %689 to i64
-  %692 = add nuw nsw i64 %690, %691
-  %693 = icmp eq i64 %692, 0
-  br i1 %693, label %1651, label %694
-694:
-  %695 = sub nsw i64 64, %614
-  br label %696
-696:
-  %697 = phi i64 [ 0, %694 ], [ %661, %660 ]
-  %698 = phi i64 [ %692, %694 ], [ %700, %660 ]
-  %699 = phi i64 [ 0, %694 ], [ %701, %660 ]
-  %700 = add nsw i64 %698, -1
-  %701 = add i64 %699, 60
-  %702 = tail call i64 @llvm.smin.i64(i64 %701, i64 %607)
-  %703 = sub i64 %702, %699
-  %704 = tail call i64 @llvm.smax.i64(i64 %703, i64 0)
-  %705 = icmp slt i64 %703, 1
-  br i1 %705, label %660, label %706
-706:
-  %707 = phi i64 [ %709, %706 ], [ %704, %696 ]
-  %708 = phi i64 [ %710, %706 ], [ %699, %696 ]
-  %709 = add nsw i64 %707, -1
-  %710 = add i64 %708, 1
-  %711 = shl i64 %708, 3
-  %712 = add nsw i64 %711, %31
-  %713 = inttoptr i64 %712 to ptr
-  %714 = load i64, ptr %713, align 8
-  %715 = xor i64 %714, -7046029254386353131
-  %716 = lshr i64 %715, 32
-  %717 = xor i64 %716, %715
-  %718 = mul i64 %717, -2960836687051489901
-  %719 = lshr i64 %718, 32
-  %720 = xor i64 %719, %718
-  %721 = mul i64 %720, -2960836687051489901
-  %722 = lshr i64 %721, 32
-  %723 = xor i64 %722, %721
-  %724 = or i64 %723, 4294967296
-  %725 = add i64 %711, %610
-  %726 = inttoptr i64 %725 to ptr
-  store i64 %724, ptr %726, align 8
-  %727 = icmp samesign ugt i64 %707, 1
-  br i1 %727, label %706, label %728
-728:
-  %729 = phi i64 [ %750, %728 ], [ 0, %706 ]
-  %730 = phi i64 [ %732, %728 ], [ %704, %706 ]
-  %731 = phi i64 [ %733, %728 ], [ %699, %706 ]
-  %732 = add nsw i64 %730, -1
-  %733 = add i64 %731, 1
-  %734 = shl i64 %731, 3
-  %735 = add nsw i64 %734, %31
-  %736 = add i64 %734, %610
-  %737 = inttoptr i64 %736 to ptr
-  %738 = load i64, ptr %737, align 8
-  %739 = and i64 %738, %616
-  %740 = shl nsw i64 %739, 3
-  %741 = add nsw i64 %740, %615
-  %742 = inttoptr i64 %735 to ptr
-  %743 = load i64, ptr %742, align 8
-  %744 = inttoptr i64 %741 to ptr
-  %745 = load i64, ptr %744, align 8
-  %746 = icmp ne i64 %743, %745
-  %747 = zext i1 %746 to i64
-  store i64 %743, ptr %744, align 8
-  %748 = sub nsw i64 %731, %699
-  %749 = shl nuw i64 %747, %748
-  %750 = or i64 %749, %729
-  %751 = icmp samesign ugt i64 %730, 1
-  br i1 %751, label %728, label %625
-752:
-  %753 = load i64, ptr %47, align 8
-  %754 = load i64, ptr %13, align 8
-  %755 = icmp eq i64 %754, 1
-  %756 = sub i64 %608, %78
-  %757 = icmp slt i64 %756, 1
-  br i1 %757, label %758, label %800
-758:
-  %759 = icmp slt i64 %607, 1
-  br i1 %759, label %1651, label %835
+  tail call void @llvm.prefetch.p0(ptr %650, i32 0, i32 3, i32 1)
+  %651 = add nsw i64 %642, %37
+  %652 = shl i64 %636, 3
+  %653 = add nsw i64 %652, %37
+  %654 = inttoptr i64 %651 to ptr
+  %655 = load i64, ptr %654, align 8
+  %656 = inttoptr i64 %653 to ptr
+  store i64 %655, ptr %656, align 8
+  %657 = add i64 %652, %620
+  %658 = inttoptr i64 %657 to ptr
+  store i64 %645, ptr %658, align 8
+  %659 = shl i64 %639, 2
+  %660 = add i64 %659, %40
+  %661 = inttoptr i64 %660 to ptr
+  %662 = load i32, ptr %661, align 4
+  %663 = shl i64 %636, 2
+  %664 = add i64 %663, %40
+  %665 = inttoptr i64 %664 to ptr
+  store i32 %662, ptr %665, align 4
+  %666 = add nsw i64 %636, 1
+  %667 = icmp eq i64 %641, 0
+  br i1 %667, label %668, label %635
+668:
+  %669 = phi i64 [ %705, %633 ], [ %705, %704 ], [ %666, %635 ]
+  %670 = icmp samesign ugt i64 %706, 1
+  br i1 %670, label %704, label %1659
+671:
+  %672 = phi i64 [ %674, %671 ], [ %629, %625 ]
+  %673 = phi i64 [ %675, %671 ], [ %85, %625 ]
+  %674 = add nsw i64 %672, -1
+  %675 = add i64 %673, 1
+  %676 = shl nsw i64 %673, 3
+  %677 = add nsw i64 %676, %626
+  %678 = inttoptr i64 %677 to ptr
+  %679 = load i64, ptr %678, align 8
+  %680 = xor i64 %679, -7046029254386353131
+  %681 = lshr i64 %680, 32
+  %682 = xor i64 %681, %680
+  %683 = mul i64 %682, -2960836687051489901
+  %684 = lshr i64 %683, 32
+  %685 = xor i64 %684, %683
+  %686 = mul i64 %685, -2960836687051489901
+  %687 = lshr i64 %686, 32
+  %688 = xor i64 %687, %686
+  %689 = or i64 %688, 4294967296
+  %690 = and i64 %689, %624
+  %691 = shl nsw i64 %690, 3
+  %692 = add nsw i64 %691, %623
+  %693 = inttoptr i64 %692 to ptr
+  store i64 %679, ptr %693, align 8
+  %694 = icmp samesign ugt i64 %672, 1
+  br i1 %694, label %671, label %631
+695:
+  %696 = urem i64 %615, 60
+  %697 = icmp ne i64 %696, 0
+  %698 = udiv i64 %615, 60
+  %699 = zext i1 %697 to i64
+  %700 = add nuw nsw i64 %698, %699
+  %701 = icmp eq i64 %700, 0
+  br i1 %701, label %1659, label %702
+702:
+  %703 = sub nsw i64 64, %622
+  br label %704
+704:
+  %705 = phi i64 [ 0, %702 ], [ %669, %668 ]
+  %706 = phi i64 [ %700, %702 ], [ %708, %668 ]
+  %707 = phi i64 [ 0, %702 ], [ %709, %668 ]
+  %708 = add nsw i64 %706, -1
+  %709 = add i64 %707, 60
+  %710 = tail call i64 @llvm.smin.i64(i64 %709, i64 %615)
+  %711 = sub i64 %710, %707
+  %712 = tail call i64 @llvm.smax.i64(i64 %711, i64 0)
+  %713 = icmp slt i64 %711, 1
+  br i1 %713, label %668, label %714
+714:
+  %715 = phi i64 [ %717, %714 ], [ %712, %704 ]
+  %716 = phi i64 [ %718, %714 ], [ %707, %704 ]
+  %717 = add nsw i64 %715, -1
+  %718 = add i64 %716, 1
+  %719 = shl i64 %716, 3
+  %720 = add nsw i64 %719, %37
+  %721 = inttoptr i64 %720 to ptr
+  %722 = load i64, ptr %721, align 8
+  %723 = xor i64 %722, -7046029254386353131
+  %724 = lshr i64 %723, 32
+  %725 = xor i64 %724, %723
+  %726 = mul i64 %725, -2960836687051489901
+  %727 = lshr i64 %726, 32
+  %728 = xor i64 %727, %726
+  %729 = mul i64 %728, -2960836687051489901
+  %730 = lshr i64 %729, 32
+  %731 = xor i64 %730, %729
+  %732 = or i64 %731, 4294967296
+  %733 = add i64 %719, %620
+  %734 = inttoptr i64 %733 to ptr
+  store i64 %732, ptr %734, align 8
+  %735 = icmp samesign ugt i64 %715, 1
+  br i1 %735, label %714, label %736
+736:
+  %737 = phi i64 [ %758, %736 ], [ 0, %714 ]
+  %738 = phi i64 [ %740, %736 ], [ %712, %714 ]
+  %739 = phi i64 [ %741, %736 ], [ %707, %714 ]
+  %740 = add nsw i64 %738, -1
+  %741 = add i64 %739, 1
+  %742 = shl i64 %739, 3
+  %743 = add nsw i64 %742, %37
+  %744 = add i64 %742, %620
+  %745 = inttoptr i64 %744 to ptr
+  %746 = load i64, ptr %745, align 8
+  %747 = and i64 %746, %624
+  %748 = shl nsw i64 %747, 3
+  %749 = add nsw i64 %748, %623
+  %750 = inttoptr i64 %743 to ptr
+  %751 = load i64, ptr %750, align 8
+  %752 = inttoptr i64 %749 to ptr
+  %753 = load i64, ptr %752, align 8
+  %754 = icmp ne i64 %751, %753
+  %755 = zext i1 %754 to i64
+  store i64 %751, ptr %752, align 8
+  %756 = sub nsw i64 %739, %707
+  %757 = shl nuw i64 %755, %756
+  %758 = or i64 %757, %737
+  %759 = icmp samesign ugt i64 %738, 1
+  br i1 %759, label %736, label %633
 760:
-  %761 = icmp eq i64 %912, 0
-  br i1 %761, label %797, label %762
-762:
-  %763 = phi i64 [ %795, %762 ], [ %845, %760 ]
-  %764 = phi i64 [ %768, %762 ], [ %912, %760 ]
-  %765 = tail call i64 @llvm.cttz.i64(i64 %764, i1 true)
-  %766 = add nsw i64 %765, %847
-  %767 = add nsw i64 %764, -1
-  %768 = and i64 %767, %764
-  %769 = shl i64 %766, 3
-  %770 = add i64 %769, %610
-  %771 = inttoptr i64 %770 to ptr
-  %772 = load i64, ptr %771, align 8
-  %773 = lshr i64 %772, %843
-  %774 = shl nsw i64 %773, 6
-  %775 = select i1 %755, i64 %774, i64 0
-  %776 = add nsw i64 %775, %613
-  %777 = inttoptr i64 %776 to ptr
-  tail call void @llvm.prefetch.p0(ptr %777, i32 0, i32 3, i32 1)
-  %778 = shl nsw i64 %766, 4
-  %779 = add nsw i64 %778, %31
-  %780 = shl nsw i64 %763, 4
-  %781 = add nsw i64 %780, %31
-  %782 = inttoptr i64 %781 to ptr
-  %783 = inttoptr i64 %779 to ptr
-  %784 = load <2 x i64>, ptr %783, align 8
-  store <2 x i64> %784, ptr %782, align 8
-  %785 = shl i64 %763, 3
-  %786 = add i64 %785, %610
-  %787 = inttoptr i64 %786 to ptr
-  store i64 %772, ptr %787, align 8
-  %788 = shl i64 %766, 2
-  %789 = add i64 %788, %34
+  %761 = load i64, ptr %53, align 8
+  %762 = load i64, ptr %13, align 8
+  %763 = icmp eq i64 %762, 1
+  %764 = sub i64 %616, %85
+  %765 = icmp slt i64 %764, 1
+  br i1 %765, label %766, label %808
+766:
+  %767 = icmp slt i64 %615, 1
+  br i1 %767, label %1659, label %843
+768:
+  %769 = icmp eq i64 %920, 0
+  br i1 %769, label %805, label %770
+770:
+  %771 = phi i64 [ %803, %770 ], [ %853, %768 ]
+  %772 = phi i64 [ %776, %770 ], [ %920, %768 ]
+  %773 = tail call i64 @llvm.cttz.i64(i64 %772, i1 true)
+  %774 = add nsw i64 %773, %855
+  %775 = add nsw i64 %772, -1
+  %776 = and i64 %775, %772
+  %777 = shl i64 %774, 3
+  %778 = add i64 %777, %620
+  %779 = inttoptr i64 %778 to ptr
+  %780 = load i64, ptr %779, align 8
+  %781 = lshr i64 %780, %851
+  %782 = shl nsw i64 %781, 6
+  %783 = select i1 %763, i64 %782, i64 0
+  %784 = add nsw i64 %783, %621
+  %785 = inttoptr i64 %784 to ptr
+  tail call void @llvm.prefetch.p0(ptr %785, i32 0, i32 3, i32 1)
+  %786 = shl nsw i64 %774, 4
+  %787 = add nsw i64 %786, %37
+  %788 = shl nsw i64 %771, 4
+  %789 = add nsw i64 %788, %37
   %790 = inttoptr i64 %789 to ptr
-  %791 = load i32, ptr %790, align 4
-  %792 = shl i64 %763, 2
-  %793 = add i64 %792, %34
-  %794 = inttoptr i64 %793 to ptr
-  store i32 %791, ptr %794, align 4
-  %795 = add nsw i64 %763, 1
-  %796 = icmp eq i64 %768, 0
-  br i1 %796, label %797, label %762
-797:
-  %798 = phi i64 [ %845, %760 ], [ %845, %844 ], [ %795, %762 ]
-  %799 = icmp samesign ugt i64 %846, 1
-  br i1 %799, label %844, label %1651
-800:
-  %801 = phi i64 [ %818, %800 ], [ %756, %752 ]
-  %802 = phi i64 [ %819, %800 ], [ %78, %752 ]
-  %803 = shl nsw i64 %802, 4
-  %804 = add nsw i64 %803, %753
-  %805 = add i64 %804, 8
-  %806 = inttoptr i64 %804 to ptr
-  %807 = load i64, ptr %806, align 8
-  %808 = xor i64 %807, -2960836687051489901
-  %809 = inttoptr i64 %805 to ptr
-  %810 = load i64, ptr %809, align 8
-  %811 = xor i64 %810, -7046029254386353131
-  %812 = zext i64 %808 to i128
-  %813 = zext i64 %811 to i128
-  %814 = mul nuw i128 %813, %812
-  %815 = lshr i128 %814, 64
-  %816 = xor i128 %815, %814
-  %817 = trunc i128 %816 to i64
-  %818 = add nsw i64 %801, -1
-  %819 = add i64 %802, 1
-  %820 = lshr i64 %817, 32
-  %821 = xor i64 %820, %817
-  %822 = mul i64 %821, -2960836687051489901
-  %823 = lshr i64 %822, 32
-  %824 = xor i64 %823, %822
-  %825 = mul i64 %824, -2960836687051489901
-  %826 = lshr i64 %825, 32
-  %827 = xor i64 %826, %825
-  %828 = or i64 %827, 4294967296
-  %829 = and i64 %828, %616
-  %830 = shl nsw i64 %829, 4
-  %831 = add nsw i64 %830, %615
-  %832 = inttoptr i64 %831 to ptr
-  %833 = load <2 x i64>, ptr %806, align 8
-  store <2 x i64> %833, ptr %832, align 8
-  %834 = icmp samesign ugt i64 %801, 1
-  br i1 %834, label %800, label %758
-835:
-  %836 = urem i64 %607, 60
-  %837 = icmp ne i64 %836, 0
-  %838 = udiv i64 %607, 60
-  %839 = zext i1 %837 to i64
-  %840 = add nuw nsw i64 %838, %839
-  %841 = icmp eq i64 %840, 0
-  br i1 %841, label %1651, label %842
-842:
-  %843 = sub nsw i64 64, %614
-  br label %844
-844:
-  %845 = phi i64 [ 0, %842 ], [ %798, %797 ]
-  %846 = phi i64 [ %840, %842 ], [ %848, %797 ]
-  %847 = phi i64 [ 0, %842 ], [ %849, %797 ]
-  %848 = add nsw i64 %846, -1
-  %849 = add i64 %847, 60
-  %850 = tail call i64 @llvm.smin.i64(i64 %849, i64 %607)
-  %851 = sub i64 %850, %847
-  %852 = tail call i64 @llvm.smax.i64(i64 %851, i64 0)
-  %853 = icmp slt i64 %851, 1
-  br i1 %853, label %797, label %854
-854:
-  %855 = phi i64 [ %872, %854 ], [ %852, %844 ]
-  %856 = phi i64 [ %873, %854 ], [ %847, %844 ]
-  %857 = shl nsw i64 %856, 4
-  %858 = add nsw i64 %857, %31
-  %859 = add i64 %858, 8
-  %860 = inttoptr i64 %858 to ptr
-  %861 = load i64, ptr %860, align 8
-  %862 = xor i64 %861, -2960836687051489901
-  %863 = inttoptr i64 %859 to ptr
-  %864 = load i64, ptr %863, align 8
-  %865 = xor i64 %864, -7046029254386353131
-  %866 = zext i64 %862 to i128
-  %867 = zext i64 %865 to i128
-  %868 = mul nuw i128 %867, %866
-  %869 = lshr i128 %868, 64
-  %870 = xor i128 %869, %868
-  %871 = trunc i128 %870 to i64
-  %872 = add nsw i64 %855, -1
-  %873 = add i64 %856, 1
-  %874 = lshr i64 %871, 32
-  %875 = xor i64 %874, %871
-  %876 = mul i64 %875, -2960836687051489901
-  %877 = lshr i64 %876, 32
-  %878 = xor i64 %877, %876
-  %879 = mul i64 %878, -2960836687051489901
-  %880 = lshr i64 %879, 32
-  %881 = xor i64 %880, %879
-  %882 = or i64 %881, 4294967296
-  %883 = shl i64 %856, 3
-  %884 = add i64 %883, %610
-  %885 = inttoptr i64 %884 to ptr
-  store i64 %882, ptr %885, align 8
-  %886 = icmp samesign ugt i64 %855, 1
-  br i1 %886, label %854, label %887
-887:
-  %888 = phi i64 [ %912, %887 ], [ 0, %854 ]
-  %889 = phi i64 [ %891, %887 ], [ %852, %854 ]
-  %890 = phi i64 [ %892, %887 ], [ %847, %854 ]
-  %891 = add nsw i64 %889, -1
-  %892 = add i64 %890, 1
-  %893 = shl nsw i64 %890, 4
-  %894 = add nsw i64 %893, %31
-  %895 = shl i64 %890, 3
-  %896 = add i64 %895, %610
-  %897 = inttoptr i64 %896 to ptr
-  %898 = load i64, ptr %897, align 8
-  %899 = and i64 %898, %616
-  %900 = shl nsw i64 %899, 4
-  %901 = add nsw i64 %900, %615
-  %902 = inttoptr i64 %894 to ptr
-  %903 = load <2 x i64>, ptr %902, align 8
-  %904 = inttoptr i64 %901 to ptr
-  %905 = load <2 x i64>, ptr %904, align 8
-  %906 = icmp ne <2 x i64> %903, %905
-  %907 = bitcast <2 x i1> %906 to i2
-  %908 = icmp ne i2 %907, 0
-  %909 = zext i1 %908 to i64
-  store <2 x i64> %903, ptr %904, align 8
-  %910 = sub nsw i64 %890, %847
-  %911 = shl nuw i64 %909, %910
-  %912 = or i64 %911, %888
-  %913 = icmp samesign ugt i64 %889, 1
-  br i1 %913, label %887, label %760
-914:
-  %915 = load i64, ptr %47, align 8
-  %916 = load i64, ptr %13, align 8
-  %917 = icmp eq i64 %916, 1
-  %918 = sub i64 %608, %78
-  %919 = icmp slt i64 %918, 1
-  br i1 %919, label %920, label %967
-920:
-  %921 = icmp slt i64 %607, 1
-  br i1 %921, label %1651, label %1009
+  %791 = inttoptr i64 %787 to ptr
+  %792 = load <2 x i64>, ptr %791, align 8
+  store <2 x i64> %792, ptr %790, align 8
+  %793 = shl i64 %771, 3
+  %794 = add i64 %793, %620
+  %795 = inttoptr i64 %794 to ptr
+  store i64 %780, ptr %795, align 8
+  %796 = shl i64 %774, 2
+  %797 = add i64 %796, %40
+  %798 = inttoptr i64 %797 to ptr
+  %799 = load i32, ptr %798, align 4
+  %800 = shl i64 %771, 2
+  %801 = add i64 %800, %40
+  %802 = inttoptr i64 %801 to ptr
+  store i32 %799, ptr %802, align 4
+  %803 = add nsw i64 %771, 1
+  %804 = icmp eq i64 %776, 0
+  br i1 %804, label %805, label %770
+805:
+  %806 = phi i64 [ %853, %768 ], [ %853, %852 ], [ %803, %770 ]
+  %807 = icmp samesign ugt i64 %854, 1
+  br i1 %807, label %852, label %1659
+808:
+  %809 = phi i64 [ %826, %808 ], [ %764, %760 ]
+  %810 = phi i64 [ %827, %808 ], [ %85, %760 ]
+  %811 = shl nsw i64 %810, 4
+  %812 = add nsw i64 %811, %761
+  %813 = add i64 %812, 8
+  %814 = inttoptr i64 %812 to ptr
+  %815 = load i64, ptr %814, align 8
+  %816 = xor i64 %815, -2960836687051489901
+  %817 = inttoptr i64 %813 to ptr
+  %818 = load i64, ptr %817, align 8
+  %819 = xor i64 %818, -7046029254386353131
+  %820 = zext i64 %816 to i128
+  %821 = zext i64 %819 to i128
+  %822 = mul nuw i128 %821, %820
+  %823 = lshr i128 %822, 64
+  %824 = xor i128 %823, %822
+  %825 = trunc i128 %824 to i64
+  %826 = add nsw i64 %809, -1
+  %827 = add i64 %810, 1
+  %828 = lshr i64 %825, 32
+  %829 = xor i64 %828, %825
+  %830 = mul i64 %829, -2960836687051489901
+  %831 = lshr i64 %830, 32
+  %832 = xor i64 %831, %830
+  %833 = mul i64 %832, -2960836687051489901
+  %834 = lshr i64 %833, 32
+  %835 = xor i64 %834, %833
+  %836 = or i64 %835, 4294967296
+  %837 = and i64 %836, %624
+  %838 = shl nsw i64 %837, 4
+  %839 = add nsw i64 %838, %623
+  %840 = inttoptr i64 %839 to ptr
+  %841 = load <2 x i64>, ptr %814, align 8
+  store <2 x i64> %841, ptr %840, align 8
+  %842 = icmp samesign ugt i64 %809, 1
+  br i1 %842, label %808, label %766
+843:
+  %844 = urem i64 %615, 60
+  %845 = icmp ne i64 %844, 0
+  %846 = udiv i64 %615, 60
+  %847 = zext i1 %845 to i64
+  %848 = add nuw nsw i64 %846, %847
+  %849 = icmp eq i64 %848, 0
+  br i1 %849, label %1659, label %850
+850:
+  %851 = sub nsw i64 64, %622
+  br label %852
+852:
+  %853 = phi i64 [ 0, %850 ], [ %806, %805 ]
+  %854 = phi i64 [ %848, %850 ], [ %856, %805 ]
+  %855 = phi i64 [ 0, %850 ], [ %857, %805 ]
+  %856 = add nsw i64 %854, -1
+  %857 = add i64 %855, 60
+  %858 = tail call i64 @llvm.smin.i64(i64 %857, i64 %615)
+  %859 = sub i64 %858, %855
+  %860 = tail call i64 @llvm.smax.i64(i64 %859, i64 0)
+  %861 = icmp slt i64 %859, 1
+  br i1 %861, label %805, label %862
+862:
+  %863 = phi i64 [ %880, %862 ], [ %860, %852 ]
+  %864 = phi i64 [ %881, %862 ], [ %855, %852 ]
+  %865 = shl nsw i64 %864, 4
+  %866 = add nsw i64 %865, %37
+  %867 = add i64 %866, 8
+  %868 = inttoptr i64 %866 to ptr
+  %869 = load i64, ptr %868, align 8
+  %870 = xor i64 %869, -2960836687051489901
+  %871 = inttoptr i64 %867 to ptr
+  %872 = load i64, ptr %871, align 8
+  %873 = xor i64 %872, -7046029254386353131
+  %874 = zext i64 %870 to i128
+  %875 = zext i64 %873 to i128
+  %876 = mul nuw i128 %875, %874
+  %877 = lshr i128 %876, 64
+  %878 = xor i128 %877, %876
+  %879 = trunc i128 %878 to i64
+  %880 = add nsw i64 %863, -1
+  %881 = add i64 %864, 1
+  %882 = lshr i64 %879, 32
+  %883 = xor i64 %882, %879
+  %884 = mul i64 %883, -2960836687051489901
+  %885 = lshr i64 %884, 32
+  %886 = xor i64 %885, %884
+  %887 = mul i64 %886, -2960836687051489901
+  %888 = lshr i64 %887, 32
+  %889 = xor i64 %888, %887
+  %890 = or i64 %889, 4294967296
+  %891 = shl i64 %864, 3
+  %892 = add i64 %891, %620
+  %893 = inttoptr i64 %892 to ptr
+  store i64 %890, ptr %893, align 8
+  %894 = icmp samesign ugt i64 %863, 1
+  br i1 %894, label %862, label %895
+895:
+  %896 = phi i64 [ %920, %895 ], [ 0, %862 ]
+  %897 = phi i64 [ %899, %895 ], [ %860, %862 ]
+  %898 = phi i64 [ %900, %895 ], [ %855, %862 ]
+  %899 = add nsw i64 %897, -1
+  %900 = add i64 %898, 1
+  %901 = shl nsw i64 %898, 4
+  %902 = add nsw i64 %901, %37
+  %903 = shl i64 %898, 3
+  %904 = add i64 %903, %620
+  %905 = inttoptr i64 %904 to ptr
+  %906 = load i64, ptr %905, align 8
+  %907 = and i64 %906, %624
+  %908 = shl nsw i64 %907, 4
+  %909 = add nsw i64 %908, %623
+  %910 = inttoptr i64 %902 to ptr
+  %911 = load <2 x i64>, ptr %910, align 8
+  %912 = inttoptr i64 %909 to ptr
+  %913 = load <2 x i64>, ptr %912, align 8
+  %914 = icmp ne <2 x i64> %911, %913
+  %915 = bitcast <2 x i1> %914 to i2
+  %916 = icmp ne i2 %915, 0
+  %917 = zext i1 %916 to i64
+  store <2 x i64> %911, ptr %912, align 8
+  %918 = sub nsw i64 %898, %855
+  %919 = shl nuw i64 %917, %918
+  %920 = or i64 %919, %896
+  %921 = icmp samesign ugt i64 %897, 1
+  br i1 %921, label %895, label %768
 922:
-  %923 = icmp eq i64 %1100, 0
-  br i1 %923, label %964, label %924
-924:
-  %925 = phi i64 [ %962, %924 ], [ %1019, %922 ]
-  %926 = phi i64 [ %930, %924 ], [ %1100, %922 ]
-  %927 = tail call i64 @llvm.cttz.i64(i64 %926, i1 true)
-  %928 = add nsw i64 %927, %1021
-  %929 = add nsw i64 %926, -1
-  %930 = and i64 %929, %926
-  %931 = shl i64 %928, 3
-  %932 = add i64 %931, %610
-  %933 = inttoptr i64 %932 to ptr
-  %934 = load i64, ptr %933, align 8
-  %935 = lshr i64 %934, %1017
-  %936 = shl nsw i64 %935, 6
-  %937 = select i1 %917, i64 %936, i64 0
-  %938 = add nsw i64 %937, %613
-  %939 = inttoptr i64 %938 to ptr
-  tail call void @llvm.prefetch.p0(ptr %939, i32 0, i32 3, i32 1)
-  %940 = mul nsw i64 %928, 24
-  %941 = add nsw i64 %940, %31
-  %942 = mul nsw i64 %925, 24
-  %943 = add nsw i64 %942, %31
-  %944 = inttoptr i64 %943 to ptr
-  %945 = inttoptr i64 %941 to ptr
-  %946 = load <2 x i64>, ptr %945, align 8
-  store <2 x i64> %946, ptr %944, align 8
-  %947 = add i64 %941, 16
-  %948 = inttoptr i64 %947 to ptr
-  %949 = load i64, ptr %948, align 8
-  %950 = add i64 %943, 16
-  %951 = inttoptr i64 %950 to ptr
-  store i64 %949, ptr %951, align 8
-  %952 = shl i64 %925, 3
-  %953 = add i64 %952, %610
-  %954 = inttoptr i64 %953 to ptr
-  store i64 %934, ptr %954, align 8
-  %955 = shl i64 %928, 2
-  %956 = add i64 %955, %34
-  %957 = inttoptr i64 %956 to ptr
-  %958 = load i32, ptr %957, align 4
-  %959 = shl i64 %925, 2
-  %960 = add i64 %959, %34
-  %961 = inttoptr i64 %960 to ptr
-  store i32 %958, ptr %961, align 4
-  %962 = add nsw i64 %925, 1
-  %963 = icmp eq i64 %930, 0
-  br i1 %963, label %964, label %924
-964:
-  %965 = phi i64 [ %1019, %922 ], [ %1019, %1018 ], [ %962, %924 ]
-  %966 = icmp samesign ugt i64 %1020, 1
-  br i1 %966, label %1018, label %1651
-967:
-  %968 = phi i64 [ %985, %967 ], [ %918, %914 ]
-  %969 = phi i64 [ %986, %967 ], [ %78, %914 ]
-  %970 = mul nsw i64 %969, 24
-  %971 = add nsw i64 %970, %915
-  %972 = add i64 %971, 8
-  %973 = inttoptr i64 %971 to ptr
-  %974 = load i64, ptr %973, align 8
-  %975 = xor i64 %974, -2960836687051489901
-  %976 = inttoptr i64 %972 to ptr
-  %977 = load i64, ptr %976, align 8
-  %978 = xor i64 %977, -7046029254386353131
-  %979 = zext i64 %975 to i128
-  %980 = zext i64 %978 to i128
-  %981 = mul nuw i128 %980, %979
-  %982 = lshr i128 %981, 64
-  %983 = xor i128 %982, %981
-  %984 = trunc i128 %983 to i64
-  %985 = add nsw i64 %968, -1
-  %986 = add i64 %969, 1
-  %987 = add i64 %971, 16
-  %988 = inttoptr i64 %987 to ptr
-  %989 = load i64, ptr %988, align 8
-  %990 = xor i64 %989, %984
-  %991 = lshr i64 %990, 32
-  %992 = xor i64 %991, %990
-  %993 = mul i64 %992, -2960836687051489901
-  %994 = lshr i64 %993, 32
-  %995 = xor i64 %994, %993
-  %996 = mul i64 %995, -2960836687051489901
-  %997 = lshr i64 %996, 32
-  %998 = xor i64 %997, %996
-  %999 = or i64 %998, 4294967296
-  %1000 = and i64 %999, %616
-  %1001 = mul nsw i64 %1000, 24
-  %1002 = add nsw i64 %1001, %615
-  %1003 = inttoptr i64 %1002 to ptr
-  %1004 = load <2 x i64>, ptr %973, align 8
-  store <2 x i64> %1004, ptr %1003, align 8
-  %1005 = load i64, ptr %988, align 8
-  %1006 = add i64 %1002, 16
-  %1007 = inttoptr i64 %1006 to ptr
-  store i64 %1005, ptr %1007, align 8
-  %1008 = icmp samesign ugt i64 %968, 1
-  br i1 %1008, label %967, label %920
-1009:
-  %1010 = urem i64 %607, 60
-  %1011 = icmp ne i64 %1010, 0
-  %1012 = udiv i64 %607, 60
-  %1013 = zext i1 %1011 to i64
-  %1014 = add nuw nsw i64 %1012, %1013
-  %1015 = icmp eq i64 %1014, 0
-  br i1 %1015, label %1651, label %1016
-1016:
-  %1017 = sub nsw i64 64, %614
-  br label %1018
-1018:
-  %1019 = phi i64 [ 0, %1016 ], [ %965, %964 ]
-  %1020 = phi i64 [ %1014, %1016 ], [ %1022, %964 ]
-  %1021 = phi i64 [ 0, %1016 ], [ %1023, %964 ]
-  %1022 = add nsw i64 %1020, -1
-  %1023 = add i64 %1021, 60
-  %1024 = tail call i64 @llvm.smin.i64(i64 %1023, i64 %607)
-  %1025 = sub i64 %1024, %1021
-  %1026 = tail call i64 @llvm.smax.i64(i64 %1025, i64 0)
-  %1027 = icmp slt i64 %1025, 1
-  br i1 %1027, label %964, label %1028
-1028:
-  %1029 = phi i64 [ %1046, %1028 ], [ %1026, %1018 ]
-  %1030 = phi i64 [ %1047, %1028 ], [ %1021, %1018 ]
-  %1031 = mul nsw i64 %1030, 24
-  %1032 = add nsw i64 %1031, %31
-  %1033 = add i64 %1032, 8
-  %1034 = inttoptr i64 %1032 to ptr
-  %1035 = load i64, ptr %1034, align 8
-  %1036 = xor i64 %1035, -2960836687051489901
-  %1037 = inttoptr i64 %1033 to ptr
-  %1038 = load i64, ptr %1037, align 8
-  %1039 = xor i64 %1038, -7046029254386353131
-  %1040 = zext i64 %1036 to i128
-  %1041 = zext i64 %1039 to i128
-  %1042 = mul nuw i128 %1041, %1040
-  %1043 = lshr i128 %1042, 64
-  %1044 = xor i128 %1043, %1042
-  %1045 = trunc i128 %1044 to i64
-  %1046 = add nsw i64 %1029, -1
-  %1047 = add i64 %1030, 1
-  %1048 = add i64 %1032, 16
-  %1049 = inttoptr i64 %1048 to ptr
-  %1050 = load i64, ptr %1049, align 8
-  %1051 = xor i64 %1050, %1045
-  %1052 = lshr i64 %1051, 32
-  %1053 = xor i64 %1052, %1051
-  %1054 = mul i64 %1053, -2960836687051489901
-  %1055 = lshr i64 %1054, 32
-  %1056 = xor i64 %1055, %1054
-  %1057 = mul i64 %1056, -2960836687051489901
-  %1058 = lshr i64 %1057, 32
-  %1059 = xor i64 %1058, %1057
-  %1060 = or i64 %1059, 4294967296
-  %1061 = shl i64 %1030, 3
-  %1062 = add i64 %1061, %610
-  %1063 = inttoptr i64 %1062 to ptr
-  store i64 %1060, ptr %1063, align 8
-  %1064 = icmp samesign ugt i64 %1029, 1
-  br i1 %1064, label %1028, label %1065
-1065:
-  %1066 = phi i64 [ %1100, %1065 ], [ 0, %1028 ]
-  %1067 = phi i64 [ %1069, %1065 ], [ %1026, %1028 ]
-  %1068 = phi i64 [ %1070, %1065 ], [ %1021, %1028 ]
-  %1069 = add nsw i64 %1067, -1
-  %1070 = add i64 %1068, 1
-  %1071 = mul nsw i64 %1068, 24
-  %1072 = add nsw i64 %1071, %31
-  %1073 = shl i64 %1068, 3
-  %1074 = add i64 %1073, %610
-  %1075 = inttoptr i64 %1074 to ptr
-  %1076 = load i64, ptr %1075, align 8
-  %1077 = and i64 %1076, %616
-  %1078 = mul nsw i64 %1077, 24
-  %1079 = add nsw i64 %1078, %615
-  %1080 = inttoptr i64 %1072 to ptr
-  %1081 = load <2 x i64>, ptr %1080, align 8
-  %1082 = inttoptr i64 %1079 to ptr
-  %1083 = load <2 x i64>, ptr %1082, align 8
-  %1084 = icmp ne <2 x i64> %1081, %1083
-  %1085 = bitcast <2 x i1> %1084 to i2
-  %1086 = add i64 %1072, 16
-  %1087 = inttoptr i64 %1086 to ptr
-  %1088 = load i64, ptr %1087, align 8
-  %1089 = add i64 %1079, 16
-  %1090 = inttoptr i64 %1089 to ptr
-  %1091 = load i64, ptr %1090, align 8
-  %1092 = icmp ne i64 %1088, %1091
-  %1093 = zext i1 %1092 to i2
-  %1094 = or i2 %1093, %1085
-  %1095 = icmp ne i2 %1094, 0
-  %1096 = zext i1 %1095 to i64
-  store <2 x i64> %1081, ptr %1082, align 8
-  %1097 = load i64, ptr %1087, align 8
-  store i64 %1097, ptr %1090, align 8
-  %1098 = sub nsw i64 %1068, %1021
-  %1099 = shl nuw i64 %1096, %1098
-  %1100 = or i64 %1099, %1066
-  %1101 = icmp samesign ugt i64 %1067, 1
-  br i1 %1101, label %1065, label %922
-1102:
-  %1103 = load i64, ptr %47, align 8
-  %1104 = load i64, ptr %13, align 8
-  %1105 = icmp eq i64 %1104, 1
-  %1106 = sub i64 %608, %78
-  %1107 = icmp slt i64 %1106, 1
-  br i1 %1107, label %1149, label %1229
-1108:
-  %1109 = add nsw i64 %1230, -1
-  %1110 = add i64 %1231, 1
-  %1111 = lshr i64 %1147, 32
-  %1112 = xor i64 %1111, %1147
-  %1113 = mul i64 %1112, -2960836687051489901
-  %1114 = lshr i64 %1113, 32
-  %1115 = xor i64 %1114, %1113
-  %1116 = mul i64 %1115, -2960836687051489901
-  %1117 = lshr i64 %1116, 32
-  %1118 = xor i64 %1117, %1116
-  %1119 = or i64 %1118, 4294967296
-  %1120 = and i64 %1119, %616
-  %1121 = shl nsw i64 %1120, 5
-  %1122 = add nsw i64 %1121, %615
-  %1123 = inttoptr i64 %1122 to ptr
-  %1124 = inttoptr i64 %1233 to ptr
-  %1125 = load <4 x i64>, ptr %1124, align 8
-  store <4 x i64> %1125, ptr %1123, align 8
-  %1126 = icmp sgt i64 %1230, 1
-  br i1 %1126, label %1229, label %1149
-1127:
-  %1128 = phi i64 [ -7046029254386353131, %1229 ], [ %1147, %1127 ]
-  %1129 = phi i64 [ 2, %1229 ], [ %1131, %1127 ]
-  %1130 = phi i64 [ 0, %1229 ], [ %1132, %1127 ]
-  %1131 = add nsw i64 %1129, -1
-  %1132 = add nuw nsw i64 %1130, 2
-  %1133 = shl i64 %1130, 3
-  %1134 = add i64 %1133, %1233
-  %1135 = inttoptr i64 %1134 to ptr
-  %1136 = load i64, ptr %1135, align 8
-  %1137 = xor i64 %1136, -2960836687051489901
-  %1138 = add i64 %1234, %1133
-  %1139 = inttoptr i64 %1138 to ptr
-  %1140 = load i64, ptr %1139, align 8
-  %1141 = xor i64 %1140, %1128
-  %1142 = zext i64 %1137 to i128
-  %1143 = zext i64 %1141 to i128
-  %1144 = mul nuw i128 %1143, %1142
-  %1145 = lshr i128 %1144, 64
-  %1146 = xor i128 %1145, %1144
-  %1147 = trunc i128 %1146 to i64
-  %1148 = icmp samesign ugt i64 %1129, 1
-  br i1 %1148, label %1127, label %1108
-1149:
-  %1150 = icmp slt i64 %607, 1
-  br i1 %1150, label %1651, label %1235
-1151:
-  %1152 = add nsw i64 %1255, -1
-  %1153 = add i64 %1256, 1
-  %1154 = lshr i64 %1187, 32
-  %1155 = xor i64 %1154, %1187
-  %1156 = mul i64 %1155, -2960836687051489901
-  %1157 = lshr i64 %1156, 32
-  %1158 = xor i64 %1157, %1156
-  %1159 = mul i64 %1158, -2960836687051489901
-  %1160 = lshr i64 %1159, 32
-  %1161 = xor i64 %1160, %1159
-  %1162 = or i64 %1161, 4294967296
-  %1163 = shl i64 %1256, 3
-  %1164 = add i64 %1163, %610
-  %1165 = inttoptr i64 %1164 to ptr
-  store i64 %1162, ptr %1165, align 8
-  %1166 = icmp sgt i64 %1255, 1
-  br i1 %1166, label %1254, label %1260
-1167:
-  %1168 = phi i64 [ -7046029254386353131, %1254 ], [ %1187, %1167 ]
-  %1169 = phi i64 [ 2, %1254 ], [ %1171, %1167 ]
-  %1170 = phi i64 [ 0, %1254 ], [ %1172, %1167 ]
-  %1171 = add nsw i64 %1169, -1
-  %1172 = add nuw nsw i64 %1170, 2
-  %1173 = shl i64 %1170, 3
-  %1174 = add i64 %1173, %1258
-  %1175 = inttoptr i64 %1174 to ptr
-  %1176 = load i64, ptr %1175, align 8
-  %1177 = xor i64 %1176, -2960836687051489901
-  %1178 = add i64 %1259, %1173
-  %1179 = inttoptr i64 %1178 to ptr
-  %1180 = load i64, ptr %1179, align 8
-  %1181 = xor i64 %1180, %1168
-  %1182 = zext i64 %1177 to i128
-  %1183 = zext i64 %1181 to i128
-  %1184 = mul nuw i128 %1183, %1182
-  %1185 = lshr i128 %1184, 64
-  %1186 = xor i128 %1185, %1184
-  %1187 = trunc i128 %1186 to i64
-  %1188 = icmp samesign ugt i64 %1169, 1
-  br i1 %1188, label %1167, label %1151
-1189:
-  %1190 = icmp eq i64 %1285, 0
-  br i1 %1190, label %1226, label %1191
-1191:
-  %1192 = phi i64 [ %1224, %1191 ], [ %1245, %1189 ]
-  %1193 = phi i64 [ %1197, %1191 ], [ %1285, %1189 ]
-  %1194 = tail call i64 @llvm.cttz.i64(i64 %1193, i1 true)
-  %1195 = add nsw i64 %1194, %1247
-  %1196 = add nsw i64 %1193, -1
-  %1197 = and i64 %1196, %1193
-  %1198 = shl i64 %1195, 3
-  %1199 = add i64 %1198, %610
-  %1200 = inttoptr i64 %1199 to ptr
-  %1201 = load i64, ptr %1200, align 8
-  %1202 = lshr i64 %1201, %1243
-  %1203 = shl nsw i64 %1202, 6
-  %1204 = select i1 %1105, i64 %1203, i64 0
-  %1205 = add nsw i64 %1204, %613
-  %1206 = inttoptr i64 %1205 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1206, i32 0, i32 3, i32 1)
-  %1207 = shl nsw i64 %1192, 5
-  %1208 = add nsw i64 %1207, %31
-  %1209 = shl nsw i64 %1195, 5
-  %1210 = add nsw i64 %1209, %31
-  %1211 = inttoptr i64 %1208 to ptr
-  %1212 = inttoptr i64 %1210 to ptr
-  %1213 = load <4 x i64>, ptr %1212, align 8
-  store <4 x i64> %1213, ptr %1211, align 8
-  %1214 = shl i64 %1192, 3
-  %1215 = add i64 %1214, %610
-  %1216 = inttoptr i64 %1215 to ptr
-  store i64 %1201, ptr %1216, align 8
-  %1217 = shl i64 %1195, 2
-  %1218 = add i64 %1217, %34
-  %1219 = inttoptr i64 %1218 to ptr
-  %1220 = load i32, ptr %1219, align 4
-  %1221 = shl i64 %1192, 2
-  %1222 = add i64 %1221, %34
-  %1223 = inttoptr i64 %1222 to ptr
-  store i32 %1220, ptr %1223, align 4
-  %1224 = add nsw i64 %1192, 1
-  %1225 = icmp eq i64 %1197, 0
-  br i1 %1225, label %1226, label %1191
-1226:
-  %1227 = phi i64 [ %1245, %1189 ], [ %1245, %1244 ], [ %1224, %1191 ]
-  %1228 = icmp sgt i64 %1246, 1
-  br i1 %1228, label %1244, label %1651
-1229:
-  %1230 = phi i64 [ %1109, %1108 ], [ %1106, %1102 ]
-  %1231 = phi i64 [ %1110, %1108 ], [ %78, %1102 ]
-  %1232 = shl nsw i64 %1231, 5
-  %1233 = add nsw i64 %1232, %1103
-  %1234 = add i64 %1233, 8
-  br label %1127
-1235:
-  %1236 = urem i64 %607, 60
-  %1237 = icmp ne i64 %1236, 0
-  %1238 = udiv i64 %607, 60
-  %1239 = zext i1 %1237 to i64
-  %1240 = add nuw nsw i64 %1238, %1239
-  %1241 = icmp eq i64 %1240, 0
-  br i1 %1241, label %1651, label %1242
-1242:
-  %1243 = sub nsw i64 64, %614
-  br label %1244
-1244:
-  %1245 = phi i64 [ 0, %1242 ], [ %1227, %1226 ]
-  %1246 = phi i64 [ %1240, %1242 ], [ %1248, %1226 ]
-  %1247 = phi i64 [ 0, %1242 ], [ %1249, %1226 ]
-  %1248 = add nsw i64 %1246, -1
-  %1249 = add i64 %1247, 60
-  %1250 = tail call i64 @llvm.smin.i64(i64 %1249, i64 %607)
-  %1251 = sub i64 %1250, %1247
-  %1252 = tail call i64 @llvm.smax.i64(i64 %1251, i64 0)
-  %1253 = icmp slt i64 %1251, 1
-  br i1 %1253, label %1226, label %1254
-1254:
-  %1255 = phi i64 [ %1152, %1151 ], [ %1252, %1244 ]
-  %1256 = phi i64 [ %1153, %1151 ], [ %1247, %1244 ]
-  %1257 = shl nsw i64 %1256, 5
-  %1258 = add nsw i64 %1257, %31
-  %1259 = add i64 %1258, 8
-  br label %1167
-1260:
-  %1261 = phi i64 [ %1285, %1260 ], [ 0, %1151 ]
-  %1262 = phi i64 [ %1264, %1260 ], [ %1252, %1151 ]
-  %1263 = phi i64 [ %1265, %1260 ], [ %1247, %1151 ]
-  %1264 = add nsw i64 %1262, -1
-  %1265 = add i64 %1263, 1
-  %1266 = shl nsw i64 %1263, 5
-  %1267 = add nsw i64 %1266, %31
-  %1268 = shl i64 %1263, 3
-  %1269 = add i64 %1268, %610
-  %1270 = inttoptr i64 %1269 to ptr
-  %1271 = load i64, ptr %1270, align 8
-  %1272 = and i64 %1271, %616
-  %1273 = shl nsw i64 %1272, 5
-  %1274 = add nsw i64 %1273, %615
-  %1275 = inttoptr i64 %1267 to ptr
-  %1276 = load <4 x i64>, ptr %1275, align 8
-  %1277 = inttoptr i64 %1274 to ptr
-  %1278 = load <4 x i64>, ptr %1277, align 8
-  %1279 = icmp ne <4 x i64> %1276, %1278
-  %1280 = bitcast <4 x i1> %1279 to i4
-  %1281 = icmp ne i4 %1280, 0
-  %1282 = zext i1 %1281 to i64
-  store <4 x i64> %1276, ptr %1277, align 8
-  %1283 = sub nsw i64 %1263, %1247
-  %1284 = shl nuw i64 %1282, %1283
-  %1285 = or i64 %1284, %1261
-  %1286 = icmp sgt i64 %1262, 1
-  br i1 %1286, label %1260, label %1189
-1287:
-  %1288 = shl i64 %611, 3
-  %1289 = load i64, ptr %47, align 8
-  %1290 = load i64, ptr %13, align 8
-  %1291 = icmp eq i64 %1290, 1
-  %1292 = sub i64 %608, %78
-  %1293 = icmp slt i64 %1292, 1
-  br i1 %1293, label %1354, label %1294
-1294:
-  %1295 = add nsw i64 %611, -1
-  %1296 = icmp slt i64 %611, 2
-  %1297 = and i64 %1295, -9223372036854775807
-  %1298 = icmp eq i64 %1297, 1
-  %1299 = lshr i64 %1295, 1
-  %1300 = zext i1 %1298 to i64
-  %1301 = add nuw nsw i64 %1299, %1300
-  %1302 = and i64 %611, 1
-  %1303 = icmp eq i64 %1302, 0
-  %1304 = shl i64 %1295, 3
-  %1305 = icmp sgt i64 %611, 3
-  %1306 = and i64 %611, 2
-  %1307 = icmp eq i64 %1306, 0
-  br label %1523
-1308:
-  %1309 = phi i64 [ -7046029254386353131, %1523 ], [ %1352, %1332 ]
-  br i1 %1303, label %1315, label %1310
-1310:
-  %1311 = add i64 %1529, %1304
-  %1312 = inttoptr i64 %1311 to ptr
-  %1313 = load i64, ptr %1312, align 8
-  %1314 = xor i64 %1313, %1309
-  br label %1315
-1315:
-  %1316 = phi i64 [ %1314, %1310 ], [ %1309, %1308 ]
-  %1317 = lshr i64 %1316, 32
-  %1318 = xor i64 %1317, %1316
-  %1319 = mul i64 %1318, -2960836687051489901
-  %1320 = lshr i64 %1319, 32
-  %1321 = xor i64 %1320, %1319
-  %1322 = mul i64 %1321, -2960836687051489901
-  %1323 = lshr i64 %1322, 32
-  %1324 = xor i64 %1323, %1322
-  %1325 = or i64 %1324, 4294967296
-  %1326 = and i64 %1325, %616
-  %1327 = mul i64 %1326, %1288
-  %1328 = add nsw i64 %1327, %615
-  br i1 %1305, label %1530, label %1329
-1329:
-  br i1 %1307, label %1551, label %1542
-1330:
-  %1331 = add i64 %1529, 8
-  br label %1332
-1332:
-  %1333 = phi i64 [ -7046029254386353131, %1330 ], [ %1352, %1332 ]
-  %1334 = phi i64 [ %1301, %1330 ], [ %1336, %1332 ]
-  %1335 = phi i64 [ 0, %1330 ], [ %1337, %1332 ]
-  %1336 = add nsw i64 %1334, -1
-  %1337 = add nuw i64 %1335, 2
-  %1338 = shl i64 %1335, 3
-  %1339 = add i64 %1338, %1529
-  %1340 = inttoptr i64 %1339 to ptr
-  %1341 = load i64, ptr %1340, align 8
-  %1342 = xor i64 %1341, -2960836687051489901
-  %1343 = add i64 %1331, %1338
-  %1344 = inttoptr i64 %1343 to ptr
-  %1345 = load i64, ptr %1344, align 8
-  %1346 = xor i64 %1345, %1333
-  %1347 = zext i64 %1342 to i128
-  %1348 = zext i64 %1346 to i128
-  %1349 = mul nuw i128 %1348, %1347
-  %1350 = lshr i128 %1349, 64
-  %1351 = xor i128 %1350, %1349
-  %1352 = trunc i128 %1351 to i64
-  %1353 = icmp sgt i64 %1334, 1
-  br i1 %1353, label %1332, label %1308
-1354:
-  %1355 = icmp slt i64 %607, 1
-  br i1 %1355, label %1651, label %1562
-1356:
-  %1357 = phi i64 [ 0, %1569 ], [ %1521, %1520 ]
-  %1358 = phi i64 [ %1567, %1569 ], [ %1360, %1520 ]
-  %1359 = phi i64 [ 0, %1569 ], [ %1361, %1520 ]
-  %1360 = add nsw i64 %1358, -1
-  %1361 = add i64 %1359, 60
-  %1362 = tail call i64 @llvm.smin.i64(i64 %1361, i64 %607)
-  %1363 = sub i64 %1362, %1359
-  %1364 = tail call i64 @llvm.smax.i64(i64 %1363, i64 0)
-  %1365 = icmp slt i64 %1363, 1
-  br i1 %1365, label %1520, label %1586
-1366:
-  %1367 = phi i64 [ -7046029254386353131, %1586 ], [ %1410, %1390 ]
-  br i1 %1578, label %1373, label %1368
-1368:
-  %1369 = add i64 %1592, %1579
-  %1370 = inttoptr i64 %1369 to ptr
-  %1371 = load i64, ptr %1370, align 8
-  %1372 = xor i64 %1371, %1367
-  br label %1373
-1373:
-  %1374 = phi i64 [ %1372, %1368 ], [ %1367, %1366 ]
-  %1375 = lshr i64 %1374, 32
-  %1376 = xor i64 %1375, %1374
-  %1377 = mul i64 %1376, -2960836687051489901
-  %1378 = lshr i64 %1377, 32
-  %1379 = xor i64 %1378, %1377
-  %1380 = mul i64 %1379, -2960836687051489901
-  %1381 = lshr i64 %1380, 32
-  %1382 = xor i64 %1381, %1380
-  %1383 = or i64 %1382, 4294967296
-  %1384 = shl i64 %1588, 3
-  %1385 = add i64 %1384, %610
-  %1386 = inttoptr i64 %1385 to ptr
-  store i64 %1383, ptr %1386, align 8
-  %1387 = icmp samesign ugt i64 %1587, 1
-  br i1 %1387, label %1586, label %1593
-1388:
-  %1389 = add i64 %1592, 8
-  br label %1390
-1390:
-  %1391 = phi i64 [ -7046029254386353131, %1388 ], [ %1410, %1390 ]
-  %1392 = phi i64 [ %1576, %1388 ], [ %1394, %1390 ]
-  %1393 = phi i64 [ 0, %1388 ], [ %1395, %1390 ]
-  %1394 = add nsw i64 %1392, -1
-  %1395 = add nuw i64 %1393, 2
-  %1396 = shl i64 %1393, 3
-  %1397 = add i64 %1396, %1592
-  %1398 = inttoptr i64 %1397 to ptr
-  %1399 = load i64, ptr %1398, align 8
-  %1400 = xor i64 %1399, -2960836687051489901
-  %1401 = add i64 %1389, %1396
-  %1402 = inttoptr i64 %1401 to ptr
-  %1403 = load i64, ptr %1402, align 8
-  %1404 = xor i64 %1403, %1391
-  %1405 = zext i64 %1400 to i128
-  %1406 = zext i64 %1404 to i128
-  %1407 = mul nuw i128 %1406, %1405
-  %1408 = lshr i128 %1407, 64
-  %1409 = xor i128 %1408, %1407
-  %1410 = trunc i128 %1409 to i64
-  %1411 = icmp sgt i64 %1392, 1
-  br i1 %1411, label %1390, label %1366
-1412:
-  %1413 = phi i64 [ %1425, %1412 ], [ 0, %1593 ]
-  %1414 = phi i64 [ %1426, %1412 ], [ 0, %1593 ]
-  %1415 = shl nsw i64 %1414, 3
-  %1416 = add nsw i64 %1415, %1600
-  %1417 = add nsw i64 %1415, %1607
-  %1418 = inttoptr i64 %1416 to ptr
-  %1419 = load <4 x i64>, ptr %1418, align 8
-  %1420 = inttoptr i64 %1417 to ptr
-  %1421 = load <4 x i64>, ptr %1420, align 8
-  %1422 = icmp ne <4 x i64> %1419, %1421
-  %1423 = bitcast <4 x i1> %1422 to i4
-  %1424 = zext i4 %1423 to i64
-  %1425 = or i64 %1413, %1424
-  %1426 = add nuw nsw i64 %1414, 4
-  %1427 = add nuw nsw i64 %1414, 8
-  %1428 = icmp sgt i64 %1427, %611
-  br i1 %1428, label %1429, label %1412
-1429:
-  %1430 = phi i64 [ 0, %1593 ], [ %1425, %1412 ]
-  %1431 = phi i64 [ 0, %1593 ], [ %1426, %1412 ]
-  br i1 %1582, label %1445, label %1432
-1432:
-  %1433 = shl nsw i64 %1431, 3
-  %1434 = add nsw i64 %1433, %1600
-  %1435 = add nsw i64 %1433, %1607
-  %1436 = inttoptr i64 %1434 to ptr
-  %1437 = load <2 x i64>, ptr %1436, align 8
-  %1438 = inttoptr i64 %1435 to ptr
-  %1439 = load <2 x i64>, ptr %1438, align 8
-  %1440 = icmp ne <2 x i64> %1437, %1439
-  %1441 = bitcast <2 x i1> %1440 to i2
-  %1442 = zext i2 %1441 to i64
-  %1443 = or i64 %1430, %1442
-  %1444 = add nsw i64 %1431, 2
-  br label %1445
-1445:
-  %1446 = phi i64 [ %1443, %1432 ], [ %1430, %1429 ]
-  %1447 = phi i64 [ %1444, %1432 ], [ %1431, %1429 ]
-  br i1 %1578, label %1459, label %1448
-1448:
-  %1449 = shl i64 %1447, 3
-  %1450 = add i64 %1449, %1600
-  %1451 = inttoptr i64 %1450 to ptr
-  %1452 = load i64, ptr %1451, align 8
-  %1453 = add i64 %1449, %1607
-  %1454 = inttoptr i64 %1453 to ptr
-  %1455 = load i64, ptr %1454, align 8
-  %1456 = icmp ne i64 %1452, %1455
-  %1457 = zext i1 %1456 to i64
-  %1458 = or i64 %1446, %1457
-  br label %1459
-1459:
-  %1460 = phi i64 [ %1458, %1448 ], [ %1446, %1445 ]
-  %1461 = icmp ne i64 %1460, 0
-  %1462 = zext i1 %1461 to i64
-  br i1 %1580, label %1463, label %1474
-1463:
-  %1464 = phi i64 [ %1471, %1463 ], [ 0, %1459 ]
-  %1465 = shl nsw i64 %1464, 3
-  %1466 = add nsw i64 %1465, %1600
-  %1467 = add nsw i64 %1465, %1607
-  %1468 = inttoptr i64 %1467 to ptr
-  %1469 = inttoptr i64 %1466 to ptr
-  %1470 = load <4 x i64>, ptr %1469, align 8
-  store <4 x i64> %1470, ptr %1468, align 8
-  %1471 = add nuw nsw i64 %1464, 4
-  %1472 = add nuw nsw i64 %1464, 8
-  %1473 = icmp sgt i64 %1472, %611
-  br i1 %1473, label %1474, label %1463
-1474:
-  %1475 = phi i64 [ 0, %1459 ], [ %1471, %1463 ]
-  br i1 %1582, label %1484, label %1476
-1476:
-  %1477 = shl nsw i64 %1475, 3
-  %1478 = add nsw i64 %1477, %1600
-  %1479 = add nsw i64 %1477, %1607
-  %1480 = inttoptr i64 %1479 to ptr
-  %1481 = inttoptr i64 %1478 to ptr
-  %1482 = load <2 x i64>, ptr %1481, align 8
-  store <2 x i64> %1482, ptr %1480, align 8
-  %1483 = add nsw i64 %1475, 2
-  br label %1484
+  %923 = load i64, ptr %53, align 8
+  %924 = load i64, ptr %13, align 8
+  %925 = icmp eq i64 %924, 1
+  %926 = sub i64 %616, %85
+  %927 = icmp slt i64 %926, 1
+  br i1 %927, label %928, label %975
+928:
+  %929 = icmp slt i64 %615, 1
+  br i1 %929, label %1659, label %1017
+930:
+  %931 = icmp eq i64 %1108, 0
+  br i1 %931, label %972, label %932
+932:
+  %933 = phi i64 [ %970, %932 ], [ %1027, %930 ]
+  %934 = phi i64 [ %938, %932 ], [ %1108, %930 ]
+  %935 = tail call i64 @llvm.cttz.i64(i64 %934, i1 true)
+  %936 = add nsw i64 %935, %1029
+  %937 = add nsw i64 %934, -1
+  %938 = and i64 %937, %934
+  %939 = shl i64 %936, 3
+  %940 = add i64 %939, %620
+  %941 = inttoptr i64 %940 to ptr
+  %942 = load i64, ptr %941, align 8
+  %943 = lshr i64 %942, %1025
+  %944 = shl nsw i64 %943, 6
+  %945 = select i1 %925, i64 %944, i64 0
+  %946 = add nsw i64 %945, %621
+  %947 = inttoptr i64 %946 to ptr
+  tail call void @llvm.prefetch.p0(ptr %947, i32 0, i32 3, i32 1)
+  %948 = mul nsw i64 %936, 24
+  %949 = add nsw i64 %948, %37
+  %950 = mul nsw i64 %933, 24
+  %951 = add nsw i64 %950, %37
+  %952 = inttoptr i64 %951 to ptr
+  %953 = inttoptr i64 %949 to ptr
+  %954 = load <2 x i64>, ptr %953, align 8
+  store <2 x i64> %954, ptr %952, align 8
+  %955 = add i64 %949, 16
+  %956 = inttoptr i64 %955 to ptr
+  %957 = load i64, ptr %956, align 8
+  %958 = add i64 %951, 16
+  %959 = inttoptr i64 %958 to ptr
+  store i64 %957, ptr %959, align 8
+  %960 = shl i64 %933, 3
+  %961 = add i64 %960, %620
+  %962 = inttoptr i64 %961 to ptr
+  store i64 %942, ptr %962, align 8
+  %963 = shl i64 %936, 2
+  %964 = add i64 %963, %40
+  %965 = inttoptr i64 %964 to ptr
+  %966 = load i32, ptr %965, align 4
+  %967 = shl i64 %933, 2
+  %968 = add i64 %967, %40
+  %969 = inttoptr i64 %968 to ptr
+  store i32 %966, ptr %969, align 4
+  %970 = add nsw i64 %933, 1
+  %971 = icmp eq i64 %938, 0
+  br i1 %971, label %972, label %932
+972:
+  %973 = phi i64 [ %1027, %930 ], [ %1027, %1026 ], [ %970, %932 ]
+  %974 = icmp samesign ugt i64 %1028, 1
+  br i1 %974, label %1026, label %1659
+975:
+  %976 = phi i64 [ %993, %975 ], [ %926, %922 ]
+  %977 = phi i64 [ %994, %975 ], [ %85, %922 ]
+  %978 = mul nsw i64 %977, 24
+  %979 = add nsw i64 %978, %923
+  %980 = add i64 %979, 8
+  %981 = inttoptr i64 %979 to ptr
+  %982 = load i64, ptr %981, align 8
+  %983 = xor i64 %982, -2960836687051489901
+  %984 = inttoptr i64 %980 to ptr
+  %985 = load i64, ptr %984, align 8
+  %986 = xor i64 %985, -7046029254386353131
+  %987 = zext i64 %983 to i128
+  %988 = zext i64 %986 to i128
+  %989 = mul nuw i128 %988, %987
+  %990 = lshr i128 %989, 64
+  %991 = xor i128 %990, %989
+  %992 = trunc i128 %991 to i64
+  %993 = add nsw i64 %976, -1
+  %994 = add i64 %977, 1
+  %995 = add i64 %979, 16
+  %996 = inttoptr i64 %995 to ptr
+  %997 = load i64, ptr %996, align 8
+  %998 = xor i64 %997, %992
+  %999 = lshr i64 %998, 32
+  %1000 = xor i64 %999, %998
+  %1001 = mul i64 %1000, -2960836687051489901
+  %1002 = lshr i64 %1001, 32
+  %1003 = xor i64 %1002, %1001
+  %1004 = mul i64 %1003, -2960836687051489901
+  %1005 = lshr i64 %1004, 32
+  %1006 = xor i64 %1005, %1004
+  %1007 = or i64 %1006, 4294967296
+  %1008 = and i64 %1007, %624
+  %1009 = mul nsw i64 %1008, 24
+  %1010 = add nsw i64 %1009, %623
+  %1011 = inttoptr i64 %1010 to ptr
+  %1012 = load <2 x i64>, ptr %981, align 8
+  store <2 x i64> %1012, ptr %1011, align 8
+  %1013 = load i64, ptr %996, align 8
+  %1014 = add i64 %1010, 16
+  %1015 = inttoptr i64 %1014 to ptr
+  store i64 %1013, ptr %1015, align 8
+  %1016 = icmp samesign ugt i64 %976, 1
+  br i1 %1016, label %975, label %928
+1017:
+  %1018 = urem i64 %615, 60
+  %1019 = icmp ne i64 %1018, 0
+  %1020 = udiv i64 %615, 60
+  %1021 = zext i1 %1019 to i64
+  %1022 = add nuw nsw i64 %1020, %1021
+  %1023 = icmp eq i64 %1022, 0
+  br i1 %1023, label %1659, label %1024
+1024:
+  %1025 = sub nsw i64 64, %622
+  br label %1026
+1026:
+  %1027 = phi i64 [ 0, %1024 ], [ %973, %972 ]
+  %1028 = phi i64 [ %1022, %1024 ], [ %1030, %972 ]
+  %1029 = phi i64 [ 0, %1024 ], [ %1031, %972 ]
+  %1030 = add nsw i64 %1028, -1
+  %1031 = add i64 %1029, 60
+  %1032 = tail call i64 @llvm.smin.i64(i64 %1031, i64 %615)
+  %1033 = sub i64 %1032, %1029
+  %1034 = tail call i64 @llvm.smax.i64(i64 %1033, i64 0)
+  %1035 = icmp slt i64 %1033, 1
+  br i1 %1035, label %972, label %1036
+1036:
+  %1037 = phi i64 [ %1054, %1036 ], [ %1034, %1026 ]
+  %1038 = phi i64 [ %1055, %1036 ], [ %1029, %1026 ]
+  %1039 = mul nsw i64 %1038, 24
+  %1040 = add nsw i64 %1039, %37
+  %1041 = add i64 %1040, 8
+  %1042 = inttoptr i64 %1040 to ptr
+  %1043 = load i64, ptr %1042, align 8
+  %1044 = xor i64 %1043, -2960836687051489901
+  %1045 = inttoptr i64 %1041 to ptr
+  %1046 = load i64, ptr %1045, align 8
+  %1047 = xor i64 %1046, -7046029254386353131
+  %1048 = zext i64 %1044 to i128
+  %1049 = zext i64 %1047 to i128
+  %1050 = mul nuw i128 %1049, %1048
+  %1051 = lshr i128 %1050, 64
+  %1052 = xor i128 %1051, %1050
+  %1053 = trunc i128 %1052 to i64
+  %1054 = add nsw i64 %1037, -1
+  %1055 = add i64 %1038, 1
+  %1056 = add i64 %1040, 16
+  %1057 = inttoptr i64 %1056 to ptr
+  %1058 = load i64, ptr %1057, align 8
+  %1059 = xor i64 %1058, %1053
+  %1060 = lshr i64 %1059, 32
+  %1061 = xor i64 %1060, %1059
+  %1062 = mul i64 %1061, -2960836687051489901
+  %1063 = lshr i64 %1062, 32
+  %1064 = xor i64 %1063, %1062
+  %1065 = mul i64 %1064, -2960836687051489901
+  %1066 = lshr i64 %1065, 32
+  %1067 = xor i64 %1066, %1065
+  %1068 = or i64 %1067, 4294967296
+  %1069 = shl i64 %1038, 3
+  %1070 = add i64 %1069, %620
+  %1071 = inttoptr i64 %1070 to ptr
+  store i64 %1068, ptr %1071, align 8
+  %1072 = icmp samesign ugt i64 %1037, 1
+  br i1 %1072, label %1036, label %1073
+1073:
+  %1074 = phi i64 [ %1108, %1073 ], [ 0, %1036 ]
+  %1075 = phi i64 [ %1077, %1073 ], [ %1034, %1036 ]
+  %1076 = phi i64 [ %1078, %1073 ], [ %1029, %1036 ]
+  %1077 = add nsw i64 %1075, -1
+  %1078 = add i64 %1076, 1
+  %1079 = mul nsw i64 %1076, 24
+  %1080 = add nsw i64 %1079, %37
+  %1081 = shl i64 %1076, 3
+  %1082 = add i64 %1081, %620
+  %1083 = inttoptr i64 %1082 to ptr
+  %1084 = load i64, ptr %1083, align 8
+  %1085 = and i64 %1084, %624
+  %1086 = mul nsw i64 %1085, 24
+  %1087 = add nsw i64 %1086, %623
+  %1088 = inttoptr i64 %1080 to ptr
+  %1089 = load <2 x i64>, ptr %1088, align 8
+  %1090 = inttoptr i64 %1087 to ptr
+  %1091 = load <2 x i64>, ptr %1090, align 8
+  %1092 = icmp ne <2 x i64> %1089, %1091
+  %1093 = bitcast <2 x i1> %1092 to i2
+  %1094 = add i64 %1080, 16
+  %1095 = inttoptr i64 %1094 to ptr
+  %1096 = load i64, ptr %1095, align 8
+  %1097 = add i64 %1087, 16
+  %1098 = inttoptr i64 %1097 to ptr
+  %1099 = load i64, ptr %1098, align 8
+  %1100 = icmp ne i64 %1096, %1099
+  %1101 = zext i1 %1100 to i2
+  %1102 = or i2 %1101, %1093
+  %1103 = icmp ne i2 %1102, 0
+  %1104 = zext i1 %1103 to i64
+  store <2 x i64> %1089, ptr %1090, align 8
+  %1105 = load i64, ptr %1095, align 8
+  store i64 %1105, ptr %1098, align 8
+  %1106 = sub nsw i64 %1076, %1029
+  %1107 = shl nuw i64 %1104, %1106
+  %1108 = or i64 %1107, %1074
+  %1109 = icmp samesign ugt i64 %1075, 1
+  br i1 %1109, label %1073, label %930
+1110:
+  %1111 = load i64, ptr %53, align 8
+  %1112 = load i64, ptr %13, align 8
+  %1113 = icmp eq i64 %1112, 1
+  %1114 = sub i64 %616, %85
+  %1115 = icmp slt i64 %1114, 1
+  br i1 %1115, label %1157, label %1237
+1116:
+  %1117 = add nsw i64 %1238, -1
+  %1118 = add i64 %1239, 1
+  %1119 = lshr i64 %1155, 32
+  %1120 = xor i64 %1119, %1155
+  %1121 = mul i64 %1120, -2960836687051489901
+  %1122 = lshr i64 %1121, 32
+  %1123 = xor i64 %1122, %1121
+  %1124 = mul i64 %1123, -2960836687051489901
+  %1125 = lshr i64 %1124, 32
+  %1126 = xor i64 %1125, %1124
+  %1127 = or i64 %1126, 4294967296
+  %1128 = and i64 %1127, %624
+  %1129 = shl nsw i64 %1128, 5
+  %1130 = add nsw i64 %1129, %623
+  %1131 = inttoptr i64 %1130 to ptr
+  %1132 = inttoptr i64 %1241 to ptr
+  %1133 = load <4 x i64>, ptr %1132, align 8
+  store <4 x i64> %1133, ptr %1131, align 8
+  %1134 = icmp sgt i64 %1238, 1
+  br i1 %1134, label %1237, label %1157
+1135:
+  %1136 = phi i64 [ -7046029254386353131, %1237 ], [ %1155, %1135 ]
+  %1137 = phi i64 [ 2, %1237 ], [ %1139, %1135 ]
+  %1138 = phi i64 [ 0, %1237 ], [ %1140, %1135 ]
+  %1139 = add nsw i64 %1137, -1
+  %1140 = add nuw nsw i64 %1138, 2
+  %1141 = shl i64 %1138, 3
+  %1142 = add i64 %1141, %1241
+  %1143 = inttoptr i64 %1142 to ptr
+  %1144 = load i64, ptr %1143, align 8
+  %1145 = xor i64 %1144, -2960836687051489901
+  %1146 = add i64 %1242, %1141
+  %1147 = inttoptr i64 %1146 to ptr
+  %1148 = load i64, ptr %1147, align 8
+  %1149 = xor i64 %1148, %1136
+  %1150 = zext i64 %1145 to i128
+  %1151 = zext i64 %1149 to i128
+  %1152 = mul nuw i128 %1151, %1150
+  %1153 = lshr i128 %1152, 64
+  %1154 = xor i128 %1153, %1152
+  %1155 = trunc i128 %1154 to i64
+  %1156 = icmp samesign ugt i64 %1137, 1
+  br i1 %1156, label %1135, label %1116
+1157:
+  %1158 = icmp slt i64 %615, 1
+  br i1 %1158, label %1659, label %1243
+1159:
+  %1160 = add nsw i64 %1263, -1
+  %1161 = add i64 %1264, 1
+  %1162 = lshr i64 %1195, 32
+  %1163 = xor i64 %1162, %1195
+  %1164 = mul i64 %1163, -2960836687051489901
+  %1165 = lshr i64 %1164, 32
+  %1166 = xor i64 %1165, %1164
+  %1167 = mul i64 %1166, -2960836687051489901
+  %1168 = lshr i64 %1167, 32
+  %1169 = xor i64 %1168, %1167
+  %1170 = or i64 %1169, 4294967296
+  %1171 = shl i64 %1264, 3
+  %1172 = add i64 %1171, %620
+  %1173 = inttoptr i64 %1172 to ptr
+  store i64 %1170, ptr %1173, align 8
+  %1174 = icmp sgt i64 %1263, 1
+  br i1 %1174, label %1262, label %1268
+1175:
+  %1176 = phi i64 [ -7046029254386353131, %1262 ], [ %1195, %1175 ]
+  %1177 = phi i64 [ 2, %1262 ], [ %1179, %1175 ]
+  %1178 = phi i64 [ 0, %1262 ], [ %1180, %1175 ]
+  %1179 = add nsw i64 %1177, -1
+  %1180 = add nuw nsw i64 %1178, 2
+  %1181 = shl i64 %1178, 3
+  %1182 = add i64 %1181, %1266
+  %1183 = inttoptr i64 %1182 to ptr
+  %1184 = load i64, ptr %1183, align 8
+  %1185 = xor i64 %1184, -2960836687051489901
+  %1186 = add i64 %1267, %1181
+  %1187 = inttoptr i64 %1186 to ptr
+  %1188 = load i64, ptr %1187, align 8
+  %1189 = xor i64 %1188, %1176
+  %1190 = zext i64 %1185 to i128
+  %1191 = zext i64 %1189 to i128
+  %1192 = mul nuw i128 %1191, %1190
+  %1193 = lshr i128 %1192, 64
+  %1194 = xor i128 %1193, %1192
+  %1195 = trunc i128 %1194 to i64
+  %1196 = icmp samesign ugt i64 %1177, 1
+  br i1 %1196, label %1175, label %1159
+1197:
+  %1198 = icmp eq i64 %1293, 0
+  br i1 %1198, label %1234, label %1199
+1199:
+  %1200 = phi i64 [ %1232, %1199 ], [ %1253, %1197 ]
+  %1201 = phi i64 [ %1205, %1199 ], [ %1293, %1197 ]
+  %1202 = tail call i64 @llvm.cttz.i64(i64 %1201, i1 true)
+  %1203 = add nsw i64 %1202, %1255
+  %1204 = add nsw i64 %1201, -1
+  %1205 = and i64 %1204, %1201
+  %1206 = shl i64 %1203, 3
+  %1207 = add i64 %1206, %620
+  %1208 = inttoptr i64 %1207 to ptr
+  %1209 = load i64, ptr %1208, align 8
+  %1210 = lshr i64 %1209, %1251
+  %1211 = shl nsw i64 %1210, 6
+  %1212 = select i1 %1113, i64 %1211, i64 0
+  %1213 = add nsw i64 %1212, %621
+  %1214 = inttoptr i64 %1213 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1214, i32 0, i32 3, i32 1)
+  %1215 = shl nsw i64 %1200, 5
+  %1216 = add nsw i64 %1215, %37
+  %1217 = shl nsw i64 %1203, 5
+  %1218 = add nsw i64 %1217, %37
+  %1219 = inttoptr i64 %1216 to ptr
+  %1220 = inttoptr i64 %1218 to ptr
+  %1221 = load <4 x i64>, ptr %1220, align 8
+  store <4 x i64> %1221, ptr %1219, align 8
+  %1222 = shl i64 %1200, 3
+  %1223 = add i64 %1222, %620
+  %1224 = inttoptr i64 %1223 to ptr
+  store i64 %1209, ptr %1224, align 8
+  %1225 = shl i64 %1203, 2
+  %1226 = add i64 %1225, %40
+  %1227 = inttoptr i64 %1226 to ptr
+  %1228 = load i32, ptr %1227, align 4
+  %1229 = shl i64 %1200, 2
+  %1230 = add i64 %1229, %40
+  %1231 = inttoptr i64 %1230 to ptr
+  store i32 %1228, ptr %1231, align 4
+  %1232 = add nsw i64 %1200, 1
+  %1233 = icmp eq i64 %1205, 0
+  br i1 %1233, label %1234, label %1199
+1234:
+  %1235 = phi i64 [ %1253, %1197 ], [ %1253, %1252 ], [ %1232, %1199 ]
+  %1236 = icmp sgt i64 %1254, 1
+  br i1 %1236, label %1252, label %1659
+1237:
+  %1238 = phi i64 [ %1117, %1116 ], [ %1114, %1110 ]
+  %1239 = phi i64 [ %1118, %1116 ], [ %85, %1110 ]
+  %1240 = shl nsw i64 %1239, 5
+  %1241 = add nsw i64 %1240, %1111
+  %1242 = add i64 %1241, 8
+  br label %1135
+1243:
+  %1244 = urem i64 %615, 60
+  %1245 = icmp ne i64 %1244, 0
+  %1246 = udiv i64 %615, 60
+  %1247 = zext i1 %1245 to i64
+  %1248 = add nuw nsw i64 %1246, %1247
+  %1249 = icmp eq i64 %1248, 0
+  br i1 %1249, label %1659, label %1250
+1250:
+  %1251 = sub nsw i64 64, %622
+  br label %1252
+1252:
+  %1253 = phi i64 [ 0, %1250 ], [ %1235, %1234 ]
+  %1254 = phi i64 [ %1248, %1250 ], [ %1256, %1234 ]
+  %1255 = phi i64 [ 0, %1250 ], [ %1257, %1234 ]
+  %1256 = add nsw i64 %1254, -1
+  %1257 = add i64 %1255, 60
+  %1258 = tail call i64 @llvm.smin.i64(i64 %1257, i64 %615)
+  %1259 = sub i64 %1258, %1255
+  %1260 = tail call i64 @llvm.smax.i64(i64 %1259, i64 0)
+  %1261 = icmp slt i64 %1259, 1
+  br i1 %1261, label %1234, label %1262
+1262:
+  %1263 = phi i64 [ %1160, %1159 ], [ %1260, %1252 ]
+  %1264 = phi i64 [ %1161, %1159 ], [ %1255, %1252 ]
+  %1265 = shl nsw i64 %1264, 5
+  %1266 = add nsw i64 %1265, %37
+  %1267 = add i64 %1266, 8
+  br label %1175
+1268:
+  %1269 = phi i64 [ %1293, %1268 ], [ 0, %1159 ]
+  %1270 = phi i64 [ %1272, %1268 ], [ %1260, %1159 ]
+  %1271 = phi i64 [ %1273, %1268 ], [ %1255, %1159 ]
+  %1272 = add nsw i64 %1270, -1
+  %1273 = add i64 %1271, 1
+  %1274 = shl nsw i64 %1271, 5
+  %1275 = add nsw i64 %1274, %37
+  %1276 = shl i64 %1271, 3
+  %1277 = add i64 %1276, %620
+  %1278 = inttoptr i64 %1277 to ptr
+  %1279 = load i64, ptr %1278, align 8
+  %1280 = and i64 %1279, %624
+  %1281 = shl nsw i64 %1280, 5
+  %1282 = add nsw i64 %1281, %623
+  %1283 = inttoptr i64 %1275 to ptr
+  %1284 = load <4 x i64>, ptr %1283, align 8
+  %1285 = inttoptr i64 %1282 to ptr
+  %1286 = load <4 x i64>, ptr %1285, align 8
+  %1287 = icmp ne <4 x i64> %1284, %1286
+  %1288 = bitcast <4 x i1> %1287 to i4
+  %1289 = icmp ne i4 %1288, 0
+  %1290 = zext i1 %1289 to i64
+  store <4 x i64> %1284, ptr %1285, align 8
+  %1291 = sub nsw i64 %1271, %1255
+  %1292 = shl nuw i64 %1290, %1291
+  %1293 = or i64 %1292, %1269
+  %1294 = icmp sgt i64 %1270, 1
+  br i1 %1294, label %1268, label %1197
+1295:
+  %1296 = shl i64 %619, 3
+  %1297 = load i64, ptr %53, align 8
+  %1298 = load i64, ptr %13, align 8
+  %1299 = icmp eq i64 %1298, 1
+  %1300 = sub i64 %616, %85
+  %1301 = icmp slt i64 %1300, 1
+  br i1 %1301, label %1362, label %1302
+1302:
+  %1303 = add nsw i64 %619, -1
+  %1304 = icmp slt i64 %619, 2
+  %1305 = and i64 %1303, -9223372036854775807
+  %1306 = icmp eq i64 %1305, 1
+  %1307 = lshr i64 %1303, 1
+  %1308 = zext i1 %1306 to i64
+  %1309 = add nuw nsw i64 %1307, %1308
+  %1310 = and i64 %619, 1
+  %1311 = icmp eq i64 %1310, 0
+  %1312 = shl i64 %1303, 3
+  %1313 = icmp sgt i64 %619, 3
+  %1314 = and i64 %619, 2
+  %1315 = icmp eq i64 %1314, 0
+  br label %1531
+1316:
+  %1317 = phi i64 [ -7046029254386353131, %1531 ], [ %1360, %1340 ]
+  br i1 %1311, label %1323, label %1318
+1318:
+  %1319 = add i64 %1537, %1312
+  %1320 = inttoptr i64 %1319 to ptr
+  %1321 = load i64, ptr %1320, align 8
+  %1322 = xor i64 %1321, %1317
+  br label %1323
+1323:
+  %1324 = phi i64 [ %1322, %1318 ], [ %1317, %1316 ]
+  %1325 = lshr i64 %1324, 32
+  %1326 = xor i64 %1325, %1324
+  %1327 = mul i64 %1326, -2960836687051489901
+  %1328 = lshr i64 %1327, 32
+  %1329 = xor i64 %1328, %1327
+  %1330 = mul i64 %1329, -2960836687051489901
+  %1331 = lshr i64 %1330, 32
+  %1332 = xor i64 %1331, %1330
+  %1333 = or i64 %1332, 4294967296
+  %1334 = and i64 %1333, %624
+  %1335 = mul i64 %1334, %1296
+  %1336 = add nsw i64 %1335, %623
+  br i1 %1313, label %1538, label %1337
+1337:
+  br i1 %1315, label %1559, label %1550
+1338:
+  %1339 = add i64 %1537, 8
+  br label %1340
+1340:
+  %1341 = phi i64 [ -7046029254386353131, %1338 ], [ %1360, %1340 ]
+  %1342 = phi i64 [ %1309, %1338 ], [ %1344, %1340 ]
+  %1343 = phi i64 [ 0, %1338 ], [ %1345, %1340 ]
+  %1344 = add nsw i64 %1342, -1
+  %1345 = add nuw i64 %1343, 2
+  %1346 = shl i64 %1343, 3
+  %1347 = add i64 %1346, %1537
+  %1348 = inttoptr i64 %1347 to ptr
+  %1349 = load i64, ptr %1348, align 8
+  %1350 = xor i64 %1349, -2960836687051489901
+  %1351 = add i64 %1339, %1346
+  %1352 = inttoptr i64 %1351 to ptr
+  %1353 = load i64, ptr %1352, align 8
+  %1354 = xor i64 %1353, %1341
+  %1355 = zext i64 %1350 to i128
+  %1356 = zext i64 %1354 to i128
+  %1357 = mul nuw i128 %1356, %1355
+  %1358 = lshr i128 %1357, 64
+  %1359 = xor i128 %1358, %1357
+  %1360 = trunc i128 %1359 to i64
+  %1361 = icmp sgt i64 %1342, 1
+  br i1 %1361, label %1340, label %1316
+1362:
+  %1363 = icmp slt i64 %615, 1
+  br i1 %1363, label %1659, label %1570
+1364:
+  %1365 = phi i64 [ 0, %1577 ], [ %1529, %1528 ]
+  %1366 = phi i64 [ %1575, %1577 ], [ %1368, %1528 ]
+  %1367 = phi i64 [ 0, %1577 ], [ %1369, %1528 ]
+  %1368 = add nsw i64 %1366, -1
+  %1369 = add i64 %1367, 60
+  %1370 = tail call i64 @llvm.smin.i64(i64 %1369, i64 %615)
+  %1371 = sub i64 %1370, %1367
+  %1372 = tail call i64 @llvm.smax.i64(i64 %1371, i64 0)
+  %1373 = icmp slt i64 %1371, 1
+  br i1 %1373, label %1528, label %1594
+1374:
+  %1375 = phi i64 [ -7046029254386353131, %1594 ], [ %1418, %1398 ]
+  br i1 %1586, label %1381, label %1376
+1376:
+  %1377 = add i64 %1600, %1587
+  %1378 = inttoptr i64 %1377 to ptr
+  %1379 = load i64, ptr %1378, align 8
+  %1380 = xor i64 %1379, %1375
+  br label %1381
+1381:
+  %1382 = phi i64 [ %1380, %1376 ], [ %1375, %1374 ]
+  %1383 = lshr i64 %1382, 32
+  %1384 = xor i64 %1383, %1382
+  %1385 = mul i64 %1384, -2960836687051489901
+  %1386 = lshr i64 %1385, 32
+  %1387 = xor i64 %1386, %1385
+  %1388 = mul i64 %1387, -2960836687051489901
+  %1389 = lshr i64 %1388, 32
+  %1390 = xor i64 %1389, %1388
+  %1391 = or i64 %1390, 4294967296
+  %1392 = shl i64 %1596, 3
+  %1393 = add i64 %1392, %620
+  %1394 = inttoptr i64 %1393 to ptr
+  store i64 %1391, ptr %1394, align 8
+  %1395 = icmp samesign ugt i64 %1595, 1
+  br i1 %1395, label %1594, label %1601
+1396:
+  %1397 = add i64 %1600, 8
+  br label %1398
+1398:
+  %1399 = phi i64 [ -7046029254386353131, %1396 ], [ %1418, %1398 ]
+  %1400 = phi i64 [ %1584, %1396 ], [ %1402, %1398 ]
+  %1401 = phi i64 [ 0, %1396 ], [ %1403, %1398 ]
+  %1402 = add nsw i64 %1400, -1
+  %1403 = add nuw i64 %1401, 2
+  %1404 = shl i64 %1401, 3
+  %1405 = add i64 %1404, %1600
+  %1406 = inttoptr i64 %1405 to ptr
+  %1407 = load i64, ptr %1406, align 8
+  %1408 = xor i64 %1407, -2960836687051489901
+  %1409 = add i64 %1397, %1404
+  %1410 = inttoptr i64 %1409 to ptr
+  %1411 = load i64, ptr %1410, align 8
+  %1412 = xor i64 %1411, %1399
+  %1413 = zext i64 %1408 to i128
+  %1414 = zext i64 %1412 to i128
+  %1415 = mul nuw i128 %1414, %1413
+  %1416 = lshr i128 %1415, 64
+  %1417 = xor i128 %1416, %1415
+  %1418 = trunc i128 %1417 to i64
+  %1419 = icmp sgt i64 %1400, 1
+  br i1 %1419, label %1398, label %1374
+1420:
+  %1421 = phi i64 [ %1433, %1420 ], [ 0, %1601 ]
+  %1422 = phi i64 [ %1434, %1420 ], [ 0, %1601 ]
+  %1423 = shl nsw i64 %1422, 3
+  %1424 = add nsw i64 %1423, %1608
+  %1425 = add nsw i64 %1423, %1615
+  %1426 = inttoptr i64 %1424 to ptr
+  %1427 = load <4 x i64>, ptr %1426, align 8
+  %1428 = inttoptr i64 %1425 to ptr
+  %1429 = load <4 x i64>, ptr %1428, align 8
+  %1430 = icmp ne <4 x i64> %1427, %1429
+  %1431 = bitcast <4 x i1> %1430 to i4
+  %1432 = zext i4 %1431 to i64
+  %1433 = or i64 %1421, %1432
+  %1434 = add nuw nsw i64 %1422, 4
+  %1435 = add nuw nsw i64 %1422, 8
+  %1436 = icmp sgt i64 %1435, %619
+  br i1 %1436, label %1437, label %1420
+1437:
+  %1438 = phi i64 [ 0, %1601 ], [ %1433, %1420 ]
+  %1439 = phi i64 [ 0, %1601 ], [ %1434, %1420 ]
+  br i1 %1590, label %1453, label %1440
+1440:
+  %1441 = shl nsw i64 %1439, 3
+  %1442 = add nsw i64 %1441, %1608
+  %1443 = add nsw i64 %1441, %1615
+  %1444 = inttoptr i64 %1442 to ptr
+  %1445 = load <2 x i64>, ptr %1444, align 8
+  %1446 = inttoptr i64 %1443 to ptr
+  %1447 = load <2 x i64>, ptr %1446, align 8
+  %1448 = icmp ne <2 x i64> %1445, %1447
+  %1449 = bitcast <2 x i1> %1448 to i2
+  %1450 = zext i2 %1449 to i64
+  %1451 = or i64 %1438, %1450
+  %1452 = add nsw i64 %1439, 2
+  br label %1453
+1453:
+  %1454 = phi i64 [ %1451, %1440 ], [ %1438, %1437 ]
+  %1455 = phi i64 [ %1452, %1440 ], [ %1439, %1437 ]
+  br i1 %1586, label %1467, label %1456
+1456:
+  %1457 = shl i64 %1455, 3
+  %1458 = add i64 %1457, %1608
+  %1459 = inttoptr i64 %1458 to ptr
+  %1460 = load i64, ptr %1459, align 8
+  %1461 = add i64 %1457, %1615
+  %1462 = inttoptr i64 %1461 to ptr
+  %1463 = load i64, ptr %1462, align 8
+  %1464 = icmp ne i64 %1460, %1463
+  %1465 = zext i1 %1464 to i64
+  %1466 = or i64 %1454, %1465
+  br label %1467
+1467:
+  %1468 = phi i64 [ %1466, %1456 ], [ %1454, %1453 ]
+  %1469 = icmp ne i64 %1468, 0
+  %1470 = zext i1 %1469 to i64
+  br i1 %1588, label %1471, label %1482
+1471:
+  %1472 = phi i64 [ %1479, %1471 ], [ 0, %1467 ]
+  %1473 = shl nsw i64 %1472, 3
+  %1474 = add nsw i64 %1473, %1608
+  %1475 = add nsw i64 %1473, %1615
+  %1476 = inttoptr i64 %1475 to ptr
+  %1477 = inttoptr i64 %1474 to ptr
+  %1478 = load <4 x i64>, ptr %1477, align 8
+  store <4 x i64> %1478, ptr %1476, align 8
+  %1479 = add nuw nsw i64 %1472, 4
+  %1480 = add nuw nsw i64 %1472, 8
+  %1481 = icmp sgt i64 %1480, %619
+  br i1 %1481, label %1482, label %1471
+1482:
+  %1483 = phi i64 [ 0, %1467 ], [ %1479, %1471 ]
+  br i1 %1590, label %1492, label %1484
 1484:
-  %1485 = phi i64 [ %1483, %1476 ], [ %1475, %1474 ]
-  br i1 %1578, label %1493, label %1486
-1486:
-  %1487 = shl i64 %1485, 3
-  %1488 = add i64 %1487, %1600
-  %1489 = inttoptr i64 %1488 to ptr
-  %1490 = load i64, ptr %1489, align 8
-  %1491 = add i64 %1487, %1607
-  %1492 = inttoptr i64 %1491 to ptr
-  store i64 %1490, ptr %1492, align 8
-  br label %1493
-1493:
-  %1494 = sub nsw i64 %1596, %1359
-  %1495 = shl nuw i64 %1462, %1494
-  %1496 = or i64 %1495, %1594
-  %1497 = icmp sgt i64 %1595, 1
-  br i1 %1497, label %1593, label %1498
-1498:
-  %1499 = icmp eq i64 %1496, 0
-  br i1 %1499, label %1520, label %1500
-1500:
-  %1501 = phi i64 [ %1506, %1638 ], [ %1496, %1498 ]
-  %1502 = phi i64 [ %1649, %1638 ], [ %1357, %1498 ]
-  %1503 = tail call i64 @llvm.cttz.i64(i64 %1501, i1 true)
-  %1504 = add nsw i64 %1503, %1359
-  %1505 = add nsw i64 %1501, -1
-  %1506 = and i64 %1505, %1501
-  %1507 = shl i64 %1504, 3
-  %1508 = add i64 %1507, %610
-  %1509 = inttoptr i64 %1508 to ptr
-  %1510 = load i64, ptr %1509, align 8
-  %1511 = lshr i64 %1510, %1583
-  %1512 = shl nsw i64 %1511, 6
-  %1513 = select i1 %1291, i64 %1512, i64 0
-  %1514 = add nsw i64 %1513, %613
-  %1515 = inttoptr i64 %1514 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1515, i32 0, i32 3, i32 1)
-  %1516 = mul nsw i64 %1504, %1288
-  %1517 = add nsw i64 %1516, %31
-  %1518 = mul nsw i64 %1502, %1288
-  %1519 = add nsw i64 %1518, %31
-  br i1 %1580, label %1608, label %1619
-1520:
-  %1521 = phi i64 [ %1357, %1498 ], [ %1357, %1356 ], [ %1649, %1638 ]
-  %1522 = icmp sgt i64 %1358, 1
-  br i1 %1522, label %1356, label %1651
-1523:
-  %1524 = phi i64 [ %1292, %1294 ], [ %1526, %1560 ]
-  %1525 = phi i64 [ %78, %1294 ], [ %1527, %1560 ]
-  %1526 = add nsw i64 %1524, -1
-  %1527 = add i64 %1525, 1
-  %1528 = mul nsw i64 %1525, %1288
-  %1529 = add nsw i64 %1528, %1289
-  br i1 %1296, label %1308, label %1330
-1530:
-  %1531 = phi i64 [ %1538, %1530 ], [ 0, %1315 ]
-  %1532 = shl nsw i64 %1531, 3
-  %1533 = add nsw i64 %1532, %1529
-  %1534 = add nsw i64 %1532, %1328
-  %1535 = inttoptr i64 %1534 to ptr
-  %1536 = inttoptr i64 %1533 to ptr
-  %1537 = load <4 x i64>, ptr %1536, align 8
-  store <4 x i64> %1537, ptr %1535, align 8
-  %1538 = add nuw nsw i64 %1531, 4
-  %1539 = add nuw nsw i64 %1531, 8
-  %1540 = icmp sgt i64 %1539, %611
-  br i1 %1540, label %1541, label %1530
-1541:
-  br i1 %1307, label %1551, label %1542
-1542:
-  %1543 = phi i64 [ 0, %1329 ], [ %1538, %1541 ]
-  %1544 = shl nsw i64 %1543, 3
-  %1545 = add nsw i64 %1544, %1529
-  %1546 = add nsw i64 %1544, %1328
-  %1547 = inttoptr i64 %1546 to ptr
-  %1548 = inttoptr i64 %1545 to ptr
-  %1549 = load <2 x i64>, ptr %1548, align 8
-  store <2 x i64> %1549, ptr %1547, align 8
-  %1550 = add nsw i64 %1543, 2
-  br label %1551
-1551:
-  %1552 = phi i64 [ %1550, %1542 ], [ %1538, %1541 ], [ 0, %1329 ]
-  br i1 %1303, label %1560, label %1553
-1553:
-  %1554 = shl i64 %1552, 3
-  %1555 = add i64 %1554, %1529
-  %1556 = inttoptr i64 %1555 to ptr
-  %1557 = load i64, ptr %1556, align 8
-  %1558 = add i64 %1554, %1328
-  %1559 = inttoptr i64 %1558 to ptr
-  store i64 %1557, ptr %1559, align 8
-  br label %1560
-1560:
-  %1561 = icmp samesign ugt i64 %1524, 1
-  br i1 %1561, label %1523, label %1354
-1562:
-  %1563 = urem i64 %607, 60
-  %1564 = icmp ne i64 %1563, 0
-  %1565 = udiv i64 %607, 60
-  %1566 = zext i1 %1564 to i64
-  %1567 = add nuw nsw i64 %1565, %1566
-  %1568 = icmp eq i64 %1567, 0
-  br i1 %1568, label %1651, label %1569
-1569:
-  %1570 = add nsw i64 %611, -1
-  %1571 = icmp slt i64 %611, 2
-  %1572 = and i64 %1570, -9223372036854775807
-  %1573 = icmp eq i64 %1572, 1
-  %1574 = lshr i64 %1570, 1
-  %1575 = zext i1 %1573 to i64
-  %1576 = add nuw nsw i64 %1574, %1575
-  %1577 = and i64 %611, 1
-  %1578 = icmp eq i64 %1577, 0
-  %1579 = shl i64 %1570, 3
-  %1580 = icmp sgt i64 %611, 3
-  %1581 = and i64 %611, 2
-  %1582 = icmp eq i64 %1581, 0
-  %1583 = sub nsw i64 64, %614
-  %1584 = icmp eq i64 %1576, 0
-  %1585 = select i1 %1571, i1 true, i1 %1584
-  br label %1356
-1586:
-  %1587 = phi i64 [ %1589, %1373 ], [ %1364, %1356 ]
-  %1588 = phi i64 [ %1590, %1373 ], [ %1359, %1356 ]
-  %1589 = add nsw i64 %1587, -1
-  %1590 = add i64 %1588, 1
-  %1591 = mul nsw i64 %1588, %1288
-  %1592 = add nsw i64 %1591, %31
-  br i1 %1585, label %1366, label %1388
-1593:
-  %1594 = phi i64 [ %1496, %1493 ], [ 0, %1373 ]
-  %1595 = phi i64 [ %1597, %1493 ], [ %1364, %1373 ]
-  %1596 = phi i64 [ %1598, %1493 ], [ %1359, %1373 ]
+  %1485 = shl nsw i64 %1483, 3
+  %1486 = add nsw i64 %1485, %1608
+  %1487 = add nsw i64 %1485, %1615
+  %1488 = inttoptr i64 %1487 to ptr
+  %1489 = inttoptr i64 %1486 to ptr
+  %1490 = load <2 x i64>, ptr %1489, align 8
+  store <2 x i64> %1490, ptr %1488, align 8
+  %1491 = add nsw i64 %1483, 2
+  br label %1492
+1492:
+  %1493 = phi i64 [ %1491, %1484 ], [ %1483, %1482 ]
+  br i1 %1586, label %1501, label %1494
+1494:
+  %1495 = shl i64 %1493, 3
+  %1496 = add i64 %1495, %1608
+  %1497 = inttoptr i64 %1496 to ptr
+  %1498 = load i64, ptr %1497, align 8
+  %1499 = add i64 %1495, %1615
+  %1500 = inttoptr i64 %1499 to ptr
+  store i64 %1498, ptr %1500, align 8
+  br label %1501
+1501:
+  %1502 = sub nsw i64 %1604, %1367
+  %1503 = shl nuw i64 %1470, %1502
+  %1504 = or i64 %1503, %1602
+  %1505 = icmp sgt i64 %1603, 1
+  br i1 %1505, label %1601, label %1506
+1506:
+  %1507 = icmp eq i64 %1504, 0
+  br i1 %1507, label %1528, label %1508
+1508:
+  %1509 = phi i64 [ %1514, %1646 ], [ %1504, %1506 ]
+  %1510 = phi i64 [ %1657, %1646 ], [ %1365, %1506 ]
+  %1511 = tail call i64 @llvm.cttz.i64(i64 %1509, i1 true)
+  %1512 = add nsw i64 %1511, %1367
+  %1513 = add nsw i64 %1509, -1
+  %1514 = and i64 %1513, %1509
+  %1515 = shl i64 %1512, 3
+  %1516 = add i64 %1515, %620
+  %1517 = inttoptr i64 %1516 to ptr
+  %1518 = load i64, ptr %1517, align 8
+  %1519 = lshr i64 %1518, %1591
+  %1520 = shl nsw i64 %1519, 6
+  %1521 = select i1 %1299, i64 %1520, i64 0
+  %1522 = add nsw i64 %1521, %621
+  %1523 = inttoptr i64 %1522 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1523, i32 0, i32 3, i32 1)
+  %1524 = mul nsw i64 %1512, %1296
+  %1525 = add nsw i64 %1524, %37
+  %1526 = mul nsw i64 %1510, %1296
+  %1527 = add nsw i64 %1526, %37
+  br i1 %1588, label %1616, label %1627
+1528:
+  %1529 = phi i64 [ %1365, %1506 ], [ %1365, %1364 ], [ %1657, %1646 ]
+  %1530 = icmp sgt i64 %1366, 1
+  br i1 %1530, label %1364, label %1659
+1531:
+  %1532 = phi i64 [ %1300, %1302 ], [ %1534, %1568 ]
+  %1533 = phi i64 [ %85, %1302 ], [ %1535, %1568 ]
+  %1534 = add nsw i64 %1532, -1
+  %1535 = add i64 %1533, 1
+  %1536 = mul nsw i64 %1533, %1296
+  %1537 = add nsw i64 %1536, %1297
+  br i1 %1304, label %1316, label %1338
+1538:
+  %1539 = phi i64 [ %1546, %1538 ], [ 0, %1323 ]
+  %1540 = shl nsw i64 %1539, 3
+  %1541 = add nsw i64 %1540, %1537
+  %1542 = add nsw i64 %1540, %1336
+  %1543 = inttoptr i64 %1542 to ptr
+  %1544 = inttoptr i64 %1541 to ptr
+  %1545 = load <4 x i64>, ptr %1544, align 8
+  store <4 x i64> %1545, ptr %1543, align 8
+  %1546 = add nuw nsw i64 %1539, 4
+  %1547 = add nuw nsw i64 %1539, 8
+  %1548 = icmp sgt i64 %1547, %619
+  br i1 %1548, label %1549, label %1538
+1549:
+  br i1 %1315, label %1559, label %1550
+1550:
+  %1551 = phi i64 [ 0, %1337 ], [ %1546, %1549 ]
+  %1552 = shl nsw i64 %1551, 3
+  %1553 = add nsw i64 %1552, %1537
+  %1554 = add nsw i64 %1552, %1336
+  %1555 = inttoptr i64 %1554 to ptr
+  %1556 = inttoptr i64 %1553 to ptr
+  %1557 = load <2 x i64>, ptr %1556, align 8
+  store <2 x i64> %1557, ptr %1555, align 8
+  %1558 = add nsw i64 %1551, 2
+  br label %1559
+1559:
+  %1560 = phi i64 [ %1558, %1550 ], [ %1546, %1549 ], [ 0, %1337 ]
+  br i1 %1311, label %1568, label %1561
+1561:
+  %1562 = shl i64 %1560, 3
+  %1563 = add i64 %1562, %1537
+  %1564 = inttoptr i64 %1563 to ptr
+  %1565 = load i64, ptr %1564, align 8
+  %1566 = add i64 %1562, %1336
+  %1567 = inttoptr i64 %1566 to ptr
+  store i64 %1565, ptr %1567, align 8
+  br label %1568
+1568:
+  %1569 = icmp samesign ugt i64 %1532, 1
+  br i1 %1569, label %1531, label %1362
+1570:
+  %1571 = urem i64 %615, 60
+  %1572 = icmp ne i64 %1571, 0
+  %1573 = udiv i64 %615, 60
+  %1574 = zext i1 %1572 to i64
+  %1575 = add nuw nsw i64 %1573, %1574
+  %1576 = icmp eq i64 %1575, 0
+  br i1 %1576, label %1659, label %1577
+1577:
+  %1578 = add nsw i64 %619, -1
+  %1579 = icmp slt i64 %619, 2
+  %1580 = and i64 %1578, -9223372036854775807
+  %1581 = icmp eq i64 %1580, 1
+  %1582 = lshr i64 %1578, 1
+  %1583 = zext i1 %1581 to i64
+  %1584 = add nuw nsw i64 %1582, %1583
+  %1585 = and i64 %619, 1
+  %1586 = icmp eq i64 %1585, 0
+  %1587 = shl i64 %1578, 3
+  %1588 = icmp sgt i64 %619, 3
+  %1589 = and i64 %619, 2
+  %1590 = icmp eq i64 %1589, 0
+  %1591 = sub nsw i64 64, %622
+  %1592 = icmp eq i64 %1584, 0
+  %1593 = select i1 %1579, i1 true, i1 %1592
+  br label %1364
+1594:
+  %1595 = phi i64 [ %1597, %1381 ], [ %1372, %1364 ]
+  %1596 = phi i64 [ %1598, %1381 ], [ %1367, %1364 ]
   %1597 = add nsw i64 %1595, -1
   %1598 = add i64 %1596, 1
-  %1599 = mul nsw i64 %1596, %1288
-  %1600 = add nsw i64 %1599, %31
-  %1601 = shl i64 %1596, 3
-  %1602 = add i64 %1601, %610
-  %1603 = inttoptr i64 %1602 to ptr
-  %1604 = load i64, ptr %1603, align 8
-  %1605 = and i64 %1604, %616
-  %1606 = mul i64 %1605, %1288
-  %1607 = add nsw i64 %1606, %615
-  br i1 %1580, label %1412, label %1429
-1608:
-  %1609 = phi i64 [ %1616, %1608 ], [ 0, %1500 ]
-  %1610 = shl nsw i64 %1609, 3
-  %1611 = add nsw i64 %1610, %1517
-  %1612 = add nsw i64 %1610, %1519
-  %1613 = inttoptr i64 %1612 to ptr
-  %1614 = inttoptr i64 %1611 to ptr
-  %1615 = load <4 x i64>, ptr %1614, align 8
-  store <4 x i64> %1615, ptr %1613, align 8
-  %1616 = add nuw nsw i64 %1609, 4
-  %1617 = add nuw nsw i64 %1609, 8
-  %1618 = icmp sgt i64 %1617, %611
-  br i1 %1618, label %1619, label %1608
-1619:
-  %1620 = phi i64 [ 0, %1500 ], [ %1616, %1608 ]
-  br i1 %1582, label %1629, label %1621
-1621:
-  %1622 = shl nsw i64 %1620, 3
-  %1623 = add nsw i64 %1622, %1517
-  %1624 = add nsw i64 %1622, %1519
-  %1625 = inttoptr i64 %1624 to ptr
-  %1626 = inttoptr i64 %1623 to ptr
-  %1627 = load <2 x i64>, ptr %1626, align 8
-  store <2 x i64> %1627, ptr %1625, align 8
-  %1628 = add nsw i64 %1620, 2
-  br label %1629
+  %1599 = mul nsw i64 %1596, %1296
+  %1600 = add nsw i64 %1599, %37
+  br i1 %1593, label %1374, label %1396
+1601:
+  %1602 = phi i64 [ %1504, %1501 ], [ 0, %1381 ]
+  %1603 = phi i64 [ %1605, %1501 ], [ %1372, %1381 ]
+  %1604 = phi i64 [ %1606, %1501 ], [ %1367, %1381 ]
+  %1605 = add nsw i64 %1603, -1
+  %1606 = add i64 %1604, 1
+  %1607 = mul nsw i64 %1604, %1296
+  %1608 = add nsw i64 %1607, %37
+  %1609 = shl i64 %1604, 3
+  %1610 = add i64 %1609, %620
+  %1611 = inttoptr i64 %1610 to ptr
+  %1612 = load i64, ptr %1611, align 8
+  %1613 = and i64 %1612, %624
+  %1614 = mul i64 %1613, %1296
+  %1615 = add nsw i64 %1614, %623
+  br i1 %1588, label %1420, label %1437
+1616:
+  %1617 = phi i64 [ %1624, %1616 ], [ 0, %1508 ]
+  %1618 = shl nsw i64 %1617, 3
+  %1619 = add nsw i64 %1618, %1525
+  %1620 = add nsw i64 %1618, %1527
+  %1621 = inttoptr i64 %1620 to ptr
+  %1622 = inttoptr i64 %1619 to ptr
+  %1623 = load <4 x i64>, ptr %1622, align 8
+  store <4 x i64> %1623, ptr %1621, align 8
+  %1624 = add nuw nsw i64 %1617, 4
+  %1625 = add nuw nsw i64 %1617, 8
+  %1626 = icmp sgt i64 %1625, %619
+  br i1 %1626, label %1627, label %1616
+1627:
+  %1628 = phi i64 [ 0, %1508 ], [ %1624, %1616 ]
+  br i1 %1590, label %1637, label %1629
 1629:
-  %1630 = phi i64 [ %1628, %1621 ], [ %1620, %1619 ]
-  br i1 %1578, label %1638, label %1631
-1631:
-  %1632 = shl i64 %1630, 3
-  %1633 = add i64 %1632, %1517
-  %1634 = inttoptr i64 %1633 to ptr
-  %1635 = load i64, ptr %1634, align 8
-  %1636 = add i64 %1632, %1519
-  %1637 = inttoptr i64 %1636 to ptr
-  store i64 %1635, ptr %1637, align 8
-  br label %1638
-1638:
-  %1639 = shl i64 %1502, 3
-  %1640 = add i64 %1639, %610
-  %1641 = inttoptr i64 %1640 to ptr
-  store i64 %1510, ptr %1641, align 8
-  %1642 = shl i64 %1504, 2
-  %1643 = add i64 %1642, %34
-  %1644 = inttoptr i64 %1643 to ptr
-  %1645 = load i32, ptr %1644, align 4
-  %1646 = shl i64 %1502, 2
-  %1647 = add i64 %1646, %34
-  %1648 = inttoptr i64 %1647 to ptr
-  store i32 %1645, ptr %1648, align 4
-  %1649 = add nsw i64 %1502, 1
-  %1650 = icmp eq i64 %1506, 0
-  br i1 %1650, label %1520, label %1500
-1651:
-  %1652 = phi i64 [ 0, %1354 ], [ %1521, %1520 ], [ %965, %964 ], [ %798, %797 ], [ %661, %660 ], [ 0, %687 ], [ 0, %623 ], [ 0, %835 ], [ 0, %758 ], [ 0, %1009 ], [ 0, %920 ], [ 0, %1235 ], [ 0, %1149 ], [ 0, %1562 ], [ %1227, %1226 ]
-  %1653 = load i64, ptr %64, align 8
-  %1654 = load i64, ptr %0, align 8
-  br i1 %44, label %1655, label %1757
-1655:
-  %1656 = load i64, ptr %26, align 8
-  %1657 = load i64, ptr %13, align 8
-  %1658 = load i64, ptr %11, align 8
-  %1659 = mul nsw i64 %1658, 24
-  %1660 = add nsw i64 %1659, %1656
-  %1661 = inttoptr i64 %1660 to ptr
-  %1662 = load i64, ptr %1661, align 8
-  %1663 = add i64 %1660, 8
-  %1664 = inttoptr i64 %1663 to ptr
-  %1665 = load i64, ptr %1664, align 8
-  %1666 = icmp slt i64 %1652, 1
-  %1667 = add i64 %1660, 16
-  %1668 = inttoptr i64 %1667 to ptr
-  br i1 %1666, label %1753, label %1669
-1669:
-  %1670 = shl nsw i64 %1654, 3
-  %1671 = icmp sgt i64 %1654, 3
-  %1672 = and i64 %1654, 2
-  %1673 = icmp eq i64 %1672, 0
-  %1674 = and i64 %1654, 1
-  %1675 = icmp eq i64 %1674, 0
-  br label %1676
-1676:
-  %1677 = phi i64 [ 0, %1669 ], [ %1678, %1732 ]
-  %1678 = add nuw nsw i64 %1677, 1
-  %1679 = shl i64 %1677, 3
-  %1680 = add i64 %1679, %1653
-  %1681 = inttoptr i64 %1680 to ptr
-  %1682 = load i64, ptr %1681, align 8
-  %1683 = and i64 %1682, 4294967295
-  %1684 = mul i64 %1683, %1657
-  %1685 = lshr i64 %1684, 32
-  %1686 = mul nuw nsw i64 %1685, 24
-  %1687 = add nsw i64 %1686, %1656
-  %1688 = icmp eq i64 %1685, %1658
-  %1689 = add i64 %1687, 16
-  %1690 = inttoptr i64 %1689 to ptr
-  %1691 = load i64, ptr %1690, align 8
-  %1692 = load i64, ptr %1668, align 8
-  %1693 = shl i64 %1692, 3
-  %1694 = add i64 %1693, %1653
-  %1695 = inttoptr i64 %1694 to ptr
-  store i64 %1682, ptr %1695, align 8
-  %1696 = mul nsw i64 %1679, %1654
-  %1697 = add nsw i64 %1696, %1662
-  %1698 = inttoptr i64 %1687 to ptr
+  %1630 = shl nsw i64 %1628, 3
+  %1631 = add nsw i64 %1630, %1525
+  %1632 = add nsw i64 %1630, %1527
+  %1633 = inttoptr i64 %1632 to ptr
+  %1634 = inttoptr i64 %1631 to ptr
+  %1635 = load <2 x i64>, ptr %1634, align 8
+  store <2 x i64> %1635, ptr %1633, align 8
+  %1636 = add nsw i64 %1628, 2
+  br label %1637
+1637:
+  %1638 = phi i64 [ %1636, %1629 ], [ %1628, %1627 ]
+  br i1 %1586, label %1646, label %1639
+1639:
+  %1640 = shl i64 %1638, 3
+  %1641 = add i64 %1640, %1525
+  %1642 = inttoptr i64 %1641 to ptr
+  %1643 = load i64, ptr %1642, align 8
+  %1644 = add i64 %1640, %1527
+  %1645 = inttoptr i64 %1644 to ptr
+  store i64 %1643, ptr %1645, align 8
+  br label %1646
+1646:
+  %1647 = shl i64 %1510, 3
+  %1648 = add i64 %1647, %620
+  %1649 = inttoptr i64 %1648 to ptr
+  store i64 %1518, ptr %1649, align 8
+  %1650 = shl i64 %1512, 2
+  %1651 = add i64 %1650, %40
+  %1652 = inttoptr i64 %1651 to ptr
+  %1653 = load i32, ptr %1652, align 4
+  %1654 = shl i64 %1510, 2
+  %1655 = add i64 %1654, %40
+  %1656 = inttoptr i64 %1655 to ptr
+  store i32 %1653, ptr %1656, align 4
+  %1657 = add nsw i64 %1510, 1
+  %1658 = icmp eq i64 %1514, 0
+  br i1 %1658, label %1528, label %1508
+1659:
+  %1660 = phi i64 [ %615, %612 ], [ %1529, %1528 ], [ %973, %972 ], [ %806, %805 ], [ %669, %668 ], [ 0, %695 ], [ 0, %631 ], [ 0, %843 ], [ 0, %766 ], [ 0, %1017 ], [ 0, %928 ], [ 0, %1243 ], [ 0, %1157 ], [ 0, %1570 ], [ 0, %1362 ], [ %1235, %1234 ]
+  %1661 = load i64, ptr %70, align 8
+  %1662 = load i64, ptr %0, align 8
+  br i1 %50, label %1663, label %1765
+1663:
+  %1664 = load i64, ptr %32, align 8
+  %1665 = load i64, ptr %13, align 8
+  %1666 = load i64, ptr %11, align 8
+  %1667 = mul nsw i64 %1666, 24
+  %1668 = add nsw i64 %1667, %1664
+  %1669 = inttoptr i64 %1668 to ptr
+  %1670 = load i64, ptr %1669, align 8
+  %1671 = add i64 %1668, 8
+  %1672 = inttoptr i64 %1671 to ptr
+  %1673 = load i64, ptr %1672, align 8
+  %1674 = icmp slt i64 %1660, 1
+  %1675 = add i64 %1668, 16
+  %1676 = inttoptr i64 %1675 to ptr
+  br i1 %1674, label %1761, label %1677
+1677:
+  %1678 = shl nsw i64 %1662, 3
+  %1679 = icmp sgt i64 %1662, 3
+  %1680 = and i64 %1662, 2
+  %1681 = icmp eq i64 %1680, 0
+  %1682 = and i64 %1662, 1
+  %1683 = icmp eq i64 %1682, 0
+  br label %1684
+1684:
+  %1685 = phi i64 [ 0, %1677 ], [ %1686, %1740 ]
+  %1686 = add nuw nsw i64 %1685, 1
+  %1687 = shl i64 %1685, 3
+  %1688 = add i64 %1687, %1661
+  %1689 = inttoptr i64 %1688 to ptr
+  %1690 = load i64, ptr %1689, align 8
+  %1691 = and i64 %1690, 4294967295
+  %1692 = mul i64 %1691, %1665
+  %1693 = lshr i64 %1692, 32
+  %1694 = mul nuw nsw i64 %1693, 24
+  %1695 = add nsw i64 %1694, %1664
+  %1696 = icmp eq i64 %1693, %1666
+  %1697 = add i64 %1695, 16
+  %1698 = inttoptr i64 %1697 to ptr
   %1699 = load i64, ptr %1698, align 8
-  %1700 = mul nsw i64 %1670, %1691
-  %1701 = add nsw i64 %1699, %1700
-  br i1 %1671, label %1702, label %1713
-1702:
-  %1703 = phi i64 [ %1710, %1702 ], [ 0, %1676 ]
-  %1704 = shl nsw i64 %1703, 3
-  %1705 = add nsw i64 %1704, %1697
-  %1706 = add nsw i64 %1704, %1701
-  %1707 = inttoptr i64 %1706 to ptr
-  %1708 = inttoptr i64 %1705 to ptr
-  %1709 = load <4 x i64>, ptr %1708, align 8
-  store <4 x i64> %1709, ptr %1707, align 8
-  %1710 = add nuw nsw i64 %1703, 4
-  %1711 = add nuw nsw i64 %1703, 8
-  %1712 = icmp sgt i64 %1711, %1654
-  br i1 %1712, label %1713, label %1702
-1713:
-  %1714 = phi i64 [ 0, %1676 ], [ %1710, %1702 ]
-  br i1 %1673, label %1723, label %1715
-1715:
-  %1716 = shl nsw i64 %1714, 3
-  %1717 = add nsw i64 %1716, %1697
-  %1718 = add nsw i64 %1716, %1701
-  %1719 = inttoptr i64 %1718 to ptr
-  %1720 = inttoptr i64 %1717 to ptr
-  %1721 = load <2 x i64>, ptr %1720, align 8
-  store <2 x i64> %1721, ptr %1719, align 8
-  %1722 = add nsw i64 %1714, 2
-  br label %1723
+  %1700 = load i64, ptr %1676, align 8
+  %1701 = shl i64 %1700, 3
+  %1702 = add i64 %1701, %1661
+  %1703 = inttoptr i64 %1702 to ptr
+  store i64 %1690, ptr %1703, align 8
+  %1704 = mul nsw i64 %1687, %1662
+  %1705 = add nsw i64 %1704, %1670
+  %1706 = inttoptr i64 %1695 to ptr
+  %1707 = load i64, ptr %1706, align 8
+  %1708 = mul nsw i64 %1678, %1699
+  %1709 = add nsw i64 %1707, %1708
+  br i1 %1679, label %1710, label %1721
+1710:
+  %1711 = phi i64 [ %1718, %1710 ], [ 0, %1684 ]
+  %1712 = shl nsw i64 %1711, 3
+  %1713 = add nsw i64 %1712, %1705
+  %1714 = add nsw i64 %1712, %1709
+  %1715 = inttoptr i64 %1714 to ptr
+  %1716 = inttoptr i64 %1713 to ptr
+  %1717 = load <4 x i64>, ptr %1716, align 8
+  store <4 x i64> %1717, ptr %1715, align 8
+  %1718 = add nuw nsw i64 %1711, 4
+  %1719 = add nuw nsw i64 %1711, 8
+  %1720 = icmp sgt i64 %1719, %1662
+  br i1 %1720, label %1721, label %1710
+1721:
+  %1722 = phi i64 [ 0, %1684 ], [ %1718, %1710 ]
+  br i1 %1681, label %1731, label %1723
 1723:
-  %1724 = phi i64 [ %1722, %1715 ], [ %1714, %1713 ]
-  br i1 %1675, label %1732, label %1725
-1725:
-  %1726 = shl i64 %1724, 3
-  %1727 = add i64 %1726, %1697
-  %1728 = inttoptr i64 %1727 to ptr
-  %1729 = load i64, ptr %1728, align 8
-  %1730 = add i64 %1726, %1701
-  %1731 = inttoptr i64 %1730 to ptr
-  store i64 %1729, ptr %1731, align 8
-  br label %1732
-1732:
-  %1733 = add i64 %1687, 8
-  %1734 = inttoptr i64 %1733 to ptr
-  %1735 = load i64, ptr %1734, align 8
-  %1736 = shl i64 %1677, 2
-  %1737 = add i64 %1736, %1665
-  %1738 = inttoptr i64 %1737 to ptr
-  %1739 = load i32, ptr %1738, align 4
-  %1740 = shl i64 %1691, 2
-  %1741 = add i64 %1735, %1740
+  %1724 = shl nsw i64 %1722, 3
+  %1725 = add nsw i64 %1724, %1705
+  %1726 = add nsw i64 %1724, %1709
+  %1727 = inttoptr i64 %1726 to ptr
+  %1728 = inttoptr i64 %1725 to ptr
+  %1729 = load <2 x i64>, ptr %1728, align 8
+  store <2 x i64> %1729, ptr %1727, align 8
+  %1730 = add nsw i64 %1722, 2
+  br label %1731
+1731:
+  %1732 = phi i64 [ %1730, %1723 ], [ %1722, %1721 ]
+  br i1 %1683, label %1740, label %1733
+1733:
+  %1734 = shl i64 %1732, 3
+  %1735 = add i64 %1734, %1705
+  %1736 = inttoptr i64 %1735 to ptr
+  %1737 = load i64, ptr %1736, align 8
+  %1738 = add i64 %1734, %1709
+  %1739 = inttoptr i64 %1738 to ptr
+  store i64 %1737, ptr %1739, align 8
+  br label %1740
+1740:
+  %1741 = add i64 %1695, 8
   %1742 = inttoptr i64 %1741 to ptr
-  store i32 %1739, ptr %1742, align 4
-  %1743 = add nsw i64 %1691, 1
-  store i64 %1743, ptr %1690, align 8
-  %1744 = load i64, ptr %65, align 8
-  %1745 = sub nsw i64 64, %1744
-  %1746 = lshr i64 %1682, %1745
-  %1747 = shl nsw i64 %1746, 6
-  %1748 = load i64, ptr %63, align 8
-  %1749 = select i1 %1688, i64 %1747, i64 0
-  %1750 = add nsw i64 %1749, %1748
-  %1751 = inttoptr i64 %1750 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1751, i32 0, i32 3, i32 1)
-  %1752 = icmp eq i64 %1678, %1652
-  br i1 %1752, label %1753, label %1676
-1753:
-  %1754 = load i64, ptr %1668, align 8
-  store i64 0, ptr %1668, align 8
-  %1755 = load i64, ptr %64, align 8
-  %1756 = load i64, ptr %0, align 8
-  br label %1757
-1757:
-  %1758 = phi i64 [ %1756, %1753 ], [ %1654, %1651 ], [ %611, %604 ]
-  %1759 = phi i64 [ %1755, %1753 ], [ %1653, %1651 ], [ %610, %604 ]
-  %1760 = phi i64 [ %1754, %1753 ], [ %1652, %1651 ], [ %607, %604 ]
-  %1761 = icmp sgt i64 %1760, 32
-  %1762 = and i1 %25, %1761
-  %1763 = add nsw i64 %1760, -32
-  %1764 = select i1 %1762, i64 %1763, i64 0
-  %1765 = load i64, ptr %47, align 8
-  %1766 = load i64, ptr %63, align 8
-  %1767 = shl nsw i64 %1758, 3
-  %1768 = sub i64 %1760, %1764
-  %1769 = icmp slt i64 %1768, 1
-  br i1 %1769, label %1816, label %1770
-1770:
-  %1771 = load i64, ptr %65, align 8
-  %1772 = sub nsw i64 64, %1771
-  %1773 = icmp sgt i64 %1758, 2
-  %1774 = lshr exact i64 %1767, 1
-  %1775 = add i64 %1767, -8
-  br label %1778
-1776:
-  %1777 = icmp samesign ugt i64 %1779, 1
-  br i1 %1777, label %1778, label %1816
+  %1743 = load i64, ptr %1742, align 8
+  %1744 = shl i64 %1685, 2
+  %1745 = add i64 %1744, %1673
+  %1746 = inttoptr i64 %1745 to ptr
+  %1747 = load i32, ptr %1746, align 4
+  %1748 = shl i64 %1699, 2
+  %1749 = add i64 %1743, %1748
+  %1750 = inttoptr i64 %1749 to ptr
+  store i32 %1747, ptr %1750, align 4
+  %1751 = add nsw i64 %1699, 1
+  store i64 %1751, ptr %1698, align 8
+  %1752 = load i64, ptr %71, align 8
+  %1753 = sub nsw i64 64, %1752
+  %1754 = lshr i64 %1690, %1753
+  %1755 = shl nsw i64 %1754, 6
+  %1756 = load i64, ptr %69, align 8
+  %1757 = select i1 %1696, i64 %1755, i64 0
+  %1758 = add nsw i64 %1757, %1756
+  %1759 = inttoptr i64 %1758 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1759, i32 0, i32 3, i32 1)
+  %1760 = icmp eq i64 %1686, %1660
+  br i1 %1760, label %1761, label %1684
+1761:
+  %1762 = load i64, ptr %1676, align 8
+  store i64 0, ptr %1676, align 8
+  %1763 = load i64, ptr %70, align 8
+  %1764 = load i64, ptr %0, align 8
+  br label %1765
+1765:
+  %1766 = phi i64 [ %1764, %1761 ], [ %1662, %1659 ]
+  %1767 = phi i64 [ %1763, %1761 ], [ %1661, %1659 ]
+  %1768 = phi i64 [ %1762, %1761 ], [ %1660, %1659 ]
+  %1769 = icmp sgt i64 %1768, 32
+  %1770 = and i1 %31, %1769
+  %1771 = add nsw i64 %1768, -32
+  %1772 = select i1 %1770, i64 %1771, i64 0
+  %1773 = load i64, ptr %53, align 8
+  %1774 = load i64, ptr %69, align 8
+  %1775 = shl nsw i64 %1766, 3
+  %1776 = sub i64 %1768, %1772
+  %1777 = icmp slt i64 %1776, 1
+  br i1 %1777, label %1824, label %1778
 1778:
-  %1779 = phi i64 [ %1768, %1770 ], [ %1781, %1776 ]
-  %1780 = phi i64 [ %1764, %1770 ], [ %1782, %1776 ]
-  %1781 = add nsw i64 %1779, -1
-  %1782 = add nuw i64 %1780, 1
-  %1783 = shl i64 %1780, 3
-  %1784 = add i64 %1783, %1759
-  %1785 = inttoptr i64 %1784 to ptr
-  %1786 = load i64, ptr %1785, align 8
-  %1787 = lshr i64 %1786, %1772
-  %1788 = shl nsw i64 %1787, 6
-  %1789 = add nsw i64 %1788, %1766
-  %1790 = inttoptr i64 %1789 to ptr
-  %1791 = load <8 x i64>, ptr %1790, align 64
-  %1792 = insertelement <8 x i64> poison, i64 %1786, i64 0
-  %1793 = shufflevector <8 x i64> %1792, <8 x i64> poison, <8 x i32> zeroinitializer
-  %1794 = xor <8 x i64> %1793, %1791
-  %1795 = icmp ult <8 x i64> %1794, splat (i64 4294967296)
-  %1796 = bitcast <8 x i1> %1795 to i8
-  %1797 = zext i8 %1796 to i64
-  %1798 = tail call i64 @llvm.cttz.i64(i64 %1797, i1 false)
-  %1799 = shl nuw nsw i64 %1798, 3
-  %1800 = and i64 %1799, 56
-  %1801 = add i64 %1800, %1789
-  %1802 = inttoptr i64 %1801 to ptr
-  %1803 = load i64, ptr %1802, align 8
-  %1804 = and i64 %1803, 4294967295
-  %1805 = add nsw i64 %1804, -1
-  %1806 = mul nsw i64 %1805, %1767
-  %1807 = icmp eq i8 %1796, 0
-  %1808 = select i1 %1807, i64 0, i64 %1806
-  %1809 = add nsw i64 %1808, %1765
+  %1779 = load i64, ptr %71, align 8
+  %1780 = sub nsw i64 64, %1779
+  %1781 = icmp sgt i64 %1766, 2
+  %1782 = lshr exact i64 %1775, 1
+  %1783 = add i64 %1775, -8
+  br label %1786
+1784:
+  %1785 = icmp samesign ugt i64 %1787, 1
+  br i1 %1785, label %1786, label %1824
+1786:
+  %1787 = phi i64 [ %1776, %1778 ], [ %1789, %1784 ]
+  %1788 = phi i64 [ %1772, %1778 ], [ %1790, %1784 ]
+  %1789 = add nsw i64 %1787, -1
+  %1790 = add nuw i64 %1788, 1
+  %1791 = shl i64 %1788, 3
+  %1792 = add i64 %1791, %1767
+  %1793 = inttoptr i64 %1792 to ptr
+  %1794 = load i64, ptr %1793, align 8
+  %1795 = lshr i64 %1794, %1780
+  %1796 = shl nsw i64 %1795, 6
+  %1797 = add nsw i64 %1796, %1774
+  %1798 = inttoptr i64 %1797 to ptr
+  %1799 = load <8 x i64>, ptr %1798, align 64
+  %1800 = insertelement <8 x i64> poison, i64 %1794, i64 0
+  %1801 = shufflevector <8 x i64> %1800, <8 x i64> poison, <8 x i32> zeroinitializer
+  %1802 = xor <8 x i64> %1801, %1799
+  %1803 = icmp ult <8 x i64> %1802, splat (i64 4294967296)
+  %1804 = bitcast <8 x i1> %1803 to i8
+  %1805 = zext i8 %1804 to i64
+  %1806 = tail call i64 @llvm.cttz.i64(i64 %1805, i1 false)
+  %1807 = shl nuw nsw i64 %1806, 3
+  %1808 = and i64 %1807, 56
+  %1809 = add i64 %1808, %1797
   %1810 = inttoptr i64 %1809 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1810, i32 0, i32 3, i32 1)
-  br i1 %1773, label %1811, label %1776
-1811:
-  %1812 = add nsw i64 %1809, %1774
-  %1813 = inttoptr i64 %1812 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1813, i32 0, i32 3, i32 1)
-  %1814 = add i64 %1775, %1809
-  %1815 = inttoptr i64 %1814 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1815, i32 0, i32 3, i32 1)
-  br label %1776
-1816:
-  store ptr null, ptr %4, align 8
-  call fastcc void @1(ptr %4, ptr nonnull %0, i64 %31, i64 %34, i64 %1760)
-  %1817 = sub nsw i64 %77, %605
-  %1818 = load i64, ptr %68, align 8
-  %1819 = add nsw i64 %1818, %606
-  store i64 %1819, ptr %68, align 8
-  %1820 = load i64, ptr %69, align 8
-  %1821 = icmp eq i64 %1820, 0
-  %1822 = select i1 %1821, i64 %609, i64 6
-  %1823 = icmp eq i64 %1822, 0
-  br i1 %1823, label %76, label %1859
+  %1811 = load i64, ptr %1810, align 8
+  %1812 = and i64 %1811, 4294967295
+  %1813 = add nsw i64 %1812, -1
+  %1814 = mul nsw i64 %1813, %1775
+  %1815 = icmp eq i8 %1804, 0
+  %1816 = select i1 %1815, i64 0, i64 %1814
+  %1817 = add nsw i64 %1816, %1773
+  %1818 = inttoptr i64 %1817 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1818, i32 0, i32 3, i32 1)
+  br i1 %1781, label %1819, label %1784
+1819:
+  %1820 = add nsw i64 %1817, %1782
+  %1821 = inttoptr i64 %1820 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1821, i32 0, i32 3, i32 1)
+  %1822 = add i64 %1783, %1817
+  %1823 = inttoptr i64 %1822 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1823, i32 0, i32 3, i32 1)
+  br label %1784
 1824:
-  %1825 = phi i64 [ %1832, %1824 ], [ 0, %364 ]
-  %1826 = shl nsw i64 %1825, 3
-  %1827 = add nsw i64 %1826, %183
-  %1828 = add nsw i64 %1826, %378
-  %1829 = inttoptr i64 %1828 to ptr
-  %1830 = inttoptr i64 %1827 to ptr
-  %1831 = load <4 x i64>, ptr %1830, align 8
-  store <4 x i64> %1831, ptr %1829, align 8
-  %1832 = add nuw nsw i64 %1825, 4
-  %1833 = add nuw nsw i64 %1825, 8
-  %1834 = icmp sgt i64 %1833, %351
-  br i1 %1834, label %1835, label %1824
-1835:
-  %1836 = and i64 %351, 2
-  %1837 = icmp eq i64 %1836, 0
-  br i1 %1837, label %1847, label %1838
-1838:
-  %1839 = phi i64 [ 0, %380 ], [ %1832, %1835 ]
-  %1840 = shl nsw i64 %1839, 3
-  %1841 = add nsw i64 %1840, %183
-  %1842 = add nsw i64 %1840, %378
-  %1843 = inttoptr i64 %1842 to ptr
-  %1844 = inttoptr i64 %1841 to ptr
-  %1845 = load <2 x i64>, ptr %1844, align 8
-  store <2 x i64> %1845, ptr %1843, align 8
-  %1846 = add nsw i64 %1839, 2
-  br label %1847
-1847:
-  %1848 = phi i64 [ %1846, %1838 ], [ %1832, %1835 ], [ 0, %380 ]
-  br i1 %357, label %1856, label %1849
-1849:
-  %1850 = shl i64 %1848, 3
-  %1851 = add i64 %1850, %183
-  %1852 = inttoptr i64 %1851 to ptr
-  %1853 = load i64, ptr %1852, align 8
-  %1854 = add i64 %1850, %378
-  %1855 = inttoptr i64 %1854 to ptr
-  store i64 %1853, ptr %1855, align 8
-  br label %1856
-1856:
+  store ptr null, ptr %4, align 8
+  call fastcc void @1(ptr %4, ptr nonnull %0, i64 %37, i64 %40, i64 %1768)
+  %1825 = sub nsw i64 %84, %613
+  %1826 = load i64, ptr %75, align 8
+  %1827 = add nsw i64 %1826, %614
+  store i64 %1827, ptr %75, align 8
+  %1828 = load i64, ptr %76, align 8
+  %1829 = icmp eq i64 %1828, 0
+  %1830 = select i1 %1829, i64 %617, i64 6
+  %1831 = icmp eq i64 %1830, 0
+  br i1 %1831, label %83, label %1867
+1832:
+  %1833 = phi i64 [ %1840, %1832 ], [ 0, %371 ]
+  %1834 = shl nsw i64 %1833, 3
+  %1835 = add nsw i64 %1834, %190
+  %1836 = add nsw i64 %1834, %385
+  %1837 = inttoptr i64 %1836 to ptr
+  %1838 = inttoptr i64 %1835 to ptr
+  %1839 = load <4 x i64>, ptr %1838, align 8
+  store <4 x i64> %1839, ptr %1837, align 8
+  %1840 = add nuw nsw i64 %1833, 4
+  %1841 = add nuw nsw i64 %1833, 8
+  %1842 = icmp sgt i64 %1841, %358
+  br i1 %1842, label %1843, label %1832
+1843:
+  %1844 = and i64 %358, 2
+  %1845 = icmp eq i64 %1844, 0
+  br i1 %1845, label %1855, label %1846
+1846:
+  %1847 = phi i64 [ 0, %387 ], [ %1840, %1843 ]
+  %1848 = shl nsw i64 %1847, 3
+  %1849 = add nsw i64 %1848, %190
+  %1850 = add nsw i64 %1848, %385
+  %1851 = inttoptr i64 %1850 to ptr
+  %1852 = inttoptr i64 %1849 to ptr
+  %1853 = load <2 x i64>, ptr %1852, align 8
+  store <2 x i64> %1853, ptr %1851, align 8
+  %1854 = add nsw i64 %1847, 2
+  br label %1855
+1855:
+  %1856 = phi i64 [ %1854, %1846 ], [ %1840, %1843 ], [ 0, %387 ]
+  br i1 %364, label %1864, label %1857
+1857:
+  %1858 = shl i64 %1856, 3
+  %1859 = add i64 %1858, %190
+  %1860 = inttoptr i64 %1859 to ptr
+  %1861 = load i64, ptr %1860, align 8
+  %1862 = add i64 %1858, %385
+  %1863 = inttoptr i64 %1862 to ptr
+  store i64 %1861, ptr %1863, align 8
+  br label %1864
+1864:
   store i64 0, ptr %3, align 8
-  call fastcc void @0(ptr %3, ptr nonnull %0, i64 %185, i64 %187)
-  %1857 = load i64, ptr %3, align 8
-  br label %414
-1858:
-  br i1 %25, label %445, label %583
-1859:
-  %1860 = phi i64 [ 2, %82 ], [ 2, %95 ], [ 2, %91 ], [ 2, %88 ], [ 2, %85 ], [ %1822, %1816 ], [ 1, %596 ], [ 1, %135 ], [ 3, %140 ], [ 1, %133 ], [ 5, %165 ]
-  %1861 = phi i64 [ %77, %82 ], [ %77, %95 ], [ %77, %91 ], [ %77, %88 ], [ %77, %85 ], [ %1817, %1816 ], [ %77, %596 ], [ %77, %135 ], [ %77, %140 ], [ %77, %133 ], [ %77, %165 ]
-  %1862 = phi i64 [ %78, %82 ], [ %78, %95 ], [ %78, %91 ], [ %78, %88 ], [ %78, %85 ], [ %608, %1816 ], [ %78, %596 ], [ %78, %135 ], [ %78, %140 ], [ %78, %133 ], [ %78, %165 ]
-  store i64 %1862, ptr %35, align 8
-  store i64 %1861, ptr %37, align 8
-  ret i64 %1860
+  call fastcc void @0(ptr %3, ptr nonnull %0, i64 %192, i64 %194)
+  %1865 = load i64, ptr %3, align 8
+  br label %421
+1866:
+  br i1 %31, label %452, label %591
+1867:
+  %1868 = phi i64 [ 2, %89 ], [ 2, %102 ], [ 2, %98 ], [ 2, %95 ], [ 2, %92 ], [ %1830, %1824 ], [ 1, %604 ], [ 1, %142 ], [ 3, %147 ], [ 1, %140 ], [ 5, %172 ]
+  %1869 = phi i64 [ %84, %89 ], [ %84, %102 ], [ %84, %98 ], [ %84, %95 ], [ %84, %92 ], [ %1825, %1824 ], [ %84, %604 ], [ %84, %142 ], [ %84, %147 ], [ %84, %140 ], [ %84, %172 ]
+  %1870 = phi i64 [ %85, %89 ], [ %85, %102 ], [ %85, %98 ], [ %85, %95 ], [ %85, %92 ], [ %616, %1824 ], [ %85, %604 ], [ %85, %142 ], [ %85, %147 ], [ %85, %140 ], [ %85, %172 ]
+  store i64 %1870, ptr %41, align 8
+  store i64 %1869, ptr %43, align 8
+  ret i64 %1868
 }
 define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -3495,196 +3507,199 @@ define i64 @absorb(ptr %0, i64 %1, i64 %2) nounwind {
   %17 = getelementptr i8, ptr %0, i64 288
   %18 = load i64, ptr %17, align 8
   %19 = icmp slt i64 %18, %14
-  br i1 %19, label %20, label %173
+  br i1 %19, label %20, label %172
 20:
   %21 = load i64, ptr %11, align 8
   %22 = getelementptr i8, ptr %0, i64 360
   %23 = getelementptr i8, ptr %0, i64 128
   %24 = getelementptr i8, ptr %0, i64 136
   %25 = inttoptr i64 %2 to ptr
-  %26 = add nsw i64 %5, -1
-  %27 = icmp slt i64 %5, 2
-  %28 = and i64 %26, -9223372036854775807
-  %29 = icmp eq i64 %28, 1
-  %30 = lshr i64 %26, 1
-  %31 = zext i1 %29 to i64
-  %32 = add nuw nsw i64 %30, %31
-  %33 = and i64 %5, 1
-  %34 = icmp eq i64 %33, 0
-  %35 = shl i64 %26, 3
-  %36 = sub nsw i64 64, %21
-  %37 = getelementptr i8, ptr %0, i64 80
-  %38 = add i64 %2, 8
-  %39 = inttoptr i64 %38 to ptr
-  %40 = getelementptr i8, ptr %0, i64 152
-  %41 = icmp eq i64 %32, 0
-  %42 = select i1 %27, i1 true, i1 %41
-  br label %43
+  %26 = getelementptr i8, ptr %0, i64 392
+  %27 = sub nsw i64 64, %21
+  %28 = getelementptr i8, ptr %0, i64 80
+  %29 = add i64 %2, 8
+  %30 = inttoptr i64 %29 to ptr
+  %31 = getelementptr i8, ptr %0, i64 152
+  br label %32
+32:
+  %33 = phi i64 [ %18, %20 ], [ %167, %170 ]
+  %34 = load i64, ptr %22, align 8
+  %35 = inttoptr i64 %34 to ptr
+  %36 = load i64, ptr %35, align 8
+  %37 = icmp eq i64 %36, 0
+  br i1 %37, label %38, label %181
+38:
+  %39 = load i64, ptr %23, align 8
+  %40 = add nsw i64 %39, %16
+  %41 = load i64, ptr %24, align 8
+  %42 = icmp sgt i64 %40, %41
+  br i1 %42, label %181, label %43
 43:
-  %44 = phi i64 [ %18, %20 ], [ %168, %171 ]
-  %45 = load i64, ptr %22, align 8
-  %46 = inttoptr i64 %45 to ptr
-  %47 = load i64, ptr %46, align 8
-  %48 = icmp eq i64 %47, 0
-  br i1 %48, label %49, label %179
-49:
-  %50 = load i64, ptr %23, align 8
-  %51 = add nsw i64 %50, %16
-  %52 = load i64, ptr %24, align 8
-  %53 = icmp sgt i64 %51, %52
-  br i1 %53, label %179, label %54
+  %44 = sub nsw i64 %14, %33
+  %45 = tail call i64 @llvm.smin.i64(i64 %44, i64 %16)
+  %46 = load i64, ptr %25, align 8
+  %47 = mul nsw i64 %33, %10
+  %48 = add nsw i64 %46, %47
+  %49 = icmp sgt i64 %45, 0
+  br i1 %49, label %173, label %161
+50:
+  %51 = phi i64 [ -7046029254386353131, %79 ], [ -7046029254386353131, %173 ], [ %108, %88 ]
+  %52 = and i64 %178, 1
+  %53 = icmp eq i64 %52, 0
+  br i1 %53, label %60, label %54
 54:
-  %55 = sub nsw i64 %14, %44
-  %56 = tail call i64 @llvm.smin.i64(i64 %55, i64 %16)
-  %57 = load i64, ptr %25, align 8
-  %58 = mul nsw i64 %44, %10
-  %59 = add nsw i64 %57, %58
-  %60 = icmp sgt i64 %56, 0
-  br i1 %60, label %174, label %162
-61:
-  %62 = phi i64 [ -7046029254386353131, %174 ], [ %109, %89 ]
-  br i1 %34, label %68, label %63
-63:
-  %64 = add i64 %178, %35
-  %65 = inttoptr i64 %64 to ptr
-  %66 = load i64, ptr %65, align 8
-  %67 = xor i64 %66, %62
-  br label %68
-68:
-  %69 = phi i64 [ %67, %63 ], [ %62, %61 ]
-  %70 = lshr i64 %69, 32
-  %71 = xor i64 %70, %69
-  %72 = mul i64 %71, -2960836687051489901
-  %73 = lshr i64 %72, 32
-  %74 = xor i64 %73, %72
-  %75 = mul i64 %74, -2960836687051489901
-  %76 = lshr i64 %75, 32
-  %77 = xor i64 %76, %75
-  %78 = or i64 %77, 4294967296
-  %79 = shl i64 %175, 3
-  %80 = add i64 %79, %7
-  %81 = inttoptr i64 %80 to ptr
-  store i64 %78, ptr %81, align 8
-  %82 = lshr i64 %78, %36
-  %83 = shl nsw i64 %82, 6
-  %84 = add nsw i64 %83, %9
-  %85 = inttoptr i64 %84 to ptr
-  tail call void @llvm.prefetch.p0(ptr %85, i32 0, i32 3, i32 1)
-  %86 = icmp eq i64 %56, %176
-  br i1 %86, label %111, label %174
-87:
-  %88 = add i64 %178, 8
-  br label %89
-89:
-  %90 = phi i64 [ -7046029254386353131, %87 ], [ %109, %89 ]
-  %91 = phi i64 [ 0, %87 ], [ %94, %89 ]
-  %92 = phi i64 [ %32, %87 ], [ %93, %89 ]
-  %93 = add nsw i64 %92, -1
-  %94 = add nuw i64 %91, 2
-  %95 = shl i64 %91, 3
-  %96 = add i64 %95, %178
-  %97 = inttoptr i64 %96 to ptr
-  %98 = load i64, ptr %97, align 8
-  %99 = xor i64 %98, -2960836687051489901
-  %100 = add i64 %88, %95
-  %101 = inttoptr i64 %100 to ptr
-  %102 = load i64, ptr %101, align 8
-  %103 = xor i64 %102, %90
-  %104 = zext i64 %99 to i128
-  %105 = zext i64 %103 to i128
-  %106 = mul nuw i128 %105, %104
-  %107 = lshr i128 %106, 64
-  %108 = xor i128 %107, %106
-  %109 = trunc i128 %108 to i64
-  %110 = icmp sgt i64 %92, 1
-  br i1 %110, label %89, label %61
-111:
-  %112 = load i64, ptr %37, align 8
-  %113 = load i64, ptr %8, align 8
-  %114 = load i64, ptr %6, align 8
-  %115 = load i64, ptr %0, align 8
-  %116 = shl nsw i64 %115, 3
-  %117 = load i64, ptr %11, align 8
-  %118 = sub nsw i64 64, %117
-  %119 = icmp sgt i64 %115, 2
-  %120 = lshr exact i64 %116, 1
-  %121 = add i64 %116, -8
-  br label %124
-122:
-  %123 = icmp eq i64 %126, %56
-  br i1 %123, label %160, label %124
-124:
-  %125 = phi i64 [ 0, %111 ], [ %126, %122 ]
-  %126 = add nuw nsw i64 %125, 1
-  %127 = shl i64 %125, 3
-  %128 = add i64 %127, %114
-  %129 = inttoptr i64 %128 to ptr
-  %130 = load i64, ptr %129, align 8
-  %131 = lshr i64 %130, %118
-  %132 = shl nsw i64 %131, 6
-  %133 = add nsw i64 %132, %113
-  %134 = inttoptr i64 %133 to ptr
-  %135 = load <8 x i64>, ptr %134, align 64
-  %136 = insertelement <8 x i64> poison, i64 %130, i64 0
-  %137 = shufflevector <8 x i64> %136, <8 x i64> poison, <8 x i32> zeroinitializer
-  %138 = xor <8 x i64> %137, %135
-  %139 = icmp ult <8 x i64> %138, splat (i64 4294967296)
-  %140 = bitcast <8 x i1> %139 to i8
-  %141 = zext i8 %140 to i64
-  %142 = tail call i64 @llvm.cttz.i64(i64 %141, i1 false)
-  %143 = shl nuw nsw i64 %142, 3
-  %144 = and i64 %143, 56
-  %145 = add i64 %144, %133
-  %146 = inttoptr i64 %145 to ptr
-  %147 = load i64, ptr %146, align 8
-  %148 = and i64 %147, 4294967295
-  %149 = add nsw i64 %148, -1
-  %150 = mul nsw i64 %149, %116
-  %151 = icmp eq i8 %140, 0
-  %152 = select i1 %151, i64 0, i64 %150
-  %153 = add nsw i64 %152, %112
-  %154 = inttoptr i64 %153 to ptr
-  tail call void @llvm.prefetch.p0(ptr %154, i32 0, i32 3, i32 1)
-  br i1 %119, label %155, label %122
-155:
-  %156 = add nsw i64 %153, %120
-  %157 = inttoptr i64 %156 to ptr
-  tail call void @llvm.prefetch.p0(ptr %157, i32 0, i32 3, i32 1)
-  %158 = add i64 %121, %153
-  %159 = inttoptr i64 %158 to ptr
-  tail call void @llvm.prefetch.p0(ptr %159, i32 0, i32 3, i32 1)
-  br label %122
-160:
-  %161 = load i64, ptr %17, align 8
-  br label %162
-162:
-  %163 = phi i64 [ %161, %160 ], [ %44, %54 ]
-  %164 = load i64, ptr %39, align 8
-  %165 = shl nsw i64 %163, 2
-  %166 = add nsw i64 %165, %164
-  call fastcc void @1(ptr %4, ptr nonnull %0, i64 %59, i64 %166, i64 %56)
-  %167 = load i64, ptr %17, align 8
-  %168 = add nsw i64 %167, %56
-  store i64 %168, ptr %17, align 8
-  %169 = load i64, ptr %40, align 8
-  %170 = icmp eq i64 %169, 0
-  br i1 %170, label %171, label %179
-171:
-  %172 = icmp slt i64 %168, %14
-  br i1 %172, label %43, label %173
-173:
+  %55 = shl i64 %179, 3
+  %56 = add i64 %55, %177
+  %57 = inttoptr i64 %56 to ptr
+  %58 = load i64, ptr %57, align 8
+  %59 = xor i64 %58, %51
+  br label %60
+60:
+  %61 = phi i64 [ %59, %54 ], [ %51, %50 ]
+  %62 = lshr i64 %61, 32
+  %63 = xor i64 %62, %61
+  %64 = mul i64 %63, -2960836687051489901
+  %65 = lshr i64 %64, 32
+  %66 = xor i64 %65, %64
+  %67 = mul i64 %66, -2960836687051489901
+  %68 = lshr i64 %67, 32
+  %69 = xor i64 %68, %67
+  %70 = or i64 %69, 4294967296
+  %71 = shl i64 %174, 3
+  %72 = add i64 %71, %7
+  %73 = inttoptr i64 %72 to ptr
+  store i64 %70, ptr %73, align 8
+  %74 = lshr i64 %70, %27
+  %75 = shl nsw i64 %74, 6
+  %76 = add nsw i64 %75, %9
+  %77 = inttoptr i64 %76 to ptr
+  tail call void @llvm.prefetch.p0(ptr %77, i32 0, i32 3, i32 1)
+  %78 = icmp eq i64 %45, %175
+  br i1 %78, label %110, label %173
+79:
+  %80 = and i64 %179, -9223372036854775807
+  %81 = icmp eq i64 %80, 1
+  %82 = lshr i64 %179, 1
+  %83 = zext i1 %81 to i64
+  %84 = add nuw nsw i64 %82, %83
+  %85 = icmp eq i64 %84, 0
+  br i1 %85, label %50, label %86
+86:
+  %87 = add i64 %177, 8
+  br label %88
+88:
+  %89 = phi i64 [ -7046029254386353131, %86 ], [ %108, %88 ]
+  %90 = phi i64 [ 0, %86 ], [ %93, %88 ]
+  %91 = phi i64 [ %84, %86 ], [ %92, %88 ]
+  %92 = add nsw i64 %91, -1
+  %93 = add nuw i64 %90, 2
+  %94 = shl i64 %90, 3
+  %95 = add i64 %94, %177
+  %96 = inttoptr i64 %95 to ptr
+  %97 = load i64, ptr %96, align 8
+  %98 = xor i64 %97, -2960836687051489901
+  %99 = add i64 %87, %94
+  %100 = inttoptr i64 %99 to ptr
+  %101 = load i64, ptr %100, align 8
+  %102 = xor i64 %101, %89
+  %103 = zext i64 %98 to i128
+  %104 = zext i64 %102 to i128
+  %105 = mul nuw i128 %104, %103
+  %106 = lshr i128 %105, 64
+  %107 = xor i128 %106, %105
+  %108 = trunc i128 %107 to i64
+  %109 = icmp samesign ugt i64 %91, 1
+  br i1 %109, label %88, label %50
+110:
+  %111 = load i64, ptr %28, align 8
+  %112 = load i64, ptr %8, align 8
+  %113 = load i64, ptr %6, align 8
+  %114 = load i64, ptr %0, align 8
+  %115 = shl nsw i64 %114, 3
+  %116 = load i64, ptr %11, align 8
+  %117 = sub nsw i64 64, %116
+  %118 = icmp sgt i64 %114, 2
+  %119 = lshr exact i64 %115, 1
+  %120 = add i64 %115, -8
+  br label %123
+121:
+  %122 = icmp eq i64 %125, %45
+  br i1 %122, label %159, label %123
+123:
+  %124 = phi i64 [ 0, %110 ], [ %125, %121 ]
+  %125 = add nuw nsw i64 %124, 1
+  %126 = shl i64 %124, 3
+  %127 = add i64 %126, %113
+  %128 = inttoptr i64 %127 to ptr
+  %129 = load i64, ptr %128, align 8
+  %130 = lshr i64 %129, %117
+  %131 = shl nsw i64 %130, 6
+  %132 = add nsw i64 %131, %112
+  %133 = inttoptr i64 %132 to ptr
+  %134 = load <8 x i64>, ptr %133, align 64
+  %135 = insertelement <8 x i64> poison, i64 %129, i64 0
+  %136 = shufflevector <8 x i64> %135, <8 x i64> poison, <8 x i32> zeroinitializer
+  %137 = xor <8 x i64> %136, %134
+  %138 = icmp ult <8 x i64> %137, splat (i64 4294967296)
+  %139 = bitcast <8 x i1> %138 to i8
+  %140 = zext i8 %139 to i64
+  %141 = tail call i64 @llvm.cttz.i64(i64 %140, i1 false)
+  %142 = shl nuw nsw i64 %141, 3
+  %143 = and i64 %142, 56
+  %144 = add i64 %143, %132
+  %145 = inttoptr i64 %144 to ptr
+  %146 = load i64, ptr %145, align 8
+  %147 = and i64 %146, 4294967295
+  %148 = add nsw i64 %147, -1
+  %149 = mul nsw i64 %148, %115
+  %150 = icmp eq i8 %139, 0
+  %151 = select i1 %150, i64 0, i64 %149
+  %152 = add nsw i64 %151, %111
+  %153 = inttoptr i64 %152 to ptr
+  tail call void @llvm.prefetch.p0(ptr %153, i32 0, i32 3, i32 1)
+  br i1 %118, label %154, label %121
+154:
+  %155 = add nsw i64 %152, %119
+  %156 = inttoptr i64 %155 to ptr
+  tail call void @llvm.prefetch.p0(ptr %156, i32 0, i32 3, i32 1)
+  %157 = add i64 %120, %152
+  %158 = inttoptr i64 %157 to ptr
+  tail call void @llvm.prefetch.p0(ptr %158, i32 0, i32 3, i32 1)
+  br label %121
+159:
+  %160 = load i64, ptr %17, align 8
+  br label %161
+161:
+  %162 = phi i64 [ %160, %159 ], [ %33, %43 ]
+  %163 = load i64, ptr %30, align 8
+  %164 = shl nsw i64 %162, 2
+  %165 = add nsw i64 %164, %163
+  call fastcc void @1(ptr %4, ptr nonnull %0, i64 %48, i64 %165, i64 %45)
+  %166 = load i64, ptr %17, align 8
+  %167 = add nsw i64 %166, %45
+  store i64 %167, ptr %17, align 8
+  %168 = load i64, ptr %31, align 8
+  %169 = icmp eq i64 %168, 0
+  br i1 %169, label %170, label %181
+170:
+  %171 = icmp slt i64 %167, %14
+  br i1 %171, label %32, label %172
+172:
   store i64 0, ptr %13, align 8
   store i64 0, ptr %17, align 8
-  br label %179
-174:
-  %175 = phi i64 [ %176, %68 ], [ 0, %54 ]
-  %176 = add nuw nsw i64 %175, 1
-  %177 = mul nsw i64 %175, %10
-  %178 = add nsw i64 %177, %59
-  br i1 %42, label %61, label %87
-179:
-  %180 = phi i64 [ 0, %173 ], [ 6, %162 ], [ 1, %43 ], [ 3, %49 ]
-  ret i64 %180
+  br label %181
+173:
+  %174 = phi i64 [ %175, %60 ], [ 0, %43 ]
+  %175 = add nuw nsw i64 %174, 1
+  %176 = mul nsw i64 %174, %10
+  %177 = add nsw i64 %176, %48
+  %178 = load i64, ptr %26, align 8
+  %179 = add nsw i64 %178, -1
+  %180 = icmp slt i64 %178, 2
+  br i1 %180, label %50, label %79
+181:
+  %182 = phi i64 [ 0, %172 ], [ 6, %161 ], [ 1, %32 ], [ 3, %38 ]
+  ret i64 %182
 }
 define i64 @deal(ptr readonly %0, i64 %1, i64 %2, i64 %3, ptr %4, i64 %5, i64 %6) nounwind {
   %8 = load i64, ptr %0, align 8

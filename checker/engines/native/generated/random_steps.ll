@@ -1,4 +1,4 @@
-; made from 8d1791a4df540c986619a876c8062c198e66cb2a659e6c017892b44f6e3f9ae8
+; made from c050ecae1a1f95dd52f459261c58661337c691cc91057bb9369edb5868ebf360
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @wander(ptr %0, i64 %1, i64 %2) nounwind {

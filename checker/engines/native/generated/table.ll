@@ -1,4 +1,4 @@
-; made from 5b75f551719ebad2dd763618b64752270d64a440a6ac421085996e71f3535c39
+; made from 7aef0d68943525c6f00f4cb5a7e37bc77cf9a51fd1b81808dc387e6425006d85
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @widen(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
@@ -239,176 +239,178 @@ define i64 @lookup(ptr readonly %0, i64 %1, i64 %2) nounwind {
   %8 = getelementptr i8, ptr %0, i64 80
   %9 = load i64, ptr %8, align 8
   %10 = load i64, ptr %0, align 8
-  %11 = add nsw i64 %10, -1
-  %12 = icmp slt i64 %10, 2
-  br i1 %12, label %13, label %128
-13:
-  %14 = phi i64 [ -7046029254386353131, %128 ], [ -7046029254386353131, %3 ], [ %157, %137 ]
-  %15 = and i64 %10, 1
-  %16 = icmp eq i64 %15, 0
-  br i1 %16, label %23, label %17
-17:
-  %18 = shl i64 %11, 3
-  %19 = add i64 %18, %2
-  %20 = inttoptr i64 %19 to ptr
-  %21 = load i64, ptr %20, align 8
-  %22 = xor i64 %21, %14
-  br label %23
-23:
-  %24 = phi i64 [ %22, %17 ], [ %14, %13 ]
-  %25 = lshr i64 %24, 32
-  %26 = xor i64 %25, %24
-  %27 = mul i64 %26, -2960836687051489901
-  %28 = lshr i64 %27, 32
-  %29 = xor i64 %28, %27
-  %30 = mul i64 %29, -2960836687051489901
-  %31 = lshr i64 %30, 32
-  %32 = xor i64 %31, %30
-  %33 = or i64 %32, 4294967296
-  %34 = shl i64 64, %7
-  %35 = add nsw i64 %34, -1
-  %36 = sub nsw i64 64, %7
-  %37 = lshr i64 %33, %36
-  %38 = shl nsw i64 %37, 6
-  %39 = insertelement <8 x i64> poison, i64 %33, i64 0
-  %40 = shufflevector <8 x i64> %39, <8 x i64> poison, <8 x i32> zeroinitializer
-  %41 = shl nsw i64 %10, 3
-  %42 = icmp sgt i64 %10, 3
-  %43 = and i64 %10, 2
-  %44 = icmp eq i64 %43, 0
-  br label %45
-45:
-  %46 = phi i64 [ %38, %23 ], [ %124, %122 ]
-  %47 = add nsw i64 %46, %5
-  %48 = inttoptr i64 %47 to ptr
-  %49 = load <8 x i64>, ptr %48, align 64
-  %50 = xor <8 x i64> %49, %40
-  %51 = icmp ult <8 x i64> %50, splat (i64 4294967296)
-  %52 = bitcast <8 x i1> %51 to i8
-  %53 = icmp eq i8 %52, 0
-  br i1 %53, label %118, label %54
-54:
-  %55 = zext i8 %52 to i64
-  br label %56
+  %11 = getelementptr i8, ptr %0, i64 392
+  %12 = load i64, ptr %11, align 8
+  %13 = add nsw i64 %12, -1
+  %14 = icmp slt i64 %12, 2
+  br i1 %14, label %15, label %130
+15:
+  %16 = phi i64 [ -7046029254386353131, %130 ], [ -7046029254386353131, %3 ], [ %159, %139 ]
+  %17 = and i64 %12, 1
+  %18 = icmp eq i64 %17, 0
+  br i1 %18, label %25, label %19
+19:
+  %20 = shl i64 %13, 3
+  %21 = add i64 %20, %2
+  %22 = inttoptr i64 %21 to ptr
+  %23 = load i64, ptr %22, align 8
+  %24 = xor i64 %23, %16
+  br label %25
+25:
+  %26 = phi i64 [ %24, %19 ], [ %16, %15 ]
+  %27 = lshr i64 %26, 32
+  %28 = xor i64 %27, %26
+  %29 = mul i64 %28, -2960836687051489901
+  %30 = lshr i64 %29, 32
+  %31 = xor i64 %30, %29
+  %32 = mul i64 %31, -2960836687051489901
+  %33 = lshr i64 %32, 32
+  %34 = xor i64 %33, %32
+  %35 = or i64 %34, 4294967296
+  %36 = shl i64 64, %7
+  %37 = add nsw i64 %36, -1
+  %38 = sub nsw i64 64, %7
+  %39 = lshr i64 %35, %38
+  %40 = shl nsw i64 %39, 6
+  %41 = insertelement <8 x i64> poison, i64 %35, i64 0
+  %42 = shufflevector <8 x i64> %41, <8 x i64> poison, <8 x i32> zeroinitializer
+  %43 = shl nsw i64 %10, 3
+  %44 = icmp sgt i64 %12, 3
+  %45 = and i64 %12, 2
+  %46 = icmp eq i64 %45, 0
+  br label %47
+47:
+  %48 = phi i64 [ %40, %25 ], [ %126, %124 ]
+  %49 = add nsw i64 %48, %5
+  %50 = inttoptr i64 %49 to ptr
+  %51 = load <8 x i64>, ptr %50, align 64
+  %52 = xor <8 x i64> %51, %42
+  %53 = icmp ult <8 x i64> %52, splat (i64 4294967296)
+  %54 = bitcast <8 x i1> %53 to i8
+  %55 = icmp eq i8 %54, 0
+  br i1 %55, label %120, label %56
 56:
-  %57 = phi i64 [ %116, %114 ], [ %55, %54 ]
-  %58 = tail call i64 @llvm.cttz.i64(i64 %57, i1 false)
-  %59 = shl nuw nsw i64 %58, 3
-  %60 = add i64 %59, %47
-  %61 = inttoptr i64 %60 to ptr
-  %62 = load i64, ptr %61, align 8
-  %63 = and i64 %62, 4294967295
-  %64 = add nsw i64 %63, -1
-  %65 = mul nsw i64 %41, %64
-  %66 = add nsw i64 %65, %9
-  br i1 %42, label %67, label %84
-67:
-  %68 = phi i64 [ %81, %67 ], [ 0, %56 ]
-  %69 = phi i64 [ %80, %67 ], [ 0, %56 ]
-  %70 = shl nsw i64 %68, 3
-  %71 = add nsw i64 %70, %66
-  %72 = add nsw i64 %70, %2
-  %73 = inttoptr i64 %71 to ptr
-  %74 = load <4 x i64>, ptr %73, align 8
-  %75 = inttoptr i64 %72 to ptr
+  %57 = zext i8 %54 to i64
+  br label %58
+58:
+  %59 = phi i64 [ %118, %116 ], [ %57, %56 ]
+  %60 = tail call i64 @llvm.cttz.i64(i64 %59, i1 false)
+  %61 = shl nuw nsw i64 %60, 3
+  %62 = add i64 %61, %49
+  %63 = inttoptr i64 %62 to ptr
+  %64 = load i64, ptr %63, align 8
+  %65 = and i64 %64, 4294967295
+  %66 = add nsw i64 %65, -1
+  %67 = mul nsw i64 %43, %66
+  %68 = add nsw i64 %67, %9
+  br i1 %44, label %69, label %86
+69:
+  %70 = phi i64 [ %83, %69 ], [ 0, %58 ]
+  %71 = phi i64 [ %82, %69 ], [ 0, %58 ]
+  %72 = shl nsw i64 %70, 3
+  %73 = add nsw i64 %72, %68
+  %74 = add nsw i64 %72, %2
+  %75 = inttoptr i64 %73 to ptr
   %76 = load <4 x i64>, ptr %75, align 8
-  %77 = icmp ne <4 x i64> %74, %76
-  %78 = bitcast <4 x i1> %77 to i4
-  %79 = zext i4 %78 to i64
-  %80 = or i64 %69, %79
-  %81 = add nuw nsw i64 %68, 4
-  %82 = add nuw nsw i64 %68, 8
-  %83 = icmp sgt i64 %82, %10
-  br i1 %83, label %84, label %67
-84:
-  %85 = phi i64 [ 0, %56 ], [ %81, %67 ]
-  %86 = phi i64 [ 0, %56 ], [ %80, %67 ]
-  br i1 %44, label %100, label %87
-87:
-  %88 = shl nsw i64 %85, 3
-  %89 = add nsw i64 %88, %66
-  %90 = add nsw i64 %88, %2
-  %91 = inttoptr i64 %89 to ptr
-  %92 = load <2 x i64>, ptr %91, align 8
-  %93 = inttoptr i64 %90 to ptr
+  %77 = inttoptr i64 %74 to ptr
+  %78 = load <4 x i64>, ptr %77, align 8
+  %79 = icmp ne <4 x i64> %76, %78
+  %80 = bitcast <4 x i1> %79 to i4
+  %81 = zext i4 %80 to i64
+  %82 = or i64 %71, %81
+  %83 = add nuw nsw i64 %70, 4
+  %84 = add nuw nsw i64 %70, 8
+  %85 = icmp sgt i64 %84, %12
+  br i1 %85, label %86, label %69
+86:
+  %87 = phi i64 [ 0, %58 ], [ %83, %69 ]
+  %88 = phi i64 [ 0, %58 ], [ %82, %69 ]
+  br i1 %46, label %102, label %89
+89:
+  %90 = shl nsw i64 %87, 3
+  %91 = add nsw i64 %90, %68
+  %92 = add nsw i64 %90, %2
+  %93 = inttoptr i64 %91 to ptr
   %94 = load <2 x i64>, ptr %93, align 8
-  %95 = icmp ne <2 x i64> %92, %94
-  %96 = bitcast <2 x i1> %95 to i2
-  %97 = zext i2 %96 to i64
-  %98 = or i64 %86, %97
-  %99 = add nsw i64 %85, 2
-  br label %100
-100:
-  %101 = phi i64 [ %99, %87 ], [ %85, %84 ]
-  %102 = phi i64 [ %98, %87 ], [ %86, %84 ]
-  br i1 %16, label %125, label %103
-103:
-  %104 = shl i64 %101, 3
-  %105 = add i64 %104, %66
-  %106 = inttoptr i64 %105 to ptr
-  %107 = load i64, ptr %106, align 8
-  %108 = add i64 %104, %2
-  %109 = inttoptr i64 %108 to ptr
-  %110 = load i64, ptr %109, align 8
-  %111 = icmp ne i64 %107, %110
-  %112 = zext i1 %111 to i64
-  %113 = or i64 %102, %112
-  br label %125
-114:
-  %115 = add nsw i64 %57, -1
-  %116 = and i64 %115, %57
-  %117 = icmp eq i64 %116, 0
-  br i1 %117, label %118, label %56
-118:
-  %119 = icmp eq <8 x i64> %49, zeroinitializer
-  %120 = bitcast <8 x i1> %119 to i8
-  %121 = icmp eq i8 %120, 0
-  br i1 %121, label %122, label %159
-122:
-  %123 = add nsw i64 %46, 64
-  %124 = and i64 %123, %35
-  br label %45
-125:
-  %126 = phi i64 [ %113, %103 ], [ %102, %100 ]
-  %127 = icmp eq i64 %126, 0
-  br i1 %127, label %159, label %114
-128:
-  %129 = and i64 %11, -9223372036854775807
-  %130 = icmp eq i64 %129, 1
-  %131 = lshr i64 %11, 1
-  %132 = zext i1 %130 to i64
-  %133 = add nuw nsw i64 %131, %132
-  %134 = icmp eq i64 %133, 0
-  br i1 %134, label %13, label %135
-135:
-  %136 = add i64 %2, 8
-  br label %137
+  %95 = inttoptr i64 %92 to ptr
+  %96 = load <2 x i64>, ptr %95, align 8
+  %97 = icmp ne <2 x i64> %94, %96
+  %98 = bitcast <2 x i1> %97 to i2
+  %99 = zext i2 %98 to i64
+  %100 = or i64 %88, %99
+  %101 = add nsw i64 %87, 2
+  br label %102
+102:
+  %103 = phi i64 [ %101, %89 ], [ %87, %86 ]
+  %104 = phi i64 [ %100, %89 ], [ %88, %86 ]
+  br i1 %18, label %127, label %105
+105:
+  %106 = shl i64 %103, 3
+  %107 = add i64 %106, %68
+  %108 = inttoptr i64 %107 to ptr
+  %109 = load i64, ptr %108, align 8
+  %110 = add i64 %106, %2
+  %111 = inttoptr i64 %110 to ptr
+  %112 = load i64, ptr %111, align 8
+  %113 = icmp ne i64 %109, %112
+  %114 = zext i1 %113 to i64
+  %115 = or i64 %104, %114
+  br label %127
+116:
+  %117 = add nsw i64 %59, -1
+  %118 = and i64 %117, %59
+  %119 = icmp eq i64 %118, 0
+  br i1 %119, label %120, label %58
+120:
+  %121 = icmp eq <8 x i64> %51, zeroinitializer
+  %122 = bitcast <8 x i1> %121 to i8
+  %123 = icmp eq i8 %122, 0
+  br i1 %123, label %124, label %161
+124:
+  %125 = add nsw i64 %48, 64
+  %126 = and i64 %125, %37
+  br label %47
+127:
+  %128 = phi i64 [ %115, %105 ], [ %104, %102 ]
+  %129 = icmp eq i64 %128, 0
+  br i1 %129, label %161, label %116
+130:
+  %131 = and i64 %13, -9223372036854775807
+  %132 = icmp eq i64 %131, 1
+  %133 = lshr i64 %13, 1
+  %134 = zext i1 %132 to i64
+  %135 = add nuw nsw i64 %133, %134
+  %136 = icmp eq i64 %135, 0
+  br i1 %136, label %15, label %137
 137:
-  %138 = phi i64 [ -7046029254386353131, %135 ], [ %157, %137 ]
-  %139 = phi i64 [ 0, %135 ], [ %142, %137 ]
-  %140 = phi i64 [ %133, %135 ], [ %141, %137 ]
-  %141 = add nsw i64 %140, -1
-  %142 = add nuw i64 %139, 2
-  %143 = shl i64 %139, 3
-  %144 = add i64 %143, %2
-  %145 = inttoptr i64 %144 to ptr
-  %146 = load i64, ptr %145, align 8
-  %147 = xor i64 %146, -2960836687051489901
-  %148 = add i64 %136, %143
-  %149 = inttoptr i64 %148 to ptr
-  %150 = load i64, ptr %149, align 8
-  %151 = xor i64 %150, %138
-  %152 = zext i64 %147 to i128
-  %153 = zext i64 %151 to i128
-  %154 = mul nuw i128 %153, %152
-  %155 = lshr i128 %154, 64
-  %156 = xor i128 %155, %154
-  %157 = trunc i128 %156 to i64
-  %158 = icmp samesign ugt i64 %140, 1
-  br i1 %158, label %137, label %13
-159:
-  %160 = phi i64 [ %64, %125 ], [ -1, %118 ]
-  ret i64 %160
+  %138 = add i64 %2, 8
+  br label %139
+139:
+  %140 = phi i64 [ -7046029254386353131, %137 ], [ %159, %139 ]
+  %141 = phi i64 [ 0, %137 ], [ %144, %139 ]
+  %142 = phi i64 [ %135, %137 ], [ %143, %139 ]
+  %143 = add nsw i64 %142, -1
+  %144 = add nuw i64 %141, 2
+  %145 = shl i64 %141, 3
+  %146 = add i64 %145, %2
+  %147 = inttoptr i64 %146 to ptr
+  %148 = load i64, ptr %147, align 8
+  %149 = xor i64 %148, -2960836687051489901
+  %150 = add i64 %138, %145
+  %151 = inttoptr i64 %150 to ptr
+  %152 = load i64, ptr %151, align 8
+  %153 = xor i64 %152, %140
+  %154 = zext i64 %149 to i128
+  %155 = zext i64 %153 to i128
+  %156 = mul nuw i128 %155, %154
+  %157 = lshr i128 %156, 64
+  %158 = xor i128 %157, %156
+  %159 = trunc i128 %158 to i64
+  %160 = icmp samesign ugt i64 %142, 1
+  br i1 %160, label %139, label %15
+161:
+  %162 = phi i64 [ %66, %127 ], [ -1, %120 ]
+  ret i64 %162
 }
 declare i8 @llvm.cttz.i8(i8, i1 immarg)
 declare i64 @llvm.smax.i64(i64, i64)
