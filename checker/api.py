@@ -17,6 +17,7 @@ if TYPE_CHECKING:
     from spectrace.checker.core.instance import Instance
     from spectrace.checker.core.model import Model
     from spectrace.checker.distributed.cluster import Cluster
+    from spectrace.checker.engines.native.carry import Earlier
     from spectrace.checker.engines.native.checkpoint import Folder
     from spectrace.checker.report.crosscheck import CrossCheck
     from spectrace.checker.report.pictures.states import StateGraph
@@ -263,17 +264,19 @@ def explore(
 
         folder, place = folders_of(instance, save, resume, disk, engine == "native", reduce, symmetry, deadlock, ray is not None)
 
+    earlier: list[Earlier] = []
+
     def explored(instance: Instance, limits: Limits, again: bool) -> Result:
         if engine == "python":
             return _explore_slowly(instance, limits, deadlock, deepest)
-        if folder and again:  # what is there was saved with less room
+        if folder and again and not earlier:  # what is there was saved with less room
             folder.remove()
         rooms = dict(instance.model.rooms)
-        used = folder and replace(folder, goes_on=folder.goes_on and not again, rooms=rooms)
+        used = folder and replace(folder, goes_on=folder.goes_on and not again, rooms=rooms, replaces=bool(earlier))
         later = None if place is None else lambda: used or replace(place(), rooms=rooms)
         with representable():
             return _explore_natively(
-                instance, limits, symmetry, reduce, deadlock, threads, names, deepest, progress, used, later, cluster
+                instance, limits, symmetry, reduce, deadlock, threads, names, deepest, progress, used, later, cluster, earlier
             )
 
     if engine == "python":
@@ -282,6 +285,7 @@ def explore(
         if cluster and end is not None:  # to connect may take long
             limits = replace(limits, time_limit=max(0.001, end - time.perf_counter()))
         instance, result = widening.explored(instance, limits, explored, small=folder is None)
+    earlier.clear()
     reporter = _Reporter(instance, deadlock, threads, limits, names, end)
     if instance.scenarios and result.verdict == "holds":
         from spectrace.checker.stepping.scenarios import judge
@@ -335,7 +339,9 @@ def _explore_natively(
     folder: Folder | None,
     disk: Callable[[], Folder] | None,
     cluster: Cluster | None,
+    earlier: list[Earlier],
 ) -> Result:
+    """earlier: has the levels of the last search, if that lacked room and they can be carried over; then it gets these."""
     from spectrace.checker import widening
     from spectrace.checker.engines.native.run import Exploration
 
@@ -353,6 +359,7 @@ def _explore_natively(
             from spectrace.checker.distributed.exploration import Distributed
 
             exploration = Distributed(instance, cluster, symmetry, deadlock)
+        exploration.earlier = earlier.pop() if earlier else None
         result = exploration.run(limits, threads, progress, folder, disk)
     try:
         if exploration.in_memory:
@@ -374,6 +381,8 @@ def _explore_natively(
             result = abstract_fairness.judge(exploration, result, limits)
         if deepest and result.trace is None and result.distinct_states and threads == 1:
             result.trace = exploration.trace(result.distinct_states - 1)
+        if widening.is_narrow(result) and not reduce and not cluster and (levels := exploration.left()):
+            earlier.append(levels)
         return result
     finally:
         exploration.close()

@@ -1,6 +1,7 @@
 """Explores an instance again with more room, until all sizes that its spec leaves out are large enough (core/rooms.py).
 
-A breadth-first search meets most values that need more room early, in small levels, so to begin again is mostly cheap.
+A breadth-first search meets most values that need more room early, in small levels, where it is cheap to begin again.  Later it
+carries its finished levels over (engines/native/carry.py).
 """
 
 from __future__ import annotations

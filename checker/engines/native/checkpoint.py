@@ -31,7 +31,8 @@ from .findings import Known
 from .partition import Partition, Rows
 
 FORMAT, SORTED, SHARED = FORMATS = 1, 2, 3  # states as they were found; sorted (levels.py); on several machines
-FILES = ("checkpoint.json", "states", "parents", "sorted", "index", "runs", "received", "lock")
+NEW = ".new"  # ends the names of files that will replace those of a search with less room
+FILES = ("checkpoint.json", "states", "parents", "states.new", "parents.new", "sorted", "index", "runs", "received", "lock")
 MARK = b"spectrace\n"  # in the file `lock`: the files of these names are ours
 FIRST = 0.1  # seconds until the first levels are saved
 PIECE = 1 << 20  # states that are read, or renumbered, at once
@@ -77,6 +78,7 @@ class Folder:
     resumable: bool = True  # can a later search go on from there?
     shared: bool = False  # is it of a search on several machines?
     rooms: dict[str, int] = field(default_factory=dict)  # the sizes that the spec leaves out, as the states are stored
+    replaces: bool = False  # does it hold the same search with less room?  That stays valid until levels are committed
 
     @property
     def file(self) -> Path:
@@ -86,6 +88,8 @@ class Folder:
         """The format of what was saved, and what a search has to know to go on; None if a new one begins.
 
         places: a hash of where a row has which variable.  Raises Unusable, OSError."""
+        if self.replaces:
+            return None
         if not self.goes_on:
             self.check_unused()
             return None
@@ -193,12 +197,13 @@ class Checkpoint:
 
     def __init__(self, folder: Folder, words: int, places: str, saved: Saved | None = None) -> None:
         self.folder, self.words, self.places, self.saved = folder, words, places, saved
-        self.committed = saved is not None  # can a later search go on from here?
+        self.committed = saved is not None or (folder.replaces and folder.file.exists())  # can a later search go on from here?
         self.written = saved.ends[-1] if saved else 0
         self.witnesses = dict(saved.witnesses) if saved else {}
         self._numbers: list[Numbers] = []  # in each partition
         self._last, self._pause = time.perf_counter(), FIRST
-        names = [folder.path / name for name in ("states", "parents")]
+        names = [folder.path / (name + NEW * folder.replaces) for name in ("states", "parents")]
+        self._new = names if folder.replaces else []
         self._files = [open(name, "r+b" if saved else "wb") for name in names]  # noqa: SIM115
         for file, width in zip(self._files, (8 * words, 4), strict=True):
             if os.fstat(file.fileno()).st_size < self.written * width:
@@ -256,6 +261,14 @@ class Checkpoint:
                 number = state if len(parts) == 1 else self._numbers[state % len(parts)].of(state // len(parts))
                 self.witnesses = {**self.witnesses, which: (number, depth)}
 
+    def take(self, pieces: Iterator[tuple[Rows, Ids]], witnesses: dict[int, tuple[int, int]]) -> Iterator[tuple[Rows, Ids]]:
+        """Writes the first levels as they pass, in pieces.  witnesses: among them."""
+        self.witnesses = dict(witnesses)
+        for rows, parents in pieces:
+            self._append(rows, parents)
+            self.written += len(rows)
+            yield rows, parents
+
     def dealt(self, names: Ids, first: int, last: int, parts: int) -> None:
         """The states have moved from one partition to several.  names: their new ids; first, last: the latest level."""
         latest = names[first:last]
@@ -291,6 +304,10 @@ class Checkpoint:
         for file in self._files:
             file.flush()
             flush(file.fileno())
+        while self._new:
+            self.committed = False
+            self.folder.file.unlink(missing_ok=True)
+            os.replace(name := self._new.pop(), name.with_suffix(""))
         self.folder.write(FORMAT, self.places, vars(saved))
         self.committed = True
         self._last = time.perf_counter()
@@ -317,6 +334,8 @@ class Checkpoint:
         for file in self._files:
             with suppress(OSError):  # what the disk did not take was not committed either
                 file.close()
+        for name in self._new:
+            name.unlink(missing_ok=True)
 
 
 def _told(name: str, value: Any) -> str:

@@ -39,6 +39,7 @@ from spectrace.checker.engines.native import kept
 from spectrace.checker.engines.native.checkpoint import SORTED, Checkpoint, Folder, Saved
 from spectrace.checker.engines.native.compile import Compiled, Recipe, prepare
 from spectrace.checker.engines.native.findings import Known
+from spectrace.checker.engines.native.finished import Carried, NotCarried
 from spectrace.checker.engines.native.forget_tables import Tables
 from spectrace.checker.engines.native.objects import load
 from spectrace.checker.engines.native.search import Kernel, Search, memory_of
@@ -52,6 +53,7 @@ from spectrace.checker.source import line_name
 from spectrace.checker.verdict import Finding, Limits, Progress, Result, Step, Trace, Verdict
 
 if TYPE_CHECKING:
+    from spectrace.checker.engines.native.carry import Earlier
     from spectrace.checker.engines.native.external import External
 
 MAX_INITIAL = 10_000  # initial states that are searched for the first state of a trace
@@ -80,6 +82,7 @@ class Exploration:
         self._held = ExitStack()  # the folders that are in use
         self._saved: Path | None = None  # where a later search can go on
         self.outcome: SearchOutcome | None = None
+        self.earlier: Earlier | None = None  # what a search with less room has found: `run` goes on with it
 
     @property
     def seconds(self) -> float:
@@ -149,6 +152,7 @@ class Exploration:
         try:
             with limited(self.end, None if limits.max_memory is None else limits.max_memory + held()):
                 self.compiled  # noqa: B018
+                carried = self._carried()
             rest = None if self.end is None else left(self.end)
         except (Late, Full) as over:
             seconds = {"compile": time.perf_counter() - started, "explore": 0.0, "total": time.perf_counter() - started}
@@ -156,11 +160,25 @@ class Exploration:
             return Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=why, symmetry=self.symmetry, seconds=seconds)
         bounds = replace(limits, time_limit=rest)
         try:
-            self.outcome = self._searched(bounds, threads, progress, folder, disk)
+            self.outcome = self._searched(bounds, threads, progress, folder, disk, carried)
         except BaseException:
             self._held.close()
             raise
         return self._result(self.outcome)
+
+    def _carried(self) -> Carried | None:
+        earlier, self.earlier = self.earlier, None
+        found = earlier.carried(self.program, self.compiled.layout) if earlier else None
+        if earlier and not found:
+            earlier.levels.close()
+        return found
+
+    def left(self) -> Earlier | None:
+        """What a search with more room can go on with, if this one has its states in memory.  It outlasts `close`."""
+        from spectrace.checker.engines.native.carry import Earlier
+
+        levels = self.search.finished() if isinstance(self.search, Search) else None
+        return Earlier(levels, self.program, self.compiled.layout) if levels else None
 
     @property
     def _all_at_once(self) -> str | None:
@@ -175,6 +193,7 @@ class Exploration:
         progress: Callable[[Progress], None] | None,
         folder: Folder | None,
         disk: Callable[[], Folder] | None,
+        carried: Carried | None,
     ) -> SearchOutcome:
         """Searches in memory, and then from disk if that is necessary and allowed."""
         places, better = self._places(), (self.compiled.worthwhile, self._improved)
@@ -188,13 +207,21 @@ class Exploration:
             return self._from_disk(self._external(folder, saved[1], known, settings, (progress, better)))
         words = self.compiled.layout.words
         checkpoint = Checkpoint(folder, words, places, Saved.of(saved[1]) if saved else None) if folder else None
-        self.search = search = Search(self._kernel(), limits, threads, progress, better, checkpoint)
+        self.search = search = Search(self._kernel(), limits, threads, progress, better, checkpoint, carried)
         try:
             outcome = search.run()
+        except NotCarried:
+            outcome = None
         finally:
             if checkpoint:
                 checkpoint.close()
                 self._saved = checkpoint.folder.path if checkpoint.committed else None
+        if outcome is None:
+            assert carried
+            carried.levels.close()
+            search.close()
+            self._held.close()
+            return self._searched(replace(limits, time_limit=self._rest()), threads, progress, folder, disk, None)
         if outcome.stopped_by != "memory" or disk is None or self._all_at_once or not search.known_levels:
             return outcome
         settings = search.kernel, limits, threads, search.memory
@@ -212,6 +239,10 @@ class Exploration:
             return replace(outcome, stopped_by=stopped, witnesses={}, events=[])
         later = self._from_disk(external)
         return replace(later, peak_memory_bytes=max(outcome.peak_memory_bytes, later.peak_memory_bytes))
+
+    def _rest(self) -> float | None:
+        """The seconds until the time limit."""
+        return None if self.end is None else max(0.0, self.end - time.perf_counter())
 
     def _external(
         self,
@@ -331,7 +362,7 @@ class Exploration:
         return f"{name}:{span.line}" if span else name
 
     def _report(self, result: Result, f: Finding) -> Result:
-        if NO_ROOM in f.text:  # nobody will see a behaviour: the search begins again, with more room
+        if NO_ROOM in f.text:  # nobody will see a behaviour: the search goes on with more room
             found = Trace(self.compiled.layout.unpack([int(w) for w in self.last(f.state)]))
             return result.with_(verdict=Verdict.SPEC_FAULT, message=f.text, place=f.place, trace=found)
         trace = self.trace(f.state)

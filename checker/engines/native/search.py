@@ -25,13 +25,13 @@ from itertools import pairwise
 from operator import itemgetter
 
 import numpy as np
-from numpy.typing import NDArray
 
 from spectrace.checker.limits import Limits, Progress
 
 from . import fields as k
-from .checkpoint import Checkpoint, Saved, Unusable
+from .checkpoint import Checkpoint, Ids, Saved, Unusable
 from .findings import Event, Findings, Known
+from .finished import Carried, Finished, NotCarried
 from .memory import address_of, available_memory
 from .partition import KERNELS, NO_LIMIT, TABLE_KERNELS, Cells, Kernel, Partition, Rows, first_cap
 from .states import States
@@ -44,6 +44,7 @@ SLICE_SECONDS = 0.04  # about how long a kernel runs before it returns
 PROGRESS_SECONDS = 0.2
 REPORTED = 8  # levels whose sizes are told
 RESTORED = 1 << 20  # states that are read at once
+RETRACED = 1 << 20  # states that are found again, at most, for a path through levels that were carried over
 ROUND = 1 << 19  # transitions per thread and round
 
 _LIMITS = {k.GROW: "memory", k.STATES: "states"}
@@ -102,16 +103,23 @@ def path_backwards(
     path, narrow = [row], min(depth, narrow_levels(sizes))
     for level in reversed(range(narrow, depth)):
         path.append(least(level, path[-1]))
-    again = Search(kernel, Limits(max_depth=narrow, max_memory=memory))
-    if again.run().stopped_by == "interrupt":
-        raise KeyboardInterrupt
-    if (found := again.find(path[-1])) is not None:
-        path[-1:] = again.path(found)[::-1]
+    if (first := _first_path(kernel, memory, path[-1], narrow)) is not None:
+        path[-1:] = first[::-1]
     else:  # even the narrow levels do not fit
         for level in reversed(range(narrow)):
             path.append(least(level, path[-1]))
-    again.close()
     return np.array(path[::-1], np.uint64).reshape(-1, kernel.words)
+
+
+def _first_path(kernel: Kernel, memory: int, row: Rows, depth: int) -> Rows | None:
+    """The path that a new search has to a row at this depth; None if the memory is too small for it."""
+    again = Search(kernel, Limits(max_depth=depth, max_memory=memory))
+    if again.run().stopped_by == "interrupt":
+        raise KeyboardInterrupt
+    found = again.find(row)
+    path = None if found is None else again.path(found)
+    again.close()
+    return path
 
 
 class Search(States):
@@ -125,12 +133,20 @@ class Search(States):
         progress: Callable[[Progress], None] | None = None,
         better: tuple[float, Callable[[], Kernel]] | None = None,
         checkpoint: Checkpoint | None = None,
+        carried: Carried | None = None,
     ) -> None:
         """better: (seconds, function): after so much time of the processor the function returns the same spec with faster
-        functions.  checkpoint: where finished levels are saved; if it has some already, the search goes on from there."""
+        functions.  checkpoint: where finished levels are saved; if it has some already, the search goes on from there.  carried:
+        levels to go on with, if the memory allows it."""
         if threads < 1:
             raise ValueError("a search needs a thread")
         self.memory = memory_of(limits)
+        if carried and limits.max_memory is None:  # these will be given back
+            self.memory += int(carried.levels.used_bytes * MEMORY_SHARE)
+        self._carried = carried if carried and carried.fit(kernel.words, self.memory) else None
+        if carried and not self._carried:
+            carried.levels.close()
+        self.carried_states = 0  # that were not explored again
         super().__init__(kernel, self.memory)
         self.limits, self.threads, self.progress = limits, threads, progress
         KERNELS.load()  # now, not within the time limit
@@ -148,7 +164,7 @@ class Search(States):
     # -- running
 
     def run(self) -> Outcome:
-        """Explore. Never raises for a limit or Ctrl-C: the outcome says what stopped it."""
+        """Explore. Never raises for a limit or Ctrl-C: the outcome says what stopped it.  Raises NotCarried."""
         self._began = self._reported = time.perf_counter()
         self._cpu = time.process_time()
         limit = self.limits.time_limit
@@ -169,7 +185,8 @@ class Search(States):
             if stopped != "disk":
                 self._save_all()
             self._judge(self._depth if self._ends else -1)
-        return self._outcome(stopped, time.perf_counter() - self._began, time.process_time() - self._cpu)
+        self._took = time.perf_counter() - self._began, time.process_time() - self._cpu
+        return self._outcome(stopped, *self._took)
 
     def _outcome(self, stopped: str, seconds: float, cpu_seconds: float) -> Outcome:
         self._note_peak()
@@ -196,6 +213,9 @@ class Search(States):
         """Level 0, or the saved levels.  Returns what stopped the search there, if anything did."""
         if self._checkpoint and self._checkpoint.saved:
             return self._restore(self._checkpoint, self._checkpoint.saved)
+        if self._carried:
+            carried, self._carried = self._carried, None
+            return self._carry(carried)
         part = self._parts[0]
         rows, event = self._initial()
         if rows is None:
@@ -213,19 +233,57 @@ class Search(States):
 
     def _restore(self, checkpoint: Checkpoint, saved: Saved) -> str | None:
         """Puts the saved states into memory again, in the same order.  Raises Unusable if they are not those of this version."""
-        part, (first, end) = self._parts[0], (saved.ends[-2] if len(saved.ends) > 1 else 0, saved.ends[-1])
         rows, _ = self._initial()
         if rows is None:
             return self._halted() or "memory"
         if not np.array_equal(np.unique(rows, axis=0), np.unique(checkpoint.read(0, saved.ends[0])[0], axis=0)):
             raise Unusable(f"{checkpoint.folder.path} was saved by a version that stores states in another way")
+        end = saved.ends[-1]
+        pieces = (checkpoint.read(at, min(end, at + RESTORED)) for at in range(0, end, RESTORED))
+        return self._fill(pieces) or self._go_on(saved)
+
+    def _carry(self, carried: Carried) -> str | None:
+        """Puts the states of a search with less room into memory, at once in several partitions if they will be needed."""
+        saved, old = carried.saved, self._parts[0]
+        self._began, self._cpu = self._began - carried.levels.took[0], self._cpu - carried.levels.took[1]  # it is one search
+        self._improve()
+        shared = self.threads > 1 and any(b - a >= WIDE for a, b in pairwise([0, *saved.ends]))
+        parts = self._new_parts() if shared else self._parts
+        pieces = carried.pieces(parts)
+        if self._checkpoint:
+            pieces = self._checkpoint.take(pieces, saved.witnesses)
+        names = np.zeros(saved.ends[-1] if shared else 0, np.uint32)
+        stopped = (self._spread(pieces, parts, names) if shared else self._fill(pieces)) or self._halted()
+        if stopped == "memory":
+            raise NotCarried
+        if stopped:
+            return stopped
+        stopped = self._go_on(saved)
+        if shared:
+            old.recent[:] = next(part.rows()[0] for part in parts if part.count)
+            self._adopt(old, parts, names)
+        self.carried_states = saved.ends[-1]
+        self._note_peak(carried.levels.used_bytes)
+        carried.levels.close()
+        if self._checkpoint:
+            self._checkpoint.commit(self._ends, self.known())
+        return stopped
+
+    def _fill(self, pieces: Iterable[tuple[Rows, Ids]]) -> str | None:
+        """Puts states and their parents into the only partition.  Their properties were judged before."""
+        part = self._parts[0]
         part.put(WANT=0)
-        for at in range(0, end, RESTORED):
-            rows, parents = checkpoint.read(at, min(end, at + RESTORED))
+        for rows, parents in pieces:
             lane = np.array([address_of(rows), address_of(parents), len(rows)], np.int64)
             if (status := part.absorb(address_of(lane))) != k.GOING:
                 return _LIMITS.get(status) or self._halted()
-        part.recent[:] = part.rows()[0]
+        if part.count:
+            part.recent[:] = part.rows()[0]
+        return None
+
+    def _go_on(self, saved: Saved) -> str | None:
+        """Makes the last of these levels the next one to expand."""
+        part, first, end = self._parts[0], saved.ends[-2] if len(saved.ends) > 1 else 0, saved.ends[-1]
         self._ends, self._outside = list(saved.ends), saved.outside
         self._found.know(saved.witnesses)
         self._dealt = _Totals(saved.transitions, np.array(saved.stats, np.int64), saved.cut)
@@ -415,41 +473,56 @@ class Search(States):
 
     def _deal(self) -> None:
         """Split the only partition into one for each thread.  The ids of states change."""
-        (old,), n = self._parts, self.threads
+        (old,) = self._parts
         if old.used_bytes > self.memory // 4:  # not enough memory for both
             self.threads = 1
             return
         if self._checkpoint:
             self._checkpoint.add(self._parts, self._ends, self._found.witnesses)
-        arenas = np.zeros(n, np.int64)
-        parts = [Partition(self.kernel, me, n, self.memory // n, arenas, self._halt.cell) for me in range(n)]
-        names, dealt = np.zeros(old.count, np.uint32), np.zeros(n, np.int64)
-        old.make_lanes(n)
-        first = 0
-        for last, mark in ((old.source, "SOURCE"), (old.end, "END"), (old.count, "COUNT")):
-            while first < last:
-                first = KERNELS.deal(old.p, first, last, dealt, address_of(names))
-                for part in parts:
-                    if part.absorb(old.lane_to(part.me)) != k.GOING:
-                        self.threads = 1
-                        old.make_buffers(old.cap)
-                        return
-            for part in parts:
-                part.put(**{mark: part.count})
+        parts, names = self._new_parts(), np.zeros(old.count, np.uint32)
+        if self._spread([(old.rows(), old.parent_ids())], parts, names):
+            self.threads = 1
+            old.make_buffers(old.cap)
+            return
         self._adopt(old, parts, names)
 
-    def _adopt(self, old: Partition, parts: list[Partition], names: NDArray[np.uint32]) -> None:
+    def _new_parts(self) -> list[Partition]:
+        n, arenas = self.threads, np.zeros(self.threads, np.int64)
+        return [Partition(self.kernel, me, n, self.memory // n, arenas, self._halt.cell) for me in range(n)]
+
+    def _spread(self, pieces: Iterable[tuple[Rows, Ids]], parts: list[Partition], names: Ids) -> str | None:
+        """Puts states, whose parents are given by their order, into new partitions.  names: gets their ids."""
+        old, dealt, first = self._parts[0], np.zeros(len(parts), np.int64), 0
+        old.make_lanes(len(parts))
+
+        def absorb(part: Partition) -> int:
+            return part.absorb(old.lane_to(part.me))
+
+        with ThreadPoolExecutor(len(parts)) as pool:
+            for rows, parents in pieces:
+                p, last = old.p.copy(), first + len(rows)  # of a partition that has this piece at its place
+                p[k.ARENA], p[k.PARENTS] = address_of(rows) - first * rows.strides[0], address_of(parents) - 4 * first
+                while first < last:
+                    first = KERNELS.deal(p, first, last, dealt, address_of(names))
+                    for status in list((pool.map if len(rows) >= WIDE else map)(absorb, parts)):
+                        if status != k.GOING:
+                            return _LIMITS.get(status) or self._halted() or "memory"
+        return None
+
+    def _adopt(self, old: Partition, parts: list[Partition], names: Ids) -> None:
+        """Goes on with these partitions, which have all states.  names: their ids there."""
+        owners, ends = names % len(parts), pairwise([0, *self._ends])
+        self._shares = np.cumsum([np.bincount(owners[a:b], minlength=len(parts)) for a, b in ends], axis=0).tolist()
         for part in parts:
             part.make_buffers(old.cap)
-            part.put(WANT=old.want, DEPTH=old.depth, LAST=old.last)
+            source = int(np.count_nonzero(owners[: old.source] == part.me))
+            part.put(WANT=old.want, DEPTH=old.depth, LAST=old.last, SOURCE=source, END=self._shares[-1][part.me])
             part.recent[:] = old.recent
         for place, state in old.take_best().items():
             name = int(names[state])
             parts[name % len(parts)].put_best(place, name // len(parts))
         witnesses = self._found.witnesses
         self._found.witnesses = {bit: (int(names[state]), depth) for bit, (state, depth) in witnesses.items()}
-        owners, ends = names % len(parts), pairwise([0, *self._ends])
-        self._shares = np.cumsum([np.bincount(owners[a:b], minlength=len(parts)) for a, b in ends], axis=0).tolist()
         parts[0].kept[:] = old.kept - old.counters  # with `_dealt`, these are the counters at the end of the last level
         self._dealt = self._totals()
         if self._checkpoint:
@@ -471,6 +544,10 @@ class Search(States):
                     state_id = self._least_predecessor(path[-1], state_id, ends[level - 1] if level else [0] * n, ends[level])
                 path.append(rows[state_id % n][state_id // n])
         self._halt.clear()  # a replay needs canonical rows, also after a limit
+        first = min(depth, narrow)
+        if self.carried_states and sum(ends[min(first, len(ends) - 1)]) <= RETRACED:  # other rows had given these parents
+            again = _first_path(self.kernel, self.memory - self.used_bytes, path[depth - first], first)
+            path[depth - first :] = path[depth - first :] if again is None else again[::-1]
         return np.array(path[::-1], np.uint64).reshape(-1, self.kernel.words)
 
     def _least_predecessor(self, row: Rows, known: int, firsts: list[int], lasts: list[int]) -> int:
@@ -518,15 +595,27 @@ class Search(States):
         """What was known at the end of the last finished level."""
         if not self._ends and self._checkpoint:
             return self._checkpoint.known()
-        kept = np.sum([part.kept for part in self._parts], axis=0)
-        kept += np.array([self._dealt.transitions, self._dealt.cut, *self._dealt.stats])
-        n, depth = len(self._parts), len(self._ends) - 1
+        kept, n, depth = self._kept(), len(self._parts), len(self._ends) - 1
         witnesses = {
             which: ([int(w) for w in self._parts[state % n].rows()[state // n]], at)
             for which, (state, at) in self._found.witnesses.items()
             if at <= depth
         }
-        return Known(int(kept[0]), [int(n) for n in kept[2:]], int(kept[1]), self._outside, witnesses)
+        return Known(kept[0], kept[2:], kept[1], self._outside, witnesses)
+
+    def finished(self) -> Finished | None:
+        """The levels up to the one that was expanded last, and what was known before that; None if there is no such level."""
+        if not any(part.end for part in self._parts):
+            return None
+        kept, depth = self._kept(), self._depth
+        witnesses = {which: found for which, found in self._found.witnesses.items() if found[1] <= depth}
+        known = Saved([], kept[0], kept[2:], kept[1], self._outside, witnesses)
+        return Finished(self._parts, self._ends_by_partition[: depth + 1], known, self._took)
+
+    def _kept(self) -> list[int]:
+        """The counters of all partitions before the level that was expanded last."""
+        kept = np.sum([part.kept for part in self._parts], axis=0)
+        return [int(n) for n in kept + np.array([self._dealt.transitions, self._dealt.cut, *self._dealt.stats])]
 
     # -- sums
 

@@ -1,0 +1,75 @@
+"""Carries the finished levels of a search over to an instance with more room: machine code that converts their rows.
+
+No step from an earlier level and no property in a finished one has met a value without room.  So these levels are those of the
+wider instance, too (core/rooms.py).
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+
+from spectrace.checker.core.packing import StateLayout
+from spectrace.checker.core.program import Program
+from spectrace.checker.engines.native.conversions import Conversions
+from spectrace.checker.engines.native.emit import Bit, Fn
+from spectrace.checker.engines.native.finished import Carried, Finished
+from spectrace.checker.engines.native.machine import extracts
+from spectrace.checker.engines.native.module import Module
+from spectrace.checker.engines.native.objects import load
+from spectrace.checker.engines.native.operands import Mem, Val
+from spectrace.checker.engines.native.standalone import text_of
+
+WORTH = 1 << 18  # transitions; fewer are made again in less time than the conversion takes to compile
+OPTIMISED = 1 << 21  # states from which on it pays to optimise it
+CONVERT = [("ptr", "rows"), ("i64", "n"), ("ptr", "out"), ("ptr", "canonical"), ("i64", "plan"), ("ptr", "halted")]
+
+
+@dataclass
+class Earlier:
+    """The finished levels of a search, and what their rows and counters mean."""
+
+    levels: Finished
+    program: Program
+    layout: StateLayout
+
+    def carried(self, program: Program, layout: StateLayout) -> Carried | None:
+        """The same for the program of an instance with more room; None if it is better to begin again."""
+        saved = self.levels.saved
+        if saved.transitions < WORTH or [a.name for a in program.actions] != [a.name for a in self.program.actions]:
+            return None
+        bits = {(p.kind, p.name): bit for bit, p in enumerate(program.predicates)}  # what can fault depends on the rooms
+        old = self.program.predicates
+        witnesses = {bits[old[bit].kind, old[bit].name]: found for bit, found in saved.witnesses.items()}
+        engine, _ = load(_conversion(self.layout, layout), draft=saved.ends[-1] < OPTIMISED)
+        return Carried(self.levels, replace(saved, witnesses=witnesses), engine.get_function_address("convert"), engine)
+
+
+def _conversion(old: StateLayout, new: StateLayout) -> str:
+    """A module with `convert`, which `Carried` describes."""
+    fn, module = Fn("convert", CONVERT, "i64", "nounwind"), Module(extracts=extracts())
+    gen = Conversions(fn, module)
+    with fn.loop("%n") as (i, more, _):
+        row, out = fn.word("%rows", fn.bin("mul", i, old.words)), fn.word("%out", fn.bin("mul", i, new.words))
+
+        def unless(fine: Bit) -> None:
+            stop, go = fn.fresh("stop"), fn.fresh("go")
+            fn.branch(fine, go, stop)
+            fn.label(stop)
+            fn.ret(f"i64 {i}")
+            fn.label(go)
+
+        unless(fn.icmp("eq", fn.new("load volatile i64, ptr %halted, align 8"), 0))
+        fn.zero(out, new.words)
+        for name, t in new.types.items():
+            v = Val(old.types[name], mem=Mem(row, old.slots[name].word, old.slots[name].shift))
+            if v.type != t:  # a set of few possible elements had no room, and has one now that they are many
+                unless(gen.fits(v, t))
+            gen.store(Mem(out, new.slots[name].word, new.slots[name].shift), gen.convert(v, t))
+        fn.branch(fn.new("icmp ne ptr %canonical, null"), merged := fn.fresh("merged"), more)
+        fn.label(merged)
+        fn.new(f"call i64 %canonical(ptr {out}, ptr {out}, i64 %plan)")
+    fn.ret("i64 %n")
+    return text_of(module, fn)
+
+
+__all__ = ["Earlier"]

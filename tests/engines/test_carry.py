@@ -1,0 +1,165 @@
+"""A search that outgrows a size goes on with its finished levels, and finds what one with enough room finds."""
+
+from __future__ import annotations
+
+import random
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+import spectrace
+from spectrace.checker.core.bind import bind
+from spectrace.checker.engines.native import carry, finished, search
+from spectrace.checker.language import load_model
+from spectrace.checker.source import Source
+from spectrace.checker.verdict import Limits, Result
+
+
+@pytest.fixture
+def carried(monkeypatch: pytest.MonkeyPatch) -> list[int]:
+    """How many states each search has taken over.  Rooms are tiny at first, and small searches behave like large ones."""
+    monkeypatch.setattr("spectrace.checker.core.rooms.FIRST", 1)
+    monkeypatch.setattr("spectrace.checker.core.rooms.NUMBERS", 2)
+    monkeypatch.setattr(carry, "WORTH", 0)
+    monkeypatch.setattr(search, "WIDE", 8)
+    monkeypatch.setattr(finished, "PIECE_BYTES", 400)
+    found, run = [], search.Search.run
+
+    def counted(self: search.Search) -> search.Outcome:
+        outcome = run(self)
+        found.append(self.carried_states)
+        return outcome
+
+    monkeypatch.setattr(search.Search, "run", counted)
+    return found
+
+
+def explored(text: str, rooms: dict[str, int] | None = None, limits: Limits | None = None, **settings) -> Result:
+    return spectrace.explore(bind(replace(load_model(Source("open.spec", text)), rooms=rooms or {})), limits, **settings)
+
+
+def facts(r: Result) -> tuple[object, ...]:
+    counts = r.distinct_states, r.transitions, r.depth, r.levels, r.cut, r.excluded, r.fired
+    return r.verdict, r.property, r.exhaustive, r.witnesses, r.needed, r.warnings, r.trace, counts
+
+
+def agree(text: str, **settings) -> Result:
+    """The result, which is the same if the search begins with the rooms that it had in the end."""
+    found = explored(text, witnesses=["Soon"], **settings)
+    again = explored(text, dict(found.reporter.instance.model.rooms), symmetry=settings.get("symmetry", True))
+    assert facts(found) == facts(again), text
+    assert len(found.witness_traces["Soon"]) == found.witnesses["Soon"]
+    return found
+
+
+def shape(rng: random.Random, depth: int) -> tuple[str, str, str]:
+    """A type, a first value, and a value made of the node `n` and the time `t`."""
+    number = rng.choice(["t", "-t", "t * t * t", "1 - 40 * t"])
+    plain = [
+        ("int", "0", number),
+        ("Node?", "none", "n"),
+        ("int?", "none", number),
+        ("Either", "B()", f"(A(n, {number}) if t % 2 == 1 else B())"),
+    ]
+    if not depth:
+        return rng.choice(plain)
+    (a, first, x), (b, second, y) = shape(rng, depth - 1), shape(rng, rng.randrange(depth))
+    return rng.choice(
+        [
+            (f"seq[{a}]", "[]", f"[{x}, {first}, {x}][0:min(t, 3)]"),
+            (f"set[{a}]", "{}", f"({{{x}, {first}}} if t > 1 else {{{x}}})"),
+            (f"({a}, {b})", f"({first}, {second})", f"({x}, {y})"),
+            (f"(map Node -> {a})", f"{{m{depth}: {first} for m{depth} in Node}}", f"{{m{depth}: {x} for m{depth} in Node}}"),
+        ]
+    )
+
+
+def random_spec(seed: int) -> str:
+    rng = random.Random(seed)
+    (a, first, x), (b, _, y) = shape(rng, rng.randrange(3)), shape(rng, rng.randrange(2))
+    kind, grown = rng.choice([("seq", f"all + [{y}]"), ("set", f"all | {{{y}}}"), ("bag", f"add(all, {y})")])
+    return f"""
+sort Node
+record A(who: Node, n: int)
+record B()
+type Either = A or B
+var t: int in {{0, 1}}
+var one: {a} = {first}
+var all: {kind}[{b}] = {"[]" if kind == "seq" else "{}"}
+action Tick
+    require t < {rng.choice([4, 5])}
+    t += 1
+action Set(n: Node)
+    one := {x}
+action Add(n: Node)
+    require len(all) < t // 2
+    all := {grown}
+reachable Soon: t == 2
+invariant Late: t + len(all) < {rng.choice([6, 7, 9])}
+instance i: Node = {rng.choice([2, 3])}
+    {rng.choice(["bound t + 2 * len(all) < 8", ""])}
+"""
+
+
+@pytest.mark.parametrize("seeds", [range(1), pytest.param(range(1, 9), marks=pytest.mark.slow)], ids=["few", "many"])
+def test_random_specs(carried: list[int], seeds: range) -> None:
+    for seed in seeds:
+        agree(random_spec(seed), threads=1 + (seed + 1) % 3, symmetry=seed % 4 < 3)
+    assert sum(map(bool, carried)) >= len(seeds)
+
+
+LATE = """
+sort Node
+var c: map Node -> 0..3 = {n: 0 for n in Node}
+var total: int = 0
+action Up(n: Node)
+    require c[n] < 3
+    c[n] += 1
+action Finish
+    require total < 2000 and forall n: Node. c[n] >= 2
+    total += 1000
+reachable Soon: exists n: Node. c[n] == 2
+invariant Little: total < 2000
+instance i: Node = 3
+"""
+
+
+@pytest.mark.parametrize("threads", [1, 3])
+def test_nothing_but_the_last_level_is_explored_again(carried: list[int], threads: int) -> None:
+    found = agree(LATE, symmetry=False, threads=threads)
+    assert (found.property, len(found.trace)) == ("Little", 8) and carried[1] == sum(found.levels[:7])
+
+
+def test_it_begins_again_if_both_do_not_fit(carried: list[int], monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(finished, "BESIDE", 1 << 40)
+    assert agree(LATE, symmetry=False).property == "Little" and not any(carried)
+
+
+def test_a_set_that_gets_a_room_may_not_fit(carried: list[int], tmp_path: Path) -> None:
+    text = "var s: set[int] = {}\nvar t: 0..5 = 0\naction A\n    require t < 5\n    t += 1\n"
+    text += "    s := {-1, 0, 1} if t < 4 else {900}\nreachable Soon: t == 2\nterminal: true\n"
+    assert agree(text, save=tmp_path / "saved").distinct_states == 6 and not carried[1]
+
+
+@pytest.mark.parametrize("threads", [1, 2])
+def test_a_saved_search_is_carried_over(carried: list[int], tmp_path: Path, threads: int) -> None:
+    settings = {"symmetry": False, "threads": threads}
+    assert explored(LATE, limits=Limits(max_depth=4), save=tmp_path, **settings).stopped_by == "depth"
+    assert explored(LATE, limits=Limits(max_depth=7), resume=tmp_path, **settings).stopped_by == "depth" and carried[-1]
+    assert not list(tmp_path.glob("*.new"))
+    found = explored(LATE, resume=tmp_path, **settings)
+    assert facts(found) == facts(explored(LATE, dict(found.reporter.instance.model.rooms), **settings))
+
+
+def test_saved_levels_outlast_a_conversion_that_is_stopped(carried: list[int], tmp_path: Path, monkeypatch) -> None:
+    def interrupted(*_: object):
+        raise KeyboardInterrupt
+        yield
+
+    explored(LATE, limits=Limits(max_depth=4), save=tmp_path)
+    with monkeypatch.context() as patched:
+        patched.setattr(finished.Carried, "pieces", interrupted)
+        found = explored(LATE, resume=tmp_path)
+    assert found.stopped_by == "interrupt" and found.message.startswith("--resume")
+    assert explored(LATE, resume=tmp_path).property == "Little"
