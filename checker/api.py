@@ -256,7 +256,11 @@ def explore(
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
     if ray is not None and (engine != "native" or reduce or not isinstance(disk, bool)):
         raise Mistake("--ray does not go with --reduce, --disk or --engine python")
-    folder = place = None
+    if instance.view:
+        _check_view(instance, reduce=reduce, ray=ray, save=save, resume=resume, disk=not isinstance(disk, bool))
+    alone, folder, place = bool(instance.view) and threads > 1, None, None
+    if instance.view:
+        threads, disk = 1, False
     if resume is not None:
         instance = widening.saved(instance, Path(resume))
     if save is not None or resume is not None or disk is not False:
@@ -286,6 +290,7 @@ def explore(
             limits = replace(limits, time_limit=max(0.001, end - time.perf_counter()))
         instance, result = widening.explored(instance, limits, explored, small=folder is None)
     earlier.clear()
+    result.warnings += ["one thread was used: with a view, the counts would depend on the order of several"] * alone
     reporter = _Reporter(instance, deadlock, threads, limits, names, end)
     if instance.scenarios and result.verdict == "holds":
         from spectrace.checker.stepping.scenarios import judge
@@ -295,6 +300,13 @@ def explore(
     namer = Namer(instance)
     witnessed = {name: namer.trace(t) for name, t in result.witness_traces.items()}
     return result.with_(trace=namer.trace(result.trace), witness_traces=witnessed, reporter=reporter)
+
+
+def _check_view(instance: Instance, **flags: object) -> None:
+    """Raises Mistake if one of these settings is given, with none of which a search can have a view."""
+    if flag := next((name for name, given in flags.items() if given), None):
+        hint = "a search with a view runs in memory, in one thread, and merges nothing else"
+        raise Mistake(f"--{flag} does not go with the `view` of the instance {instance.name}", hint)
 
 
 def _cluster(ray: str | None, threads: int) -> AbstractContextManager[Cluster | None]:
@@ -308,7 +320,7 @@ def _cluster(ray: str | None, threads: int) -> AbstractContextManager[Cluster | 
 def _explore_slowly(instance: Instance, limits: Limits, deadlock: bool, deepest: bool) -> Result:
     from spectrace.checker.engines.python.explore import Explorer
 
-    explorer = Explorer(instance, limits, deadlock)
+    explorer = Explorer(instance, limits, deadlock, viewed=True)
     result = explorer.run()
     if instance.refinements:
         from spectrace.checker.engines.python import refinement
@@ -359,12 +371,16 @@ def _explore_natively(
             from spectrace.checker.distributed.exploration import Distributed
 
             exploration = Distributed(instance, cluster, symmetry, deadlock)
+        if instance.view:
+            from spectrace.checker.engines.native.viewed import Viewed
+
+            exploration = Viewed(instance, symmetry, deadlock)
         exploration.earlier = earlier.pop() if earlier else None
         result = exploration.run(limits, threads, progress, folder, disk)
     try:
         if exploration.in_memory:
             result.needed, result.growing = widening.used(exploration, result)
-        if not reduce and result.seconds["explore"] > LONG:
+        if not reduce and not instance.view and result.seconds["explore"] > LONG:
             from spectrace.checker.reduction.explore import advice
 
             result.advice = advice(exploration)

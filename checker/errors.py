@@ -90,6 +90,7 @@ CODES: dict[str, str] = {
     "E509": "unknown expectation",
     "E510": "fairness of something that is no action",
     "E511": "only ghosts can be hidden",
+    "E512": "property that a view cannot have",
     # E7: refinements
     "E701": "unknown abstract spec",
     "E702": "spec that refines itself",

@@ -58,6 +58,7 @@ class Case:
     interrupted: bool = False
     diagnostics: list[Diagnostic] = field(default_factory=list)
     steps: list[tuple[str, int | None]] = field(default_factory=list)
+    view: str | None = None
 
     @property
     def title(self) -> str:
@@ -181,7 +182,7 @@ def case(
     try:
         with limited(end, room(limits.max_memory)):
             instance = bind(model, decl.name)
-        found.faults, found.bound = report.faults(instance), report.bound(instance)
+        found.faults, found.bound, found.view = report.faults(instance), report.bound(instance), report.view(instance)
         for symmetry in runs(expect, instance):
             rest = limits if end is None else replace(limits, time_limit=left(end))
             result = _explored(instance, expect, rest, symmetry, threads, progress)
@@ -202,7 +203,7 @@ def _explored(
 ) -> Result:
     """The result of an exploration.  Many states are merged if possible, unless their number is expected."""
     end = _end(limits)
-    if expect.counts.keys() - {"length"} or (limits.max_states or REDUCED_FROM) < REDUCED_FROM:
+    if instance.view or expect.counts.keys() - {"length"} or (limits.max_states or REDUCED_FROM) < REDUCED_FROM:
         return explore(instance, limits, symmetry=symmetry, threads=threads, progress=progress)
     some = explore(instance, replace(limits, max_states=REDUCED_FROM), symmetry=symmetry, threads=threads, progress=progress)
     if some.stopped_by != "states" or limits.max_states == REDUCED_FROM:

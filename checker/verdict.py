@@ -131,8 +131,10 @@ class Result(Reported):
 
     transitions: all successors, duplicates included.  depth: the number of steps to the states that are farthest away.
     cut: the transitions, and excluded: the initial states, that the bound of the instance left out.
-    exhaustive: every reachable state was explored, which a bound or a limit may prevent.
-    stopped_by: "event" (a violation, deadlock or fault), "interrupt", a limit ("states", "depth", "memory", "time"), or None.
+    exhaustive: every reachable state was explored, which a bound, a view or a limit may prevent.
+    viewed: of the states that are equal in the view of the instance only one was explored.
+    stopped_by: "event" (a violation, deadlock or fault), "interrupt", a limit ("states", "depth", "memory", "time"), or None;
+    "view" if a `reachable` property has no witness among the states that a view has left.
     trace: the counterexample.  witnesses: the steps to each `reachable` property.
     reduced: states that differ only in what can no longer matter were merged; obstacles: what kept more from being merged.
     advice: how the same search would be shorter.  switched_off: actions that the parameters of the instance exclude, with these
@@ -171,6 +173,7 @@ class Result(Reported):
     growing: dict[str, int] = field(default_factory=dict, repr=False)  # those that the last levels have made larger
     reporter: Callable[[Any], Answer] | None = field(default=None, repr=False, compare=False)
     """Makes the report that `spectrace check` prints."""
+    viewed: bool = False
 
     def __str__(self) -> str:
         return super().__str__() if self.reporter else repr(self)
@@ -186,6 +189,8 @@ class Result(Reported):
             why = "the bound excludes every initial state" if self.excluded else "there is no initial state"
             return self.with_(verdict=Verdict.UNKNOWN, message=why)
         missing = [name for name in reachable if name not in self.witnesses]
+        if missing and self.viewed:
+            return self.with_(verdict=Verdict.UNKNOWN, stopped_by="view")
         if missing:
             return self.with_(verdict=Verdict.VIOLATED, property=missing[0], message="no reachable state is a witness")
         return self.with_(verdict=Verdict.HOLDS)

@@ -66,7 +66,7 @@ def _faults(instance: Instance, state: State) -> Iterator[Fault]:
         if outcome.fault:
             yield outcome.fault
         after += [outcome.state] if outcome.state is not None else []
-    asked = [(p.expr, World(instance, state)) for p, _ in instance.asked()]
+    asked = [(e, World(instance, state)) for e in (*(p.expr for p, _ in instance.asked()), *instance.view)]
     asked += [(p.expr, World(instance, state, s)) for p in instance.properties if p.kind == "step" for s in after]
     for expr, world in asked:
         try:
@@ -122,7 +122,8 @@ def _again(instance: Instance, rooms: Rooms) -> Instance:
     """The same instance with these rooms, which are remembered."""
     asked: Asked | None = vars(instance).get("_asked")
     if asked and asked.bind and name_of(instance):
-        cache.write(asked.name, json.dumps(rooms).encode())
+        if not instance.view:  # which state is the first may depend on the rooms, so each run has to have the same ones
+            cache.write(asked.name, json.dumps(rooms).encode())
         return asked.with_rooms(rooms)
     return _bound(instance, rooms)
 

@@ -20,7 +20,7 @@ CONSTANTS = {"true", "false", "none"}
 TYPES = {"set", "seq", "bag", "map", "bool", "int"}
 OPERATORS = {"and", "or", "not", "in", "implies", "subset"}
 HEADS = {*DECLARATIONS, *MEMBERS}
-ITEMS = {"fault", "bound", "expect", "volatile", "durable", "hide", "slow", "asks", "by"}
+ITEMS = {"fault", "bound", "view", "expect", "volatile", "durable", "hide", "slow", "asks", "by"}
 ITEMS |= {"jointly", "strongly", "fair", "unfair", "on"}
 ASSIGNED = r"(?!\s*(?::=|\+=|-=|[\[.'(]))"  # a variable may be called like a declaration
 BETWEEN = r"(?:^\s+|(?<=[\w)\]}\"] ))"  # two operands never stand side by side, so a word between them is none

@@ -137,6 +137,7 @@ class Outline:
             "volatile": list(i.volatile),
             "durable": list(i.durable),
             "bound": self._text(i.bound),
+            "view": [self._text(e) for e in i.view],
             "slow": i.slow,
             "expected": expected(i.expect),
         }
@@ -193,6 +194,7 @@ def _instance(i: dict[str, Any]) -> str:
     items += [f"{kind} {v}" for kind in ("volatile", "durable") for v in i[kind]]
     items += [f"bound {i['bound']}"] if i["bound"] else []
     items += ["slow"] if i["slow"] else []
+    items += [f"view {', '.join(i['view'])}"] if i["view"] else []
     e = i["expected"]
     end = f"  expect {e['verdict']}" + (f" {e['property']}" if e["property"] else "") if e else ""
     return f"{i['name']}: {', '.join(items)}{end}".rstrip()

@@ -116,6 +116,7 @@ def rows(case: Case) -> list[Text]:
         size += f", {case.orbits:,} orbits"
     given = [f"under {', '.join(case.faults)}"] if case.faults else []
     given += [f"within the bound {case.bound}" + (f", which cut {case.cut:,}" if case.cut else "")] if case.bound else []
+    given += [f"with the view {case.view}"] if case.view else []
     took = f"{case.seconds:8.2f} s" if case.status != "skipped" else "      slow"
     found = case.found or (case.expected if case.status == "skipped" else "")
     row = Text.assemble(

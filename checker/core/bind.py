@@ -109,6 +109,7 @@ class Assembly:
             temporal=tuple(self._temporal(t) for t in m.temporal if self._asked(t.name)),
             refinements=tuple(self.refinements(fair)),
             scenarios=() if self.overridden else tuple(s for s in m.scenarios if self.decl.name in s.instances),
+            view=tuple(b.expr(e, {}) for e in self.decl.view),
         )
         instance = cutting(instance, b, self.decl.bound) if self.decl.bound else instance
         instance = cutting_steps(instance, b.expr(self.decl.steps, {})) if self.decl.steps else instance

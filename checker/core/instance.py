@@ -142,6 +142,7 @@ class Instance:
     refinements: tuple[Refinement, ...] = ()
     scenarios: tuple[Scenario, ...] = ()
     depths: dict[str, int] = field(default_factory=dict)  # the rooms for the depth of recursive definitions
+    view: tuple[ir.Expr, ...] = ()  # what tells states apart for `check`, if not everything: see view.py
 
     def __repr__(self) -> str:
         sizes = ", ".join(f"{n} = {v}" for n, v in self.sizes.items())

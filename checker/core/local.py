@@ -54,7 +54,7 @@ def bind_local(model: Model, name: str | None = None, overrides: dict[str, Value
         raise NotRunnable(f"{model.name} has no process to run")
     model = replace(model, rooms=PLENTY)
     model = model.carried(declaration(model, name))
-    decl = replace(declaration(model, name), faults=(), bound=None, steps=None)
+    decl = replace(declaration(model, name), faults=(), bound=None, steps=None, view=())
     binder = LocalBinder(model, sizes_of(model, decl, overrides or {}))
     check_assumptions(binder)
     return LocalAssembly(binder, decl, bool(overrides)).instance()
@@ -62,7 +62,7 @@ def bind_local(model: Model, name: str | None = None, overrides: dict[str, Value
 
 def discards(instance: Instance) -> list[Discard]:
     """The messages that a checker removes from the network, as the handlers of a local instance say."""
-    decl = replace(declaration(instance.model, instance.name), faults=(), bound=None, steps=None)
+    decl = replace(declaration(instance.model, instance.name), faults=(), bound=None, steps=None, view=())
     assembly = LocalAssembly(LocalBinder(instance.model, instance.sizes), decl, True)
     assembly.instance()
     return assembly.actions.discards()

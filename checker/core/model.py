@@ -212,6 +212,7 @@ class InstanceDecl(Node):
     steps: Expr | None = None  # the bound of steps, over the states before and after
     network: str | None = None  # another kind than the spec's
     hidden: tuple[str, ...] = ()  # ghosts that are no part of the states
+    view: tuple[Expr, ...] = ()  # what tells states apart for `check`, if not everything
 
 
 @dataclass(frozen=True)
@@ -301,8 +302,9 @@ class Model:
         return found
 
     def checks(self, name: str, d: InstanceDecl) -> bool:
-        """Is a temporal property or a refinement checked in this instance?  If some instances ask for it, only in those."""
-        return name in d.asks or not any(name in other.asks for other in self.instances.values())
+        """Is a temporal property or a refinement checked in this instance?  If some instances ask for it, only in those.
+        They need every state and step, so never with a view."""
+        return not d.view and (name in d.asks or not any(name in other.asks for other in self.instances.values()))
 
     @cached_property
     def beginning(self) -> list[VarDecl]:

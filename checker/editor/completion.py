@@ -49,7 +49,7 @@ EXPRESSION = (
     "with",
 )
 TYPES = ("bool", "int", "set", "seq", "bag", "map")
-ITEMS = ("fault", "expect", "bound", "volatile", "durable", "hide", "slow", "network", "asks", "fair", "unfair", *COUNTS)
+ITEMS = ("fault", "expect", "bound", "view", "volatile", "durable", "hide", "slow", "network", "asks", "fair", "unfair", *COUNTS)
 STAGES = ("action", "on", "await", "if", "while", "break", "continue", "either", "or", "fair")  # in `steps`
 NAMED_TYPES = ("sort", "enum", "type", "record", "quorum")
 HEADS = {"action", "on", "if", "elif", "else", "for", "fair", "strongly", "jointly"}
@@ -139,7 +139,9 @@ def complete(document: Document, place: Place) -> list[Item]:
         return [Item(name, "spec") for name in library.modules()]
     if first == "refines" and last == "refines":
         return [Item(name, "spec") for name in library.shipped() if "/" not in name]
-    if first == "instance" or at.block == "instance":
+    if (first == "instance" or at.block == "instance") and last in ("view", "bound"):
+        return list(_values(document, at))
+    if first == "instance" or (at.block == "instance" and first != "view"):
         return list(_items(names, at, last))
     if _wants_type(first, last, at.before):
         return [

@@ -51,7 +51,7 @@ SYNONYMS = {
     **dict.fromkeys(["from", "use", "include", "INSTANCE"], "`import queue` brings the names `queue.put` and so on"),
     **dict.fromkeys(["module", "MODULE", "spec"], "`protocol NAME` begins a spec"),
     **dict.fromkeys(["break", "continue", "goto"], "an action is one step; `break` and `continue` stand between `steps`"),
-    **dict.fromkeys(["view", "VIEW"], "`hide g` in an instance leaves the ghost `g` out of its states"),
+    **dict.fromkeys(["view", "VIEW"], "`view x, y` in an instance: only these values tell its states apart"),
     **dict.fromkeys(["constraint", "CONSTRAINT", "ACTION_CONSTRAINT"], "`bound EXPR` in an instance; with primes it cuts steps"),
     "return": "an action returns nothing; what others shall know is sent",
 }
@@ -90,6 +90,8 @@ SLIPS: list[tuple[str, str, str, str]] = [
     (r"\[[^\]]*:[^\]]*$", r":\s*-?\w+\]", "a slice has no step", "`reversed(q)`, or `[q[i] for i in indices(q) if c]`"),
     (r"\b(?:forall|exists|choose)\s+$", r"\(", "only a comprehension takes tuples apart", "of a tuple `p`: `p[0]`, `p[1]`"),
     (r"^\s*record\s+\w+$", r"\s*(#.*)?$", "the fields are missing", "a record without fields is `Stop()`, and so is its value"),
+    (r"(?:^|[:,])\s*view\s+\w.*,\s*(?:(?:fault|bound|hide|volatile|durable|network|(?:un)?fair|states|orbits)\s+|\w+\s*)$",
+     r"=(?!=)|\w+", "a view takes the rest of its line", "write the next item in a line of its own"),
     (r"", r"/", "`/` is not an operator", "write `//` for division of whole numbers"),
     (r"(\*)$", r"\*", "`**` is not an operator", "there are no powers"),
     (r"^\s*(?:choose|for)\s+\w+\s*$", r":", "the elements come from a set", "write `in`: a type name is the set of its values"),
@@ -364,7 +366,7 @@ GROUPS: list[tuple[str, str, str]] = [
      "AND OR IMPLIES NOT IN SUBSET PLUS MINUS STAR PERCENT VBAR AMPERSAND LESSTHAN MORETHAN IF WITH FIELD LSQB QUOTE"
      " __== __!= __<= __>= __// __.."),
     ("an operator", "PLUS STAR", "PLUS MINUS STAR PERCENT __//"),
-    ("an item", "FAULT BOUND", "FAULT BOUND HIDE VOLATILE DURABLE SLOW EXPECT NAME"),
+    ("an item", "FAULT BOUND", "FAULT BOUND VIEW HIDE VOLATILE DURABLE SLOW EXPECT NAME"),
     ("a step as it is printed, `...` or `expect`", "GAP EXPECT", "GAP EXPECT NAME THE BYZANTINE"),
     ("a part of a variable", "FIELD QUOTE", "FIELD QUOTE LSQB"),
 ]

@@ -307,7 +307,8 @@ class Formatter:
         for item in d.items:
             text = self.row(f"instance {d.name.name}: " if len(rows) == 1 else " " * INDENT, [*rows[-1], item])
             above = rows[-1][-1].span.end_line if rows[-1] else d.span.end_line
-            if item.span.line > above or (len(text) > WIDTH and (rows[-1] or len(rows) == 1)):
+            after_view = bool(rows[-1]) and isinstance(rows[-1][-1], s.ViewItem)  # which would take it for an expression
+            if item.span.line > above or after_view or (len(text) > WIDTH and (rows[-1] or len(rows) == 1)):
                 rows.append([])
             rows[-1].append(item)
         first = self.row(f"instance {d.name.name}: ", rows[0]).rstrip()
@@ -495,6 +496,8 @@ def item_text(item: s.Item) -> str:
             return f"{item.kind} {f'{item.process.name}.' if item.process else ''}{item.name.name}"
         case s.BoundItem():
             return f"bound {flat(expr(item.expr, 0, NO_WITH))}"
+        case s.ViewItem():
+            return "view " + ", ".join(flat(expr(e, 0, NO_WITH)) for e in item.exprs)
         case s.CountItem():
             witness = f' by "{item.witness}"' if item.witness is not None else ""
             return f"{item.what.name} {item.number}{witness}"

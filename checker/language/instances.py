@@ -47,6 +47,7 @@ class Instances:
         fair: list[tuple[str, str, m.Fairness | None]] = []
         asks: list[str] = []
         hidden: list[str] = []
+        view: list[ir.Expr] = []
         network: str | None = None
         for item in d.items:
             match item:
@@ -60,6 +61,8 @@ class Instances:
                     resets[item.kind] += self._reset(item)
                 case s.BoundItem():
                     bounds.append(self._bound(item, bool(bounds)))
+                case s.ViewItem():
+                    view += self._view(item, d)
                 case s.CountItem():
                     self._count(item)
                 case s.SlowItem():
@@ -91,6 +94,7 @@ class Instances:
             steps,
             network,
             tuple(hidden),
+            tuple(view),
             span=d.name.span,
         )
 
@@ -255,6 +259,20 @@ class Instances:
             found[kind] = part if rest is None else ir.If(BOOL, part, rest, FALSE, span=item.expr.span)
         return found.get("property"), found.get("step")
 
+    def _view(self, item: s.ViewItem, d: s.InstanceDecl) -> list[ir.Expr]:
+        """Its expressions; several lines of them add up."""
+        named = [x.name for x in d.items if isinstance(x, s.AsksItem | s.ExpectItem) and x.name]
+        for name in named if item is next(x for x in d.items if isinstance(x, s.ViewItem)) else ():
+            if name.name in self._of_all_states():
+                text = f"`{name.name}` is asked of all states and steps, and a view leaves some out"
+                self.report.error("E512", text, name.span, "an instance without `view`")
+        return [Infer(self.names, self.types, Scope("property")).expr(e) for e in item.exprs]
+
+    def _of_all_states(self) -> list[str]:
+        """The `liveness`, `recoverable` and `refines` properties."""
+        others = "invariant", "lemma", "step", "reachable", "scenario"
+        return [name for name, kind in self.properties.items() if kind not in others]
+
     def _network(self, item: s.NetworkItem, before: str | None) -> str | None:
         kind = item.kind.name
         if before:
@@ -271,9 +289,7 @@ class Instances:
 
     def _asks(self, item: s.AsksItem) -> None:
         self._refer(item.name, self.names.properties.get(item.name.name))
-        known = [
-            name for name, kind in self.properties.items() if kind not in ("invariant", "lemma", "step", "reachable", "scenario")
-        ]
+        known = self._of_all_states()
         if item.name.name not in known:
             self.report.unknown(
                 "E505", "property", item.name, known, "a `liveness`, `recoverable` or `refines` property of this file"

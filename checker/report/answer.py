@@ -222,6 +222,7 @@ class Report(Answer):
             "excluded": r.excluded,
             "beyond_bound": "not checked" if r.cut or r.excluded else None,
             "bound": report.bound(i),
+            "view": report.view(i) if r.viewed else None,
             "needed": reached(i, r.needed),
             "faults": report.faults(i),
             "symmetry": r.symmetry,

@@ -19,6 +19,7 @@ from spectrace.checker import cache
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Const
 from spectrace.checker.core.model import Expect, Fault
+from spectrace.checker.core.view import unseen
 from spectrace.checker.report import endless
 from spectrace.checker.report.display import Display
 from spectrace.checker.report.explain import Reason, snippet
@@ -46,6 +47,7 @@ STOPS = {
     "interrupt": "Ctrl-C",
     "disk": "a full disk, or another error where the search is stored",
     "size": "a size that seems to have no end",
+    "view": "the view, which may have left out a witness",
     "bound": "the bound, beyond which endless behaviours may go on",
 }
 
@@ -147,6 +149,24 @@ def bound(instance: Instance) -> str | None:
     return snippet(instance.model.source, declared.bound.span) if declared and declared.bound else None
 
 
+def view(instance: Instance) -> str | None:
+    """The view of an instance, as declared."""
+    declared = instance.model.instances.get(instance.name)
+    return ", ".join(snippet(instance.model.source, e.span) for e in declared.view) or None if declared else None
+
+
+def _viewed(instance: Instance, r: Result) -> list[str]:
+    """What a view means for a verdict."""
+    m, without = instance.model, unseen(instance)
+    said = f"with the view {view(instance)}" + (f" (without {', '.join(without)})" if without else "")
+    if r.trace is not None:
+        return [said]
+    asked = {name for d in m.instances.values() for name in d.asks}  # these are checked only there anyway
+    others = ", ".join(x.name for x in (*m.temporal, *m.refinements) if x.name not in asked)  # type: ignore[attr-defined]
+    lines = [f"{said}: of states that are equal in it only the first was looked at, so behaviours may be missing"]
+    return lines + ([f"not looked at: {others} (an instance without a view has all states and steps)"] if others else [])
+
+
 def under(instance: Instance) -> str:
     """`under crash(Shop) <= 1, within the bound x <= 3`; empty without faults, bound and hidden ghosts."""
     given, within = faults(instance), bound(instance)
@@ -203,7 +223,7 @@ def _by(instance: Instance, r: Result) -> str:
         return endless.by(r.trace)
     if not r.trace:
         return "in an initial state"
-    return f"a shortest behaviour to it has {count(len(r.trace), 'step')}"
+    return f"a {'' if r.viewed else 'shortest '}behaviour to it has {count(len(r.trace), 'step')}"
 
 
 def properties(instance: Instance, scope: Scope) -> str:
@@ -223,6 +243,7 @@ def properties(instance: Instance, scope: Scope) -> str:
 def _states(instance: Instance, r: Result) -> str:
     alike = [f"symmetry of {' and '.join(symmetric(instance))}"] if r.symmetry else []
     alike += ["equal futures"] if r.reduced else []
+    alike += ["the view"] if r.viewed else []
     return count(r.distinct_states, "state") + (f" up to {' and '.join(alike)}" if alike else "")
 
 
@@ -234,6 +255,8 @@ def symmetric(instance: Instance) -> list[str]:
 def _all_of(instance: Instance, r: Result) -> str:
     if r.cut or r.excluded:
         return f"in {_states(instance, r)} within the bound, which cut {_cut(r)}"
+    if r.viewed:
+        return f"in {_states(instance, r)}, not exhaustive"
     word = (
         "the one reachable state"
         if r.distinct_states == 1
@@ -254,7 +277,8 @@ def _some_of(instance: Instance, r: Result) -> str:
 
 def _scope(instance: Instance, r: Result, scope: Scope) -> list[str]:
     out = [under(instance)] if r.trace is None else []
-    if r.verdict is Verdict.HOLDS and not r.exhaustive:
+    out += _viewed(instance, r) if r.viewed else []
+    if r.verdict is Verdict.HOLDS and (r.cut or r.excluded):
         out.append("no state beyond the bound was looked at (TLC checks invariants in the first ones there, too)")
     if reached := needed(instance, r.needed):
         some = " in some of the states" if r.distinct_states > LOOKED_AT else ""
@@ -263,7 +287,11 @@ def _scope(instance: Instance, r: Result, scope: Scope) -> list[str]:
     out += [r.advice] if r.advice else []
     if not scope.deadlock and r.verdict is not Verdict.DEADLOCK:
         out.append("deadlocks were not looked for (--no-deadlock)")
-    if r.verdict is Verdict.UNKNOWN and r.stopped_by and (expected := forecast(r.levels, r.bytes_per_state)):
+    if (
+        r.verdict is Verdict.UNKNOWN
+        and r.stopped_by not in (None, "view")
+        and (expected := forecast(r.levels, r.bytes_per_state))
+    ):
         out.append(str(expected))
     if r.verdict is Verdict.UNKNOWN and (missing := unwitnessed(instance, r)):
         out.append(f"not reached so far: {', '.join(missing)}")

@@ -28,8 +28,8 @@ from test_constructs import SPECS
 TEXTS = {p.stem: p.read_text(encoding="utf-8") for p in sorted((Path(__file__).parent / "features").glob("*.spec"))} | SPECS
 INSTANCES = [(name, i) for name, text in TEXTS.items() for i in load_model(Source(name, text)).instances]
 BASES = {s.Node, s.Decl, s.Item, s.TypeExpr, s.Stmt, s.Expr}
-# Numbers that an instance expects, as TLC finds its own; and scenarios, as TLA+ says nothing of single behaviours.
-NOT_SAID = {s.CountItem, s.ScenarioDecl, s.Event, s.Who, s.Listing}
+# Scenarios, as TLA+ says nothing of single behaviours.
+NOT_SAID = {s.ScenarioDecl, s.Event, s.Who, s.Listing}
 MADE = {"endless", "in_set", "fits", "inject", "is", "project"}  # by the lowering, for every spec
 
 
@@ -88,5 +88,7 @@ def test_tlc_agrees(name: str, instance: str, tmp_path: Path) -> None:
     bound = bind(load_model(Source(name, TEXTS[name])), instance)
     if name == "together":  # its numbers outgrow the first room, on which the module must not depend
         agree(spectrace.explore(bound), run_tlc(bound, False, tmp_path))
+    elif bound.view:
+        agree(spectrace.explore(bound, symmetry=False), run_tlc(bound, False, tmp_path))
     else:
         compare(bound, tmp_path)

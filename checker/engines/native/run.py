@@ -29,6 +29,7 @@ from spectrace.checker.core.layout import TooWide
 from spectrace.checker.core.lower import lower
 from spectrace.checker.core.meaning import State
 from spectrace.checker.core.operators.table import TRUE, apply
+from spectrace.checker.core.packing import StateLayout, state_layout
 from spectrace.checker.core.program import Program, Site, StepCheck
 from spectrace.checker.core.rooms import NO_ROOM
 from spectrace.checker.core.switches import switched_off
@@ -132,9 +133,15 @@ class Exploration:
         if self.forgetting and not self.forgetting.exact and self.program.steps:
             extra["idle"] = [_false_of_no_change(p) for p in self.program.steps]
         try:
-            return prepare(self.program, symmetry, extra, self.shortcuts, counts_cut=self.counts_cut, draft=draft)
+            return prepare(self.program, symmetry, extra, self.shortcuts, self._places_of_variables(), self.counts_cut, draft)
         except TooWide as why:
             raise TooWide(f"{why} ({self._place(why.span)})" if why.span else str(why)) from None
+
+    def _places_of_variables(self) -> StateLayout:
+        return state_layout(self.program.vars)
+
+    def _search(self, *settings: Any) -> Search:
+        return Search(*settings)
 
     def run(
         self,
@@ -207,7 +214,7 @@ class Exploration:
             return self._from_disk(self._external(folder, saved[1], known, settings, (progress, better)))
         words = self.compiled.layout.words
         checkpoint = Checkpoint(folder, words, places, Saved.of(saved[1]) if saved else None) if folder else None
-        self.search = search = Search(self._kernel(), limits, threads, progress, better, checkpoint, carried)
+        self.search = search = self._search(self._kernel(), limits, threads, progress, better, checkpoint, carried)
         try:
             outcome = search.run()
         except NotCarried:
@@ -311,7 +318,8 @@ class Exploration:
         assert self.search
         result = Result(Verdict.HOLDS, stopped_by=o.stopped_by, symmetry=self.symmetry, depth=o.depth)
         result.distinct_states, result.transitions, result.cut, result.excluded = o.distinct, o.transitions, o.cut, o.outside
-        result.exhaustive = o.exhausted and not o.cut and not o.outside
+        result.viewed = bool(self.search.kernel.compared)
+        result.exhaustive = o.exhausted and not o.cut and not o.outside and not result.viewed
         result.cpu_seconds, result.peak_memory_bytes = o.cpu_seconds, o.peak_memory_bytes
         result.bytes_per_state = round(o.bytes_per_state)
         result.levels = self.search.finished_levels
@@ -490,18 +498,18 @@ class Exploration:
 
     def warnings(self, result: Result) -> list[str]:
         """Actions that never happened, although the instance does not switch them off, and invariants that hold vacuously."""
-        everywhere = result.exhaustive
+        within = "" if result.exhaustive else "under the view" if result.viewed else "within the bound"
         never = [name for name, count in result.fired.items() if count == 0]
         result.switched_off = switched_off(self.instance, never) if never else {}
         dead = [name for name in never if name not in result.switched_off]
         assert self.search
         guards = false_guards(self.program, dead, self.true_somewhere) if dead else {}
-        out = [_dead(name, guards.get(name), everywhere) for name in dead]
+        out = [_dead(name, guards.get(name), within) for name in dead]
         if self.antecedents:
             hit = self.true_antecedents()
             for k, (name, _) in enumerate(self.antecedents):
                 if not hit >> k & 1:
-                    truth = "never true" if everywhere else "not true in any state within the bound"
+                    truth = f"not true in any state {within}" if within else "never true"
                     out.append(f"invariant {name} holds vacuously: what stands before its `implies` is {truth}")
         return out
 
@@ -534,13 +542,13 @@ def _has_vast(t: Type) -> bool:
     return (isinstance(t, MapOf) and is_vast(t)) or any(map(_has_vast, children(t)))
 
 
-def _dead(action: str, guard: Guard | None, everywhere: bool) -> str:
-    """The warning about an action that never happened."""
+def _dead(action: str, guard: Guard | None, within: str) -> str:
+    """The warning about an action that never happened.  within: what kept the search from some states, if anything did."""
     line = f" (line {line_name(guard.line)})" if guard and guard.line else ""
-    if everywhere:
+    if not within:
         return f"action {action} never happens" + (f": its guard{line} is never true" if guard else "")
     why = f": its guard{line} is not true in any state there" if guard else ""
-    return f"action {action} cannot happen within the bound{why}"
+    return f"action {action} cannot happen {within}{why}"
 
 
 def explore(

@@ -337,7 +337,8 @@ class Search(States):
     def _too_many(self, rows: Rows) -> bool:
         """Are these more than max_states different states?"""
         most = self.limits.max_states
-        return most is not None and len(rows) > most and len(np.unique(self._canonical(rows), axis=0)) > most
+        words = self.kernel.compared or self.kernel.words
+        return most is not None and len(rows) > most and len(np.unique(self._canonical(rows)[:, :words], axis=0)) > most
 
     def _levels(self) -> str:
         while True:

@@ -10,6 +10,7 @@ import time
 from collections import Counter
 from typing import Any
 
+from spectrace.checker.core import view
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import Expr
@@ -28,7 +29,10 @@ def key(state: State) -> Key:
 class Explorer:
     """One exploration.  `states` has every state found, with its parent and the first step that led to it."""
 
-    def __init__(self, instance: Instance, limits: Limits | None = None, deadlock: bool = True) -> None:
+    def __init__(self, instance: Instance, limits: Limits | None = None, deadlock: bool = True, viewed: bool = False) -> None:
+        """viewed: with the view of the instance, if it has one."""
+        self.seen = view.seen(instance) if viewed and instance.view else []
+        instance = view.watched(instance) if self.seen else instance
         self.instance, self.limits, self.deadlock = instance, limits or Limits(), deadlock
         self.states: dict[Key, tuple[Key | None, Step | None, State]] = {}
         self.findings: list[Finding] = []
@@ -39,6 +43,15 @@ class Explorer:
         self.asked = {index: p for p, index in instance.asked()}
         self.steps = [p for p in instance.properties if p.kind == "step"]
         self.reachable = [p for p in instance.properties if p.kind == "reachable"]
+
+    def key(self, state: State) -> Key:
+        """What tells a state from others.  All states in which the view has no value are alike: the first reports the fault."""
+        if not self.seen:
+            return key(state)
+        try:
+            return frozenset((str(i), evaluate(e, {}, World(self.instance, state))) for i, e in enumerate(self.seen))
+        except Fault:
+            return frozenset()
 
     def run(self) -> Result:
         """Explores level by level until there are no new states, a property fails, or a limit is reached."""
@@ -96,7 +109,7 @@ class Explorer:
     def _expand(self, state: State) -> list[State]:
         """The new successors of a state."""
         new: list[State] = []
-        stuck = True
+        stuck, source = True, self.key(state)
         for action in self.instance.actions:
             for outcome in successors(self.instance, action, state):
                 stuck = False
@@ -110,7 +123,7 @@ class Explorer:
                 if not self._inside(outcome.state):
                     self.cut += 1
                     continue
-                if self._visit(outcome.state, key(state), as_step(action, outcome), self.depth + 1):
+                if self._visit(outcome.state, source, as_step(action, outcome), self.depth + 1):
                     new.append(outcome.state)
         if stuck and self.deadlock and not self._true(self.instance.terminal, state):
             self._find("deadlock", 0, self.depth, state)
@@ -118,7 +131,7 @@ class Explorer:
 
     def _visit(self, state: State, parent: Key | None, step: Step | None, depth: int) -> bool:
         """Adds a state and checks its properties, if it is new.  Returns whether it is."""
-        k = key(state)
+        k = self.key(state)
         if k in self.states:
             return False
         self.states[k] = (parent, step, state)
@@ -152,7 +165,8 @@ class Explorer:
 
     def _result(self, stopped: str | None, exhaustive: bool, seconds: float) -> Result:
         result = Result(Verdict.HOLDS, engine="python", stopped_by=stopped, depth=self.depth, excluded=self.excluded)
-        result.exhaustive = exhaustive and not self.cut and not self.excluded
+        result.viewed = bool(self.seen)
+        result.exhaustive = exhaustive and not self.cut and not self.excluded and not self.seen
         result.distinct_states, result.transitions, result.cut = len(self.states), self.transitions, self.cut
         result.fired = {a.name: self.fired[a.name] for a in self.instance.actions}
         result.witnesses = {n: d for n, (d, _) in self.witnesses.items()}
@@ -164,11 +178,11 @@ class Explorer:
 
     def _report(self, result: Result, f: Finding) -> Result:
         if f.rank == Finding.RANKS["deadlock"]:
-            return result.with_(verdict=Verdict.DEADLOCK, trace=self.trace(key(f.state)))
+            return result.with_(verdict=Verdict.DEADLOCK, trace=self.trace(self.key(f.state)))
         if f.rank == Finding.RANKS["invariant"]:
-            return result.with_(verdict=Verdict.VIOLATED, property=self.asked[f.index].name, trace=self.trace(key(f.state)))
+            return result.with_(verdict=Verdict.VIOLATED, property=self.asked[f.index].name, trace=self.trace(self.key(f.state)))
         before = f.state if isinstance(f.state, dict) else f.state[0]
-        trace = self.trace(key(before))
+        trace = self.trace(self.key(before))
         if f.rank == Finding.RANKS["step"]:
             _, action, outcome = f.state
             trace = Trace(trace.initial, (*trace.steps, as_step(action, outcome)))

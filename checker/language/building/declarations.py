@@ -190,6 +190,9 @@ class Declarations(Children):
     def bound(self, c: list[Any]) -> s.Item:
         return s.BoundItem(over(c), c[1])
 
+    def view(self, c: list[Any]) -> s.Item:
+        return s.ViewItem(over(c), nodes(c))
+
     def count(self, c: list[Any]) -> s.Item:
         return s.CountItem(over(c), self.ident(c[0]), int(c[1]), c[3][1:-1] if len(c) > 2 else None)
 

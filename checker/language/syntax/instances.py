@@ -41,6 +41,13 @@ class BoundItem(Item):
 
 
 @dataclass(slots=True)
+class ViewItem(Item):
+    """What tells states apart.  It takes the rest of its line."""
+
+    exprs: list[Expr]
+
+
+@dataclass(slots=True)
 class CountItem(Item):
     what: Ident
     number: int

@@ -10,6 +10,7 @@ from dataclasses import replace
 from math import factorial
 from pathlib import PurePath
 
+from spectrace.checker.core import view
 from spectrace.checker.core.instance import Instance, Refinement
 from spectrace.checker.core.ir import Const, Expr, Read, Sent
 from spectrace.checker.core.model import Property
@@ -45,6 +46,7 @@ class Exporter(Fairness):
         self.temporal = {t.name: self.names.name(t.name) for t in instance.temporal if t.kind != "recoverable"}
         self.refined = {r.name: self.names.name(r.name) for r in instance.refinements}
         self.formulas = {p.name: self.names.name(f"{p.name}_step") for p in self._of_steps()}
+        self.view = self.names.fresh("View") if instance.view else None
 
     def _of_steps(self) -> list[Property]:
         return [p for p in self.instance.properties if p.kind == "step"]
@@ -64,6 +66,7 @@ class Exporter(Fairness):
             "\n    /\\ ".join(["Spec ==", "Init", "[][Next]_vars", *fair]) if fair else "Spec == Init /\\ [][Next]_vars",
             self._no_fault(),
             *([f"Bound == {self._where_defined(i.bound)}"] if i.bound else []),
+            *self._view(),
             *self._properties(),
             *(f"{self.temporal[t.name]} == {self.asked_of_behaviours(t)}" for t in i.temporal if t.name in self.temporal),
             *(line for r in i.refinements for line in self._refinement(r)),
@@ -135,6 +138,7 @@ class Exporter(Fairness):
         lines += ["INVARIANT NoFault", *(f"INVARIANT {n}" for n in self.asked.values())]
         lines += [f"PROPERTY {n}" for n in (*self.refined.values(), *self.temporal.values())]
         lines += ["CONSTRAINT Bound"] if self.instance.bound else []
+        lines += [f"VIEW {self.view}"] if self.view else []
         lines += ["SYMMETRY Symmetry"] if self.symmetry and any(n > 1 for n in self.instance.sorts.values()) else []
         return "\n".join(lines) + "\n"
 
@@ -149,6 +153,15 @@ class Exporter(Fairness):
             cases = " [] ".join(f'x__ = "{m}" -> {k}' for k, m in enumerate(e.members))
             out.append(f"{rank}(x__) == CASE {cases}")
         return out
+
+    def _view(self) -> list[str]:
+        """What tells states apart.  A fault or a broken step property always does."""
+        if not self.view:
+            return []
+        values = f"<<{', '.join(self.expr(e, self.now()) for e in view.seen(self.instance))}>>"
+        if defined := self._defined(view.defined(self.instance)):
+            values = f"IF {defined} THEN {values} ELSE <<>>"
+        return [f"{self.view} == <<fault, {'broken, ' * bool(self.watched)}{values}>>"]
 
     def _symmetry(self) -> list[str]:
         """For whoever wants to switch it on, unless it is large: TLC makes the set even if nobody uses it."""
@@ -182,7 +195,7 @@ class Exporter(Fairness):
 
     def _no_fault(self) -> str:
         """No step ran into a spec fault, and whatever is asked of a state has a value there."""
-        defined = [self._defined(p.expr) for p, _ in self.instance.asked()]
+        defined = [self._defined(p.expr) for p, _ in self.instance.asked()] + [self._defined(view.defined(self.instance))]
         own = ["fault = FALSE", *(['broken # "no value"'] if any(self._defined(p.expr) for p in self._of_steps()) else [])]
         parts = dict.fromkeys([*own, *filter(None, defined)])
         return "NoFault == fault = FALSE" if len(parts) == 1 else "NoFault ==\n" + "\n".join(f"    /\\ {x}" for x in parts)

@@ -1,0 +1,47 @@
+"""`view x, y % 2` in an instance: of the states with equal values of these expressions, a search explores only the first.
+
+A spec cannot name its network or what is left of its faults, so these belong to every view.  So do the identities that
+parameters stand for, which no renaming may move.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from spectrace.checker.core import ir
+from spectrace.checker.core.instance import Instance
+from spectrace.checker.core.model import Property
+from spectrace.checker.core.operators.table import TRUE
+from spectrace.checker.core.traversal import reads
+from spectrace.checker.core.types import BOOL
+
+NAME = "the view"  # in the message of a spec fault
+
+
+def seen(instance: Instance) -> list[ir.Expr]:
+    """What tells states apart: the expressions of the view, then the variables that belong to every view."""
+    declared = instance.model.vars
+    always = [v for v in instance.vars.values() if v.hidden or declared[v.name].constant]
+    return [*instance.view, *(ir.Read(v.type, v.name) for v in always)]
+
+
+def unseen(instance: Instance) -> list[str]:
+    """The variables that the view does not read at all."""
+    read = {name for e in seen(instance) for name in reads(e)}
+    return [name for name in instance.vars if name not in read]
+
+
+def defined(instance: Instance) -> ir.Expr:
+    """True, but a spec fault in the states in which the view has no value."""
+    found: ir.Expr = TRUE
+    for i, e in reversed(list(enumerate(instance.view))):
+        found = ir.Let(BOOL, f"view#{i}", e, found, span=e.span)
+    return found
+
+
+def watched(instance: Instance) -> Instance:
+    """The instance for a search with its view: it also asks whether the view has a value."""
+    return replace(instance, properties=(*instance.properties, Property("invariant", NAME, defined(instance))))
+
+
+__all__ = ["defined", "seen", "unseen", "watched"]

@@ -1,0 +1,166 @@
+"""A native exploration of an instance with a view (core/view.py).
+
+The first words of a row hold the value of the view, and only they tell rows apart.  The rest is the first state that had this
+value.  With symmetry the first words are made canonical and the state is not renamed, so the orbits of the view are exact.
+Which state is the first depends on the order of the search.  So there is one thread, and no draft of the code that might have
+another order of steps.
+"""
+
+from __future__ import annotations
+
+import ctypes
+import math
+from dataclasses import replace
+from functools import cached_property
+from typing import Any
+
+import numpy as np
+
+from spectrace.checker.core import view
+from spectrace.checker.core.instance import Instance
+from spectrace.checker.core.layout import Slot
+from spectrace.checker.core.lower import Lowering
+from spectrace.checker.core.packing import StateLayout, state_layout
+from spectrace.checker.core.types import BOOL
+from spectrace.checker.engines.native import fields as k
+from spectrace.checker.engines.native.compile import Compiled, Recipe, compile_program
+from spectrace.checker.engines.native.costs import Costs
+from spectrace.checker.engines.native.edges import bare
+from spectrace.checker.engines.native.emit import Fn
+from spectrace.checker.engines.native.expressions import Expressions
+from spectrace.checker.engines.native.kernel_code import kernels
+from spectrace.checker.engines.native.machine import extracts
+from spectrace.checker.engines.native.memory import address_of
+from spectrace.checker.engines.native.module import Module
+from spectrace.checker.engines.native.objects import load
+from spectrace.checker.engines.native.operands import Mem, Val
+from spectrace.checker.engines.native.partition import Kernel, Rows
+from spectrace.checker.engines.native.plan import Plan
+from spectrace.checker.engines.native.run import Exploration
+from spectrace.checker.engines.native.search import Search
+from spectrace.checker.engines.native.standalone import text_of
+from spectrace.checker.origin import give_name, name_of
+
+DEFINED = "defined"  # a part of the view: has it a value?
+IMPROVED_AFTER = 2.0  # seconds of a search, at most, after which the code for the view is optimised
+CANON = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 3)
+
+
+class ViewedSearch(Search):
+    """A search in which `look(row, out, how)` completes each row, where a canonical form would be made."""
+
+    def use_view(self, look: int, how: int, halts: tuple[int, ...]) -> None:
+        self.partition.put(CANON=look, PLAN=how)
+        self.halt_with(halts)
+
+    def _canonical(self, rows: Rows) -> Rows:
+        found, p = np.array(rows, np.uint64), self.partition.p
+        look = CANON(int(p[k.CANON]))
+        for row in found:
+            if self._halt.cell[0]:
+                break
+            look(address_of(row), address_of(row), int(p[k.PLAN]))
+        return found
+
+    def path(self, state_id: int) -> Rows:
+        """By the parents: a step from another state may lead to the same view, but not to the same state."""
+        parents, ids = self.partition.parent_ids(), [state_id]
+        while (parent := int(parents[ids[-1]])) != k.NO_PARENT:
+            ids.append(parent)
+        self._halt.clear()  # a replay needs whole rows, also after a limit
+        return np.array(self.partition.rows()[ids[::-1]])
+
+
+class Viewed(Exploration):
+    """An exploration with the view of its instance.  It needs one thread, and keeps its states in memory."""
+
+    def __init__(self, instance: Instance, symmetry: bool = True, deadlock: bool = True) -> None:
+        super().__init__(view.watched(instance), symmetry, deadlock)
+        if name := name_of(instance):
+            give_name(self.instance, f"{name} with its view")
+        self._seen = {str(i): e for i, e in enumerate(view.seen(instance))}
+        self._engines: list[Any] = []
+        self._how = np.zeros(2, np.int64)  # the address of `canonical` and that of its plan; 0 without symmetry
+
+    @cached_property
+    def _view(self) -> StateLayout:
+        """Where the parts of the view are."""
+        return state_layout({DEFINED: BOOL, **{name: e.type for name, e in self._seen.items()}})
+
+    def _places_of_variables(self) -> StateLayout:
+        own, first = state_layout(self.program.vars), self._view.words
+        return StateLayout(first + own.words, {n: Slot(first + at.word, at.shift) for n, at in own.slots.items()}, own.types)
+
+    def _prepared(self, draft: bool = False, symmetry: bool | None = None) -> tuple[Recipe, list[str]]:
+        return super()._prepared(False, False)
+
+    def _kernel(self) -> Kernel:
+        return replace(super()._kernel(), sorts=(), compared=self._view.words)
+
+    @cached_property
+    def compiled(self) -> Compiled:
+        found = super().compiled
+        self._look = self._loaded(found.layout, draft=True)
+        if self.symmetry:
+            self._renaming = compile_program(bare(self.program, self._view), True)
+            at = self._renaming.addresses
+            self._plan = Plan(self._view.words, self._renaming.sorts, at["refine"], at["permute"], at["key"])
+            self._how[:] = kernels("canon").address("canonical"), self._plan.address
+        if self._drafts or (self.symmetry and self._renaming.worthwhile < math.inf):  # the rest may be optimised already
+            found.worthwhile = min(found.worthwhile, IMPROVED_AFTER)
+        return found
+
+    def _search(self, *settings: Any) -> Search:
+        search = ViewedSearch(*settings)
+        self._use(search)
+        return search
+
+    def _use(self, search: ViewedSearch) -> None:
+        halts = filter(None, (e.get_global_value_address("halt") for e in self._engines))
+        search.use_view(self._look, address_of(self._how), (*halts, *(self._renaming.halts if self.symmetry else ())))
+
+    def _improved(self) -> Kernel:
+        assert isinstance(self.search, ViewedSearch)
+        self._look = self._loaded(self.compiled.layout, draft=False)
+        if self.symmetry:
+            self._renaming.improve()
+            self._plan.use(*(self._renaming.addresses[name] for name in ("refine", "permute", "key")))
+        self._use(self.search)
+        return super()._improved()
+
+    def _loaded(self, layout: StateLayout, draft: bool) -> int:
+        """The address of `look`."""
+        engine, optimised = load(self._look_text(layout), draft)
+        self._engines.append(engine)
+        self._drafts = not optimised
+        return int(engine.get_function_address("look"))
+
+    def _look_text(self, layout: StateLayout) -> str:
+        """`look(src, out, how)` writes the state of a row to `out`, which may be the same place, after its view."""
+        fn, module = Fn("look", [("ptr", "src"), ("ptr", "out"), ("ptr", "how")], "i64", "nounwind"), Module(extracts=extracts())
+        gen, low, first = Expressions(fn, module, layout, Costs()), Lowering(self.instance), self._view.words
+        row, ready, rename, done = fn.alloca(layout.words), fn.fresh("ready"), fn.fresh("rename"), fn.fresh("done")
+        fn.zero(row, first)
+        fn.copy(fn.word(row, first), fn.word("%src", first), layout.words - first)
+
+        def put(name: str, v: Val) -> None:
+            gen.store(Mem(row, self._view.slots[name].word, self._view.slots[name].shift), v)
+
+        for check in low.uncertain(view.defined(self.instance)):  # all states without a view are alike: one reports the fault
+            gen.branch(check.cond, fine := fn.fresh("fine"), ready, {})
+            fn.label(fine)
+        put(DEFINED, gen.constant(BOOL, True))
+        for name, e in self._seen.items():
+            put(name, gen.convert(gen.value(low.total(e), {}), e.type))
+        fn.label(ready)
+        fn.copy("%out", row, layout.words)
+        canonical = fn.new("load ptr, ptr %how, align 8")
+        fn.branch(fn.new(f"icmp ne ptr {canonical}, null"), rename, done)
+        fn.label(rename)
+        fn.new(f"call i64 {canonical}(ptr %out, ptr %out, i64 {fn.load('%how', 1)})")
+        fn.label(done)
+        fn.ret("i64 0")
+        return text_of(module, fn)
+
+
+__all__ = ["Viewed"]

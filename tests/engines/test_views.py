@@ -1,0 +1,124 @@
+"""`view` in an instance: of the states with equal values only the first is explored, and the verdict says so."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from itertools import pairwise
+from pathlib import Path
+
+import pytest
+from rich_specs import write_rich
+
+import spectrace
+from spectrace.checker.core import ir
+from spectrace.checker.core.bind import bind
+from spectrace.checker.engines.native import carry, compile, viewed
+from spectrace.checker.engines.replay import outcomes
+from spectrace.checker.errors import BindError, Mistake, SpecErrors
+from spectrace.checker.language import load_model
+from spectrace.checker.source import Source
+from spectrace.checker.verdict import Limits, Result
+
+CLOCKS = (Path(__file__).parents[1] / "exports" / "features" / "view.spec").read_text(encoding="utf-8")
+ENGINES = "native", "python"
+
+
+def check(text: str, **settings) -> Result:
+    return spectrace.check(load_model(Source("view.spec", text)), **settings)
+
+
+def test_clocks_without_end_have_few_views() -> None:
+    found = [check(CLOCKS, symmetry=False), check(CLOCKS, engine="python"), check(CLOCKS, threads=2)]
+    assert [(r.verdict, r.distinct_states, r.exhaustive) for r in found] == [("holds", n, False) for n in (152, 152, 36)]
+    assert found[2].data()["view"].startswith("view, {n: clock[n] - ") and "one thread" in found[2].warnings[0]
+    assert "up to the view" in str(found[0]) and "(without tries)" in str(found[0])
+
+
+def test_the_same_with_optimised_code_and_levels_that_are_carried_over(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(compile, "SECONDS_PER_LINE", 0.0)
+    monkeypatch.setattr(viewed, "IMPROVED_AFTER", 0.0)
+    monkeypatch.setattr(carry, "WORTH", 0)
+    monkeypatch.setattr("spectrace.checker.core.rooms.NUMBERS", 2)
+    text = "sort N\nvar c: map N -> int = {n: 0 for n in N}\nvar all: int = 0\naction Up(n: N)\n    all += 1\n    c[n] += 1\n"
+    found = check(text + "instance i: N = 2\n    view {n: c[n] % 4 for n in N}\n")
+    assert (found.distinct_states, found.depth) == (10, 6)
+
+
+COUNTED = """
+var x: 0..2 = 0
+var laps: int = 0
+var q: seq[bool] = []
+action Go
+    x := (x + 1) % 3
+    laps += 1 if x == 0 else 0
+action Skip
+    require x == 0
+    laps += 1
+"""
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+def test_a_counterexample_is_a_behaviour(engine: str) -> None:
+    found = check(COUNTED + "invariant I: x < 2 or laps % 2 == 0\ninstance i: view x, laps % 2, q\n", engine=engine)
+    assert [s.action for s in found.trace] == ["Skip", "Go", "Go"] and "shortest" not in str(found)
+    instance, states = found.reporter.instance, found.trace.states
+    assert all(after in [o.state for _, o in outcomes(instance, s)] for s, after in pairwise(states))
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+def test_what_a_view_loses_is_not_claimed(engine: str) -> None:
+    text = COUNTED + "invariant I: laps < 5 and q == []\nliveness L: eventually laps == 9\ninstance i: view x\n"
+    found = check(text, engine=engine)
+    assert (found.verdict, found.exhaustive, found.distinct_states) == ("holds", False, 3)
+    assert "behaviours may be missing" in str(found) and "not looked at: L" in str(found)
+    found = check(text + "reachable Far: laps == 5\n", engine=engine)
+    assert (found.verdict, found.stopped_by) == ("unknown", "view") and "not reached so far: Far" in str(found)
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+def test_a_view_without_a_value_is_a_fault(engine: str) -> None:
+    found = check(COUNTED + "instance i: view laps % 2, 4 // (2 - x), q\n", engine=engine)
+    assert (found.verdict, len(found.trace)) == ("spec_fault", 2) and found.message.startswith("the view: ")
+    assert "view.spec:11" in str(found)
+
+
+def test_many_initial_states_with_few_views() -> None:
+    text = "var x: 0..4999 in 0..4999\nterminal: true\ninvariant I: x < 4000\ninstance i: view x // 1000\n"
+    assert check(text, max_states=10).verdict == "violated"
+
+
+def test_an_identity_of_a_parameter_stays_apart() -> None:
+    text = "sort N\nparam root: N\nvar s: set[N] = {}\naction Add(n: N)\n    s += {n}\ninstance i: N = 3, view s\n"
+    assert check(text).distinct_states == 6
+
+
+@pytest.mark.parametrize("flag", ["reduce", "save", "resume", "disk", "ray"])
+def test_what_does_not_go_with_a_view_is_refused(flag: str, tmp_path: Path) -> None:
+    with pytest.raises(Mistake, match=f"--{flag} does not go with the `view`"):
+        check(CLOCKS, **{flag: {"reduce": True, "ray": "local"}.get(flag, tmp_path)})
+
+
+def test_others_ignore_it() -> None:
+    model = load_model(Source("view.spec", COUNTED + "invariant I: laps < 3\ninstance i: view x, q[0]\n"))
+    assert spectrace.simulate(model, seed=0).verdict == spectrace.prove(model, method="bmc", depth=4).verdict == "violated"
+
+
+def test_view_is_a_name() -> None:
+    text = "param view: int\nvar x: 0..view = 0\naction A\n    x := view - x\ninstance i: view = 2, view x + view\n"
+    assert check(text).distinct_states == 2
+
+
+@pytest.mark.parametrize("seeds", [range(2), pytest.param(range(2, 40), marks=pytest.mark.slow)], ids=["few", "many"])
+def test_a_view_of_everything_changes_nothing(seeds: range) -> None:
+    """With symmetry this holds the orbits of views against those of states."""
+    for seed in seeds:
+        try:
+            model = replace(load_model(Source("random.spec", write_rich(seed).text)), properties=())
+            (decl,) = model.instances.values()
+            seen = replace(decl, view=tuple(ir.Read(v.type, v.name) for v in model.vars.values()))
+            instances = bind(model), bind(replace(model, instances={decl.name: seen}))
+        except (SpecErrors, BindError):
+            continue
+        found = [spectrace.explore(i, Limits(max_depth=4), symmetry=seed % 4 > 0, deadlock=False) for i in instances]
+        plain, same = ((r.verdict, r.distinct_states, r.transitions, r.cut, len(r.trace or ())) for r in found)
+        assert plain == same and found[1].viewed, seed
