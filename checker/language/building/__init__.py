@@ -1,4 +1,4 @@
-"""Makes the syntax tree: one method per rule of the grammar, called by the parser as it reduces.
+"""Makes the syntax tree: one method per rule of the grammar or name after its `->`, called by the parser as it reduces.
 
 `c` is everything the rule matched, tokens included.  What the grammar cannot say (reserved words, chained comparisons)
 is noted in `problems`.

@@ -43,6 +43,11 @@ def after(c: list[Any], word: str) -> Any:
     return next((c[i + 1] for i, x in enumerate(c) if isinstance(x, Token) and x == word and x.type != "NAME"), None)
 
 
+def beyond(c: list[Any], word: str) -> list[Any]:
+    """All that follows this token; nothing if it is not there."""
+    return next((c[i + 1 :] for i, x in enumerate(c) if isinstance(x, Token) and x == word and x.type != "NAME"), [])
+
+
 def start_of(x: Any) -> tuple[int, int]:
     p = span_of(x)
     return p.line, p.column

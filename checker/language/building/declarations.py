@@ -8,7 +8,7 @@ from typing import Any
 from lark import Token
 
 from spectrace.checker.language import syntax as s
-from spectrace.checker.language.building.children import Children, after, end_of, head, nodes, over, span_of, start_of
+from spectrace.checker.language.building.children import Children, after, beyond, end_of, head, nodes, over, span_of, start_of
 from spectrace.checker.source import Span
 
 
@@ -50,39 +50,28 @@ class Declarations(Children):
 
     def quorum(self, c: list[Any]) -> s.Decl:
         binder = self.ident(c[3]) if c[2] == "(" else None
-        where = next((x for x in c if isinstance(x, s.Expr)), None)
-        meets = next((x for x in c if isinstance(x, list)), [])
-        return s.QuorumDecl(over(c[:2]), self.ident(c[1]), binder, self.ident(after(c, "of")), where, meets)
-
-    def where(self, c: list[Any]) -> s.Expr:
-        return c[1]  # type: ignore[no-any-return]
-
-    capacity = where
-
-    def meets(self, c: list[Any]) -> list[s.Ident]:
-        return self.idents(c)
+        meets = self.idents(beyond(c, "meets"))
+        return s.QuorumDecl(over(c[:2]), self.ident(c[1]), binder, self.ident(after(c, "of")), after(c, "where"), meets)
 
     def network(self, c: list[Any]) -> s.Decl:
-        return s.NetworkDecl(head(c), self.ident_of_any_word(c[1]), c[2] if len(c) > 3 else None)
+        return s.NetworkDecl(head(c), self.ident_of_any_word(c[1]), after(c, "capacity"))
 
     def message(self, c: list[Any]) -> s.Decl:
         fields = next((x for x in c if isinstance(x, list)), None)
-        return s.MessageDecl(over(c[:2]), self.ident(c[1]), fields, next((x for x in c if isinstance(x, s.Expr)), None))
+        return s.MessageDecl(over(c[:2]), self.ident(c[1]), fields, after(c, "capacity"))
 
     def assume(self, c: list[Any]) -> s.Decl:
         return s.AssumeDecl(head(c), c[1])
 
     def variable(self, c: list[Any]) -> s.Decl:
         init = c[5] if len(c) > 5 else None
-        where = c[6] if len(c) > 7 else None
-        return s.VarDecl(head(c), str(c[0]), self.ident(c[1]), c[3], init, init is not None and c[4] == "in", where)
+        return s.VarDecl(head(c), str(c[0]), self.ident(c[1]), c[3], init, init is not None and c[4] == "in", after(c, "where"))
 
     def define(self, c: list[Any]) -> s.Decl:
-        params = c[2] if isinstance(c[2], list) else None
+        params = c[2] if isinstance(c[2], s.Listed) else None
+        if isinstance(c[-1], list):
+            return s.ProcedureDecl(over(c[:2]), self.ident(c[1]), params, c[-1])
         return s.DefDecl(over(c[:-2]), self.ident(c[1]), params, after(c, ":"), c[-2])
-
-    def procedure(self, c: list[Any]) -> s.Decl:
-        return s.ProcedureDecl(over(c[:2]), self.ident(c[1]), c[2] if len(c) > 3 else None, c[-1])
 
     def action(self, c: list[Any]) -> s.Decl:
         fair, c = _fairness(c)
@@ -94,9 +83,8 @@ class Declarations(Children):
     def steps(self, c: list[Any]) -> s.Decl:
         fair, c = _fairness(c)
         durable = c[0] == "durable"
-        params = next((x for x in c if isinstance(x, list)), None)
-        body = [x for x in nodes(c) if not isinstance(x, list)]
-        return s.StepsDecl(over(c[: 2 + durable]), self.ident(c[1 + durable]), params, body, durable, fair)
+        params = c[-2] if isinstance(c[-2], list) else None
+        return s.StepsDecl(over(c[: 2 + durable]), self.ident(c[1 + durable]), params, c[-1], durable, fair)
 
     def stages(self, c: list[Any]) -> list[s.Stage]:
         return nodes(c)
@@ -123,15 +111,9 @@ class Declarations(Children):
 
     def handler(self, c: list[Any]) -> s.Decl:
         fair, c = _fairness(c)
-        fields = c[2] if isinstance(c[2], list) and len(c) > 3 else None
-        sender = next((x for x in c if isinstance(x, s.Ident)), None)
+        fields = self.idents(c[3 : c.index(")")]) if c[2] == "(" else None
+        sender = self.ident(name) if (name := after(c, "from")) else None
         return s.Handler(over(c[:2]), self.ident(c[1]), fields, sender, c[-1], fair)
-
-    def binds(self, c: list[Any]) -> list[s.Ident]:
-        return self.idents(c)
-
-    def sender(self, c: list[Any]) -> s.Ident:
-        return self.ident(c[1])
 
     def restart(self, c: list[Any]) -> s.Decl:
         fair, c = _fairness(c)
@@ -149,15 +131,12 @@ class Declarations(Children):
         t = c[1]
         spec = s.DocLine(span_of(t), t[1:-1]) if t.type == "STRING" else self.ident(t)
         alias = after(c, "as")
-        return s.ImportDecl(over(c[: 4 if alias else 2]), spec, self.ident(alias) if alias else None, nodes(c))
+        return s.ImportDecl(over(c[: 4 if alias else 2]), spec, self.ident(alias) if alias else None, _mapped(c))
 
     def refines(self, c: list[Any]) -> s.Decl:
         t = c[1]
         spec = s.DocLine(span_of(t), t[1:-1]) if t.type == "STRING" else self.ident(t)
-        return s.RefinesDecl(over(c[:2]), spec, nodes(c))
-
-    def mapped(self, c: list[Any]) -> s.Mapped:
-        return s.Mapped(over(c), self.ident(c[0]), c[2])
+        return s.RefinesDecl(over(c[:2]), spec, _mapped(c))
 
     def temporal(self, c: list[Any]) -> tuple[list[s.Binder], str, s.Expr, s.Expr | None]:
         if c[0] == "forall" and isinstance(c[-1], tuple):
@@ -217,11 +196,8 @@ class Declarations(Children):
     def scenario(self, c: list[Any]) -> s.Decl:
         possible = c[0] != "impossible"
         head = c[: 2 + (not possible)]
-        instances = next((x for x in c if isinstance(x, list)), [])
+        instances = self.idents(beyond(c, "in"))
         return s.ScenarioDecl(over(head), self.ident(head[-1]), possible, instances, [x for x in c if isinstance(x, s.Event)])
-
-    def within(self, c: list[Any]) -> list[s.Ident]:
-        return self.idents(c)
 
     def anything(self, c: list[Any]) -> s.Event:
         return s.Event(over(c), "anything")
@@ -281,11 +257,8 @@ class Declarations(Children):
     def block(self, c: list[Any]) -> list[s.Stmt]:
         return nodes(c)
 
-    def require(self, c: list[Any]) -> s.Stmt:
-        return s.Require(head(c), c[1])
-
-    def discard(self, c: list[Any]) -> s.Stmt:
-        return s.Discard(head(c), c[1])
+    def guard(self, c: list[Any]) -> s.Stmt:
+        return (s.Require if c[0] == "require" else s.Discard)(head(c), c[1])
 
     def assign(self, c: list[Any]) -> s.Stmt:
         return s.Assign(head(c), c[0], str(c[1]), c[2])
@@ -294,11 +267,8 @@ class Declarations(Children):
         return s.Let(head(c), self.ident(c[1]), c[3])
 
     def choose(self, c: list[Any]) -> s.Stmt:
-        where = next((x for x in c if isinstance(x, s.Expr)), None)
-        return s.Choose(head(c), [x for x in c if isinstance(x, s.Choice)], where)
-
-    def choice(self, c: list[Any]) -> s.Choice:
-        return s.Choice(over(c), self.ident(c[0]), c[2])
+        names = [i for i, x in enumerate(c) if isinstance(x, Token) and x.type == "NAME"]
+        return s.Choose(head(c), [s.Choice(over(c[i : i + 3]), self.ident(c[i]), c[i + 2]) for i in names], after(c, "where"))
 
     def branch(self, c: list[Any]) -> s.If:
         arms = [(c[i + 1], c[i + 2]) for i, x in enumerate(c) if isinstance(x, Token) and x in ("if", "elif")]
@@ -319,6 +289,11 @@ class Declarations(Children):
         if isinstance(c[2], tuple) and c[2][1]:
             self.generator_outside_call(c[2][1])
         return s.Send(Span(*start_of(c[0]), *end_of(c[-2])), self.ident(c[1]), args, after(c, "to"))
+
+
+def _mapped(c: list[Any]) -> list[s.Mapped]:
+    """The lines below an import or a refinement."""
+    return [s.Mapped(x.span, x.name, x.value) for x in nodes(c)]
 
 
 def _fairness(c: list[Any]) -> tuple[s.Fairness | None, list[Any]]:

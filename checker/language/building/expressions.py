@@ -35,21 +35,20 @@ class Expressions(Children):
         return s.Either(over(c), nodes(c))
 
     def range_type(self, c: list[Any]) -> s.TypeExpr:
-        return s.Range(over(c), self.flat([c[0]]), self.flat([c[2]]))
+        return s.Range(over(c), c[0], c[2])
 
     def tuple_type(self, c: list[Any]) -> s.TypeExpr:
-        return s.TupleType(over(c), nodes(c))
+        if len(c) > 3:
+            return s.TupleType(over(c), nodes(c))
+        inner: s.TypeExpr = c[1]
+        inner.span = over(c)
+        return inner
 
     def collection(self, c: list[Any]) -> s.TypeExpr:
         return s.Collection(over(c), str(c[0]), c[2], c[4] if len(c) > 4 else None)
 
     def option_type(self, c: list[Any]) -> s.TypeExpr:
         return s.OptionType(over(c), c[0])
-
-    def grouped_type(self, c: list[Any]) -> s.TypeExpr:
-        inner: s.TypeExpr = c[1]
-        inner.span = over(c)
-        return inner
 
     def map_type(self, c: list[Any]) -> s.TypeExpr:
         return s.MapType(over(c), c[1], c[3])
@@ -135,38 +134,30 @@ class Expressions(Children):
         return s.Keyword(over(c), self.ident(c[0]), c[2])
 
     def paren(self, c: list[Any]) -> s.Expr:
+        if len(c) > 3:
+            return s.TupleOf(over(c), nodes(c))
         inner: s.Expr = c[1]
         inner.inside = inner.inside or inner.span
         inner.span = over(c)
         return inner
 
-    def group(self, c: list[Any]) -> s.Expr:
-        return self.paren([c[0], self.flat([c[1]]), c[2]])
-
-    def tuple_of(self, c: list[Any]) -> s.Expr:
-        return s.TupleOf(over(c), nodes(c))
+    group = paren
 
     def set_of(self, c: list[Any]) -> s.Expr:
-        return s.SetOf(over(c), nodes(c))
+        return s.Comprehension(over(c), c[1], c[2:-1]) if isinstance(c[-2], s.Generator) else s.SetOf(over(c), nodes(c))
 
     def list_of(self, c: list[Any]) -> s.Expr:
-        return s.ListOf(over(c), nodes(c))
-
-    def comprehension(self, c: list[Any]) -> s.Expr:
-        return s.Comprehension(over(c), c[1], c[2:-1])
-
-    def selection(self, c: list[Any]) -> s.Expr:
-        return s.Selection(over(c), c[1], c[2:-1])
+        return s.Selection(over(c), c[1], c[2:-1]) if isinstance(c[-2], s.Generator) else s.ListOf(over(c), nodes(c))
 
     def mapping(self, c: list[Any]) -> s.Expr:
-        return s.Mapping(over(c), c[1], c[3], c[4:-1])
-
-    def listing(self, c: list[Any]) -> s.Expr:
-        found = nodes(c)
+        if isinstance(c[-2], s.Generator):
+            return s.Mapping(over(c), c[1], c[3], c[4:-1])
+        found = nodes(c)  # only in scenarios
         return s.Listing(over(c), list(zip(found[::2], found[1::2], strict=True)))
 
     def enabled(self, c: list[Any]) -> s.Expr:
-        return s.Enabled(over(c), c[1])
+        action: Any = self.call(c[1:]) if len(c) > 2 else self.name(c[1:])
+        return s.Enabled(over([c[0], action]), action)
 
     def sent(self, c: list[Any]) -> s.Expr:
         args, end = None, c[-1]
