@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from spectrace.checker.core import ir, types
+from spectrace.checker.core.functions import Function
 from spectrace.checker.core.operators.table import FALSE, TRUE
 from spectrace.checker.core.subtyping import within
 from spectrace.checker.core.traversal import free
+from spectrace.checker.engines.python.called import Called
 from spectrace.checker.engines.python.carried import fields_of
 from spectrace.checker.engines.python.loops import Loops, as_range, costly
-from spectrace.checker.engines.python.module import INDENT, Module, NotLocal
+from spectrace.checker.engines.python.module import INDENT, Module, NotLocal, TooLarge
 from spectrace.checker.engines.python.operators import condition
 
 
@@ -24,6 +26,7 @@ class Expressions(Loops):
         super().__init__(module)
         self.cells, self.log = cells, log
         self.asked: set[str] = set()  # messages that `sent` asks for
+        self.called: list[str] = []  # in the body of a recursive definition: the names that stand for definitions
 
     def expr(self, e: ir.Expr) -> str:
         """The text of an expression; writes the lines that must run before it."""
@@ -35,6 +38,8 @@ class Expressions(Loops):
 
     def _expr(self, e: ir.Expr) -> str:
         match e:
+            case ir.Const(value=Function() as f):
+                return self._called(f)
             case ir.Const():
                 return self.constant(e.value, e.type)
             case ir.Local():
@@ -59,6 +64,28 @@ class Expressions(Loops):
             case ir.Sent():
                 return self._sent(e)
         raise AssertionError(f"not an instance-level expression: {e}")
+
+    def _called(self, f: Function) -> str:
+        """The name of a recursive definition.  If its bodies cannot be compiled, they are evaluated."""
+        names: dict[str, str] = {}
+        called = self.module.keep(Called(f, names, self.module.space), "K", ("called", f))
+        if getattr(self.module.space[called], "names", None) is not names:  # it was written before
+            return called
+        try:
+            for i, (name, (params, body)) in enumerate(f.bodies.items()):
+                names[name] = f"{called}_body{i}"
+                Expressions(self.module).define(names[name], list(f.bodies), params, body)
+        except TooLarge:
+            self.module.space[called] = f
+        return called
+
+    def define(self, name: str, called: list[str], params: tuple[str, ...], body: ir.Expr) -> None:
+        """Adds a body as `Called` takes it.  called: the definitions that it may call."""
+        self.called, self.env = called, {n: self.name(n) for n in (*called, *params)}
+        text = self.expr(body)
+        lines = [f"{self.env[n]} = KNOWN[{n!r}]" for n in called] + [f"{local} = S[{v!r}]" for v, local in self.vars.items()]
+        head = f"def {name}({', '.join(['S', 'KNOWN', *(self.env[n] for n in params)])}):"
+        self.module.add([head, *(INDENT + line for line in (*lines, *self.out, f"return {text}"))])
 
     def _read(self, e: ir.Read) -> str:
         if self.cells and (e.var not in self.instance.vars or self.instance.vars[e.var].keyed):
@@ -176,6 +203,9 @@ class Expressions(Loops):
         op = e.op
         if op == "index" and self.cells and self._own(e.args):
             return self.var(e.args[0].var)  # type: ignore[attr-defined]
+        if op == "index" and self._is_called(e.args[0]):  # unlike a map, it can fault
+            self.faults += 1
+            return self.temp(f"{self.expr(e.args[0])}[{self.expr(e.args[1])}]")
         if op in ("member", "in_set"):
             return self._member(e)
         if (
@@ -192,6 +222,9 @@ class Expressions(Loops):
             return self.module.keep(frozenset(types.values(e.attr)), "K", ("set", e.attr))
         args = [self.expr(a) for a in e.args]
         return self.operator(e, args)
+
+    def _is_called(self, e: ir.Expr) -> bool:
+        return e.name in self.called if isinstance(e, ir.Local) else isinstance(e, ir.Const) and isinstance(e.value, Function)
 
     def _own(self, args: tuple[ir.Expr, ...]) -> bool:
         """Are they a variable of the process and its own identity?"""

@@ -1,0 +1,86 @@
+"""Recursive definitions with compiled bodies.  They give what core/functions.py defines, and remember their latest results."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from spectrace.checker.core.functions import MAX_NESTED, Arguments, Function, Pending
+from spectrace.checker.core.meaning import Fault, State
+from spectrace.checker.core.operators import TABLE
+from spectrace.checker.core.values import Map, Value
+
+DIRECT = 40  # calls on Python's stack; deeper ones wait in a list
+KEPT = 32  # results of outermost calls: a step often asks again, or for one element more
+
+
+class _Calls:
+    """One outermost call.  known: for each definition, the calls that have ended."""
+
+    def __init__(self, bodies: dict[str, Callable[..., Value]], state: State) -> None:
+        self.state, self.depth = state, 0
+        self.known = {name: _Results(self, name, body) for name, body in bodies.items()}
+
+
+class _Results(dict[Arguments, Value]):
+    def __init__(self, calls: _Calls, name: str, body: Callable[..., Value]) -> None:
+        self.calls, self.name, self.body = calls, name, body
+
+    def __missing__(self, args: Arguments) -> Value:
+        calls = self.calls
+        if calls.depth == DIRECT:
+            raise Pending(self.name, args)
+        calls.depth += 1
+        self[args] = found = self.body(calls.state, calls.known, *args)
+        calls.depth -= 1
+        return found
+
+
+class Called:
+    """Stands for a Function.  names: those of the compiled bodies in `space`; each takes the state, the results of all
+    definitions, and its arguments."""
+
+    def __init__(self, function: Function, names: dict[str, str], space: dict[str, Any]) -> None:
+        self.function, self.names, self.space = function, names, space
+        self._latest: dict[Arguments, dict[Arguments, Value]] = {}  # by the values of the variables that are read
+
+    def __getitem__(self, key: Arguments) -> Value:
+        """Raises Fault."""
+        f = self.function
+        params = f.bodies[f.name][0]
+        args, cells = key[: len(params)], key[len(params) :]
+        latest = _latest(self._latest, cells, self._latest.pop(cells, {}))
+        if args in latest:
+            return latest[args]
+        state = {v: Map([(args[params.index("self")], x)]) if v in f.own else x for v, x in zip(f.reads, cells, strict=True)}
+        calls = _Calls({name: self.space[body] for name, body in self.names.items()}, state)
+        calls.known[f.name].update(latest)
+        try:
+            return _latest(latest, args, self._ended(calls, args))
+        finally:
+            calls.known.clear()  # they refer to each other
+
+    def _ended(self, calls: _Calls, first: Arguments) -> Value:
+        waiting = {(self.function.name, first): None}
+        while waiting:
+            name, args = next(reversed(waiting))
+            calls.depth = 0
+            try:
+                found = calls.known[name][args]
+                waiting.popitem()
+            except Pending as call:
+                if call.args in waiting or len(waiting) * DIRECT > MAX_NESTED:
+                    raise Fault(self.function.bodies[name][1], TABLE["endless"].fault) from None
+                waiting[call.args] = None
+        return found
+
+
+def _latest(kept: dict[Arguments, Any], key: Arguments, value: Any) -> Any:
+    """The value, which takes the place of the oldest one if there are many."""
+    kept[key] = value
+    if len(kept) > KEPT:
+        del kept[next(iter(kept))]
+    return value
+
+
+__all__ = ["Called"]

@@ -1,0 +1,61 @@
+"""Recursive definitions with compiled bodies, against those that the definition evaluates."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from spectrace.checker.core import functions
+from spectrace.checker.core.bind import bind
+from spectrace.checker.core.meaning import successors
+from spectrace.checker.core.rooms import PLENTY
+from spectrace.checker.engines.python import called
+from spectrace.checker.engines.python.compiled import Compiled
+from spectrace.checker.language import load_model
+from spectrace.checker.source import Source
+
+SPEC = """
+sort Node
+def suffix(q: seq[int]): int = 0 if q == [] else q[0] + suffix(q[1:])
+def prefix(q: seq[int]): int = 0 if q == [] else last(q) - prefix(q[:len(q) - 1])
+def even(n: int): bool = n == 0 or odd(n - 1)
+def odd(n: int): bool = n != 0 and even(n - 1)
+def circle(n: int): int = 0 if n == 0 else circle(n % 7 + 1)
+def some(n: int): bool = n <= 0 or exists k in {0, 1}. k == 0 or some(n - 1 if n != 5 else n)
+process Node
+    var log: seq[int] = []
+    var out: int = 0
+    def upto(i: int): int = 0 if i == 0 else log[i - 1] + upto(i - 1)
+    action Add
+        log += [len(log)]
+        out := suffix(log) + prefix(log) + upto(len(log)) + (1 if even(len(log)) else 0)
+    action Beyond
+        out := upto(len(log) + 1)
+    action Circle
+        out := circle(len(log))
+    action Below
+        require odd(-len(log))
+    action Some
+        require some(len(log))
+instance i: Node = 2
+"""
+
+
+def test_they_have_the_same_values_and_faults(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(called, "DIRECT", 3)
+    monkeypatch.setattr(called, "KEPT", 4)
+    for module in (called, functions):
+        monkeypatch.setattr(module, "MAX_NESTED", 50)
+    instance = bind(replace(load_model(Source("called.spec", SPEC)), rooms=PLENTY))
+    compiled, faults = Compiled(instance), set()
+    assert any(isinstance(x, called.Called) for x in compiled.module.space.values())
+    (state,) = compiled.initial()
+    for step in range(24):
+        for action in instance.actions:
+            both = compiled.successors(action, state), successors(instance, action, state)
+            found, wanted = ([(o.state, o.fault and o.fault.text) for o in outcomes] for outcomes in both)
+            assert found == wanted
+            faults |= {action.name for _, fault in found if fault}
+        state = list(compiled.successors("Add", state))[step % 3 == 0].state
+    assert faults == {"Beyond", "Circle", "Below", "Some"}
