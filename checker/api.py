@@ -378,6 +378,8 @@ def _explore_natively(
         exploration.earlier = earlier.pop() if earlier else None
         result = exploration.run(limits, threads, progress, folder, disk)
     try:
+        if widening.is_narrow(result) and result.trace is None:  # it cannot begin
+            return result
         if exploration.in_memory:
             result.needed, result.growing = widening.used(exploration, result)
         if not reduce and not instance.view and result.seconds["explore"] > LONG:

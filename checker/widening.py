@@ -16,6 +16,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from spectrace.checker import cache, models
+from spectrace.checker.core.initial import NoRoom
 from spectrace.checker.core.meaning import Fault, World, evaluate
 from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.recursion import recursive
@@ -46,7 +47,7 @@ def needs(instance: Instance, result: Result) -> dict[str, int]:
     """What must be larger, if that is why a search has ended."""
     if not is_narrow(result):
         return {}
-    if result.growing:  # in an abstract spec
+    if result.growing:  # in an abstract spec, or in an initial value
         return result.growing
     if result.trace is None:  # it cannot begin
         return {name: 2 * n + 1 for name, n in rooms_of(instance).items()}
@@ -189,7 +190,11 @@ def explored(instance: Instance, limits: Limits, explore: Explore, small: bool =
     first, again = small and bool(rooms_of(instance)) and not instance.model.rooms, False
     narrow: tuple[Instance, Result] | None = None  # the last search that had too little room
     while True:
-        result, again = explore(instance, _least(limits, TRIAL) if first else limits, again), True
+        try:
+            result = explore(instance, _least(limits, TRIAL) if first else limits, again)
+        except NoRoom as why:
+            result = Result(Verdict.SPEC_FAULT, message=f"{NO_ROOM} an initial value", growing=why.needs)
+        again = True
         if end is not None:
             limits = replace(limits, time_limit=max(end - time.perf_counter(), 0.0))
         if needed := needs(instance, result):

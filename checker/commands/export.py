@@ -40,13 +40,22 @@ def graph(instance: Instance, form: str, every: bool = False) -> Files:
     return {f"{instance.model.name}.{form}": StateGraph(instance, every).draw(form)}
 
 
+def _deep_enough(instance: Instance) -> tuple[Instance, bool]:
+    """The instance with calls as deep as its first states need, and whether these are all states."""
+    if not instance.view:
+        with explore_with(instance, DEPTHS, False) as (exploration, result):
+            return exploration.instance, result.stopped_by in (None, "event")
+    result = explore(replace(instance, scenarios=()), DEPTHS, deadlock=False)
+    found: Instance = result.reporter.instance  # type: ignore[union-attr]
+    return replace(found, scenarios=instance.scenarios), result.stopped_by in (None, "event", "view")
+
+
 def tla(instance: Instance) -> Files:
     """A module and its configuration for TLC.  Raises Mistake if TLC cannot represent the instance."""
     from spectrace.checker.report.tla import Exporter
 
     if instance.depths:
-        with explore_with(instance, DEPTHS, False) as (exploration, result):
-            instance, enough = exploration.instance, result.stopped_by in (None, "event")
+        instance, enough = _deep_enough(instance)
         for name, n in () if enough else instance.depths.items():
             sys.stderr.write(f"warning: the {name} is limited to {n} calls; TLC reports a fault where more are needed\n")
     exporter = Exporter(instance, symmetry=False, deadlock=True)

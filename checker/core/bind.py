@@ -231,7 +231,8 @@ class Assembly:
 
 
 def _of_any_size(e: ir.Expr) -> ir.Expr:
-    """`{x for x in S if P}` without a capacity of S, which never becomes a value."""
+    """`{x for x in S if P}` without the capacity that S was given, as it is never stored."""
     if isinstance(e, ir.SetOf) and isinstance(d := e.domain, ir.Fit) and isinstance(d.type, types.Set):
-        return replace(e, domain=replace(d, type=types.Set(d.type.elem)))
+        n = most(d.value.type)  # a few values of a vast type are a list
+        return replace(e, domain=replace(d, type=trim(d.type.elem, n if n is not None and n <= WALKED_LIMIT else None)))
     return e

@@ -19,7 +19,7 @@ from spectrace.checker.core.meaning import Fault, evaluate
 from spectrace.checker.core.model import Model, VarDecl
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh, number
 from spectrace.checker.core.recursion import Unfolding, inlined
-from spectrace.checker.core.rooms import Open, TooNarrow, room, rooms_in, sized
+from spectrace.checker.core.rooms import Open, TooNarrow, room, rooms_in, sized, with_room
 from spectrace.checker.core.subsets import premise, sized_subsets
 from spectrace.checker.core.subtyping import TypeMismatch, card_of, join, loose, most, trim
 from spectrace.checker.core.traversal import binds, free, parts, rewrite, subst
@@ -168,6 +168,10 @@ class Binder:
                 return enabled(self, e, [None if a is None else self.expr(a, env) for a in e.args])
             case ir.Apply(op="member", args=(x, ir.Apply(op="all", attr=shape))) if _has_shapes(x.type, shape):
                 return ir.Apply(types.BOOL, "fits", (self.expr(x, env),), self.type(shape))  # `x in Req` lists no values
+            case ir.Apply(op="member", args=(x, ir.Apply(op="all", attr=t))) if any(True for _ in rooms_in(self.type(t))):
+                x = self.expr(x, env)  # where a size is left out, any will do
+                own = x.type.elem if isinstance(x.type, types.Option) and not isinstance(t, types.Option) else x.type
+                return ir.Apply(types.BOOL, "fits", (x,), with_room(self.type(t), own))
             case ir.Apply():
                 args = tuple(self.expr(a, env) for a in e.args)
                 attr = self.type(e.attr) if isinstance(e.attr, types.Type) else e.attr

@@ -15,6 +15,12 @@ from spectrace.checker.errors import BindError
 Pick = Callable[[Var, Value, list[Value]], Iterable[Value]]
 
 
+class NoRoom(BindError):
+    """An initial value lacks room, which is no mistake of the spec (rooms.py).  needs: what must be larger."""
+
+    needs: dict[str, int]
+
+
 def initial_states(instance: Instance, pick: Pick | None = None) -> Iterator[State]:
     """Generates the initial states; there may be too many for a list.  `pick`: selects from the possible values of a variable, or
     of its cell for one process.  Raises BindError if a value faults."""
@@ -55,15 +61,17 @@ def _cell(instance: Instance, v: Var, me: Value, state: State) -> list[Value]:
     try:
         found = evaluate(v.init, {} if me is None else {"self": me}, World(instance, state))
     except Fault as why:
-        raise no_value(instance, v, why.text) from None
+        raise no_value(instance, v, why.text, why.needs) from None
     return list(in_order(found)) if v.choice else [found]
 
 
-def no_value(instance: Instance, v: Var, why: str) -> BindError:
+def no_value(instance: Instance, v: Var, why: str, needs: dict[str, int] | None = None) -> BindError:
     """The error that an initial value faults."""
-    error = BindError(f"`{v.name}` has no initial value here: {why}", v.span)
+    error = (NoRoom if needs else BindError)(f"`{v.name}` has no initial value here: {why}", v.span)
+    if isinstance(error, NoRoom):
+        error.needs = needs or {}
     error.source = instance.model.source
     return error
 
 
-__all__ = ["initial_states", "no_value"]
+__all__ = ["NoRoom", "initial_states", "no_value"]

@@ -180,7 +180,8 @@ class Calls(Gathering):
             self.report.error("E210", f"`{name}` needs arguments", e.span, f"`{name}({', '.join(params)})`")
             return False
         for a in args:
-            self.expr(a)
+            if not (isinstance(a, s.Name) and a.name == "_"):  # whether it may stand here is said once they are right
+                self.expr(a)
         count = f"{len(params)} argument{'s' * (len(params) != 1)}"
         self.report.error("E209", f"`{name}` takes {count}, not {len(args)}", e.span, f"`{name}({', '.join(params)})`")
         return False

@@ -75,6 +75,7 @@ SLIPS: list[tuple[str, str, str, str]] = [
     (r"", r"<?->", "`->` stands only in the type of a map", "write `implies`, or `==` for equivalence"),
     (r"", r"=>", "`=>` is not an operator", "write `implies`"),
     (r"(<=)$", r">", "`<=>` is not an operator", "write `==`"),
+    (r"", r"<<", "`<<…>>` is a tuple of TLA+", "`(a, b)` is a tuple, and `[a, b]` a sequence"),
     (r"(<)$", r">", "`<>` is not an operator", "write `!=`"),
     (r"", r"/\\", r"`/\` is not an operator", "write `and`"),
     (r"", r"\\/", r"`\/` is not an operator", "write `or`"),

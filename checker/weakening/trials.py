@@ -108,7 +108,7 @@ class Trials:
 
     def _apart(self, change: Change, instance: Instance) -> Trial:
         """A change of what a state consists of: something is never sent any more."""
-        result = explore(instance, self._limits(), deadlock=self.deadlock)
+        result = explore(replace(instance, view=()), self._limits(), deadlock=self.deadlock)
         if result.verdict is Verdict.UNKNOWN:
             return Trial(change, "undecided")
         if result.verdict is Verdict.HOLDS:

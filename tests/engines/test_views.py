@@ -122,3 +122,11 @@ def test_a_view_of_everything_changes_nothing(seeds: range) -> None:
         found = [spectrace.explore(i, Limits(max_depth=4), symmetry=seed % 4 > 0, deadlock=False) for i in instances]
         plain, same = ((r.verdict, r.distinct_states, r.transitions, r.cut, len(r.trace or ())) for r in found)
         assert plain == same and found[1].viewed, seed
+
+
+def test_calls_are_exported_as_deep_as_the_view_needs() -> None:
+    from spectrace.checker.commands.export import _deep_enough
+
+    text = COUNTED + "def f(n: int): int = 0 if n == 0 else 1 + f(n - 1)\ninstance i: view f(4 * x + laps % 1), q\n"
+    instance, enough = _deep_enough(bind(load_model(Source("view.spec", text))))
+    assert enough and instance.depths["depth of f"] > 8

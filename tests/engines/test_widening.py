@@ -252,3 +252,43 @@ def test_sizes_near_their_room_grow_together() -> None:
 
     assert len(widening.rooms_of(instance)) == 2
     assert widening.explored(instance, Limits(), explore)[1].distinct_states == 10 and len(searched) == 2
+
+
+BEGINS = """var seed: int in 0..200 where seed > 198
+var n: int = 1000 * seed
+var q: seq[int] in {[n for k in 0..20], [1]} where len(q) > 1
+action Up
+    require n % 10 < 2
+    n += 1
+invariant I: n % 10 < 3 and len(q) == 21
+terminal: true
+"""
+
+
+@pytest.mark.parametrize("settings", [{}, {"engine": "python"}, {"reduce": True}], ids=str)
+def test_initial_values_that_are_chosen_or_depend_on_others_make_room(settings) -> None:
+    found = spectrace.explore(instance_of(BEGINS), **settings)
+    assert (found.verdict, found.distinct_states) == ("holds", 6)
+
+
+def test_so_they_do_in_walks_and_for_changes() -> None:
+    assert spectrace.simulate(instance_of(BEGINS), traces=1, seed=0).verdict == "nothing_found"
+    assert [t.by for t in spectrace.weaken(load_model(Source("open.spec", BEGINS)), kinds=["require"]).trials] == [["I"]]
+
+
+@pytest.mark.parametrize("engine", ["native", "python"])
+def test_a_type_without_a_size_has_values_of_any_size(engine) -> None:
+    text = """record A()
+record B(v: int)
+type Either = A or B
+type Log = seq[int]
+type Pair = (0..1, int)
+type Count = int
+var x: 0..2 in 0..2
+var o: int? in {none, 1}
+invariant I: B(x) in Either and [1000 * x for k in 0..20] in Log and ((x, 500 * x) in Pair) == (x < 2)
+invariant J: (o in Count) == (o != none)
+terminal: true
+"""
+    found = spectrace.explore(instance_of(text), engine=engine)
+    assert (found.verdict, found.distinct_states) == ("holds", 6)

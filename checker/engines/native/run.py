@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import hashlib
 import time
+from collections import deque
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, suppress
 from dataclasses import replace
@@ -22,7 +23,7 @@ from numpy.typing import NDArray
 
 from spectrace.checker.core.binder import work
 from spectrace.checker.core.forgetting import Forgetting
-from spectrace.checker.core.initial import initial_states, no_value
+from spectrace.checker.core.initial import NoRoom, initial_states, no_value
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Expr, If, Read
 from spectrace.checker.core.layout import TooWide
@@ -333,7 +334,9 @@ class Exploration:
         elif o.stopped_by == "memory" and self._all_at_once:
             result.message = f"{self._all_at_once} is asked of all states at once, so they have to fit"
         if site := next((self.compiled.sites[e.which] for e in o.events if e.state_id < 0), None):
-            raise self._no_start(site)
+            if NO_ROOM not in site.text:
+                raise self._no_start(site)
+            return result.with_(verdict=Verdict.SPEC_FAULT, message=site.text, growing=self._needed_to_start())
         found = [self._finding(e) for e in o.events]
         if found:
             return self._report(result, min(found, key=lambda f: f.key))
@@ -391,6 +394,14 @@ class Exploration:
         declared = [v for v in self.instance.vars.values() if v.span]
         v = max(declared, key=lambda v: (v.span.line <= line, v.span.line))  # type: ignore[union-attr]
         return no_value(self.instance, v, site.text)
+
+    def _needed_to_start(self) -> dict[str, int]:
+        """The rooms that are too small for an initial value; empty if the first initial states do not tell."""
+        try:
+            deque(islice(initial_states(self.instance), MAX_INITIAL), 0)
+        except NoRoom as why:
+            return why.needs
+        return {}
 
     def _named(self, index: int) -> str:
         return next(p.name for p, at in self.instance.asked() if at == index)

@@ -81,8 +81,10 @@ class Variant(Exploration):
 
     def _lacks_room(self, event: Event) -> bool:
         """Has a value only outgrown a size that the spec leaves out?  That is no fault of the spec."""
-        if event.kind != "fault" or event.state_id < 0:
+        if event.kind != "fault":
             return False
+        if event.state_id < 0:  # in an initial value
+            return NO_ROOM in self.compiled.sites[event.which].text
         found = faults(self.instance, self.compiled.layout.unpack([int(w) for w in self.last(event.state_id)]))
         return bool(found) and all(NO_ROOM in text for text, _ in found)
 
