@@ -6,6 +6,7 @@ of their own, and these are the only limits in other threads.  Blocks can be nes
 
 from __future__ import annotations
 
+import gc
 import os
 import signal
 import sys
@@ -183,7 +184,7 @@ def _throw(frame: FrameType | None, what: type[BaseException], protected: tuple[
     caller: FrameType | None = None
     inside = False
     while frame is not None:
-        if str(frame.f_globals.get("__name__")).partition(".")[0] in protected or frame.f_code.co_name in SWALLOWING:
+        if str(frame.f_globals.get("__name__")).partition(".")[0] in protected or _swallows(frame):
             caller, inside = frame.f_back, True
         frame = frame.f_back
     if not inside:
@@ -193,6 +194,12 @@ def _throw(frame: FrameType | None, what: type[BaseException], protected: tuple[
         WAITING[caller] = what
         caller.f_trace, caller.f_trace_opcodes = _thrower(what), True
         sys.settrace(_trace_nothing)
+
+
+def _swallows(frame: FrameType) -> bool:
+    """Would Python print and ignore an exception of this function?  It also does so for callbacks of the garbage collector."""
+    code = frame.f_code
+    return code.co_name in SWALLOWING or any(getattr(callback, "__code__", None) is code for callback in gc.callbacks)
 
 
 def _forget_waiting() -> None:

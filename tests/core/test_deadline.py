@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import signal
 import sys
 import time
@@ -122,6 +123,29 @@ def test_not_in_a_callback_of_a_weak_reference(monkeypatch: pytest.MonkeyPatch) 
                 kept = weakref.WeakSet(things)
                 del things
     assert not ignored and not kept
+
+
+@pytest.mark.parametrize(("number", "raised"), [(signal.SIGALRM, Late), (signal.SIGINT, KeyboardInterrupt)])
+def test_not_in_a_callback_of_the_garbage_collector(number: int, raised: type[BaseException]) -> None:
+    """Python would print and ignore it.  The alarm would come again, but Ctrl-C would be lost."""
+    ended = []
+
+    def callback(phase: str, _: object) -> None:
+        if phase == "stop" and not ended:
+            if raised is Late:
+                deadline.WATCHES[-1].end = 0.0
+            signal.raise_signal(number)
+            ended.append(phase)
+
+    before = signal.signal(signal.SIGINT, signal.default_int_handler)
+    try:
+        with pytest.raises(raised), deadline.interruptible(), until(time.perf_counter() + 1000):
+            gc.callbacks.append(callback)
+            gc.collect(0)
+    finally:
+        gc.callbacks.remove(callback)
+        signal.signal(signal.SIGINT, before)
+    assert ended
 
 
 def test_the_outer_limit_holds_in_an_inner_block() -> None:
