@@ -8,7 +8,8 @@ from pathlib import Path
 
 import pytest
 from roles import ROLES, rotated, spec
-from test_tla import agree, found, jar, run_tlc
+from test_tla import agree, found, run_tlc
+from tlc import jar
 
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance

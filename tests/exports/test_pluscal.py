@@ -7,7 +7,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from test_tla import archive, jar
+from tlc import JAVA, SHORT, jar, printed
 
 import spectrace
 from spectrace.checker.core.bind import bind
@@ -106,13 +106,12 @@ instance main:
 @pytest.mark.slow
 @pytest.mark.parametrize(("pluscal", "spec"), [PETERSON, RETRYING], ids=["peterson", "retrying"])
 def test_as_many_states_as_in_pluscal(pluscal: str, spec: str, tmp_path: Path) -> None:
-    java = ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", *archive(tmp_path.parent), "-cp", jar()]
+    java = [*JAVA, *SHORT, "-cp", jar()]
     text = f"---- MODULE Algorithm ----\nEXTENDS Naturals\n(* --algorithm Algorithm{pluscal}end algorithm; *)\n====\n"
     (tmp_path / "Algorithm.tla").write_text(text, encoding="utf-8")
     subprocess.run([*java, "pcal.trans", "Algorithm.tla"], cwd=tmp_path, check=True, capture_output=True, timeout=100)
-    command = [*java, "tlc2.TLC", "-deadlock", "-workers", "1", "Algorithm"]
-    out = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, timeout=100, check=True).stdout
+    out = printed(tmp_path / "Algorithm.tla", "-deadlock")
     found = re.search(r"([\d,]+) distinct states found", out)
-    assert found
+    assert found and "No error has been found" in out
     result = spectrace.explore(bind(load_model(Source("spec", spec))), symmetry=False, deadlock=False)
     assert result.distinct_states == int(found[1].replace(",", ""))

@@ -13,7 +13,8 @@ from pathlib import Path
 import pytest
 from hypothesis import HealthCheck, Phase, given, reject, seed, settings
 from hypothesis import strategies as st
-from test_tla import Tlc, agree, jar, read_back, run_tlc
+from test_tla import Tlc, agree, read_back, run_tlc
+from tlc import jar
 
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance

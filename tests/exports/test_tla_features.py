@@ -11,7 +11,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from test_tla import agree, compare, jar, run_tlc
+from test_tla import agree, compare, run_tlc
+from tlc import jar
 
 import spectrace
 from spectrace.checker.core import ir

@@ -12,7 +12,8 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from test_tla import jar, run_tlc
+from test_tla import run_tlc
+from tlc import jar
 
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.operators.table import apply

@@ -10,7 +10,8 @@ import sys
 from pathlib import Path
 
 import pytest
-from test_tla import jar, run_tlc
+from test_tla import run_tlc
+from tlc import jar
 
 from spectrace.checker.core.refinement import neglected, violation
 
