@@ -56,6 +56,8 @@ def least_first(t: types.Type) -> Any:
 
 
 def _lt(node: Apply, a: Any, b: Any) -> bool:
+    if type(a) is int and type(b) is int:
+        return a < b
     return compare(join(node.args[0].type, node.args[1].type), a, b) < 0
 
 
