@@ -24,8 +24,9 @@ RETRY = 0.02  # seconds until the next alarm, if this one could not raise its ex
 MEMORY_INTERVAL = 0.05  # seconds between checks of the memory
 
 SWALLOWING = ("__del__", "cb")  # Python prints and ignores exceptions in these functions (`cb`: in importlib)
+FOREIGN = ("z3", "llvmlite", "spectrace.checker.engines.smt.direct")  # these count references to objects of C
 # Never raise inside these.  Python ignores exceptions in the callbacks of weak references, too.
-PROTECTED = ("z3", "llvmlite", "threading", "multiprocessing", "concurrent", "contextlib", "weakref", "_weakrefset")
+PROTECTED = (*FOREIGN, "threading", "multiprocessing", "concurrent", "contextlib", "weakref", "_weakrefset")
 
 
 class Late(Error):
@@ -173,7 +174,7 @@ def _on_alarm(_: int, frame: FrameType | None) -> None:
 
 
 def _interrupt(_: int, frame: FrameType | None) -> None:
-    _throw(frame, KeyboardInterrupt, ("z3", "llvmlite"))
+    _throw(frame, KeyboardInterrupt, FOREIGN)
 
 
 def _throw(frame: FrameType | None, what: type[BaseException], protected: tuple[str, ...]) -> None:
@@ -184,7 +185,8 @@ def _throw(frame: FrameType | None, what: type[BaseException], protected: tuple[
     caller: FrameType | None = None
     inside = False
     while frame is not None:
-        if str(frame.f_globals.get("__name__")).partition(".")[0] in protected or _swallows(frame):
+        module = str(frame.f_globals.get("__name__"))
+        if module in protected or module.partition(".")[0] in protected or _swallows(frame):
             caller, inside = frame.f_back, True
         frame = frame.f_back
     if not inside:

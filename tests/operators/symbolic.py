@@ -12,10 +12,10 @@ from random import Random
 from typing import Any
 
 import z3
-from z3 import z3core as core
 
 from spectrace.checker.core.types import BagOf, Bool, MapOf, Option, Record, Seq, Set, Tuple, Type, Union, card, children
 from spectrace.checker.core.values import Bag, Value
+from spectrace.checker.engines.smt import direct
 from spectrace.checker.engines.smt.bits import Bit
 from spectrace.checker.engines.smt.terms import Mask, is_flat, plain
 
@@ -38,9 +38,6 @@ def unknowns(t: Type) -> int:
         case MapOf(k, e):
             return card(k) * unknowns(e)
     return card(t)
-
-
-CONTEXT = z3.main_ctx().ref()
 
 
 class Columns:
@@ -101,7 +98,7 @@ class Columns:
     def _bit(self, term: Bit, on: list[bool]) -> None:
         if isinstance(term, bool):
             assert all(x == term for x in on)
-        elif z3.is_not(term):
+        elif direct.operator(term.ast.value) == z3.Z3_OP_NOT:
             self._bit(term.arg(0), [not x for x in on])
         else:
             self.kept.append(term)
@@ -114,25 +111,25 @@ class Columns:
         found = self.known.get(term.ast.value)  # most are asked for many times
         if found is None:
             self.kept.append(term)
-            found = self._of(term.ast)
+            found = self._of(term.ast.value)
         return found
 
-    def _of(self, ast: Any) -> int:
+    def _of(self, ast: int) -> int:
         """Parts first, without recursion: terms are deep."""
         todo = [(ast, None)]
         while todo:
             node, parts = todo.pop()
-            if node.value in self.known:
+            if node in self.known:
                 continue
             if parts is None:
                 parts = _parts(node)
                 todo += [(node, parts), *((p, None) for p in parts)]
             else:
-                self.known[node.value] = self._computed(node, [self.known[p.value] for p in parts])
-        return self.known[ast.value]
+                self.known[node] = self._computed(node, [self.known[p] for p in parts])
+        return self.known[ast]
 
-    def _computed(self, ast: Any, args: list[int]) -> int:
-        match core.Z3_get_decl_kind(CONTEXT, core.Z3_get_app_decl(CONTEXT, ast)):
+    def _computed(self, ast: int, args: list[int]) -> int:
+        match direct.operator(ast):
             case z3.Z3_OP_AND:
                 return reduce(and_, args, self.all)
             case z3.Z3_OP_OR:
@@ -150,5 +147,5 @@ class Columns:
         return plain(lambda bit: bool(self.column(bit) >> row & 1), v)
 
 
-def _parts(ast: Any) -> list[Any]:
-    return [core.Z3_get_app_arg(CONTEXT, ast, i) for i in range(core.Z3_get_app_num_args(CONTEXT, ast))]
+def _parts(ast: int) -> list[Any]:
+    return [direct.argument(direct.HERE, ast, i) for i in range(direct.arity(direct.HERE, ast))]

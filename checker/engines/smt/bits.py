@@ -5,19 +5,15 @@ Invariant: no term contains a constant, so the value of a closed expression is a
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
-from typing import Any, TypeAlias
+from collections.abc import Iterable
+from typing import TypeAlias
 
 import z3
-from z3.z3core import Z3_get_app_decl, Z3_get_decl_kind, Z3_mk_and, Z3_mk_not, Z3_mk_or
+
+from spectrace.checker.engines.smt import direct
+from spectrace.checker.engines.smt.direct import HERE, boolean, connected
 
 Bit: TypeAlias = "bool | z3.BoolRef"
-CONTEXT = z3.main_ctx()
-
-
-def connected(make: Any, args: Collection[z3.BoolRef]) -> z3.BoolRef:
-    """n-ary terms by the C interface: z3py's own checks would take most of the time."""
-    return z3.BoolRef(make(CONTEXT.ref(), len(args), (z3.Ast * len(args))(*(a.ast for a in args))), CONTEXT)
 
 
 def all_of(bits: Iterable[Bit]) -> Bit:
@@ -31,7 +27,7 @@ def all_of(bits: Iterable[Bit]) -> Bit:
             terms[b.ast.value] = b
     if len(terms) <= 1:
         return next(iter(terms.values()), True)
-    return connected(Z3_mk_and, terms.values())
+    return connected(direct.make_and, terms)
 
 
 def any_of(bits: Iterable[Bit]) -> Bit:
@@ -45,22 +41,27 @@ def any_of(bits: Iterable[Bit]) -> Bit:
             terms[b.ast.value] = b
     if len(terms) <= 1:
         return next(iter(terms.values()), False)
-    return connected(Z3_mk_or, terms.values())
+    return connected(direct.make_or, terms)
 
 
 def negation(a: Bit) -> Bit:
     if isinstance(a, bool):
         return not a
-    if Z3_get_decl_kind(CONTEXT.ref(), Z3_get_app_decl(CONTEXT.ref(), a.ast)) == z3.Z3_OP_NOT:
-        return a.arg(0)
-    return z3.BoolRef(Z3_mk_not(CONTEXT.ref(), a.ast), CONTEXT)
+    address = a.ast.value
+    if direct.operator(address) == z3.Z3_OP_NOT:
+        return boolean(direct.argument(HERE, address, 0))
+    return boolean(direct.make_not(HERE, address))
 
 
 def both(a: Bit, b: Bit) -> Bit:
+    if isinstance(a, bool):  # most are
+        return b if a else False
     return all_of((a, b))
 
 
 def either(a: Bit, b: Bit) -> Bit:
+    if isinstance(a, bool):
+        return True if a else b
     return any_of((a, b))
 
 
@@ -70,7 +71,8 @@ def same(a: Bit, b: Bit) -> Bit:
         return b if a else negation(b)
     if isinstance(b, bool):
         return a if b else negation(a)
-    return True if a.eq(b) else a == b
+    x, y = a.ast.value, b.ast.value
+    return True if x == y else boolean(direct.make_equal(HERE, x, y))
 
 
 def chosen(c: Bit, a: Bit, b: Bit) -> Bit:
@@ -81,7 +83,8 @@ def chosen(c: Bit, a: Bit, b: Bit) -> Bit:
         return either(c, b) if a else both(negation(c), b)
     if isinstance(b, bool):
         return either(negation(c), a) if b else both(c, a)
-    return a if a.eq(b) else z3.If(c, a, b)
+    x, y = a.ast.value, b.ast.value
+    return a if x == y else boolean(direct.make_if(HERE, c.ast.value, x, y))
 
 
 def exactly_one(bits: list[Bit]) -> Bit:

@@ -9,12 +9,12 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable
-from dataclasses import dataclass
 
 import z3
 
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.lower import lower
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.deadline import Full, Late, left, until
 from spectrace.checker.engines.replay import Disagreement, behaviour, faults, is_stuck, judged
 from spectrace.checker.engines.smt.bits import all_of, both, negation

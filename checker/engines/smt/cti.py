@@ -8,12 +8,12 @@ the property.
 from __future__ import annotations
 
 import time
-from dataclasses import dataclass
 
 import z3
 
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Property
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.engines.replay import Disagreement, faults, is_stuck, judged, steps
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.cells import FACT

@@ -9,6 +9,7 @@ from __future__ import annotations
 import time
 from collections.abc import Iterator
 from dataclasses import replace
+from functools import cached_property
 from itertools import combinations
 
 import z3
@@ -16,6 +17,7 @@ import z3
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.lower import lower
 from spectrace.checker.core.rooms import NO_ROOM
+from spectrace.checker.engines.smt import direct
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.bits import Bit, all_of, any_of, both, negation, same
 from spectrace.checker.engines.smt.plan import Answered, Plan, Query
@@ -93,6 +95,10 @@ class Induction:
         return self.bad(q.target)
 
     def hypothesis(self) -> z3.BoolRef:
+        return self._hypothesis
+
+    @cached_property
+    def _hypothesis(self) -> z3.BoolRef:
         t = self.template
         good = both(t.inside, self.good((*self.plan.lemmas, *self.plan.invariants)))
         moved = [t.at(t.moves, i) for i in range(self.k - 1)]
@@ -110,8 +116,13 @@ class Induction:
 
     def background(self) -> list[z3.BoolRef]:
         """Every path consists of states and steps between them."""
+        return list(self._background)
+
+    @cached_property
+    def _background(self) -> list[z3.BoolRef]:
         t = self.template
-        steps = z3.And([term(b) for b in t.relation])
+        relation = [term(b) for b in t.relation]
+        steps = direct.connected(direct.make_and, [b.ast.value for b in relation])
         return [t.at(t.is_state, 0), *(t.at(steps, i) for i in range(self.k))]
 
     def faults(self, q: Query) -> Iterator[FaultRule]:

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 import z3
 
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Const
 from spectrace.checker.core.lower import lower
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.deadline import Late, left, until
 from spectrace.checker.engines.smt.bits import Bit, any_of
 from spectrace.checker.engines.smt.expr import Expressions
@@ -48,15 +47,16 @@ class Judge:
             del asked[self.predicates :]
         self.actions = max(0, len(asked) - self.predicates - 1)
         self.names = [z3.Bool(f"asked {i}") for i in range(len(asked))]
+        self.negated = [z3.Not(b) for b in t.pre.bits]
         self.solver = z3.SolverFor("QF_FD")
         self.solver.add(term(t.is_state), *(n == term(a) for n, a in zip(self.names, asked, strict=True)))
 
     def __call__(self, state: State, end: float | None = None) -> Judged:
         """Raises NotAState, and Late if there is no answer by `end`."""
-        bits = zip(self.template.pre.bits, self.bits(state), strict=True)
+        bits = zip(self.template.pre.bits, self.negated, self.bits(state), strict=True)
         if end is not None:
             self.solver.set("timeout", max(1, int(1000 * left(end))))
-        answer = self.solver.check([b if on else z3.Not(b) for b, on in bits])
+        answer = self.solver.check([b if on else off for b, off, on in bits])
         if answer == z3.unknown:
             if "keyboard" in self.solver.reason_unknown():
                 raise KeyboardInterrupt

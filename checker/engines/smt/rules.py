@@ -7,10 +7,11 @@ The program must be total (core/lower.py): a failing Check gives a fault, with t
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import field, replace
 
 from spectrace.checker.core.ir import Assign, Check, Choose, Expr, ForAll, IfStmt, LetStmt, Require, Stmt
 from spectrace.checker.core.program import Program, Site
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import MapOf, Record, Seq, Type
 from spectrace.checker.core.values import Id, Rec, Value
 from spectrace.checker.engines.smt.bits import Bit, both, either, negation

@@ -6,7 +6,7 @@ of a path.  Invariant: if no selector is true, the step changes nothing; so the 
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import field
 from functools import cached_property
 from itertools import pairwise
 
@@ -14,9 +14,11 @@ import z3
 from z3.z3core import Z3_substitute
 
 from spectrace.checker.core.program import Predicate, Program, Site, StepCheck
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.engines.smt.always import always
-from spectrace.checker.engines.smt.bits import CONTEXT, Bit, all_of, any_of, both, either, negation, same
+from spectrace.checker.engines.smt.bits import Bit, all_of, any_of, both, either, negation, same
 from spectrace.checker.engines.smt.cells import Row, unknown
+from spectrace.checker.engines.smt.direct import CONTEXT
 from spectrace.checker.engines.smt.expr import Expressions
 from spectrace.checker.engines.smt.rules import FaultRule, Rule, initial, rules
 from spectrace.checker.verdict import State
@@ -219,7 +221,17 @@ class Template:
 
     def row(self, n: int) -> list[z3.BoolRef]:
         """The bits of state n of a path."""
-        return [z3.Bool(f"{n} {b.decl().name()}") for b in self.pre.bits]
+        if n not in self._rows:
+            self._rows[n] = [z3.Bool(f"{n} {name}") for name in self._bit_names]
+        return self._rows[n]
+
+    @cached_property
+    def _rows(self) -> dict[int, list[z3.BoolRef]]:
+        return {}
+
+    @cached_property
+    def _bit_names(self) -> list[str]:
+        return [b.decl().name() for b in self.pre.bits]
 
     def selected(self, step: int) -> list[z3.BoolRef]:
         first = 2 * len(self.pre.bits)
@@ -229,11 +241,8 @@ class Template:
 
     def state(self, model: z3.ModelRef, n: int) -> State:
         """State n of a path in a model of Z3."""
-        on = {b.decl().name(): z3.is_true(model.eval(x, model_completion=True)) for b, x in self._state_names(n)}
-        return self.plain(on)
-
-    def _state_names(self, n: int) -> list[tuple[z3.BoolRef, z3.BoolRef]]:
-        return list(zip(self.pre.bits, self.row(n), strict=True))
+        bits = zip(self._bit_names, self.row(n), strict=True)
+        return self.plain({name: z3.is_true(model.eval(x, model_completion=True)) for name, x in bits})
 
     def plain(self, on: dict[str, bool]) -> State:
         """The state whose bits are these."""

@@ -7,10 +7,10 @@ only its possible elements.  At most one bit of a one-hot is true, and at most o
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass
 from typing import Any
 
 from spectrace.checker.core import types
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.values import Bag, Map, Rec, Value
 from spectrace.checker.engines.smt.bits import Bit, all_of, any_of, both, chosen, either, negation, same
 

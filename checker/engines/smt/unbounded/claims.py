@@ -6,13 +6,13 @@ elements can be disjoint exactly if i + j <= n.  The solver decides it for every
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import Any
 
 import z3
 
 from spectrace.checker.core.ir import Apply, Const, Expr, If, Local, Param, Size
 from spectrace.checker.core.model import Model
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import Bool, Int
 from spectrace.checker.engines.smt.unbounded import names
 

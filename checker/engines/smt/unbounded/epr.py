@@ -9,12 +9,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
 from typing import Any
 
 import z3
 
 from spectrace.checker.core.ir import Node
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.unbounded import names
 from spectrace.checker.engines.smt.unbounded.induction import Unbounded

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any, Self
 
 import z3
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.operators import TABLE
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.recursion import recursive
 from spectrace.checker.engines.smt.unbounded import arranging, names, sequences
 from spectrace.checker.engines.smt.unbounded.enabling import enabled

@@ -8,14 +8,15 @@ equivalent.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass
 from itertools import count, product
 from math import prod
 from typing import Any
 
 import z3
 
-from spectrace.checker.engines.smt.bits import CONTEXT, connected
+from spectrace.checker.core.records import dataclass
+from spectrace.checker.engines.smt import direct
+from spectrace.checker.engines.smt.direct import HERE
 
 
 @dataclass(frozen=True, eq=False)
@@ -50,21 +51,28 @@ def is_false(f: F) -> bool:
 
 
 def _and(*fs: Any) -> Any:
-    return connected(z3.Z3_mk_and, fs)
+    return direct.connected(direct.make_and, [f.ast.value for f in fs])
 
 
 def _or(*fs: Any) -> Any:
-    return connected(z3.Z3_mk_or, fs)
+    return direct.connected(direct.make_or, [f.ast.value for f in fs])
 
 
 def _not(f: Any) -> Any:
-    return z3.BoolRef(z3.Z3_mk_not(CONTEXT.ref(), f.ast), CONTEXT)
+    return direct.boolean(direct.make_not(HERE, f.ast.value))
 
 
 def _kind(f: Any) -> int | None:
-    """The operator of a term; None for a quantifier or a bound variable.  By the C interface, like `connected`."""
-    c = CONTEXT.ref()
-    return z3.Z3_get_decl_kind(c, z3.Z3_get_app_decl(c, f.ast)) if z3.Z3_is_app(c, f.ast) else None
+    """The operator of a term; None for a quantifier or a bound variable."""
+    address = f.ast.value
+    return direct.operator(address) if direct.node_kind(HERE, address) in (z3.Z3_APP_AST, z3.Z3_NUMERAL_AST) else None
+
+
+def _operands(f: Any) -> list[Any]:
+    """The parts of a conjunction or disjunction."""
+    address = f.ast.value
+    parts = (direct.argument(HERE, address, i) for i in range(direct.arity(HERE, address)))
+    return [direct.formula(part) for part in parts]
 
 
 JUNCTORS: dict[int | None, Callable[..., Any]] = {z3.Z3_OP_AND: _and, z3.Z3_OP_OR: _or}
@@ -160,7 +168,7 @@ def some(xs: list[Any], f: F) -> F:
 def skolem(f: Any, asserted: bool = True) -> Any:
     """The formula with new constants for outer existential variables."""
     if (kind := _kind(f)) in JUNCTORS:
-        return JUNCTORS[kind](*(skolem(c, asserted) for c in f.children()))
+        return JUNCTORS[kind](*(skolem(c, asserted) for c in _operands(f)))
     if kind == z3.Z3_OP_NOT:
         return _not(skolem(f.arg(0), not asserted))
     if kind == z3.Z3_OP_IMPLIES:
@@ -177,7 +185,7 @@ MAX_INSTANCES = 40
 def deepen(f: Any, known: dict[str, list[Any]], asserted: bool = True) -> Any:
     """The formula, with its `forall x. exists y` instantiated at known constants, and the y replaced by new ones."""
     if (kind := _kind(f)) in JUNCTORS:
-        return JUNCTORS[kind](*(deepen(c, known, asserted) for c in f.children()))
+        return JUNCTORS[kind](*(deepen(c, known, asserted) for c in _operands(f)))
     if kind == z3.Z3_OP_NOT:
         return _not(deepen(f.arg(0), known, not asserted))
     if z3.is_quantifier(f) and f.is_exists() != asserted and alternates(f.body(), asserted):
@@ -194,31 +202,31 @@ def alternates(f: Any, asserted: bool = True) -> bool:
         return bool(f.is_exists() == asserted) or alternates(f.body(), asserted)
     if (kind := _kind(f)) == z3.Z3_OP_NOT:
         return alternates(f.arg(0), not asserted)
-    return kind in JUNCTORS and any(alternates(c, asserted) for c in f.children())
+    return kind in JUNCTORS and any(alternates(c, asserted) for c in _operands(f))
 
 
-def _applied(fs: Iterable[Any]) -> Iterator[tuple[Any, int]]:
-    """The terms in formulas, each once, with the number of their arguments."""
+def _applied(fs: Iterable[Any]) -> Iterator[tuple[int, int]]:
+    """The addresses of the terms in formulas, each once, with the number of their arguments."""
     seen: set[int] = set()
-    c, kept = CONTEXT.ref(), list(fs)  # the formulas keep their parts alive
-    todo = [f.ast for f in kept]
+    kept = list(fs)  # the formulas keep their parts alive
+    todo = [f.ast.value for f in kept]
     while todo:
-        ast = todo.pop()
-        if ast.value in seen:
+        address = todo.pop()
+        if address in seen:
             continue
-        seen.add(ast.value)
-        if (kind := z3.Z3_get_ast_kind(c, ast)) == z3.Z3_QUANTIFIER_AST:
-            todo.append(z3.Z3_get_quantifier_body(c, ast))
+        seen.add(address)
+        if (kind := direct.node_kind(HERE, address)) == z3.Z3_QUANTIFIER_AST:
+            todo.append(direct.body(HERE, address))
         elif kind == z3.Z3_APP_AST:
-            n = z3.Z3_get_app_num_args(c, ast)
-            todo += [z3.Z3_get_app_arg(c, ast, i) for i in range(n)]
-            yield ast, n
+            n = direct.arity(HERE, address)
+            todo += [direct.argument(HERE, address, i) for i in range(n)]
+            yield address, n
 
 
 def applications(fs: Iterable[Any], functions: bool = True) -> list[Any]:
     """The uninterpreted constants in formulas, and the applications of uninterpreted `functions`."""
-    terms = (z3.ExprRef(ast, CONTEXT) for ast, n in _applied(fs) if functions or not n)
-    return [e for e in terms if _kind(e) == z3.Z3_OP_UNINTERPRETED]
+    found = (address for address, n in _applied(fs) if functions or not n)
+    return [direct.held(z3.ExprRef, address) for address in found if direct.operator(address) == z3.Z3_OP_UNINTERPRETED]
 
 
 def constants(fs: Iterable[Any]) -> dict[str, list[Any]]:

@@ -24,6 +24,7 @@ from spectrace.checker.core.traversal import statements
 from spectrace.checker.core.types import MapOf
 from spectrace.checker.deadline import Late, within
 from spectrace.checker.engines.smt import plan as p
+from spectrace.checker.engines.smt.direct import assume
 from spectrace.checker.engines.smt.plan import Answered, Plan, Query
 from spectrace.checker.engines.smt.timeouts import check
 from spectrace.checker.engines.smt.unbounded import names
@@ -308,7 +309,7 @@ class Unbounded:
         solver = z3.Solver()
         solver.set("random_seed", seed)
         solver.set("auto_config", seed % 2 == 0)  # selects another strategy, which may succeed
-        solver.add(formulas)
+        assume(solver, formulas)
         return check(solver, timeout or None, end=self.end)
 
     def local(self, asserted: list[Any]) -> list[Any]:

@@ -6,10 +6,11 @@ That is the same as one run for each element, as the runs do not depend on their
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any
 
 from spectrace.checker.core import ir
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.traversal import reads, statements
 from spectrace.checker.core.types import MapOf, Set, Type
 from spectrace.checker.core.uses import used

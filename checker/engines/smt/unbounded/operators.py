@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import Any
 
 from spectrace.checker.core import ir, types
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.subtyping import join, variants
 from spectrace.checker.engines.smt.unbounded import arranging, sequences
 from spectrace.checker.engines.smt.unbounded.arithmetic import remainder

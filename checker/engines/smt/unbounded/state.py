@@ -8,7 +8,7 @@ of fields that the spec uses, so that "sent M(a, _)" needs no quantifier.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field
+from dataclasses import field
 from itertools import product
 from typing import Any
 
@@ -16,6 +16,7 @@ import z3
 
 from spectrace.checker.core import types
 from spectrace.checker.core.model import MessageDecl
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.engines.smt.unbounded import names
 from spectrace.checker.engines.smt.unbounded.formula import FALSE, F, both, either, every, implies, same, unknown
 from spectrace.checker.engines.smt.unbounded.shapes import (

@@ -1,0 +1,76 @@
+"""Functions of Z3's C interface that take and return addresses as numbers.
+
+z3py converts and checks every argument and result in Python, which takes ten times as long as Z3 needs for a small term.  These
+functions check nothing, and know only the main context.
+"""
+
+from __future__ import annotations
+
+import ctypes
+from array import array
+from collections.abc import Callable, Collection, Iterable
+from ctypes import c_uint, c_void_p
+from functools import partial
+from typing import Any
+
+import z3
+from z3 import z3core
+
+CONTEXT = z3.main_ctx()
+HERE = CONTEXT.ref().value
+ADDRESS = "Q" if ctypes.sizeof(c_void_p) == 8 else "I"  # the type code of an array
+
+
+def _bare(name: str, result: Any, *more: Any) -> Any:
+    """The C function behind one of z3py.  Its first parameter is the context."""
+    function = getattr(z3core, name).__defaults__[0].f
+    return ctypes.PYFUNCTYPE(result, c_void_p, *more)(ctypes.cast(function, c_void_p).value or 0)
+
+
+make_and = _bare("Z3_mk_and", c_void_p, c_uint, c_void_p)
+make_or = _bare("Z3_mk_or", c_void_p, c_uint, c_void_p)
+make_not = _bare("Z3_mk_not", c_void_p, c_void_p)
+make_equal = _bare("Z3_mk_eq", c_void_p, c_void_p, c_void_p)
+make_if = _bare("Z3_mk_ite", c_void_p, c_void_p, c_void_p, c_void_p)
+node_kind = _bare("Z3_get_ast_kind", c_uint, c_void_p)
+arity = _bare("Z3_get_app_num_args", c_uint, c_void_p)
+argument = _bare("Z3_get_app_arg", c_void_p, c_void_p, c_uint)
+body = _bare("Z3_get_quantifier_body", c_void_p, c_void_p)
+_declaration = _bare("Z3_get_app_decl", c_void_p, c_void_p)
+_declaration_kind = _bare("Z3_get_decl_kind", c_uint, c_void_p)
+_hold = _bare("Z3_inc_ref", None, c_void_p)
+
+
+def operator(address: int) -> int:
+    """The operator of an application."""
+    return _declaration_kind(HERE, _declaration(HERE, address))  # type: ignore[no-any-return]
+
+
+def held(kind: Any, address: int | None) -> Any:
+    """The term at an address, as an object of this class of z3py."""
+    if address is None:
+        raise z3.Z3Exception(z3core.Z3_get_error_msg(CONTEXT.ref(), z3core.Z3_get_error_code(CONTEXT.ref())))
+    _hold(HERE, address)
+    ast, term = z3.Ast.__new__(z3.Ast), object.__new__(kind)
+    ast.value, term.ast, term.ctx = address, ast, CONTEXT
+    return term
+
+
+boolean: Callable[[int | None], z3.BoolRef] = partial(held, z3.BoolRef)
+
+
+def formula(address: int) -> z3.BoolRef:
+    """Like `boolean`, for a term that may be a quantifier."""
+    return held(z3.QuantifierRef if node_kind(HERE, address) == z3.Z3_QUANTIFIER_AST else z3.BoolRef, address)
+
+
+def connected(make: Any, addresses: Collection[int]) -> z3.BoolRef:
+    """The conjunction or disjunction (`make_and`, `make_or`) of the terms at these addresses."""
+    return boolean(make(HERE, len(addresses), array(ADDRESS, addresses).tobytes()))
+
+
+def assume(solver: z3.Solver, terms: Iterable[z3.BoolRef]) -> None:
+    """Like `solver.add`."""
+    context = CONTEXT.ref()
+    for term in terms:
+        z3core.Z3_solver_assert(context, solver.solver, term.ast)
