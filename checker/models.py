@@ -26,14 +26,31 @@ RECENT = 16  # models that are also kept in memory
 def model_of(source: Source, refined: bool = True) -> Model:
     """The model of a text.  refined: whether to read its abstract specs.  Raises SpecErrors."""
     if source.imported or (not refined and "refines" in source.text):  # as it was stored, whatever the modules say now
-        from spectrace.checker.language import load_model
-
-        return load_model(source, refined=refined)
+        return _stored(source, refined)
     found = _kept(source)
     if not _is_current(found):
         _kept.cache_clear()
         found = _kept(source)
     return found
+
+
+def _stored(source: Source, refined: bool) -> Model:
+    """The model of a text that brings its modules along, or whose abstract specs are left out.  Every node of a cluster asks."""
+    name = f"stored model {code_version()} {refined} {source.name}\0{source.packed}"
+    if (known := cache.read(name)) is not None:
+        found: Model = pickle.loads(known)
+        return found
+    from spectrace.checker.language import load_model
+
+    model = load_model(source, refined=refined)
+    if not model.refinements and model.source.imported == source.imported:  # it depends on no file
+        _write(name, model)
+    return model
+
+
+def _write(name: str, made: object) -> None:
+    with suppress(RecursionError), at_most(2 * READ):
+        cache.write(name, pickle.dumps(made, pickle.HIGHEST_PROTOCOL))
 
 
 @lru_cache(maxsize=RECENT)
@@ -46,8 +63,7 @@ def _kept(source: Source) -> Model:
     from spectrace.checker.language import load_model
 
     model = load_model(source)
-    with suppress(RecursionError), at_most(2 * READ):
-        cache.write(name, pickle.dumps(model, pickle.HIGHEST_PROTOCOL))
+    _write(name, model)
     return model
 
 
@@ -75,8 +91,7 @@ def instance_of(
     found: Instance | None = pickle.loads(known) if known is not None else None
     if found is None or not _is_current(found.model):
         found = bind()
-        with suppress(RecursionError), at_most(2 * READ):
-            cache.write(name, pickle.dumps(found, pickle.HIGHEST_PROTOCOL))
+        _write(name, found)
     give_name(found, sha256("\0".join((name, *_refined(found.model))).encode()).hexdigest())
     return found
 

@@ -23,7 +23,7 @@ import msgspec
 from spectrace.checker.exits import Exit
 from spectrace.checker.files import replacing
 from spectrace.checker.settings import Mistake
-from spectrace.impl.runtime.folder import Cluster, locked, plan_of, prepare, runs_text_of, stored
+from spectrace.impl.runtime.folder import Cluster, locked, model_of, plan_of, prepare, runs_text_of, stored
 from spectrace.impl.runtime.plan import Plan
 from spectrace.impl.runtime.records.journal import RECORD_BYTES
 from spectrace.impl.runtime.records.merge import merged
@@ -225,6 +225,7 @@ def launch(
         if not runs_text_of(made, plan.nodes.instance.model):
             plan = plan_of(made)
             tell(f"{folder} goes on with {plan.nodes.instance.model.name} as it was when the folder was made")
+        model_of(made)  # now it is in the cache, and no node has to parse it
         cluster = Supervisor(folder, plan, tell)
         with interruptible():
             cluster.start()

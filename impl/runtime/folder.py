@@ -77,13 +77,15 @@ def stored(folder: Path) -> Cluster | None:
         raise Mistake(f"{file} cannot be read: {why}", HINT) from None
 
 
+def model_of(cluster: Cluster) -> Model:
+    """The spec of a cluster, with the text in its folder."""
+    return load(cluster.spec) if cluster.text is None else reread(Path(cluster.spec).stem, cluster.text, "the cluster")
+
+
 def plan_of(cluster: Cluster) -> Plan:
     """The plan of a cluster, with the text and the sizes in its folder."""
-    if cluster.text is None:
-        model = load(cluster.spec)
-        return make_plan(model, cluster.instance, cluster.nodes, sizes(model, cluster.define))
-    model = reread(Path(cluster.spec).stem, cluster.text, "the cluster")
-    if cluster.sizes is None:
+    model = model_of(cluster)
+    if cluster.text is None or cluster.sizes is None:
         return make_plan(model, cluster.instance, cluster.nodes, sizes(model, cluster.define))
     return plan_for(model, protocol_for(model, cluster.run_file), cluster.instance, read_sizes(model, cluster.sizes))
 
@@ -147,4 +149,4 @@ def locked(folder: Path) -> Iterator[None]:
         yield
 
 
-__all__ = ["Cluster", "Endpoint", "free_ports", "locked", "plan_of", "prepare", "runs_text_of", "stored"]
+__all__ = ["Cluster", "Endpoint", "free_ports", "locked", "model_of", "plan_of", "prepare", "runs_text_of", "stored"]
