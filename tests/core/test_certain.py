@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from itertools import product
+from random import Random
 
 import pytest
-from hypothesis import HealthCheck, Phase, given, settings
-from hypothesis import strategies as st
 
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.certain import Known
@@ -22,43 +21,41 @@ from spectrace.checker.source import Source
 RANGES = {"a": Int(0, 3), "b": Int(-1, 2), "c": Int(2, 2), "d": Int(0, 2)}
 
 
-@st.composite
-def numbers(draw: st.DrawFn, names: dict[str, Int], depth: int = 2) -> Expr:
-    kind = draw(st.sampled_from(("name", "name", "number", "add", "sub") if depth else ("name", "number")))
+def numbers(dice: Random, names: dict[str, Int], depth: int = 2) -> Expr:
+    kind = dice.choice(("name", "name", "number", "add", "sub") if depth else ("name", "number"))
     if kind == "number":
-        n = draw(st.integers(-1, 3))
+        n = dice.randint(-1, 3)
         return Const(Int(n, n), n)
     if kind == "name":
-        name = draw(st.sampled_from(sorted(names)))
+        name = dice.choice(sorted(names))
         return Local(names[name], name)
-    return apply(kind, draw(numbers(names, depth - 1)), draw(numbers(names, depth - 1)))
+    return apply(kind, numbers(dice, names, depth - 1), numbers(dice, names, depth - 1))
 
 
-@st.composite
-def conditions(draw: st.DrawFn, names: dict[str, Int], depth: int = 3) -> Expr:
-    kind = draw(st.sampled_from(("lt", "eq", "fits", "not", "if", "and", "implies", "let", "forall", "exists", "among")))
+def conditions(dice: Random, names: dict[str, Int], depth: int = 3) -> Expr:
+    kind = dice.choice(("lt", "eq", "fits", "not", "if", "and", "implies", "let", "forall", "exists", "among"))
     if not depth or kind in ("lt", "eq", "fits"):
-        a, b = draw(numbers(names)), draw(numbers(names))
+        a, b = numbers(dice, names), numbers(dice, names)
         return Apply(BOOL, "fits", (a,), Int(0, 2)) if kind == "fits" else apply("eq" if kind == "eq" else "lt", a, b)
     if kind == "not":
-        return apply("not", draw(conditions(names, depth - 1)))
+        return apply("not", conditions(dice, names, depth - 1))
     if kind in ("if", "and", "implies"):
-        cond, then, orelse = (draw(conditions(names, depth - 1)) for _ in range(3))
+        cond, then, orelse = (conditions(dice, names, depth - 1) for _ in range(3))
         sides = {"if": (then, orelse), "and": (then, Const(BOOL, False)), "implies": (then, Const(BOOL, True))}
         return If(BOOL, cond, *sides[kind])
     new = f"x{len(names)}"
     if kind == "let":
-        value = draw(numbers(names))
+        value = numbers(dice, names)
         assert isinstance(value.type, Int)
-        return Let(BOOL, new, value, draw(conditions({**names, new: value.type}, depth - 1)))
+        return Let(BOOL, new, value, conditions(dice, {**names, new: value.type}, depth - 1))
     t = Int(0, 2)
     everything = apply("all", attr=t)
     inner = {**names, new: t}
     if kind != "among":
-        return Quant(BOOL, kind, new, everything, draw(conditions(inner, depth - 1)))
-    there = draw(conditions({**names, "y": t}, 0))
+        return Quant(BOOL, kind, new, everything, conditions(dice, inner, depth - 1))
+    there = conditions(dice, {**names, "y": t}, 0)
     domain = SetOf(Set(t), "y", everything, there, Local(t, "y"))
-    return Quant(BOOL, draw(st.sampled_from(("forall", "exists"))), new, domain, draw(conditions(inner, depth - 1)))
+    return Quant(BOOL, dice.choice(("forall", "exists")), new, domain, conditions(dice, inner, depth - 1))
 
 
 def assignments() -> list[dict[str, int]]:
@@ -66,29 +63,21 @@ def assignments() -> list[dict[str, int]]:
     return [dict(zip(RANGES, values, strict=True)) for values in found]
 
 
-COMMON = settings(
-    deadline=None, database=None, derandomize=True, phases=[Phase.generate], suppress_health_check=list(HealthCheck)
-)
-
-
 @pytest.mark.parametrize("examples", [50, pytest.param(1000, marks=pytest.mark.slow)])
 def test_what_is_certain_is_true(examples: int) -> None:
-    proved: list[bool] = []
-
-    @settings(COMMON, max_examples=examples)
-    @given(st.lists(st.tuples(conditions(RANGES), st.booleans()), max_size=3), conditions(RANGES))
-    def holds_where_it_is_certain(assumed: list[tuple[Expr, bool]], cond: Expr) -> None:
-        known = Known()
+    proved = 0
+    for seed in range(examples):
+        dice, known = Random(seed), Known()
+        assumed = [(conditions(dice, RANGES), dice.random() < 0.5) for _ in range(dice.randint(0, 3))]
+        cond = conditions(dice, RANGES)
         for e, truth in assumed:
             known.learn(e, truth)
-        proved.append(known.implies(cond))
-        if proved[-1]:
+        if known.implies(cond):
+            proved += 1
             for values in assignments():
                 if all(evaluate(e, values) is truth for e, truth in assumed):
-                    assert evaluate(cond, values) is True, values
-
-    holds_where_it_is_certain()
-    assert 0.04 < sum(proved) / examples < 0.96
+                    assert evaluate(cond, values) is True, (seed, values)
+    assert 0.04 < proved / examples < 0.96
 
 
 def test_half_a_number_is_rounded_the_right_way() -> None:
