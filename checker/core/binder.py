@@ -7,7 +7,6 @@ number; closed parts are evaluated once.  Where an operator needs its arguments 
 from __future__ import annotations
 
 from contextlib import suppress
-from dataclasses import replace
 from itertools import islice
 from typing import Any
 
@@ -18,6 +17,7 @@ from spectrace.checker.core.instance import Message
 from spectrace.checker.core.meaning import Fault, evaluate
 from spectrace.checker.core.model import Model, VarDecl
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh, number
+from spectrace.checker.core.records import replace
 from spectrace.checker.core.recursion import Unfolding, inlined
 from spectrace.checker.core.rooms import Open, TooNarrow, room, rooms_in, sized, with_room
 from spectrace.checker.core.subsets import premise, sized_subsets

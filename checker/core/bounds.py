@@ -7,12 +7,11 @@ states with BEYOND are outside the bound.  The bound is evaluated with the value
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.binder import Binder
 from spectrace.checker.core.instance import Instance, hidden
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh
+from spectrace.checker.core.records import replace
 from spectrace.checker.core.subtyping import join, within
 from spectrace.checker.core.traversal import reads, rewrite
 from spectrace.checker.core.typed import build, fit

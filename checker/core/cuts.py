@@ -6,12 +6,11 @@ only such steps is no deadlock.
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.bounds import BEYOND
 from spectrace.checker.core.instance import Instance, hidden
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh
+from spectrace.checker.core.records import replace
 from spectrace.checker.core.total import TotalExpressions
 from spectrace.checker.core.traversal import rewrite
 

@@ -8,13 +8,13 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from collections.abc import Sequence
-from dataclasses import replace
 from typing import Any
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.instance import Message
 from spectrace.checker.core.model import Action, Model
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, both, either, fresh, number
+from spectrace.checker.core.records import replace
 from spectrace.checker.core.traversal import assigned, parts, reads, rewrite, statements, subst
 from spectrace.checker.core.typed import build, elem, fit
 from spectrace.checker.errors import BindError

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from itertools import combinations
 
 from spectrace.checker.core import ir, types
@@ -11,6 +10,7 @@ from spectrace.checker.core.instance import Message, Transition, hidden
 from spectrace.checker.core.model import Action, Fault
 from spectrace.checker.core.network import MASK_LIMIT
 from spectrace.checker.core.operators.table import TRUE, apply, number
+from spectrace.checker.core.records import replace
 from spectrace.checker.core.rooms import Room
 from spectrace.checker.core.subtyping import card_of, trim
 from spectrace.checker.core.traversal import statements

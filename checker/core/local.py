@@ -10,7 +10,6 @@ so for the volatile ones and runs `on restart`.
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 
 from spectrace.checker.core.bind import Assembly
 from spectrace.checker.core.binder import Binder
@@ -19,6 +18,7 @@ from spectrace.checker.core.instance import Instance, Message, Refinement, Trans
 from spectrace.checker.core.ir import Expr, Node, Read
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.network import Network
+from spectrace.checker.core.records import replace
 from spectrace.checker.core.rooms import PLENTY
 from spectrace.checker.core.sizes import check_assumptions, declaration, sizes_of
 from spectrace.checker.core.types import Int, Set, Type, Union

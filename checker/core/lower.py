@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.certain import Known
@@ -15,6 +14,7 @@ from spectrace.checker.core.instance import Instance, Message, Transition
 from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.operators.table import TRUE, apply, both, fresh, number
 from spectrace.checker.core.program import Predicate, Program, ProgramAction, Site, StepCheck
+from spectrace.checker.core.records import replace
 from spectrace.checker.core.total import TotalExpressions
 from spectrace.checker.core.traversal import assigned, statements
 from spectrace.checker.core.typed import elem, fit

@@ -8,14 +8,13 @@ value, which is never changed in place.
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from typing import Any
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.instance import Instance, Message, Transition
 from spectrace.checker.core.operators import TABLE, Undefined
 from spectrace.checker.core.operators.logic import least_first
-from spectrace.checker.core.records import dataclass
+from spectrace.checker.core.records import dataclass, replace
 from spectrace.checker.core.rooms import NO_ROOM, needed
 from spectrace.checker.core.traversal import free
 from spectrace.checker.core.values import Bag, Map, Rec, Sparse, Value

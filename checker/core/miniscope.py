@@ -6,10 +6,9 @@ In `forall a, b. p(a) implies q(a, b)` the condition p(a) would be evaluated for
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from spectrace.checker.core.ir import Apply, Expr, If, Let, Quant
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply
+from spectrace.checker.core.records import replace
 from spectrace.checker.core.traversal import free, rewrite
 
 DUAL = {"forall": "exists", "exists": "forall"}

@@ -6,12 +6,12 @@ bag network is one variable.  Fifo channels are queues, one for each sender and 
 
 from __future__ import annotations
 
-from dataclasses import replace
 from functools import cached_property
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.binder import Binder
 from spectrace.checker.core.instance import Message, Var, check_finite, hidden
+from spectrace.checker.core.records import replace
 from spectrace.checker.core.rooms import LISTED, room
 from spectrace.checker.core.subtyping import trim
 from spectrace.checker.core.traversal import statements

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any, Generic, TypeVar
 T = TypeVar("T")
 
 if TYPE_CHECKING:
-    from dataclasses import dataclass
+    from dataclasses import dataclass, replace
 else:
 
     def dataclass(cls: type | None = None, *, frozen: bool = False, eq: bool = True, **options: bool) -> Any:
@@ -33,6 +33,23 @@ else:
             return made
 
         return make if cls is None else make(cls)
+
+    def replace(record: Any, /, **changes: Any) -> Any:
+        """Like `dataclasses.replace`, which looks through the declarations of the fields at every call."""
+        cls = type(record)
+        for name in GIVEN.get(cls) or _given(cls):
+            if name not in changes:
+                changes[name] = getattr(record, name)
+        return cls(**changes)
+
+
+GIVEN: dict[type, tuple[str, ...]] = {}
+
+
+def _given(cls: type) -> tuple[str, ...]:
+    """The names of the fields that `__init__` takes."""
+    found = GIVEN[cls] = tuple(f.name for f in dataclasses.fields(cls) if f.init)
+    return found
 
 
 COMPARED: dict[type, Callable[[Any], Any]] = {}
@@ -58,7 +75,8 @@ def equal(self: Any, other: Any) -> Any:
 
 
 def hashed(self: Any) -> int:
-    return hash(content(type(self))(self))
+    cls = type(self)
+    return hash((COMPARED.get(cls) or content(cls))(self))
 
 
 def shown(self: Any) -> str:
@@ -79,4 +97,4 @@ class Same(Generic[T]):
         return id(self.it)
 
 
-__all__ = ["Same", "content", "dataclass"]
+__all__ = ["Same", "content", "dataclass", "replace"]

@@ -12,7 +12,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
-from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
@@ -20,7 +19,7 @@ from spectrace.checker.core import ir, types
 from spectrace.checker.core.functions import Function
 from spectrace.checker.core.model import Def
 from spectrace.checker.core.operators.table import apply, fresh, number
-from spectrace.checker.core.records import Same
+from spectrace.checker.core.records import Same, replace
 from spectrace.checker.core.rooms import DEPTH, EVERY, LARGEST, PLENTY, Room, room
 from spectrace.checker.core.traversal import free, parts, reads, rebuilt
 from spectrace.checker.core.typed import fit

@@ -8,7 +8,7 @@ each fair behaviour must be mapped to a fair one.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from itertools import pairwise
 
 from spectrace.checker.core import ir
@@ -17,6 +17,7 @@ from spectrace.checker.core.instance import Instance, Refinement, Transition, Va
 from spectrace.checker.core.liveness import Graph, Promise, endless, graph, kept
 from spectrace.checker.core.meaning import Outcome, State, World, evaluate, successors
 from spectrace.checker.core.model import Model
+from spectrace.checker.core.records import replace
 from spectrace.checker.core.rooms import TooNarrow
 from spectrace.checker.core.values import Value
 

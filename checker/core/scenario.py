@@ -7,7 +7,6 @@ possible only where `...` stands.  The scenario is possible if some reachable st
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.bind import expression
@@ -15,7 +14,7 @@ from spectrace.checker.core.instance import Instance, Transition, hidden
 from spectrace.checker.core.meaning import State
 from spectrace.checker.core.model import Event, Property, Scenario
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, both, either, number
-from spectrace.checker.core.records import dataclass
+from spectrace.checker.core.records import dataclass, replace
 from spectrace.checker.core.subtyping import TypeMismatch
 from spectrace.checker.core.traversal import parts, statements
 from spectrace.checker.core.typed import build

@@ -6,13 +6,13 @@ So engines can treat all operators as total: a Check of the conditions stands be
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import replace
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.certain import Known
 from spectrace.checker.core.instance import Instance, Message
 from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, both, fresh, naming
+from spectrace.checker.core.records import replace
 from spectrace.checker.core.rooms import NO_ROOM, rooms_in, with_room
 from spectrace.checker.core.subtyping import within
 from spectrace.checker.core.traversal import LEAVES, rebuilt

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import replace
 from operator import is_
 from typing import Any
 
 from spectrace.checker.core import ir
+from spectrace.checker.core.records import replace
 
 Env = dict[str, ir.Expr]
 BINDERS = ir.Quant, ir.Fold, ir.SetOf, ir.Mapping, ir.Let

@@ -8,13 +8,12 @@ order, `card(t)` is their number.
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from functools import cache
 from itertools import combinations_with_replacement, product, repeat
 from operator import itemgetter
 from typing import Any
 
-from spectrace.checker.core.records import dataclass
+from spectrace.checker.core.records import dataclass, replace
 from spectrace.checker.core.tree import Tree
 from spectrace.checker.core.values import Bag, Id, Map, Rec, Sparse, Value
 

@@ -11,11 +11,11 @@ from __future__ import annotations
 
 import random
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass
 from itertools import islice
 from typing import Any
 
 from spectrace.checker.core.meaning import Fault
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import Sort, Type
 from spectrace.checker.core.values import Bag, Id, Map, Rec, Value
 from spectrace.checker.engines.python.node import Blocked, LocalAction, State, Taken

@@ -6,12 +6,13 @@ An address is a name ("Acceptor1", "Proposer-0", "TM"), the same in records, fil
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import field
 from typing import Any
 
 from spectrace.checker.core.local import bind_local
 from spectrace.checker.core.meaning import render
 from spectrace.checker.core.model import Model
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.sizes import uses
 from spectrace.checker.core.types import Int, Sort
 from spectrace.checker.core.values import Id, Rec, Value

@@ -7,11 +7,12 @@ from __future__ import annotations
 
 import importlib.util
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass, field
+from dataclasses import field
 from random import Random
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from spectrace.checker.conformance.records.clients import Entries
+from spectrace.checker.core.records import dataclass
 
 if TYPE_CHECKING:
     from spectrace.checker.core.values import Value

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import field
 from typing import Any
 
 from spectrace.checker.conformance.events.event import Event
@@ -10,6 +10,7 @@ from spectrace.checker.conformance.explaining.in_flight import InFlight
 from spectrace.checker.conformance.explaining.plans import Call
 from spectrace.checker.conformance.explaining.rules import DecodedEvent, EventRule
 from spectrace.checker.core.meaning import State
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.values import Rec
 
 Waiting = tuple[tuple[Event, EventRule], ...]

@@ -7,11 +7,11 @@ large part, both are merged.  A message that is in flight several times has its 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from itertools import count
 from math import isqrt
 from typing import Any
 
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.values import Rec
 
 MessagesById = dict[Any, Rec]

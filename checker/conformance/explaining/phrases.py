@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import Any
 
 from spectrace.checker.conformance.events.binding import Binding
@@ -15,6 +14,7 @@ from spectrace.checker.conformance.events.values import Decoder, Foreign
 from spectrace.checker.core.binder import Binder
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Apply, Expr, Fit, Read
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.subtyping import TypeMismatch
 from spectrace.checker.core.traversal import free
 from spectrace.checker.core.types import BOOL, INT, Enum, Int, Option, Record, Seq, Set, Sort, Type, member, show

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import ast
 import re
-from dataclasses import dataclass
 from typing import Any
 
 from spectrace.checker.conformance.events.binding import Binding, Texts
@@ -19,6 +18,7 @@ from spectrace.checker.conformance.explaining.messages import Messages
 from spectrace.checker.conformance.explaining.phrases import PhraseReader, overlap
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import Choose, base_name
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.traversal import statements
 from spectrace.checker.core.types import Type
 from spectrace.checker.settings import Mistake, nearest

@@ -9,7 +9,7 @@ from __future__ import annotations
 import ast
 from collections import Counter
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import field
 from typing import Any
 
 from spectrace.checker.conformance.events.binding import Binding, Rule, SilentSteps, Texts, UnloggedSteps
@@ -20,6 +20,7 @@ from spectrace.checker.conformance.explaining.phrases import Path, PhraseReader
 from spectrace.checker.conformance.explaining.plans import Call, Item, Planner
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Expr
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import Type
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.language import Phrases

@@ -11,7 +11,7 @@ Invariant: remembered results are true for the inputs remembered with them, what
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field, replace
+from dataclasses import field, replace
 from itertools import product
 from typing import Any
 
@@ -21,6 +21,7 @@ from spectrace.checker.core import ir
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import Fault
 from spectrace.checker.core.model import Property
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.sequences import common as compared
 from spectrace.checker.core.traversal import free, parts
 from spectrace.checker.core.types import Int, Option, Seq, Tuple, Type, card, values

@@ -11,7 +11,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Iterable
 from copy import copy
-from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any
 
@@ -25,7 +24,7 @@ from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.local import IN_FLIGHT
 from spectrace.checker.core.meaning import Fault, State
 from spectrace.checker.core.model import Property
-from spectrace.checker.core.records import Same
+from spectrace.checker.core.records import Same, dataclass
 from spectrace.checker.core.types import MapOf, Seq
 from spectrace.checker.core.values import Bag, Map, Rec, Value
 from spectrace.checker.engines.python.compiled import Compiled, Disabled, Predicate, Step, chosen

@@ -6,7 +6,6 @@ A property is skipped where it faults, as the spec then says nothing.  `clauses`
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
 from typing import Any
 
 from spectrace.checker.conformance.following.clauses import Clause, Evaluate, clauses, reads_at
@@ -15,6 +14,7 @@ from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Expr, base_name
 from spectrace.checker.core.meaning import Fault, State
 from spectrace.checker.core.model import Property
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import Type
 from spectrace.checker.core.values import Map, Value
 

@@ -9,10 +9,10 @@ from __future__ import annotations
 
 import random
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
 from typing import Any
 
 from spectrace.checker.conformance.logs.lines import Line
+from spectrace.checker.core.records import dataclass
 
 KINDS = ("field", "drop", "duplicate", "swap")
 MAX_VALUES = 64  # values remembered for each field

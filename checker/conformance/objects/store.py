@@ -9,7 +9,7 @@ Invariant: two states have the same number if and only if all keys have the same
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any
 
 import msgspec
@@ -17,6 +17,7 @@ import msgspec
 from spectrace.checker.conformance.events.expressions import MISSING
 from spectrace.checker.conformance.objects.histories import Operation
 from spectrace.checker.conformance.objects.transactions import Txn, kind, micro, transaction
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.settings import Mistake
 
 CHILDREN, BITS = 16, 4  # children of a tree node; bits of a key that select one

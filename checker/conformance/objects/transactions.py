@@ -10,8 +10,9 @@ transaction on one key.  A key without a value has None.
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
 from typing import Any
+
+from spectrace.checker.core.records import dataclass
 
 KINDS = {
     "r": "r", "read": "r", "get": "r", "w": "w", "write": "w", "put": "w", "set": "w", "append": "append",

@@ -13,12 +13,13 @@ time at which the last forgotten session was served last.
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import field
 from typing import Any
 
 import msgspec
 
 from spectrace.checker.conformance.objects.transactions import execute
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.values import Id, Value
 
 DECODER = msgspec.msgpack.Decoder()

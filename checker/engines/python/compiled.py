@@ -11,7 +11,6 @@ and `pick`, which it calls at every `choose`; `Paths` runs it once for each sequ
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import dataclass
 from itertools import product
 from typing import Any
 
@@ -20,6 +19,7 @@ from spectrace.checker.core.instance import Instance, Message, Transition
 from spectrace.checker.core.ir import Choose, Expr, Node, Stmt, base_name
 from spectrace.checker.core.meaning import Fault, Outcome, State, World, deliverable, in_order, take
 from spectrace.checker.core.model import Property
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import Type, member, values
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.engines.python.module import INDENT, Module, TooLarge

@@ -8,11 +8,12 @@ from __future__ import annotations
 
 import ast
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any
 
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.meaning import Outcome, State
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.engines.python.compiled import Compiled
 

@@ -13,7 +13,7 @@ from __future__ import annotations
 
 import random
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import field
 from itertools import islice, product
 from typing import Any
 
@@ -23,6 +23,7 @@ from spectrace.checker.core.instance import Instance, Message, Transition
 from spectrace.checker.core.ir import Choose, Node, base_name
 from spectrace.checker.core.meaning import Fault
 from spectrace.checker.core.model import Def
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import Int, Sort, Type, card, member, values
 from spectrace.checker.core.values import Value
 from spectrace.checker.engines.python.compiled import Paths, write_action

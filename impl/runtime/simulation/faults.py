@@ -7,8 +7,9 @@ The number after a fault is a probability (`loss`, `duplicate`, `torn`), the mea
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.settings import Mistake, nearest
 
 DEFAULTS = {

@@ -16,12 +16,13 @@ A command is a value of the protocol's sort: its index is the encoded command, r
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any
 
 import msgspec
 
 from spectrace.checker.conformance.records.clients import began
+from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.values import Id, Value
 from spectrace.checker.engines.python.node import Process
 from spectrace.impl.runtime.core import Core, Ready

@@ -17,8 +17,9 @@ The functions are generators.  They yield a request, (op, args), and receive its
 from __future__ import annotations
 
 from collections.abc import Callable, Generator
-from dataclasses import dataclass
 from typing import Any
+
+from spectrace.checker.core.records import dataclass
 
 Request = tuple[str, tuple[Any, ...]]
 Script = Generator[Request | float, Any, Any]
