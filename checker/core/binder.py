@@ -22,7 +22,7 @@ from spectrace.checker.core.recursion import Unfolding, inlined
 from spectrace.checker.core.rooms import Open, TooNarrow, room, rooms_in, sized, with_room
 from spectrace.checker.core.subsets import premise, sized_subsets
 from spectrace.checker.core.subtyping import TypeMismatch, card_of, join, loose, most, trim
-from spectrace.checker.core.traversal import binds, free, parts, rewrite, subst
+from spectrace.checker.core.traversal import BINDERS, LEAVES, binds, free, parts, rewrite, subst
 from spectrace.checker.core.typed import build, elem, elem_type, fit
 from spectrace.checker.core.values import Bag, Value
 from spectrace.checker.errors import BindError
@@ -45,9 +45,10 @@ class Binder:
 
     def type(self, t: types.Type) -> types.Type:
         """The finite type that a model-level type is here."""
-        if t not in self._types:
-            self._types[t] = self._type(t)
-        return self._types[t]
+        found = self._types.get(t)
+        if found is None:
+            found = self._types[t] = self._type(t)
+        return found
 
     def _type(self, t: types.Type) -> types.Type:
         match t:
@@ -104,12 +105,16 @@ class Binder:
             out = rewrite(out, lambda x: replace(x, primed=True) if isinstance(x, ir.Read | ir.Sent) else x)
         if out.span is None and e.span is not None:
             out = replace(out, span=e.span)
-        return self._fold(out)
+        return out if type(out) in LEAVES else self._fold(out)
 
     def _expr(self, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
         match e:
+            case ir.Apply():
+                return self._apply(e, env)
+            case ir.Local():
+                return ir.Local(env[e.name], e.name, span=e.span)
             case ir.Const():
-                return replace(e, type=self._literal(e))
+                return ir.Const(self._literal(e), e.value, span=e.span)
             case ir.Param():
                 return self._constant(self.type(e.type), self.sizes[e.name])
             case ir.Size():
@@ -117,9 +122,7 @@ class Binder:
             case ir.Read():
                 if e.var not in self.vars:
                     raise is_hidden(e.var, e)
-                return replace(e, type=self.vars[e.var])
-            case ir.Local():
-                return replace(e, type=env[e.name])
+                return ir.Read(self.vars[e.var], e.var, e.primed, span=e.span)
             case ir.If():
                 c = self.expr(e.cond, env)
                 if isinstance(c, ir.Const):
@@ -166,23 +169,27 @@ class Binder:
                 return self._byzantine(e)
             case ir.Enabled():
                 return enabled(self, e, [None if a is None else self.expr(a, env) for a in e.args])
+        raise AssertionError(e)
+
+    def _apply(self, e: ir.Apply, env: dict[str, types.Type]) -> ir.Expr:
+        match e:
             case ir.Apply(op="member", args=(x, ir.Apply(op="all", attr=shape))) if _has_shapes(x.type, shape):
                 return ir.Apply(types.BOOL, "fits", (self.expr(x, env),), self.type(shape))  # `x in Req` lists no values
             case ir.Apply(op="member", args=(x, ir.Apply(op="all", attr=t))) if any(True for _ in rooms_in(self.type(t))):
                 x = self.expr(x, env)  # where a size is left out, any will do
                 own = x.type.elem if isinstance(x.type, types.Option) and not isinstance(t, types.Option) else x.type
                 return ir.Apply(types.BOOL, "fits", (x,), with_room(self.type(t), own))
-            case ir.Apply():
-                args = tuple(self.expr(a, env) for a in e.args)
-                attr = self.type(e.attr) if isinstance(e.attr, types.Type) else e.attr
-                if e.op == "all":
-                    self.listed(attr, e)
-                try:
-                    return build(e.op, args, attr, e.span)
-                except TypeMismatch as why:
-                    why.span = why.span or e.span
-                    raise
-        raise AssertionError(e)
+        args = []
+        for a in e.args:  # a comprehension would be one more frame for each level of nesting
+            args.append(self.expr(a, env))
+        attr = self.type(e.attr) if isinstance(e.attr, types.Type) else e.attr
+        if e.op == "all":
+            self.listed(attr, e)
+        try:
+            return build(e.op, tuple(args), attr, e.span)
+        except TypeMismatch as why:
+            why.span = why.span or e.span
+            raise
 
     def _literal(self, e: ir.Const) -> types.Type:
         """The smallest type of a literal; the elements of an empty collection have the type Unknown."""
@@ -280,13 +287,14 @@ class Binder:
     def _fold(self, e: ir.Expr) -> ir.Expr:
         """Evaluates an expression without free names, if that takes few steps."""
         inner = parts(e)
-        if isinstance(e, ir.Const | ir.Local | ir.Read | ir.Sent) or (not inner and not isinstance(e, ir.Apply)):
+        if isinstance(e, ir.Sent) or (not inner and not isinstance(e, ir.Apply)):
             return e
         if isinstance(e, ir.Apply) and e.op == "all":
             return e
-        binds = isinstance(e, ir.Quant | ir.SetOf | ir.Fold | ir.Mapping | ir.Let)
-        if not binds and not all(isinstance(p, ir.Const) or is_all(p) for p in inner):
-            return e
+        if not isinstance(e, BINDERS):
+            for p in inner:
+                if not isinstance(p, ir.Const) and not is_all(p):
+                    return e
         if not closed_term(e) or work(e) > FOLD_LIMIT:
             return e
         try:

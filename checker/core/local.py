@@ -18,6 +18,7 @@ from spectrace.checker.core.instance import Instance, Message, Refinement, Trans
 from spectrace.checker.core.ir import Expr, Node, Read
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.network import Network
+from spectrace.checker.core.recent import Recent
 from spectrace.checker.core.records import replace
 from spectrace.checker.core.rooms import PLENTY
 from spectrace.checker.core.sizes import check_assumptions, declaration, sizes_of
@@ -27,6 +28,7 @@ from spectrace.checker.errors import BindError
 
 IN_FLIGHT = "in flight"  # the variable for the number of messages, if a property needs it
 FLYING = Int(0, 1 << 62)
+BOUND = Recent[Instance]()
 
 
 class NotRunnable(BindError):
@@ -48,6 +50,10 @@ def obstacles(model: Model) -> list[tuple[str, Node]]:
 
 def bind_local(model: Model, name: str | None = None, overrides: dict[str, Value] | None = None) -> Instance:
     """The instance of this name as its processes see it.  Raises NotRunnable, BindError, AssumptionFails."""
+    return BOUND.get(model, (name, overrides), lambda: _bound(model, name, overrides))
+
+
+def _bound(model: Model, name: str | None, overrides: dict[str, Value] | None) -> Instance:
     for text, node in obstacles(model):
         raise NotRunnable(text, node.span, "put it into a process, which sends messages to the others")
     if not model.processes:

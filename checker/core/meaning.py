@@ -17,7 +17,7 @@ from spectrace.checker.core.operators.logic import least_first
 from spectrace.checker.core.records import dataclass, replace
 from spectrace.checker.core.rooms import NO_ROOM, needed
 from spectrace.checker.core.traversal import free
-from spectrace.checker.core.values import Bag, Map, Rec, Sparse, Value
+from spectrace.checker.core.values import Bag, Id, Map, Rec, Sparse, Value
 
 State = dict[str, Value]
 Env = dict[str, Value]
@@ -273,33 +273,36 @@ def _run(body: tuple[ir.Stmt, ...], env: Env, world: World, so_far: Outcome) -> 
         except Fault as fault:
             yield replace(so_far, state=None, fault=fault)
             return
-    yield replace(so_far, state=world.state)
+    yield Outcome(world.state, so_far.choices, so_far.received, so_far.sent)
 
 
 def _choose(s: ir.Choose, rest: tuple[ir.Stmt, ...], env: Env, world: World, so_far: Outcome) -> Iterator[Outcome]:
+    body = (ir.Require(s.where, span=s.span), *rest)
     for x in in_order(evaluate(s.domain, env, world)):
         inner = {**env, s.name: x}
-        chosen = replace(so_far, choices=(*so_far.choices, (s.name, x)))
-        yield from _run((ir.Require(s.where, span=s.span), *rest), inner, world, chosen)
+        chosen = Outcome(so_far.state, (*so_far.choices, (s.name, x)), so_far.received, so_far.sent)
+        yield from _run(body, inner, world, chosen)
 
 
 def _assign(s: ir.Assign, env: Env, world: World) -> State:
-    def put(old: Value, path: tuple[Any, ...], new: Value) -> Value:
-        if not path:
-            return new
-        key = path[0] if isinstance(path[0], str) else evaluate(path[0], env, world)
-        if isinstance(old, Map):
-            return old.set(key, put(old[key], path[1:], new))
-        if isinstance(old, Rec):
-            assert world.instance is not None
-            at = world.instance.records[old.name].index(key)
-            return Rec(old.name, (*old.values[:at], put(old.values[at], path[1:], new), *old.values[at + 1 :]))
-        if not (isinstance(key, int) and 0 <= key < len(old)):
-            raise Fault(s, f"index {key} of a sequence of length {len(old)}")
-        return (*old[:key], put(old[key], path[1:], new), *old[key + 1 :])
-
     value = evaluate(s.value, env, world)
-    return {**world.state, s.var: put(world.state[s.var], s.path, value)}
+    return {**world.state, s.var: _updated(s, world.state[s.var], s.path, value, env, world)}
+
+
+def _updated(s: ir.Assign, old: Value, path: tuple[Any, ...], new: Value, env: Env, world: World) -> Value:
+    """`old` with a new value at the end of a path."""
+    if not path:
+        return new
+    key = path[0] if isinstance(path[0], str) else evaluate(path[0], env, world)
+    if isinstance(old, Map):
+        return old.set(key, _updated(s, old[key], path[1:], new, env, world))
+    if isinstance(old, Rec):
+        assert world.instance is not None
+        at = world.instance.records[old.name].index(key)
+        return Rec(old.name, (*old.values[:at], _updated(s, old.values[at], path[1:], new, env, world), *old.values[at + 1 :]))
+    if not (isinstance(key, int) and 0 <= key < len(old)):
+        raise Fault(s, f"index {key} of a sequence of length {len(old)}")
+    return (*old[:key], _updated(s, old[key], path[1:], new, env, world), *old[key + 1 :])
 
 
 def _send(s: ir.Send, env: Env, world: World, so_far: Outcome) -> tuple[World, Outcome]:
@@ -334,6 +337,8 @@ def in_order(found: Any) -> Any:
 
 def render(v: Value) -> str:
     """A value as the user would write it."""
+    if type(v) in (int, str, Id):  # most values
+        return str(v)
     if isinstance(v, bool):
         return "true" if v else "false"
     if v is None:

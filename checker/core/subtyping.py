@@ -23,9 +23,9 @@ class TypeMismatch(Exception):
 
 def join(a: types.Type, b: types.Type) -> types.Type:
     """The smallest type that has all values of both.  Raises TypeMismatch."""
+    if a is b or a == b:
+        return a
     match a, b:
-        case _ if a == b:
-            return a
         case (types.Unknown(), t) | (t, types.Unknown()):
             return t
         case types.Int(l1, h1), types.Int(l2, h2):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
+from functools import partial
 from operator import is_
 from typing import Any
 
@@ -11,6 +12,7 @@ from spectrace.checker.core.records import replace
 
 Env = dict[str, ir.Expr]
 BINDERS = ir.Quant, ir.Fold, ir.SetOf, ir.Mapping, ir.Let
+NO_NAMES = frozenset[str]()
 LEAVES = frozenset((ir.Const, ir.Local, ir.Read))  # most expressions; `match` would compare them with each other kind first
 
 
@@ -19,7 +21,8 @@ def statements(body: tuple[ir.Stmt, ...]) -> Iterator[ir.Stmt]:
     for s in body:
         yield s
         for inner in (getattr(s, "then", ()), getattr(s, "orelse", ()), getattr(s, "body", ())):
-            yield from statements(inner)
+            if inner:
+                yield from statements(inner)
 
 
 def assigned(body: Iterable[ir.Stmt]) -> set[str]:
@@ -75,8 +78,10 @@ def free(e: ir.Expr) -> frozenset[str]:
 
 
 def _free(e: ir.Expr) -> frozenset[str]:
-    inner = frozenset[str]().union(*map(free, parts(e)))
+    inner = NO_NAMES.union(*map(free, parts(e)))
     match e:
+        case ir.Apply():
+            return inner
         case ir.Local():
             return frozenset((e.name,))
         case ir.Read() | ir.Sent():
@@ -93,23 +98,24 @@ def _free(e: ir.Expr) -> frozenset[str]:
 def reads(e: ir.Expr) -> frozenset[str]:
     """The variables that an expression reads."""
     if e._reads is None:
-        e._keep("_reads", frozenset((e.var,)) if isinstance(e, ir.Read) else frozenset[str]().union(*map(reads, parts(e))))
+        e._keep("_reads", frozenset((e.var,)) if isinstance(e, ir.Read) else NO_NAMES.union(*map(reads, parts(e))))
     return e._reads  # type: ignore[return-value]
 
 
 def subst(e: ir.Expr, env: Env) -> ir.Expr:
     """Replaces free locals.  A name is bound again where one call of a definition stands within another."""
+    return _substituted(env, e)
 
-    def go(x: ir.Expr) -> ir.Expr:
-        if type(x) in LEAVES:
-            return env.get(x.name, x) if type(x) is ir.Local else x
-        if not isinstance(x, BINDERS) or x.name not in env:
-            return rebuilt(x, go)
-        rest = {name: value for name, value in env.items() if name != x.name}
-        outside, inside = (tuple(n for n in names if hasattr(x, n)) for names in (("value", "domain"), ("where", "body")))
-        return _with(_with(x, go, *outside), lambda part: subst(part, rest), *inside)
 
-    return go(e)
+def _substituted(env: Env, e: ir.Expr) -> ir.Expr:
+    if type(e) in LEAVES:
+        return env.get(e.name, e) if type(e) is ir.Local else e
+    go = partial(_substituted, env)  # a nested function that calls itself would be left to the garbage collector
+    if not isinstance(e, BINDERS) or e.name not in env:
+        return rebuilt(e, go)
+    rest = {name: value for name, value in env.items() if name != e.name}
+    outside, inside = (tuple(n for n in names if hasattr(e, n)) for names in (("value", "domain"), ("where", "body")))
+    return _with(_with(e, go, *outside), partial(_substituted, rest), *inside)
 
 
 def binds(e: ir.Expr, name: str) -> bool:
@@ -119,11 +125,11 @@ def binds(e: ir.Expr, name: str) -> bool:
 
 def rewrite(e: ir.Expr, f: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
     """Applies `f` to every node, bottom up.  Returns the same object where nothing changes."""
+    return _rewritten(f, e)
 
-    def go(x: ir.Expr) -> ir.Expr:
-        return f(x if type(x) in LEAVES else rebuilt(x, go))
 
-    return go(e)
+def _rewritten(f: Callable[[ir.Expr], ir.Expr], e: ir.Expr) -> ir.Expr:
+    return f(e if type(e) in LEAVES else rebuilt(e, partial(_rewritten, f)))
 
 
 def rebuilt(e: ir.Expr, go: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
@@ -135,7 +141,10 @@ def rebuilt(e: ir.Expr, go: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
             new = tuple(map(go, args))
             return e if all(map(is_, new, args)) else ir.Apply(e.type, e.op, new, e.attr, span=e.span)
         case ir.If():
-            return _with(e, go, "cond", "then", "orelse")
+            cond, then, orelse = go(e.cond), go(e.then), go(e.orelse)
+            return (
+                e if cond is e.cond and then is e.then and orelse is e.orelse else ir.If(e.type, cond, then, orelse, span=e.span)
+            )
         case ir.Quant():
             return _with(e, go, "domain", "body")
         case ir.SetOf() | ir.Fold():

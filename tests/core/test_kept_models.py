@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from itertools import count
 from pathlib import Path
 from typing import Any
 
@@ -12,8 +13,10 @@ from shipped import NAMES
 import spectrace
 from spectrace.checker import language, models, origin
 from spectrace.checker.core.model import Model
+from spectrace.checker.core.recent import Recent
 from spectrace.checker.engines.native import run
 from spectrace.checker.library import read
+from spectrace.checker.source import unpacked
 
 SPEC = "protocol p\nvar n: 0..{most} = 0\naction Add\n    n := n + 1\ninstance one:\n"
 
@@ -125,3 +128,22 @@ def test_changed_code_has_another_version(tmp_path: Path, monkeypatch: pytest.Mo
             (tmp_path / folder / "code.py").write_text("changed")
         versions.add(origin.code_version.__wrapped__())
     assert len(versions) == 1 + len(origin.FOLDERS)
+
+
+def test_a_stored_text_is_read_once_for_each_text_of_its_modules(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Every node of a cluster reads the text that its folder keeps."""
+    (tmp_path / "p.spec").write_text('protocol p\nimport "top.spec"\nvar n: Top = 0\naction Add\n    n := n + 1\ninstance one:\n')
+    stored = []
+    for most in (1, 2):
+        (tmp_path / "top.spec").write_text(f"type Top = 0..{most}\n")
+        stored.append(unpacked("p.spec", load(tmp_path / "p.spec").source.packed))
+    first = [models.model_of(source, refined=False) for source in stored]
+    monkeypatch.delattr(language, "load_model")
+    assert [models.model_of(source, refined=False) for source in stored] == first
+    assert [f"hi={most}" in repr(model.vars["n"].type) for most, model in zip((1, 2), first, strict=True)] == [True, True]
+
+
+def test_recent_results_are_told_apart_by_model_and_arguments() -> None:
+    model, recent, made = load("paxos"), Recent[int](), count()
+    asked = [(model, 1), (model, True), (replace(model), 1), (model, 1), (model, True)]
+    assert [recent.get(m, given, lambda: next(made)) for m, given in asked] == [0, 1, 2, 0, 1]

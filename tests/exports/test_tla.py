@@ -134,7 +134,7 @@ def compare(instance: Instance, folder: Path, most: int = LARGEST) -> None:
         judged = spectrace.explore(instance, symmetry=False)
         exported = {t.name for t in instance.temporal if t.kind != "recoverable"} | {r.name for r in instance.refinements}
         if judged.verdict == Verdict.HOLDS or judged.property in exported:
-            tlc = run_tlc(instance, False, folder)
+            tlc = run_tlc(instance, False, folder, states=judged.distinct_states)
             assert tlc.holds == (judged.verdict == Verdict.HOLDS), tlc.text[-2000:]
             assert not tlc.holds or tlc.distinct == judged.distinct_states
             if not (instance.expect and instance.expect.counts.keys() - {"states"}):
@@ -179,7 +179,7 @@ def test_tlc_witnesses_the_shipped_instances(spec: str, name: str, tmp_path: Pat
     most = max(LARGEST, STATES_TOO, min(sizes.values()))
     if sizes.get(name, 0) > most and not load(spec).instances[name].asks:
         pytest.skip(f"more than {most:,}: a larger SPECTRACE_WITNESS has TLC count them")
-    compare(bind(load(spec), name), tmp_path, most)
+    compare(spectrace.bind(spec, name), tmp_path, most)
 
 
 FAULTY = """

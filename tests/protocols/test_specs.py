@@ -65,8 +65,8 @@ class Seen(NamedTuple):
 
 @cache
 def explored(name: str, instance: str) -> Seen:
-    """The machine code is made once for both."""
-    exploration = Exploration(spectrace.bind(model(name), instance))
+    """The machine code is made once for both.  An instance that is bound by names finds it in the cache without being lowered."""
+    exploration = Exploration(spectrace.bind(name, instance))
     try:
         reduced = judged(exploration)
         exploration.close()
@@ -112,7 +112,7 @@ def test_instance_is_as_expected(name: str, instance: str) -> None:
     assert {what: found[what] for what in expect.counts} == {what: c.number for what, c in expect.counts.items()}
     assert len(plain.trace or ()) == len(reduced.trace or ())
     if states is not None:
-        bound = spectrace.bind(model(name), instance)
+        bound = spectrace.bind(name, instance)
         oracle = Explorer(bound)
         defined = oracle.run()
         if bound.refinements:
@@ -181,7 +181,7 @@ def fired(name: str) -> Iterator[dict[str, int]]:
     some = [d.name for d in model(name).instances.values() if not d.slow or large(name)]
     yield from (explored(name, instance).reduced.fired for instance in some if instance in quick(name))
     for instance in some:
-        bound = spectrace.bind(model(name), instance)
+        bound = spectrace.bind(name, instance)
         yield from (spectrace.simulate(bound, traces=1, depth=60, seed=seed).result.fired for seed in range(4))
     yield from (explored(name, instance).reduced.fired for instance in some)
 

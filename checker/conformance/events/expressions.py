@@ -9,6 +9,8 @@ from __future__ import annotations
 
 import ast
 from collections.abc import Callable
+from functools import lru_cache
+from types import CodeType
 from typing import Any
 
 from spectrace.checker.conformance.events.compiler import GET, MISSING_NAME, NAMED, Formula, Names, parsed
@@ -19,6 +21,7 @@ from spectrace.checker.settings import Mistake
 
 Fields = dict[str, Any]
 Getter = Callable[[Fields], Any]
+Code = tuple[CodeType, bool]  # of an expression, and whether it can be costly
 
 
 class Costly(Mistake):
@@ -71,7 +74,8 @@ class Reader:
             **self.budget.functions,
             **self.budget.operators,
         }
-        self.getters = {name: self._guarded(tree, (defined or {})[name], None)[0] for name, tree in self.names.trees.items()}
+        self.codes = _codes(repr(defined or {}))
+        self.getters = {name: self._guarded(self._code(tree, (defined or {})[name], None)[0]) for name, tree in trees.items()}
         self.by_round = {name for name, uses in self.names.uses.items() if "i" in uses}
         self.line: Fields | None = None
         self.known: dict[str, Any] = {}
@@ -100,7 +104,8 @@ class Reader:
         the file to locate an error, if not the text.  Raises Mistake."""
         if not isinstance(text, str):
             return lambda _: text
-        value, is_costly = self._guarded(self._parsed(text, near), text, near)
+        code, is_costly = self.codes.get(text) or self._code(self._parsed(text, near), text, near)
+        value = self._guarded(code)
         if not is_costly:
             return value
         budget = self.budget
@@ -124,14 +129,17 @@ class Reader:
         except Mistake as why:
             raise self._placed(why, near or text) from None
 
-    def _guarded(self, tree: ast.expr, text: str, near: Any) -> tuple[Getter, bool]:
-        """The value of a parsed expression as a function, which gives MISSING where it fails; and whether the expression can be
-        costly."""
-        try:
-            made = Formula(text, tree, self.names, self.budget.functions)
-            code = made.code()
-        except Mistake as why:
-            raise self._placed(why, near or text) from None
+    def _code(self, tree: ast.expr, text: str, near: Any) -> Code:
+        if text not in self.codes:
+            try:
+                made = Formula(text, tree, self.names, self.budget.functions)
+                self.codes[text] = made.code(), made.is_costly
+            except Mistake as why:
+                raise self._placed(why, near or text) from None
+        return self.codes[text]
+
+    def _guarded(self, code: CodeType) -> Getter:
+        """The value of an expression as a function, which gives MISSING where it fails."""
         run = eval(code, self.namespace)  # `Formula` built this code from allowed nodes only
 
         def value(fields: Fields) -> Any:
@@ -140,7 +148,13 @@ class Reader:
             except (TypeError, ValueError, LookupError, ArithmeticError, AttributeError, RecursionError):
                 return MISSING
 
-        return value, made.is_costly
+        return value
+
+
+@lru_cache(maxsize=16)
+def _codes(defined: str) -> dict[str, Code]:
+    """The compiled expressions under these defined names, by text.  Each pass of a validation asks for all of them."""
+    return {}
 
 
 __all__ = ["MISSING", "Costly", "Fields", "Getter", "Reader", "Round", "get", "key_of"]

@@ -19,6 +19,7 @@ from spectrace.checker.core import ir
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Fault, InstanceDecl, Model
+from spectrace.checker.core.recent import Recent
 from spectrace.checker.core.rooms import PLENTY
 from spectrace.checker.core.sizes import superfluous
 from spectrace.checker.core.types import INT
@@ -26,6 +27,7 @@ from spectrace.checker.errors import BindError
 from spectrace.checker.settings import nearest
 
 UNLIMITED = 1 << 30  # larger than any capacity that is needed
+BOUND = Recent[Instance]()
 
 
 def instance_for(model: Model, binding: Binding, logs: list[Log], reader: Reader, name: str | None = None) -> Instance:
@@ -45,8 +47,12 @@ def instance_for(model: Model, binding: Binding, logs: list[Log], reader: Reader
         bound=None,
         expect=None,
     )
-    try:
+
+    def bound() -> Instance:
         return bind(replace(without_capacity(model), instances={decl.name: decl}), decl.name, sizes)
+
+    try:
+        return BOUND.get(model, (name, sizes, names, binding.faults, binding.volatile, binding.durable), bound)
     except BindError as why:
         if why.span or not sizes:
             raise

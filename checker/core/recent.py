@@ -1,0 +1,28 @@
+"""The last few things that were made from models: runs with many seeds, and validations of many logs, ask for the same."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable
+from typing import Generic, TypeVar
+
+from spectrace.checker.core.model import Model
+
+T = TypeVar("T")
+KEPT = 8
+
+
+class Recent(Generic[T]):
+    """A memo by the identity of a model, and the `repr` of all else that a result depends on, which tells 1 from True."""
+
+    def __init__(self) -> None:
+        self.kept: deque[tuple[Model, str, T]] = deque(maxlen=KEPT)
+
+    def get(self, model: Model, given: object, make: Callable[[], T]) -> T:
+        key = repr(given)
+        for other, known, found in list(self.kept):
+            if other is model and known == key:
+                return found
+        found = make()
+        self.kept.append((model, key, found))
+        return found
