@@ -132,7 +132,7 @@ def test_changed_code_has_another_version(tmp_path: Path, monkeypatch: pytest.Mo
 
 def test_a_stored_text_is_read_once_for_each_text_of_its_modules(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Every node of a cluster reads the text that its folder keeps."""
-    (tmp_path / "p.spec").write_text('protocol p\nimport "top.spec"\nvar n: Top = 0\naction Add\n    n := n + 1\ninstance one:\n')
+    (tmp_path / "p.spec").write_text(SPEC.replace("var n: 0..{most}", 'import "top.spec"\nvar n: top.Top'))
     stored = []
     for most in (1, 2):
         (tmp_path / "top.spec").write_text(f"type Top = 0..{most}\n")
