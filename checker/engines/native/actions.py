@@ -187,8 +187,16 @@ class Actions(Expressions):
         at = self.fn.load(self.counter)
         row = self.fn.new(f"call i64 @llvm.umin.i64(i64 {at}, i64 %cap)")
         to = self.fn.word("%out", self.fn.bin("mul", row, self.state.words))
-        self.fn.copy(to, self.cur, self.state.words, UNROLLED_WORDS if self.memo else NARROW)
+        self.fn.copy(to, self.cur, self.state.words, NARROW)
+        if self.memo and NARROW < self.state.words <= UNROLLED_WORDS:  # LLVM cannot see values through a copy of many words
+            for word in self._narrow_words(self.state.types):
+                self.fn.store(self.fn.load(self.cur, word), to, word)
         self.cur, self.dirty = to, True
+
+    def _narrow_words(self, variables: Iterable[str]) -> list[int]:
+        """The words with those of these variables that need no more than one."""
+        narrow = (var for var in variables if not layout(self.state.types[var]).wide)
+        return [word for word, mask in enumerate(self.state.mask(narrow)) if mask]
 
     def _assign(self, s: ir.Assign, env: Env) -> None:
         if self._in_place(s, env):
@@ -299,24 +307,30 @@ class Actions(Expressions):
             self.fn.store(self.fn.bin("add", self.fn.load("%event", 0), 1), "%event", 0)
             self.fn.jump(done)
             self.fn.label(keep)
-        kept = self._is_kept() if self.memo else True
+        new = self.fn.fresh("new")
+        kept = self._is_kept(new) if self.memo else True
         if self.state.words > NARROW and kept is not True:  # by a jump, the next successor need not wait for this one
-            self.fn.branch(kept, new := self.fn.fresh("new"), done)
+            self.fn.branch(kept, new, done)
             self.fn.label(new)
             self.fn.line("call void @llvm.sideeffect()")  # or LLVM would remove the jump
             kept = True
         self.fn.store(self.fn.bin("add", self.fn.load(self.counter), self.fn.zext(kept)), self.counter)
         self.fn.label(done)
 
-    def _is_kept(self) -> Bit:
-        """A search with a memo needs no successor that equals the source.  The event counts all."""
+    def _is_kept(self, new: str) -> Bit:
+        """A search with a memo needs no successor that equals the source.  The event counts all.  In a wide state, it jumps to
+        `new` if a small variable has changed already."""
         fn = self.fn
         fn.store(fn.bin("add", fn.load("%event", 3), 1), "%event", 3)
         written = [word for word, mask in enumerate(self.state.mask(assigned(self.body))) if mask]
         if len(written) > UNROLLED_WORDS:
             return True
+        first = self._narrow_words(assigned(self.body))
         different = fn.zext(fn.new("icmp eq ptr %memo, null"))
-        for word in written:
+        for i, word in enumerate([*first, *(word for word in written if word not in first)]):
+            if i == len(first) > 0 and len(written) > NARROW:
+                fn.branch(fn.icmp("ne", different, 0), new, rest := fn.fresh("rest"))
+                fn.label(rest)
             different = fn.bin("or", different, fn.differ(self.cur, "%src", word))
         return fn.icmp("ne", different, 0)
 

@@ -96,18 +96,19 @@ def sort_cells(plan, colours, order):
 
 @njit(**_part)
 def refine(plan, row, colours, order, cells):
-    """Refine the colouring until the number of cells, now `cells`, no longer grows."""
+    """Refine the colouring until the number of cells, now `cells`, no longer grows; returns it."""
     n, signs = load(plan, ELEMENTS), load(plan, SIGNS)
     while cells < n:
         for e in range(n):
             put(signs, e, np.uint64(0))
         call3(load(plan, REFINE), row, colours, signs)
         for e in range(n):
-            put(colours, e, mix(mix(get(colours, e) + _SALT) ^ get(signs, e)))
+            put(colours, e, mix(get(colours, e) * _SALT + get(signs, e)))
         grown = sort_cells(plan, colours, order)
         if grown <= cells:
             break
         cells = grown
+    return cells
 
 
 @njit(**_helper)
@@ -227,11 +228,14 @@ def join_orbits(plan, depth, leaf):
 
 @njit(**_part)
 def label(plan, order):
-    """The permutation that puts the elements in this order."""
+    """The permutation that puts the elements in this order; False if it changes nothing."""
+    moved = 0
     for s in range(load(plan, SORTS)):
         first = load(load(plan, OFFSETS), s)
         for i in range(first, load(load(plan, OFFSETS), s + 1)):
             store(load(plan, PERM), load(order, i), i - first)
+            moved |= load(order, i) ^ i
+    return moved != 0
 
 
 @njit(**_part)
@@ -285,19 +289,18 @@ def descend(plan, row, depth):
 
 @njit(**_part)
 def start(plan, row):
-    """The root: elements coloured by sort, refined."""
+    """The root: elements coloured by sort, refined.  Returns the number of cells."""
     order = load(plan, ORDER)
     for s in range(load(plan, SORTS)):
         for e in range(load(load(plan, OFFSETS), s), load(load(plan, OFFSETS), s + 1)):
             put(load(plan, COLOURS), e, mix(np.uint64(s + 1)))
             store(order, e, e)
-    refine(plan, row, load(plan, COLOURS), order, ZERO)
+    return refine(plan, row, load(plan, COLOURS), order, ZERO)
 
 
 @njit(**_part)
 def search_tree(plan, row):
-    """Depth first; leaves the least image in the second leaf."""
-    start(plan, row)
+    """Depth first from the root; leaves the least image in the second leaf."""
     find_twins(plan, row)
     copy_words(load(plan, TWIN), load(plan, ORBIT), load(plan, ELEMENTS))
     depth, leaves = ZERO, ZERO
@@ -323,21 +326,26 @@ def canonical(row, out, plan):
         row = load(plan, LIGHT)
     if load(plan, SORTS) == 0:
         copy_words(row, out, words)
-    elif load(plan, KEY):
-        for e in range(load(plan, ELEMENTS)):
+        return 0
+    n = load(plan, ELEMENTS)
+    if load(plan, KEY):
+        for e in range(n):
             store(load(plan, ORDER), e, e)
         call2(load(plan, KEY), row, load(plan, COLOURS))
         sort_cells(plan, load(plan, COLOURS), load(plan, ORDER))
-        label(plan, load(plan, ORDER))
-        call3(load(plan, PERMUTE), row, load(plan, PERM), image)
-        copy_words(image, out, words)
-    else:
+    elif start(plan, row) < n:
         search_tree(plan, row)
+        copy_words(load(plan, LEAF_PERM) + 8 * n, load(plan, PERM), n)
         copy_words(load(plan, LEAF_IMAGE) + 8 * words, out, words)
+        return 0
+    if label(plan, load(plan, ORDER)):
+        call3(load(plan, PERMUTE), row, load(plan, PERM), image)
+        row = image
+    copy_words(row, out, words)
     return 0
 
 
 @njit(**_part)
 def renaming(plan):
     """The address of the permutation that `canonical` applied last."""
-    return load(plan, PERM) if load(plan, KEY) else load(plan, LEAF_PERM) + 8 * load(plan, ELEMENTS)
+    return load(plan, PERM)

@@ -25,6 +25,7 @@ from spectrace.checker.engines.native.module import Module
 from spectrace.checker.engines.native.objects import kept, load, name_of
 from spectrace.checker.engines.native.predicates import Predicates
 from spectrace.checker.engines.native.shortcuts import ALL, Shortcuts
+from spectrace.checker.engines.native.signatures import Signatures
 from spectrace.checker.engines.native.symmetry import Symmetry, unary
 from spectrace.checker.engines.native.unaffected import affected
 
@@ -124,7 +125,7 @@ class Compiler:
         draft: bool = False,
     ) -> None:
         """draft: the code will not be optimised."""
-        self.program, self.module = program, Module(extracts=extracts(), shortcuts=shortcuts)
+        self.program, self.module = program, Module(extracts=extracts(), shortcuts=shortcuts, draft=draft)
         self.layout = places or state_layout(program.vars)
         self.costs, self.draft = Costs(draft=draft), draft
         self.sites = {site: i for i, site in enumerate(dict.fromkeys(_sites(program)))}  # the same for drafts and other code
@@ -152,7 +153,7 @@ class Compiler:
         self._touched("touched", [q.expr for q in p.predicates])
         found = [self._text()]
         if self.sorts:
-            self.module, self.functions = Module(extracts=extracts(), shortcuts=self.module.shortcuts), []
+            self.module, self.functions = Module(extracts=extracts(), shortcuts=self.module.shortcuts, draft=self.draft), []
             self._symmetry()
             found.append(self._text())
         return found
@@ -300,10 +301,6 @@ class Compiler:
         self._check(name, exprs)
 
     def _symmetry(self) -> None:
-        offsets, at = {}, 0
-        for s, n in self.sorts.items():
-            offsets[s] = at
-            at += n
         src = ("ptr noalias nocapture readonly", "src")
         for name, extra in (
             ("refine", [("ptr noalias", "colours"), ("ptr noalias", "sig")]),
@@ -313,12 +310,9 @@ class Compiler:
             if name == "key" and not unary(self.program.vars, self.sorts):
                 continue
             fn = Fn(name, [src, *extra], "void", "nounwind")
-            gen = Symmetry(fn, self.module, self.layout, self.costs)
-            gen.offsets = offsets
-            if name == "key":
-                gen.key(self.sorts)
-            else:
-                getattr(gen, name)()
+            gen = (Signatures if name == "refine" else Symmetry)(fn, self.module, self.layout, self.costs)
+            gen.sizes = self.sorts
+            getattr(gen, name)()
             fn.ret("void")
             self.functions.append(fn)
 

@@ -140,6 +140,10 @@ class Fn:
             else self.new(f"or i1 {a}, {b}")
         )
 
+    def likely(self, c: Bit) -> Bit:
+        """A condition that is nearly always true."""
+        return self.new(f"call i1 @llvm.expect.i1(i1 {self.bit(c)}, i1 true)")
+
     def zext(self, a: Bit, bits: int = 64) -> Num:
         return int(a) if isinstance(a, bool) else self.new(f"zext i1 {a} to i{bits}")
 

@@ -27,6 +27,8 @@ FIELDS = (
     "SUCCESSORS", "SCREEN", "MEMO",
     # rows are the same state if so many of their first words are equal
     "COMPARED",
+    # a buffer with an address for each row of a batch
+    "PLACES",
 )
 (
     WORDS, EXPAND, CHECK, TOUCHED, CANON, PLAN, WANT, DEADLOCK, ME, PARTS,
@@ -37,7 +39,7 @@ FIELDS = (
     KEPT, ACTIONS,
     HALT,
     SUCCESSORS, SCREEN, MEMO,
-    COMPARED,
+    COMPARED, PLACES,
 ) = range(len(FIELDS))
 
 # why a kernel returned: (go on), budget spent, end of the level, no room for rows, buffer too small, lane full, too many states
@@ -46,7 +48,7 @@ GOING, SLICE, LEVEL, GROW, ENLARGE, ROUTE, STATES = range(7)
 
 BATCH = 512  # successors that are looked up together, to overlap cache misses; fewer if they are wide
 NARROW = 4  # words of a row that is cheaper to compare and copy than to look up
-AT_ONCE = 20  # parents that are written for each state, whatever the number of its successors
+AT_ONCE = 24  # parents that are written for each state, whatever the number of its successors
 WORK = 4096  # expanded states and successors per batch, duplicates included
 RECENT_ROWS = 1 << 15  # size of the cache of recent successors; fewer if they are wide
 MEMO_WORDS = 1 << 19  # of which only those in use take memory

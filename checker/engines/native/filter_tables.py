@@ -11,7 +11,6 @@ from spectrace.checker.engines.native import memos
 from spectrace.checker.engines.native.emit import Num, ones
 from spectrace.checker.engines.native.expressions import Expressions
 from spectrace.checker.engines.native.lanes import LANES, Rows, Stuck
-from spectrace.checker.engines.native.operands import Mem
 
 
 @dataclass(frozen=True)
@@ -61,24 +60,27 @@ def _mask(gen: Expressions, cond: ir.Expr, rows: Rows, memo: bool) -> Num | None
     except Stuck:
         del fn.body[mark:]
         return None
-    where = memos.few_bits(gen, cond) if memo else None
-    if where is None or len(fn.body) - mark < memos.MIN_LINES:
+    if not memo or len(fn.body) - mark < memos.MIN_LINES:
         return found
     del fn.body[mark:]
-    return memos.remembered(gen, memos.key_of(fn, gen.module, gen.cur, where), lambda: gen.lanes(rows).mask(cond, rows))
+
+    def computed() -> Num:
+        return gen.lanes(rows).mask(cond, rows)
+
+    key = memos.state_key(gen, cond)
+    return memos.remembered(gen, key, computed) if key else computed()
 
 
-def looked_up(gen: Expressions, table: Table, m: Mem, array: Array) -> Num:
-    """Bit i: the table's bit for slot i, used or not.  Eight slots at a time, as a vector."""
+def looked_up(gen: Expressions, table: Table, slots: Num, array: Array) -> Num:
+    """Bit i: the table's bit for slot i of a word, used or not.  Eight slots at a time, as a vector."""
     fn, bits = gen.fn, sum(f.bits for f in table.fields)
     key, width = sum(ones(f.bits) << f.shift for f in table.fields), max(32, 1 << bits)
     vector = f"<8 x i{width}>"
     one = fn.new(f"insertelement {vector} poison, i{width} {fn.resized(table.mask, 64, width)}, i32 0")
     every = fn.new(f"shufflevector {vector} {one}, {vector} poison, <8 x i32> zeroinitializer")
     found: Num = 0
-    for first in (i for i in range(array.n) if i % array.per % 8 == 0):
-        at, n = array.at(first), min(8, array.n - first, array.per - first % array.per)
-        word = fn.bin("lshr", fn.load(m.ptr, fn.bin("add", m.word, at.word)), fn.bin("add", m.shift, at.shift))
+    for first in range(0, array.per, 8):
+        n, word = min(8, array.per - first), fn.bin("lshr", slots, first * array.bits)
         keys = fn.extract(word, sum(key << i * array.bits for i in range(n)))
         octets = fn.new(f"bitcast i64 {fn.deposit(keys, sum(ones(bits) << 8 * i for i in range(n)))} to <8 x i8>")
         shifted = fn.new(f"lshr {vector} {every}, {fn.new(f'zext <8 x i8> {octets} to {vector}')}")

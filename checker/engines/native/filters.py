@@ -1,32 +1,33 @@
 """`x := {e in x | …}`: filters a set in place.
 
-Actions of specs that discard messages end with such filters, so they run in every transition, and usually remove nothing.  Three
-things make them cheap.  A filter runs only if the step changed a variable that it reads (`settled`).  If it depends on a few
-fields of an element, it is evaluated for all their values at once (filter_tables.py).  The elements that stay are moved together
-with instructions that extract bits, a word of slots at a time.
+Actions of specs that discard messages end with such filters, so they run in nearly every transition.  A filter runs only if the
+step changed a variable that it reads (`settled`), and then takes a word of slots at a time.  If its condition reads a few fields
+of an element, it is evaluated for all their values at once (filter_tables.py).  Otherwise what is left of a word is remembered.
 Invariant: the slots stay sorted, and those beyond the length are zero.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
 from typing import TypeGuard
 
 from spectrace.checker.core.ir import Assign, Const, Expr, Local, Read, SetOf, Stmt
-from spectrace.checker.core.layout import Array, is_mask, layout
+from spectrace.checker.core.layout import WORD, Array, is_mask, layout
 from spectrace.checker.core.program import Program
 from spectrace.checker.core.traversal import assigned, free, reads
 from spectrace.checker.core.types import Set
-from spectrace.checker.engines.native.emit import Fn, Num, ones
+from spectrace.checker.engines.native import memos
+from spectrace.checker.engines.native.emit import Num, ones
 from spectrace.checker.engines.native.expressions import Expressions
 from spectrace.checker.engines.native.filter_tables import Table, bit_of, looked_up, table_of
-from spectrace.checker.engines.native.lanes import LANES
-from spectrace.checker.engines.native.operands import Mem, Val
+from spectrace.checker.engines.native.operands import Val
 
 STRAIGHT_LINES = 80  # most code for a condition that is evaluated without jumps
-PACKED_WORDS = 8  # most words of slots that are packed without a loop
-FEW_SLOTS = 2  # that are not worth a vector
+FEW_SLOTS = 2  # in a word, that are not worth a vector
+MASK_WORDS = 3  # most words of a mask for which it is remembered what stays
+KEY_BITS = 56  # of the state, beside the length, in the key of a word of slots
+
+Sieve = Callable[[Num, Num], tuple[Num, Num]]  # a word of slots and how many are used → the same without those that go
 
 
 # which assignments are filters
@@ -59,66 +60,107 @@ def _ends_with(f: Assign, body: tuple[Stmt, ...]) -> bool:
 
 
 def write_filter(gen: Expressions, e: Expr, place: Val, memo: bool) -> None:
-    """Replaces the set at a place by the result of the filter `e`.  memo: the function has the parameter `%memo`,
-    and the set is not empty."""
+    """Replaces the set at a place by the result of the filter `e`.  memo: the function has the parameter `%memo`."""
     assert isinstance(e, SetOf) and isinstance(e.type, Set) and place.mem
+    how = layout(e.type)
     if is_mask(e.type):
-        if layout(e.type).wide:
+        if memo and how.words <= MASK_WORDS and (key := memos.state_key(gen, e.where)):
+            _masked(gen, e, place, key)
+        elif how.wide:
             _cleared(gen, e, place)
         else:
             gen.store(place.mem, gen.value(e, {}))
         return
-    array = layout(e.type).array
-    assert array
-    if array.per and array.bits and array.n <= LANES:
-        _packed(gen, e, place, array, memo)
+    assert how.array
+    if not (how.array.per and how.array.bits):
+        _moved(gen, e, place)
+    elif how.wide:
+        _by_words(gen, place, how.array, _sieve(gen, e, how.array, memo))
     else:
-        _moved(gen, e, place, None)
+        shift = how.array.slot.shift
+        slots, left = _sieve(gen, e, how.array, memo)(gen.fn.bin("lshr", gen.num(place), shift), gen.length(place))
+        gen.store(place.mem, Val(e.type, gen.join([(left, how.parts[0].shift), (slots, shift)])))
 
 
 def _cleared(gen: Expressions, e: SetOf, place: Val) -> None:
     """Clears the bits of a mask whose elements do not stay."""
     fn = gen.fn
     with fn.bits(fn.load(words := gen.address(place)), layout(e.type).words, words) as (i, more, _):
-        gen.branch(e.where, more, gone := fn.fresh("gone"), {e.name: gen.unrank(i, e.body.type)})
+        gen.branch(e.where, more, gone := fn.fresh("gone"), {e.name: gen.of_rank(i, e.body.type)})
         fn.label(gone)
         gen.set_bit(place, i, on=False)  # of a word that the loop has read
 
 
-def _packed(gen: Expressions, e: SetOf, place: Val, array: Array, memo: bool) -> None:
-    fn = gen.fn
-    n = gen.length(place)
-    some, done = fn.fresh("some"), fn.fresh("done")
-    table = table_of(gen, e, memo)
-    if table and place.mem and memo and gen.module.extracts and array.n > FEW_SLOTS:
-        kept = fn.bin("and", looked_up(gen, table, place.mem, array), fn.bin("lshr", -1, fn.bin("sub", 64, n)))
-    else:
-        kept = _kept(gen, e, place, array, table)
-    fn.branch(fn.icmp("eq", fn.popcount(kept), n), done, some)
-    fn.label(some)
-    words = -(-array.n // array.per)
-    if gen.module.extracts and words <= PACKED_WORDS:
-        _pack(gen, kept, place, array, words)
-        gen.set_length(place, fn.popcount(kept))
-    else:
-        _moved(gen, e, place, kept)
-    fn.label(done)
+def _masked(gen: Expressions, e: SetOf, place: Val, key: list[Num]) -> None:
+    """Intersects a mask with one from the memo.  An entry says of which elements it is known whether they stay, and which do."""
+    fn, how = gen.fn, layout(e.type)
+    assert place.mem
+    old = [fn.load(gen.address(place), w) for w in range(how.words)] if how.wide else [gen.num(place)]
+    known = memos.growing(gen, key, 2 * how.words)
+    staying, unknown = fn.word(known, how.words), fn.alloca(how.words)
+    for w, word in enumerate(old):
+        fn.store(fn.bin("and", word, fn.bin("xor", fn.load(known, w), -1)), unknown, w)
+    learn, ready = fn.fresh("learn"), fn.fresh("ready")
+    fn.branch(fn.likely(fn.icmp("eq", fn.total("or", how.words, lambda w: fn.load(unknown, w)), 0)), ready, learn)
+    fn.label(learn)
+    for w, word in enumerate(old):
+        fn.store(fn.bin("or", word, fn.load(known, w)), known, w)
+    with fn.bits(fn.load(unknown), how.words, unknown) as (i, more, _):
+        gen.branch(e.where, stay := fn.fresh("stay"), more, {e.name: gen.of_rank(i, e.body.type)})
+        fn.label(stay)
+        at, bit = fn.bin("lshr", i, 6), fn.bin("shl", 1, fn.bin("and", i, 63))
+        fn.store(fn.bin("or", fn.load(staying, at), bit), staying, at)
+    fn.label(ready)
+    left = [fn.bin("and", word, fn.load(staying, w)) for w, word in enumerate(old)]
+    if not how.wide:
+        gen.store(place.mem, Val(e.type, left[0]))
+        return
+    for w, word in enumerate(left):
+        fn.store(word, gen.address(place), w)
 
 
-def _kept(gen: Expressions, e: SetOf, place: Val, array: Array, table: Table | None) -> Num:
-    """Bit i: slot i stays."""
-    fn, n = gen.fn, gen.length(place)
-    kept = fn.alloca()
-    fn.store(0, kept)
-    with _slots(gen, place, array, n) as (i, x, more):
-        env = {e.name: x}
-        bit = bit_of(gen, table, gen.raw(x)) if table else _straight(gen, e.where, env)
+def _sieve(gen: Expressions, e: SetOf, array: Array, memo: bool) -> Sieve:
+    """The quickest way to filter a word of slots."""
+    fn, table = gen.fn, table_of(gen, e, memo)
+    key = memos.state_key(gen, e.where, KEY_BITS) if memo and not table else None
+
+    def extracted(slots: Num, n: Num) -> tuple[Num, Num]:
+        assert table
+        kept = fn.bin("and", looked_up(gen, table, slots, array), fn.bin("lshr", -1, fn.bin("sub", WORD, n)))
+        bits = fn.bin("mul", fn.deposit(kept, sum(1 << i * array.bits for i in range(array.per))), ones(array.bits))
+        return fn.extract(slots, bits), fn.popcount(kept)
+
+    def one_by_one(slots: Num, n: Num) -> tuple[Num, Num]:
+        return _one_by_one(gen, e, array, table, slots, n)
+
+    def remembered(slots: Num, n: Num) -> tuple[Num, Num]:
+        assert key
+        *first, last = key
+        own = [fn.bin("or", fn.bin("shl", last, 63 - KEY_BITS), n)] if gen.module.extracts else [last, n]
+        left, count = memos.remembered_all(gen, [*first, *own, slots], 2, lambda: one_by_one(slots, n))
+        return left, count
+
+    if table and memo and gen.module.extracts and array.per > FEW_SLOTS:
+        return extracted
+    return remembered if key else one_by_one
+
+
+def _one_by_one(gen: Expressions, e: SetOf, array: Array, table: Table | None, slots: Num, n: Num) -> tuple[Num, Num]:
+    fn, out, left = gen.fn, gen.fn.alloca(), gen.fn.alloca()
+    fn.store(0, out)
+    fn.store(0, left)
+    with fn.loop(n) as (i, more, _):
+        raw = fn.bin("and", fn.bin("lshr", slots, fn.bin("mul", i, array.bits)), ones(array.bits))
+        env = {e.name: gen.decode(raw, array.elem)}
+        bit = bit_of(gen, table, raw) if table else _straight(gen, e.where, env)
         if bit is None:
             stay, bit = fn.fresh("stay"), 1
             gen.branch(e.where, stay, more, env)
             fn.label(stay)
-        fn.store(fn.bin("or", fn.load(kept), fn.bin("shl", bit, i)), kept)
-    return fn.load(kept)
+        moved = fn.bin("shl", fn.bin("mul", raw, bit), fn.bin("mul", fn.load(left), array.bits))
+        fn.store(fn.bin("or", fn.load(out), moved), out)
+        fn.store(fn.bin("add", fn.load(left), bit), left)
+    return fn.load(out), fn.load(left)
 
 
 def _straight(gen: Expressions, cond: Expr, env: dict[str, Val]) -> Num | None:
@@ -131,68 +173,54 @@ def _straight(gen: Expressions, cond: Expr, env: dict[str, Val]) -> Num | None:
     return gen.fn.zext(bit)
 
 
-@contextmanager
-def _slots(gen: Expressions, place: Val, array: Array, n: Num) -> Iterator[tuple[Num, Val, str]]:
-    """A loop over slots, without divisions: yields (number, element in a register, label of the next iteration)."""
-    fn, m = gen.fn, place.mem
-    assert m
-    word, shift = fn.alloca(), fn.alloca()
-    fn.store(fn.bin("add", m.word, array.slot.word), word)
-    fn.store(fn.bin("add", m.shift, array.slot.shift), shift)
-    with fn.loop(n) as (i, more, _):
-        at, by = fn.load(word), fn.load(shift)
-        x = gen.force(Val(array.elem, mem=Mem(m.ptr, at, by)))
-        then = fn.bin("add", by, array.bits)
-        if array.n > array.per:
-            last = fn.icmp("eq", then, array.per * array.bits)
-            fn.store(fn.bin("add", at, fn.zext(last)), word)
-            then = fn.select(last, 0, then)
-        fn.store(then, shift)
-        yield i, x, more
+def _by_words(gen: Expressions, place: Val, array: Array, sieve: Sieve) -> None:
+    """Filters the words that are in use, and appends what is left of each to what was left before."""
+    fn, words, n = gen.fn, gen.address(place), gen.length(place)
+    w, rest, left, to, filled = cells = [fn.alloca() for _ in range(5)]  # `filled` slots of word `to` are written
+    for cell in cells:
+        fn.store(n if cell == rest else 0, cell)
+    gen.set_length(place, 0)  # it may share the last word
+    head, body, first, append, more, done = (fn.fresh(x) for x in ("head", "body", "first", "append", "more", "done"))
+    fn.label(head)
+    fn.branch(fn.icmp("slt", 0, fn.load(rest)), body, done)
+    fn.label(body)
+    used = fn.select(fn.icmp("slt", fn.load(rest), array.per), fn.load(rest), array.per)
+    slots, count = sieve(fn.load(words, fn.load(w)), used)
+    fn.store(fn.bin("add", fn.load(left), count), left)
+    fn.branch(fn.icmp("eq", fn.load(w), 0), first, append)
+    fn.label(first)
+    fn.store(slots, words)
+    fn.store(count, filled)
+    fn.jump(more)
+    fn.label(append)
+    fn.store(0, words, fn.load(w))
+    both = fn.bin(
+        "shl", fn.resized(slots, WORD, 128, sign=False), fn.resized(fn.bin("mul", fn.load(filled), array.bits), WORD, 128), 128
+    )
+    low = fn.bin("and", fn.resized(both, 128, WORD), ones(array.per * array.bits))
+    fn.store(fn.bin("or", fn.load(words, fn.load(to)), low), words, fn.load(to))
+    total = fn.bin("add", fn.load(filled), count)
+    over = fn.zext(fn.icmp("slt", array.per, total))
+    fn.store(fn.bin("sub", total, fn.bin("mul", over, array.per)), filled)
+    fn.store(fn.bin("add", fn.load(to), over), to)
+    high = fn.resized(fn.bin("lshr", both, array.per * array.bits, 128), 128, WORD)  # 0 unless the word is over
+    fn.store(fn.bin("or", fn.load(words, fn.load(to)), high), words, fn.load(to))
+    fn.label(more)
+    fn.store(fn.bin("add", fn.load(w), 1), w)
+    fn.store(fn.bin("sub", fn.load(rest), array.per), rest)
+    fn.jump(head)
+    fn.label(done)
+    gen.set_length(place, fn.load(left))
 
 
-def _pack(gen: Expressions, kept: Num, place: Val, array: Array, words: int) -> None:
-    """Moves the slots in `kept` to the front, and clears the others."""
-    fn, m = gen.fn, place.mem
-    assert m and isinstance(m.word, int) and isinstance(m.shift, int)
-    first, low = m.word + array.slot.word, m.shift + array.slot.shift
-    sizes = [min(array.per, array.n - w * array.per) for w in range(words)]
-    old = [fn.load(m.ptr, first + w) for w in range(words)]
-    packed: list[Num] = []
-    for w, size in reversed(list(enumerate(sizes))):
-        stay = fn.bin("and", fn.bin("lshr", kept, w * array.per), ones(size))
-        bits = fn.bin("mul", fn.deposit(stay, sum(1 << low + j * array.bits for j in range(size))), ones(array.bits))
-        by = fn.bin("mul", fn.popcount(stay), array.bits)
-        packed = _prepended(fn, fn.extract(old[w], bits), by, packed, array.per * array.bits)
-    for w, size in enumerate(sizes):
-        others = fn.bin("and", old[w], ~(ones(size * array.bits) << low))
-        fn.store(fn.bin("or", others, fn.bin("shl", packed[w], low)), m.ptr, first + w)
-
-
-def _prepended(fn: Fn, first: Num, bits: Num, rest: list[Num], width: int) -> list[Num]:
-    """The `bits` bits of `first`, followed by the rest, in words of `width` bits."""
-
-    def shifted(op: str, word: Num, by: Num) -> Num:
-        return fn.bin(op, word, by) if width < 64 else fn.select(fn.icmp("eq", by, 64), 0, fn.bin(op, word, by))
-
-    words = [first]
-    for word in rest:
-        words[-1] = fn.bin("or", words[-1], fn.bin("and", shifted("shl", word, bits), ones(width)))
-        words.append(shifted("lshr", word, fn.bin("sub", width, bits)))
-    return words
-
-
-def _moved(gen: Expressions, e: SetOf, place: Val, kept: Num | None) -> None:
-    """Moves the remaining slots to the front one by one: those in `kept`, or, without it, those that satisfy the condition."""
+def _moved(gen: Expressions, e: SetOf, place: Val) -> None:
+    """Moves the slots that stay to the front, one by one."""
     fn = gen.fn
     n, left = gen.length(place), fn.alloca()
     fn.store(0, left)
     with fn.loop(n) as (i, more, _):
         x, stay, move = gen.element(place, i), fn.fresh("stay"), fn.fresh("move")
-        if kept is None:
-            gen.branch(e.where, stay, more, {e.name: x})
-        else:
-            fn.branch(fn.icmp("ne", fn.bin("and", fn.bin("lshr", kept, i), 1), 0), stay, more)
+        gen.branch(e.where, stay, more, {e.name: x})
         fn.label(stay)
         to = fn.load(left)
         fn.store(fn.bin("add", to, 1), left)

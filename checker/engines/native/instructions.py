@@ -9,6 +9,8 @@ from llvmlite import ir
 from numba import types
 from numba.extending import intrinsic
 
+from .fields import AT_ONCE
+
 _I8, _I32, _I64, _I128 = (ir.IntType(bits) for bits in (8, 32, 64, 128))
 
 
@@ -72,6 +74,25 @@ def put32(_context: Any, base: Any, index: Any, value: Any) -> Any:
 
     def emit(context: Any, builder: Any, _s: Any, args: Any) -> Any:
         builder.store(builder.trunc(args[2], _I32), _pointer(builder, args[0], args[1], _I32))
+        return context.get_dummy_value()
+
+    return types.void(types.int64, types.int64, types.int64), emit
+
+
+def _every(builder: Any, value: Any, n: int) -> Any:
+    """A vector of n times this value."""
+    vector = ir.VectorType(value.type, n)
+    one = builder.insert_element(ir.Constant(vector, ir.Undefined), value, ir.Constant(_I32, 0))
+    return builder.shuffle_vector(one, one, ir.Constant(ir.VectorType(_I32, n), [0] * n))
+
+
+@intrinsic
+def fill32(_context: Any, base: Any, index: Any, value: Any) -> Any:
+    """`put32`, to AT_ONCE places in a row."""
+
+    def emit(context: Any, builder: Any, _s: Any, args: Any) -> Any:
+        every = _every(builder, builder.trunc(args[2], _I32), AT_ONCE)
+        builder.store(every, builder.bitcast(_pointer(builder, args[0], args[1], _I32), every.type.as_pointer()), align=4)
         return context.get_dummy_value()
 
     return types.void(types.int64, types.int64, types.int64), emit
@@ -154,10 +175,8 @@ def _which(builder: Any, base: Any, bits: Any, most: int) -> Any:
     """Mask of the 8 words at `base` that differ from `bits` by at most `most`, seen as an unsigned exclusive or."""
     vector = ir.VectorType(_I64, 8)
     words = builder.load(builder.inttoptr(base, vector.as_pointer()), typ=vector, align=64)
-    alike = builder.insert_element(ir.Constant(vector, ir.Undefined), bits, ir.Constant(_I32, 0))
-    alike = builder.shuffle_vector(alike, alike, ir.Constant(ir.VectorType(_I32, 8), [0] * 8))
     most = ir.Constant(vector, [most] * 8)
-    mask = builder.icmp_unsigned("<=", builder.xor(words, alike), most)
+    mask = builder.icmp_unsigned("<=", builder.xor(words, _every(builder, bits, 8)), most)
     return builder.zext(builder.bitcast(mask, _I8), _I64)
 
 

@@ -20,6 +20,7 @@ from .fields import (
     BUDGET,
     CANON,
     CAP,
+    CHECK,
     COMPARED,
     COUNT,
     CURSOR,
@@ -58,11 +59,13 @@ from .fields import (
     OUT,
     PARENTS,
     PARTS,
+    PLACES,
     PLAN,
     PREDICATES,
     QUOTA,
     RECENT,
     RECENT_RAW,
+    RECENT_ROWS,
     REMEMBERED,
     ROOM,
     ROUTE,
@@ -86,6 +89,8 @@ from .instructions import (
     call4,
     call5,
     call6,
+    fill32,
+    fold,
     get,
     get32,
     load,
@@ -98,13 +103,13 @@ from .instructions import (
     vacant,
 )
 from .kernel_code import kernel
-from .table import HELPER, PART, copy, digest, group_of, less, owner, unlike
+from .table import HELPER, MULTIPLIER, PART, SEED, copy, digest, group_of, less, owner, unlike
 
 # Common row sizes, for which the innermost loop is specialised.  Typed, or Numba would compile a function for each literal.
 W1, W2, W3, W4 = (np.int64(n) for n in (1, 2, 3, 4))
 
-LAG = 32  # rows that are hashed before the group of an earlier one is read
 TOGETHER = 60  # rows of a batch that have a bit each in one word
+TOP = np.uint64(65 - RECENT_ROWS.bit_length())  # the bits of a product from here on are its best
 LOW = np.uint64(0xFFFFFFFF)
 HIGH = np.uint64(0xFFFFFFFF00000000)
 
@@ -158,35 +163,39 @@ def before(p, parent):
     return arena + np.int64(parent) // p[PARTS] * 8 * p[WORDS] if arena else np.int64(0)
 
 
+@njit(**HELPER)
+def hash_all(p, rows, n, words, compared):
+    hashes = p[HASHES]
+    for j in range(n):
+        put(hashes, j, digest(rows + j * 8 * words, compared))
+
+
 @njit(**PART)
-def fetch_alike(p, first, last):
-    """For the rows first..last-1 of the batch, prefetch a stored row with the same tag.  Their groups have been prefetched."""
-    arena, table, hashes, bits, width = p[ARENA], p[TABLE], p[HASHES], p[BITS], 8 * p[WORDS]
-    for j in range(first, last):
+def fetch(p, n):
+    """Prefetch the groups of the `n` hashes in HASHES, and for each a stored row with the same tag.
+
+    A prefetch waits until its page is found, which in a large search takes longer than the rest of a look-up.  The processor looks
+    for several pages at once only if the prefetches follow each other closely, so each kind has a loop of its own.
+    """
+    arena, table, hashes, places, bits, width = p[ARENA], p[TABLE], p[HASHES], p[PLACES], p[BITS], 8 * p[WORDS]
+    for j in range(n):
+        prefetch(table + group_of(get(hashes, j), bits))
+    for j in range(n):
         mixed = get(hashes, j)
         group = table + group_of(mixed, bits)
         alike = tagged(group, mixed)
-        row = arena + ((np.int64(get(group, lowest(alike) & 7) & LOW) - 1) * width & -np.int64(alike != 0))
-        prefetch(row)
-        if width > 16:  # it may lie in several cache lines
-            prefetch(row + width // 2)
-            prefetch(row + width - 8)
-
-
-@njit(**PART)
-def look_ahead(p, rows, first, last):
-    """Hash the rows first..last-1 of the batch.  Memory answers while the next states are expanded."""
-    table, hashes, bits, words = p[TABLE], p[HASHES], p[BITS], p[WORDS]
-    for j in range(first, last):
-        mixed = digest(rows + j * 8 * words, p[COMPARED])
-        put(hashes, j, mixed)
-        prefetch(table + group_of(mixed, bits))
-    fetch_alike(p, first - LAG if first > LAG else 0, last - LAG)
+        store(places, j, arena + ((np.int64(get(group, lowest(alike) & 7) & LOW) - 1) * width & -np.int64(alike != 0)))
+    for j in range(n):
+        prefetch(load(places, j))
+    if width > 16:  # a row may lie in several cache lines
+        for j in range(n):
+            prefetch(load(places, j) + width // 2)
+            prefetch(load(places, j) + width - 8)
 
 
 @njit(**HELPER)
 def insert(p, rows, parents, n, words, compared):
-    """Insert the `n` rows whose hashes are in HASHES.  Their groups have been prefetched."""
+    """Insert the `n` rows whose hashes are in HASHES."""
     arena, table, count = p[ARENA], p[TABLE], p[COUNT]
     hashes, quota, bits = p[HASHES], p[QUOTA], p[BITS]
     width, mask, farthest = 8 * words, (GROUP_BYTES << bits) - 1, p[FAR]
@@ -221,6 +230,7 @@ def insert(p, rows, parents, n, words, compared):
 def settle(p, rows, parents, n):
     """`insert`, and evaluate the wanted predicates in the rows that were new."""
     first = p[COUNT]
+    fetch(p, n)
     if p[WORDS] > 3 or p[COMPARED] < p[WORDS]:
         insert(p, rows, parents, n, p[WORDS], p[COMPARED])
     elif p[WORDS] == 1:
@@ -233,7 +243,7 @@ def settle(p, rows, parents, n):
         for state in range(first, p[COUNT]):
             row = p[ARENA] + state * 8 * p[WORDS]
             old = before(p, get32(p[PARENTS], state))
-            want = p[WANT] & call2(p[TOUCHED], row, old) if old else p[WANT]
+            want = p[WANT] & call2(p[TOUCHED], row, old) if old and p[SCREEN] == p[CHECK] else p[WANT]
             hits = call4(p[SCREEN], row, old, want, p[MEMO]) if want else 0
             if hits:
                 note_bits(p, PREDICATES, hits, state)
@@ -256,9 +266,17 @@ def sweep(p, check, want, first, last):
 
 
 @njit(**HELPER)
-def is_new(recent, mask, row, mixed, words):
-    """0 if the row is in the cache `recent`, else 1; puts it there.  `mask`: the greatest index."""
-    place = recent + (np.int64(mixed) & mask) * 8 * words
+def place_of(recent, mask, row, words):
+    """The place of a row in the cache `recent`, by a hash that is cheaper than `digest`.  `mask`: the greatest index."""
+    mixed = get(row, words - 1) if words & 1 else SEED
+    for i in range(0, words - 1, 2):
+        mixed ^= fold(get(row, i) ^ MULTIPLIER, get(row, i + 1) ^ SEED + np.uint64(i))
+    return recent + (np.int64(mixed * MULTIPLIER >> TOP) & mask) * 8 * words
+
+
+@njit(**HELPER)
+def is_new(place, row, words):
+    """0 if the row is at this place of a cache, else 1; puts it there."""
     new = np.int64(unlike(row, place, words) != 0)
     copy(row, place, words)
     return new
@@ -272,7 +290,7 @@ def canonise(p, out, n):
         if load(p[HALT], 0):
             break
         row = out + k * 8 * words
-        if is_new(p[RECENT_RAW], mask, row, digest(row, words), words):
+        if is_new(place_of(p[RECENT_RAW], mask, row, words), row, words):
             call3(p[CANON], row, out + kept * 8 * words, p[PLAN])
             kept += 1
     return kept
@@ -281,12 +299,9 @@ def canonise(p, out, n):
 @njit(**HELPER)
 def name_parent(parents, first, n, parent):
     """The parent of `n` rows of the batch, and of some beyond them: the end of a short loop could not be predicted."""
-    twice = np.uint64(parent) | np.uint64(parent) << np.uint64(32)
-    put32(parents, first, parent)
-    for k in range(AT_ONCE // 2):
-        put(parents, (first + 1) // 2 + k, twice)
-    for k in range(AT_ONCE, n):
-        put32(parents, first + k, parent)
+    fill32(parents, first, parent)
+    for k in range(AT_ONCE, n, AT_ONCE):
+        fill32(parents, first + k, parent)
 
 
 @njit(**HELPER)
@@ -296,23 +311,21 @@ def drop_recent(p, rows, parents, n, first, last, words):
     The sources first..last-1 are put into the cache before, so that a step that changes nothing is a duplicate.  There are three
     short loops, as a load may have to wait until the addresses of all earlier stores are known.
     """
-    hashes, table, bits, recent, mask = p[HASHES], p[TABLE], p[BITS], p[RECENT], p[REMEMBERED]
-    width, arena, alone, fill = 8 * words, p[ARENA], np.int64(p[PARTS] == 1), 0
+    hashes, places, recent, mask = p[HASHES], p[PLACES], p[RECENT], p[REMEMBERED]
+    width, arena, fill = 8 * words, p[ARENA], 0
     for source in range(first, last):
-        is_new(recent, mask, arena + source * width, digest(arena + source * width, words), words)
+        copy(arena + source * width, place_of(recent, mask, arena + source * width, words), words)
+    for k in range(n):
+        store(places, k, place_of(recent, mask, rows + k * width, words))
     for start in range(0, n, TOGETHER):
-        end, new = start + TOGETHER if start + TOGETHER < n else n, 0
-        for k in range(start, end):
-            put(hashes, k, digest(rows + k * width, words))
-        for k in range(start, end):
-            new |= is_new(recent, mask, rows + k * width, get(hashes, k), words) << (k - start)
+        new = 0
+        for k in range(start, start + TOGETHER if start + TOGETHER < n else n):
+            new |= is_new(load(places, k), rows + k * width, words) << (k - start)
         while new:
             k = start + lowest(new)
             new &= new - 1
-            mixed = get(hashes, k)
-            prefetch(table + (group_of(mixed, bits) & -alone))
+            put(hashes, fill, digest(rows + k * width, words))
             copy(rows + k * width, rows + fill * width, words)
-            put(hashes, fill, mixed)
             put32(parents, fill, get32(parents, k))
             fill += 1
     return fill
@@ -341,13 +354,12 @@ def route(p, n):
     for j in range(n):
         mixed = get(hashes, j)
         target = owner(mixed, parts)
-        lane, mine = lanes + 8 * LANE * target, np.int64(target == me)
+        lane = lanes + 8 * LANE * target
         fill = load(lane, 2)
         put(hashes, load(own, 2), mixed)
         copy(rows + j * 8 * words, load(lane, 0) + 8 * words * fill, words)
         put32(load(lane, 1), fill, get32(parents, j))
         store(lane, 2, fill + 1)
-        prefetch(p[TABLE] + (group_of(mixed, p[BITS]) & -mine))
     fill = load(own, 2)
     store(own, 2, 0)
     return fill
@@ -426,11 +438,9 @@ def explore(p):
             if steps == 0 or (load(event, 1) | load(event, 2)) != 0:
                 note_expansion(p, source, steps, cut)
             if p[CANON]:
-                is_new(p[RECENT_RAW], p[REMEMBERED], row, digest(row, p[WORDS]), p[WORDS])
+                copy(row, place_of(p[RECENT_RAW], p[REMEMBERED], row, p[WORDS]), p[WORDS])
                 n = canonise(p, out, n)
             name_parent(parents, fill, n, source * parts + me)
-            if direct:
-                look_ahead(p, rows, fill, fill + n)
             fill += n
             source += 1
             if load(p[HALT], 0):
@@ -438,11 +448,12 @@ def explore(p):
         if load(p[HALT], 0):
             source, status = first, SLICE
             break
-        if not direct:
-            fill = sift(p, rows, parents, fill, first, source)
+        if direct:
+            hash_all(p, rows, fill, p[WORDS], p[COMPARED])
+        else:  # optimised code leaves out the steps that change nothing
+            fill = sift(p, rows, parents, fill, first if expand == p[EXPAND] or p[CANON] else source, source)
         if parts > 1:
             fill = route(p, fill)
-        fetch_alike(p, fill - LAG if direct and fill > LAG else 0, fill)
         settle(p, rows, parents, fill)
         budget -= work
         p[TRANSITIONS] += transitions
@@ -500,8 +511,7 @@ def least_predecessor(p, first, last, target, least):
 @kernel("int64(int64[::1], int64)")
 def absorb(p, lane):
     """Insert the rows of a lane to this partition, from CURSOR on.  Returns GOING when the lane is empty."""
-    words, hashes, table = p[WORDS], p[HASHES], p[TABLE]
-    width, bits, fill, batch = 8 * words, p[BITS], load(lane, 2), p[GATHER]
+    width, fill, batch = 8 * p[WORDS], load(lane, 2), p[GATHER]
     while p[CURSOR] < fill:
         if load(p[HALT], 0):
             return SLICE
@@ -509,11 +519,7 @@ def absorb(p, lane):
             return GROW
         n = fill - p[CURSOR] if fill - p[CURSOR] < batch else batch
         rows = load(lane, 0) + p[CURSOR] * width
-        for j in range(n):
-            mixed = digest(rows + j * width, p[COMPARED])
-            put(hashes, j, mixed)
-            prefetch(table + group_of(mixed, bits))
-        fetch_alike(p, np.int64(0), n)
+        hash_all(p, rows, n, p[WORDS], p[COMPARED])
         settle(p, rows, load(lane, 1) + 4 * p[CURSOR], n)
         p[CURSOR] += n
         if p[FULL]:

@@ -79,33 +79,53 @@ def key_of(fn: Fn, module: Module, row: str, where: Footprint) -> list[Num]:
 
 def remembered(gen: Expressions, key: list[Num], compute: Callable[[], Num]) -> Num:
     """What `compute` gives for this key.  `%memo` may be null."""
+    return remembered_all(gen, key, 1, lambda: [compute()])[0]
+
+
+def remembered_all(gen: Expressions, key: list[Num], results: int, compute: Callable[[], Sequence[Num]]) -> list[Num]:
+    """The same for so many results."""
     fn = gen.fn
-    cell, found = fn.alloca(), entry(fn, gen.module, key, 1)
+    cells, found = [fn.alloca() for _ in range(results)], entry(fn, gen.module, key, results)
     look, hit, miss, keep, done = (fn.fresh(x) for x in ("look", "hit", "miss", "keep", "done"))
     there = fn.new("icmp ne ptr %memo, null")
-    fn.branch(_likely(fn, there), look, miss)
+    fn.branch(fn.likely(there), look, miss)
     fn.label(look)
-    fn.branch(_likely(fn, found.hit()), hit, miss)
+    fn.branch(fn.likely(found.hit()), hit, miss)
     fn.label(hit)
-    fn.store(fn.load(found.at, len(key)), cell)
+    for i, cell in enumerate(cells):
+        fn.store(fn.load(found.at, len(key) + i), cell)
     fn.jump(done)
     fn.label(miss)
-    fn.store(compute(), cell)
+    for cell, value in zip(cells, compute(), strict=True):
+        fn.store(value, cell)
     fn.branch(there, keep, done)
     fn.label(keep)
-    found.fill(fn.load(cell))
+    found.fill(*map(fn.load, cells))
     fn.label(done)
-    return fn.load(cell)
+    return [fn.load(cell) for cell in cells]
 
 
-def _likely(fn: Fn, c: Bit) -> Bit:
-    return fn.new(f"call i1 @llvm.expect.i1(i1 {fn.bit(c)}, i1 true)")
+def growing(gen: Expressions, key: list[Num], words: int) -> str:
+    """The address of words that belong to this key, for the caller to add to.  They are 0 if nothing is known."""
+    fn = gen.fn
+    own, found = fn.alloca(len(key) + words), entry(fn, gen.module, key, words)
+    look, miss, done = (fn.fresh(x) for x in ("look", "miss", "done"))
+    there = fn.new("icmp ne ptr %memo, null")
+    found = Entry(fn, fn.new(f"select i1 {there}, ptr {found.at}, ptr {own}"), key)
+    fn.branch(fn.likely(there), look, miss)
+    fn.label(look)
+    fn.branch(fn.likely(found.hit()), done, miss)
+    fn.label(miss)
+    found.fill(*[0] * words)
+    fn.label(done)
+    return fn.word(found.at, len(key))
 
 
-def few_bits(gen: Expressions, cond: ir.Expr) -> Footprint | None:
-    """The footprint of a condition, if it is so small that nearly all look-ups will hit."""
+def state_key(gen: Expressions, cond: ir.Expr, most: int = FEW_BITS) -> list[Num] | None:
+    """The bits of the state that a condition reads, as a key; None if they are more than `most`, or if the memo is full."""
     where = footprint(gen.state, cond)
-    return where if _bits(where) <= FEW_BITS and has_room(gen.module) else None
+    few = _bits(where) <= most and sum(map(bool, where)) <= KEY_WORDS
+    return key_of(gen.fn, gen.module, gen.cur, where) if few and has_room(gen.module) else None
 
 
 def _bits(where: Footprint) -> int:
@@ -174,6 +194,9 @@ def screen(fn: Fn, module: Module, found: dict[Footprint, int]) -> None:
     look, keep, done, nothing = (fn.fresh(x) for x in ("look", "keep", "done", "nothing"))
     fn.branch(fn.icmp("ne", want, 0), look, nothing)
     fn.label(look)
+    none = fn.new("icmp eq ptr %old, null")
+    touched = fn.new(f"call i64 @touched(ptr %src, ptr {fn.new(f'select i1 {none}, ptr %src, ptr %old')})")
+    want = fn.bin("and", want, fn.select(none, -1, touched))
     hits = fn.new(f"call i64 @check(ptr %src, ptr %old, i64 {want}) noinline")
     fn.branch(fn.icmp("eq", hits, 0), keep, done)
     fn.label(keep)

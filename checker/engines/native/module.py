@@ -15,7 +15,7 @@ from spectrace.checker.engines.native.shortcuts import ALL, Shortcuts
 class Module:
     """globals: constants too large for a register.  helpers, filters: functions made on demand.  extracts: the processor has
     BMI2.  stuck: names of quantifiers that cannot be evaluated without jumps.  halts: some loop checks whether it should stop.
-    tables: how many there are in the memo."""
+    tables: how many there are in the memo.  draft: the code will not be optimised."""
 
     globals: dict[str, str] = field(default_factory=dict)
     helpers: dict[tuple[str, Any], Fn] = field(default_factory=dict)
@@ -26,6 +26,7 @@ class Module:
     halts: bool = False
     tables: int = 0
     shortcuts: Shortcuts = ALL
+    draft: bool = False
 
     def constant(self, words: list[int]) -> str:
         """The address of constant words."""

@@ -163,8 +163,8 @@ class Partition:
     def make_buffers(self, cap: int) -> None:
         """Buffers for states of up to `cap` successors.  Call it between rounds: it empties the lanes."""
         self.out = np.zeros((cap + 1) * self.words, np.uint64)
-        self.hashes = np.zeros(self.batch + cap, np.uint64)
-        self.put(OUT=address_of(self.out), CAP=cap, HASHES=address_of(self.hashes))
+        self.hashes = np.zeros((2, self.batch + cap), np.uint64)
+        self.put(OUT=address_of(self.out), CAP=cap, HASHES=address_of(self.hashes[0]), PLACES=address_of(self.hashes[1]))
         self.make_lanes(self.p[k.PARTS], cap)
 
     def enlarge(self) -> bool:
@@ -179,7 +179,7 @@ class Partition:
     @property
     def _buffer_row_bytes(self) -> int:
         """The bytes that one more successor takes in the buffers, about."""
-        return 16 * self.words + 20 + (len(self.lanes) - 1) * 2 * self._row_bytes
+        return 16 * self.words + 28 + (len(self.lanes) - 1) * 2 * self._row_bytes
 
     @property
     def buffer_bytes(self) -> int:

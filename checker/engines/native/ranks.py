@@ -12,6 +12,8 @@ from spectrace.checker.engines.native.emit import Bit, Num, ones
 from spectrace.checker.engines.native.operands import Mem, Val, part_types
 from spectrace.checker.engines.native.packed import Packed
 
+LISTED_RANKS = 512  # values of a type that are in a table, at most
+
 
 class Ranks(Packed):
     """Generates code for comparisons and ranks."""
@@ -113,6 +115,13 @@ class Ranks(Packed):
             out = self.fn.bin("add", out, self.fn.bin("mul", self.rank(p), stride))
             stride *= types.card(p.type)
         return out
+
+    def of_rank(self, i: Num, t: types.Type) -> Val:
+        """`unrank`, of a valid rank.  Optimised code looks it up where it would have to divide."""
+        if self.module.draft or types.is_scalar(t) or layout(t).wide or not 1 < types.card(t) <= LISTED_RANKS:
+            return self.unrank(i, t)
+        packed = [pack(t, unrank(t, k))[0] for k in range(types.card(t))]
+        return self.decode(i if packed == list(range(len(packed))) else self.fn.load(self.module.constant(packed), i), t)
 
     def unrank(self, i: Num, t: types.Type) -> Val:
         """The value of rank i."""

@@ -37,7 +37,7 @@ from spectrace.checker.core.switches import switched_off
 from spectrace.checker.core.traversal import rewrite
 from spectrace.checker.core.types import BOOL, MapOf, Type, children, is_vast
 from spectrace.checker.deadline import Full, Late, held, left, limited, until
-from spectrace.checker.engines.native import kept
+from spectrace.checker.engines.native import kept, signatures
 from spectrace.checker.engines.native.checkpoint import SORTED, Checkpoint, Folder, Saved
 from spectrace.checker.engines.native.compile import Compiled, Recipe, prepare
 from spectrace.checker.engines.native.findings import Known
@@ -281,9 +281,9 @@ class Exploration:
         return self._kernel()
 
     def _places(self) -> str:
-        """A hash of where a row has which variable."""
-        layout = self.compiled.layout
-        return hashlib.sha256(repr((layout.words, layout.slots, layout.types)).encode()).hexdigest()
+        """A hash of where a row has which variable, and of which row stands for an orbit."""
+        layout, forms = self.compiled.layout, [signatures.VERSION] if self.symmetry and not self.compiled.addresses["key"] else []
+        return hashlib.sha256(repr((layout.words, layout.slots, layout.types, *forms)).encode()).hexdigest()
 
     @cached_property
     def _tables(self) -> Tables | None:

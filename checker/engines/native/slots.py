@@ -10,8 +10,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from spectrace.checker.core import types
-from spectrace.checker.core.layout import is_mask, layout
-from spectrace.checker.engines.native.emit import Bit, Fn, Num
+from spectrace.checker.core.layout import WORD, Array, is_mask, layout
+from spectrace.checker.engines.native.emit import Bit, Fn, Num, ones
 from spectrace.checker.engines.native.operands import Mem, Val
 from spectrace.checker.engines.native.ranks import Ranks
 
@@ -95,10 +95,27 @@ class Slots(Ranks):
             ptr = self.address(v) if how.wide else ""
             first = self.fn.load(ptr) if ptr else self.num(v)
             with self.fn.bits(first, how.words, ptr) as (i, more, _):
-                yield self.unrank(i, v.type.elem), more
+                yield self.of_rank(i, v.type.elem), more
+        elif v.mem and (array := layout(v.type).array) and 1 < array.per < array.n:
+            with self._across_words(v, v.mem, array) as found:
+                yield found
         else:
             with self.fn.loop(self.length(v)) as (i, more, _):
                 yield self.element(v, i), more
+
+    @contextmanager
+    def _across_words(self, v: Val, m: Mem, array: Array) -> Iterator[tuple[Val, str]]:
+        """`each` for slots in several words, without divisions."""
+        fn = self.fn
+        word, shift = fn.alloca(), fn.alloca()
+        fn.store(m.word, word)
+        fn.store(0, shift)
+        with fn.loop(self.length(v)) as (_, more, _):
+            at, by = fn.load(word), fn.load(shift)
+            last = fn.icmp("eq", by, (array.per - 1) * array.bits)
+            fn.store(fn.bin("add", at, fn.zext(last)), word)
+            fn.store(fn.select(last, 0, fn.bin("add", by, array.bits)), shift)
+            yield Val(array.elem, mem=Mem(m.ptr, at, by)), more
 
     def _in_slots(self, x: Val, s: Val) -> Bit:
         return self.fn.icmp("ne", self.occurrences(s, x), 0)
@@ -142,7 +159,10 @@ class Slots(Ranks):
 
     def _insert(self, c: Val, x: Val) -> None:
         """Sorted insertion; into a set only if it is not there yet."""
-        fn = self.fn
+        fn, array = self.fn, layout(c.type).array
+        if array and array.per > 1 and array.bits:
+            self._insert_by_words(c, self.raw(x), array)
+            return
         add, end, shift, put = (fn.fresh(n) for n in ("add", "end", "shift", "put"))
         if isinstance(c.type, types.Set):
             fn.branch(self._in_slots(x, c), end, add)
@@ -169,6 +189,73 @@ class Slots(Ranks):
         self.set_length(c, fn.bin("add", n, 1))
         fn.jump(end)
         fn.label(end)
+
+    def _insert_by_words(self, c: Val, x: Num, array: Array) -> None:
+        """The same where a word has several slots: all of them are compared with the element at once."""
+        fn, bits, per = self.fn, array.bits, array.per
+        assert c.mem
+        words, n, full = c.mem.ptr, self.length(c), ones(per * bits)
+        width = WORD if layout(c.type).wide else per * bits  # a narrow value may share its word
+        head, test, on, found, add, carry, end = (fn.fresh(s) for s in ("head", "test", "on", "found", "add", "carry", "end"))
+        w, rest, pushed = fn.alloca(), fn.alloca(), fn.alloca()  # `rest` slots are in use from word `w` on
+        fn.store(0, w)
+        fn.store(n, rest)
+
+        def slots() -> Num:
+            return self.load_bits(Mem(words, fn.load(w), array.slot.shift), width)
+
+        def write(word: Num) -> None:
+            self.store_bits(Mem(words, fn.load(w), array.slot.shift), width, fn.bin("and", word, full))
+
+        def last(word: Num) -> Num:
+            return fn.bin("and", fn.bin("lshr", word, (per - 1) * bits), ones(bits))
+
+        def advance() -> None:
+            fn.store(fn.bin("add", fn.load(w), 1), w)
+            fn.store(fn.bin("sub", fn.load(rest), per), rest)
+
+        fn.branch(fn.icmp("ult", n, array.n), begin := fn.fresh("begin"), end)
+        fn.label(begin)
+        self.set_length(c, 0)  # it may share the last word
+        fn.label(head)
+        fn.branch(fn.icmp("sle", per, fn.load(rest)) if array.n > per else False, test, found)
+        fn.label(test)
+        fn.branch(fn.icmp("ult", last(slots()), x), on, found)
+        fn.label(on)
+        advance()
+        fn.jump(head)
+        fn.label(found)
+        word = slots()
+        used = fn.select(fn.icmp("slt", fn.load(rest), per), fn.load(rest), per - 1)
+        at = self._first_not_less(word, x, used, array)
+        there = fn.icmp("eq", fn.bin("and", fn.bin("lshr", word, at), ones(bits)), x)
+        known = fn.and1(there, fn.icmp("slt", at, fn.bin("mul", fn.load(rest), bits))) if isinstance(c.type, types.Set) else False
+        fn.branch(known, counted := fn.fresh("counted"), add)
+        fn.label(add)
+        before = fn.bin("and", word, fn.bin("sub", fn.bin("shl", 1, at), 1))
+        write(self.join([(before, 0), (x, at), (fn.bin("xor", word, before), bits)]))
+        fn.store(last(word), pushed)
+        fn.label(carry)
+        fn.branch(fn.icmp("sle", per, fn.load(rest)) if array.n > per else False, further := fn.fresh("further"), counted)
+        fn.label(further)
+        advance()
+        word = slots()
+        write(self.join([(fn.load(pushed), 0), (word, bits)]))
+        fn.store(last(word), pushed)
+        fn.jump(carry)
+        fn.label(counted)
+        self.set_length(c, fn.bin("add", n, fn.zext(fn.not1(known))))
+        fn.label(end)
+
+    def _first_not_less(self, word: Num, x: Num, most: Num, array: Array) -> Num:
+        """Where the first slot of a word begins that is not less than x, in bits; at most where slot `most` does."""
+        fn, lows = self.fn, sum(1 << i * array.bits for i in range(array.per))
+        tops, xs = lows << array.bits - 1, fn.bin("mul", x, lows)
+        below_top = fn.bin("sub", fn.bin("or", word, tops), fn.bin("and", xs, ~tops))  # no slot borrows from the next
+        differ = fn.bin("xor", word, xs)
+        not_less = fn.bin("or", fn.bin("and", differ, word), fn.bin("and", fn.bin("xor", differ, -1), below_top))
+        stop = fn.bin("shl", 1 << array.bits - 1, fn.bin("mul", most, array.bits))
+        return fn.bin("sub", fn.trailing_zeros(fn.bin("or", fn.bin("and", not_less, tops), stop)), array.bits - 1)
 
     def _packed_less(self, a: Val, b: Val) -> Bit:
         """The order of slots: by packed words, the last word counting most."""

@@ -1,15 +1,18 @@
 """Symmetry in machine code: the functions of a spec from which canon.py computes canonical forms.
 
-The elements of all sorts are numbered consecutively.  `refine` adds to the signature of each element a hash of its role in the
-state, in which other elements count only by their colours.  `permute` renames the elements.  `key` gives the exact local state
-of each element, if no fact mentions two elements.  All follow the types, which suffices as specs cannot name an identity.
+The elements of all sorts are numbered consecutively.  `permute` renames them.  `key` gives the exact local state of each element,
+if no fact mentions two elements; otherwise `refine` is needed (signatures.py).  All follow the types, which suffices as specs
+cannot name an identity.
 """
 
 from __future__ import annotations
 
-from spectrace.checker.core.layout import is_mask, layout
+from collections.abc import Iterator
+from functools import cache, cached_property
+from itertools import accumulate
+
+from spectrace.checker.core.layout import is_mask, is_number, layout
 from spectrace.checker.core.types import (
-    Int,
     MapOf,
     Option,
     Record,
@@ -24,172 +27,91 @@ from spectrace.checker.core.types import (
     sorts_in,
     values,
 )
-from spectrace.checker.engines.native.emit import Num
+from spectrace.checker.engines.native.emit import Num, ones
 from spectrace.checker.engines.native.expressions import Expressions
 from spectrace.checker.engines.native.operands import Mem, Val, part_types
 
-K1, K2, K3 = 0x9E3779B97F4A7C15, 0xD6E8FEB86659FD93, 0xC2B2AE3D27D4EB4F
+SMALL = 8  # elements of a mask, or entries of a map, that are handled without a loop
 
 
-class Symmetry(Expressions):
-    """Generates the functions.  `offsets`: the number of each sort's first element."""
+@cache
+def has_identities(t: Type) -> bool:
+    """Can a renaming change a value of this type?"""
+    return any(card(sort) > 1 for sort in sorts_in(t))
 
-    offsets: dict[str, int]
+
+class Identities(Expressions):
+    """What the functions for symmetry share.  `sizes`: those of the sorts."""
+
+    sizes: dict[str, int]
+
+    @cached_property
+    def offsets(self) -> dict[str, int]:
+        """The number of each sort's first element."""
+        return dict(zip(self.sizes, accumulate(self.sizes.values(), initial=0)))
 
     def var(self, name: str, ptr: str) -> Val:
         slot = self.state.slots[name]
         return Val(self.state.types[name], mem=Mem(ptr, slot.word, slot.shift))
 
-    # refine
-
-    def refine(self) -> None:
-        for i, (name, t) in enumerate(self.state.types.items()):
-            if sorts_in(t):
-                self.spread(self.var(name, "%src"), self.mix(i + 1, K3))
-
-    def mix(self, a: Num, b: Num) -> Num:
-        """A hash of two numbers that depends on their order."""
-        fn = self.fn
-        x = fn.bin("mul", fn.bin("xor", a, fn.bin("mul", b, K1)), K2)
-        return fn.bin("mul", fn.bin("xor", x, fn.bin("lshr", x, 32)), K1)
-
     def element_of(self, v: Val) -> Num:
         assert isinstance(v.type, Sort)
         return self.fn.bin("add", self.num(v), self.offsets[v.type.name])
 
-    def hash(self, v: Val) -> Num:
-        """A hash of a value, in which identities count by their colours."""
-        t = v.type
-        out: Num
-        if not sorts_in(t) and not layout(t).wide:
-            return self.mix(self.raw(v), 1)
-        match t:
-            case Int():
-                words, out = self.address(v), 3
-                for i in range(layout(t).words):
-                    out = self.mix(out, self.fn.load(words, i))
-                return out
-            case Sort():
-                return self.fn.load("%colours", self.element_of(v))
-            case Option():
-                cell = self.fn.alloca()
-                self.fn.store(0, cell)
-                with_some = self.fn.fresh("some")
-                done = self.fn.fresh("done")
-                self.fn.branch(self.present(v), with_some, done)
-                self.fn.label(with_some)
-                self.fn.store(self.mix(self.hash(self.payload(v)), 2), cell)
-                self.fn.label(done)
-                return self.fn.load(cell)
-            case Record() | Tuple():
-                out = 3
-                for i in range(len(part_types(t))):
-                    out = self.mix(out, self.hash(self.part(v, i)))
-                return out
-            case Union():
-                return self._variant(v)
-        return self._hash_collection(v)
+    def payload_or_any(self, v: Val) -> Val:
+        """The value of an option; of `none`, the one whose bits are 0."""
+        assert isinstance(v.type, Option)
+        if not is_number(v.type):
+            return self.payload(v)
+        return self.decode(self.fn.bin("sub", self.num(v), self.fn.zext(self.present(v))), v.type.elem)
 
-    def _variant(self, v: Val) -> Num:
-        assert isinstance(v.type, Union)
-        cell, done = self.fn.alloca(), self.fn.fresh("done")
-        for i, r in enumerate(v.type.variants):
-            yes, no = self.fn.fresh("yes"), self.fn.fresh("no")
-            self.fn.branch(self.is_variant(v, r.name), yes, no)
-            self.fn.label(yes)
-            self.fn.store(self.mix(self.hash(self.project(v, r.name)), 10 + i), cell)
-            self.fn.jump(done)
-            self.fn.label(no)
-        self.fn.store(0, cell)
-        self.fn.label(done)
-        return self.fn.load(cell)
-
-    def _hash_collection(self, v: Val) -> Num:
-        cell = self.fn.alloca()
-        self.fn.store(4, cell)
-        t = v.type
-        if isinstance(t, MapOf):
-            with self.fn.loop(card(t.key)) as (i, _, _):
-                h = self.mix(self.hash(self.unrank(i, t.key)), self.hash(self.element(v, i)))
-                self.fn.store(self.fn.bin("add", self.fn.load(cell), h), cell)
-        elif isinstance(t, Seq):
-            with self.each(v) as (x, _):
-                self.fn.store(self.mix(self.fn.load(cell), self.hash(x)), cell)
-        else:
-            with self.each(v) as (x, _):
-                self.fn.store(self.fn.bin("add", self.fn.load(cell), self.mix(self.hash(x), 5)), cell)
-        return self.fn.load(cell)
-
-    def spread(self, v: Val, h: Num) -> None:
-        """Adds a hash of `h` and its place in `v` to the signature of every element in `v`."""
-        t = v.type
-        if not sorts_in(t):
-            return
-        match t:
-            case Sort():
-                at = self.element_of(v)
-                old = self.fn.load("%sig", at)
-                self.fn.store(self.fn.bin("add", old, self.mix(h, 6)), "%sig", at)
-            case Option():
-                some, done = self.fn.fresh("some"), self.fn.fresh("done")
-                self.fn.branch(self.present(v), some, done)
-                self.fn.label(some)
-                self.spread(self.payload(v), self.mix(h, 7))
-                self.fn.label(done)
-            case Record() | Tuple():
-                for i in range(len(part_types(t))):
-                    self.spread(self.part(v, i), self.mix(h, 100 + i))
-            case Union():
-                self._spread_variant(v, h)
-            case MapOf():
-                with self.fn.loop(card(t.key)) as (n, _, _):
-                    k, x = self.unrank(n, t.key), self.element(v, n)
-                    here = self.mix(h, self.mix(self.hash(k), self.hash(x)))
-                    self.spread(k, self.mix(here, 8))
-                    self.spread(x, self.mix(here, 9))
-            case Seq():
-                with self.fn.loop(self.length(v)) as (n, _, _):
-                    self.spread(self.element(v, n), self.mix(h, n))
-            case _:
-                with self.each(v) as (x, _):
-                    self.spread(x, self.mix(h, self.hash(x)))
-
-    def _spread_variant(self, v: Val, h: Num) -> None:
+    def variants(self, v: Val) -> Iterator[tuple[int, Val]]:
+        """A case for each shape of a union: yields its number, and the record."""
         assert isinstance(v.type, Union)
         done = self.fn.fresh("done")
         for i, r in enumerate(v.type.variants):
             yes, no = self.fn.fresh("yes"), self.fn.fresh("no")
             self.fn.branch(self.is_variant(v, r.name), yes, no)
             self.fn.label(yes)
-            self.spread(self.project(v, r.name), self.mix(h, 200 + i))
+            yield i, self.project(v, r.name)
             self.fn.jump(done)
             self.fn.label(no)
         self.fn.label(done)
+
+
+class Symmetry(Identities):
+    """Generates `permute` and `key`."""
 
     # permute
 
     def permute(self) -> None:
         """Writes the renamed state to %out."""
         self.fn.zero("%out", self.state.words)
-        for name, t in self.state.types.items():
+        for name in self.state.types:
             v, to = self.var(name, "%src"), self.var(name, "%out")
             assert to.mem
-            self.store(to.mem, self.renamed(v) if sorts_in(t) else v)
+            self.store(to.mem, self.renamed(v))
 
     def renamed(self, v: Val) -> Val:
         """The value with every identity renamed."""
         t = v.type
-        if not sorts_in(t):
+        if not has_identities(t):
             return v
         match t:
             case Sort():
                 return Val(t, self.fn.load("%perm", self.element_of(v)))
             case Option():
-                return self._renamed_option(v, t)
+                return self.choose(self.present(v), self.wrap(self.renamed(self.payload_or_any(v)), t), v)
             case Record() | Tuple():
-                return self.product(t, tuple(self.renamed(self.part(v, i)) for i in range(len(part_types(t)))))
+                return self._renamed_product(v)
             case Union():
-                return self._renamed_variant(v, t)
+                out = self.temp(t)
+                for _, x in self.variants(v):
+                    self.write(out, self.inject(t, self.renamed(x)))
+                return self.loaded(out)
+            case Set(Sort() as sort, _) if is_mask(t) and card(sort) <= SMALL:
+                bits = [self.fn.zext(self.mask_bit(v, i)) for i in range(card(sort))]
+                return Val(t, self.join([(bit, self.num(self.renamed(Val(sort, i)))) for i, bit in enumerate(bits)]))
             case MapOf():
                 out = self.temp(t)
                 with self.fn.loop(card(t.key)) as (i, _, _):
@@ -208,32 +130,21 @@ class Symmetry(Expressions):
             self.insert(out, self.renamed(x))
         return self.loaded(out)
 
-    def _renamed_option(self, v: Val, t: Option) -> Val:
-        out = self.temp(t)
-        some, done = self.fn.fresh("some"), self.fn.fresh("done")
-        self.fn.branch(self.present(v), some, done)
-        self.fn.label(some)
-        self.write(out, self.wrap(self.renamed(self.payload(v)), t))
-        self.fn.label(done)
-        return self.loaded(out)
-
-    def _renamed_variant(self, v: Val, t: Union) -> Val:
-        out, done = self.temp(t), self.fn.fresh("done")
-        for r in t.variants:
-            yes, no = self.fn.fresh("yes"), self.fn.fresh("no")
-            self.fn.branch(self.is_variant(v, r.name), yes, no)
-            self.fn.label(yes)
-            self.write(out, self.inject(t, self.renamed(self.project(v, r.name))))
-            self.fn.jump(done)
-            self.fn.label(no)
-        self.fn.label(done)
-        return self.loaded(out)
+    def _renamed_product(self, v: Val) -> Val:
+        how, parts = layout(v.type), part_types(v.type)
+        if how.wide:
+            return self.product(v.type, tuple(self.renamed(self.part(v, i)) for i in range(len(parts))))
+        v, changed = self.force(v), [i for i, part in enumerate(parts) if has_identities(part)]
+        kept = self.fn.bin("and", self.num(v), ~sum(ones(layout(parts[i]).bits) << how.parts[i].shift for i in changed))
+        return Val(
+            v.type, self.join([(kept, 0), *((self.raw(self.renamed(self.part(v, i))), how.parts[i].shift) for i in changed)])
+        )
 
     # key
 
-    def key(self, sizes: dict[str, int]) -> None:
+    def key(self) -> None:
         """The exact local state of every element, packed (only if `unary`)."""
-        for s, n in sizes.items():
+        for s, n in self.sizes.items():
             with self.fn.loop(n) as (i, _, _):
                 me = Val(Sort(s, n), i)
                 out: Num = 0

@@ -1,4 +1,4 @@
-; made from c8cb1232554e536a7ea959ffffec7c575f22a59933338ec55d438bb62bfa567c
+; made from a87bb5644b57746be9b1987d6c605068f4bd354822b6573ff174be033d6c3e46
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 8
@@ -688,8 +688,8 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %18 = inttoptr i64 %17 to ptr
   br label %19
 19:
-  %20 = phi i64 [ %30, %29 ], [ %5, %15 ]
-  br i1 %16, label %21, label %35
+  %20 = phi i64 [ %30, %32 ], [ %5, %15 ]
+  br i1 %16, label %21, label %36
 21:
   %22 = load i64, ptr %18, align 8
   %23 = inttoptr i64 %22 to ptr
@@ -699,58 +699,52 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %26 = load i64, ptr %18, align 8
   %27 = inttoptr i64 %26 to ptr
   %28 = tail call i64 %27(i64 %2, i64 %3, i64 %13)
-  br label %42
+  br label %43
 29:
   store i64 0, ptr %7, align 8
   call fastcc void @0(ptr %7, i64 %1, i64 %3, i64 %4)
   %30 = load i64, ptr %7, align 8
   %31 = icmp sgt i64 %30, %20
-  %32 = icmp slt i64 %30, %10
-  %33 = and i1 %31, %32
+  br i1 %31, label %32, label %34
+32:
+  %33 = icmp slt i64 %30, %10
   br i1 %33, label %19, label %34
 34:
-  store ptr null, ptr %0, align 8
+  %35 = phi i64 [ %5, %6 ], [ %20, %29 ], [ %30, %32 ]
+  store i64 %35, ptr %0, align 8
   ret void
-35:
-  %36 = phi i64 [ %37, %35 ], [ 0, %19 ]
-  %37 = add nuw nsw i64 %36, 1
-  %38 = shl i64 %36, 3
-  %39 = add i64 %38, %13
-  %40 = inttoptr i64 %39 to ptr
-  store i64 0, ptr %40, align 8
-  %41 = icmp eq i64 %10, %37
-  br i1 %41, label %25, label %35
-42:
-  %43 = phi i64 [ %44, %42 ], [ 0, %25 ]
-  %44 = add nuw nsw i64 %43, 1
-  %45 = shl i64 %43, 3
-  %46 = add i64 %45, %3
-  %47 = inttoptr i64 %46 to ptr
-  %48 = load i64, ptr %47, align 8
-  %49 = add i64 %48, -7046029254386353131
-  %50 = lshr i64 %49, 32
-  %51 = xor i64 %50, %49
-  %52 = mul i64 %51, -2960836687051489901
-  %53 = lshr i64 %52, 32
-  %54 = xor i64 %53, %52
-  %55 = mul i64 %54, -2960836687051489901
-  %56 = lshr i64 %55, 32
-  %57 = add i64 %45, %13
-  %58 = inttoptr i64 %57 to ptr
-  %59 = load i64, ptr %58, align 8
-  %60 = xor i64 %59, %56
-  %61 = xor i64 %60, %55
-  %62 = lshr i64 %61, 32
-  %63 = xor i64 %62, %61
-  %64 = mul i64 %63, -2960836687051489901
-  %65 = lshr i64 %64, 32
-  %66 = xor i64 %65, %64
-  %67 = mul i64 %66, -2960836687051489901
-  %68 = lshr i64 %67, 32
-  %69 = xor i64 %68, %67
-  store i64 %69, ptr %47, align 8
-  %70 = icmp eq i64 %10, %44
-  br i1 %70, label %29, label %42
+36:
+  %37 = phi i64 [ %38, %36 ], [ 0, %19 ]
+  %38 = add nuw nsw i64 %37, 1
+  %39 = shl i64 %37, 3
+  %40 = add i64 %39, %13
+  %41 = inttoptr i64 %40 to ptr
+  store i64 0, ptr %41, align 8
+  %42 = icmp eq i64 %10, %38
+  br i1 %42, label %25, label %36
+43:
+  %44 = phi i64 [ %45, %43 ], [ 0, %25 ]
+  %45 = add nuw nsw i64 %44, 1
+  %46 = shl i64 %44, 3
+  %47 = add i64 %46, %3
+  %48 = inttoptr i64 %47 to ptr
+  %49 = load i64, ptr %48, align 8
+  %50 = mul i64 %49, -7046029254386353131
+  %51 = add i64 %46, %13
+  %52 = inttoptr i64 %51 to ptr
+  %53 = load i64, ptr %52, align 8
+  %54 = add i64 %50, %53
+  %55 = lshr i64 %54, 32
+  %56 = xor i64 %55, %54
+  %57 = mul i64 %56, -2960836687051489901
+  %58 = lshr i64 %57, 32
+  %59 = xor i64 %58, %57
+  %60 = mul i64 %59, -2960836687051489901
+  %61 = lshr i64 %60, 32
+  %62 = xor i64 %61, %60
+  store i64 %62, ptr %48, align 8
+  %63 = icmp eq i64 %10, %45
+  br i1 %63, label %29, label %43
 }
 define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i8, align 1
@@ -938,11 +932,11 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i8, align 1
   %5 = alloca i8, align 1
   %6 = alloca i64, align 8
-  %7 = alloca ptr, align 8
-  %8 = alloca ptr, align 8
-  %9 = alloca i8, align 1
-  %10 = alloca i64, align 8
-  %11 = alloca i8, align 1
+  %7 = alloca i64, align 8
+  %8 = alloca i8, align 1
+  %9 = alloca i64, align 8
+  %10 = alloca i8, align 1
+  %11 = alloca i64, align 8
   %12 = alloca i64, align 8
   %13 = alloca i64, align 8
   store i64 0, ptr %13, align 8
@@ -976,7 +970,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   br i1 %38, label %39, label %51
 39:
   %40 = icmp slt i64 %15, 1
-  br i1 %40, label %540, label %41
+  br i1 %40, label %566, label %41
 41:
   %42 = phi i64 [ %43, %41 ], [ 0, %39 ]
   %43 = add nuw nsw i64 %42, 1
@@ -988,606 +982,637 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   %49 = inttoptr i64 %48 to ptr
   store i64 %47, ptr %49, align 8
   %50 = icmp eq i64 %15, %43
-  br i1 %50, label %540, label %41
+  br i1 %50, label %566, label %41
 51:
-  %52 = add i64 %2, 40
+  %52 = add i64 %2, 16
   %53 = inttoptr i64 %52 to ptr
   %54 = load i64, ptr %53, align 8
-  %55 = icmp eq i64 %54, 0
-  br i1 %55, label %124, label %56
-56:
-  %57 = add i64 %2, 16
-  %58 = inttoptr i64 %57 to ptr
-  %59 = load i64, ptr %58, align 8
-  %60 = icmp slt i64 %59, 1
-  %61 = add i64 %2, 136
-  %62 = inttoptr i64 %61 to ptr
-  br i1 %60, label %65, label %512
+  %55 = add i64 %2, 40
+  %56 = inttoptr i64 %55 to ptr
+  %57 = load i64, ptr %56, align 8
+  %58 = icmp eq i64 %57, 0
+  %59 = add i64 %2, 136
+  %60 = inttoptr i64 %59 to ptr
+  br i1 %58, label %74, label %61
+61:
+  %62 = icmp slt i64 %54, 1
+  br i1 %62, label %65, label %531
 63:
-  %64 = load i64, ptr %53, align 8
+  %64 = load i64, ptr %56, align 8
   br label %65
 65:
-  %66 = phi i64 [ %64, %63 ], [ %54, %56 ]
+  %66 = phi i64 [ %64, %63 ], [ %57, %61 ]
   %67 = add i64 %2, 128
   %68 = inttoptr i64 %67 to ptr
   %69 = load i64, ptr %68, align 8
   %70 = inttoptr i64 %66 to ptr
   %71 = tail call i64 %70(i64 %34, i64 %69)
   %72 = load i64, ptr %68, align 8
-  %73 = load i64, ptr %62, align 8
+  %73 = load i64, ptr %60, align 8
   call fastcc void @0(ptr %13, i64 %2, i64 %72, i64 %73)
-  %74 = load i64, ptr %62, align 8
-  %75 = load i64, ptr %36, align 8
-  %76 = icmp slt i64 %75, 1
+  br label %464
+74:
+  %75 = load i64, ptr %60, align 8
+  %76 = icmp slt i64 %37, 1
   br i1 %76, label %77, label %80
 77:
-  %78 = add i64 %2, 80
+  %78 = add i64 %2, 128
   %79 = inttoptr i64 %78 to ptr
-  br label %115
+  br label %122
 80:
   %81 = add i64 %2, 64
   %82 = inttoptr i64 %81 to ptr
-  %83 = add i64 %2, 80
+  %83 = add i64 %2, 128
   %84 = inttoptr i64 %83 to ptr
   br label %87
 85:
-  %86 = icmp eq i64 %89, %75
-  br i1 %86, label %115, label %87
+  %86 = icmp eq i64 %89, %37
+  br i1 %86, label %122, label %87
 87:
   %88 = phi i64 [ 0, %80 ], [ %89, %85 ]
   %89 = add nuw nsw i64 %88, 1
-  %90 = shl i64 %88, 3
-  %91 = load i64, ptr %82, align 8
-  %92 = add i64 %91, %90
+  %90 = load i64, ptr %82, align 8
+  %91 = shl i64 %88, 3
+  %92 = add i64 %90, %91
   %93 = inttoptr i64 %92 to ptr
   %94 = load i64, ptr %93, align 8
-  %95 = add i64 %92, 8
-  %96 = inttoptr i64 %95 to ptr
-  %97 = load i64, ptr %96, align 8
-  %98 = sub i64 %97, %94
-  %99 = icmp slt i64 %98, 1
-  br i1 %99, label %85, label %100
-100:
-  %101 = phi i64 [ %103, %100 ], [ %98, %87 ]
-  %102 = phi i64 [ %104, %100 ], [ %94, %87 ]
-  %103 = add nsw i64 %101, -1
-  %104 = add i64 %102, 1
-  %105 = load i64, ptr %84, align 8
-  %106 = shl i64 %102, 3
-  %107 = add i64 %106, %74
-  %108 = inttoptr i64 %107 to ptr
-  %109 = load i64, ptr %108, align 8
-  %110 = sub nsw i64 %102, %94
-  %111 = shl i64 %109, 3
-  %112 = add i64 %111, %105
-  %113 = inttoptr i64 %112 to ptr
-  store i64 %110, ptr %113, align 8
-  %114 = icmp samesign ugt i64 %101, 1
-  br i1 %114, label %100, label %85
-115:
-  %116 = phi ptr [ %79, %77 ], [ %84, %85 ]
-  %117 = add i64 %2, 32
+  %95 = shl i64 %89, 3
+  %96 = add i64 %95, %90
+  %97 = inttoptr i64 %96 to ptr
+  %98 = load i64, ptr %97, align 8
+  %99 = sub i64 %98, %94
+  %100 = icmp slt i64 %99, 1
+  br i1 %100, label %85, label %101
+101:
+  %102 = lshr i64 %89, 32
+  %103 = xor i64 %102, %89
+  %104 = mul i64 %103, -2960836687051489901
+  %105 = lshr i64 %104, 32
+  %106 = xor i64 %105, %104
+  %107 = mul i64 %106, -2960836687051489901
+  %108 = lshr i64 %107, 32
+  %109 = xor i64 %108, %107
+  br label %110
+110:
+  %111 = phi i64 [ %99, %101 ], [ %113, %110 ]
+  %112 = phi i64 [ %94, %101 ], [ %114, %110 ]
+  %113 = add nsw i64 %111, -1
+  %114 = add i64 %112, 1
+  %115 = load i64, ptr %84, align 8
+  %116 = shl i64 %112, 3
+  %117 = add i64 %115, %116
   %118 = inttoptr i64 %117 to ptr
-  %119 = load i64, ptr %118, align 8
-  %120 = load i64, ptr %116, align 8
-  %121 = inttoptr i64 %119 to ptr
-  %122 = tail call i64 %121(i64 %34, i64 %120, i64 %18)
-  %123 = icmp slt i64 %15, 1
-  br i1 %123, label %540, label %520
-124:
-  store i8 0, ptr %9, align 1
-  store i64 0, ptr %10, align 8
-  store i8 0, ptr %11, align 1
+  store i64 %109, ptr %118, align 8
+  %119 = add i64 %116, %75
+  %120 = inttoptr i64 %119 to ptr
+  store i64 %112, ptr %120, align 8
+  %121 = icmp samesign ugt i64 %111, 1
+  br i1 %121, label %110, label %85
+122:
+  %123 = phi ptr [ %79, %77 ], [ %84, %85 ]
+  %124 = load i64, ptr %123, align 8
   store i64 0, ptr %12, align 8
-  %125 = add i64 %2, 136
-  %126 = inttoptr i64 %125 to ptr
-  %127 = load i64, ptr %126, align 8
-  %128 = icmp slt i64 %37, 1
-  br i1 %128, label %129, label %132
-129:
-  %130 = add i64 %2, 128
-  %131 = inttoptr i64 %130 to ptr
-  br label %174
-132:
-  %133 = add i64 %2, 64
-  %134 = inttoptr i64 %133 to ptr
-  %135 = add i64 %2, 128
+  call fastcc void @4(ptr %12, i64 %2, i64 %34, i64 %124, i64 %75, i64 0)
+  %125 = load i64, ptr %12, align 8
+  %126 = icmp slt i64 %125, %54
+  br i1 %126, label %127, label %464
+127:
+  store i8 0, ptr %10, align 1
+  store i64 0, ptr %11, align 8
+  %128 = add i64 %2, 104
+  %129 = inttoptr i64 %128 to ptr
+  %130 = load i64, ptr %129, align 8
+  %131 = load i64, ptr %60, align 8
+  %132 = load i64, ptr %36, align 8
+  %133 = icmp slt i64 %132, 1
+  br i1 %133, label %303, label %134
+134:
+  %135 = add i64 %2, 64
   %136 = inttoptr i64 %135 to ptr
-  br label %139
-137:
-  %138 = icmp eq i64 %141, %37
-  br i1 %138, label %174, label %139
+  %137 = add i64 %2, 80
+  %138 = inttoptr i64 %137 to ptr
+  br label %227
 139:
-  %140 = phi i64 [ 0, %132 ], [ %141, %137 ]
-  %141 = add nuw nsw i64 %140, 1
-  %142 = load i64, ptr %134, align 8
-  %143 = shl i64 %140, 3
-  %144 = add i64 %142, %143
-  %145 = inttoptr i64 %144 to ptr
-  %146 = load i64, ptr %145, align 8
-  %147 = shl i64 %141, 3
-  %148 = add i64 %147, %142
-  %149 = inttoptr i64 %148 to ptr
-  %150 = load i64, ptr %149, align 8
-  %151 = sub i64 %150, %146
-  %152 = icmp slt i64 %151, 1
-  br i1 %152, label %137, label %153
-153:
-  %154 = lshr i64 %141, 32
-  %155 = xor i64 %154, %141
-  %156 = mul i64 %155, -2960836687051489901
-  %157 = lshr i64 %156, 32
-  %158 = xor i64 %157, %156
-  %159 = mul i64 %158, -2960836687051489901
-  %160 = lshr i64 %159, 32
-  %161 = xor i64 %160, %159
-  br label %162
-162:
-  %163 = phi i64 [ %151, %153 ], [ %165, %162 ]
-  %164 = phi i64 [ %146, %153 ], [ %166, %162 ]
-  %165 = add nsw i64 %163, -1
-  %166 = add i64 %164, 1
-  %167 = load i64, ptr %136, align 8
-  %168 = shl i64 %164, 3
-  %169 = add i64 %167, %168
+  %140 = icmp eq i64 %229, %132
+  br i1 %140, label %141, label %227
+141:
+  %142 = load i64, ptr %36, align 8
+  %143 = icmp slt i64 %142, 1
+  br i1 %143, label %303, label %144
+144:
+  %145 = add i64 %2, 128
+  %146 = inttoptr i64 %145 to ptr
+  %147 = add i64 %2, 32
+  %148 = inttoptr i64 %147 to ptr
+  br label %255
+149:
+  %150 = phi i64 [ %270, %223 ], [ %262, %267 ]
+  %151 = load i64, ptr %146, align 8
+  %152 = load i64, ptr %60, align 8
+  %153 = shl i64 %150, 3
+  %154 = add i64 %152, %153
+  %155 = inttoptr i64 %154 to ptr
+  %156 = load i64, ptr %155, align 8
+  %157 = shl i64 %156, 3
+  %158 = add i64 %157, %151
+  %159 = inttoptr i64 %158 to ptr
+  %160 = load i64, ptr %159, align 8
+  %161 = add nsw i64 %150, 1
+  %162 = icmp slt i64 %161, %265
+  br i1 %162, label %163, label %269
+163:
+  %164 = shl i64 %161, 3
+  %165 = add i64 %152, %164
+  %166 = inttoptr i64 %165 to ptr
+  %167 = load i64, ptr %166, align 8
+  %168 = shl i64 %167, 3
+  %169 = add i64 %168, %151
   %170 = inttoptr i64 %169 to ptr
-  store i64 %161, ptr %170, align 8
-  %171 = add i64 %168, %127
-  %172 = inttoptr i64 %171 to ptr
-  store i64 %164, ptr %172, align 8
-  %173 = icmp samesign ugt i64 %163, 1
-  br i1 %173, label %162, label %137
-174:
-  %175 = phi ptr [ %131, %129 ], [ %136, %137 ]
-  %176 = load i64, ptr %175, align 8
-  call fastcc void @4(ptr %8, i64 %2, i64 %34, i64 %176, i64 %127, i64 0)
-  %177 = add i64 %2, 104
-  %178 = inttoptr i64 %177 to ptr
-  %179 = load i64, ptr %178, align 8
-  %180 = load i64, ptr %126, align 8
-  %181 = load i64, ptr %36, align 8
-  %182 = icmp slt i64 %181, 1
-  br i1 %182, label %352, label %183
-183:
-  %184 = add i64 %2, 64
-  %185 = inttoptr i64 %184 to ptr
-  %186 = add i64 %2, 80
-  %187 = inttoptr i64 %186 to ptr
-  br label %276
-188:
-  %189 = icmp eq i64 %278, %181
-  br i1 %189, label %190, label %276
-190:
-  %191 = load i64, ptr %36, align 8
-  %192 = icmp slt i64 %191, 1
-  br i1 %192, label %352, label %193
-193:
-  %194 = add i64 %2, 128
-  %195 = inttoptr i64 %194 to ptr
-  %196 = add i64 %2, 32
-  %197 = inttoptr i64 %196 to ptr
-  br label %304
-198:
-  %199 = phi i64 [ %319, %272 ], [ %311, %316 ]
-  %200 = load i64, ptr %195, align 8
-  %201 = load i64, ptr %126, align 8
-  %202 = shl i64 %199, 3
-  %203 = add i64 %201, %202
-  %204 = inttoptr i64 %203 to ptr
-  %205 = load i64, ptr %204, align 8
-  %206 = shl i64 %205, 3
-  %207 = add i64 %206, %200
-  %208 = inttoptr i64 %207 to ptr
-  %209 = load i64, ptr %208, align 8
-  %210 = add nsw i64 %199, 1
-  %211 = icmp slt i64 %210, %314
-  br i1 %211, label %212, label %318
-212:
-  %213 = shl i64 %210, 3
-  %214 = add i64 %201, %213
-  %215 = inttoptr i64 %214 to ptr
-  %216 = load i64, ptr %215, align 8
-  %217 = shl i64 %216, 3
-  %218 = add i64 %217, %200
-  %219 = inttoptr i64 %218 to ptr
-  %220 = load i64, ptr %219, align 8
-  %221 = icmp eq i64 %220, %209
-  br i1 %221, label %222, label %318
-222:
-  %223 = phi i64 [ %226, %225 ], [ %210, %212 ]
-  %224 = icmp eq i64 %223, %317
-  br i1 %224, label %318, label %225
+  %171 = load i64, ptr %170, align 8
+  %172 = icmp eq i64 %171, %160
+  br i1 %172, label %173, label %269
+173:
+  %174 = phi i64 [ %177, %176 ], [ %161, %163 ]
+  %175 = icmp eq i64 %174, %268
+  br i1 %175, label %269, label %176
+176:
+  %177 = add nsw i64 %174, 1
+  %178 = shl i64 %177, 3
+  %179 = add i64 %178, %152
+  %180 = inttoptr i64 %179 to ptr
+  %181 = load i64, ptr %180, align 8
+  %182 = shl i64 %181, 3
+  %183 = add i64 %182, %151
+  %184 = inttoptr i64 %183 to ptr
+  %185 = load i64, ptr %184, align 8
+  %186 = icmp eq i64 %185, %160
+  br i1 %186, label %173, label %269
+187:
+  %188 = load i64, ptr %138, align 8
+  %189 = add i64 %188, %298
+  %190 = inttoptr i64 %189 to ptr
+  store i64 %288, ptr %190, align 8
+  %191 = sub nsw i64 %297, %262
+  %192 = add i64 %188, %282
+  %193 = inttoptr i64 %192 to ptr
+  store i64 %191, ptr %193, align 8
+  %194 = load i64, ptr %148, align 8
+  %195 = load i64, ptr %17, align 8
+  %196 = inttoptr i64 %194 to ptr
+  %197 = tail call i64 %196(i64 %34, i64 %188, i64 %195)
+  store i64 %191, ptr %190, align 8
+  store i64 %288, ptr %193, align 8
+  %198 = load i64, ptr %17, align 8
+  %199 = load i64, ptr %14, align 8
+  %200 = tail call i64 @llvm.smax.i64(i64 %199, i64 0)
+  br label %201
+201:
+  %202 = phi i64 [ 0, %187 ], [ %207, %205 ]
+  %203 = phi i64 [ %200, %187 ], [ %206, %205 ]
+  %204 = icmp eq i64 %202, %200
+  br i1 %204, label %218, label %205
+205:
+  %206 = add nsw i64 %203, -1
+  %207 = add nuw i64 %202, 1
+  %208 = shl i64 %202, 3
+  %209 = add i64 %208, %34
+  %210 = inttoptr i64 %209 to ptr
+  %211 = load i64, ptr %210, align 8
+  %212 = add i64 %208, %198
+  %213 = inttoptr i64 %212 to ptr
+  %214 = load i64, ptr %213, align 8
+  %215 = icmp eq i64 %211, %214
+  br i1 %215, label %201, label %216
+216:
+  %217 = icmp sgt i64 %203, 0
+  br i1 %217, label %219, label %218
+218:
+  store i64 %297, ptr %284, align 8
+  br label %221
+219:
+  %220 = icmp sgt i64 %290, 1
+  br i1 %220, label %289, label %221
+221:
+  %222 = icmp sgt i64 %274, 1
+  br i1 %222, label %273, label %223
+223:
+  %224 = icmp slt i64 %270, %265
+  br i1 %224, label %149, label %225
 225:
-  %226 = add nsw i64 %223, 1
-  %227 = shl i64 %226, 3
-  %228 = add i64 %227, %201
-  %229 = inttoptr i64 %228 to ptr
-  %230 = load i64, ptr %229, align 8
-  %231 = shl i64 %230, 3
-  %232 = add i64 %231, %200
+  %226 = icmp eq i64 %257, %142
+  br i1 %226, label %303, label %255
+227:
+  %228 = phi i64 [ 0, %134 ], [ %229, %139 ]
+  %229 = add nuw nsw i64 %228, 1
+  %230 = shl i64 %228, 3
+  %231 = load i64, ptr %136, align 8
+  %232 = add i64 %231, %230
   %233 = inttoptr i64 %232 to ptr
   %234 = load i64, ptr %233, align 8
-  %235 = icmp eq i64 %234, %209
-  br i1 %235, label %222, label %318
-236:
-  %237 = load i64, ptr %187, align 8
-  %238 = add i64 %237, %347
-  %239 = inttoptr i64 %238 to ptr
-  store i64 %337, ptr %239, align 8
-  %240 = sub nsw i64 %346, %311
-  %241 = add i64 %237, %331
-  %242 = inttoptr i64 %241 to ptr
-  store i64 %240, ptr %242, align 8
-  %243 = load i64, ptr %197, align 8
-  %244 = load i64, ptr %17, align 8
-  %245 = inttoptr i64 %243 to ptr
-  %246 = tail call i64 %245(i64 %34, i64 %237, i64 %244)
-  store i64 %240, ptr %239, align 8
-  store i64 %337, ptr %242, align 8
-  %247 = load i64, ptr %17, align 8
-  %248 = load i64, ptr %14, align 8
-  %249 = tail call i64 @llvm.smax.i64(i64 %248, i64 0)
-  br label %250
-250:
-  %251 = phi i64 [ 0, %236 ], [ %256, %254 ]
-  %252 = phi i64 [ %249, %236 ], [ %255, %254 ]
-  %253 = icmp eq i64 %251, %249
-  br i1 %253, label %267, label %254
-254:
-  %255 = add nsw i64 %252, -1
-  %256 = add nuw i64 %251, 1
-  %257 = shl i64 %251, 3
-  %258 = add i64 %257, %34
-  %259 = inttoptr i64 %258 to ptr
-  %260 = load i64, ptr %259, align 8
-  %261 = add i64 %257, %247
-  %262 = inttoptr i64 %261 to ptr
-  %263 = load i64, ptr %262, align 8
-  %264 = icmp eq i64 %260, %263
-  br i1 %264, label %250, label %265
-265:
-  %266 = icmp sgt i64 %252, 0
-  br i1 %266, label %268, label %267
+  %235 = add i64 %232, 8
+  %236 = inttoptr i64 %235 to ptr
+  %237 = load i64, ptr %236, align 8
+  %238 = sub i64 %237, %234
+  %239 = icmp slt i64 %238, 1
+  br i1 %239, label %139, label %240
+240:
+  %241 = phi i64 [ %243, %240 ], [ %238, %227 ]
+  %242 = phi i64 [ %244, %240 ], [ %234, %227 ]
+  %243 = add nsw i64 %241, -1
+  %244 = add i64 %242, 1
+  %245 = load i64, ptr %138, align 8
+  %246 = load i64, ptr %136, align 8
+  %247 = add i64 %246, %230
+  %248 = inttoptr i64 %247 to ptr
+  %249 = load i64, ptr %248, align 8
+  %250 = sub nsw i64 %242, %249
+  %251 = shl i64 %242, 3
+  %252 = add i64 %245, %251
+  %253 = inttoptr i64 %252 to ptr
+  store i64 %250, ptr %253, align 8
+  %254 = icmp samesign ugt i64 %241, 1
+  br i1 %254, label %240, label %139
+255:
+  %256 = phi i64 [ 0, %144 ], [ %257, %225 ]
+  %257 = add nuw nsw i64 %256, 1
+  %258 = shl i64 %256, 3
+  %259 = load i64, ptr %136, align 8
+  %260 = add i64 %259, %258
+  %261 = inttoptr i64 %260 to ptr
+  %262 = load i64, ptr %261, align 8
+  %263 = add i64 %260, 8
+  %264 = inttoptr i64 %263 to ptr
+  %265 = load i64, ptr %264, align 8
+  %266 = icmp slt i64 %262, %265
+  br i1 %266, label %267, label %225
 267:
-  store i64 %346, ptr %333, align 8
-  br label %270
-268:
-  %269 = icmp sgt i64 %339, 1
-  br i1 %269, label %338, label %270
-270:
-  %271 = icmp sgt i64 %323, 1
-  br i1 %271, label %322, label %272
-272:
-  %273 = icmp slt i64 %319, %314
-  br i1 %273, label %198, label %274
-274:
-  %275 = icmp eq i64 %306, %191
-  br i1 %275, label %352, label %304
-276:
-  %277 = phi i64 [ 0, %183 ], [ %278, %188 ]
-  %278 = add nuw nsw i64 %277, 1
-  %279 = shl i64 %277, 3
-  %280 = load i64, ptr %185, align 8
-  %281 = add i64 %280, %279
-  %282 = inttoptr i64 %281 to ptr
-  %283 = load i64, ptr %282, align 8
-  %284 = add i64 %281, 8
-  %285 = inttoptr i64 %284 to ptr
-  %286 = load i64, ptr %285, align 8
-  %287 = sub i64 %286, %283
-  %288 = icmp slt i64 %287, 1
-  br i1 %288, label %188, label %289
+  %268 = add nsw i64 %265, -1
+  br label %149
+269:
+  %270 = phi i64 [ %161, %163 ], [ %161, %149 ], [ %177, %176 ], [ %265, %173 ]
+  %271 = sub i64 %270, %150
+  %272 = icmp slt i64 %271, 1
+  br i1 %272, label %223, label %273
+273:
+  %274 = phi i64 [ %276, %221 ], [ %271, %269 ]
+  %275 = phi i64 [ %277, %221 ], [ %150, %269 ]
+  %276 = add nsw i64 %274, -1
+  %277 = add i64 %275, 1
+  %278 = shl i64 %275, 3
+  %279 = add i64 %278, %131
+  %280 = inttoptr i64 %279 to ptr
+  %281 = load i64, ptr %280, align 8
+  %282 = shl i64 %281, 3
+  %283 = add i64 %282, %130
+  %284 = inttoptr i64 %283 to ptr
+  store i64 %281, ptr %284, align 8
+  %285 = sub i64 %275, %150
+  %286 = icmp eq i64 %285, 0
+  br i1 %286, label %221, label %287
+287:
+  %288 = sub nsw i64 %281, %262
+  br label %289
 289:
-  %290 = phi i64 [ %292, %289 ], [ %287, %276 ]
-  %291 = phi i64 [ %293, %289 ], [ %283, %276 ]
+  %290 = phi i64 [ %285, %287 ], [ %292, %219 ]
+  %291 = phi i64 [ %150, %287 ], [ %293, %219 ]
   %292 = add nsw i64 %290, -1
   %293 = add i64 %291, 1
-  %294 = load i64, ptr %187, align 8
-  %295 = load i64, ptr %185, align 8
-  %296 = add i64 %295, %279
-  %297 = inttoptr i64 %296 to ptr
-  %298 = load i64, ptr %297, align 8
-  %299 = sub nsw i64 %291, %298
-  %300 = shl i64 %291, 3
-  %301 = add i64 %294, %300
-  %302 = inttoptr i64 %301 to ptr
-  store i64 %299, ptr %302, align 8
-  %303 = icmp samesign ugt i64 %290, 1
-  br i1 %303, label %289, label %188
-304:
-  %305 = phi i64 [ 0, %193 ], [ %306, %274 ]
-  %306 = add nuw nsw i64 %305, 1
-  %307 = shl i64 %305, 3
-  %308 = load i64, ptr %185, align 8
-  %309 = add i64 %308, %307
-  %310 = inttoptr i64 %309 to ptr
-  %311 = load i64, ptr %310, align 8
-  %312 = add i64 %309, 8
-  %313 = inttoptr i64 %312 to ptr
-  %314 = load i64, ptr %313, align 8
-  %315 = icmp slt i64 %311, %314
-  br i1 %315, label %316, label %274
-316:
-  %317 = add nsw i64 %314, -1
-  br label %198
-318:
-  %319 = phi i64 [ %210, %212 ], [ %210, %198 ], [ %226, %225 ], [ %314, %222 ]
-  %320 = sub i64 %319, %199
-  %321 = icmp slt i64 %320, 1
-  br i1 %321, label %272, label %322
-322:
-  %323 = phi i64 [ %325, %270 ], [ %320, %318 ]
-  %324 = phi i64 [ %326, %270 ], [ %199, %318 ]
-  %325 = add nsw i64 %323, -1
-  %326 = add i64 %324, 1
-  %327 = shl i64 %324, 3
-  %328 = add i64 %327, %180
-  %329 = inttoptr i64 %328 to ptr
-  %330 = load i64, ptr %329, align 8
-  %331 = shl i64 %330, 3
-  %332 = add i64 %331, %179
-  %333 = inttoptr i64 %332 to ptr
-  store i64 %330, ptr %333, align 8
-  %334 = sub i64 %324, %199
-  %335 = icmp eq i64 %334, 0
-  br i1 %335, label %270, label %336
-336:
-  %337 = sub nsw i64 %330, %311
-  br label %338
-338:
-  %339 = phi i64 [ %334, %336 ], [ %341, %268 ]
-  %340 = phi i64 [ %199, %336 ], [ %342, %268 ]
-  %341 = add nsw i64 %339, -1
-  %342 = add i64 %340, 1
-  %343 = shl i64 %340, 3
-  %344 = add i64 %343, %180
-  %345 = inttoptr i64 %344 to ptr
-  %346 = load i64, ptr %345, align 8
-  %347 = shl i64 %346, 3
-  %348 = add i64 %347, %179
-  %349 = inttoptr i64 %348 to ptr
-  %350 = load i64, ptr %349, align 8
-  %351 = icmp eq i64 %350, %346
-  br i1 %351, label %236, label %268
-352:
-  %353 = load i64, ptr %178, align 8
-  %354 = add i64 %2, 144
-  %355 = inttoptr i64 %354 to ptr
-  %356 = load i64, ptr %355, align 8
-  %357 = add i64 %2, 16
-  %358 = inttoptr i64 %357 to ptr
-  %359 = load i64, ptr %358, align 8
-  %360 = icmp slt i64 %359, 1
-  br i1 %360, label %493, label %483
-361:
-  call fastcc void @1(ptr %10, i64 %2, i64 %34, i64 0, i64 0)
-  br label %505
-362:
-  %363 = phi i64 [ %480, %479 ], [ 0, %496 ]
-  %364 = phi i64 [ %481, %479 ], [ 0, %496 ]
-  %365 = load i64, ptr %358, align 8
-  %366 = load i64, ptr %498, align 8
-  %367 = shl i64 %364, 3
-  %368 = add i64 %366, %367
-  %369 = inttoptr i64 %368 to ptr
-  %370 = load i64, ptr %369, align 8
-  %371 = load i64, ptr %500, align 8
-  %372 = add i64 %371, %367
-  %373 = inttoptr i64 %372 to ptr
-  %374 = load i64, ptr %373, align 8
-  %375 = icmp slt i64 %370, %374
-  br i1 %375, label %376, label %388
-376:
+  %294 = shl i64 %291, 3
+  %295 = add i64 %294, %131
+  %296 = inttoptr i64 %295 to ptr
+  %297 = load i64, ptr %296, align 8
+  %298 = shl i64 %297, 3
+  %299 = add i64 %298, %130
+  %300 = inttoptr i64 %299 to ptr
+  %301 = load i64, ptr %300, align 8
+  %302 = icmp eq i64 %301, %297
+  br i1 %302, label %187, label %219
+303:
+  %304 = load i64, ptr %129, align 8
+  %305 = add i64 %2, 144
+  %306 = inttoptr i64 %305 to ptr
+  %307 = load i64, ptr %306, align 8
+  %308 = load i64, ptr %53, align 8
+  %309 = icmp slt i64 %308, 1
+  br i1 %309, label %442, label %432
+310:
+  call fastcc void @1(ptr %9, i64 %2, i64 %34, i64 0, i64 0)
+  br label %454
+311:
+  %312 = phi i64 [ %429, %428 ], [ 0, %445 ]
+  %313 = phi i64 [ %430, %428 ], [ 0, %445 ]
+  %314 = load i64, ptr %53, align 8
+  %315 = load i64, ptr %447, align 8
+  %316 = shl i64 %313, 3
+  %317 = add i64 %315, %316
+  %318 = inttoptr i64 %317 to ptr
+  %319 = load i64, ptr %318, align 8
+  %320 = load i64, ptr %449, align 8
+  %321 = add i64 %320, %316
+  %322 = inttoptr i64 %321 to ptr
+  %323 = load i64, ptr %322, align 8
+  %324 = icmp slt i64 %319, %323
+  br i1 %324, label %325, label %337
+325:
   store i8 0, ptr %4, align 1
-  call fastcc void @3(ptr %4, i64 %2, i64 %364, i64 %370)
-  %377 = load i8, ptr %4, align 1
-  %378 = icmp eq i8 %377, 0
-  br i1 %378, label %388, label %379
-379:
-  %380 = add nsw i64 %374, -1
-  br label %381
-381:
-  %382 = phi i64 [ %385, %384 ], [ %370, %379 ]
-  %383 = icmp eq i64 %382, %380
-  br i1 %383, label %388, label %384
-384:
-  %385 = add nsw i64 %382, 1
+  call fastcc void @3(ptr %4, i64 %2, i64 %313, i64 %319)
+  %326 = load i8, ptr %4, align 1
+  %327 = icmp eq i8 %326, 0
+  br i1 %327, label %337, label %328
+328:
+  %329 = add nsw i64 %323, -1
+  br label %330
+330:
+  %331 = phi i64 [ %334, %333 ], [ %319, %328 ]
+  %332 = icmp eq i64 %331, %329
+  br i1 %332, label %337, label %333
+333:
+  %334 = add nsw i64 %331, 1
   store i8 0, ptr %5, align 1
-  call fastcc void @3(ptr %5, i64 %2, i64 %364, i64 %385)
-  %386 = load i8, ptr %5, align 1
-  %387 = icmp eq i8 %386, 0
-  br i1 %387, label %388, label %381
-388:
-  %389 = phi i64 [ %370, %376 ], [ %370, %362 ], [ %374, %381 ], [ %385, %384 ]
-  %390 = add nsw i64 %389, 1
-  store i64 %390, ptr %369, align 8
-  %391 = load i64, ptr %500, align 8
-  %392 = add i64 %391, %367
+  call fastcc void @3(ptr %5, i64 %2, i64 %313, i64 %334)
+  %335 = load i8, ptr %5, align 1
+  %336 = icmp eq i8 %335, 0
+  br i1 %336, label %337, label %330
+337:
+  %338 = phi i64 [ %319, %325 ], [ %319, %311 ], [ %323, %330 ], [ %334, %333 ]
+  %339 = add nsw i64 %338, 1
+  store i64 %339, ptr %318, align 8
+  %340 = load i64, ptr %449, align 8
+  %341 = add i64 %340, %316
+  %342 = inttoptr i64 %341 to ptr
+  %343 = load i64, ptr %342, align 8
+  %344 = icmp slt i64 %338, %343
+  br i1 %344, label %345, label %395
+345:
+  %346 = load i64, ptr %451, align 8
+  %347 = shl nsw i64 %314, 3
+  %348 = mul nsw i64 %347, %313
+  %349 = add nsw i64 %346, %348
+  %350 = load i64, ptr %60, align 8
+  %351 = add nsw i64 %350, %348
+  %352 = add nsw i64 %349, %347
+  %353 = icmp slt i64 %314, 1
+  br i1 %353, label %354, label %357
+354:
+  %355 = add nsw i64 %351, %347
+  %356 = add nuw nsw i64 %313, 1
+  br label %397
+357:
+  %358 = phi i64 [ %359, %357 ], [ 0, %345 ]
+  %359 = add nuw nsw i64 %358, 1
+  %360 = shl i64 %358, 3
+  %361 = add i64 %360, %349
+  %362 = inttoptr i64 %361 to ptr
+  %363 = load i64, ptr %362, align 8
+  %364 = add i64 %360, %352
+  %365 = inttoptr i64 %364 to ptr
+  store i64 %363, ptr %365, align 8
+  %366 = icmp eq i64 %314, %359
+  br i1 %366, label %367, label %357
+367:
+  %368 = add nsw i64 %351, %347
+  br label %369
+369:
+  %370 = phi i64 [ %371, %369 ], [ 0, %367 ]
+  %371 = add nuw nsw i64 %370, 1
+  %372 = shl i64 %370, 3
+  %373 = add i64 %372, %351
+  %374 = inttoptr i64 %373 to ptr
+  %375 = load i64, ptr %374, align 8
+  %376 = add i64 %372, %368
+  %377 = inttoptr i64 %376 to ptr
+  store i64 %375, ptr %377, align 8
+  %378 = icmp eq i64 %314, %371
+  br i1 %378, label %379, label %369
+379:
+  %380 = load i64, ptr %129, align 8
+  %381 = load i64, ptr %306, align 8
+  %382 = add nuw nsw i64 %313, 1
+  %383 = mul nuw nsw i64 %347, %382
+  %384 = add nsw i64 %381, %383
+  br label %385
+385:
+  %386 = phi i64 [ %387, %385 ], [ 0, %379 ]
+  %387 = add nuw nsw i64 %386, 1
+  %388 = shl i64 %386, 3
+  %389 = add i64 %388, %380
+  %390 = inttoptr i64 %389 to ptr
+  %391 = load i64, ptr %390, align 8
+  %392 = add i64 %384, %388
   %393 = inttoptr i64 %392 to ptr
-  %394 = load i64, ptr %393, align 8
-  %395 = icmp slt i64 %389, %394
-  br i1 %395, label %396, label %446
-396:
-  %397 = load i64, ptr %502, align 8
-  %398 = shl nsw i64 %365, 3
-  %399 = mul nsw i64 %398, %364
-  %400 = add nsw i64 %397, %399
-  %401 = load i64, ptr %126, align 8
-  %402 = add nsw i64 %401, %399
-  %403 = add nsw i64 %400, %398
-  %404 = icmp slt i64 %365, 1
-  br i1 %404, label %405, label %408
-405:
-  %406 = add nsw i64 %402, %398
-  %407 = add nuw nsw i64 %364, 1
-  br label %448
-408:
-  %409 = phi i64 [ %410, %408 ], [ 0, %396 ]
-  %410 = add nuw nsw i64 %409, 1
-  %411 = shl i64 %409, 3
-  %412 = add i64 %411, %400
-  %413 = inttoptr i64 %412 to ptr
-  %414 = load i64, ptr %413, align 8
-  %415 = add i64 %411, %403
-  %416 = inttoptr i64 %415 to ptr
-  store i64 %414, ptr %416, align 8
-  %417 = icmp eq i64 %365, %410
-  br i1 %417, label %418, label %408
-418:
-  %419 = add nsw i64 %402, %398
-  br label %420
-420:
-  %421 = phi i64 [ %422, %420 ], [ 0, %418 ]
-  %422 = add nuw nsw i64 %421, 1
-  %423 = shl i64 %421, 3
-  %424 = add i64 %423, %402
-  %425 = inttoptr i64 %424 to ptr
-  %426 = load i64, ptr %425, align 8
-  %427 = add i64 %423, %419
-  %428 = inttoptr i64 %427 to ptr
-  store i64 %426, ptr %428, align 8
-  %429 = icmp eq i64 %365, %422
-  br i1 %429, label %430, label %420
-430:
-  %431 = load i64, ptr %178, align 8
-  %432 = load i64, ptr %355, align 8
-  %433 = add nuw nsw i64 %364, 1
-  %434 = mul nuw nsw i64 %398, %433
-  %435 = add nsw i64 %432, %434
-  br label %436
-436:
-  %437 = phi i64 [ %438, %436 ], [ 0, %430 ]
-  %438 = add nuw nsw i64 %437, 1
-  %439 = shl i64 %437, 3
-  %440 = add i64 %439, %431
-  %441 = inttoptr i64 %440 to ptr
-  %442 = load i64, ptr %441, align 8
-  %443 = add i64 %435, %439
-  %444 = inttoptr i64 %443 to ptr
-  store i64 %442, ptr %444, align 8
-  %445 = icmp eq i64 %365, %438
-  br i1 %445, label %448, label %436
-446:
-  %447 = add nsw i64 %364, -1
-  br label %479
-448:
-  %449 = phi i64 [ %407, %405 ], [ %433, %436 ]
-  %450 = phi i64 [ %406, %405 ], [ %419, %436 ]
-  %451 = shl i64 %389, 3
-  %452 = add i64 %402, %451
-  %453 = inttoptr i64 %452 to ptr
-  %454 = load i64, ptr %453, align 8
-  %455 = load i64, ptr %504, align 8
-  %456 = add i64 %455, %367
-  %457 = inttoptr i64 %456 to ptr
-  store i64 %454, ptr %457, align 8
-  %458 = shl i64 %454, 3
-  %459 = add i64 %458, %400
-  %460 = inttoptr i64 %459 to ptr
-  %461 = load i64, ptr %460, align 8
-  %462 = xor i64 %461, -7046029254386353131
-  %463 = lshr i64 %462, 32
-  %464 = xor i64 %463, %462
-  %465 = mul i64 %464, -2960836687051489901
-  %466 = lshr i64 %465, 32
-  %467 = xor i64 %466, %465
-  %468 = mul i64 %467, -2960836687051489901
-  %469 = lshr i64 %468, 32
-  %470 = xor i64 %469, %468
-  %471 = add i64 %458, %403
-  %472 = inttoptr i64 %471 to ptr
-  store i64 %470, ptr %472, align 8
+  store i64 %391, ptr %393, align 8
+  %394 = icmp eq i64 %314, %387
+  br i1 %394, label %397, label %385
+395:
+  %396 = add nsw i64 %313, -1
+  br label %428
+397:
+  %398 = phi i64 [ %356, %354 ], [ %382, %385 ]
+  %399 = phi i64 [ %355, %354 ], [ %368, %385 ]
+  %400 = shl i64 %338, 3
+  %401 = add i64 %351, %400
+  %402 = inttoptr i64 %401 to ptr
+  %403 = load i64, ptr %402, align 8
+  %404 = load i64, ptr %453, align 8
+  %405 = add i64 %404, %316
+  %406 = inttoptr i64 %405 to ptr
+  store i64 %403, ptr %406, align 8
+  %407 = shl i64 %403, 3
+  %408 = add i64 %407, %349
+  %409 = inttoptr i64 %408 to ptr
+  %410 = load i64, ptr %409, align 8
+  %411 = xor i64 %410, -7046029254386353131
+  %412 = lshr i64 %411, 32
+  %413 = xor i64 %412, %411
+  %414 = mul i64 %413, -2960836687051489901
+  %415 = lshr i64 %414, 32
+  %416 = xor i64 %415, %414
+  %417 = mul i64 %416, -2960836687051489901
+  %418 = lshr i64 %417, 32
+  %419 = xor i64 %418, %417
+  %420 = add i64 %407, %352
+  %421 = inttoptr i64 %420 to ptr
+  store i64 %419, ptr %421, align 8
   store i64 0, ptr %6, align 8
-  call fastcc void @0(ptr %6, i64 %2, i64 %403, i64 %450)
-  %473 = load i64, ptr %6, align 8
-  call fastcc void @4(ptr %7, i64 %2, i64 %34, i64 %403, i64 %450, i64 %473)
-  store i8 0, ptr %11, align 1
-  call fastcc void @2(ptr %11, i64 %2, i64 %449)
-  %474 = load i8, ptr %11, align 1
-  %475 = icmp eq i8 %474, 0
-  br i1 %475, label %476, label %479
+  call fastcc void @0(ptr %6, i64 %2, i64 %352, i64 %399)
+  %422 = load i64, ptr %6, align 8
+  call fastcc void @4(ptr %7, i64 %2, i64 %34, i64 %352, i64 %399, i64 %422)
+  store i8 0, ptr %10, align 1
+  call fastcc void @2(ptr %10, i64 %2, i64 %398)
+  %423 = load i8, ptr %10, align 1
+  %424 = icmp eq i8 %423, 0
+  br i1 %424, label %425, label %428
+425:
+  store i64 0, ptr %11, align 8
+  call fastcc void @1(ptr %11, i64 %2, i64 %34, i64 %398, i64 %312)
+  %426 = load i64, ptr %11, align 8
+  %427 = add nsw i64 %312, 1
+  br label %428
+428:
+  %429 = phi i64 [ %312, %395 ], [ %427, %425 ], [ %312, %397 ]
+  %430 = phi i64 [ %396, %395 ], [ %426, %425 ], [ %398, %397 ]
+  %431 = icmp sgt i64 %430, -1
+  br i1 %431, label %311, label %454
+432:
+  %433 = phi i64 [ %434, %432 ], [ 0, %303 ]
+  %434 = add nuw nsw i64 %433, 1
+  %435 = shl i64 %433, 3
+  %436 = add i64 %435, %304
+  %437 = inttoptr i64 %436 to ptr
+  %438 = load i64, ptr %437, align 8
+  %439 = add i64 %435, %307
+  %440 = inttoptr i64 %439 to ptr
+  store i64 %438, ptr %440, align 8
+  %441 = icmp eq i64 %308, %434
+  br i1 %441, label %442, label %432
+442:
+  store i8 0, ptr %8, align 1
+  call fastcc void @2(ptr %8, i64 %2, i64 0)
+  %443 = load i8, ptr %8, align 1
+  %444 = icmp eq i8 %443, 0
+  br i1 %444, label %310, label %445
+445:
+  %446 = add i64 %2, 176
+  %447 = inttoptr i64 %446 to ptr
+  %448 = add i64 %2, 168
+  %449 = inttoptr i64 %448 to ptr
+  %450 = add i64 %2, 128
+  %451 = inttoptr i64 %450 to ptr
+  %452 = add i64 %2, 152
+  %453 = inttoptr i64 %452 to ptr
+  br label %311
+454:
+  %455 = add i64 %2, 120
+  %456 = inttoptr i64 %455 to ptr
+  %457 = load i64, ptr %456, align 8
+  %458 = shl nsw i64 %54, 3
+  %459 = add nsw i64 %457, %458
+  %460 = add i64 %2, 80
+  %461 = inttoptr i64 %460 to ptr
+  %462 = load i64, ptr %461, align 8
+  %463 = icmp slt i64 %54, 1
+  br i1 %463, label %549, label %539
+464:
+  %465 = load i64, ptr %60, align 8
+  %466 = load i64, ptr %36, align 8
+  %467 = icmp slt i64 %466, 1
+  br i1 %467, label %518, label %468
+468:
+  %469 = add i64 %2, 64
+  %470 = inttoptr i64 %469 to ptr
+  %471 = add i64 %2, 80
+  %472 = inttoptr i64 %471 to ptr
+  br label %476
+473:
+  %474 = phi i64 [ %477, %476 ], [ %507, %490 ]
+  %475 = icmp eq i64 %479, %466
+  br i1 %475, label %509, label %476
 476:
-  store i64 0, ptr %12, align 8
-  call fastcc void @1(ptr %12, i64 %2, i64 %34, i64 %449, i64 %363)
-  %477 = load i64, ptr %12, align 8
-  %478 = add nsw i64 %363, 1
-  br label %479
-479:
-  %480 = phi i64 [ %363, %446 ], [ %478, %476 ], [ %363, %448 ]
-  %481 = phi i64 [ %447, %446 ], [ %477, %476 ], [ %449, %448 ]
-  %482 = icmp sgt i64 %481, -1
-  br i1 %482, label %362, label %505
-483:
-  %484 = phi i64 [ %485, %483 ], [ 0, %352 ]
-  %485 = add nuw nsw i64 %484, 1
-  %486 = shl i64 %484, 3
-  %487 = add i64 %486, %353
-  %488 = inttoptr i64 %487 to ptr
-  %489 = load i64, ptr %488, align 8
-  %490 = add i64 %486, %356
-  %491 = inttoptr i64 %490 to ptr
-  store i64 %489, ptr %491, align 8
-  %492 = icmp eq i64 %359, %485
-  br i1 %492, label %493, label %483
-493:
-  store i8 0, ptr %9, align 1
-  call fastcc void @2(ptr %9, i64 %2, i64 0)
-  %494 = load i8, ptr %9, align 1
-  %495 = icmp eq i8 %494, 0
-  br i1 %495, label %361, label %496
-496:
-  %497 = add i64 %2, 176
-  %498 = inttoptr i64 %497 to ptr
-  %499 = add i64 %2, 168
-  %500 = inttoptr i64 %499 to ptr
-  %501 = add i64 %2, 128
-  %502 = inttoptr i64 %501 to ptr
-  %503 = add i64 %2, 152
+  %477 = phi i64 [ 0, %468 ], [ %474, %473 ]
+  %478 = phi i64 [ 0, %468 ], [ %479, %473 ]
+  %479 = add nuw nsw i64 %478, 1
+  %480 = shl i64 %478, 3
+  %481 = load i64, ptr %470, align 8
+  %482 = add i64 %481, %480
+  %483 = inttoptr i64 %482 to ptr
+  %484 = load i64, ptr %483, align 8
+  %485 = add i64 %482, 8
+  %486 = inttoptr i64 %485 to ptr
+  %487 = load i64, ptr %486, align 8
+  %488 = sub i64 %487, %484
+  %489 = icmp slt i64 %488, 1
+  br i1 %489, label %473, label %490
+490:
+  %491 = phi i64 [ %507, %490 ], [ %477, %476 ]
+  %492 = phi i64 [ %494, %490 ], [ %488, %476 ]
+  %493 = phi i64 [ %495, %490 ], [ %484, %476 ]
+  %494 = add nsw i64 %492, -1
+  %495 = add i64 %493, 1
+  %496 = load i64, ptr %472, align 8
+  %497 = shl i64 %493, 3
+  %498 = add i64 %497, %465
+  %499 = inttoptr i64 %498 to ptr
+  %500 = load i64, ptr %499, align 8
+  %501 = sub nsw i64 %493, %484
+  %502 = shl i64 %500, 3
+  %503 = add i64 %502, %496
   %504 = inttoptr i64 %503 to ptr
-  br label %362
-505:
-  %506 = add i64 %2, 112
-  %507 = inttoptr i64 %506 to ptr
-  %508 = load i64, ptr %507, align 8
-  %509 = shl nsw i64 %15, 3
-  %510 = add nsw i64 %508, %509
-  %511 = icmp slt i64 %15, 1
-  br i1 %511, label %540, label %530
-512:
-  %513 = phi i64 [ %514, %512 ], [ 0, %56 ]
-  %514 = add nuw nsw i64 %513, 1
-  %515 = load i64, ptr %62, align 8
-  %516 = shl i64 %513, 3
-  %517 = add i64 %515, %516
-  %518 = inttoptr i64 %517 to ptr
-  store i64 %513, ptr %518, align 8
-  %519 = icmp eq i64 %514, %59
-  br i1 %519, label %63, label %512
-520:
-  %521 = phi i64 [ %522, %520 ], [ 0, %115 ]
-  %522 = add nuw nsw i64 %521, 1
-  %523 = shl i64 %521, 3
-  %524 = add i64 %523, %18
-  %525 = inttoptr i64 %524 to ptr
-  %526 = load i64, ptr %525, align 8
-  %527 = add i64 %523, %1
-  %528 = inttoptr i64 %527 to ptr
-  store i64 %526, ptr %528, align 8
-  %529 = icmp eq i64 %15, %522
-  br i1 %529, label %540, label %520
-530:
-  %531 = phi i64 [ %532, %530 ], [ 0, %505 ]
-  %532 = add nuw nsw i64 %531, 1
-  %533 = shl i64 %531, 3
-  %534 = add i64 %510, %533
-  %535 = inttoptr i64 %534 to ptr
-  %536 = load i64, ptr %535, align 8
-  %537 = add i64 %533, %1
-  %538 = inttoptr i64 %537 to ptr
-  store i64 %536, ptr %538, align 8
-  %539 = icmp eq i64 %15, %532
-  br i1 %539, label %540, label %530
-540:
+  store i64 %501, ptr %504, align 8
+  %505 = load i64, ptr %499, align 8
+  %506 = xor i64 %505, %493
+  %507 = or i64 %506, %491
+  %508 = icmp samesign ugt i64 %492, 1
+  br i1 %508, label %490, label %473
+509:
+  %510 = icmp eq i64 %474, 0
+  br i1 %510, label %518, label %511
+511:
+  %512 = add i64 %2, 32
+  %513 = inttoptr i64 %512 to ptr
+  %514 = load i64, ptr %513, align 8
+  %515 = load i64, ptr %472, align 8
+  %516 = inttoptr i64 %514 to ptr
+  %517 = tail call i64 %516(i64 %34, i64 %515, i64 %18)
+  br label %518
+518:
+  %519 = phi i64 [ %18, %511 ], [ %34, %509 ], [ %34, %464 ]
+  %520 = icmp slt i64 %15, 1
+  br i1 %520, label %566, label %521
+521:
+  %522 = phi i64 [ %523, %521 ], [ 0, %518 ]
+  %523 = add nuw nsw i64 %522, 1
+  %524 = shl i64 %522, 3
+  %525 = add i64 %524, %519
+  %526 = inttoptr i64 %525 to ptr
+  %527 = load i64, ptr %526, align 8
+  %528 = add i64 %524, %1
+  %529 = inttoptr i64 %528 to ptr
+  store i64 %527, ptr %529, align 8
+  %530 = icmp eq i64 %15, %523
+  br i1 %530, label %566, label %521
+531:
+  %532 = phi i64 [ %533, %531 ], [ 0, %61 ]
+  %533 = add nuw nsw i64 %532, 1
+  %534 = load i64, ptr %60, align 8
+  %535 = shl i64 %532, 3
+  %536 = add i64 %534, %535
+  %537 = inttoptr i64 %536 to ptr
+  store i64 %532, ptr %537, align 8
+  %538 = icmp eq i64 %533, %54
+  br i1 %538, label %63, label %531
+539:
+  %540 = phi i64 [ %541, %539 ], [ 0, %454 ]
+  %541 = add nuw nsw i64 %540, 1
+  %542 = shl i64 %540, 3
+  %543 = add i64 %459, %542
+  %544 = inttoptr i64 %543 to ptr
+  %545 = load i64, ptr %544, align 8
+  %546 = add i64 %542, %462
+  %547 = inttoptr i64 %546 to ptr
+  store i64 %545, ptr %547, align 8
+  %548 = icmp eq i64 %54, %541
+  br i1 %548, label %549, label %539
+549:
+  %550 = add i64 %2, 112
+  %551 = inttoptr i64 %550 to ptr
+  %552 = load i64, ptr %551, align 8
+  %553 = shl nsw i64 %15, 3
+  %554 = add nsw i64 %552, %553
+  %555 = icmp slt i64 %15, 1
+  br i1 %555, label %566, label %556
+556:
+  %557 = phi i64 [ %558, %556 ], [ 0, %549 ]
+  %558 = add nuw nsw i64 %557, 1
+  %559 = shl i64 %557, 3
+  %560 = add i64 %554, %559
+  %561 = inttoptr i64 %560 to ptr
+  %562 = load i64, ptr %561, align 8
+  %563 = add i64 %559, %1
+  %564 = inttoptr i64 %563 to ptr
+  store i64 %562, ptr %564, align 8
+  %565 = icmp eq i64 %15, %558
+  br i1 %565, label %566, label %556
+566:
   ret i64 0
 }
 declare i64 @llvm.smax.i64(i64, i64)

@@ -1,4 +1,4 @@
-; made from 7fd325054411d8a0302283b1f2cc28f1120b0fd38055aa9bfd1b14d893f1648d
+; made from 4c374362f088f48028db79188922df61472933dcad963151f56b7b029d355557
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr

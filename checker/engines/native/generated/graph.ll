@@ -1,4 +1,4 @@
-; made from f8a647c4a6a91a97acce9ec4d4fb9da6beaa828b29f92aa593279f33adcf4d60
+; made from ba4e681b44375d737b0f83211b5c2d1be072e36121874204f2de9de5ee8d4c2d
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null
@@ -516,7 +516,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %53 = icmp slt i64 %47, %52
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br i1 %53, label %54, label %755
+  br i1 %53, label %54, label %739
 54:
   %55 = getelementptr i8, ptr %35, i64 360
   %56 = getelementptr i8, ptr %35, i64 80
@@ -555,7 +555,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %89 = select i1 %80, i1 true, i1 %88
   br label %90
 90:
-  %91 = phi i64 [ %550, %752 ], [ %47, %54 ]
+  %91 = phi i64 [ %534, %736 ], [ %47, %54 ]
   %92 = icmp slt i64 %91, 0
   %93 = select i1 %92, i64 %9, i64 0
   %94 = getelementptr i64, ptr %8, i64 %91
@@ -564,20 +564,20 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   store i64 %91, ptr %26, align 8
   %97 = load i64, ptr %51, align 8
   %98 = icmp slt i64 %91, %97
-  br i1 %98, label %99, label %549
+  br i1 %98, label %99, label %533
 99:
-  %100 = phi i64 [ %540, %533 ], [ %91, %90 ]
-  %101 = phi i64 [ %534, %533 ], [ %96, %90 ]
-  %102 = phi i64 [ %181, %533 ], [ 0, %90 ]
+  %100 = phi i64 [ %524, %517 ], [ %91, %90 ]
+  %101 = phi i64 [ %518, %517 ], [ %96, %90 ]
+  %102 = phi i64 [ %181, %517 ], [ 0, %90 ]
   %103 = load i64, ptr %55, align 8
   %104 = inttoptr i64 %103 to ptr
   %105 = load i64, ptr %104, align 8
   %106 = icmp eq i64 %105, 0
   br i1 %106, label %110, label %109
 107:
-  %108 = phi i64 [ 0, %755 ], [ -4, %460 ], [ -3, %246 ], [ -2, %175 ], [ -1, %109 ]
+  %108 = phi i64 [ 0, %739 ], [ -4, %444 ], [ -3, %246 ], [ -2, %175 ], [ -1, %109 ]
   tail call fastcc void @1(ptr null)
-  br label %783
+  br label %767
 109:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -672,7 +672,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   br i1 %172, label %173, label %177
 173:
   %174 = icmp eq i64 %102, 0
-  br i1 %174, label %175, label %549
+  br i1 %174, label %175, label %533
 175:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -696,13 +696,13 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %181 = add nsw i64 %169, %102
   %182 = mul i64 %169, %43
   %183 = icmp sgt i64 %182, 0
-  br i1 %62, label %783, label %761
+  br i1 %62, label %767, label %745
 184:
-  %185 = phi i64 [ %197, %184 ], [ 0, %772 ]
-  %186 = phi i64 [ %198, %184 ], [ 0, %772 ]
+  %185 = phi i64 [ %197, %184 ], [ 0, %756 ]
+  %186 = phi i64 [ %198, %184 ], [ 0, %756 ]
   %187 = shl nsw i64 %186, 3
-  %188 = add nsw i64 %187, %776
-  %189 = add nsw i64 %187, %779
+  %188 = add nsw i64 %187, %760
+  %189 = add nsw i64 %187, %763
   %190 = inttoptr i64 %188 to ptr
   %191 = load <4 x i64>, ptr %190, align 8
   %192 = inttoptr i64 %189 to ptr
@@ -716,13 +716,13 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %200 = icmp sgt i64 %199, %40
   br i1 %200, label %201, label %184
 201:
-  %202 = phi i64 [ 0, %772 ], [ %197, %184 ]
-  %203 = phi i64 [ 0, %772 ], [ %198, %184 ]
+  %202 = phi i64 [ 0, %756 ], [ %197, %184 ]
+  %203 = phi i64 [ 0, %756 ], [ %198, %184 ]
   br i1 %66, label %217, label %204
 204:
   %205 = shl nsw i64 %203, 3
-  %206 = add nsw i64 %205, %776
-  %207 = add nsw i64 %205, %779
+  %206 = add nsw i64 %205, %760
+  %207 = add nsw i64 %205, %763
   %208 = inttoptr i64 %206 to ptr
   %209 = load <2 x i64>, ptr %208, align 8
   %210 = inttoptr i64 %207 to ptr
@@ -736,23 +736,23 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
 217:
   %218 = phi i64 [ %215, %204 ], [ %202, %201 ]
   %219 = phi i64 [ %216, %204 ], [ %203, %201 ]
-  br i1 %68, label %780, label %220
+  br i1 %68, label %764, label %220
 220:
   %221 = shl i64 %219, 3
-  %222 = add i64 %221, %776
+  %222 = add i64 %221, %760
   %223 = inttoptr i64 %222 to ptr
   %224 = load i64, ptr %223, align 8
-  %225 = add i64 %221, %779
+  %225 = add i64 %221, %763
   %226 = inttoptr i64 %225 to ptr
   %227 = load i64, ptr %226, align 8
   %228 = icmp ne i64 %224, %227
   %229 = zext i1 %228 to i64
   %230 = or i64 %218, %229
-  br label %780
+  br label %764
 231:
   %232 = load i64, ptr %69, align 8
   %233 = shl i64 %232, 3
-  %234 = add i64 %233, %776
+  %234 = add i64 %233, %760
   %235 = inttoptr i64 %234 to ptr
   %236 = load i64, ptr %235, align 8
   %237 = icmp eq i64 %236, 0
@@ -760,7 +760,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
 238:
   %239 = load i64, ptr %70, align 8
   %240 = shl nsw i64 %239, 3
-  %241 = add nsw i64 %240, %776
+  %241 = add nsw i64 %240, %760
   %242 = load i64, ptr %71, align 8
   %243 = load i64, ptr %72, align 8
   store i64 0, ptr %30, align 8
@@ -789,10 +789,10 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   store i64 %250, ptr %72, align 8
   br label %251
 251:
-  %252 = phi i1 [ false, %247 ], [ %773, %231 ]
-  br i1 %46, label %461, label %253
+  %252 = phi i1 [ false, %247 ], [ %757, %231 ]
+  br i1 %46, label %445, label %253
 253:
-  %254 = sub nsw i64 %774, %96
+  %254 = sub nsw i64 %758, %96
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
@@ -811,7 +811,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   br i1 %262, label %269, label %263
 263:
   %264 = shl i64 %257, 3
-  %265 = add i64 %264, %776
+  %265 = add i64 %264, %760
   %266 = inttoptr i64 %265 to ptr
   %267 = load i64, ptr %266, align 8
   %268 = xor i64 %267, %260
@@ -837,7 +837,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %287 = inttoptr i64 %286 to ptr
   %288 = load i64, ptr %287, align 8
   %289 = icmp slt i64 %288, 1
-  %290 = icmp sgt i64 %288, %774
+  %290 = icmp sgt i64 %288, %758
   %291 = select i1 %289, i1 true, i1 %290
   br i1 %291, label %380, label %323
 292:
@@ -849,7 +849,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %298 = icmp eq i64 %297, 0
   br i1 %298, label %259, label %299
 299:
-  %300 = add i64 %776, 8
+  %300 = add i64 %760, 8
   br label %301
 301:
   %302 = phi i64 [ -7046029254386353131, %299 ], [ %321, %301 ]
@@ -858,7 +858,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %305 = add nsw i64 %304, -1
   %306 = add nuw i64 %303, 2
   %307 = shl i64 %303, 3
-  %308 = add i64 %307, %776
+  %308 = add i64 %307, %760
   %309 = inttoptr i64 %308 to ptr
   %310 = load i64, ptr %309, align 8
   %311 = xor i64 %310, -2960836687051489901
@@ -881,7 +881,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %326 = phi i64 [ %338, %325 ], [ 0, %323 ]
   %327 = phi i64 [ %339, %325 ], [ 0, %323 ]
   %328 = shl nsw i64 %327, 3
-  %329 = add nsw i64 %328, %776
+  %329 = add nsw i64 %328, %760
   %330 = add nsw i64 %328, %285
   %331 = inttoptr i64 %329 to ptr
   %332 = load <4 x i64>, ptr %331, align 8
@@ -903,7 +903,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   br i1 %346, label %360, label %347
 347:
   %348 = shl nsw i64 %344, 3
-  %349 = add nsw i64 %348, %776
+  %349 = add nsw i64 %348, %760
   %350 = add nsw i64 %348, %285
   %351 = inttoptr i64 %349 to ptr
   %352 = load <2 x i64>, ptr %351, align 8
@@ -918,10 +918,10 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
 360:
   %361 = phi i64 [ %358, %347 ], [ %343, %342 ]
   %362 = phi i64 [ %359, %347 ], [ %344, %342 ]
-  br i1 %262, label %422, label %363
+  br i1 %262, label %406, label %363
 363:
   %364 = shl i64 %362, 3
-  %365 = add i64 %364, %776
+  %365 = add i64 %364, %760
   %366 = inttoptr i64 %365 to ptr
   %367 = load i64, ptr %366, align 8
   %368 = add i64 %364, %285
@@ -930,7 +930,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %371 = icmp ne i64 %367, %370
   %372 = zext i1 %371 to i64
   %373 = or i64 %361, %372
-  br label %422
+  br label %406
 374:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -944,7 +944,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %378 = add i64 %375, %377
   %379 = inttoptr i64 %378 to ptr
   store i64 %376, ptr %379, align 8
-  br label %529
+  br label %513
 380:
   %381 = load i64, ptr %76, align 8
   tail call fastcc void @1(ptr null)
@@ -953,469 +953,450 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %384 = load i64, ptr %44, align 8
   %385 = load i64, ptr %77, align 8
   %386 = inttoptr i64 %384 to ptr
-  %387 = tail call i64 %386(i64 %776, i64 %383, i64 %385)
+  %387 = tail call i64 %386(i64 %760, i64 %383, i64 %385)
   %388 = load i64, ptr %77, align 8
   tail call fastcc void @1(ptr null)
-  %389 = add i64 %388, 40
+  %389 = add i64 %388, 80
   %390 = inttoptr i64 %389 to ptr
   %391 = load i64, ptr %390, align 8
-  %392 = icmp eq i64 %391, 0
-  br i1 %392, label %397, label %393
-393:
-  %394 = add i64 %388, 80
-  %395 = inttoptr i64 %394 to ptr
-  %396 = load i64, ptr %395, align 8
-  br label %406
-397:
-  %398 = add i64 %388, 120
-  %399 = inttoptr i64 %398 to ptr
-  %400 = load i64, ptr %399, align 8
-  %401 = add i64 %388, 16
-  %402 = inttoptr i64 %401 to ptr
-  %403 = load i64, ptr %402, align 8
-  %404 = shl nsw i64 %403, 3
-  %405 = add nsw i64 %404, %400
-  br label %406
-406:
-  %407 = phi i64 [ %396, %393 ], [ %405, %397 ]
-  %408 = load i64, ptr %78, align 8
+  %392 = load i64, ptr %78, align 8
   store i64 0, ptr %29, align 8
-  call fastcc void @3(ptr %29, i64 %407, i64 %23, ptr %21, i64 %22, i64 %23, ptr %24, i64 %25, i64 %408)
-  %409 = load i64, ptr %29, align 8
+  call fastcc void @3(ptr %29, i64 %391, i64 %23, ptr %21, i64 %22, i64 %23, ptr %24, i64 %25, i64 %392)
+  %393 = load i64, ptr %29, align 8
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  %410 = icmp slt i64 %409, 0
-  br i1 %410, label %411, label %412
-411:
+  %394 = icmp slt i64 %393, 0
+  br i1 %394, label %395, label %396
+395:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br label %460
-412:
-  %413 = load i64, ptr %78, align 8
-  %414 = add nuw nsw i64 %409, 1
-  %415 = tail call i64 @llvm.smax.i64(i64 %414, i64 %413)
-  store i64 %415, ptr %78, align 8
+  br label %444
+396:
+  %397 = load i64, ptr %78, align 8
+  %398 = add nuw nsw i64 %393, 1
+  %399 = tail call i64 @llvm.smax.i64(i64 %398, i64 %397)
+  store i64 %399, ptr %78, align 8
   tail call fastcc void @1(ptr null)
-  %416 = icmp slt i64 %774, 0
-  %417 = select i1 %416, i64 %13, i64 0
-  %418 = getelementptr i32, ptr %12, i64 %774
-  %419 = getelementptr i32, ptr %418, i64 %417
-  %420 = trunc i64 %409 to i32
-  store i32 %420, ptr %419, align 4
+  %400 = icmp slt i64 %758, 0
+  %401 = select i1 %400, i64 %13, i64 0
+  %402 = getelementptr i32, ptr %12, i64 %758
+  %403 = getelementptr i32, ptr %402, i64 %401
+  %404 = trunc i64 %393 to i32
+  store i32 %404, ptr %403, align 4
   tail call fastcc void @1(ptr null)
-  %421 = icmp sgt i64 %255, 3
-  br i1 %421, label %425, label %436
-422:
-  %423 = phi i64 [ %373, %363 ], [ %361, %360 ]
-  %424 = icmp eq i64 %423, 0
-  br i1 %424, label %374, label %380
-425:
-  %426 = phi i64 [ %433, %425 ], [ 0, %412 ]
-  %427 = shl nsw i64 %426, 3
-  %428 = add nsw i64 %427, %776
-  %429 = add nsw i64 %427, %285
-  %430 = inttoptr i64 %429 to ptr
-  %431 = inttoptr i64 %428 to ptr
-  %432 = load <4 x i64>, ptr %431, align 8
-  store <4 x i64> %432, ptr %430, align 8
-  %433 = add nuw nsw i64 %426, 4
-  %434 = add nuw nsw i64 %426, 8
-  %435 = icmp sgt i64 %434, %255
-  br i1 %435, label %436, label %425
-436:
-  %437 = phi i64 [ 0, %412 ], [ %433, %425 ]
-  %438 = and i64 %255, 2
-  %439 = icmp eq i64 %438, 0
-  br i1 %439, label %448, label %440
-440:
-  %441 = shl nsw i64 %437, 3
-  %442 = add nsw i64 %441, %776
-  %443 = add nsw i64 %441, %285
-  %444 = inttoptr i64 %443 to ptr
-  %445 = inttoptr i64 %442 to ptr
-  %446 = load <2 x i64>, ptr %445, align 8
-  store <2 x i64> %446, ptr %444, align 8
-  %447 = add nsw i64 %437, 2
-  br label %448
+  %405 = icmp sgt i64 %255, 3
+  br i1 %405, label %409, label %420
+406:
+  %407 = phi i64 [ %373, %363 ], [ %361, %360 ]
+  %408 = icmp eq i64 %407, 0
+  br i1 %408, label %374, label %380
+409:
+  %410 = phi i64 [ %417, %409 ], [ 0, %396 ]
+  %411 = shl nsw i64 %410, 3
+  %412 = add nsw i64 %411, %760
+  %413 = add nsw i64 %411, %285
+  %414 = inttoptr i64 %413 to ptr
+  %415 = inttoptr i64 %412 to ptr
+  %416 = load <4 x i64>, ptr %415, align 8
+  store <4 x i64> %416, ptr %414, align 8
+  %417 = add nuw nsw i64 %410, 4
+  %418 = add nuw nsw i64 %410, 8
+  %419 = icmp sgt i64 %418, %255
+  br i1 %419, label %420, label %409
+420:
+  %421 = phi i64 [ 0, %396 ], [ %417, %409 ]
+  %422 = and i64 %255, 2
+  %423 = icmp eq i64 %422, 0
+  br i1 %423, label %432, label %424
+424:
+  %425 = shl nsw i64 %421, 3
+  %426 = add nsw i64 %425, %760
+  %427 = add nsw i64 %425, %285
+  %428 = inttoptr i64 %427 to ptr
+  %429 = inttoptr i64 %426 to ptr
+  %430 = load <2 x i64>, ptr %429, align 8
+  store <2 x i64> %430, ptr %428, align 8
+  %431 = add nsw i64 %421, 2
+  br label %432
+432:
+  %433 = phi i64 [ %431, %424 ], [ %421, %420 ]
+  br i1 %262, label %441, label %434
+434:
+  %435 = shl i64 %433, 3
+  %436 = add i64 %435, %760
+  %437 = inttoptr i64 %436 to ptr
+  %438 = load i64, ptr %437, align 8
+  %439 = add i64 %435, %285
+  %440 = inttoptr i64 %439 to ptr
+  store i64 %438, ptr %440, align 8
+  br label %441
+441:
+  %442 = add nsw i64 %758, 1
+  store i64 %442, ptr %287, align 8
+  %443 = icmp slt i64 %383, 0
+  br i1 %443, label %444, label %445
+444:
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  br label %107
+445:
+  %446 = phi i64 [ %383, %441 ], [ %760, %251 ]
+  %447 = icmp eq i64 %446, 0
+  br i1 %447, label %513, label %448
 448:
-  %449 = phi i64 [ %447, %440 ], [ %437, %436 ]
-  br i1 %262, label %457, label %450
-450:
-  %451 = shl i64 %449, 3
-  %452 = add i64 %451, %776
+  br i1 %89, label %449, label %489
+449:
+  %450 = phi i64 [ -7046029254386353131, %448 ], [ %511, %491 ]
+  br i1 %68, label %456, label %451
+451:
+  %452 = add i64 %446, %86
   %453 = inttoptr i64 %452 to ptr
   %454 = load i64, ptr %453, align 8
-  %455 = add i64 %451, %285
-  %456 = inttoptr i64 %455 to ptr
-  store i64 %454, ptr %456, align 8
-  br label %457
-457:
-  %458 = add nsw i64 %774, 1
-  store i64 %458, ptr %287, align 8
-  %459 = icmp slt i64 %383, 0
-  br i1 %459, label %460, label %461
-460:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %107
-461:
-  %462 = phi i64 [ %383, %457 ], [ %776, %251 ]
-  %463 = icmp eq i64 %462, 0
-  br i1 %463, label %529, label %464
-464:
-  br i1 %89, label %465, label %505
-465:
-  %466 = phi i64 [ -7046029254386353131, %464 ], [ %527, %507 ]
-  br i1 %68, label %472, label %467
-467:
-  %468 = add i64 %462, %86
-  %469 = inttoptr i64 %468 to ptr
-  %470 = load i64, ptr %469, align 8
-  %471 = xor i64 %470, %466
-  br label %472
-472:
-  %473 = phi i64 [ %471, %467 ], [ %466, %465 ]
-  %474 = lshr i64 %473, 32
-  %475 = xor i64 %474, %473
-  %476 = mul i64 %475, -2960836687051489901
+  %455 = xor i64 %454, %450
+  br label %456
+456:
+  %457 = phi i64 [ %455, %451 ], [ %450, %449 ]
+  %458 = lshr i64 %457, 32
+  %459 = xor i64 %458, %457
+  %460 = mul i64 %459, -2960836687051489901
+  %461 = lshr i64 %460, 32
+  %462 = xor i64 %461, %460
+  %463 = mul i64 %462, -2960836687051489901
+  %464 = lshr i64 %463, 32
+  %465 = xor i64 %464, %463
+  %466 = or i64 %465, 4294967296
+  %467 = load i64, ptr %87, align 8
+  %468 = sub nsw i64 %758, %96
+  %469 = shl i64 %468, 3
+  %470 = add i64 %467, %469
+  %471 = inttoptr i64 %470 to ptr
+  store i64 %466, ptr %471, align 8
+  %472 = load i64, ptr %75, align 8
+  %473 = add i64 %472, %469
+  %474 = inttoptr i64 %473 to ptr
+  store i64 %446, ptr %474, align 8
+  %475 = and i64 %465, 4294967295
+  %476 = mul i64 %475, %1
   %477 = lshr i64 %476, 32
-  %478 = xor i64 %477, %476
-  %479 = mul i64 %478, -2960836687051489901
-  %480 = lshr i64 %479, 32
-  %481 = xor i64 %480, %479
-  %482 = or i64 %481, 4294967296
-  %483 = load i64, ptr %87, align 8
-  %484 = sub nsw i64 %774, %96
-  %485 = shl i64 %484, 3
-  %486 = add i64 %483, %485
-  %487 = inttoptr i64 %486 to ptr
-  store i64 %482, ptr %487, align 8
-  %488 = load i64, ptr %75, align 8
-  %489 = add i64 %488, %485
-  %490 = inttoptr i64 %489 to ptr
-  store i64 %462, ptr %490, align 8
-  %491 = and i64 %481, 4294967295
-  %492 = mul i64 %491, %1
-  %493 = lshr i64 %492, 32
-  %494 = mul i64 %493, %2
-  %495 = getelementptr i64, ptr %0, i64 %494
-  %496 = getelementptr i8, ptr %495, i64 112
-  %497 = load i64, ptr %496, align 8
-  %498 = sub nsw i64 64, %497
-  %499 = lshr i64 %482, %498
-  %500 = shl nsw i64 %499, 6
-  %501 = getelementptr i8, ptr %495, i64 104
-  %502 = load i64, ptr %501, align 8
-  %503 = add nsw i64 %500, %502
-  %504 = inttoptr i64 %503 to ptr
-  tail call void @llvm.prefetch.p0(ptr %504, i32 0, i32 3, i32 1)
-  br label %529
-505:
-  %506 = add i64 %462, 8
-  br label %507
-507:
-  %508 = phi i64 [ -7046029254386353131, %505 ], [ %527, %507 ]
-  %509 = phi i64 [ 0, %505 ], [ %512, %507 ]
-  %510 = phi i64 [ %85, %505 ], [ %511, %507 ]
-  %511 = add nsw i64 %510, -1
-  %512 = add nuw i64 %509, 2
-  %513 = shl i64 %509, 3
-  %514 = add i64 %513, %462
-  %515 = inttoptr i64 %514 to ptr
-  %516 = load i64, ptr %515, align 8
-  %517 = xor i64 %516, -2960836687051489901
-  %518 = add i64 %506, %513
-  %519 = inttoptr i64 %518 to ptr
-  %520 = load i64, ptr %519, align 8
-  %521 = xor i64 %520, %508
-  %522 = zext i64 %517 to i128
-  %523 = zext i64 %521 to i128
-  %524 = mul nuw i128 %523, %522
-  %525 = lshr i128 %524, 64
-  %526 = xor i128 %525, %524
-  %527 = trunc i128 %526 to i64
-  %528 = icmp sgt i64 %510, 1
-  br i1 %528, label %507, label %465
-529:
-  %530 = add nsw i64 %774, 1
-  br label %757
-531:
-  %532 = zext i1 %759 to i8
-  br label %533
+  %478 = mul i64 %477, %2
+  %479 = getelementptr i64, ptr %0, i64 %478
+  %480 = getelementptr i8, ptr %479, i64 112
+  %481 = load i64, ptr %480, align 8
+  %482 = sub nsw i64 64, %481
+  %483 = lshr i64 %466, %482
+  %484 = shl nsw i64 %483, 6
+  %485 = getelementptr i8, ptr %479, i64 104
+  %486 = load i64, ptr %485, align 8
+  %487 = add nsw i64 %484, %486
+  %488 = inttoptr i64 %487 to ptr
+  tail call void @llvm.prefetch.p0(ptr %488, i32 0, i32 3, i32 1)
+  br label %513
+489:
+  %490 = add i64 %446, 8
+  br label %491
+491:
+  %492 = phi i64 [ -7046029254386353131, %489 ], [ %511, %491 ]
+  %493 = phi i64 [ 0, %489 ], [ %496, %491 ]
+  %494 = phi i64 [ %85, %489 ], [ %495, %491 ]
+  %495 = add nsw i64 %494, -1
+  %496 = add nuw i64 %493, 2
+  %497 = shl i64 %493, 3
+  %498 = add i64 %497, %446
+  %499 = inttoptr i64 %498 to ptr
+  %500 = load i64, ptr %499, align 8
+  %501 = xor i64 %500, -2960836687051489901
+  %502 = add i64 %490, %497
+  %503 = inttoptr i64 %502 to ptr
+  %504 = load i64, ptr %503, align 8
+  %505 = xor i64 %504, %492
+  %506 = zext i64 %501 to i128
+  %507 = zext i64 %505 to i128
+  %508 = mul nuw i128 %507, %506
+  %509 = lshr i128 %508, 64
+  %510 = xor i128 %509, %508
+  %511 = trunc i128 %510 to i64
+  %512 = icmp sgt i64 %494, 1
+  br i1 %512, label %491, label %449
+513:
+  %514 = add nsw i64 %758, 1
+  br label %741
+515:
+  %516 = zext i1 %743 to i8
+  br label %517
+517:
+  %518 = phi i64 [ %101, %747 ], [ %742, %515 ], [ %101, %745 ]
+  %519 = phi i8 [ 1, %747 ], [ %516, %515 ], [ 1, %745 ]
+  %520 = icmp slt i64 %100, 0
+  %521 = select i1 %520, i64 %15, i64 0
+  %522 = getelementptr i8, ptr %14, i64 %100
+  %523 = getelementptr i8, ptr %522, i64 %521
+  store i8 %519, ptr %523, align 1
+  %524 = add nsw i64 %100, 1
+  %525 = icmp slt i64 %100, -1
+  %526 = select i1 %525, i64 %9, i64 0
+  %527 = getelementptr i64, ptr %8, i64 %524
+  %528 = getelementptr i64, ptr %527, i64 %526
+  store i64 %518, ptr %528, align 8
+  %529 = load i64, ptr %51, align 8
+  %530 = icmp slt i64 %524, %529
+  %531 = icmp slt i64 %181, 512
+  %532 = select i1 %530, i1 %531, i1 false
+  br i1 %532, label %99, label %533
 533:
-  %534 = phi i64 [ %101, %763 ], [ %758, %531 ], [ %101, %761 ]
-  %535 = phi i8 [ 1, %763 ], [ %532, %531 ], [ 1, %761 ]
-  %536 = icmp slt i64 %100, 0
-  %537 = select i1 %536, i64 %15, i64 0
-  %538 = getelementptr i8, ptr %14, i64 %100
-  %539 = getelementptr i8, ptr %538, i64 %537
-  store i8 %535, ptr %539, align 1
-  %540 = add nsw i64 %100, 1
-  %541 = icmp slt i64 %100, -1
-  %542 = select i1 %541, i64 %9, i64 0
-  %543 = getelementptr i64, ptr %8, i64 %540
-  %544 = getelementptr i64, ptr %543, i64 %542
-  store i64 %534, ptr %544, align 8
-  %545 = load i64, ptr %51, align 8
-  %546 = icmp slt i64 %540, %545
-  %547 = icmp slt i64 %181, 512
-  %548 = select i1 %546, i1 %547, i1 false
-  br i1 %548, label %99, label %549
-549:
-  %550 = phi i64 [ %91, %90 ], [ %100, %173 ], [ %540, %533 ]
-  %551 = phi i64 [ %96, %90 ], [ %101, %173 ], [ %534, %533 ]
+  %534 = phi i64 [ %91, %90 ], [ %100, %173 ], [ %524, %517 ]
+  %535 = phi i64 [ %96, %90 ], [ %101, %173 ], [ %518, %517 ]
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  %552 = load i64, ptr %0, align 8
-  %553 = sub nsw i64 %551, %96
-  %554 = icmp slt i64 %553, 1
-  br i1 %554, label %752, label %555
-555:
-  %556 = load i64, ptr %87, align 8
-  br label %699
-557:
-  %558 = shl nsw i64 %552, 3
-  %559 = icmp sgt i64 %552, 3
-  %560 = and i64 %552, 2
-  %561 = icmp eq i64 %560, 0
-  %562 = and i64 %552, 1
-  %563 = icmp eq i64 %562, 0
-  br label %742
-564:
-  %565 = xor i64 %750, -1
-  %566 = getelementptr i32, ptr %10, i64 %565
-  %567 = load i32, ptr %566, align 4
-  %568 = getelementptr i32, ptr %12, i64 %565
-  %569 = load i32, ptr %568, align 4
-  %570 = icmp slt i64 %745, 0
-  %571 = select i1 %570, i64 %11, i64 0
-  %572 = getelementptr i32, ptr %10, i64 %745
-  %573 = getelementptr i32, ptr %572, i64 %571
-  store i32 %567, ptr %573, align 4
-  %574 = select i1 %570, i64 %13, i64 0
-  br label %692
-575:
-  %576 = load i64, ptr %87, align 8
-  %577 = add i64 %576, %747
-  %578 = inttoptr i64 %577 to ptr
-  %579 = load i64, ptr %578, align 8
-  %580 = and i64 %579, 4294967295
-  %581 = mul i64 %580, %1
-  %582 = lshr i64 %581, 32
-  %583 = mul i64 %582, %2
-  %584 = getelementptr i64, ptr %0, i64 %583
-  %585 = getelementptr i8, ptr %584, i64 104
-  %586 = load i64, ptr %585, align 8
-  %587 = getelementptr i8, ptr %584, i64 112
-  %588 = load i64, ptr %587, align 8
-  %589 = getelementptr i8, ptr %584, i64 80
-  %590 = load i64, ptr %589, align 8
-  %591 = shl i64 64, %588
-  %592 = add nsw i64 %591, -1
-  %593 = sub nsw i64 64, %588
-  %594 = lshr i64 %579, %593
-  %595 = shl nsw i64 %594, 6
-  %596 = insertelement <8 x i64> poison, i64 %579, i64 0
-  %597 = shufflevector <8 x i64> %596, <8 x i64> poison, <8 x i32> zeroinitializer
-  br label %598
-598:
-  %599 = phi i64 [ %595, %575 ], [ %677, %675 ]
-  %600 = add nsw i64 %599, %586
-  %601 = inttoptr i64 %600 to ptr
-  %602 = load <8 x i64>, ptr %601, align 64
-  %603 = xor <8 x i64> %602, %597
-  %604 = icmp ult <8 x i64> %603, splat (i64 4294967296)
-  %605 = bitcast <8 x i1> %604 to i8
-  %606 = icmp eq i8 %605, 0
-  br i1 %606, label %671, label %607
-607:
-  %608 = zext i8 %605 to i64
-  br label %609
-609:
-  %610 = phi i64 [ %669, %667 ], [ %608, %607 ]
-  %611 = tail call i64 @llvm.cttz.i64(i64 %610, i1 false)
-  %612 = shl nuw nsw i64 %611, 3
-  %613 = add i64 %612, %600
-  %614 = inttoptr i64 %613 to ptr
-  %615 = load i64, ptr %614, align 8
-  %616 = and i64 %615, 4294967295
-  %617 = add nsw i64 %616, -1
-  %618 = mul nsw i64 %558, %617
-  %619 = add nsw i64 %618, %590
-  br i1 %559, label %620, label %637
-620:
-  %621 = phi i64 [ %634, %620 ], [ 0, %609 ]
-  %622 = phi i64 [ %633, %620 ], [ 0, %609 ]
-  %623 = shl nsw i64 %621, 3
-  %624 = add nsw i64 %623, %619
-  %625 = add nuw nsw i64 %623, %750
-  %626 = inttoptr i64 %624 to ptr
-  %627 = load <4 x i64>, ptr %626, align 8
-  %628 = inttoptr i64 %625 to ptr
-  %629 = load <4 x i64>, ptr %628, align 8
-  %630 = icmp ne <4 x i64> %627, %629
-  %631 = bitcast <4 x i1> %630 to i4
-  %632 = zext i4 %631 to i64
-  %633 = or i64 %622, %632
-  %634 = add nuw nsw i64 %621, 4
-  %635 = add nuw nsw i64 %621, 8
-  %636 = icmp sgt i64 %635, %552
-  br i1 %636, label %637, label %620
+  %536 = load i64, ptr %0, align 8
+  %537 = sub nsw i64 %535, %96
+  %538 = icmp slt i64 %537, 1
+  br i1 %538, label %736, label %539
+539:
+  %540 = load i64, ptr %87, align 8
+  br label %683
+541:
+  %542 = shl nsw i64 %536, 3
+  %543 = icmp sgt i64 %536, 3
+  %544 = and i64 %536, 2
+  %545 = icmp eq i64 %544, 0
+  %546 = and i64 %536, 1
+  %547 = icmp eq i64 %546, 0
+  br label %726
+548:
+  %549 = xor i64 %734, -1
+  %550 = getelementptr i32, ptr %10, i64 %549
+  %551 = load i32, ptr %550, align 4
+  %552 = getelementptr i32, ptr %12, i64 %549
+  %553 = load i32, ptr %552, align 4
+  %554 = icmp slt i64 %729, 0
+  %555 = select i1 %554, i64 %11, i64 0
+  %556 = getelementptr i32, ptr %10, i64 %729
+  %557 = getelementptr i32, ptr %556, i64 %555
+  store i32 %551, ptr %557, align 4
+  %558 = select i1 %554, i64 %13, i64 0
+  br label %676
+559:
+  %560 = load i64, ptr %87, align 8
+  %561 = add i64 %560, %731
+  %562 = inttoptr i64 %561 to ptr
+  %563 = load i64, ptr %562, align 8
+  %564 = and i64 %563, 4294967295
+  %565 = mul i64 %564, %1
+  %566 = lshr i64 %565, 32
+  %567 = mul i64 %566, %2
+  %568 = getelementptr i64, ptr %0, i64 %567
+  %569 = getelementptr i8, ptr %568, i64 104
+  %570 = load i64, ptr %569, align 8
+  %571 = getelementptr i8, ptr %568, i64 112
+  %572 = load i64, ptr %571, align 8
+  %573 = getelementptr i8, ptr %568, i64 80
+  %574 = load i64, ptr %573, align 8
+  %575 = shl i64 64, %572
+  %576 = add nsw i64 %575, -1
+  %577 = sub nsw i64 64, %572
+  %578 = lshr i64 %563, %577
+  %579 = shl nsw i64 %578, 6
+  %580 = insertelement <8 x i64> poison, i64 %563, i64 0
+  %581 = shufflevector <8 x i64> %580, <8 x i64> poison, <8 x i32> zeroinitializer
+  br label %582
+582:
+  %583 = phi i64 [ %579, %559 ], [ %661, %659 ]
+  %584 = add nsw i64 %583, %570
+  %585 = inttoptr i64 %584 to ptr
+  %586 = load <8 x i64>, ptr %585, align 64
+  %587 = xor <8 x i64> %586, %581
+  %588 = icmp ult <8 x i64> %587, splat (i64 4294967296)
+  %589 = bitcast <8 x i1> %588 to i8
+  %590 = icmp eq i8 %589, 0
+  br i1 %590, label %655, label %591
+591:
+  %592 = zext i8 %589 to i64
+  br label %593
+593:
+  %594 = phi i64 [ %653, %651 ], [ %592, %591 ]
+  %595 = tail call i64 @llvm.cttz.i64(i64 %594, i1 false)
+  %596 = shl nuw nsw i64 %595, 3
+  %597 = add i64 %596, %584
+  %598 = inttoptr i64 %597 to ptr
+  %599 = load i64, ptr %598, align 8
+  %600 = and i64 %599, 4294967295
+  %601 = add nsw i64 %600, -1
+  %602 = mul nsw i64 %542, %601
+  %603 = add nsw i64 %602, %574
+  br i1 %543, label %604, label %621
+604:
+  %605 = phi i64 [ %618, %604 ], [ 0, %593 ]
+  %606 = phi i64 [ %617, %604 ], [ 0, %593 ]
+  %607 = shl nsw i64 %605, 3
+  %608 = add nsw i64 %607, %603
+  %609 = add nuw nsw i64 %607, %734
+  %610 = inttoptr i64 %608 to ptr
+  %611 = load <4 x i64>, ptr %610, align 8
+  %612 = inttoptr i64 %609 to ptr
+  %613 = load <4 x i64>, ptr %612, align 8
+  %614 = icmp ne <4 x i64> %611, %613
+  %615 = bitcast <4 x i1> %614 to i4
+  %616 = zext i4 %615 to i64
+  %617 = or i64 %606, %616
+  %618 = add nuw nsw i64 %605, 4
+  %619 = add nuw nsw i64 %605, 8
+  %620 = icmp sgt i64 %619, %536
+  br i1 %620, label %621, label %604
+621:
+  %622 = phi i64 [ 0, %593 ], [ %618, %604 ]
+  %623 = phi i64 [ 0, %593 ], [ %617, %604 ]
+  br i1 %545, label %637, label %624
+624:
+  %625 = shl nsw i64 %622, 3
+  %626 = add nsw i64 %625, %603
+  %627 = add nsw i64 %625, %734
+  %628 = inttoptr i64 %626 to ptr
+  %629 = load <2 x i64>, ptr %628, align 8
+  %630 = inttoptr i64 %627 to ptr
+  %631 = load <2 x i64>, ptr %630, align 8
+  %632 = icmp ne <2 x i64> %629, %631
+  %633 = bitcast <2 x i1> %632 to i2
+  %634 = zext i2 %633 to i64
+  %635 = or i64 %623, %634
+  %636 = add nsw i64 %622, 2
+  br label %637
 637:
-  %638 = phi i64 [ 0, %609 ], [ %634, %620 ]
-  %639 = phi i64 [ 0, %609 ], [ %633, %620 ]
-  br i1 %561, label %653, label %640
+  %638 = phi i64 [ %636, %624 ], [ %622, %621 ]
+  %639 = phi i64 [ %635, %624 ], [ %623, %621 ]
+  br i1 %547, label %662, label %640
 640:
-  %641 = shl nsw i64 %638, 3
-  %642 = add nsw i64 %641, %619
-  %643 = add nsw i64 %641, %750
-  %644 = inttoptr i64 %642 to ptr
-  %645 = load <2 x i64>, ptr %644, align 8
-  %646 = inttoptr i64 %643 to ptr
-  %647 = load <2 x i64>, ptr %646, align 8
-  %648 = icmp ne <2 x i64> %645, %647
-  %649 = bitcast <2 x i1> %648 to i2
-  %650 = zext i2 %649 to i64
-  %651 = or i64 %639, %650
-  %652 = add nsw i64 %638, 2
-  br label %653
-653:
-  %654 = phi i64 [ %652, %640 ], [ %638, %637 ]
-  %655 = phi i64 [ %651, %640 ], [ %639, %637 ]
-  br i1 %563, label %678, label %656
-656:
-  %657 = shl i64 %654, 3
-  %658 = add i64 %657, %619
-  %659 = inttoptr i64 %658 to ptr
-  %660 = load i64, ptr %659, align 8
-  %661 = add i64 %657, %750
-  %662 = inttoptr i64 %661 to ptr
-  %663 = load i64, ptr %662, align 8
-  %664 = icmp ne i64 %660, %663
-  %665 = zext i1 %664 to i64
-  %666 = or i64 %655, %665
-  br label %678
+  %641 = shl i64 %638, 3
+  %642 = add i64 %641, %603
+  %643 = inttoptr i64 %642 to ptr
+  %644 = load i64, ptr %643, align 8
+  %645 = add i64 %641, %734
+  %646 = inttoptr i64 %645 to ptr
+  %647 = load i64, ptr %646, align 8
+  %648 = icmp ne i64 %644, %647
+  %649 = zext i1 %648 to i64
+  %650 = or i64 %639, %649
+  br label %662
+651:
+  %652 = add nsw i64 %594, -1
+  %653 = and i64 %652, %594
+  %654 = icmp eq i64 %653, 0
+  br i1 %654, label %655, label %593
+655:
+  %656 = icmp eq <8 x i64> %586, zeroinitializer
+  %657 = bitcast <8 x i1> %656 to i8
+  %658 = icmp eq i8 %657, 0
+  br i1 %658, label %659, label %672
+659:
+  %660 = add nsw i64 %583, 64
+  %661 = and i64 %660, %576
+  br label %582
+662:
+  %663 = phi i64 [ %650, %640 ], [ %639, %637 ]
+  %664 = icmp eq i64 %663, 0
+  br i1 %664, label %665, label %651
+665:
+  %666 = icmp eq i64 %600, 0
+  br i1 %666, label %672, label %667
 667:
-  %668 = add nsw i64 %610, -1
-  %669 = and i64 %668, %610
-  %670 = icmp eq i64 %669, 0
-  br i1 %670, label %671, label %609
-671:
-  %672 = icmp eq <8 x i64> %602, zeroinitializer
-  %673 = bitcast <8 x i1> %672 to i8
-  %674 = icmp eq i8 %673, 0
-  br i1 %674, label %675, label %688
-675:
-  %676 = add nsw i64 %599, 64
-  %677 = and i64 %676, %592
-  br label %598
-678:
-  %679 = phi i64 [ %666, %656 ], [ %655, %653 ]
-  %680 = icmp eq i64 %679, 0
-  br i1 %680, label %681, label %667
-681:
-  %682 = icmp eq i64 %616, 0
-  br i1 %682, label %688, label %683
+  %668 = getelementptr i64, ptr %3, i64 %566
+  %669 = load i64, ptr %668, align 8
+  %670 = add nsw i64 %669, %601
+  %671 = trunc i64 %670 to i32
+  br label %672
+672:
+  %673 = phi i32 [ %671, %667 ], [ -1, %665 ], [ -1, %655 ]
+  %674 = icmp slt i64 %729, 0
+  %675 = select i1 %674, i64 %11, i64 0
+  br label %676
+676:
+  %677 = phi ptr [ %10, %672 ], [ %12, %548 ]
+  %678 = phi i64 [ %675, %672 ], [ %558, %548 ]
+  %679 = phi i32 [ %673, %672 ], [ %553, %548 ]
+  %680 = getelementptr i32, ptr %677, i64 %729
+  %681 = getelementptr i32, ptr %680, i64 %678
+  store i32 %679, ptr %681, align 4
+  %682 = icmp eq i64 %537, %728
+  br i1 %682, label %736, label %726
 683:
-  %684 = getelementptr i64, ptr %3, i64 %582
-  %685 = load i64, ptr %684, align 8
-  %686 = add nsw i64 %685, %617
-  %687 = trunc i64 %686 to i32
-  br label %688
-688:
-  %689 = phi i32 [ %687, %683 ], [ -1, %681 ], [ -1, %671 ]
-  %690 = icmp slt i64 %745, 0
-  %691 = select i1 %690, i64 %11, i64 0
-  br label %692
-692:
-  %693 = phi ptr [ %10, %688 ], [ %12, %564 ]
-  %694 = phi i64 [ %691, %688 ], [ %574, %564 ]
-  %695 = phi i32 [ %689, %688 ], [ %569, %564 ]
-  %696 = getelementptr i32, ptr %693, i64 %745
-  %697 = getelementptr i32, ptr %696, i64 %694
-  store i32 %695, ptr %697, align 4
-  %698 = icmp eq i64 %553, %744
-  br i1 %698, label %752, label %742
-699:
-  %700 = phi i64 [ 0, %555 ], [ %701, %699 ]
-  %701 = add nuw nsw i64 %700, 1
-  %702 = shl i64 %700, 3
-  %703 = add i64 %702, %556
-  %704 = inttoptr i64 %703 to ptr
-  %705 = load i64, ptr %704, align 8
-  %706 = and i64 %705, 4294967295
-  %707 = mul i64 %706, %1
-  %708 = lshr i64 %707, 32
-  %709 = mul i64 %708, %2
-  %710 = getelementptr i64, ptr %0, i64 %709
-  %711 = getelementptr i8, ptr %710, i64 112
-  %712 = load i64, ptr %711, align 8
-  %713 = sub nsw i64 64, %712
-  %714 = lshr i64 %705, %713
-  %715 = shl nsw i64 %714, 6
-  %716 = getelementptr i8, ptr %710, i64 104
-  %717 = load i64, ptr %716, align 8
-  %718 = add nsw i64 %715, %717
-  %719 = inttoptr i64 %718 to ptr
-  %720 = load <8 x i64>, ptr %719, align 64
-  %721 = insertelement <8 x i64> poison, i64 %705, i64 0
-  %722 = shufflevector <8 x i64> %721, <8 x i64> poison, <8 x i32> zeroinitializer
-  %723 = xor <8 x i64> %720, %722
-  %724 = icmp ult <8 x i64> %723, splat (i64 4294967296)
-  %725 = bitcast <8 x i1> %724 to i8
-  %726 = zext i8 %725 to i64
-  %727 = tail call i64 @llvm.cttz.i64(i64 %726, i1 false)
-  %728 = shl nuw nsw i64 %727, 3
-  %729 = and i64 %728, 56
-  %730 = add i64 %729, %718
-  %731 = inttoptr i64 %730 to ptr
-  %732 = load i64, ptr %731, align 8
-  %733 = getelementptr i8, ptr %710, i64 80
+  %684 = phi i64 [ 0, %539 ], [ %685, %683 ]
+  %685 = add nuw nsw i64 %684, 1
+  %686 = shl i64 %684, 3
+  %687 = add i64 %686, %540
+  %688 = inttoptr i64 %687 to ptr
+  %689 = load i64, ptr %688, align 8
+  %690 = and i64 %689, 4294967295
+  %691 = mul i64 %690, %1
+  %692 = lshr i64 %691, 32
+  %693 = mul i64 %692, %2
+  %694 = getelementptr i64, ptr %0, i64 %693
+  %695 = getelementptr i8, ptr %694, i64 112
+  %696 = load i64, ptr %695, align 8
+  %697 = sub nsw i64 64, %696
+  %698 = lshr i64 %689, %697
+  %699 = shl nsw i64 %698, 6
+  %700 = getelementptr i8, ptr %694, i64 104
+  %701 = load i64, ptr %700, align 8
+  %702 = add nsw i64 %699, %701
+  %703 = inttoptr i64 %702 to ptr
+  %704 = load <8 x i64>, ptr %703, align 64
+  %705 = insertelement <8 x i64> poison, i64 %689, i64 0
+  %706 = shufflevector <8 x i64> %705, <8 x i64> poison, <8 x i32> zeroinitializer
+  %707 = xor <8 x i64> %704, %706
+  %708 = icmp ult <8 x i64> %707, splat (i64 4294967296)
+  %709 = bitcast <8 x i1> %708 to i8
+  %710 = zext i8 %709 to i64
+  %711 = tail call i64 @llvm.cttz.i64(i64 %710, i1 false)
+  %712 = shl nuw nsw i64 %711, 3
+  %713 = and i64 %712, 56
+  %714 = add i64 %713, %702
+  %715 = inttoptr i64 %714 to ptr
+  %716 = load i64, ptr %715, align 8
+  %717 = getelementptr i8, ptr %694, i64 80
+  %718 = load i64, ptr %717, align 8
+  %719 = shl i64 %716, 3
+  %720 = and i64 %719, 34359738360
+  %721 = add nsw i64 %720, -8
+  %722 = mul nsw i64 %721, %536
+  %723 = add nsw i64 %722, %718
+  %724 = inttoptr i64 %723 to ptr
+  tail call void @llvm.prefetch.p0(ptr %724, i32 0, i32 3, i32 1)
+  %725 = icmp eq i64 %537, %685
+  br i1 %725, label %541, label %683
+726:
+  %727 = phi i64 [ 0, %541 ], [ %728, %676 ]
+  %728 = add nuw nsw i64 %727, 1
+  %729 = add nsw i64 %727, %96
+  %730 = load i64, ptr %75, align 8
+  %731 = shl i64 %727, 3
+  %732 = add i64 %730, %731
+  %733 = inttoptr i64 %732 to ptr
   %734 = load i64, ptr %733, align 8
-  %735 = shl i64 %732, 3
-  %736 = and i64 %735, 34359738360
-  %737 = add nsw i64 %736, -8
-  %738 = mul nsw i64 %737, %552
-  %739 = add nsw i64 %738, %734
-  %740 = inttoptr i64 %739 to ptr
-  tail call void @llvm.prefetch.p0(ptr %740, i32 0, i32 3, i32 1)
-  %741 = icmp eq i64 %553, %701
-  br i1 %741, label %557, label %699
-742:
-  %743 = phi i64 [ 0, %557 ], [ %744, %692 ]
-  %744 = add nuw nsw i64 %743, 1
-  %745 = add nsw i64 %743, %96
-  %746 = load i64, ptr %75, align 8
-  %747 = shl i64 %743, 3
-  %748 = add i64 %746, %747
-  %749 = inttoptr i64 %748 to ptr
-  %750 = load i64, ptr %749, align 8
-  %751 = icmp slt i64 %750, 0
-  br i1 %751, label %564, label %575
-752:
+  %735 = icmp slt i64 %734, 0
+  br i1 %735, label %548, label %559
+736:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  %753 = load i64, ptr %51, align 8
-  %754 = icmp slt i64 %550, %753
-  br i1 %754, label %90, label %755
-755:
-  %756 = phi i64 [ %47, %28 ], [ %550, %752 ]
+  %737 = load i64, ptr %51, align 8
+  %738 = icmp slt i64 %534, %737
+  br i1 %738, label %90, label %739
+739:
+  %740 = phi i64 [ %47, %28 ], [ %534, %736 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -1428,42 +1409,42 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  store i64 %756, ptr %26, align 8
+  store i64 %740, ptr %26, align 8
   br label %107
-757:
-  %758 = phi i64 [ %530, %529 ], [ %774, %780 ]
-  %759 = phi i1 [ %252, %529 ], [ %773, %780 ]
-  %760 = icmp samesign ugt i64 %775, 1
-  br i1 %760, label %772, label %531
-761:
-  %762 = xor i1 %63, %183
-  br i1 %762, label %533, label %763
-763:
-  %764 = srem i64 %182, %43
-  %765 = sub nsw i64 0, %764
-  %766 = select i1 %183, i64 %764, i64 %765
-  %767 = icmp sgt i64 %766, 0
-  %768 = sdiv i64 %182, %43
-  %769 = zext i1 %767 to i64
-  %770 = add i64 %768, %769
-  %771 = icmp sgt i64 %770, 0
-  br i1 %771, label %772, label %533
-772:
-  %773 = phi i1 [ %759, %757 ], [ true, %763 ]
-  %774 = phi i64 [ %758, %757 ], [ %101, %763 ]
-  %775 = phi i64 [ %777, %757 ], [ %770, %763 ]
-  %776 = phi i64 [ %778, %757 ], [ %180, %763 ]
-  %777 = add nsw i64 %775, -1
-  %778 = add i64 %776, %43
-  %779 = load i64, ptr %57, align 8
+741:
+  %742 = phi i64 [ %514, %513 ], [ %758, %764 ]
+  %743 = phi i1 [ %252, %513 ], [ %757, %764 ]
+  %744 = icmp samesign ugt i64 %759, 1
+  br i1 %744, label %756, label %515
+745:
+  %746 = xor i1 %63, %183
+  br i1 %746, label %517, label %747
+747:
+  %748 = srem i64 %182, %43
+  %749 = sub nsw i64 0, %748
+  %750 = select i1 %183, i64 %748, i64 %749
+  %751 = icmp sgt i64 %750, 0
+  %752 = sdiv i64 %182, %43
+  %753 = zext i1 %751 to i64
+  %754 = add i64 %752, %753
+  %755 = icmp sgt i64 %754, 0
+  br i1 %755, label %756, label %517
+756:
+  %757 = phi i1 [ %743, %741 ], [ true, %747 ]
+  %758 = phi i64 [ %742, %741 ], [ %101, %747 ]
+  %759 = phi i64 [ %761, %741 ], [ %754, %747 ]
+  %760 = phi i64 [ %762, %741 ], [ %180, %747 ]
+  %761 = add nsw i64 %759, -1
+  %762 = add i64 %760, %43
+  %763 = load i64, ptr %57, align 8
   br i1 %64, label %184, label %201
-780:
-  %781 = phi i64 [ %230, %220 ], [ %218, %217 ]
-  %782 = icmp eq i64 %781, 0
-  br i1 %782, label %757, label %231
-783:
-  %784 = phi i64 [ %108, %107 ], [ undef, %177 ]
-  ret i64 %784
+764:
+  %765 = phi i64 [ %230, %220 ], [ %218, %217 ]
+  %766 = icmp eq i64 %765, 0
+  br i1 %766, label %741, label %231
+767:
+  %768 = phi i64 [ %108, %107 ], [ undef, %177 ]
+  ret i64 %768
 }
 define i64 @components(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr readonly %9, i64 %10, i64 %11, ptr readonly %12, i64 %13, ptr %14, i64 %15, ptr %16, i64 %17, ptr %18, i64 %19, ptr writeonly %20, i64 %21, ptr %22, i64 %23, ptr %24, i64 %25, ptr %26, i64 %27) nounwind {
   %29 = trunc i64 %11 to i32

@@ -1,4 +1,4 @@
-; made from 08894025fb939b336839ec4cf62ac273fd0843f515d2885c1870abbe2f3a24d2
+; made from 7d614144f990468960c3b116fb3e37ab2824f88d5b0c55eca81ac59bb25e4755
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4
@@ -38,993 +38,1094 @@ define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounw
   %37 = phi i64 [ %15, %12 ], [ %15, %31 ], [ %28, %17 ]
   ret i64 %37
 }
-define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2, i64 %3, i64 %4) nounwind {
+  %6 = getelementptr i8, ptr %1, i64 128
+  %7 = load i64, ptr %6, align 8
+  %8 = getelementptr i8, ptr %1, i64 80
+  %9 = load i64, ptr %8, align 8
+  %10 = getelementptr i8, ptr %1, i64 104
+  %11 = load i64, ptr %10, align 8
+  %12 = getelementptr i8, ptr %1, i64 240
+  %13 = load i64, ptr %12, align 8
+  %14 = getelementptr i8, ptr %1, i64 400
+  %15 = load i64, ptr %14, align 8
+  %16 = getelementptr i8, ptr %1, i64 112
+  %17 = load i64, ptr %1, align 8
+  %18 = shl nsw i64 %17, 3
+  %19 = icmp sgt i64 %4, 0
+  br i1 %19, label %20, label %96
+20:
+  %21 = load i64, ptr %16, align 8
+  %22 = sub nsw i64 64, %21
+  br label %28
+23:
+  %24 = icmp sgt i64 %17, 2
+  br i1 %24, label %25, label %94
+25:
+  %26 = lshr exact i64 %18, 1
+  %27 = add nsw i64 %18, -8
+  br label %82
+28:
+  %29 = phi i64 [ 0, %20 ], [ %30, %28 ]
+  %30 = add nuw nsw i64 %29, 1
+  %31 = shl i64 %29, 3
+  %32 = add i64 %31, %13
+  %33 = inttoptr i64 %32 to ptr
+  %34 = load i64, ptr %33, align 8
+  %35 = lshr i64 %34, %22
+  %36 = shl nsw i64 %35, 6
+  %37 = add nsw i64 %36, %11
+  %38 = inttoptr i64 %37 to ptr
+  tail call void @llvm.prefetch.p0(ptr %38, i32 0, i32 3, i32 1)
+  %39 = icmp eq i64 %4, %30
+  br i1 %39, label %40, label %28
+40:
+  %41 = phi i64 [ %42, %40 ], [ 0, %28 ]
+  %42 = add nuw nsw i64 %41, 1
+  %43 = shl i64 %41, 3
+  %44 = add i64 %43, %13
+  %45 = inttoptr i64 %44 to ptr
+  %46 = load i64, ptr %45, align 8
+  %47 = lshr i64 %46, %22
+  %48 = shl nsw i64 %47, 6
+  %49 = add nsw i64 %48, %11
+  %50 = inttoptr i64 %49 to ptr
+  %51 = load <8 x i64>, ptr %50, align 64
+  %52 = insertelement <8 x i64> poison, i64 %46, i64 0
+  %53 = shufflevector <8 x i64> %52, <8 x i64> poison, <8 x i32> zeroinitializer
+  %54 = xor <8 x i64> %53, %51
+  %55 = icmp ult <8 x i64> %54, splat (i64 4294967296)
+  %56 = bitcast <8 x i1> %55 to i8
+  %57 = zext i8 %56 to i64
+  %58 = tail call i64 @llvm.cttz.i64(i64 %57, i1 false)
+  %59 = shl nuw nsw i64 %58, 3
+  %60 = and i64 %59, 56
+  %61 = add i64 %60, %49
+  %62 = inttoptr i64 %61 to ptr
+  %63 = load i64, ptr %62, align 8
+  %64 = and i64 %63, 4294967295
+  %65 = add nsw i64 %64, -1
+  %66 = mul nsw i64 %65, %18
+  %67 = icmp eq i8 %56, 0
+  %68 = select i1 %67, i64 0, i64 %66
+  %69 = add nsw i64 %68, %9
+  %70 = add i64 %43, %15
+  %71 = inttoptr i64 %70 to ptr
+  store i64 %69, ptr %71, align 8
+  %72 = icmp eq i64 %4, %42
+  br i1 %72, label %73, label %40
+73:
+  %74 = phi i64 [ %75, %73 ], [ 0, %40 ]
+  %75 = add nuw nsw i64 %74, 1
+  %76 = shl i64 %74, 3
+  %77 = add i64 %76, %15
+  %78 = inttoptr i64 %77 to ptr
+  %79 = load i64, ptr %78, align 8
+  %80 = inttoptr i64 %79 to ptr
+  tail call void @llvm.prefetch.p0(ptr %80, i32 0, i32 3, i32 1)
+  %81 = icmp eq i64 %4, %75
+  br i1 %81, label %23, label %73
+82:
+  %83 = phi i64 [ 0, %25 ], [ %84, %82 ]
+  %84 = add nuw nsw i64 %83, 1
+  %85 = shl i64 %83, 3
+  %86 = add i64 %85, %15
+  %87 = inttoptr i64 %86 to ptr
+  %88 = load i64, ptr %87, align 8
+  %89 = add nsw i64 %88, %26
+  %90 = inttoptr i64 %89 to ptr
+  tail call void @llvm.prefetch.p0(ptr %90, i32 0, i32 3, i32 1)
+  %91 = add i64 %27, %88
+  %92 = inttoptr i64 %91 to ptr
+  tail call void @llvm.prefetch.p0(ptr %92, i32 0, i32 3, i32 1)
+  %93 = icmp eq i64 %4, %84
+  br i1 %93, label %94, label %82
+94:
+  %95 = load i64, ptr %1, align 8
+  br label %96
+96:
+  %97 = phi i64 [ %95, %94 ], [ %17, %5 ]
+  %98 = icmp sgt i64 %97, 3
+  %99 = getelementptr i8, ptr %1, i64 392
+  %100 = load i64, ptr %99, align 8
+  %101 = icmp slt i64 %100, %97
+  %102 = select i1 %98, i1 true, i1 %101
+  %103 = load i64, ptr %8, align 8
+  %104 = load i64, ptr %10, align 8
+  %105 = load i64, ptr %6, align 8
+  %106 = load i64, ptr %12, align 8
+  %107 = getelementptr i8, ptr %1, i64 144
+  %108 = load i64, ptr %107, align 8
+  %109 = load i64, ptr %16, align 8
+  br i1 %102, label %110, label %294
+110:
+  %111 = shl nsw i64 %97, 3
+  %112 = shl i64 64, %109
+  %113 = add nsw i64 %112, -1
+  %114 = getelementptr i8, ptr %1, i64 120
+  %115 = load i64, ptr %114, align 8
+  %116 = icmp slt i64 %4, 1
+  br i1 %116, label %272, label %117
+117:
+  %118 = sub nsw i64 64, %109
+  %119 = icmp sgt i64 %100, 3
+  %120 = and i64 %100, 2
+  %121 = icmp eq i64 %120, 0
+  %122 = and i64 %100, 1
+  %123 = icmp eq i64 %122, 0
+  %124 = and i64 %97, 2
+  %125 = icmp eq i64 %124, 0
+  %126 = and i64 %97, 1
+  %127 = icmp eq i64 %126, 0
+  %128 = getelementptr i8, ptr %1, i64 96
+  %129 = getelementptr i8, ptr %1, i64 152
+  br label %279
+130:
+  %131 = phi i64 [ 0, %279 ], [ %217, %214 ]
+  %132 = phi i64 [ %291, %279 ], [ %216, %214 ]
+  %133 = add nsw i64 %132, %104
+  %134 = inttoptr i64 %133 to ptr
+  %135 = load <8 x i64>, ptr %134, align 64
+  %136 = xor <8 x i64> %135, %293
+  %137 = icmp ult <8 x i64> %136, splat (i64 4294967296)
+  %138 = bitcast <8 x i1> %137 to i8
+  %139 = icmp eq i8 %138, 0
+  br i1 %139, label %210, label %140
+140:
+  %141 = zext i8 %138 to i64
+  br label %142
+142:
+  %143 = phi i64 [ %141, %140 ], [ %204, %200 ]
+  %144 = tail call i64 @llvm.cttz.i64(i64 %143, i1 false)
+  %145 = shl nuw nsw i64 %144, 3
+  %146 = add i64 %145, %133
+  %147 = inttoptr i64 %146 to ptr
+  %148 = load i64, ptr %147, align 8
+  %149 = and i64 %148, 4294967295
+  %150 = add nsw i64 %149, -1
+  %151 = mul nsw i64 %150, %111
+  %152 = add nsw i64 %151, %103
+  br i1 %119, label %153, label %170
+153:
+  %154 = phi i64 [ %167, %153 ], [ 0, %142 ]
+  %155 = phi i64 [ %166, %153 ], [ 0, %142 ]
+  %156 = shl nsw i64 %154, 3
+  %157 = add nsw i64 %156, %152
+  %158 = add nsw i64 %156, %289
+  %159 = inttoptr i64 %157 to ptr
+  %160 = load <4 x i64>, ptr %159, align 8
+  %161 = inttoptr i64 %158 to ptr
+  %162 = load <4 x i64>, ptr %161, align 8
+  %163 = icmp ne <4 x i64> %160, %162
+  %164 = bitcast <4 x i1> %163 to i4
+  %165 = zext i4 %164 to i64
+  %166 = or i64 %155, %165
+  %167 = add nuw nsw i64 %154, 4
+  %168 = add nuw nsw i64 %154, 8
+  %169 = icmp sgt i64 %168, %100
+  br i1 %169, label %170, label %153
+170:
+  %171 = phi i64 [ 0, %142 ], [ %167, %153 ]
+  %172 = phi i64 [ 0, %142 ], [ %166, %153 ]
+  br i1 %121, label %186, label %173
+173:
+  %174 = shl nsw i64 %171, 3
+  %175 = add nsw i64 %174, %152
+  %176 = add nsw i64 %174, %289
+  %177 = inttoptr i64 %175 to ptr
+  %178 = load <2 x i64>, ptr %177, align 8
+  %179 = inttoptr i64 %176 to ptr
+  %180 = load <2 x i64>, ptr %179, align 8
+  %181 = icmp ne <2 x i64> %178, %180
+  %182 = bitcast <2 x i1> %181 to i2
+  %183 = zext i2 %182 to i64
+  %184 = or i64 %172, %183
+  %185 = add nsw i64 %171, 2
+  br label %186
+186:
+  %187 = phi i64 [ %185, %173 ], [ %171, %170 ]
+  %188 = phi i64 [ %184, %173 ], [ %172, %170 ]
+  br i1 %123, label %200, label %189
+189:
+  %190 = shl i64 %187, 3
+  %191 = add i64 %190, %152
+  %192 = inttoptr i64 %191 to ptr
+  %193 = load i64, ptr %192, align 8
+  %194 = add i64 %190, %289
+  %195 = inttoptr i64 %194 to ptr
+  %196 = load i64, ptr %195, align 8
+  %197 = icmp ne i64 %193, %196
+  %198 = zext i1 %197 to i64
+  %199 = or i64 %188, %198
+  br label %200
+200:
+  %201 = phi i64 [ %199, %189 ], [ %188, %186 ]
+  %202 = icmp eq i64 %201, 0
+  %203 = add nsw i64 %143, -1
+  %204 = and i64 %203, %143
+  %205 = icmp eq i64 %204, 0
+  %206 = select i1 %205, i1 true, i1 %202
+  br i1 %206, label %207, label %142
+207:
+  %208 = xor i1 %205, true
+  %209 = select i1 %208, i1 true, i1 %202
+  br i1 %209, label %275, label %210
+210:
+  %211 = icmp eq <8 x i64> %135, zeroinitializer
+  %212 = bitcast <8 x i1> %211 to i8
+  %213 = icmp eq i8 %212, 0
+  br i1 %213, label %214, label %218
+214:
+  %215 = add nsw i64 %132, 64
+  %216 = and i64 %215, %113
+  %217 = add nuw nsw i64 %131, 1
+  br label %130
+218:
+  %219 = icmp eq i64 %281, %108
+  br i1 %219, label %220, label %221
+220:
+  store i64 1, ptr %129, align 8
+  br label %275
+221:
+  %222 = mul nsw i64 %281, %111
+  %223 = add nsw i64 %222, %103
+  br i1 %98, label %224, label %235
+224:
+  %225 = phi i64 [ %232, %224 ], [ 0, %221 ]
+  %226 = shl nsw i64 %225, 3
+  %227 = add nsw i64 %226, %289
+  %228 = add nsw i64 %226, %223
+  %229 = inttoptr i64 %228 to ptr
+  %230 = inttoptr i64 %227 to ptr
+  %231 = load <4 x i64>, ptr %230, align 8
+  store <4 x i64> %231, ptr %229, align 8
+  %232 = add nuw nsw i64 %225, 4
+  %233 = add nuw nsw i64 %225, 8
+  %234 = icmp sgt i64 %233, %97
+  br i1 %234, label %235, label %224
+235:
+  %236 = phi i64 [ 0, %221 ], [ %232, %224 ]
+  br i1 %125, label %245, label %237
+237:
+  %238 = shl nsw i64 %236, 3
+  %239 = add nsw i64 %238, %289
+  %240 = add nsw i64 %238, %223
+  %241 = inttoptr i64 %240 to ptr
+  %242 = inttoptr i64 %239 to ptr
+  %243 = load <2 x i64>, ptr %242, align 8
+  store <2 x i64> %243, ptr %241, align 8
+  %244 = add nsw i64 %236, 2
+  br label %245
+245:
+  %246 = phi i64 [ %244, %237 ], [ %236, %235 ]
+  br i1 %127, label %254, label %247
+247:
+  %248 = shl i64 %246, 3
+  %249 = add i64 %248, %289
+  %250 = inttoptr i64 %249 to ptr
+  %251 = load i64, ptr %250, align 8
+  %252 = add i64 %248, %223
+  %253 = inttoptr i64 %252 to ptr
+  store i64 %251, ptr %253, align 8
+  br label %254
+254:
+  %255 = load i64, ptr %128, align 8
+  %256 = shl i64 %282, 2
+  %257 = add i64 %256, %3
+  %258 = inttoptr i64 %257 to ptr
+  %259 = load i32, ptr %258, align 4
+  %260 = shl i64 %281, 2
+  %261 = add i64 %255, %260
+  %262 = inttoptr i64 %261 to ptr
+  store i32 %259, ptr %262, align 4
+  %263 = add nsw i64 %281, 1
+  %264 = tail call i8 @llvm.cttz.i8(i8 %212, i1 true)
+  %265 = and i64 %287, -4294967296
+  %266 = or i64 %265, %263
+  %267 = shl nuw nsw i8 %264, 3
+  %268 = zext nneg i8 %267 to i64
+  %269 = add i64 %133, %268
+  %270 = inttoptr i64 %269 to ptr
+  store i64 %266, ptr %270, align 8
+  %271 = tail call i64 @llvm.smax.i64(i64 %131, i64 %280)
+  br label %275
+272:
+  %273 = phi i64 [ %105, %110 ], [ %276, %275 ]
+  %274 = phi i64 [ %115, %110 ], [ %277, %275 ]
+  store i64 %273, ptr %6, align 8
+  store i64 %274, ptr %114, align 8
+  br label %601
+275:
+  %276 = phi i64 [ %263, %254 ], [ %108, %220 ], [ %281, %207 ]
+  %277 = phi i64 [ %271, %254 ], [ %280, %220 ], [ %280, %207 ]
+  %278 = icmp eq i64 %283, %4
+  br i1 %278, label %272, label %279
+279:
+  %280 = phi i64 [ %115, %117 ], [ %277, %275 ]
+  %281 = phi i64 [ %105, %117 ], [ %276, %275 ]
+  %282 = phi i64 [ 0, %117 ], [ %283, %275 ]
+  %283 = add nuw nsw i64 %282, 1
+  %284 = shl i64 %282, 3
+  %285 = add i64 %284, %106
+  %286 = inttoptr i64 %285 to ptr
+  %287 = load i64, ptr %286, align 8
+  %288 = mul nsw i64 %282, %111
+  %289 = add nsw i64 %288, %2
+  %290 = lshr i64 %287, %118
+  %291 = shl nsw i64 %290, 6
+  %292 = insertelement <8 x i64> poison, i64 %287, i64 0
+  %293 = shufflevector <8 x i64> %292, <8 x i64> poison, <8 x i32> zeroinitializer
+  br label %130
+294:
+  %295 = shl i64 64, %109
+  %296 = add nsw i64 %295, -1
+  %297 = getelementptr i8, ptr %1, i64 120
+  %298 = load i64, ptr %297, align 8
+  switch i64 %97, label %491 [
+    i64 1, label %299
+    i64 2, label %394
+  ]
+299:
+  %300 = icmp slt i64 %4, 1
+  br i1 %300, label %372, label %301
+301:
+  %302 = sub nsw i64 64, %109
+  %303 = add i64 %103, -8
+  %304 = getelementptr i8, ptr %1, i64 96
+  %305 = getelementptr i8, ptr %1, i64 152
+  br label %379
+306:
+  %307 = phi i64 [ 0, %379 ], [ %346, %343 ]
+  %308 = phi i64 [ %390, %379 ], [ %345, %343 ]
+  %309 = add nsw i64 %308, %104
+  %310 = inttoptr i64 %309 to ptr
+  %311 = load <8 x i64>, ptr %310, align 64
+  %312 = xor <8 x i64> %311, %392
+  %313 = icmp ult <8 x i64> %312, splat (i64 4294967296)
+  %314 = bitcast <8 x i1> %313 to i8
+  %315 = icmp eq i8 %314, 0
+  br i1 %315, label %339, label %316
+316:
+  %317 = zext i8 %314 to i64
+  %318 = load i64, ptr %393, align 8
+  br label %319
+319:
+  %320 = phi i64 [ %317, %316 ], [ %333, %319 ]
+  %321 = tail call i64 @llvm.cttz.i64(i64 %320, i1 false)
+  %322 = shl nuw nsw i64 %321, 3
+  %323 = add i64 %322, %309
+  %324 = inttoptr i64 %323 to ptr
+  %325 = load i64, ptr %324, align 8
+  %326 = shl i64 %325, 3
+  %327 = and i64 %326, 34359738360
+  %328 = add i64 %303, %327
+  %329 = inttoptr i64 %328 to ptr
+  %330 = load i64, ptr %329, align 8
+  %331 = icmp eq i64 %330, %318
+  %332 = add nsw i64 %320, -1
+  %333 = and i64 %332, %320
+  %334 = icmp eq i64 %333, 0
+  %335 = select i1 %334, i1 true, i1 %331
+  br i1 %335, label %336, label %319
+336:
+  %337 = xor i1 %334, true
+  %338 = select i1 %337, i1 true, i1 %331
+  br i1 %338, label %375, label %339
+339:
+  %340 = icmp eq <8 x i64> %311, zeroinitializer
+  %341 = bitcast <8 x i1> %340 to i8
+  %342 = icmp eq i8 %341, 0
+  br i1 %342, label %343, label %347
+343:
+  %344 = add nsw i64 %308, 64
+  %345 = and i64 %344, %296
+  %346 = add nuw nsw i64 %307, 1
+  br label %306
+347:
+  %348 = icmp eq i64 %381, %108
+  br i1 %348, label %349, label %350
+349:
+  store i64 1, ptr %305, align 8
+  br label %375
+350:
+  %351 = shl nsw i64 %381, 3
+  %352 = add nsw i64 %351, %103
+  %353 = load i64, ptr %393, align 8
+  %354 = inttoptr i64 %352 to ptr
+  store i64 %353, ptr %354, align 8
+  %355 = load i64, ptr %304, align 8
+  %356 = shl i64 %382, 2
+  %357 = add i64 %356, %3
+  %358 = inttoptr i64 %357 to ptr
+  %359 = load i32, ptr %358, align 4
+  %360 = shl i64 %381, 2
+  %361 = add i64 %355, %360
+  %362 = inttoptr i64 %361 to ptr
+  store i32 %359, ptr %362, align 4
+  %363 = add nsw i64 %381, 1
+  %364 = tail call i8 @llvm.cttz.i8(i8 %341, i1 true)
+  %365 = and i64 %387, -4294967296
+  %366 = or i64 %365, %363
+  %367 = shl nuw nsw i8 %364, 3
+  %368 = zext nneg i8 %367 to i64
+  %369 = add i64 %309, %368
+  %370 = inttoptr i64 %369 to ptr
+  store i64 %366, ptr %370, align 8
+  %371 = tail call i64 @llvm.smax.i64(i64 %307, i64 %380)
+  br label %375
+372:
+  %373 = phi i64 [ %105, %299 ], [ %376, %375 ]
+  %374 = phi i64 [ %298, %299 ], [ %377, %375 ]
+  store i64 %373, ptr %6, align 8
+  store i64 %374, ptr %297, align 8
+  br label %601
+375:
+  %376 = phi i64 [ %363, %350 ], [ %108, %349 ], [ %381, %336 ]
+  %377 = phi i64 [ %371, %350 ], [ %380, %349 ], [ %380, %336 ]
+  %378 = icmp eq i64 %383, %4
+  br i1 %378, label %372, label %379
+379:
+  %380 = phi i64 [ %298, %301 ], [ %377, %375 ]
+  %381 = phi i64 [ %105, %301 ], [ %376, %375 ]
+  %382 = phi i64 [ 0, %301 ], [ %383, %375 ]
+  %383 = add nuw nsw i64 %382, 1
+  %384 = shl i64 %382, 3
+  %385 = add i64 %384, %106
+  %386 = inttoptr i64 %385 to ptr
+  %387 = load i64, ptr %386, align 8
+  %388 = add nsw i64 %384, %2
+  %389 = lshr i64 %387, %302
+  %390 = shl nsw i64 %389, 6
+  %391 = insertelement <8 x i64> poison, i64 %387, i64 0
+  %392 = shufflevector <8 x i64> %391, <8 x i64> poison, <8 x i32> zeroinitializer
+  %393 = inttoptr i64 %388 to ptr
+  br label %306
+394:
+  br i1 %19, label %395, label %468
+395:
+  %396 = sub nsw i64 64, %109
+  %397 = add i64 %103, -16
+  %398 = getelementptr i8, ptr %1, i64 96
+  %399 = getelementptr i8, ptr %1, i64 152
+  br label %475
+400:
+  %401 = phi i64 [ 0, %475 ], [ %442, %439 ]
+  %402 = phi i64 [ %487, %475 ], [ %441, %439 ]
+  %403 = add nsw i64 %402, %104
+  %404 = inttoptr i64 %403 to ptr
+  %405 = load <8 x i64>, ptr %404, align 64
+  %406 = xor <8 x i64> %405, %489
+  %407 = icmp ult <8 x i64> %406, splat (i64 4294967296)
+  %408 = bitcast <8 x i1> %407 to i8
+  %409 = icmp eq i8 %408, 0
+  br i1 %409, label %435, label %410
+410:
+  %411 = zext i8 %408 to i64
+  %412 = load <2 x i64>, ptr %490, align 8
+  br label %413
+413:
+  %414 = phi i64 [ %411, %410 ], [ %429, %413 ]
+  %415 = tail call i64 @llvm.cttz.i64(i64 %414, i1 false)
+  %416 = shl nuw nsw i64 %415, 3
+  %417 = add i64 %416, %403
+  %418 = inttoptr i64 %417 to ptr
+  %419 = load i64, ptr %418, align 8
+  %420 = shl i64 %419, 4
+  %421 = and i64 %420, 68719476720
+  %422 = add i64 %397, %421
+  %423 = inttoptr i64 %422 to ptr
+  %424 = load <2 x i64>, ptr %423, align 8
+  %425 = icmp ne <2 x i64> %424, %412
+  %426 = bitcast <2 x i1> %425 to i2
+  %427 = icmp eq i2 %426, 0
+  %428 = add nsw i64 %414, -1
+  %429 = and i64 %428, %414
+  %430 = icmp eq i64 %429, 0
+  %431 = select i1 %430, i1 true, i1 %427
+  br i1 %431, label %432, label %413
+432:
+  %433 = xor i1 %430, true
+  %434 = select i1 %433, i1 true, i1 %427
+  br i1 %434, label %471, label %435
+435:
+  %436 = icmp eq <8 x i64> %405, zeroinitializer
+  %437 = bitcast <8 x i1> %436 to i8
+  %438 = icmp eq i8 %437, 0
+  br i1 %438, label %439, label %443
+439:
+  %440 = add nsw i64 %402, 64
+  %441 = and i64 %440, %296
+  %442 = add nuw nsw i64 %401, 1
+  br label %400
+443:
+  %444 = icmp eq i64 %477, %108
+  br i1 %444, label %445, label %446
+445:
+  store i64 1, ptr %399, align 8
+  br label %471
+446:
+  %447 = shl nsw i64 %477, 4
+  %448 = add nsw i64 %447, %103
+  %449 = inttoptr i64 %448 to ptr
+  %450 = load <2 x i64>, ptr %490, align 8
+  store <2 x i64> %450, ptr %449, align 8
+  %451 = load i64, ptr %398, align 8
+  %452 = shl i64 %478, 2
+  %453 = add i64 %452, %3
+  %454 = inttoptr i64 %453 to ptr
+  %455 = load i32, ptr %454, align 4
+  %456 = shl i64 %477, 2
+  %457 = add i64 %451, %456
+  %458 = inttoptr i64 %457 to ptr
+  store i32 %455, ptr %458, align 4
+  %459 = add nsw i64 %477, 1
+  %460 = tail call i8 @llvm.cttz.i8(i8 %437, i1 true)
+  %461 = and i64 %483, -4294967296
+  %462 = or i64 %461, %459
+  %463 = shl nuw nsw i8 %460, 3
+  %464 = zext nneg i8 %463 to i64
+  %465 = add i64 %403, %464
+  %466 = inttoptr i64 %465 to ptr
+  store i64 %462, ptr %466, align 8
+  %467 = tail call i64 @llvm.smax.i64(i64 %401, i64 %476)
+  br label %471
+468:
+  %469 = phi i64 [ %105, %394 ], [ %472, %471 ]
+  %470 = phi i64 [ %298, %394 ], [ %473, %471 ]
+  store i64 %469, ptr %6, align 8
+  store i64 %470, ptr %297, align 8
+  br label %601
+471:
+  %472 = phi i64 [ %459, %446 ], [ %108, %445 ], [ %477, %432 ]
+  %473 = phi i64 [ %467, %446 ], [ %476, %445 ], [ %476, %432 ]
+  %474 = icmp eq i64 %479, %4
+  br i1 %474, label %468, label %475
+475:
+  %476 = phi i64 [ %298, %395 ], [ %473, %471 ]
+  %477 = phi i64 [ %105, %395 ], [ %472, %471 ]
+  %478 = phi i64 [ 0, %395 ], [ %479, %471 ]
+  %479 = add nuw nsw i64 %478, 1
+  %480 = shl i64 %478, 3
+  %481 = add i64 %480, %106
+  %482 = inttoptr i64 %481 to ptr
+  %483 = load i64, ptr %482, align 8
+  %484 = shl nsw i64 %478, 4
+  %485 = add nsw i64 %484, %2
+  %486 = lshr i64 %483, %396
+  %487 = shl nsw i64 %486, 6
+  %488 = insertelement <8 x i64> poison, i64 %483, i64 0
+  %489 = shufflevector <8 x i64> %488, <8 x i64> poison, <8 x i32> zeroinitializer
+  %490 = inttoptr i64 %485 to ptr
+  br label %400
+491:
+  %492 = icmp slt i64 %4, 1
+  br i1 %492, label %576, label %493
+493:
+  %494 = sub nsw i64 64, %109
+  %495 = add i64 %103, -24
+  %496 = getelementptr i8, ptr %1, i64 96
+  %497 = getelementptr i8, ptr %1, i64 152
+  br label %583
+498:
+  %499 = phi i64 [ %595, %583 ], [ %546, %544 ]
+  %500 = phi i64 [ 0, %583 ], [ %547, %544 ]
+  %501 = add nsw i64 %499, %104
+  %502 = inttoptr i64 %501 to ptr
+  %503 = load <8 x i64>, ptr %502, align 64
+  %504 = xor <8 x i64> %503, %597
+  %505 = icmp ult <8 x i64> %504, splat (i64 4294967296)
+  %506 = bitcast <8 x i1> %505 to i8
+  %507 = icmp eq i8 %506, 0
+  br i1 %507, label %540, label %508
+508:
+  %509 = zext i8 %506 to i64
+  %510 = load <2 x i64>, ptr %598, align 8
+  %511 = load i64, ptr %600, align 8
+  br label %512
+512:
+  %513 = phi i64 [ %509, %508 ], [ %534, %512 ]
+  %514 = tail call i64 @llvm.cttz.i64(i64 %513, i1 false)
+  %515 = shl nuw nsw i64 %514, 3
+  %516 = add i64 %515, %501
+  %517 = inttoptr i64 %516 to ptr
+  %518 = load i64, ptr %517, align 8
+  %519 = and i64 %518, 4294967295
+  %520 = mul nuw nsw i64 %519, 24
+  %521 = add i64 %495, %520
+  %522 = inttoptr i64 %521 to ptr
+  %523 = load <2 x i64>, ptr %522, align 8
+  %524 = icmp ne <2 x i64> %523, %510
+  %525 = bitcast <2 x i1> %524 to i2
+  %526 = add i64 %521, 16
+  %527 = inttoptr i64 %526 to ptr
+  %528 = load i64, ptr %527, align 8
+  %529 = icmp ne i64 %528, %511
+  %530 = zext i1 %529 to i2
+  %531 = or i2 %530, %525
+  %532 = icmp eq i2 %531, 0
+  %533 = add nsw i64 %513, -1
+  %534 = and i64 %533, %513
+  %535 = icmp eq i64 %534, 0
+  %536 = select i1 %535, i1 true, i1 %532
+  br i1 %536, label %537, label %512
+537:
+  %538 = xor i1 %535, true
+  %539 = select i1 %538, i1 true, i1 %532
+  br i1 %539, label %579, label %540
+540:
+  %541 = icmp eq <8 x i64> %503, zeroinitializer
+  %542 = bitcast <8 x i1> %541 to i8
+  %543 = icmp eq i8 %542, 0
+  br i1 %543, label %544, label %548
+544:
+  %545 = add nsw i64 %499, 64
+  %546 = and i64 %545, %296
+  %547 = add nuw nsw i64 %500, 1
+  br label %498
+548:
+  %549 = icmp eq i64 %584, %108
+  br i1 %549, label %550, label %551
+550:
+  store i64 1, ptr %497, align 8
+  br label %579
+551:
+  %552 = mul nsw i64 %584, 24
+  %553 = add nsw i64 %552, %103
+  %554 = inttoptr i64 %553 to ptr
+  %555 = load <2 x i64>, ptr %598, align 8
+  store <2 x i64> %555, ptr %554, align 8
+  %556 = load i64, ptr %600, align 8
+  %557 = add i64 %553, 16
+  %558 = inttoptr i64 %557 to ptr
+  store i64 %556, ptr %558, align 8
+  %559 = load i64, ptr %496, align 8
+  %560 = shl i64 %586, 2
+  %561 = add i64 %560, %3
+  %562 = inttoptr i64 %561 to ptr
+  %563 = load i32, ptr %562, align 4
+  %564 = shl i64 %584, 2
+  %565 = add i64 %559, %564
+  %566 = inttoptr i64 %565 to ptr
+  store i32 %563, ptr %566, align 4
+  %567 = add nsw i64 %584, 1
+  %568 = tail call i8 @llvm.cttz.i8(i8 %542, i1 true)
+  %569 = and i64 %591, -4294967296
+  %570 = or i64 %569, %567
+  %571 = shl nuw nsw i8 %568, 3
+  %572 = zext nneg i8 %571 to i64
+  %573 = add i64 %501, %572
+  %574 = inttoptr i64 %573 to ptr
+  store i64 %570, ptr %574, align 8
+  %575 = tail call i64 @llvm.smax.i64(i64 %500, i64 %585)
+  br label %579
+576:
+  %577 = phi i64 [ %298, %491 ], [ %581, %579 ]
+  %578 = phi i64 [ %105, %491 ], [ %580, %579 ]
+  store i64 %578, ptr %6, align 8
+  store i64 %577, ptr %297, align 8
+  br label %601
+579:
+  %580 = phi i64 [ %567, %551 ], [ %108, %550 ], [ %584, %537 ]
+  %581 = phi i64 [ %575, %551 ], [ %585, %550 ], [ %585, %537 ]
+  %582 = icmp eq i64 %587, %4
+  br i1 %582, label %576, label %583
+583:
+  %584 = phi i64 [ %105, %493 ], [ %580, %579 ]
+  %585 = phi i64 [ %298, %493 ], [ %581, %579 ]
+  %586 = phi i64 [ 0, %493 ], [ %587, %579 ]
+  %587 = add nuw nsw i64 %586, 1
+  %588 = shl i64 %586, 3
+  %589 = add i64 %588, %106
+  %590 = inttoptr i64 %589 to ptr
+  %591 = load i64, ptr %590, align 8
+  %592 = mul nuw nsw i64 %586, 24
+  %593 = add nsw i64 %592, %2
+  %594 = lshr i64 %591, %494
+  %595 = shl nsw i64 %594, 6
+  %596 = insertelement <8 x i64> poison, i64 %591, i64 0
+  %597 = shufflevector <8 x i64> %596, <8 x i64> poison, <8 x i32> zeroinitializer
+  %598 = inttoptr i64 %593 to ptr
+  %599 = add i64 %593, 16
+  %600 = inttoptr i64 %599 to ptr
+  br label %498
+601:
+  %602 = phi i64 [ %578, %576 ], [ %469, %468 ], [ %373, %372 ], [ %273, %272 ]
+  %603 = getelementptr i8, ptr %1, i64 48
+  %604 = load i64, ptr %603, align 8
+  %605 = icmp eq i64 %604, 0
+  br i1 %605, label %744, label %606
+606:
+  %607 = sub i64 %602, %7
+  %608 = icmp slt i64 %607, 1
+  br i1 %608, label %744, label %609
+609:
+  %610 = getelementptr i8, ptr %1, i64 96
+  %611 = getelementptr i8, ptr %1, i64 24
+  %612 = getelementptr i8, ptr %1, i64 72
+  %613 = getelementptr i8, ptr %1, i64 88
+  %614 = getelementptr i8, ptr %1, i64 376
+  %615 = getelementptr i8, ptr %1, i64 16
+  %616 = getelementptr i8, ptr %1, i64 384
+  %617 = getelementptr i8, ptr %1, i64 312
+  %618 = getelementptr i8, ptr %1, i64 320
+  br label %619
+619:
+  %620 = phi i64 [ %607, %609 ], [ %622, %742 ]
+  %621 = phi i64 [ %7, %609 ], [ %623, %742 ]
+  %622 = add nsw i64 %620, -1
+  %623 = add i64 %621, 1
+  %624 = load i64, ptr %8, align 8
+  %625 = shl nsw i64 %621, 3
+  %626 = load i64, ptr %1, align 8
+  %627 = mul nsw i64 %625, %626
+  %628 = add nsw i64 %627, %624
+  %629 = load i64, ptr %610, align 8
+  %630 = shl i64 %621, 2
+  %631 = add i64 %629, %630
+  %632 = inttoptr i64 %631 to ptr
+  %633 = load i32, ptr %632, align 4
+  %634 = zext i32 %633 to i64
+  %635 = load i64, ptr %611, align 8
+  %636 = icmp eq i64 %635, 0
+  %637 = icmp eq i32 %633, -1
+  %638 = select i1 %636, i1 true, i1 %637
+  br i1 %638, label %686, label %639
+639:
+  %640 = load i64, ptr %612, align 8
+  %641 = icmp eq i64 %640, 1
+  br i1 %641, label %642, label %646
+642:
+  %643 = shl i64 %626, 3
+  %644 = mul i64 %643, %634
+  %645 = add nsw i64 %644, %624
+  br label %745
+646:
+  %647 = load i64, ptr %613, align 8
+  %648 = icmp eq i64 %640, 0
+  br i1 %648, label %649, label %653
+649:
+  %650 = inttoptr i64 %647 to ptr
+  %651 = load i64, ptr %650, align 8
+  %652 = icmp eq i64 %651, 0
+  br i1 %652, label %686, label %665
+653:
+  %654 = srem i64 %634, %640
+  %655 = sdiv i64 %634, %640
+  %656 = icmp eq i64 %654, 0
+  %657 = tail call i64 @llvm.smin.i64(i64 %640, i64 0)
+  %658 = select i1 %656, i64 0, i64 %657
+  %659 = add nsw i64 %658, %654
+  %660 = shl i64 %659, 3
+  %661 = add i64 %660, %647
+  %662 = inttoptr i64 %661 to ptr
+  %663 = load i64, ptr %662, align 8
+  %664 = icmp eq i64 %663, 0
+  br i1 %664, label %686, label %669
+665:
+  %666 = phi i64 [ %663, %669 ], [ %651, %649 ]
+  %667 = phi i64 [ %676, %669 ], [ 0, %649 ]
+  %668 = add nsw i64 %667, %666
+  br label %745
+669:
+  %670 = icmp slt i64 %640, 0
+  %671 = icmp ne i64 %654, 0
+  %672 = and i1 %670, %671
+  %673 = sext i1 %672 to i64
+  %674 = add nsw i64 %655, %673
+  %675 = shl i64 %626, 3
+  %676 = mul i64 %675, %674
+  br label %665
+677:
+  %678 = load i64, ptr %614, align 8
+  %679 = load i64, ptr %615, align 8
+  %680 = icmp eq i64 %678, %679
+  br i1 %680, label %681, label %686
+681:
+  %682 = load i64, ptr %603, align 8
+  %683 = inttoptr i64 %635 to ptr
+  %684 = tail call i64 %683(i64 %628, i64 %746)
+  %685 = and i64 %684, %682
+  br label %689
+686:
+  %687 = phi i64 [ %746, %677 ], [ 0, %745 ], [ 0, %619 ], [ 0, %653 ], [ 0, %649 ]
+  %688 = load i64, ptr %603, align 8
+  br label %689
+689:
+  %690 = phi i64 [ %746, %681 ], [ %687, %686 ]
+  %691 = phi i64 [ %685, %681 ], [ %688, %686 ]
+  %692 = icmp eq i64 %691, 0
+  br i1 %692, label %742, label %693
+693:
+  %694 = load i64, ptr %614, align 8
+  %695 = load i64, ptr %616, align 8
+  %696 = inttoptr i64 %694 to ptr
+  %697 = tail call i64 %696(i64 %628, i64 %690, i64 %691, i64 %695)
+  %698 = icmp eq i64 %697, 0
+  br i1 %698, label %742, label %699
+699:
+  %700 = phi i64 [ %739, %738 ], [ %697, %693 ]
+  %701 = phi i64 [ %740, %738 ], [ 0, %693 ]
+  %702 = and i64 %700, 1
+  %703 = icmp eq i64 %702, 0
+  br i1 %703, label %738, label %704
+704:
+  %705 = load i64, ptr %617, align 8
+  %706 = shl i64 %701, 3
+  %707 = add i64 %705, %706
+  %708 = inttoptr i64 %707 to ptr
+  %709 = load i64, ptr %708, align 8
+  %710 = icmp slt i64 %709, 1
+  br i1 %710, label %736, label %711
+711:
+  %712 = add nsw i64 %709, -1
+  %713 = load i64, ptr %8, align 8
+  %714 = load i64, ptr %1, align 8
+  %715 = shl nsw i64 %714, 3
+  %716 = mul nsw i64 %715, %621
+  %717 = add nsw i64 %716, %713
+  %718 = mul nsw i64 %715, %712
+  %719 = add nsw i64 %718, %713
+  %720 = tail call i64 @llvm.smax.i64(i64 %714, i64 0)
+  br label %721
+721:
+  %722 = phi i64 [ 0, %711 ], [ %727, %726 ]
+  %723 = icmp eq i64 %722, %720
+  br i1 %723, label %737, label %726
+724:
+  %725 = icmp ult i64 %731, %734
+  br i1 %725, label %736, label %737
+726:
+  %727 = add nuw i64 %722, 1
+  %728 = shl i64 %722, 3
+  %729 = add i64 %717, %728
+  %730 = inttoptr i64 %729 to ptr
+  %731 = load i64, ptr %730, align 8
+  %732 = add i64 %719, %728
+  %733 = inttoptr i64 %732 to ptr
+  %734 = load i64, ptr %733, align 8
+  %735 = icmp eq i64 %731, %734
+  br i1 %735, label %721, label %724
+736:
+  store i64 %623, ptr %708, align 8
+  br label %737
+737:
+  store i64 1, ptr %618, align 8
+  br label %738
+738:
+  %739 = ashr i64 %700, 1
+  %740 = add nuw nsw i64 %701, 1
+  %741 = icmp eq i64 %739, 0
+  br i1 %741, label %742, label %699
+742:
+  %743 = icmp sgt i64 %620, 1
+  br i1 %743, label %619, label %744
+744:
+  store ptr null, ptr %0, align 8
+  ret void
+745:
+  %746 = phi i64 [ %668, %665 ], [ %645, %642 ]
+  %747 = icmp eq i64 %746, 0
+  br i1 %747, label %686, label %677
+}
+define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1, i64 %2, i64 %3) nounwind {
   %5 = load i64, ptr %1, align 8
   %6 = getelementptr i8, ptr %1, i64 264
   %7 = load i64, ptr %6, align 8
   %8 = icmp slt i64 %3, 1
-  br i1 %8, label %90, label %9
+  br i1 %8, label %84, label %9
 9:
   %10 = getelementptr i8, ptr %1, i64 360
   %11 = shl i64 %5, 3
   %12 = getelementptr i8, ptr %1, i64 256
-  %13 = add nsw i64 %5, -1
-  %14 = icmp slt i64 %5, 2
-  %15 = and i64 %13, -9223372036854775807
-  %16 = icmp eq i64 %15, 1
-  %17 = lshr i64 %13, 1
-  %18 = zext i1 %16 to i64
-  %19 = add nuw nsw i64 %17, %18
-  %20 = and i64 %5, 1
-  %21 = icmp eq i64 %20, 0
-  %22 = shl i64 %13, 3
+  %13 = and i64 %5, 1
+  %14 = icmp eq i64 %13, 0
+  %15 = add nsw i64 %11, -8
+  %16 = icmp slt i64 %5, 2
+  %17 = add nsw i64 %5, -1
+  %18 = and i64 %17, -9223372036854775807
+  %19 = icmp eq i64 %18, 1
+  %20 = lshr i64 %17, 1
+  %21 = zext i1 %19 to i64
+  %22 = add nuw nsw i64 %20, %21
   %23 = icmp sgt i64 %5, 3
   %24 = and i64 %5, 2
   %25 = icmp eq i64 %24, 0
   %26 = getelementptr i8, ptr %1, i64 32
   %27 = getelementptr i8, ptr %1, i64 40
-  %28 = icmp eq i64 %19, 0
-  %29 = select i1 %14, i1 true, i1 %28
-  br label %92
+  %28 = icmp eq i64 %22, 0
+  %29 = select i1 %16, i1 true, i1 %28
+  br label %86
 30:
-  %31 = mul i64 %11, %94
+  %31 = mul i64 %11, %88
   %32 = add nsw i64 %31, %2
   %33 = load i64, ptr %12, align 8
-  br i1 %29, label %34, label %55
+  br i1 %14, label %38, label %34
 34:
-  %35 = phi i64 [ -7046029254386353131, %30 ], [ %77, %57 ]
-  br i1 %21, label %41, label %36
-36:
-  %37 = add i64 %32, %22
-  %38 = inttoptr i64 %37 to ptr
-  %39 = load i64, ptr %38, align 8
-  %40 = xor i64 %39, %35
-  br label %41
-41:
-  %42 = phi i64 [ %40, %36 ], [ %35, %34 ]
-  %43 = lshr i64 %42, 32
-  %44 = xor i64 %43, %42
-  %45 = mul i64 %44, -2960836687051489901
-  %46 = lshr i64 %45, 32
-  %47 = xor i64 %46, %45
-  %48 = mul i64 %47, -2960836687051489901
-  %49 = lshr i64 %48, 32
-  %50 = xor i64 %49, %48
-  %51 = or i64 %50, 4294967296
-  %52 = and i64 %51, %7
-  %53 = mul i64 %11, %52
-  %54 = add nsw i64 %53, %33
-  br i1 %23, label %100, label %117
-55:
-  %56 = add i64 %32, 8
-  br label %57
-57:
-  %58 = phi i64 [ -7046029254386353131, %55 ], [ %77, %57 ]
-  %59 = phi i64 [ %19, %55 ], [ %61, %57 ]
-  %60 = phi i64 [ 0, %55 ], [ %62, %57 ]
-  %61 = add nsw i64 %59, -1
-  %62 = add nuw i64 %60, 2
-  %63 = shl i64 %60, 3
-  %64 = add i64 %63, %32
-  %65 = inttoptr i64 %64 to ptr
-  %66 = load i64, ptr %65, align 8
-  %67 = xor i64 %66, -2960836687051489901
-  %68 = add i64 %56, %63
-  %69 = inttoptr i64 %68 to ptr
-  %70 = load i64, ptr %69, align 8
-  %71 = xor i64 %70, %58
-  %72 = zext i64 %67 to i128
-  %73 = zext i64 %71 to i128
-  %74 = mul nuw i128 %73, %72
-  %75 = lshr i128 %74, 64
-  %76 = xor i128 %75, %74
-  %77 = trunc i128 %76 to i64
-  %78 = icmp sgt i64 %59, 1
-  br i1 %78, label %57, label %34
-79:
-  %80 = load i64, ptr %26, align 8
-  %81 = mul i64 %11, %93
-  %82 = add nsw i64 %81, %2
-  %83 = load i64, ptr %27, align 8
-  %84 = inttoptr i64 %80 to ptr
-  %85 = tail call i64 %84(i64 %32, i64 %82, i64 %83)
-  %86 = add nsw i64 %93, 1
-  br label %87
-87:
-  %88 = phi i64 [ %86, %79 ], [ %93, %180 ]
-  %89 = icmp eq i64 %95, %3
-  br i1 %89, label %90, label %92
-90:
-  %91 = phi i64 [ 0, %4 ], [ %93, %92 ], [ %88, %87 ]
-  store i64 %91, ptr %0, align 8
-  ret void
-92:
-  %93 = phi i64 [ 0, %9 ], [ %88, %87 ]
-  %94 = phi i64 [ 0, %9 ], [ %95, %87 ]
-  %95 = add nuw nsw i64 %94, 1
-  %96 = load i64, ptr %10, align 8
-  %97 = inttoptr i64 %96 to ptr
-  %98 = load i64, ptr %97, align 8
-  %99 = icmp eq i64 %98, 0
-  br i1 %99, label %30, label %90
-100:
-  %101 = phi i64 [ %113, %100 ], [ 0, %41 ]
-  %102 = phi i64 [ %114, %100 ], [ 0, %41 ]
-  %103 = shl nsw i64 %102, 3
-  %104 = add nsw i64 %103, %32
-  %105 = add nsw i64 %103, %54
-  %106 = inttoptr i64 %104 to ptr
-  %107 = load <4 x i64>, ptr %106, align 8
-  %108 = inttoptr i64 %105 to ptr
-  %109 = load <4 x i64>, ptr %108, align 8
-  %110 = icmp ne <4 x i64> %107, %109
-  %111 = bitcast <4 x i1> %110 to i4
-  %112 = zext i4 %111 to i64
-  %113 = or i64 %101, %112
-  %114 = add nuw nsw i64 %102, 4
-  %115 = add nuw nsw i64 %102, 8
-  %116 = icmp sgt i64 %115, %5
-  br i1 %116, label %117, label %100
-117:
-  %118 = phi i64 [ 0, %41 ], [ %113, %100 ]
-  %119 = phi i64 [ 0, %41 ], [ %114, %100 ]
-  br i1 %25, label %133, label %120
-120:
-  %121 = shl nsw i64 %119, 3
-  %122 = add nsw i64 %121, %32
-  %123 = add nsw i64 %121, %54
-  %124 = inttoptr i64 %122 to ptr
-  %125 = load <2 x i64>, ptr %124, align 8
-  %126 = inttoptr i64 %123 to ptr
-  %127 = load <2 x i64>, ptr %126, align 8
-  %128 = icmp ne <2 x i64> %125, %127
-  %129 = bitcast <2 x i1> %128 to i2
-  %130 = zext i2 %129 to i64
-  %131 = or i64 %118, %130
-  %132 = add nsw i64 %119, 2
-  br label %133
-133:
-  %134 = phi i64 [ %131, %120 ], [ %118, %117 ]
-  %135 = phi i64 [ %132, %120 ], [ %119, %117 ]
-  br i1 %21, label %147, label %136
-136:
-  %137 = shl i64 %135, 3
-  %138 = add i64 %137, %32
-  %139 = inttoptr i64 %138 to ptr
-  %140 = load i64, ptr %139, align 8
-  %141 = add i64 %137, %54
-  %142 = inttoptr i64 %141 to ptr
-  %143 = load i64, ptr %142, align 8
-  %144 = icmp ne i64 %140, %143
-  %145 = zext i1 %144 to i64
-  %146 = or i64 %134, %145
-  br label %147
-147:
-  %148 = phi i64 [ %146, %136 ], [ %134, %133 ]
-  %149 = icmp eq i64 %148, 0
-  br i1 %23, label %150, label %161
-150:
-  %151 = phi i64 [ %158, %150 ], [ 0, %147 ]
-  %152 = shl nsw i64 %151, 3
-  %153 = add nsw i64 %152, %32
-  %154 = add nsw i64 %152, %54
-  %155 = inttoptr i64 %154 to ptr
-  %156 = inttoptr i64 %153 to ptr
-  %157 = load <4 x i64>, ptr %156, align 8
-  store <4 x i64> %157, ptr %155, align 8
-  %158 = add nuw nsw i64 %151, 4
-  %159 = add nuw nsw i64 %151, 8
-  %160 = icmp sgt i64 %159, %5
-  br i1 %160, label %161, label %150
-161:
-  %162 = phi i64 [ 0, %147 ], [ %158, %150 ]
-  br i1 %25, label %171, label %163
-163:
-  %164 = shl nsw i64 %162, 3
-  %165 = add nsw i64 %164, %32
-  %166 = add nsw i64 %164, %54
-  %167 = inttoptr i64 %166 to ptr
-  %168 = inttoptr i64 %165 to ptr
-  %169 = load <2 x i64>, ptr %168, align 8
-  store <2 x i64> %169, ptr %167, align 8
-  %170 = add nsw i64 %162, 2
-  br label %171
-171:
-  %172 = phi i64 [ %170, %163 ], [ %162, %161 ]
-  br i1 %21, label %180, label %173
-173:
-  %174 = shl i64 %172, 3
-  %175 = add i64 %174, %32
-  %176 = inttoptr i64 %175 to ptr
-  %177 = load i64, ptr %176, align 8
-  %178 = add i64 %174, %54
-  %179 = inttoptr i64 %178 to ptr
-  store i64 %177, ptr %179, align 8
-  br label %180
-180:
-  br i1 %149, label %87, label %79
-}
-define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr %1, i64 %2, i64 %3, i64 %4) nounwind {
-  %6 = getelementptr i8, ptr %1, i64 128
-  %7 = load i64, ptr %6, align 8
-  %8 = load i64, ptr %1, align 8
-  %9 = icmp sgt i64 %8, 3
-  %10 = getelementptr i8, ptr %1, i64 392
-  %11 = load i64, ptr %10, align 8
-  %12 = icmp slt i64 %11, %8
-  %13 = select i1 %9, i1 true, i1 %12
-  %14 = getelementptr i8, ptr %1, i64 80
-  %15 = load i64, ptr %14, align 8
-  %16 = getelementptr i8, ptr %1, i64 104
-  %17 = load i64, ptr %16, align 8
-  %18 = getelementptr i8, ptr %1, i64 240
-  %19 = load i64, ptr %18, align 8
-  %20 = getelementptr i8, ptr %1, i64 144
-  %21 = load i64, ptr %20, align 8
-  %22 = getelementptr i8, ptr %1, i64 112
-  %23 = load i64, ptr %22, align 8
-  br i1 %13, label %24, label %208
-24:
-  %25 = shl nsw i64 %8, 3
-  %26 = shl i64 64, %23
-  %27 = add nsw i64 %26, -1
-  %28 = getelementptr i8, ptr %1, i64 120
-  %29 = load i64, ptr %28, align 8
-  %30 = icmp slt i64 %4, 1
-  br i1 %30, label %186, label %31
-31:
-  %32 = sub nsw i64 64, %23
-  %33 = icmp sgt i64 %11, 3
-  %34 = and i64 %11, 2
-  %35 = icmp eq i64 %34, 0
-  %36 = and i64 %11, 1
-  %37 = icmp eq i64 %36, 0
-  %38 = and i64 %8, 2
-  %39 = icmp eq i64 %38, 0
-  %40 = and i64 %8, 1
-  %41 = icmp eq i64 %40, 0
-  %42 = getelementptr i8, ptr %1, i64 96
-  %43 = getelementptr i8, ptr %1, i64 152
-  br label %193
-44:
-  %45 = phi i64 [ 0, %193 ], [ %131, %128 ]
-  %46 = phi i64 [ %205, %193 ], [ %130, %128 ]
-  %47 = add nsw i64 %46, %17
-  %48 = inttoptr i64 %47 to ptr
-  %49 = load <8 x i64>, ptr %48, align 64
-  %50 = xor <8 x i64> %49, %207
-  %51 = icmp ult <8 x i64> %50, splat (i64 4294967296)
-  %52 = bitcast <8 x i1> %51 to i8
-  %53 = icmp eq i8 %52, 0
-  br i1 %53, label %124, label %54
-54:
-  %55 = zext i8 %52 to i64
-  br label %56
-56:
-  %57 = phi i64 [ %55, %54 ], [ %118, %114 ]
-  %58 = tail call i64 @llvm.cttz.i64(i64 %57, i1 false)
-  %59 = shl nuw nsw i64 %58, 3
-  %60 = add i64 %59, %47
+  %35 = add i64 %15, %32
+  %36 = inttoptr i64 %35 to ptr
+  %37 = load i64, ptr %36, align 8
+  br label %38
+38:
+  %39 = phi i64 [ %37, %34 ], [ -7046029254386353131, %30 ]
+  br i1 %29, label %40, label %47
+40:
+  %41 = phi i64 [ %39, %38 ], [ %71, %49 ]
+  %42 = mul i64 %41, -2960836687051489901
+  %43 = lshr i64 %42, 49
+  %44 = and i64 %43, %7
+  %45 = mul i64 %11, %44
+  %46 = add nsw i64 %45, %33
+  br i1 %23, label %94, label %111
+47:
+  %48 = add i64 %32, 8
+  br label %49
+49:
+  %50 = phi i64 [ %39, %47 ], [ %71, %49 ]
+  %51 = phi i64 [ %22, %47 ], [ %53, %49 ]
+  %52 = phi i64 [ 0, %47 ], [ %54, %49 ]
+  %53 = add nsw i64 %51, -1
+  %54 = add nuw i64 %52, 2
+  %55 = shl i64 %52, 3
+  %56 = add i64 %55, %32
+  %57 = inttoptr i64 %56 to ptr
+  %58 = load i64, ptr %57, align 8
+  %59 = xor i64 %58, -2960836687051489901
+  %60 = add i64 %48, %55
   %61 = inttoptr i64 %60 to ptr
   %62 = load i64, ptr %61, align 8
-  %63 = and i64 %62, 4294967295
-  %64 = add nsw i64 %63, -1
-  %65 = mul nsw i64 %64, %25
-  %66 = add nsw i64 %65, %15
-  br i1 %33, label %67, label %84
-67:
-  %68 = phi i64 [ %81, %67 ], [ 0, %56 ]
-  %69 = phi i64 [ %80, %67 ], [ 0, %56 ]
-  %70 = shl nsw i64 %68, 3
-  %71 = add nsw i64 %70, %66
-  %72 = add nsw i64 %70, %203
-  %73 = inttoptr i64 %71 to ptr
-  %74 = load <4 x i64>, ptr %73, align 8
-  %75 = inttoptr i64 %72 to ptr
-  %76 = load <4 x i64>, ptr %75, align 8
-  %77 = icmp ne <4 x i64> %74, %76
-  %78 = bitcast <4 x i1> %77 to i4
-  %79 = zext i4 %78 to i64
-  %80 = or i64 %69, %79
-  %81 = add nuw nsw i64 %68, 4
-  %82 = add nuw nsw i64 %68, 8
-  %83 = icmp sgt i64 %82, %11
-  br i1 %83, label %84, label %67
+  %63 = add i64 %52, -7046029254386353131
+  %64 = xor i64 %62, %63
+  %65 = zext i64 %59 to i128
+  %66 = zext i64 %64 to i128
+  %67 = mul nuw i128 %66, %65
+  %68 = lshr i128 %67, 64
+  %69 = xor i128 %68, %67
+  %70 = trunc i128 %69 to i64
+  %71 = xor i64 %50, %70
+  %72 = icmp sgt i64 %51, 1
+  br i1 %72, label %49, label %40
+73:
+  %74 = load i64, ptr %26, align 8
+  %75 = mul i64 %11, %87
+  %76 = add nsw i64 %75, %2
+  %77 = load i64, ptr %27, align 8
+  %78 = inttoptr i64 %74 to ptr
+  %79 = tail call i64 %78(i64 %32, i64 %76, i64 %77)
+  %80 = add nsw i64 %87, 1
+  br label %81
+81:
+  %82 = phi i64 [ %80, %73 ], [ %87, %174 ]
+  %83 = icmp eq i64 %89, %3
+  br i1 %83, label %84, label %86
 84:
-  %85 = phi i64 [ 0, %56 ], [ %81, %67 ]
-  %86 = phi i64 [ 0, %56 ], [ %80, %67 ]
-  br i1 %35, label %100, label %87
-87:
-  %88 = shl nsw i64 %85, 3
-  %89 = add nsw i64 %88, %66
-  %90 = add nsw i64 %88, %203
-  %91 = inttoptr i64 %89 to ptr
-  %92 = load <2 x i64>, ptr %91, align 8
-  %93 = inttoptr i64 %90 to ptr
-  %94 = load <2 x i64>, ptr %93, align 8
-  %95 = icmp ne <2 x i64> %92, %94
-  %96 = bitcast <2 x i1> %95 to i2
-  %97 = zext i2 %96 to i64
-  %98 = or i64 %86, %97
-  %99 = add nsw i64 %85, 2
-  br label %100
-100:
-  %101 = phi i64 [ %99, %87 ], [ %85, %84 ]
-  %102 = phi i64 [ %98, %87 ], [ %86, %84 ]
-  br i1 %37, label %114, label %103
-103:
-  %104 = shl i64 %101, 3
-  %105 = add i64 %104, %66
-  %106 = inttoptr i64 %105 to ptr
-  %107 = load i64, ptr %106, align 8
-  %108 = add i64 %104, %203
-  %109 = inttoptr i64 %108 to ptr
-  %110 = load i64, ptr %109, align 8
-  %111 = icmp ne i64 %107, %110
-  %112 = zext i1 %111 to i64
-  %113 = or i64 %102, %112
-  br label %114
-114:
-  %115 = phi i64 [ %113, %103 ], [ %102, %100 ]
-  %116 = icmp eq i64 %115, 0
-  %117 = add nsw i64 %57, -1
-  %118 = and i64 %117, %57
-  %119 = icmp eq i64 %118, 0
-  %120 = select i1 %119, i1 true, i1 %116
-  br i1 %120, label %121, label %56
-121:
-  %122 = xor i1 %119, true
-  %123 = select i1 %122, i1 true, i1 %116
-  br i1 %123, label %189, label %124
-124:
-  %125 = icmp eq <8 x i64> %49, zeroinitializer
-  %126 = bitcast <8 x i1> %125 to i8
-  %127 = icmp eq i8 %126, 0
-  br i1 %127, label %128, label %132
-128:
-  %129 = add nsw i64 %46, 64
-  %130 = and i64 %129, %27
-  %131 = add nuw nsw i64 %45, 1
-  br label %44
-132:
-  %133 = icmp eq i64 %195, %21
-  br i1 %133, label %134, label %135
-134:
-  store i64 1, ptr %43, align 8
-  br label %189
-135:
-  %136 = mul nsw i64 %195, %25
-  %137 = add nsw i64 %136, %15
-  br i1 %9, label %138, label %149
-138:
-  %139 = phi i64 [ %146, %138 ], [ 0, %135 ]
-  %140 = shl nsw i64 %139, 3
-  %141 = add nsw i64 %140, %203
-  %142 = add nsw i64 %140, %137
-  %143 = inttoptr i64 %142 to ptr
-  %144 = inttoptr i64 %141 to ptr
-  %145 = load <4 x i64>, ptr %144, align 8
-  store <4 x i64> %145, ptr %143, align 8
-  %146 = add nuw nsw i64 %139, 4
-  %147 = add nuw nsw i64 %139, 8
-  %148 = icmp sgt i64 %147, %8
-  br i1 %148, label %149, label %138
-149:
-  %150 = phi i64 [ 0, %135 ], [ %146, %138 ]
-  br i1 %39, label %159, label %151
-151:
-  %152 = shl nsw i64 %150, 3
-  %153 = add nsw i64 %152, %203
-  %154 = add nsw i64 %152, %137
-  %155 = inttoptr i64 %154 to ptr
-  %156 = inttoptr i64 %153 to ptr
-  %157 = load <2 x i64>, ptr %156, align 8
-  store <2 x i64> %157, ptr %155, align 8
-  %158 = add nsw i64 %150, 2
-  br label %159
-159:
-  %160 = phi i64 [ %158, %151 ], [ %150, %149 ]
-  br i1 %41, label %168, label %161
-161:
-  %162 = shl i64 %160, 3
-  %163 = add i64 %162, %203
-  %164 = inttoptr i64 %163 to ptr
-  %165 = load i64, ptr %164, align 8
-  %166 = add i64 %162, %137
-  %167 = inttoptr i64 %166 to ptr
-  store i64 %165, ptr %167, align 8
-  br label %168
-168:
-  %169 = load i64, ptr %42, align 8
-  %170 = shl i64 %196, 2
-  %171 = add i64 %170, %3
-  %172 = inttoptr i64 %171 to ptr
-  %173 = load i32, ptr %172, align 4
-  %174 = shl i64 %195, 2
-  %175 = add i64 %169, %174
-  %176 = inttoptr i64 %175 to ptr
-  store i32 %173, ptr %176, align 4
-  %177 = add nsw i64 %195, 1
-  %178 = tail call i8 @llvm.cttz.i8(i8 %126, i1 true)
-  %179 = and i64 %201, -4294967296
-  %180 = or i64 %179, %177
-  %181 = shl nuw nsw i8 %178, 3
-  %182 = zext nneg i8 %181 to i64
-  %183 = add i64 %47, %182
-  %184 = inttoptr i64 %183 to ptr
-  store i64 %180, ptr %184, align 8
-  %185 = tail call i64 @llvm.smax.i64(i64 %45, i64 %194)
-  br label %189
-186:
-  %187 = phi i64 [ %7, %24 ], [ %190, %189 ]
-  %188 = phi i64 [ %29, %24 ], [ %191, %189 ]
-  store i64 %187, ptr %6, align 8
-  store i64 %188, ptr %28, align 8
-  br label %514
-189:
-  %190 = phi i64 [ %177, %168 ], [ %21, %134 ], [ %195, %121 ]
-  %191 = phi i64 [ %185, %168 ], [ %194, %134 ], [ %194, %121 ]
-  %192 = icmp eq i64 %197, %4
-  br i1 %192, label %186, label %193
-193:
-  %194 = phi i64 [ %29, %31 ], [ %191, %189 ]
-  %195 = phi i64 [ %7, %31 ], [ %190, %189 ]
-  %196 = phi i64 [ 0, %31 ], [ %197, %189 ]
-  %197 = add nuw nsw i64 %196, 1
-  %198 = shl i64 %196, 3
-  %199 = add i64 %198, %19
-  %200 = inttoptr i64 %199 to ptr
-  %201 = load i64, ptr %200, align 8
-  %202 = mul nsw i64 %196, %25
-  %203 = add nsw i64 %202, %2
-  %204 = lshr i64 %201, %32
-  %205 = shl nsw i64 %204, 6
-  %206 = insertelement <8 x i64> poison, i64 %201, i64 0
-  %207 = shufflevector <8 x i64> %206, <8 x i64> poison, <8 x i32> zeroinitializer
-  br label %44
-208:
-  %209 = shl i64 64, %23
-  %210 = add nsw i64 %209, -1
-  %211 = getelementptr i8, ptr %1, i64 120
-  %212 = load i64, ptr %211, align 8
-  %213 = icmp slt i64 %4, 1
-  switch i64 %8, label %405 [
-    i64 1, label %214
-    i64 2, label %308
-  ]
-214:
-  br i1 %213, label %286, label %215
-215:
-  %216 = sub nsw i64 64, %23
-  %217 = add i64 %15, -8
-  %218 = getelementptr i8, ptr %1, i64 96
-  %219 = getelementptr i8, ptr %1, i64 152
-  br label %293
-220:
-  %221 = phi i64 [ 0, %293 ], [ %260, %257 ]
-  %222 = phi i64 [ %304, %293 ], [ %259, %257 ]
-  %223 = add nsw i64 %222, %17
-  %224 = inttoptr i64 %223 to ptr
-  %225 = load <8 x i64>, ptr %224, align 64
-  %226 = xor <8 x i64> %225, %306
-  %227 = icmp ult <8 x i64> %226, splat (i64 4294967296)
-  %228 = bitcast <8 x i1> %227 to i8
-  %229 = icmp eq i8 %228, 0
-  br i1 %229, label %253, label %230
-230:
-  %231 = zext i8 %228 to i64
-  %232 = load i64, ptr %307, align 8
-  br label %233
-233:
-  %234 = phi i64 [ %231, %230 ], [ %247, %233 ]
-  %235 = tail call i64 @llvm.cttz.i64(i64 %234, i1 false)
-  %236 = shl nuw nsw i64 %235, 3
-  %237 = add i64 %236, %223
-  %238 = inttoptr i64 %237 to ptr
-  %239 = load i64, ptr %238, align 8
-  %240 = shl i64 %239, 3
-  %241 = and i64 %240, 34359738360
-  %242 = add i64 %217, %241
-  %243 = inttoptr i64 %242 to ptr
-  %244 = load i64, ptr %243, align 8
-  %245 = icmp eq i64 %244, %232
-  %246 = add nsw i64 %234, -1
-  %247 = and i64 %246, %234
-  %248 = icmp eq i64 %247, 0
-  %249 = select i1 %248, i1 true, i1 %245
-  br i1 %249, label %250, label %233
-250:
-  %251 = xor i1 %248, true
-  %252 = select i1 %251, i1 true, i1 %245
-  br i1 %252, label %289, label %253
-253:
-  %254 = icmp eq <8 x i64> %225, zeroinitializer
-  %255 = bitcast <8 x i1> %254 to i8
-  %256 = icmp eq i8 %255, 0
-  br i1 %256, label %257, label %261
-257:
-  %258 = add nsw i64 %222, 64
-  %259 = and i64 %258, %210
-  %260 = add nuw nsw i64 %221, 1
-  br label %220
-261:
-  %262 = icmp eq i64 %295, %21
-  br i1 %262, label %263, label %264
-263:
-  store i64 1, ptr %219, align 8
-  br label %289
-264:
-  %265 = shl nsw i64 %295, 3
-  %266 = add nsw i64 %265, %15
-  %267 = load i64, ptr %307, align 8
-  %268 = inttoptr i64 %266 to ptr
-  store i64 %267, ptr %268, align 8
-  %269 = load i64, ptr %218, align 8
-  %270 = shl i64 %296, 2
-  %271 = add i64 %270, %3
-  %272 = inttoptr i64 %271 to ptr
-  %273 = load i32, ptr %272, align 4
-  %274 = shl i64 %295, 2
-  %275 = add i64 %269, %274
-  %276 = inttoptr i64 %275 to ptr
-  store i32 %273, ptr %276, align 4
-  %277 = add nsw i64 %295, 1
-  %278 = tail call i8 @llvm.cttz.i8(i8 %255, i1 true)
-  %279 = and i64 %301, -4294967296
-  %280 = or i64 %279, %277
-  %281 = shl nuw nsw i8 %278, 3
-  %282 = zext nneg i8 %281 to i64
-  %283 = add i64 %223, %282
-  %284 = inttoptr i64 %283 to ptr
-  store i64 %280, ptr %284, align 8
-  %285 = tail call i64 @llvm.smax.i64(i64 %221, i64 %294)
-  br label %289
-286:
-  %287 = phi i64 [ %7, %214 ], [ %290, %289 ]
-  %288 = phi i64 [ %212, %214 ], [ %291, %289 ]
-  store i64 %287, ptr %6, align 8
-  store i64 %288, ptr %211, align 8
-  br label %514
-289:
-  %290 = phi i64 [ %277, %264 ], [ %21, %263 ], [ %295, %250 ]
-  %291 = phi i64 [ %285, %264 ], [ %294, %263 ], [ %294, %250 ]
-  %292 = icmp eq i64 %297, %4
-  br i1 %292, label %286, label %293
-293:
-  %294 = phi i64 [ %212, %215 ], [ %291, %289 ]
-  %295 = phi i64 [ %7, %215 ], [ %290, %289 ]
-  %296 = phi i64 [ 0, %215 ], [ %297, %289 ]
-  %297 = add nuw nsw i64 %296, 1
-  %298 = shl i64 %296, 3
-  %299 = add i64 %298, %19
-  %300 = inttoptr i64 %299 to ptr
-  %301 = load i64, ptr %300, align 8
-  %302 = add nsw i64 %298, %2
-  %303 = lshr i64 %301, %216
-  %304 = shl nsw i64 %303, 6
-  %305 = insertelement <8 x i64> poison, i64 %301, i64 0
-  %306 = shufflevector <8 x i64> %305, <8 x i64> poison, <8 x i32> zeroinitializer
-  %307 = inttoptr i64 %302 to ptr
-  br label %220
-308:
-  br i1 %213, label %382, label %309
-309:
-  %310 = sub nsw i64 64, %23
-  %311 = add i64 %15, -16
-  %312 = getelementptr i8, ptr %1, i64 96
-  %313 = getelementptr i8, ptr %1, i64 152
-  br label %389
-314:
-  %315 = phi i64 [ 0, %389 ], [ %356, %353 ]
-  %316 = phi i64 [ %401, %389 ], [ %355, %353 ]
-  %317 = add nsw i64 %316, %17
-  %318 = inttoptr i64 %317 to ptr
-  %319 = load <8 x i64>, ptr %318, align 64
-  %320 = xor <8 x i64> %319, %403
-  %321 = icmp ult <8 x i64> %320, splat (i64 4294967296)
-  %322 = bitcast <8 x i1> %321 to i8
-  %323 = icmp eq i8 %322, 0
-  br i1 %323, label %349, label %324
-324:
-  %325 = zext i8 %322 to i64
-  %326 = load <2 x i64>, ptr %404, align 8
-  br label %327
-327:
-  %328 = phi i64 [ %325, %324 ], [ %343, %327 ]
-  %329 = tail call i64 @llvm.cttz.i64(i64 %328, i1 false)
-  %330 = shl nuw nsw i64 %329, 3
-  %331 = add i64 %330, %317
-  %332 = inttoptr i64 %331 to ptr
-  %333 = load i64, ptr %332, align 8
-  %334 = shl i64 %333, 4
-  %335 = and i64 %334, 68719476720
-  %336 = add i64 %311, %335
-  %337 = inttoptr i64 %336 to ptr
-  %338 = load <2 x i64>, ptr %337, align 8
-  %339 = icmp ne <2 x i64> %338, %326
-  %340 = bitcast <2 x i1> %339 to i2
-  %341 = icmp eq i2 %340, 0
-  %342 = add nsw i64 %328, -1
-  %343 = and i64 %342, %328
-  %344 = icmp eq i64 %343, 0
-  %345 = select i1 %344, i1 true, i1 %341
-  br i1 %345, label %346, label %327
-346:
-  %347 = xor i1 %344, true
-  %348 = select i1 %347, i1 true, i1 %341
-  br i1 %348, label %385, label %349
-349:
-  %350 = icmp eq <8 x i64> %319, zeroinitializer
-  %351 = bitcast <8 x i1> %350 to i8
-  %352 = icmp eq i8 %351, 0
-  br i1 %352, label %353, label %357
-353:
-  %354 = add nsw i64 %316, 64
-  %355 = and i64 %354, %210
-  %356 = add nuw nsw i64 %315, 1
-  br label %314
-357:
-  %358 = icmp eq i64 %391, %21
-  br i1 %358, label %359, label %360
-359:
-  store i64 1, ptr %313, align 8
-  br label %385
-360:
-  %361 = shl nsw i64 %391, 4
-  %362 = add nsw i64 %361, %15
-  %363 = inttoptr i64 %362 to ptr
-  %364 = load <2 x i64>, ptr %404, align 8
-  store <2 x i64> %364, ptr %363, align 8
-  %365 = load i64, ptr %312, align 8
-  %366 = shl i64 %392, 2
-  %367 = add i64 %366, %3
-  %368 = inttoptr i64 %367 to ptr
-  %369 = load i32, ptr %368, align 4
-  %370 = shl i64 %391, 2
-  %371 = add i64 %365, %370
-  %372 = inttoptr i64 %371 to ptr
-  store i32 %369, ptr %372, align 4
-  %373 = add nsw i64 %391, 1
-  %374 = tail call i8 @llvm.cttz.i8(i8 %351, i1 true)
-  %375 = and i64 %397, -4294967296
-  %376 = or i64 %375, %373
-  %377 = shl nuw nsw i8 %374, 3
-  %378 = zext nneg i8 %377 to i64
-  %379 = add i64 %317, %378
-  %380 = inttoptr i64 %379 to ptr
-  store i64 %376, ptr %380, align 8
-  %381 = tail call i64 @llvm.smax.i64(i64 %315, i64 %390)
-  br label %385
-382:
-  %383 = phi i64 [ %7, %308 ], [ %386, %385 ]
-  %384 = phi i64 [ %212, %308 ], [ %387, %385 ]
-  store i64 %383, ptr %6, align 8
-  store i64 %384, ptr %211, align 8
-  br label %514
-385:
-  %386 = phi i64 [ %373, %360 ], [ %21, %359 ], [ %391, %346 ]
-  %387 = phi i64 [ %381, %360 ], [ %390, %359 ], [ %390, %346 ]
-  %388 = icmp eq i64 %393, %4
-  br i1 %388, label %382, label %389
-389:
-  %390 = phi i64 [ %212, %309 ], [ %387, %385 ]
-  %391 = phi i64 [ %7, %309 ], [ %386, %385 ]
-  %392 = phi i64 [ 0, %309 ], [ %393, %385 ]
-  %393 = add nuw nsw i64 %392, 1
-  %394 = shl i64 %392, 3
-  %395 = add i64 %394, %19
-  %396 = inttoptr i64 %395 to ptr
-  %397 = load i64, ptr %396, align 8
-  %398 = shl nsw i64 %392, 4
-  %399 = add nsw i64 %398, %2
-  %400 = lshr i64 %397, %310
-  %401 = shl nsw i64 %400, 6
-  %402 = insertelement <8 x i64> poison, i64 %397, i64 0
-  %403 = shufflevector <8 x i64> %402, <8 x i64> poison, <8 x i32> zeroinitializer
-  %404 = inttoptr i64 %399 to ptr
-  br label %314
-405:
-  br i1 %213, label %489, label %406
-406:
-  %407 = sub nsw i64 64, %23
-  %408 = add i64 %15, -24
-  %409 = getelementptr i8, ptr %1, i64 96
-  %410 = getelementptr i8, ptr %1, i64 152
-  br label %496
-411:
-  %412 = phi i64 [ %508, %496 ], [ %459, %457 ]
-  %413 = phi i64 [ 0, %496 ], [ %460, %457 ]
-  %414 = add nsw i64 %412, %17
-  %415 = inttoptr i64 %414 to ptr
-  %416 = load <8 x i64>, ptr %415, align 64
-  %417 = xor <8 x i64> %416, %510
-  %418 = icmp ult <8 x i64> %417, splat (i64 4294967296)
-  %419 = bitcast <8 x i1> %418 to i8
-  %420 = icmp eq i8 %419, 0
-  br i1 %420, label %453, label %421
-421:
-  %422 = zext i8 %419 to i64
-  %423 = load <2 x i64>, ptr %511, align 8
-  %424 = load i64, ptr %513, align 8
-  br label %425
-425:
-  %426 = phi i64 [ %422, %421 ], [ %447, %425 ]
-  %427 = tail call i64 @llvm.cttz.i64(i64 %426, i1 false)
-  %428 = shl nuw nsw i64 %427, 3
-  %429 = add i64 %428, %414
-  %430 = inttoptr i64 %429 to ptr
-  %431 = load i64, ptr %430, align 8
-  %432 = and i64 %431, 4294967295
-  %433 = mul nuw nsw i64 %432, 24
-  %434 = add i64 %408, %433
-  %435 = inttoptr i64 %434 to ptr
-  %436 = load <2 x i64>, ptr %435, align 8
-  %437 = icmp ne <2 x i64> %436, %423
-  %438 = bitcast <2 x i1> %437 to i2
-  %439 = add i64 %434, 16
-  %440 = inttoptr i64 %439 to ptr
-  %441 = load i64, ptr %440, align 8
-  %442 = icmp ne i64 %441, %424
-  %443 = zext i1 %442 to i2
-  %444 = or i2 %443, %438
-  %445 = icmp eq i2 %444, 0
-  %446 = add nsw i64 %426, -1
-  %447 = and i64 %446, %426
-  %448 = icmp eq i64 %447, 0
-  %449 = select i1 %448, i1 true, i1 %445
-  br i1 %449, label %450, label %425
-450:
-  %451 = xor i1 %448, true
-  %452 = select i1 %451, i1 true, i1 %445
-  br i1 %452, label %492, label %453
-453:
-  %454 = icmp eq <8 x i64> %416, zeroinitializer
-  %455 = bitcast <8 x i1> %454 to i8
-  %456 = icmp eq i8 %455, 0
-  br i1 %456, label %457, label %461
-457:
-  %458 = add nsw i64 %412, 64
-  %459 = and i64 %458, %210
-  %460 = add nuw nsw i64 %413, 1
-  br label %411
-461:
-  %462 = icmp eq i64 %497, %21
-  br i1 %462, label %463, label %464
-463:
-  store i64 1, ptr %410, align 8
-  br label %492
-464:
-  %465 = mul nsw i64 %497, 24
-  %466 = add nsw i64 %465, %15
-  %467 = inttoptr i64 %466 to ptr
-  %468 = load <2 x i64>, ptr %511, align 8
-  store <2 x i64> %468, ptr %467, align 8
-  %469 = load i64, ptr %513, align 8
-  %470 = add i64 %466, 16
-  %471 = inttoptr i64 %470 to ptr
-  store i64 %469, ptr %471, align 8
-  %472 = load i64, ptr %409, align 8
-  %473 = shl i64 %499, 2
-  %474 = add i64 %473, %3
-  %475 = inttoptr i64 %474 to ptr
-  %476 = load i32, ptr %475, align 4
-  %477 = shl i64 %497, 2
-  %478 = add i64 %472, %477
-  %479 = inttoptr i64 %478 to ptr
-  store i32 %476, ptr %479, align 4
-  %480 = add nsw i64 %497, 1
-  %481 = tail call i8 @llvm.cttz.i8(i8 %455, i1 true)
-  %482 = and i64 %504, -4294967296
-  %483 = or i64 %482, %480
-  %484 = shl nuw nsw i8 %481, 3
-  %485 = zext nneg i8 %484 to i64
-  %486 = add i64 %414, %485
-  %487 = inttoptr i64 %486 to ptr
-  store i64 %483, ptr %487, align 8
-  %488 = tail call i64 @llvm.smax.i64(i64 %413, i64 %498)
-  br label %492
-489:
-  %490 = phi i64 [ %212, %405 ], [ %494, %492 ]
-  %491 = phi i64 [ %7, %405 ], [ %493, %492 ]
-  store i64 %491, ptr %6, align 8
-  store i64 %490, ptr %211, align 8
-  br label %514
-492:
-  %493 = phi i64 [ %480, %464 ], [ %21, %463 ], [ %497, %450 ]
-  %494 = phi i64 [ %488, %464 ], [ %498, %463 ], [ %498, %450 ]
-  %495 = icmp eq i64 %500, %4
-  br i1 %495, label %489, label %496
-496:
-  %497 = phi i64 [ %7, %406 ], [ %493, %492 ]
-  %498 = phi i64 [ %212, %406 ], [ %494, %492 ]
-  %499 = phi i64 [ 0, %406 ], [ %500, %492 ]
-  %500 = add nuw nsw i64 %499, 1
-  %501 = shl i64 %499, 3
-  %502 = add i64 %501, %19
-  %503 = inttoptr i64 %502 to ptr
-  %504 = load i64, ptr %503, align 8
-  %505 = mul nuw nsw i64 %499, 24
-  %506 = add nsw i64 %505, %2
-  %507 = lshr i64 %504, %407
-  %508 = shl nsw i64 %507, 6
-  %509 = insertelement <8 x i64> poison, i64 %504, i64 0
-  %510 = shufflevector <8 x i64> %509, <8 x i64> poison, <8 x i32> zeroinitializer
-  %511 = inttoptr i64 %506 to ptr
-  %512 = add i64 %506, 16
-  %513 = inttoptr i64 %512 to ptr
-  br label %411
-514:
-  %515 = phi i64 [ %491, %489 ], [ %383, %382 ], [ %287, %286 ], [ %187, %186 ]
-  %516 = getelementptr i8, ptr %1, i64 48
-  %517 = load i64, ptr %516, align 8
-  %518 = icmp eq i64 %517, 0
-  br i1 %518, label %652, label %519
-519:
-  %520 = sub i64 %515, %7
-  %521 = icmp slt i64 %520, 1
-  br i1 %521, label %652, label %522
-522:
-  %523 = getelementptr i8, ptr %1, i64 80
-  %524 = getelementptr i8, ptr %1, i64 96
-  %525 = getelementptr i8, ptr %1, i64 24
-  %526 = getelementptr i8, ptr %1, i64 72
-  %527 = getelementptr i8, ptr %1, i64 88
-  %528 = getelementptr i8, ptr %1, i64 376
-  %529 = getelementptr i8, ptr %1, i64 384
-  %530 = getelementptr i8, ptr %1, i64 312
-  %531 = getelementptr i8, ptr %1, i64 320
-  br label %532
-532:
-  %533 = phi i64 [ %520, %522 ], [ %535, %650 ]
-  %534 = phi i64 [ %7, %522 ], [ %536, %650 ]
-  %535 = add nsw i64 %533, -1
-  %536 = add i64 %534, 1
-  %537 = load i64, ptr %523, align 8
-  %538 = shl nsw i64 %534, 3
-  %539 = load i64, ptr %1, align 8
-  %540 = mul nsw i64 %538, %539
-  %541 = add nsw i64 %540, %537
-  %542 = load i64, ptr %524, align 8
-  %543 = shl i64 %534, 2
-  %544 = add i64 %542, %543
-  %545 = inttoptr i64 %544 to ptr
-  %546 = load i32, ptr %545, align 4
-  %547 = zext i32 %546 to i64
-  %548 = load i64, ptr %525, align 8
-  %549 = icmp eq i64 %548, 0
-  %550 = icmp eq i32 %546, -1
-  %551 = select i1 %549, i1 true, i1 %550
-  br i1 %551, label %595, label %552
-552:
-  %553 = load i64, ptr %526, align 8
-  %554 = icmp eq i64 %553, 1
-  br i1 %554, label %555, label %559
-555:
-  %556 = shl i64 %539, 3
-  %557 = mul i64 %556, %547
-  %558 = add nsw i64 %557, %537
-  br label %653
-559:
-  %560 = load i64, ptr %527, align 8
-  %561 = icmp eq i64 %553, 0
-  br i1 %561, label %562, label %566
-562:
-  %563 = inttoptr i64 %560 to ptr
-  %564 = load i64, ptr %563, align 8
-  %565 = icmp eq i64 %564, 0
-  br i1 %565, label %595, label %578
-566:
-  %567 = srem i64 %547, %553
-  %568 = sdiv i64 %547, %553
-  %569 = icmp eq i64 %567, 0
-  %570 = tail call i64 @llvm.smin.i64(i64 %553, i64 0)
-  %571 = select i1 %569, i64 0, i64 %570
-  %572 = add nsw i64 %571, %567
-  %573 = shl i64 %572, 3
-  %574 = add i64 %573, %560
-  %575 = inttoptr i64 %574 to ptr
-  %576 = load i64, ptr %575, align 8
-  %577 = icmp eq i64 %576, 0
-  br i1 %577, label %595, label %582
-578:
-  %579 = phi i64 [ %576, %582 ], [ %564, %562 ]
-  %580 = phi i64 [ %589, %582 ], [ 0, %562 ]
-  %581 = add nsw i64 %580, %579
-  br label %653
-582:
-  %583 = icmp slt i64 %553, 0
-  %584 = icmp ne i64 %567, 0
-  %585 = and i1 %583, %584
-  %586 = sext i1 %585 to i64
-  %587 = add nsw i64 %568, %586
-  %588 = shl i64 %539, 3
-  %589 = mul i64 %588, %587
-  br label %578
-590:
-  %591 = load i64, ptr %516, align 8
-  %592 = inttoptr i64 %548 to ptr
-  %593 = tail call i64 %592(i64 %541, i64 %654)
-  %594 = and i64 %593, %591
-  br label %597
-595:
-  %596 = load i64, ptr %516, align 8
-  br label %597
-597:
-  %598 = phi i64 [ %654, %590 ], [ 0, %595 ]
-  %599 = phi i64 [ %594, %590 ], [ %596, %595 ]
-  %600 = icmp eq i64 %599, 0
-  br i1 %600, label %650, label %601
-601:
-  %602 = load i64, ptr %528, align 8
-  %603 = load i64, ptr %529, align 8
-  %604 = inttoptr i64 %602 to ptr
-  %605 = tail call i64 %604(i64 %541, i64 %598, i64 %599, i64 %603)
-  %606 = icmp eq i64 %605, 0
-  br i1 %606, label %650, label %607
-607:
-  %608 = phi i64 [ %647, %646 ], [ %605, %601 ]
-  %609 = phi i64 [ %648, %646 ], [ 0, %601 ]
-  %610 = and i64 %608, 1
-  %611 = icmp eq i64 %610, 0
-  br i1 %611, label %646, label %612
-612:
-  %613 = load i64, ptr %530, align 8
-  %614 = shl i64 %609, 3
-  %615 = add i64 %613, %614
-  %616 = inttoptr i64 %615 to ptr
-  %617 = load i64, ptr %616, align 8
-  %618 = icmp slt i64 %617, 1
-  br i1 %618, label %644, label %619
-619:
-  %620 = add nsw i64 %617, -1
-  %621 = load i64, ptr %523, align 8
-  %622 = load i64, ptr %1, align 8
-  %623 = shl nsw i64 %622, 3
-  %624 = mul nsw i64 %623, %534
-  %625 = add nsw i64 %624, %621
-  %626 = mul nsw i64 %623, %620
-  %627 = add nsw i64 %626, %621
-  %628 = tail call i64 @llvm.smax.i64(i64 %622, i64 0)
-  br label %629
-629:
-  %630 = phi i64 [ 0, %619 ], [ %635, %634 ]
-  %631 = icmp eq i64 %630, %628
-  br i1 %631, label %645, label %634
-632:
-  %633 = icmp ult i64 %639, %642
-  br i1 %633, label %644, label %645
-634:
-  %635 = add nuw i64 %630, 1
-  %636 = shl i64 %630, 3
-  %637 = add i64 %625, %636
-  %638 = inttoptr i64 %637 to ptr
-  %639 = load i64, ptr %638, align 8
-  %640 = add i64 %627, %636
-  %641 = inttoptr i64 %640 to ptr
-  %642 = load i64, ptr %641, align 8
-  %643 = icmp eq i64 %639, %642
-  br i1 %643, label %629, label %632
-644:
-  store i64 %536, ptr %616, align 8
-  br label %645
-645:
-  store i64 1, ptr %531, align 8
-  br label %646
-646:
-  %647 = ashr i64 %608, 1
-  %648 = add nuw nsw i64 %609, 1
-  %649 = icmp eq i64 %647, 0
-  br i1 %649, label %650, label %607
-650:
-  %651 = icmp sgt i64 %533, 1
-  br i1 %651, label %532, label %652
-652:
-  store ptr null, ptr %0, align 8
+  %85 = phi i64 [ 0, %4 ], [ %87, %86 ], [ %82, %81 ]
+  store i64 %85, ptr %0, align 8
   ret void
-653:
-  %654 = phi i64 [ %581, %578 ], [ %558, %555 ]
-  %655 = icmp eq i64 %654, 0
-  br i1 %655, label %595, label %590
+86:
+  %87 = phi i64 [ 0, %9 ], [ %82, %81 ]
+  %88 = phi i64 [ 0, %9 ], [ %89, %81 ]
+  %89 = add nuw nsw i64 %88, 1
+  %90 = load i64, ptr %10, align 8
+  %91 = inttoptr i64 %90 to ptr
+  %92 = load i64, ptr %91, align 8
+  %93 = icmp eq i64 %92, 0
+  br i1 %93, label %30, label %84
+94:
+  %95 = phi i64 [ %107, %94 ], [ 0, %40 ]
+  %96 = phi i64 [ %108, %94 ], [ 0, %40 ]
+  %97 = shl nsw i64 %96, 3
+  %98 = add nsw i64 %97, %32
+  %99 = add nsw i64 %97, %46
+  %100 = inttoptr i64 %98 to ptr
+  %101 = load <4 x i64>, ptr %100, align 8
+  %102 = inttoptr i64 %99 to ptr
+  %103 = load <4 x i64>, ptr %102, align 8
+  %104 = icmp ne <4 x i64> %101, %103
+  %105 = bitcast <4 x i1> %104 to i4
+  %106 = zext i4 %105 to i64
+  %107 = or i64 %95, %106
+  %108 = add nuw nsw i64 %96, 4
+  %109 = add nuw nsw i64 %96, 8
+  %110 = icmp sgt i64 %109, %5
+  br i1 %110, label %111, label %94
+111:
+  %112 = phi i64 [ 0, %40 ], [ %107, %94 ]
+  %113 = phi i64 [ 0, %40 ], [ %108, %94 ]
+  br i1 %25, label %127, label %114
+114:
+  %115 = shl nsw i64 %113, 3
+  %116 = add nsw i64 %115, %32
+  %117 = add nsw i64 %115, %46
+  %118 = inttoptr i64 %116 to ptr
+  %119 = load <2 x i64>, ptr %118, align 8
+  %120 = inttoptr i64 %117 to ptr
+  %121 = load <2 x i64>, ptr %120, align 8
+  %122 = icmp ne <2 x i64> %119, %121
+  %123 = bitcast <2 x i1> %122 to i2
+  %124 = zext i2 %123 to i64
+  %125 = or i64 %112, %124
+  %126 = add nsw i64 %113, 2
+  br label %127
+127:
+  %128 = phi i64 [ %125, %114 ], [ %112, %111 ]
+  %129 = phi i64 [ %126, %114 ], [ %113, %111 ]
+  br i1 %14, label %141, label %130
+130:
+  %131 = shl i64 %129, 3
+  %132 = add i64 %131, %32
+  %133 = inttoptr i64 %132 to ptr
+  %134 = load i64, ptr %133, align 8
+  %135 = add i64 %131, %46
+  %136 = inttoptr i64 %135 to ptr
+  %137 = load i64, ptr %136, align 8
+  %138 = icmp ne i64 %134, %137
+  %139 = zext i1 %138 to i64
+  %140 = or i64 %128, %139
+  br label %141
+141:
+  %142 = phi i64 [ %140, %130 ], [ %128, %127 ]
+  %143 = icmp eq i64 %142, 0
+  br i1 %23, label %144, label %155
+144:
+  %145 = phi i64 [ %152, %144 ], [ 0, %141 ]
+  %146 = shl nsw i64 %145, 3
+  %147 = add nsw i64 %146, %32
+  %148 = add nsw i64 %146, %46
+  %149 = inttoptr i64 %148 to ptr
+  %150 = inttoptr i64 %147 to ptr
+  %151 = load <4 x i64>, ptr %150, align 8
+  store <4 x i64> %151, ptr %149, align 8
+  %152 = add nuw nsw i64 %145, 4
+  %153 = add nuw nsw i64 %145, 8
+  %154 = icmp sgt i64 %153, %5
+  br i1 %154, label %155, label %144
+155:
+  %156 = phi i64 [ 0, %141 ], [ %152, %144 ]
+  br i1 %25, label %165, label %157
+157:
+  %158 = shl nsw i64 %156, 3
+  %159 = add nsw i64 %158, %32
+  %160 = add nsw i64 %158, %46
+  %161 = inttoptr i64 %160 to ptr
+  %162 = inttoptr i64 %159 to ptr
+  %163 = load <2 x i64>, ptr %162, align 8
+  store <2 x i64> %163, ptr %161, align 8
+  %164 = add nsw i64 %156, 2
+  br label %165
+165:
+  %166 = phi i64 [ %164, %157 ], [ %156, %155 ]
+  br i1 %14, label %174, label %167
+167:
+  %168 = shl i64 %166, 3
+  %169 = add i64 %168, %32
+  %170 = inttoptr i64 %169 to ptr
+  %171 = load i64, ptr %170, align 8
+  %172 = add i64 %168, %46
+  %173 = inttoptr i64 %172 to ptr
+  store i64 %171, ptr %173, align 8
+  br label %174
+174:
+  br i1 %143, label %81, label %73
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
@@ -1100,12 +1201,12 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %66 = getelementptr i8, ptr %0, i64 32
   %67 = getelementptr i8, ptr %0, i64 256
   %68 = getelementptr i8, ptr %0, i64 264
-  %69 = getelementptr i8, ptr %0, i64 104
-  %70 = getelementptr i8, ptr %0, i64 240
-  %71 = getelementptr i8, ptr %0, i64 112
-  %72 = getelementptr i8, ptr %0, i64 392
-  %73 = getelementptr i8, ptr %0, i64 224
-  %74 = getelementptr i8, ptr %0, i64 248
+  %69 = getelementptr i8, ptr %0, i64 224
+  %70 = getelementptr i8, ptr %0, i64 8
+  %71 = getelementptr i8, ptr %0, i64 240
+  %72 = getelementptr i8, ptr %0, i64 400
+  %73 = getelementptr i8, ptr %0, i64 248
+  %74 = getelementptr i8, ptr %0, i64 392
   %75 = getelementptr i8, ptr %0, i64 328
   %76 = getelementptr i8, ptr %0, i64 152
   %77 = getelementptr i8, ptr %0, i64 176
@@ -1116,8 +1217,8 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %82 = getelementptr i8, ptr %0, i64 192
   br label %83
 83:
-  %84 = phi i64 [ %44, %30 ], [ %1825, %1824 ]
-  %85 = phi i64 [ %42, %30 ], [ %616, %1824 ]
+  %84 = phi i64 [ %44, %30 ], [ %1670, %1668 ]
+  %85 = phi i64 [ %42, %30 ], [ %1571, %1668 ]
   br label %86
 86:
   %87 = load i64, ptr %45, align 8
@@ -1126,24 +1227,24 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
 89:
   %90 = load i64, ptr %13, align 8
   %91 = icmp sgt i64 %90, 1
-  br i1 %91, label %1867, label %92
+  br i1 %91, label %1724, label %92
 92:
   %93 = load i64, ptr %64, align 8
   %94 = icmp eq i64 %93, 0
-  br i1 %94, label %95, label %1867
+  br i1 %94, label %95, label %1724
 95:
   %96 = load i64, ptr %47, align 8
   %97 = icmp eq i64 %96, %85
-  br i1 %97, label %1867, label %98
+  br i1 %97, label %1724, label %98
 98:
   %99 = load i64, ptr %77, align 8
   %100 = load i64, ptr %78, align 8
   %101 = icmp eq i64 %99, %100
-  br i1 %101, label %1867, label %102
+  br i1 %101, label %1724, label %102
 102:
   %103 = load i64, ptr %79, align 8
   %104 = icmp eq i64 %103, 1024
-  br i1 %104, label %1867, label %105
+  br i1 %104, label %1724, label %105
 105:
   %106 = load i64, ptr %80, align 8
   %107 = load i64, ptr %75, align 8
@@ -1192,19 +1293,19 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   br label %86
 140:
   %141 = icmp slt i64 %84, 1
-  br i1 %141, label %1867, label %142
+  br i1 %141, label %1724, label %142
 142:
   %143 = load i64, ptr %46, align 8
   %144 = inttoptr i64 %143 to ptr
   %145 = load i64, ptr %144, align 8
   %146 = icmp eq i64 %145, 0
-  br i1 %146, label %147, label %1867
+  br i1 %146, label %147, label %1724
 147:
   %148 = load i64, ptr %47, align 8
   %149 = add i64 %48, %148
   %150 = load i64, ptr %49, align 8
   %151 = icmp sgt i64 %149, %150
-  br i1 %151, label %1867, label %152
+  br i1 %151, label %1724, label %152
 152:
   br i1 %50, label %153, label %180
 153:
@@ -1237,16 +1338,16 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %177 = add nsw i64 %175, %176
   %178 = load i64, ptr %51, align 8
   %179 = icmp sgt i64 %177, %178
-  br i1 %179, label %1867, label %180
+  br i1 %179, label %1724, label %180
 180:
   %181 = icmp slt i64 %85, %87
   %182 = select i1 %181, i1 %52, i1 false
-  br i1 %182, label %183, label %612
+  br i1 %182, label %183, label %451
 183:
-  %184 = phi i64 [ %593, %591 ], [ %85, %180 ]
-  %185 = phi i64 [ %592, %591 ], [ 0, %180 ]
-  %186 = phi i64 [ %206, %591 ], [ 0, %180 ]
-  %187 = phi i64 [ %208, %591 ], [ 0, %180 ]
+  %184 = phi i64 [ %1713, %1711 ], [ %85, %180 ]
+  %185 = phi i64 [ %1712, %1711 ], [ 0, %180 ]
+  %186 = phi i64 [ %206, %1711 ], [ 0, %180 ]
+  %187 = phi i64 [ %208, %1711 ], [ 0, %180 ]
   %188 = load i64, ptr %53, align 8
   %189 = mul nsw i64 %184, %6
   %190 = add nsw i64 %188, %189
@@ -1260,11 +1361,11 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %195 = icmp sgt i64 %194, %8
   br i1 %195, label %196, label %200
 196:
-  store i64 %194, ptr %73, align 8
+  store i64 %194, ptr %69, align 8
   %197 = load i64, ptr %46, align 8
   %198 = inttoptr i64 %197 to ptr
   %199 = load i64, ptr %198, align 8
-  br label %604
+  br label %442
 200:
   %201 = load i64, ptr %54, align 8
   %202 = load i64, ptr %62, align 8
@@ -1453,1752 +1554,1587 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
 352:
   %353 = load i64, ptr %66, align 8
   %354 = icmp eq i64 %353, 0
-  br i1 %354, label %421, label %355
+  br i1 %354, label %413, label %355
 355:
   %356 = load i64, ptr %67, align 8
   %357 = load i64, ptr %68, align 8
   %358 = load i64, ptr %0, align 8
-  %359 = add nsw i64 %358, -1
-  %360 = icmp slt i64 %358, 2
-  br i1 %360, label %361, label %390
+  %359 = and i64 %358, 1
+  %360 = icmp eq i64 %359, 0
+  br i1 %360, label %367, label %361
 361:
-  %362 = phi i64 [ -7046029254386353131, %390 ], [ -7046029254386353131, %355 ], [ %419, %399 ]
-  %363 = and i64 %358, 1
-  %364 = icmp eq i64 %363, 0
-  br i1 %364, label %371, label %365
-365:
-  %366 = shl i64 %359, 3
-  %367 = add i64 %366, %190
-  %368 = inttoptr i64 %367 to ptr
-  %369 = load i64, ptr %368, align 8
-  %370 = xor i64 %369, %362
-  br label %371
-371:
-  %372 = phi i64 [ %370, %365 ], [ %362, %361 ]
-  %373 = lshr i64 %372, 32
-  %374 = xor i64 %373, %372
-  %375 = mul i64 %374, -2960836687051489901
-  %376 = lshr i64 %375, 32
-  %377 = xor i64 %376, %375
-  %378 = mul i64 %377, -2960836687051489901
-  %379 = lshr i64 %378, 32
-  %380 = xor i64 %379, %378
-  %381 = or i64 %380, 4294967296
-  %382 = and i64 %381, %357
-  %383 = shl i64 %358, 3
-  %384 = mul i64 %383, %382
-  %385 = add nsw i64 %384, %356
-  %386 = icmp sgt i64 %358, 3
-  br i1 %386, label %1832, label %387
+  %362 = shl i64 %358, 3
+  %363 = add i64 %190, -8
+  %364 = add i64 %363, %362
+  %365 = inttoptr i64 %364 to ptr
+  %366 = load i64, ptr %365, align 8
+  br label %367
+367:
+  %368 = phi i64 [ %366, %361 ], [ -7046029254386353131, %355 ]
+  %369 = icmp slt i64 %358, 2
+  br i1 %369, label %370, label %379
+370:
+  %371 = phi i64 [ %368, %379 ], [ %368, %367 ], [ %411, %389 ]
+  %372 = mul i64 %371, -2960836687051489901
+  %373 = lshr i64 %372, 49
+  %374 = and i64 %373, %357
+  %375 = shl i64 %358, 3
+  %376 = mul i64 %375, %374
+  %377 = add nsw i64 %376, %356
+  %378 = icmp sgt i64 %358, 3
+  br i1 %378, label %1677, label %1688
+379:
+  %380 = add nsw i64 %358, -1
+  %381 = and i64 %380, -9223372036854775807
+  %382 = icmp eq i64 %381, 1
+  %383 = lshr i64 %380, 1
+  %384 = zext i1 %382 to i64
+  %385 = add nuw nsw i64 %383, %384
+  %386 = icmp eq i64 %385, 0
+  br i1 %386, label %370, label %387
 387:
-  %388 = and i64 %358, 2
-  %389 = icmp eq i64 %388, 0
-  br i1 %389, label %1855, label %1846
-390:
-  %391 = and i64 %359, -9223372036854775807
-  %392 = icmp eq i64 %391, 1
-  %393 = lshr i64 %359, 1
-  %394 = zext i1 %392 to i64
-  %395 = add nuw nsw i64 %393, %394
-  %396 = icmp eq i64 %395, 0
-  br i1 %396, label %361, label %397
-397:
-  %398 = add i64 %190, 8
-  br label %399
-399:
-  %400 = phi i64 [ -7046029254386353131, %397 ], [ %419, %399 ]
-  %401 = phi i64 [ 0, %397 ], [ %404, %399 ]
-  %402 = phi i64 [ %395, %397 ], [ %403, %399 ]
-  %403 = add nsw i64 %402, -1
-  %404 = add nuw i64 %401, 2
-  %405 = shl i64 %401, 3
-  %406 = add i64 %405, %190
-  %407 = inttoptr i64 %406 to ptr
-  %408 = load i64, ptr %407, align 8
-  %409 = xor i64 %408, -2960836687051489901
-  %410 = add i64 %398, %405
-  %411 = inttoptr i64 %410 to ptr
-  %412 = load i64, ptr %411, align 8
-  %413 = xor i64 %412, %400
-  %414 = zext i64 %409 to i128
-  %415 = zext i64 %413 to i128
-  %416 = mul nuw i128 %415, %414
-  %417 = lshr i128 %416, 64
-  %418 = xor i128 %417, %416
-  %419 = trunc i128 %418 to i64
-  %420 = icmp samesign ugt i64 %402, 1
-  br i1 %420, label %399, label %361
-421:
-  %422 = phi i64 [ %1865, %1864 ], [ %194, %352 ]
-  %423 = mul nsw i64 %184, %14
-  %424 = add nsw i64 %423, %12
-  %425 = shl i64 %424, 32
-  %426 = or i64 %425, %424
-  %427 = trunc i64 %424 to i32
-  %428 = shl i64 %185, 2
-  %429 = add i64 %428, %40
-  %430 = inttoptr i64 %429 to ptr
-  store i32 %427, ptr %430, align 4
-  %431 = add nsw i64 %185, 1
-  %432 = lshr i64 %431, 1
-  br label %436
-433:
-  %434 = add i64 %422, -20
-  %435 = icmp slt i64 %434, 1
-  br i1 %435, label %1866, label %444
-436:
-  %437 = phi i64 [ 0, %421 ], [ %438, %436 ]
-  %438 = add nuw nsw i64 %437, 1
-  %439 = add nuw i64 %437, %432
-  %440 = shl i64 %439, 3
-  %441 = add i64 %440, %40
-  %442 = inttoptr i64 %441 to ptr
-  store i64 %426, ptr %442, align 8
-  %443 = icmp eq i64 %438, 10
-  br i1 %443, label %433, label %436
-444:
-  %445 = phi i64 [ %446, %444 ], [ 20, %433 ]
-  %446 = add nuw i64 %445, 1
-  %447 = add nsw i64 %445, %185
-  %448 = shl i64 %447, 2
-  %449 = add i64 %448, %40
-  %450 = inttoptr i64 %449 to ptr
-  store i32 %427, ptr %450, align 4
-  %451 = icmp eq i64 %446, %422
-  br i1 %451, label %1866, label %444
+  %388 = add i64 %190, 8
+  br label %389
+389:
+  %390 = phi i64 [ %368, %387 ], [ %411, %389 ]
+  %391 = phi i64 [ %385, %387 ], [ %393, %389 ]
+  %392 = phi i64 [ 0, %387 ], [ %394, %389 ]
+  %393 = add nsw i64 %391, -1
+  %394 = add nuw i64 %392, 2
+  %395 = shl i64 %392, 3
+  %396 = add i64 %395, %190
+  %397 = inttoptr i64 %396 to ptr
+  %398 = load i64, ptr %397, align 8
+  %399 = xor i64 %398, -2960836687051489901
+  %400 = add i64 %388, %395
+  %401 = inttoptr i64 %400 to ptr
+  %402 = load i64, ptr %401, align 8
+  %403 = add i64 %392, -7046029254386353131
+  %404 = xor i64 %402, %403
+  %405 = zext i64 %399 to i128
+  %406 = zext i64 %404 to i128
+  %407 = mul nuw i128 %406, %405
+  %408 = lshr i128 %407, 64
+  %409 = xor i128 %408, %407
+  %410 = trunc i128 %409 to i64
+  %411 = xor i64 %390, %410
+  %412 = icmp samesign ugt i64 %391, 1
+  br i1 %412, label %389, label %370
+413:
+  %414 = phi i64 [ %1710, %1709 ], [ %194, %352 ]
+  %415 = mul nsw i64 %184, %14
+  %416 = add nsw i64 %415, %12
+  %417 = trunc i64 %416 to i32
+  %418 = insertelement <24 x i32> poison, i32 %417, i64 0
+  %419 = shufflevector <24 x i32> %418, <24 x i32> poison, <24 x i32> zeroinitializer
+  %420 = shl i64 %185, 2
+  %421 = add i64 %420, %40
+  %422 = inttoptr i64 %421 to ptr
+  store <24 x i32> %419, ptr %422, align 4
+  %423 = add i64 %414, -24
+  %424 = icmp slt i64 %423, 1
+  br i1 %424, label %1711, label %425
+425:
+  %426 = urem i64 %423, 24
+  %427 = icmp ne i64 %426, 0
+  %428 = udiv i64 %423, 24
+  %429 = zext i1 %427 to i64
+  %430 = add nuw nsw i64 %428, %429
+  %431 = icmp eq i64 %430, 0
+  br i1 %431, label %1711, label %432
+432:
+  %433 = phi i64 [ %436, %432 ], [ 24, %425 ]
+  %434 = phi i64 [ %435, %432 ], [ %430, %425 ]
+  %435 = add nsw i64 %434, -1
+  %436 = add i64 %433, 24
+  %437 = add nsw i64 %433, %185
+  %438 = shl i64 %437, 2
+  %439 = add i64 %438, %40
+  %440 = inttoptr i64 %439 to ptr
+  store <24 x i32> %419, ptr %440, align 4
+  %441 = icmp samesign ugt i64 %434, 1
+  br i1 %441, label %432, label %1711
+442:
+  %443 = phi i64 [ %199, %196 ], [ %1716, %1711 ]
+  %444 = phi i64 [ 4, %196 ], [ 0, %1711 ]
+  %445 = phi i64 [ %184, %196 ], [ %1713, %1711 ]
+  %446 = phi i64 [ %185, %196 ], [ %1712, %1711 ]
+  %447 = phi i64 [ %186, %196 ], [ %206, %1711 ]
+  %448 = phi i64 [ %187, %196 ], [ %208, %1711 ]
+  %449 = icmp eq i64 %443, 0
+  br i1 %449, label %450, label %1724
+450:
+  br i1 %31, label %452, label %521
+451:
+  br i1 %31, label %1569, label %521
 452:
-  %453 = load i64, ptr %69, align 8
-  %454 = load i64, ptr %70, align 8
-  %455 = load i64, ptr %0, align 8
-  %456 = icmp slt i64 %422, 1
-  br i1 %456, label %523, label %457
-457:
-  %458 = load i64, ptr %71, align 8
-  %459 = sub nsw i64 64, %458
-  br label %580
-460:
-  %461 = phi i64 [ -7046029254386353131, %488 ], [ -7046029254386353131, %580 ], [ %517, %497 ]
-  %462 = and i64 %588, 1
-  %463 = icmp eq i64 %462, 0
-  br i1 %463, label %470, label %464
-464:
-  %465 = shl i64 %589, 3
-  %466 = add i64 %465, %587
-  %467 = inttoptr i64 %466 to ptr
-  %468 = load i64, ptr %467, align 8
-  %469 = xor i64 %468, %461
-  br label %470
+  %453 = load i64, ptr %0, align 8
+  %454 = load i64, ptr %71, align 8
+  %455 = icmp slt i64 %446, 1
+  br i1 %455, label %1569, label %456
+456:
+  %457 = load i64, ptr %74, align 8
+  %458 = add nsw i64 %457, -1
+  %459 = icmp slt i64 %457, 2
+  %460 = and i64 %458, -9223372036854775807
+  %461 = icmp eq i64 %460, 1
+  %462 = lshr i64 %458, 1
+  %463 = zext i1 %461 to i64
+  %464 = add nuw nsw i64 %462, %463
+  %465 = and i64 %457, 1
+  %466 = icmp eq i64 %465, 0
+  %467 = shl i64 %458, 3
+  %468 = icmp eq i64 %464, 0
+  %469 = select i1 %459, i1 true, i1 %468
+  br label %515
 470:
-  %471 = phi i64 [ %469, %464 ], [ %461, %460 ]
-  %472 = lshr i64 %471, 32
-  %473 = xor i64 %472, %471
-  %474 = mul i64 %473, -2960836687051489901
-  %475 = lshr i64 %474, 32
-  %476 = xor i64 %475, %474
-  %477 = mul i64 %476, -2960836687051489901
-  %478 = lshr i64 %477, 32
-  %479 = xor i64 %478, %477
-  %480 = or i64 %479, 4294967296
-  %481 = add i64 %585, %454
-  %482 = inttoptr i64 %481 to ptr
-  store i64 %480, ptr %482, align 8
-  %483 = lshr i64 %480, %459
-  %484 = shl nsw i64 %483, 6
-  %485 = add nsw i64 %484, %453
-  %486 = inttoptr i64 %485 to ptr
-  tail call void @llvm.prefetch.p0(ptr %486, i32 0, i32 3, i32 1)
-  %487 = icmp samesign ugt i64 %581, 1
-  br i1 %487, label %580, label %519
-488:
-  %489 = and i64 %589, -9223372036854775807
-  %490 = icmp eq i64 %489, 1
-  %491 = lshr i64 %589, 1
-  %492 = zext i1 %490 to i64
-  %493 = add nuw nsw i64 %491, %492
-  %494 = icmp eq i64 %493, 0
-  br i1 %494, label %460, label %495
-495:
-  %496 = add i64 %587, 8
-  br label %497
-497:
-  %498 = phi i64 [ -7046029254386353131, %495 ], [ %517, %497 ]
-  %499 = phi i64 [ 0, %495 ], [ %502, %497 ]
-  %500 = phi i64 [ %493, %495 ], [ %501, %497 ]
-  %501 = add nsw i64 %500, -1
-  %502 = add nuw i64 %499, 2
-  %503 = shl i64 %499, 3
-  %504 = add i64 %503, %587
+  %471 = phi i64 [ -7046029254386353131, %515 ], [ %513, %493 ]
+  br i1 %466, label %477, label %472
+472:
+  %473 = add i64 %520, %467
+  %474 = inttoptr i64 %473 to ptr
+  %475 = load i64, ptr %474, align 8
+  %476 = xor i64 %475, %471
+  br label %477
+477:
+  %478 = phi i64 [ %476, %472 ], [ %471, %470 ]
+  %479 = lshr i64 %478, 32
+  %480 = xor i64 %479, %478
+  %481 = mul i64 %480, -2960836687051489901
+  %482 = lshr i64 %481, 32
+  %483 = xor i64 %482, %481
+  %484 = mul i64 %483, -2960836687051489901
+  %485 = lshr i64 %484, 32
+  %486 = xor i64 %485, %484
+  %487 = or i64 %486, 4294967296
+  %488 = add i64 %518, %454
+  %489 = inttoptr i64 %488 to ptr
+  store i64 %487, ptr %489, align 8
+  %490 = icmp eq i64 %517, %446
+  br i1 %490, label %1569, label %515
+491:
+  %492 = add i64 %520, 8
+  br label %493
+493:
+  %494 = phi i64 [ -7046029254386353131, %491 ], [ %513, %493 ]
+  %495 = phi i64 [ 0, %491 ], [ %498, %493 ]
+  %496 = phi i64 [ %464, %491 ], [ %497, %493 ]
+  %497 = add nsw i64 %496, -1
+  %498 = add nuw i64 %495, 2
+  %499 = shl i64 %495, 3
+  %500 = add i64 %499, %520
+  %501 = inttoptr i64 %500 to ptr
+  %502 = load i64, ptr %501, align 8
+  %503 = xor i64 %502, -2960836687051489901
+  %504 = add i64 %492, %499
   %505 = inttoptr i64 %504 to ptr
   %506 = load i64, ptr %505, align 8
-  %507 = xor i64 %506, -2960836687051489901
-  %508 = add i64 %496, %503
-  %509 = inttoptr i64 %508 to ptr
-  %510 = load i64, ptr %509, align 8
-  %511 = xor i64 %510, %498
-  %512 = zext i64 %507 to i128
-  %513 = zext i64 %511 to i128
-  %514 = mul nuw i128 %513, %512
-  %515 = lshr i128 %514, 64
-  %516 = xor i128 %515, %514
-  %517 = trunc i128 %516 to i64
-  %518 = icmp samesign ugt i64 %500, 1
-  br i1 %518, label %497, label %460
-519:
-  %520 = load i64, ptr %69, align 8
-  %521 = load i64, ptr %70, align 8
-  %522 = load i64, ptr %0, align 8
-  br label %523
-523:
-  %524 = phi i64 [ %522, %519 ], [ %455, %452 ]
-  %525 = phi i64 [ %521, %519 ], [ %454, %452 ]
-  %526 = phi i64 [ %520, %519 ], [ %453, %452 ]
-  %527 = tail call i64 @llvm.smax.i64(i64 %185, i64 32)
-  %528 = load i64, ptr %53, align 8
-  %529 = shl nsw i64 %524, 3
-  %530 = sub i64 %185, %527
-  %531 = add i64 %422, %530
-  %532 = icmp slt i64 %531, 1
-  br i1 %532, label %591, label %533
+  %507 = xor i64 %506, %494
+  %508 = zext i64 %503 to i128
+  %509 = zext i64 %507 to i128
+  %510 = mul nuw i128 %509, %508
+  %511 = lshr i128 %510, 64
+  %512 = xor i128 %511, %510
+  %513 = trunc i128 %512 to i64
+  %514 = icmp sgt i64 %496, 1
+  br i1 %514, label %493, label %470
+515:
+  %516 = phi i64 [ 0, %456 ], [ %517, %477 ]
+  %517 = add nuw nsw i64 %516, 1
+  %518 = shl i64 %516, 3
+  %519 = mul nsw i64 %518, %453
+  %520 = add nsw i64 %519, %37
+  br i1 %469, label %470, label %491
+521:
+  %522 = phi i64 [ 0, %451 ], [ %444, %450 ]
+  %523 = phi i64 [ %85, %451 ], [ %445, %450 ]
+  %524 = phi i64 [ 0, %451 ], [ %446, %450 ]
+  %525 = phi i64 [ 0, %451 ], [ %447, %450 ]
+  %526 = phi i64 [ 0, %451 ], [ %448, %450 ]
+  %527 = load i64, ptr %70, align 8
+  %528 = icmp eq i64 %16, %527
+  br i1 %528, label %533, label %529
+529:
+  %530 = load i64, ptr %66, align 8
+  %531 = icmp eq i64 %530, 0
+  %532 = select i1 %531, i64 %523, i64 %85
+  br label %533
 533:
-  %534 = add nsw i64 %527, -32
-  %535 = load i64, ptr %71, align 8
-  %536 = sub nsw i64 64, %535
-  %537 = icmp sgt i64 %524, 2
-  %538 = lshr exact i64 %529, 1
-  %539 = add i64 %529, -8
-  br label %542
-540:
-  %541 = icmp samesign ugt i64 %543, 1
-  br i1 %541, label %542, label %591
-542:
-  %543 = phi i64 [ %531, %533 ], [ %545, %540 ]
-  %544 = phi i64 [ %534, %533 ], [ %546, %540 ]
-  %545 = add nsw i64 %543, -1
-  %546 = add nuw i64 %544, 1
-  %547 = shl i64 %544, 3
-  %548 = add i64 %547, %525
-  %549 = inttoptr i64 %548 to ptr
-  %550 = load i64, ptr %549, align 8
-  %551 = lshr i64 %550, %536
-  %552 = shl nsw i64 %551, 6
-  %553 = add nsw i64 %552, %526
-  %554 = inttoptr i64 %553 to ptr
-  %555 = load <8 x i64>, ptr %554, align 64
-  %556 = insertelement <8 x i64> poison, i64 %550, i64 0
-  %557 = shufflevector <8 x i64> %556, <8 x i64> poison, <8 x i32> zeroinitializer
-  %558 = xor <8 x i64> %557, %555
-  %559 = icmp ult <8 x i64> %558, splat (i64 4294967296)
-  %560 = bitcast <8 x i1> %559 to i8
-  %561 = zext i8 %560 to i64
-  %562 = tail call i64 @llvm.cttz.i64(i64 %561, i1 false)
-  %563 = shl nuw nsw i64 %562, 3
-  %564 = and i64 %563, 56
-  %565 = add i64 %564, %553
-  %566 = inttoptr i64 %565 to ptr
-  %567 = load i64, ptr %566, align 8
-  %568 = and i64 %567, 4294967295
-  %569 = add nsw i64 %568, -1
-  %570 = mul nsw i64 %569, %529
-  %571 = icmp eq i8 %560, 0
-  %572 = select i1 %571, i64 0, i64 %570
-  %573 = add nsw i64 %572, %528
-  %574 = inttoptr i64 %573 to ptr
-  tail call void @llvm.prefetch.p0(ptr %574, i32 0, i32 3, i32 1)
-  br i1 %537, label %575, label %540
-575:
-  %576 = add nsw i64 %573, %538
-  %577 = inttoptr i64 %576 to ptr
-  tail call void @llvm.prefetch.p0(ptr %577, i32 0, i32 3, i32 1)
-  %578 = add i64 %539, %573
-  %579 = inttoptr i64 %578 to ptr
-  tail call void @llvm.prefetch.p0(ptr %579, i32 0, i32 3, i32 1)
-  br label %540
-580:
-  %581 = phi i64 [ %422, %457 ], [ %583, %470 ]
-  %582 = phi i64 [ %185, %457 ], [ %584, %470 ]
-  %583 = add nsw i64 %581, -1
-  %584 = add i64 %582, 1
-  %585 = shl i64 %582, 3
-  %586 = mul nsw i64 %585, %455
-  %587 = add nsw i64 %586, %37
-  %588 = load i64, ptr %72, align 8
-  %589 = add nsw i64 %588, -1
-  %590 = icmp slt i64 %588, 2
-  br i1 %590, label %460, label %488
-591:
-  %592 = add nsw i64 %422, %185
-  %593 = add nsw i64 %184, 1
-  %594 = load i64, ptr %46, align 8
-  %595 = inttoptr i64 %594 to ptr
-  %596 = load i64, ptr %595, align 8
-  %597 = icmp eq i64 %596, 0
-  %598 = icmp slt i64 %593, %87
-  %599 = select i1 %597, i1 %598, i1 false
-  %600 = icmp slt i64 %592, %22
-  %601 = select i1 %599, i1 %600, i1 false
-  %602 = icmp slt i64 %208, 4096
-  %603 = select i1 %601, i1 %602, i1 false
-  br i1 %603, label %183, label %604
-604:
-  %605 = phi i64 [ %199, %196 ], [ %596, %591 ]
-  %606 = phi i64 [ 4, %196 ], [ 0, %591 ]
-  %607 = phi i64 [ %184, %196 ], [ %593, %591 ]
-  %608 = phi i64 [ %185, %196 ], [ %592, %591 ]
-  %609 = phi i64 [ %186, %196 ], [ %206, %591 ]
-  %610 = phi i64 [ %187, %196 ], [ %208, %591 ]
-  %611 = icmp eq i64 %605, 0
-  br i1 %611, label %612, label %1867
-612:
-  %613 = phi i64 [ %610, %604 ], [ 0, %180 ]
-  %614 = phi i64 [ %609, %604 ], [ 0, %180 ]
-  %615 = phi i64 [ %608, %604 ], [ 0, %180 ]
-  %616 = phi i64 [ %607, %604 ], [ %85, %180 ]
-  %617 = phi i64 [ %606, %604 ], [ 0, %180 ]
-  br i1 %31, label %1659, label %618
-618:
-  %619 = load i64, ptr %0, align 8
-  %620 = load i64, ptr %70, align 8
-  %621 = load i64, ptr %69, align 8
-  %622 = load i64, ptr %71, align 8
-  %623 = load i64, ptr %74, align 8
-  %624 = load i64, ptr %68, align 8
-  switch i64 %619, label %1295 [
-    i64 1, label %625
-    i64 2, label %760
-    i64 3, label %922
-    i64 4, label %1110
+  %534 = phi i64 [ %85, %521 ], [ %532, %529 ]
+  %535 = load i64, ptr %0, align 8
+  %536 = load i64, ptr %71, align 8
+  %537 = load i64, ptr %72, align 8
+  %538 = load i64, ptr %73, align 8
+  %539 = load i64, ptr %68, align 8
+  switch i64 %535, label %1183 [
+    i64 1, label %540
+    i64 2, label %655
+    i64 3, label %810
+    i64 4, label %991
   ]
+540:
+  %541 = load i64, ptr %53, align 8
+  %542 = sub i64 %523, %534
+  %543 = icmp slt i64 %542, 1
+  br i1 %543, label %544, label %587
+544:
+  %545 = icmp sgt i64 %524, 0
+  br i1 %545, label %603, label %1569
+546:
+  %547 = icmp eq i64 %653, 0
+  br i1 %547, label %584, label %548
+548:
+  %549 = phi i64 [ %582, %548 ], [ %626, %546 ]
+  %550 = phi i64 [ %554, %548 ], [ %653, %546 ]
+  %551 = tail call i64 @llvm.cttz.i64(i64 %550, i1 true)
+  %552 = add nsw i64 %551, %628
+  %553 = add nsw i64 %550, -1
+  %554 = and i64 %553, %550
+  %555 = shl nsw i64 %552, 3
+  %556 = add nsw i64 %555, %37
+  %557 = inttoptr i64 %556 to ptr
+  %558 = load i64, ptr %557, align 8
+  %559 = xor i64 %558, -7046029254386353131
+  %560 = lshr i64 %559, 32
+  %561 = xor i64 %560, %559
+  %562 = mul i64 %561, -2960836687051489901
+  %563 = lshr i64 %562, 32
+  %564 = xor i64 %563, %562
+  %565 = mul i64 %564, -2960836687051489901
+  %566 = lshr i64 %565, 32
+  %567 = xor i64 %566, %565
+  %568 = or i64 %567, 4294967296
+  %569 = shl i64 %549, 3
+  %570 = add i64 %569, %536
+  %571 = inttoptr i64 %570 to ptr
+  store i64 %568, ptr %571, align 8
+  %572 = add nsw i64 %569, %37
+  %573 = load i64, ptr %557, align 8
+  %574 = inttoptr i64 %572 to ptr
+  store i64 %573, ptr %574, align 8
+  %575 = shl i64 %552, 2
+  %576 = add i64 %575, %40
+  %577 = inttoptr i64 %576 to ptr
+  %578 = load i32, ptr %577, align 4
+  %579 = shl i64 %549, 2
+  %580 = add i64 %579, %40
+  %581 = inttoptr i64 %580 to ptr
+  store i32 %578, ptr %581, align 4
+  %582 = add nsw i64 %549, 1
+  %583 = icmp eq i64 %554, 0
+  br i1 %583, label %584, label %548
+584:
+  %585 = phi i64 [ %626, %546 ], [ %626, %625 ], [ %582, %548 ]
+  %586 = icmp samesign ugt i64 %627, 1
+  br i1 %586, label %625, label %1569
+587:
+  %588 = phi i64 [ %590, %587 ], [ %542, %540 ]
+  %589 = phi i64 [ %591, %587 ], [ %534, %540 ]
+  %590 = add nsw i64 %588, -1
+  %591 = add i64 %589, 1
+  %592 = shl nsw i64 %589, 3
+  %593 = add nsw i64 %592, %541
+  %594 = inttoptr i64 %593 to ptr
+  %595 = load i64, ptr %594, align 8
+  %596 = mul i64 %595, -2960836687051489901
+  %597 = lshr i64 %596, 49
+  %598 = and i64 %597, %539
+  %599 = shl nuw nsw i64 %598, 3
+  %600 = add nsw i64 %599, %538
+  %601 = inttoptr i64 %600 to ptr
+  store i64 %595, ptr %601, align 8
+  %602 = icmp samesign ugt i64 %588, 1
+  br i1 %602, label %587, label %544
+603:
+  %604 = phi i64 [ %605, %603 ], [ 0, %544 ]
+  %605 = add nuw nsw i64 %604, 1
+  %606 = shl i64 %604, 3
+  %607 = add nsw i64 %606, %37
+  %608 = inttoptr i64 %607 to ptr
+  %609 = load i64, ptr %608, align 8
+  %610 = mul i64 %609, -2960836687051489901
+  %611 = lshr i64 %610, 49
+  %612 = and i64 %611, %539
+  %613 = shl nuw nsw i64 %612, 3
+  %614 = add nsw i64 %613, %538
+  %615 = add i64 %606, %537
+  %616 = inttoptr i64 %615 to ptr
+  store i64 %614, ptr %616, align 8
+  %617 = icmp eq i64 %524, %605
+  br i1 %617, label %618, label %603
+618:
+  %619 = urem i64 %524, 60
+  %620 = icmp ne i64 %619, 0
+  %621 = udiv i64 %524, 60
+  %622 = zext i1 %620 to i64
+  %623 = add nuw nsw i64 %621, %622
+  %624 = icmp eq i64 %623, 0
+  br i1 %624, label %1569, label %625
 625:
-  %626 = load i64, ptr %53, align 8
-  %627 = load i64, ptr %13, align 8
-  %628 = icmp eq i64 %627, 1
-  %629 = sub i64 %616, %85
-  %630 = icmp slt i64 %629, 1
-  br i1 %630, label %631, label %671
-631:
-  %632 = icmp slt i64 %615, 1
-  br i1 %632, label %1659, label %695
-633:
-  %634 = icmp eq i64 %758, 0
-  br i1 %634, label %668, label %635
-635:
-  %636 = phi i64 [ %666, %635 ], [ %705, %633 ]
-  %637 = phi i64 [ %641, %635 ], [ %758, %633 ]
-  %638 = tail call i64 @llvm.cttz.i64(i64 %637, i1 true)
-  %639 = add nsw i64 %638, %707
-  %640 = add nsw i64 %637, -1
-  %641 = and i64 %640, %637
-  %642 = shl i64 %639, 3
-  %643 = add i64 %642, %620
-  %644 = inttoptr i64 %643 to ptr
-  %645 = load i64, ptr %644, align 8
-  %646 = lshr i64 %645, %703
-  %647 = shl nsw i64 %646, 6
-  %648 = select i1 %628, i64 %647, i64 0
-  %649 = add nsw i64 %648, %621
-  %650 = inttoptr i64 %649 to ptr
-  tail call void @llvm.prefetch.p0(ptr %650, i32 0, i32 3, i32 1)
-  %651 = add nsw i64 %642, %37
-  %652 = shl i64 %636, 3
-  %653 = add nsw i64 %652, %37
-  %654 = inttoptr i64 %651 to ptr
-  %655 = load i64, ptr %654, align 8
-  %656 = inttoptr i64 %653 to ptr
-  store i64 %655, ptr %656, align 8
-  %657 = add i64 %652, %620
-  %658 = inttoptr i64 %657 to ptr
-  store i64 %645, ptr %658, align 8
-  %659 = shl i64 %639, 2
-  %660 = add i64 %659, %40
-  %661 = inttoptr i64 %660 to ptr
-  %662 = load i32, ptr %661, align 4
-  %663 = shl i64 %636, 2
-  %664 = add i64 %663, %40
-  %665 = inttoptr i64 %664 to ptr
-  store i32 %662, ptr %665, align 4
-  %666 = add nsw i64 %636, 1
-  %667 = icmp eq i64 %641, 0
-  br i1 %667, label %668, label %635
-668:
-  %669 = phi i64 [ %705, %633 ], [ %705, %704 ], [ %666, %635 ]
-  %670 = icmp samesign ugt i64 %706, 1
-  br i1 %670, label %704, label %1659
-671:
-  %672 = phi i64 [ %674, %671 ], [ %629, %625 ]
-  %673 = phi i64 [ %675, %671 ], [ %85, %625 ]
-  %674 = add nsw i64 %672, -1
-  %675 = add i64 %673, 1
-  %676 = shl nsw i64 %673, 3
-  %677 = add nsw i64 %676, %626
-  %678 = inttoptr i64 %677 to ptr
-  %679 = load i64, ptr %678, align 8
-  %680 = xor i64 %679, -7046029254386353131
-  %681 = lshr i64 %680, 32
-  %682 = xor i64 %681, %680
-  %683 = mul i64 %682, -2960836687051489901
-  %684 = lshr i64 %683, 32
-  %685 = xor i64 %684, %683
-  %686 = mul i64 %685, -2960836687051489901
-  %687 = lshr i64 %686, 32
-  %688 = xor i64 %687, %686
-  %689 = or i64 %688, 4294967296
-  %690 = and i64 %689, %624
-  %691 = shl nsw i64 %690, 3
-  %692 = add nsw i64 %691, %623
-  %693 = inttoptr i64 %692 to ptr
-  store i64 %679, ptr %693, align 8
-  %694 = icmp samesign ugt i64 %672, 1
-  br i1 %694, label %671, label %631
-695:
-  %696 = urem i64 %615, 60
-  %697 = icmp ne i64 %696, 0
-  %698 = udiv i64 %615, 60
-  %699 = zext i1 %697 to i64
-  %700 = add nuw nsw i64 %698, %699
-  %701 = icmp eq i64 %700, 0
-  br i1 %701, label %1659, label %702
-702:
-  %703 = sub nsw i64 64, %622
-  br label %704
-704:
-  %705 = phi i64 [ 0, %702 ], [ %669, %668 ]
-  %706 = phi i64 [ %700, %702 ], [ %708, %668 ]
-  %707 = phi i64 [ 0, %702 ], [ %709, %668 ]
-  %708 = add nsw i64 %706, -1
-  %709 = add i64 %707, 60
-  %710 = tail call i64 @llvm.smin.i64(i64 %709, i64 %615)
-  %711 = sub i64 %710, %707
-  %712 = tail call i64 @llvm.smax.i64(i64 %711, i64 0)
-  %713 = icmp slt i64 %711, 1
-  br i1 %713, label %668, label %714
-714:
-  %715 = phi i64 [ %717, %714 ], [ %712, %704 ]
-  %716 = phi i64 [ %718, %714 ], [ %707, %704 ]
-  %717 = add nsw i64 %715, -1
-  %718 = add i64 %716, 1
-  %719 = shl i64 %716, 3
-  %720 = add nsw i64 %719, %37
-  %721 = inttoptr i64 %720 to ptr
-  %722 = load i64, ptr %721, align 8
-  %723 = xor i64 %722, -7046029254386353131
-  %724 = lshr i64 %723, 32
-  %725 = xor i64 %724, %723
-  %726 = mul i64 %725, -2960836687051489901
-  %727 = lshr i64 %726, 32
-  %728 = xor i64 %727, %726
-  %729 = mul i64 %728, -2960836687051489901
-  %730 = lshr i64 %729, 32
-  %731 = xor i64 %730, %729
-  %732 = or i64 %731, 4294967296
-  %733 = add i64 %719, %620
-  %734 = inttoptr i64 %733 to ptr
-  store i64 %732, ptr %734, align 8
-  %735 = icmp samesign ugt i64 %715, 1
-  br i1 %735, label %714, label %736
-736:
-  %737 = phi i64 [ %758, %736 ], [ 0, %714 ]
-  %738 = phi i64 [ %740, %736 ], [ %712, %714 ]
-  %739 = phi i64 [ %741, %736 ], [ %707, %714 ]
-  %740 = add nsw i64 %738, -1
-  %741 = add i64 %739, 1
-  %742 = shl i64 %739, 3
-  %743 = add nsw i64 %742, %37
-  %744 = add i64 %742, %620
-  %745 = inttoptr i64 %744 to ptr
-  %746 = load i64, ptr %745, align 8
-  %747 = and i64 %746, %624
-  %748 = shl nsw i64 %747, 3
-  %749 = add nsw i64 %748, %623
-  %750 = inttoptr i64 %743 to ptr
+  %626 = phi i64 [ %585, %584 ], [ 0, %618 ]
+  %627 = phi i64 [ %629, %584 ], [ %623, %618 ]
+  %628 = phi i64 [ %630, %584 ], [ 0, %618 ]
+  %629 = add nsw i64 %627, -1
+  %630 = add i64 %628, 60
+  %631 = tail call i64 @llvm.smin.i64(i64 %630, i64 %524)
+  %632 = sub i64 %631, %628
+  %633 = icmp slt i64 %632, 1
+  br i1 %633, label %584, label %634
+634:
+  %635 = phi i64 [ %653, %634 ], [ 0, %625 ]
+  %636 = phi i64 [ %638, %634 ], [ %632, %625 ]
+  %637 = phi i64 [ %639, %634 ], [ %628, %625 ]
+  %638 = add nsw i64 %636, -1
+  %639 = add i64 %637, 1
+  %640 = shl i64 %637, 3
+  %641 = add i64 %640, %537
+  %642 = inttoptr i64 %641 to ptr
+  %643 = load i64, ptr %642, align 8
+  %644 = add nsw i64 %640, %37
+  %645 = inttoptr i64 %644 to ptr
+  %646 = load i64, ptr %645, align 8
+  %647 = inttoptr i64 %643 to ptr
+  %648 = load i64, ptr %647, align 8
+  %649 = icmp ne i64 %646, %648
+  %650 = zext i1 %649 to i64
+  store i64 %646, ptr %647, align 8
+  %651 = sub nsw i64 %637, %628
+  %652 = shl nuw i64 %650, %651
+  %653 = or i64 %652, %635
+  %654 = icmp samesign ugt i64 %636, 1
+  br i1 %654, label %634, label %546
+655:
+  %656 = load i64, ptr %53, align 8
+  %657 = sub i64 %523, %534
+  %658 = icmp slt i64 %657, 1
+  br i1 %658, label %659, label %713
+659:
+  %660 = icmp sgt i64 %524, 0
+  br i1 %660, label %742, label %1569
+661:
+  %662 = icmp eq i64 %808, 0
+  br i1 %662, label %710, label %663
+663:
+  %664 = phi i64 [ %708, %663 ], [ %778, %661 ]
+  %665 = phi i64 [ %684, %663 ], [ %808, %661 ]
+  %666 = tail call i64 @llvm.cttz.i64(i64 %665, i1 true)
+  %667 = add nsw i64 %666, %780
+  %668 = shl nsw i64 %667, 4
+  %669 = add nsw i64 %668, %37
+  %670 = add i64 %669, 8
+  %671 = inttoptr i64 %669 to ptr
+  %672 = load i64, ptr %671, align 8
+  %673 = xor i64 %672, -2960836687051489901
+  %674 = inttoptr i64 %670 to ptr
+  %675 = load i64, ptr %674, align 8
+  %676 = xor i64 %675, -7046029254386353131
+  %677 = zext i64 %673 to i128
+  %678 = zext i64 %676 to i128
+  %679 = mul nuw i128 %678, %677
+  %680 = lshr i128 %679, 64
+  %681 = xor i128 %680, %679
+  %682 = trunc i128 %681 to i64
+  %683 = add nsw i64 %665, -1
+  %684 = and i64 %683, %665
+  %685 = lshr i64 %682, 32
+  %686 = xor i64 %685, %682
+  %687 = mul i64 %686, -2960836687051489901
+  %688 = lshr i64 %687, 32
+  %689 = xor i64 %688, %687
+  %690 = mul i64 %689, -2960836687051489901
+  %691 = lshr i64 %690, 32
+  %692 = xor i64 %691, %690
+  %693 = or i64 %692, 4294967296
+  %694 = shl i64 %664, 3
+  %695 = add i64 %694, %536
+  %696 = inttoptr i64 %695 to ptr
+  store i64 %693, ptr %696, align 8
+  %697 = shl nsw i64 %664, 4
+  %698 = add nsw i64 %697, %37
+  %699 = inttoptr i64 %698 to ptr
+  %700 = load <2 x i64>, ptr %671, align 8
+  store <2 x i64> %700, ptr %699, align 8
+  %701 = shl i64 %667, 2
+  %702 = add i64 %701, %40
+  %703 = inttoptr i64 %702 to ptr
+  %704 = load i32, ptr %703, align 4
+  %705 = shl i64 %664, 2
+  %706 = add i64 %705, %40
+  %707 = inttoptr i64 %706 to ptr
+  store i32 %704, ptr %707, align 4
+  %708 = add nsw i64 %664, 1
+  %709 = icmp eq i64 %684, 0
+  br i1 %709, label %710, label %663
+710:
+  %711 = phi i64 [ %778, %661 ], [ %778, %777 ], [ %708, %663 ]
+  %712 = icmp samesign ugt i64 %779, 1
+  br i1 %712, label %777, label %1569
+713:
+  %714 = phi i64 [ %732, %713 ], [ %657, %655 ]
+  %715 = phi i64 [ %733, %713 ], [ %534, %655 ]
+  %716 = shl nsw i64 %715, 4
+  %717 = add nsw i64 %716, %656
+  %718 = add i64 %717, 8
+  %719 = inttoptr i64 %717 to ptr
+  %720 = load i64, ptr %719, align 8
+  %721 = xor i64 %720, -2960836687051489901
+  %722 = inttoptr i64 %718 to ptr
+  %723 = load i64, ptr %722, align 8
+  %724 = xor i64 %723, -7046029254386353131
+  %725 = zext i64 %721 to i128
+  %726 = zext i64 %724 to i128
+  %727 = mul nuw i128 %726, %725
+  %728 = lshr i128 %727, 64
+  %729 = xor i128 %728, %727
+  %730 = trunc i128 %729 to i64
+  %731 = xor i64 %730, -7046029254386353131
+  %732 = add nsw i64 %714, -1
+  %733 = add i64 %715, 1
+  %734 = mul i64 %731, -2960836687051489901
+  %735 = lshr i64 %734, 49
+  %736 = and i64 %735, %539
+  %737 = shl nuw nsw i64 %736, 4
+  %738 = add nsw i64 %737, %538
+  %739 = inttoptr i64 %738 to ptr
+  %740 = load <2 x i64>, ptr %719, align 8
+  store <2 x i64> %740, ptr %739, align 8
+  %741 = icmp samesign ugt i64 %714, 1
+  br i1 %741, label %713, label %659
+742:
+  %743 = phi i64 [ %760, %742 ], [ 0, %659 ]
+  %744 = shl nsw i64 %743, 4
+  %745 = add nsw i64 %744, %37
+  %746 = add i64 %745, 8
+  %747 = inttoptr i64 %745 to ptr
+  %748 = load i64, ptr %747, align 8
+  %749 = xor i64 %748, -2960836687051489901
+  %750 = inttoptr i64 %746 to ptr
   %751 = load i64, ptr %750, align 8
-  %752 = inttoptr i64 %749 to ptr
-  %753 = load i64, ptr %752, align 8
-  %754 = icmp ne i64 %751, %753
-  %755 = zext i1 %754 to i64
-  store i64 %751, ptr %752, align 8
-  %756 = sub nsw i64 %739, %707
-  %757 = shl nuw i64 %755, %756
-  %758 = or i64 %757, %737
-  %759 = icmp samesign ugt i64 %738, 1
-  br i1 %759, label %736, label %633
-760:
-  %761 = load i64, ptr %53, align 8
-  %762 = load i64, ptr %13, align 8
-  %763 = icmp eq i64 %762, 1
-  %764 = sub i64 %616, %85
-  %765 = icmp slt i64 %764, 1
-  br i1 %765, label %766, label %808
-766:
-  %767 = icmp slt i64 %615, 1
-  br i1 %767, label %1659, label %843
-768:
-  %769 = icmp eq i64 %920, 0
-  br i1 %769, label %805, label %770
+  %752 = xor i64 %751, -7046029254386353131
+  %753 = zext i64 %749 to i128
+  %754 = zext i64 %752 to i128
+  %755 = mul nuw i128 %754, %753
+  %756 = lshr i128 %755, 64
+  %757 = xor i128 %756, %755
+  %758 = trunc i128 %757 to i64
+  %759 = xor i64 %758, -7046029254386353131
+  %760 = add nuw nsw i64 %743, 1
+  %761 = mul i64 %759, -2960836687051489901
+  %762 = lshr i64 %761, 49
+  %763 = and i64 %762, %539
+  %764 = shl nuw nsw i64 %763, 4
+  %765 = add nsw i64 %764, %538
+  %766 = shl i64 %743, 3
+  %767 = add i64 %766, %537
+  %768 = inttoptr i64 %767 to ptr
+  store i64 %765, ptr %768, align 8
+  %769 = icmp eq i64 %524, %760
+  br i1 %769, label %770, label %742
 770:
-  %771 = phi i64 [ %803, %770 ], [ %853, %768 ]
-  %772 = phi i64 [ %776, %770 ], [ %920, %768 ]
-  %773 = tail call i64 @llvm.cttz.i64(i64 %772, i1 true)
-  %774 = add nsw i64 %773, %855
-  %775 = add nsw i64 %772, -1
-  %776 = and i64 %775, %772
-  %777 = shl i64 %774, 3
-  %778 = add i64 %777, %620
-  %779 = inttoptr i64 %778 to ptr
-  %780 = load i64, ptr %779, align 8
-  %781 = lshr i64 %780, %851
-  %782 = shl nsw i64 %781, 6
-  %783 = select i1 %763, i64 %782, i64 0
-  %784 = add nsw i64 %783, %621
-  %785 = inttoptr i64 %784 to ptr
-  tail call void @llvm.prefetch.p0(ptr %785, i32 0, i32 3, i32 1)
-  %786 = shl nsw i64 %774, 4
-  %787 = add nsw i64 %786, %37
-  %788 = shl nsw i64 %771, 4
-  %789 = add nsw i64 %788, %37
-  %790 = inttoptr i64 %789 to ptr
-  %791 = inttoptr i64 %787 to ptr
-  %792 = load <2 x i64>, ptr %791, align 8
-  store <2 x i64> %792, ptr %790, align 8
-  %793 = shl i64 %771, 3
-  %794 = add i64 %793, %620
-  %795 = inttoptr i64 %794 to ptr
-  store i64 %780, ptr %795, align 8
-  %796 = shl i64 %774, 2
-  %797 = add i64 %796, %40
+  %771 = urem i64 %524, 60
+  %772 = icmp ne i64 %771, 0
+  %773 = udiv i64 %524, 60
+  %774 = zext i1 %772 to i64
+  %775 = add nuw nsw i64 %773, %774
+  %776 = icmp eq i64 %775, 0
+  br i1 %776, label %1569, label %777
+777:
+  %778 = phi i64 [ %711, %710 ], [ 0, %770 ]
+  %779 = phi i64 [ %781, %710 ], [ %775, %770 ]
+  %780 = phi i64 [ %782, %710 ], [ 0, %770 ]
+  %781 = add nsw i64 %779, -1
+  %782 = add i64 %780, 60
+  %783 = tail call i64 @llvm.smin.i64(i64 %782, i64 %524)
+  %784 = sub i64 %783, %780
+  %785 = icmp slt i64 %784, 1
+  br i1 %785, label %710, label %786
+786:
+  %787 = phi i64 [ %808, %786 ], [ 0, %777 ]
+  %788 = phi i64 [ %790, %786 ], [ %784, %777 ]
+  %789 = phi i64 [ %791, %786 ], [ %780, %777 ]
+  %790 = add nsw i64 %788, -1
+  %791 = add i64 %789, 1
+  %792 = shl i64 %789, 3
+  %793 = add i64 %792, %537
+  %794 = inttoptr i64 %793 to ptr
+  %795 = load i64, ptr %794, align 8
+  %796 = shl nsw i64 %789, 4
+  %797 = add nsw i64 %796, %37
   %798 = inttoptr i64 %797 to ptr
-  %799 = load i32, ptr %798, align 4
-  %800 = shl i64 %771, 2
-  %801 = add i64 %800, %40
-  %802 = inttoptr i64 %801 to ptr
-  store i32 %799, ptr %802, align 4
-  %803 = add nsw i64 %771, 1
-  %804 = icmp eq i64 %776, 0
-  br i1 %804, label %805, label %770
-805:
-  %806 = phi i64 [ %853, %768 ], [ %853, %852 ], [ %803, %770 ]
-  %807 = icmp samesign ugt i64 %854, 1
-  br i1 %807, label %852, label %1659
-808:
-  %809 = phi i64 [ %826, %808 ], [ %764, %760 ]
-  %810 = phi i64 [ %827, %808 ], [ %85, %760 ]
-  %811 = shl nsw i64 %810, 4
-  %812 = add nsw i64 %811, %761
-  %813 = add i64 %812, 8
-  %814 = inttoptr i64 %812 to ptr
-  %815 = load i64, ptr %814, align 8
-  %816 = xor i64 %815, -2960836687051489901
-  %817 = inttoptr i64 %813 to ptr
-  %818 = load i64, ptr %817, align 8
-  %819 = xor i64 %818, -7046029254386353131
-  %820 = zext i64 %816 to i128
-  %821 = zext i64 %819 to i128
-  %822 = mul nuw i128 %821, %820
-  %823 = lshr i128 %822, 64
-  %824 = xor i128 %823, %822
-  %825 = trunc i128 %824 to i64
-  %826 = add nsw i64 %809, -1
-  %827 = add i64 %810, 1
-  %828 = lshr i64 %825, 32
-  %829 = xor i64 %828, %825
-  %830 = mul i64 %829, -2960836687051489901
-  %831 = lshr i64 %830, 32
-  %832 = xor i64 %831, %830
-  %833 = mul i64 %832, -2960836687051489901
-  %834 = lshr i64 %833, 32
-  %835 = xor i64 %834, %833
-  %836 = or i64 %835, 4294967296
-  %837 = and i64 %836, %624
-  %838 = shl nsw i64 %837, 4
-  %839 = add nsw i64 %838, %623
-  %840 = inttoptr i64 %839 to ptr
-  %841 = load <2 x i64>, ptr %814, align 8
-  store <2 x i64> %841, ptr %840, align 8
-  %842 = icmp samesign ugt i64 %809, 1
-  br i1 %842, label %808, label %766
-843:
-  %844 = urem i64 %615, 60
-  %845 = icmp ne i64 %844, 0
-  %846 = udiv i64 %615, 60
-  %847 = zext i1 %845 to i64
-  %848 = add nuw nsw i64 %846, %847
-  %849 = icmp eq i64 %848, 0
-  br i1 %849, label %1659, label %850
-850:
-  %851 = sub nsw i64 64, %622
-  br label %852
-852:
-  %853 = phi i64 [ 0, %850 ], [ %806, %805 ]
-  %854 = phi i64 [ %848, %850 ], [ %856, %805 ]
-  %855 = phi i64 [ 0, %850 ], [ %857, %805 ]
-  %856 = add nsw i64 %854, -1
-  %857 = add i64 %855, 60
-  %858 = tail call i64 @llvm.smin.i64(i64 %857, i64 %615)
-  %859 = sub i64 %858, %855
-  %860 = tail call i64 @llvm.smax.i64(i64 %859, i64 0)
-  %861 = icmp slt i64 %859, 1
-  br i1 %861, label %805, label %862
-862:
-  %863 = phi i64 [ %880, %862 ], [ %860, %852 ]
-  %864 = phi i64 [ %881, %862 ], [ %855, %852 ]
-  %865 = shl nsw i64 %864, 4
-  %866 = add nsw i64 %865, %37
-  %867 = add i64 %866, 8
-  %868 = inttoptr i64 %866 to ptr
-  %869 = load i64, ptr %868, align 8
-  %870 = xor i64 %869, -2960836687051489901
-  %871 = inttoptr i64 %867 to ptr
-  %872 = load i64, ptr %871, align 8
-  %873 = xor i64 %872, -7046029254386353131
-  %874 = zext i64 %870 to i128
-  %875 = zext i64 %873 to i128
-  %876 = mul nuw i128 %875, %874
-  %877 = lshr i128 %876, 64
-  %878 = xor i128 %877, %876
-  %879 = trunc i128 %878 to i64
-  %880 = add nsw i64 %863, -1
-  %881 = add i64 %864, 1
-  %882 = lshr i64 %879, 32
-  %883 = xor i64 %882, %879
-  %884 = mul i64 %883, -2960836687051489901
-  %885 = lshr i64 %884, 32
-  %886 = xor i64 %885, %884
-  %887 = mul i64 %886, -2960836687051489901
-  %888 = lshr i64 %887, 32
-  %889 = xor i64 %888, %887
-  %890 = or i64 %889, 4294967296
-  %891 = shl i64 %864, 3
-  %892 = add i64 %891, %620
-  %893 = inttoptr i64 %892 to ptr
-  store i64 %890, ptr %893, align 8
-  %894 = icmp samesign ugt i64 %863, 1
-  br i1 %894, label %862, label %895
-895:
-  %896 = phi i64 [ %920, %895 ], [ 0, %862 ]
-  %897 = phi i64 [ %899, %895 ], [ %860, %862 ]
-  %898 = phi i64 [ %900, %895 ], [ %855, %862 ]
-  %899 = add nsw i64 %897, -1
-  %900 = add i64 %898, 1
-  %901 = shl nsw i64 %898, 4
-  %902 = add nsw i64 %901, %37
-  %903 = shl i64 %898, 3
-  %904 = add i64 %903, %620
-  %905 = inttoptr i64 %904 to ptr
-  %906 = load i64, ptr %905, align 8
-  %907 = and i64 %906, %624
-  %908 = shl nsw i64 %907, 4
-  %909 = add nsw i64 %908, %623
-  %910 = inttoptr i64 %902 to ptr
-  %911 = load <2 x i64>, ptr %910, align 8
-  %912 = inttoptr i64 %909 to ptr
-  %913 = load <2 x i64>, ptr %912, align 8
-  %914 = icmp ne <2 x i64> %911, %913
-  %915 = bitcast <2 x i1> %914 to i2
-  %916 = icmp ne i2 %915, 0
-  %917 = zext i1 %916 to i64
-  store <2 x i64> %911, ptr %912, align 8
-  %918 = sub nsw i64 %898, %855
-  %919 = shl nuw i64 %917, %918
-  %920 = or i64 %919, %896
-  %921 = icmp samesign ugt i64 %897, 1
-  br i1 %921, label %895, label %768
-922:
-  %923 = load i64, ptr %53, align 8
-  %924 = load i64, ptr %13, align 8
-  %925 = icmp eq i64 %924, 1
-  %926 = sub i64 %616, %85
-  %927 = icmp slt i64 %926, 1
-  br i1 %927, label %928, label %975
-928:
-  %929 = icmp slt i64 %615, 1
-  br i1 %929, label %1659, label %1017
-930:
-  %931 = icmp eq i64 %1108, 0
-  br i1 %931, label %972, label %932
-932:
-  %933 = phi i64 [ %970, %932 ], [ %1027, %930 ]
-  %934 = phi i64 [ %938, %932 ], [ %1108, %930 ]
-  %935 = tail call i64 @llvm.cttz.i64(i64 %934, i1 true)
-  %936 = add nsw i64 %935, %1029
-  %937 = add nsw i64 %934, -1
-  %938 = and i64 %937, %934
-  %939 = shl i64 %936, 3
-  %940 = add i64 %939, %620
-  %941 = inttoptr i64 %940 to ptr
-  %942 = load i64, ptr %941, align 8
-  %943 = lshr i64 %942, %1025
-  %944 = shl nsw i64 %943, 6
-  %945 = select i1 %925, i64 %944, i64 0
-  %946 = add nsw i64 %945, %621
-  %947 = inttoptr i64 %946 to ptr
-  tail call void @llvm.prefetch.p0(ptr %947, i32 0, i32 3, i32 1)
-  %948 = mul nsw i64 %936, 24
-  %949 = add nsw i64 %948, %37
-  %950 = mul nsw i64 %933, 24
-  %951 = add nsw i64 %950, %37
-  %952 = inttoptr i64 %951 to ptr
-  %953 = inttoptr i64 %949 to ptr
-  %954 = load <2 x i64>, ptr %953, align 8
-  store <2 x i64> %954, ptr %952, align 8
-  %955 = add i64 %949, 16
-  %956 = inttoptr i64 %955 to ptr
-  %957 = load i64, ptr %956, align 8
-  %958 = add i64 %951, 16
-  %959 = inttoptr i64 %958 to ptr
-  store i64 %957, ptr %959, align 8
-  %960 = shl i64 %933, 3
-  %961 = add i64 %960, %620
-  %962 = inttoptr i64 %961 to ptr
-  store i64 %942, ptr %962, align 8
-  %963 = shl i64 %936, 2
-  %964 = add i64 %963, %40
+  %799 = load <2 x i64>, ptr %798, align 8
+  %800 = inttoptr i64 %795 to ptr
+  %801 = load <2 x i64>, ptr %800, align 8
+  %802 = icmp ne <2 x i64> %799, %801
+  %803 = bitcast <2 x i1> %802 to i2
+  %804 = icmp ne i2 %803, 0
+  %805 = zext i1 %804 to i64
+  store <2 x i64> %799, ptr %800, align 8
+  %806 = sub nsw i64 %789, %780
+  %807 = shl nuw i64 %805, %806
+  %808 = or i64 %807, %787
+  %809 = icmp samesign ugt i64 %788, 1
+  br i1 %809, label %786, label %661
+810:
+  %811 = load i64, ptr %53, align 8
+  %812 = sub i64 %523, %534
+  %813 = icmp slt i64 %812, 1
+  br i1 %813, label %814, label %875
+814:
+  %815 = icmp sgt i64 %524, 0
+  br i1 %815, label %910, label %1569
+816:
+  %817 = icmp eq i64 %989, 0
+  br i1 %817, label %872, label %818
+818:
+  %819 = phi i64 [ %870, %818 ], [ %949, %816 ]
+  %820 = phi i64 [ %839, %818 ], [ %989, %816 ]
+  %821 = tail call i64 @llvm.cttz.i64(i64 %820, i1 true)
+  %822 = add nsw i64 %821, %951
+  %823 = mul nsw i64 %822, 24
+  %824 = add nsw i64 %823, %37
+  %825 = add i64 %824, 8
+  %826 = inttoptr i64 %824 to ptr
+  %827 = load i64, ptr %826, align 8
+  %828 = xor i64 %827, -2960836687051489901
+  %829 = inttoptr i64 %825 to ptr
+  %830 = load i64, ptr %829, align 8
+  %831 = xor i64 %830, -7046029254386353131
+  %832 = zext i64 %828 to i128
+  %833 = zext i64 %831 to i128
+  %834 = mul nuw i128 %833, %832
+  %835 = lshr i128 %834, 64
+  %836 = xor i128 %835, %834
+  %837 = trunc i128 %836 to i64
+  %838 = add nsw i64 %820, -1
+  %839 = and i64 %838, %820
+  %840 = add i64 %824, 16
+  %841 = inttoptr i64 %840 to ptr
+  %842 = load i64, ptr %841, align 8
+  %843 = xor i64 %842, %837
+  %844 = lshr i64 %843, 32
+  %845 = xor i64 %844, %843
+  %846 = mul i64 %845, -2960836687051489901
+  %847 = lshr i64 %846, 32
+  %848 = xor i64 %847, %846
+  %849 = mul i64 %848, -2960836687051489901
+  %850 = lshr i64 %849, 32
+  %851 = xor i64 %850, %849
+  %852 = or i64 %851, 4294967296
+  %853 = shl i64 %819, 3
+  %854 = add i64 %853, %536
+  %855 = inttoptr i64 %854 to ptr
+  store i64 %852, ptr %855, align 8
+  %856 = mul nsw i64 %819, 24
+  %857 = add nsw i64 %856, %37
+  %858 = inttoptr i64 %857 to ptr
+  %859 = load <2 x i64>, ptr %826, align 8
+  store <2 x i64> %859, ptr %858, align 8
+  %860 = load i64, ptr %841, align 8
+  %861 = add i64 %857, 16
+  %862 = inttoptr i64 %861 to ptr
+  store i64 %860, ptr %862, align 8
+  %863 = shl i64 %822, 2
+  %864 = add i64 %863, %40
+  %865 = inttoptr i64 %864 to ptr
+  %866 = load i32, ptr %865, align 4
+  %867 = shl i64 %819, 2
+  %868 = add i64 %867, %40
+  %869 = inttoptr i64 %868 to ptr
+  store i32 %866, ptr %869, align 4
+  %870 = add nsw i64 %819, 1
+  %871 = icmp eq i64 %839, 0
+  br i1 %871, label %872, label %818
+872:
+  %873 = phi i64 [ %949, %816 ], [ %949, %948 ], [ %870, %818 ]
+  %874 = icmp samesign ugt i64 %950, 1
+  br i1 %874, label %948, label %1569
+875:
+  %876 = phi i64 [ %897, %875 ], [ %812, %810 ]
+  %877 = phi i64 [ %898, %875 ], [ %534, %810 ]
+  %878 = mul nsw i64 %877, 24
+  %879 = add nsw i64 %878, %811
+  %880 = add i64 %879, 16
+  %881 = inttoptr i64 %880 to ptr
+  %882 = load i64, ptr %881, align 8
+  %883 = add i64 %879, 8
+  %884 = inttoptr i64 %879 to ptr
+  %885 = load i64, ptr %884, align 8
+  %886 = xor i64 %885, -2960836687051489901
+  %887 = inttoptr i64 %883 to ptr
+  %888 = load i64, ptr %887, align 8
+  %889 = xor i64 %888, -7046029254386353131
+  %890 = zext i64 %886 to i128
+  %891 = zext i64 %889 to i128
+  %892 = mul nuw i128 %891, %890
+  %893 = lshr i128 %892, 64
+  %894 = xor i128 %893, %892
+  %895 = trunc i128 %894 to i64
+  %896 = xor i64 %882, %895
+  %897 = add nsw i64 %876, -1
+  %898 = add i64 %877, 1
+  %899 = mul i64 %896, -2960836687051489901
+  %900 = lshr i64 %899, 49
+  %901 = and i64 %900, %539
+  %902 = mul nuw nsw i64 %901, 24
+  %903 = add nsw i64 %902, %538
+  %904 = inttoptr i64 %903 to ptr
+  %905 = load <2 x i64>, ptr %884, align 8
+  store <2 x i64> %905, ptr %904, align 8
+  %906 = load i64, ptr %881, align 8
+  %907 = add i64 %903, 16
+  %908 = inttoptr i64 %907 to ptr
+  store i64 %906, ptr %908, align 8
+  %909 = icmp samesign ugt i64 %876, 1
+  br i1 %909, label %875, label %814
+910:
+  %911 = phi i64 [ %931, %910 ], [ 0, %814 ]
+  %912 = mul nuw nsw i64 %911, 24
+  %913 = add nsw i64 %912, %37
+  %914 = add i64 %913, 16
+  %915 = inttoptr i64 %914 to ptr
+  %916 = load i64, ptr %915, align 8
+  %917 = add i64 %913, 8
+  %918 = inttoptr i64 %913 to ptr
+  %919 = load i64, ptr %918, align 8
+  %920 = xor i64 %919, -2960836687051489901
+  %921 = inttoptr i64 %917 to ptr
+  %922 = load i64, ptr %921, align 8
+  %923 = xor i64 %922, -7046029254386353131
+  %924 = zext i64 %920 to i128
+  %925 = zext i64 %923 to i128
+  %926 = mul nuw i128 %925, %924
+  %927 = lshr i128 %926, 64
+  %928 = xor i128 %927, %926
+  %929 = trunc i128 %928 to i64
+  %930 = xor i64 %916, %929
+  %931 = add nuw nsw i64 %911, 1
+  %932 = mul i64 %930, -2960836687051489901
+  %933 = lshr i64 %932, 49
+  %934 = and i64 %933, %539
+  %935 = mul nuw nsw i64 %934, 24
+  %936 = add nsw i64 %935, %538
+  %937 = shl i64 %911, 3
+  %938 = add i64 %937, %537
+  %939 = inttoptr i64 %938 to ptr
+  store i64 %936, ptr %939, align 8
+  %940 = icmp eq i64 %524, %931
+  br i1 %940, label %941, label %910
+941:
+  %942 = urem i64 %524, 60
+  %943 = icmp ne i64 %942, 0
+  %944 = udiv i64 %524, 60
+  %945 = zext i1 %943 to i64
+  %946 = add nuw nsw i64 %944, %945
+  %947 = icmp eq i64 %946, 0
+  br i1 %947, label %1569, label %948
+948:
+  %949 = phi i64 [ %873, %872 ], [ 0, %941 ]
+  %950 = phi i64 [ %952, %872 ], [ %946, %941 ]
+  %951 = phi i64 [ %953, %872 ], [ 0, %941 ]
+  %952 = add nsw i64 %950, -1
+  %953 = add i64 %951, 60
+  %954 = tail call i64 @llvm.smin.i64(i64 %953, i64 %524)
+  %955 = sub i64 %954, %951
+  %956 = icmp slt i64 %955, 1
+  br i1 %956, label %872, label %957
+957:
+  %958 = phi i64 [ %989, %957 ], [ 0, %948 ]
+  %959 = phi i64 [ %961, %957 ], [ %955, %948 ]
+  %960 = phi i64 [ %962, %957 ], [ %951, %948 ]
+  %961 = add nsw i64 %959, -1
+  %962 = add i64 %960, 1
+  %963 = shl i64 %960, 3
+  %964 = add i64 %963, %537
   %965 = inttoptr i64 %964 to ptr
-  %966 = load i32, ptr %965, align 4
-  %967 = shl i64 %933, 2
-  %968 = add i64 %967, %40
+  %966 = load i64, ptr %965, align 8
+  %967 = mul nsw i64 %960, 24
+  %968 = add nsw i64 %967, %37
   %969 = inttoptr i64 %968 to ptr
-  store i32 %966, ptr %969, align 4
-  %970 = add nsw i64 %933, 1
-  %971 = icmp eq i64 %938, 0
-  br i1 %971, label %972, label %932
-972:
-  %973 = phi i64 [ %1027, %930 ], [ %1027, %1026 ], [ %970, %932 ]
-  %974 = icmp samesign ugt i64 %1028, 1
-  br i1 %974, label %1026, label %1659
-975:
-  %976 = phi i64 [ %993, %975 ], [ %926, %922 ]
-  %977 = phi i64 [ %994, %975 ], [ %85, %922 ]
-  %978 = mul nsw i64 %977, 24
-  %979 = add nsw i64 %978, %923
-  %980 = add i64 %979, 8
-  %981 = inttoptr i64 %979 to ptr
-  %982 = load i64, ptr %981, align 8
-  %983 = xor i64 %982, -2960836687051489901
-  %984 = inttoptr i64 %980 to ptr
-  %985 = load i64, ptr %984, align 8
-  %986 = xor i64 %985, -7046029254386353131
-  %987 = zext i64 %983 to i128
-  %988 = zext i64 %986 to i128
-  %989 = mul nuw i128 %988, %987
-  %990 = lshr i128 %989, 64
-  %991 = xor i128 %990, %989
-  %992 = trunc i128 %991 to i64
-  %993 = add nsw i64 %976, -1
-  %994 = add i64 %977, 1
-  %995 = add i64 %979, 16
-  %996 = inttoptr i64 %995 to ptr
-  %997 = load i64, ptr %996, align 8
-  %998 = xor i64 %997, %992
-  %999 = lshr i64 %998, 32
-  %1000 = xor i64 %999, %998
-  %1001 = mul i64 %1000, -2960836687051489901
-  %1002 = lshr i64 %1001, 32
-  %1003 = xor i64 %1002, %1001
-  %1004 = mul i64 %1003, -2960836687051489901
-  %1005 = lshr i64 %1004, 32
-  %1006 = xor i64 %1005, %1004
-  %1007 = or i64 %1006, 4294967296
-  %1008 = and i64 %1007, %624
-  %1009 = mul nsw i64 %1008, 24
-  %1010 = add nsw i64 %1009, %623
-  %1011 = inttoptr i64 %1010 to ptr
-  %1012 = load <2 x i64>, ptr %981, align 8
-  store <2 x i64> %1012, ptr %1011, align 8
-  %1013 = load i64, ptr %996, align 8
-  %1014 = add i64 %1010, 16
+  %970 = load <2 x i64>, ptr %969, align 8
+  %971 = inttoptr i64 %966 to ptr
+  %972 = load <2 x i64>, ptr %971, align 8
+  %973 = icmp ne <2 x i64> %970, %972
+  %974 = bitcast <2 x i1> %973 to i2
+  %975 = add i64 %968, 16
+  %976 = inttoptr i64 %975 to ptr
+  %977 = load i64, ptr %976, align 8
+  %978 = add i64 %966, 16
+  %979 = inttoptr i64 %978 to ptr
+  %980 = load i64, ptr %979, align 8
+  %981 = icmp ne i64 %977, %980
+  %982 = zext i1 %981 to i2
+  %983 = or i2 %982, %974
+  %984 = icmp ne i2 %983, 0
+  %985 = zext i1 %984 to i64
+  store <2 x i64> %970, ptr %971, align 8
+  %986 = load i64, ptr %976, align 8
+  store i64 %986, ptr %979, align 8
+  %987 = sub nsw i64 %960, %951
+  %988 = shl nuw i64 %985, %987
+  %989 = or i64 %988, %958
+  %990 = icmp samesign ugt i64 %959, 1
+  br i1 %990, label %957, label %816
+991:
+  %992 = load i64, ptr %53, align 8
+  %993 = sub i64 %523, %534
+  %994 = icmp slt i64 %993, 1
+  br i1 %994, label %1031, label %1139
+995:
+  %996 = add nsw i64 %1140, -1
+  %997 = add i64 %1141, 1
+  %998 = mul i64 %1029, -2960836687051489901
+  %999 = lshr i64 %998, 49
+  %1000 = and i64 %999, %539
+  %1001 = shl nuw nsw i64 %1000, 5
+  %1002 = add nsw i64 %1001, %538
+  %1003 = inttoptr i64 %1002 to ptr
+  %1004 = inttoptr i64 %1143 to ptr
+  %1005 = load <4 x i64>, ptr %1004, align 8
+  store <4 x i64> %1005, ptr %1003, align 8
+  %1006 = icmp sgt i64 %1140, 1
+  br i1 %1006, label %1139, label %1031
+1007:
+  %1008 = phi i64 [ -7046029254386353131, %1139 ], [ %1029, %1007 ]
+  %1009 = phi i64 [ 2, %1139 ], [ %1011, %1007 ]
+  %1010 = phi i64 [ 0, %1139 ], [ %1012, %1007 ]
+  %1011 = add nsw i64 %1009, -1
+  %1012 = add nuw nsw i64 %1010, 2
+  %1013 = shl i64 %1010, 3
+  %1014 = add i64 %1013, %1143
   %1015 = inttoptr i64 %1014 to ptr
-  store i64 %1013, ptr %1015, align 8
-  %1016 = icmp samesign ugt i64 %976, 1
-  br i1 %1016, label %975, label %928
-1017:
-  %1018 = urem i64 %615, 60
-  %1019 = icmp ne i64 %1018, 0
-  %1020 = udiv i64 %615, 60
-  %1021 = zext i1 %1019 to i64
-  %1022 = add nuw nsw i64 %1020, %1021
-  %1023 = icmp eq i64 %1022, 0
-  br i1 %1023, label %1659, label %1024
-1024:
-  %1025 = sub nsw i64 64, %622
-  br label %1026
-1026:
-  %1027 = phi i64 [ 0, %1024 ], [ %973, %972 ]
-  %1028 = phi i64 [ %1022, %1024 ], [ %1030, %972 ]
-  %1029 = phi i64 [ 0, %1024 ], [ %1031, %972 ]
-  %1030 = add nsw i64 %1028, -1
-  %1031 = add i64 %1029, 60
-  %1032 = tail call i64 @llvm.smin.i64(i64 %1031, i64 %615)
-  %1033 = sub i64 %1032, %1029
-  %1034 = tail call i64 @llvm.smax.i64(i64 %1033, i64 0)
-  %1035 = icmp slt i64 %1033, 1
-  br i1 %1035, label %972, label %1036
-1036:
-  %1037 = phi i64 [ %1054, %1036 ], [ %1034, %1026 ]
-  %1038 = phi i64 [ %1055, %1036 ], [ %1029, %1026 ]
-  %1039 = mul nsw i64 %1038, 24
-  %1040 = add nsw i64 %1039, %37
-  %1041 = add i64 %1040, 8
-  %1042 = inttoptr i64 %1040 to ptr
-  %1043 = load i64, ptr %1042, align 8
-  %1044 = xor i64 %1043, -2960836687051489901
-  %1045 = inttoptr i64 %1041 to ptr
-  %1046 = load i64, ptr %1045, align 8
-  %1047 = xor i64 %1046, -7046029254386353131
-  %1048 = zext i64 %1044 to i128
-  %1049 = zext i64 %1047 to i128
-  %1050 = mul nuw i128 %1049, %1048
-  %1051 = lshr i128 %1050, 64
-  %1052 = xor i128 %1051, %1050
-  %1053 = trunc i128 %1052 to i64
-  %1054 = add nsw i64 %1037, -1
-  %1055 = add i64 %1038, 1
-  %1056 = add i64 %1040, 16
-  %1057 = inttoptr i64 %1056 to ptr
-  %1058 = load i64, ptr %1057, align 8
-  %1059 = xor i64 %1058, %1053
-  %1060 = lshr i64 %1059, 32
-  %1061 = xor i64 %1060, %1059
-  %1062 = mul i64 %1061, -2960836687051489901
-  %1063 = lshr i64 %1062, 32
-  %1064 = xor i64 %1063, %1062
-  %1065 = mul i64 %1064, -2960836687051489901
-  %1066 = lshr i64 %1065, 32
-  %1067 = xor i64 %1066, %1065
-  %1068 = or i64 %1067, 4294967296
-  %1069 = shl i64 %1038, 3
-  %1070 = add i64 %1069, %620
-  %1071 = inttoptr i64 %1070 to ptr
-  store i64 %1068, ptr %1071, align 8
-  %1072 = icmp samesign ugt i64 %1037, 1
-  br i1 %1072, label %1036, label %1073
-1073:
-  %1074 = phi i64 [ %1108, %1073 ], [ 0, %1036 ]
-  %1075 = phi i64 [ %1077, %1073 ], [ %1034, %1036 ]
-  %1076 = phi i64 [ %1078, %1073 ], [ %1029, %1036 ]
-  %1077 = add nsw i64 %1075, -1
-  %1078 = add i64 %1076, 1
-  %1079 = mul nsw i64 %1076, 24
-  %1080 = add nsw i64 %1079, %37
-  %1081 = shl i64 %1076, 3
-  %1082 = add i64 %1081, %620
-  %1083 = inttoptr i64 %1082 to ptr
-  %1084 = load i64, ptr %1083, align 8
-  %1085 = and i64 %1084, %624
-  %1086 = mul nsw i64 %1085, 24
-  %1087 = add nsw i64 %1086, %623
-  %1088 = inttoptr i64 %1080 to ptr
-  %1089 = load <2 x i64>, ptr %1088, align 8
-  %1090 = inttoptr i64 %1087 to ptr
-  %1091 = load <2 x i64>, ptr %1090, align 8
-  %1092 = icmp ne <2 x i64> %1089, %1091
-  %1093 = bitcast <2 x i1> %1092 to i2
-  %1094 = add i64 %1080, 16
-  %1095 = inttoptr i64 %1094 to ptr
-  %1096 = load i64, ptr %1095, align 8
-  %1097 = add i64 %1087, 16
-  %1098 = inttoptr i64 %1097 to ptr
-  %1099 = load i64, ptr %1098, align 8
-  %1100 = icmp ne i64 %1096, %1099
-  %1101 = zext i1 %1100 to i2
-  %1102 = or i2 %1101, %1093
-  %1103 = icmp ne i2 %1102, 0
-  %1104 = zext i1 %1103 to i64
-  store <2 x i64> %1089, ptr %1090, align 8
-  %1105 = load i64, ptr %1095, align 8
-  store i64 %1105, ptr %1098, align 8
-  %1106 = sub nsw i64 %1076, %1029
-  %1107 = shl nuw i64 %1104, %1106
-  %1108 = or i64 %1107, %1074
-  %1109 = icmp samesign ugt i64 %1075, 1
-  br i1 %1109, label %1073, label %930
-1110:
-  %1111 = load i64, ptr %53, align 8
-  %1112 = load i64, ptr %13, align 8
-  %1113 = icmp eq i64 %1112, 1
-  %1114 = sub i64 %616, %85
-  %1115 = icmp slt i64 %1114, 1
-  br i1 %1115, label %1157, label %1237
-1116:
-  %1117 = add nsw i64 %1238, -1
-  %1118 = add i64 %1239, 1
-  %1119 = lshr i64 %1155, 32
-  %1120 = xor i64 %1119, %1155
-  %1121 = mul i64 %1120, -2960836687051489901
-  %1122 = lshr i64 %1121, 32
-  %1123 = xor i64 %1122, %1121
-  %1124 = mul i64 %1123, -2960836687051489901
-  %1125 = lshr i64 %1124, 32
-  %1126 = xor i64 %1125, %1124
-  %1127 = or i64 %1126, 4294967296
-  %1128 = and i64 %1127, %624
-  %1129 = shl nsw i64 %1128, 5
-  %1130 = add nsw i64 %1129, %623
-  %1131 = inttoptr i64 %1130 to ptr
-  %1132 = inttoptr i64 %1241 to ptr
-  %1133 = load <4 x i64>, ptr %1132, align 8
-  store <4 x i64> %1133, ptr %1131, align 8
-  %1134 = icmp sgt i64 %1238, 1
-  br i1 %1134, label %1237, label %1157
-1135:
-  %1136 = phi i64 [ -7046029254386353131, %1237 ], [ %1155, %1135 ]
-  %1137 = phi i64 [ 2, %1237 ], [ %1139, %1135 ]
-  %1138 = phi i64 [ 0, %1237 ], [ %1140, %1135 ]
-  %1139 = add nsw i64 %1137, -1
-  %1140 = add nuw nsw i64 %1138, 2
-  %1141 = shl i64 %1138, 3
-  %1142 = add i64 %1141, %1241
-  %1143 = inttoptr i64 %1142 to ptr
-  %1144 = load i64, ptr %1143, align 8
-  %1145 = xor i64 %1144, -2960836687051489901
-  %1146 = add i64 %1242, %1141
-  %1147 = inttoptr i64 %1146 to ptr
-  %1148 = load i64, ptr %1147, align 8
-  %1149 = xor i64 %1148, %1136
-  %1150 = zext i64 %1145 to i128
-  %1151 = zext i64 %1149 to i128
-  %1152 = mul nuw i128 %1151, %1150
-  %1153 = lshr i128 %1152, 64
-  %1154 = xor i128 %1153, %1152
-  %1155 = trunc i128 %1154 to i64
-  %1156 = icmp samesign ugt i64 %1137, 1
-  br i1 %1156, label %1135, label %1116
-1157:
-  %1158 = icmp slt i64 %615, 1
-  br i1 %1158, label %1659, label %1243
+  %1016 = load i64, ptr %1015, align 8
+  %1017 = xor i64 %1016, -2960836687051489901
+  %1018 = add i64 %1144, %1013
+  %1019 = inttoptr i64 %1018 to ptr
+  %1020 = load i64, ptr %1019, align 8
+  %1021 = add nuw nsw i64 %1010, -7046029254386353131
+  %1022 = xor i64 %1020, %1021
+  %1023 = zext i64 %1017 to i128
+  %1024 = zext i64 %1022 to i128
+  %1025 = mul nuw i128 %1024, %1023
+  %1026 = lshr i128 %1025, 64
+  %1027 = xor i128 %1026, %1025
+  %1028 = trunc i128 %1027 to i64
+  %1029 = xor i64 %1008, %1028
+  %1030 = icmp samesign ugt i64 %1009, 1
+  br i1 %1030, label %1007, label %995
+1031:
+  %1032 = icmp sgt i64 %524, 0
+  br i1 %1032, label %1145, label %1569
+1033:
+  %1034 = add nuw nsw i64 %1146, 1
+  %1035 = mul i64 %1066, -2960836687051489901
+  %1036 = lshr i64 %1035, 49
+  %1037 = and i64 %1036, %539
+  %1038 = shl nuw nsw i64 %1037, 5
+  %1039 = add nsw i64 %1038, %538
+  %1040 = shl i64 %1146, 3
+  %1041 = add i64 %1040, %537
+  %1042 = inttoptr i64 %1041 to ptr
+  store i64 %1039, ptr %1042, align 8
+  %1043 = icmp eq i64 %524, %1034
+  br i1 %1043, label %1068, label %1145
+1044:
+  %1045 = phi i64 [ -7046029254386353131, %1145 ], [ %1066, %1044 ]
+  %1046 = phi i64 [ 2, %1145 ], [ %1048, %1044 ]
+  %1047 = phi i64 [ 0, %1145 ], [ %1049, %1044 ]
+  %1048 = add nsw i64 %1046, -1
+  %1049 = add nuw nsw i64 %1047, 2
+  %1050 = shl i64 %1047, 3
+  %1051 = add i64 %1050, %1148
+  %1052 = inttoptr i64 %1051 to ptr
+  %1053 = load i64, ptr %1052, align 8
+  %1054 = xor i64 %1053, -2960836687051489901
+  %1055 = add i64 %1149, %1050
+  %1056 = inttoptr i64 %1055 to ptr
+  %1057 = load i64, ptr %1056, align 8
+  %1058 = add nuw nsw i64 %1047, -7046029254386353131
+  %1059 = xor i64 %1057, %1058
+  %1060 = zext i64 %1054 to i128
+  %1061 = zext i64 %1059 to i128
+  %1062 = mul nuw i128 %1061, %1060
+  %1063 = lshr i128 %1062, 64
+  %1064 = xor i128 %1063, %1062
+  %1065 = trunc i128 %1064 to i64
+  %1066 = xor i64 %1045, %1065
+  %1067 = icmp samesign ugt i64 %1046, 1
+  br i1 %1067, label %1044, label %1033
+1068:
+  %1069 = urem i64 %524, 60
+  %1070 = icmp ne i64 %1069, 0
+  %1071 = udiv i64 %524, 60
+  %1072 = zext i1 %1070 to i64
+  %1073 = add nuw nsw i64 %1071, %1072
+  %1074 = icmp eq i64 %1073, 0
+  br i1 %1074, label %1569, label %1150
+1075:
+  %1076 = icmp eq i64 %1181, 0
+  br i1 %1076, label %1136, label %1077
+1077:
+  %1078 = phi i64 [ %1112, %1085 ], [ %1151, %1075 ]
+  %1079 = phi i64 [ %1087, %1085 ], [ %1181, %1075 ]
+  %1080 = tail call i64 @llvm.cttz.i64(i64 %1079, i1 true)
+  %1081 = add nsw i64 %1080, %1153
+  %1082 = shl nsw i64 %1081, 5
+  %1083 = add nsw i64 %1082, %37
+  %1084 = add i64 %1083, 8
+  br label %1114
+1085:
+  %1086 = add nsw i64 %1079, -1
+  %1087 = and i64 %1086, %1079
+  %1088 = lshr i64 %1134, 32
+  %1089 = xor i64 %1088, %1134
+  %1090 = mul i64 %1089, -2960836687051489901
+  %1091 = lshr i64 %1090, 32
+  %1092 = xor i64 %1091, %1090
+  %1093 = mul i64 %1092, -2960836687051489901
+  %1094 = lshr i64 %1093, 32
+  %1095 = xor i64 %1094, %1093
+  %1096 = or i64 %1095, 4294967296
+  %1097 = shl i64 %1078, 3
+  %1098 = add i64 %1097, %536
+  %1099 = inttoptr i64 %1098 to ptr
+  store i64 %1096, ptr %1099, align 8
+  %1100 = shl nsw i64 %1078, 5
+  %1101 = add nsw i64 %1100, %37
+  %1102 = inttoptr i64 %1101 to ptr
+  %1103 = inttoptr i64 %1083 to ptr
+  %1104 = load <4 x i64>, ptr %1103, align 8
+  store <4 x i64> %1104, ptr %1102, align 8
+  %1105 = shl i64 %1081, 2
+  %1106 = add i64 %1105, %40
+  %1107 = inttoptr i64 %1106 to ptr
+  %1108 = load i32, ptr %1107, align 4
+  %1109 = shl i64 %1078, 2
+  %1110 = add i64 %1109, %40
+  %1111 = inttoptr i64 %1110 to ptr
+  store i32 %1108, ptr %1111, align 4
+  %1112 = add nsw i64 %1078, 1
+  %1113 = icmp eq i64 %1087, 0
+  br i1 %1113, label %1136, label %1077
+1114:
+  %1115 = phi i64 [ -7046029254386353131, %1077 ], [ %1134, %1114 ]
+  %1116 = phi i64 [ 2, %1077 ], [ %1118, %1114 ]
+  %1117 = phi i64 [ 0, %1077 ], [ %1119, %1114 ]
+  %1118 = add nsw i64 %1116, -1
+  %1119 = add nuw nsw i64 %1117, 2
+  %1120 = shl i64 %1117, 3
+  %1121 = add i64 %1120, %1083
+  %1122 = inttoptr i64 %1121 to ptr
+  %1123 = load i64, ptr %1122, align 8
+  %1124 = xor i64 %1123, -2960836687051489901
+  %1125 = add i64 %1084, %1120
+  %1126 = inttoptr i64 %1125 to ptr
+  %1127 = load i64, ptr %1126, align 8
+  %1128 = xor i64 %1127, %1115
+  %1129 = zext i64 %1124 to i128
+  %1130 = zext i64 %1128 to i128
+  %1131 = mul nuw i128 %1130, %1129
+  %1132 = lshr i128 %1131, 64
+  %1133 = xor i128 %1132, %1131
+  %1134 = trunc i128 %1133 to i64
+  %1135 = icmp samesign ugt i64 %1116, 1
+  br i1 %1135, label %1114, label %1085
+1136:
+  %1137 = phi i64 [ %1151, %1075 ], [ %1151, %1150 ], [ %1112, %1085 ]
+  %1138 = icmp sgt i64 %1152, 1
+  br i1 %1138, label %1150, label %1569
+1139:
+  %1140 = phi i64 [ %996, %995 ], [ %993, %991 ]
+  %1141 = phi i64 [ %997, %995 ], [ %534, %991 ]
+  %1142 = shl nsw i64 %1141, 5
+  %1143 = add nsw i64 %1142, %992
+  %1144 = add i64 %1143, 8
+  br label %1007
+1145:
+  %1146 = phi i64 [ %1034, %1033 ], [ 0, %1031 ]
+  %1147 = shl nsw i64 %1146, 5
+  %1148 = add nsw i64 %1147, %37
+  %1149 = add i64 %1148, 8
+  br label %1044
+1150:
+  %1151 = phi i64 [ %1137, %1136 ], [ 0, %1068 ]
+  %1152 = phi i64 [ %1154, %1136 ], [ %1073, %1068 ]
+  %1153 = phi i64 [ %1155, %1136 ], [ 0, %1068 ]
+  %1154 = add nsw i64 %1152, -1
+  %1155 = add i64 %1153, 60
+  %1156 = tail call i64 @llvm.smin.i64(i64 %1155, i64 %524)
+  %1157 = sub i64 %1156, %1153
+  %1158 = icmp slt i64 %1157, 1
+  br i1 %1158, label %1136, label %1159
 1159:
-  %1160 = add nsw i64 %1263, -1
-  %1161 = add i64 %1264, 1
-  %1162 = lshr i64 %1195, 32
-  %1163 = xor i64 %1162, %1195
-  %1164 = mul i64 %1163, -2960836687051489901
-  %1165 = lshr i64 %1164, 32
-  %1166 = xor i64 %1165, %1164
-  %1167 = mul i64 %1166, -2960836687051489901
-  %1168 = lshr i64 %1167, 32
-  %1169 = xor i64 %1168, %1167
-  %1170 = or i64 %1169, 4294967296
-  %1171 = shl i64 %1264, 3
-  %1172 = add i64 %1171, %620
-  %1173 = inttoptr i64 %1172 to ptr
-  store i64 %1170, ptr %1173, align 8
-  %1174 = icmp sgt i64 %1263, 1
-  br i1 %1174, label %1262, label %1268
-1175:
-  %1176 = phi i64 [ -7046029254386353131, %1262 ], [ %1195, %1175 ]
-  %1177 = phi i64 [ 2, %1262 ], [ %1179, %1175 ]
-  %1178 = phi i64 [ 0, %1262 ], [ %1180, %1175 ]
-  %1179 = add nsw i64 %1177, -1
-  %1180 = add nuw nsw i64 %1178, 2
-  %1181 = shl i64 %1178, 3
-  %1182 = add i64 %1181, %1266
-  %1183 = inttoptr i64 %1182 to ptr
-  %1184 = load i64, ptr %1183, align 8
-  %1185 = xor i64 %1184, -2960836687051489901
-  %1186 = add i64 %1267, %1181
-  %1187 = inttoptr i64 %1186 to ptr
-  %1188 = load i64, ptr %1187, align 8
-  %1189 = xor i64 %1188, %1176
-  %1190 = zext i64 %1185 to i128
-  %1191 = zext i64 %1189 to i128
-  %1192 = mul nuw i128 %1191, %1190
-  %1193 = lshr i128 %1192, 64
-  %1194 = xor i128 %1193, %1192
-  %1195 = trunc i128 %1194 to i64
-  %1196 = icmp samesign ugt i64 %1177, 1
-  br i1 %1196, label %1175, label %1159
-1197:
-  %1198 = icmp eq i64 %1293, 0
-  br i1 %1198, label %1234, label %1199
-1199:
-  %1200 = phi i64 [ %1232, %1199 ], [ %1253, %1197 ]
-  %1201 = phi i64 [ %1205, %1199 ], [ %1293, %1197 ]
-  %1202 = tail call i64 @llvm.cttz.i64(i64 %1201, i1 true)
-  %1203 = add nsw i64 %1202, %1255
-  %1204 = add nsw i64 %1201, -1
-  %1205 = and i64 %1204, %1201
-  %1206 = shl i64 %1203, 3
-  %1207 = add i64 %1206, %620
-  %1208 = inttoptr i64 %1207 to ptr
-  %1209 = load i64, ptr %1208, align 8
-  %1210 = lshr i64 %1209, %1251
-  %1211 = shl nsw i64 %1210, 6
-  %1212 = select i1 %1113, i64 %1211, i64 0
-  %1213 = add nsw i64 %1212, %621
-  %1214 = inttoptr i64 %1213 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1214, i32 0, i32 3, i32 1)
-  %1215 = shl nsw i64 %1200, 5
-  %1216 = add nsw i64 %1215, %37
-  %1217 = shl nsw i64 %1203, 5
-  %1218 = add nsw i64 %1217, %37
-  %1219 = inttoptr i64 %1216 to ptr
-  %1220 = inttoptr i64 %1218 to ptr
-  %1221 = load <4 x i64>, ptr %1220, align 8
-  store <4 x i64> %1221, ptr %1219, align 8
-  %1222 = shl i64 %1200, 3
-  %1223 = add i64 %1222, %620
-  %1224 = inttoptr i64 %1223 to ptr
-  store i64 %1209, ptr %1224, align 8
-  %1225 = shl i64 %1203, 2
-  %1226 = add i64 %1225, %40
-  %1227 = inttoptr i64 %1226 to ptr
-  %1228 = load i32, ptr %1227, align 4
-  %1229 = shl i64 %1200, 2
-  %1230 = add i64 %1229, %40
-  %1231 = inttoptr i64 %1230 to ptr
-  store i32 %1228, ptr %1231, align 4
-  %1232 = add nsw i64 %1200, 1
-  %1233 = icmp eq i64 %1205, 0
-  br i1 %1233, label %1234, label %1199
-1234:
-  %1235 = phi i64 [ %1253, %1197 ], [ %1253, %1252 ], [ %1232, %1199 ]
-  %1236 = icmp sgt i64 %1254, 1
-  br i1 %1236, label %1252, label %1659
-1237:
-  %1238 = phi i64 [ %1117, %1116 ], [ %1114, %1110 ]
-  %1239 = phi i64 [ %1118, %1116 ], [ %85, %1110 ]
-  %1240 = shl nsw i64 %1239, 5
-  %1241 = add nsw i64 %1240, %1111
-  %1242 = add i64 %1241, 8
-  br label %1135
-1243:
-  %1244 = urem i64 %615, 60
-  %1245 = icmp ne i64 %1244, 0
-  %1246 = udiv i64 %615, 60
-  %1247 = zext i1 %1245 to i64
-  %1248 = add nuw nsw i64 %1246, %1247
-  %1249 = icmp eq i64 %1248, 0
-  br i1 %1249, label %1659, label %1250
-1250:
-  %1251 = sub nsw i64 64, %622
-  br label %1252
-1252:
-  %1253 = phi i64 [ 0, %1250 ], [ %1235, %1234 ]
-  %1254 = phi i64 [ %1248, %1250 ], [ %1256, %1234 ]
-  %1255 = phi i64 [ 0, %1250 ], [ %1257, %1234 ]
-  %1256 = add nsw i64 %1254, -1
-  %1257 = add i64 %1255, 60
-  %1258 = tail call i64 @llvm.smin.i64(i64 %1257, i64 %615)
-  %1259 = sub i64 %1258, %1255
-  %1260 = tail call i64 @llvm.smax.i64(i64 %1259, i64 0)
-  %1261 = icmp slt i64 %1259, 1
-  br i1 %1261, label %1234, label %1262
-1262:
-  %1263 = phi i64 [ %1160, %1159 ], [ %1260, %1252 ]
-  %1264 = phi i64 [ %1161, %1159 ], [ %1255, %1252 ]
-  %1265 = shl nsw i64 %1264, 5
-  %1266 = add nsw i64 %1265, %37
-  %1267 = add i64 %1266, 8
-  br label %1175
-1268:
-  %1269 = phi i64 [ %1293, %1268 ], [ 0, %1159 ]
-  %1270 = phi i64 [ %1272, %1268 ], [ %1260, %1159 ]
-  %1271 = phi i64 [ %1273, %1268 ], [ %1255, %1159 ]
-  %1272 = add nsw i64 %1270, -1
-  %1273 = add i64 %1271, 1
-  %1274 = shl nsw i64 %1271, 5
-  %1275 = add nsw i64 %1274, %37
-  %1276 = shl i64 %1271, 3
-  %1277 = add i64 %1276, %620
-  %1278 = inttoptr i64 %1277 to ptr
-  %1279 = load i64, ptr %1278, align 8
-  %1280 = and i64 %1279, %624
-  %1281 = shl nsw i64 %1280, 5
-  %1282 = add nsw i64 %1281, %623
-  %1283 = inttoptr i64 %1275 to ptr
-  %1284 = load <4 x i64>, ptr %1283, align 8
-  %1285 = inttoptr i64 %1282 to ptr
-  %1286 = load <4 x i64>, ptr %1285, align 8
-  %1287 = icmp ne <4 x i64> %1284, %1286
-  %1288 = bitcast <4 x i1> %1287 to i4
-  %1289 = icmp ne i4 %1288, 0
-  %1290 = zext i1 %1289 to i64
-  store <4 x i64> %1284, ptr %1285, align 8
-  %1291 = sub nsw i64 %1271, %1255
-  %1292 = shl nuw i64 %1290, %1291
-  %1293 = or i64 %1292, %1269
-  %1294 = icmp sgt i64 %1270, 1
-  br i1 %1294, label %1268, label %1197
-1295:
-  %1296 = shl i64 %619, 3
-  %1297 = load i64, ptr %53, align 8
-  %1298 = load i64, ptr %13, align 8
-  %1299 = icmp eq i64 %1298, 1
-  %1300 = sub i64 %616, %85
-  %1301 = icmp slt i64 %1300, 1
-  br i1 %1301, label %1362, label %1302
-1302:
-  %1303 = add nsw i64 %619, -1
-  %1304 = icmp slt i64 %619, 2
-  %1305 = and i64 %1303, -9223372036854775807
-  %1306 = icmp eq i64 %1305, 1
-  %1307 = lshr i64 %1303, 1
+  %1160 = phi i64 [ %1181, %1159 ], [ 0, %1150 ]
+  %1161 = phi i64 [ %1163, %1159 ], [ %1157, %1150 ]
+  %1162 = phi i64 [ %1164, %1159 ], [ %1153, %1150 ]
+  %1163 = add nsw i64 %1161, -1
+  %1164 = add i64 %1162, 1
+  %1165 = shl i64 %1162, 3
+  %1166 = add i64 %1165, %537
+  %1167 = inttoptr i64 %1166 to ptr
+  %1168 = load i64, ptr %1167, align 8
+  %1169 = shl nsw i64 %1162, 5
+  %1170 = add nsw i64 %1169, %37
+  %1171 = inttoptr i64 %1170 to ptr
+  %1172 = load <4 x i64>, ptr %1171, align 8
+  %1173 = inttoptr i64 %1168 to ptr
+  %1174 = load <4 x i64>, ptr %1173, align 8
+  %1175 = icmp ne <4 x i64> %1172, %1174
+  %1176 = bitcast <4 x i1> %1175 to i4
+  %1177 = icmp ne i4 %1176, 0
+  %1178 = zext i1 %1177 to i64
+  store <4 x i64> %1172, ptr %1173, align 8
+  %1179 = sub nsw i64 %1162, %1153
+  %1180 = shl nuw i64 %1178, %1179
+  %1181 = or i64 %1180, %1160
+  %1182 = icmp samesign ugt i64 %1161, 1
+  br i1 %1182, label %1159, label %1075
+1183:
+  %1184 = shl i64 %535, 3
+  %1185 = load i64, ptr %53, align 8
+  %1186 = sub i64 %523, %534
+  %1187 = icmp slt i64 %1186, 1
+  br i1 %1187, label %1246, label %1188
+1188:
+  %1189 = and i64 %535, 1
+  %1190 = icmp eq i64 %1189, 0
+  %1191 = add nsw i64 %1184, -8
+  %1192 = icmp slt i64 %535, 2
+  %1193 = add nsw i64 %535, -1
+  %1194 = and i64 %1193, -9223372036854775807
+  %1195 = icmp eq i64 %1194, 1
+  %1196 = lshr i64 %1193, 1
+  %1197 = zext i1 %1195 to i64
+  %1198 = add nuw nsw i64 %1196, %1197
+  %1199 = icmp sgt i64 %535, 3
+  %1200 = and i64 %535, 2
+  %1201 = icmp eq i64 %1200, 0
+  br label %1467
+1202:
+  %1203 = add i64 %1191, %1473
+  %1204 = inttoptr i64 %1203 to ptr
+  %1205 = load i64, ptr %1204, align 8
+  br label %1206
+1206:
+  %1207 = phi i64 [ %1205, %1202 ], [ -7046029254386353131, %1467 ]
+  br i1 %1192, label %1208, label %1220
+1208:
+  %1209 = mul i64 %1207, -2960836687051489901
+  %1210 = lshr i64 %1209, 49
+  %1211 = and i64 %1210, %539
+  %1212 = mul i64 %1211, %1184
+  %1213 = add nsw i64 %1212, %538
+  br label %1485
+1214:
+  %1215 = mul i64 %1244, -2960836687051489901
+  %1216 = lshr i64 %1215, 49
+  %1217 = and i64 %1216, %539
+  %1218 = mul i64 %1217, %1184
+  %1219 = add nsw i64 %1218, %538
+  br i1 %1199, label %1474, label %1485
+1220:
+  %1221 = add i64 %1473, 8
+  br label %1222
+1222:
+  %1223 = phi i64 [ %1207, %1220 ], [ %1244, %1222 ]
+  %1224 = phi i64 [ %1198, %1220 ], [ %1226, %1222 ]
+  %1225 = phi i64 [ 0, %1220 ], [ %1227, %1222 ]
+  %1226 = add nsw i64 %1224, -1
+  %1227 = add nuw i64 %1225, 2
+  %1228 = shl i64 %1225, 3
+  %1229 = add i64 %1228, %1473
+  %1230 = inttoptr i64 %1229 to ptr
+  %1231 = load i64, ptr %1230, align 8
+  %1232 = xor i64 %1231, -2960836687051489901
+  %1233 = add i64 %1221, %1228
+  %1234 = inttoptr i64 %1233 to ptr
+  %1235 = load i64, ptr %1234, align 8
+  %1236 = add i64 %1225, -7046029254386353131
+  %1237 = xor i64 %1235, %1236
+  %1238 = zext i64 %1232 to i128
+  %1239 = zext i64 %1237 to i128
+  %1240 = mul nuw i128 %1239, %1238
+  %1241 = lshr i128 %1240, 64
+  %1242 = xor i128 %1241, %1240
+  %1243 = trunc i128 %1242 to i64
+  %1244 = xor i64 %1223, %1243
+  %1245 = icmp sgt i64 %1224, 1
+  br i1 %1245, label %1222, label %1214
+1246:
+  %1247 = icmp sgt i64 %524, 0
+  br i1 %1247, label %1248, label %1569
+1248:
+  %1249 = and i64 %535, 1
+  %1250 = icmp eq i64 %1249, 0
+  %1251 = add nsw i64 %1184, -8
+  %1252 = icmp slt i64 %535, 2
+  %1253 = add nsw i64 %535, -1
+  %1254 = and i64 %1253, -9223372036854775807
+  %1255 = icmp eq i64 %1254, 1
+  %1256 = lshr i64 %1253, 1
+  %1257 = zext i1 %1255 to i64
+  %1258 = add nuw nsw i64 %1256, %1257
+  %1259 = icmp eq i64 %1258, 0
+  %1260 = select i1 %1252, i1 true, i1 %1259
+  br label %1507
+1261:
+  %1262 = add i64 %1251, %1511
+  %1263 = inttoptr i64 %1262 to ptr
+  %1264 = load i64, ptr %1263, align 8
+  br label %1265
+1265:
+  %1266 = phi i64 [ %1264, %1261 ], [ -7046029254386353131, %1507 ]
+  br i1 %1260, label %1267, label %1278
+1267:
+  %1268 = phi i64 [ %1266, %1265 ], [ %1302, %1280 ]
+  %1269 = mul i64 %1268, -2960836687051489901
+  %1270 = lshr i64 %1269, 49
+  %1271 = and i64 %1270, %539
+  %1272 = mul i64 %1271, %1184
+  %1273 = add nsw i64 %1272, %538
+  %1274 = shl i64 %1508, 3
+  %1275 = add i64 %1274, %537
+  %1276 = inttoptr i64 %1275 to ptr
+  store i64 %1273, ptr %1276, align 8
+  %1277 = icmp eq i64 %1509, %524
+  br i1 %1277, label %1304, label %1507
+1278:
+  %1279 = add i64 %1511, 8
+  br label %1280
+1280:
+  %1281 = phi i64 [ %1266, %1278 ], [ %1302, %1280 ]
+  %1282 = phi i64 [ %1258, %1278 ], [ %1284, %1280 ]
+  %1283 = phi i64 [ 0, %1278 ], [ %1285, %1280 ]
+  %1284 = add nsw i64 %1282, -1
+  %1285 = add nuw i64 %1283, 2
+  %1286 = shl i64 %1283, 3
+  %1287 = add i64 %1286, %1511
+  %1288 = inttoptr i64 %1287 to ptr
+  %1289 = load i64, ptr %1288, align 8
+  %1290 = xor i64 %1289, -2960836687051489901
+  %1291 = add i64 %1279, %1286
+  %1292 = inttoptr i64 %1291 to ptr
+  %1293 = load i64, ptr %1292, align 8
+  %1294 = add i64 %1283, -7046029254386353131
+  %1295 = xor i64 %1293, %1294
+  %1296 = zext i64 %1290 to i128
+  %1297 = zext i64 %1295 to i128
+  %1298 = mul nuw i128 %1297, %1296
+  %1299 = lshr i128 %1298, 64
+  %1300 = xor i128 %1299, %1298
+  %1301 = trunc i128 %1300 to i64
+  %1302 = xor i64 %1281, %1301
+  %1303 = icmp sgt i64 %1282, 1
+  br i1 %1303, label %1280, label %1267
+1304:
+  %1305 = urem i64 %524, 60
+  %1306 = icmp ne i64 %1305, 0
+  %1307 = udiv i64 %524, 60
   %1308 = zext i1 %1306 to i64
   %1309 = add nuw nsw i64 %1307, %1308
-  %1310 = and i64 %619, 1
-  %1311 = icmp eq i64 %1310, 0
-  %1312 = shl i64 %1303, 3
-  %1313 = icmp sgt i64 %619, 3
-  %1314 = and i64 %619, 2
-  %1315 = icmp eq i64 %1314, 0
-  br label %1531
-1316:
-  %1317 = phi i64 [ -7046029254386353131, %1531 ], [ %1360, %1340 ]
-  br i1 %1311, label %1323, label %1318
-1318:
-  %1319 = add i64 %1537, %1312
-  %1320 = inttoptr i64 %1319 to ptr
-  %1321 = load i64, ptr %1320, align 8
-  %1322 = xor i64 %1321, %1317
-  br label %1323
-1323:
-  %1324 = phi i64 [ %1322, %1318 ], [ %1317, %1316 ]
-  %1325 = lshr i64 %1324, 32
-  %1326 = xor i64 %1325, %1324
-  %1327 = mul i64 %1326, -2960836687051489901
-  %1328 = lshr i64 %1327, 32
-  %1329 = xor i64 %1328, %1327
-  %1330 = mul i64 %1329, -2960836687051489901
-  %1331 = lshr i64 %1330, 32
-  %1332 = xor i64 %1331, %1330
-  %1333 = or i64 %1332, 4294967296
-  %1334 = and i64 %1333, %624
-  %1335 = mul i64 %1334, %1296
-  %1336 = add nsw i64 %1335, %623
-  br i1 %1313, label %1538, label %1337
+  %1310 = icmp eq i64 %1309, 0
+  br i1 %1310, label %1569, label %1512
+1311:
+  %1312 = phi i64 [ 0, %1512 ], [ %1465, %1464 ]
+  %1313 = phi i64 [ %1309, %1512 ], [ %1315, %1464 ]
+  %1314 = phi i64 [ 0, %1512 ], [ %1316, %1464 ]
+  %1315 = add nsw i64 %1313, -1
+  %1316 = add i64 %1314, 60
+  %1317 = tail call i64 @llvm.smin.i64(i64 %1316, i64 %524)
+  %1318 = sub i64 %1317, %1314
+  %1319 = icmp slt i64 %1318, 1
+  br i1 %1319, label %1464, label %1517
+1320:
+  %1321 = phi i64 [ %1333, %1320 ], [ 0, %1517 ]
+  %1322 = phi i64 [ %1334, %1320 ], [ 0, %1517 ]
+  %1323 = shl nsw i64 %1322, 3
+  %1324 = add nsw i64 %1323, %1528
+  %1325 = add nsw i64 %1323, %1526
+  %1326 = inttoptr i64 %1324 to ptr
+  %1327 = load <4 x i64>, ptr %1326, align 8
+  %1328 = inttoptr i64 %1325 to ptr
+  %1329 = load <4 x i64>, ptr %1328, align 8
+  %1330 = icmp ne <4 x i64> %1327, %1329
+  %1331 = bitcast <4 x i1> %1330 to i4
+  %1332 = zext i4 %1331 to i64
+  %1333 = or i64 %1321, %1332
+  %1334 = add nuw nsw i64 %1322, 4
+  %1335 = add nuw nsw i64 %1322, 8
+  %1336 = icmp sgt i64 %1335, %535
+  br i1 %1336, label %1337, label %1320
 1337:
-  br i1 %1315, label %1559, label %1550
-1338:
-  %1339 = add i64 %1537, 8
-  br label %1340
+  %1338 = phi i64 [ 0, %1517 ], [ %1333, %1320 ]
+  %1339 = phi i64 [ 0, %1517 ], [ %1334, %1320 ]
+  br i1 %1515, label %1353, label %1340
 1340:
-  %1341 = phi i64 [ -7046029254386353131, %1338 ], [ %1360, %1340 ]
-  %1342 = phi i64 [ %1309, %1338 ], [ %1344, %1340 ]
-  %1343 = phi i64 [ 0, %1338 ], [ %1345, %1340 ]
-  %1344 = add nsw i64 %1342, -1
-  %1345 = add nuw i64 %1343, 2
-  %1346 = shl i64 %1343, 3
-  %1347 = add i64 %1346, %1537
-  %1348 = inttoptr i64 %1347 to ptr
-  %1349 = load i64, ptr %1348, align 8
-  %1350 = xor i64 %1349, -2960836687051489901
-  %1351 = add i64 %1339, %1346
-  %1352 = inttoptr i64 %1351 to ptr
-  %1353 = load i64, ptr %1352, align 8
-  %1354 = xor i64 %1353, %1341
-  %1355 = zext i64 %1350 to i128
-  %1356 = zext i64 %1354 to i128
-  %1357 = mul nuw i128 %1356, %1355
-  %1358 = lshr i128 %1357, 64
-  %1359 = xor i128 %1358, %1357
-  %1360 = trunc i128 %1359 to i64
-  %1361 = icmp sgt i64 %1342, 1
-  br i1 %1361, label %1340, label %1316
-1362:
-  %1363 = icmp slt i64 %615, 1
-  br i1 %1363, label %1659, label %1570
-1364:
-  %1365 = phi i64 [ 0, %1577 ], [ %1529, %1528 ]
-  %1366 = phi i64 [ %1575, %1577 ], [ %1368, %1528 ]
-  %1367 = phi i64 [ 0, %1577 ], [ %1369, %1528 ]
-  %1368 = add nsw i64 %1366, -1
-  %1369 = add i64 %1367, 60
-  %1370 = tail call i64 @llvm.smin.i64(i64 %1369, i64 %615)
-  %1371 = sub i64 %1370, %1367
-  %1372 = tail call i64 @llvm.smax.i64(i64 %1371, i64 0)
-  %1373 = icmp slt i64 %1371, 1
-  br i1 %1373, label %1528, label %1594
-1374:
-  %1375 = phi i64 [ -7046029254386353131, %1594 ], [ %1418, %1398 ]
-  br i1 %1586, label %1381, label %1376
-1376:
-  %1377 = add i64 %1600, %1587
-  %1378 = inttoptr i64 %1377 to ptr
-  %1379 = load i64, ptr %1378, align 8
-  %1380 = xor i64 %1379, %1375
-  br label %1381
-1381:
-  %1382 = phi i64 [ %1380, %1376 ], [ %1375, %1374 ]
-  %1383 = lshr i64 %1382, 32
-  %1384 = xor i64 %1383, %1382
-  %1385 = mul i64 %1384, -2960836687051489901
-  %1386 = lshr i64 %1385, 32
-  %1387 = xor i64 %1386, %1385
-  %1388 = mul i64 %1387, -2960836687051489901
-  %1389 = lshr i64 %1388, 32
-  %1390 = xor i64 %1389, %1388
-  %1391 = or i64 %1390, 4294967296
-  %1392 = shl i64 %1596, 3
-  %1393 = add i64 %1392, %620
-  %1394 = inttoptr i64 %1393 to ptr
-  store i64 %1391, ptr %1394, align 8
-  %1395 = icmp samesign ugt i64 %1595, 1
-  br i1 %1395, label %1594, label %1601
-1396:
-  %1397 = add i64 %1600, 8
-  br label %1398
-1398:
-  %1399 = phi i64 [ -7046029254386353131, %1396 ], [ %1418, %1398 ]
-  %1400 = phi i64 [ %1584, %1396 ], [ %1402, %1398 ]
-  %1401 = phi i64 [ 0, %1396 ], [ %1403, %1398 ]
-  %1402 = add nsw i64 %1400, -1
-  %1403 = add nuw i64 %1401, 2
-  %1404 = shl i64 %1401, 3
-  %1405 = add i64 %1404, %1600
-  %1406 = inttoptr i64 %1405 to ptr
-  %1407 = load i64, ptr %1406, align 8
-  %1408 = xor i64 %1407, -2960836687051489901
-  %1409 = add i64 %1397, %1404
-  %1410 = inttoptr i64 %1409 to ptr
-  %1411 = load i64, ptr %1410, align 8
-  %1412 = xor i64 %1411, %1399
-  %1413 = zext i64 %1408 to i128
-  %1414 = zext i64 %1412 to i128
-  %1415 = mul nuw i128 %1414, %1413
-  %1416 = lshr i128 %1415, 64
-  %1417 = xor i128 %1416, %1415
-  %1418 = trunc i128 %1417 to i64
-  %1419 = icmp sgt i64 %1400, 1
-  br i1 %1419, label %1398, label %1374
-1420:
-  %1421 = phi i64 [ %1433, %1420 ], [ 0, %1601 ]
-  %1422 = phi i64 [ %1434, %1420 ], [ 0, %1601 ]
-  %1423 = shl nsw i64 %1422, 3
-  %1424 = add nsw i64 %1423, %1608
-  %1425 = add nsw i64 %1423, %1615
-  %1426 = inttoptr i64 %1424 to ptr
-  %1427 = load <4 x i64>, ptr %1426, align 8
-  %1428 = inttoptr i64 %1425 to ptr
-  %1429 = load <4 x i64>, ptr %1428, align 8
-  %1430 = icmp ne <4 x i64> %1427, %1429
-  %1431 = bitcast <4 x i1> %1430 to i4
-  %1432 = zext i4 %1431 to i64
-  %1433 = or i64 %1421, %1432
-  %1434 = add nuw nsw i64 %1422, 4
-  %1435 = add nuw nsw i64 %1422, 8
-  %1436 = icmp sgt i64 %1435, %619
-  br i1 %1436, label %1437, label %1420
-1437:
-  %1438 = phi i64 [ 0, %1601 ], [ %1433, %1420 ]
-  %1439 = phi i64 [ 0, %1601 ], [ %1434, %1420 ]
-  br i1 %1590, label %1453, label %1440
+  %1341 = shl nsw i64 %1339, 3
+  %1342 = add nsw i64 %1341, %1528
+  %1343 = add nsw i64 %1341, %1526
+  %1344 = inttoptr i64 %1342 to ptr
+  %1345 = load <2 x i64>, ptr %1344, align 8
+  %1346 = inttoptr i64 %1343 to ptr
+  %1347 = load <2 x i64>, ptr %1346, align 8
+  %1348 = icmp ne <2 x i64> %1345, %1347
+  %1349 = bitcast <2 x i1> %1348 to i2
+  %1350 = zext i2 %1349 to i64
+  %1351 = or i64 %1338, %1350
+  %1352 = add nsw i64 %1339, 2
+  br label %1353
+1353:
+  %1354 = phi i64 [ %1351, %1340 ], [ %1338, %1337 ]
+  %1355 = phi i64 [ %1352, %1340 ], [ %1339, %1337 ]
+  br i1 %1250, label %1367, label %1356
+1356:
+  %1357 = shl i64 %1355, 3
+  %1358 = add i64 %1357, %1528
+  %1359 = inttoptr i64 %1358 to ptr
+  %1360 = load i64, ptr %1359, align 8
+  %1361 = add i64 %1357, %1526
+  %1362 = inttoptr i64 %1361 to ptr
+  %1363 = load i64, ptr %1362, align 8
+  %1364 = icmp ne i64 %1360, %1363
+  %1365 = zext i1 %1364 to i64
+  %1366 = or i64 %1354, %1365
+  br label %1367
+1367:
+  %1368 = phi i64 [ %1366, %1356 ], [ %1354, %1353 ]
+  %1369 = icmp ne i64 %1368, 0
+  %1370 = zext i1 %1369 to i64
+  br i1 %1513, label %1371, label %1382
+1371:
+  %1372 = phi i64 [ %1379, %1371 ], [ 0, %1367 ]
+  %1373 = shl nsw i64 %1372, 3
+  %1374 = add nsw i64 %1373, %1528
+  %1375 = add nsw i64 %1373, %1526
+  %1376 = inttoptr i64 %1375 to ptr
+  %1377 = inttoptr i64 %1374 to ptr
+  %1378 = load <4 x i64>, ptr %1377, align 8
+  store <4 x i64> %1378, ptr %1376, align 8
+  %1379 = add nuw nsw i64 %1372, 4
+  %1380 = add nuw nsw i64 %1372, 8
+  %1381 = icmp sgt i64 %1380, %535
+  br i1 %1381, label %1382, label %1371
+1382:
+  %1383 = phi i64 [ 0, %1367 ], [ %1379, %1371 ]
+  br i1 %1515, label %1392, label %1384
+1384:
+  %1385 = shl nsw i64 %1383, 3
+  %1386 = add nsw i64 %1385, %1528
+  %1387 = add nsw i64 %1385, %1526
+  %1388 = inttoptr i64 %1387 to ptr
+  %1389 = inttoptr i64 %1386 to ptr
+  %1390 = load <2 x i64>, ptr %1389, align 8
+  store <2 x i64> %1390, ptr %1388, align 8
+  %1391 = add nsw i64 %1383, 2
+  br label %1392
+1392:
+  %1393 = phi i64 [ %1391, %1384 ], [ %1383, %1382 ]
+  br i1 %1250, label %1401, label %1394
+1394:
+  %1395 = shl i64 %1393, 3
+  %1396 = add i64 %1395, %1528
+  %1397 = inttoptr i64 %1396 to ptr
+  %1398 = load i64, ptr %1397, align 8
+  %1399 = add i64 %1395, %1526
+  %1400 = inttoptr i64 %1399 to ptr
+  store i64 %1398, ptr %1400, align 8
+  br label %1401
+1401:
+  %1402 = sub nsw i64 %1520, %1314
+  %1403 = shl nuw i64 %1370, %1402
+  %1404 = or i64 %1403, %1518
+  %1405 = icmp samesign ugt i64 %1519, 1
+  br i1 %1405, label %1517, label %1406
+1406:
+  %1407 = icmp eq i64 %1404, 0
+  br i1 %1407, label %1464, label %1408
+1408:
+  %1409 = phi i64 [ %1567, %1559 ], [ %1312, %1406 ]
+  %1410 = phi i64 [ %1414, %1559 ], [ %1404, %1406 ]
+  %1411 = tail call i64 @llvm.cttz.i64(i64 %1410, i1 true)
+  %1412 = add nsw i64 %1411, %1314
+  %1413 = add nsw i64 %1410, -1
+  %1414 = and i64 %1413, %1410
+  %1415 = mul nsw i64 %1412, %1184
+  %1416 = add nsw i64 %1415, %37
+  br i1 %1260, label %1417, label %1440
+1417:
+  %1418 = phi i64 [ -7046029254386353131, %1408 ], [ %1462, %1442 ]
+  br i1 %1250, label %1424, label %1419
+1419:
+  %1420 = add i64 %1416, %1516
+  %1421 = inttoptr i64 %1420 to ptr
+  %1422 = load i64, ptr %1421, align 8
+  %1423 = xor i64 %1422, %1418
+  br label %1424
+1424:
+  %1425 = phi i64 [ %1423, %1419 ], [ %1418, %1417 ]
+  %1426 = lshr i64 %1425, 32
+  %1427 = xor i64 %1426, %1425
+  %1428 = mul i64 %1427, -2960836687051489901
+  %1429 = lshr i64 %1428, 32
+  %1430 = xor i64 %1429, %1428
+  %1431 = mul i64 %1430, -2960836687051489901
+  %1432 = lshr i64 %1431, 32
+  %1433 = xor i64 %1432, %1431
+  %1434 = or i64 %1433, 4294967296
+  %1435 = shl i64 %1409, 3
+  %1436 = add i64 %1435, %536
+  %1437 = inttoptr i64 %1436 to ptr
+  store i64 %1434, ptr %1437, align 8
+  %1438 = mul nsw i64 %1409, %1184
+  %1439 = add nsw i64 %1438, %37
+  br i1 %1513, label %1529, label %1540
 1440:
-  %1441 = shl nsw i64 %1439, 3
-  %1442 = add nsw i64 %1441, %1608
-  %1443 = add nsw i64 %1441, %1615
-  %1444 = inttoptr i64 %1442 to ptr
-  %1445 = load <2 x i64>, ptr %1444, align 8
-  %1446 = inttoptr i64 %1443 to ptr
-  %1447 = load <2 x i64>, ptr %1446, align 8
-  %1448 = icmp ne <2 x i64> %1445, %1447
-  %1449 = bitcast <2 x i1> %1448 to i2
-  %1450 = zext i2 %1449 to i64
-  %1451 = or i64 %1438, %1450
-  %1452 = add nsw i64 %1439, 2
-  br label %1453
-1453:
-  %1454 = phi i64 [ %1451, %1440 ], [ %1438, %1437 ]
-  %1455 = phi i64 [ %1452, %1440 ], [ %1439, %1437 ]
-  br i1 %1586, label %1467, label %1456
-1456:
-  %1457 = shl i64 %1455, 3
-  %1458 = add i64 %1457, %1608
-  %1459 = inttoptr i64 %1458 to ptr
-  %1460 = load i64, ptr %1459, align 8
-  %1461 = add i64 %1457, %1615
-  %1462 = inttoptr i64 %1461 to ptr
-  %1463 = load i64, ptr %1462, align 8
-  %1464 = icmp ne i64 %1460, %1463
-  %1465 = zext i1 %1464 to i64
-  %1466 = or i64 %1454, %1465
-  br label %1467
+  %1441 = add i64 %1416, 8
+  br label %1442
+1442:
+  %1443 = phi i64 [ -7046029254386353131, %1440 ], [ %1462, %1442 ]
+  %1444 = phi i64 [ %1258, %1440 ], [ %1446, %1442 ]
+  %1445 = phi i64 [ 0, %1440 ], [ %1447, %1442 ]
+  %1446 = add nsw i64 %1444, -1
+  %1447 = add nuw i64 %1445, 2
+  %1448 = shl i64 %1445, 3
+  %1449 = add i64 %1448, %1416
+  %1450 = inttoptr i64 %1449 to ptr
+  %1451 = load i64, ptr %1450, align 8
+  %1452 = xor i64 %1451, -2960836687051489901
+  %1453 = add i64 %1441, %1448
+  %1454 = inttoptr i64 %1453 to ptr
+  %1455 = load i64, ptr %1454, align 8
+  %1456 = xor i64 %1455, %1443
+  %1457 = zext i64 %1452 to i128
+  %1458 = zext i64 %1456 to i128
+  %1459 = mul nuw i128 %1458, %1457
+  %1460 = lshr i128 %1459, 64
+  %1461 = xor i128 %1460, %1459
+  %1462 = trunc i128 %1461 to i64
+  %1463 = icmp sgt i64 %1444, 1
+  br i1 %1463, label %1442, label %1417
+1464:
+  %1465 = phi i64 [ %1312, %1406 ], [ %1312, %1311 ], [ %1567, %1559 ]
+  %1466 = icmp sgt i64 %1313, 1
+  br i1 %1466, label %1311, label %1569
 1467:
-  %1468 = phi i64 [ %1466, %1456 ], [ %1454, %1453 ]
-  %1469 = icmp ne i64 %1468, 0
-  %1470 = zext i1 %1469 to i64
-  br i1 %1588, label %1471, label %1482
-1471:
-  %1472 = phi i64 [ %1479, %1471 ], [ 0, %1467 ]
-  %1473 = shl nsw i64 %1472, 3
-  %1474 = add nsw i64 %1473, %1608
-  %1475 = add nsw i64 %1473, %1615
-  %1476 = inttoptr i64 %1475 to ptr
-  %1477 = inttoptr i64 %1474 to ptr
-  %1478 = load <4 x i64>, ptr %1477, align 8
-  store <4 x i64> %1478, ptr %1476, align 8
-  %1479 = add nuw nsw i64 %1472, 4
-  %1480 = add nuw nsw i64 %1472, 8
-  %1481 = icmp sgt i64 %1480, %619
-  br i1 %1481, label %1482, label %1471
-1482:
-  %1483 = phi i64 [ 0, %1467 ], [ %1479, %1471 ]
-  br i1 %1590, label %1492, label %1484
-1484:
-  %1485 = shl nsw i64 %1483, 3
-  %1486 = add nsw i64 %1485, %1608
-  %1487 = add nsw i64 %1485, %1615
-  %1488 = inttoptr i64 %1487 to ptr
-  %1489 = inttoptr i64 %1486 to ptr
-  %1490 = load <2 x i64>, ptr %1489, align 8
-  store <2 x i64> %1490, ptr %1488, align 8
-  %1491 = add nsw i64 %1483, 2
-  br label %1492
-1492:
-  %1493 = phi i64 [ %1491, %1484 ], [ %1483, %1482 ]
-  br i1 %1586, label %1501, label %1494
-1494:
-  %1495 = shl i64 %1493, 3
-  %1496 = add i64 %1495, %1608
-  %1497 = inttoptr i64 %1496 to ptr
-  %1498 = load i64, ptr %1497, align 8
-  %1499 = add i64 %1495, %1615
-  %1500 = inttoptr i64 %1499 to ptr
-  store i64 %1498, ptr %1500, align 8
-  br label %1501
-1501:
-  %1502 = sub nsw i64 %1604, %1367
-  %1503 = shl nuw i64 %1470, %1502
-  %1504 = or i64 %1503, %1602
-  %1505 = icmp sgt i64 %1603, 1
-  br i1 %1505, label %1601, label %1506
-1506:
-  %1507 = icmp eq i64 %1504, 0
-  br i1 %1507, label %1528, label %1508
-1508:
-  %1509 = phi i64 [ %1514, %1646 ], [ %1504, %1506 ]
-  %1510 = phi i64 [ %1657, %1646 ], [ %1365, %1506 ]
-  %1511 = tail call i64 @llvm.cttz.i64(i64 %1509, i1 true)
-  %1512 = add nsw i64 %1511, %1367
-  %1513 = add nsw i64 %1509, -1
-  %1514 = and i64 %1513, %1509
-  %1515 = shl i64 %1512, 3
-  %1516 = add i64 %1515, %620
-  %1517 = inttoptr i64 %1516 to ptr
-  %1518 = load i64, ptr %1517, align 8
-  %1519 = lshr i64 %1518, %1591
-  %1520 = shl nsw i64 %1519, 6
-  %1521 = select i1 %1299, i64 %1520, i64 0
-  %1522 = add nsw i64 %1521, %621
-  %1523 = inttoptr i64 %1522 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1523, i32 0, i32 3, i32 1)
-  %1524 = mul nsw i64 %1512, %1296
-  %1525 = add nsw i64 %1524, %37
-  %1526 = mul nsw i64 %1510, %1296
-  %1527 = add nsw i64 %1526, %37
-  br i1 %1588, label %1616, label %1627
-1528:
-  %1529 = phi i64 [ %1365, %1506 ], [ %1365, %1364 ], [ %1657, %1646 ]
-  %1530 = icmp sgt i64 %1366, 1
-  br i1 %1530, label %1364, label %1659
-1531:
-  %1532 = phi i64 [ %1300, %1302 ], [ %1534, %1568 ]
-  %1533 = phi i64 [ %85, %1302 ], [ %1535, %1568 ]
-  %1534 = add nsw i64 %1532, -1
-  %1535 = add i64 %1533, 1
-  %1536 = mul nsw i64 %1533, %1296
-  %1537 = add nsw i64 %1536, %1297
-  br i1 %1304, label %1316, label %1338
-1538:
-  %1539 = phi i64 [ %1546, %1538 ], [ 0, %1323 ]
-  %1540 = shl nsw i64 %1539, 3
-  %1541 = add nsw i64 %1540, %1537
-  %1542 = add nsw i64 %1540, %1336
-  %1543 = inttoptr i64 %1542 to ptr
-  %1544 = inttoptr i64 %1541 to ptr
-  %1545 = load <4 x i64>, ptr %1544, align 8
-  store <4 x i64> %1545, ptr %1543, align 8
-  %1546 = add nuw nsw i64 %1539, 4
-  %1547 = add nuw nsw i64 %1539, 8
-  %1548 = icmp sgt i64 %1547, %619
-  br i1 %1548, label %1549, label %1538
-1549:
-  br i1 %1315, label %1559, label %1550
+  %1468 = phi i64 [ %1186, %1188 ], [ %1470, %1505 ]
+  %1469 = phi i64 [ %534, %1188 ], [ %1471, %1505 ]
+  %1470 = add nsw i64 %1468, -1
+  %1471 = add i64 %1469, 1
+  %1472 = mul nsw i64 %1469, %1184
+  %1473 = add nsw i64 %1472, %1185
+  br i1 %1190, label %1206, label %1202
+1474:
+  %1475 = phi i64 [ %1482, %1474 ], [ 0, %1214 ]
+  %1476 = shl nsw i64 %1475, 3
+  %1477 = add nsw i64 %1476, %1473
+  %1478 = add nsw i64 %1476, %1219
+  %1479 = inttoptr i64 %1478 to ptr
+  %1480 = inttoptr i64 %1477 to ptr
+  %1481 = load <4 x i64>, ptr %1480, align 8
+  store <4 x i64> %1481, ptr %1479, align 8
+  %1482 = add nuw nsw i64 %1475, 4
+  %1483 = add nuw nsw i64 %1475, 8
+  %1484 = icmp sgt i64 %1483, %535
+  br i1 %1484, label %1485, label %1474
+1485:
+  %1486 = phi i64 [ %1219, %1214 ], [ %1213, %1208 ], [ %1219, %1474 ]
+  %1487 = phi i64 [ 0, %1214 ], [ 0, %1208 ], [ %1482, %1474 ]
+  br i1 %1201, label %1496, label %1488
+1488:
+  %1489 = shl nsw i64 %1487, 3
+  %1490 = add nsw i64 %1489, %1473
+  %1491 = add nsw i64 %1489, %1486
+  %1492 = inttoptr i64 %1491 to ptr
+  %1493 = inttoptr i64 %1490 to ptr
+  %1494 = load <2 x i64>, ptr %1493, align 8
+  store <2 x i64> %1494, ptr %1492, align 8
+  %1495 = add nsw i64 %1487, 2
+  br label %1496
+1496:
+  %1497 = phi i64 [ %1495, %1488 ], [ %1487, %1485 ]
+  br i1 %1190, label %1505, label %1498
+1498:
+  %1499 = shl i64 %1497, 3
+  %1500 = add i64 %1499, %1473
+  %1501 = inttoptr i64 %1500 to ptr
+  %1502 = load i64, ptr %1501, align 8
+  %1503 = add i64 %1499, %1486
+  %1504 = inttoptr i64 %1503 to ptr
+  store i64 %1502, ptr %1504, align 8
+  br label %1505
+1505:
+  %1506 = icmp samesign ugt i64 %1468, 1
+  br i1 %1506, label %1467, label %1246
+1507:
+  %1508 = phi i64 [ 0, %1248 ], [ %1509, %1267 ]
+  %1509 = add nuw nsw i64 %1508, 1
+  %1510 = mul nsw i64 %1508, %1184
+  %1511 = add nsw i64 %1510, %37
+  br i1 %1250, label %1265, label %1261
+1512:
+  %1513 = icmp sgt i64 %535, 3
+  %1514 = and i64 %535, 2
+  %1515 = icmp eq i64 %1514, 0
+  %1516 = shl i64 %1253, 3
+  br label %1311
+1517:
+  %1518 = phi i64 [ %1404, %1401 ], [ 0, %1311 ]
+  %1519 = phi i64 [ %1521, %1401 ], [ %1318, %1311 ]
+  %1520 = phi i64 [ %1522, %1401 ], [ %1314, %1311 ]
+  %1521 = add nsw i64 %1519, -1
+  %1522 = add i64 %1520, 1
+  %1523 = shl i64 %1520, 3
+  %1524 = add i64 %1523, %537
+  %1525 = inttoptr i64 %1524 to ptr
+  %1526 = load i64, ptr %1525, align 8
+  %1527 = mul nsw i64 %1520, %1184
+  %1528 = add nsw i64 %1527, %37
+  br i1 %1513, label %1320, label %1337
+1529:
+  %1530 = phi i64 [ %1537, %1529 ], [ 0, %1424 ]
+  %1531 = shl nsw i64 %1530, 3
+  %1532 = add nsw i64 %1531, %1416
+  %1533 = add nsw i64 %1531, %1439
+  %1534 = inttoptr i64 %1533 to ptr
+  %1535 = inttoptr i64 %1532 to ptr
+  %1536 = load <4 x i64>, ptr %1535, align 8
+  store <4 x i64> %1536, ptr %1534, align 8
+  %1537 = add nuw nsw i64 %1530, 4
+  %1538 = add nuw nsw i64 %1530, 8
+  %1539 = icmp sgt i64 %1538, %535
+  br i1 %1539, label %1540, label %1529
+1540:
+  %1541 = phi i64 [ 0, %1424 ], [ %1537, %1529 ]
+  br i1 %1515, label %1550, label %1542
+1542:
+  %1543 = shl nsw i64 %1541, 3
+  %1544 = add nsw i64 %1543, %1416
+  %1545 = add nsw i64 %1543, %1439
+  %1546 = inttoptr i64 %1545 to ptr
+  %1547 = inttoptr i64 %1544 to ptr
+  %1548 = load <2 x i64>, ptr %1547, align 8
+  store <2 x i64> %1548, ptr %1546, align 8
+  %1549 = add nsw i64 %1541, 2
+  br label %1550
 1550:
-  %1551 = phi i64 [ 0, %1337 ], [ %1546, %1549 ]
-  %1552 = shl nsw i64 %1551, 3
-  %1553 = add nsw i64 %1552, %1537
-  %1554 = add nsw i64 %1552, %1336
+  %1551 = phi i64 [ %1549, %1542 ], [ %1541, %1540 ]
+  br i1 %1250, label %1559, label %1552
+1552:
+  %1553 = shl i64 %1551, 3
+  %1554 = add i64 %1553, %1416
   %1555 = inttoptr i64 %1554 to ptr
-  %1556 = inttoptr i64 %1553 to ptr
-  %1557 = load <2 x i64>, ptr %1556, align 8
-  store <2 x i64> %1557, ptr %1555, align 8
-  %1558 = add nsw i64 %1551, 2
+  %1556 = load i64, ptr %1555, align 8
+  %1557 = add i64 %1553, %1439
+  %1558 = inttoptr i64 %1557 to ptr
+  store i64 %1556, ptr %1558, align 8
   br label %1559
 1559:
-  %1560 = phi i64 [ %1558, %1550 ], [ %1546, %1549 ], [ 0, %1337 ]
-  br i1 %1311, label %1568, label %1561
-1561:
-  %1562 = shl i64 %1560, 3
-  %1563 = add i64 %1562, %1537
-  %1564 = inttoptr i64 %1563 to ptr
-  %1565 = load i64, ptr %1564, align 8
-  %1566 = add i64 %1562, %1336
-  %1567 = inttoptr i64 %1566 to ptr
-  store i64 %1565, ptr %1567, align 8
-  br label %1568
-1568:
-  %1569 = icmp samesign ugt i64 %1532, 1
-  br i1 %1569, label %1531, label %1362
-1570:
-  %1571 = urem i64 %615, 60
-  %1572 = icmp ne i64 %1571, 0
-  %1573 = udiv i64 %615, 60
-  %1574 = zext i1 %1572 to i64
-  %1575 = add nuw nsw i64 %1573, %1574
-  %1576 = icmp eq i64 %1575, 0
-  br i1 %1576, label %1659, label %1577
-1577:
-  %1578 = add nsw i64 %619, -1
-  %1579 = icmp slt i64 %619, 2
-  %1580 = and i64 %1578, -9223372036854775807
-  %1581 = icmp eq i64 %1580, 1
-  %1582 = lshr i64 %1578, 1
-  %1583 = zext i1 %1581 to i64
-  %1584 = add nuw nsw i64 %1582, %1583
-  %1585 = and i64 %619, 1
-  %1586 = icmp eq i64 %1585, 0
-  %1587 = shl i64 %1578, 3
-  %1588 = icmp sgt i64 %619, 3
-  %1589 = and i64 %619, 2
-  %1590 = icmp eq i64 %1589, 0
-  %1591 = sub nsw i64 64, %622
-  %1592 = icmp eq i64 %1584, 0
-  %1593 = select i1 %1579, i1 true, i1 %1592
-  br label %1364
-1594:
-  %1595 = phi i64 [ %1597, %1381 ], [ %1372, %1364 ]
-  %1596 = phi i64 [ %1598, %1381 ], [ %1367, %1364 ]
-  %1597 = add nsw i64 %1595, -1
-  %1598 = add i64 %1596, 1
-  %1599 = mul nsw i64 %1596, %1296
-  %1600 = add nsw i64 %1599, %37
-  br i1 %1593, label %1374, label %1396
-1601:
-  %1602 = phi i64 [ %1504, %1501 ], [ 0, %1381 ]
-  %1603 = phi i64 [ %1605, %1501 ], [ %1372, %1381 ]
-  %1604 = phi i64 [ %1606, %1501 ], [ %1367, %1381 ]
-  %1605 = add nsw i64 %1603, -1
-  %1606 = add i64 %1604, 1
-  %1607 = mul nsw i64 %1604, %1296
-  %1608 = add nsw i64 %1607, %37
-  %1609 = shl i64 %1604, 3
-  %1610 = add i64 %1609, %620
+  %1560 = shl i64 %1412, 2
+  %1561 = add i64 %1560, %40
+  %1562 = inttoptr i64 %1561 to ptr
+  %1563 = load i32, ptr %1562, align 4
+  %1564 = shl i64 %1409, 2
+  %1565 = add i64 %1564, %40
+  %1566 = inttoptr i64 %1565 to ptr
+  store i32 %1563, ptr %1566, align 4
+  %1567 = add nsw i64 %1409, 1
+  %1568 = icmp eq i64 %1414, 0
+  br i1 %1568, label %1464, label %1408
+1569:
+  %1570 = phi i64 [ %522, %1246 ], [ %522, %872 ], [ 0, %451 ], [ %522, %710 ], [ %444, %452 ], [ %522, %618 ], [ %522, %544 ], [ %522, %770 ], [ %522, %659 ], [ %522, %941 ], [ %522, %814 ], [ %522, %1068 ], [ %522, %1031 ], [ %444, %477 ], [ %522, %1304 ], [ %522, %1464 ], [ %522, %584 ], [ %522, %1136 ]
+  %1571 = phi i64 [ %523, %1246 ], [ %523, %872 ], [ %85, %451 ], [ %523, %710 ], [ %445, %452 ], [ %523, %618 ], [ %523, %544 ], [ %523, %770 ], [ %523, %659 ], [ %523, %941 ], [ %523, %814 ], [ %523, %1068 ], [ %523, %1031 ], [ %445, %477 ], [ %523, %1304 ], [ %523, %1464 ], [ %523, %584 ], [ %523, %1136 ]
+  %1572 = phi i64 [ %525, %1246 ], [ %525, %872 ], [ 0, %451 ], [ %525, %710 ], [ %447, %452 ], [ %525, %618 ], [ %525, %544 ], [ %525, %770 ], [ %525, %659 ], [ %525, %941 ], [ %525, %814 ], [ %525, %1068 ], [ %525, %1031 ], [ %447, %477 ], [ %525, %1304 ], [ %525, %1464 ], [ %525, %584 ], [ %525, %1136 ]
+  %1573 = phi i64 [ %526, %1246 ], [ %526, %872 ], [ 0, %451 ], [ %526, %710 ], [ %448, %452 ], [ %526, %618 ], [ %526, %544 ], [ %526, %770 ], [ %526, %659 ], [ %526, %941 ], [ %526, %814 ], [ %526, %1068 ], [ %526, %1031 ], [ %448, %477 ], [ %526, %1304 ], [ %526, %1464 ], [ %526, %584 ], [ %526, %1136 ]
+  %1574 = phi i64 [ 0, %1246 ], [ %873, %872 ], [ 0, %451 ], [ %711, %710 ], [ %446, %452 ], [ 0, %618 ], [ 0, %544 ], [ 0, %770 ], [ 0, %659 ], [ 0, %941 ], [ 0, %814 ], [ 0, %1068 ], [ 0, %1031 ], [ %446, %477 ], [ 0, %1304 ], [ %1465, %1464 ], [ %585, %584 ], [ %1137, %1136 ]
+  br i1 %50, label %1575, label %1668
+1575:
+  %1576 = load i64, ptr %0, align 8
+  %1577 = load i64, ptr %71, align 8
+  %1578 = load i64, ptr %32, align 8
+  %1579 = load i64, ptr %13, align 8
+  %1580 = load i64, ptr %11, align 8
+  %1581 = mul nsw i64 %1580, 24
+  %1582 = add nsw i64 %1581, %1578
+  %1583 = inttoptr i64 %1582 to ptr
+  %1584 = load i64, ptr %1583, align 8
+  %1585 = add i64 %1582, 8
+  %1586 = inttoptr i64 %1585 to ptr
+  %1587 = load i64, ptr %1586, align 8
+  %1588 = icmp slt i64 %1574, 1
+  %1589 = add i64 %1582, 16
+  %1590 = inttoptr i64 %1589 to ptr
+  br i1 %1588, label %1666, label %1591
+1591:
+  %1592 = shl nsw i64 %1576, 3
+  %1593 = icmp sgt i64 %1576, 3
+  %1594 = and i64 %1576, 2
+  %1595 = icmp eq i64 %1594, 0
+  %1596 = and i64 %1576, 1
+  %1597 = icmp eq i64 %1596, 0
+  br label %1598
+1598:
+  %1599 = phi i64 [ 0, %1591 ], [ %1600, %1653 ]
+  %1600 = add nuw nsw i64 %1599, 1
+  %1601 = shl i64 %1599, 3
+  %1602 = add i64 %1601, %1577
+  %1603 = inttoptr i64 %1602 to ptr
+  %1604 = load i64, ptr %1603, align 8
+  %1605 = and i64 %1604, 4294967295
+  %1606 = mul i64 %1605, %1579
+  %1607 = lshr i64 %1606, 32
+  %1608 = mul nuw nsw i64 %1607, 24
+  %1609 = add nsw i64 %1608, %1578
+  %1610 = add i64 %1609, 16
   %1611 = inttoptr i64 %1610 to ptr
   %1612 = load i64, ptr %1611, align 8
-  %1613 = and i64 %1612, %624
-  %1614 = mul i64 %1613, %1296
-  %1615 = add nsw i64 %1614, %623
-  br i1 %1588, label %1420, label %1437
-1616:
-  %1617 = phi i64 [ %1624, %1616 ], [ 0, %1508 ]
-  %1618 = shl nsw i64 %1617, 3
-  %1619 = add nsw i64 %1618, %1525
-  %1620 = add nsw i64 %1618, %1527
-  %1621 = inttoptr i64 %1620 to ptr
-  %1622 = inttoptr i64 %1619 to ptr
-  %1623 = load <4 x i64>, ptr %1622, align 8
-  store <4 x i64> %1623, ptr %1621, align 8
-  %1624 = add nuw nsw i64 %1617, 4
-  %1625 = add nuw nsw i64 %1617, 8
-  %1626 = icmp sgt i64 %1625, %619
-  br i1 %1626, label %1627, label %1616
-1627:
-  %1628 = phi i64 [ 0, %1508 ], [ %1624, %1616 ]
-  br i1 %1590, label %1637, label %1629
-1629:
-  %1630 = shl nsw i64 %1628, 3
-  %1631 = add nsw i64 %1630, %1525
-  %1632 = add nsw i64 %1630, %1527
-  %1633 = inttoptr i64 %1632 to ptr
-  %1634 = inttoptr i64 %1631 to ptr
-  %1635 = load <2 x i64>, ptr %1634, align 8
-  store <2 x i64> %1635, ptr %1633, align 8
-  %1636 = add nsw i64 %1628, 2
-  br label %1637
-1637:
-  %1638 = phi i64 [ %1636, %1629 ], [ %1628, %1627 ]
-  br i1 %1586, label %1646, label %1639
-1639:
-  %1640 = shl i64 %1638, 3
-  %1641 = add i64 %1640, %1525
-  %1642 = inttoptr i64 %1641 to ptr
-  %1643 = load i64, ptr %1642, align 8
-  %1644 = add i64 %1640, %1527
-  %1645 = inttoptr i64 %1644 to ptr
-  store i64 %1643, ptr %1645, align 8
-  br label %1646
+  %1613 = load i64, ptr %1590, align 8
+  %1614 = shl i64 %1613, 3
+  %1615 = add i64 %1614, %1577
+  %1616 = inttoptr i64 %1615 to ptr
+  store i64 %1604, ptr %1616, align 8
+  %1617 = mul nsw i64 %1601, %1576
+  %1618 = add nsw i64 %1617, %1584
+  %1619 = inttoptr i64 %1609 to ptr
+  %1620 = load i64, ptr %1619, align 8
+  %1621 = mul nsw i64 %1592, %1612
+  %1622 = add nsw i64 %1620, %1621
+  br i1 %1593, label %1623, label %1634
+1623:
+  %1624 = phi i64 [ %1631, %1623 ], [ 0, %1598 ]
+  %1625 = shl nsw i64 %1624, 3
+  %1626 = add nsw i64 %1625, %1618
+  %1627 = add nsw i64 %1625, %1622
+  %1628 = inttoptr i64 %1627 to ptr
+  %1629 = inttoptr i64 %1626 to ptr
+  %1630 = load <4 x i64>, ptr %1629, align 8
+  store <4 x i64> %1630, ptr %1628, align 8
+  %1631 = add nuw nsw i64 %1624, 4
+  %1632 = add nuw nsw i64 %1624, 8
+  %1633 = icmp sgt i64 %1632, %1576
+  br i1 %1633, label %1634, label %1623
+1634:
+  %1635 = phi i64 [ 0, %1598 ], [ %1631, %1623 ]
+  br i1 %1595, label %1644, label %1636
+1636:
+  %1637 = shl nsw i64 %1635, 3
+  %1638 = add nsw i64 %1637, %1618
+  %1639 = add nsw i64 %1637, %1622
+  %1640 = inttoptr i64 %1639 to ptr
+  %1641 = inttoptr i64 %1638 to ptr
+  %1642 = load <2 x i64>, ptr %1641, align 8
+  store <2 x i64> %1642, ptr %1640, align 8
+  %1643 = add nsw i64 %1635, 2
+  br label %1644
+1644:
+  %1645 = phi i64 [ %1643, %1636 ], [ %1635, %1634 ]
+  br i1 %1597, label %1653, label %1646
 1646:
-  %1647 = shl i64 %1510, 3
-  %1648 = add i64 %1647, %620
+  %1647 = shl i64 %1645, 3
+  %1648 = add i64 %1647, %1618
   %1649 = inttoptr i64 %1648 to ptr
-  store i64 %1518, ptr %1649, align 8
-  %1650 = shl i64 %1512, 2
-  %1651 = add i64 %1650, %40
+  %1650 = load i64, ptr %1649, align 8
+  %1651 = add i64 %1647, %1622
   %1652 = inttoptr i64 %1651 to ptr
-  %1653 = load i32, ptr %1652, align 4
-  %1654 = shl i64 %1510, 2
-  %1655 = add i64 %1654, %40
-  %1656 = inttoptr i64 %1655 to ptr
-  store i32 %1653, ptr %1656, align 4
-  %1657 = add nsw i64 %1510, 1
-  %1658 = icmp eq i64 %1514, 0
-  br i1 %1658, label %1528, label %1508
-1659:
-  %1660 = phi i64 [ %615, %612 ], [ %1529, %1528 ], [ %973, %972 ], [ %806, %805 ], [ %669, %668 ], [ 0, %695 ], [ 0, %631 ], [ 0, %843 ], [ 0, %766 ], [ 0, %1017 ], [ 0, %928 ], [ 0, %1243 ], [ 0, %1157 ], [ 0, %1570 ], [ 0, %1362 ], [ %1235, %1234 ]
-  %1661 = load i64, ptr %70, align 8
-  %1662 = load i64, ptr %0, align 8
-  br i1 %50, label %1663, label %1765
-1663:
-  %1664 = load i64, ptr %32, align 8
-  %1665 = load i64, ptr %13, align 8
-  %1666 = load i64, ptr %11, align 8
-  %1667 = mul nsw i64 %1666, 24
-  %1668 = add nsw i64 %1667, %1664
-  %1669 = inttoptr i64 %1668 to ptr
-  %1670 = load i64, ptr %1669, align 8
-  %1671 = add i64 %1668, 8
-  %1672 = inttoptr i64 %1671 to ptr
-  %1673 = load i64, ptr %1672, align 8
-  %1674 = icmp slt i64 %1660, 1
-  %1675 = add i64 %1668, 16
-  %1676 = inttoptr i64 %1675 to ptr
-  br i1 %1674, label %1761, label %1677
-1677:
-  %1678 = shl nsw i64 %1662, 3
-  %1679 = icmp sgt i64 %1662, 3
-  %1680 = and i64 %1662, 2
-  %1681 = icmp eq i64 %1680, 0
-  %1682 = and i64 %1662, 1
-  %1683 = icmp eq i64 %1682, 0
-  br label %1684
-1684:
-  %1685 = phi i64 [ 0, %1677 ], [ %1686, %1740 ]
-  %1686 = add nuw nsw i64 %1685, 1
-  %1687 = shl i64 %1685, 3
-  %1688 = add i64 %1687, %1661
-  %1689 = inttoptr i64 %1688 to ptr
-  %1690 = load i64, ptr %1689, align 8
-  %1691 = and i64 %1690, 4294967295
-  %1692 = mul i64 %1691, %1665
-  %1693 = lshr i64 %1692, 32
-  %1694 = mul nuw nsw i64 %1693, 24
-  %1695 = add nsw i64 %1694, %1664
-  %1696 = icmp eq i64 %1693, %1666
-  %1697 = add i64 %1695, 16
-  %1698 = inttoptr i64 %1697 to ptr
-  %1699 = load i64, ptr %1698, align 8
-  %1700 = load i64, ptr %1676, align 8
-  %1701 = shl i64 %1700, 3
-  %1702 = add i64 %1701, %1661
-  %1703 = inttoptr i64 %1702 to ptr
-  store i64 %1690, ptr %1703, align 8
-  %1704 = mul nsw i64 %1687, %1662
-  %1705 = add nsw i64 %1704, %1670
-  %1706 = inttoptr i64 %1695 to ptr
-  %1707 = load i64, ptr %1706, align 8
-  %1708 = mul nsw i64 %1678, %1699
-  %1709 = add nsw i64 %1707, %1708
-  br i1 %1679, label %1710, label %1721
-1710:
-  %1711 = phi i64 [ %1718, %1710 ], [ 0, %1684 ]
-  %1712 = shl nsw i64 %1711, 3
-  %1713 = add nsw i64 %1712, %1705
-  %1714 = add nsw i64 %1712, %1709
-  %1715 = inttoptr i64 %1714 to ptr
-  %1716 = inttoptr i64 %1713 to ptr
-  %1717 = load <4 x i64>, ptr %1716, align 8
-  store <4 x i64> %1717, ptr %1715, align 8
-  %1718 = add nuw nsw i64 %1711, 4
-  %1719 = add nuw nsw i64 %1711, 8
-  %1720 = icmp sgt i64 %1719, %1662
-  br i1 %1720, label %1721, label %1710
-1721:
-  %1722 = phi i64 [ 0, %1684 ], [ %1718, %1710 ]
-  br i1 %1681, label %1731, label %1723
-1723:
-  %1724 = shl nsw i64 %1722, 3
-  %1725 = add nsw i64 %1724, %1705
-  %1726 = add nsw i64 %1724, %1709
-  %1727 = inttoptr i64 %1726 to ptr
-  %1728 = inttoptr i64 %1725 to ptr
-  %1729 = load <2 x i64>, ptr %1728, align 8
-  store <2 x i64> %1729, ptr %1727, align 8
-  %1730 = add nsw i64 %1722, 2
-  br label %1731
-1731:
-  %1732 = phi i64 [ %1730, %1723 ], [ %1722, %1721 ]
-  br i1 %1683, label %1740, label %1733
-1733:
-  %1734 = shl i64 %1732, 3
-  %1735 = add i64 %1734, %1705
-  %1736 = inttoptr i64 %1735 to ptr
-  %1737 = load i64, ptr %1736, align 8
-  %1738 = add i64 %1734, %1709
-  %1739 = inttoptr i64 %1738 to ptr
-  store i64 %1737, ptr %1739, align 8
-  br label %1740
-1740:
-  %1741 = add i64 %1695, 8
-  %1742 = inttoptr i64 %1741 to ptr
-  %1743 = load i64, ptr %1742, align 8
-  %1744 = shl i64 %1685, 2
-  %1745 = add i64 %1744, %1673
-  %1746 = inttoptr i64 %1745 to ptr
-  %1747 = load i32, ptr %1746, align 4
-  %1748 = shl i64 %1699, 2
-  %1749 = add i64 %1743, %1748
-  %1750 = inttoptr i64 %1749 to ptr
-  store i32 %1747, ptr %1750, align 4
-  %1751 = add nsw i64 %1699, 1
-  store i64 %1751, ptr %1698, align 8
-  %1752 = load i64, ptr %71, align 8
-  %1753 = sub nsw i64 64, %1752
-  %1754 = lshr i64 %1690, %1753
-  %1755 = shl nsw i64 %1754, 6
-  %1756 = load i64, ptr %69, align 8
-  %1757 = select i1 %1696, i64 %1755, i64 0
-  %1758 = add nsw i64 %1757, %1756
-  %1759 = inttoptr i64 %1758 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1759, i32 0, i32 3, i32 1)
-  %1760 = icmp eq i64 %1686, %1660
-  br i1 %1760, label %1761, label %1684
-1761:
-  %1762 = load i64, ptr %1676, align 8
-  store i64 0, ptr %1676, align 8
-  %1763 = load i64, ptr %70, align 8
-  %1764 = load i64, ptr %0, align 8
-  br label %1765
-1765:
-  %1766 = phi i64 [ %1764, %1761 ], [ %1662, %1659 ]
-  %1767 = phi i64 [ %1763, %1761 ], [ %1661, %1659 ]
-  %1768 = phi i64 [ %1762, %1761 ], [ %1660, %1659 ]
-  %1769 = icmp sgt i64 %1768, 32
-  %1770 = and i1 %31, %1769
-  %1771 = add nsw i64 %1768, -32
-  %1772 = select i1 %1770, i64 %1771, i64 0
-  %1773 = load i64, ptr %53, align 8
-  %1774 = load i64, ptr %69, align 8
-  %1775 = shl nsw i64 %1766, 3
-  %1776 = sub i64 %1768, %1772
-  %1777 = icmp slt i64 %1776, 1
-  br i1 %1777, label %1824, label %1778
-1778:
-  %1779 = load i64, ptr %71, align 8
-  %1780 = sub nsw i64 64, %1779
-  %1781 = icmp sgt i64 %1766, 2
-  %1782 = lshr exact i64 %1775, 1
-  %1783 = add i64 %1775, -8
-  br label %1786
-1784:
-  %1785 = icmp samesign ugt i64 %1787, 1
-  br i1 %1785, label %1786, label %1824
-1786:
-  %1787 = phi i64 [ %1776, %1778 ], [ %1789, %1784 ]
-  %1788 = phi i64 [ %1772, %1778 ], [ %1790, %1784 ]
-  %1789 = add nsw i64 %1787, -1
-  %1790 = add nuw i64 %1788, 1
-  %1791 = shl i64 %1788, 3
-  %1792 = add i64 %1791, %1767
-  %1793 = inttoptr i64 %1792 to ptr
-  %1794 = load i64, ptr %1793, align 8
-  %1795 = lshr i64 %1794, %1780
-  %1796 = shl nsw i64 %1795, 6
-  %1797 = add nsw i64 %1796, %1774
-  %1798 = inttoptr i64 %1797 to ptr
-  %1799 = load <8 x i64>, ptr %1798, align 64
-  %1800 = insertelement <8 x i64> poison, i64 %1794, i64 0
-  %1801 = shufflevector <8 x i64> %1800, <8 x i64> poison, <8 x i32> zeroinitializer
-  %1802 = xor <8 x i64> %1801, %1799
-  %1803 = icmp ult <8 x i64> %1802, splat (i64 4294967296)
-  %1804 = bitcast <8 x i1> %1803 to i8
-  %1805 = zext i8 %1804 to i64
-  %1806 = tail call i64 @llvm.cttz.i64(i64 %1805, i1 false)
-  %1807 = shl nuw nsw i64 %1806, 3
-  %1808 = and i64 %1807, 56
-  %1809 = add i64 %1808, %1797
-  %1810 = inttoptr i64 %1809 to ptr
-  %1811 = load i64, ptr %1810, align 8
-  %1812 = and i64 %1811, 4294967295
-  %1813 = add nsw i64 %1812, -1
-  %1814 = mul nsw i64 %1813, %1775
-  %1815 = icmp eq i8 %1804, 0
-  %1816 = select i1 %1815, i64 0, i64 %1814
-  %1817 = add nsw i64 %1816, %1773
-  %1818 = inttoptr i64 %1817 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1818, i32 0, i32 3, i32 1)
-  br i1 %1781, label %1819, label %1784
-1819:
-  %1820 = add nsw i64 %1817, %1782
-  %1821 = inttoptr i64 %1820 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1821, i32 0, i32 3, i32 1)
-  %1822 = add i64 %1783, %1817
-  %1823 = inttoptr i64 %1822 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1823, i32 0, i32 3, i32 1)
-  br label %1784
-1824:
+  store i64 %1650, ptr %1652, align 8
+  br label %1653
+1653:
+  %1654 = add i64 %1609, 8
+  %1655 = inttoptr i64 %1654 to ptr
+  %1656 = load i64, ptr %1655, align 8
+  %1657 = shl i64 %1599, 2
+  %1658 = add i64 %1657, %1587
+  %1659 = inttoptr i64 %1658 to ptr
+  %1660 = load i32, ptr %1659, align 4
+  %1661 = shl i64 %1612, 2
+  %1662 = add i64 %1656, %1661
+  %1663 = inttoptr i64 %1662 to ptr
+  store i32 %1660, ptr %1663, align 4
+  %1664 = add nsw i64 %1612, 1
+  store i64 %1664, ptr %1611, align 8
+  %1665 = icmp eq i64 %1600, %1574
+  br i1 %1665, label %1666, label %1598
+1666:
+  %1667 = load i64, ptr %1590, align 8
+  store i64 0, ptr %1590, align 8
+  br label %1668
+1668:
+  %1669 = phi i64 [ %1667, %1666 ], [ %1574, %1569 ]
   store ptr null, ptr %4, align 8
-  call fastcc void @1(ptr %4, ptr nonnull %0, i64 %37, i64 %40, i64 %1768)
-  %1825 = sub nsw i64 %84, %613
-  %1826 = load i64, ptr %75, align 8
-  %1827 = add nsw i64 %1826, %614
-  store i64 %1827, ptr %75, align 8
-  %1828 = load i64, ptr %76, align 8
-  %1829 = icmp eq i64 %1828, 0
-  %1830 = select i1 %1829, i64 %617, i64 6
-  %1831 = icmp eq i64 %1830, 0
-  br i1 %1831, label %83, label %1867
-1832:
-  %1833 = phi i64 [ %1840, %1832 ], [ 0, %371 ]
-  %1834 = shl nsw i64 %1833, 3
-  %1835 = add nsw i64 %1834, %190
-  %1836 = add nsw i64 %1834, %385
-  %1837 = inttoptr i64 %1836 to ptr
-  %1838 = inttoptr i64 %1835 to ptr
-  %1839 = load <4 x i64>, ptr %1838, align 8
-  store <4 x i64> %1839, ptr %1837, align 8
-  %1840 = add nuw nsw i64 %1833, 4
-  %1841 = add nuw nsw i64 %1833, 8
-  %1842 = icmp sgt i64 %1841, %358
-  br i1 %1842, label %1843, label %1832
-1843:
-  %1844 = and i64 %358, 2
-  %1845 = icmp eq i64 %1844, 0
-  br i1 %1845, label %1855, label %1846
-1846:
-  %1847 = phi i64 [ 0, %387 ], [ %1840, %1843 ]
-  %1848 = shl nsw i64 %1847, 3
-  %1849 = add nsw i64 %1848, %190
-  %1850 = add nsw i64 %1848, %385
-  %1851 = inttoptr i64 %1850 to ptr
-  %1852 = inttoptr i64 %1849 to ptr
-  %1853 = load <2 x i64>, ptr %1852, align 8
-  store <2 x i64> %1853, ptr %1851, align 8
-  %1854 = add nsw i64 %1847, 2
-  br label %1855
-1855:
-  %1856 = phi i64 [ %1854, %1846 ], [ %1840, %1843 ], [ 0, %387 ]
-  br i1 %364, label %1864, label %1857
-1857:
-  %1858 = shl i64 %1856, 3
-  %1859 = add i64 %1858, %190
-  %1860 = inttoptr i64 %1859 to ptr
-  %1861 = load i64, ptr %1860, align 8
-  %1862 = add i64 %1858, %385
-  %1863 = inttoptr i64 %1862 to ptr
-  store i64 %1861, ptr %1863, align 8
-  br label %1864
-1864:
+  call fastcc void @0(ptr %4, ptr %0, i64 %37, i64 %40, i64 %1669)
+  %1670 = sub nsw i64 %84, %1573
+  %1671 = load i64, ptr %75, align 8
+  %1672 = add nsw i64 %1671, %1572
+  store i64 %1672, ptr %75, align 8
+  %1673 = load i64, ptr %76, align 8
+  %1674 = icmp eq i64 %1673, 0
+  %1675 = select i1 %1674, i64 %1570, i64 6
+  %1676 = icmp eq i64 %1675, 0
+  br i1 %1676, label %83, label %1724
+1677:
+  %1678 = phi i64 [ %1685, %1677 ], [ 0, %370 ]
+  %1679 = shl nsw i64 %1678, 3
+  %1680 = add nsw i64 %1679, %190
+  %1681 = add nsw i64 %1679, %377
+  %1682 = inttoptr i64 %1681 to ptr
+  %1683 = inttoptr i64 %1680 to ptr
+  %1684 = load <4 x i64>, ptr %1683, align 8
+  store <4 x i64> %1684, ptr %1682, align 8
+  %1685 = add nuw nsw i64 %1678, 4
+  %1686 = add nuw nsw i64 %1678, 8
+  %1687 = icmp sgt i64 %1686, %358
+  br i1 %1687, label %1688, label %1677
+1688:
+  %1689 = phi i64 [ 0, %370 ], [ %1685, %1677 ]
+  %1690 = and i64 %358, 2
+  %1691 = icmp eq i64 %1690, 0
+  br i1 %1691, label %1700, label %1692
+1692:
+  %1693 = shl nsw i64 %1689, 3
+  %1694 = add nsw i64 %1693, %190
+  %1695 = add nsw i64 %1693, %377
+  %1696 = inttoptr i64 %1695 to ptr
+  %1697 = inttoptr i64 %1694 to ptr
+  %1698 = load <2 x i64>, ptr %1697, align 8
+  store <2 x i64> %1698, ptr %1696, align 8
+  %1699 = add nsw i64 %1689, 2
+  br label %1700
+1700:
+  %1701 = phi i64 [ %1699, %1692 ], [ %1689, %1688 ]
+  br i1 %360, label %1709, label %1702
+1702:
+  %1703 = shl i64 %1701, 3
+  %1704 = add i64 %1703, %190
+  %1705 = inttoptr i64 %1704 to ptr
+  %1706 = load i64, ptr %1705, align 8
+  %1707 = add i64 %1703, %377
+  %1708 = inttoptr i64 %1707 to ptr
+  store i64 %1706, ptr %1708, align 8
+  br label %1709
+1709:
   store i64 0, ptr %3, align 8
-  call fastcc void @0(ptr %3, ptr nonnull %0, i64 %192, i64 %194)
-  %1865 = load i64, ptr %3, align 8
-  br label %421
-1866:
-  br i1 %31, label %452, label %591
-1867:
-  %1868 = phi i64 [ 2, %89 ], [ 2, %102 ], [ 2, %98 ], [ 2, %95 ], [ 2, %92 ], [ %1830, %1824 ], [ 1, %604 ], [ 1, %142 ], [ 3, %147 ], [ 1, %140 ], [ 5, %172 ]
-  %1869 = phi i64 [ %84, %89 ], [ %84, %102 ], [ %84, %98 ], [ %84, %95 ], [ %84, %92 ], [ %1825, %1824 ], [ %84, %604 ], [ %84, %142 ], [ %84, %147 ], [ %84, %140 ], [ %84, %172 ]
-  %1870 = phi i64 [ %85, %89 ], [ %85, %102 ], [ %85, %98 ], [ %85, %95 ], [ %85, %92 ], [ %616, %1824 ], [ %85, %604 ], [ %85, %142 ], [ %85, %147 ], [ %85, %140 ], [ %85, %172 ]
-  store i64 %1870, ptr %41, align 8
-  store i64 %1869, ptr %43, align 8
-  ret i64 %1868
+  call fastcc void @1(ptr %3, ptr nonnull %0, i64 %192, i64 %194)
+  %1710 = load i64, ptr %3, align 8
+  br label %413
+1711:
+  %1712 = add nsw i64 %414, %185
+  %1713 = add nsw i64 %184, 1
+  %1714 = load i64, ptr %46, align 8
+  %1715 = inttoptr i64 %1714 to ptr
+  %1716 = load i64, ptr %1715, align 8
+  %1717 = icmp eq i64 %1716, 0
+  %1718 = icmp slt i64 %1713, %87
+  %1719 = select i1 %1717, i1 %1718, i1 false
+  %1720 = icmp slt i64 %1712, %22
+  %1721 = select i1 %1719, i1 %1720, i1 false
+  %1722 = icmp slt i64 %208, 4096
+  %1723 = select i1 %1721, i1 %1722, i1 false
+  br i1 %1723, label %183, label %442
+1724:
+  %1725 = phi i64 [ 2, %89 ], [ 2, %102 ], [ 2, %98 ], [ 2, %95 ], [ 2, %92 ], [ %1675, %1668 ], [ 1, %442 ], [ 1, %142 ], [ 3, %147 ], [ 1, %140 ], [ 5, %172 ]
+  %1726 = phi i64 [ %84, %89 ], [ %84, %102 ], [ %84, %98 ], [ %84, %95 ], [ %84, %92 ], [ %1670, %1668 ], [ %84, %442 ], [ %84, %142 ], [ %84, %147 ], [ %84, %140 ], [ %84, %172 ]
+  %1727 = phi i64 [ %85, %89 ], [ %85, %102 ], [ %85, %98 ], [ %85, %95 ], [ %85, %92 ], [ %1571, %1668 ], [ %85, %442 ], [ %85, %142 ], [ %85, %147 ], [ %85, %140 ], [ %85, %172 ]
+  store i64 %1727, ptr %41, align 8
+  store i64 %1726, ptr %43, align 8
+  ret i64 %1725
 }
 define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -3247,7 +3183,7 @@ define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %41, label %44, label %42
 42:
   store i64 0, ptr %5, align 8
-  call fastcc void @0(ptr %5, ptr nonnull %0, i64 %8, i64 %35)
+  call fastcc void @1(ptr %5, ptr nonnull %0, i64 %8, i64 %35)
   %43 = load i64, ptr %5, align 8
   br label %44
 44:
@@ -3493,213 +3429,148 @@ define i64 @least_predecessor(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) no
 define i64 @absorb(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = alloca ptr, align 8
   %5 = load i64, ptr %0, align 8
-  %6 = getelementptr i8, ptr %0, i64 240
-  %7 = load i64, ptr %6, align 8
-  %8 = getelementptr i8, ptr %0, i64 104
+  %6 = shl nsw i64 %5, 3
+  %7 = add i64 %2, 16
+  %8 = inttoptr i64 %7 to ptr
   %9 = load i64, ptr %8, align 8
-  %10 = shl nsw i64 %5, 3
-  %11 = getelementptr i8, ptr %0, i64 112
-  %12 = add i64 %2, 16
-  %13 = inttoptr i64 %12 to ptr
-  %14 = load i64, ptr %13, align 8
-  %15 = getelementptr i8, ptr %0, i64 232
-  %16 = load i64, ptr %15, align 8
-  %17 = getelementptr i8, ptr %0, i64 288
-  %18 = load i64, ptr %17, align 8
-  %19 = icmp slt i64 %18, %14
-  br i1 %19, label %20, label %172
-20:
-  %21 = load i64, ptr %11, align 8
-  %22 = getelementptr i8, ptr %0, i64 360
-  %23 = getelementptr i8, ptr %0, i64 128
-  %24 = getelementptr i8, ptr %0, i64 136
-  %25 = inttoptr i64 %2 to ptr
-  %26 = getelementptr i8, ptr %0, i64 392
-  %27 = sub nsw i64 64, %21
-  %28 = getelementptr i8, ptr %0, i64 80
-  %29 = add i64 %2, 8
-  %30 = inttoptr i64 %29 to ptr
-  %31 = getelementptr i8, ptr %0, i64 152
-  br label %32
-32:
-  %33 = phi i64 [ %18, %20 ], [ %167, %170 ]
-  %34 = load i64, ptr %22, align 8
-  %35 = inttoptr i64 %34 to ptr
-  %36 = load i64, ptr %35, align 8
-  %37 = icmp eq i64 %36, 0
-  br i1 %37, label %38, label %181
-38:
-  %39 = load i64, ptr %23, align 8
-  %40 = add nsw i64 %39, %16
-  %41 = load i64, ptr %24, align 8
-  %42 = icmp sgt i64 %40, %41
-  br i1 %42, label %181, label %43
-43:
-  %44 = sub nsw i64 %14, %33
-  %45 = tail call i64 @llvm.smin.i64(i64 %44, i64 %16)
-  %46 = load i64, ptr %25, align 8
-  %47 = mul nsw i64 %33, %10
-  %48 = add nsw i64 %46, %47
-  %49 = icmp sgt i64 %45, 0
-  br i1 %49, label %173, label %161
-50:
-  %51 = phi i64 [ -7046029254386353131, %79 ], [ -7046029254386353131, %173 ], [ %108, %88 ]
-  %52 = and i64 %178, 1
-  %53 = icmp eq i64 %52, 0
-  br i1 %53, label %60, label %54
-54:
-  %55 = shl i64 %179, 3
-  %56 = add i64 %55, %177
-  %57 = inttoptr i64 %56 to ptr
-  %58 = load i64, ptr %57, align 8
-  %59 = xor i64 %58, %51
-  br label %60
-60:
-  %61 = phi i64 [ %59, %54 ], [ %51, %50 ]
-  %62 = lshr i64 %61, 32
-  %63 = xor i64 %62, %61
-  %64 = mul i64 %63, -2960836687051489901
-  %65 = lshr i64 %64, 32
-  %66 = xor i64 %65, %64
-  %67 = mul i64 %66, -2960836687051489901
+  %10 = getelementptr i8, ptr %0, i64 232
+  %11 = load i64, ptr %10, align 8
+  %12 = getelementptr i8, ptr %0, i64 288
+  %13 = load i64, ptr %12, align 8
+  %14 = icmp slt i64 %13, %9
+  br i1 %14, label %15, label %112
+15:
+  %16 = getelementptr i8, ptr %0, i64 360
+  %17 = getelementptr i8, ptr %0, i64 128
+  %18 = getelementptr i8, ptr %0, i64 136
+  %19 = inttoptr i64 %2 to ptr
+  %20 = getelementptr i8, ptr %0, i64 392
+  %21 = getelementptr i8, ptr %0, i64 240
+  %22 = add i64 %2, 8
+  %23 = inttoptr i64 %22 to ptr
+  %24 = getelementptr i8, ptr %0, i64 152
+  br label %25
+25:
+  %26 = phi i64 [ %13, %15 ], [ %121, %110 ]
+  %27 = load i64, ptr %16, align 8
+  %28 = inttoptr i64 %27 to ptr
+  %29 = load i64, ptr %28, align 8
+  %30 = icmp eq i64 %29, 0
+  br i1 %30, label %31, label %124
+31:
+  %32 = load i64, ptr %17, align 8
+  %33 = add nsw i64 %32, %11
+  %34 = load i64, ptr %18, align 8
+  %35 = icmp sgt i64 %33, %34
+  br i1 %35, label %124, label %36
+36:
+  %37 = sub nsw i64 %9, %26
+  %38 = tail call i64 @llvm.smin.i64(i64 %37, i64 %11)
+  %39 = load i64, ptr %19, align 8
+  %40 = mul nsw i64 %6, %26
+  %41 = add nsw i64 %39, %40
+  %42 = load i64, ptr %0, align 8
+  %43 = load i64, ptr %21, align 8
+  %44 = icmp slt i64 %38, 1
+  br i1 %44, label %115, label %45
+45:
+  %46 = load i64, ptr %20, align 8
+  %47 = add nsw i64 %46, -1
+  %48 = icmp slt i64 %46, 2
+  %49 = and i64 %47, -9223372036854775807
+  %50 = icmp eq i64 %49, 1
+  %51 = lshr i64 %47, 1
+  %52 = zext i1 %50 to i64
+  %53 = add nuw nsw i64 %51, %52
+  %54 = and i64 %46, 1
+  %55 = icmp eq i64 %54, 0
+  %56 = shl i64 %47, 3
+  %57 = icmp eq i64 %53, 0
+  %58 = select i1 %48, i1 true, i1 %57
+  br label %104
+59:
+  %60 = phi i64 [ -7046029254386353131, %104 ], [ %102, %82 ]
+  br i1 %55, label %66, label %61
+61:
+  %62 = add i64 %109, %56
+  %63 = inttoptr i64 %62 to ptr
+  %64 = load i64, ptr %63, align 8
+  %65 = xor i64 %64, %60
+  br label %66
+66:
+  %67 = phi i64 [ %65, %61 ], [ %60, %59 ]
   %68 = lshr i64 %67, 32
   %69 = xor i64 %68, %67
-  %70 = or i64 %69, 4294967296
-  %71 = shl i64 %174, 3
-  %72 = add i64 %71, %7
-  %73 = inttoptr i64 %72 to ptr
-  store i64 %70, ptr %73, align 8
-  %74 = lshr i64 %70, %27
-  %75 = shl nsw i64 %74, 6
-  %76 = add nsw i64 %75, %9
-  %77 = inttoptr i64 %76 to ptr
-  tail call void @llvm.prefetch.p0(ptr %77, i32 0, i32 3, i32 1)
-  %78 = icmp eq i64 %45, %175
-  br i1 %78, label %110, label %173
-79:
-  %80 = and i64 %179, -9223372036854775807
-  %81 = icmp eq i64 %80, 1
-  %82 = lshr i64 %179, 1
-  %83 = zext i1 %81 to i64
-  %84 = add nuw nsw i64 %82, %83
-  %85 = icmp eq i64 %84, 0
-  br i1 %85, label %50, label %86
-86:
-  %87 = add i64 %177, 8
-  br label %88
-88:
-  %89 = phi i64 [ -7046029254386353131, %86 ], [ %108, %88 ]
-  %90 = phi i64 [ 0, %86 ], [ %93, %88 ]
-  %91 = phi i64 [ %84, %86 ], [ %92, %88 ]
-  %92 = add nsw i64 %91, -1
-  %93 = add nuw i64 %90, 2
-  %94 = shl i64 %90, 3
-  %95 = add i64 %94, %177
-  %96 = inttoptr i64 %95 to ptr
-  %97 = load i64, ptr %96, align 8
-  %98 = xor i64 %97, -2960836687051489901
-  %99 = add i64 %87, %94
-  %100 = inttoptr i64 %99 to ptr
-  %101 = load i64, ptr %100, align 8
-  %102 = xor i64 %101, %89
-  %103 = zext i64 %98 to i128
-  %104 = zext i64 %102 to i128
-  %105 = mul nuw i128 %104, %103
-  %106 = lshr i128 %105, 64
-  %107 = xor i128 %106, %105
-  %108 = trunc i128 %107 to i64
-  %109 = icmp samesign ugt i64 %91, 1
-  br i1 %109, label %88, label %50
+  %70 = mul i64 %69, -2960836687051489901
+  %71 = lshr i64 %70, 32
+  %72 = xor i64 %71, %70
+  %73 = mul i64 %72, -2960836687051489901
+  %74 = lshr i64 %73, 32
+  %75 = xor i64 %74, %73
+  %76 = or i64 %75, 4294967296
+  %77 = add i64 %107, %43
+  %78 = inttoptr i64 %77 to ptr
+  store i64 %76, ptr %78, align 8
+  %79 = icmp eq i64 %106, %38
+  br i1 %79, label %113, label %104
+80:
+  %81 = add i64 %109, 8
+  br label %82
+82:
+  %83 = phi i64 [ -7046029254386353131, %80 ], [ %102, %82 ]
+  %84 = phi i64 [ %53, %80 ], [ %86, %82 ]
+  %85 = phi i64 [ 0, %80 ], [ %87, %82 ]
+  %86 = add nsw i64 %84, -1
+  %87 = add nuw i64 %85, 2
+  %88 = shl i64 %85, 3
+  %89 = add i64 %88, %109
+  %90 = inttoptr i64 %89 to ptr
+  %91 = load i64, ptr %90, align 8
+  %92 = xor i64 %91, -2960836687051489901
+  %93 = add i64 %81, %88
+  %94 = inttoptr i64 %93 to ptr
+  %95 = load i64, ptr %94, align 8
+  %96 = xor i64 %95, %83
+  %97 = zext i64 %92 to i128
+  %98 = zext i64 %96 to i128
+  %99 = mul nuw i128 %98, %97
+  %100 = lshr i128 %99, 64
+  %101 = xor i128 %100, %99
+  %102 = trunc i128 %101 to i64
+  %103 = icmp sgt i64 %84, 1
+  br i1 %103, label %82, label %59
+104:
+  %105 = phi i64 [ 0, %45 ], [ %106, %66 ]
+  %106 = add nuw nsw i64 %105, 1
+  %107 = shl i64 %105, 3
+  %108 = mul nsw i64 %107, %42
+  %109 = add nsw i64 %108, %41
+  br i1 %58, label %59, label %80
 110:
-  %111 = load i64, ptr %28, align 8
-  %112 = load i64, ptr %8, align 8
-  %113 = load i64, ptr %6, align 8
-  %114 = load i64, ptr %0, align 8
-  %115 = shl nsw i64 %114, 3
-  %116 = load i64, ptr %11, align 8
-  %117 = sub nsw i64 64, %116
-  %118 = icmp sgt i64 %114, 2
-  %119 = lshr exact i64 %115, 1
-  %120 = add i64 %115, -8
-  br label %123
-121:
-  %122 = icmp eq i64 %125, %45
-  br i1 %122, label %159, label %123
-123:
-  %124 = phi i64 [ 0, %110 ], [ %125, %121 ]
-  %125 = add nuw nsw i64 %124, 1
-  %126 = shl i64 %124, 3
-  %127 = add i64 %126, %113
-  %128 = inttoptr i64 %127 to ptr
-  %129 = load i64, ptr %128, align 8
-  %130 = lshr i64 %129, %117
-  %131 = shl nsw i64 %130, 6
-  %132 = add nsw i64 %131, %112
-  %133 = inttoptr i64 %132 to ptr
-  %134 = load <8 x i64>, ptr %133, align 64
-  %135 = insertelement <8 x i64> poison, i64 %129, i64 0
-  %136 = shufflevector <8 x i64> %135, <8 x i64> poison, <8 x i32> zeroinitializer
-  %137 = xor <8 x i64> %136, %134
-  %138 = icmp ult <8 x i64> %137, splat (i64 4294967296)
-  %139 = bitcast <8 x i1> %138 to i8
-  %140 = zext i8 %139 to i64
-  %141 = tail call i64 @llvm.cttz.i64(i64 %140, i1 false)
-  %142 = shl nuw nsw i64 %141, 3
-  %143 = and i64 %142, 56
-  %144 = add i64 %143, %132
-  %145 = inttoptr i64 %144 to ptr
-  %146 = load i64, ptr %145, align 8
-  %147 = and i64 %146, 4294967295
-  %148 = add nsw i64 %147, -1
-  %149 = mul nsw i64 %148, %115
-  %150 = icmp eq i8 %139, 0
-  %151 = select i1 %150, i64 0, i64 %149
-  %152 = add nsw i64 %151, %111
-  %153 = inttoptr i64 %152 to ptr
-  tail call void @llvm.prefetch.p0(ptr %153, i32 0, i32 3, i32 1)
-  br i1 %118, label %154, label %121
-154:
-  %155 = add nsw i64 %152, %119
-  %156 = inttoptr i64 %155 to ptr
-  tail call void @llvm.prefetch.p0(ptr %156, i32 0, i32 3, i32 1)
-  %157 = add i64 %120, %152
-  %158 = inttoptr i64 %157 to ptr
-  tail call void @llvm.prefetch.p0(ptr %158, i32 0, i32 3, i32 1)
-  br label %121
-159:
-  %160 = load i64, ptr %17, align 8
-  br label %161
-161:
-  %162 = phi i64 [ %160, %159 ], [ %33, %43 ]
-  %163 = load i64, ptr %30, align 8
-  %164 = shl nsw i64 %162, 2
-  %165 = add nsw i64 %164, %163
-  call fastcc void @1(ptr %4, ptr nonnull %0, i64 %48, i64 %165, i64 %45)
-  %166 = load i64, ptr %17, align 8
-  %167 = add nsw i64 %166, %45
-  store i64 %167, ptr %17, align 8
-  %168 = load i64, ptr %31, align 8
-  %169 = icmp eq i64 %168, 0
-  br i1 %169, label %170, label %181
-170:
-  %171 = icmp slt i64 %167, %14
-  br i1 %171, label %32, label %172
-172:
-  store i64 0, ptr %13, align 8
-  store i64 0, ptr %17, align 8
-  br label %181
-173:
-  %174 = phi i64 [ %175, %60 ], [ 0, %43 ]
-  %175 = add nuw nsw i64 %174, 1
-  %176 = mul nsw i64 %174, %10
-  %177 = add nsw i64 %176, %48
-  %178 = load i64, ptr %26, align 8
-  %179 = add nsw i64 %178, -1
-  %180 = icmp slt i64 %178, 2
-  br i1 %180, label %50, label %79
-181:
-  %182 = phi i64 [ 0, %172 ], [ 6, %161 ], [ 1, %32 ], [ 3, %38 ]
-  ret i64 %182
+  %111 = icmp slt i64 %121, %9
+  br i1 %111, label %25, label %112
+112:
+  store i64 0, ptr %8, align 8
+  store i64 0, ptr %12, align 8
+  br label %124
+113:
+  %114 = load i64, ptr %12, align 8
+  br label %115
+115:
+  %116 = phi i64 [ %114, %113 ], [ %26, %36 ]
+  %117 = load i64, ptr %23, align 8
+  %118 = shl nsw i64 %116, 2
+  %119 = add nsw i64 %118, %117
+  call fastcc void @0(ptr %4, ptr nonnull %0, i64 %41, i64 %119, i64 %38)
+  %120 = load i64, ptr %12, align 8
+  %121 = add nsw i64 %120, %38
+  store i64 %121, ptr %12, align 8
+  %122 = load i64, ptr %24, align 8
+  %123 = icmp eq i64 %122, 0
+  br i1 %123, label %110, label %124
+124:
+  %125 = phi i64 [ 0, %112 ], [ 6, %115 ], [ 1, %25 ], [ 3, %31 ]
+  ret i64 %125
 }
 define i64 @deal(ptr readonly %0, i64 %1, i64 %2, i64 %3, ptr %4, i64 %5, i64 %6) nounwind {
   %8 = load i64, ptr %0, align 8

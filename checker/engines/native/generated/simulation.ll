@@ -1,4 +1,4 @@
-; made from 387374766f2bdc2656528e44c8af2cd6956ea9a4974c605b9053cb632900250c
+; made from d843dc6e1d2be714ea69b272959015f53209564e794e51b3653c442fdfe578cf
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, i64 %6) nounwind {
   %8 = getelementptr i8, ptr %2, i64 72

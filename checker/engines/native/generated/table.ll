@@ -1,4 +1,4 @@
-; made from 7aef0d68943525c6f00f4cb5a7e37bc77cf9a51fd1b81808dc387e6425006d85
+; made from 004ea912145cfe3f8b9b4fe8686fe579da1b11275e6535ee3aa3b8950ca76ac2
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @widen(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {

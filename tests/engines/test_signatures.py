@@ -1,0 +1,71 @@
+"""Canonical forms of random values of each shape with identities: one for each orbit, in drafts and optimised code."""
+
+import random
+
+import numpy as np
+import pytest
+from agreement import instance_of, renamed, renamings
+
+from spectrace.checker.core import types
+from spectrace.checker.core.lower import lower
+from spectrace.checker.core.values import Bag, Map, Rec
+from spectrace.checker.engines.native.compile import compile_program
+from spectrace.checker.engines.native.plan import Plan
+
+SPEC = """
+sort A, B, One
+type Bit = 0..1
+record Vote(n: 0..2, b: B)
+record Own(by: A?, seen: set[A], vote: Vote?, next: map A -> 0..1, only: One)
+record Ask(a: A, n: 0..500)
+record Tell(a: A, to: A)
+{variables}
+action Idle
+    pass
+instance i: A = 3, B = 2, One = 1
+"""
+VARIABLES = {
+    "processes": ["map A -> A? = {a: none for a in A}", "map A -> set[A] = {a: {} for a in A}", "set[Tell] = {}"],
+    "records": ["map A -> Own? = {a: none for a in A}", "set[Ask, 8] = {}", "B? = none"],
+    "collections": ["map A -> map A -> seq[Ask or Tell, 2] = {a: {b: [] for b in A} for a in A}", "bag[Vote, 3] = {}"],
+    "wide": ["(A, seq[Ask, 9])? = none", "map Bit -> B? = {i: none for i in Bit}", "set[set[A]] = {}"],
+}
+
+
+def some(t, rng):
+    """A random value, mostly with few different parts, so that identities are hard to tell apart."""
+    match t:
+        case types.Option(e):
+            return some(e, rng) if rng.random() < 0.5 else None
+        case types.Record(name, fields):
+            return Rec(name, tuple(some(f, rng) for _, f in fields))
+        case types.Tuple(elems):
+            return tuple(some(e, rng) for e in elems)
+        case types.Union(variants):
+            return some(rng.choice(variants), rng)
+        case types.MapOf(key, value):
+            usual = some(value, rng)
+            return Map((k, usual if rng.random() < 0.6 else some(value, rng)) for k in types.values(key))
+        case types.Set(e, cap) | types.Seq(e, cap) | types.BagOf(e, cap):
+            found = [some(e, rng) for _ in range(rng.choice((0, 1, rng.randint(0, cap or 4))))]
+            if isinstance(t, types.BagOf):
+                return Bag({x: found.count(x) for x in found})
+            return frozenset(found) if isinstance(t, types.Set) else tuple(found)
+    return rng.choice(list(types.values(t))[:3])
+
+
+@pytest.mark.parametrize("shapes", VARIABLES)
+@pytest.mark.parametrize("optimised", [False, pytest.param(True, marks=pytest.mark.slow)])
+def test_an_orbit_has_one_form(shapes, optimised):
+    instance = instance_of(SPEC.format(variables="\n".join(f"var x{i}: {v}" for i, v in enumerate(VARIABLES[shapes]))))
+    program, rng, plans = lower(instance), random.Random(0), []
+    code = compile_program(program, True)
+    for improved in range(1 + optimised):
+        if improved:
+            code.improve()
+        plans.append(Plan(code.layout.words, code.sorts, *(code.addresses[name] for name in ("refine", "permute", "key"))))
+    for _ in range(300 if optimised else 40):
+        state = {name: some(t, rng) for name, t in program.vars.items()}
+        orbit = {tuple(code.layout.pack({n: renamed(v, how) for n, v in state.items()})) for how in renamings(instance.sorts)}
+        (form,) = {tuple(map(int, plan(np.array(row, np.uint64)))) for row in orbit for plan in plans}
+        assert form in orbit
