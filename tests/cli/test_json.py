@@ -34,6 +34,7 @@ class Check(msgspec.Struct, forbid_unknown_fields=True):
     excluded: int
     beyond_bound: str | None
     bound: str | None
+    view: str | None
     needed: dict[str, int | list[int]]
     faults: list[str]
     symmetry: bool
