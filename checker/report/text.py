@@ -10,9 +10,9 @@ import os
 import sys
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
-from typing import TextIO
+from functools import cached_property
+from typing import TYPE_CHECKING, TextIO
 
-from rich.console import Console
 from rich.text import Text
 
 from spectrace.checker import cache
@@ -32,7 +32,11 @@ from spectrace.checker.report.watch import Watched
 from spectrace.checker.source import Source, Span, line_name
 from spectrace.checker.verdict import Progress, Result, State, Trace, Verdict
 
+if TYPE_CHECKING:
+    from rich.console import Console
+
 Lines = list[Text]
+FORCING = {"FORCE_COLOR", "TTY_COMPATIBLE"}  # variables that make rich take any stream for a terminal
 WATCHED = "magenta"
 GOOD, BAD, DOUBT, DIM, BOLD = "bold green", "bold red", "bold yellow", "dim", "bold"
 COLOURS = {Verdict.HOLDS: GOOD, Verdict.UNKNOWN: DOUBT}
@@ -56,16 +60,23 @@ class Printer:
     """Writes lines to a stream, in colour if it is a terminal."""
 
     def __init__(self, stream: TextIO | None = None) -> None:
-        self.console = Console(file=stream or sys.stdout, highlight=False, markup=False, soft_wrap=True, emoji=False)
+        self.stream = stream or sys.stdout
+
+    @cached_property
+    def console(self) -> Console:
+        from rich.console import Console  # slow to import, and pipes need none
+
+        return Console(file=self.stream, highlight=False, markup=False, soft_wrap=True, emoji=False)
 
     def __call__(self, lines: Iterable[Text | str]) -> None:
+        styled = (self.stream.isatty() or not FORCING.isdisjoint(os.environ)) and self.console.is_terminal
         for line in lines:
-            if self.console.is_terminal:
+            if styled:
                 for part in self._wrapped(line if isinstance(line, Text) else Text(line)):
                     self.console.print(part)
             else:
-                self.console.file.write((line.plain if isinstance(line, Text) else line).rstrip() + "\n")
-        self.console.file.flush()
+                self.stream.write((line.plain if isinstance(line, Text) else line).rstrip() + "\n")
+        self.stream.flush()
 
     def _wrapped(self, line: Text) -> Iterable[Text]:
         """A line that is wider than the terminal, broken between words; the rest is indented deeper."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from spectrace.checker.engines.native import compile, lanes
+from spectrace.checker.engines.native import compiled, lanes
 
 OPTIMISED = {"test_constructs", "test_limits", "test_random_models"}
 DRAFTS = {"test_reduction"}  # all shipped specs, most of them explored in less time than it takes to optimise them
@@ -16,4 +16,4 @@ def optimised_code(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPat
     if module in OPTIMISED | {"test_lanes", "test_filters"}:
         monkeypatch.setattr(lanes, "DRAFT_SPLITS", lanes.MAX_NODES)
     if module in OPTIMISED or (module not in DRAFTS and request.node.get_closest_marker("slow")):
-        monkeypatch.setattr(compile, "SECONDS_PER_LINE", 0.0)
+        monkeypatch.setattr(compiled, "SECONDS_PER_LINE", 0.0)

@@ -15,7 +15,7 @@ from hypothesis import HealthCheck, Phase, event, given, reject, seed, settings
 from machine import compile_search
 from models import shrinking_specs, specs
 
-from spectrace.checker.engines.native import compile
+from spectrace.checker.engines.native import compiled
 from spectrace.checker.errors import BindError
 
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
@@ -63,7 +63,7 @@ def test_random_specs(text: str) -> None:
 
 
 def test_random_specs_optimised_during_the_search(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(compile, "SECONDS_PER_LINE", 1e-9)
+    monkeypatch.setattr(compiled, "SECONDS_PER_LINE", 1e-9)
 
     @settings(COMMON, max_examples=10, derandomize=True, phases=[Phase.generate])
     @given(specs())

@@ -12,7 +12,7 @@ from rich_specs import write_rich
 import spectrace
 from spectrace.checker.core import ir
 from spectrace.checker.core.bind import bind
-from spectrace.checker.engines.native import carry, compile, viewed
+from spectrace.checker.engines.native import carry, compiled, viewed
 from spectrace.checker.engines.replay import outcomes
 from spectrace.checker.errors import BindError, Mistake, SpecErrors
 from spectrace.checker.language import load_model
@@ -35,7 +35,7 @@ def test_clocks_without_end_have_few_views() -> None:
 
 
 def test_the_same_with_optimised_code_and_levels_that_are_carried_over(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(compile, "SECONDS_PER_LINE", 0.0)
+    monkeypatch.setattr(compiled, "SECONDS_PER_LINE", 0.0)
     monkeypatch.setattr(viewed, "IMPROVED_AFTER", 0.0)
     monkeypatch.setattr(carry, "WORTH", 0)
     monkeypatch.setattr("spectrace.checker.core.rooms.NUMBERS", 2)

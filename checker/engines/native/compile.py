@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import math
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterator
 from itertools import pairwise
 from typing import Any
 
@@ -11,10 +10,10 @@ from spectrace.checker.core.ir import Check, Expr, If
 from spectrace.checker.core.operators.table import FALSE, apply
 from spectrace.checker.core.packing import StateLayout, state_layout
 from spectrace.checker.core.program import Program, Site
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.traversal import reads, statements
 from spectrace.checker.engines.native import memos
 from spectrace.checker.engines.native.actions import Actions
+from spectrace.checker.engines.native.compiled import IMPROVED, MAX_PREDICATES, Compiled, Recipe
 from spectrace.checker.engines.native.costs import PREDICATE_BUDGET, STEP_BUDGET, Costs, judging
 from spectrace.checker.engines.native.differences import Differences
 from spectrace.checker.engines.native.emit import DECLARATIONS, EXTRACTING, Fn
@@ -22,7 +21,7 @@ from spectrace.checker.engines.native.expressions import Expressions
 from spectrace.checker.engines.native.filters import settled
 from spectrace.checker.engines.native.machine import extracts
 from spectrace.checker.engines.native.module import Module
-from spectrace.checker.engines.native.objects import kept, load, name_of
+from spectrace.checker.engines.native.objects import load, name_of
 from spectrace.checker.engines.native.predicates import Predicates
 from spectrace.checker.engines.native.shortcuts import ALL, Shortcuts
 from spectrace.checker.engines.native.signatures import Signatures
@@ -39,77 +38,11 @@ ACT = [
 ]
 JUDGE = [("ptr noalias nocapture readonly", "src"), ("ptr noalias nocapture readonly", "row"), ("ptr noalias", "event")]
 CHECK = [("ptr nocapture readonly", "src"), ("ptr nocapture readonly", "old"), ("i64", "want")]
-MAX_PREDICATES = 62
 MEMO = ("ptr noalias", "memo")
-IMPROVED = ("expand", "successors", "check", "screen", "touched", "refine", "permute", "key")  # exchanged while a search runs
-SECONDS_PER_LINE = 50e-6  # that LLVM takes to optimise a module, about
-SAVED = 0.4  # of the time of a search, if its code is optimised
-UNROLLED = 1.5  # times longer than a draft is the code that is optimised
 
 
 class Unsupported(Exception):
     """The program has more properties than a kernel supports."""
-
-
-@dataclass
-class Compiled:
-    """Machine code of one program.  Addresses are valid as long as this object lives."""
-
-    layout: StateLayout
-    addresses: dict[str, int]
-    sites: list[Site]
-    sorts: tuple[int, ...]
-    engines: list[Any]
-    halts: tuple[int, ...] = ()  # addresses of cells that make the functions return at once
-    worthwhile: float = math.inf  # after so many seconds of search it pays to optimise the modules, if they are drafts
-    write: Callable[[], list[str]] = list  # the modules as LLVM IR that is worth optimising
-    modules: tuple[str, ...] = ()  # their names in the cache
-
-    def improve(self) -> None:
-        """Optimises the drafts."""
-        engines = [load(ir, name=name)[0] for ir, name in zip(self.write(), self.modules, strict=True)]
-        self.engines += engines
-        self.worthwhile = math.inf
-        self.addresses.update({n: max(e.get_function_address(n) for e in engines) for n in IMPROVED})
-        self.halts += _halts(engines)
-
-
-def _halts(engines: Iterable[Any]) -> tuple[int, ...]:
-    return tuple(filter(None, (e.get_global_value_address("halt") for e in engines)))
-
-
-@dataclass
-class Recipe:
-    """All about the machine code of a program but the text of its modules: enough to find it in the cache."""
-
-    layout: StateLayout
-    sites: list[Site]
-    sorts: tuple[int, ...]
-    functions: tuple[str, ...]
-    modules: tuple[str, ...]  # their names in the cache
-    lines: int
-    draft: bool
-
-    @property
-    def optimising(self) -> float:
-        """About how many seconds it takes to optimise the modules."""
-        return SECONDS_PER_LINE * self.lines * (UNROLLED if self.draft else 1)
-
-    def drafted(self, seconds: float = 0.0) -> bool:
-        """Is code that runs so long better left without optimisation?"""
-        return seconds * SAVED < self.optimising
-
-    def compiled(self, loaded: list[tuple[Any, bool]], write: Callable[[], list[str]]) -> Compiled:
-        engines = [engine for engine, _ in loaded]
-        addresses = {n: max(e.get_function_address(n) for e in engines) for n in self.functions}  # 0: it is not in there
-        worthwhile = math.inf if all(thorough for _, thorough in loaded) else self.optimising / SAVED
-        halts = _halts(engines)
-        return Compiled(self.layout, addresses, self.sites, self.sorts, engines, halts, worthwhile, write, self.modules)
-
-    def kept(self, write: Callable[[], list[str]]) -> Compiled | None:
-        """The machine code, if it is in the cache."""
-        loaded = [found for name in self.modules if (found := kept(name, self.drafted()))]
-        return self.compiled(loaded, write) if len(loaded) == len(self.modules) else None
 
 
 class Compiler:
@@ -372,4 +305,4 @@ def prepare(
     return recipe, modules
 
 
-__all__ = ["Compiled", "Recipe", "compile_program", "prepare"]
+__all__ = ["Compiler", "compile_program", "prepare"]

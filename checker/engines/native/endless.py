@@ -20,7 +20,7 @@ from spectrace.checker.core.values import Id
 from spectrace.checker.deadline import Full, Late, until
 from spectrace.checker.engines.endless import rest, settled, unfinished, violated
 from spectrace.checker.engines.native import graph_fields as g
-from spectrace.checker.engines.native.compile import MAX_PREDICATES
+from spectrace.checker.engines.native.compiled import MAX_PREDICATES
 from spectrace.checker.engines.native.edges import Edges, TooManyNames, bare
 from spectrace.checker.engines.native.fields import NO_PARENT
 from spectrace.checker.engines.native.lassos import ONE, Lassos

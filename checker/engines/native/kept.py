@@ -16,7 +16,7 @@ from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Expr
 from spectrace.checker.core.program import Program
 from spectrace.checker.core.records import dataclass
-from spectrace.checker.engines.native.compile import Recipe
+from spectrace.checker.engines.native.compiled import Recipe
 from spectrace.checker.engines.native.machine import machine_key
 from spectrace.checker.origin import code_version, name_of
 

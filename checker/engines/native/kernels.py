@@ -174,8 +174,8 @@ def hash_all(p, rows, n, words, compared):
 def fetch(p, n):
     """Prefetch the groups of the `n` hashes in HASHES, and for each a stored row with the same tag.
 
-    A prefetch waits until its page is found, which in a large search takes longer than the rest of a look-up.  The processor looks
-    for several pages at once only if the prefetches follow each other closely, so each kind has a loop of its own.
+    A prefetch waits until its page is found, which in a large search takes longer than the rest of a look-up.  The processor
+    looks for several pages at once only if the prefetches follow each other closely, so each kind has a loop of its own.
     """
     arena, table, hashes, places, bits, width = p[ARENA], p[TABLE], p[HASHES], p[PLACES], p[BITS], 8 * p[WORDS]
     for j in range(n):
@@ -228,7 +228,7 @@ def insert(p, rows, parents, n, words, compared):
 
 @njit(**PART)
 def settle(p, rows, parents, n):
-    """`insert`, and evaluate the wanted predicates in the rows that were new."""
+    """`insert`, and evaluate the wanted predicates in the rows that were new.  A screen calls `touched` by itself."""
     first = p[COUNT]
     fetch(p, n)
     if p[WORDS] > 3 or p[COMPARED] < p[WORDS]:

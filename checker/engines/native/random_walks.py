@@ -19,7 +19,7 @@ from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import State
 from spectrace.checker.deadline import Late, held, limited, until
 from spectrace.checker.engines.native import random_fields as k
-from spectrace.checker.engines.native.compile import Compiled
+from spectrace.checker.engines.native.compiled import Compiled
 from spectrace.checker.engines.native.halt import Halt
 from spectrace.checker.engines.native.kernel_code import kernels
 from spectrace.checker.engines.native.memory import address_of

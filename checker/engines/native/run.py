@@ -37,9 +37,9 @@ from spectrace.checker.core.switches import switched_off
 from spectrace.checker.core.traversal import rewrite
 from spectrace.checker.core.types import BOOL, MapOf, Type, children, is_vast
 from spectrace.checker.deadline import Full, Late, held, left, limited, until
-from spectrace.checker.engines.native import kept, signatures
+from spectrace.checker.engines.native import kept
 from spectrace.checker.engines.native.checkpoint import SORTED, Checkpoint, Folder, Saved
-from spectrace.checker.engines.native.compile import Compiled, Recipe, prepare
+from spectrace.checker.engines.native.compiled import FORMS, Compiled, Recipe
 from spectrace.checker.engines.native.findings import Known
 from spectrace.checker.engines.native.finished import Carried, NotCarried
 from spectrace.checker.engines.native.forget_tables import Tables
@@ -127,6 +127,8 @@ class Exploration:
         return found
 
     def _prepared(self, draft: bool = False, symmetry: bool | None = None) -> tuple[Recipe, list[str]]:
+        from spectrace.checker.engines.native.compile import prepare
+
         symmetry = self.symmetry if symmetry is None else symmetry
         extra = {"antecedents": [e for _, e in self.antecedents]} if self.antecedents else {}
         if self.guesses:
@@ -282,7 +284,7 @@ class Exploration:
 
     def _places(self) -> str:
         """A hash of where a row has which variable, and of which row stands for an orbit."""
-        layout, forms = self.compiled.layout, [signatures.VERSION] if self.symmetry and not self.compiled.addresses["key"] else []
+        layout, forms = self.compiled.layout, [FORMS] if self.symmetry and not self.compiled.addresses["key"] else []
         return hashlib.sha256(repr((layout.words, layout.slots, layout.types, *forms)).encode()).hexdigest()
 
     @cached_property

@@ -2,7 +2,8 @@
 
 It reads what is cheap first, and returns as soon as all elements differ.  In most states the variables of the processes tell
 them apart, so the messages are not looked at.
-Invariant: a renaming of the state and its colours renames the signatures.  Drafts and optimised code compute the same ones.
+Invariant: a renaming of the state and its colours renames the signatures.  Drafts and optimised code compute the same ones;
+after a change of them, `FORMS` in compiled.py must be raised.
 """
 
 from __future__ import annotations
@@ -16,7 +17,6 @@ from spectrace.checker.engines.native.emit import Bit, Num, ones
 from spectrace.checker.engines.native.operands import Val, part_types
 from spectrace.checker.engines.native.symmetry import SMALL, Identities, has_identities
 
-VERSION = 2  # of the hashes: saved states are canonical only for those that they were saved with
 MULTIPLIER = 0xD6E8FEB86659FD93
 MAX_PAIRS = 32  # of elements of one sort, which are compared after each variable
 
@@ -190,4 +190,4 @@ class Signatures(Identities):
                     self.spread(x, self.mixed(fn.bin("add", h, self.hash(x, _factor(salt, 0)))), there, _factor(salt, 1))
 
 
-__all__ = ["VERSION", "Signatures"]
+__all__ = ["Signatures"]

@@ -15,7 +15,7 @@ from spectrace.checker.core.program import Program
 from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.traversal import free
 from spectrace.checker.core.types import BOOL
-from spectrace.checker.engines.native.compile import MAX_PREDICATES, compile_program
+from spectrace.checker.engines.native.compiled import MAX_PREDICATES
 from spectrace.checker.engines.native.states import States
 
 
@@ -79,6 +79,8 @@ def _guards(instance: Instance, name: str) -> Iterator[Guard]:
 
 def true_somewhere(search: States, program: Program, conditions: list[Expr]) -> set[Expr]:
     """Those that are true in some state found."""
+    from spectrace.checker.engines.native.compile import compile_program
+
     state_only = replace(program, initial=(), actions=(), predicates=(), steps=(), bound=None)
     compiled = compile_program(state_only, False, {"guards": conditions})
     hit = search.sweep(compiled.addresses["guards"], (1 << len(conditions)) - 1)

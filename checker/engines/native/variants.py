@@ -23,7 +23,8 @@ from spectrace.checker.core.packing import StateLayout
 from spectrace.checker.core.program import Program, Site
 from spectrace.checker.core.rooms import NO_ROOM
 from spectrace.checker.deadline import Late
-from spectrace.checker.engines.native.compile import Compiled, Compiler
+from spectrace.checker.engines.native.compile import Compiler
+from spectrace.checker.engines.native.compiled import Compiled
 from spectrace.checker.engines.native.costs import STEP_BUDGET, judging
 from spectrace.checker.engines.native.machine import compile_ir, engine_of
 from spectrace.checker.engines.native.objects import load

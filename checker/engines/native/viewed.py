@@ -23,7 +23,8 @@ from spectrace.checker.core.lower import Lowering
 from spectrace.checker.core.packing import StateLayout, state_layout
 from spectrace.checker.core.types import BOOL
 from spectrace.checker.engines.native import fields as k
-from spectrace.checker.engines.native.compile import Compiled, Recipe, compile_program
+from spectrace.checker.engines.native.compile import compile_program
+from spectrace.checker.engines.native.compiled import Compiled, Recipe
 from spectrace.checker.engines.native.costs import Costs
 from spectrace.checker.engines.native.edges import bare
 from spectrace.checker.engines.native.emit import Fn

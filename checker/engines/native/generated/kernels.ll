@@ -1,4 +1,4 @@
-; made from 7d614144f990468960c3b116fb3e37ab2824f88d5b0c55eca81ac59bb25e4755
+; made from d377d32c5e573521f7ea57d0d404e860744e888af4d5a61381861acb70109929
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4

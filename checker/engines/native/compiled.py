@@ -1,0 +1,83 @@
+"""The machine code of a program, and how to find it in the cache.  A run that finds it there does not import the compiler."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable
+from typing import Any
+
+from spectrace.checker.core.packing import StateLayout
+from spectrace.checker.core.program import Site
+from spectrace.checker.core.records import dataclass
+from spectrace.checker.engines.native.objects import kept, load
+
+MAX_PREDICATES = 62
+FORMS = 2  # the version of the hashes in signatures.py: saved states are canonical only for those that they were saved with
+IMPROVED = ("expand", "successors", "check", "screen", "touched", "refine", "permute", "key")  # exchanged while a search runs
+SECONDS_PER_LINE = 50e-6  # that LLVM takes to optimise a module, about
+SAVED = 0.4  # of the time of a search, if its code is optimised
+UNROLLED = 1.5  # times longer than a draft is the code that is optimised
+
+
+@dataclass
+class Compiled:
+    """Machine code of one program.  Addresses are valid as long as this object lives."""
+
+    layout: StateLayout
+    addresses: dict[str, int]
+    sites: list[Site]
+    sorts: tuple[int, ...]
+    engines: list[Any]
+    halts: tuple[int, ...] = ()  # addresses of cells that make the functions return at once
+    worthwhile: float = math.inf  # after so many seconds of search it pays to optimise the modules, if they are drafts
+    write: Callable[[], list[str]] = list  # the modules as LLVM IR that is worth optimising
+    modules: tuple[str, ...] = ()  # their names in the cache
+
+    def improve(self) -> None:
+        """Optimises the drafts."""
+        engines = [load(ir, name=name)[0] for ir, name in zip(self.write(), self.modules, strict=True)]
+        self.engines += engines
+        self.worthwhile = math.inf
+        self.addresses.update({n: max(e.get_function_address(n) for e in engines) for n in IMPROVED})
+        self.halts += _halts(engines)
+
+
+def _halts(engines: Iterable[Any]) -> tuple[int, ...]:
+    return tuple(filter(None, (e.get_global_value_address("halt") for e in engines)))
+
+
+@dataclass
+class Recipe:
+    """All about the machine code of a program but the text of its modules: enough to find it in the cache."""
+
+    layout: StateLayout
+    sites: list[Site]
+    sorts: tuple[int, ...]
+    functions: tuple[str, ...]
+    modules: tuple[str, ...]  # their names in the cache
+    lines: int
+    draft: bool
+
+    @property
+    def optimising(self) -> float:
+        """About how many seconds it takes to optimise the modules."""
+        return SECONDS_PER_LINE * self.lines * (UNROLLED if self.draft else 1)
+
+    def drafted(self, seconds: float = 0.0) -> bool:
+        """Is code that runs so long better left without optimisation?"""
+        return seconds * SAVED < self.optimising
+
+    def compiled(self, loaded: list[tuple[Any, bool]], write: Callable[[], list[str]]) -> Compiled:
+        engines = [engine for engine, _ in loaded]
+        addresses = {n: max(e.get_function_address(n) for e in engines) for n in self.functions}  # 0: it is not in there
+        worthwhile = math.inf if all(thorough for _, thorough in loaded) else self.optimising / SAVED
+        halts = _halts(engines)
+        return Compiled(self.layout, addresses, self.sites, self.sorts, engines, halts, worthwhile, write, self.modules)
+
+    def kept(self, write: Callable[[], list[str]]) -> Compiled | None:
+        """The machine code, if it is in the cache."""
+        loaded = [found for name in self.modules if (found := kept(name, self.drafted()))]
+        return self.compiled(loaded, write) if len(loaded) == len(self.modules) else None
+
+
+__all__ = ["FORMS", "IMPROVED", "MAX_PREDICATES", "Compiled", "Recipe"]
