@@ -30,8 +30,9 @@ def used(where: StateLayout, blocks: Sequence[Rows]) -> dict[str, int]:
         for some in (rows[:-share:step], rows[-share:]):
             for first in range(0, len(some), CHUNK):
                 for name, t in where.types.items():
-                    at = where.slots[name]  # only its own words, as rows are copied on the way
-                    look.at(some[first : first + CHUNK, at.word : at.word + max(1, layout(t).words)], t, Slot(0, at.shift))
+                    at = where.slots[name]
+                    own = some[first : first + CHUNK, at.word : at.word + max(1, layout(t).words)]
+                    look.at(np.asfortranarray(own) if _is_open(t) else own, t, Slot(0, at.shift))  # a column is read many times
     return dict.fromkeys(look.empty - look.filled, 0) | look.found
 
 
@@ -44,7 +45,7 @@ class Look:
 
     def at(self, rows: Rows, t: types.Type, slot: Slot) -> None:
         """Notes the sizes in a value of type t, which each of the rows has at this place."""
-        if not len(rows) or not any(True for _ in rooms_in(t)):
+        if not len(rows) or not _is_open(t):
             return
         how = layout(t)
 
@@ -58,14 +59,14 @@ class Look:
                 number = _bits(rows, slot, how.bits)
                 self._note((lo, hi), number[number > 0], lo - 1)
             case types.Option(e):
-                self.at(rows[_bits(rows, inner(how.parts[0]), 1) > 0], e, inner(how.parts[1]))
+                self._some(rows, _bits(rows, inner(how.parts[0]), 1) > 0, e, inner(how.parts[1]))
             case types.Record() | types.Tuple():
                 for part, e in zip(how.parts, types.children(t), strict=True):
                     self.at(rows, e, inner(part))
             case types.Union(vs):
                 tag = _bits(rows, inner(how.parts[0]), (len(vs) - 1).bit_length())
                 for i, v in enumerate(vs):
-                    self.at(rows[tag == i], v, inner(how.parts[1]))
+                    self._some(rows, tag == i, v, inner(how.parts[1]))
             case types.MapOf(k, e) if how.array:
                 for i in range(types.card(k)):
                     self.at(rows, e, inner(how.array.at(i)))
@@ -74,8 +75,14 @@ class Look:
             case types.Set(e, int(cap)) | types.Seq(e, int(cap)) | types.BagOf(e, int(cap)) if how.array:
                 length = _bits(rows, inner(how.parts[0]), cap.bit_length())
                 self._note((cap,), length, 0)
-                for i in range(int(length.max()) if any(True for _ in rooms_in(e)) else 0):
-                    self.at(rows[length > i], e, inner(how.array.at(i)))
+                for i in range(int(length.max()) if _is_open(e) else 0):
+                    self._some(rows, length > i, e, inner(how.array.at(i)))
+
+    def _some(self, rows: Rows, chosen: NDArray[np.bool_], t: types.Type, slot: Slot) -> None:
+        """`at` for some of the rows.  Only the words of the value are copied."""
+        if _is_open(t):
+            own = rows[:, slot.word : slot.word + max(1, layout(t).words)]
+            self.at(own if chosen.all() else own.T.compress(chosen, axis=1).T, t, Slot(0, slot.shift))
 
     def _note(self, ends: Iterable[types.Bound], values: Rows, least: int) -> None:
         for end in ends:
@@ -93,6 +100,10 @@ class Look:
             empty = empty and not there
         if isinstance(t.cap, Room):
             (self.empty if empty else self.filled).add(t.cap.name)
+
+
+def _is_open(t: types.Type) -> bool:
+    return any(True for _ in rooms_in(t))
 
 
 def _bits(rows: Rows, at: Slot, bits: int) -> Rows:

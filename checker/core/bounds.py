@@ -2,7 +2,8 @@
 faults.
 
 This allows `bound len(log) <= 2` with `var log: seq[Entry, 2]`.  Such a step sets the variable BEYOND and keeps the old value;
-states with BEYOND are outside the bound.  The bound is evaluated with the value that does not fit.
+states with BEYOND are outside the bound.  The bound is evaluated with the value that does not fit.  Sizes that the spec
+leaves out cut nothing: the rest of the step may lead back into the bound, and the states must not depend on the rooms.
 """
 
 from __future__ import annotations
@@ -12,6 +13,7 @@ from spectrace.checker.core.binder import Binder
 from spectrace.checker.core.instance import Instance, hidden
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh
 from spectrace.checker.core.records import replace
+from spectrace.checker.core.rooms import with_room
 from spectrace.checker.core.subtyping import join, within
 from spectrace.checker.core.traversal import reads, rewrite
 from spectrace.checker.core.typed import build, fit
@@ -46,9 +48,9 @@ class _Cut:
                 return replace(s, then=self.block(s.then), orelse=self.block(s.orelse))
             case ir.ForAll():
                 return replace(s, body=self.block(s.body))
-            case ir.Assign(value=ir.Fit(value=value, type=t)) if s.var in self.watched and not within(value.type, t):
-                new = ir.Local(value.type, fresh("new"))
-                if (whole := self._whole(s, new)) is None:
+            case ir.Assign(value=ir.Fit(value=value, type=t)) if s.var in self.watched:
+                new, t = ir.Local(value.type, fresh("new")), with_room(t, value.type)
+                if within(value.type, t) or (whole := self._whole(s, new)) is None:
                     return s
                 self.found = True
                 fits = ir.Apply(types.BOOL, "fits", (new,), t)

@@ -87,7 +87,7 @@ class TotalExpressions:
         """That the value fits its type.  The last check is for the sizes that the spec leaves out; exports need none."""
         given, texts = e.value.type, {with_room(e.type, e.value.type): "the value does not fit"}
         if self.expand and any(True for _ in rooms_in(e.type)):
-            texts[e.type] = NO_ROOM
+            texts.setdefault(e.type, NO_ROOM)  # if the value has the same rooms, these are not what it lacks
         checks = {t: f"{text} {e.what}".rstrip() for t, text in texts.items() if not within(given, t)}
         return [ir.Check(ir.Apply(BOOL, "fits", (self.total(e.value),), t), text, span=e.span) for t, text in checks.items()]
 

@@ -42,7 +42,7 @@ record Input(sender: Server, msg: Msg)
 enum Doing = off, restoring, loading, filling, found, booting, idle, stale, handling, polling, electing,
     defeated, proposing, committing
 
-network bag capacity 6
+network bag
 message Raft(
     kind: Kind,
     term: Term,

@@ -292,3 +292,15 @@ terminal: true
 """
     found = spectrace.explore(instance_of(text), engine=engine)
     assert (found.verdict, found.distinct_states) == ("holds", 6)
+
+
+def test_a_given_capacity_around_sizes_that_are_left_out_is_a_fault() -> None:
+    found = spectrace.explore(instance_of("var q: seq[int, 2] = []\nvar n: int = 0\naction Put\n    q += [n]\n"))
+    assert (found.verdict, len(found.trace or ())) == ("spec_fault", 2) and "does not fit" in found.message
+
+
+def test_lack_of_room_cuts_no_step(narrow: None) -> None:
+    """In the middle of the step the bound is false."""
+    text = "var a: int = 0\nvar b: 0..9 = 0\naction Both\n    require b < 9\n    a += 1\n    b += 1\nterminal: true\n"
+    found = spectrace.explore(instance_of(text + "instance i: bound a <= b\n"))
+    assert (found.distinct_states, found.exhaustive) == (10, True)

@@ -341,7 +341,7 @@ class Exploration:
             return result.with_(verdict=Verdict.SPEC_FAULT, message=site.text, growing=self._needed_to_start())
         found = [self._finding(e) for e in o.events]
         if found:
-            return self._report(result, min(found, key=lambda f: f.key))
+            return self._report(result, min(found, key=lambda f: (NO_ROOM not in f.text, f.key)))  # room may show more
         if o.exhausted and o.distinct and not self.forgetting:  # what is forgotten might make them false
             with suppress(Late), until(self.end):
                 result.warnings = self.warnings(result)
@@ -418,7 +418,7 @@ class Exploration:
     def _faulty(self, result: Result, trace: Trace, last: State, f: Finding) -> Result:
         """The fault with the message of the definition, which has its values."""
         found = self._faults(last, f.index)
-        same = [x for x in found if x[1] == f.place] or found
+        same = [x for x in found if NO_ROOM in x[0]] or [x for x in found if x[1] == f.place] or found  # room may show more
         text, place = same[0] if same else (f.text, f.place)
         return result.with_(verdict=Verdict.SPEC_FAULT, message=text, place=place, trace=Trace(trace.initial, trace.steps, text))
 
