@@ -21,6 +21,7 @@ from spectrace.checker.core.model import Def
 from spectrace.checker.core.operators.table import apply, fresh, number
 from spectrace.checker.core.records import Same, replace
 from spectrace.checker.core.rooms import DEPTH, EVERY, LARGEST, PLENTY, Room, room
+from spectrace.checker.core.sharing import shared
 from spectrace.checker.core.traversal import free, parts, reads, rebuilt
 from spectrace.checker.core.typed import fit
 from spectrace.checker.core.uses import used
@@ -150,7 +151,9 @@ class Unfolding:
         for new, a, (n, t) in zip(names, args, d.params, strict=True):
             only = _known(a)
             known[n] = new if only is None else ir.Const(t, only)
-        body = self.binder.expr(_renamed(d.body, known), {new: a.type for new, a in zip(names, args, strict=True)})
+        body = self.binder.expr(
+            _renamed(shared(d.body, self.names), known), {new: a.type for new, a in zip(names, args, strict=True)}
+        )
         return _named(body, list(zip(names, args, strict=True)), d)
 
     def _function(self, d: Def, args: list[ir.Expr]) -> ir.Expr | None:

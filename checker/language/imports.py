@@ -41,12 +41,17 @@ class Imports:
         self.known = list(source.imported)  # of a model that is read again
         self.found: list[Source] = []
         self.written: list[str] = []  # what each is called where it is imported
+        self._own: _Qualified | None = None  # the names of the importer's own imports
 
     def taken_in(self, tree: s.File) -> s.File:
         """The tree without imports.  The report's source then has the modules, too."""
         found = self._expand(tree, self.source.name, (Path(self.source.name).resolve(),))
         self.report.source = replace(self.report.source, imported=tuple(self.found))
         return found
+
+    def qualified(self, e: s.Expr) -> s.Expr:
+        """An expression from outside the text, as in a binding, with `queue.items` as one name."""
+        return self._own.copy(e) if self._own else e
 
     def settle(self, uses: Uses) -> None:
         """Names that a module declares are those of another file."""
@@ -86,7 +91,9 @@ class Imports:
             else:
                 decls += self._module(d, tree, file, above) if isinstance(d, s.ImportDecl) else [d]
         known = {n for d in decls for n in declared([d, *(d.members if isinstance(d, s.ProcessDecl) else [])])}
-        return replace(tree, decls=_Qualified(aliases, known).copy(decls))
+        qualified = _Qualified(aliases, known)
+        self._own = qualified if len(above) == 1 else self._own
+        return replace(tree, decls=qualified.copy(decls))
 
     def _error(self, code: str, text: str, at: Span, expected: str | None = None, hint: str | None = None) -> None:
         self.report.error(code, text, at, expected, hint)

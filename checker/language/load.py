@@ -510,7 +510,7 @@ class Phrases:
         infer = Infer(loader.names, loader.types, place)
         infer.report = loader.types.report = report
         with not_too_deep(source):
-            found = infer.expr(parse_expression(source))
+            found = infer.expr(loader.imports.qualified(parse_expression(source)))
         if report.errors or report.gaps:
             raise SpecErrors(report.errors or [Diagnostic("E307", "this has no value", span, source) for span in report.gaps])
         return found

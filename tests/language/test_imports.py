@@ -158,3 +158,10 @@ def test_a_local_name_of_the_module_is_no_name_of_the_importer(folder: Path) -> 
     (folder / "p.spec").write_text(text)
     bound = spectrace.bind(folder / "p.spec")
     assert next(initial_states(bound)) == {"a": frozenset({0, 1})}
+
+
+def test_imported_names_can_stand_outside_of_the_text(folder: Path) -> None:
+    """As in bindings, which are read in the same way."""
+    (folder / "full.spec").write_text(USER + "invariant Empty: jobs.items == []\n")
+    found = spectrace.check(folder / "full.spec", engine="python", watch=["len(jobs.items)"])
+    assert found.property == "Empty" and "len(jobs.items)" in str(found)

@@ -1,0 +1,49 @@
+"""Gives a name to a call that an expression of the model makes twice, as in `x if x > top(rest) else top(rest)`.
+
+An expression cannot name a value itself, and unfolded, such a definition would double with each level.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterator
+from dataclasses import replace
+
+from spectrace.checker.core import ir
+from spectrace.checker.core.operators.table import fresh
+from spectrace.checker.core.traversal import parts, rebuilt
+
+
+def shared(e: ir.Expr, names: Collection[str]) -> ir.Expr:
+    """The same expression, in which equal calls of these definitions are made once if one of them is made in any case."""
+    for call in _certain(e):
+        if call.name in names and _count(e, call) > 1:
+            result = ir.Local(call.type, fresh("result"), span=call.span)
+            return ir.Let(e.type, result.name, call, shared(_named(e, call, result), names), span=e.span)
+    return _each(e, lambda x: shared(x, names))
+
+
+def _certain(e: ir.Expr) -> Iterator[ir.Call]:
+    """The calls that are made whenever the expression has a value."""
+    match e:
+        case ir.Call():
+            yield e
+        case ir.If():
+            yield from _certain(e.cond)
+        case ir.Apply() | ir.Fit():
+            for part in parts(e):
+                yield from _certain(part)
+
+
+def _count(e: ir.Expr, call: ir.Call) -> int:
+    return 1 if e == call else sum(_count(x, call) for x in (e.args if isinstance(e, ir.Call) else parts(e)))
+
+
+def _named(e: ir.Expr, call: ir.Call, result: ir.Local) -> ir.Expr:
+    return result if e == call else _each(e, lambda x: _named(x, call, result))
+
+
+def _each(e: ir.Expr, change: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
+    return replace(e, args=tuple(map(change, e.args))) if isinstance(e, ir.Call) else rebuilt(e, change)
+
+
+__all__ = ["shared"]

@@ -1,0 +1,30 @@
+"""Equal calls in a recursive definition are unfolded once, if one of them is made in any case."""
+
+from __future__ import annotations
+
+import spectrace
+from spectrace.checker.core.recursion import calls
+from spectrace.checker.core.sharing import shared
+from spectrace.checker.language import load_model
+from spectrace.checker.source import Source
+
+SPEC = """var q: seq[0..2] = []
+action Put(x: 0..2)
+    require len(q) < 3
+    q += [x]
+def top(l: seq[0..2]): 0..2 = 0 if l == [] else l[0] if l[0] > top(l[1:]) else top(l[1:])
+def some(l: seq[0..2]): bool = l != [] and (some(l[1:]) if l[0] == 0 else l[0] == 1 or some(l[1:]))
+invariant Top: top(q) == max(elems(q) | {0})
+invariant Some: some(q) == (1 in q)
+terminal: true
+"""
+
+
+def test_only_a_call_that_is_certain_is_named() -> None:
+    model = load_model(Source("top.spec", SPEC))
+    assert [len(list(calls(shared(d.body, model.defs)))) for d in model.defs.values()] == [1, 2]
+
+
+def test_the_values_are_the_same() -> None:
+    found = spectrace.check(load_model(Source("top.spec", SPEC)))
+    assert (found.verdict, found.distinct_states) == ("holds", 1 + 3 + 9 + 27)
