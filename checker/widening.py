@@ -22,6 +22,7 @@ from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.recursion import recursive
 from spectrace.checker.core.rooms import EVERY, LEAST, MOST, NO_ROOM, PLENTY, Room, reached, rooms_in, wider
 from spectrace.checker.core.types import Set, Type, card, children
+from spectrace.checker.core.whole_words import fitted
 from spectrace.checker.origin import code_version, name_of
 from spectrace.checker.verdict import Limits, Result, State, Verdict
 
@@ -116,7 +117,11 @@ def remembered(
 
 def widened(instance: Instance, needed: Rooms, times: float = 1.5) -> Instance:
     """The same instance with room for so many times what is needed."""
-    return _again(instance, wider({**instance.model.rooms, **rooms_of(instance)}, needed, times))
+    return _with_more(instance, {**instance.model.rooms, **rooms_of(instance)}, needed, times)
+
+
+def _with_more(instance: Instance, rooms: Rooms, needed: Rooms, times: float = 1.5) -> Instance:
+    return _again(instance, fitted(wider(rooms, needed, times), needed, (v.type for v in instance.vars.values())))
 
 
 def _again(instance: Instance, rooms: Rooms) -> Instance:
@@ -208,7 +213,7 @@ def explored(instance: Instance, limits: Limits, explore: Explore, small: bool =
         elif first and _ended_early(result, limits):
             if limits.time_limit == 0:
                 return instance, result.with_(stopped_by="time")
-            first, instance = False, _again(instance, wider(instance.depths, result.needed))
+            first, instance = False, _with_more(instance, instance.depths, result.needed)
         elif narrow and result.verdict is Verdict.UNKNOWN and result.stopped_by in ("time", "memory", "disk"):
             if result.distinct_states < narrow[1].distinct_states and not result.message:  # the message names saved levels
                 return narrow[0], narrow[1].with_(stopped_by=result.stopped_by)

@@ -95,7 +95,6 @@ from .instructions import (
     get32,
     load,
     lowest,
-    prefetch,
     put,
     put32,
     store,
@@ -172,35 +171,36 @@ def hash_all(p, rows, n, words, compared):
 
 @njit(**PART)
 def fetch(p, n):
-    """Prefetch the groups of the `n` hashes in HASHES, and for each a stored row with the same tag.
+    """For each of the `n` hashes in HASHES, put into PLACES the address of a stored row with its tag, or else of the arena.
 
-    A prefetch waits until its page is found, which in a large search takes longer than the rest of a look-up.  The processor
-    looks for several pages at once only if the prefetches follow each other closely, so each kind has a loop of its own.
+    This brings the groups and rows into the cache.  Memory answers many loads at once only if they follow each other closely, so
+    each kind has a loop of its own.  They are no prefetches, which a busy processor drops.
     """
     arena, table, hashes, places, bits, width = p[ARENA], p[TABLE], p[HASHES], p[PLACES], p[BITS], 8 * p[WORDS]
+    seen, middle = 0, width >> 4
     for j in range(n):
-        prefetch(table + group_of(get(hashes, j), bits))
+        seen |= load(table + group_of(get(hashes, j), bits), 0)
     for j in range(n):
         mixed = get(hashes, j)
         group = table + group_of(mixed, bits)
         alike = tagged(group, mixed)
         store(places, j, arena + ((np.int64(get(group, lowest(alike) & 7) & LOW) - 1) * width & -np.int64(alike != 0)))
-    for j in range(n):
-        prefetch(load(places, j))
-    if width > 16:  # a row may lie in several cache lines
-        for j in range(n):
-            prefetch(load(places, j) + width // 2)
-            prefetch(load(places, j) + width - 8)
+    for j in range(n):  # a row may lie in several cache lines
+        row = load(places, j)
+        seen |= load(row, 0) | load(row, middle) | load(row + width, -1)
+    store(places, n, seen)  # or the loads would be removed
 
 
 @njit(**HELPER)
 def insert(p, rows, parents, n, words, compared):
-    """Insert the `n` rows whose hashes are in HASHES."""
+    """Insert the `n` rows whose hashes are in HASHES, after `fetch`."""
     arena, table, count = p[ARENA], p[TABLE], p[COUNT]
-    hashes, quota, bits = p[HASHES], p[QUOTA], p[BITS]
+    hashes, places, quota, bits = p[HASHES], p[PLACES], p[QUOTA], p[BITS]
     width, mask, farthest = 8 * words, (GROUP_BYTES << bits) - 1, p[FAR]
     for j in range(n):
-        mixed, row = get(hashes, j), rows + j * width
+        mixed, row, likely = get(hashes, j), rows + j * width, load(places, j)
+        if likely != arena and not unlike(likely, row, compared):
+            continue
         offset, known, away = group_of(mixed, bits), False, 0
         while True:
             alike = tagged(table + offset, mixed)

@@ -1,4 +1,4 @@
-; made from d377d32c5e573521f7ea57d0d404e860744e888af4d5a61381861acb70109929
+; made from 27b420b3e217887283e8c2960aaed6446eddee15ec4a94d3b07f6567329d8e85
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4
@@ -53,20 +53,19 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %17 = load i64, ptr %1, align 8
   %18 = shl nsw i64 %17, 3
   %19 = icmp sgt i64 %4, 0
-  br i1 %19, label %20, label %96
+  br i1 %19, label %20, label %95
 20:
   %21 = load i64, ptr %16, align 8
   %22 = sub nsw i64 64, %21
-  br label %28
+  br label %27
 23:
-  %24 = icmp sgt i64 %17, 2
-  br i1 %24, label %25, label %94
-25:
-  %26 = lshr exact i64 %18, 1
-  %27 = add nsw i64 %18, -8
-  br label %82
-28:
-  %29 = phi i64 [ 0, %20 ], [ %30, %28 ]
+  %24 = shl nsw i64 %17, 2
+  %25 = and i64 %24, -8
+  %26 = add i64 %18, -8
+  br label %75
+27:
+  %28 = phi i64 [ 0, %20 ], [ %40, %27 ]
+  %29 = phi i64 [ 0, %20 ], [ %30, %27 ]
   %30 = add nuw nsw i64 %29, 1
   %31 = shl i64 %29, 3
   %32 = add i64 %31, %13
@@ -76,856 +75,981 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %36 = shl nsw i64 %35, 6
   %37 = add nsw i64 %36, %11
   %38 = inttoptr i64 %37 to ptr
-  tail call void @llvm.prefetch.p0(ptr %38, i32 0, i32 3, i32 1)
-  %39 = icmp eq i64 %4, %30
-  br i1 %39, label %40, label %28
-40:
-  %41 = phi i64 [ %42, %40 ], [ 0, %28 ]
-  %42 = add nuw nsw i64 %41, 1
-  %43 = shl i64 %41, 3
-  %44 = add i64 %43, %13
-  %45 = inttoptr i64 %44 to ptr
-  %46 = load i64, ptr %45, align 8
-  %47 = lshr i64 %46, %22
-  %48 = shl nsw i64 %47, 6
-  %49 = add nsw i64 %48, %11
-  %50 = inttoptr i64 %49 to ptr
-  %51 = load <8 x i64>, ptr %50, align 64
-  %52 = insertelement <8 x i64> poison, i64 %46, i64 0
-  %53 = shufflevector <8 x i64> %52, <8 x i64> poison, <8 x i32> zeroinitializer
-  %54 = xor <8 x i64> %53, %51
-  %55 = icmp ult <8 x i64> %54, splat (i64 4294967296)
-  %56 = bitcast <8 x i1> %55 to i8
-  %57 = zext i8 %56 to i64
-  %58 = tail call i64 @llvm.cttz.i64(i64 %57, i1 false)
-  %59 = shl nuw nsw i64 %58, 3
-  %60 = and i64 %59, 56
-  %61 = add i64 %60, %49
-  %62 = inttoptr i64 %61 to ptr
-  %63 = load i64, ptr %62, align 8
-  %64 = and i64 %63, 4294967295
-  %65 = add nsw i64 %64, -1
-  %66 = mul nsw i64 %65, %18
-  %67 = icmp eq i8 %56, 0
-  %68 = select i1 %67, i64 0, i64 %66
-  %69 = add nsw i64 %68, %9
-  %70 = add i64 %43, %15
-  %71 = inttoptr i64 %70 to ptr
-  store i64 %69, ptr %71, align 8
-  %72 = icmp eq i64 %4, %42
-  br i1 %72, label %73, label %40
-73:
-  %74 = phi i64 [ %75, %73 ], [ 0, %40 ]
-  %75 = add nuw nsw i64 %74, 1
-  %76 = shl i64 %74, 3
-  %77 = add i64 %76, %15
-  %78 = inttoptr i64 %77 to ptr
-  %79 = load i64, ptr %78, align 8
-  %80 = inttoptr i64 %79 to ptr
-  tail call void @llvm.prefetch.p0(ptr %80, i32 0, i32 3, i32 1)
-  %81 = icmp eq i64 %4, %75
-  br i1 %81, label %23, label %73
-82:
-  %83 = phi i64 [ 0, %25 ], [ %84, %82 ]
-  %84 = add nuw nsw i64 %83, 1
-  %85 = shl i64 %83, 3
-  %86 = add i64 %85, %15
-  %87 = inttoptr i64 %86 to ptr
-  %88 = load i64, ptr %87, align 8
-  %89 = add nsw i64 %88, %26
-  %90 = inttoptr i64 %89 to ptr
-  tail call void @llvm.prefetch.p0(ptr %90, i32 0, i32 3, i32 1)
-  %91 = add i64 %27, %88
-  %92 = inttoptr i64 %91 to ptr
-  tail call void @llvm.prefetch.p0(ptr %92, i32 0, i32 3, i32 1)
-  %93 = icmp eq i64 %4, %84
-  br i1 %93, label %94, label %82
-94:
-  %95 = load i64, ptr %1, align 8
-  br label %96
-96:
-  %97 = phi i64 [ %95, %94 ], [ %17, %5 ]
-  %98 = icmp sgt i64 %97, 3
-  %99 = getelementptr i8, ptr %1, i64 392
-  %100 = load i64, ptr %99, align 8
-  %101 = icmp slt i64 %100, %97
-  %102 = select i1 %98, i1 true, i1 %101
-  %103 = load i64, ptr %8, align 8
-  %104 = load i64, ptr %10, align 8
-  %105 = load i64, ptr %6, align 8
-  %106 = load i64, ptr %12, align 8
-  %107 = getelementptr i8, ptr %1, i64 144
-  %108 = load i64, ptr %107, align 8
-  %109 = load i64, ptr %16, align 8
-  br i1 %102, label %110, label %294
-110:
-  %111 = shl nsw i64 %97, 3
-  %112 = shl i64 64, %109
-  %113 = add nsw i64 %112, -1
-  %114 = getelementptr i8, ptr %1, i64 120
-  %115 = load i64, ptr %114, align 8
-  %116 = icmp slt i64 %4, 1
-  br i1 %116, label %272, label %117
-117:
-  %118 = sub nsw i64 64, %109
-  %119 = icmp sgt i64 %100, 3
-  %120 = and i64 %100, 2
-  %121 = icmp eq i64 %120, 0
-  %122 = and i64 %100, 1
-  %123 = icmp eq i64 %122, 0
-  %124 = and i64 %97, 2
-  %125 = icmp eq i64 %124, 0
-  %126 = and i64 %97, 1
-  %127 = icmp eq i64 %126, 0
-  %128 = getelementptr i8, ptr %1, i64 96
-  %129 = getelementptr i8, ptr %1, i64 152
-  br label %279
-130:
-  %131 = phi i64 [ 0, %279 ], [ %217, %214 ]
-  %132 = phi i64 [ %291, %279 ], [ %216, %214 ]
-  %133 = add nsw i64 %132, %104
-  %134 = inttoptr i64 %133 to ptr
-  %135 = load <8 x i64>, ptr %134, align 64
-  %136 = xor <8 x i64> %135, %293
-  %137 = icmp ult <8 x i64> %136, splat (i64 4294967296)
-  %138 = bitcast <8 x i1> %137 to i8
-  %139 = icmp eq i8 %138, 0
-  br i1 %139, label %210, label %140
-140:
-  %141 = zext i8 %138 to i64
-  br label %142
-142:
-  %143 = phi i64 [ %141, %140 ], [ %204, %200 ]
-  %144 = tail call i64 @llvm.cttz.i64(i64 %143, i1 false)
-  %145 = shl nuw nsw i64 %144, 3
-  %146 = add i64 %145, %133
-  %147 = inttoptr i64 %146 to ptr
-  %148 = load i64, ptr %147, align 8
-  %149 = and i64 %148, 4294967295
-  %150 = add nsw i64 %149, -1
-  %151 = mul nsw i64 %150, %111
-  %152 = add nsw i64 %151, %103
-  br i1 %119, label %153, label %170
-153:
-  %154 = phi i64 [ %167, %153 ], [ 0, %142 ]
-  %155 = phi i64 [ %166, %153 ], [ 0, %142 ]
-  %156 = shl nsw i64 %154, 3
-  %157 = add nsw i64 %156, %152
-  %158 = add nsw i64 %156, %289
-  %159 = inttoptr i64 %157 to ptr
-  %160 = load <4 x i64>, ptr %159, align 8
-  %161 = inttoptr i64 %158 to ptr
-  %162 = load <4 x i64>, ptr %161, align 8
-  %163 = icmp ne <4 x i64> %160, %162
-  %164 = bitcast <4 x i1> %163 to i4
-  %165 = zext i4 %164 to i64
-  %166 = or i64 %155, %165
-  %167 = add nuw nsw i64 %154, 4
-  %168 = add nuw nsw i64 %154, 8
-  %169 = icmp sgt i64 %168, %100
-  br i1 %169, label %170, label %153
+  %39 = load i64, ptr %38, align 8
+  %40 = or i64 %39, %28
+  %41 = icmp eq i64 %4, %30
+  br i1 %41, label %42, label %27
+42:
+  %43 = phi i64 [ %44, %42 ], [ 0, %27 ]
+  %44 = add nuw nsw i64 %43, 1
+  %45 = shl i64 %43, 3
+  %46 = add i64 %45, %13
+  %47 = inttoptr i64 %46 to ptr
+  %48 = load i64, ptr %47, align 8
+  %49 = lshr i64 %48, %22
+  %50 = shl nsw i64 %49, 6
+  %51 = add nsw i64 %50, %11
+  %52 = inttoptr i64 %51 to ptr
+  %53 = load <8 x i64>, ptr %52, align 64
+  %54 = insertelement <8 x i64> poison, i64 %48, i64 0
+  %55 = shufflevector <8 x i64> %54, <8 x i64> poison, <8 x i32> zeroinitializer
+  %56 = xor <8 x i64> %55, %53
+  %57 = icmp ult <8 x i64> %56, splat (i64 4294967296)
+  %58 = bitcast <8 x i1> %57 to i8
+  %59 = zext i8 %58 to i64
+  %60 = tail call i64 @llvm.cttz.i64(i64 %59, i1 false)
+  %61 = shl nuw nsw i64 %60, 3
+  %62 = and i64 %61, 56
+  %63 = add i64 %62, %51
+  %64 = inttoptr i64 %63 to ptr
+  %65 = load i64, ptr %64, align 8
+  %66 = and i64 %65, 4294967295
+  %67 = add nsw i64 %66, -1
+  %68 = mul nsw i64 %67, %18
+  %69 = icmp eq i8 %58, 0
+  %70 = select i1 %69, i64 0, i64 %68
+  %71 = add nsw i64 %70, %9
+  %72 = add i64 %45, %15
+  %73 = inttoptr i64 %72 to ptr
+  store i64 %71, ptr %73, align 8
+  %74 = icmp eq i64 %4, %44
+  br i1 %74, label %23, label %42
+75:
+  %76 = phi i64 [ %40, %23 ], [ %93, %75 ]
+  %77 = phi i64 [ 0, %23 ], [ %78, %75 ]
+  %78 = add nuw nsw i64 %77, 1
+  %79 = shl i64 %77, 3
+  %80 = add i64 %79, %15
+  %81 = inttoptr i64 %80 to ptr
+  %82 = load i64, ptr %81, align 8
+  %83 = inttoptr i64 %82 to ptr
+  %84 = load i64, ptr %83, align 8
+  %85 = add i64 %82, %25
+  %86 = inttoptr i64 %85 to ptr
+  %87 = load i64, ptr %86, align 8
+  %88 = add i64 %26, %82
+  %89 = inttoptr i64 %88 to ptr
+  %90 = load i64, ptr %89, align 8
+  %91 = or i64 %84, %76
+  %92 = or i64 %91, %87
+  %93 = or i64 %92, %90
+  %94 = icmp eq i64 %4, %78
+  br i1 %94, label %95, label %75
+95:
+  %96 = phi i64 [ 0, %5 ], [ %93, %75 ]
+  %97 = shl i64 %4, 3
+  %98 = add i64 %15, %97
+  %99 = inttoptr i64 %98 to ptr
+  store i64 %96, ptr %99, align 8
+  %100 = load i64, ptr %1, align 8
+  %101 = icmp sgt i64 %100, 3
+  %102 = getelementptr i8, ptr %1, i64 392
+  %103 = load i64, ptr %102, align 8
+  %104 = icmp slt i64 %103, %100
+  %105 = select i1 %101, i1 true, i1 %104
+  %106 = load i64, ptr %8, align 8
+  %107 = load i64, ptr %10, align 8
+  %108 = load i64, ptr %6, align 8
+  %109 = load i64, ptr %12, align 8
+  %110 = load i64, ptr %14, align 8
+  %111 = getelementptr i8, ptr %1, i64 144
+  %112 = load i64, ptr %111, align 8
+  %113 = load i64, ptr %16, align 8
+  br i1 %105, label %114, label %354
+114:
+  %115 = shl nsw i64 %100, 3
+  %116 = shl i64 64, %113
+  %117 = add nsw i64 %116, -1
+  %118 = getelementptr i8, ptr %1, i64 120
+  %119 = load i64, ptr %118, align 8
+  %120 = icmp slt i64 %4, 1
+  br i1 %120, label %347, label %121
+121:
+  %122 = icmp sgt i64 %103, 3
+  %123 = and i64 %103, 2
+  %124 = icmp eq i64 %123, 0
+  %125 = and i64 %103, 1
+  %126 = icmp eq i64 %125, 0
+  %127 = sub nsw i64 64, %113
+  %128 = and i64 %100, 2
+  %129 = icmp eq i64 %128, 0
+  %130 = and i64 %100, 1
+  %131 = icmp eq i64 %130, 0
+  %132 = getelementptr i8, ptr %1, i64 96
+  %133 = getelementptr i8, ptr %1, i64 152
+  br label %134
+134:
+  %135 = phi i64 [ %119, %121 ], [ %352, %350 ]
+  %136 = phi i64 [ %108, %121 ], [ %351, %350 ]
+  %137 = phi i64 [ 0, %121 ], [ %138, %350 ]
+  %138 = add nuw nsw i64 %137, 1
+  %139 = shl i64 %137, 3
+  %140 = add i64 %139, %109
+  %141 = inttoptr i64 %140 to ptr
+  %142 = load i64, ptr %141, align 8
+  %143 = mul nsw i64 %137, %115
+  %144 = add nsw i64 %143, %2
+  %145 = add i64 %139, %110
+  %146 = inttoptr i64 %145 to ptr
+  %147 = load i64, ptr %146, align 8
+  %148 = icmp eq i64 %147, %106
+  br i1 %148, label %200, label %149
+149:
+  br i1 %122, label %150, label %167
+150:
+  %151 = phi i64 [ %164, %150 ], [ 0, %149 ]
+  %152 = phi i64 [ %163, %150 ], [ 0, %149 ]
+  %153 = shl nsw i64 %151, 3
+  %154 = add nsw i64 %153, %147
+  %155 = add nsw i64 %153, %144
+  %156 = inttoptr i64 %154 to ptr
+  %157 = load <4 x i64>, ptr %156, align 8
+  %158 = inttoptr i64 %155 to ptr
+  %159 = load <4 x i64>, ptr %158, align 8
+  %160 = icmp ne <4 x i64> %157, %159
+  %161 = bitcast <4 x i1> %160 to i4
+  %162 = zext i4 %161 to i64
+  %163 = or i64 %152, %162
+  %164 = add nuw nsw i64 %151, 4
+  %165 = add nuw nsw i64 %151, 8
+  %166 = icmp sgt i64 %165, %103
+  br i1 %166, label %167, label %150
+167:
+  %168 = phi i64 [ 0, %149 ], [ %164, %150 ]
+  %169 = phi i64 [ 0, %149 ], [ %163, %150 ]
+  br i1 %124, label %183, label %170
 170:
-  %171 = phi i64 [ 0, %142 ], [ %167, %153 ]
-  %172 = phi i64 [ 0, %142 ], [ %166, %153 ]
-  br i1 %121, label %186, label %173
-173:
-  %174 = shl nsw i64 %171, 3
-  %175 = add nsw i64 %174, %152
-  %176 = add nsw i64 %174, %289
-  %177 = inttoptr i64 %175 to ptr
-  %178 = load <2 x i64>, ptr %177, align 8
-  %179 = inttoptr i64 %176 to ptr
-  %180 = load <2 x i64>, ptr %179, align 8
-  %181 = icmp ne <2 x i64> %178, %180
-  %182 = bitcast <2 x i1> %181 to i2
-  %183 = zext i2 %182 to i64
-  %184 = or i64 %172, %183
-  %185 = add nsw i64 %171, 2
-  br label %186
+  %171 = shl nsw i64 %168, 3
+  %172 = add nsw i64 %171, %147
+  %173 = add nsw i64 %171, %144
+  %174 = inttoptr i64 %172 to ptr
+  %175 = load <2 x i64>, ptr %174, align 8
+  %176 = inttoptr i64 %173 to ptr
+  %177 = load <2 x i64>, ptr %176, align 8
+  %178 = icmp ne <2 x i64> %175, %177
+  %179 = bitcast <2 x i1> %178 to i2
+  %180 = zext i2 %179 to i64
+  %181 = or i64 %169, %180
+  %182 = add nsw i64 %168, 2
+  br label %183
+183:
+  %184 = phi i64 [ %182, %170 ], [ %168, %167 ]
+  %185 = phi i64 [ %181, %170 ], [ %169, %167 ]
+  br i1 %126, label %197, label %186
 186:
-  %187 = phi i64 [ %185, %173 ], [ %171, %170 ]
-  %188 = phi i64 [ %184, %173 ], [ %172, %170 ]
-  br i1 %123, label %200, label %189
-189:
-  %190 = shl i64 %187, 3
-  %191 = add i64 %190, %152
+  %187 = shl i64 %184, 3
+  %188 = add i64 %187, %147
+  %189 = inttoptr i64 %188 to ptr
+  %190 = load i64, ptr %189, align 8
+  %191 = add i64 %187, %144
   %192 = inttoptr i64 %191 to ptr
   %193 = load i64, ptr %192, align 8
-  %194 = add i64 %190, %289
-  %195 = inttoptr i64 %194 to ptr
-  %196 = load i64, ptr %195, align 8
-  %197 = icmp ne i64 %193, %196
-  %198 = zext i1 %197 to i64
-  %199 = or i64 %188, %198
-  br label %200
+  %194 = icmp ne i64 %190, %193
+  %195 = zext i1 %194 to i64
+  %196 = or i64 %185, %195
+  br label %197
+197:
+  %198 = phi i64 [ %196, %186 ], [ %185, %183 ]
+  %199 = icmp eq i64 %198, 0
+  br i1 %199, label %350, label %200
 200:
-  %201 = phi i64 [ %199, %189 ], [ %188, %186 ]
-  %202 = icmp eq i64 %201, 0
-  %203 = add nsw i64 %143, -1
-  %204 = and i64 %203, %143
-  %205 = icmp eq i64 %204, 0
-  %206 = select i1 %205, i1 true, i1 %202
-  br i1 %206, label %207, label %142
-207:
-  %208 = xor i1 %205, true
-  %209 = select i1 %208, i1 true, i1 %202
-  br i1 %209, label %275, label %210
-210:
-  %211 = icmp eq <8 x i64> %135, zeroinitializer
-  %212 = bitcast <8 x i1> %211 to i8
-  %213 = icmp eq i8 %212, 0
-  br i1 %213, label %214, label %218
-214:
-  %215 = add nsw i64 %132, 64
-  %216 = and i64 %215, %113
-  %217 = add nuw nsw i64 %131, 1
-  br label %130
-218:
-  %219 = icmp eq i64 %281, %108
-  br i1 %219, label %220, label %221
-220:
-  store i64 1, ptr %129, align 8
-  br label %275
-221:
-  %222 = mul nsw i64 %281, %111
-  %223 = add nsw i64 %222, %103
-  br i1 %98, label %224, label %235
-224:
-  %225 = phi i64 [ %232, %224 ], [ 0, %221 ]
-  %226 = shl nsw i64 %225, 3
-  %227 = add nsw i64 %226, %289
-  %228 = add nsw i64 %226, %223
-  %229 = inttoptr i64 %228 to ptr
-  %230 = inttoptr i64 %227 to ptr
-  %231 = load <4 x i64>, ptr %230, align 8
-  store <4 x i64> %231, ptr %229, align 8
-  %232 = add nuw nsw i64 %225, 4
-  %233 = add nuw nsw i64 %225, 8
-  %234 = icmp sgt i64 %233, %97
-  br i1 %234, label %235, label %224
-235:
-  %236 = phi i64 [ 0, %221 ], [ %232, %224 ]
-  br i1 %125, label %245, label %237
-237:
-  %238 = shl nsw i64 %236, 3
-  %239 = add nsw i64 %238, %289
-  %240 = add nsw i64 %238, %223
-  %241 = inttoptr i64 %240 to ptr
-  %242 = inttoptr i64 %239 to ptr
-  %243 = load <2 x i64>, ptr %242, align 8
-  store <2 x i64> %243, ptr %241, align 8
-  %244 = add nsw i64 %236, 2
-  br label %245
+  %201 = lshr i64 %142, %127
+  %202 = shl nsw i64 %201, 6
+  %203 = insertelement <8 x i64> poison, i64 %142, i64 0
+  %204 = shufflevector <8 x i64> %203, <8 x i64> poison, <8 x i32> zeroinitializer
+  br label %205
+205:
+  %206 = phi i64 [ 0, %200 ], [ %292, %289 ]
+  %207 = phi i64 [ %202, %200 ], [ %291, %289 ]
+  %208 = add nsw i64 %207, %107
+  %209 = inttoptr i64 %208 to ptr
+  %210 = load <8 x i64>, ptr %209, align 64
+  %211 = xor <8 x i64> %210, %204
+  %212 = icmp ult <8 x i64> %211, splat (i64 4294967296)
+  %213 = bitcast <8 x i1> %212 to i8
+  %214 = icmp eq i8 %213, 0
+  br i1 %214, label %285, label %215
+215:
+  %216 = zext i8 %213 to i64
+  br label %217
+217:
+  %218 = phi i64 [ %216, %215 ], [ %279, %275 ]
+  %219 = tail call i64 @llvm.cttz.i64(i64 %218, i1 false)
+  %220 = shl nuw nsw i64 %219, 3
+  %221 = add i64 %220, %208
+  %222 = inttoptr i64 %221 to ptr
+  %223 = load i64, ptr %222, align 8
+  %224 = and i64 %223, 4294967295
+  %225 = add nsw i64 %224, -1
+  %226 = mul nsw i64 %225, %115
+  %227 = add nsw i64 %226, %106
+  br i1 %122, label %228, label %245
+228:
+  %229 = phi i64 [ %242, %228 ], [ 0, %217 ]
+  %230 = phi i64 [ %241, %228 ], [ 0, %217 ]
+  %231 = shl nsw i64 %229, 3
+  %232 = add nsw i64 %231, %227
+  %233 = add nsw i64 %231, %144
+  %234 = inttoptr i64 %232 to ptr
+  %235 = load <4 x i64>, ptr %234, align 8
+  %236 = inttoptr i64 %233 to ptr
+  %237 = load <4 x i64>, ptr %236, align 8
+  %238 = icmp ne <4 x i64> %235, %237
+  %239 = bitcast <4 x i1> %238 to i4
+  %240 = zext i4 %239 to i64
+  %241 = or i64 %230, %240
+  %242 = add nuw nsw i64 %229, 4
+  %243 = add nuw nsw i64 %229, 8
+  %244 = icmp sgt i64 %243, %103
+  br i1 %244, label %245, label %228
 245:
-  %246 = phi i64 [ %244, %237 ], [ %236, %235 ]
-  br i1 %127, label %254, label %247
-247:
-  %248 = shl i64 %246, 3
-  %249 = add i64 %248, %289
-  %250 = inttoptr i64 %249 to ptr
-  %251 = load i64, ptr %250, align 8
-  %252 = add i64 %248, %223
-  %253 = inttoptr i64 %252 to ptr
-  store i64 %251, ptr %253, align 8
-  br label %254
-254:
-  %255 = load i64, ptr %128, align 8
-  %256 = shl i64 %282, 2
-  %257 = add i64 %256, %3
-  %258 = inttoptr i64 %257 to ptr
-  %259 = load i32, ptr %258, align 4
-  %260 = shl i64 %281, 2
-  %261 = add i64 %255, %260
-  %262 = inttoptr i64 %261 to ptr
-  store i32 %259, ptr %262, align 4
-  %263 = add nsw i64 %281, 1
-  %264 = tail call i8 @llvm.cttz.i8(i8 %212, i1 true)
-  %265 = and i64 %287, -4294967296
-  %266 = or i64 %265, %263
-  %267 = shl nuw nsw i8 %264, 3
-  %268 = zext nneg i8 %267 to i64
-  %269 = add i64 %133, %268
+  %246 = phi i64 [ 0, %217 ], [ %242, %228 ]
+  %247 = phi i64 [ 0, %217 ], [ %241, %228 ]
+  br i1 %124, label %261, label %248
+248:
+  %249 = shl nsw i64 %246, 3
+  %250 = add nsw i64 %249, %227
+  %251 = add nsw i64 %249, %144
+  %252 = inttoptr i64 %250 to ptr
+  %253 = load <2 x i64>, ptr %252, align 8
+  %254 = inttoptr i64 %251 to ptr
+  %255 = load <2 x i64>, ptr %254, align 8
+  %256 = icmp ne <2 x i64> %253, %255
+  %257 = bitcast <2 x i1> %256 to i2
+  %258 = zext i2 %257 to i64
+  %259 = or i64 %247, %258
+  %260 = add nsw i64 %246, 2
+  br label %261
+261:
+  %262 = phi i64 [ %260, %248 ], [ %246, %245 ]
+  %263 = phi i64 [ %259, %248 ], [ %247, %245 ]
+  br i1 %126, label %275, label %264
+264:
+  %265 = shl i64 %262, 3
+  %266 = add i64 %265, %227
+  %267 = inttoptr i64 %266 to ptr
+  %268 = load i64, ptr %267, align 8
+  %269 = add i64 %265, %144
   %270 = inttoptr i64 %269 to ptr
-  store i64 %266, ptr %270, align 8
-  %271 = tail call i64 @llvm.smax.i64(i64 %131, i64 %280)
+  %271 = load i64, ptr %270, align 8
+  %272 = icmp ne i64 %268, %271
+  %273 = zext i1 %272 to i64
+  %274 = or i64 %263, %273
   br label %275
-272:
-  %273 = phi i64 [ %105, %110 ], [ %276, %275 ]
-  %274 = phi i64 [ %115, %110 ], [ %277, %275 ]
-  store i64 %273, ptr %6, align 8
-  store i64 %274, ptr %114, align 8
-  br label %601
 275:
-  %276 = phi i64 [ %263, %254 ], [ %108, %220 ], [ %281, %207 ]
-  %277 = phi i64 [ %271, %254 ], [ %280, %220 ], [ %280, %207 ]
-  %278 = icmp eq i64 %283, %4
-  br i1 %278, label %272, label %279
-279:
-  %280 = phi i64 [ %115, %117 ], [ %277, %275 ]
-  %281 = phi i64 [ %105, %117 ], [ %276, %275 ]
-  %282 = phi i64 [ 0, %117 ], [ %283, %275 ]
-  %283 = add nuw nsw i64 %282, 1
-  %284 = shl i64 %282, 3
-  %285 = add i64 %284, %106
-  %286 = inttoptr i64 %285 to ptr
-  %287 = load i64, ptr %286, align 8
-  %288 = mul nsw i64 %282, %111
-  %289 = add nsw i64 %288, %2
-  %290 = lshr i64 %287, %118
-  %291 = shl nsw i64 %290, 6
-  %292 = insertelement <8 x i64> poison, i64 %287, i64 0
-  %293 = shufflevector <8 x i64> %292, <8 x i64> poison, <8 x i32> zeroinitializer
-  br label %130
-294:
-  %295 = shl i64 64, %109
-  %296 = add nsw i64 %295, -1
-  %297 = getelementptr i8, ptr %1, i64 120
-  %298 = load i64, ptr %297, align 8
-  switch i64 %97, label %491 [
-    i64 1, label %299
-    i64 2, label %394
-  ]
+  %276 = phi i64 [ %274, %264 ], [ %263, %261 ]
+  %277 = icmp eq i64 %276, 0
+  %278 = add nsw i64 %218, -1
+  %279 = and i64 %278, %218
+  %280 = icmp eq i64 %279, 0
+  %281 = select i1 %280, i1 true, i1 %277
+  br i1 %281, label %282, label %217
+282:
+  %283 = xor i1 %280, true
+  %284 = select i1 %283, i1 true, i1 %277
+  br i1 %284, label %350, label %285
+285:
+  %286 = icmp eq <8 x i64> %210, zeroinitializer
+  %287 = bitcast <8 x i1> %286 to i8
+  %288 = icmp eq i8 %287, 0
+  br i1 %288, label %289, label %293
+289:
+  %290 = add nsw i64 %207, 64
+  %291 = and i64 %290, %117
+  %292 = add nuw nsw i64 %206, 1
+  br label %205
+293:
+  %294 = icmp eq i64 %136, %112
+  br i1 %294, label %295, label %296
+295:
+  store i64 1, ptr %133, align 8
+  br label %350
+296:
+  %297 = mul nsw i64 %136, %115
+  %298 = add nsw i64 %297, %106
+  br i1 %101, label %299, label %310
 299:
-  %300 = icmp slt i64 %4, 1
-  br i1 %300, label %372, label %301
-301:
-  %302 = sub nsw i64 64, %109
-  %303 = add i64 %103, -8
-  %304 = getelementptr i8, ptr %1, i64 96
-  %305 = getelementptr i8, ptr %1, i64 152
-  br label %379
-306:
-  %307 = phi i64 [ 0, %379 ], [ %346, %343 ]
-  %308 = phi i64 [ %390, %379 ], [ %345, %343 ]
-  %309 = add nsw i64 %308, %104
-  %310 = inttoptr i64 %309 to ptr
-  %311 = load <8 x i64>, ptr %310, align 64
-  %312 = xor <8 x i64> %311, %392
-  %313 = icmp ult <8 x i64> %312, splat (i64 4294967296)
-  %314 = bitcast <8 x i1> %313 to i8
-  %315 = icmp eq i8 %314, 0
-  br i1 %315, label %339, label %316
-316:
-  %317 = zext i8 %314 to i64
-  %318 = load i64, ptr %393, align 8
-  br label %319
-319:
-  %320 = phi i64 [ %317, %316 ], [ %333, %319 ]
-  %321 = tail call i64 @llvm.cttz.i64(i64 %320, i1 false)
-  %322 = shl nuw nsw i64 %321, 3
-  %323 = add i64 %322, %309
-  %324 = inttoptr i64 %323 to ptr
-  %325 = load i64, ptr %324, align 8
-  %326 = shl i64 %325, 3
-  %327 = and i64 %326, 34359738360
-  %328 = add i64 %303, %327
-  %329 = inttoptr i64 %328 to ptr
-  %330 = load i64, ptr %329, align 8
-  %331 = icmp eq i64 %330, %318
-  %332 = add nsw i64 %320, -1
-  %333 = and i64 %332, %320
-  %334 = icmp eq i64 %333, 0
-  %335 = select i1 %334, i1 true, i1 %331
-  br i1 %335, label %336, label %319
-336:
-  %337 = xor i1 %334, true
-  %338 = select i1 %337, i1 true, i1 %331
-  br i1 %338, label %375, label %339
-339:
-  %340 = icmp eq <8 x i64> %311, zeroinitializer
-  %341 = bitcast <8 x i1> %340 to i8
-  %342 = icmp eq i8 %341, 0
-  br i1 %342, label %343, label %347
-343:
-  %344 = add nsw i64 %308, 64
-  %345 = and i64 %344, %296
-  %346 = add nuw nsw i64 %307, 1
-  br label %306
+  %300 = phi i64 [ %307, %299 ], [ 0, %296 ]
+  %301 = shl nsw i64 %300, 3
+  %302 = add nsw i64 %301, %144
+  %303 = add nsw i64 %301, %298
+  %304 = inttoptr i64 %303 to ptr
+  %305 = inttoptr i64 %302 to ptr
+  %306 = load <4 x i64>, ptr %305, align 8
+  store <4 x i64> %306, ptr %304, align 8
+  %307 = add nuw nsw i64 %300, 4
+  %308 = add nuw nsw i64 %300, 8
+  %309 = icmp sgt i64 %308, %100
+  br i1 %309, label %310, label %299
+310:
+  %311 = phi i64 [ 0, %296 ], [ %307, %299 ]
+  br i1 %129, label %320, label %312
+312:
+  %313 = shl nsw i64 %311, 3
+  %314 = add nsw i64 %313, %144
+  %315 = add nsw i64 %313, %298
+  %316 = inttoptr i64 %315 to ptr
+  %317 = inttoptr i64 %314 to ptr
+  %318 = load <2 x i64>, ptr %317, align 8
+  store <2 x i64> %318, ptr %316, align 8
+  %319 = add nsw i64 %311, 2
+  br label %320
+320:
+  %321 = phi i64 [ %319, %312 ], [ %311, %310 ]
+  br i1 %131, label %329, label %322
+322:
+  %323 = shl i64 %321, 3
+  %324 = add i64 %323, %144
+  %325 = inttoptr i64 %324 to ptr
+  %326 = load i64, ptr %325, align 8
+  %327 = add i64 %323, %298
+  %328 = inttoptr i64 %327 to ptr
+  store i64 %326, ptr %328, align 8
+  br label %329
+329:
+  %330 = load i64, ptr %132, align 8
+  %331 = shl i64 %137, 2
+  %332 = add i64 %331, %3
+  %333 = inttoptr i64 %332 to ptr
+  %334 = load i32, ptr %333, align 4
+  %335 = shl i64 %136, 2
+  %336 = add i64 %330, %335
+  %337 = inttoptr i64 %336 to ptr
+  store i32 %334, ptr %337, align 4
+  %338 = add nsw i64 %136, 1
+  %339 = tail call i8 @llvm.cttz.i8(i8 %287, i1 true)
+  %340 = and i64 %142, -4294967296
+  %341 = or i64 %340, %338
+  %342 = shl nuw nsw i8 %339, 3
+  %343 = zext nneg i8 %342 to i64
+  %344 = add i64 %208, %343
+  %345 = inttoptr i64 %344 to ptr
+  store i64 %341, ptr %345, align 8
+  %346 = tail call i64 @llvm.smax.i64(i64 %206, i64 %135)
+  br label %350
 347:
-  %348 = icmp eq i64 %381, %108
-  br i1 %348, label %349, label %350
-349:
-  store i64 1, ptr %305, align 8
-  br label %375
+  %348 = phi i64 [ %108, %114 ], [ %351, %350 ]
+  %349 = phi i64 [ %119, %114 ], [ %352, %350 ]
+  store i64 %348, ptr %6, align 8
+  store i64 %349, ptr %118, align 8
+  br label %714
 350:
-  %351 = shl nsw i64 %381, 3
-  %352 = add nsw i64 %351, %103
-  %353 = load i64, ptr %393, align 8
-  %354 = inttoptr i64 %352 to ptr
-  store i64 %353, ptr %354, align 8
-  %355 = load i64, ptr %304, align 8
-  %356 = shl i64 %382, 2
-  %357 = add i64 %356, %3
-  %358 = inttoptr i64 %357 to ptr
-  %359 = load i32, ptr %358, align 4
-  %360 = shl i64 %381, 2
-  %361 = add i64 %355, %360
-  %362 = inttoptr i64 %361 to ptr
-  store i32 %359, ptr %362, align 4
-  %363 = add nsw i64 %381, 1
-  %364 = tail call i8 @llvm.cttz.i8(i8 %341, i1 true)
-  %365 = and i64 %387, -4294967296
-  %366 = or i64 %365, %363
-  %367 = shl nuw nsw i8 %364, 3
-  %368 = zext nneg i8 %367 to i64
-  %369 = add i64 %309, %368
-  %370 = inttoptr i64 %369 to ptr
-  store i64 %366, ptr %370, align 8
-  %371 = tail call i64 @llvm.smax.i64(i64 %307, i64 %380)
-  br label %375
+  %351 = phi i64 [ %136, %197 ], [ %112, %295 ], [ %338, %329 ], [ %136, %282 ]
+  %352 = phi i64 [ %135, %197 ], [ %135, %295 ], [ %346, %329 ], [ %135, %282 ]
+  %353 = icmp eq i64 %138, %4
+  br i1 %353, label %347, label %134
+354:
+  %355 = shl i64 64, %113
+  %356 = add nsw i64 %355, -1
+  %357 = getelementptr i8, ptr %1, i64 120
+  %358 = load i64, ptr %357, align 8
+  switch i64 %100, label %579 [
+    i64 1, label %359
+    i64 2, label %467
+  ]
+359:
+  %360 = icmp slt i64 %4, 1
+  br i1 %360, label %444, label %361
+361:
+  %362 = sub nsw i64 64, %113
+  %363 = add i64 %106, -8
+  %364 = getelementptr i8, ptr %1, i64 96
+  %365 = getelementptr i8, ptr %1, i64 152
+  br label %451
+366:
+  %367 = inttoptr i64 %463 to ptr
+  %368 = load i64, ptr %367, align 8
+  %369 = inttoptr i64 %460 to ptr
+  %370 = load i64, ptr %369, align 8
+  %371 = icmp eq i64 %368, %370
+  br i1 %371, label %447, label %372
 372:
-  %373 = phi i64 [ %105, %299 ], [ %376, %375 ]
-  %374 = phi i64 [ %298, %299 ], [ %377, %375 ]
-  store i64 %373, ptr %6, align 8
-  store i64 %374, ptr %297, align 8
-  br label %601
-375:
-  %376 = phi i64 [ %363, %350 ], [ %108, %349 ], [ %381, %336 ]
-  %377 = phi i64 [ %371, %350 ], [ %380, %349 ], [ %380, %336 ]
-  %378 = icmp eq i64 %383, %4
-  br i1 %378, label %372, label %379
-379:
-  %380 = phi i64 [ %298, %301 ], [ %377, %375 ]
-  %381 = phi i64 [ %105, %301 ], [ %376, %375 ]
-  %382 = phi i64 [ 0, %301 ], [ %383, %375 ]
-  %383 = add nuw nsw i64 %382, 1
-  %384 = shl i64 %382, 3
-  %385 = add i64 %384, %106
-  %386 = inttoptr i64 %385 to ptr
-  %387 = load i64, ptr %386, align 8
-  %388 = add nsw i64 %384, %2
-  %389 = lshr i64 %387, %302
-  %390 = shl nsw i64 %389, 6
-  %391 = insertelement <8 x i64> poison, i64 %387, i64 0
-  %392 = shufflevector <8 x i64> %391, <8 x i64> poison, <8 x i32> zeroinitializer
-  %393 = inttoptr i64 %388 to ptr
-  br label %306
-394:
-  br i1 %19, label %395, label %468
-395:
-  %396 = sub nsw i64 64, %109
-  %397 = add i64 %103, -16
-  %398 = getelementptr i8, ptr %1, i64 96
-  %399 = getelementptr i8, ptr %1, i64 152
-  br label %475
-400:
-  %401 = phi i64 [ 0, %475 ], [ %442, %439 ]
-  %402 = phi i64 [ %487, %475 ], [ %441, %439 ]
-  %403 = add nsw i64 %402, %104
-  %404 = inttoptr i64 %403 to ptr
-  %405 = load <8 x i64>, ptr %404, align 64
-  %406 = xor <8 x i64> %405, %489
-  %407 = icmp ult <8 x i64> %406, splat (i64 4294967296)
-  %408 = bitcast <8 x i1> %407 to i8
-  %409 = icmp eq i8 %408, 0
-  br i1 %409, label %435, label %410
-410:
-  %411 = zext i8 %408 to i64
-  %412 = load <2 x i64>, ptr %490, align 8
-  br label %413
-413:
-  %414 = phi i64 [ %411, %410 ], [ %429, %413 ]
-  %415 = tail call i64 @llvm.cttz.i64(i64 %414, i1 false)
-  %416 = shl nuw nsw i64 %415, 3
-  %417 = add i64 %416, %403
-  %418 = inttoptr i64 %417 to ptr
-  %419 = load i64, ptr %418, align 8
-  %420 = shl i64 %419, 4
-  %421 = and i64 %420, 68719476720
-  %422 = add i64 %397, %421
-  %423 = inttoptr i64 %422 to ptr
-  %424 = load <2 x i64>, ptr %423, align 8
-  %425 = icmp ne <2 x i64> %424, %412
-  %426 = bitcast <2 x i1> %425 to i2
-  %427 = icmp eq i2 %426, 0
-  %428 = add nsw i64 %414, -1
-  %429 = and i64 %428, %414
-  %430 = icmp eq i64 %429, 0
-  %431 = select i1 %430, i1 true, i1 %427
-  br i1 %431, label %432, label %413
-432:
-  %433 = xor i1 %430, true
-  %434 = select i1 %433, i1 true, i1 %427
-  br i1 %434, label %471, label %435
-435:
-  %436 = icmp eq <8 x i64> %405, zeroinitializer
-  %437 = bitcast <8 x i1> %436 to i8
-  %438 = icmp eq i8 %437, 0
-  br i1 %438, label %439, label %443
-439:
-  %440 = add nsw i64 %402, 64
-  %441 = and i64 %440, %296
-  %442 = add nuw nsw i64 %401, 1
-  br label %400
-443:
-  %444 = icmp eq i64 %477, %108
-  br i1 %444, label %445, label %446
-445:
-  store i64 1, ptr %399, align 8
-  br label %471
-446:
-  %447 = shl nsw i64 %477, 4
-  %448 = add nsw i64 %447, %103
-  %449 = inttoptr i64 %448 to ptr
-  %450 = load <2 x i64>, ptr %490, align 8
-  store <2 x i64> %450, ptr %449, align 8
-  %451 = load i64, ptr %398, align 8
-  %452 = shl i64 %478, 2
-  %453 = add i64 %452, %3
-  %454 = inttoptr i64 %453 to ptr
-  %455 = load i32, ptr %454, align 4
-  %456 = shl i64 %477, 2
-  %457 = add i64 %451, %456
+  %373 = phi ptr [ %466, %465 ], [ %369, %366 ]
+  %374 = lshr i64 %459, %362
+  %375 = shl nsw i64 %374, 6
+  %376 = insertelement <8 x i64> poison, i64 %459, i64 0
+  %377 = shufflevector <8 x i64> %376, <8 x i64> poison, <8 x i32> zeroinitializer
+  br label %378
+378:
+  %379 = phi i64 [ 0, %372 ], [ %418, %415 ]
+  %380 = phi i64 [ %375, %372 ], [ %417, %415 ]
+  %381 = add nsw i64 %380, %107
+  %382 = inttoptr i64 %381 to ptr
+  %383 = load <8 x i64>, ptr %382, align 64
+  %384 = xor <8 x i64> %383, %377
+  %385 = icmp ult <8 x i64> %384, splat (i64 4294967296)
+  %386 = bitcast <8 x i1> %385 to i8
+  %387 = icmp eq i8 %386, 0
+  br i1 %387, label %411, label %388
+388:
+  %389 = zext i8 %386 to i64
+  %390 = load i64, ptr %373, align 8
+  br label %391
+391:
+  %392 = phi i64 [ %389, %388 ], [ %405, %391 ]
+  %393 = tail call i64 @llvm.cttz.i64(i64 %392, i1 false)
+  %394 = shl nuw nsw i64 %393, 3
+  %395 = add i64 %394, %381
+  %396 = inttoptr i64 %395 to ptr
+  %397 = load i64, ptr %396, align 8
+  %398 = shl i64 %397, 3
+  %399 = and i64 %398, 34359738360
+  %400 = add i64 %363, %399
+  %401 = inttoptr i64 %400 to ptr
+  %402 = load i64, ptr %401, align 8
+  %403 = icmp eq i64 %402, %390
+  %404 = add nsw i64 %392, -1
+  %405 = and i64 %404, %392
+  %406 = icmp eq i64 %405, 0
+  %407 = select i1 %406, i1 true, i1 %403
+  br i1 %407, label %408, label %391
+408:
+  %409 = xor i1 %406, true
+  %410 = select i1 %409, i1 true, i1 %403
+  br i1 %410, label %447, label %411
+411:
+  %412 = icmp eq <8 x i64> %383, zeroinitializer
+  %413 = bitcast <8 x i1> %412 to i8
+  %414 = icmp eq i8 %413, 0
+  br i1 %414, label %415, label %419
+415:
+  %416 = add nsw i64 %380, 64
+  %417 = and i64 %416, %356
+  %418 = add nuw nsw i64 %379, 1
+  br label %378
+419:
+  %420 = icmp eq i64 %453, %112
+  br i1 %420, label %421, label %422
+421:
+  store i64 1, ptr %365, align 8
+  br label %447
+422:
+  %423 = shl nsw i64 %453, 3
+  %424 = add nsw i64 %423, %106
+  %425 = load i64, ptr %373, align 8
+  %426 = inttoptr i64 %424 to ptr
+  store i64 %425, ptr %426, align 8
+  %427 = load i64, ptr %364, align 8
+  %428 = shl i64 %454, 2
+  %429 = add i64 %428, %3
+  %430 = inttoptr i64 %429 to ptr
+  %431 = load i32, ptr %430, align 4
+  %432 = shl i64 %453, 2
+  %433 = add i64 %427, %432
+  %434 = inttoptr i64 %433 to ptr
+  store i32 %431, ptr %434, align 4
+  %435 = add nsw i64 %453, 1
+  %436 = tail call i8 @llvm.cttz.i8(i8 %413, i1 true)
+  %437 = and i64 %459, -4294967296
+  %438 = or i64 %437, %435
+  %439 = shl nuw nsw i8 %436, 3
+  %440 = zext nneg i8 %439 to i64
+  %441 = add i64 %381, %440
+  %442 = inttoptr i64 %441 to ptr
+  store i64 %438, ptr %442, align 8
+  %443 = tail call i64 @llvm.smax.i64(i64 %379, i64 %452)
+  br label %447
+444:
+  %445 = phi i64 [ %108, %359 ], [ %448, %447 ]
+  %446 = phi i64 [ %358, %359 ], [ %449, %447 ]
+  store i64 %445, ptr %6, align 8
+  store i64 %446, ptr %357, align 8
+  br label %714
+447:
+  %448 = phi i64 [ %453, %366 ], [ %112, %421 ], [ %435, %422 ], [ %453, %408 ]
+  %449 = phi i64 [ %452, %366 ], [ %452, %421 ], [ %443, %422 ], [ %452, %408 ]
+  %450 = icmp eq i64 %455, %4
+  br i1 %450, label %444, label %451
+451:
+  %452 = phi i64 [ %358, %361 ], [ %449, %447 ]
+  %453 = phi i64 [ %108, %361 ], [ %448, %447 ]
+  %454 = phi i64 [ 0, %361 ], [ %455, %447 ]
+  %455 = add nuw nsw i64 %454, 1
+  %456 = shl i64 %454, 3
+  %457 = add i64 %456, %109
   %458 = inttoptr i64 %457 to ptr
-  store i32 %455, ptr %458, align 4
-  %459 = add nsw i64 %477, 1
-  %460 = tail call i8 @llvm.cttz.i8(i8 %437, i1 true)
-  %461 = and i64 %483, -4294967296
-  %462 = or i64 %461, %459
-  %463 = shl nuw nsw i8 %460, 3
-  %464 = zext nneg i8 %463 to i64
-  %465 = add i64 %403, %464
-  %466 = inttoptr i64 %465 to ptr
-  store i64 %462, ptr %466, align 8
-  %467 = tail call i64 @llvm.smax.i64(i64 %401, i64 %476)
-  br label %471
+  %459 = load i64, ptr %458, align 8
+  %460 = add nsw i64 %456, %2
+  %461 = add i64 %456, %110
+  %462 = inttoptr i64 %461 to ptr
+  %463 = load i64, ptr %462, align 8
+  %464 = icmp eq i64 %463, %106
+  br i1 %464, label %465, label %366
+465:
+  %466 = inttoptr i64 %460 to ptr
+  br label %372
+467:
+  br i1 %19, label %468, label %555
 468:
-  %469 = phi i64 [ %105, %394 ], [ %472, %471 ]
-  %470 = phi i64 [ %298, %394 ], [ %473, %471 ]
-  store i64 %469, ptr %6, align 8
-  store i64 %470, ptr %297, align 8
-  br label %601
-471:
-  %472 = phi i64 [ %459, %446 ], [ %108, %445 ], [ %477, %432 ]
-  %473 = phi i64 [ %467, %446 ], [ %476, %445 ], [ %476, %432 ]
-  %474 = icmp eq i64 %479, %4
-  br i1 %474, label %468, label %475
-475:
-  %476 = phi i64 [ %298, %395 ], [ %473, %471 ]
-  %477 = phi i64 [ %105, %395 ], [ %472, %471 ]
-  %478 = phi i64 [ 0, %395 ], [ %479, %471 ]
-  %479 = add nuw nsw i64 %478, 1
-  %480 = shl i64 %478, 3
-  %481 = add i64 %480, %106
-  %482 = inttoptr i64 %481 to ptr
-  %483 = load i64, ptr %482, align 8
-  %484 = shl nsw i64 %478, 4
-  %485 = add nsw i64 %484, %2
-  %486 = lshr i64 %483, %396
-  %487 = shl nsw i64 %486, 6
-  %488 = insertelement <8 x i64> poison, i64 %483, i64 0
-  %489 = shufflevector <8 x i64> %488, <8 x i64> poison, <8 x i32> zeroinitializer
-  %490 = inttoptr i64 %485 to ptr
-  br label %400
-491:
-  %492 = icmp slt i64 %4, 1
-  br i1 %492, label %576, label %493
-493:
-  %494 = sub nsw i64 64, %109
-  %495 = add i64 %103, -24
-  %496 = getelementptr i8, ptr %1, i64 96
-  %497 = getelementptr i8, ptr %1, i64 152
-  br label %583
-498:
-  %499 = phi i64 [ %595, %583 ], [ %546, %544 ]
-  %500 = phi i64 [ 0, %583 ], [ %547, %544 ]
-  %501 = add nsw i64 %499, %104
-  %502 = inttoptr i64 %501 to ptr
-  %503 = load <8 x i64>, ptr %502, align 64
-  %504 = xor <8 x i64> %503, %597
-  %505 = icmp ult <8 x i64> %504, splat (i64 4294967296)
-  %506 = bitcast <8 x i1> %505 to i8
-  %507 = icmp eq i8 %506, 0
-  br i1 %507, label %540, label %508
-508:
-  %509 = zext i8 %506 to i64
-  %510 = load <2 x i64>, ptr %598, align 8
-  %511 = load i64, ptr %600, align 8
-  br label %512
-512:
-  %513 = phi i64 [ %509, %508 ], [ %534, %512 ]
-  %514 = tail call i64 @llvm.cttz.i64(i64 %513, i1 false)
-  %515 = shl nuw nsw i64 %514, 3
-  %516 = add i64 %515, %501
-  %517 = inttoptr i64 %516 to ptr
-  %518 = load i64, ptr %517, align 8
-  %519 = and i64 %518, 4294967295
-  %520 = mul nuw nsw i64 %519, 24
-  %521 = add i64 %495, %520
-  %522 = inttoptr i64 %521 to ptr
-  %523 = load <2 x i64>, ptr %522, align 8
-  %524 = icmp ne <2 x i64> %523, %510
-  %525 = bitcast <2 x i1> %524 to i2
-  %526 = add i64 %521, 16
-  %527 = inttoptr i64 %526 to ptr
-  %528 = load i64, ptr %527, align 8
-  %529 = icmp ne i64 %528, %511
-  %530 = zext i1 %529 to i2
-  %531 = or i2 %530, %525
-  %532 = icmp eq i2 %531, 0
-  %533 = add nsw i64 %513, -1
-  %534 = and i64 %533, %513
-  %535 = icmp eq i64 %534, 0
-  %536 = select i1 %535, i1 true, i1 %532
-  br i1 %536, label %537, label %512
-537:
-  %538 = xor i1 %535, true
-  %539 = select i1 %538, i1 true, i1 %532
-  br i1 %539, label %579, label %540
-540:
-  %541 = icmp eq <8 x i64> %503, zeroinitializer
-  %542 = bitcast <8 x i1> %541 to i8
-  %543 = icmp eq i8 %542, 0
-  br i1 %543, label %544, label %548
-544:
-  %545 = add nsw i64 %499, 64
-  %546 = and i64 %545, %296
-  %547 = add nuw nsw i64 %500, 1
-  br label %498
-548:
-  %549 = icmp eq i64 %584, %108
-  br i1 %549, label %550, label %551
-550:
-  store i64 1, ptr %497, align 8
-  br label %579
-551:
-  %552 = mul nsw i64 %584, 24
-  %553 = add nsw i64 %552, %103
-  %554 = inttoptr i64 %553 to ptr
-  %555 = load <2 x i64>, ptr %598, align 8
-  store <2 x i64> %555, ptr %554, align 8
-  %556 = load i64, ptr %600, align 8
-  %557 = add i64 %553, 16
-  %558 = inttoptr i64 %557 to ptr
-  store i64 %556, ptr %558, align 8
-  %559 = load i64, ptr %496, align 8
-  %560 = shl i64 %586, 2
-  %561 = add i64 %560, %3
-  %562 = inttoptr i64 %561 to ptr
-  %563 = load i32, ptr %562, align 4
-  %564 = shl i64 %584, 2
-  %565 = add i64 %559, %564
-  %566 = inttoptr i64 %565 to ptr
-  store i32 %563, ptr %566, align 4
-  %567 = add nsw i64 %584, 1
-  %568 = tail call i8 @llvm.cttz.i8(i8 %542, i1 true)
-  %569 = and i64 %591, -4294967296
-  %570 = or i64 %569, %567
-  %571 = shl nuw nsw i8 %568, 3
-  %572 = zext nneg i8 %571 to i64
-  %573 = add i64 %501, %572
+  %469 = sub nsw i64 64, %113
+  %470 = add i64 %106, -16
+  %471 = getelementptr i8, ptr %1, i64 96
+  %472 = getelementptr i8, ptr %1, i64 152
+  br label %562
+473:
+  %474 = inttoptr i64 %575 to ptr
+  %475 = load <2 x i64>, ptr %474, align 8
+  %476 = inttoptr i64 %572 to ptr
+  %477 = load <2 x i64>, ptr %476, align 8
+  %478 = icmp ne <2 x i64> %475, %477
+  %479 = bitcast <2 x i1> %478 to i2
+  %480 = icmp eq i2 %479, 0
+  br i1 %480, label %558, label %481
+481:
+  %482 = phi ptr [ %578, %577 ], [ %476, %473 ]
+  %483 = lshr i64 %570, %469
+  %484 = shl nsw i64 %483, 6
+  %485 = insertelement <8 x i64> poison, i64 %570, i64 0
+  %486 = shufflevector <8 x i64> %485, <8 x i64> poison, <8 x i32> zeroinitializer
+  br label %487
+487:
+  %488 = phi i64 [ 0, %481 ], [ %529, %526 ]
+  %489 = phi i64 [ %484, %481 ], [ %528, %526 ]
+  %490 = add nsw i64 %489, %107
+  %491 = inttoptr i64 %490 to ptr
+  %492 = load <8 x i64>, ptr %491, align 64
+  %493 = xor <8 x i64> %492, %486
+  %494 = icmp ult <8 x i64> %493, splat (i64 4294967296)
+  %495 = bitcast <8 x i1> %494 to i8
+  %496 = icmp eq i8 %495, 0
+  br i1 %496, label %522, label %497
+497:
+  %498 = zext i8 %495 to i64
+  %499 = load <2 x i64>, ptr %482, align 8
+  br label %500
+500:
+  %501 = phi i64 [ %498, %497 ], [ %516, %500 ]
+  %502 = tail call i64 @llvm.cttz.i64(i64 %501, i1 false)
+  %503 = shl nuw nsw i64 %502, 3
+  %504 = add i64 %503, %490
+  %505 = inttoptr i64 %504 to ptr
+  %506 = load i64, ptr %505, align 8
+  %507 = shl i64 %506, 4
+  %508 = and i64 %507, 68719476720
+  %509 = add i64 %470, %508
+  %510 = inttoptr i64 %509 to ptr
+  %511 = load <2 x i64>, ptr %510, align 8
+  %512 = icmp ne <2 x i64> %511, %499
+  %513 = bitcast <2 x i1> %512 to i2
+  %514 = icmp eq i2 %513, 0
+  %515 = add nsw i64 %501, -1
+  %516 = and i64 %515, %501
+  %517 = icmp eq i64 %516, 0
+  %518 = select i1 %517, i1 true, i1 %514
+  br i1 %518, label %519, label %500
+519:
+  %520 = xor i1 %517, true
+  %521 = select i1 %520, i1 true, i1 %514
+  br i1 %521, label %558, label %522
+522:
+  %523 = icmp eq <8 x i64> %492, zeroinitializer
+  %524 = bitcast <8 x i1> %523 to i8
+  %525 = icmp eq i8 %524, 0
+  br i1 %525, label %526, label %530
+526:
+  %527 = add nsw i64 %489, 64
+  %528 = and i64 %527, %356
+  %529 = add nuw nsw i64 %488, 1
+  br label %487
+530:
+  %531 = icmp eq i64 %564, %112
+  br i1 %531, label %532, label %533
+532:
+  store i64 1, ptr %472, align 8
+  br label %558
+533:
+  %534 = shl nsw i64 %564, 4
+  %535 = add nsw i64 %534, %106
+  %536 = inttoptr i64 %535 to ptr
+  %537 = load <2 x i64>, ptr %482, align 8
+  store <2 x i64> %537, ptr %536, align 8
+  %538 = load i64, ptr %471, align 8
+  %539 = shl i64 %565, 2
+  %540 = add i64 %539, %3
+  %541 = inttoptr i64 %540 to ptr
+  %542 = load i32, ptr %541, align 4
+  %543 = shl i64 %564, 2
+  %544 = add i64 %538, %543
+  %545 = inttoptr i64 %544 to ptr
+  store i32 %542, ptr %545, align 4
+  %546 = add nsw i64 %564, 1
+  %547 = tail call i8 @llvm.cttz.i8(i8 %524, i1 true)
+  %548 = and i64 %570, -4294967296
+  %549 = or i64 %548, %546
+  %550 = shl nuw nsw i8 %547, 3
+  %551 = zext nneg i8 %550 to i64
+  %552 = add i64 %490, %551
+  %553 = inttoptr i64 %552 to ptr
+  store i64 %549, ptr %553, align 8
+  %554 = tail call i64 @llvm.smax.i64(i64 %488, i64 %563)
+  br label %558
+555:
+  %556 = phi i64 [ %108, %467 ], [ %559, %558 ]
+  %557 = phi i64 [ %358, %467 ], [ %560, %558 ]
+  store i64 %556, ptr %6, align 8
+  store i64 %557, ptr %357, align 8
+  br label %714
+558:
+  %559 = phi i64 [ %564, %473 ], [ %112, %532 ], [ %546, %533 ], [ %564, %519 ]
+  %560 = phi i64 [ %563, %473 ], [ %563, %532 ], [ %554, %533 ], [ %563, %519 ]
+  %561 = icmp eq i64 %566, %4
+  br i1 %561, label %555, label %562
+562:
+  %563 = phi i64 [ %358, %468 ], [ %560, %558 ]
+  %564 = phi i64 [ %108, %468 ], [ %559, %558 ]
+  %565 = phi i64 [ 0, %468 ], [ %566, %558 ]
+  %566 = add nuw nsw i64 %565, 1
+  %567 = shl i64 %565, 3
+  %568 = add i64 %567, %109
+  %569 = inttoptr i64 %568 to ptr
+  %570 = load i64, ptr %569, align 8
+  %571 = shl nsw i64 %565, 4
+  %572 = add nsw i64 %571, %2
+  %573 = add i64 %567, %110
   %574 = inttoptr i64 %573 to ptr
-  store i64 %570, ptr %574, align 8
-  %575 = tail call i64 @llvm.smax.i64(i64 %500, i64 %585)
-  br label %579
-576:
-  %577 = phi i64 [ %298, %491 ], [ %581, %579 ]
-  %578 = phi i64 [ %105, %491 ], [ %580, %579 ]
-  store i64 %578, ptr %6, align 8
-  store i64 %577, ptr %297, align 8
-  br label %601
+  %575 = load i64, ptr %574, align 8
+  %576 = icmp eq i64 %575, %106
+  br i1 %576, label %577, label %473
+577:
+  %578 = inttoptr i64 %572 to ptr
+  br label %481
 579:
-  %580 = phi i64 [ %567, %551 ], [ %108, %550 ], [ %584, %537 ]
-  %581 = phi i64 [ %575, %551 ], [ %585, %550 ], [ %585, %537 ]
-  %582 = icmp eq i64 %587, %4
-  br i1 %582, label %576, label %583
-583:
-  %584 = phi i64 [ %105, %493 ], [ %580, %579 ]
-  %585 = phi i64 [ %298, %493 ], [ %581, %579 ]
-  %586 = phi i64 [ 0, %493 ], [ %587, %579 ]
-  %587 = add nuw nsw i64 %586, 1
-  %588 = shl i64 %586, 3
-  %589 = add i64 %588, %106
-  %590 = inttoptr i64 %589 to ptr
-  %591 = load i64, ptr %590, align 8
-  %592 = mul nuw nsw i64 %586, 24
-  %593 = add nsw i64 %592, %2
-  %594 = lshr i64 %591, %494
-  %595 = shl nsw i64 %594, 6
-  %596 = insertelement <8 x i64> poison, i64 %591, i64 0
-  %597 = shufflevector <8 x i64> %596, <8 x i64> poison, <8 x i32> zeroinitializer
-  %598 = inttoptr i64 %593 to ptr
-  %599 = add i64 %593, 16
-  %600 = inttoptr i64 %599 to ptr
-  br label %498
-601:
-  %602 = phi i64 [ %578, %576 ], [ %469, %468 ], [ %373, %372 ], [ %273, %272 ]
-  %603 = getelementptr i8, ptr %1, i64 48
-  %604 = load i64, ptr %603, align 8
-  %605 = icmp eq i64 %604, 0
-  br i1 %605, label %744, label %606
-606:
-  %607 = sub i64 %602, %7
-  %608 = icmp slt i64 %607, 1
-  br i1 %608, label %744, label %609
-609:
-  %610 = getelementptr i8, ptr %1, i64 96
-  %611 = getelementptr i8, ptr %1, i64 24
-  %612 = getelementptr i8, ptr %1, i64 72
-  %613 = getelementptr i8, ptr %1, i64 88
-  %614 = getelementptr i8, ptr %1, i64 376
-  %615 = getelementptr i8, ptr %1, i64 16
-  %616 = getelementptr i8, ptr %1, i64 384
-  %617 = getelementptr i8, ptr %1, i64 312
-  %618 = getelementptr i8, ptr %1, i64 320
-  br label %619
-619:
-  %620 = phi i64 [ %607, %609 ], [ %622, %742 ]
-  %621 = phi i64 [ %7, %609 ], [ %623, %742 ]
-  %622 = add nsw i64 %620, -1
-  %623 = add i64 %621, 1
-  %624 = load i64, ptr %8, align 8
-  %625 = shl nsw i64 %621, 3
-  %626 = load i64, ptr %1, align 8
-  %627 = mul nsw i64 %625, %626
-  %628 = add nsw i64 %627, %624
-  %629 = load i64, ptr %610, align 8
-  %630 = shl i64 %621, 2
-  %631 = add i64 %629, %630
-  %632 = inttoptr i64 %631 to ptr
-  %633 = load i32, ptr %632, align 4
-  %634 = zext i32 %633 to i64
-  %635 = load i64, ptr %611, align 8
-  %636 = icmp eq i64 %635, 0
-  %637 = icmp eq i32 %633, -1
-  %638 = select i1 %636, i1 true, i1 %637
-  br i1 %638, label %686, label %639
-639:
-  %640 = load i64, ptr %612, align 8
-  %641 = icmp eq i64 %640, 1
-  br i1 %641, label %642, label %646
-642:
-  %643 = shl i64 %626, 3
-  %644 = mul i64 %643, %634
-  %645 = add nsw i64 %644, %624
-  br label %745
-646:
-  %647 = load i64, ptr %613, align 8
-  %648 = icmp eq i64 %640, 0
-  br i1 %648, label %649, label %653
+  %580 = icmp slt i64 %4, 1
+  br i1 %580, label %688, label %581
+581:
+  %582 = sub nsw i64 64, %113
+  %583 = add i64 %106, -24
+  %584 = getelementptr i8, ptr %1, i64 96
+  %585 = getelementptr i8, ptr %1, i64 152
+  br label %695
+586:
+  %587 = inttoptr i64 %708 to ptr
+  %588 = load <2 x i64>, ptr %587, align 8
+  %589 = inttoptr i64 %705 to ptr
+  %590 = load <2 x i64>, ptr %589, align 8
+  %591 = icmp ne <2 x i64> %588, %590
+  %592 = bitcast <2 x i1> %591 to i2
+  %593 = add i64 %708, 16
+  %594 = inttoptr i64 %593 to ptr
+  %595 = load i64, ptr %594, align 8
+  %596 = add i64 %705, 16
+  %597 = inttoptr i64 %596 to ptr
+  %598 = load i64, ptr %597, align 8
+  %599 = icmp ne i64 %595, %598
+  %600 = zext i1 %599 to i2
+  %601 = or i2 %600, %592
+  %602 = icmp eq i2 %601, 0
+  br i1 %602, label %691, label %603
+603:
+  %604 = phi ptr [ %713, %710 ], [ %597, %586 ]
+  %605 = phi ptr [ %711, %710 ], [ %589, %586 ]
+  %606 = lshr i64 %703, %582
+  %607 = shl nsw i64 %606, 6
+  %608 = insertelement <8 x i64> poison, i64 %703, i64 0
+  %609 = shufflevector <8 x i64> %608, <8 x i64> poison, <8 x i32> zeroinitializer
+  br label %610
+610:
+  %611 = phi i64 [ %607, %603 ], [ %658, %656 ]
+  %612 = phi i64 [ 0, %603 ], [ %659, %656 ]
+  %613 = add nsw i64 %611, %107
+  %614 = inttoptr i64 %613 to ptr
+  %615 = load <8 x i64>, ptr %614, align 64
+  %616 = xor <8 x i64> %615, %609
+  %617 = icmp ult <8 x i64> %616, splat (i64 4294967296)
+  %618 = bitcast <8 x i1> %617 to i8
+  %619 = icmp eq i8 %618, 0
+  br i1 %619, label %652, label %620
+620:
+  %621 = zext i8 %618 to i64
+  %622 = load <2 x i64>, ptr %605, align 8
+  %623 = load i64, ptr %604, align 8
+  br label %624
+624:
+  %625 = phi i64 [ %621, %620 ], [ %646, %624 ]
+  %626 = tail call i64 @llvm.cttz.i64(i64 %625, i1 false)
+  %627 = shl nuw nsw i64 %626, 3
+  %628 = add i64 %627, %613
+  %629 = inttoptr i64 %628 to ptr
+  %630 = load i64, ptr %629, align 8
+  %631 = and i64 %630, 4294967295
+  %632 = mul nuw nsw i64 %631, 24
+  %633 = add i64 %583, %632
+  %634 = inttoptr i64 %633 to ptr
+  %635 = load <2 x i64>, ptr %634, align 8
+  %636 = icmp ne <2 x i64> %635, %622
+  %637 = bitcast <2 x i1> %636 to i2
+  %638 = add i64 %633, 16
+  %639 = inttoptr i64 %638 to ptr
+  %640 = load i64, ptr %639, align 8
+  %641 = icmp ne i64 %640, %623
+  %642 = zext i1 %641 to i2
+  %643 = or i2 %642, %637
+  %644 = icmp eq i2 %643, 0
+  %645 = add nsw i64 %625, -1
+  %646 = and i64 %645, %625
+  %647 = icmp eq i64 %646, 0
+  %648 = select i1 %647, i1 true, i1 %644
+  br i1 %648, label %649, label %624
 649:
-  %650 = inttoptr i64 %647 to ptr
-  %651 = load i64, ptr %650, align 8
-  %652 = icmp eq i64 %651, 0
-  br i1 %652, label %686, label %665
-653:
-  %654 = srem i64 %634, %640
-  %655 = sdiv i64 %634, %640
-  %656 = icmp eq i64 %654, 0
-  %657 = tail call i64 @llvm.smin.i64(i64 %640, i64 0)
-  %658 = select i1 %656, i64 0, i64 %657
-  %659 = add nsw i64 %658, %654
-  %660 = shl i64 %659, 3
-  %661 = add i64 %660, %647
-  %662 = inttoptr i64 %661 to ptr
-  %663 = load i64, ptr %662, align 8
-  %664 = icmp eq i64 %663, 0
-  br i1 %664, label %686, label %669
-665:
-  %666 = phi i64 [ %663, %669 ], [ %651, %649 ]
-  %667 = phi i64 [ %676, %669 ], [ 0, %649 ]
-  %668 = add nsw i64 %667, %666
-  br label %745
-669:
-  %670 = icmp slt i64 %640, 0
-  %671 = icmp ne i64 %654, 0
-  %672 = and i1 %670, %671
-  %673 = sext i1 %672 to i64
-  %674 = add nsw i64 %655, %673
-  %675 = shl i64 %626, 3
-  %676 = mul i64 %675, %674
-  br label %665
-677:
-  %678 = load i64, ptr %614, align 8
-  %679 = load i64, ptr %615, align 8
-  %680 = icmp eq i64 %678, %679
-  br i1 %680, label %681, label %686
-681:
-  %682 = load i64, ptr %603, align 8
-  %683 = inttoptr i64 %635 to ptr
-  %684 = tail call i64 %683(i64 %628, i64 %746)
-  %685 = and i64 %684, %682
-  br label %689
-686:
-  %687 = phi i64 [ %746, %677 ], [ 0, %745 ], [ 0, %619 ], [ 0, %653 ], [ 0, %649 ]
-  %688 = load i64, ptr %603, align 8
-  br label %689
-689:
-  %690 = phi i64 [ %746, %681 ], [ %687, %686 ]
-  %691 = phi i64 [ %685, %681 ], [ %688, %686 ]
-  %692 = icmp eq i64 %691, 0
-  br i1 %692, label %742, label %693
-693:
-  %694 = load i64, ptr %614, align 8
-  %695 = load i64, ptr %616, align 8
-  %696 = inttoptr i64 %694 to ptr
-  %697 = tail call i64 %696(i64 %628, i64 %690, i64 %691, i64 %695)
-  %698 = icmp eq i64 %697, 0
-  br i1 %698, label %742, label %699
-699:
-  %700 = phi i64 [ %739, %738 ], [ %697, %693 ]
-  %701 = phi i64 [ %740, %738 ], [ 0, %693 ]
-  %702 = and i64 %700, 1
-  %703 = icmp eq i64 %702, 0
-  br i1 %703, label %738, label %704
-704:
-  %705 = load i64, ptr %617, align 8
-  %706 = shl i64 %701, 3
-  %707 = add i64 %705, %706
-  %708 = inttoptr i64 %707 to ptr
-  %709 = load i64, ptr %708, align 8
-  %710 = icmp slt i64 %709, 1
-  br i1 %710, label %736, label %711
-711:
-  %712 = add nsw i64 %709, -1
-  %713 = load i64, ptr %8, align 8
-  %714 = load i64, ptr %1, align 8
-  %715 = shl nsw i64 %714, 3
-  %716 = mul nsw i64 %715, %621
-  %717 = add nsw i64 %716, %713
-  %718 = mul nsw i64 %715, %712
-  %719 = add nsw i64 %718, %713
-  %720 = tail call i64 @llvm.smax.i64(i64 %714, i64 0)
-  br label %721
-721:
-  %722 = phi i64 [ 0, %711 ], [ %727, %726 ]
-  %723 = icmp eq i64 %722, %720
-  br i1 %723, label %737, label %726
-724:
-  %725 = icmp ult i64 %731, %734
-  br i1 %725, label %736, label %737
-726:
-  %727 = add nuw i64 %722, 1
-  %728 = shl i64 %722, 3
-  %729 = add i64 %717, %728
-  %730 = inttoptr i64 %729 to ptr
-  %731 = load i64, ptr %730, align 8
-  %732 = add i64 %719, %728
-  %733 = inttoptr i64 %732 to ptr
-  %734 = load i64, ptr %733, align 8
-  %735 = icmp eq i64 %731, %734
-  br i1 %735, label %721, label %724
-736:
-  store i64 %623, ptr %708, align 8
-  br label %737
-737:
-  store i64 1, ptr %618, align 8
-  br label %738
-738:
-  %739 = ashr i64 %700, 1
-  %740 = add nuw nsw i64 %701, 1
-  %741 = icmp eq i64 %739, 0
-  br i1 %741, label %742, label %699
-742:
-  %743 = icmp sgt i64 %620, 1
-  br i1 %743, label %619, label %744
-744:
+  %650 = xor i1 %647, true
+  %651 = select i1 %650, i1 true, i1 %644
+  br i1 %651, label %691, label %652
+652:
+  %653 = icmp eq <8 x i64> %615, zeroinitializer
+  %654 = bitcast <8 x i1> %653 to i8
+  %655 = icmp eq i8 %654, 0
+  br i1 %655, label %656, label %660
+656:
+  %657 = add nsw i64 %611, 64
+  %658 = and i64 %657, %356
+  %659 = add nuw nsw i64 %612, 1
+  br label %610
+660:
+  %661 = icmp eq i64 %696, %112
+  br i1 %661, label %662, label %663
+662:
+  store i64 1, ptr %585, align 8
+  br label %691
+663:
+  %664 = mul nsw i64 %696, 24
+  %665 = add nsw i64 %664, %106
+  %666 = inttoptr i64 %665 to ptr
+  %667 = load <2 x i64>, ptr %605, align 8
+  store <2 x i64> %667, ptr %666, align 8
+  %668 = load i64, ptr %604, align 8
+  %669 = add i64 %665, 16
+  %670 = inttoptr i64 %669 to ptr
+  store i64 %668, ptr %670, align 8
+  %671 = load i64, ptr %584, align 8
+  %672 = shl i64 %698, 2
+  %673 = add i64 %672, %3
+  %674 = inttoptr i64 %673 to ptr
+  %675 = load i32, ptr %674, align 4
+  %676 = shl i64 %696, 2
+  %677 = add i64 %671, %676
+  %678 = inttoptr i64 %677 to ptr
+  store i32 %675, ptr %678, align 4
+  %679 = add nsw i64 %696, 1
+  %680 = tail call i8 @llvm.cttz.i8(i8 %654, i1 true)
+  %681 = and i64 %703, -4294967296
+  %682 = or i64 %681, %679
+  %683 = shl nuw nsw i8 %680, 3
+  %684 = zext nneg i8 %683 to i64
+  %685 = add i64 %613, %684
+  %686 = inttoptr i64 %685 to ptr
+  store i64 %682, ptr %686, align 8
+  %687 = tail call i64 @llvm.smax.i64(i64 %612, i64 %697)
+  br label %691
+688:
+  %689 = phi i64 [ %358, %579 ], [ %692, %691 ]
+  %690 = phi i64 [ %108, %579 ], [ %693, %691 ]
+  store i64 %690, ptr %6, align 8
+  store i64 %689, ptr %357, align 8
+  br label %714
+691:
+  %692 = phi i64 [ %697, %586 ], [ %697, %662 ], [ %687, %663 ], [ %697, %649 ]
+  %693 = phi i64 [ %696, %586 ], [ %112, %662 ], [ %679, %663 ], [ %696, %649 ]
+  %694 = icmp eq i64 %699, %4
+  br i1 %694, label %688, label %695
+695:
+  %696 = phi i64 [ %108, %581 ], [ %693, %691 ]
+  %697 = phi i64 [ %358, %581 ], [ %692, %691 ]
+  %698 = phi i64 [ 0, %581 ], [ %699, %691 ]
+  %699 = add nuw nsw i64 %698, 1
+  %700 = shl i64 %698, 3
+  %701 = add i64 %700, %109
+  %702 = inttoptr i64 %701 to ptr
+  %703 = load i64, ptr %702, align 8
+  %704 = mul nuw nsw i64 %698, 24
+  %705 = add nsw i64 %704, %2
+  %706 = add i64 %700, %110
+  %707 = inttoptr i64 %706 to ptr
+  %708 = load i64, ptr %707, align 8
+  %709 = icmp eq i64 %708, %106
+  br i1 %709, label %710, label %586
+710:
+  %711 = inttoptr i64 %705 to ptr
+  %712 = add i64 %705, 16
+  %713 = inttoptr i64 %712 to ptr
+  br label %603
+714:
+  %715 = phi i64 [ %690, %688 ], [ %556, %555 ], [ %445, %444 ], [ %348, %347 ]
+  %716 = getelementptr i8, ptr %1, i64 48
+  %717 = load i64, ptr %716, align 8
+  %718 = icmp eq i64 %717, 0
+  br i1 %718, label %857, label %719
+719:
+  %720 = sub i64 %715, %7
+  %721 = icmp slt i64 %720, 1
+  br i1 %721, label %857, label %722
+722:
+  %723 = getelementptr i8, ptr %1, i64 96
+  %724 = getelementptr i8, ptr %1, i64 24
+  %725 = getelementptr i8, ptr %1, i64 72
+  %726 = getelementptr i8, ptr %1, i64 88
+  %727 = getelementptr i8, ptr %1, i64 376
+  %728 = getelementptr i8, ptr %1, i64 16
+  %729 = getelementptr i8, ptr %1, i64 384
+  %730 = getelementptr i8, ptr %1, i64 312
+  %731 = getelementptr i8, ptr %1, i64 320
+  br label %732
+732:
+  %733 = phi i64 [ %720, %722 ], [ %735, %855 ]
+  %734 = phi i64 [ %7, %722 ], [ %736, %855 ]
+  %735 = add nsw i64 %733, -1
+  %736 = add i64 %734, 1
+  %737 = load i64, ptr %8, align 8
+  %738 = shl nsw i64 %734, 3
+  %739 = load i64, ptr %1, align 8
+  %740 = mul nsw i64 %738, %739
+  %741 = add nsw i64 %740, %737
+  %742 = load i64, ptr %723, align 8
+  %743 = shl i64 %734, 2
+  %744 = add i64 %742, %743
+  %745 = inttoptr i64 %744 to ptr
+  %746 = load i32, ptr %745, align 4
+  %747 = zext i32 %746 to i64
+  %748 = load i64, ptr %724, align 8
+  %749 = icmp eq i64 %748, 0
+  %750 = icmp eq i32 %746, -1
+  %751 = select i1 %749, i1 true, i1 %750
+  br i1 %751, label %799, label %752
+752:
+  %753 = load i64, ptr %725, align 8
+  %754 = icmp eq i64 %753, 1
+  br i1 %754, label %755, label %759
+755:
+  %756 = shl i64 %739, 3
+  %757 = mul i64 %756, %747
+  %758 = add nsw i64 %757, %737
+  br label %858
+759:
+  %760 = load i64, ptr %726, align 8
+  %761 = icmp eq i64 %753, 0
+  br i1 %761, label %762, label %766
+762:
+  %763 = inttoptr i64 %760 to ptr
+  %764 = load i64, ptr %763, align 8
+  %765 = icmp eq i64 %764, 0
+  br i1 %765, label %799, label %778
+766:
+  %767 = srem i64 %747, %753
+  %768 = sdiv i64 %747, %753
+  %769 = icmp eq i64 %767, 0
+  %770 = tail call i64 @llvm.smin.i64(i64 %753, i64 0)
+  %771 = select i1 %769, i64 0, i64 %770
+  %772 = add nsw i64 %771, %767
+  %773 = shl i64 %772, 3
+  %774 = add i64 %773, %760
+  %775 = inttoptr i64 %774 to ptr
+  %776 = load i64, ptr %775, align 8
+  %777 = icmp eq i64 %776, 0
+  br i1 %777, label %799, label %782
+778:
+  %779 = phi i64 [ %776, %782 ], [ %764, %762 ]
+  %780 = phi i64 [ %789, %782 ], [ 0, %762 ]
+  %781 = add nsw i64 %780, %779
+  br label %858
+782:
+  %783 = icmp slt i64 %753, 0
+  %784 = icmp ne i64 %767, 0
+  %785 = and i1 %783, %784
+  %786 = sext i1 %785 to i64
+  %787 = add nsw i64 %768, %786
+  %788 = shl i64 %739, 3
+  %789 = mul i64 %788, %787
+  br label %778
+790:
+  %791 = load i64, ptr %727, align 8
+  %792 = load i64, ptr %728, align 8
+  %793 = icmp eq i64 %791, %792
+  br i1 %793, label %794, label %799
+794:
+  %795 = load i64, ptr %716, align 8
+  %796 = inttoptr i64 %748 to ptr
+  %797 = tail call i64 %796(i64 %741, i64 %859)
+  %798 = and i64 %797, %795
+  br label %802
+799:
+  %800 = phi i64 [ %859, %790 ], [ 0, %858 ], [ 0, %732 ], [ 0, %766 ], [ 0, %762 ]
+  %801 = load i64, ptr %716, align 8
+  br label %802
+802:
+  %803 = phi i64 [ %859, %794 ], [ %800, %799 ]
+  %804 = phi i64 [ %798, %794 ], [ %801, %799 ]
+  %805 = icmp eq i64 %804, 0
+  br i1 %805, label %855, label %806
+806:
+  %807 = load i64, ptr %727, align 8
+  %808 = load i64, ptr %729, align 8
+  %809 = inttoptr i64 %807 to ptr
+  %810 = tail call i64 %809(i64 %741, i64 %803, i64 %804, i64 %808)
+  %811 = icmp eq i64 %810, 0
+  br i1 %811, label %855, label %812
+812:
+  %813 = phi i64 [ %852, %851 ], [ %810, %806 ]
+  %814 = phi i64 [ %853, %851 ], [ 0, %806 ]
+  %815 = and i64 %813, 1
+  %816 = icmp eq i64 %815, 0
+  br i1 %816, label %851, label %817
+817:
+  %818 = load i64, ptr %730, align 8
+  %819 = shl i64 %814, 3
+  %820 = add i64 %818, %819
+  %821 = inttoptr i64 %820 to ptr
+  %822 = load i64, ptr %821, align 8
+  %823 = icmp slt i64 %822, 1
+  br i1 %823, label %849, label %824
+824:
+  %825 = add nsw i64 %822, -1
+  %826 = load i64, ptr %8, align 8
+  %827 = load i64, ptr %1, align 8
+  %828 = shl nsw i64 %827, 3
+  %829 = mul nsw i64 %828, %734
+  %830 = add nsw i64 %829, %826
+  %831 = mul nsw i64 %828, %825
+  %832 = add nsw i64 %831, %826
+  %833 = tail call i64 @llvm.smax.i64(i64 %827, i64 0)
+  br label %834
+834:
+  %835 = phi i64 [ 0, %824 ], [ %840, %839 ]
+  %836 = icmp eq i64 %835, %833
+  br i1 %836, label %850, label %839
+837:
+  %838 = icmp ult i64 %844, %847
+  br i1 %838, label %849, label %850
+839:
+  %840 = add nuw i64 %835, 1
+  %841 = shl i64 %835, 3
+  %842 = add i64 %830, %841
+  %843 = inttoptr i64 %842 to ptr
+  %844 = load i64, ptr %843, align 8
+  %845 = add i64 %832, %841
+  %846 = inttoptr i64 %845 to ptr
+  %847 = load i64, ptr %846, align 8
+  %848 = icmp eq i64 %844, %847
+  br i1 %848, label %834, label %837
+849:
+  store i64 %736, ptr %821, align 8
+  br label %850
+850:
+  store i64 1, ptr %731, align 8
+  br label %851
+851:
+  %852 = ashr i64 %813, 1
+  %853 = add nuw nsw i64 %814, 1
+  %854 = icmp eq i64 %852, 0
+  br i1 %854, label %855, label %812
+855:
+  %856 = icmp sgt i64 %733, 1
+  br i1 %856, label %732, label %857
+857:
   store ptr null, ptr %0, align 8
   ret void
-745:
-  %746 = phi i64 [ %668, %665 ], [ %645, %642 ]
-  %747 = icmp eq i64 %746, 0
-  br i1 %747, label %686, label %677
+858:
+  %859 = phi i64 [ %781, %778 ], [ %758, %755 ]
+  %860 = icmp eq i64 %859, 0
+  br i1 %860, label %799, label %790
 }
 define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1, i64 %2, i64 %3) nounwind {
   %5 = load i64, ptr %1, align 8
@@ -1128,7 +1252,6 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1
   br i1 %143, label %81, label %73
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
-declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 define i64 @explore(ptr %0, i64 %1) nounwind {
   %3 = alloca i64, align 8
   %4 = alloca ptr, align 8

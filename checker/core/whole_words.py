@@ -1,0 +1,46 @@
+"""Rooms for lists that fill the words they take (core/layout.py).
+
+A list of several words has room for some more elements at no cost, and one that just begins a word is better without it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
+
+from spectrace.checker.core import types
+from spectrace.checker.core.layout import TooWide, layout
+from spectrace.checker.core.rooms import Room
+
+SPARE = 1.25  # times what is needed, that a room keeps at least
+
+Listed = types.Set | types.Seq | types.BagOf
+
+
+def fitted(rooms: Mapping[str, int], needs: Mapping[str, int], variables: Iterable[types.Type]) -> dict[str, int]:
+    """The rooms, with other sizes for the lists among those in `needs`.  variables: their types with the earlier rooms."""
+    lists = {t.cap.name: t for variable in variables for t in _lists(variable) if isinstance(t.cap, Room)}
+    return {name: _fitted(lists[name], n, needs[name]) if name in needs and name in lists else n for name, n in rooms.items()}
+
+
+def _lists(t: types.Type) -> Iterator[Listed]:
+    if isinstance(t, Listed):
+        yield t
+    for part in types.children(t):
+        yield from _lists(part)
+
+
+def _fitted(t: Listed, room: int, need: int) -> int:
+    try:
+        how = layout(replace(t, cap=room))
+    except TooWide:
+        return room
+    if not (how.wide and how.array and how.array.per and how.array.bits):
+        return room
+    near = range(max(1, room - 2 * how.array.per), room + 2 * how.array.per)
+    words = {n: layout(replace(t, cap=n)).words for n in near}
+    fewer = max((n for n in near if words[n] < how.words), default=0)
+    return fewer if fewer > need * SPARE else max(n for n in near if words[n] <= how.words)
+
+
+__all__ = ["fitted"]
