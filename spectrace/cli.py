@@ -13,7 +13,7 @@ import sys
 from collections.abc import Callable
 from functools import cache
 from importlib import import_module
-from typing import Annotated, Any, NoReturn, get_type_hints
+from typing import Annotated, Any, NoReturn, get_args, get_origin, get_type_hints
 
 import typer
 from typer.core import TyperGroup
@@ -78,30 +78,46 @@ def _command(name: str) -> Any:
 def _quick(command: Any, function: Callable[..., Any]) -> Any:
     """The command, in which typer converts only values that need it: for that it imports pydantic, which takes as long as to
     explore a small spec."""
-    types, params_of = get_type_hints(function), command.get_params
+    types, params_of = get_type_hints(function, include_extras=True), command.get_params
 
     def get_params(ctx: Any) -> Any:
         params = params_of(ctx)
         for param in params:
             if "process_value" not in vars(param):
-                param.process_value = _converter(param, types.get(str(param.name)) in (str, str | None))
+                param.process_value = _converter(param, types.get(str(param.name)))
         return params
 
     command.get_params = get_params
     return command
 
 
-def _converter(param: Any, is_text: bool) -> Callable[[Any, Any], Any]:
+def _converter(param: Any, hint: Any) -> Callable[[Any, Any], Any]:
     convert, many = param.process_value, param.multiple or param.nargs != 1
+    kind, option = get_args(hint)[:2] if get_origin(hint) is Annotated else (hint, None)
 
     def process_value(ctx: Any, value: Any) -> Any:
-        ready = is_text if isinstance(value, str) else value is param.default and not param.required
-        if not ready or (many and value is not None):
+        found: Any
+        if isinstance(value, str) and kind in (str, str | None):
+            found = value
+        elif isinstance(value, str) and kind in (int, int | None) and _is_within(value, option):
+            found = int(value)
+        elif isinstance(value, list | tuple) and value and kind in (list[str], list[str] | None):
+            found = list(value)
+        elif value is param.default and not param.required and not isinstance(value, str) and (value is None or not many):
+            found = () if many else value
+        else:
             return convert(ctx, value)
-        found = () if many else value
         return param.callback(ctx, param, found) if param.callback else found
 
     return process_value
+
+
+def _is_within(text: str, option: Any) -> bool:
+    """Is it a plain number that the option allows?"""
+    if not (text.isascii() and text.isdigit() and len(text) < 19):
+        return False
+    least, most = getattr(option, "min", None), getattr(option, "max", None)
+    return (least is None or least <= int(text)) and (most is None or int(text) <= most)
 
 
 HELP = {"help_option_names": ["-h", "--help"]}

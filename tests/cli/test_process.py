@@ -150,6 +150,15 @@ def test_show_imports_no_engine():
     assert not set(done.stderr.split()) & {"numba", "llvmlite", "z3", "spectrace.checker.engines.native.run"}
 
 
+def test_a_cached_check_imports_no_compiler():
+    program = "import sys, spectrace.cli as c; c.run(['check', 'two_phase_commit', '-D', 'RM=3', '--threads', '1'])"
+    program += "; print(*sys.modules, file=sys.stderr)"
+    for _ in range(2):
+        done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, env=environment(), cwd=HERE)
+    assert "holds" in done.stdout
+    assert not set(done.stderr.split()) & {"lark", "pydantic", "rich.console", "spectrace.checker.engines.native.compile"}
+
+
 def test_a_search_needs_no_numba():
     """Users do not have it.  The search from disk is loaded only when memory is full."""
     program = "import sys, spectrace.cli as c; c.run(['check', 'peterson']); import spectrace.checker.engines.native.external"
