@@ -231,6 +231,20 @@ def within(a: types.Type, b: types.Type) -> bool:
     return False
 
 
+def check_keys(a: types.Type, b: types.Type, span: Span | None) -> None:
+    """Raises TypeMismatch if a map in type a has other keys than that at its place in b.  A conversion changes only values."""
+    match a, b:
+        case types.MapOf(k1, _), types.MapOf(k2, _) if not (within(k1, k2) and within(k2, k1)):
+            why = TypeMismatch(f"this map has the keys {types.show(k1)}, and it must have {types.show(k2)}")
+            why.span = span
+            raise why
+        case _, types.Option(y) if not isinstance(a, types.Option):
+            check_keys(a, y, span)
+        case (types.MapOf() | types.Option() | types.Tuple() | types.Set() | types.Seq() | types.BagOf(), _):
+            for x, y in zip(types.children(a), types.children(b)):  # the fields of a record were checked when it was made
+                check_keys(x, y, span)
+
+
 def _size_at_most(t: types.Set, cap: Any) -> bool:
     n = card_of(t.elem) if not isinstance(t.elem, types.Unknown) else 0
     return bool(min(n, t.cap if isinstance(t.cap, int) else n) <= cap)

@@ -10,7 +10,7 @@ from typing import Any
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.operators.table import FALSE, number
-from spectrace.checker.core.subtyping import TypeMismatch, fits, join, settled, within
+from spectrace.checker.core.subtyping import TypeMismatch, check_keys, fits, join, settled, within
 from spectrace.checker.core.values import Bag, Value
 from spectrace.checker.source import Span
 
@@ -70,6 +70,7 @@ def _element_op(op: str, args: tuple[ir.Expr, ...], span: Span | None) -> ir.Exp
         new = (c, fit(x, of, "the bag"))
         return ir.Apply(c.type, op, new, span=span)
     inside = ir.Apply(types.BOOL, "fits", (x,), of, span=span)
+    check_keys(x.type, of, span)
     fitted = ir.Fit(of, x, "", span=span)
     new = (fitted, c) if at == 0 else (c, fitted)
     t = TABLE[op].type(tuple(a.type for a in new), None)
@@ -83,6 +84,7 @@ def fit(e: ir.Expr, t: types.Type, what: str = "", span: Span | None = None) -> 
     t = settled(e.type, t)
     if e.type == t:
         return e
+    check_keys(e.type, t, span or e.span)
     if isinstance(e, ir.Const) and _trivially(e.value, e.type, t):
         v = Bag() if isinstance(t, types.BagOf) and not isinstance(e.value, Bag) else e.value
         return ir.Const(t, v, span=e.span)

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from spectrace.checker.core import ir, types
+from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.operators.table import simple
 from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.subtyping import ordered
@@ -40,6 +41,23 @@ class Loop:
 def as_set(e: ir.Expr) -> ir.Expr:
     """The elements of a sequence; anything else as it is."""
     return ir.Apply(types.Set(e.type.elem), "elems", (e,), span=e.span) if isinstance(e.type, types.Seq) else e
+
+
+def _is_constant(e: ir.Expr) -> bool:
+    """Can it be an end of a range type?"""
+    if isinstance(e, ir.Apply):
+        return e.op in ("add", "sub", "mul", "neg") and all(map(_is_constant, e.args))
+    return isinstance(e, ir.Const | ir.Param | ir.Size) and isinstance(e.type, types.Int)
+
+
+def _bound(e: ir.Expr) -> int | ir.Expr:
+    """The same as in a type: what consists of numbers is computed."""
+    if isinstance(e, ir.Apply):
+        args = [_bound(a) for a in e.args]
+        if all(isinstance(a, int) for a in args):
+            return int(TABLE[e.op].meaning(e, *args))
+        return ir.Apply(types.INT, e.op, tuple(ir.Const(types.INT, a) if isinstance(a, int) else a for a in args), span=e.span)
+    return int(e.value) if isinstance(e, ir.Const) else e
 
 
 class Gathering(Lookup):
@@ -164,10 +182,10 @@ class Gathering(Lookup):
         parts, total = list[types.Type](), True
         names = [n for g in e.generators for n in g.names]
         for g in e.generators:
-            domain = self.domain(g.domain)
+            domain = self._keys(g.domain)
             whole = isinstance(domain, ir.Apply) and domain.op == "all"
             if not whole and not isinstance(domain.type, types.Unknown):
-                self._not_total(g.domain, "the name of a type")
+                self._not_total(g.domain, "the name of a type, or a range between constants")
             if g.where:
                 self._not_total(g.where, "no `if`")
             total = total and whole
@@ -183,6 +201,20 @@ class Gathering(Lookup):
         body = self.expr(e.value)
         self.scope.locals = outer
         return ir.Mapping(types.MapOf(key, body.type), local.name, body, span=e.span) if total else self.bad(e.span)
+
+    def _keys(self, e: s.Expr) -> ir.Expr:
+        """The keys of a map.  A range between constants stands for the type of these numbers."""
+        found = self.domain(e)
+        if not (isinstance(found, ir.Apply) and found.op in ("span", "range") and all(map(_is_constant, found.args))):
+            return found
+        low, high = found.args
+        if found.op == "range":
+            high = ir.Apply(types.INT, "sub", (high, ir.Const(types.INT, 1)), span=high.span)
+        t = types.Int(_bound(low), _bound(high))
+        if isinstance(t.lo, int) and isinstance(t.hi, int) and t.lo > t.hi:
+            self.report.error("E313", f"no number lies in {self.text(e)}", e.span, "the least before the greatest")
+            return self.bad(e.span)
+        return self._all_of(t, e)
 
     def _not_total(self, e: s.Expr, expected: str) -> None:
         hint = "leave out keys by mapping them to none"

@@ -1,4 +1,4 @@
-"""Maps: what is new in one is found without a look at all of it, and is the same."""
+"""Maps: what is new in one is found without a look at all of it; their keys are never converted."""
 
 from __future__ import annotations
 
@@ -7,7 +7,11 @@ from random import Random
 
 import pytest
 
+from spectrace.checker.core.bind import bind
 from spectrace.checker.core.values import LARGE, Id, Map
+from spectrace.checker.errors import BindError, SpecErrors
+from spectrace.checker.language import load_model
+from spectrace.checker.source import Source
 
 
 def test_what_is_new_in_a_map_is_what_a_look_at_all_of_it_finds() -> None:
@@ -48,3 +52,42 @@ def test_identities_in_pairs_by_their_names() -> None:
     assert nested[("Node1", 3), "Node2"] == 7
     with pytest.raises(KeyError):
         found["Node3", "red"]
+
+
+KEYS = """
+param n: int
+type Key = 0..n - 1
+type Other = {other}
+record Box(m: map Key -> 0..3)
+var m: map Key -> 0..3 = {{i: 0 for i in Key}}
+var inside: seq[(bool, (map Key -> 0..3)?), 1] = []
+var some: set[map Key -> 0..3, 2] = {{}}
+def other() = {{j: j % 2 + m[0] % 2 for j in Other}}
+def first(of: map Key -> 0..3) = of[0]
+action Use
+    {use}
+instance i: n = 2
+"""
+USES = [
+    "m := other()",
+    "m := {j: 1 for j in Other}",
+    "m := Box(other()).m",
+    "inside := [(true, other())]",
+    "some += {other()}",
+    "require first(other()) == 0",
+    "require other() in some",
+    "require other() == m",
+]
+
+
+@pytest.mark.parametrize("use", USES)
+@pytest.mark.parametrize("other", ["-1..n", "0..n - 2", "1..n"])
+def test_a_map_with_other_keys_is_refused_at_its_place(other, use):
+    def bound(keys):
+        return bind(load_model(Source("t.spec", KEYS.format(other=keys, use=use))))
+
+    with pytest.raises((BindError, SpecErrors)) as raised:
+        bound(other)
+    if isinstance(raised.value, BindError):
+        assert raised.value.span
+        bound("0..1")  # the same keys in this instance

@@ -27,3 +27,19 @@ def test_numbers_of_sequences(text):
     e = instance.properties[0].expr.args[0]
     for q in (q for n in (1, 2, 3) for q in product(range(-2, 2), repeat=n)):
         assert evaluate(e, {}, World(instance, {"q": q})) == eval(text, {"q": q})
+
+
+@pytest.mark.parametrize(
+    ("keys", "written", "python"),
+    [
+        ("0..2", "0..2", range(3)),
+        ("0..n - 1", "range(n)", range(3)),
+        ("-1..2 * n", "-1..2 * n", range(-1, 7)),
+        ("1..len(A)", "1..len(A)", range(1, 3)),
+        ("1..n", "range(1, n + 1)", range(1, 4)),
+    ],
+)
+def test_a_map_over_a_range(keys, written, python):
+    text = f"sort A\nparam n: int\nvar m: map {keys} -> int = {{i: i * i for i in {written}}}\ninstance one: A = 2, n = 3\n"
+    instance = bind(load_model(Source("t.spec", text)))
+    assert dict(evaluate(instance.vars["m"].init, {}).items()) == {i: i * i for i in python}
