@@ -342,7 +342,7 @@ def member(v: Value, t: Type) -> bool:
 
 def _holds_members(v: Value, t: Type) -> bool:
     match t:
-        case Seq(Int(int(lo), int(hi)), int(cap)):  # as below, for long sequences
+        case Seq(Int(int(lo), int(hi)), int(cap)) if None not in v:  # as below, for long sequences
             return len(v) <= cap and (not v or (lo <= min(v) and max(v) <= hi))
         case Set() | Seq() | BagOf():
             return (t.cap is None or len(v) <= t.cap) and all(map(member, v, repeat(t.elem)))  # type: ignore[operator]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from random import Random
 
-from spectrace.checker.core import sequences
+from spectrace.checker.core import sequences, types
 from spectrace.checker.core.sequences import common, made
 
 
@@ -31,3 +31,9 @@ def test_long_sequences_are_not_kept() -> None:
     for i in range(5):
         made((*old, i), old, len(old))
     assert len(sequences.MADE) <= 3
+
+
+def test_a_sequence_with_none_is_none_of_numbers() -> None:
+    """`x in S` asks this where x has a wider type than the elements."""
+    numbers = types.Seq(types.Int(0, 2), 2)
+    assert [types.member(v, numbers) for v in ((1, None), (None,), (1, 2))] == [False, False, True]
