@@ -11,15 +11,16 @@ from spectrace.checker.verdict import Trace
 
 
 def costs(trace: Trace | None) -> dict[str, Any]:
-    """The figures of a behaviour.
+    """The costs of a behaviour.
 
-    messages: how many are received, so one that goes to everybody counts once for each receiver.  delays: the most messages in a
-    row of which each was sent after the one before it had arrived.  Neither is known where steps have no process."""
+    messages: the number received, so a broadcast counts once for each receiver.  delays: the length of the longest causal chain
+    of messages.  Both are omitted if a step that sends or receives belongs to no process.
+    """
     if trace is None:
         return {}
     found: dict[str, Any] = {"steps": len(trace)}
     messages = Counter[str]()
-    after, sent = dict[Any, int](), dict[Any, int]()  # delays before the next step of a process, and of a message
+    after, sent = dict[Any, int](), dict[Any, int]()  # message delays so far, by process and by message
     for step in trace:
         if step.process is None and (step.received is not None or step.sent):
             return found
@@ -33,12 +34,12 @@ def costs(trace: Trace | None) -> dict[str, Any]:
 
 
 def by_message(figure: str, counts: Mapping[str, float]) -> dict[str, float]:
-    """Counted messages as figures: all together, and those of each name."""
+    """Message counts as figures: the total, and one for each message name."""
     return {figure: sum(counts.values()), **{f"{figure}.{name}": n for name, n in sorted(counts.items())}}
 
 
 def costs_of_walks(traces: Iterable[Trace]) -> dict[str, float]:
-    """The means over behaviours, and the most messages of one.  Nothing where they are not known."""
+    """The mean costs of the behaviours, and the largest message count.  Empty if messages cannot be counted."""
     rows = [costs(trace) for trace in traces]
     if not rows or any("messages" not in row for row in rows):
         return {}

@@ -1,4 +1,4 @@
-"""Runs on the machines of a Ray cluster, as `pool.Pool` runs them here."""
+"""Executes the runs of a sweep on a Ray cluster, with the same interface as `pool.Pool`."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ class Elsewhere:
         self.models = {source: cluster.ray.put(packed(model)) for source, model in models.items()}
 
     def run(self, tasks: Iterable[Task]) -> Generator[tuple[str, Run, Row]]:
-        """The runs with what they measured, as they end."""
+        """Yields each run with its measurements, in order of completion."""
         calls = [Call((key, run), _measured, (self.models[run.source], run), run.time_limit) for key, run in tasks]
         for (key, run), found in Calls(self.cluster, self.jobs or self.cluster.threads).results(calls):
             yield key, run, failed(found.seconds, found.late, found.why) if isinstance(found, Failure) else found

@@ -13,7 +13,7 @@ from spectrace.checker.settings import duration, memory, nearest
 FAILED = ("error", "crashed")  # verdicts of runs that have no answer
 Row = dict[str, Any]
 BASE = ("command", "spec", "instance", "repetition", "verdict", "property", "message", "stopped_by")
-"""Columns that every run has.  Those that say how it was made are at the end:"""
+"""Columns that every run has.  BASE comes first; AFTER, which records how the run was made, comes last."""
 AFTER = ("seconds", "started", "versions", "machine", "repeated_by", "key")
 
 
@@ -34,9 +34,12 @@ class Run:
 
 @dataclass(frozen=True)
 class Key:
-    """A setting of a command.  flag: None if what is measured decides about it.  read: returns the value if it is right, else
-    raises Mistake.  switch: the flag has no value, and stands for this one.  several: a value is a list with commas, and each
-    part gets a flag.  fits: raises Mistake if the value is none for this spec."""
+    """A setting of a command.
+
+    flag: None for an internal setting that is derived from the figures to measure.  read: returns the validated value, or raises
+    Mistake.  switch: the flag takes no argument and selects this value.  several: the value is a comma-separated list, and the
+    flag is repeated for each item.  fits: raises Mistake if the value is invalid for the given spec.
+    """
 
     flag: str | None
     read: Callable[[Any], Any]
@@ -56,13 +59,13 @@ class Key:
 
 
 def parts(value: str) -> list[str]:
-    """What a list with commas has."""
+    """The items of a comma-separated list."""
     return [part.strip() for part in value.split(",") if part.strip()]
 
 
 @dataclass(frozen=True)
 class Figure:
-    """Something that is measured.  unit: "s", "B" (bytes), or none.  by_message: `NAME.MESSAGE` counts those of one name."""
+    """A measured quantity.  unit: "s", "B" (bytes), or none.  by_message: `NAME.MESSAGE` gives it for one message name."""
 
     name: str
     label: str
@@ -74,8 +77,8 @@ class Figure:
 class Kind:
     """A command that a sweep can run.
 
-    words: how it is called.  measure: runs it, and returns `verdict`, `sizes` and the figures.  choose: completes the settings
-    by what is measured."""
+    words: the command's name on the command line.  measure: runs it, and returns `verdict`, `sizes` and the figures.  choose:
+    adds the settings that the requested figures need."""
 
     words: tuple[str, ...]
     keys: Mapping[str, Key]
@@ -89,12 +92,12 @@ class Kind:
         return figure_named(name, {f.name: f for f in self.figures})
 
     def column(self, size: str) -> str:
-        """The column of a size or parameter: its name, or `sizes.NAME` if that is another column."""
+        """The column of a size or parameter: its name, or `sizes.NAME` if another column has that name."""
         return f"sizes.{size}" if size in {*BASE, *AFTER, *self.keys, *(f.name for f in self.figures)} else size
 
 
 def figure_named(name: str, known: Mapping[str, Figure]) -> Figure | None:
-    """One of the known figures, or the part of it that one kind of message has."""
+    """Looks up a figure.  `NAME.MESSAGE` is the figure NAME restricted to one kind of message."""
     whole, dot, message = name.partition(".")
     found = known.get(whole)
     if dot and found:
@@ -116,7 +119,7 @@ def label_of(value: Any) -> str:
 
 
 def whole(least: int, most: int = 1 << 62) -> Callable[[Any], int]:
-    """A number in this range."""
+    """A validator for integers in this range."""
 
     def read(value: Any) -> int:
         if isinstance(value, float) and value.is_integer():
@@ -151,7 +154,7 @@ def text(value: Any) -> str:
 
 
 def one_of(*known: str) -> Callable[[Any], str]:
-    """One of these words."""
+    """A validator that accepts only these words."""
 
     def read(value: Any) -> str:
         if value not in known:
@@ -177,7 +180,7 @@ def size(value: Any) -> int:
 
 
 def shown(value: Any) -> str:
-    """A wrong value in a message."""
+    """An invalid value, quoted and shortened for an error message."""
     text = f'"{value}"' if isinstance(value, str) else text_of(value)
     return text if len(text) <= 60 else text[:57] + "..."
 

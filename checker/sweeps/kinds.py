@@ -30,7 +30,7 @@ def sizes_of(instance: Instance) -> Row:
 
 
 def default(key: str, value: int) -> Callable[[dict[str, list[Any]], set[str]], None]:
-    """Gives a setting a value where the file has none."""
+    """A `Kind.choose` that gives the setting a default value."""
 
     def choose(settings: dict[str, list[Any]], measured: set[str]) -> None:
         settings.setdefault(key, [value])
@@ -164,14 +164,14 @@ PROVE = Kind(
         Figure("solver_seconds", "time of the solver", "s"),
     ),
     _prove,
-    default("jobs", 1),  # as several runs go on at the same time
+    default("jobs", 1),  # several runs already execute in parallel
 )
 
 
 # ── simulate ─────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-MESSAGES = ("messages", "most_messages", "delays")  # each walk has to be made again for these, step by step
+MESSAGES = ("messages", "most_messages", "delays")  # figures that require replaying each walk step by step
 
 
 def _simulate(model: Model, run: Run) -> Row:
@@ -196,7 +196,7 @@ def _simulate(model: Model, run: Run) -> Row:
 
 
 def _weights(value: Any) -> str:
-    """The values of --weight, with commas between them."""
+    """Validates a comma-separated list of --weight values."""
     from spectrace.checker.commands.simulate import weights_of
 
     weights_of(parts(text(value)))
@@ -204,7 +204,7 @@ def _weights(value: Any) -> str:
 
 
 def _choose_for_walks(settings: dict[str, list[Any]], measured: set[str]) -> None:
-    """Gives the seed a value, and counts messages only if they are wanted."""
+    """Defaults the seed to 0, and turns on message counting only if a requested figure needs it."""
     settings.setdefault("seed", [0])
     if any(name.partition(".")[0] in MESSAGES for name in measured):
         settings["counts_messages"] = [True]

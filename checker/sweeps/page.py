@@ -67,12 +67,12 @@ def _field(text: str) -> str:
 
 
 def _listed(sweep: Sweep, name: str) -> str:
-    """The different values of a column."""
+    """The distinct values of a column, one paragraph each."""
     return "".join(f"<p>{escape(str(value))}</p>" for value in dict.fromkeys(row[name] for row in sweep.rows))
 
 
 def _picture(title: str, svg: bytes) -> str:
-    """As an image: its text cannot become a part of the page, and its names cannot clash with those of other plots."""
+    """Embeds the SVG as an image, so that it cannot inject markup and its ids cannot clash with those of other plots."""
     return f'<img alt="{escape(title)}" src="data:image/svg+xml;base64,{b64encode(svg).decode()}">'
 
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 
 from spectrace.checker.errors import Mistake
 
-Path = tuple[str | int, ...]  # of a value: its keys, and the number of a table among those of the same name
+Path = tuple[str | int, ...]  # locates a value: its keys, and the index within an array of tables
 
 PART = r"""(?:[\w-]+|"[^"]*"|'[^']*')"""
 KEY = re.compile(rf"\s*({PART}(?:\s*\.\s*{PART})*)\s*=")
@@ -18,7 +18,7 @@ MOST_SHOWN = 20
 
 @dataclass
 class Places:
-    """Collects mistakes.  file: "" for a sweep that a program wrote."""
+    """Collects mistakes.  file: "" for a sweep given as a dict."""
 
     file: str
     text: str
@@ -47,7 +47,7 @@ class Places:
         raise Mistake("\n  ".join([f"{len(lines)} mistakes", *lines[:MOST_SHOWN], *more]))
 
     def _line(self, path: Path) -> int:
-        """The line of a value, or of the nearest table around it whose line is known.  0: none is."""
+        """The line of a value, or of the nearest enclosing table whose line is known.  0 if unknown."""
         known = next(path[:n] for n in range(len(path), -1, -1) if path[:n] in self.lines)
         line = self.lines[known]
         rest = path[len(known) :]

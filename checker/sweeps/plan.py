@@ -1,4 +1,4 @@
-"""The file of a sweep → the runs and plots that it asks for.  All mistakes are found before the first run."""
+"""Turns a sweep file into runs and plots.  All mistakes are found before the first run."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from spectrace.checker.sweeps.places import Places
 from spectrace.measured import MEASURED
 
 MAX_RUNS = 100_000
-MOST_WRONG = 10  # values of one key that are named in messages
+MOST_WRONG = 10  # invalid values reported for one key
 LIMITS = {"time_limit": seconds, "max_memory": size, "repeat": whole(1, 10_000)}
 RUN_KEYS = ("command", "spec", "instance", "sizes", *LIMITS)
 TOP_KEYS = ("title", "about", "measure", "run", "plot", *LIMITS)
@@ -33,7 +33,8 @@ TOP_KEYS = ("title", "about", "measure", "run", "plot", *LIMITS)
 
 @dataclass(frozen=True)
 class Plot:
-    """A plot, as the file describes it.  y: several are several lines, or the colour of a grid.  by: one line for each value."""
+    """A plot, as the file describes it.  y: one line for each column; in a grid, the vertical axis.  by: one line (or grid)
+    for each value."""
 
     name: str
     x: str = ""
@@ -62,11 +63,11 @@ class Plan:
     runs: dict[str, Run] = field(default_factory=dict)
     plots: list[Plot] = field(default_factory=list)
     models: dict[str, Model] = field(default_factory=dict)
-    """By the hash of their text and of the specs that they refine."""
+    """Keyed by a hash of the spec's text and the texts it depends on (see `_texts`)."""
 
 
 def kind_of(command: str) -> Kind:
-    """What a sweep knows of a command."""
+    """The Kind of a command, imported on demand."""
     module, name = MEASURED[command].split(":")
     found = getattr(import_module(module), name)
     assert isinstance(found, Kind)
@@ -74,7 +75,7 @@ def kind_of(command: str) -> Kind:
 
 
 def key_of(run: Run) -> str:
-    """The same for two runs exactly if they do the same.  Limits do not count: what a limit has not ended is the same without."""
+    """A hash that identifies a run.  Limits are left out: a run that finishes within its limits does not depend on them."""
     same = run.command, run.source, run.instance, sorted(run.sizes.items()), sorted(run.settings.items()), run.repetition
     return hashlib.sha256(msgspec.json.encode(same)).hexdigest()[:32]
 
@@ -161,7 +162,7 @@ class Reader:
         return None
 
     def _fit(self, at: tuple[Any, ...], fits: Callable[[Model, Any], object] | None, model: Model, values: list[Any]) -> None:
-        """Notes the values that mean nothing for a spec."""
+        """Reports the values that are invalid for this spec."""
         for value in values if fits else ():
             try:
                 fits(model, value)  # type: ignore[misc]
@@ -169,7 +170,7 @@ class Reader:
                 self.places.note(at, why.text.removeprefix("--faults "), why.hint)
 
     def _path(self, spec: str) -> str:
-        """A file beside that of the sweep, or else what a command would read."""
+        """The spec's path relative to the sweep file if it exists there, otherwise the name unchanged."""
         beside = self.folder / spec
         return str(beside) if beside.is_file() else spec
 
@@ -273,7 +274,7 @@ class Reader:
 
     def _axis(self, at: tuple[Any, ...], given: Any, read: Any) -> list[Any]:
         """All values of a setting: one, a list, or a range."""
-        found: dict[tuple[type, Any], None] = {}  # true is not 1
+        found: dict[tuple[type, Any], None] = {}  # keyed by type too, because True == 1
         wrong = 0
         for value in _spread(given):
             if wrong == MOST_WRONG:
@@ -306,7 +307,7 @@ class Reader:
 
 
 def _texts(model: Model) -> list[str]:
-    """The text of a spec, of the file that says how to run it, and of the specs that it refines."""
+    """The texts of a spec, its imported modules, its run file, and the specs that it refines."""
     beside = run_file(model.source.name)
     return [
         model.source.text,

@@ -1,4 +1,4 @@
-"""Plots of a sweep, for a paper: also readable in grey, as lines differ in dashes and marks, and cells carry their text."""
+"""Plots of a sweep, fit for print in greyscale: lines differ in dashes and markers, and grid cells are labelled."""
 
 from __future__ import annotations
 
@@ -17,11 +17,11 @@ from spectrace.checker.sweeps.table import Mean, axes_of, mean, number, scale
 MARKS = "osD^vPX*<>"
 DASHES = ("-", (0, (5, 2)), (0, (1, 1.5)), (0, (5, 1.5, 1, 1.5)))
 HATCHES = ("", "////", "....", "xxxx", "\\\\\\\\", "++++")
-MOST_TICKS = 10  # values that all get a label on a logarithmic axis
-MOST_LABELS = 16  # of the values that are no numbers, or have bars
-LETTERS = 4.5  # of all labels in a centimetre; more are slanted
-MOST_IN_PLOT = 8  # names in a legend, or it is beside the plot
-DARKEST, LIGHTEST = 0.05, 0.8  # of the colour map viridis, whose colours get lighter throughout
+MOST_TICKS = 10  # up to this many x values, each gets a tick on a logarithmic axis
+MOST_LABELS = 16  # tick labels on a categorical axis
+LETTERS = 4.5  # label characters per centimetre of width; above this, labels are slanted
+MOST_IN_PLOT = 8  # a legend with more entries is placed beside the plot
+DARKEST, LIGHTEST = 0.05, 0.8  # range used of the colour map viridis, whose lightness is monotonic
 STYLE: Any = {
     "font.size": 9,
     "font.family": "sans-serif",
@@ -34,8 +34,8 @@ STYLE: Any = {
     "legend.frameon": False,
     "svg.fonttype": "none",  # text stays text
     "pdf.fonttype": 42,  # publishers refuse fonts of type 3
-    "svg.hashsalt": "spectrace",  # the same plot is the same file
-    "text.parse_math": False,  # a name with $ is no formula
+    "svg.hashsalt": "spectrace",  # makes the output reproducible
+    "text.parse_math": False,  # do not treat $ in names as math
 }
 WORDS = {"holds": "0.94", "nothing_found": "0.94", "violated": "0.6"}
 SHADES = ("0.75", "0.65", "0.85")  # for other words in a grid
@@ -47,7 +47,7 @@ def is_installed() -> bool:
 
 
 def check_installed() -> None:
-    """Raises Mistake if not."""
+    """Raises Mistake if matplotlib is missing."""
     if not is_installed():
         raise Mistake("plots need matplotlib", "python -m pip install 'spectrace[sweep]'")
 
@@ -149,7 +149,7 @@ def series(plot: Plot, rows: Sequence[Row]) -> dict[str, dict[Any, Mean]]:
 
 
 def _differing(rows: Sequence[Row], plot: Plot) -> list[str]:
-    """The columns in which rows differ that would be the same point."""
+    """The columns that distinguish rows which would otherwise be averaged into one point."""
     points: dict[tuple[str, ...], list[Row]] = {}
     for row in rows:
         points.setdefault(tuple(str(row.get(name)) for name in (plot.x, *plot.by)), []).append(row)
@@ -186,7 +186,7 @@ def _scales(axes: Any, logs: str, xs: list[Any], numeric: bool, room: int) -> No
 
 
 def _label_powers(axis: Any) -> None:
-    """Labels a logarithmic axis in plain text, between the powers of ten too if there are few of these."""
+    """Labels a logarithmic axis in plain text.  Minor ticks are labelled too if the axis spans few powers of ten."""
     from matplotlib.ticker import LogFormatter
 
     class Powers(LogFormatter):  # type: ignore[misc, unused-ignore]  # matplotlib may not be installed
@@ -210,7 +210,7 @@ def _power(value: float) -> str:
 
 
 def _grid(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
-    """A field for each x and y, with the value in it; one such grid for each value of `by`."""
+    """Draws a cell with its value for each x and y, and one such grid for each value of `by`."""
     parts: dict[str, list[Row]] = {}
     for row in rows:
         if row["verdict"] != "impossible" and row.get(plot.x) is not None and row.get(plot.y[0]) is not None:
@@ -253,7 +253,7 @@ def _square(at: tuple[int, int], shade: str) -> Any:
 
 
 def _field(values: list[Any], numbers: list[float], figure: Figure | None) -> tuple[str, str]:
-    """The text of a field, and how light it is."""
+    """The text of a cell, and its grey level."""
     if found := mean(values):
         factor, unit = scale(found.value, figure.unit if figure else "")
         least, most = min(numbers), max(numbers)
@@ -279,7 +279,7 @@ def _label(name: str, figures: Mapping[str, Figure]) -> str:
 
 
 def _value(row: Row, name: str) -> str:
-    """A value in a legend; names alone say what they are."""
+    """A legend entry: a string by itself, any other value as `name = value`."""
     value = row.get(name)
     return value if isinstance(value, str) and value else f"{name} = {label_of(value)}"
 

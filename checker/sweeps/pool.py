@@ -1,4 +1,4 @@
-"""Worker processes: who runs what, and what becomes of those that hang or die."""
+"""A pool of worker processes: assigns runs, and replaces workers that hang or die."""
 
 from __future__ import annotations
 
@@ -30,8 +30,8 @@ from spectrace.checker.sweeps.worker import main
 main()
 """
 GRACE = 10.0  # seconds after the time limit of a run until its worker is killed
-POLL_INTERVAL = 0.5  # seconds between looks at the clock
-SHARE = 0.8  # of the free memory, for the runs that have no limit of their own
+POLL_INTERVAL = 0.5  # seconds between checks of the time limits
+SHARE = 0.8  # fraction of the free memory shared among runs without a limit of their own
 Task = tuple[str, Run]
 
 
@@ -41,13 +41,13 @@ class Worker:
 
     process: subprocess.Popen[bytes]
     ready: bool = False  # has it started?
-    known: set[str] = field(default_factory=set)  # the specs that it has
+    known: set[str] = field(default_factory=set)  # hashes of the specs already sent to it
     task: Task | None = None
     since: float = 0.0
     data: bytes = b""
 
     def send(self, message: Any) -> None:
-        """Raises BrokenPipeError if the process is dead; then reading from it tells, too."""
+        """Raises BrokenPipeError if the process is dead.  The caller may ignore it: the next read sees end of file."""
         assert self.process.stdin
         self.process.stdin.write(msgspec.json.encode(message) + b"\n")
         self.process.stdin.flush()
@@ -64,7 +64,7 @@ class Worker:
 
 
 class Pool:
-    """Runs tasks in so many processes."""
+    """Runs tasks in `jobs` worker processes."""
 
     def __init__(self, jobs: int, models: Mapping[str, Model]) -> None:
         self.jobs, self.models = jobs, models
@@ -73,7 +73,7 @@ class Pool:
         self.workers: list[Worker] = []
 
     def run(self, tasks: Iterable[Task]) -> Generator[tuple[str, Run, Row]]:
-        """The runs with what they measured, as they end."""
+        """Yields each run with its measurements, in order of completion."""
         waiting = deque(tasks)
         try:
             while waiting or any(w.task for w in self.workers):
@@ -113,7 +113,7 @@ class Pool:
             pass
 
     def _hear(self, worker: Worker) -> Iterator[tuple[str, Run, Row]]:
-        """Reads from a worker; the result of its run, if that is over."""
+        """Reads from a worker, and yields the result if its run has finished."""
         assert worker.process.stdout
         data = os.read(worker.process.stdout.fileno(), 1 << 16)
         worker.data += data
@@ -133,7 +133,7 @@ class Pool:
             yield from self._give_up(worker, "time")
 
     def _give_up(self, worker: Worker, stopped_by: str) -> Iterator[tuple[str, Run, Row]]:
-        """Gives up a worker that died or hangs; its run has failed."""
+        """Removes a worker that died or hangs, and yields its run as failed."""
         assert worker.process.stdout
         self.selector.unregister(worker.process.stdout)
         self.workers.remove(worker)
@@ -146,7 +146,7 @@ class Pool:
 
 
 def failed(seconds: float, late: bool, why: str) -> Row:
-    """What is stored of a run without an answer.  late: it went on after its time limit."""
+    """The row stored for a run without an answer.  late: the run overran its time limit."""
     verdict, code = ("unknown", Exit.UNKNOWN) if late else ("crashed", Exit.BUG)
     stopped_by = "time" if late else None
     return {"seconds": seconds, "started": None, "stopped_by": stopped_by, "verdict": verdict, "message": why, "exit": int(code)}

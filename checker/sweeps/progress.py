@@ -12,7 +12,7 @@ from rich.table import Column
 
 
 class Bar:
-    """Called with the number of finished runs, the number of all, and the last one."""
+    """A callback that takes the number of finished runs, the total, and a description of the latest run."""
 
     def __init__(self, title: str) -> None:
         self.done = 0

@@ -1,4 +1,4 @@
-"""The answer of a sweep: its rows, and everything that is made of them."""
+"""The result of a sweep: its rows, and the tables, plots and files derived from them."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from spectrace.checker.sweeps.kind import FAILED, Row
 from spectrace.checker.sweeps.plan import Plan
 
 MAX_LINES = 60  # of a table in the terminal
-MAX_REASONS = 5  # for failures
+MAX_REASONS = 5  # distinct failure messages shown
 PICTURES = (".svg", ".png", ".pdf")
 ENDINGS = (".csv", ".json", ".parquet", ".html", *PICTURES)
 
@@ -32,7 +32,7 @@ class Sweep(Answer):
     rows: list[Row]
     plan: Plan = field(repr=False)
     ran: int = 0
-    """How many runs were not stored before."""
+    """The number of runs executed now rather than read from the store."""
 
     verdict = "done"
 
@@ -44,11 +44,11 @@ class Sweep(Answer):
 
     @property
     def columns(self) -> dict[str, list[Any]]:
-        """The same by columns."""
+        """The results by column."""
         return table.columns(self.rows, table.figures_of(self.plan), bool(self.plan.measure))
 
     def tables(self) -> list[tuple[str, list[list[str]]]]:
-        """Titles and cells, with repetitions put together."""
+        """Titles and cells, with repetitions aggregated."""
         return table.tables(self.rows, table.figures_of(self.plan))
 
     def lines(self) -> list[str]:
@@ -58,7 +58,7 @@ class Sweep(Answer):
             lines += [*([""] if lines else []), title, *(f"  {line}" for line in table.aligned(shown))]
             lines += [f"  … and {rest:,} lines more; -o FILE.csv writes all"] if rest > 0 else []
         failed = [row for row in self.rows if row["verdict"] in FAILED]
-        reasons = {row["message"]: row for row in reversed(failed)}  # of each, the first run
+        reasons = {row["message"]: row for row in reversed(failed)}  # the first run with each message
         for text, row in list(reversed(reasons.items()))[:MAX_REASONS]:
             lines += ["", f"{row['verdict']}: {text}", f"  {row['repeated_by']}"]
         runs = count(len(self.rows), "run") + (f", {len(failed):,} failed" if failed else "")
@@ -80,7 +80,7 @@ class Sweep(Answer):
     # files
 
     def save(self, output: str | Path) -> list[str]:
-        """Writes a file, in the format that its ending names: csv, json, parquet, html, svg, png or pdf.  `-` is csv on stdout.
+        """Writes a file in the format given by its extension: csv, json, parquet, html, svg, png or pdf.  `-` is csv on stdout.
 
         Several plots get their names between name and ending.  Returns the files.  Raises Mistake."""
         path = checked_output(output, self.plan)
@@ -107,7 +107,7 @@ class Sweep(Answer):
 
 
 def checked_output(output: str | Path, plan: Plan) -> Path:
-    """A file that can be written from this plan.  Raises Mistake."""
+    """Checks that this output can be written for the plan, and returns its path.  Raises Mistake."""
     path = Path(output)
     if not path.parent.is_dir():
         raise Mistake(f"cannot write {output}: there is no folder {path.parent}")

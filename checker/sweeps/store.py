@@ -1,4 +1,4 @@
-"""Where a sweep keeps its runs: a SQLite file with one row for each run that is over."""
+"""The store of a sweep: a SQLite file with one row for each finished run."""
 
 from __future__ import annotations
 
@@ -19,12 +19,12 @@ from spectrace.checker.sweeps.kind import FAILED, Row, Run
 
 FORMAT = 1
 COLUMNS = {
-    "key": "TEXT PRIMARY KEY",  # the same for the same run
+    "key": "TEXT PRIMARY KEY",  # see `plan.key_of`
     "command": "TEXT",
     "spec": "TEXT",
     "source": "TEXT",  # hash of the spec's text
     "instance": "TEXT",
-    "sizes": "TEXT",  # JSON, as `settings` and `figures`
+    "sizes": "TEXT",  # JSON, like `settings` and `figures`
     "settings": "TEXT",
     "seed": "INTEGER",
     "repetition": "INTEGER",
@@ -40,7 +40,7 @@ COLUMNS = {
     "started": "TEXT",
     "versions": "TEXT",
     "machine": "TEXT",
-    "repeated_by": "TEXT",  # the command line of this run alone
+    "repeated_by": "TEXT",  # the command line that reproduces this run
 }
 COMMIT_INTERVAL = 0.2  # seconds
 
@@ -88,7 +88,7 @@ class Store:
             self._lock = None
 
     def rows(self, keys: Iterable[str]) -> dict[str, Row]:
-        """The stored runs among these."""
+        """The stored runs with these keys."""
         wanted, found = set(keys), {}
         for values in self.base.execute(f"SELECT {', '.join(COLUMNS)} FROM runs"):
             row = dict(zip(COLUMNS, values, strict=True))
@@ -131,7 +131,8 @@ class Store:
 
 
 def is_done(run: Run, row: Row | None, retry: bool) -> bool:
-    """Does a stored row answer this run?  Not if a limit ended it that is now higher.  retry: nor if it failed."""
+    """Can the stored row be reused for this run?  Not if it hit a limit that has since been raised, nor, with `retry`, if it
+    failed."""
     if row is None or (retry and row["verdict"] in FAILED):
         return False
     limit, before = {"time": (run.time_limit, row["time_limit"]), "memory": (run.max_memory, row["max_memory"])}.get(
@@ -141,7 +142,8 @@ def is_done(run: Run, row: Row | None, retry: bool) -> bool:
 
 
 def _locked(path: Path) -> int:
-    """A file that no other sweep has open.  It must stay open as long as the database: closing it would drop SQLite's locks."""
+    """Opens and locks the file against other sweeps.  Keep the descriptor open as long as the database: closing it would drop
+    SQLite's locks."""
     number = os.open(path, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o666)
     try:
         import fcntl
@@ -156,8 +158,9 @@ def _locked(path: Path) -> int:
 
 
 def versions() -> str:
-    """Of spectrace, Python and the compilers and solvers."""
-    own = import_module("spectrace").__version__  # not by an import statement: the package offers the cluster, too
+    """The versions of spectrace, Python, llvmlite and Z3."""
+    # No import statement: the checker may not depend on the cluster, which the package imports.
+    own = import_module("spectrace").__version__
     found = [f"spectrace {own}", f"Python {platform.python_version()}"]
     for name in ("llvmlite", "z3-solver"):
         with contextlib.suppress(PackageNotFoundError):

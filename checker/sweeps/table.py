@@ -1,4 +1,4 @@
-"""The rows of a sweep: their columns, repetitions put together, and files for other programs."""
+"""The rows of a sweep as columns, as tables with repetitions aggregated, and as CSV or Parquet."""
 
 from __future__ import annotations
 
@@ -32,13 +32,13 @@ def flat(stored: Mapping[str, Any]) -> Row:
 
 
 def figures_of(plan: Plan) -> dict[str, Figure]:
-    """What can be measured by the runs of a plan, or what it wants of that."""
+    """The figures that the plan asks for; by default all that its commands can measure."""
     found = {f.name: f for c in dict.fromkeys(run.command for run in plan.runs.values()) for f in kind_of(c).figures}
     return {name: f for name in plan.measure if (f := figure_named(name, found))} if plan.measure else found
 
 
 def columns(rows: Sequence[Row], figures: Iterable[str], wanted: bool) -> dict[str, list[Any]]:
-    """The rows as columns, each of one length and one type.  wanted: figures that are not among `figures` are left out."""
+    """The rows as columns of equal length, each of one type.  wanted: omit figures that are not in `figures`."""
     named: dict[str, None] = {}
     for row in rows:
         named |= dict.fromkeys(row)
@@ -55,7 +55,7 @@ def columns(rows: Sequence[Row], figures: Iterable[str], wanted: bool) -> dict[s
 
 @dataclass(frozen=True)
 class Mean:
-    """The mean of a figure, its standard deviation (None: of one value), and how many values there are."""
+    """The mean of a figure, its standard deviation (None for a single value), and the number of values."""
 
     value: float
     deviation: float | None = None
@@ -67,7 +67,7 @@ class Mean:
 
 
 def mean(values: Sequence[Any]) -> Mean | None:
-    """None without numbers."""
+    """The mean of the numeric values, or None if there are none."""
     numbers = [v for v in values if isinstance(v, int | float) and not isinstance(v, bool)]
     if not numbers:
         return None
@@ -90,14 +90,14 @@ def quantity(found: Mean, unit: str) -> str:
 
 
 def axes_of(rows: Sequence[Row]) -> list[str]:
-    """The columns that say what was run: instance, sizes and settings, without those of repetitions."""
+    """The columns that identify what was run: instance, sizes and settings, except seed and repetition."""
     found = dict.fromkeys(name for row in rows for name in row)
     others = {*AFTER, *BASE, *REPEATED} - {"instance"}
     return [name for name in found if name not in others and not _measured(name, rows)]
 
 
 def _measured(name: str, rows: Sequence[Row]) -> bool:
-    """Is this a figure of every command that has the column?"""
+    """Is this column a measured figure rather than a size or setting?"""
     return all(name not in kind_of(c).keys for c in {row["command"] for row in rows if name in row}) and any(
         kind_of(c).figure(name) for c in {row["command"] for row in rows}
     )
@@ -114,7 +114,7 @@ def number(value: float) -> str:
 
 
 def tables(rows: Sequence[Row], figures: Mapping[str, Figure]) -> list[tuple[str, list[list[str]]]]:
-    """For each command and spec a title with what all its runs share, and the cells, of which the first line is the head."""
+    """One table for each command and spec: a title with the values that all its runs share, and the cells, header row first."""
     parts: dict[tuple[str, str], list[Row]] = {}
     for row in rows:
         parts.setdefault((row["command"], row["spec"]), []).append(row)
@@ -163,7 +163,7 @@ def aligned(cells: list[list[str]]) -> list[str]:
 
 
 def to_csv(found: Mapping[str, list[Any]]) -> str:
-    """A text that a spreadsheet would read as a formula gets an apostrophe in front."""
+    """Strings that a spreadsheet would read as formulas are prefixed with an apostrophe."""
     file = io.StringIO()
     writer = csv.writer(file, lineterminator="\n")
     writer.writerow(found)
@@ -195,7 +195,7 @@ def to_parquet(found: Mapping[str, list[Any]]) -> bytes:
 
 
 def _uniform(values: list[Any]) -> list[Any]:
-    """The values of a column with one type."""
+    """Converts the values of a column to a single type."""
     types = {type(v) for v in values if v is not None}
     if types <= {int, float} and all(abs(v) < 1 << 63 for v in values if v is not None):
         return [None if v is None else float(v) for v in values] if float in types else values

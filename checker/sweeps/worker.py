@@ -1,7 +1,7 @@
-"""A process that runs one thing after the other, so that it starts and imports only once.
+"""A worker process that executes runs one after another, so that start-up and imports are paid only once.
 
-It writes an empty line when it is ready.  Then it reads requests and writes answers, one JSON object a line.  It ends when its
-input does, in the middle of a run, too.
+It writes an empty line when it is ready.  Then it reads requests and writes answers, one JSON object per line.  It exits when its
+input is closed, even in the middle of a run.
 """
 
 from __future__ import annotations
@@ -32,8 +32,8 @@ def main() -> None:
     """Serves the process that started this one."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     answers, nothing = os.dup(1), os.open(os.devnull, os.O_WRONLY)
-    os.dup2(nothing, 1)  # whatever a library prints is no answer
-    with contextlib.suppress(OSError):  # short of memory, the system ends this process and not the one that has the results
+    os.dup2(nothing, 1)  # keep the output of libraries out of the answer stream
+    with contextlib.suppress(OSError):  # let the OOM killer pick this process, not the parent that holds the results
         Path("/proc/self/oom_score_adj").write_text("500", encoding="ascii")
     requests: queue.SimpleQueue[bytes] = queue.SimpleQueue()
     threading.Thread(target=_listen, args=(requests,), daemon=True).start()
@@ -57,7 +57,7 @@ def _listen(requests: queue.SimpleQueue[bytes]) -> None:
 
 
 def measured(model: Model, run: Run) -> Row:
-    """Runs a command; its figures.  Whatever goes wrong is a verdict, too."""
+    """Executes a run and returns its figures.  An exception becomes a verdict."""
     started, when = time.perf_counter(), time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
     try:
         found = kind_of(run.command).measure(model, run)
