@@ -1,6 +1,6 @@
-"""Forgets what can no longer matter: messages that nobody will use again, and differences between local states that no step and
-no property will ever show.
+"""State space reduction: drops messages that can never be used again, and merges local states that no step or property can
+distinguish.
 
-Both are found before the search, from the graph of the local states of each process.  What is merged is bisimilar, so verdicts
-and the lengths of shortest counterexamples stay the same; only the number of states becomes smaller.
+Both are computed before the search, from each process's graph of local states.  Merged states are bisimilar, so verdicts and the
+lengths of shortest counterexamples are preserved; only the number of states shrinks.
 """

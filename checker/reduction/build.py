@@ -1,4 +1,4 @@
-"""Instance → Forgetting."""
+"""Computes the reduction (a `Forgetting`) of an instance."""
 
 from __future__ import annotations
 
@@ -19,8 +19,8 @@ from spectrace.checker.reduction.representatives import representatives
 
 @dataclass(frozen=True)
 class Analysis:
-    """The classes of local states of each process, with the states that stand for them.  `kinds`: the messages that are removed
-    when nobody can use them; `obstacles`: what stands in the way of more."""
+    """The bisimulation classes of each process's local states.  `stands`: their representatives.  `kinds`: the kinds of
+    messages that are dropped once no process can use them.  `obstacles`: reasons that prevent further reduction."""
 
     classes: list[Classes]
     stands: list[dict[int, Local]]
@@ -29,7 +29,7 @@ class Analysis:
 
 
 def forgetting(instance: Instance, strict: bool = False) -> tuple[Forgetting, list[str]]:
-    """What can be forgotten, and what stands in the way of more.  `strict`: deadlocks stay deadlocks."""
+    """The reduction, and the reasons that prevent more.  `strict`: keep stuttering steps, so that deadlocks are preserved."""
     strict = strict or instance.network != "set"
     found = analysed(instance, strict)
     processes = tuple(p for c, stands in zip(found.classes, found.stands, strict=True) for p in _forgetful(c, stands))
@@ -70,18 +70,19 @@ def analysed(instance: Instance, strict: bool = False) -> Analysis:
 
 
 def _unknown(instance: Instance, alone: Collection[str]) -> set[str]:
-    """The messages that are also sent otherwise than by a step of these processes."""
+    """The kinds of messages that can also be forged, or sent by a step other than the own steps of the processes in `alone`."""
     forgers = {p for p in instance.model.processes if f"byzantine {p}" in instance.vars}
     others = (a for a in instance.actions if a.process not in alone or a.process in forgers or a.kind not in OWN_KINDS)
     return {s.message for a in others for s in statements(a.body) if isinstance(s, ir.Send)}
 
 
 def _settled(instance: Instance, graphs: list[Classes], kinds: frozenset[str]) -> list[dict[int, Local]]:
-    """Finds the classes of each graph.  Returns the states that stand for them.  `kinds`: messages that are removed when nobody
-    can use them.
+    """Refines the classes of each graph to a fixpoint, and returns their representatives.  `kinds`: the kinds of messages that
+    are dropped once no process can use them.
 
-    At first nothing is taken to be of use, and nothing to be different.  What nobody can use depends on the classes, and these on
-    what nobody can use."""
+    The classes and the set of dead messages depend on each other.  The iteration starts with all messages dead and the coarsest
+    classes.
+    """
     dead = frozenset(m for g in graphs for m in g.graph.sent if m.name in kinds)
     while True:
         seen = _discarded(instance, graphs, kinds)
@@ -98,8 +99,8 @@ def _settled(instance: Instance, graphs: list[Classes], kinds: frozenset[str]) -
 
 
 def _discarded(instance: Instance, graphs: list[Classes], kinds: frozenset[str]) -> list[list[Hashable]]:
-    """For each state the messages that it discards, as far as others see it.  A message that its receivers cannot use is removed
-    in any case; so nobody sees whether they discard it, if all that they discard is of this sort."""
+    """For each local state, the discards that other processes can observe.  A message that no receiver can use is dropped
+    anyway, so discarding it is unobservable, unless the kind is a broadcast of which a useful message is discarded somewhere."""
     lost = {
         x.name
         for g in graphs
@@ -115,7 +116,7 @@ def _discarded(instance: Instance, graphs: list[Classes], kinds: frozenset[str])
 
 
 def _forgetful(c: Classes, stands: dict[int, Local]) -> Iterator[Forgetful]:
-    """The process of the graph; for identities of a sort, all its processes.  `stands`: which state stands for a class."""
+    """The reduction for the graph's process, and by renaming for its symmetric copies.  `stands`: class → representative."""
     g, (me, *others) = c.graph, c.graph.identities
     states = {s: (stands[n], c.useful[n]) for s, n in zip(g.states, c.of, strict=True)}
     yield Forgetful(g.process.variables, me, states)

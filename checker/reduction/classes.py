@@ -1,8 +1,8 @@
-"""Which local states have equal futures, and which messages each can still use.
+"""Bisimulation classes of local states, and the messages that each class can still use.
 
-Two local states are in one class if the same steps are possible in both, with the same messages and with targets in the same
-classes, and if what others see of them is equal.  A step within a class that sends nothing new does not count: the state that
-stands for the class stays as it is.
+Two local states are in one class if they look the same from outside and allow the same steps, with the same messages and with
+targets in the same classes.  A step within a class that sends nothing new is a stuttering step and is ignored: it leaves the
+representative unchanged.
 """
 
 from __future__ import annotations
@@ -17,15 +17,12 @@ from spectrace.checker.reduction.renaming import exchange
 from spectrace.checker.reduction.residue import residue, roles, whole
 
 Messages = int  # a set of messages of one graph: bit i stands for message i
-Step = tuple[
-    int, Messages, Messages, int
-]  # the number of its name, what it receives and sends, the next state (-1: a spec fault)
+Step = tuple[int, Messages, Messages, int]  # index of its label, messages received and sent, next state (-1: a spec fault)
 
 
 class Classes:
-    """The classes of one graph, as far as they are known to differ.  `of`: the class of each state; `useful`: the messages that a
-    class can still use.  `strict`: a step that changes nothing counts, too.  `lasting`: kinds of messages that are never removed
-    from the network."""
+    """The current partition of one graph's states.  `of`: the class of each state; `useful`: the messages that each class can
+    still use.  `strict`: stuttering steps count too.  `lasting`: kinds of messages that are never removed from the network."""
 
     def __init__(self, graph: Graph, strict: bool, lasting: frozenset[str]) -> None:
         self.graph, self.strict = graph, strict
@@ -51,7 +48,7 @@ class Classes:
         return found
 
     def _known(self, lasting: Messages) -> list[Messages]:
-        """For each state the messages of these kinds that were sent on every way to it."""
+        """For each state, the `lasting` messages that were sent on every path to it."""
         found = [lasting] * len(self.steps)
         found[: self.graph.starts] = [0] * self.graph.starts
         todo = list(range(len(found)))
@@ -71,8 +68,8 @@ class Classes:
         return mine.union(*(map(exchange(me, x), mine) for x in others))
 
     def split(self, seen: Iterable[Hashable], dead: frozenset[Rec]) -> bool:
-        """Divides the classes until their states have equal futures.  `seen`: what must be equal; `dead`: messages that nobody
-        can use.  Returns whether there are more classes now."""
+        """Partition refinement: splits the classes until they are stable.  `seen`: an observation for each state, which must
+        be equal within a class; `dead`: messages that no process can use.  Returns whether any class was split."""
         before, useless = max(self.of), self._set(dead)
         self.of = _numbers(zip(self.of, seen, strict=True))
         while True:
@@ -90,14 +87,14 @@ class Classes:
         return max(self.of) > before
 
     def _counted(self, n: int, old: Messages) -> Iterator[Step]:
-        """The steps from a state that count, to classes.  `old`: messages that are not new."""
+        """The non-stuttering steps from state n (all if strict), with classes as targets.  `old`: sends to ignore."""
         for name, received, sent, target in self.steps[n]:
             new, to = sent & ~old, self.of[target] if target >= 0 else -1
             if new or to != self.of[n] or self.strict:
                 yield name, received, new, to
 
     def _later(self, after: list[set[int]], now: list[Messages]) -> list[frozenset[Rec]]:
-        """What is of use now or in a later place.  `after`: the next places of each."""
+        """For each class, the messages that it or a class reachable from it receives.  `after`: the successors of each class."""
         before: list[list[int]] = [[] for _ in after]
         for n, targets in enumerate(after):
             for t in targets:
@@ -126,7 +123,7 @@ def _numbers(keys: Iterable[Hashable]) -> list[int]:
 
 
 def looks(graph: Graph) -> list[Hashable]:
-    """What others and properties see of each local state."""
+    """What other processes and properties can observe of each local state."""
     p, me = graph.process, graph.me
     mine = frozenset(p.variables)
     visible = set(p.visible)

@@ -1,4 +1,4 @@
-"""An exploration that forgets, with the answers of one that does not."""
+"""Exploration with `--reduce`, which gives the same answers as a full exploration."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from spectrace.checker.reduction.build import forgetting
 from spectrace.checker.verdict import Result, Verdict
 
 ADVICE_SECONDS = 3.0
-SAMPLE = 100_000  # states that are merged to see what there is to gain
+SAMPLE = 100_000  # states merged to estimate the gain
 
 
 def advice(exploration: Exploration) -> str:
@@ -44,11 +44,11 @@ def explored(
     progress: Callable[[Progress], None] | None,
     disk: Callable[[], Folder] | None = None,
 ) -> tuple[Exploration, Result]:
-    """The exploration, to be closed, and its result.  disk: as for `Exploration.run`.  Raises Late, Full.
+    """The exploration, which the caller must close, and its result.  disk: as for `Exploration.run`.  Raises Late, Full.
 
-    Liveness and refinements need all states.
-
-    The first search also forgets steps that change nothing.  If these may matter, a second search keeps them."""
+    Liveness and refinement need the full state space, so they are not reduced.  The first search also drops stuttering steps.  If
+    those could affect the result, a second search keeps them.
+    """
     if instance.temporal or instance.refinements:
         exploration = Exploration(instance, symmetry, deadlock)
         names = [t.name for t in instance.temporal] + [r.name for r in instance.refinements]

@@ -1,7 +1,7 @@
 """The local states that each process can reach, and the steps between them.
 
-The processes are explored together: a process receives what one of them can send, in any order and as often as it likes.  So far
-more is possible here than in the protocol, but no message is looked at that nobody can ever send.
+The processes are explored together: each may receive any message that some process can send, in any order and any number of
+times.  This over-approximates the protocol, but leaves out messages that are never sent.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ MAX_LOCAL, MAX_CONTENTS, MAX_STEPS = 20_000, 4096, 150_000
 
 @dataclass(frozen=True)
 class Edge:
-    """A step.  `what`: the action and its choices; `received`: the message; `sent`: the messages, with notes about ghosts."""
+    """A step.  `what`: the action and its choices; `sent`: the messages, including notes for ghost updates (see local.py)."""
 
     what: tuple[Any, ...]
     received: Rec | None
@@ -38,14 +38,14 @@ class Edge:
 
 @dataclass
 class Graph:
-    """`discarded`: the messages that the handlers of each state discard; False: the condition has no value for this one."""
+    """`discarded`: for each state, the messages that its handlers discard (True) or whose discard condition faults (False)."""
 
     process: Process
-    identities: list[Value]  # of the process, and of those that differ from it by name only
+    identities: list[Value]  # of the process and its symmetric copies
     states: list[Local] = field(default_factory=list)
     edges: list[list[Edge]] = field(default_factory=list)
     discarded: list[dict[Rec, bool]] = field(default_factory=list)
-    starts: int = 0  # the first states are the initial ones
+    starts: int = 0  # the number of initial states, which come first in `states`
 
     @property
     def me(self) -> Value:
@@ -53,13 +53,13 @@ class Graph:
 
     @property
     def sent(self) -> frozenset[Rec]:
-        """All that one of the processes may send."""
+        """All messages that the process or a symmetric copy may send."""
         mine = frozenset(m for edges in self.edges for e in edges for m in e.sent)
         return mine.union(*(map(exchange(self.me, x), mine) for x in self.identities[1:]))
 
 
 class TooMany(Exception):
-    """A process has more local states or steps than are looked at."""
+    """A process exceeds the limit on local states, steps or message contents."""
 
     def __init__(self, process: str, why: str) -> None:
         super().__init__(why)
@@ -67,7 +67,7 @@ class TooMany(Exception):
 
 
 def explored(instance: Instance, processes: list[Process], unknown: set[str]) -> list[Graph]:
-    """The graphs of these processes.  `unknown`: messages that others send, too, with any content.  Raises TooMany."""
+    """The graphs of these processes.  `unknown`: kinds of messages that may arrive with any content.  Raises TooMany."""
     base = _unharmed(instance, next(initial_states(instance)))
     found = [one for p in processes for one in _alone(instance, p, base)]
     known = set[Rec]()
@@ -103,7 +103,7 @@ def _contents(instance: Instance, kind: str, receiver: str) -> Iterator[Rec]:
 
 
 def _alone(instance: Instance, p: Process, base: State) -> Iterator[_Alone]:
-    """Each process of this kind, those together that differ by name only."""
+    """One explorer for each process of this kind; symmetric processes share one."""
     messages = {**instance.messages, **p.notes}
     actions = (*p.actions, *p.discards)
     compiled = Compiled(replace(instance, actions=actions, properties=(), temporal=(), bound=None, messages=messages), log=True)
@@ -144,7 +144,7 @@ class _Alone:
         self.tests = {s.action.receive.message: s for s in tests if s.action.receive}
         self.inbox: list[Rec] = []
         self.number: dict[Local, int] = {}
-        self.received: list[int] = []  # how many messages of the inbox were tried in each state; -1: nothing was
+        self.received: list[int] = []  # for each state, how many inbox messages were tried; -1: not expanded yet
         self.count = 0
         for s in starts:
             self._add(self._local(s))
@@ -167,14 +167,14 @@ class _Alone:
         return at
 
     def offer(self, x: Rec) -> None:
-        """Somebody can send this message."""
+        """Adds a message that some process can send to the inbox, if this process can receive it."""
         if x.name in self.handled:
             m = self.instance.messages[x.name]
             if not m.to or not self.own or x.values[len(m.payload.fields)] == self.graph.me:
                 self.inbox.append(x)
 
     def advance(self, send: Callable[[Iterable[Rec]], None]) -> bool:
-        """Tries in each state what was not tried there.  Returns whether there was anything."""
+        """Expands each state with the steps and messages not yet tried there.  Returns whether there were any."""
         g, new = self.graph, False
         for n, state in enumerate(g.states):  # `_add` appends to this list
             first, last = self.received[n], len(self.inbox)
@@ -204,7 +204,7 @@ class _Alone:
             raise TooMany(self.graph.process.name, f"{self.graph.process.name} has more than {MAX_STEPS:,} steps")
 
     def _discards(self, s: State, x: Rec) -> bool | None:
-        """Is this message discarded?  False: there is no answer, None: no."""
+        """True if the message is discarded, None if it is not, False if the condition faults."""
         try:
             return None if isinstance(self._run(self.tests[x.name], s, x), int) else True
         except Fault:

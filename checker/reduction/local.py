@@ -1,7 +1,8 @@
-"""One process by itself: its variables and actions, and what they show to the rest of the system.
+"""One process in isolation: its variables and actions, and what the rest of the system can observe of them.
 
-A process reads only its own variables, its parameters and the message.  So its steps can be listed without the others, for every
-message that may ever come.  What an assignment to a ghost reads is sent as a note, so that it is seen, too.
+A process reads only its own variables, its parameters and the received message, so its steps can be enumerated without the other
+processes, for every message that may arrive.  An assignment to a ghost becomes a pseudo-message (a "note") with the values that
+it reads, which keeps those values observable.
 """
 
 from __future__ import annotations
@@ -23,9 +24,8 @@ OWN_KINDS = ("action", "handler", "crash")
 
 @dataclass(frozen=True)
 class Process:
-    """A process that can be looked at alone.  `discards`: for a message that its handler discards the test whether it does.
-    `visible`: those of its variables of which any difference may matter to others.  `conditions`: of states, in which it has a
-    part."""
+    """A process that can be analysed in isolation.  `discards`: the discard conditions of its handlers, as guarded actions.
+    `visible`: its variables that are fully observable.  `conditions`: the state predicates that read its variables."""
 
     name: str
     variables: tuple[str, ...]
@@ -38,7 +38,7 @@ class Process:
 
 
 class Obstacle(Exception):
-    """A process cannot be looked at alone: the text says why."""
+    """A process cannot be analysed in isolation; the message says why."""
 
 
 # what expressions read
@@ -60,18 +60,18 @@ def within(e: ir.Expr) -> Iterator[ir.Expr]:
 
 
 def asked(e: ir.Expr) -> set[str]:
-    """The kinds of messages of which the expression asks whether they were sent."""
+    """The kinds of messages that the expression queries with `sent`."""
     return {x.message for x in within(e) if isinstance(x, ir.Sent)}
 
 
 class Reader:
-    """Tells what statements read of the variables of a process, and what of other variables."""
+    """Separates reads of a process's own variables from reads of other variables."""
 
     def __init__(self, instance: Instance, process: str | None) -> None:
         self.instance, self.process = instance, process
 
     def own(self, e: ir.Expr) -> str | None:
-        """The own variable of which this expression is the value."""
+        """The name of the process's own variable that this expression reads, if it is such a read."""
         match e:
             case ir.Apply(op="index", args=(ir.Read(var=var, primed=False), ir.Local(name="self"))):
                 v = self.instance.vars[var]
@@ -82,14 +82,14 @@ class Reader:
         return None
 
     def owned(self, e: ir.Expr) -> Iterator[ir.Expr]:
-        """The parts that are values of own variables."""
+        """The subexpressions that read the process's own variables."""
         if self.own(e):
             yield e
         else:
             yield from (x for p in parts(e) for x in self.owned(p))
 
     def others(self, e: ir.Expr) -> set[str]:
-        """The variables that are read in any other way."""
+        """The variables read other than as the process's own."""
         if self.own(e):
             return set()
         return {e.var} if isinstance(e, ir.Read) else {v for p in parts(e) for v in self.others(p)}
@@ -100,8 +100,8 @@ class Reader:
 
 @dataclass(frozen=True)
 class Surroundings:
-    """What properties and other processes look at.  `visible`: variables of which any difference may matter; `conditions`: what
-    is asked of states; `asked`: kinds of messages that somebody asks for."""
+    """What properties and other processes observe.  `visible`: fully observable variables; `conditions`: the state predicates;
+    `asked`: kinds of messages queried with `sent`."""
 
     visible: frozenset[str]
     conditions: tuple[ir.Expr, ...]
@@ -109,7 +109,7 @@ class Surroundings:
 
 
 def surroundings(instance: Instance, forged: bool) -> Surroundings:
-    """`forged`: also what a Byzantine process asks for, which sends only what was not sent."""
+    """`forged`: include the `sent` queries of Byzantine actions, which forge only messages that were not sent yet."""
     steps = [p.expr for p in instance.properties if p.kind == "step"]
     conditions = tuple(plain(p.expr) for p, _ in instance.asked())
     visible = {v for e in steps for v in reads(e)}
@@ -157,11 +157,11 @@ def process(instance: Instance, name: str, around: Surroundings) -> Process:
 
 
 class _Body:
-    """Writes the statements of an action without the network, and with notes in place of what the process cannot see."""
+    """Rewrites an action's body without network updates, and with notes in place of updates that the process cannot see."""
 
     def __init__(self, reader: Reader, action: Transition, notes: dict[str, Message]) -> None:
         self.reader, self.action, self.notes, self.total = reader, action, notes, TotalExpressions(reader.instance)
-        self.unsure = False  # may the process not see a fault that has happened before this statement?
+        self.unsure = False  # may an earlier ghost assignment have faulted unseen?
 
     def block(self, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, ...]:
         return tuple(x for s in body for x in self.statement(s))
@@ -175,7 +175,7 @@ class _Body:
             return
         self._sure(s)
         seen = {v for e in expressions(s) for v in self.reader.others(e) if variables[v].hidden != "fault"}
-        if isinstance(s, ir.IfStmt) and seen:  # the bound decides, which looks at all processes: both is possible
+        if isinstance(s, ir.IfStmt) and seen:  # the bound depends on all processes, so allow both branches
             yield self._note(s)
             either = ir.Local(BOOL, fresh("inside"))
             yield ir.Choose(either.name, BOOL, apply("all", attr=BOOL), TRUE)
@@ -196,12 +196,13 @@ class _Body:
                 yield s
 
     def _sure(self, s: ir.Stmt) -> None:
-        """A fault that the process does not see ends the action before this statement can say that it is not possible."""
+        """Refuses a guard after a ghost assignment that may fault: the real action would fault before the guard can disable
+        it."""
         if self.unsure and isinstance(s, ir.Require | ir.Choose):
             raise Obstacle(f"{self.action.name} has a `require` or `choose` after an assignment to a ghost that may fault")
 
     def _note(self, s: ir.Stmt) -> ir.Stmt:
-        """Sends all values of the process on which the statement itself depends."""
+        """A note with the local values that the statement reads, not counting nested statements."""
         self.unsure = self.unsure or any(self.total.uncertain(e) for e in expressions(s))
         found = dict.fromkeys(x for e in expressions(s) for x in self.reader.owned(e))
         for e in expressions(s):

@@ -1,4 +1,4 @@
-"""Exchanges the identities in values."""
+"""Permutes the identities in values."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ Permutation = dict[Id, Id]
 
 
 class Renaming:
-    """Applies one permutation of identities; equal values are renamed once."""
+    """Applies one permutation of identities, with a cache."""
 
     def __init__(self, to: Permutation) -> None:
         self.to, self.known = to, dict[Value, Value]()
@@ -30,7 +30,7 @@ def exchange(a: Id, b: Id) -> Renaming:
 
 
 def exchanges(sorts: dict[str, int], fixed: Value) -> list[Renaming]:
-    """All exchanges of two identities other than `fixed`."""
+    """All transpositions of two identities other than `fixed`."""
     found = (list(_others(s, n, fixed)) for s, n in sorts.items())
     return [exchange(a, b) for ids in found for a, b in combinations(ids, 2)]
 

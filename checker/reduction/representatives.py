@@ -1,7 +1,7 @@
-"""Which local state stands for a class.
+"""Chooses a representative for each class of local states.
 
-It must be one that no renaming of identities exchanges for another of its class.  Then a renamed class has the renamed state, and
-states that symmetry does not tell apart are not told apart afterwards either.  A class without such a state cannot be merged.
+Every permutation of identities that maps the class to itself must fix the representative.  Then choosing representatives commutes
+with renaming, so symmetric states stay symmetric.  A class without such a state cannot be merged.
 """
 
 from __future__ import annotations
@@ -12,11 +12,11 @@ from spectrace.checker.core.forgetting import Local
 from spectrace.checker.core.values import Value
 from spectrace.checker.reduction.renaming import every, exchanges
 
-MAX_RENAMED = 200_000  # local states that are renamed
+MAX_RENAMED = 200_000  # above this many renamed states, only transpositions are tried
 
 
 def representatives(states: list[Local], of: list[int], sorts: dict[str, int], me: Value) -> dict[int, Local]:
-    """The states that stand for the classes which have one."""
+    """The representative of each class that has one."""
     members: dict[int, list[Local]] = {}
     for s, c in zip(states, of, strict=True):
         members.setdefault(c, []).append(s)

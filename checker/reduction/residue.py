@@ -1,8 +1,8 @@
-"""What is left of a property once the local state of one process is known.
+"""Partial evaluation of a property for the local state of one process.
 
-If the same is left for two local states, the property cannot tell them apart, whatever the others do.  A quantifier over
-processes gives a process a role: `forall s: Server. …` asks each server as `s`.  Each role is looked at by itself.  That also
-covers a process that has several roles at once, since what is left for one is the same whatever the others are.
+If two local states leave the same residue, the property cannot distinguish them, whatever the other processes do.  A quantifier
+over processes gives a process a role: in `forall s: Server. …` each server has the role `s`.  Roles are evaluated separately.
+This also covers a process with several roles at once, because the residues for one role are equal whoever has the others.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ BINDERS = (ir.Quant, ir.SetOf, ir.Fold, ir.Mapping)
 
 
 def cell(e: ir.Expr) -> tuple[str, str] | None:
-    """The variable and the name, if this is the value of a variable for a named process."""
+    """(variable, name) if the expression is `variable[name]` with a local name as the index."""
     match e:
         case ir.Apply(op="index", args=(ir.Read(var=var, primed=False), ir.Local(name=name))):
             return var, name
@@ -26,7 +26,7 @@ def cell(e: ir.Expr) -> tuple[str, str] | None:
 
 
 def plain(e: ir.Expr) -> ir.Expr:
-    """Puts names and constants in the place of the names that a `let` gives them."""
+    """Inlines each `let` that binds a name or a constant."""
 
     def inlined(x: ir.Expr) -> ir.Expr:
         if isinstance(x, ir.Let) and isinstance(x.value, ir.Local | ir.Const):
@@ -37,7 +37,7 @@ def plain(e: ir.Expr) -> ir.Expr:
 
 
 def whole(e: ir.Expr, mine: frozenset[str], bound: frozenset[str] = frozenset()) -> Iterator[str]:
-    """The variables that are read otherwise than for a process that a quantifier names."""
+    """The variables in `mine` that are read other than as `variable[name]` with a quantified name."""
     found = cell(e)
     if found and found[1] in bound:
         return
@@ -49,7 +49,7 @@ def whole(e: ir.Expr, mine: frozenset[str], bound: frozenset[str] = frozenset())
 
 
 def roles(e: ir.Expr, mine: frozenset[str]) -> Iterator[tuple[str, ir.Expr]]:
-    """The bound names for which these variables are read, each with the expression in which it is bound."""
+    """The quantified names that index a variable in `mine`, each with the expression that is its scope."""
     if isinstance(e, BINDERS):
         inner = [x for x in (getattr(e, "where", None), e.body) if x is not None]
         for x in inner:
@@ -67,7 +67,7 @@ def cells(e: ir.Expr) -> Iterator[tuple[str, str]]:
 
 
 def residue(e: ir.Expr, role: str | None, me: Value, values: dict[str, Value]) -> ir.Expr:
-    """The expression for a process with these values of its variables, as far as it can be computed."""
+    """Partially evaluates the expression with process `me` in `role` and these values of its variables."""
 
     def known(x: ir.Expr) -> ir.Expr:
         found = cell(x)
@@ -84,7 +84,7 @@ def residue(e: ir.Expr, role: str | None, me: Value, values: dict[str, Value]) -
 
 
 def folded(e: ir.Expr) -> ir.Expr:
-    """The value of an expression whose parts are constants; the branch of an `if` whose condition is one."""
+    """Constant folding of one node, including an `if` with a constant condition."""
     if isinstance(e, ir.Const | ir.Read | ir.Local | ir.Sent):
         return e
     if isinstance(e, ir.If) and isinstance(e.cond, ir.Const):

@@ -31,12 +31,12 @@ from spectrace.checker.reduction.build import analysed
 from spectrace.checker.reduction.local import expressions, within
 
 MAX_STATES, SECONDS = 100_000, 60.0
-Node = tuple[str, ...]  # a variable, or the field of a message with the name of the message
+Node = tuple[str, ...]  # (variable,) or (message, field)
 
 
 @dataclass(frozen=True)
 class Finding:
-    """`name` of this kind: "action", "variable", "field", "member" or "discard".  `why`: what is wrong with it."""
+    """An unused declaration.  `kind`: "action", "variable", "field", "member" or "discard".  `why`: what is wrong with it."""
 
     kind: str
     name: str
@@ -46,8 +46,7 @@ class Finding:
 
 @dataclass
 class Unused(Answer):
-    """What no instance needs.  `partly`: the instances of which not all states were looked at, because of their number or the
-    time."""
+    """What no instance needs.  `partly`: instances that were not fully explored because of the state or time limit."""
 
     model: Model
     found: list[Finding] = field(default_factory=list)
@@ -71,7 +70,7 @@ def unused(spec: str | Path | Model, *, time_limit: float = SECONDS) -> Unused:
         for found in spectrace.unused("lock_server").found:
             print(found.line, found.kind, found.name, found.why)
 
-    It looks at one instance after the other, until each part was needed somewhere or the time (in seconds) is over."""
+    Explores the instances in turn, until every declaration has been used or the time limit (in seconds) is reached."""
     model = model_of(spec)
     answer, end, look = Unused(model), time.perf_counter() + time_limit, _Look(model)
     for decl in model.instances.values():
@@ -94,7 +93,7 @@ def unused(spec: str | Path | Model, *, time_limit: float = SECONDS) -> Unused:
 
 
 class _Look:
-    """What is still unused.  `open`: is there anything?"""
+    """The declarations not yet seen in use.  `open`: are any left?"""
 
     def __init__(self, model: Model) -> None:
         self.model = model
@@ -107,15 +106,15 @@ class _Look:
         return bool(self.never or self.unread or self.members)
 
     def read(self, instance: Instance) -> None:
-        """Takes off what something depends on."""
+        """Marks the variables and fields that this instance depends on as used."""
         self.unread -= _needed(instance)
 
     def can_see_more(self, instance: Instance) -> bool:
-        """May something happen here that is not switched off by the parameters?"""
+        """Could exploring this instance show a use of a remaining enum member or action?"""
         return bool(self.members) or bool(self.never.keys() - switched_off(instance, self.never))
 
     def explored(self, exploration: Exploration, fired: dict[str, int]) -> None:
-        """Takes off what happens in the states of a search."""
+        """Marks the actions that fired and the enum members that occur in the explored states as used."""
         self.never = {n: a for n, a in self.never.items() if not fired.get(n)}
         where, seen = exploration.compiled.layout, set[tuple[Type, Value]]()
         for name, t in where.types.items():
@@ -156,7 +155,7 @@ def _line(x: ir.Node) -> int | None:
 
 
 def _needed(instance: Instance) -> set[Node]:
-    """The variables and fields on which a property, a condition or a message that is read depends."""
+    """The cone of influence of the properties and guards: the variables and message fields that they depend on."""
     needs: dict[Node, set[Node]] = {}
     roots = set[Node]()
     steps = [p.expr for p in instance.properties if p.kind == "step"]
@@ -188,7 +187,7 @@ def _needed(instance: Instance) -> set[Node]:
 
 
 def _reads(instance: Instance, e: ir.Expr, fields: dict[str, Node]) -> set[Node]:
-    """The variables and message fields in an expression.  `fields`: the local names of those that a handler receives."""
+    """The variables and message fields that an expression reads.  `fields`: a handler's local name → message field."""
     found: set[Node] = {(v,) for v in reads(e)} | {fields[n] for n in free(e) if n in fields}
     for x in within(e):
         if isinstance(x, ir.Sent):
@@ -234,8 +233,8 @@ def _taken(v: Value, t: Type, seen: set[tuple[Type, Value]]) -> None:
 
 
 def _discards(instance: Instance) -> Iterator[tuple[Finding, bool]]:
-    """The `discard` lines without which an instance has the same states, at least with `--reduce`; and whether they discard
-    anything at all."""
+    """A finding for each `discard` line (`why` is empty if the line is needed even with `--reduce`), and whether the line ever
+    discards anything."""
     found = analysed(instance)
     sent = {m.name for c in found.classes for m in c.graph.sent}
     for a in instance.actions:
@@ -253,7 +252,7 @@ def _discards(instance: Instance) -> Iterator[tuple[Finding, bool]]:
 
 
 def _idle(model: Model, end: float) -> list[Finding]:
-    """The `discard` lines that the first instance does not need with `--reduce`, and those that discard nothing in any."""
+    """The `discard` lines that the first instance does not need with `--reduce`, and those that never discard in any instance."""
     if all(a.receive is None or a.receive.discard is None for a in model.actions):
         return []
     said: list[Finding] = []
