@@ -1,1 +1,1 @@
-"""One step after the other: is a scenario possible, and `explore`, where the user chooses the steps."""
+"""Step-by-step execution: checking scenarios, and `explore`, where the user chooses the steps."""

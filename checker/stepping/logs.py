@@ -25,12 +25,12 @@ from spectrace.checker.errors import BindError, Mistake
 from spectrace.checker.stepping.session import Explorer
 from spectrace.checker.verdict import State
 
-LARGE = 64  # the value of a parameter that stands for no limit
+LARGE = 64  # a larger parameter value is taken to mean "no limit"
 
 
 def after_line(model: Model, file: str, line: int | None, binding: str | Path | Binding | None, instance: str | None) -> Explorer:
-    """An exploration that begins after a line of a log (default: the last that the spec explains).  Where several states explain
-    the log, each is one to begin with.  Raises Mistake."""
+    """An exploration that begins after a line of a log (default: the last that the spec explains).  Every state that explains
+    the log up to there is an initial state.  Raises Mistake."""
     log = Log(file)
     if binding is None and is_record(log):
         return _after_record(model, log, line)
@@ -60,7 +60,7 @@ def _begin(log: Log, last: int, rejected: bool) -> str:
 
 
 def _after_record(model: Model, log: Log, line: int | None) -> Explorer:
-    """The same for a record of `run`."""
+    """`after_line` for a record of `spectrace run`."""
     about, events = in_order([log])
     replay, last, rejected = Replay(model, about), 0, False
     replay.follower.keep_messages()
@@ -83,8 +83,8 @@ def _after_record(model: Model, log: Log, line: int | None) -> Explorer:
 
 
 def _small(model: Model, name: str | None, sizes: dict[str, Value], replay: Replay) -> tuple[Instance, State]:
-    """The state of a run, and an instance in which its numbers have limits, with room to go on: a cluster has none, and nobody
-    could list all steps.  Raises Mistake."""
+    """The replayed state, and a small instance that contains it.  A cluster's numbers are practically unbounded, so its steps
+    could not be enumerated; such parameters become the least power of two that fits.  Raises Mistake."""
     told = {n: v for n, v in replay.follower.state.items() if n in model.vars}
     open_ = [n for n, v in sizes.items() if n in model.params and type(v) is int and v > LARGE]
     for k in range(2, 12):
@@ -98,7 +98,7 @@ def _small(model: Model, name: str | None, sizes: dict[str, Value], replay: Repl
 
 
 def _within(v: Value, t: types.Type) -> Value:
-    """A value whose maps have the keys of type t only."""
+    """The value with its maps restricted to the keys of type t."""
     if isinstance(v, Map) and isinstance(t, types.MapOf) and not types.is_vast(t):
         return Map((k, _within(v[k], t.val)) for k in types.values(t.key))
     return v

@@ -1,4 +1,4 @@
-"""The page of `spectrace explore`: what it begins with, and what the server answers to it.
+"""The page of `spectrace explore`: its initial HTML, and the JSON views that the server sends to it.
 
 All text of specs and traces is escaped by report/pictures/text.py, or reaches the page as JSON and is set as text.
 """
@@ -23,12 +23,12 @@ LONGEST = 400  # characters of a change in the list of steps
 
 @cache
 def own(name: str) -> str:
-    """A file beside this one."""
+    """The text of a file in this folder."""
     return Path(__file__).with_name(name).read_text(encoding="utf-8")
 
 
 def page(run: Explorer, token: str, call: str) -> str:
-    """The page, which asks for everything else.  call: the command that shows the same spec."""
+    """The initial page; its script fetches everything else.  call: the command that shows the same spec."""
     i = run.instance
     title, sizes = f"{i.model.name} · {i.name}", report.sizes(i)
     body = [

@@ -22,20 +22,21 @@ from spectrace.checker.report.stuck import Stop, stopped_at, stops
 from spectrace.checker.verdict import Limits, Result, State, Step, Trace, Verdict
 from spectrace.checker.widening import needs, stored, unlimited, widened
 
-COMPILED_FROM = 300  # states that the Python engine looks at, before it is worth compiling
-SAMPLE = 20_000  # states in which a step may have been possible, and that are looked at to say why it is not
-EXPLAINING = 1.0  # seconds for that
-PATIENCE = 20.0  # seconds of a slow search, where the fast one has met a spec fault
+COMPILED_FROM = 300  # states that the Python engine explores before compiling pays off
+SAMPLE = 20_000  # states examined to explain why a step is not possible
+EXPLAINING = 1.0  # seconds for that explanation
+PATIENCE = 20.0  # seconds for the Python engine after the native search has hit a spec fault
 
 
 @dataclass(frozen=True)
 class Following:
-    """What came of a scenario.
+    """The outcome of a scenario.
 
-    status: "possible", "impossible", or "unknown" if a limit came first.  trace: the behaviour; if it is impossible, one that
-    gets as far as any does.  at: the number of the first line that it cannot follow.  text: that line, or what has stopped the
-    search.  why: the guard that forbids it.  loose: other steps may come before that line.  cut: the
-    bound of the instance kept the search from some states."""
+    status: "possible", "impossible", or "unknown" if a limit was hit.  trace: the behaviour; if impossible, one that follows a
+    longest prefix.  at: the index of the first line that cannot be followed.  text: that line, or what stopped the search.  why:
+    the guard that forbids the line.  loose: other steps may come before that line.  cut: the instance's bound excluded some
+    states.
+    """
 
     scenario: Scenario
     status: str
@@ -93,7 +94,7 @@ def follow(instance: Instance, scenario: Scenario, limits: Limits | None = None,
 
 
 class Undeterred(Explorer):
-    """An exploration that takes no step with a fault, and goes on.  The native search ends there."""
+    """An exploration that skips faulting steps and continues, whereas the native search stops at the first."""
 
     def _find(self, kind: str, index: int, steps: int, state: Any, text: str = "", fault: Fault | None = None) -> None:
         if kind != "fault":
@@ -110,7 +111,7 @@ def slowly(product: Instance, limits: Limits) -> Search:
 
 @dataclass(frozen=True)
 class Search:
-    """A search that is over: its states, in the order in which they were found, and a shortest way to one."""
+    """A finished search: its states in order of discovery, and a shortest trace to the state with a given index."""
 
     result: Result
     states: Callable[[], Iterator[State]]
@@ -130,13 +131,14 @@ def _told(instance: Instance, scenario: Scenario, todo: tuple[Line, ...], search
     text = " ".join(snippet(instance.model.source, event.span).split())
     nearest = _nearest(instance, todo[at], at, search)
     trace = plain(search.trace(nearest.state)) if nearest else None
-    why = nearest.why if nearest and not (event.cond and todo[at].loose) else ""  # it is false in all states, for many reasons
+    # A condition that never holds has no single reason.
+    why = nearest.why if nearest and not (event.cond and todo[at].loose) else ""
     cut = bool(r.cut or r.excluded)
     return replace(found, status="impossible", trace=trace, at=at, text=text, why=why, loose=todo[at].loose, cut=cut)
 
 
 def judge(instance: Instance, result: Result, limits: Limits) -> Result:
-    """The result of an instance that holds, after a look at its scenarios."""
+    """Checks the scenarios of an instance whose properties hold, and updates the result."""
     for scenario in instance.scenarios:
         f = follow(instance, scenario, limits)
         if f.status == "unknown":
@@ -149,7 +151,7 @@ def judge(instance: Instance, result: Result, limits: Limits) -> Result:
 
 
 def plain(t: Trace) -> Trace:
-    """A behaviour without what counts the lines."""
+    """The behaviour without the line counter and the other bookkeeping of the scenario."""
     steps = [
         Step(
             s.action,
@@ -175,7 +177,7 @@ def _plain(state: State) -> State:
 
 @dataclass(order=True)
 class Obstacle:
-    """Why a step is not possible in the state of this number.  far: how far it gets there."""
+    """Why a step is disabled in the state with index `state`.  far: how far the action gets before it is blocked."""
 
     far: tuple[int, int, int]
     state: int = field(compare=False)
@@ -183,7 +185,7 @@ class Obstacle:
 
 
 def _nearest(instance: Instance, line: Line, at: int, search: Search) -> Obstacle | None:
-    """Where a line that cannot be followed gets furthest; of equal ones the first."""
+    """The obstacle in the state where the line gets furthest; the first in case of a tie."""
     blame, best = Blame(instance), None
     with suppress(Late), until(time.perf_counter() + EXPLAINING):
         for n, state in enumerate(search.states()):
@@ -237,7 +239,7 @@ class Blame:
         return text + (f", as {values}" if values else "")
 
     def _false(self, cond: ir.Expr, world: World) -> str:
-        """The values that make a condition false, and its part that is."""
+        """The parts of a condition, and the values, that make it false."""
         reason = self.explainer.condition(cond, {}, world)
         parts = list(reason.leaves())
         told = [f"`{p.text}` is {'true' if p.truth else 'false'}" for p in parts if p.text != reason.text]
@@ -245,7 +247,7 @@ class Blame:
         return ", as ".join(filter(None, [", and ".join(told), ", ".join(f"{n} = {v}" for n, v in values.items())]))
 
     def _nothing(self, way: Way, state: State) -> str:
-        """That there is no such message, or that no step has these values."""
+        """Explains that no matching message exists, or that no step has these values."""
         if way.action.receive is None:
             return "there is none with these values"
         name = way.action.receive.message

@@ -35,7 +35,7 @@ SAFE = {
 
 
 class Refused(Exception):
-    """A request that gets no answer but this."""
+    """A rejected request, with the status and text to reply."""
 
     def __init__(self, status: HTTPStatus, text: str) -> None:
         super().__init__(text)
@@ -45,7 +45,7 @@ class Refused(Exception):
 class Server(ThreadingHTTPServer):
     """Serves one exploration.  call: the command that shows the same spec.  port 0: any that is free.
 
-    Threads read the requests, and `work` answers them one by one: limits on time hold only in the main thread."""
+    Threads read the requests, and `work` answers them one by one, because time limits work only in the main thread."""
 
     daemon_threads = True
 
@@ -70,7 +70,7 @@ class Server(ThreadingHTTPServer):
                 answer.set_exception(why)
 
     def answer(self, call: Callable[[], Any]) -> Any:
-        """What a function returns that `work` calls."""
+        """Runs `call` in the thread of `work` and returns its result."""
         found = Future[Any]()
         self.asked.put((call, found))
         return found.result()
@@ -112,7 +112,7 @@ class Handler(BaseHTTPRequestHandler):
         self.wfile.write(text)
 
     def checked(self, token: str) -> None:
-        """Raises Refused for requests of anybody else."""
+        """Raises Refused unless host, origin and token are this server's."""
         host, origin = self.headers.get("Host", ""), self.headers.get("Origin")
         if host not in self.server.hosts:
             raise Refused(HTTPStatus.MISDIRECTED_REQUEST, "this server has another name")

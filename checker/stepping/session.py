@@ -1,4 +1,4 @@
-"""A behaviour whose steps the user chooses: what both modes of `spectrace explore` and notebooks show."""
+"""A behaviour whose steps the user chooses: the model behind `spectrace explore` (browser and terminal) and notebooks."""
 
 from __future__ import annotations
 
@@ -33,14 +33,14 @@ from spectrace.checker.verdict import Limits, State, Step, Trace
 from spectrace.checker.widening import unlimited
 
 MAX_LISTED = 2_000  # initial states, or steps from one state, that are listed
-KEPT = 500  # states whose next steps are kept
-MEMORY = 1 << 30  # bytes for that
-LOOKING = 2.0  # seconds in which next steps are looked for, and again for what forbids the others
+KEPT = 500  # states whose next steps are cached
+MEMORY = 1 << 30  # memory limit, in bytes, for evaluating one state
+LOOKING = 2.0  # time limit, in seconds, for each of: next steps, blocked steps, properties
 
 
 @dataclass(frozen=True)
 class Move:
-    """A step that is possible next.  step: None if it runs into the fault that `fault` names.  beyond: it leaves the bound."""
+    """An enabled step.  step: None if it runs into the fault that `fault` names.  beyond: it leaves the bound."""
 
     label: str
     changes: tuple[Change, ...] = ()
@@ -52,8 +52,8 @@ class Move:
 
 @dataclass(frozen=True)
 class Judged:
-    """What a property says of a state, or of the step to it.  holds: None if it has no value there.  why: lines that say why it
-    is false."""
+    """The value of a property in a state, or on the step to it.  holds: None if it could not be evaluated.  why: lines that
+    explain why it is false."""
 
     kind: str
     name: str
@@ -69,8 +69,8 @@ class Explorer:
         print(run)  # the state, what can happen next, and why other steps cannot
         run.back()
 
-    choices: the number of the initial state and of each step, from 0; with them `go` comes here again.  starts: the states to
-    begin with (default: the initial ones), which `begin` describes."""
+    choices: the index of the initial state and of each step; `go(choices)` returns here.  starts: the states to begin with
+    (default: the initial ones), which `begin` describes."""
 
     def __init__(self, instance: Instance, starts: Sequence[State] | None = None, begin: str = "initially") -> None:
         self.begin = begin
@@ -125,7 +125,7 @@ class Explorer:
 
     @property
     def complete(self) -> bool:
-        """Are these all?  Not if there are too many, or too many values to try."""
+        """Does `moves` list all steps?  False if a limit on their number, time or memory was hit."""
         return self._looked[1]
 
     @property
@@ -179,7 +179,8 @@ class Explorer:
 
     @property
     def properties(self) -> list[Judged]:
-        """What each property says here; `step` properties speak of the last step.  A deadlock is one that is false, too."""
+        """The value of each property here; `step` properties refer to the last step.  A deadlock is listed as a false
+        property."""
         found, asked = list[Judged](), list(self.instance.properties)
         with suppress(Late, Full), limited(time.perf_counter() + LOOKING, room(MEMORY)):
             while asked:
@@ -253,8 +254,8 @@ class Explorer:
         return self
 
     def reach(self, condition: str, time_limit: float | None = 30.0) -> bool:
-        """Takes a shortest way to a state in which a condition is true.  False: there is none; nothing is changed then.  Raises
-        SpecErrors, Mistake if the time is over, and Unable."""
+        """Follows a shortest path to a state that satisfies the condition.  Returns False, and changes nothing, if there is
+        none.  Raises SpecErrors, Unable, and Mistake at the time limit."""
         _, scenario = parse_steps(self.instance.model, f"...\nexpect {condition}", self.instance.names)
         found = follow(self.instance, scenario, Limits(time_limit=time_limit), self._state)
         if found.status == "unknown":
@@ -282,7 +283,7 @@ class Explorer:
         return self
 
     def _begin(self, first: State) -> None:
-        """Goes to the initial state with these values; it may be one of those that are too many to list."""
+        """Goes to the initial state with these values, even if it is not among the first MAX_LISTED."""
         found = next((n for n, s in enumerate(self.starts) if all(s[k] == v for k, v in first.items())), None)
         if found is None and len(self.starts) == MAX_LISTED:
             with suppress(Late), until(time.perf_counter() + LOOKING):

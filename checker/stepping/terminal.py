@@ -36,7 +36,7 @@ def converse(run: Explorer, read: Callable[[str], str], say: Callable[[Iterable[
 
 
 def _done(run: Explorer, line: str) -> list[str]:
-    """Does what a line says; what to print then."""
+    """Executes a command line, and returns the lines to print."""
     word, _, rest = line.partition(" ")
     rest = rest.strip()
     if word == "help":
