@@ -1,1 +1,1 @@
-"""Small changes of a spec, to see which of them no property notices."""
+"""Mutation testing of a spec: which small changes does no property notice?"""

@@ -1,7 +1,6 @@
-"""Small changes of a spec.  They are made in the model, so each is typed and bound like any other spec.
+"""Small changes (mutants) of a spec.  They are made in the Model, so each is typed and bound like any other spec.
 
-Only what the protocol does is changed: actions, and the definitions and quorums that they use.  Properties keep the definitions
-as they are.
+Only the protocol is changed: actions, and the definitions and quorums that they use.  Properties keep the original definitions.
 """
 
 from __future__ import annotations
@@ -33,8 +32,9 @@ KINDS = {  # the important ones first
 class Change:
     """A changed spec.
 
-    where: the action, definition or process.  actions: the numbers of the declared actions that may have changed.  faults: may
-    crashes have changed?  claims: the spec with the changed quorum also where it claims that quorums meet."""
+    where: the action, definition or process.  actions: the indices of the declared actions that may have changed.  faults: may
+    the crash actions have changed?  claims: the spec with the quorum changed everywhere, to check its claims that quorums
+    intersect."""
 
     edit: Edit
     where: str
@@ -49,7 +49,8 @@ def changes(model: Model, instance: InstanceDecl) -> list[Change]:
     spec = _Spec(model, instance)
     found = [*spec.actions(), *spec.restarts(), *spec.definitions(), *spec.quorums(), *spec.durable()]
     order = list(KINDS)
-    found = [c for c in found if c.edit.span.line < IMPORTED and not c.edit.span.empty]  # what the text of the spec says
+    # Only the spec's own text, not imported or generated code.
+    found = [c for c in found if c.edit.span.line < IMPORTED and not c.edit.span.empty]
     return sorted(found, key=lambda c: (order.index(c.edit.kind), c.edit.span.line, c.edit.span.column))
 
 
@@ -111,7 +112,8 @@ class _Spec:
         return frozenset(i for i, used in enumerate(self._calls) if d.name in used)
 
     def _redefined(self, edit: Edit, d: Def, body: ir.Expr) -> Change:
-        """The spec whose actions use another definition.  All definitions are copied for them, as others may use this one."""
+        """The spec whose actions use a changed definition.  Actions call copies of all definitions, since any of them may call
+        the changed one; properties keep the originals."""
 
         def call(e: ir.Expr) -> ir.Expr:
             return replace(e, name=f"{e.name}#changed") if isinstance(e, ir.Call) else e
@@ -139,7 +141,7 @@ def _used(body: Block, defs: dict[str, Def]) -> set[str]:
 
 
 def _with_smaller(family: ir.Expr) -> ir.Expr:
-    """A family of sets, with those that lack a member: `{q for q in subsets(S) if exists a: S. q | {a} in family}`."""
+    """The family plus its sets with one member removed: `{q for q in subsets(S) if exists a: S. q | {a} in family}`."""
     assert isinstance(family.type, types.Set) and isinstance(family.type.elem, types.Set)
     of, member = family.type.elem, family.type.elem.elem
     everyone = ir.Apply(types.Set(member), "all", (), member)

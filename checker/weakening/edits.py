@@ -1,4 +1,4 @@
-"""One small change of a block of statements or of an expression at a time."""
+"""Enumerates single edits of a block of statements or of an expression."""
 
 from __future__ import annotations
 
@@ -66,13 +66,13 @@ class Editor:
             yield (), Edit(kind, f"without `{snippet(self.source, s.span)}`", s.span)
 
     def _condition(self, e: ir.Expr) -> Iterator[tuple[ir.Expr, Edit]]:
-        """The condition of an `if` or a `choose`, also as if it were always true."""
+        """Edits of the condition of an `if` or a `choose`, including its replacement by true."""
         if e != TRUE and e.span and not _is_and(e):
             yield TRUE, Edit("condition", f"without the condition `{snippet(self.source, e.span)}`", e.span)
         yield from self.expression(e)
 
     def expression(self, e: ir.Expr, kind: str = "condition") -> Iterator[tuple[ir.Expr, Edit]]:
-        """The expression with one comparison moved, or without one part of an `and`."""
+        """The expression with one comparison changed, or one conjunct removed."""
         if _is_and(e):
             for part in _conjuncts(e):
                 if part.span and (rest := _without(e, part)):
@@ -88,7 +88,7 @@ class Editor:
             yield from ((_with_part(e, i, new), edit) for new, edit in changes(part))
 
     def _fewer(self, e: ir.Apply, span: Span) -> Iterator[tuple[ir.Expr, Edit]]:
-        """`len(votes) > n`, as if there were one vote more: a quorum that is no declared one."""
+        """Weakens an ad hoc quorum such as `len(votes) > n` by counting one extra member."""
         if e.op == "eq":
             return
         greater = 0 if e.op in ("gt", "ge") else 1
@@ -115,7 +115,7 @@ def _sizes(e: ir.Expr) -> Iterator[ir.Expr]:
 
 
 def _one_more(e: ir.Expr, size: ir.Expr) -> ir.Expr:
-    """An expression with `size + 1` in the place of `size`, a part of it."""
+    """Replaces the subexpression `size` by `size + 1`."""
     return rewrite(e, lambda x: apply("add", size, number(1)) if x is size else x)
 
 
@@ -143,7 +143,7 @@ def _without(e: ir.Expr, part: ir.Expr) -> ir.Expr | None:
 
 
 def _with_part(e: ir.Expr, at: int, new: ir.Expr) -> ir.Expr:
-    """An expression with another one in the place of its part number `at`."""
+    """Replaces the child with index `at` by `new`."""
     number = count()
     return rebuilt(e, lambda part: new if next(number) == at else part)
 

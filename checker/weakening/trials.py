@@ -1,4 +1,4 @@
-"""Tries changes of a spec: does a property notice them, and if not, does the protocol do anything else than before?"""
+"""Runs the changed specs: does a property notice the change, and if not, does the protocol behave differently?"""
 
 from __future__ import annotations
 
@@ -23,11 +23,12 @@ from spectrace.checker.weakening.changes import Change
 
 @dataclass
 class Trial:
-    """What came of a change.
+    """The outcome of a change.
 
-    verdict: "noticed", "unnoticed" (no property is false, but the protocol does something else), "same" (it does the same) or
-    "undecided" (a limit came first).  by: what noticed it.  more, less: does it reach new states, does it miss some?  steps: a
-    shortest behaviour to a new state."""
+    verdict: "noticed", "unnoticed" (all properties hold, but the behaviour differs), "same" (the behaviour is unchanged) or
+    "undecided" (a limit was hit).  by: what noticed it.  more, less: does it reach new states, does it miss old ones?  steps: a
+    shortest behaviour to a new state.
+    """
 
     change: Change
     verdict: str
@@ -38,7 +39,7 @@ class Trial:
 
 
 class Trials:
-    """Tries changes of an instance.  max_states: of each changed instance.  end: when the time is over.  Raises Late,
+    """Tries changes of an instance.  max_states: the limit for each changed instance.  end: the deadline.  Raises Late,
     KeyboardInterrupt, TooWide, Unsupported."""
 
     def __init__(
@@ -56,14 +57,14 @@ class Trials:
         if not self.original.false and not self.original.stopped:
             self._ask_further(instance, self.original)
         byzantine = [i for i, a in enumerate(instance.actions) if a.kind == "byzantine"]
-        self._always = frozenset(byzantine)  # they do what other actions of the process do
+        self._always = frozenset(byzantine)  # derived from the process's other actions, so any change may affect them
         self._faults = frozenset(range(len(instance.model.actions), len(instance.actions)))
 
     def _limits(self) -> Limits:
         return Limits(self.max_states, None, None, None if self.end is None else left(self.end))
 
     def _ask_further(self, instance: Instance, seen: Seen) -> None:
-        """Adds what is wrong with endless behaviours, with steps that the refined spec does not have, and with scenarios."""
+        """Also checks liveness, refinements and scenarios, and adds their violations to `seen`."""
         if not instance.temporal and not instance.refinements:
             found = (follow(instance, s, self._limits()) for s in instance.scenarios)
             seen.false += [f.scenario.name for f in found if f.status != "unknown" and not f.expected]
@@ -107,7 +108,7 @@ class Trials:
         return Trial(change, "unnoticed", [], new is not None, less, [] if new is None else _labels(variant, new))
 
     def _apart(self, change: Change, instance: Instance) -> Trial:
-        """A change of what a state consists of: something is never sent any more."""
+        """Explores a change from scratch because it alters the state layout, as when a message is never sent any more."""
         result = explore(replace(instance, view=()), self._limits(), deadlock=self.deadlock)
         if result.verdict is Verdict.UNKNOWN:
             return Trial(change, "undecided")
