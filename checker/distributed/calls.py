@@ -1,4 +1,4 @@
-"""Calls functions on the machines of a cluster, as many at a time as these have processors."""
+"""Calls functions on the machines of a cluster, with a limit on concurrent calls."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from typing import Any
 from spectrace.checker.distributed.cluster import Cluster
 
 GRACE = 60.0  # seconds after the time limit of a call until it is given up; a process may have to start first
-LOOK_SECONDS = 0.5  # between looks at the clock
+LOOK_SECONDS = 0.5  # between checks of the time limits
 
 
 @dataclass(frozen=True)
 class Call:
-    """A function of a module, its arguments (some may be what `Cluster.kept` gave), and its time limit in seconds."""
+    """A module-level function, its arguments (which may be Ray object references), and its time limit in seconds."""
 
     key: Any
     function: Callable[..., Any]
@@ -26,7 +26,7 @@ class Call:
 
 @dataclass(frozen=True)
 class Failure:
-    """What became of a call without an answer.  late: it went on after its time limit."""
+    """A call that gave no result.  late: it overran its time limit."""
 
     seconds: float
     late: bool
@@ -35,14 +35,14 @@ class Failure:
 
 @dataclass
 class Calls:
-    """The calls that are running.  most: how many there may be."""
+    """The calls in progress.  most: the maximum number of concurrent calls."""
 
     cluster: Cluster
     most: int
     running: dict[Any, tuple[Call, float]] = field(default_factory=dict)
 
     def results(self, calls: Iterable[Call]) -> Iterator[tuple[Any, Any]]:
-        """The key of each call with its result or Failure, as they end."""
+        """Yields the key of each call with its result or Failure, in order of completion."""
         ray, waiting = self.cluster.ray, deque(calls)
         remote = ray.remote(num_cpus=1, max_retries=0, scheduling_strategy="SPREAD")(_called)
         try:

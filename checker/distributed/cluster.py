@@ -1,8 +1,7 @@
-"""A connection to a Ray cluster: one that is running, or one of its own on this machine.
+"""A connection to a Ray cluster: an existing one, or a private one started on this machine.
 
-Ray sends reports of its usage, and its head asks the metadata services of clouds where it runs, even if reports are switched off.
-Both is done by the process that also serves the dashboard.  So a cluster of its own is started without this process, and listens
-on 127.0.0.1 only.
+Ray sends usage reports, and its head node queries cloud metadata services even if reports are off.  The dashboard process does
+both, so a private cluster is started without that process.  It listens on 127.0.0.1 only.
 """
 
 from __future__ import annotations
@@ -22,12 +21,12 @@ from spectrace.checker.errors import Mistake
 
 LOCAL = "local"
 HERE = "127.0.0.1"
-FEWEST = 2  # workers of a cluster of its own
-STORE = 256 << 20  # bytes that may be in transit on a cluster of its own
-ANSWER_SECONDS = 10.0  # until the address of a cluster has to answer
-READY_SECONDS = 60.0  # until its machines have to
+FEWEST = 2  # minimum number of workers in a private cluster
+STORE = 256 << 20  # bytes in the object store of a private cluster
+ANSWER_SECONDS = 10.0  # timeout for connecting to a cluster
+READY_SECONDS = 60.0  # timeout for its machines to respond
 MISSING = Mistake("Ray is not installed", "python -m pip install 'spectrace[ray]'")
-LEFT_OUT = ("start_api_server", "start_monitor")  # the dashboard with its reports, and what starts further machines
+LEFT_OUT = ("start_api_server", "start_monitor")  # the dashboard with its reports, and the autoscaler
 
 
 @dataclass(frozen=True)
@@ -54,14 +53,14 @@ class Cluster:
         return sum(place.threads for place in self.places)
 
     def at(self, place: Place, soft: bool = False) -> dict[str, Any]:
-        """The option of a task or actor that is to run there.  soft: elsewhere if the machine is lost."""
+        """Ray options that pin a task or actor to a place.  soft: it may run elsewhere if that machine is lost."""
         strategies = import_module("ray.util.scheduling_strategies")
         return {"scheduling_strategy": strategies.NodeAffinitySchedulingStrategy(place.node, soft=soft)}
 
 
 @contextmanager
 def connected(address: str, workers: int) -> Iterator[Cluster]:
-    """The cluster at this address (HOST:PORT), or with `local` one of so many workers, but at least 2.  Raises Mistake."""
+    """Connects to HOST:PORT, or with `local` starts a private cluster of `workers` workers (at least 2).  Raises Mistake."""
     ray, workers = _ray(address), max(FEWEST, workers)
     if ray.is_initialized():  # by the program that calls the library
         yield _checked(ray, 0)
@@ -79,7 +78,7 @@ def connected(address: str, workers: int) -> Iterator[Cluster]:
 def _start(ray: Any, address: str, workers: int, folder: str | None) -> None:
     """Connects to a cluster, or starts one with its files in a folder.  Raises Mistake."""
     quiet = {"logging_level": "CRITICAL", "log_to_driver": False}
-    setattr(import_module("ray._private.worker"), "print_to_stdstream", _nothing)  # it tells on stdout which workers have ended
+    setattr(import_module("ray._private.worker"), "print_to_stdstream", _nothing)  # else Ray reports dead workers on stdout
     try:
         if folder is None:
             ray.init(address, **quiet)
@@ -126,7 +125,7 @@ def _ray(address: str) -> Any:
 
 @contextmanager
 def without_reports(node: Any) -> Iterator[None]:
-    """A block in which Ray starts no dashboard.  Raises Mistake if this version cannot be kept from it."""
+    """A context in which Ray starts no dashboard.  Raises Mistake if that cannot be prevented in this version of Ray."""
     kept = {name: getattr(node, name, None) for name in LEFT_OUT}
     if not all(kept.values()):
         raise Mistake("this version of Ray cannot be started without its usage reports", "python -m pip install ray==2.61")
@@ -140,7 +139,8 @@ def without_reports(node: Any) -> Iterator[None]:
 
 
 def _checked(ray: Any, workers: int) -> Cluster:
-    """The cluster, if all its machines have this version of spectrace.  workers: of a cluster of its own.  Raises Mistake."""
+    """The cluster, after checking that all machines have this version of spectrace.  workers: their number in a private
+    cluster, else 0.  Raises Mistake."""
     nodes = [node for node in ray.nodes() if node["Alive"] and node["Resources"].get("CPU", 0) >= 1]
     if not nodes:
         raise Mistake("the cluster has no machine with a free processor", "`ray status` shows what it has")

@@ -1,7 +1,7 @@
-"""The saved levels of all shares in a folder that every machine reaches.
+"""Copies of the checkpoints of all shares (see share.py), in a folder that every machine can access.
 
-Each share works on a disk of its own machine, and copies what is new after each save.  So a machine can be lost, and a later
-search can go on, with another number of machines, too.
+Each share works on its machine's local disk and copies the new data after each checkpoint.  So the search survives the loss of a
+machine, and can be resumed later, even with a different number of machines.
 """
 
 from __future__ import annotations
@@ -19,13 +19,13 @@ from spectrace.checker.engines.native.levels import Levels
 from spectrace.checker.engines.native.partition import Rows
 from spectrace.checker.files import flush, replace
 
-GROWING = ("sorted", "index")  # files to which states are only added
-HEAD = "checkpoint.json"  # says how much of them is valid
+GROWING = ("sorted", "index")  # append-only files
+HEAD = "checkpoint.json"  # records how much of each is valid
 READ = 512  # blocks that are read at once
 
 
 class Copy:
-    """The copy of share number `me` of `owners` below a folder."""
+    """The copy of share `me` out of `owners`, in a subfolder of `folder`."""
 
     def __init__(self, folder: Path, me: int, owners: int) -> None:
         self.path = folder / f"{me}-of-{owners}"
@@ -46,15 +46,14 @@ class Copy:
         replace(self.path / HEAD, (source / HEAD).read_bytes())
 
     def fetch(self, target: Path) -> None:
-        """Copies all to a folder.  Raises OSError."""
+        """Copies all files to `target`.  Raises OSError."""
         for name in (*GROWING, HEAD):
             shutil.copyfile(self.path / name, target / name)
 
 
 def again(folder: Path, before: int, words: int, places: str, count: int, me: int, owners: int) -> Iterator[Iterator[Rows]]:
-    """The states that share `me` of `owners` has in each of the first levels, of which there are copies for `before` shares.
-
-    Raises Unusable, OSError."""
+    """Repartitions copies saved by `before` shares: for each of the first `count` levels, the states that now belong to share
+    `me` out of `owners`.  Raises Unusable, OSError."""
     old = [reopened(_folder(folder / f"{k}-of-{before}"), words, places, count) for k in range(before)]
     try:
         for level in range(count):
@@ -76,10 +75,10 @@ def _dealt(old: list[Levels], level: int, me: int, owners: int) -> Iterator[Rows
 
 
 def tidy(folder: Path, owners: int | None = None) -> None:
-    """Removes all copies but those for so many shares."""
+    """Removes all copies except those made for `owners` shares."""
     for path in folder.glob("*-of-*"):
         if (found := re.fullmatch(r"\d+-of-(\d+)", path.name)) and int(found[1]) != owners:
-            with suppress(OSError):  # what is the user's stays
+            with suppress(OSError):  # a folder that also holds the user's files stays
                 for name in (HEAD, *GROWING):
                     (path / name).unlink(missing_ok=True)
                 path.rmdir()

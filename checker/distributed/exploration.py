@@ -1,4 +1,4 @@
-"""An exploration on a cluster: it begins here, and goes on there when there are many states."""
+"""An exploration that starts on this machine and moves to a cluster once it has many states."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from spectrace.checker.errors import Mistake
 from spectrace.checker.limits import Limits, Progress
 from spectrace.checker.verdict import Result, Verdict
 
-ALONE = 1 << 20  # states that are found before the workers begin
+ALONE = 1 << 20  # states found locally before the workers take over
 
 
 class Distributed(Exploration):
@@ -55,7 +55,7 @@ class Distributed(Exploration):
         outcome = first.run()
         if few or outcome.stopped_by != "states":
             return outcome
-        if not first.known_levels:  # more initial states than that
+        if not first.known_levels:  # the initial states alone exceed ALONE
             first = self._begun(replace(limits, max_depth=0), threads, progress)
             if (outcome := first.run()).stopped_by != "depth":
                 return outcome
@@ -75,7 +75,7 @@ class Distributed(Exploration):
         first: Search,
         saved: dict[str, Any] | None = None,
     ) -> Outcome:
-        """Goes on with the levels of a search on this machine, or with saved ones."""
+        """Continues on the cluster, from the levels of the local search or from a checkpoint."""
         count, sizes = len(self.cluster.places), saved["sizes"] if saved else []
         known = Known(**{name: saved[name] for name in Known.__dataclass_fields__}) if saved else first.known()
         rows = first.initial_states() if saved else next(first.states())
@@ -95,7 +95,7 @@ class Distributed(Exploration):
         return outcome
 
     def _keep(self, folder: Folder, sizes: list[int], known: Known) -> None:
-        """Writes what a later search has to know."""
+        """Writes the checkpoint metadata needed to resume."""
         owners = len(self.cluster.places)
         for me, place in enumerate(self.cluster.places):
             if not (folder.path / f"{me}-of-{owners}").exists():

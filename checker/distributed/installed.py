@@ -1,4 +1,4 @@
-"""What a machine has installed.  Ray sends this function as code, so it runs where spectrace is missing, too."""
+"""What a machine has installed.  Ray pickles this function by value, so it also runs where spectrace is missing."""
 
 from __future__ import annotations
 

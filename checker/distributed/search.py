@@ -1,8 +1,7 @@
-"""A search whose states are shared by several machines.  It knows neither how they are called nor what a spec is.
+"""Coordinates a search whose states are partitioned among machines.  It is independent of the transport and of specs.
 
-It begins with levels that were found in memory.  If a share is lost, all go back to the last level that all of them had saved.
-
-Invariant: counts, events and lengths of paths are those of a search on one machine.
+It starts from the levels of an in-memory search.  If a share is lost, all roll back to the last level that all had saved.
+Invariant: counts, events and path lengths equal those of a search on one machine.
 """
 
 from __future__ import annotations
@@ -26,13 +25,13 @@ from spectrace.checker.engines.native.search import PROGRESS_SECONDS, Outcome, m
 from spectrace.checker.engines.native.states import States
 from spectrace.checker.limits import Limits, Progress
 
-OWN_MEMORY = 64 << 20  # for the machine code that this process calls, which holds no states
-ATTEMPTS = 3  # to explore a level in which shares are lost
-SAVING = 0.08  # share of the time that may be spent on saving
+OWN_MEMORY = 64 << 20  # bytes for the kernels that the coordinator calls; it stores no states
+ATTEMPTS = 3  # retries of a level in which shares are lost
+SAVING = 0.08  # fraction of the time that may be spent on checkpoints
 
 
 class Lost(Exception):
-    """A share has ended, with all that it had not saved."""
+    """A share has died, and its unsaved states are lost."""
 
 
 class Stopped(Exception):
@@ -46,20 +45,20 @@ class Shares(Protocol):
     def count(self) -> int: ...
 
     def all(self, step: str, *args: Any, meanwhile: Callable[[], None] | None = None) -> list[Any]:
-        """What a method returns of each share; they work at the same time.  Raises Lost."""
+        """Calls a method on all shares in parallel, and returns the results.  Raises Lost."""
 
     def one(self, owner: int, step: str, *args: Any) -> Any:
-        """What a method returns of one of them.  Raises Lost."""
+        """Calls a method on one share.  Raises Lost."""
 
     def restore(self, levels: int) -> None:
-        """Replaces those that are lost, and brings all back to so many levels."""
+        """Replaces the lost shares, and rolls all back to their first `levels` levels."""
 
     def close(self) -> None: ...
 
 
 @dataclass
 class Past:
-    """All that is known at the end of a level."""
+    """The coordinator's state at the end of a level, kept for rollback."""
 
     sizes: list[int] = field(default_factory=list)
     transitions: int = 0
@@ -83,8 +82,8 @@ class Spread(States):
         sizes: Iterable[int] = (),
         record: Callable[[list[int], Known], None] | None = None,
     ) -> None:
-        """sizes: of the levels that the shares have already.  record: keeps what a later search has to know to go on with those
-        that the shares have saved: the sizes of the levels, and more."""
+        """sizes: the sizes of the levels that the shares already have.  record: called after a checkpoint with the level sizes
+        and counters, to store what is needed to resume."""
         super().__init__(kernel, OWN_MEMORY)
         self.limits, self.shares, self.clock, self.progress = limits, shares, clock, progress
         self._end = clock.end
@@ -100,7 +99,7 @@ class Spread(States):
         self._pause = 0.0
         self.record, self.recorded = record, False
         self.lost = 0  # how many shares had to be replaced
-        self._losses: list[int] = []  # the levels in which that happened last
+        self._losses: list[int] = []  # the levels of the most recent losses
 
     # -- running
 
@@ -124,7 +123,7 @@ class Spread(States):
         return self._outcome(stopped)
 
     def _give(self, level: Iterable[Rows]) -> None:
-        """Deals a level that is known."""
+        """Distributes an already explored level to the owners of its states."""
         for rows in level:
             sort(rows)
             for owner, some in enumerate(dealt(rows, self.shares.count)):
@@ -150,7 +149,7 @@ class Spread(States):
         return "states" if self.limits.max_states is not None and self._distinct > self.limits.max_states else None
 
     def _level(self) -> str | None:
-        """Explores a level.  Returns what ends the search, if anything does."""
+        """Explores a level.  Returns the reason to stop, or None."""
         self._each("expand", self._found.want)
         self._each("exchange")
         found: list[Found] = self._each("end_level")
@@ -188,7 +187,7 @@ class Spread(States):
         self._named.append((np.array(tuple(row), np.uint64), depth))
         return len(self._named) - 1
 
-    # -- saving, and going on after a loss
+    # -- checkpoints and recovery
 
     def _save(self) -> None:
         began = time.perf_counter()
@@ -206,7 +205,7 @@ class Spread(States):
         return Known(now.transitions, [int(n) for n in now.stats], now.cut, now.outside, witnesses)
 
     def _go_back(self) -> None:
-        """Goes on from the last saved level.  Raises Lost if that was in vain before."""
+        """Rolls back to the last saved level.  Raises Lost if this level has failed too often."""
         self.lost += 1
         level = len(self._now.sizes)
         self._losses = [*self._losses[-ATTEMPTS:], level]
@@ -281,7 +280,7 @@ class Spread(States):
         return self._named[state_id][0]
 
     def _asked(self, question: str, *args: Any) -> list[Any]:
-        """The answers of all shares.  They have saved all levels, so that one can be replaced."""
+        """Queries all shares.  All levels are saved by now, so a lost share can be restored and asked again."""
         while True:
             try:
                 return self.shares.all(question, *args)

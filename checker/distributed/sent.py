@@ -11,7 +11,7 @@ from spectrace.checker.core.depth import READ, at_most
 
 
 def packed(thing: Any) -> bytes:
-    """A model or an instance, without what is noted beside its fields."""
+    """Pickles a model or an instance: only its dataclass fields, without cached attributes."""
     with at_most(2 * READ):
         return pickle.dumps(replace(thing), pickle.HIGHEST_PROTOCOL)
 

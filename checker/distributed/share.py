@@ -1,9 +1,8 @@
-"""The states that one of several machines owns: those with certain hashes.
+"""A share: the hash partition of the states that one machine owns.
 
-A level has three steps, and each is over on all machines before the next begins: `expand` finds the successors of the last level,
-`exchange` sends them to their owners, and `end_level` keeps those that are new.
-
-Invariant: a state is stored by its owner only, and all shares have the same number of levels.
+A level has three phases with a barrier after each: `expand` finds the successors of the last level, `exchange` sends them to
+their owners, and `end_level` keeps the new ones.  Invariant: only its owner stores a state, and all shares have the same number
+of levels.
 """
 
 from __future__ import annotations
@@ -28,11 +27,11 @@ MULTIPLIER = np.uint64(0x9E3779B97F4A7C15)
 HALF = np.uint64(32)
 
 Packet = tuple[NDArray[np.uint8], Index]  # sorted states in blocks, and their index
-Send = Callable[[int, Packet], None]  # to the owner of this number
+Send = Callable[[int, Packet], None]  # (owner, packet)
 
 
 def dealt(rows: Rows, owners: int) -> list[Rows]:
-    """The rows of each owner, in the same order."""
+    """Splits rows by owner, keeping their order."""
     if owners == 1:
         return [rows]
     mixed = np.zeros(len(rows), np.uint64)
@@ -56,7 +55,7 @@ def reopened(folder: Folder, words: int, places: str, count: int) -> Levels:
 
 @dataclass
 class Found:
-    """What a share has found in a level.  events: for each place of BEST the least state."""
+    """What a share found in a level.  events: the least state for each entry of BEST (see fields.py)."""
 
     stopped: str | None = None
     new: int = 0
@@ -68,7 +67,7 @@ class Found:
 
 @dataclass(frozen=True)
 class Load:
-    """What a share has done of a step, and what it has used at most.  left: states still to be expanded."""
+    """A share's progress in the current phase, and its resource usage.  left: states still to be expanded."""
 
     left: int
     new: int
@@ -79,7 +78,7 @@ class Load:
 
 
 class Share(External):
-    """Share number `me` of `owners`.  known: any state that is known, for instance an initial one."""
+    """Share `me` out of `owners`.  known: any state already found, such as an initial one."""
 
     def __init__(
         self,
@@ -105,7 +104,7 @@ class Share(External):
             part.forget(self._chunk, FIRST_BITS)
 
     def _counters(self) -> Cells:
-        """Transitions, those that the bound cut, and those of each action."""
+        """The counts of all transitions, of those cut by the bound, and of each action's."""
         return sum((part.counters for part in self._parts), np.zeros_like(self._parts[0].counters))
 
     def _within(self, seconds: float | None, work: Callable[[], Any]) -> str | None:
@@ -120,7 +119,7 @@ class Share(External):
         return None
 
     def halt(self) -> None:
-        """Ends the step that is running, in another thread."""
+        """Interrupts the running phase; called from another thread."""
         self._halt.cell[0] = 1
 
     # -- a level
@@ -132,7 +131,7 @@ class Share(External):
         return self._within(seconds, lambda: self._expand(len(self.levels.sizes) - 1))
 
     def exchange(self, seconds: float | None) -> str | None:
-        """Sends the successors to their owners, each once."""
+        """Sends the successors to their owners, without duplicates."""
         stopped = self._within(seconds, lambda: self._in_ranges(self._lists(), self._deal))
         self._runs.cut()
         for part in self._parts:
@@ -147,7 +146,7 @@ class Share(External):
                 self.send(owner, packed(some))
 
     def receive(self, packet: Packet) -> None:
-        """States from another share, or from this one.  Several threads may call it."""
+        """Accepts states from any share, including this one.  Thread-safe."""
         self._arrived.append(self._received.add(*packet))
 
     def end_level(self, seconds: float | None) -> Found:
@@ -167,17 +166,17 @@ class Share(External):
         return Found(stopped, new, transitions, cut, (now - before)[2:], events)
 
     def noted(self) -> Found:
-        """The events of a level that a limit has ended."""
+        """The events found so far in a level that a limit interrupted."""
         for part in self._parts:
             self._note(part)
         return Found(events=self._best)
 
     def save(self) -> None:
-        """Makes all levels valid, for a share that goes on with them.  Raises OSError."""
+        """Commits all levels to a checkpoint.  Raises OSError."""
         self.levels.commit(vars(Known()))
 
     def load(self) -> Load:
-        """Several threads may call it."""
+        """Progress and resource usage.  Thread-safe."""
         new, transitions = self._merged, int((self._counters() - self._counted)[0])
         used = self._runs.size + self._received.size + self.levels.used_bytes
         self._note_peak()
@@ -198,7 +197,7 @@ class Share(External):
         return None if found is None else self._named[found][1]
 
     def piece(self, number: int) -> Rows | None:
-        """All states, in pieces; None: there are no more."""
+        """The chunk of states with this index, or None after the last."""
         index = self.levels.index[number * self._blocks : (number + 1) * self._blocks]
         return self.levels.file.rows(index) if len(index) else None
 

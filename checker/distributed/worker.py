@@ -1,6 +1,6 @@
-"""Shares of a search in processes of Ray.
+"""Runs the shares of a search as Ray actors.
 
-A worker is an actor with one share.  It sends states to the workers that own them, which take them while they do their own work.
+A worker is an actor with one share.  It sends states to the workers that own them, which receive them on separate threads.
 """
 
 from __future__ import annotations
@@ -28,18 +28,18 @@ from spectrace.checker.saving import beside_the_cache
 
 MEMORY_SHARE = 0.85  # of what is available, if no limit is given
 LEAST_MEMORY = 256 << 20
-UNDER_WAY = 8  # packets that a worker has sent and that have not been taken
-LOOK_SECONDS = 0.2  # between two looks at a step that is running
+UNDER_WAY = 8  # most packets that a worker may have in flight
+LOOK_SECONDS = 0.2  # between polls of a running step
 LAST_SECONDS = 10.0  # for the workers to clean up
 KEEP = "--save FOLDER, on a disk that all machines reach, keeps copies"
 ATTEMPTS = 3  # to replace a worker
-POST, WATCH = "post", "watch"  # threads of a worker for calls that do not wait for its step
+POST, WATCH = "post", "watch"  # concurrency groups for calls that must not wait for the running step
 
 
 @dataclass(frozen=True)
 class Task:
-    """What workers have to know.  instance: pickled.  known: a state that is known.  name: of the spec.  copies: the folder for
-    copies of saved levels, which all machines reach."""
+    """The configuration of the workers.  instance: pickled.  known: any state already found.  name: the spec's.  copies: the
+    shared folder for copies of checkpoints."""
 
     instance: bytes
     symmetry: bool
@@ -62,11 +62,11 @@ class Part(Exploration):
 
     @property
     def places(self) -> str:
-        """Where a row has which variable, as a hash."""
+        """A hash of the state layout."""
         return self._places()
 
     def share(self, folder: Folder, levels: int, worker: Worker, send: Send) -> Share:
-        """The share, with so many levels that are in the folder.  Raises Unusable, OSError."""
+        """Opens the share with the first `levels` levels in the folder.  Raises Unusable, OSError."""
         words, places, better = self.compiled.layout.words, self.places, (self.compiled.worthwhile, self._improved)
         found = reopened(folder, words, places, levels) if levels else Levels(folder, words, places)
         task = worker.task
@@ -97,9 +97,8 @@ class Worker:
         self.sent: deque[Any] = deque()
 
     def open(self, path: str | None, levels: int, before: int) -> str:
-        """Begins with so many levels of this folder, or, if it is gone, of the copies, which are for `before` shares.
-
-        Returns the path of its folder.  Raises Unusable, OSError."""
+        """Opens the share with the first `levels` levels in `path` or, if that is gone, in the copies saved by `before`
+        shares.  Returns the path of its folder.  Raises Unusable, OSError."""
         if self.share:
             self.share.close()
         task, there = self.task, path is not None and Path(path).exists()
@@ -128,7 +127,7 @@ class Worker:
         return str(folder.path)
 
     def meet(self, peers: list[Any], meeting: int) -> None:
-        """Tells the worker who the others are.  What was sent before this meeting is no longer taken."""
+        """Sets the peers and starts a new epoch (`meeting`).  Packets from earlier epochs are dropped."""
         self.peers, self.meeting, self.sent = peers, meeting, deque()
 
     def step(self, name: str, *args: Any) -> Any:
@@ -147,7 +146,7 @@ class Worker:
         self._wait(UNDER_WAY)
 
     def _wait(self, most: int) -> None:
-        """Waits until no more than so many packets are under way.  Several threads may call it."""
+        """Waits until at most `most` packets are in flight.  Thread-safe."""
         while len(self.sent) > most:
             with suppress(IndexError):
                 self.ray.get(self.sent.popleft())
@@ -188,7 +187,7 @@ class Workers:
 
     cluster: Cluster
     task: Task
-    levels: int = 0  # that are there already, as copies for `before` shares
+    levels: int = 0  # levels to resume from, in copies saved by `before` shares
     before: int = 0
     actors: list[Any] = field(default_factory=list)
     paths: list[str] = field(default_factory=list)
@@ -205,7 +204,7 @@ class Workers:
         return len(self.cluster.places)
 
     def _made(self, me: int, cores: int) -> Any:
-        """A new worker on the machine of this number, or elsewhere if that is lost."""
+        """Starts worker `me` on its machine, or elsewhere if that machine is lost."""
         place = self.cluster.places[me]
         settings = {"num_cpus": cores, "max_restarts": 0, "concurrency_groups": {POST: 4, WATCH: 1}}
         made = self.cluster.ray.remote(**settings, **self.cluster.at(place, soft=True))(Worker)
@@ -249,7 +248,7 @@ class Workers:
         return self._answers([self.actors[owner].step.remote(step, *args)])[0]
 
     def ask(self, question: str, *args: Any) -> list[Any]:
-        """What a method of the exploration returns of each worker."""
+        """Calls a method of each worker's exploration, and returns the results."""
         return self._answers([actor.ask.remote(question, *args) for actor in self.actors])
 
     def restore(self, levels: int) -> None:
@@ -276,7 +275,7 @@ class Workers:
         ray = self.cluster.ray
         for actor in self.actors:
             actor.halt.options(concurrency_group=WATCH).remote()
-        with suppress(Exception):  # a worker that does not answer leaves its folder, which the next search there removes
+        with suppress(Exception):  # an unresponsive worker leaves its folder; the next search on that machine removes it
             ray.get([actor.end.remote() for actor in self.actors], timeout=LAST_SECONDS)
         for actor in self.actors:
             ray.kill(actor)
