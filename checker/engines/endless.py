@@ -1,4 +1,4 @@
-"""Counterexamples to properties of endless behaviours, as behaviours of the definition."""
+"""Turns counterexamples to liveness properties into traces, replayed by the definition."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ SOON = 0.001  # seconds
 
 
 def rest(result: Result, limits: Limits | None) -> Limits:
-    """What the search has left of the limits."""
+    """The limits that remain after the search."""
     limits = limits or Limits()
     if limits.time_limit is None:
         return limits
@@ -25,12 +25,12 @@ def rest(result: Result, limits: Limits | None) -> Limits:
 
 
 def unfinished(result: Result, stopped_by: str | None) -> Result:
-    """A result where a limit came before endless behaviours were looked at."""
+    """The result when a limit prevented the liveness check from finishing."""
     return result.with_(verdict=Verdict.UNKNOWN, stopped_by=stopped_by, exhaustive=False)
 
 
 def violated(result: Result, t: Temporal, trace: Trace) -> Result:
-    """A result in which nothing else was found, after this was."""
+    """Updates a result without violations with this liveness counterexample."""
     message = "there is no way back" if t.kind == "recoverable" else ""
     return result.with_(verdict=Verdict.VIOLATED, property=t.name, message=message, trace=trace, stopped_by="event")
 
@@ -47,7 +47,7 @@ def behaviour(instance: Instance, lasso: Lasso, state: Callable[[int], State]) -
 
 
 def walked(instance: Instance, state: State, way: Iterable[tuple[State, frozenset[Promise]]]) -> list[Step]:
-    """The steps through these states, each of which keeps at least these promises.  Raises Disagreement."""
+    """The steps through these states; each must fulfil the given fairness conditions.  Raises Disagreement."""
     steps: list[Step] = []
     for after, promises in way:
         found = next(
@@ -61,7 +61,7 @@ def walked(instance: Instance, state: State, way: Iterable[tuple[State, frozense
 
 
 def settled(result: Result) -> Result:
-    """A result where no endless behaviour was found that is wrong.  There may be one that leaves the bound."""
+    """The result when no liveness violation was found: unknown if the bound cut steps, as a violation may lie beyond it."""
     if not (result.cut or result.excluded):
         return result
     return unfinished(result, "bound")

@@ -1,4 +1,4 @@
-"""Counterexamples to refinements, as behaviours of the definition."""
+"""Turns counterexamples to refinements into traces, replayed by the definition."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def due(instance: Instance, result: Result) -> tuple[Refinement, ...]:
 
 
 def comes_first(trace: Trace, result: Result) -> bool:
-    """Is a wrong step reported before what the search found?  It is if it comes no later."""
+    """Is this refinement violation reported instead of the search's own result?  Yes, unless its trace is longer."""
     return result.trace is None or len(trace) <= len(result.trace)
 
 
@@ -49,12 +49,12 @@ def checked(refinements: Iterable[Refinement], result: Result, check: Callable[[
 
 
 def violated(result: Result, r: Refinement, trace: Trace) -> Result:
-    """A result in which nothing else was found, after this was."""
+    """Updates the result with this counterexample to a refinement."""
     return result.with_(verdict=Verdict.VIOLATED, property=r.name, trace=trace, stopped_by="event", exhaustive=False)
 
 
 def wrong_step(instance: Instance, r: Refinement, way: Trace) -> Trace:
-    """A behaviour with one step more, which the abstract protocol does not have.  Raises Disagreement."""
+    """Extends the trace by a step that the abstract spec does not allow.  Raises Disagreement."""
     before, bound = way.states[-1], instance.bound or TRUE
     image = mapped(instance, r, before)
     for action, outcome in outcomes(instance, before):

@@ -62,7 +62,7 @@ def as_text(state: State) -> str:
 
 
 def judged(instance: Instance, prop: Property, state: State, after: State | None = None) -> bool | Fault:
-    """What a property says of a state or step."""
+    """The value of a property in a state or on a step, or the fault that evaluating it raises."""
     try:
         return bool(evaluate(prop.expr, {}, World(instance, state, after)))
     except Fault as fault:
