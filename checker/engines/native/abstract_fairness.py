@@ -1,7 +1,7 @@
-"""Checks the fairness of abstract specs over the states that a search has found.
+"""Checks the fairness conditions of abstract specs over the states that a search has found.
 
-Abstract states and steps are few compared with those that are mapped to them, so the definition says of each different one which
-fairness conditions it meets.
+There are far fewer abstract states and steps than concrete ones, so the definition can evaluate the fairness conditions once for
+each distinct one.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ from spectrace.checker.verdict import Limits, Result, Trace
 def judge(exploration: Exploration, result: Result, limits: Limits | None) -> Result:
     """The result of a search that found nothing wrong, after the fairness of the abstract specs was checked, too.
 
-    A fairness condition may be that of one identity, so the states are needed without symmetry."""
+    A fairness condition may refer to a single identity, so the states are needed without symmetry reduction."""
     plain = Exploration(exploration.instance, symmetry=False, deadlock=False) if exploration.symmetry else exploration
 
     def look() -> Result:
@@ -77,12 +77,12 @@ class Fairness:
         return None
 
     def _is_first(self, p: Promise) -> bool:
-        """Of conditions that differ only in the names of identities one is enough."""
+        """Is this the canonical one among conditions that are equal up to renaming?  Only that one needs checking."""
         names = in_order(self.edges.instance.sorts, identities(p.given))
         return bool(renamed(p.given, names) == p.given)
 
     def _lasso(self, p: Promise, possible: Any, met: Any) -> Trace | None:
-        """A fair behaviour that never takes the steps which meet the condition, although it has to."""
+        """A fair behaviour that violates the abstract fairness condition p by never taking a step that fulfils it."""
         enabled = possible[self.image]
         stays = np.ones(len(enabled), bool) if p.strong else enabled
         marks = (stays * (g.BEGINS | g.STAYS) | enabled * g.VISITS).astype(np.uint8)

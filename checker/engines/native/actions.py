@@ -1,6 +1,6 @@
 """Statements → machine code: an action writes its successors into the output buffer.
 
-The first assignment of a path copies the source state there; a path that is disabled before it copies nothing.
+The source state is copied there at the first assignment of a path, so a path that is disabled earlier copies nothing.
 """
 
 from __future__ import annotations
@@ -42,7 +42,7 @@ class Actions(Expressions):
         starts: bool = False,
         memo: bool = False,
     ) -> None:
-        """settled: filters that removed nothing from the source state.  starts: the statements make the initial states.  memo:
+        """settled: filters that remove nothing from the source state.  starts: the statements build the initial states.  memo:
         the function has the parameter `%memo`."""
         super().__init__(fn, module, state, costs)
         self.sites, self.steps, self.bound, self.starts = sites, steps, bound, starts
@@ -110,7 +110,7 @@ class Actions(Expressions):
         self.fn.store(self.fn.select(self.fn.icmp("eq", old, 0), code, old), "%event", 1)
 
     def _should_stop(self) -> Bit:
-        """Also if there are more initial states than fit: the caller then asks again, with a larger buffer."""
+        """Also stops if the initial states overflow the buffer; the caller then retries with a larger one."""
         halted = super()._should_stop()
         return halted if not self.starts else self.fn.or1(halted, self.fn.icmp("ult", "%cap", self.fn.load(self.counter)))
 
@@ -194,7 +194,7 @@ class Actions(Expressions):
         self.cur, self.dirty = to, True
 
     def _narrow_words(self, variables: Iterable[str]) -> list[int]:
-        """The words with those of these variables that need no more than one."""
+        """The indices of the words that hold those of the variables that fit in one word."""
         narrow = (var for var in variables if not layout(self.state.types[var]).wide)
         return [word for word, mask in enumerate(self.state.mask(narrow)) if mask]
 
@@ -277,7 +277,7 @@ class Actions(Expressions):
         self.fn.label(after)
 
     def _written_beside(self, f: ir.Assign) -> set[str]:
-        """The variables whose change by the action may make a filter remove elements.  Filters of the same set do not count."""
+        """The variables written by the action, which may give the filter work to do.  Filters of the same set do not count."""
         if f.var not in self.written:
             self.written[f.var] = assigned(s for s in self.body if not (is_filter(s) and s.var == f.var))
         return self.written[f.var]
@@ -309,7 +309,7 @@ class Actions(Expressions):
             self.fn.label(keep)
         new = self.fn.fresh("new")
         kept = self._is_kept(new) if self.memo else True
-        if self.state.words > NARROW and kept is not True:  # by a jump, the next successor need not wait for this one
+        if self.state.words > NARROW and kept is not True:  # with a branch, the next successor has no data dependency on this one
             self.fn.branch(kept, new, done)
             self.fn.label(new)
             self.fn.line("call void @llvm.sideeffect()")  # or LLVM would remove the jump
@@ -318,8 +318,8 @@ class Actions(Expressions):
         self.fn.label(done)
 
     def _is_kept(self, new: str) -> Bit:
-        """A search with a memo needs no successor that equals the source.  The event counts all.  In a wide state, it jumps to
-        `new` if a small variable has changed already."""
+        """Is the successor kept?  A search with a memo drops self-loops, though `%event` still counts them.  In a wide state,
+        jumps to `new` early if a one-word variable has changed."""
         fn = self.fn
         fn.store(fn.bin("add", fn.load("%event", 3), 1), "%event", 3)
         written = [word for word, mask in enumerate(self.state.mask(assigned(self.body))) if mask]
@@ -335,8 +335,8 @@ class Actions(Expressions):
         return fn.icmp("ne", different, 0)
 
     def _judge(self) -> None:
-        """Step properties, from the source to the new row.  If they are short, they are inlined, and LLVM removes what the action
-        does not affect; else all actions call one function."""
+        """Checks the step properties from the source to the new row.  Short ones are inlined, so that LLVM can remove what the
+        action does not affect; otherwise all actions call one shared function."""
         if judging(self.steps, self.costs) > STEP_BUDGET:
             self.fn.line(f"call void @judge(ptr %src, ptr {self.cur}, ptr %event)")
             return

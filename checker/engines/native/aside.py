@@ -1,4 +1,4 @@
-"""LLVM in a process of its own, for long modules: a process can be killed at a time limit, a call of LLVM cannot."""
+"""Runs LLVM in a subprocess for long modules: a process can be killed at a time limit, a call into LLVM cannot."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ import sys
 
 from spectrace.checker.engines.native.machine import compile_ir
 
-OWN_PROCESS = 15_000  # lines of a module that is optimised in another process
-DRAFTS = 10  # so many times longer is one whose draft is made there
+OWN_PROCESS = 15_000  # lines of IR from which a module is optimised in a subprocess
+DRAFTS = 10  # the threshold is this many times higher for unoptimised drafts
 WORK = """
 import sys
 sys.path[:] = sys.argv[2:]

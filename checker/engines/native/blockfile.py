@@ -1,4 +1,4 @@
-"""Files of sorted rows in blocks (see blocks.py).  Blocks are only added, and each can be read by itself.
+"""Append-only files of sorted rows, in blocks that can be read independently (see blocks.py).
 
 Invariant: an index that `put` returned stays valid.  Several threads may read and add at the same time.
 """
@@ -24,10 +24,10 @@ from .partition import Rows
 BLOCKS = kernels("blocks")
 
 BLOCK_ROWS = 1 << 11  # rows of a block; fewer if they are wide
-BLOCK_BYTES = 1 << 20  # most memory of its rows
+BLOCK_BYTES = 1 << 20  # upper limit on the unpacked size of a block
 SPAN = 4 << 20  # bytes that are read at once
 GAP = 1 << 16  # bytes between two blocks that are read rather than skipped
-SLACK = 8  # bytes behind each block that may be read and written
+SLACK = 8  # padding after each block, which kernels may read and write
 
 Index = NDArray[np.uint64]  # an entry for each block
 
@@ -38,7 +38,7 @@ def block_rows(words: int) -> int:
 
 
 def sort(rows: Rows) -> None:
-    """Sorts rows in place, the first word first."""
+    """Sorts rows in place, lexicographically by word."""
     n, words = rows.shape
     if words == 1:
         rows[:, 0].sort()
@@ -48,7 +48,7 @@ def sort(rows: Rows) -> None:
 
 
 def merged(pieces: Iterable[Rows], words: int) -> Rows:
-    """The rows of sorted lists in one, each once.  It may be one of the lists."""
+    """Merges sorted lists and removes duplicates.  The result may alias one of the inputs."""
     todo = sorted((rows for rows in pieces if len(rows)), key=len)
     while len(todo) > 1:
         first, second = todo.pop(0), todo.pop(0)
@@ -77,7 +77,7 @@ def write(file: int, data: NDArray[Any], at: int) -> None:
 
 
 def packed(rows: Rows) -> tuple[NDArray[np.uint8], Index]:
-    """The blocks of sorted rows, and their index, with offsets from the first byte on."""
+    """Packs sorted rows into blocks.  Returns the bytes, and an index with offsets relative to their start."""
     (n, words), most = rows.shape, block_rows(rows.shape[1])
     index = np.empty((-(-n // most), 2 * words + 3), np.uint64)
     data = np.empty(n * words * 8 + n * words // 2 + len(index) + SLACK, np.uint8)
@@ -86,8 +86,7 @@ def packed(rows: Rows) -> tuple[NDArray[np.uint8], Index]:
 
 
 class BlockFile:
-    """A file of blocks.  size: the bytes that are valid; what is behind them is cut off.  spare: bytes on the disk that are left
-    free."""
+    """A file of blocks.  size: its valid length; the rest is truncated.  spare: bytes to leave free on the disk."""
 
     def __init__(self, path: Path, words: int, size: int = 0, spare: int = 0) -> None:
         self.path, self.words, self.size, self.spare, self.most = path, words, size, spare, block_rows(words)
@@ -129,7 +128,7 @@ class BlockFile:
         return n
 
     def mark(self, index: Index, rows: Rows, marks: NDArray[np.uint8]) -> None:
-        """Marks those of some sorted rows that are in these blocks.  Raises OSError."""
+        """Sets `marks` for each of the sorted rows that occurs in these blocks.  Raises OSError."""
         found = np.empty(len(index), np.int64)
         given = address_of(rows), len(rows)
         count = BLOCKS.touched(address_of(index), len(index), self.words, *given, address_of(found))
@@ -138,7 +137,7 @@ class BlockFile:
             BLOCKS.mark_known(address_of(data), start, address_of(some), len(some), self.words, *given, marks, address_of(room))
 
     def _spans(self, index: Index) -> Iterator[tuple[NDArray[np.uint8], int, Index]]:
-        """What the file has from an offset on, that offset, and the blocks in it."""
+        """Reads nearby blocks together.  Yields the bytes, their offset in the file, and the index of their blocks."""
         starts = index[:, 2 * self.words + b.OFFSET].astype(np.int64)
         ends = starts + index[:, 2 * self.words + b.BYTES].astype(np.int64)
         apart = (starts[1:] < ends[:-1]) | (starts[1:] > ends[:-1] + GAP)

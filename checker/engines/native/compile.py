@@ -46,8 +46,8 @@ class Unsupported(Exception):
 
 
 class Compiler:
-    """Builds the modules of one program: one for the search and, with symmetry, one for canonical forms.  So the first, the
-    larger one, is in the cache for both."""
+    """Builds the modules of one program: one for the search and, with symmetry, one for canonical forms.  Thus runs with and
+    without symmetry share the cached search module, which is the larger one."""
 
     def __init__(
         self,
@@ -61,7 +61,8 @@ class Compiler:
         self.program, self.module = program, Module(extracts=extracts(), shortcuts=shortcuts, draft=draft)
         self.layout = places or state_layout(program.vars)
         self.costs, self.draft = Costs(draft=draft), draft
-        self.sites = {site: i for i, site in enumerate(dict.fromkeys(_sites(program)))}  # the same for drafts and other code
+        # Numbered alike in drafts and optimised code.
+        self.sites = {site: i for i, site in enumerate(dict.fromkeys(_sites(program)))}
         self.settled = settled(program)
         self.sorts = program.instance.sorts if symmetry else {}
         self.functions: list[Fn] = []
@@ -104,7 +105,7 @@ class Compiler:
         self.functions.append(fn)
 
     def _screen(self, exprs: list[Expr]) -> None:
-        """`check` with a memo, for the predicates that cost more than their look-ups."""
+        """Emits `screen`, a memoised filter before `check`, if the predicates cost more than the look-ups."""
         found, costs = memos.groups(self.layout, exprs), Costs(PREDICATE_BUDGET)
         covered = [e for k, e in enumerate(exprs) if any(bits >> k & 1 for bits in found.values())]
         if sum(map(costs, covered)) > memos.MIN_COST * len(found):
@@ -188,8 +189,8 @@ class Compiler:
         fn.label(done)
 
     def _check(self, name: str, exprs: list[Expr]) -> None:
-        """Bit k of the result: expression k is wanted, and true in `src`.  `old`: null, or the state before, in which it was
-        false."""
+        """Bit k of the result: expression k is wanted, and true in `src`.  `old`: null, or a predecessor in which the
+        expression was false."""
         fn = Fn(name, CHECK, "i64", "nounwind")
         gen = Predicates(fn, self.module, self.layout, Costs(PREDICATE_BUDGET, self.draft))
         rest = [k for k, e in enumerate(exprs) if not gen.always(k, e)]
@@ -270,7 +271,7 @@ def compile_program(
     places: StateLayout | None = None,
     seconds: float = 0.0,
 ) -> Compiled:
-    """Machine code for a program.  `seconds`: how long it will run, about, if that is known.  Raises TooWide, Unsupported."""
+    """Machine code for a program.  `seconds`: its expected running time, if known.  Raises TooWide, Unsupported."""
     recipe, modules = prepare(program, symmetry, extra, shortcuts, places, draft=True)
     drafted = recipe.drafted(seconds)
 
@@ -290,8 +291,8 @@ def prepare(
     counts_cut: bool = True,
     draft: bool = False,
 ) -> tuple[Recipe, list[str]]:
-    """The modules of a program as LLVM IR.  `extra`: more functions like `check`, by name; `places`: where the variables are, if
-    not where they usually are; `counts_cut`: the statistics of actions include steps that the bound excludes; `draft`: they
+    """The modules of a program as LLVM IR.  `extra`: more functions like `check`, by name; `places`: a state layout to use
+    instead of the default; `counts_cut`: the statistics of actions include steps that the bound excludes; `draft`: the modules
     will not be optimised.  Raises TooWide, Unsupported."""
     compiler = Compiler(program, symmetry, shortcuts, places, draft)
     compiler.counts_cut = counts_cut

@@ -12,11 +12,11 @@ from spectrace.checker.core.records import dataclass
 from spectrace.checker.engines.native.objects import kept, load
 
 MAX_PREDICATES = 62
-FORMS = 2  # the version of the hashes in signatures.py: saved states are canonical only for those that they were saved with
-IMPROVED = ("expand", "successors", "check", "screen", "touched", "refine", "permute", "key")  # exchanged while a search runs
-SECONDS_PER_LINE = 50e-6  # that LLVM takes to optimise a module, about
-SAVED = 0.4  # of the time of a search, if its code is optimised
-UNROLLED = 1.5  # times longer than a draft is the code that is optimised
+FORMS = 2  # version of the hashes in signatures.py; saved states are canonical only under the version that saved them
+IMPROVED = ("expand", "successors", "check", "screen", "touched", "refine", "permute", "key")  # swapped during a search
+SECONDS_PER_LINE = 50e-6  # approximate time that LLVM takes to optimise a line of IR
+SAVED = 0.4  # fraction of the search time that optimisation saves
+UNROLLED = 1.5  # length of the IR written for optimisation, relative to a draft
 
 
 @dataclass
@@ -29,8 +29,8 @@ class Compiled:
     sorts: tuple[int, ...]
     engines: list[Any]
     halts: tuple[int, ...] = ()  # addresses of cells that make the functions return at once
-    worthwhile: float = math.inf  # after so many seconds of search it pays to optimise the modules, if they are drafts
-    write: Callable[[], list[str]] = list  # the modules as LLVM IR that is worth optimising
+    worthwhile: float = math.inf  # seconds of search after which optimising the drafts pays off
+    write: Callable[[], list[str]] = list  # generates the modules as LLVM IR for optimisation
     modules: tuple[str, ...] = ()  # their names in the cache
 
     def improve(self) -> None:
@@ -48,7 +48,7 @@ def _halts(engines: Iterable[Any]) -> tuple[int, ...]:
 
 @dataclass
 class Recipe:
-    """All about the machine code of a program but the text of its modules: enough to find it in the cache."""
+    """A description of a program's machine code without the IR itself: enough to find it in the cache."""
 
     layout: StateLayout
     sites: list[Site]
@@ -64,7 +64,7 @@ class Recipe:
         return SECONDS_PER_LINE * self.lines * (UNROLLED if self.draft else 1)
 
     def drafted(self, seconds: float = 0.0) -> bool:
-        """Is code that runs so long better left without optimisation?"""
+        """For this running time, would optimisation cost more than it saves?"""
         return seconds * SAVED < self.optimising
 
     def compiled(self, loaded: list[tuple[Any, bool]], write: Callable[[], list[str]]) -> Compiled:

@@ -7,13 +7,13 @@ from typing import Any
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.layout import MASK_BITS, is_mask, layout
 
-# most nodes of an unrolled
+# The most nodes after unrolling, for each:
 EXPR_BUDGET = 300  # quantifier in an action, whose code is repeated at each end of the action
 QUORUM_BUDGET = 1500  # quantifier over constant sets
 PREDICATE_BUDGET = 4000  # quantifier in a predicate, whose code is not repeated
 ACTION_BUDGET = 4000  # action
 
-DRAFT_SHARE = 0.1  # of these budgets is left for code that is not optimised: it is no slower, and made in two thirds of the time
+DRAFT_SHARE = 0.1  # fraction of the budgets for unoptimised code, which then runs no slower and compiles in 2/3 of the time
 
 STEP_BUDGET = 250  # most nodes of step properties that are inlined at each end of an action
 
@@ -67,7 +67,7 @@ class Costs:
         raise AssertionError(e)
 
     def _own(self, e: ir.Apply) -> int:
-        if e.op == "all" and types.card(e.attr) > MASK_BITS:  # too large for a value, but a loop can go over it
+        if e.op == "all" and types.card(e.attr) > MASK_BITS:  # too large to build as a value, but a loop can iterate over it
             return 2
         if layout(e.type).wide:
             return 8 + layout(e.type).words

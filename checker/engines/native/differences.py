@@ -8,8 +8,8 @@ from spectrace.checker.engines.native.emit import UNROLLED_WORDS, Fn, Num, signe
 
 
 class Differences:
-    """Generates code that compares the states at two places.  Short states are compared at once, where this object is made, the
-    words of long ones when they are asked for."""
+    """Generates code that compares two states.  Short states are compared up front, when this object is created; the words of
+    long ones on demand."""
 
     def __init__(self, fn: Fn, a: str, b: str, words: int) -> None:
         self.fn, self.a, self.b = fn, a, b

@@ -1,4 +1,4 @@
-"""Sets that loops go over without making them: they may have few elements, but very many possible ones."""
+"""Sets that loops iterate over without building them, because they have very many possible elements, though few actual ones."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from spectrace.checker.core.subtyping import most
 from spectrace.checker.core.traversal import free
 from spectrace.checker.core.types import Set, card
 
-SHORT = 1 << 12  # possible elements up to which the set of a filter is made
+SHORT = 1 << 12  # a filtered set is built only up to this many possible elements
 
 
 def all_values(e: Expr) -> Expr:
-    """A long constant as `all`, if it has all values of its type: then they can be counted."""
+    """Rewrites a large constant set that has all values of its type to `all`, which a counting loop can enumerate."""
     if isinstance(e, Const) and isinstance(e.type, Set) and SHORT < len(e.value) == card(e.type.elem):
         return apply("all", attr=e.type.elem)
     return e
@@ -26,17 +26,17 @@ def _is_filter(e: Expr) -> TypeGuard[SetOf]:
 
 
 def is_long_filter(e: Expr) -> TypeGuard[SetOf]:
-    """Is it `{x for x in S if P}`, of very many possible elements?"""
+    """Is it `{x for x in S if P}` with more than SHORT possible elements?"""
     return _is_filter(e) and card(e.body.type) > SHORT
 
 
 def is_long_conversion(e: Expr) -> TypeGuard[Fit]:
-    """Is it a set of very many possible elements, as one with another type of elements?"""
+    """Is it a conversion between set types, from one with more than SHORT possible elements?"""
     return isinstance(e, Fit) and isinstance(e.type, Set) and isinstance(e.value.type, Set) and card(e.value.type.elem) > SHORT
 
 
 def of_subsets(e: Expr) -> Expr | None:
-    """S, if the expression is `subsets(S)` as it was expanded: all sets q with `forall x in q. x in S`.  None if the set of
+    """S, if the expression is the expansion of `subsets(S)`: all sets q with `forall x in q. x in S`.  None if the set of
     subsets fits in a word."""
     if not (_is_filter(e) and isinstance(e.domain, Apply) and e.domain.op == "all" and isinstance(e.body.type, Set)):
         return None

@@ -1,7 +1,7 @@
-"""The steps between the states that a search has found: a graph for those who look at endless behaviours (its loops: graph.py).
+"""The state graph for liveness checking, rebuilt from the states that a search has found.  Its kernels are in graph.py.
 
-Fairness speaks of the ways to take an action.  So the actions are compiled once more, and write the way behind each successor:
-variables of a labelled program, which the search itself does not have.
+Fairness refers to a "way" of an action: the action with the values of its parameters.  So the actions are compiled again as a
+labelled program, which writes the way into extra variables after each successor's state.
 """
 
 from __future__ import annotations
@@ -32,17 +32,17 @@ from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.engines.native.survey import FAIR, LOOPS, WAY, Array, Caller, Survey
 
 DEGREE = types.Int(0, 2)
-MOST_ELEMENTS = 255  # identities that are followed from state to state
-MOST_WAYS = 50_000  # of actions, with those that others become under other names
+MOST_ELEMENTS = 255  # identities that can be tracked from state to state
+MOST_WAYS = 50_000  # ways of actions, including their images under renaming
 
 
 class TooManyNames(Exception):
-    """It would take longer to follow all names than to look at all states."""
+    """Tracking identities through the symmetry-reduced graph would cost more than exploring without symmetry."""
 
 
 def labelled(program: Program) -> tuple[Program, StateLayout, list[tuple[int, Fairness]]]:
-    """The program whose fair steps say which way of an action they are; where that stands; and for each kind of record there the
-    number of the action and how fair it is."""
+    """The program whose fair steps are labelled with their way; its state layout, including the labels; and for each kind of
+    label, the index of the action and its fairness."""
     kinds: list[tuple[int, Fairness, ProgramAction, types.Record]] = []
     for n, (a, lowered) in enumerate(zip(program.instance.actions, program.actions, strict=True)):
         for f in a.fair:
@@ -100,7 +100,7 @@ class Edges:
         """The addresses of the functions of a program."""
         found = compile_program(program, False, extra, places=places, seconds=self.exploration.seconds)
         self.search.halt_with(found.halts)
-        self.exploration.compiled.engines += found.engines  # the search writes into their cells as long as it lives
+        self.exploration.compiled.engines += found.engines  # kept alive: the search writes to their halt flags
         return found.addresses
 
     # ── the survey ──
@@ -110,14 +110,14 @@ class Edges:
         return self.exploration.symmetry
 
     def need(self, size: int) -> None:
-        """Raises Full if the memory limit of the search does not leave so many bytes beside the edges."""
+        """Raises Full if `size` bytes do not fit beside the edges within the memory limit of the search."""
         size += self.size
         if size > sum(part.memory - part.used_bytes for part in self.partitions):
             raise Full
         self.peak = max(self.peak, size)
 
     def _survey(self, callers: list[Caller], most: int) -> None:
-        """most: so many edges at most."""
+        """Builds the edges.  most: an upper bound on their number."""
         several = len(callers) > 1
         self.need((9 + 8 * several) * self.count + 4 * (1 + self.symmetric) * (1 + several) * most)
         self.idle = np.zeros(self.count, np.uint8)
@@ -145,7 +145,7 @@ class Edges:
 
     @property
     def scratch(self) -> Array:
-        """For the loops that rename."""
+        """Scratch space for the kernels that rename identities."""
         return np.zeros((3, max(1, len(self.elements) ** 2)), np.int32)
 
     # ── the states ──
@@ -167,7 +167,7 @@ class Edges:
 
     @property
     def sources(self) -> Array:
-        """The state from which each edge leads."""
+        """The source state of each edge."""
         return np.repeat(np.arange(self.count, dtype=np.int32), np.diff(self.ends))
 
     @cached_property
@@ -178,7 +178,7 @@ class Edges:
 
     @cached_property
     def order(self) -> tuple[Array, Array]:
-        """The states by their distance from the initial ones, and where each distance ends there."""
+        """The states sorted by depth, and the index at which each level ends."""
         if len(self.partitions) == 1:
             return np.arange(self.count, dtype=np.int32), np.array(self.search.level_ends, np.int64)
         depth = np.zeros(self.count, np.int32)
@@ -198,7 +198,7 @@ class Edges:
 
     @cached_property
     def neighbours(self) -> list[dict[Id, Id]]:
-        """For each identity but the last the renaming that exchanges it with the next one, if that is of the same sort."""
+        """The adjacent transpositions: each identity but the last swapped with the next (empty if their sorts differ)."""
         pairs = zip(self.elements, self.elements[1:], strict=False)
         return [{a: b, b: a} if a.sort == b.sort else {} for a, b in pairs]
 
@@ -211,15 +211,15 @@ class Edges:
 
     @cached_property
     def exchanged(self) -> tuple[list[Rec], Array]:
-        """The ways to take fair actions, by their numbers, and those that they become if identities are renamed; for each of them
-        the numbers of what it becomes if two neighbours are exchanged."""
+        """The ways of fair actions in order of their numbers, closed under renaming; and for each way, the number of its image
+        under each adjacent transposition."""
         ways, numbers = exchanges(map(self.way, self.ways.rows[: self.ways.count]), self.neighbours, MOST_WAYS)
         if len(numbers) < len(ways):
             raise TooManyNames
         return ways, np.array(numbers, np.int32).reshape(len(ways), len(self.neighbours))
 
     def promise(self, way: Rec) -> Promise:
-        """The promise that a step of this way keeps."""
+        """The fairness condition that a step of this way fulfils."""
         n, f = self.kinds[int(way.name.split()[1])]
         a = self.instance.actions[n]
         return Promise(a.name, a.process, f.strong, None if f.joint else way.values)

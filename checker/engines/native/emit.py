@@ -207,7 +207,7 @@ class Fn:
             self.line(f"call void @llvm.memset.p0.i64(ptr align 8 {to}, i8 0, i64 {8 * words}, i1 false)")
 
     def each_word(self, words: int, start: int = 0) -> Iterator[Num]:
-        """The numbers of some words: constants, or one in a loop if they are many."""
+        """Yields the indices from `start` to `words`: as constants, or as one loop variable if there are many."""
         if words - start <= UNROLLED_WORDS:
             yield from range(start, words)
             return
@@ -215,7 +215,7 @@ class Fn:
             yield i
 
     def total(self, op: str, words: int, value: Callable[[Num], Num], start: int = 0) -> Num:
-        """The values for some words, added up or combined by another operation that begins with 0."""
+        """Folds `value(i)` over the indices from `start` to `words` with an operation whose identity is 0."""
         if words - start <= UNROLLED_WORDS:
             out: Num = 0
             for i in range(start, words):

@@ -1,4 +1,4 @@
-"""The properties of endless behaviours, judged over the graph of the states that a search has found."""
+"""Checks liveness and `recoverable` properties over the graph of the states that a search has found."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ from spectrace.checker.verdict import Result, Trace
 
 
 def judge(exploration: Exploration, result: Result) -> Result:
-    """The result of a search that found nothing wrong, after the endless behaviours were looked at, too."""
+    """Checks the temporal properties after a search that found no violation, and updates its result."""
     try:
         with until(exploration.end):
             return Judge(exploration).result(result)
@@ -46,7 +46,7 @@ def judge(exploration: Exploration, result: Result) -> Result:
 
 
 def _without_symmetry(exploration: Exploration, result: Result) -> Result:
-    """The same, over the states of a second search."""
+    """Falls back to a second search without symmetry reduction."""
     plain = Exploration(exploration.instance, symmetry=False, deadlock=False)
     try:
         again = plain.run(rest(result, exploration.limits))
@@ -56,7 +56,7 @@ def _without_symmetry(exploration: Exploration, result: Result) -> Result:
 
 
 class Judge:
-    """Looks at one instance, of which a search has found all states."""
+    """Checks the temporal properties of one fully explored instance."""
 
     def __init__(self, exploration: Exploration) -> None:
         assert exploration.search
@@ -88,7 +88,8 @@ class Judge:
 
     @cached_property
     def _truths(self) -> tuple[StateLayout, dict[str, int]]:
-        """Functions for the conditions of all properties, and where these find the values of the outer `forall`."""
+        """Compiles the conditions of all properties.  Returns a layout with extra slots for the variables of the outer
+        `forall`, and the addresses of the functions."""
         base, low = state_layout(self.exploration.program.vars), Lowering(self.instance)
         words, slots, types, functions = base.words, dict(base.slots), dict(base.types), dict[str, list[ir.Expr]]()
         for n, t in enumerate(self.instance.temporal):
@@ -104,7 +105,7 @@ class Judge:
         return places, self.edges.compile(bare(self.exploration.program, places), places, functions)
 
     def marks(self, t: Temporal, envs: list[Env]) -> Array:
-        """What each state is for the property, in each case."""
+        """The marks (BEGINS, STAYS, VISITS; see graph.py) of each state, for each valuation of the outer `forall`."""
         (places, functions), n = self._truths, self.instance.temporal.index(t)
         names = [f"{name} of {t.name}" for name, _ in t.binders]
         given = [[w for var, v in zip(names, env.values(), strict=True) for w in pack(places.types[var], v)] for env in envs]
@@ -129,8 +130,8 @@ class Judge:
     # ── liveness ──
 
     def cases(self, t: Temporal) -> Iterator[tuple[list[Env], Array]]:
-        """The values of the outer `forall`, and how they move (see graph.py).  With symmetry, those that can become each other
-        are looked at together; without, only one of them is."""
+        """The valuations of the outer `forall`, and how permutations map them to each other (see graph.py).  With symmetry,
+        each orbit is checked as a whole; without, one representative of it."""
         if not self.exploration.symmetry:
             yield from (([env], ONE) for env in representatives(t))
             return
@@ -155,12 +156,12 @@ class Judge:
 
     @cached_property
     def _own_edges(self) -> Edges:
-        """Without those of faults."""
+        """The graph without the steps of faults."""
         own = all(a.kind in ("action", "handler") for a in self.instance.actions)
         return self.edges if own else Edges(self.exploration, own=True)
 
     def _lost(self, t: Temporal) -> Trace | None:
-        """A shortest behaviour to a state from which there is no way back."""
+        """A shortest behaviour to a state from which the condition of the `recoverable` property is unreachable."""
         edges, marks = self._own_edges, self.marks(t, [{}]).reshape(-1)
         starts, sources = np.zeros(edges.count + 1, np.int64), np.empty(len(edges.targets), np.int32)
         queue = np.empty(edges.count, np.int32)
@@ -171,8 +172,7 @@ class Judge:
 
 
 def representatives(t: Temporal) -> Iterator[Env]:
-    """The values of the outer `forall`, without those that differ from others by the names of identities: nothing tells these
-    apart."""
+    """The valuations of the outer `forall`, up to renaming of identities: symmetric ones have the same verdict."""
     for env in cases(t):
         most: dict[str, int] = {}
         for value in env.values():

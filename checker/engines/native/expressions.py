@@ -60,7 +60,7 @@ class Expressions(Values):
         self.state, self.costs = state, costs
         self.cur = "%src"
         self.after = "%src"
-        self.foreseen = False  # can LLVM remove most jumps, as much of the state is known?
+        self.foreseen = False  # is so much of the state known that LLVM can remove most branches?
 
     # values
 
@@ -98,7 +98,7 @@ class Expressions(Values):
         raise AssertionError(e)
 
     def apply(self, e: ir.Apply, args: list[Val]) -> Val:
-        """The machine code of an operator, from its row."""
+        """The machine code of an operator, from its row in the operator table."""
         native = TABLE[e.op].native
         assert native, e.op
         try:
@@ -317,7 +317,7 @@ class Expressions(Values):
         return in_lanes(self.lanes, e, {n: v.const.value for n, v in env.items() if v.const is not None}, self.costs(e))
 
     def _over_sets(self, e: ir.Quant, env: Env) -> Bit | None:
-        """A quantifier over constant sets, unrolled: in each round the lanes are the elements of one set."""
+        """A quantifier over constant sets, unrolled: in each iteration the lanes are the elements of one set."""
         assert isinstance(e.domain, ir.Const) and isinstance(e.domain.type, types.Set)
         t, mark = e.domain.type.elem, len(self.fn.body)
         out: Bit = e.kind == "forall"
@@ -383,7 +383,7 @@ class Expressions(Values):
             self._looped(self.snapshot(d) if stable else d, body)
 
     def _each_subset(self, s: Val, t: types.Set, body: Body) -> None:
-        """The subsets of a set, as values of type t.  Bit k of a counter says whether element k is in one."""
+        """Loops over the subsets of a set, as values of type t.  Bit k of a counter says whether element k is included."""
         if is_mask(t) and not layout(t).wide:
             self._each_submask(self.convert(s, t), body)
             return
@@ -391,7 +391,8 @@ class Expressions(Values):
         fn.store(1, left)
         with self.each(s):
             n = fn.load(left)
-            fn.store(fn.select(fn.icmp("ult", n, MAX_ITERATIONS), fn.bin("shl", n, 1), n), left)  # no run gets further
+            # Saturates: no run lasts that long.
+            fn.store(fn.select(fn.icmp("ult", n, MAX_ITERATIONS), fn.bin("shl", n, 1), n), left)
         with fn.loop(fn.load(left)) as (i, more, _):
             subset = self.temp(t)
             fn.store(i, left)
@@ -404,7 +405,7 @@ class Expressions(Values):
             body(self.loaded(subset), more)
 
     def _each_submask(self, s: Val, body: Body) -> None:
-        """Counts through the bits of a mask of one word."""
+        """Loops over the submasks of a one-word mask."""
         fn, t = self.fn, s.type
         mask, at = self.num(s), fn.alloca()
         fn.store(0, at)
@@ -422,7 +423,7 @@ class Expressions(Values):
         cur = self.cur
 
         def kept(x: Val, more: str) -> None:
-            self.cur = cur  # the body of the element before may have changed it
+            self.cur = cur  # the previous iteration's body may have changed it
             self._where(e.where, {**env, e.name: x}, more)
             body(x, more)
 

@@ -33,15 +33,15 @@ from .states import States
 
 CHUNK = 1 << 16  # states that a thread reads at once; fewer with little memory
 MERGED = 1 << 21  # states that a thread merges at once; fewer with little memory
-SHARE = 0.75  # of the memory, for successors; the rest is for merging
-BUFFERS = 4  # so many times the size of its buffers is the least memory of a thread; with less there are fewer threads
-SLICE = 1 << 20  # transitions between two looks at the limits
-WIDE = 1 << 16  # states of a level from which on several threads are faster
+SHARE = 0.75  # fraction of the memory for successors; the rest is for merging
+BUFFERS = 4  # a thread needs this many times the size of its buffers; with less memory, fewer threads run
+SLICE = 1 << 20  # transitions between checks of the limits
+WIDE = 1 << 16  # level size from which several threads are faster
 
 
 @dataclass(frozen=True)
 class Clock:
-    """When a search began, by the clock and in time of the processor, and when it has to end."""
+    """The start of a search in wall-clock and CPU time, and its deadline."""
 
     began: float
     cpu: float
@@ -62,17 +62,17 @@ class InMemory:
         self.rows = rows
 
     def samples(self, distance: int) -> Rows:
-        """About every state at this distance."""
+        """Every `distance`-th state."""
         return self.rows[::distance]
 
     def split(self, bounds: Rows) -> list[Callable[[], Rows]]:
-        """The states before, between and after the bounds."""
+        """Splits the list at the bounds; returns a reader for each range."""
         places = [0, *(place_of(self.rows, bound) for bound in bounds), len(self.rows)]
         return [partial(self.rows.__getitem__, slice(a, b)) for a, b in pairwise(places)]
 
 
 class InFile:
-    """The same, in blocks."""
+    """A sorted list of states in a block file."""
 
     def __init__(self, file: BlockFile, index: Index) -> None:
         self.file, self.index = file, index
@@ -94,7 +94,7 @@ class InFile:
 class External(States):
     """A search from disk.  Call `run` once; then the states can be read until `close`.
 
-    memory: how much it may use.  known: what was found before the last of the levels was expanded."""
+    memory: its limit in bytes.  known: the counters and witnesses from before the last level was expanded."""
 
     def __init__(
         self,
@@ -192,7 +192,7 @@ class External(States):
         return None
 
     def _save(self) -> None:
-        """Saves the finished levels.  If the disk is full, what is no longer needed makes room."""
+        """Saves the finished levels.  Temporary data is removed first, in case the disk is full."""
         try:
             self._runs.cut()
             self.levels.tidy()
@@ -212,7 +212,7 @@ class External(States):
         self._each(self._work, self._parts if self._left >= WIDE else self._parts[:1])
 
     def _each(self, work: Callable[[Any], Any], items: Iterable[Any]) -> list[Any]:
-        """Calls a function for each item, in threads; the calling thread reports."""
+        """Calls a function for each item in the thread pool, while the calling thread reports progress."""
         todo = [self._pool.submit(work, item) for item in items]
         while wait(todo, PROGRESS_SECONDS).not_done:
             self._report()
@@ -288,7 +288,7 @@ class External(States):
         return np.concatenate(found)
 
     def _in_ranges(self, lists: list[InMemory | InFile], work: Callable[[tuple[Callable[[], Rows], ...]], Any]) -> list[Any]:
-        """Calls a function for what these lists have in each of several ranges of rows."""
+        """Splits the sorted lists into common key ranges, and calls `work` for each range."""
         self._note_peak()
         distance = self.levels.file.most
         samples = np.concatenate([one.samples(distance) for one in lists])
@@ -318,7 +318,7 @@ class External(States):
                 sort(rows)
                 self._filed.append(self._put(self._runs, rows))
             self.levels.add(self._merge(self._lists()))
-            del pieces, rows  # or the memory behind them could not be given back
+            del pieces, rows  # so that their memory can be freed
 
     # -- what was found
 
@@ -402,7 +402,7 @@ class External(States):
 
     def path(self, state_id: int) -> Rows:
         def least(level: int, row: Rows) -> Rows:
-            with self._halt(None):  # a violation that is found gets its path, whatever the time
+            with self._halt(None):  # no time limit: a violation always gets its path
                 found = self._source(level, row)
             assert found is not None, "a state has no predecessor"
             return found
@@ -416,7 +416,7 @@ class External(States):
     def _source(self, level: int, row: Rows) -> Rows | None:
         """The first state of a level with a step to this one, if there is one."""
         for part in self._parts:
-            part.recent[:] = self.levels.file.rows(self.levels.level(level)[:1])[0]  # which has another form than `row`
+            part.recent[:] = self.levels.file.rows(self.levels.level(level)[:1])[0]  # any known state other than `row`
         index, size = self.levels.level(level), len(self._parts) * self._blocks
         for first in range(0, len(index), size):
             chunks = [index[i : i + self._blocks] for i in range(first, min(len(index), first + size), self._blocks)]

@@ -1,4 +1,4 @@
-"""The condition of a filter for all values of a few fields at once: a bit mask, in which each slot looks up its bit."""
+"""Tabulates the condition of a filter over all values of a few fields: a bit mask in which each element looks up its bit."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ class Field:
 
 @dataclass(frozen=True)
 class Table:
-    """The packed `fields` of an element, side by side, are its index in the mask."""
+    """The concatenated bits of an element's `fields` are its index in the mask."""
 
     fields: list[Field]
     mask: Num
@@ -47,7 +47,7 @@ def table_of(gen: Expressions, e: ir.SetOf, memo: bool) -> Table | None:
     rows: Rows = {}
     for name, f in fields.items():
         packed = {pack(f.type, v)[0]: v for v in types.values(f.type)}
-        rows[name] = [packed.get(i >> at & ones(f.bits), packed[0]) for i in range(lanes)]  # no slot has the other bit patterns
+        rows[name] = [packed.get(i >> at & ones(f.bits), packed[0]) for i in range(lanes)]  # other bit patterns never occur
         at += f.bits
     mask = _mask(gen, cond, rows, memo)
     return None if mask is None else Table(list(fields.values()), mask)

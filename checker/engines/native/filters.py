@@ -1,9 +1,9 @@
 """`x := {e in x | …}`: filters a set in place.
 
 Actions of specs that discard messages end with such filters, so they run in nearly every transition.  A filter runs only if the
-step changed a variable that it reads (`settled`), and then takes a word of slots at a time.  If its condition reads a few fields
-of an element, it is evaluated for all their values at once (filter_tables.py).  Otherwise what is left of a word is remembered.
-Invariant: the slots stay sorted, and those beyond the length are zero.
+step changed a variable that it reads (`settled`), and then handles a word of slots at a time.  If its condition reads a few
+fields of an element, it is evaluated for all their values at once (filter_tables.py).  Otherwise the result for each word is
+memoised.  Invariant: the slots stay sorted, and those beyond the length are zero.
 """
 
 from __future__ import annotations
@@ -23,11 +23,11 @@ from spectrace.checker.engines.native.filter_tables import Table, bit_of, looked
 from spectrace.checker.engines.native.operands import Val
 
 STRAIGHT_LINES = 80  # most code for a condition that is evaluated without jumps
-FEW_SLOTS = 2  # in a word, that are not worth a vector
-MASK_WORDS = 3  # most words of a mask for which it is remembered what stays
-KEY_BITS = 56  # of the state, beside the length, in the key of a word of slots
+FEW_SLOTS = 2  # up to this many slots per word, vector code does not pay off
+MASK_WORDS = 3  # most words of a bit set whose filtering is memoised
+KEY_BITS = 56  # most state bits in the memo key of a word of slots, beside the length
 
-Sieve = Callable[[Num, Num], tuple[Num, Num]]  # a word of slots and how many are used → the same without those that go
+Sieve = Callable[[Num, Num], tuple[Num, Num]]  # (word of slots, number used) → the same after filtering
 
 
 # which assignments are filters
@@ -83,16 +83,16 @@ def write_filter(gen: Expressions, e: Expr, place: Val, memo: bool) -> None:
 
 
 def _cleared(gen: Expressions, e: SetOf, place: Val) -> None:
-    """Clears the bits of a mask whose elements do not stay."""
+    """Clears the bits of the elements that fail the condition."""
     fn = gen.fn
     with fn.bits(fn.load(words := gen.address(place)), layout(e.type).words, words) as (i, more, _):
         gen.branch(e.where, more, gone := fn.fresh("gone"), {e.name: gen.of_rank(i, e.body.type)})
         fn.label(gone)
-        gen.set_bit(place, i, on=False)  # of a word that the loop has read
+        gen.set_bit(place, i, on=False)  # safe: the loop has already read this word
 
 
 def _masked(gen: Expressions, e: SetOf, place: Val, key: list[Num]) -> None:
-    """Intersects a mask with one from the memo.  An entry says of which elements it is known whether they stay, and which do."""
+    """Filters a bit set with a memoised mask.  A memo entry records which elements were evaluated, and which of them stay."""
     fn, how = gen.fn, layout(e.type)
     assert place.mem
     old = [fn.load(gen.address(place), w) for w in range(how.words)] if how.wide else [gen.num(place)]
@@ -174,7 +174,7 @@ def _straight(gen: Expressions, cond: Expr, env: dict[str, Val]) -> Num | None:
 
 
 def _by_words(gen: Expressions, place: Val, array: Array, sieve: Sieve) -> None:
-    """Filters the words that are in use, and appends what is left of each to what was left before."""
+    """Filters the used words one by one, and compacts the surviving slots."""
     fn, words, n = gen.fn, gen.address(place), gen.length(place)
     w, rest, left, to, filled = cells = [fn.alloca() for _ in range(5)]  # `filled` slots of word `to` are written
     for cell in cells:
@@ -203,7 +203,7 @@ def _by_words(gen: Expressions, place: Val, array: Array, sieve: Sieve) -> None:
     over = fn.zext(fn.icmp("slt", array.per, total))
     fn.store(fn.bin("sub", total, fn.bin("mul", over, array.per)), filled)
     fn.store(fn.bin("add", fn.load(to), over), to)
-    high = fn.resized(fn.bin("lshr", both, array.per * array.bits, 128), 128, WORD)  # 0 unless the word is over
+    high = fn.resized(fn.bin("lshr", both, array.per * array.bits, 128), 128, WORD)  # 0 unless the word overflowed
     fn.store(fn.bin("or", fn.load(words, fn.load(to)), high), words, fn.load(to))
     fn.label(more)
     fn.store(fn.bin("add", fn.load(w), 1), w)

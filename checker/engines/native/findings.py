@@ -29,7 +29,7 @@ class Event:
 
 @dataclass
 class Known:
-    """What a search has to know to go on, beside the levels.  witnesses: for each predicate a state and its depth."""
+    """What a search needs to resume, beside the levels.  witnesses: for each predicate a state and its depth."""
 
     transitions: int = 0
     stats: list[int] = field(default_factory=list)
@@ -52,7 +52,7 @@ class Findings:
         self.want &= ~sum(1 << which for which in witnesses)
 
     def add(self, place: int, state: int, level: int) -> None:
-        """What the kernels noted at a place of BEST, while they expanded a level."""
+        """Adds the event or witness that the kernels recorded at this index of BEST while they expanded `level`."""
         kind, which = next((kind, place - first) for kind, first in _PLACES if place >= first)
         if kind != "predicate":
             self.events.append(Event(kind, which, state, level))

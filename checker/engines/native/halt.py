@@ -1,8 +1,8 @@
 """Stops machine code at a time limit or at Ctrl-C.
 
-Python handles no signal while a compiled function runs, but another thread can write to memory.  So compiled loops read a cell
-regularly, and return at once if it is 1; their result is then invalid.
-Invariant: a cell that was set stays set until the next block, or until it is cleared.
+Python handles no signal while a compiled function runs, but another thread can write to memory.  So compiled loops poll a flag (a
+"cell"), and return at once if it is 1; their result is then invalid.  Invariant: a cell stays set until the next `with` block, or
+until `clear`.
 """
 
 from __future__ import annotations
@@ -21,7 +21,8 @@ from numpy.typing import NDArray
 
 
 class Halt:
-    """A block in which cells are set at a time (of `time.perf_counter`) or by an interrupt.  A second interrupt is raised."""
+    """A context manager that sets the cells at a deadline (in `time.perf_counter`) or on Ctrl-C.  A second Ctrl-C raises
+    KeyboardInterrupt."""
 
     def __init__(self) -> None:
         self.cell: NDArray[np.int64] = np.zeros(1, np.int64)  # for the search
@@ -67,8 +68,8 @@ class Halt:
         return self.raised or self.pressed
 
     def _listen(self) -> None:
-        """Ctrl-C sets a flag instead of raising an exception in the middle of an update.  It also writes a byte that the watching
-        thread reads while this one runs machine code."""
+        """Makes Ctrl-C set a flag instead of raising in the middle of an update.  The signal also writes a byte to a pipe,
+        which wakes the watching thread while this one runs machine code."""
         if (
             threading.current_thread() is threading.main_thread()
             and signal.getsignal(signal.SIGINT) is signal.default_int_handler

@@ -13,7 +13,7 @@ from spectrace.checker.engines.native.compile import compile_program
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.verdict import State
 
-FIRST_ROOM = 64  # successors that fit at first
+FIRST_ROOM = 64  # initial capacity of the successor buffer
 
 
 @dataclass(frozen=True)
@@ -54,7 +54,7 @@ class Judge:
 
 
 def sample(exploration: Exploration, found: int, most: int) -> Iterator[State]:
-    """Up to `most` of the states found, evenly spread over the search; none if a limit came before it."""
+    """Up to `most` of the states found, evenly spread over the search; none if a limit was hit before the search began."""
     if exploration.search is None:
         return
     step = max(1, -(-found // most))

@@ -1,6 +1,7 @@
-"""What an exploration needs beside its instance and its machine code, kept between runs (checker/cache.py).
+"""Caches an instance's lowered program and recipe between runs (checker/cache.py).
 
-To lower a program and to write its modules, only to find them in the cache, would take most of the time of a small check.
+Lowering a program and generating its modules, only to find their machine code in the cache, would take most of the time of a
+small check.
 """
 
 from __future__ import annotations
@@ -29,7 +30,7 @@ class Kept:
 
 
 def read(instance: Instance, settings: object) -> Kept | None:
-    """What was kept of an instance, explored with these settings."""
+    """The cached data for an instance explored with these settings, if any."""
     name = _name(instance, settings)
     known = cache.read(name) if name else None
     return _of(instance, pickle.loads(known)) if known else None

@@ -123,7 +123,7 @@ def generated_file(source: Path) -> Path:
 
 
 def generated(source: Path, made_from: str) -> str | None:
-    """The generated LLVM IR of a file with kernels; None if it was made from others."""
+    """The generated LLVM IR of a file with kernels; None if it is missing or stale."""
     try:
         text = generated_file(source).read_text()
     except FileNotFoundError:

@@ -1,7 +1,7 @@
 """Kernels → LLVM IR for any processor, by Numba.  Only developers need it: the IR is in the repository (kernel_code.py).
 
-In Numba's own calling convention a function takes a place for its result, one for an exception, and seven words for each array.
-A wrapper makes that a C function of 64-bit integers.  All others become internal, and unused ones are removed.
+In Numba's own calling convention a function takes a result pointer, an exception pointer, and seven words for each array.  A
+wrapper turns each kernel into a C function of 64-bit integers.  All other functions become internal, and unused ones are removed.
 
 Numba must not optimise for the processor of this machine, so it needs the environment that kernel_code.py gives it.  What remains
 to be done on the user's machine is to choose instructions: more passes there make nothing faster.
@@ -24,7 +24,7 @@ from .kernel_code import HERE, Kernel
 WORD = 64
 OPTIONS: Any = {"no_cpython_wrapper": True, "no_cfunc_wrapper": True, "error_model": "numpy"}
 NO_DESTRUCTOR = "define void @NRT_MemInfo_call_dtor(ptr) { ret void }"  # kernels allocate no arrays
-# What only some versions of LLVM can read, and the choice of instructions does not use: comments, metadata, newer attributes.
+# Comments, metadata and newer attributes: only some LLVM versions can parse them, and instruction selection does not need them.
 ANNOTATIONS = re.compile(
     r"^(?:;|source_filename|target |attributes |!|.* void @llvm\.lifetime\.).*\n|^\n| +; preds = .*|, !\w[\w.]* !\d+"
     r"| (?:local_)?unnamed_addr| ?\b(?:captures|range)\([^)]*\)| #\d+(?=$| \{$)",
@@ -69,7 +69,7 @@ def versions() -> str:
 
 
 def _without_python(ir: str) -> str:
-    """Numba keeps the environment of each function in a global, and tells its caller which exception it raises."""
+    """Makes Numba's per-function environment globals internal, and removes the stores that report exceptions."""
     alone = re.sub(r"^(@_ZN08NumbaEnv\S+ = )common ", r"\1internal ", ir, flags=re.MULTILINE)
     return re.sub(r"^  store .*!numba_exception_output.*\n", "", alone, flags=re.MULTILINE)
 

@@ -27,7 +27,7 @@ from spectrace.checker.engines.native.emit import Bit, Fn, Num, ones, signed
 LANES = 64
 MAX_LINES = 300  # of code for one quantifier
 MAX_NODES = 1000  # that are visited for one quantifier
-DRAFT_SPLITS = 1  # tabulations within one another in a draft, which must be written quickly
+DRAFT_SPLITS = 1  # nesting depth of tabulations in a draft, which must be generated quickly
 MAX_VALUES = 16  # of a part of the state over which a condition is tabulated
 
 UNDEFINED: Value = object()
@@ -41,8 +41,8 @@ class Stuck(Exception):
 
 
 def in_lanes(make: Callable[[Rows], Lanes], q: Quant, known: dict[str, Value], limit: int) -> Bit | None:
-    """The truth value of a quantifier in straight code, or None if that takes more than `limit` lines.  `known`: names of
-    constants."""
+    """The truth value of a quantifier in branch-free code, or None if that takes more than `limit` lines.  `known`: the names
+    bound to constants."""
     best: tuple[list[str], Bit] | None = None
     for rows, body, kind in _nests(_over_all(q), known):
         lanes = make(rows)
@@ -67,7 +67,7 @@ def over_sets(q: Quant) -> bool:
 
 
 def _over_all(q: Quant) -> Quant:
-    """A quantifier over a set as one over all values, with membership as a condition: so several sets share their code."""
+    """Rewrites a quantifier over a set as one over all values, guarded by membership, so that different sets share code."""
     t = q.domain.type
     if isinstance(q.domain, Apply) and q.domain.op == "all":
         return q
@@ -79,7 +79,7 @@ def _over_all(q: Quant) -> Quant:
 
 
 def _nests(q: Quant, known: dict[str, Value]) -> Iterator[tuple[Rows, Expr, str]]:
-    """The lanes of a quantifier, alone and together with the ones directly inside it.  The first one's value changes fastest."""
+    """The lanes for a quantifier alone, then combined with each directly nested one.  The outermost varies fastest."""
     rows: Rows = {}
     n, e = 1, q
     while isinstance(e, Quant) and e.kind == q.kind:
@@ -113,14 +113,15 @@ class Lanes:
 
     def __init__(self, fn: Fn, state: StateLayout, now: str, after: str, rows: Rows, extract: bool, draft: bool) -> None:
         self.fn, self.state, self.now, self.after, self.extract = fn, state, now, after, extract
-        self.splits = DRAFT_SPLITS if draft else MAX_NODES  # that may still begin
+        self.splits = DRAFT_SPLITS if draft else MAX_NODES  # remaining nesting depth of tabulations
         self.n = len(next(iter(rows.values())))
         self.full = signed(ones(self.n))
         self.start, self.work = len(self.fn.body), 0
         self.words: dict[tuple[bool, int], Num] = {}
         self.gathered: dict[tuple[Source, ...], Num] = {}
         self.frees: dict[int, tuple[Expr, frozenset[str]]] = {}
-        self.values: dict[tuple[int, ...], tuple[list[Value], int, list[list[Value]]]] = {}  # by identity, and what keeps it
+        # Keyed by id(); holds the columns so that their ids stay valid.
+        self.values: dict[tuple[int, ...], tuple[list[Value], int, list[list[Value]]]] = {}
 
     def mask(self, e: Expr, rows: Rows) -> Num:
         """In which lanes a condition is true.  Raises Stuck."""
@@ -243,16 +244,15 @@ class Lanes:
     # the state
 
     def known(self, e: Expr, rows: Rows) -> bool:
-        """Is it a part of the state whose place is known in each lane?"""
+        """Is it a part of the state whose position is known at compile time in each lane?"""
         while isinstance(e, Apply):
             match e.op:
                 case "index":
                     fixed = isinstance(e.args[0].type, types.MapOf) and self.closed(e.args[1], rows)
                 case "the":
                     of = e.args[0].type
-                    fixed = isinstance(of, types.Option) and not is_number(
-                        of
-                    )  # else it is none of the bits, but their number less one
+                    # A numeric option is stored as value + 1, so its value has no bits of its own.
+                    fixed = isinstance(of, types.Option) and not is_number(of)
                 case "field" | "item":
                     fixed = isinstance(e.args[0].type, types.Record | types.Tuple)
                 case _:
@@ -403,7 +403,7 @@ def _lanes(found: Iterable[int]) -> int:
 
 
 def _rising(pairs: list[tuple[int, int]]) -> list[list[tuple[int, int]]]:
-    """As few runs as possible in which lanes and bits both rise."""
+    """Splits the pairs into as few runs as possible in which both lane and bit increase."""
     runs: list[list[tuple[int, int]]] = []
     for i, b in pairs:
         fitting = [r for r in runs if r[-1][1] < b]

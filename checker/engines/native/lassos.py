@@ -1,4 +1,4 @@
-"""Finds fair lassos in the graph of the states that a search has found: a way to a state, and a fair cycle from there."""
+"""Finds fair lassos in the graph of the states that a search has found: a path to a state, and a fair cycle from there."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from spectrace.checker.engines.native.memory import Region
 from spectrace.checker.engines.native.survey import LOOPS, Array
 from spectrace.checker.engines.native.walk import Walk
 
-NODE_BYTES = 40  # that are used for each node, about
+NODE_BYTES = 40  # approximate memory per node
 ONE = np.zeros((1, 1), np.int32)  # the moves of a property without cases
 
 
@@ -27,11 +27,12 @@ class Lassos:
         self.edges, self.search = edges, edges.search
 
     def find(self, marks: Array, moves: Array = ONE, left_out: Array | None = None) -> tuple[Lasso, Walk] | None:
-        """A short lasso that begins in a node with the mark BEGINS, from there on stays in nodes with STAYS, and visits one with
-        VISITS again and again.
+        """A short lasso that starts in a node marked BEGINS, then stays in nodes marked STAYS, and visits a node marked VISITS
+        infinitely often.
 
-        `marks`: for each node; changes.  `moves`: see graph.py.  `left_out`: for each edge, whether the lasso cannot take it once
-        it has begun.  Fairness may ask for such a step all the same."""
+        `marks`: one for each node; modified in place.  `moves`: see graph.py.  `left_out`: for each edge, whether the lasso must
+        avoid it once it has begun.  Such an edge still counts as enabled for fairness.
+        """
         edges = self.edges
         targets = edges.targets if left_out is None else np.where(left_out, np.int32(-1), edges.targets)
         idle = edges.idle if moves.shape[1] == 1 else np.repeat(edges.idle, moves.shape[1])
@@ -55,12 +56,12 @@ class Lassos:
         found = least(self._stems(marks, targets, moves, walk), cycle)
         return None if found is None else (found, walk)
 
-    # ── where a fair behaviour can stay ──
+    # ── fair components ──
 
     @cached_property
     def _exchanged(self) -> tuple[Array, int]:
-        """For each way of an action what it becomes if two neighbours are exchanged; and how many classes of ways there are that
-        can become each other.  If nothing becomes another one, there are no exchanges."""
+        """The image of each way of an action under each adjacent transposition, and the number of orbits of ways.  The table
+        has no columns if all orbits are trivial."""
         if self.edges.symmetric:
             _, exchanged = self.edges.exchanged
             fewest = len(orbits(exchanged.tolist()))
@@ -69,7 +70,7 @@ class Lassos:
         return np.zeros((self.edges.ways.count, 0), np.int32), self.edges.ways.count
 
     def _sift(self, marks: Array, zone: Array, targets: Array, moves: Array) -> None:
-        """Marks the nodes that a fair behaviour can visit again and again."""
+        """Marks the nodes that a fair behaviour can visit infinitely often, by refining strongly connected components."""
         edges, n = self.edges, len(zone)
         exchanged, fewest = self._exchanged
         strong, named = any(f.strong for _, f in edges.kinds), fewest < len(exchanged)
@@ -97,10 +98,10 @@ class Lassos:
                 edges.caller.enlarge(2 * int(at[g.NEED]))
             todo, here = again[: at[g.AGAIN]], here + 1
 
-    # ── ways there ──
+    # ── stems ──
 
     def _stems(self, marks: Array, targets: Array, moves: Array, walk: Walk) -> Iterator[list[int]]:
-        """Short ways to the nearest places where an endless behaviour can stay."""
+        """Short paths to the nearest nodes where a fair behaviour can stay forever."""
         edges, n, cases = self.edges, len(marks), moves.shape[1]
         if not (marks & (g.STOPS | g.ENDLESS)).any():
             return

@@ -1,7 +1,7 @@
-"""The finished levels of a search in a folder, each sorted: its states, and from where it goes on.
+"""The finished levels of a search on disk, each sorted, and the checkpoint to resume from.
 
-Files: `sorted`, the states in blocks; `index`, the index of these blocks; and `checkpoint.json`, which says how much of them is
-valid.  The first two only grow, and the third is replaced as a whole after they have reached the disk.
+Files: `sorted`, the states in blocks; `index`, the index of these blocks; and `checkpoint.json`, which records how much of both
+is valid.  The first two are append-only; the third is replaced atomically after they have been synced.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from .blockfile import BlockFile, Index, opened, write
 from .checkpoint import SORTED, Folder, Unusable
 
 SHARE = 0.05  # of the time that may be spent on syncing to disk
-FIRST_BLOCKS = 1 << 10  # entries of the index that fit at first
+FIRST_BLOCKS = 1 << 10  # initial capacity of the index
 
 
 class Levels:
@@ -41,7 +41,7 @@ class Levels:
         self._index_file = opened(path)
         self._bytes = saved["bytes"] if saved else 0  # of all levels, in the file
         self.file = BlockFile(folder.path / "sorted", words, self._bytes, folder.spare)
-        self.committed = saved is not None  # can a later search go on from here?
+        self.committed = saved is not None  # can a later search resume from here?
         self._last, self._pause = time.perf_counter(), 0.0
 
     @property
@@ -79,7 +79,7 @@ class Levels:
         return time.perf_counter() - self._last > self._pause
 
     def commit(self, search: dict[str, Any]) -> None:
-        """Makes all levels valid, with what else the search has to know.  Raises OSError."""
+        """Writes a checkpoint with all levels and the search's own data.  Raises OSError."""
         began = time.perf_counter()
         new = self._index[self._saved : self._count]
         write(self._index_file, new, self._saved * self._index[0].nbytes)
@@ -89,7 +89,7 @@ class Levels:
         known = {"sizes": self.sizes, "blocks": self._ends, "bytes": self._bytes}
         self.folder.write(SORTED, self.places, {**known, **search})
         self.committed = True
-        for name in ("states", "parents"):  # of the search in memory that this one goes on with
+        for name in ("states", "parents"):  # left by the in-memory search that this one continues
             (self.folder.path / name).unlink(missing_ok=True)
         self._last = time.perf_counter()
         self._pause = (self._last - began) / SHARE

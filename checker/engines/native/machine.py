@@ -13,12 +13,12 @@ SLOW_BMI2 = ("bdver4", "znver1", "znver2")  # LLVM's names of processors on whic
 
 @cache
 def _processor() -> tuple[str, str]:
-    """Its name and its features.  A virtual machine is slow to tell them."""
+    """The processor's name and features.  Cached because the query is slow in a virtual machine."""
     return llvm.get_host_cpu_name(), llvm.get_host_cpu_features().flatten()
 
 
 def machine(opt: int = 2) -> Any:
-    """The target: this processor, with all its instructions.  Each engine owns a target, and deletes it in the end."""
+    """A target machine for this processor with all its features.  Not cached: each engine owns its target and deletes it."""
     llvm.initialize_native_target()
     llvm.initialize_native_asmprinter()
     target = llvm.Target.from_default_triple()
@@ -32,7 +32,7 @@ def can_extract() -> bool:
 
 
 def extracts() -> bool:
-    """Are they also quick?"""
+    """Does this processor have BMI2, and is it fast there?"""
     return can_extract() and _processor()[0] not in SLOW_BMI2
 
 

@@ -14,7 +14,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-LARGE = 2 << 20  # bytes of scattered memory from which on huge pages are used
+LARGE = 2 << 20  # size from which a randomly accessed region uses huge pages
 CACHE_LINE = 64
 
 
@@ -65,7 +65,8 @@ def _aligned(size: int) -> NDArray[np.uint8]:
 
 
 def _reserve(size: int, huge_pages: bool) -> mmap.mmap | None:
-    """Address space without commitment, from LARGE on in huge pages if the system has them; None where it cannot be reserved."""
+    """Reserves address space without committing it, or returns None.  With `huge_pages`, the part beyond LARGE uses them if
+    the system can."""
     flags = getattr(mmap, "MAP_PRIVATE", 0) | getattr(mmap, "MAP_ANONYMOUS", 0)
     if not flags:
         return None
@@ -74,7 +75,7 @@ def _reserve(size: int, huge_pages: bool) -> mmap.mmap | None:
     except (OSError, ValueError, OverflowError):
         return None
     if huge_pages and size > LARGE and hasattr(mmap, "MADV_HUGEPAGE"):
-        with suppress(OSError):  # a kernel without them: small pages do
+        with suppress(OSError):  # the kernel has no huge pages; small ones will do
             area.madvise(mmap.MADV_HUGEPAGE, LARGE)
     return area
 
@@ -96,7 +97,7 @@ def _machine_memory() -> int:
     return 4 << 30
 
 
-_GROUP_FILES = (  # root, limit, usage, what of the usage the kernel gives back when asked
+_GROUP_FILES = (  # root, limit, usage, reclaimable part of the usage
     ("/sys/fs/cgroup", "memory.max", "memory.current", "inactive_file"),
     ("/sys/fs/cgroup/memory", "memory.limit_in_bytes", "memory.usage_in_bytes", "total_inactive_file"),
 )

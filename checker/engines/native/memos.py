@@ -1,7 +1,7 @@
-"""Results that depend on a small part of the state are remembered: guards, filters, and that properties hold.
+"""Memoises results that depend on a small part of the state: guards, filters, and the fact that properties hold.
 
-Each thread of a search has a memo, with a direct-mapped table for each such place in the code.  An entry has all the bits that
-its result depends on, so a hit is exact.  Word 0 of a memo is not part of a table (see `partition.Kernel`).
+Each thread of a search has a memo, with a direct-mapped cache for each such place in the code.  A key has all the bits that the
+result depends on, so a hit is exact.  Word 0 of a memo is not part of a table (see `partition.Kernel`).
 """
 
 from __future__ import annotations
@@ -22,10 +22,10 @@ from spectrace.checker.engines.native.fields import MEMO_WORDS
 from spectrace.checker.engines.native.module import Module
 
 TABLE_WORDS = 1 << 12
-KEY_WORDS, KEY_BITS = 6, 63  # of a state, that a key can have
-SHARE = 0.5  # of the bits of a state, that a key can have
-FEW_BITS = 30  # of the key of a filter
-MIN_COST, MIN_LINES = 150, 30  # of an expression, and of straight code, that is worth a look-up
+KEY_WORDS, KEY_BITS = 6, 63  # most words and bits of a state in a key
+SHARE = 0.5  # largest fraction of a state's bits in a key
+FEW_BITS = 30  # most bits in the key of a filter
+MIN_COST, MIN_LINES = 150, 30  # least cost of an expression, and least lines of branch-free code, worth a look-up
 MAX_CASES = 64  # combinations of the parameters of a guard
 MULTIPLIER = 0x9E3779B97F4A7C15
 
@@ -78,12 +78,12 @@ def key_of(fn: Fn, module: Module, row: str, where: Footprint) -> list[Num]:
 
 
 def remembered(gen: Expressions, key: list[Num], compute: Callable[[], Num]) -> Num:
-    """What `compute` gives for this key.  `%memo` may be null."""
+    """The memoised result of `compute` for this key.  `%memo` may be null."""
     return remembered_all(gen, key, 1, lambda: [compute()])[0]
 
 
 def remembered_all(gen: Expressions, key: list[Num], results: int, compute: Callable[[], Sequence[Num]]) -> list[Num]:
-    """The same for so many results."""
+    """Like `remembered`, for `results` words."""
     fn = gen.fn
     cells, found = [fn.alloca() for _ in range(results)], entry(fn, gen.module, key, results)
     look, hit, miss, keep, done = (fn.fresh(x) for x in ("look", "hit", "miss", "keep", "done"))
@@ -106,7 +106,7 @@ def remembered_all(gen: Expressions, key: list[Num], results: int, compute: Call
 
 
 def growing(gen: Expressions, key: list[Num], words: int) -> str:
-    """The address of words that belong to this key, for the caller to add to.  They are 0 if nothing is known."""
+    """The address of this key's result words, which the caller updates in place.  They are 0 after a miss."""
     fn = gen.fn
     own, found = fn.alloca(len(key) + words), entry(fn, gen.module, key, words)
     look, miss, done = (fn.fresh(x) for x in ("look", "miss", "done"))
@@ -138,7 +138,7 @@ def _is_small(state: StateLayout, where: Footprint) -> bool:
 
 
 def guard(gen: Expressions, cond: ir.Expr, env: Env) -> Bit | None:
-    """A costly condition, if it reads few bits for each value of its parameters."""
+    """Memoises a costly guard if it reads few bits for each value of its parameters; otherwise returns None."""
     if gen.costs(cond) < MIN_COST or not has_room(gen.module):
         return None
     fn, given = gen.fn, {n: env[n] for n in sorted(free(cond) - {""})}
@@ -163,8 +163,8 @@ def guard(gen: Expressions, cond: ir.Expr, env: Env) -> Bit | None:
 
 
 def groups(state: StateLayout, predicates: list[ir.Expr]) -> dict[Footprint, int]:
-    """Small footprints, each with the mask of the predicates that have a piece within it.  Of a predicate, all pieces are in
-    groups, or none."""
+    """Groups the pieces of predicates by the bits they read.  Maps each small footprint to the mask of the predicates with a
+    piece inside it.  A predicate is covered either completely or not at all."""
     parts: list[tuple[Footprint, int]] = []
     for k, e in enumerate(predicates):
         splits = ([footprint(state, piece) for piece in pieces(e, most)] for most in (1, 4, 8))

@@ -13,9 +13,9 @@ from spectrace.checker.engines.native.shortcuts import ALL, Shortcuts
 
 @dataclass
 class Module:
-    """globals: constants too large for a register.  helpers, filters: functions made on demand.  extracts: the processor has
+    """globals: constants too large for a register.  helpers, filters: functions made on demand.  extracts: the processor has fast
     BMI2.  stuck: names of quantifiers that cannot be evaluated without jumps.  halts: some loop checks whether it should stop.
-    tables: how many there are in the memo.  draft: the code will not be optimised."""
+    tables: the number of tables in the memo.  draft: the code will not be optimised."""
 
     globals: dict[str, str] = field(default_factory=dict)
     helpers: dict[tuple[str, Any], Fn] = field(default_factory=dict)

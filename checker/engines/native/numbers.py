@@ -1,7 +1,7 @@
-"""Whole numbers in registers: arithmetic and comparisons that are exact however large the numbers are.
+"""Integers in registers: arithmetic and comparisons that are exact however large the numbers are.
 
-A type has the least and the greatest of its numbers.  So each number has a register that is wide enough, of 64 bits or a
-multiple.  Operations use a register that fits their result, comparisons one that fits both sides: nothing wraps.
+Every integer type has bounds, so each number gets a register that is wide enough: 64 bits or a multiple.  Operations use a
+register that fits their result, comparisons one that fits both sides, so nothing wraps.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ def width(t: Type) -> int:
 
 
 def _negated(t: Type) -> Int:
-    """What a number of this type is when divided by -1."""
+    """The type of the negations of t's numbers, which a division by -1 produces."""
     lo, hi = interval(t)
     return Int(-hi, -lo)
 
@@ -64,7 +64,7 @@ class Numbers:
         return self.fn.icmp(how, self.number(a, bits), self.number(b, bits), bits)
 
     def offset(self, v: Val, t: Type) -> tuple[Bit, Num]:
-        """(is it a number of type t?, its position among those, as 64 bits)"""
+        """Whether v lies in type t, and its offset from t's lower bound as 64 bits."""
         (l1, h1), (lo, hi) = interval(v.type), interval(t)
         if h1 < lo or hi < l1:
             return False, 0

@@ -14,9 +14,12 @@ from spectrace.checker.engines.native.machine import engine_of, machine_key
 
 
 def load(ir: str, draft: bool = False, name: str | None = None) -> tuple[Any, bool]:
-    """(an engine with the module's machine code, is it optimised?)  Keep the engine as long as its addresses are used.
-    draft: optimised code is used only if it is cached.  name: that of a draft which does the same, under which the code is
-    kept."""
+    """An engine with the module's machine code, and whether that is optimised.  Keep the engine as long as its addresses are
+    used.
+
+    draft: use optimised code only if it is cached.  name: the cache name, so that optimised code can be stored under the name of
+    its draft.
+    """
     name = name or name_of(ir)
     known = kept(name, draft)
     if known:
@@ -29,7 +32,7 @@ def load(ir: str, draft: bool = False, name: str | None = None) -> tuple[Any, bo
 
 
 def name_of(ir: str) -> str:
-    """What tells a module from all others."""
+    """The cache name of a module: a hash of its IR."""
     return hashlib.sha256(ir.encode()).hexdigest()
 
 

@@ -17,7 +17,7 @@ from spectrace.checker.engines.native.emit import Num
 
 @dataclass(frozen=True)
 class Mem:
-    """A place: a pointer to words, a word from there, bits from the low end of that word."""
+    """A memory location: a pointer to words, a word offset, and a bit offset from the low end of that word."""
 
     ptr: str
     word: Num = 0
@@ -26,7 +26,7 @@ class Mem:
 
 @dataclass(frozen=True)
 class Val:
-    """A value of a type: in a register (`x`) or in memory (`mem`); of a constant it is known which (`const`)."""
+    """A typed value, in a register (`x`) or in memory (`mem`).  `const`: its value, if known at compile time."""
 
     type: types.Type
     x: Any = None

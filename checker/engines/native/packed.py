@@ -25,7 +25,7 @@ class Packed(Numbers):
         return self.fn.not1(self.bit(a))
 
     def num(self, v: Val) -> Num:
-        """A 64-bit register with an int that fits, or with the packed bits of another value (not of a bool)."""
+        """A 64-bit register with the value of an int that fits, or with the packed bits of any other type except bool."""
         if isinstance(v.type, types.Int):
             return self.number(v, WORD)
         x = self.force(v).x
@@ -38,7 +38,7 @@ class Packed(Numbers):
         return x
 
     def force(self, v: Val) -> Val:
-        """A narrow value, or a number, in a register."""
+        """Loads a narrow value, or an integer of any width, into a register."""
         if v.mem is None:
             return v
         how = layout(v.type)
@@ -89,7 +89,7 @@ class Packed(Numbers):
         self.fn.store(self.fn.bin("or", kept, self.fn.bin("shl", raw, m.shift)), m.ptr, m.word)
 
     def store(self, m: Mem, v: Val) -> None:
-        """Writes a value to the place of one of its type."""
+        """Writes a value to a memory location of the same type."""
         how = layout(v.type)
         if how.wide and v.mem is None:
             assert isinstance(v.type, types.Int)
@@ -143,7 +143,7 @@ class Packed(Numbers):
         return Val(t, bool(v) if isinstance(t, types.Bool) else signed(words[0]), const=known)
 
     def at(self, v: Val, word: Num, shift: Num, t: types.Type) -> Val:
-        """The part of a value at a place in it."""
+        """The part of type t at this word and bit offset in a value."""
         if v.mem is not None:
             return Val(t, mem=Mem(v.mem.ptr, self.fn.bin("add", v.mem.word, word), self.fn.bin("add", v.mem.shift, shift)))
         bits, _ = size(t)

@@ -1,6 +1,6 @@
 """One partition of the states: its memory and buffers, and how they grow within a limit.
 
-Invariant: a partition never uses more than its memory, and keeps all rows, parents and entries when it grows.
+Invariant: a partition stays within its memory limit, and keeps all rows, parents and hash table entries when it grows.
 """
 
 from __future__ import annotations
@@ -20,13 +20,13 @@ KERNELS, TABLE_KERNELS, FORGET_KERNELS = kernels("kernels"), kernels("table"), k
 Rows = NDArray[np.uint64]
 Cells = NDArray[np.int64]
 
-MAX_LOAD = 5 / 8  # share of the table that is filled before it is doubled
-MAX_LAST_LOAD = 7 / 8  # the same, if there is no memory for a larger table
+MAX_LOAD = 5 / 8  # load factor at which the hash table is doubled
+MAX_LAST_LOAD = 7 / 8  # maximum load factor if there is no memory for a larger table
 FIRST_BITS, MAX_BITS = 13, 29  # log2 of the number of groups in the table
-FIRST_CAP = 1 << 10  # successors of one state that fit at first
-FIRST_BYTES = 1 << 20  # most memory for these
-BATCH_BYTES = 1 << 14  # most memory of a batch: it should stay in the first cache of the processor
-RECENT_BYTES = 1 << 18  # most memory of the cache of recent successors: it should stay in that of the processor
+FIRST_CAP = 1 << 10  # initial capacity for the successors of one state
+FIRST_BYTES = 1 << 20  # upper limit on the size of that buffer
+BATCH_BYTES = 1 << 14  # upper limit on a batch, which should stay in the L1 cache
+RECENT_BYTES = 1 << 18  # upper limit on the cache of recent successors, which should stay in the CPU cache
 LANE_BYTES = 1 << 20
 HELD_ENTRIES = 1 << 10  # entries set aside while the table is doubled: usually enough
 MAX_IDS = k.NO_PARENT - 1
@@ -37,7 +37,7 @@ NO_LIMIT = (1 << 62) - 1
 class Kernel:
     """A compiled spec: the addresses of its C functions (0: absent), and its properties.
 
-    stop, watch: masks of predicates; the first end the search, of the others the first witness is recorded.
+    stop, watch: masks of predicates; a `stop` predicate ends the search, a `watch` predicate has its first witness recorded.
     touched: a function that says which predicates may differ between two rows.
     successors, screen: `expand` and `check` with a memo as last argument (memos.py).  The first may leave out successors that
     equal their source, and writes their number to word 0 of the memo.
@@ -74,7 +74,7 @@ class Kernel:
 
 
 def first_cap(words: int) -> int:
-    """How many successors fit at first."""
+    """The initial capacity of the successor buffer."""
     return max(16, min(FIRST_CAP, FIRST_BYTES // (8 * words)))
 
 
@@ -84,13 +84,13 @@ def remembered(words: int) -> int:
 
 
 class Partition:
-    """A share of the states.  `p`: the fields that describe it to the kernels."""
+    """One hash partition of the states.  `p`: the fields that describe it to the kernels."""
 
     def __init__(
         self, kernel: Kernel, me: int, parts: int, memory: int, arenas: Cells | None = None, halt: Cells | None = None
     ) -> None:
         self.words, self.memory = kernel.words, memory
-        self.arenas = np.zeros(parts, np.int64) if arenas is None else arenas  # of all partitions; 0: may move
+        self.arenas = np.zeros(parts, np.int64) if arenas is None else arenas  # arena address of each partition; 0 if it may move
         self.p = np.zeros(len(k.FIELDS), np.int64)
         self.stats = np.zeros(max(1, kernel.actions), np.int64)
         self.event = np.zeros(4, np.int64)
@@ -120,13 +120,13 @@ class Partition:
         self._place()
 
     def put(self, **fields: int) -> None:
-        if fields.get("WANT", 0) & ~int(self.p[k.WANT]):  # the memo knows only of the predicates that were wanted
+        if fields.get("WANT", 0) & ~int(self.p[k.WANT]):  # the memo covers only the predicates wanted so far
             self._new_memo()
         for name, value in fields.items():
             self.p[getattr(k, name)] = value
 
     def use(self, kernel: Kernel) -> None:
-        """Other versions of the spec's functions."""
+        """Switches to other versions of the spec's functions, such as optimised ones."""
         self._use(kernel)
         if kernel.merges:
             self.plan.use(kernel.refine, kernel.permute, kernel.key)
@@ -150,7 +150,7 @@ class Partition:
     # -- memory
 
     def make_lanes(self, parts: int, cap: int = 0) -> None:
-        """Empty lanes to all partitions; the lane to itself is the batch."""
+        """Allocates an empty outgoing buffer (lane) for each partition; the lane to itself is the batch."""
         self.lanes = np.zeros((parts, k.LANE), np.int64)
         room = max(LANE_BYTES // self._row_bytes, 2 * (self.batch + cap))
         rooms = [self.batch + cap if cap and t == self.me else room for t in range(parts)]
@@ -224,14 +224,14 @@ class Partition:
         return self.room >= want
 
     def forget(self, first: int, bits: int) -> None:
-        """Keep no rows; new ones are stored from number `first` on.  bits: log2 of the number of groups in the table."""
+        """Drops all rows; new ones are stored from index `first` on.  bits: log2 of the number of groups in the table."""
         self.table.view(np.uint8, k.GROUP_BYTES << self.bits)[:] = 0
         self.put(COUNT=first, FAR=0, BITS=bits)
         self._place()
         self.grow(self.batch + self.cap)
 
     def keep_rows(self) -> None:
-        """Gives back the table and the parents.  From now on the rows can only be read."""
+        """Frees the hash table and the parents.  From now on the rows can only be read."""
         del self.table, self.parents
 
     def _widen(self) -> None:

@@ -1,4 +1,4 @@
-"""Predicates → machine code: which are true in a new state?  Only parts that the step to it may have changed are evaluated."""
+"""Predicates → machine code: which are true in a new state?  Only parts that the last step may have changed are evaluated."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 """Random walks by machine code (random_steps.py), for instances that are too large to explore.
 
-Only the numbers of walks are kept.  A walk is made again when somebody wants to see it, as a behaviour of the definition.
+Only a walk's number is kept.  To show a walk, it is run again and replayed by the definition.
 """
 
 from __future__ import annotations
@@ -29,9 +29,9 @@ from spectrace.checker.verdict import Limits, Result, Trace, Verdict
 
 LOOPS = kernels("random_steps")
 EVENTS = {k.PREDICATE: "predicate", k.FAULT: "fault", k.STEP: "step", k.STUCK: "deadlock"}
-FIRST_CAP = 1 << 8  # successors of one state that fit at first
-CHUNK = 1 << 14  # walks of one call
-SHARES = 1 << 20  # of the weights of all actions
+FIRST_CAP = 1 << 8  # initial capacity for the successors of one state
+CHUNK = 1 << 14  # walks per call of the kernel
+SHARES = 1 << 20  # the weights of all actions are scaled to this sum
 SEARCHED = 100_000  # states that are searched for a shorter counterexample
 
 LISTED_BYTES = 1 << 28  # for the initial states
@@ -43,8 +43,7 @@ Rows = NDArray[np.uint64]
 class Walker(Exploration):
     """Random walks through one instance, without symmetry.
 
-    drawn: gives some initial states, if there are too many to list them.  weights: how often actions are chosen, by their names;
-    1 for the others."""
+    drawn: samples initial states if there are too many to list.  weights: relative weights of actions by name (default 1)."""
 
     counts_cut = False
 
@@ -71,8 +70,8 @@ class Walker(Exploration):
         return np.array([self.compiled.layout.pack(s) for s in self.drawn()], np.uint64) if rows is None else rows
 
     def explore(self, number: int, limits: Limits) -> tuple[Result, int]:
-        """So many walks, unless one finds something or a limit comes first; the number of walks.  Raises TooWide, Unsupported,
-        Late, Full."""
+        """Runs `number` walks, stopping early at a finding or a limit.  Returns the result and the number of walks run.
+        Raises TooWide, Unsupported, Late, Full."""
         end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
         with limited(end, None if limits.max_memory is None else limits.max_memory + held()):
             result = Result(Verdict.UNKNOWN, exhaustive=False, fired={a.name: 0 for a in self.program.actions})
@@ -87,13 +86,13 @@ class Walker(Exploration):
         with halt(end):
             while status == k.DONE and loop.q[k.WALK] < number:
                 if time.perf_counter() - began > self.compiled.worthwhile:
-                    with suppress(Late, KeyboardInterrupt), until(end):  # the next walk will see to these
+                    with suppress(Late, KeyboardInterrupt), until(end):  # the halt flag reports these in the next walk
                         self.compiled.improve()
                         loop.use(self.compiled)
                         halt.others |= set(self.compiled.halts)
                 kept = loop.results()
                 status = loop.run(min(number, int(loop.q[k.WALK]) + CHUNK))
-                if halt.cell[0] and self.compiled.halts:  # what the spec's functions returned at last is invalid
+                if halt.cell[0] and self.compiled.halts:  # the last results of the spec's functions are invalid
                     loop.restore(kept)
                 if halt.cell[0]:
                     status = k.HALTED
@@ -169,7 +168,7 @@ class Loop:
         self.q = np.zeros(len(k.FIELDS), np.int64)
         self.buffers: dict[int, NDArray[Any]] = {}
         self._keep(k.INITIAL, np.ascontiguousarray(walker.initial))
-        shares = np.ceil(weights * (SHARES / max(1e-9, weights.sum())))  # at least 1 for what may happen at all
+        shares = np.ceil(weights * (SHARES / max(1e-9, weights.sum())))  # rounded up, so that no positive weight becomes 0
         self._keep(k.WEIGHTS, shares.astype(np.int64))
         self._keep(k.HALT, np.zeros(1, np.int64))
         self._keep(k.ROW, np.zeros(self.words, np.uint64))
@@ -208,7 +207,7 @@ class Loop:
         self.q[k.CAP] = successors
 
     def run(self, last: int) -> int:
-        """Walks up to this number; why it stopped."""
+        """Runs the walks up to number `last`; returns why it stopped."""
         while (status := LOOPS.wander(self.q, last)) == k.NARROW:
             self._room(2 * int(self.q[k.NEED]))
         return status

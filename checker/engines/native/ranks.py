@@ -1,6 +1,6 @@
-"""Equality and order of values, their positions among the values of their type (ranks), and arrays, which ranks are made of.
+"""Equality and order of values, their ranks (positions among the values of their type), and arrays.
 
-Code may compute the value of an invalid rank if the result is not used: it then gets an arbitrary value.
+Generated code may unrank an invalid rank as long as the result is unused; the result is then arbitrary.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from spectrace.checker.engines.native.emit import Bit, Num, ones
 from spectrace.checker.engines.native.operands import Mem, Val, part_types
 from spectrace.checker.engines.native.packed import Packed
 
-LISTED_RANKS = 512  # values of a type that are in a table, at most
+LISTED_RANKS = 512  # most values of a type for which `of_rank` uses a look-up table
 
 
 class Ranks(Packed):
@@ -117,7 +117,7 @@ class Ranks(Packed):
         return out
 
     def of_rank(self, i: Num, t: types.Type) -> Val:
-        """`unrank`, of a valid rank.  Optimised code looks it up where it would have to divide."""
+        """`unrank` for a rank known to be valid.  Optimised code uses a look-up table instead of divisions."""
         if self.module.draft or types.is_scalar(t) or layout(t).wide or not 1 < types.card(t) <= LISTED_RANKS:
             return self.unrank(i, t)
         packed = [pack(t, unrank(t, k))[0] for k in range(types.card(t))]

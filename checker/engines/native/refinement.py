@@ -1,8 +1,8 @@
 """Checks refinements over the states that a search has found (see simulation.py).
 
-The mapping is compiled to a function that writes the abstract state behind a state.  Abstract steps are made only from abstract
-states that are met.  With symmetry the steps from one state of each orbit are enough, as permuted steps are mapped to permuted
-ones.
+The refinement mapping is compiled to a function that appends the abstract state to a concrete one.  Abstract steps are computed
+only from the abstract states that occur.  With symmetry, the steps from one state of each orbit suffice, because the mapping
+commutes with permutations.
 """
 
 from __future__ import annotations
@@ -62,7 +62,7 @@ def _judged(exploration: Exploration, result: Result) -> Result:
         except (Fault, Disagreement):
             if result.verdict is Verdict.HOLDS:
                 raise
-            continue  # after a limit, the mapping may have no value in a state that was not stored
+            continue  # after a limit, the mapping may be undefined in a state that was not stored
         if trace is not None and comes_first(trace, result):
             return violated(result, r, trace)
         if not check.steps and result.exhaustive:
@@ -76,17 +76,17 @@ class Check:
     def __init__(self, exploration: Exploration, r: Refinement) -> None:
         assert exploration.search
         self.exploration, self.search, self.refinement = exploration, exploration.search, r
-        self.steps = 0  # different abstract steps that were met
+        self.steps = 0  # distinct abstract steps seen
         self.abstract = compile_program(lower(r.abstract), False, seconds=exploration.seconds)
         program, self.places = mapping(exploration.program, r)
         self.mapping = compile_program(program, False, places=self.places, seconds=exploration.seconds)
         for code in (self.abstract, self.mapping):
             self.search.halt_with(code.halts)
-            exploration.compiled.engines += code.engines  # the search writes into their cells as long as it lives
+            exploration.compiled.engines += code.engines  # kept alive: the search writes to their halt flags
         self.read = exploration.compiled.layout.mask(v for s in program.actions[0].body for v in reads(s.value))  # type: ignore[attr-defined]
 
     def counterexample(self) -> Trace | None:
-        """A shortest behaviour whose last step the abstract protocol does not have."""
+        """A shortest behaviour whose last step the abstract spec does not allow."""
         parts = self.search.partitions
         with self.search.halting(), ThreadPoolExecutor(len(parts)) as pool:
             found = [x for x in pool.map(self._wrong, parts) if x]
@@ -96,7 +96,7 @@ class Check:
         return way if first else wrong_step(self.exploration.instance, self.refinement, way)
 
     def _wrong(self, part: Partition) -> tuple[int, bool] | None:
-        """The id of the first state that is wrong, as an initial state (True) or as the source of a step."""
+        """The id of the first state that violates the refinement, as an initial state (True) or as the source of a step."""
         f, n = Functions(self), part.parts
         initial = np.flatnonzero(part.parent_ids() == NO_PARENT).astype(np.int64)
         for state in initial[self._wrong_starts(self.images(part, f, initial))][:1]:
@@ -118,7 +118,7 @@ class Check:
         return rows
 
     def _wrong_starts(self, rows: Any) -> Any:
-        """Which of these abstract states are no initial ones?"""
+        """For each of these abstract states, whether it is not an initial state."""
         different, of = np.unique(rows, axis=0, return_inverse=True)
         wrong = [not allowed(self.refinement, None, self.abstract.layout.unpack([int(w) for w in row])) for row in different]
         return np.array(wrong, bool)[of.reshape(-1)]
@@ -169,7 +169,7 @@ class Functions:
 
 
 def mapping(program: Program, r: Refinement) -> tuple[Program, StateLayout]:
-    """A program whose only action writes the abstract state behind the state, and the places of both."""
+    """A program whose only action writes the abstract state after the concrete one, and the layout of both."""
     total, base = TotalExpressions(program.instance).total, state_layout(program.vars)
     behind = state_layout({f"{name} of {r.name}": v.type for name, v in r.abstract.vars.items()})
     body = tuple(ir.Assign(name, (), total(e)) for name, e in zip(behind.types, r.mapping.values(), strict=True))

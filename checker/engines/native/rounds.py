@@ -8,7 +8,7 @@ from spectrace.checker.core import ir
 from spectrace.checker.core.traversal import parts
 from spectrace.checker.core.types import HUGE, BagOf, MapOf, Set, card
 
-INTERRUPTIBLE = 1 << 20  # iterations from which on a loop checks whether it should stop
+INTERRUPTIBLE = 1 << 20  # from this many iterations on, a loop polls the halt flag
 
 
 class Rounds:
@@ -18,7 +18,7 @@ class Rounds:
         self._known: dict[int, tuple[Any, int]] = {}
 
     def __call__(self, e: ir.Expr) -> int:
-        """Of all loops in an expression."""
+        """The bound for all loops in an expression."""
         if id(e) not in self._known:
             self._known[id(e)] = e, min(HUGE, self._count(e))
         return self._known[id(e)][1]
@@ -35,14 +35,14 @@ class Rounds:
         return sum(map(self, parts(e)))
 
     def loop(self, domain: ir.Expr, inside: int) -> int:
-        """Of a loop over a domain whose body has `inside` iterations."""
+        """The bound for a loop over a domain whose body has `inside` iterations."""
         t = domain.type
         assert isinstance(t, Set | BagOf)
         most = len(domain.value) if isinstance(domain, ir.Const) else t.cap if isinstance(t.cap, int) else card(t.elem)
         return most * (1 + inside)
 
     def block(self, body: tuple[ir.Stmt, ...]) -> int:
-        """Of statements; those after a choice are repeated for each value."""
+        """The bound for statements; those after a choice are repeated for each value."""
         total = 0
         for i, s in enumerate(body):
             if isinstance(s, ir.Choose):

@@ -1,9 +1,8 @@
 """`refine` in machine code: adds to the signature of each element a hash of its role in the state (see canon.py).
 
-It reads what is cheap first, and returns as soon as all elements differ.  In most states the variables of the processes tell
-them apart, so the messages are not looked at.
-Invariant: a renaming of the state and its colours renames the signatures.  Drafts and optimised code compute the same ones;
-after a change of them, `FORMS` in compiled.py must be raised.
+It reads the cheap variables first, and returns as soon as all signatures differ.  In most states the variables of the processes
+suffice, so the messages are not read.  Invariant: renaming the state and its colours renames the signatures.  Drafts and
+optimised code compute the same signatures; if you change them, raise `FORMS` in compiled.py.
 """
 
 from __future__ import annotations
@@ -18,18 +17,18 @@ from spectrace.checker.engines.native.operands import Val, part_types
 from spectrace.checker.engines.native.symmetry import SMALL, Identities, has_identities
 
 MULTIPLIER = 0xD6E8FEB86659FD93
-MAX_PAIRS = 32  # of elements of one sort, which are compared after each variable
+MAX_PAIRS = 32  # most pairs of same-sort elements for which the early return is worth its comparisons
 
 
 def _factor(salt: int, place: int) -> int:
-    """An odd constant for a place in a type.  `salt`: that of the enclosing place."""
+    """An odd constant for a position in a type.  `salt`: the constant of the enclosing position."""
     x = (salt + place + 1) * MULTIPLIER & ones(64)
     return (x ^ x >> 32) * MULTIPLIER & ones(64) | 1
 
 
 class Signatures(Identities):
-    """Generates `refine`.  Hashes are sums of parts, each times a constant for its place; they are mixed only where the parts of
-    a collection are added up."""
+    """Generates `refine`.  A hash is a sum of parts, each multiplied by a constant for its position.  Bits are mixed only
+    where the elements of a collection are summed."""
 
     def refine(self) -> None:
         variables = sorted((name for name, t in self.state.types.items() if has_identities(t)), key=self._width)
@@ -69,7 +68,7 @@ class Signatures(Identities):
     def _add(self, element: Num, h: Num) -> None:
         self.fn.store(self.fn.bin("add", self.fn.load("%sig", element), h), "%sig", element)
 
-    # the sketch: what an element sees of the state without colours, and without loops over collections
+    # the sketch: a cheap first hash for each element, without colours or loops over collections
 
     def _sketch(self, variables: list[str]) -> None:
         for sort in (types.Sort(name, n) for name, n in self.sizes.items() if n > 1):
@@ -83,7 +82,7 @@ class Signatures(Identities):
                 self._add(self.element_of(me), self._sum(3, *seen))
 
     def seen(self, v: Val, me: Val, salt: int) -> Num:
-        """A hash of what is cheap to tell of a value.  Of an identity it tells only whether it is `me`."""
+        """A hash of the cheap features of a value.  An identity contributes only whether it is `me`."""
         t, fn = v.type, self.fn
         if not has_identities(t) and not layout(t).wide:
             return self.raw(v)
@@ -148,7 +147,7 @@ class Signatures(Identities):
         return fn.load(cell)
 
     def _hash_of_product(self, v: Val, salt: int) -> Num:
-        """In a word, all parts without identities count as one."""
+        """Within one word, all parts without identities are hashed together."""
         how, parts = layout(v.type), part_types(v.type)
         own = [i for i, part in enumerate(parts) if how.wide or has_identities(part)]
         others = sum(ones(layout(part).bits) << how.parts[i].shift for i, part in enumerate(parts) if i not in own)
@@ -159,8 +158,8 @@ class Signatures(Identities):
         return self._sum(salt, 1, self.hash(key, _factor(salt, 3)), self.hash(value, _factor(salt, 4)))
 
     def spread(self, v: Val, h: Num, there: Bit, salt: int) -> None:
-        """Adds a hash of `h` and its place in `v` to the signature of every element in `v`.  there: if false, `v` is a part of
-        `none`, and its collections are empty."""
+        """Adds a hash of `h` and the element's position in `v` to the signature of every element in `v`.  there: false if `v`
+        lies inside a `none`, whose collections are empty."""
         t, fn = v.type, self.fn
         if not has_identities(t):
             return

@@ -191,7 +191,7 @@ class Slots(Ranks):
         fn.label(end)
 
     def _insert_by_words(self, c: Val, x: Num, array: Array) -> None:
-        """The same where a word has several slots: all of them are compared with the element at once."""
+        """Sorted insertion where a word has several slots: all of them are compared with the element at once (SWAR)."""
         fn, bits, per = self.fn, array.bits, array.per
         assert c.mem
         words, n, full = c.mem.ptr, self.length(c), ones(per * bits)
@@ -248,7 +248,7 @@ class Slots(Ranks):
         fn.label(end)
 
     def _first_not_less(self, word: Num, x: Num, most: Num, array: Array) -> Num:
-        """Where the first slot of a word begins that is not less than x, in bits; at most where slot `most` does."""
+        """The bit offset of the first slot in a word that is not less than x, capped at the offset of slot `most`."""
         fn, lows = self.fn, sum(1 << i * array.bits for i in range(array.per))
         tops, xs = lows << array.bits - 1, fn.bin("mul", x, lows)
         below_top = fn.bin("sub", fn.bin("or", word, tops), fn.bin("and", xs, ~tops))  # no slot borrows from the next
@@ -258,7 +258,7 @@ class Slots(Ranks):
         return fn.bin("sub", fn.trailing_zeros(fn.bin("or", fn.bin("and", not_less, tops), stop)), array.bits - 1)
 
     def _packed_less(self, a: Val, b: Val) -> Bit:
-        """The order of slots: by packed words, the last word counting most."""
+        """The order of slots: by packed words, the last word being the most significant."""
         how = layout(a.type)
         if not how.wide:
             return self.fn.icmp("ult", self.raw(a), self.raw(b))

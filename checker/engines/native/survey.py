@@ -1,4 +1,4 @@
-"""Makes the steps from the states of one partition again (see graph.py).  Each partition can have a thread of its own."""
+"""Recomputes the outgoing edges of the states of one partition (see graph.py).  Each partition can have its own thread."""
 
 from __future__ import annotations
 
@@ -15,15 +15,15 @@ from spectrace.checker.engines.native.memory import Region, address_of
 LOOPS = kernels("graph")
 
 FAIR, WAY = "fair#", "way#"  # variables of a labelled program (see edges.py)
-FIRST_CAP = 4 * g.BATCH  # successors that fit at first
-FIRST_ROOM = 1 << 10  # ways, and permutations, that fit at first
-RECENT = 1 << 12  # successors that are remembered, to canonise each one once
+FIRST_CAP = 4 * g.BATCH  # initial capacity of the successor buffer
+FIRST_ROOM = 1 << 10  # initial capacity of the tables of ways and of permutations
+RECENT = 1 << 12  # size of a cache of successors, to avoid canonising one repeatedly
 
 Array = NDArray[Any]
 
 
 class Table:
-    """Different rows of words, numbered, for the loops."""
+    """A hash table that numbers distinct rows of words, for the kernels."""
 
     def __init__(self, words: int) -> None:
         self.words, self.count = words, 0
@@ -48,7 +48,7 @@ class Table:
 
 
 class Caller:
-    """The actions of a labelled program as the loops call them, with buffers for one thread.  `symmetric`: successors are
+    """The actions of a labelled program as the kernels call them, with buffers for one thread.  `symmetric`: successors are
     made canonical."""
 
     def __init__(self, expand: int, actions: int, places: StateLayout, words: int, symmetric: bool) -> None:
@@ -63,7 +63,7 @@ class Caller:
         self.enlarge(FIRST_CAP)
 
     def enlarge(self, cap: int) -> None:
-        """Makes room for so many successors."""
+        """Makes room for `cap` successors."""
         self.out = np.zeros((cap + 1) * self.places.words, np.uint64)
         self.looked_up = np.zeros((2, cap), np.uint64)
         self.forms = np.zeros(cap * self.words if self.symmetric else 0, np.uint64)
@@ -72,7 +72,8 @@ class Caller:
 
 
 class Survey:
-    """The edges from the states of one partition, at their places among all states.  `most`: how many edges there are at most."""
+    """The edges from the states of one partition, indexed by global state number.  `most`: an upper bound on the number of
+    edges."""
 
     def __init__(self, caller: Caller, states: int, most: int, elements: int) -> None:
         self.caller, self.ends = caller, np.zeros(states + 1, np.int64)

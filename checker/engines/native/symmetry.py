@@ -1,8 +1,8 @@
 """Symmetry in machine code: the functions of a spec from which canon.py computes canonical forms.
 
 The elements of all sorts are numbered consecutively.  `permute` renames them.  `key` gives the exact local state of each element,
-if no fact mentions two elements; otherwise `refine` is needed (signatures.py).  All follow the types, which suffices as specs
-cannot name an identity.
+if no fact mentions two elements; otherwise `refine` is needed (signatures.py).  All three are derived from the types alone, which
+suffices because specs cannot name an identity.
 """
 
 from __future__ import annotations
@@ -41,7 +41,7 @@ def has_identities(t: Type) -> bool:
 
 
 class Identities(Expressions):
-    """What the functions for symmetry share.  `sizes`: those of the sorts."""
+    """What the functions for symmetry share.  `sizes`: the size of each sort."""
 
     sizes: dict[str, int]
 
@@ -59,14 +59,14 @@ class Identities(Expressions):
         return self.fn.bin("add", self.num(v), self.offsets[v.type.name])
 
     def payload_or_any(self, v: Val) -> Val:
-        """The value of an option; of `none`, the one whose bits are 0."""
+        """The value of an option; for `none`, the value whose bits are all 0."""
         assert isinstance(v.type, Option)
         if not is_number(v.type):
             return self.payload(v)
         return self.decode(self.fn.bin("sub", self.num(v), self.fn.zext(self.present(v))), v.type.elem)
 
     def variants(self, v: Val) -> Iterator[tuple[int, Val]]:
-        """A case for each shape of a union: yields its number, and the record."""
+        """Generates a branch for each variant of a union: yields its index and its record."""
         assert isinstance(v.type, Union)
         done = self.fn.fresh("done")
         for i, r in enumerate(v.type.variants):

@@ -1,7 +1,7 @@
-"""Step properties that need no look at a step: they are true of every step that changes only certain variables.
+"""Finds step properties that an action cannot violate, because it writes only certain variables.
 
-`len(log) <= len(log')` is one for all actions that leave `log` alone.  That is decided by rewriting: in the property the other
-variables have the same value after the step, and often nothing is left but `true`.
+For example, `len(log) <= len(log')` holds for every action that leaves `log` alone.  This is decided by rewriting: variables that
+are not written lose their primes, and often the property then simplifies to `true`.
 """
 
 from __future__ import annotations
@@ -13,13 +13,13 @@ from spectrace.checker.core.operators.table import FALSE, TRUE
 from spectrace.checker.core.program import StepCheck
 from spectrace.checker.core.traversal import assigned, rewrite, subst
 
-MAX_NODES = 2000  # nodes that are rewritten; a larger property is looked at after every step
+MAX_NODES = 2000  # budget for rewriting; a larger property is checked after every step
 
 REFLEXIVE = {"eq": TRUE, "le": TRUE, "ge": TRUE, "subset": TRUE, "ne": FALSE, "lt": FALSE, "gt": FALSE}
 
 
 def affected(steps: tuple[StepCheck, ...], body: tuple[Stmt, ...]) -> tuple[StepCheck, ...]:
-    """All of these properties, or none if the action with this body cannot make one false."""
+    """The step properties to check after this action: none if it can violate none, otherwise all."""
     written = assigned(body)
     return () if all(unaffected(step, written) for step in steps) else steps
 
@@ -34,7 +34,7 @@ def unaffected(step: StepCheck, written: set[str]) -> bool:
         match e:
             case Read(var=var, primed=True) if var not in written:
                 return replace(e, primed=False)
-            case Let(name=name, value=value, body=body):  # programs are total: a value can be left out
+            case Let(name=name, value=value, body=body):  # programs are total, so an unused value can be dropped
                 return e if work > MAX_NODES else rewrite(subst(body, {name: value}), simpler)
             case Apply(op="not", args=(Const(value=x),)):
                 return FALSE if x else TRUE

@@ -21,7 +21,7 @@ from spectrace.checker.engines.native.states import States
 
 @dataclass(frozen=True)
 class Guard:
-    """A `require` of an action: its line, and whether it is true for some parameters."""
+    """A `require` of an action: its line, and the condition that it holds for some parameter values."""
 
     line: int | None
     possible: Expr
@@ -78,7 +78,7 @@ def _guards(instance: Instance, name: str) -> Iterator[Guard]:
 
 
 def true_somewhere(search: States, program: Program, conditions: list[Expr]) -> set[Expr]:
-    """Those that are true in some state found."""
+    """The conditions that are true in some state found."""
     from spectrace.checker.engines.native.compile import compile_program
 
     state_only = replace(program, initial=(), actions=(), predicates=(), steps=(), bound=None)

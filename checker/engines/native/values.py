@@ -117,7 +117,7 @@ class Values(Conversions):
 
     def bag_remove(self, t: types.BagOf, b: Val, x: Val) -> Val:
         out = self.copied(b)
-        self.remove(out, self.convert(x, t.elem))  # only elements that fit can be in it
+        self.remove(out, self.convert(x, t.elem))  # an element that does not fit the type cannot be in the bag
         return self.loaded(out)
 
 

@@ -1,7 +1,7 @@
 """Walks through the graph of the states that a search has found.
 
-With symmetry a state there stands for its orbit, and the identities in it change their names from step to step.  On a walk each
-keeps its name, so a walk is a behaviour.
+With symmetry a state in the graph stands for its orbit, and identities change their names from step to step.  A walk undoes these
+renamings, so it is a real behaviour.
 """
 
 from __future__ import annotations
@@ -21,11 +21,11 @@ from spectrace.checker.engines.native.edges import Edges
 from spectrace.checker.engines.native.survey import Array
 from spectrace.checker.verdict import Trace
 
-Place = tuple[int, tuple[int, ...], int]  # a state; for each identity there its name on the walk; the case of the property
+Place = tuple[int, tuple[int, ...], int]  # (state, the walk's name for each identity in it, case of the property)
 
 
 class Walk:
-    """The places that were visited, by numbers.  `targets`, `moves`: see graph.py."""
+    """Numbers the places that were visited.  `targets`, `moves`: see graph.py."""
 
     def __init__(self, edges: Edges, targets: Array, moves: Array) -> None:
         self.edges, self.targets, self.moves, self.cases = edges, targets, moves, int(moves.shape[1])
@@ -66,7 +66,7 @@ class Walk:
         return int(self.edges.targets[edge]) * self.cases + self.case_after(edge, node % self.cases)
 
     def node(self, n: int) -> int:
-        """The number that the loops have for a place."""
+        """The node number that the kernels use for a place."""
         state, _, case = self.places[n]
         return state * self.cases + case
 
@@ -77,7 +77,7 @@ class Walk:
         return (self.after(n, edge) for edge in range(first, last) if self.targets[edge] >= 0)
 
     def steps(self, n: int) -> list[tuple[int | None, frozenset[Promise]]]:
-        """The steps from a place, each with the promises that it keeps."""
+        """The steps from a place, each with the fairness conditions that it fulfils."""
         if n not in self.known:
             self.edges.search.check_halt(True)
             self.known[n] = list(dict.fromkeys(self._steps(n)))
@@ -110,7 +110,7 @@ class Walk:
         return a == b or (self.places[a][0] == self.places[b][0] and self.state(a) == self.state(b))
 
     def trace(self, lasso: Lasso) -> Trace:
-        """The behaviour of the definition.  Identities have the first names in the order in which steps mention them."""
+        """The lasso replayed by the definition.  Identities are renumbered in the order in which the steps mention them."""
         found = behaviour(self.edges.instance, lasso, self.state)
         if not self.edges.symmetric:
             return found
