@@ -15,9 +15,10 @@ from spectrace.checker.core.forgetting import Local
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import Fault, State
+from spectrace.checker.core.rooms import Room
 from spectrace.checker.core.traversal import reads
-from spectrace.checker.core.types import MapOf, Sort, card, values
-from spectrace.checker.core.values import Rec, Value
+from spectrace.checker.core.types import MapOf, Sort, Type, card, children, values
+from spectrace.checker.core.values import Bag, Map, Rec, Sparse, Value
 from spectrace.checker.engines.python.compiled import Compiled, Step
 from spectrace.checker.reduction.local import Process
 from spectrace.checker.reduction.renaming import exchange
@@ -132,6 +133,19 @@ def _starts(instance: Instance, p: Process) -> list[State]:
     return found
 
 
+def _grows(t: Type) -> bool:
+    """Has a type a collection without a size?  Only the other processes may keep it small, and steps cost more as it grows."""
+    return isinstance(getattr(t, "cap", None), Room) or any(map(_grows, children(t)))
+
+
+def _elements(v: Value) -> int:
+    """The number of elements in the longest collection of a value."""
+    if isinstance(v, Rec | Map):
+        inside = v.values if isinstance(v, Rec) else v.image() if isinstance(v, Sparse) else v.values()
+        return max(map(_elements, inside), default=0)
+    return max([len(v), *map(_elements, v)]) if isinstance(v, tuple | frozenset | Bag) else 0
+
+
 class _Alone:
     """One process while it is explored."""
 
@@ -145,7 +159,8 @@ class _Alone:
         self.inbox: list[Rec] = []
         self.number: dict[Local, int] = {}
         self.received: list[int] = []  # for each state, how many inbox messages were tried; -1: not expanded yet
-        self.count = 0
+        self.count, self.weight = 0, 1  # steps so far; how many one step in the current state counts for
+        self.growing = [v for v in graph.process.variables if _grows(instance.vars[v].type)]
         for s in starts:
             self._add(self._local(s))
         graph.starts = len(graph.states)
@@ -184,6 +199,8 @@ class _Alone:
             s = dict(self.base)
             for v, x in zip(g.process.variables, state, strict=True):
                 s[v] = s[v].set(g.me, x) if g.process.keyed else x
+            elements = sum(_elements(x) for v, x in zip(g.process.variables, state, strict=True) if v in self.growing)
+            self.weight = 1 + elements * elements // 4
             received = self.inbox[max(first, 0) : last]
             for x in received:
                 if x.name in self.tests and (answer := self._discards(s, x)) is not None:
@@ -199,9 +216,13 @@ class _Alone:
         return new
 
     def _counted(self, more: int) -> None:
-        self.count += more
+        self.count += more * self.weight
         if self.count > MAX_STEPS:
-            raise TooMany(self.graph.process.name, f"{self.graph.process.name} has more than {MAX_STEPS:,} steps")
+            name = self.graph.process.name
+            if self.weight > 1:
+                names = ", ".join(f"`{v}`" for v in self.growing)
+                raise TooMany(name, f"too much can get into {names} if {name} receives messages in any order and again")
+            raise TooMany(name, f"{name} has more than {MAX_STEPS:,} steps")
 
     def _discards(self, s: State, x: Rec) -> bool | None:
         """True if the message is discarded, None if it is not, False if the condition faults."""

@@ -229,6 +229,30 @@ def test_what_stands_in_the_way_is_told(monkeypatch: pytest.MonkeyPatch) -> None
     assert result.verdict == "holds" and "Proposer has more than 100 steps" in result.obstacles
 
 
+GROWING = """
+network bag
+message Job(n: 0..2)
+single process Client
+    var left: set[0..2] = {0, 1, 2}
+    action Ask(n: 0..2)
+        require n in left
+        left -= {n}
+        send Job(n)
+single process Worker
+    var jobs: seq[0..2] = []
+    on Job(n)
+        jobs += [n]
+terminal: true
+"""
+
+
+def test_a_list_that_only_others_keep_short_is_given_up_early(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("spectrace.checker.reduction.graph.MAX_STEPS", 3000)
+    monkeypatch.setattr("spectrace.checker.reduction.graph.MAX_LOCAL", 1000)  # reached first if all steps counted alike
+    _, obstacles = forgetting(instance_of(GROWING))
+    assert obstacles == ["too much can get into `jobs` if Worker receives messages in any order and again"]
+
+
 def test_liveness_looks_at_all_states() -> None:
     result = spectrace.check(load("two_phase_commit"), "decided", reduce=True)
     assert (result.verdict, result.reduced, result.obstacles) == ("holds", False, ["Decided is asked of all states"])

@@ -95,10 +95,11 @@ def _shape_field(args: Args, attr: str) -> types.Type:
 
 
 def _shape_field_meaning(n: Apply, x: Any) -> Any:
-    record = next((r for r in _having(n.args[0].type, n.attr) if r.name == x.name), None)
-    if record is None:
-        raise Undefined(f"{x.name} has no field `{n.attr}`")
-    return x.values[record.index(n.attr)]
+    shapes: Any = n.args[0].type
+    for (name, _), value in zip(shapes.variants[shapes.index(x.name)].fields, x.values, strict=True):
+        if name == n.attr:
+            return value
+    raise Undefined(f"{x.name} has no field `{n.attr}`")
 
 
 def _shape_field_expand(n: Apply) -> Expr:
