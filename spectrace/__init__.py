@@ -16,7 +16,7 @@ of `Error`.
 TYPE_CHECKING = False  # `typing` is slow to import, and spectrace.pth imports this file whenever Python starts
 if TYPE_CHECKING:
     from spectrace.checker.answer import Answer
-    from spectrace.checker.api import bind, check, explore, graph, load
+    from spectrace.checker.checking.api import bind, check, explore, graph, load
     from spectrace.checker.commands.explore import explorer
     from spectrace.checker.commands.linearizable import linearizable
     from spectrace.checker.commands.list import shipped
@@ -59,14 +59,14 @@ _HOME = {  # name: the module that has it, imported when the name is first used
     "Unable": "checker.errors",
     "Unanswered": "checker.errors",
     "Verdict": "checker.verdict",
-    "bind": "checker.api",
-    "check": "checker.api",
+    "bind": "checker.checking.api",
+    "check": "checker.checking.api",
     "compare": "impl.commands.compare",
-    "explore": "checker.api",
+    "explore": "checker.checking.api",
     "explorer": "checker.commands.explore",
-    "graph": "checker.api",
+    "graph": "checker.checking.api",
     "linearizable": "checker.commands.linearizable",
-    "load": "checker.api",
+    "load": "checker.checking.api",
     "mutate": "checker.commands.mutate",
     "prove": "checker.commands.prove",
     "run": "impl.commands.run",

@@ -14,8 +14,8 @@ import pytest
 
 if TYPE_CHECKING:
     from spectrace.checker.answer import Answer
+    from spectrace.checker.checking.testing import Case
     from spectrace.checker.core.model import InstanceDecl, Model
-    from spectrace.checker.testing import Case
     from spectrace.checker.verdict import Limits, Result
 
 WHOLE = "(the spec)"  # the name of the test that a spec with errors has instead of its instances
@@ -60,7 +60,7 @@ class SpecFile(pytest.File):
     """A spec."""
 
     def collect(self) -> Iterator[pytest.Item]:
-        from spectrace.checker import testing
+        from spectrace.checker.checking import testing
 
         found = testing.read(str(self.path), _limits(self.config))
         if isinstance(found, testing.Case):
@@ -126,7 +126,7 @@ class InstanceTest(SpecTest):
             self.add_marker(pytest.mark.skip(reason="slow: --spectrace-slow runs it"))
 
     def runtest(self) -> None:
-        from spectrace.checker import testing
+        from spectrace.checker.checking import testing
 
         self.check(testing.case(self.model, self.declared, slow=True, limits=_limits(self.config)))
 

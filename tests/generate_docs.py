@@ -18,10 +18,10 @@ from typing import Any
 import typer
 
 from spectrace import load
+from spectrace.checker.checking.testing import cases
 from spectrace.checker.core.model import InstanceDecl
 from spectrace.checker.core.operators import TABLE
 from spectrace.checker.library import shipped
-from spectrace.checker.testing import cases
 from spectrace.cli import COMMANDS, app
 
 DOCS = Path(__file__).parent.parent / "docs"

@@ -7,7 +7,7 @@ from typing import Annotated
 
 from typer import Option
 
-from spectrace.checker.api import check
+from spectrace.checker.checking.api import check
 from spectrace.checker.commands import options
 from spectrace.checker.settings import defined
 

@@ -13,12 +13,12 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 from typer import Option
 
-from spectrace.checker.api import bind, check, model_of
+from spectrace.checker.checking.api import bind, check, model_of
+from spectrace.checker.checking.instances import binding as binding_errors
+from spectrace.checker.checking.instances import with_faults
 from spectrace.checker.commands import options
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
-from spectrace.checker.instances import binding as binding_errors
-from spectrace.checker.instances import with_faults
 from spectrace.checker.library import load_bytes
 from spectrace.checker.report.output import emit, say
 from spectrace.checker.report.trace import read_itf

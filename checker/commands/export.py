@@ -12,11 +12,11 @@ from typing import TYPE_CHECKING, Annotated, Any
 import msgspec
 from typer import Option
 
-from spectrace.checker.api import bind, explore
+from spectrace.checker.checking.api import bind, explore
+from spectrace.checker.checking.instances import explore_with
 from spectrace.checker.commands import options
 from spectrace.checker.commands.prove import Asked, encodable, instance_of, settings_of, without_sizes
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.instances import explore_with
 from spectrace.checker.report.answer import Report
 from spectrace.checker.report.output import emit, is_stdout, save
 from spectrace.checker.report.pictures.states import StateGraph
@@ -100,11 +100,11 @@ def _soon(settings: Settings) -> Settings:
 
 
 def _questions(instance: Instance, asked: Asked) -> dict[str, str]:
+    from spectrace.checker.checking.widening import tried
     from spectrace.checker.engines.smt.induction import Induction
     from spectrace.checker.engines.smt.plan import distinct
     from spectrace.checker.proving.induction import Proof, ask_all, encoding, questions_of, stages
     from spectrace.checker.report.smt2 import files
-    from spectrace.checker.widening import tried
 
     settings = settings_of(asked)
     with encoding(settings):

@@ -14,7 +14,8 @@ from typer import Argument, Option
 
 from spectrace.checker import arguments
 from spectrace.checker.answer import Answer
-from spectrace.checker.api import load, model_of
+from spectrace.checker.checking.api import load, model_of
+from spectrace.checker.checking.instances import binding
 from spectrace.checker.commands import options
 from spectrace.checker.conformance.events.expressions import MISSING
 from spectrace.checker.conformance.logs.lines import Log
@@ -28,7 +29,6 @@ from spectrace.checker.conformance.objects.transactions import kind
 from spectrace.checker.core.model import Model
 from spectrace.checker.deadline import Late, until
 from spectrace.checker.errors import Mistake, Unanswered
-from spectrace.checker.instances import binding
 from spectrace.checker.report.output import is_stdout
 from spectrace.checker.settings import duration
 

@@ -11,7 +11,8 @@ from typer import Argument, Option
 
 from spectrace.checker import arguments
 from spectrace.checker.answer import Answer
-from spectrace.checker.api import model_of
+from spectrace.checker.checking.api import model_of
+from spectrace.checker.checking.instances import binding as binding_errors
 from spectrace.checker.commands import options
 from spectrace.checker.commands.validate import cut, name_of
 from spectrace.checker.conformance.events.binding import load
@@ -24,7 +25,6 @@ from spectrace.checker.conformance.mutation.validators import LogValidator, Reco
 from spectrace.checker.conformance.records.record import Replay, beginning, is_header, is_record, ordered
 from spectrace.checker.core.model import Model
 from spectrace.checker.errors import Mistake
-from spectrace.checker.instances import binding as binding_errors
 from spectrace.checker.settings import nearest
 
 WORST, SHOWN = 15, 12  # at most so many rows of fields, and examples

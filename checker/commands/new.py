@@ -110,7 +110,7 @@ def command(
     json: options.Json = False,
 ) -> int:
     """Write a small working spec to start from, or (--binding) a commented binding for a log."""
-    from spectrace.checker.api import load
+    from spectrace.checker.checking.api import load
     from spectrace.checker.conformance.explaining.template import template
 
     if binding:

@@ -14,22 +14,22 @@ from typer import Option
 
 from spectrace.checker import arguments
 from spectrace.checker.answer import Answer, styled
-from spectrace.checker.api import bind, model_of
+from spectrace.checker.checking.api import bind, model_of
+from spectrace.checker.checking.instances import with_faults
+from spectrace.checker.checking.names import Namer
+from spectrace.checker.checking.widening import explored, rooms_of, tried
 from spectrace.checker.commands import options
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.types import Int
 from spectrace.checker.deadline import Late, interruptible, limited, room, until
 from spectrace.checker.errors import BindError, Mistake, Unable
-from spectrace.checker.instances import with_faults
-from spectrace.checker.names import Namer
 from spectrace.checker.report import text as report
 from spectrace.checker.report.answer import Report
 from spectrace.checker.report.needed import needed
 from spectrace.checker.report.trace import Plain
 from spectrace.checker.settings import Size, defined, duration
 from spectrace.checker.verdict import Limits, Progress, Trace, Verdict
-from spectrace.checker.widening import explored, rooms_of, tried
 
 if TYPE_CHECKING:
     from spectrace.checker.proving.induction import Attempt, Proof, Settings

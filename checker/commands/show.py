@@ -217,7 +217,7 @@ def command(
 ) -> int:
     """Show the structure of a spec, or the steps of a trace."""
     from spectrace.checker import library
-    from spectrace.checker.api import load
+    from spectrace.checker.checking.api import load
     from spectrace.checker.report import text as report
     from spectrace.checker.report import trace
     from spectrace.checker.report.pictures.behaviour import of_itf

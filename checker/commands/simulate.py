@@ -17,23 +17,23 @@ from typer import Option
 
 from spectrace.checker import arguments
 from spectrace.checker.answer import Answer, styled
-from spectrace.checker.api import bind_within
+from spectrace.checker.checking.api import bind_within
+from spectrace.checker.checking.instances import representable
+from spectrace.checker.checking.names import Namer
+from spectrace.checker.checking.widening import explored
 from spectrace.checker.commands import options
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import State
 from spectrace.checker.core.model import Model
 from spectrace.checker.deadline import Full, Late, limited, room
 from spectrace.checker.errors import Mistake, Unable
-from spectrace.checker.instances import representable
 from spectrace.checker.library import write
-from spectrace.checker.names import Namer
 from spectrace.checker.report import text as report
 from spectrace.checker.report.answer import Report
 from spectrace.checker.report.output import is_stdout
 from spectrace.checker.report.trace import to_itf
 from spectrace.checker.settings import defined, nearest
 from spectrace.checker.verdict import Limits, Result, Trace, Verdict
-from spectrace.checker.widening import explored
 
 COMMON = ("spec", "file", "instance", "sizes", "property", "message", "place", "fired", "witnesses", "bound", "faults", "trace",
           "reason", "stopped_by")  # fmt: skip  # as in the answer of `check`

@@ -13,13 +13,13 @@ from typer import Argument, Option
 
 from spectrace.checker import arguments, library
 from spectrace.checker.answer import Answer, styled
+from spectrace.checker.checking.testing import Case, cases
 from spectrace.checker.commands import options
 from spectrace.checker.exits import Exit
 from spectrace.checker.report import ci
 from spectrace.checker.report.output import elapsed, emit, is_stdout, say
 from spectrace.checker.report.text import Ticker, count
 from spectrace.checker.settings import Mistake
-from spectrace.checker.testing import Case, cases
 from spectrace.checker.verdict import Limits, Progress
 
 COLOURS = {"ok": "bold green", "FAIL": "bold red", "unknown": "bold yellow"}

@@ -16,7 +16,8 @@ from typer import Argument, Option
 
 from spectrace.checker import arguments
 from spectrace.checker.answer import Answer
-from spectrace.checker.api import model_of
+from spectrace.checker.checking.api import model_of
+from spectrace.checker.checking.instances import binding as binding_errors
 from spectrace.checker.commands import linearizable, options
 from spectrace.checker.conformance.events.binding import Binding, load
 from spectrace.checker.conformance.events.expressions import Costly
@@ -33,7 +34,6 @@ from spectrace.checker.core.model import Model
 from spectrace.checker.deadline import Full, Late, limited
 from spectrace.checker.errors import Mistake
 from spectrace.checker.exits import Exit
-from spectrace.checker.instances import binding as binding_errors
 from spectrace.checker.report.output import is_stdout
 
 if TYPE_CHECKING:

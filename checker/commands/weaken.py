@@ -13,7 +13,8 @@ from typer import Option
 
 from spectrace.checker import arguments
 from spectrace.checker.answer import Answer
-from spectrace.checker.api import bind_within, model_of
+from spectrace.checker.checking.api import bind_within, model_of
+from spectrace.checker.checking.instances import representable
 from spectrace.checker.commands import options
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
@@ -21,7 +22,6 @@ from spectrace.checker.core.sizes import declaration
 from spectrace.checker.deadline import Full, Late, interruptible, limited, room
 from spectrace.checker.errors import Mistake
 from spectrace.checker.exits import Exit
-from spectrace.checker.instances import representable
 from spectrace.checker.report import text as report
 from spectrace.checker.settings import Size, defined, nearest
 from spectrace.checker.verdict import Limits

@@ -1,7 +1,7 @@
 """Sizes that a spec leaves out: the length of `seq[Entry]`, the messages in `network fifo`, the range of `int`.
 
 In a model such a size is `Open`, in an instance a `Room`: a number with a name.  It starts small.  A value that needs more is no
-spec fault but a request for an instance with more room, which whoever explores an instance fulfils (checker/widening.py).
+spec fault but a request for an instance with more room, which whoever explores an instance fulfils (checking/widening.py).
 Invariant: an exploration that has met no such value is that of an instance with any larger rooms.  So nothing else may depend on
 a Room; types that have one are never listed.
 """

@@ -8,7 +8,7 @@ def installed() -> tuple[str, str]:
     from importlib import import_module
 
     try:
-        return import_module("spectrace").__version__, import_module("spectrace.checker.origin").code_version()
+        return import_module("spectrace").__version__, import_module("spectrace.checker.caching.origin").code_version()
     except ImportError:
         return "", ""
 

@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+from spectrace.checker.checking.saving import beside_the_cache
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.distributed.cluster import READY_SECONDS, Cluster, Place
 from spectrace.checker.distributed.copies import Copy, again
@@ -24,7 +25,6 @@ from spectrace.checker.engines.native.memory import available_memory
 from spectrace.checker.engines.native.partition import Rows
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.errors import Error, Mistake
-from spectrace.checker.saving import beside_the_cache
 
 MEMORY_SHARE = 0.85  # of what is available, if no limit is given
 LEAST_MEMORY = 256 << 20

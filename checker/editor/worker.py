@@ -9,9 +9,9 @@ import os
 import sys
 from typing import Any
 
-from spectrace.checker.api import check
+from spectrace.checker.checking.api import check
+from spectrace.checker.checking.testing import case
 from spectrace.checker.editor.specs import Specs
-from spectrace.checker.testing import case
 from spectrace.checker.verdict import Limits
 
 MEMORY = 2 << 30

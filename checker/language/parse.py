@@ -15,7 +15,7 @@ import lark
 from lark import Lark
 from lark.exceptions import UnexpectedInput
 
-from spectrace.checker import cache
+from spectrace.checker.caching import cache
 from spectrace.checker.core.depth import READ, at_most
 from spectrace.checker.errors import Diagnostic, SpecErrors
 from spectrace.checker.language import syntax as s

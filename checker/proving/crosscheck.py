@@ -7,9 +7,9 @@ from __future__ import annotations
 
 import time
 
+from spectrace.checker.checking.instances import Unable, explore_with
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.deadline import Late, left, until
-from spectrace.checker.instances import Unable, explore_with
 from spectrace.checker.report import text as report
 from spectrace.checker.report.crosscheck import CrossCheck
 from spectrace.checker.verdict import Limits, State

@@ -14,6 +14,7 @@ from dataclasses import dataclass, field, replace
 from multiprocessing import get_all_start_methods, get_context
 from typing import Any
 
+from spectrace.checker.checking.instances import Unable, explore_with
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.switches import switched_off
 from spectrace.checker.core.types import Bool, Enum
@@ -26,7 +27,6 @@ from spectrace.checker.engines.smt.induction import FULL, Induction
 from spectrace.checker.engines.smt.plan import Answered, Plan, Query
 from spectrace.checker.engines.smt.solve import Ask, answers, ends_with
 from spectrace.checker.engines.smt.timeouts import MAX_FACTOR
-from spectrace.checker.instances import Unable, explore_with
 from spectrace.checker.report.answer import Report
 from spectrace.checker.verdict import Limits, Result, Trace, Verdict
 

@@ -13,7 +13,8 @@ from typing import Any
 import numpy as np
 
 from spectrace.checker.answer import Answer
-from spectrace.checker.api import model_of
+from spectrace.checker.checking.api import model_of
+from spectrace.checker.checking.instances import binding, explore_with
 from spectrace.checker.core import ir
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance
@@ -25,7 +26,6 @@ from spectrace.checker.core.types import BagOf, Enum, MapOf, Option, Record, Seq
 from spectrace.checker.core.values import Value
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.errors import Unable
-from spectrace.checker.instances import binding, explore_with
 from spectrace.checker.limits import Limits
 from spectrace.checker.reduction.build import analysed
 from spectrace.checker.reduction.local import expressions, within

@@ -18,7 +18,7 @@ from spectrace.checker.errors import CODES
 from spectrace.checker.source import Span
 
 if TYPE_CHECKING:
-    from spectrace.checker.testing import Case
+    from spectrace.checker.checking.testing import Case
 
 CHECKOUTS = ("GITHUB_WORKSPACE", "CI_PROJECT_DIR")  # of GitHub and GitLab
 UNPRINTABLE = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")

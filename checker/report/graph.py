@@ -13,6 +13,8 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
+from spectrace.checker.checking.instances import representable
+from spectrace.checker.checking.widening import unlimited
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import Expr, Sent
@@ -24,11 +26,9 @@ from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.engines.python.compiled import Compiled
 from spectrace.checker.engines.python.explore import Key, as_step, key
 from spectrace.checker.errors import Unable
-from spectrace.checker.instances import representable
 from spectrace.checker.report.display import Display
 from spectrace.checker.settings import Mistake
 from spectrace.checker.verdict import Limits
-from spectrace.checker.widening import unlimited
 
 MAX_STATES = 20_000
 MAX_DRAWN = 200  # with more states, those that look alike to the properties are one node

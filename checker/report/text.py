@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, TextIO
 
 from rich.text import Text
 
-from spectrace.checker import cache
+from spectrace.checker.caching import cache
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Const
 from spectrace.checker.core.model import Expect, Fault

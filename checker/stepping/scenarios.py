@@ -8,6 +8,8 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from spectrace.checker.checking.instances import explore_with
+from spectrace.checker.checking.widening import needs, stored, unlimited, widened
 from spectrace.checker.core import ir
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import Fault, World, evaluate
@@ -15,12 +17,10 @@ from spectrace.checker.core.model import Scenario
 from spectrace.checker.core.scenario import LINES, Line, Way, following, lines, ways_of
 from spectrace.checker.deadline import Late, until
 from spectrace.checker.engines.python.explore import Explorer
-from spectrace.checker.instances import explore_with
 from spectrace.checker.report.display import Display
 from spectrace.checker.report.explain import Explainer, snippet
 from spectrace.checker.report.stuck import Stop, stopped_at, stops
 from spectrace.checker.verdict import Limits, Result, State, Step, Trace, Verdict
-from spectrace.checker.widening import needs, stored, unlimited, widened
 
 COMPILED_FROM = 300  # states that the Python engine explores before compiling pays off
 SAMPLE = 20_000  # states examined to explain why a step is not possible

@@ -14,6 +14,8 @@ from typing import Any
 import msgspec
 
 from spectrace.checker.answer import framed
+from spectrace.checker.checking.names import Namer
+from spectrace.checker.checking.widening import unlimited
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import Fault, World, evaluate
@@ -22,7 +24,6 @@ from spectrace.checker.deadline import Full, Late, limited, room, until
 from spectrace.checker.engines.replay import as_step, outcomes
 from spectrace.checker.errors import Mistake
 from spectrace.checker.language.load import parse_steps
-from spectrace.checker.names import Namer
 from spectrace.checker.report import text as report
 from spectrace.checker.report.display import Change, Display
 from spectrace.checker.report.explain import Explainer
@@ -30,7 +31,6 @@ from spectrace.checker.report.stuck import Blocked, Stuck
 from spectrace.checker.report.trace import Plain, states_from_itf, to_itf
 from spectrace.checker.stepping.scenarios import follow
 from spectrace.checker.verdict import Limits, State, Step, Trace
-from spectrace.checker.widening import unlimited
 
 MAX_LISTED = 2_000  # initial states, or steps from one state, that are listed
 KEPT = 500  # states whose next steps are cached

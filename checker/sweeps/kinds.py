@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from spectrace.checker import cache
-from spectrace.checker.api import bind_within, explore
 from spectrace.checker.arguments import THREADS
+from spectrace.checker.caching import cache
+from spectrace.checker.checking.api import bind_within, explore
+from spectrace.checker.checking.instances import with_faults
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
 from spectrace.checker.errors import Mistake
-from spectrace.checker.instances import with_faults
 from spectrace.checker.report.trace import Plain
 from spectrace.checker.settings import nearest
 from spectrace.checker.sweeps.costs import costs, costs_of_walks

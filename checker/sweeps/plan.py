@@ -14,7 +14,7 @@ from typing import Any
 
 import msgspec
 
-from spectrace.checker.api import load
+from spectrace.checker.checking.api import load
 from spectrace.checker.conformance.events.toml_file import TomlFile, read_toml
 from spectrace.checker.core.model import Model
 from spectrace.checker.errors import Error, Mistake

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 
-from spectrace.checker.api import explore
+from spectrace.checker.checking.api import explore
+from spectrace.checker.checking.instances import explore_with
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.binder import Binder
 from spectrace.checker.core.instance import Instance
@@ -13,7 +14,6 @@ from spectrace.checker.core.sizes import check_assumptions
 from spectrace.checker.deadline import left
 from spectrace.checker.engines.native.variants import Seen, Variant, Variants
 from spectrace.checker.errors import AssumptionFails, BindError
-from spectrace.checker.instances import explore_with
 from spectrace.checker.report.display import Display
 from spectrace.checker.settings import Size
 from spectrace.checker.stepping.scenarios import follow

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 from typer import Argument, Option
 
 from spectrace.checker import arguments
-from spectrace.checker.api import model_of
+from spectrace.checker.checking.api import model_of
 from spectrace.checker.commands import options
 from spectrace.checker.commands.sweep import answered, run_plan
 from spectrace.checker.core.model import Model

@@ -12,12 +12,12 @@ import msgspec
 from typer import Option
 
 from spectrace.checker import arguments
-from spectrace.checker.api import model_of
+from spectrace.checker.checking.api import model_of
+from spectrace.checker.checking.instances import binding
 from spectrace.checker.commands import options
 from spectrace.checker.core.model import Model
 from spectrace.checker.errors import BindError, Mistake
 from spectrace.checker.files import replacing
-from spectrace.checker.instances import binding
 from spectrace.checker.report.output import emit, say
 from spectrace.checker.settings import Size, checked, checked_name, defined, duration, memory
 

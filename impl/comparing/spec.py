@@ -15,12 +15,12 @@ from typing import Any
 
 import msgspec
 
-from spectrace.checker.api import bind, explore
+from spectrace.checker.checking.api import bind, explore
+from spectrace.checker.checking.instances import with_faults
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.types import card
 from spectrace.checker.errors import Error
-from spectrace.checker.instances import with_faults
 from spectrace.checker.sweeps.kind import text_of
 from spectrace.checker.verdict import Limits, Result
 

@@ -18,7 +18,7 @@ from typing import Any
 
 import msgspec
 
-from spectrace.checker.api import load
+from spectrace.checker.checking.api import load
 from spectrace.checker.conformance.records.versions import (
     FORMAT,
     is_shipped,

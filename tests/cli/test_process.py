@@ -207,7 +207,7 @@ class Terminal(io.StringIO):
 
 
 def test_the_first_run_says_what_takes_time(monkeypatch, tmp_path):
-    from spectrace.checker import cache
+    from spectrace.checker.caching import cache
     from spectrace.checker.report.text import Ticker
 
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))

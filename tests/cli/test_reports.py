@@ -11,11 +11,11 @@ from xml.etree import ElementTree
 import pytest
 
 from spectrace.checker import library
+from spectrace.checker.checking.testing import Case
 from spectrace.checker.errors import Diagnostic
 from spectrace.checker.report import ci
 from spectrace.checker.settings import Mistake
 from spectrace.checker.source import Source, Span
-from spectrace.checker.testing import Case
 
 SPEC = "protocol p\nvar x: 0..1 = 0\naction Up\n    x := 1\nterminal: true\ninstance one:\n    expect holds\n"
 OURS = {

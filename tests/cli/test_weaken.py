@@ -10,6 +10,7 @@ import pytest
 from shipped import load
 
 import spectrace
+from spectrace.checker.checking.widening import is_narrow
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.sizes import declaration
@@ -19,7 +20,6 @@ from spectrace.checker.source import Source
 from spectrace.checker.verdict import Limits, Result
 from spectrace.checker.weakening.changes import KINDS, changes
 from spectrace.checker.weakening.trials import Trials
-from spectrace.checker.widening import is_narrow
 
 ROOT = Path(__file__).parents[2]
 GATE = """protocol gate

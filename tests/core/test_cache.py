@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from spectrace.checker import cache
+from spectrace.checker.caching import cache
 
 
 @pytest.fixture

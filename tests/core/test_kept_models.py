@@ -11,7 +11,8 @@ import pytest
 from shipped import NAMES
 
 import spectrace
-from spectrace.checker import language, models, origin
+from spectrace.checker import language
+from spectrace.checker.caching import models, origin
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.recent import Recent
 from spectrace.checker.engines.native import run

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker import widening
+from spectrace.checker.checking import widening
 from spectrace.checker.commands import export
 from spectrace.checker.core import types
 from spectrace.checker.core.bind import bind

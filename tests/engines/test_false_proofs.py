@@ -13,7 +13,8 @@ from defects import ANY_SIZE, ONE_SIZE
 from open_specs import write
 from rich_specs import write_rich
 
-from spectrace.checker.api import explore
+from spectrace.checker.checking.api import explore
+from spectrace.checker.checking.widening import unlimited
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.rooms import NO_ROOM, PLENTY
@@ -29,7 +30,6 @@ from spectrace.checker.language import load_model
 from spectrace.checker.proving.induction import Attempt, Settings
 from spectrace.checker.source import Source
 from spectrace.checker.verdict import Limits, Result, Verdict
-from spectrace.checker.widening import unlimited
 
 MOST = 3  # events of an instance
 STATES = 60  # of an instance in which something wrong is looked for

@@ -17,6 +17,7 @@ from shipped import NAMES, load
 from small_protocols import protocol
 
 import spectrace
+from spectrace.checker.checking.testing import case
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.forgetting import Forgetting
 from spectrace.checker.core.instance import Instance
@@ -29,7 +30,6 @@ from spectrace.checker.reduction.build import forgetting
 from spectrace.checker.reduction.explore import explored
 from spectrace.checker.reduction.renaming import exchange
 from spectrace.checker.source import Source
-from spectrace.checker.testing import case
 from spectrace.checker.verdict import Limits
 
 SEED = int(os.environ.get("SPECTRACE_SEED", "0")) * 1_000_000
@@ -259,14 +259,14 @@ def test_liveness_looks_at_all_states() -> None:
 
 
 def test_a_long_search_says_what_merging_would_save(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.checker.api.LONG", 0.0)
+    monkeypatch.setattr("spectrace.checker.checking.api.LONG", 0.0)
     monkeypatch.setattr("spectrace.checker.reduction.explore.ADVICE_SECONDS", 300.0)
     assert "--reduce would look at 4 times fewer states" in spectrace.check(load("paxos"), "four_acceptors").advice
     assert spectrace.check(load("two_phase_commit"), "three").advice == ""
 
 
 def test_large_instances_are_merged_if_no_counts_are_expected(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.checker.testing.REDUCED_FROM", 100)
+    monkeypatch.setattr("spectrace.checker.checking.testing.REDUCED_FROM", 100)
     model = load("paxos")
     found = {d: case(model, replace(model.instances[d], expect=None)) for d in ("small",)}
     assert (found["small"].status, found["small"].orbits) == ("ok", None)

@@ -9,12 +9,12 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.checker import widening
+from spectrace.checker.checking import widening
+from spectrace.checker.checking.instances import explore_with
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.errors import BindError, SpecErrors
-from spectrace.checker.instances import explore_with
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
 from spectrace.checker.verdict import Limits, Result

@@ -1,4 +1,4 @@
-"""Caches an instance's lowered program and recipe between runs (checker/cache.py).
+"""Caches an instance's lowered program and recipe between runs (checker/caching/cache.py).
 
 Lowering a program and generating its modules, only to find their machine code in the cache, would take most of the time of a
 small check.
@@ -11,7 +11,8 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
-from spectrace.checker import cache
+from spectrace.checker.caching import cache
+from spectrace.checker.caching.origin import code_version, name_of
 from spectrace.checker.core.depth import READ, at_most
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Expr
@@ -19,7 +20,6 @@ from spectrace.checker.core.program import Program
 from spectrace.checker.core.records import dataclass
 from spectrace.checker.engines.native.compiled import Recipe
 from spectrace.checker.engines.native.machine import machine_key
-from spectrace.checker.origin import code_version, name_of
 
 
 @dataclass

@@ -1,7 +1,7 @@
 """Calls functions that Numba has compiled, without Numba.
 
 The kernels of a file are C functions.  Their LLVM IR is kept in the folder `generated` beside it, so only the choice of
-instructions is left to do on the user's machine, and the object code is cached (checker/cache.py).  Numba is needed only after a
+instructions is left to do on the user's machine, and the object code is cached (caching/cache.py).  Numba is needed only after a
 change of the sources.
 """
 
@@ -23,7 +23,7 @@ from typing import Any
 
 import numpy as np
 
-from spectrace.checker import cache
+from spectrace.checker.caching import cache
 from spectrace.checker.exits import Error
 
 from .machine import engine_of, machine_key, object_code

@@ -1,4 +1,4 @@
-"""LLVM IR → machine code in memory, cached between runs (checker/cache.py) under a hash of the IR, compiler and processor.
+"""LLVM IR → machine code in memory, cached between runs (caching/cache.py) under a hash of the IR, compiler and processor.
 
 A module is first compiled without optimisation (a "draft"), which takes a tenth of the time and gives code that is half as fast.
 """
@@ -8,7 +8,7 @@ from __future__ import annotations
 import hashlib
 from typing import Any
 
-from spectrace.checker import cache
+from spectrace.checker.caching import cache
 from spectrace.checker.engines.native.aside import compiled
 from spectrace.checker.engines.native.machine import engine_of, machine_key
 

@@ -16,6 +16,7 @@ from typing import Any
 
 import numpy as np
 
+from spectrace.checker.caching.origin import give_name, name_of
 from spectrace.checker.core import view
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.layout import Slot
@@ -40,7 +41,6 @@ from spectrace.checker.engines.native.plan import Plan
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.engines.native.search import Search
 from spectrace.checker.engines.native.standalone import text_of
-from spectrace.checker.origin import give_name, name_of
 
 DEFINED = "defined"  # a part of the view: has it a value?
 IMPROVED_AFTER = 2.0  # seconds of a search, at most, after which the code for the view is optimised

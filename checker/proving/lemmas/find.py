@@ -300,7 +300,7 @@ def _fewer(q: Query, proof: Proof, found: dict[str, Clause], wanted: list[str] |
 
 def explored(instance: Instance, settings: Settings, most: int, seconds: float) -> tuple[list[State], bool, bool]:
     """States of an instance, whether nothing is wrong in them, and whether they are all."""
-    from spectrace.checker.instances import Unable, explore_with
+    from spectrace.checker.checking.instances import Unable, explore_with
 
     try:
         compiled(instance, settings)

@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
-from spectrace.checker.api import bind, explore, load
+from spectrace.checker.checking.api import bind, explore, load
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Expect, InstanceDecl, Model
 from spectrace.checker.deadline import Full, Late, left, limited, room

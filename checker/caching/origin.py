@@ -16,8 +16,8 @@ from typing import TYPE_CHECKING, Any
 if TYPE_CHECKING:
     from spectrace.checker.core.instance import Instance
 
-HERE = os.path.dirname(__file__)
-FOLDERS = ("core", "language", "engines/native")  # with all below them
+HERE = os.path.dirname(os.path.dirname(__file__))
+FOLDERS = ("caching", "checking", "core", "language", "engines/native")  # with all below them
 
 
 def give_name(instance: Instance, name: str) -> None:

@@ -14,7 +14,7 @@ from importlib import import_module
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from spectrace.checker import cache
+from spectrace.checker.caching import cache
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.errors import Mistake
 from spectrace.checker.report import text as report

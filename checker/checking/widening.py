@@ -15,7 +15,8 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from spectrace.checker import cache, models
+from spectrace.checker.caching import cache, models
+from spectrace.checker.caching.origin import code_version, name_of
 from spectrace.checker.core.initial import NoRoom
 from spectrace.checker.core.meaning import Fault, World, evaluate
 from spectrace.checker.core.records import dataclass
@@ -23,7 +24,6 @@ from spectrace.checker.core.recursion import recursive
 from spectrace.checker.core.rooms import EVERY, LEAST, MOST, NO_ROOM, PLENTY, Room, reached, rooms_in, wider
 from spectrace.checker.core.types import Set, Type, card, children
 from spectrace.checker.core.whole_words import fitted
-from spectrace.checker.origin import code_version, name_of
 from spectrace.checker.verdict import Limits, Result, State, Verdict
 
 if TYPE_CHECKING:
@@ -165,8 +165,8 @@ def _bound(instance: Instance, rooms: Rooms) -> Instance:
 def used(exploration: Exploration, result: Result) -> tuple[dict[str, int], dict[str, int]]:
     """How large the sizes have become that the spec leaves out, and, if a limit has ended the search, those that still grow: that
     are not reached in the first quarter of the states."""
+    from spectrace.checker.checking.usage import used
     from spectrace.checker.engines.native.search import Search
-    from spectrace.checker.usage import used
 
     if not isinstance(exploration.search, Search) or not rooms_of(exploration.instance):  # on disk there are too many states
         return {}, {}
@@ -268,7 +268,7 @@ TRIED = Limits(max_states=20_000, time_limit=3.0)
 
 def _narrowed(instance: Instance, needed: Rooms) -> tuple[Instance, bool]:
     """`tried`, beginning with hardly more room than the states need.  Within a step more may be needed."""
-    from spectrace.checker.instances import explore_with
+    from spectrace.checker.checking.instances import explore_with
 
     least = {name: needed.get(name, 0) for name in rooms_of(instance)}
     rooms = {name: min(n, 0) - 1 if name.startswith(LEAST) else max(n, 0) + 1 for name, n in least.items()} | instance.depths
@@ -279,8 +279,8 @@ def _narrowed(instance: Instance, needed: Rooms) -> tuple[Instance, bool]:
 def tried(instance: Instance) -> tuple[Instance, bool]:
     """The same instance with room for what a short search finds, for an engine that looks at all values of a type.  Also whether
     that is enough for all reachable states."""
+    from spectrace.checker.checking.instances import explore_with
     from spectrace.checker.errors import Unable
-    from spectrace.checker.instances import explore_with
 
     if masks := {room.name: MASKED for v in instance.vars.values() for room in _masks(v.type)}:
         instance = _bound(instance, {**instance.model.rooms, **masks})

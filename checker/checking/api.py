@@ -35,8 +35,8 @@ def load(spec: str | Path) -> Model:
         spectrace.load("paxos").instances
 
     Raises Mistake (no such file) or SpecErrors (errors in its text)."""
+    from spectrace.checker.caching.models import model_of
     from spectrace.checker.library import read
-    from spectrace.checker.models import model_of
 
     if not isinstance(spec, str | Path):
         raise Mistake(f"{spec!r} is no spec: it takes a path, or the name of a shipped protocol")
@@ -56,7 +56,8 @@ def bind(spec: str | Path | Model, instance: str | None = None, sizes: Mapping[s
         spectrace.bind("paxos", sizes={"Acceptor": 5}).sizes
 
     Raises what `load` does, and BindError or AssumptionFails if there can be no such instance."""
-    from spectrace.checker import models, widening
+    from spectrace.checker.caching import models
+    from spectrace.checker.checking import widening
     from spectrace.checker.library import read
 
     if not isinstance(spec, str | Path) or not isinstance(instance, str | None) or not isinstance(sizes, Mapping | None):
@@ -70,8 +71,8 @@ def bind(spec: str | Path | Model, instance: str | None = None, sizes: Mapping[s
 
 
 def _bound(model: Model, instance: str | None, sizes: Mapping[str, int | bool | str] | None) -> Instance:
+    from spectrace.checker.checking.instances import binding
     from spectrace.checker.core.bind import bind as bind_model
-    from spectrace.checker.instances import binding
     from spectrace.checker.settings import checked, checked_name
 
     given = checked(model, sizes or {})
@@ -89,7 +90,7 @@ def bind_within(
 ) -> tuple[Instance, Limits]:
     """An instance, with the given faults beside its own, and what is left of the limits.  Raises what `bind` does; Late or Full
     if a limit comes first."""
-    from spectrace.checker.instances import with_faults
+    from spectrace.checker.checking.instances import with_faults
 
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
     with limited(end, room(limits.max_memory)):
@@ -239,10 +240,11 @@ def explore(
         spectrace.explore(spectrace.bind("paxos"), spectrace.Limits(max_states=1000))
 
     deepest: without a counterexample, `trace` is a shortest way to one of the farthest states (with one thread)."""
-    from spectrace.checker import arguments, widening
+    from spectrace.checker import arguments
+    from spectrace.checker.checking import widening
+    from spectrace.checker.checking.instances import representable
+    from spectrace.checker.checking.names import Namer
     from spectrace.checker.core.instance import Instance
-    from spectrace.checker.instances import representable
-    from spectrace.checker.names import Namer
     from spectrace.checker.verdict import Limits
 
     arguments.check_types(Instance, instance=instance)
@@ -264,7 +266,7 @@ def explore(
     if resume is not None:
         instance = widening.saved(instance, Path(resume))
     if save is not None or resume is not None or disk is not False:
-        from spectrace.checker.saving import folders_of
+        from spectrace.checker.checking.saving import folders_of
 
         folder, place = folders_of(instance, save, resume, disk, engine == "native", reduce, symmetry, deadlock, ray is not None)
 
@@ -354,7 +356,7 @@ def _explore_natively(
     earlier: list[Earlier],
 ) -> Result:
     """earlier: has the levels of the last search, if that lacked room and they can be carried over; then it gets these."""
-    from spectrace.checker import widening
+    from spectrace.checker.checking import widening
     from spectrace.checker.engines.native.run import Exploration
 
     if instance.refinements:

@@ -1,4 +1,4 @@
-"""Models of specs and their instances, kept between runs (checker/cache.py): to make them takes longer than a small search."""
+"""Models of specs and their instances, kept between runs (cache.py): to make them takes longer than a small search."""
 
 from __future__ import annotations
 
@@ -10,10 +10,10 @@ from hashlib import sha256
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from spectrace.checker import cache
+from spectrace.checker.caching import cache
+from spectrace.checker.caching.origin import code_version, give_name
 from spectrace.checker.core.depth import READ, at_most
 from spectrace.checker.library import abstract_spec, read
-from spectrace.checker.origin import code_version, give_name
 
 if TYPE_CHECKING:
     from spectrace.checker.core.instance import Instance

@@ -73,7 +73,7 @@ def representable() -> Iterator[None]:
 def explore_with(instance: Instance, limits: Limits, deadlock: bool, grows: bool = True) -> Iterator[tuple[Exploration, Result]]:
     """Explores natively; the explored states are there until the block ends.  grows: again with more room if that is needed, for
     which the instance must be as `bind` made it.  Raises Unable."""
-    from spectrace.checker import widening
+    from spectrace.checker.checking import widening
     from spectrace.checker.engines.native.run import Exploration
 
     with ExitStack() as open_:
