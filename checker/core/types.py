@@ -337,6 +337,11 @@ def member(v: Value, t: Type) -> bool:
         return member(v, t.elem)
     if type(t) is Record:
         return v.name == t.name and all(map(member, v.values, map(itemgetter(1), t.fields)))
+    if type(t) is Union:
+        for r in t.variants:
+            if v.name == r.name:
+                return member(v, r)
+        return False
     return _holds_members(v, t)
 
 
@@ -346,8 +351,6 @@ def _holds_members(v: Value, t: Type) -> bool:
             return len(v) <= cap and (not v or (lo <= min(v) and max(v) <= hi))
         case Set() | Seq() | BagOf():
             return (t.cap is None or len(v) <= t.cap) and all(map(member, v, repeat(t.elem)))  # type: ignore[operator]
-        case Union():
-            return any(v.name == r.name and member(v, r) for r in t.variants)
         case Tuple():
             return all(member(x, e) for x, e in zip(v, t.elems, strict=True))
         case MapOf():

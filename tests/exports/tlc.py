@@ -15,9 +15,9 @@ import pytest
 RUNS = 100  # in one JVM: each leaves a thread behind, and with it TLC's classes
 SECONDS = 400
 JAVA = ["java", "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseSerialGC", "-XX:-UsePerfData"]
-# Short runs: classes are not verified each time, and only the quick compiler compiles them, and late.
+# Short runs: classes are not verified each time, and only the quick compiler compiles them.
 SHORT = ["-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote", "-XX:TieredStopAtLevel=1"]
-SHORT += ["-XX:CompileThresholdScaling=8", "-Xms256m", "-Xmn64m"]
+SHORT += ["-XX:ReservedCodeCacheSize=256m", "-Xms256m", "-Xmn64m"]
 
 
 def jar() -> str:

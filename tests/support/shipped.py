@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import cache
 
 import spectrace
+from spectrace.checker.cache import alone
 from spectrace.checker.core.model import Model
 from spectrace.checker.library import shipped
 
@@ -13,7 +14,8 @@ NAMES = frozenset(shipped())
 
 @cache
 def _shipped(name: str) -> Model:
-    return spectrace.load(name)
+    with alone(f"shipped {name}"):  # all test processes ask at the same time: one parses, and the others read the cache
+        return spectrace.load(name)
 
 
 def load(spec: str) -> Model:

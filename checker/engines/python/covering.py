@@ -12,7 +12,7 @@ from dataclasses import replace
 from typing import Any
 
 from spectrace.checker.core.instance import Instance, Transition
-from spectrace.checker.core.meaning import Outcome, State
+from spectrace.checker.core.meaning import State
 from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.engines.python.compiled import Compiled
@@ -110,24 +110,23 @@ class _Explorer:
         """Explores; True if the whole graph was seen."""
         frontier = [s for s in self.compiled.initial() if self._new(s, None, None)]
         for state in frontier:
-            for a, o in self._successors(state):
-                assert o.state is not None
+            key = _key(state)
+            for move in self._moves(state):
                 self.transitions += 1
-                move = Move(a, o.choices, o.received, o.sent, o.state)
-                changed = (v for v, x in o.state.items() if x is not state[v] and x != state[v])
-                happened = frozenset[int | str]((*self.hits, *changed, *(m.name for m in o.sent)))
-                self.found.setdefault((a.process, a.name, happened), (_key(state), move))
-                if self._inside(o.state) and self._new(o.state, _key(state), move):
-                    frontier.append(o.state)
+                changed = [v for v, x in move.state.items() if x is not state[v] and x != state[v]]
+                happened = frozenset((*self.hits, *changed, *[m.name for m in move.sent]))
+                self.found.setdefault((move.action.process, move.action.name, happened), (key, move))
+                if _key(move.state) not in self.parents and self._inside(move.state) and self._new(move.state, key, move):
+                    frontier.append(move.state)
             if len(self.parents) > self.most:
                 return False
         return True
 
-    def _successors(self, state: State) -> Iterator[tuple[Transition, Outcome]]:
+    def _moves(self, state: State) -> Iterator[Move]:
         for step in self.compiled.steps:
             for choices, message, result in self.compiled._ways(step, state, {}, None):
                 if isinstance(result, tuple):
-                    yield step.action, Outcome(result[0], choices, message, tuple(result[1]))
+                    yield Move(step.action, choices, message, tuple(result[1]), result[0])
 
     def _inside(self, state: State) -> bool:
         bound = self.compiled.bound
