@@ -15,7 +15,7 @@ from spectrace.checker import language
 from spectrace.checker.caching import models, origin
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.recent import Recent
-from spectrace.checker.engines.native import run
+from spectrace.checker.engines.native import compile, run
 from spectrace.checker.library import read
 from spectrace.checker.source import unpacked
 
@@ -84,8 +84,8 @@ def test_a_second_check_makes_no_program(monkeypatch: pytest.MonkeyPatch, name: 
     def again(*_: Any, **__: Any) -> Any:
         raise AssertionError("made again")
 
-    for what in ("lower", "prepare", "antecedents"):
-        monkeypatch.setattr(run, what, again)
+    for where, what in ((run, "lower"), (compile, "prepare"), (run, "antecedents")):
+        monkeypatch.setattr(where, what, again)
     second = spectrace.check(name)
     assert all(getattr(second, what) == getattr(first, what) for what in ("verdict", "fired", "trace", "witnesses", "warnings"))
     with pytest.raises(AssertionError, match="made again"):

@@ -69,6 +69,8 @@ def test_invalid_frames_are_reported_and_harmless(tmp_path: Path) -> None:
     done = threading.Event()
 
     def connect() -> None:
+        while not one.listening.is_set():
+            time.sleep(0.01)
         for data in invalid_connections():
             one.server.next_report = 0.0
             with socket.create_connection(one.server.endpoint) as s:

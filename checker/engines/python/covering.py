@@ -114,7 +114,7 @@ class _Explorer:
             for move in self._moves(state):
                 self.transitions += 1
                 changed = [v for v, x in move.state.items() if x is not state[v] and x != state[v]]
-                happened = frozenset((*self.hits, *changed, *[m.name for m in move.sent]))
+                happened: frozenset[int | str] = frozenset((*self.hits, *changed, *[m.name for m in move.sent]))
                 self.found.setdefault((move.action.process, move.action.name, happened), (key, move))
                 if _key(move.state) not in self.parents and self._inside(move.state) and self._new(move.state, key, move):
                     frontier.append(move.state)
