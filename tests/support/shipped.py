@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import cache
 
 import spectrace
-from spectrace.checker.cache import alone
+from spectrace.checker.caching.cache import alone
 from spectrace.checker.core.model import Model
 from spectrace.checker.library import shipped
 
