@@ -1,4 +1,4 @@
-"""The front end: text to Model.  One-way: this package knows the core, and nothing knows this package but the top level.
+"""The front end: text to Model.  This package imports the core; the core and the engines never import it.
 
 parse → syntax tree (layout, grammar, build; recover if it is broken) → resolve, infer, statements, flow, network, instances;
 load puts the Model together.
@@ -14,7 +14,7 @@ __all__ = ["Phrases", "format_text", "load_model", "parse", "parse_expr_in"]
 
 
 def format_text(source: Source) -> str:
-    """The text in its one proper layout.  Raises SpecErrors if it cannot be read."""
-    from spectrace.checker.language import format  # nobody else needs it
+    """The text in canonical format.  Raises SpecErrors if it does not parse."""
+    from spectrace.checker.language import format  # imported late: only formatting needs it
 
     return format.format_text(source)

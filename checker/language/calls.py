@@ -1,7 +1,7 @@
-"""Calls: definitions, records, what is built in, and `sent`.
+"""Type checking of calls: definitions, record constructors, built-ins, and `sent`.
 
-A definition is typed when it is first called (or at last by load.py); what it looks at is judged at each call, in the scope of
-that call.
+A definition is typed at its first call (or by load.py if it is never called).  Its reads are checked at each call, in the scope
+of the caller.
 """
 
 from __future__ import annotations
@@ -30,9 +30,9 @@ OF_PYTHON = {
 
 
 def cycle_of(d: Definition) -> list[Definition]:
-    """The definitions that a definition calls, and that call it."""
+    """The definitions that are mutually recursive with `d`."""
     found = list(d.cycle)
-    for x in found:  # which grows
+    for x in found:  # a worklist: it grows during the loop
         found += [y for y in x.cycle if y not in found]
     return found
 
@@ -135,12 +135,12 @@ class Calls(Gathering):
         return self._drop(e)
 
     def _variable_of(self, name: str) -> Variable | None:
-        """The variable that is called as if it were a function."""
+        """The variable of this name, for the error when a variable is called like a function."""
         own = self.scope.process.vars.get(name) if self.scope.process else None
         return own or self.names.vars.get(name) or next(iter(self.names.process_vars(name)), None)
 
     def _drop(self, e: s.Call) -> ir.Expr:
-        """Looks at the arguments of a call that is wrong already."""
+        """Checks the arguments of a call that already has an error, and returns a placeholder."""
         if not e.generators:
             for a in e.args:
                 self.expr(a)
@@ -180,17 +180,17 @@ class Calls(Gathering):
             self.report.error("E210", f"`{name}` needs arguments", e.span, f"`{name}({', '.join(params)})`")
             return False
         for a in args:
-            if not (isinstance(a, s.Name) and a.name == "_"):  # whether it may stand here is said once they are right
+            if not (isinstance(a, s.Name) and a.name == "_"):  # `_` is checked only once the number of arguments is right
                 self.expr(a)
         count = f"{len(params)} argument{'s' * (len(params) != 1)}"
         self.report.error("E209", f"`{name}` takes {count}, not {len(args)}", e.span, f"`{name}({', '.join(params)})`")
         return False
 
     def looks(self, d: Definition, at: Span) -> None:
-        """Judges what a definition looks at, here where it is called."""
+        """Checks that the calling scope may read everything that the definition reads."""
         self.scope.footprint.add(d.footprint, at)
         variables = self.names.by_key
-        own = d.process is not None and d.process is self.scope.process  # then its body has been judged already, but for ghosts
+        own = d.process is not None and d.process is self.scope.process  # if so, only its reads of ghosts remain to be checked
         for key in d.footprint.reads:
             v = variables[key]
             if (v.ghost or not own) and not (self.may_read(v, at, via=d.name) and (own or self._own_only(v, at, d))):
@@ -203,7 +203,7 @@ class Calls(Gathering):
             self._only_properties_ask(at)
 
     def _own_only(self, v: Variable, at: Span, d: Definition) -> bool:
-        """In a process: a global definition that reads variables of this process reads those of all its identities."""
+        """False, with an error, if a process calls a global definition that reads `v` of every identity of that process."""
         p = self.scope.process
         if p is None or v.process is not p or not v.keyed or v.ghost:
             return True
@@ -235,11 +235,11 @@ class Calls(Gathering):
         self.names.busy.pop()
         d.locals = (*own, *((n.name, n.type) for n in locals_))
         d.state = "done"
-        for other in cycle_of(d):  # each of them looks at all that one of them looks at
+        for other in cycle_of(d):  # mutually recursive definitions share one footprint
             other.footprint.add(d.footprint, other.decl.name.span)
 
     def _calls_itself(self, d: Definition) -> None:
-        """A call of a definition in its own body."""
+        """Records a recursive call.  A recursive definition needs parameters and a declared result type."""
         row = self.names.busy[self.names.busy.index(d) :]
         way = [f"`{x.name}`" for x in row[1:]]
         through = f", through {', '.join(way)}" if way else ""
@@ -287,7 +287,7 @@ class Calls(Gathering):
             return None
         return [given[n] for n, _ in t.fields]
 
-    # ── what is built in ──
+    # ── built-ins ──
 
     def builtin(self, e: s.Call) -> ir.Expr:
         name = e.name.name
@@ -311,7 +311,7 @@ class Calls(Gathering):
         return self.apply(row.name, args, e, e.args, label=f"`{name}`")
 
     def _byzantine(self, e: s.Call) -> ir.Expr:
-        """byzantine(P): which processes of P are.  The protocol cannot know."""
+        """byzantine(P): the Byzantine processes of P.  The protocol itself must not read this."""
         if not self.arity(e, "byzantine", ["P"], e.args):
             return self.bad(e.span)
         at = e.args[0]
@@ -328,7 +328,7 @@ class Calls(Gathering):
         return ir.Byzantine(types.BOOL if ident is None else types.Set(ident), at.name, span=e.span)
 
     def only_properties_know(self, at: Span, what: str) -> None:
-        """Who is Byzantine may be asked in properties and for ghosts."""
+        """Only properties and assignments to ghosts may ask who is Byzantine."""
         if self.scope.where == "constant":
             self.not_local(at, f"{what}: who is Byzantine")
         elif self.scope.where in ("action", "process") and not self.scope.ghosts:
@@ -340,7 +340,7 @@ class Calls(Gathering):
                 "properties and assignments to ghosts may ask",
             )
 
-    # ── what can happen ──
+    # ── enabled ──
 
     def enabled(self, e: s.Expr, at: s.Expr) -> ir.Expr:
         """enabled A(x, _): can this action be taken, or such a message be received?"""
@@ -364,7 +364,7 @@ class Calls(Gathering):
         process, decl = found[0]
         self.names.uses.refer(who.span, (decl.name if isinstance(decl, s.ActionDecl) else decl.message).span)
         params = [("self", process.ident)] if process and process.ident is not None else []
-        drawn: list[int] = []  # parameters that are members of a quorum: in a Model they come last
+        drawn: list[int] = []  # indices of the parameters that range over a quorum; a Model lists them last
         if isinstance(decl, s.ActionDecl):
             for f in decl.params or []:
                 if isinstance(f.type, s.Named) and f.type.name in self.names.quorums:

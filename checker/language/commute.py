@@ -1,8 +1,8 @@
-"""Runs of a `for` that must come to the same in any order: state, messages, and whether there is a fault.
+"""Checks that the iterations of a `for` commute: any order gives the same state, messages and faults.
 
-What a run may do so that no order can be observed: write at a place of its own, which no other run looks at; add to a sum or
-a set (or only take away), which nobody looks at on the way; send, where no run looks at what is sent.  A sum that goes both up
-and down could leave its range in one order and not in another: `sums.py` adds it up before the loop.
+An iteration may write a location that no other iteration accesses; add to (or only remove from) a sum or set that the loop does
+not read; and send messages that no other iteration tests for.  A sum that goes both up and down could leave its range in one
+order but not in another, so `sums.py` computes it before the loop.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ class Commute:
         self.sums = Sums(names, self.reads)
 
     def settled(self, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, ...]:
-        """The statements, each loop checked; sums whose range could be left on the way are added up first."""
+        """Checks each loop in `body`, and hoists out the sums that could leave their range midway."""
         out: list[ir.Stmt] = []
         for st in body:
             match st:
@@ -48,7 +48,7 @@ class Commute:
         return body if all(a is b for a, b in zip(out, body, strict=False)) and len(out) == len(body) else tuple(out)
 
     def reads(self, e: ir.Expr) -> frozenset[str]:
-        """Every variable that is looked at."""
+        """The variables that `e` reads."""
         match e:
             case ir.Read():
                 return frozenset((e.var,))
@@ -57,7 +57,7 @@ class Commute:
         return frozenset().union(*map(self.reads, children(e)))
 
     def _commutes(self, loop: ir.ForAll) -> dict[str, list[ir.Stmt]]:
-        """Reports what depends on the order.  Returns, by variable, what is to be done before the loop instead of in it."""
+        """Reports order dependences.  Returns, by variable, the statements that replace its updates and go before the loop."""
         inside = list(statements(loop.body))
         name = ir.base_name(loop.name)
         for st in inside:
@@ -80,12 +80,12 @@ class Commute:
     # messages
 
     def _messages(self, loop: ir.ForAll, inside: list[ir.Stmt]) -> None:
-        """Does a run look at what others send?"""
+        """Reports iterations that test for messages which other iterations send."""
         sends = [st for st in inside if isinstance(st, ir.Send)]
         if not sends:
             return
         own = frozenset((loop.name,))
-        places: dict[str, set[int]] = {}  # where each message of a kind carries what its run is for
+        places: dict[str, set[int]] = {}  # by message: the positions that hold the loop variable in every send
         for s in sends:
             at = _marked((*s.args, s.to), own)
             places[s.message] = places.get(s.message, at) & at
@@ -104,7 +104,7 @@ class Commute:
     def _looked(
         self, e: ir.Expr, own: frozenset[str], seen: frozenset[str] = frozenset()
     ) -> Iterator[tuple[ir.Sent | ir.InFlight, set[int]]]:
-        """Every look at the network, and which fields have to be what this run is for."""
+        """Each read of the network in `e`, with the positions that must equal the loop variable."""
         match e:
             case ir.InFlight():
                 yield e, set()
@@ -121,8 +121,8 @@ class Commute:
     # variables
 
     def _variable(self, loop: ir.ForAll, var: str, writes: list[ir.Assign], inside: list[ir.Stmt]) -> list[ir.Stmt]:
-        """One variable that the body writes: at the loop's own place only, or as a sum that nobody looks at.  Returns the sum if
-        it has to be added up before the loop."""
+        """Checks one variable that the body writes: it must be indexed by the loop variable, or be a sum that the loop does not
+        read.  Returns the statements to hoist before the loop, if any."""
         name, user = ir.base_name(loop.name), self.user_name[var]
         depths = {_own_place(w, loop.name) for w in writes}
         if len(depths) == 1 and None not in depths:
@@ -164,7 +164,7 @@ class Commute:
         return "a variable with a place for each run"
 
     def _reads_elsewhere(self, e: ir.Expr, var: str, prefix: Place, user: str, name: str) -> None:
-        """An error for every look at `var` that is not at the loop's own place."""
+        """Reports every read of `var` outside this iteration's own location, `prefix`."""
         if _at(e, var, prefix):
             return
         if isinstance(e, ir.Read) and e.var == var:
@@ -195,7 +195,7 @@ def _marked(fields: tuple[ir.Expr | None, ...], own: frozenset[str]) -> set[int]
 
 
 def _own_place(w: ir.Assign, loop: str) -> int | None:
-    """At which depth of the path the loop's name is the index."""
+    """The position in the assignment's path at which the loop variable is the index."""
     return next((i for i, p in enumerate(w.path) if _is_local(p, frozenset((loop,)))), None)
 
 

@@ -1,6 +1,6 @@
-"""Why a text cannot be read, in the words of whoever wrote it: from what the parser says to a Diagnostic.
+"""Turns a parser error into a Diagnostic in the user's terms.
 
-SLIPS is the table of what people write instead of what they mean; the rest is said by what could have stood there.
+SLIPS is a table of common mistakes.  Any other error is explained by listing the tokens that were expected.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from spectrace.checker.source import Source, Span
 
 OPERANDS = ("NAME", "NUMBER", "NOT", "LPAR", "FORALL", "EXISTS", "SELF", "SENT", "TRUE", "FALSE", "NONE")
 
-# Words of other languages at the beginning of a line.
+# Hints for keywords of other languages at the start of a line.
 SYNONYMS = {
     **dict.fromkeys(["when", "guard", "await", "assert", "precondition"], "did you mean `require`?"),
     **dict.fromkeys(["const", "constant", "constants", "parameter"], "did you mean `param`?"),
@@ -56,7 +56,7 @@ SYNONYMS = {
     "return": "an action returns nothing; what others shall know is sent",
 }
 
-IN_STEPS = {  # words between the steps of `steps`
+IN_STEPS = {  # hints for a wrong first word directly inside `steps`
     **dict.fromkeys(["require", "when", "wait", "receive"], "`await EXPR` waits for a condition, `on M` for a message"),
     **dict.fromkeys(["goto", "return"], "`if`, `while` and `break` say which step is next"),
     **dict.fromkeys(["loop", "repeat", "forever"], "write `while true`"),
@@ -65,7 +65,7 @@ IN_STEPS = {  # words between the steps of `steps`
 }
 
 # fmt: off
-# What stands before the place (a group is marked, too), what stands there; what it is; what to write.
+# Regex for the text before the error (its group is underlined too), regex for the text at the error, message, hint.
 SLIPS: list[tuple[str, str, str, str]] = [
     (r"\b([WS]F_)[^#]*$", r"", "fairness is no formula here", "`fair action A`, or `strongly fair action A`"),
     (r"(&)$", r"&", "`&&` is not an operator", "write `and`"),
@@ -160,13 +160,13 @@ def explain(source: Source, error: Exception) -> Diagnostic:
 
 
 def accepted(e: UnexpectedInput) -> frozenset[str]:
-    """The terminals that could have stood there."""
+    """The terminals that the parser expected."""
     parser: Any = e.interactive_parser
     return frozenset(parser.accepts())
 
 
 def _slip(source: Source, line: int, column: int) -> tuple[str, str, Span] | None:
-    """The usual slip at this place: message, hint, and what to mark."""
+    """The first entry of SLIPS that matches here: message, hint, and the span to underline."""
     text = source.line(line)
     before, here = text[: column - 1], text[column - 1 :]
     for left, right, message, hint in SLIPS:
@@ -206,7 +206,7 @@ def _token(source: Source, e: UnexpectedToken) -> Diagnostic:
 
 
 def _reserved(source: Source, word: Token) -> Diagnostic:
-    """A reserved word that was taken for a name, as one can only be sure of when the next word makes no sense."""
+    """A reserved word used as a name.  The parser only notices at the next token."""
     at = Span(word.line or 1, word.column or 1, word.end_line or 1, word.end_column or 1)
     return Diagnostic("E103", f"`{word}` cannot stand here", at, source, "an expression", instead(word))
 
@@ -224,7 +224,7 @@ def _opens_line(source: Source, line: int, column: int) -> bool:
 
 
 def _no_block(source: Source, line: int, first: bool) -> Diagnostic:
-    """The line that needs a block is the last one with words above this place."""
+    """The error for a missing block.  Its header is the last line with code at or above the error."""
     number = line - 1 if first else line
     while number > 1 and not re.sub(r"#.*", "", source.line(number)).strip():
         number -= 1
@@ -238,7 +238,7 @@ def _no_block(source: Source, line: int, first: bool) -> Diagnostic:
 
 
 def _first_word(source: Source, token: Token, accepts: frozenset[str]) -> Diagnostic:
-    """The first word of a line is not one that can begin it."""
+    """The error for a line that starts with an unexpected word."""
     line, column = token.line or 1, token.column or 1
     above = next((n for n in range(line - 1, 0, -1) if re.sub(r"#.*", "", source.line(n)).strip()), 0)
     indent = len(source.line(above)) - len(source.line(above).lstrip()) if above else 0
@@ -276,7 +276,7 @@ def _first_word(source: Source, token: Token, accepts: frozenset[str]) -> Diagno
 
 
 def _misplaced(token: str) -> str | None:
-    """Where a word that cannot stand here belongs."""
+    """A hint that says where a misplaced keyword belongs."""
     if token == "var":
         return "`let` names a value; variables are declared outside actions"
     if token in ("on", "durable"):
@@ -325,7 +325,7 @@ def _unfinished(accepts: frozenset[str]) -> str | None:
 
 
 def _unknown_word(source: Source, line: int, word: str, column: int, accepts: frozenset[str]) -> Diagnostic:
-    """`requre x > 3`: what was taken for a variable does not go on like one."""
+    """`requre x > 3`: a misspelt keyword was parsed as a variable, so the error comes at the next token."""
     near = get_close_matches(word, STATEMENTS, 1, 0.7)
     hint = SYNONYMS.get(word) or (f"did you mean `{near[0]}`?" if near else _misplaced(word))
     at = Span(line, column, line, column + len(word))
@@ -339,7 +339,7 @@ def _unknown_word(source: Source, line: int, word: str, column: int, accepts: fr
     )
 
 
-# ── what could have stood there ──────────────────────────────────────────────────────────────────────────────────────
+# ── expected tokens ──
 
 # fmt: off
 PUNCTUATION = {
@@ -348,7 +348,7 @@ PUNCTUATION = {
     "QUOTE": "'", "LBRACE": "{", "RBRACE": "}", "FIELD": ".",
 }
 
-# Name of a group; the words that are a sign of it; the words it stands for, which are then not listed on their own.
+# Name of a group; the terminals that identify it; the terminals that it covers, which are not listed separately.
 GROUPS: list[tuple[str, str, str]] = [
     ("a declaration", "SORT PARAM INVARIANT",
      "IMPORT STEPS PROTOCOL SORT PARAM TYPE ENUM RECORD QUORUM NETWORK MESSAGE ASSUME VAR GHOST DURABLE DEF ACTION PROCESS SINGLE"
@@ -375,7 +375,7 @@ GROUPS: list[tuple[str, str, str]] = [
 
 
 def words(accepts: frozenset[str]) -> str:
-    """The acceptable terminals, for people."""
+    """The expected terminals as a readable list."""
     left = {f"__{terminal_text(t)}" if t.startswith("__") else t for t in accepts} - {"_DEDENT"}
     out: list[str] = []
     for name, signs, members in GROUPS:
@@ -402,7 +402,7 @@ def _word(terminal: str) -> str:
 
 
 def terminal_text(name: str) -> str:
-    """What an operator without a name of its own looks like."""
+    """The text of an anonymous terminal, such as `==`."""
     from spectrace.checker.language.parse import parser
 
     return next(t.pattern.value for t in parser().terminals if t.name == name)

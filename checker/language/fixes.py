@@ -1,6 +1,6 @@
-"""Corrections that a program can make: another text for the place of a mistake.
+"""Automatic fixes: replacement text for the span of a diagnostic.
 
-They come from the hints that name one.  A correction counts only if the mistake is gone once it is made, and no other appears.
+They are taken from hints that name a replacement.  A fix is offered only if it removes the error and causes no new one.
 """
 
 from __future__ import annotations
@@ -18,14 +18,14 @@ HINTS = re.compile(
     r"did you mean `([^`]+)`\?|write `([^`]+)`(?:[ :](?!.*, or ).*)?|compare it: `([^`]+)`|it may be none; `([^`]+)` is its value"
     r"|a (?:set|sequence) of it is `([^`]+)`|the numbers below it are `([^`]+)`|its (?:keys|size) (?:are|is) `([^`]+)`"
 )
-DELETED = "end the line here"  # what stands there is too much
-MAX_FIXES = 20  # corrections of one text: each is tried
+DELETED = "end the line here"  # this hint means: delete the span
+MAX_FIXES = 20  # per text, because each fix is verified by loading the text again
 
 
 def fixes(found: Iterable[Diagnostic]) -> Iterator[str | None]:
-    """For each mistake the text to put in its place, or None."""
+    """For each diagnostic, the replacement for its span, or None."""
     all_, tried, errors = list(found), 0, dict[str, list[Diagnostic]]()  # by file
-    tabs = any(d.code == "E101" for d in all_)  # then the places are not those of the file
+    tabs = any(d.code == "E101" for d in all_)  # tabs were expanded, so spans do not match the file
     for d in all_:
         text = None if tabs or tried >= MAX_FIXES else proposed(d)
         if text is not None:
@@ -36,7 +36,7 @@ def fixes(found: Iterable[Diagnostic]) -> Iterator[str | None]:
 
 
 def proposed(d: Diagnostic) -> str | None:
-    """What the hint says, if it names a text for this place."""
+    """The replacement that the hint names, if any."""
     if d.hint and d.hint.startswith(DELETED):
         return ""
     match = HINTS.fullmatch(d.hint or "")
@@ -54,9 +54,9 @@ def _joined(a: str, b: str) -> bool:
 
 
 def _is_right(d: Diagnostic, text: str, before: list[Diagnostic]) -> bool:
-    """Is the mistake gone with this text in its place, and is there no new one?"""
+    """Does this replacement remove the error without causing a new one?"""
     after = _errors(Source(d.source.name, corrected(d.source.text, d.span, text)))
-    if d.code.startswith("E1"):  # behind what cannot be read there may be more mistakes
+    if d.code.startswith("E1"):  # a syntax error may hide other errors
         end = d.span.column + len(text)
         known = {x.message for x in before} - {d.message}
         here = [x.span for x in after if x.span.line == d.span.line and x.message not in known]
@@ -72,7 +72,7 @@ def _errors(source: Source) -> list[Diagnostic]:
 
 
 def corrected(text: str, span: Span, new: str) -> str:
-    """The text with other words at a span on one line."""
+    """The text with a single-line span replaced by `new`."""
     lines = text.split("\n")
     line = lines[span.line - 1]
     lines[span.line - 1] = line[: span.column - 1] + new + line[span.end_column - 1 :]

@@ -1,6 +1,6 @@
-"""What the statements of an action do to each other: double assignments with no look in between.
+"""Data flow within an action: finds variables that are assigned twice with no read in between.
 
-Works on the typed core, where every read is plain to see; a call reads what its definition reads.
+Works on the typed core, where all reads are explicit.  A call reads what its definition reads.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from spectrace.checker.source import Span
 
 
 def children(e: ir.Expr) -> Iterator[ir.Expr]:
-    """The expressions an expression is made of."""
+    """The direct subexpressions."""
     match e:
         case ir.Apply() | ir.Call():
             yield from e.args
@@ -56,7 +56,7 @@ def expressions(st: ir.Stmt) -> Iterator[ir.Expr]:
 
 
 def statements(body: tuple[ir.Stmt, ...]) -> Iterator[ir.Stmt]:
-    """All statements, those inside others too."""
+    """All statements, including nested ones."""
     for st in body:
         yield st
         if isinstance(st, ir.IfStmt):
@@ -72,7 +72,7 @@ def lines(p: Procedure) -> range:
 
 
 def each(body: list[s.Stmt]) -> Iterator[s.Stmt]:
-    """All statements of the syntax tree, those inside others too."""
+    """All statements of the syntax tree, including nested ones."""
     for x in body:
         yield x
         if isinstance(x, s.If):
@@ -93,12 +93,12 @@ class Flow:
         self.looks = {d.key: frozenset(d.footprint.reads) for d in names.all_defs()}
 
     def check(self, body: tuple[ir.Stmt, ...], inside: Procedure | None = None) -> None:
-        """inside: the definition whose block this is.  What a block that is called assigns may be too much here."""
+        """`inside`: the definition whose body this is.  Only its own assignments are reported: a callee's may be overwritten."""
         self.inside = inside
         self._twice(body, {}, set())
 
     def reads(self, e: ir.Expr) -> frozenset[str]:
-        """Every variable that is looked at."""
+        """The variables that `e` reads."""
         match e:
             case ir.Read():
                 return frozenset((e.var,))
@@ -109,8 +109,8 @@ class Flow:
     # ── assigned twice ──
 
     def _twice(self, body: tuple[ir.Stmt, ...], pending: dict[str, Span], seen: set[str]) -> dict[str, Span]:
-        """`pending`: plain variables assigned and not looked at since, with where.  Returns what is pending after the body; adds
-        to `seen` what it looks at."""
+        """`pending`: the variables that were assigned as a whole and not read since, with the assignment's span.  Returns what is
+        pending after `body`, and adds the variables it reads to `seen`."""
         pending = dict(pending)
         for st in body:
             looked = {name for e in expressions(st) for name in self.reads(e)}
@@ -151,5 +151,5 @@ class Flow:
         )
 
     def _plain(self, st: ir.Assign) -> bool:
-        """Is all of a variable assigned (in a process: all of its own)?"""
+        """Is the whole variable assigned (in a process: the whole entry for `self`)?"""
         return not st.path or (len(st.path) == 1 and isinstance(st.path[0], ir.Local) and st.path[0].name == "self")

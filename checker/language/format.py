@@ -1,7 +1,7 @@
-"""The one proper layout of a text: 4 blanks, groups apart by a blank line, long lines broken, comments where they were.
+"""The formatter: indents by 4 spaces, separates groups by a blank line, breaks long lines and keeps comments in place.
 
-A text becomes units (a declaration, a member, a statement, a line of an instance); comments on lines of their own go before the
-unit they stood before, others stay behind the words they stood behind.  Formatting twice changes nothing.
+The text is split into units (a declaration, a member, a statement, a line of an instance).  A comment on its own line stays
+before its unit; a trailing comment stays after the same words.  Formatting is idempotent.
 """
 
 from __future__ import annotations
@@ -66,14 +66,14 @@ def comments_of(text: str) -> list[Comment]:
 
 
 def format_text(source: Source) -> str:
-    """The text in its one proper layout.  Raises SpecErrors if it cannot be read."""
+    """The text in canonical format.  Raises SpecErrors if it does not parse."""
     source = tidy(source)
     with not_too_deep(source):
         return Formatter(parse(source), source).text()
 
 
 def format_tree(tree: s.File) -> str:
-    """The text of a tree that has no places."""
+    """The text of a generated tree, which has no source positions."""
     return Formatter(tree, Source("", "")).text()
 
 
@@ -87,7 +87,7 @@ class Formatter:
         self.blank = {n for n, line in enumerate(lines, 1) if not line.strip()}
         self.code = [n for n, line in enumerate(lines, 1) if re.sub(r'"[^"]*"', '"', line).split("#")[0].strip()]
         self.out: list[str] = []
-        self.written = 0  # the last line of the source that is written
+        self.written = 0  # the last source line written so far
 
     def text(self) -> str:
         before: s.Decl | None = None
@@ -100,14 +100,14 @@ class Formatter:
     # ── units and comments ──
 
     def unit(self, docs: Sequence[Doc], indent: int, line: int, blank: bool = False) -> None:
-        """One unit that began at this line of the source; with `blank` it stands apart from what is above."""
+        """Writes a unit that began at this source line.  `blank`: put a blank line before it."""
         taken = self.comments_before(line, indent, blank)
         if (blank and not taken) or line - 1 in self.blank:
             self.blank_line()
         self.lines(lay_out(docs, indent))
 
     def lines(self, lines: list[Line]) -> None:
-        """Lines of one unit, with the comments that stood among or behind their words."""
+        """Writes the lines of one unit, with the comments between and after them."""
         for i, x in enumerate(lines):
             if i:
                 self.comments_before(min(x.sources, default=0), x.indent, False)
@@ -125,7 +125,7 @@ class Formatter:
             self.written = max(self.written, last)
 
     def comments_before(self, line: int, indent: int, blank: bool) -> bool:
-        """Writes the comments above a line of the source; has the last of them taken the blank line that was wanted?"""
+        """Writes the comments above a source line.  True if they touch that line; the blank line then goes above them."""
         above = []
         while self.comments and self.comments[0].line < line:
             above.append(self.comments.pop(0))
@@ -212,7 +212,7 @@ class Formatter:
                 self.unit(self.simple(d), indent, line, blank)
 
     def stages(self, body: list[s.Stage], outer: int) -> None:
-        """Steps, and what stands between them."""
+        """Writes the body of `steps`: actions and the control flow between them."""
         indent = outer + INDENT
         for x in body:
             match x:
@@ -293,7 +293,7 @@ class Formatter:
         return brackets("(", [[word(f"{f.name.name}: {type_text(f.type)}", f)] for f in fields], ")", node.span, fields)
 
     def mapped(self, head: str, d: s.RefinesDecl | s.ImportDecl, indent: int, blank: bool) -> None:
-        """What names of another spec are here."""
+        """Writes an `import` or `refines` with its `name = value` lines."""
         self.open([word(head, d)], indent, d.span.line, blank)
         for x in d.items:
             self.unit(headed(x.name.name, "=", x.value, x), indent + INDENT, x.span.line)
@@ -307,7 +307,7 @@ class Formatter:
         for item in d.items:
             text = self.row(f"instance {d.name.name}: " if len(rows) == 1 else " " * INDENT, [*rows[-1], item])
             above = rows[-1][-1].span.end_line if rows[-1] else d.span.end_line
-            after_view = bool(rows[-1]) and isinstance(rows[-1][-1], s.ViewItem)  # which would take it for an expression
+            after_view = bool(rows[-1]) and isinstance(rows[-1][-1], s.ViewItem)  # a view would parse the item as an expression
             if item.span.line > above or after_view or (len(text) > WIDTH and (rows[-1] or len(rows) == 1)):
                 rows.append([])
             rows[-1].append(item)
@@ -403,7 +403,7 @@ def group_of(d: s.Decl) -> int:
 
 
 def behind(text: str, c: Comment) -> str:
-    """A comment behind a line: in the column where it was, if there is room."""
+    """Appends a trailing comment, in its original column if there is room."""
     return text.ljust(c.column - 2) + "  " + c.text
 
 
@@ -413,12 +413,12 @@ def headed(head: str, sign: str, value: s.Expr | None, node: s.Node) -> list[Doc
 
 
 def body(sign: str, value: s.Expr, line: int) -> list[Doc]:
-    """A sign that stood in this line, and an expression on the same line or deeper on the next."""
+    """`sign` (from this source line), then the expression on the same line or indented on the next."""
     return [Text(sign, line), Group([Nest([Break(), *expr(value)])], value.span.line > line)]
 
 
 def fairness(f: s.Fairness | None) -> str:
-    """What stands before an action."""
+    """The fairness prefix of an action."""
     return f"{'jointly ' * f.joint}{'strongly ' * f.strong}fair " if f else ""
 
 
@@ -436,7 +436,7 @@ def temporal(d: s.LivenessDecl) -> list[Doc]:
 
 
 def head_expr(e: s.Expr) -> list[Doc]:
-    """The expression of a head: in brackets if it takes several lines, since deeper lines would be the block."""
+    """The expression in a block header.  It is bracketed if it spans lines, as indented lines would start the block."""
     line = e.span.line
     inner = expr(e)
     broken = any(isinstance(d, Group) and d.broken for d in inner) or own(e).line > line

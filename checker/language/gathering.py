@@ -1,6 +1,6 @@
-"""Comprehensions: `{e for x in S if c}`, `[e for x in s]`, `{k: e for k in K}`, and `sum`, `min` and `max` of such.
+"""Comprehensions: `{e for x in S if c}`, `[e for x in s]`, `{k: e for k in K}`, and `sum`, `min` and `max` over a generator.
 
-A `for` goes over a set or a sequence.  Over a sequence it goes over the positions, so equal elements count one by one.
+A `for` ranges over a set or a sequence.  Over a sequence it ranges over the indices, so duplicates count.
 """
 
 from __future__ import annotations
@@ -20,13 +20,13 @@ from spectrace.checker.language.wording import describe, kind_of, value_of_type
 from spectrace.checker.source import Span
 
 BOUND = "the bound name"
-RANGES = ("range", "span", "indices")  # sets of numbers that are taken in their order
+RANGES = ("range", "span", "indices")  # operators whose sets of numbers are iterated in ascending order
 
 
 @dataclass
 class Loop:
-    """A typed `for`: the bound name, and what it goes over.  `ordered`: from the first to the last.  `sequence`: a name for
-    the value `named`, if the domain is made of that."""
+    """A typed `for`: the bound name and its domain.  `ordered`: the iteration order is defined.  `sequence`: if set, the name
+    under which `around` binds the expression `named`, which the domain refers to."""
 
     name: str
     domain: ir.Expr
@@ -44,14 +44,14 @@ def as_set(e: ir.Expr) -> ir.Expr:
 
 
 def _is_constant(e: ir.Expr) -> bool:
-    """Can it be an end of a range type?"""
+    """Can `e` be a bound of a range type?"""
     if isinstance(e, ir.Apply):
         return e.op in ("add", "sub", "mul", "neg") and all(map(_is_constant, e.args))
     return isinstance(e, ir.Const | ir.Param | ir.Size) and isinstance(e.type, types.Int)
 
 
 def _bound(e: ir.Expr) -> int | ir.Expr:
-    """The same as in a type: what consists of numbers is computed."""
+    """`e` as a bound of a range type, with constants folded."""
     if isinstance(e, ir.Apply):
         args = [_bound(a) for a in e.args]
         if all(isinstance(a, int) for a in args):
@@ -109,7 +109,7 @@ class Gathering(Lookup):
         return loop.around(ir.Fold(types.INT, "sum", loop.name, loop.domain, TRUE, self._counted("sum", x, items), span=at))
 
     def _counted(self, kind: str, found: ir.Expr, body: s.Expr) -> ir.Expr:
-        """What is added up must be a number, and what has a least value must have an order."""
+        """Checks the operand: `sum` needs a number, `min` and `max` an ordered type."""
         t = found.type
         if kind == "sum" and not isinstance(t, types.Int | types.Unknown):
             self.report.error("E302", f"`sum` does not take {kind_of(t)}", body.span, "a number")
@@ -127,7 +127,7 @@ class Gathering(Lookup):
 
     @contextmanager
     def _over(self, g: s.Generator) -> Iterator[Loop]:
-        """The names of a `for`, bound for a while."""
+        """Binds the names of a `for` within the `with` block."""
         loop, x = self._loop(g.domain, g.names[0])
         outer = dict(self.scope.locals)
         self._bind(g, x)
@@ -151,7 +151,7 @@ class Gathering(Lookup):
         return Loop(x.name, domain, ordered or isinstance(domain.type, types.Unknown)), x
 
     def _bind(self, g: s.Generator, value: ir.Expr) -> None:
-        """The name for an element, or several names for the components of a tuple."""
+        """Binds one name to the element, or several names to the components of a tuple."""
         if len(g.names) == 1:
             self.stands_for(g.names[0], value, BOUND)
             return
@@ -160,7 +160,7 @@ class Gathering(Lookup):
             self.stands_for(name, ir.Apply(t, "item", (value,), i, span=name.span) if known else self.bad(name.span), BOUND)
 
     def _components(self, g: s.Generator, t: types.Type) -> tuple[types.Type, ...]:
-        """The types of several names for an element of type t."""
+        """The types of the names that unpack an element of type t."""
         names = [n.name for n in g.names]
         if isinstance(t, types.Tuple) and len(t.elems) == len(names):
             return t.elems
@@ -221,7 +221,7 @@ class Gathering(Lookup):
         self.report.error("E306", "a map has a value for every key of a type", e.span, expected, hint)
 
     def _key(self, key: s.Expr, names: list[s.Ident]) -> None:
-        """The key of a map must be the names as they are bound."""
+        """The key of a map comprehension must be exactly the bound names, in order."""
         items = key.items if isinstance(key, s.TupleOf) and len(names) > 1 else [key]
         if [x.name if isinstance(x, s.Name) else "" for x in items] != [n.name for n in names]:
             expected = f"`{names[0].name}`" if len(names) == 1 else f"`({', '.join(n.name for n in names)})`"

@@ -1,7 +1,7 @@
-"""`import`: the declarations of another spec, put into the tree of this one under names like `queue.push`.
+"""`import`: copies the declarations of another spec into this tree, under names like `queue.push`.
 
-The module's sorts and parameters are what the importer gives for them.  Its lines get numbers above those of the importer
-(Source.place), so every node of the tree keeps a place of its own.
+The importer supplies the module's sorts and parameters.  The module's line numbers are shifted beyond the importer's
+(Source.place), so spans stay unique.
 """
 
 from __future__ import annotations
@@ -19,12 +19,12 @@ from spectrace.checker.language.parse import Parsed
 from spectrace.checker.language.uses import Abroad, Uses
 from spectrace.checker.source import IMPORTED, Source, Span
 
-# What a module says of itself only.
+# Declarations that are not imported.
 OWN = (
     *(s.Protocol, s.InstanceDecl, s.PropertyDecl, s.LivenessDecl, s.RefinesDecl, s.ScenarioDecl),
     *(s.SortDecl, s.ParamDecl, s.ActionDecl, s.StepsDecl),
 )
-GLOBAL = (s.TypeDecl, s.EnumDecl, s.RecordDecl, s.QuorumDecl, s.AssumeDecl)  # also if a process imports the module
+GLOBAL = (s.TypeDecl, s.EnumDecl, s.RecordDecl, s.QuorumDecl, s.AssumeDecl)  # stay global even if a process imports the module
 Read = Callable[[Path], Source]
 
 
@@ -34,17 +34,17 @@ def read_file(path: Path) -> Source:
 
 
 class Imports:
-    """Takes modules into one tree.  `above`: the files that are being imported."""
+    """Expands the imports of one tree.  `above`, in the methods: the chain of importing files, to detect cycles."""
 
     def __init__(self, source: Source, report: Report, parse: Callable[[Source], Parsed], read: Read = read_file) -> None:
         self.source, self.report, self.parse, self.read = source, report, parse, read
-        self.known = list(source.imported)  # of a model that is read again
+        self.known = list(source.imported)  # the modules' texts, if a model is being reloaded
         self.found: list[Source] = []
-        self.written: list[str] = []  # what each is called where it is imported
+        self.written: list[str] = []  # each module's name as written in its `import`
         self._own: _Qualified | None = None  # the names of the importer's own imports
 
     def taken_in(self, tree: s.File) -> s.File:
-        """The tree without imports.  The report's source then has the modules, too."""
+        """The tree with its imports expanded.  Adds the modules to the report's source."""
         found = self._expand(tree, self.source.name, (Path(self.source.name).resolve(),))
         self.report.source = replace(self.report.source, imported=tuple(self.found))
         return found
@@ -54,7 +54,7 @@ class Imports:
         return self._own.copy(e) if self._own else e
 
     def settle(self, uses: Uses) -> None:
-        """Names that a module declares are those of another file."""
+        """Drops the uses inside modules, and marks references to a module's names as pointing to another file."""
         for at, to in list(uses.found.items()):
             if at.line > IMPORTED:
                 del uses.found[at]
@@ -101,7 +101,7 @@ class Imports:
     # ── one module ──
 
     def _module(self, d: s.ImportDecl, tree: s.File, file: str, above: tuple[Path, ...]) -> list[s.Decl]:
-        """The declarations of a module, as they are here."""
+        """The declarations of a module, renamed and instantiated for the importer."""
         source = self._text(d, file, above)
         if source is None:
             self.report.torn |= {d.called}
@@ -192,7 +192,8 @@ class Imports:
             what = " and ".join(f"`{n}`" for n in left)
             text = f"{what} of {d.written} {'is' if len(left) == 1 else 'are'} left open"
             self._error("E704", text, at, ", ".join(f"`{n} = …`" for n in left))
-        clash = {n.name for v in values.values() for n in nodes(v) if isinstance(n, s.Name)}  # names that a module may bind, too
+        # A module's local names must not capture these.
+        clash = {n.name for v in values.values() for n in nodes(v) if isinstance(n, s.Name)}
         return [*ranges, *_Module(names, values, clash).copy(kept)]
 
 
@@ -201,7 +202,7 @@ def _is_import(d: s.Decl) -> bool:
 
 
 def declared(decls: list[s.Decl]) -> Iterator[str]:
-    """The names that stand for something everywhere."""
+    """The global names that `decls` declare."""
     for d in decls:
         match d:
             case s.SortDecl():
@@ -240,7 +241,7 @@ def nodes(x: Any) -> Iterator[s.Node]:
 
 
 class Copy:
-    """Copies a tree.  Subclasses say what becomes of some nodes."""
+    """Copies a tree.  Subclasses override `node` to rewrite nodes."""
 
     def copy(self, x: Any) -> Any:
         if isinstance(x, s.Listed):
@@ -253,7 +254,7 @@ class Copy:
         return self.same(x)
 
     def same(self, x: s.Node, *kept: str) -> Any:
-        """A copy with copied parts, but for those that are kept."""
+        """A deep copy of the node, except that the fields in `kept` are shared."""
         made = object.__new__(type(x))
         for name in parts(x):
             part = getattr(x, name)
@@ -262,7 +263,7 @@ class Copy:
 
 
 class _Moved(Copy):
-    """Moves a tree down by so many lines."""
+    """Shifts the spans of a tree by `down` lines."""
 
     def __init__(self, down: int) -> None:
         self.down = down
@@ -281,7 +282,7 @@ def moved(tree: s.File, down: int) -> s.File:
 
 
 class _Module(Copy):
-    """A module as it is here: with other names for what it declares, and values for its sorts and parameters."""
+    """Instantiates a module: renames what it declares, and substitutes values for its sorts and parameters."""
 
     def __init__(self, names: dict[str, str], values: dict[str, s.Expr], clash: set[str]) -> None:
         self.names, self.values, self.clash = names, values, clash
@@ -310,19 +311,19 @@ class _Module(Copy):
 
 
 class _Qualified(Copy):
-    """`queue.items` as one name."""
+    """Rewrites the member access `queue.items` to a single name."""
 
     def __init__(self, aliases: dict[str, s.ImportDecl], known: set[str]) -> None:
         self.aliases, self.known = aliases, known
 
     def node(self, x: s.Node) -> Any:
-        """The longest such name: `jobs.items.length` may be a field of `jobs.items`."""
+        """Takes the longest declared name: `jobs.items.length` may be a field of `jobs.items`."""
         if isinstance(x, s.ResetItem) and x.process and x.process.name in self.aliases:
             return replace(x, process=None, name=s.Ident(x.name.span, f"{x.process.name}.{x.name.name}"))
         names = s.chain(x) if isinstance(x, s.Member) else []
         if names and names[0] in self.aliases and (len(names) == 2 or ".".join(names) in self.known):
             return s.Name(x.span, ".".join(names), inside=x.name.span)  # type: ignore[attr-defined]
-        if len(names) > 2 and names[1] in self.aliases and names[0] not in self.aliases:  # of a process
+        if len(names) > 2 and names[1] in self.aliases and names[0] not in self.aliases:  # `Process.queue.items`
             name = ".".join(names[1:])
             if len(names) == 3 or name in self.known:
                 process = s.Name(x.span, names[0])

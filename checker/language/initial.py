@@ -1,4 +1,4 @@
-"""Initial values of variables: they may depend on those of other variables, but not in a circle."""
+"""Initial values of variables.  They may depend on other variables, but not cyclically."""
 
 from __future__ import annotations
 
@@ -13,8 +13,8 @@ from spectrace.checker.language.scope import TRUE, LocalName
 
 
 def distinguished(tree: s.File) -> s.File:
-    """`param root: Node` for a sort Node is one of its identities, and a further such parameter another one.  It is a variable
-    that nobody writes: so the others, and only they, can be exchanged."""
+    """Rewrites `param root: Node`, for a sort Node, to a read-only variable that starts as any identity.  Several such parameters
+    get distinct identities.  Symmetry then still applies to the remaining identities."""
     sorts: dict[str, list[str]] = {n.name: [] for d in tree.decls if isinstance(d, s.SortDecl) for n in d.names}
 
     def changed(d: s.Decl) -> s.Decl:
@@ -31,7 +31,7 @@ def distinguished(tree: s.File) -> s.File:
 
 
 def initial_value(infer: Infer, v: Variable) -> ir.Expr:
-    """The initial value of a variable, or the set of those that it can have.  `infer` is at home in an action of its process."""
+    """The initial value of a variable, or the set of possible ones.  `infer` has the scope of an action of its process."""
     d, scope = v.decl, infer.scope
     scope.ghosts = v.ghost
     if d.init is None:
@@ -52,7 +52,8 @@ def initial_value(infer: Infer, v: Variable) -> ir.Expr:
         where = infer.boolean(d.where, "the condition")
         found = ir.SetOf(Set(v.cell), x.name, domain, where, x, span=d.init.span)
     looks = scope.footprint
-    if at := (looks.sent if v.process is None else None) or (looks.byzantine if v.ghost else None):  # else that is said already
+    # Other cases are already reported.
+    if at := (looks.sent if v.process is None else None) or (looks.byzantine if v.ghost else None):
         text = "an initial value cannot depend on what was sent, or on who is Byzantine"
         infer.report.error("E311", text, at, "variables, parameters, sizes, and numbers")
     v.after = tuple(looks.reads)

@@ -102,7 +102,7 @@ class Instances:
         return Infer(self.names, self.types, Scope("constant", what=what))
 
     def _refer(self, name: s.Ident, to: Span | None = None) -> None:
-        """Notes what a name stands for; by default, for a global one."""
+        """Records a reference from `name` to `to`; by default, to the global of that name."""
         if to or name.name in self.names.symbols:
             self.names.uses.refer(name.span, to or self.names.symbols[name.name].span)
 
@@ -246,7 +246,7 @@ class Instances:
         return [v.key for v in found]
 
     def _bound(self, item: s.BoundItem, again: bool) -> tuple[ir.Expr | None, ir.Expr | None]:
-        """The condition on states, and that on steps: of what is joined by `and`, the parts with a prime."""
+        """Splits a bound into a condition on states and one on steps.  Conjuncts with a prime belong to the latter."""
         if again:
             self._twice("`bound`", item)
         if not any(isinstance(x, s.Prime) for x in nodes(item.expr)):
@@ -260,7 +260,7 @@ class Instances:
         return found.get("property"), found.get("step")
 
     def _view(self, item: s.ViewItem, d: s.InstanceDecl) -> list[ir.Expr]:
-        """Its expressions; several lines of them add up."""
+        """The expressions of one `view` line.  An instance may have several such lines."""
         named = [x.name for x in d.items if isinstance(x, s.AsksItem | s.ExpectItem) and x.name]
         for name in named if item is next(x for x in d.items if isinstance(x, s.ViewItem)) else ():
             if name.name in self._of_all_states():
@@ -296,7 +296,7 @@ class Instances:
             )
 
     def _fair(self, item: s.FairItem) -> list[tuple[str, str, m.Fairness | None]]:
-        """What an instance says otherwise of the fairness of an action, a handler, or all actions of a process."""
+        """An instance's override of the fairness of an action, a handler, or all actions of a process."""
         name = item.name.name
         names = self.names
         kinds: dict[str, Collection[str]] = {"process": names.processes, "steps": names.steps, "action": self.actions}
@@ -308,7 +308,7 @@ class Instances:
             self.report.unknown("E510", what, item.name, [n for known in kinds.values() for n in known], f"an {what}")
             return []
         places = [self.names.messages[name].decl.name.span] if kind == "on" else self.names.actions.get(name, [])
-        for other in places[1:]:  # one name for all of them
+        for other in places[1:]:  # all actions of this name count as one symbol
             self.names.uses.refer(other, places[0])
         self._refer(item.name, places[0] if places else None)
         fair = m.Fairness(item.fair.strong, item.fair.joint) if item.fair else None
@@ -354,7 +354,7 @@ class Instances:
 
 
 def conjuncts(e: s.Expr) -> Iterator[s.Expr]:
-    """What is joined by `and`."""
+    """The operands of nested `and`s."""
     if isinstance(e, s.Binary) and e.op == "and":
         yield from conjuncts(e.left)
         yield from conjuncts(e.right)
@@ -363,7 +363,7 @@ def conjuncts(e: s.Expr) -> Iterator[s.Expr]:
 
 
 def literal(e: s.Expr) -> int | None:
-    """The number that is written there, if it is one."""
+    """The value of an integer literal, possibly negated; otherwise None."""
     match e:
         case s.Number():
             return e.value

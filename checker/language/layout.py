@@ -1,8 +1,7 @@
 """Layout: which line breaks are tokens, and where blocks begin and end.
 
-A line deeper than the one above it opens a block if that line's first word says so (BLOCK_HEADS); otherwise it continues it.
-Inside brackets line breaks are nothing.  Tokens are passed on one by one, never ahead, since the lexer looks at the state of the
-parser.
+An indented line opens a block if the previous line starts with one of BLOCK_HEADS; otherwise it is a continuation line. Line
+breaks inside brackets are ignored. Tokens are passed on without lookahead, because the lexer depends on the parser's state.
 """
 
 from __future__ import annotations
@@ -25,7 +24,7 @@ DECLARATION_WORDS = frozenset(w.upper() for w in (*DECLARATIONS, *MEMBERS, "awai
 
 
 class BadIndent(Exception):
-    """A line whose indentation is that of no open block."""
+    """A line whose indentation matches no open block."""
 
     def __init__(self, span: Span, wanted: list[int]) -> None:
         super().__init__(span)
@@ -60,7 +59,7 @@ class Layout(PostLex):
 
 
 def _line_end(token: Token, indent: int, levels: list[int]) -> Iterator[Token]:
-    """The end of a logical line, and what its successor's indentation says.  Raises BadIndent."""
+    """Yields the end of a logical line, then _INDENT or _DEDENT tokens for the next line.  Raises BadIndent."""
     yield token
     if indent > levels[-1]:
         levels.append(indent)

@@ -1,6 +1,6 @@
-"""What must hold of each message over the whole file: who sends it, who handles it, who is it for.
+"""Whole-file checks of each message: its senders, handlers and addressees must be consistent.
 
-Statements and expressions have noted every `send`, `on` and `sent`; here the sites of one message are held against each other.
+Type checking has recorded every `send`, `on` and `sent`.  This module compares the sites of each message.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from spectrace.checker.source import Span
 
 
 class Network:
-    """Judges the messages of one file and makes their declarations."""
+    """Checks the messages of one file and builds their declarations."""
 
     def __init__(self, names: Names, types: TypeReader) -> None:
         self.names, self.types, self.report = names, types, names.report
@@ -98,7 +98,7 @@ class Network:
     # ── from ──
 
     def _sender(self, msg: Message) -> Type | None:
-        """The identity type of the sender, if it is recorded: somebody asks for it, or a fifo channel needs it."""
+        """The identity type of the sender, if it is recorded: because the spec uses `from`, or a fifo channel needs it."""
         asked = [h.sender.span for _, h in msg.handlers if h.sender] + [x.sender[1] for x in msg.looked_at if x.sender]
         kinds = {site.process.name if site.process else "": site for site in msg.sends}
         if asked:
@@ -107,7 +107,7 @@ class Network:
         return only.ident if only and self.names.network == "fifo" else None
 
     def _asked_sender(self, msg: Message, asked: Span, kinds: dict[str, SendSite]) -> Type | None:
-        """The one kind of process that sends a message whose sender is asked for."""
+        """The sender's identity type for a message used with `from`.  Exactly one kind of process must send it."""
         name, process = msg.name, next(iter(kinds.values())).process if kinds else None
         problem, expected, hint = "", "a message that one kind of process sends", None
         if "" in kinds:
@@ -125,7 +125,7 @@ class Network:
         return process.ident if process and not problem else None
 
     def _looks(self, msg: Message, to: Type | None, sender: Type | None) -> None:
-        """`sent M to p from q`: of the types that are recorded."""
+        """Checks p and q in `sent M to p from q` against the message's addressee and sender types."""
         for look in msg.looked_at:
             if look.to and to is None:
                 self.report.error("E416", f"`{msg.name}` is never sent `to` anyone", look.to[1], "no `to`")

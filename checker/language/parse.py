@@ -1,4 +1,4 @@
-"""Text to syntax tree.  What parses as a whole takes the short way; any other text goes to recover.py, which finds all errors."""
+"""Text to syntax tree.  A valid text is parsed in one go; any other goes to recover.py, which finds all errors."""
 
 from __future__ import annotations
 
@@ -29,13 +29,13 @@ START = ("start", "expr")
 
 
 class _Callbacks:
-    """Stands between the parser, which is made once, and the Builder of the parse that is going on."""
+    """Forwards the callbacks of the shared parser to the Builder of the current parse."""
 
     def __init__(self) -> None:
         self.builder = Builder()
 
     def __getattr__(self, rule: str) -> object:
-        method = getattr(Builder, rule)  # AttributeError: a rule without a method, which is a mistake in this package
+        method = getattr(Builder, rule)  # AttributeError here is a bug: a grammar rule has no method
         return lambda c: method(self.builder, c)
 
 
@@ -44,7 +44,7 @@ CALLBACKS = _Callbacks()
 
 @lru_cache(maxsize=1)
 def parser() -> Lark:
-    """The one parser; its tables are kept, since making them takes a quarter of a second."""
+    """The shared parser.  Its tables are cached on disk, since building them takes a quarter of a second."""
     text = "\n".join(path.read_text(encoding="utf-8") for path in sorted(GRAMMAR.glob("*.lark")))
     name = f"grammar {lark.__version__} {sys.version_info[:2]} {text}"
     given: dict[str, Any] = {"postlex": Layout(), "transformer": CALLBACKS}
@@ -57,7 +57,7 @@ def parser() -> Lark:
 
 
 def run(text: str, start: str = "start") -> tuple[s.File | s.Expr, Builder]:
-    """Parses a whole text; the builder holds the problems the grammar cannot say.  Raises UnexpectedInput, BadIndent."""
+    """Parses a whole text; the builder holds the errors found outside the grammar.  Raises UnexpectedInput, BadIndent."""
     CALLBACKS.builder = builder = Builder()
     return parser().parse(text, start=start), builder  # type: ignore[return-value]
 
@@ -73,7 +73,7 @@ def parse(source: Source) -> s.File:
 
 @contextmanager
 def not_too_deep(source: Source, place: Callable[[], Span | None] = lambda: None) -> Iterator[None]:
-    """Turns the end of the stack into SpecErrors.  `place`: what was being looked at; else the longest line is as good as any."""
+    """Turns RecursionError into SpecErrors.  `place` gives the span being processed; the default is the longest line."""
     try:
         with at_most(READ):
             yield
@@ -86,8 +86,8 @@ def not_too_deep(source: Source, place: Callable[[], Span | None] = lambda: None
 
 @dataclass(frozen=True)
 class Parsed:
-    """What could be read of a text: the tree, what is wrong with the rest, the names in that rest, the text without tabs, and
-    warnings."""
+    """The result of parsing with error recovery.  `torn`: the names in the parts that did not parse.  `source`: the text with
+    tabs expanded."""
 
     tree: s.File
     problems: list[Diagnostic]

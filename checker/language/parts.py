@@ -1,4 +1,4 @@
-"""Reads a text declaration by declaration, and only those again that are new: for editors, which ask after every keystroke."""
+"""Incremental parsing for editors, which ask after every keystroke: only changed declarations are parsed again."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ from spectrace.checker.language.pasted import tidy, without_tabs
 from spectrace.checker.language.recover import Chunk, chunks
 from spectrace.checker.source import Source, Span
 
-KEPT = 4096  # declarations
-BROKEN = 5  # from so many broken declarations on the text is read as a whole
+KEPT = 4096  # cache size, in declarations
+BROKEN = 5  # with this many broken declarations, parse the text as a whole
 
 
 def parse_parts(source: Source) -> Parsed:
-    """What `parse_all` returns."""
+    """Like `parse_all`, but with a cache of declarations."""
     typed, tabs = without_tabs(tidy(source))
     decls, notes, problems, torn, broken = list[s.Decl](), list[Diagnostic](), list[Diagnostic](), set[str](), 0
     for start, lines in chunks(typed.text):
@@ -40,17 +40,17 @@ def parse_parts(source: Source) -> Parsed:
     return Parsed(s.File(s.NOWHERE, decls), tabs + problems, frozenset(torn), typed, () if broken else tuple(notes))
 
 
-Part = tuple[list[s.Decl], list[tuple[str, Span, str]]]  # declarations, and what is to be noted of them
+Part = tuple[list[s.Decl], list[tuple[str, Span, str]]]  # declarations and their warnings
 
 
 @lru_cache(maxsize=KEPT)
 def _part(start: int, text: str) -> Part | None:
-    """A part of the text that begins in this line; None if something is wrong with it."""
+    """Parses a chunk that begins at line `start`; None if it has an error."""
     found = _first(text, start)
     return found[1] if found[0] == start else _moved(found[1], start - found[0])
 
 
-FIRST: dict[str, tuple[int, Part | None]] = {}  # where a part was read first, and what it says
+FIRST: dict[str, tuple[int, Part | None]] = {}  # by text: the line at which it was first parsed, and the result
 
 
 def _first(text: str, start: int) -> tuple[int, Part | None]:
@@ -71,7 +71,7 @@ def _read(start: int, text: str) -> Part | None:
 
 
 def _moved(x: Any, down: int) -> Any:
-    """A copy of a tree that stands so many lines further down."""
+    """A copy of a tree with its spans shifted by `down` lines."""
     kind = type(x)
     if kind is Span:
         return x if x is s.NOWHERE else Span(x.line + down, x.column, x.end_line + down, x.end_column)
@@ -87,7 +87,7 @@ def _moved(x: Any, down: int) -> Any:
     return copy
 
 
-NAMES: dict[type, tuple[str, ...]] = {}  # of the fields of each kind of node
+NAMES: dict[type, tuple[str, ...]] = {}  # the field names of each node class
 
 
 def _names(kind: type[s.Node]) -> tuple[str, ...]:

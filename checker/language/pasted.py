@@ -1,8 +1,7 @@
-"""What gets into a text on its way through web pages, PDFs, chats and word processors: read as what was typed, or named.
+"""Normalizes characters that web pages, PDFs, chats and word processors put into pasted text.
 
-Signs that look like one of the language are that one: blanks of any width, curly quotes, long dashes.  What cannot be seen is not
-there, and every kind of line end is one.  Words in quotes and comments stay as they are.  A tab is an error, as its width is
-anybody's guess.
+Look-alikes (Unicode spaces, curly quotes, long dashes) become their ASCII forms, invisible characters are dropped, and all line
+ends become newlines.  Strings and comments stay as they are.  A tab is an error, as its width is ambiguous.
 """
 
 from __future__ import annotations
@@ -16,7 +15,7 @@ from spectrace.checker.source import Source, Span
 BLANKS = "\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000"
 UNSEEN = "\u00ad\u180e\u200b-\u200f\u202a-\u202e\u2060-\u2064\ufe00-\ufe0f\ufeff"
 DASHES = "\u2010-\u2015\u2212\ufe58\ufe63\uff0d"
-DOUBLE, SINGLE = "“”„‟«»″＂", "‘’‚‛′´＇"  # these are the signs that are meant
+DOUBLE, SINGLE = "“”„‟«»″＂", "‘’‚‛′´＇"  # the look-alikes are intentional
 LINE_ENDS = re.compile("\r\n?|[\x0b\x0c\x85\u2028\u2029]")
 PASTED = re.compile(
     f'(?P<kept>"[^"\n]*"|#[^\n]*)|[{DOUBLE}](?P<text>[^"{DOUBLE}\n]*)[{DOUBLE}]'
@@ -29,7 +28,7 @@ SIGNS = {
 
 
 def tidy(source: Source) -> Source:
-    """The text as it was typed; the same object if nothing has happened to it."""
+    """The normalized text; the same object if nothing changes."""
     text = source.text
     if text.isascii() and "\r" not in text and "\x0b" not in text and "\x0c" not in text:
         return source
@@ -38,7 +37,7 @@ def tidy(source: Source) -> Source:
 
 
 def meant(found: re.Match[str]) -> str:
-    """What stands for a match of PASTED."""
+    """The replacement for a match of PASTED."""
     match found.lastgroup:
         case "kept":
             return found.group(0)
@@ -48,7 +47,7 @@ def meant(found: re.Match[str]) -> str:
 
 
 def unknown(char: str) -> tuple[str, str | None]:
-    """How to call a character that no text of the language contains, and what to write instead."""
+    """The description of a character that the language does not use, and a hint on what to write instead."""
     if char.isascii() and char.isprintable():
         return f"`{char}`", None
     name = unicodedata.name(char, f"U+{ord(char):04X}").lower()

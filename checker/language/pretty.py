@@ -1,7 +1,7 @@
 """Laying out text: documents with places where a line may break, and the lines they become.
 
-A group stays on one line if it fits and nobody broke it before; otherwise all its own breaks are taken.  Texts know the line of
-the source they come from, so that comments can be put back where they were.
+A group stays on one line if it fits and was on one line in the source; otherwise all its own breaks are taken. Texts know the
+line of the source they come from, so that comments can be put back where they were.
 """
 
 from __future__ import annotations
@@ -37,7 +37,7 @@ class IfBroken:
 
 @dataclass(frozen=True, slots=True)
 class Nest:
-    """One step deeper."""
+    """Indents its contents by one level."""
 
     docs: Sequence[Doc]
 
@@ -63,7 +63,7 @@ class Line:
 
 
 def width(docs: Iterable[Doc]) -> int | None:
-    """How long these are on one line; None: a group in them was broken in the source."""
+    """The width of `docs` on one line; None if one of their groups was broken in the source."""
     total = 0
     for d in docs:
         match d:
@@ -112,7 +112,7 @@ class _Layout:
                     self.put(d.docs, indent, not self._fits(d, rest), rest)
 
     def _rest(self, docs: Sequence[Doc], broken: bool, after: int) -> int:
-        """How much follows before the next place where the line may end."""
+        """The width up to the next possible line break."""
         total, ended = lead(docs, broken)
         return total if ended else total + after
 
@@ -123,7 +123,7 @@ class _Layout:
 
 
 def lead(docs: Sequence[Doc], may_end: bool) -> tuple[int, bool]:
-    """How much comes before the first place where the line may end, and whether there is one; a group may always be broken."""
+    """The width up to the first possible line break, and whether there is one.  A nested group can always break."""
     total = 0
     for d in docs:
         match d:

@@ -1,4 +1,4 @@
-"""Calls of definitions with a block: their statements take the place of the call, with names of their own."""
+"""Inlines calls of definitions with a block, giving their locals fresh names."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 
 class Procedures:
-    """Runs blocks for the statements of one action."""
+    """Inlines the calls in one action."""
 
     def __init__(self, caller: Statements) -> None:
         self.caller, self.infer, self.names, self.report = caller, caller.infer, caller.names, caller.report
@@ -46,7 +46,7 @@ class Procedures:
             out.append(ir.LetStmt(self.infer.declare(name, t, "the parameter").name, value, span=call.span))
         out += type(self.caller)(self.infer, (*self.caller.running, d)).block(d.decl.body)
         scope.locals = outer
-        del self.report.warnings[warnings:]  # they are given once, where the definition is
+        del self.report.warnings[warnings:]  # reported once, at the definition
 
     def _called(self, call: s.Call) -> Procedure | None:
         """The definition that is called; an error if there is none."""

@@ -1,8 +1,8 @@
-"""Reads as much as can be read of a text that does not parse, and says everything that is wrong with the rest.
+"""Error recovery: parses as much of a broken text as possible, and reports all syntax errors.
 
-The text is cut into top-level declarations, and those that fail are found by halving.  Where one fails, the line to blame is
-told, then replaced by a harmless one of its kind, and the declaration is tried again.  Lines keep their numbers, so places stay
-right.  Names in lines that were given up are returned as `torn`: later checks keep quiet about those.
+The text is split into top-level declarations, and the failing ones are found by bisection.  In each, the offending line is
+reported and replaced by a harmless line of the same kind, and the declaration is parsed again.  Line numbers are preserved, so
+spans stay valid.  Names in discarded lines are returned as `torn`: later checks report no errors about them.
 """
 
 from __future__ import annotations
@@ -31,16 +31,16 @@ PLAIN = re.compile(
     r"(require|let|choose|if|for|send|pass|var|durable|ghost|action|on|steps|while|either|jointly|strongly|fair)\b|[\w.\[\]]+\s*(:=|\+=|-=)"
 )
 WORD = re.compile(r"\w+")
-TRIES = 40  # faults of one declaration before the rest of it is given up
-MAX_ERRORS = 100  # faults of a text before the rest of it is given up: it may be no spec at all
+TRIES = 40  # errors in one declaration before it is abandoned
+MAX_ERRORS = 100  # errors in a text before the rest is skipped: it may not be a spec at all
 
 
 def recover(source: Source) -> tuple[s.File, list[Diagnostic], frozenset[str]]:
-    """The readable declarations, the diagnostics, and the names that occur in what was given up."""
+    """The declarations that parse, the diagnostics, and the names in the discarded lines."""
     decls: list[s.Decl] = []
     found: list[Diagnostic] = []
     torn: set[str] = set()
-    parts = [chunks(source.text)]  # the next part last
+    parts = [chunks(source.text)]  # a stack
     while parts:
         part = parts.pop()
         if len(found) >= MAX_ERRORS:
@@ -60,7 +60,7 @@ def recover(source: Source) -> tuple[s.File, list[Diagnostic], frozenset[str]]:
 
 
 def _causes(source: Source, found: list[Diagnostic]) -> list[Diagnostic]:
-    """Without the errors that only follow from others: where a reserved word was declared as a name, each use of it fails."""
+    """Drops follow-up errors: if a reserved word was declared as a name, each use of it fails too."""
     names = {source.snippet(d.span) for d in found if d.code == "E107"}
 
     def follows(d: Diagnostic) -> bool:
@@ -71,7 +71,7 @@ def _causes(source: Source, found: list[Diagnostic]) -> list[Diagnostic]:
 
 
 def _sound(part: list[tuple[int, list[str]]]) -> list[s.Decl] | None:
-    """Several declarations, if nothing is wrong with them."""
+    """The declarations of several chunks, or None if any has an error."""
     try:
         tree, builder = run("\n" * (part[0][0] - 1) + "\n".join(line for _, lines in part for line in lines) + "\n")
     except (UnexpectedInput, BadIndent):
@@ -97,7 +97,7 @@ def chunks(text: str) -> list[tuple[int, list[str]]]:
 
 
 def bare(lines: list[str]) -> bool:
-    """Do these lines say anything?"""
+    """Do these lines contain any code?"""
     return any(code(line).strip() for line in lines)
 
 
@@ -142,7 +142,7 @@ class Chunk:
         return []
 
     def _noted(self, builder: Builder | None = None) -> Diagnostic | None:
-        """What the builder has noted itself, and not been asked for yet."""
+        """Pops the next problem that the builder has recorded, if any."""
         problems = (builder or CALLBACKS.builder).problems
         if not problems:
             return None
@@ -158,10 +158,10 @@ class Chunk:
     # ── brackets ──
 
     def _brackets(self) -> bool:
-        """Reports brackets without a partner, line by line, and repairs those lines; was there one?"""
+        """Reports unmatched brackets and repairs their lines.  True if there were any."""
         wrong = False
         for line in self.logical():
-            if len(self.found) >= MAX_ERRORS or line.end > len(self.lines):  # a repair may have given up the rest
+            if len(self.found) >= MAX_ERRORS or line.end > len(self.lines):  # a repair may have discarded the remaining lines
                 break
             span = self._unmatched(line)
             if span:
@@ -192,7 +192,7 @@ class Chunk:
         return stack[-1][1] if stack else None
 
     def logical(self) -> list[Logical]:
-        """The logical lines: what is deeper continues, unless the line above opens a block."""
+        """The logical lines.  An indented line is a continuation, unless the line above opens a block."""
         out: list[Logical] = []
         for i, line in enumerate(self.lines):
             text = code(line)
@@ -215,7 +215,7 @@ class Chunk:
     # ── repairs ──
 
     def _blame(self, d: Diagnostic) -> None:
-        """Notes what is wrong and repairs the line it is in."""
+        """Records the error and repairs its line."""
         self._note([d])
         at = d.span.line - self.start
         line = next((x for x in reversed(self.logical()) if x.start <= at), None)
@@ -229,7 +229,7 @@ class Chunk:
             self._repair(line)
 
     def _fill(self, line: Logical) -> None:
-        """Makes a line that lacks its block one that needs none."""
+        """Replaces a header that lacks its block by a line that needs no block."""
         text = self.lines[line.start].strip()
         if text.startswith(("if", "for")):
             self._replace(line, "pass")
@@ -239,7 +239,7 @@ class Chunk:
             self._replace(line, "")
 
     def _level(self, line: Logical, at: int) -> None:
-        """Gives up a line whose indentation is wrong; it may seem to continue one that is fine."""
+        """Discards a wrongly indented line.  If it looks like a continuation, the line before it is kept."""
         if line.start == at:
             self._drop(line)
         else:
@@ -288,7 +288,7 @@ class Chunk:
             self.lines[line.start] = " " * line.indent + "pass"
 
     def _meant(self, line: Logical, word: str) -> str | None:
-        """The keyword that a misspelt first word of a declaration must be."""
+        """The keyword that the misspelt first word of a declaration most likely is, if any."""
         inside = self._inside(line)
         known = DECLARATIONS if line.indent == 0 else MEMBERS if inside == "process" else []
         if word in known:
@@ -313,20 +313,20 @@ class Chunk:
         return next(i for i, x in enumerate(self.logical()) if x.start == line.start)
 
     def _replace(self, line: Logical, text: str) -> None:
-        """Another text for a logical line; what it said is torn."""
+        """Replaces a logical line, and adds its names to `torn`."""
         for i in range(line.start, line.end):
             self.torn |= set(re.findall(r"\w+", code(self.lines[i])))
             self.lines[i] = ""
         self.lines[line.start] = " " * line.indent + text if text else ""
 
     def _drop(self, line: Logical) -> None:
-        """No line, and none of those it holds."""
+        """Removes a line together with its block."""
         end = next((x.start for x in self.logical() if x.start >= line.end and x.indent <= line.indent), len(self.lines))
         self._replace(Logical(line.start, end, line.indent), "")
 
 
 def open_before(source: Source, line: int) -> bool:
-    """Does a bracket of an earlier line still hold at this one?  (Of the same declaration.)"""
+    """Is a bracket from an earlier line of the same declaration still open at this line?"""
     depth = 0
     for number in range(1, line):
         text = source.line(number)

@@ -1,7 +1,7 @@
-"""`refines`: reads the abstract spec, and what its sorts, parameters and variables are here.
+"""`refines`: loads the abstract spec and reads the mapping of its sorts, parameters and variables.
 
-An expression of the mapping stands in the scope of a property.  It may also name the types of the abstract spec.  Where both
-specs use a name for a member of an enum or for a record, the one of the abstract spec is meant if its type is wanted there.
+A mapping expression is typed in the scope of a property, and may also name the types of the abstract spec.  If both specs declare
+an enum member or record of the same name, the expected type decides which is meant.
 """
 
 from __future__ import annotations
@@ -26,11 +26,11 @@ from spectrace.checker.language.scope import Scope
 from spectrace.checker.language.typenames import TypeReader
 from spectrace.checker.language.uses import NOWHERE, Abroad
 
-Load = Callable[[Path, tuple[Path, ...]], m.Model]  # reads an abstract spec, given the specs of which it is one
+Load = Callable[[Path, tuple[Path, ...]], m.Model]  # loads an abstract spec, given the chain of specs that refine it
 
 
 class Refinements:
-    """Reads the refinements of one file.  `above`: the specs that are being loaded, each an abstract one of the one before."""
+    """Reads the refinements of one file.  `above`: the chain of specs being loaded, each refining the next."""
 
     def __init__(self, names: Names, reader: TypeReader, above: tuple[Path, ...], load: Load) -> None:
         self.names, self.reader, self.report, self.load = names, reader, names.report, load
@@ -38,7 +38,7 @@ class Refinements:
         self.above = (*above, self.here.resolve())
 
     def read(self, d: s.RefinesDecl) -> m.Refinement | None:
-        """The refinement; None if there is no abstract spec to go by."""
+        """The refinement; None if the abstract spec cannot be loaded."""
         self.report.at = d.span
         spec = self._spec(d)
         return Mapping(self, d, spec).read() if spec else None
@@ -123,7 +123,7 @@ class Mapping:
     # ── sorts and parameters ──
 
     def _sort(self, name: str) -> Type:
-        """The type that a sort of the abstract spec is here."""
+        """The type to which a sort of the abstract spec is mapped."""
         line = self.lines.get(name)
         called = line.value.name if line and isinstance(line.value, s.Name) else None if line else name
         self.names.use(called or "", line.value.span if line else None)
@@ -178,7 +178,7 @@ class Mapping:
 
     def _constant(self, e: ir.Expr) -> ir.Expr:
         """A parameter or size of the abstract spec, in terms of this one."""
-        if isinstance(e, Open):  # it has no size there, and needs none here
+        if isinstance(e, Open):  # a size that the abstract spec leaves out stays open
             return e
         if isinstance(e, ir.Param):
             return self.params.get(e.name) or self.spec.params[e.name].default or ir.Const(INT, 0)
@@ -188,7 +188,7 @@ class Mapping:
         return e
 
     def _extend(self) -> None:
-        """The names of this spec, and the types of the abstract one that are called otherwise."""
+        """Sets `extended`: the names of this spec, plus the abstract spec's types and enum members that do not clash."""
         names, more = self.names, dict[str, tuple[str, Type]]()
         for name, t in self.spec.types.items():
             kind = {Enum: "enum", types.Record: "record", types.Sort: "sort"}.get(type(t), "type")
@@ -204,7 +204,7 @@ class Mapping:
 
 
 class Wanting(Infer):
-    """Types an expression of which some names and calls stand for something of the abstract spec."""
+    """Types an expression in which the nodes in `wanted` denote enum members or records of the abstract spec."""
 
     wanted: dict[int, Type]
 
@@ -224,13 +224,13 @@ class Wanting(Infer):
 
 
 def is_open(t: Type) -> bool:
-    """Is a part of the type not known, after a mistake?"""
+    """Does the type contain Unknown, left by an earlier error?"""
     return isinstance(t, types.Unknown) or any(map(is_open, types.children(t)))
 
 
 def wanted(e: s.Expr, t: Type) -> Iterator[tuple[int, Type]]:
-    """The members and records of type t, or of a part of it, that give an expression its value: the identity of each node, and
-    its type."""
+    """Pushes the expected type t into `e`.  Yields id(node) and type for each enum member and record constructor that forms part
+    of the value."""
     match e, t:
         case _, types.Option(inner):
             yield from wanted(e, inner)

@@ -1,4 +1,4 @@
-"""Scenarios: steps as they are printed, with the names of identities that are printed, too.
+"""Scenarios: steps written as a trace prints them, including the names of identities.
 
 Elsewhere in a spec the identities of a sort have no names, as they are interchangeable.  Here `RM2` is the second of the sort RM,
 and a name that the instance gives to an identity is that identity.
@@ -31,7 +31,7 @@ class Naming(Infer):
     """Types expressions in which identities have names."""
 
     given: Given = MappingProxyType({})
-    maps: Mapping[int, types.MapOf] = MappingProxyType({})  # the types of listed maps, by the identity of the node
+    maps: Mapping[int, types.MapOf] = MappingProxyType({})  # the types of map literals, by id(node)
 
     def expr(self, e: s.Expr) -> ir.Expr:
         if isinstance(e, s.Listing) and (t := self.maps.get(id(e))):
@@ -42,7 +42,7 @@ class Naming(Infer):
         return super().expr(e)
 
     def _map(self, e: s.Listing, t: types.MapOf) -> ir.Expr:
-        """A map as it is printed: the last pair stands for all keys that are not listed."""
+        """A map literal as traces print it.  The last value also applies to all unlisted keys."""
         key = ir.Local(t.key, self.names.fresh("key"))
         pairs = [(self.fitted(k, t.key, "a key"), self.fitted(v, t.val, "a value")) for k, v in e.pairs]
         body = pairs[-1][1]
@@ -56,7 +56,7 @@ class Naming(Infer):
             self.names.use(found.sort, Span(at.line, at.column, at.line, at.column + len(found.sort)))
 
     def identity(self, name: str) -> Id | None:
-        """The identity that is printed so, unless the spec declares something of this name."""
+        """The identity that is printed as `name`, unless the spec declares that name."""
         if self.names.declares(name):
             return None
         for sort, known in self.given.items():
@@ -123,7 +123,7 @@ class Scenarios:
     # ── who ──
 
     def _who(self, w: s.Who | None) -> tuple[str | None, ir.Expr | None]:
-        """The kind of process, and which one of them."""
+        """The kind of process and its identity; None where unspecified."""
         if w is None or w.name.name == ANY:
             return None, None
         name, processes = w.name.name, self.names.processes
@@ -153,7 +153,7 @@ class Scenarios:
             self.report.error("E208", f"no process is called `{shown}`", w.span, expected)
 
     def _called(self, process: str, t: Type | None) -> list[str]:
-        """The names of the first processes of a kind."""
+        """The printed names of up to two processes of a kind, for hints."""
         match t:
             case Sort(name):
                 return list(self.given.get(name, (f"{name}1", f"{name}2")))[:2]
@@ -208,7 +208,7 @@ class Scenarios:
         return self._called(of, self.names.processes[of].ident)[0] if of else ANY
 
     def _lose(self, e: s.Event) -> None:
-        """Looks at the values of a step that nobody knows."""
+        """Checks the arguments of a step that already has an error."""
         for a in e.args or []:
             value = a.value if isinstance(a, s.Keyword) else a
             if not (isinstance(value, s.Name) and value.name == ANY):
@@ -285,7 +285,7 @@ class Scenarios:
         return infer._pattern(e, (name, t))
 
     def _chosen(self, e: s.Event, known: list[tuple[str, Type]]) -> tuple[tuple[str, ir.Expr], ...]:
-        """What the step chooses, as `choosing` tells."""
+        """The values that the step's `choosing` clause gives."""
         found, names = [], dict(known)
         for c in e.chosen:
             if c.name.name not in names:
@@ -296,13 +296,13 @@ class Scenarios:
         return tuple(found)
 
     def _reset(self, process: str) -> list[tuple[str, Type]]:
-        """What a crash can choose."""
+        """The names and types of the choices that a crash and restart can make."""
         variables = self.names.processes[process].vars.values()
         return [(v.key, v.cell) for v in variables if v.decl.choice] + _choices(self.restarts.get(process, ()))
 
 
 def _maps(e: s.Expr, t: Type) -> Iterator[tuple[int, types.MapOf]]:
-    """The types of the listed maps in a value of type t."""
+    """The types of the map literals in a value of type t, by id(node)."""
     match e, t:
         case _, types.Option(inner):
             yield from _maps(e, inner)

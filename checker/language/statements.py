@@ -1,6 +1,6 @@
-"""Bodies of actions: from statements to the typed core, with what may be written where.
+"""Translates the bodies of actions to the typed core, and checks which variables they may write.
 
-What one statement does to another (assigned twice, runs of a `for` that do not commute) is judged in flow.py, on the result.
+Checks across statements run on the result: double assignments in flow.py, the order of `for` iterations in commute.py.
 """
 
 from __future__ import annotations
@@ -16,15 +16,15 @@ from spectrace.checker.language.wording import a_kind, describe, kind_of
 
 
 class Statements:
-    """Types the statements of one action; `infer` is at home in its scope."""
+    """Types the statements of one action.  `infer` has the action's scope."""
 
     def __init__(self, infer: Infer, running: tuple[Procedure, ...] = ()) -> None:
-        """running: the definitions whose statements these are."""
+        """`running`: the stack of definitions that are being inlined."""
         self.running = running
         self.infer, self.names, self.report, self.scope = infer, infer.names, infer.report, infer.scope
 
     def block(self, body: list[s.Stmt]) -> tuple[ir.Stmt, ...]:
-        """The statements of a block; what is named in it is gone after it."""
+        """The statements of a block.  Its local names go out of scope at the end."""
         outer = dict(self.scope.locals)
         out: list[ir.Stmt] = []
         for stmt in body:
@@ -124,7 +124,7 @@ class Statements:
         return self.infer.fit(found, t, what, stmt.value.span)
 
     def _old(self, v: Variable, path: list[ir.Expr | str], stmt: s.Assign) -> ir.Expr:
-        """What stands at the place that is assigned."""
+        """An expression for the target's value before the assignment."""
         self.scope.footprint.reads.setdefault(v.key, stmt.target.span)
         found: ir.Expr = ir.Read(v.type, v.key, span=stmt.target.span)
         for step in path:
@@ -217,7 +217,7 @@ class Statements:
         return False
 
     def _path(self, v: Variable, steps: list[s.Expr]) -> tuple[list[ir.Expr | str], Type]:
-        """The typed path, and the type of what stands there."""
+        """The typed path, and the type of the value at its end."""
         path: list[ir.Expr | str] = []
         t = v.type
         if v.keyed and v.process is self.scope.process:

@@ -1,6 +1,6 @@
-"""`steps`: actions in order, written out as ordinary ones and a variable that says which of them is next.
+"""Desugars `steps` to ordinary actions and a program counter variable.
 
-What stands between two steps is decided at the end of the first: there the variable gets its next value.
+Control flow between two steps is evaluated at the end of the first, which assigns the next value of the program counter.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ END = "Done"
 
 @dataclass(frozen=True)
 class Branch:
-    """Where it goes on, if a condition is true and if it is not: a value of the variable, or another condition."""
+    """A conditional jump.  Each target is a label (a value of the program counter) or another Branch."""
 
     cond: s.Expr
     then: Branch | str
@@ -62,7 +62,7 @@ def awaiting(tree: s.File) -> s.File:
 
 
 def write_out(tree: s.File, report: Report) -> s.File:
-    """The tree without `steps`; the same if there are none."""
+    """The tree with all `steps` desugared; the same object if there are none."""
     if not any(isinstance(d, s.StepsDecl) for owner in tree.decls for d in _members(owner)):
         return tree
     taken, decls = {n for d in tree.decls for n in _names(d)}, list[s.Decl]()
@@ -114,25 +114,25 @@ def _names(d: s.Decl) -> Iterator[str]:
 
 
 def behind(span: Span) -> Span:
-    """An empty place: what stands there is not in the text."""
+    """The empty span at the end of `span`, for generated nodes."""
     return Span(span.end_line, span.end_column, span.end_line, span.end_column)
 
 
 class Steps:
-    """Writes out one declaration."""
+    """Desugars one `steps` declaration."""
 
     def __init__(self, d: s.StepsDecl, process: s.ProcessDecl | None, taken: set[str], report: Report) -> None:
         self.d, self.process, self.taken, self.report = d, process, taken, report
         self.here = behind(d.name.span)
-        self.labels: dict[int, str] = {}  # by the identity of a step, or of an `either`
+        self.labels: dict[int, str] = {}  # by id() of a step or an `either`
         self.members: list[s.Ident] = []
         self.ends = False
-        self.looping: list[s.StepWhile] = []  # those through which no step has been found yet
+        self.looping: list[s.StepWhile] = []  # loops entered without reaching a step yet
         self.made: list[s.Decl] = []
-        self.jumps: dict[int, After] = {}  # where each `break` and `continue` leads, by its identity
+        self.jumps: dict[int, After] = {}  # the target of each `break` and `continue`, by id()
 
     def declarations(self, enums: list[s.Decl]) -> Iterator[s.Decl]:
-        """The variable, the actions and the handlers.  Its type goes to `enums`."""
+        """The program counter, the actions and the handlers.  The counter's enum type is appended to `enums`."""
         d = self.d
         self._look_back(d)
         self._label(d.body)
@@ -150,14 +150,14 @@ class Steps:
             if not name or self.process:
                 expected = "no parameters: each process has its steps" if self.process else "`p: T` for the name of a type"
                 self.report.error("E422", "steps are taken for each value of a named type", p.span, expected)
-                self.report.torn |= {"", p.name.name}  # what is said of these is no news
+                self.report.torn |= {"", p.name.name}  # suppresses follow-up errors
             generator = s.Generator(self.here, [s.Ident(self.here, p.name.name)], s.Name(self.here, name), None)
             init, t = s.Mapping(self.here, s.Name(self.here, p.name.name), init, [generator]), s.MapType(self.here, p.type, t)
         yield s.VarDecl(d.span, "durable" if d.durable else "var", d.name, t, init, False)
         yield from self.made
 
     def _look_back(self, d: s.StepsDecl) -> None:
-        """Reports conditions between steps that want names of a step."""
+        """Reports conditions between steps that use a step's local names."""
         inside = list(nodes(d.body))
         bound = {
             f.name for x in inside if isinstance(x, s.Handler) for f in (*(x.fields or []), *([x.sender] if x.sender else []))
@@ -165,7 +165,7 @@ class Steps:
         bound |= {x.name.name for x in inside if isinstance(x, s.Field | s.Let | s.Choice)}
         conditions = [c for x in inside if isinstance(x, s.StepIf) for c, _ in x.arms]
         conditions += [x.cond for x in inside if isinstance(x, s.StepWhile)]
-        own = {x.name for x in nodes(conditions) if isinstance(x, s.Ident)}  # of a quantifier, for example
+        own = {x.name for x in nodes(conditions) if isinstance(x, s.Ident)}  # bound in the condition, as by a quantifier
         for x in nodes(conditions):
             if isinstance(x, s.Name) and x.name in bound - self.taken - own and x.name not in self.report.torn:
                 text = f"`{x.name}` is a name of a step, and ends with it"
@@ -175,7 +175,7 @@ class Steps:
     # ── names ──
 
     def _free(self, name: str) -> str:
-        """This name, with a number if there is something else of this name."""
+        """`name`, with a numeric suffix if it is taken."""
         found, n = name, 1
         while found in self.taken or any(found == m.name for m in self.members):
             n += 1
@@ -183,7 +183,7 @@ class Steps:
         return found
 
     def _end(self) -> str:
-        """What the variable is in the end."""
+        """The label of the final state, created on first use."""
         if not self.ends:
             self.ends = True
             self.members.append(s.Ident(self.here, self._free(END)))
@@ -191,7 +191,7 @@ class Steps:
         return self.end
 
     def _label(self, stages: Iterable[s.Stage]) -> None:
-        """Gives each place where the steps can wait a value of the variable."""
+        """Assigns a label to each point at which the program counter can rest."""
         for x in stages:
             match x:
                 case s.ActionDecl() | s.Handler():
@@ -230,7 +230,7 @@ class Steps:
     # ── order ──
 
     def _enter(self, stages: list[s.Stage], i: int, after: After) -> Next:
-        """What is next before the stage i; `after`: behind the last one."""
+        """The jump target on entering stage i.  `after` gives the target past the last stage."""
         if i == len(stages):
             return after()
         x = stages[i]
@@ -282,14 +282,14 @@ class Steps:
                     if not loop:
                         self.report.error("E422", f"`{x.word}` outside a loop", x.span, "a `while` around it")
 
-    # ── what is written ──
+    # ── generated code ──
 
     def _step(self, x: s.ActionDecl | s.Handler, following: Next) -> None:
         at, params = behind(_ident(x).span), self.d.params or []
         now = s.Binary(at, "==", self._place(at), s.Name(at, self.labels[id(x)]), at)
         if isinstance(following, str):
             last: s.Stmt = s.Assign(at, self._place(at), ":=", s.Name(at, following))
-        else:  # names in the conditions are not those of the step
+        else:  # a separate definition keeps the step's locals out of the conditions' scope
             name = s.Ident(at, f"after {_ident(x).name} in line {x.span.line}")
             self.made.append(s.ProcedureDecl(at, name, params or None, [self._going_on(following, at)]))
             last = s.Run(at, s.Call(at, name, [s.Name(at, p.name.name) for p in params]))
@@ -304,7 +304,7 @@ class Steps:
             self.made.append(replace(x, body=body, fair=x.fair or self.d.fair))
 
     def _place(self, at: Span) -> s.Expr:
-        """The variable, for the one who takes the steps."""
+        """The program counter, indexed by the parameters of `steps`."""
         found: s.Expr = s.Name(at, self.d.name.name)
         for p in self.d.params or []:
             found = s.Index(at, found, s.Name(at, p.name.name))
@@ -317,7 +317,7 @@ class Steps:
         return s.If(following.cond.span, [(following.cond, [then])], [orelse])
 
     def _value(self, following: Next) -> s.Expr:
-        """The first value."""
+        """The initial value of the program counter."""
         if isinstance(following, str):
             return s.Name(self.here, following)
         return s.Ternary(self.here, self._value(following.then), following.cond, self._value(following.orelse))

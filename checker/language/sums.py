@@ -1,8 +1,8 @@
-"""Numbers that the runs of a `for` add up: in which order they are added must not decide whether the range is left.
+"""Sums accumulated in a `for`: whether the variable leaves its range must not depend on the order of the iterations.
 
-Where every run adds, or every run takes away, it does not: what lies in the range in the end lay in it all the time.  Anything
-else is added up as a whole before the loop, if the loop lets that be known by then; and it is a fault if any order of the runs
-would leave the range, as every fault of one element is one of the whole.
+If all iterations add, or all subtract, the sum is monotonic, so a final value in range was in range throughout.  Any other sum is
+computed before the loop, provided that its terms are known there.  It is a fault if any order would leave the range, just as a
+fault for one element is a fault of the whole loop.
 """
 
 from __future__ import annotations
@@ -21,15 +21,15 @@ from spectrace.checker.language.names import Names
 
 Bounds = tuple[int | None, int | None]
 GROWTH = {"add": "add", "sub": "add", "union": "union", "diff": "diff"}
-NETWORK = ""  # stands for what was sent, among names of variables
+NETWORK = ""  # a pseudo-variable for the sent messages
 
 
 class Stuck(Exception):
-    """What a run adds depends on what it has changed before."""
+    """The sum cannot be hoisted, for example because a term depends on an earlier write of the same iteration."""
 
 
 def unfit(x: Any) -> Any:
-    """What a Fit holds."""
+    """`x` without an enclosing Fit."""
     return x.value if isinstance(x, ir.Fit) else x
 
 
@@ -57,14 +57,14 @@ def _is_place(e: ir.Expr, var: str, path: tuple[ir.Expr | str, ...]) -> bool:
 
 
 class Sums:
-    """The sums of the loops of one protocol; `reads`: the variables that an expression looks at."""
+    """Hoists sums out of the loops of one protocol.  `reads` gives the variables that an expression reads."""
 
     def __init__(self, names: Names, reads: Callable[[ir.Expr], frozenset[str]]) -> None:
         self.names, self._reads = names, reads
         self.asks = {d.key for d in names.all_defs() if d.footprint.sent}
 
     def steady(self, loop: ir.ForAll, writes: list[ir.Assign]) -> bool:
-        """Do all of these add, or all take away?"""
+        """Do all of `writes` add, or all subtract?"""
         found = [self._change(w, loop) for w in writes]
         return all(lo is not None and lo >= 0 for lo, _ in found) or all(hi is not None and hi <= 0 for _, hi in found)
 
@@ -78,8 +78,8 @@ class Sums:
     # the sum as a whole
 
     def before(self, loop: ir.ForAll, writes: list[ir.Assign]) -> list[ir.Stmt]:
-        """`x += sum(…)`, or `m := {k: m[k] + sum(… where it is for k) …}` if the runs add at different keys; and before it what
-        has to fit on the way.  Raises Stuck."""
+        """The statements to put before the loop: range checks for the intermediate values, then `x += sum(…)`, or `m := {k: m[k]
+        + sum(… terms for k) …}` if the iterations add at different keys.  Raises Stuck."""
         w = writes[0]
         inner = [x for st in statements(loop.body) if isinstance(st, ir.ForAll) for x in statements(st.body)]
         if any(x is v for x in inner for v in writes) or any(len(v.path) != len(w.path) for v in writes):
@@ -101,12 +101,12 @@ class Sums:
         return [way, replace(w, path=w.path[:-1], value=ir.Mapping(table.type, key.name, body, span=w.span))]
 
     def _varies(self, i: int, step: ir.Expr | str, writes: list[ir.Assign], bound: set[str]) -> bool:
-        """Is this step of the path another one in some runs, or in some assignments?"""
+        """Does this step of the path differ between iterations or between assignments?"""
         return any(unfit(v.path[i]) != unfit(step) for v in writes) or (isinstance(step, ir.Expr) and bool(_locals(step) & bound))
 
     def _way(self, loop: ir.ForAll, writes: list[ir.Assign], old: ir.Expr, key: ir.Local | None) -> list[ir.Stmt]:
-        """What has to fit so that no order of the runs is a fault: in the worst one, whatever goes down (up) comes first, and
-        then one run goes as far as it gets."""
+        """Range checks that cover every order of the iterations.  In the worst order all decreasing (or increasing) iterations
+        come first, followed by a prefix of one more iteration."""
         fitted, out = writes[0].value, list[ir.Stmt]()
         for op in ("min2", "max2"):
 
@@ -135,7 +135,7 @@ class Sums:
         return out
 
     def _net(self, loop: ir.ForAll, writes: list[ir.Assign], key: ir.Local | None) -> ir.Expr:
-        """What one run adds by these assignments.  Raises Stuck."""
+        """The net amount that one iteration adds by `writes`.  Raises Stuck."""
         return self._sum(loop.body, writes, key, frozenset()) or ZERO
 
     def _total(self, loop: ir.ForAll, each: ir.Expr) -> ir.Expr:
@@ -144,7 +144,7 @@ class Sums:
     def _sum(
         self, body: tuple[ir.Stmt, ...], writes: list[ir.Assign], key: ir.Local | None, changed: frozenset[str]
     ) -> ir.Expr | None:
-        """What statements add by these assignments in all; None: nothing.  `changed`: what the run has written before."""
+        """The total that `body` adds by `writes`, or None.  `changed`: the variables that the iteration has already written."""
         if not body:
             return None
         st, found = body[0], None
@@ -171,7 +171,7 @@ class Sums:
         return ir.Apply(INT, "add", (found, rest), span=st.span)
 
     def _early(self, e: ir.Expr, changed: frozenset[str]) -> ir.Expr:
-        """An expression that is worth the same before the loop.  Raises Stuck."""
+        """`e`, if it has the same value before the loop.  Otherwise raises Stuck."""
         if self._reads(e) & changed or (NETWORK in changed and self._asks(e)):
             raise Stuck
         return e
@@ -184,7 +184,7 @@ class Sums:
         )
 
     def _renamed(self, e: ir.Expr, env: dict[str, str]) -> ir.Expr:
-        """The same with binders of its own, as it stands beside what it was made of."""
+        """A copy with fresh bound names, because the original stays in the same action."""
         if isinstance(e, ir.Local):
             return replace(e, name=env.get(e.name, e.name))
         name = getattr(e, "name", None) if isinstance(e, ir.Quant | ir.Fold | ir.SetOf | ir.Mapping | ir.Let) else None
@@ -202,17 +202,17 @@ def _rebuilt(e: ir.Expr, go: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
 
 
 def _refit(value: ir.Expr, old: ir.Expr, total: ir.Expr) -> ir.Expr:
-    """`old + total` in the place of a sum, fitted as that was."""
+    """`old + total`, with the same Fit (range check) as `value`."""
     new = ir.Apply(INT, "add", (old, total), span=value.span)
     return replace(value, value=new) if isinstance(value, ir.Fit) else new
 
 
 def _locals(e: ir.Expr) -> set[str]:
-    """The names that occur in an expression, its own binders among them."""
+    """The local names in an expression, including those it binds."""
     return {e.name} if isinstance(e, ir.Local) else {n for c in children(e) for n in _locals(c)}
 
 
-# ── what is known of a number before there are sizes ──
+# ── interval analysis, before sizes are bound ──
 
 
 def _known(loop: ir.ForAll) -> dict[str, Bounds]:
@@ -239,7 +239,7 @@ def _elements(domain: ir.Expr, known: dict[str, Bounds]) -> Bounds:
 
 
 def of_type(t: Type) -> Bounds:
-    """The bounds that a declared type states, as far as they are plain numbers or say so themselves."""
+    """The bounds of a declared type, as far as they are known without sizes."""
     if not isinstance(t, Int):
         return None, None
     lo = t.lo if isinstance(t.lo, int) or t.lo is None else bounds(t.lo, {})[0]
@@ -248,7 +248,7 @@ def of_type(t: Type) -> Bounds:
 
 
 def bounds(e: Tree, known: dict[str, Bounds]) -> Bounds:
-    """Numbers between which the value of an expression lies; None: it is not known."""
+    """The lower and upper bound of an expression; None where unknown."""
     match e:
         case ir.Const(value=int(v)):
             return v, v

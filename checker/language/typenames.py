@@ -1,8 +1,8 @@
-"""Types as written to types: names looked up, bounds and capacities made expressions over parameters and sizes.
+"""Resolves type expressions: looks up names, and turns bounds and capacities into expressions over parameters and sizes.
 
-In a type that is stored, what is left out of `int`, `seq[T]` and `bag[T]` is an `Open` size, which grows when a value needs it.
-Where all values of a type are wanted (`forall x: T`), nothing may be left out.  Declared types are resolved when they are first
-asked for, so their order does not matter; a type that needs itself is an error.
+In a stored type, the omitted bounds of `int`, `seq[T]` and `bag[T]` become `Open` sizes, which grow on demand.  A type that is
+enumerated (`forall x: T`) must omit none.  Declared types are resolved lazily, so their order does not matter; a recursive type
+is an error.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ ARITHMETIC = {"+": "add", "-": "sub", "*": "mul", "//": "div", "%": "mod"}
 
 
 class TypeReader:
-    """Reads type expressions in the light of the declarations of one file."""
+    """Resolves type expressions against the declarations of one file."""
 
     def __init__(self, names: Names, decls: dict[str, s.TypeDecl | s.RecordDecl]) -> None:
         self.names, self.report, self.decls = names, names.report, decls
@@ -30,14 +30,15 @@ class TypeReader:
         self.stored = True
 
     def read(self, t: s.TypeExpr, stored: bool = True) -> types.Type:
-        """The type.  stored: of a variable, a field or a declared type, so it has a size everywhere.  Unknown after an error."""
+        """The type; Unknown after an error.  stored: it is that of a variable, field or declared type, so omitted sizes become
+        `Open`."""
         before, self.stored = self.stored, stored
         found = self._read(t)
         self.stored = before
         return found
 
     def listed(self, t: s.TypeExpr) -> types.Type:
-        """A type whose values are listed, as in `forall x: T`: it is an error if a size is left out."""
+        """A type that is enumerated, as in `forall x: T`.  An omitted size is an error."""
         found = self.read(t)
         self._finite(found, t)
         return found
@@ -115,7 +116,7 @@ class TypeReader:
         return types.Int(low, high)
 
     def capacity(self, e: s.Expr) -> int | ir.Expr:
-        """How many something can hold."""
+        """The capacity of a collection or network: at least 1."""
         found = self.bound(e, "a capacity")
         if isinstance(found, int) and found < 1:
             self.report.error("E313", f"a capacity of {found} holds nothing", e.span, "a number from 1")
@@ -223,10 +224,10 @@ class TypeReader:
                 self.report.error("E311", f"{self.what} must be constant", e.span, expected)
         return ir.Const(types.INT, 0, span=e.span)
 
-    # ── what can be listed ──
+    # ── enumerable types ──
 
     def _finite(self, found: types.Type, t: s.TypeExpr) -> None:
-        """Errors for the parts of a type as written that have no finite list of values."""
+        """Reports the parts of a type expression that cannot be enumerated."""
         match t:
             case s.Named(name="int"):
                 self.report.error(

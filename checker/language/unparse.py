@@ -1,7 +1,7 @@
 """Expressions and types back to text, with as few brackets as precedence allows and places where long lines may break.
 
-Brackets that someone put around one boolean operator inside another (`(a and b) or c`) stay, for the reader.
-`open_` says how far an expression may reach to the right: ANYTHING, NO_WITH (a comma follows), NOTHING (an operator follows).
+The author's brackets between boolean operators (`(a and b) or c`) are kept for readability. `open_` says which open-ended
+expressions need no brackets here: ANYTHING, NO_WITH (a comma follows), NOTHING (an operator follows).
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ BOOLEAN = {"and", "or", "implies"}
 
 
 def expr(e: s.Expr, level: int = TERNARY, open_: int = ANYTHING) -> list[Doc]:
-    """The document of an expression that stands where `level` binds."""
+    """The document of an expression in a context of precedence `level`."""
     if needs_brackets(e, level, open_):
         return parenthesised(e)
     return RULES[type(e)](e, open_)
@@ -49,22 +49,22 @@ def word(text: str, node: s.Node) -> Text:
 
 
 def end(text: str, node: s.Node) -> Text:
-    """What follows a node."""
+    """Text attributed to the node's last source line."""
     return Text(text, node.span.end_line)
 
 
 def own(node: s.Node) -> Span:
-    """Its place, without brackets around it."""
+    """The node's span without enclosing brackets."""
     return node.inside or node.span if isinstance(node, s.Expr) else node.span
 
 
 def is_split(parts: Sequence[s.Node]) -> bool:
-    """Did the source begin a new line between two of these?"""
+    """Did the source have a line break between two of `parts`?"""
     return any(b.span.line > a.span.end_line for a, b in pairwise(parts))
 
 
 def brackets(left: str, items: Sequence[Sequence[Doc]], right: str, span: Span, parts: Sequence[s.Node] = ()) -> list[Doc]:
-    """Items in brackets of this place; broken: each on its own line, if the source had them so or they do not fit."""
+    """Items in the brackets at `span`.  Each gets its own line if the source had it so or they do not fit on one."""
     span = parts.span if isinstance(parts, s.Listed) else span
     if not items:
         return [Text(left + right, span.line)]
@@ -79,7 +79,7 @@ def brackets(left: str, items: Sequence[Sequence[Doc]], right: str, span: Span, 
 
 def parenthesised(e: s.Expr) -> list[Doc]:
     """An expression in brackets."""
-    inner = s.Name(own(e), "")  # where it began without them
+    inner = s.Name(own(e), "")  # a dummy node with the span inside the brackets
     return brackets("(", [expr(e)], ")", e.span, [inner])
 
 
@@ -116,13 +116,14 @@ def _binary(e: s.Binary, open_: int) -> list[Doc]:
 def _operand(x: s.Expr, ops: set[str], level: int, open_: int) -> list[Doc]:
     if isinstance(x, s.Binary):
         kept = x.inside and {x.op, *ops} <= BOOLEAN
-        if kept or (x.op == "&" and ops & {"+", "-"}):  # Python reads `a & b - c` otherwise
+        if kept or (x.op == "&" and ops & {"+", "-"}):  # Python groups `a & b - c` differently
             return parenthesised(x)
     return expr(x, level + 1, open_)
 
 
 def told_apart(e: s.Binary) -> bool:
-    """Is it `(a | b) - c`, which Python would read otherwise without the brackets?  Those of `(a | b) + c` are kept."""
+    """Does the left operand keep brackets?  In `(a | b) - c` always, as Python groups differently; in `(a | b) + c` if the source
+    had them."""
     among = {o.op for o in chain(e.left, s.PRECEDENCE["|"])[1]}  # type: ignore[arg-type]
     return "|" in among and (e.op == "-" or (e.op == "+" and bool(e.left.inside)))
 

@@ -1,11 +1,11 @@
-"""Warnings: what is declared and does nothing, and what never changes."""
+"""Warnings about unused declarations and variables that never change."""
 
 from __future__ import annotations
 
 from spectrace.checker.language.names import Names
 from spectrace.checker.language.wording import KIND
 
-FOR_RUNS = ("decided", "leads")  # of a process: `run` and `compare` read them
+FOR_RUNS = ("decided", "leads")  # definitions of a process that `run` and `compare` read
 WORTH_A_WARNING = ("param", "type", "record", "quorum", "sort", "enum")
 
 

@@ -1,6 +1,6 @@
-"""What editors ask of a text: which declaration each name stands for, and the type of each expression.
+"""The index for editors: the declaration that each name refers to, and the type of each expression.
 
-The rules note it while they look names up, so a name means the same here as in the model.
+It is recorded during name resolution, so it always agrees with the model.
 """
 
 from __future__ import annotations
@@ -11,13 +11,13 @@ from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import Record, Type
 from spectrace.checker.source import Source, Span
 
-NOWHERE = Span(1, 1, 1, 1)  # the place of what another file declares
+NOWHERE = Span(1, 1, 1, 1)  # the span of a declaration in another file
 
 
 @dataclass(frozen=True)
 class Abroad:
-    """A declaration of an abstract spec: the name there, `R.f` for a field of a record.  `spec`: as `refines` writes it; `name`
-    is empty for the spec itself."""
+    """A declaration in an abstract spec or imported module.  `spec`: as written after `refines` or `import`.  `name`: its name
+    there, `R.f` for a field of a record, or empty for the spec itself."""
 
     spec: str
     name: str
@@ -25,7 +25,7 @@ class Abroad:
 
 @dataclass
 class Bound:
-    """A bound name: `what` it is, as "the parameter", and its type."""
+    """A bound name: `what` describes it, such as "the parameter"."""
 
     what: str
     type: Type
@@ -33,8 +33,8 @@ class Bound:
 
 @dataclass
 class Uses:
-    """`found`: the place of a name, and that of its declaration.  `bound`: by the place where the name is bound.  `types`: of
-    expressions by their place, without brackets around them.  `fields`: places of the fields of records."""
+    """`found`: span of a name → span of its declaration.  `bound`: bound names by the span of their binder.  `types`: types of
+    expressions by span, without enclosing brackets.  `fields`: (record, field) → span of the declaration."""
 
     found: dict[Span, Span | Abroad] = field(default_factory=dict)
     bound: dict[Span, Bound] = field(default_factory=dict)
@@ -42,14 +42,14 @@ class Uses:
     fields: dict[tuple[str, str], Span] = field(default_factory=dict)
 
     def refer(self, at: Span, to: Span | Abroad) -> None:
-        """The name at this place stands for what is declared there."""
+        """Records that the name at `at` refers to the declaration `to`."""
         self.found[at] = to
 
     def refer_to_field(self, at: Span, record: Record, name: str) -> None:
         self.found[at] = self.fields.get((record.name, name)) or Abroad("", f"{record.name}.{name}")
 
     def settle(self, spec: str, source: Source) -> None:
-        """Says which abstract spec declares what was found to be declared elsewhere."""
+        """Assigns the external references that have no spec yet to `spec`."""
         for at, to in self.found.items():
             if to == NOWHERE:
                 self.found[at] = Abroad(spec, source.snippet(at))

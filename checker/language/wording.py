@@ -1,4 +1,4 @@
-"""Types and kinds of names in the words of people; and which types go where, as far as a message is concerned."""
+"""Descriptions of types and symbols for error messages, and a type compatibility test that tolerates earlier errors."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ KIND = {
 
 
 def no_method(name: str) -> str:
-    """What to write in the place of `s.name(…)`."""
+    """The hint for a method call `s.name(…)`."""
     if name in ("size", "length", "len", "cardinality"):
         return "`len(s)` is the number of elements"
     if name in ("keys", "values", "items", "get"):
@@ -34,7 +34,7 @@ def has_int(t: types.Type) -> bool:
 
 
 def describe(t: types.Type) -> str:
-    """A type for people: numbers between operators are ints, whatever is known of their size."""
+    """A type as error messages show it.  A number without a type name or constant bounds is `int`."""
     match t:
         case types.Bool():
             return "bool"
@@ -64,7 +64,7 @@ def describe(t: types.Type) -> str:
 
 
 def kind_of(t: types.Type) -> str:
-    """What sort of thing a type's values are, for people."""
+    """The kind of a type's values in words: "a set", "a number"."""
     if t == types.Option(types.Unknown()):
         return "none"
     names: list[tuple[type, str]] = [
@@ -91,7 +91,7 @@ def value_of_type(t: types.Type) -> str:
 
 
 def fits(a: types.Type, b: types.Type) -> bool:
-    """May a value of type a stand where b is declared?  What is not known goes with everything."""
+    """Is type a assignable to b?  Unknown is compatible with everything."""
     match a, b:
         case (_, types.Unknown()) | (types.Unknown(), _):
             return True

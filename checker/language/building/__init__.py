@@ -1,7 +1,7 @@
-"""Makes the syntax tree: one method per rule of the grammar or name after its `->`, called by the parser as it reduces.
+"""Builds the syntax tree: one method per grammar rule or `->` alias, called by the parser as it reduces.
 
-`c` is everything the rule matched, tokens included.  What the grammar cannot say (reserved words, chained comparisons)
-is noted in `problems`.
+`c` is everything the rule matched, tokens included.  Errors that the grammar cannot express (reserved words, chained comparisons)
+are collected in `problems`.
 """
 
 from spectrace.checker.language.building.declarations import Declarations
@@ -9,4 +9,4 @@ from spectrace.checker.language.building.expressions import Expressions
 
 
 class Builder(Declarations, Expressions):
-    """The callbacks of the parser; `problems` are for whoever started the parse."""
+    """The parser's callbacks.  The caller reads `problems` after the parse."""

@@ -1,4 +1,4 @@
-"""What all rules need: names, and the places of what a rule matched."""
+"""Helpers for all rules: identifiers, and the spans of a rule's children."""
 
 from __future__ import annotations
 
@@ -13,21 +13,21 @@ Problem = tuple[str, str, Span, str | None, str | None]  # code, message, span, 
 
 
 def span_of(x: Any) -> Span:
-    """Of a token or a node."""
+    """The span of a token or a node."""
     if isinstance(x, Token):
         return over([x])
     return x.span  # type: ignore[no-any-return]
 
 
 def over(c: list[Any]) -> Span:
-    """From the first to the last of the children."""
+    """The span from the first child to the last."""
     start: Any = c[0] if isinstance(c[0], Token) else c[0].span
     end: Any = c[-1] if isinstance(c[-1], Token) else c[-1].span
     return Span(start.line, start.column, end.end_line, end.end_column)
 
 
 def head(c: list[Any]) -> Span:
-    """Of a declaration or statement: without the line end and the block."""
+    """The span of a declaration or statement, without its line end and block."""
     last = next(
         (x for x in reversed(c) if not (isinstance(x, Token) and x.type.startswith("_")) and not isinstance(x, list)), c[0]
     )
@@ -39,12 +39,12 @@ def nodes(c: list[Any]) -> list[Any]:
 
 
 def after(c: list[Any], word: str) -> Any:
-    """What follows this token, if it is there."""
+    """The child after the token `word`, or None."""
     return next((c[i + 1] for i, x in enumerate(c) if isinstance(x, Token) and x == word and x.type != "NAME"), None)
 
 
 def beyond(c: list[Any], word: str) -> list[Any]:
-    """All that follows this token; nothing if it is not there."""
+    """All children after the token `word`; empty if it is absent."""
     return next((c[i + 1 :] for i, x in enumerate(c) if isinstance(x, Token) and x == word and x.type != "NAME"), [])
 
 
@@ -63,7 +63,7 @@ class Children:
 
     def __init__(self) -> None:
         self.problems: list[Problem] = []
-        self.notes: list[tuple[str, Span, str]] = []  # what may be meant otherwise: message, place, hint
+        self.notes: list[tuple[str, Span, str]] = []  # warnings about precedence: message, span, hint
 
     def ident(self, t: Token) -> s.Ident:
         if t in s.RESERVED:

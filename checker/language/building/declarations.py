@@ -14,7 +14,7 @@ from spectrace.checker.source import Span
 
 @dataclass(slots=True)
 class End(s.Node):
-    """`to RM2`, or `from Byzantine RM2` of a message."""
+    """The receiver or sender of a message in a scenario: `to RM2`, `from Byzantine RM2`."""
 
     role: str
     who: s.Who
@@ -224,7 +224,7 @@ class Declarations(Children):
         return self.event_of("loss" if c[2] == "loses" else "duplication", c)
 
     def event_of(self, kind: str, c: list[Any]) -> s.Event:
-        """A step.  Its parts are told apart by what they are."""
+        """A step of a scenario.  Its children are identified by type, not by position."""
         args, generator, _ = next((x for x in c if isinstance(x, tuple)), (None, None, None))
         if generator:
             self.generator_outside_call(generator)
@@ -297,5 +297,5 @@ def _mapped(c: list[Any]) -> list[s.Mapped]:
 
 
 def _fairness(c: list[Any]) -> tuple[s.Fairness | None, list[Any]]:
-    """What a declaration says of its fairness, and the rest of it."""
+    """Splits the children of a declaration into its fairness prefix (or None) and the rest."""
     return (c[0], c[1:]) if isinstance(c[0], s.Fairness) else (None, c)

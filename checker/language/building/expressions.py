@@ -11,11 +11,11 @@ from spectrace.checker.language.building.children import Children, after, end_of
 from spectrace.checker.language.wording import no_method
 from spectrace.checker.source import Span
 
-DIGITS = 4000  # of a number in a text: Python reads 4,300
+DIGITS = 4000  # maximum length of a number literal; Python's int() accepts 4,300 digits
 
 
 def instead(word: str) -> str | None:
-    """What to write where somebody took a reserved word for a value."""
+    """The hint for a reserved word that is used as a value."""
     if word == "if":
         return "a conditional value is `a if c else b`"
     if word in ("map", "set", "seq", "bag"):
@@ -169,9 +169,9 @@ class Expressions(Children):
 
 
 def read_otherwise(items: list[Any]) -> list[tuple[str, Span, str]]:
-    """Operators on sets that Python reads in another order: there `-` and `+` bind tighter than `&`, and `|` loosest."""
+    """Warnings for set operators that Python groups differently: there `-` and `+` bind tighter than `&`, and `|` loosest."""
     found = []
-    seen: dict[str, Token] = {}  # operators of this run since the last that binds looser
+    seen: dict[str, Token] = {}  # operators since the last one of lower precedence
     for i, x in enumerate(items):
         if not isinstance(x, Token) or i == 0 or isinstance(items[i - 1], Token):
             continue  # an operand, or a sign before one
@@ -221,7 +221,7 @@ class _Climb:
         return s.Unary(Span(*start_of(x), *end_of(inner)), str(x), inner)
 
     def expression(self, least: int) -> s.Expr:
-        """As much as binds at least as tightly as `least`."""
+        """Parses the longest expression whose operators have precedence `least` or higher."""
         left, compared = self.operand(least), None
         while (op := self.operator())[0] and (level := s.PRECEDENCE[op[0]]) >= least:
             at = over(self.items[self.at : self.at + op[1]])

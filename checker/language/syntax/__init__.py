@@ -1,7 +1,7 @@
-"""The syntax tree: what a text says, before anybody asks what it means.
+"""The syntax tree, before names and types are resolved.
 
-One class per construct, in the order of the grammar.  Trees compare without their places, so the formatter can be tested by
-parsing what it wrote.  Brackets are not in the tree: PRECEDENCE tells where they are needed, the parser and the formatter.
+One class per construct, in the order of the grammar.  Equality ignores spans, so the formatter can be tested by parsing its
+output.  Brackets are not in the tree: the parser and the formatter both go by PRECEDENCE.
 """
 
 # ruff: noqa: F403, F405 - each name is exported as it is called in its file
@@ -13,4 +13,4 @@ from spectrace.checker.language.syntax.instances import *
 from spectrace.checker.language.syntax.scenarios import *
 from spectrace.checker.language.syntax.statements import *
 
-RESERVED = frozenset(WORDS + STATEMENTS)  # no names
+RESERVED = frozenset(WORDS + STATEMENTS)  # cannot be used as names

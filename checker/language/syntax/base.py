@@ -1,4 +1,4 @@
-"""What all parts of a syntax tree have: a place."""
+"""The base classes of the syntax tree."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ def words(text: str) -> tuple[str, ...]:
 
 @dataclass(slots=True)
 class Node:
-    """Base: everything has a place."""
+    """Base of all nodes: each has a span."""
 
     span: Span = field(compare=False, repr=False)
 
 
 class Listed(list[T]):
-    """A list that stood in brackets, with their place; equal to any list of the same."""
+    """A bracketed list, with the span of its brackets.  Compares like a plain list."""
 
     __slots__ = ("span",)
 

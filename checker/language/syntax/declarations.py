@@ -13,7 +13,7 @@ from spectrace.checker.language.syntax.expressions import Binder, Expr, TypeExpr
 from spectrace.checker.language.syntax.statements import Pass, Stmt
 from spectrace.checker.source import Span
 
-# What begins a declaration, and a member of a process.
+# The keywords that begin a declaration, and those that begin a member of a process.
 DECLARATIONS = words(
     "protocol sort param type enum record quorum network message import assume var ghost def action steps process single"
     " invariant lemma step reachable recoverable liveness refines terminal instance scenario impossible jointly strongly fair"
@@ -57,7 +57,7 @@ class TypeDecl(Decl):
 
 @dataclass(slots=True)
 class EnumDecl(Decl):
-    """steps: the places in `steps`, whose names others may have, too"""
+    """steps: the enum is generated for the labels of a `steps`, so its members' names need not be unique"""
 
     name: Ident
     members: list[Ident]
@@ -140,7 +140,7 @@ class ProcedureDecl(Decl):
 
 @dataclass(slots=True)
 class Fairness(Node):
-    """What stands before an action: `jointly`, `strongly` or neither, and `fair`."""
+    """The fairness prefix of an action: `[jointly] [strongly] fair`."""
 
     strong: bool
     joint: bool
@@ -248,7 +248,7 @@ class LivenessDecl(Decl):
 
 @dataclass(slots=True)
 class Mapped(Node):
-    """What a sort, parameter or variable of the abstract spec is here."""
+    """`name = value` below `refines` or `import`: maps a sort, parameter or variable of the other spec."""
 
     name: Ident
     value: Expr
@@ -263,7 +263,7 @@ class RefinesDecl(Decl):
 
     @property
     def written(self) -> str:
-        """What the abstract spec is called here."""
+        """The abstract spec's name or path, as written."""
         return self.spec.name if isinstance(self.spec, Ident) else self.spec.text
 
     @property
@@ -276,7 +276,7 @@ class RefinesDecl(Decl):
 
 @dataclass(slots=True)
 class ImportDecl(Decl):
-    """spec: the name of a module, or in quotes a path; items: what its sorts and parameters are here"""
+    """spec: the name of a module, or a quoted path; items: the values of its sorts and parameters"""
 
     spec: Ident | DocLine
     alias: Ident | None
@@ -288,7 +288,7 @@ class ImportDecl(Decl):
 
     @property
     def called(self) -> str:
-        """What stands before the names of the module."""
+        """The prefix of the module's names."""
         return self.alias.name if self.alias else stem(self.written)
 
 

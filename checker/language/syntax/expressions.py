@@ -38,7 +38,7 @@ WORDS = words(
 
 @dataclass(slots=True)
 class Expr(Node):
-    """Base of expressions.  `inside`: the place without the brackets around it, if there are any; `span` has them."""
+    """Base of expressions.  `span` includes enclosing brackets; if there are any, `inside` is the span without them."""
 
     inside: Span | None = field(compare=False, repr=False, default=None, kw_only=True)
 
@@ -130,7 +130,7 @@ class Member(Expr):
 
 
 def chain(e: Expr) -> list[str]:
-    """The names of `a.b.c`; none if it is something else."""
+    """The names in `a.b.c`; empty for any other expression."""
     found: list[str] = []
     while isinstance(e, Member):
         found.insert(0, e.name.name)

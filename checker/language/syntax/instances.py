@@ -1,4 +1,4 @@
-"""What an instance says."""
+"""Instance declarations and their items."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from spectrace.checker.language.syntax.expressions import Expr
 
 @dataclass(slots=True)
 class Item(Node):
-    """Base of what an instance says."""
+    """Base of the items of an instance."""
 
 
 @dataclass(slots=True)
@@ -28,7 +28,7 @@ class FaultItem(Item):
 
 @dataclass(slots=True)
 class ResetItem(Item):
-    """What becomes of a variable.  kind: "volatile" | "durable" | "hide" """
+    """Overrides how a variable is treated.  kind: "volatile" | "durable" | "hide" """
 
     kind: str
     process: Ident | None
@@ -42,7 +42,7 @@ class BoundItem(Item):
 
 @dataclass(slots=True)
 class ViewItem(Item):
-    """What tells states apart.  It takes the rest of its line."""
+    """The expressions that distinguish states.  The item extends to the end of its line."""
 
     exprs: list[Expr]
 
@@ -61,21 +61,21 @@ class SlowItem(Item):
 
 @dataclass(slots=True)
 class AsksItem(Item):
-    """A property of endless behaviours or a refinement that is looked at here, and elsewhere only where it is asked for, too."""
+    """`asks NAME`: a liveness, recoverable or refines property that is checked only in the instances that ask for it."""
 
     name: Ident
 
 
 @dataclass(slots=True)
 class NetworkItem(Item):
-    """Another kind of network"""
+    """Overrides the kind of network."""
 
     kind: Ident
 
 
 @dataclass(slots=True)
 class FairItem(Item):
-    """How fair an action, a handler (`on`) or all of a process is here; `fair` None: not at all."""
+    """Overrides the fairness of an action, a handler (`on`) or a whole process.  `fair` None: unfair."""
 
     fair: Fairness | None
     handler: bool

@@ -38,7 +38,7 @@ class Event(Node):
 
 @dataclass(slots=True)
 class ScenarioDecl(Decl):
-    """instances: those that it is about; by default the first."""
+    """instances: those in which the scenario is checked; by default the first of the file."""
 
     name: Ident
     possible: bool

@@ -9,7 +9,7 @@ from spectrace.checker.language.syntax.base import Ident, Node, words
 from spectrace.checker.language.syntax.expressions import Call, Expr
 from spectrace.checker.source import Span
 
-STATEMENTS = words("require discard let choose if elif else for pass send")  # what begins one
+STATEMENTS = words("require discard let choose if elif else for pass send")  # the keywords that begin a statement
 
 
 @dataclass(slots=True)
