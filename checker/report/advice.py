@@ -1,4 +1,4 @@
-"""What to do next after a result that is not the end: one line below the report of a check."""
+"""The hint on what to do next, printed below the report of a check."""
 
 from __future__ import annotations
 

@@ -35,10 +35,11 @@ EXPLAINING = 2.0  # seconds for the explanation, even after the time limit
 
 @dataclass
 class Report(Answer):
-    """What `spectrace check` prints of a result, and why the result is as it is.
+    """What `spectrace check` prints: a result and its explanation.
 
-    deadlock, threads, limits, witnesses: the arguments of the check.  end: when its time limit is over.  watched: expressions to
-    show along behaviours."""
+    deadlock, threads, limits, witnesses: the arguments of the check.  end: its deadline.  watched: expressions to show along
+    behaviours.
+    """
 
     instance: Instance
     result: Result
@@ -65,7 +66,7 @@ class Report(Answer):
 
     @property
     def _endless(self) -> bool:
-        """Is a liveness property, or the fairness of an abstract spec, false?"""
+        """Is a liveness property, or the fairness of an abstract spec, violated?"""
         r = self.result
         return r.verdict is Verdict.VIOLATED and (
             r.property in endless.scope(self.instance) or (r.trace is not None and r.trace.loop is not None)
@@ -128,12 +129,12 @@ class Report(Answer):
         return [] if t is None else report.trace(self.instance, t, watched=self.watched)
 
     def _reports(self) -> list[Report]:
-        """The reports of what else is wrong, if everything was asked for."""
+        """The reports of the further violations, if the check was asked to find all."""
         made = (r.reporter(r) for r in self.result.others if r.reporter and r.trace is not None)
         return [r.explain() for r in made if isinstance(r, Report)]
 
     def _others(self) -> report.Lines:
-        """What else is wrong, in a line each."""
+        """The further violations, one line each."""
         scope = report.Scope(self.deadlock)
         return [Text("  also ") + report.verdict(self.instance, r, scope)[1] for r in self.result.others]
 
@@ -185,7 +186,7 @@ class Report(Answer):
         self.explain()
         r, instance = self.result, self.instance
         _, claim, *facts = (line.plain.strip() for line in report.verdict(instance, r, report.Scope(self.deadlock)))
-        facts = [report.sizes(instance), *facts[:-1]]  # without what it cost
+        facts = [report.sizes(instance), *facts[:-1]]  # drop the line with time and memory
         told: dict[str, Any] = {
             "title": f"{instance.model.name} · {instance.name}",
             "claim": claim,

@@ -20,7 +20,7 @@ from spectrace.checker.source import Span
 if TYPE_CHECKING:
     from spectrace.checker.checking.testing import Case
 
-CHECKOUTS = ("GITHUB_WORKSPACE", "CI_PROJECT_DIR")  # of GitHub and GitLab
+CHECKOUTS = ("GITHUB_WORKSPACE", "CI_PROJECT_DIR")  # variables in which GitHub and GitLab name the checkout
 UNPRINTABLE = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")
 LONGEST = 30_000  # characters of an annotation; GitHub drops what is longer than 64 kB
 OUTCOMES = {
@@ -30,18 +30,18 @@ OUTCOMES = {
 
 
 def printable(text: str) -> str:
-    """The text, with control characters and halves of surrogate pairs spelt out; line ends and tabs stay."""
+    """The text with control characters and lone surrogates escaped; newlines and tabs stay."""
     return UNPRINTABLE.sub(lambda c: c[0].encode("unicode_escape").decode("ascii"), text)
 
 
 def one_line(text: str) -> str:
-    """The same, without line ends."""
+    """Like `printable`, but also escapes newlines."""
     return printable(text).replace("\n", "\\n")
 
 
 @dataclass(frozen=True)
 class Finding:
-    """One thing to tell about a spec, and its place.  rule: the code of an error in the text, or a key of OUTCOMES."""
+    """One problem in a spec, and its location.  rule: an error code, or a key of OUTCOMES."""
 
     rule: str
     level: str
@@ -53,7 +53,7 @@ class Finding:
 
 
 def findings(cases: Iterable[Case]) -> Iterator[Finding]:
-    """All errors in the texts of specs, and what is unexpected or unknown of their instances."""
+    """The errors in the specs, and the instances with an unexpected or unknown result."""
     for case in cases:
         for d in case.diagnostics:
             told = [d.message, *([f"expected: {d.expected}"] if d.expected else []), *([f"hint: {d.hint}"] if d.hint else [])]

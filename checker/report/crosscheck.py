@@ -11,19 +11,19 @@ from spectrace.checker.core.instance import Instance
 from spectrace.checker.report import text as report
 from spectrace.checker.verdict import State, Trace
 
-SHOWN = 3  # disagreements
+SHOWN = 3  # disagreements that are printed
 
 
 @dataclass
 class CrossCheck:
-    """The comparison of the engines.  states: compared, of those that were `chosen`.  disagreements: in words, with the state.
-    why_not: the reason if nothing was compared."""
+    """The comparison of the engines.  states: how many of the `chosen` states were compared.  disagreements: each as a
+    description and a state.  why_not: the reason if nothing was compared."""
 
     states: int = 0
     chosen: int = 0
     properties: int = 0
     actions: int = 0
-    left_out: bool = False  # some could not be encoded in time
+    left_out: bool = False  # some properties or actions could not be encoded in time
     disagreements: list[tuple[str, State]] = field(default_factory=list)
     seconds: float = 0.0
     why_not: str = ""

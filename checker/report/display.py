@@ -19,14 +19,14 @@ from spectrace.checker.core.types import Int, MapOf, Option, Record, Tuple, Type
 from spectrace.checker.core.values import Bag, Id, Map, Rec, Sparse, Value
 from spectrace.checker.verdict import State, Step
 
-MAX_PROCESSES = 1_000  # of one kind
-MAX_UNNAMED = 2  # fields of a message that are shown without their names
+MAX_PROCESSES = 1_000  # processes of one kind that are listed
+MAX_UNNAMED = 2  # a message with more fields shows their names
 MAX_WHOLE = 100  # characters; longer changes of a set or sequence are shown as differences
 
 
 @dataclass(frozen=True)
 class Change:
-    """One changed place of the state.  `path`: as the user would write it."""
+    """One changed location of the state.  `path`: as the user would write it."""
 
     path: str
     old: str
@@ -35,7 +35,7 @@ class Change:
 
 
 class Display:
-    """Texts for the things of one instance."""
+    """Formats the values, steps and states of one instance."""
 
     def __init__(self, instance: Instance) -> None:
         self.instance = instance
@@ -126,7 +126,7 @@ class Display:
         return self._end(m.values[-1], processes) if self.instance.messages[m.name].sender else self._single(processes)
 
     def _single(self, processes: set[str | None]) -> str | None:
-        """The only process that there can be."""
+        """The name of the process, if `processes` holds just one and it is `single`."""
         (process,) = processes if len(processes) == 1 else (None,)
         return process if process and self.instance.model.processes[process].ident is None else None
 
@@ -164,7 +164,7 @@ class Display:
         return {v.name: v.process for v in self.visible if v.process}
 
     def process(self, process: str | None, itself: Value) -> str | None:
-        """One process of a kind."""
+        """The display name of the process of this kind with identity `itself`."""
         if process is None or itself is None:
             return process if itself is None else None
         return (
@@ -261,11 +261,11 @@ class Display:
     # states and what changed
 
     def state(self, state: State) -> list[tuple[str, str]]:
-        """The variables of a state with their values; a map with a single value is shown shortly."""
+        """The variables of a state with their values.  A map whose values are all equal is abbreviated."""
         return [(_variable_name(v), self._compact(state[v.name], v)) for v in self.visible if v.name in state]
 
     def hidden(self, state: State) -> list[tuple[str, str]]:
-        """The hidden part of a state: messages in the network, and faults used up."""
+        """The hidden part of a state: messages in the network, and the counters of faults."""
         network = [("in the network", self.network(state))] if self.instance.messages else []
         faults = [
             (v.name, self.value(state[v.name], v.type))
@@ -275,7 +275,7 @@ class Display:
         return network + faults
 
     def network(self, state: State, kinds: Iterable[str] | None = None) -> str:
-        """The messages in the network, or those of some kinds.  In a fifo network those of each channel are in their order."""
+        """The messages in the network, optionally only of `kinds`.  Fifo channels keep their order."""
         wanted = self.instance.messages.keys() if kinds is None else set(kinds)
         if self.instance.network == "fifo":
             channels = [row for v in self.instance.vars.values() if v.hidden == "network" for row in state[v.name].values()]
@@ -309,7 +309,7 @@ class Display:
         return [c for v in self.visible for c in self._changes(v.name, old[v.name], new[v.name], v.type)]
 
     def cells(self, state: State) -> list[tuple[str, str]]:
-        """Every place of a state that `changes` can name, with its value."""
+        """Every location of a state that `changes` can name, with its value."""
         return [cell for v in self.visible for cell in self._cells(v.name, state[v.name], v.type)]
 
     def _cells(self, path: str, v: Value, t: Type | None) -> Iterator[tuple[str, str]]:
@@ -323,7 +323,7 @@ class Display:
             yield path, self.value(v, t)
 
     def _changes(self, path: str, old: Value, new: Value, t: Type | None) -> Iterator[Change]:
-        """The differences between two values: for maps and records inside, otherwise as a whole."""
+        """The differences between two values.  Maps and records are compared by entry, other values as a whole."""
         if old == new:
             return
         if isinstance(t, MapOf):

@@ -1,4 +1,4 @@
-"""Counterexamples to properties of endless behaviours in words: what goes on for ever, and why that is fair."""
+"""Describes counterexamples to liveness properties: what repeats for ever, and why that is fair."""
 
 from __future__ import annotations
 
@@ -17,12 +17,13 @@ from spectrace.checker.verdict import Result, Trace
 
 
 def scope(instance: Instance) -> list[str]:
-    """The names of the properties that endless behaviours were asked for."""
+    """The names of the temporal properties that the instance checks."""
     return [t.name for t in instance.temporal]
 
 
 def unasked(instance: Instance) -> list[str]:
-    """What every command but `check` and `test` says of these properties."""
+    """For commands other than `check` and `test`: lines that list the temporal properties, refinements and scenarios they
+    skip."""
     m = instance.model
     here = m.instances.get(instance.name, InstanceDecl(instance.name))
     names, refined = ", ".join(scope(instance)), ", ".join(r.name for r in m.refinements if m.checks(r.name, here))
@@ -33,7 +34,7 @@ def unasked(instance: Instance) -> list[str]:
 
 
 def by(t: Trace) -> str:
-    """How a counterexample goes on."""
+    """The shape of a liveness counterexample in words: a cycle, stuttering, or a state without recovery."""
     if t.loop is None:
         return f"there is no way back after {_steps(len(t))}"
     if t.loop == len(t):
@@ -48,7 +49,7 @@ def _steps(n: int) -> str:
 
 
 def why_fair(instance: Instance, t: Trace) -> list[str]:
-    """For each promise why the behaviour keeps it; or that there is none."""
+    """For each fairness condition, why the behaviour satisfies it."""
     d, lines = Display(instance), []
     for promise, why, at in t.fair:
         when = f"taken in step {at}" if why == "taken" else f"not possible {f'after step {at}' if at else 'initially'}"
@@ -57,7 +58,7 @@ def why_fair(instance: Instance, t: Trace) -> list[str]:
 
 
 def helping(instance: Instance, t: Trace) -> list[str]:
-    """What would forbid this behaviour: fairness of ways to act that are possible on the cycle and never taken there."""
+    """The fairness declarations that would exclude this behaviour: of actions that are enabled on the cycle but never taken."""
     assert t.loop is not None
     states = [t.initial, *(s.state for s in t.steps)]
     cycle = list(pairwise(states[t.loop :])) or [(states[-1], states[-1])]
@@ -84,7 +85,7 @@ def _declared(a: Transition) -> str:
 
 
 def way(instance: Instance, d: Display, p: Promise) -> str:
-    """One way to take an action: `Get(Client1)`, `RM2: Prepare`, `RM1 receives Commit`."""
+    """The action and arguments of a fairness condition: `Get(Client1)`, `RM2: Prepare`, `RM1 receives Commit`."""
     a = next(a for a in instance.actions if (a.name, a.process) == (p.action, p.process))
     if p.given is None:
         return _declared(a)

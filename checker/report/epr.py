@@ -14,7 +14,7 @@ from spectrace.checker.engines.smt.unbounded.epr import CHANGES, Edge, cycles, e
 from spectrace.checker.engines.smt.unbounded.induction import Unbounded
 from spectrace.checker.report import text as report
 
-SHOWN = 4  # causes of one edge
+SHOWN = 4  # causes that are printed for one edge
 
 
 @dataclass
@@ -60,7 +60,7 @@ class Epr(Answer):
         }
 
     def _changes(self, pairs: list[tuple[str, str]]) -> list[str]:
-        """What would take these edges away."""
+        """The changes to the spec that would remove these edges."""
         return list(dict.fromkeys(CHANGES[e.kind] for e in self.edges if (e.source, e.target) in pairs))
 
     def _places(self, pair: tuple[str, str], pad: str) -> report.Lines:

@@ -28,7 +28,7 @@ Pairs = tuple[tuple[str, str], ...]
 
 @dataclass
 class Reason:
-    """Why `text` is true or false: the values in it, or the elements (`bindings`) for which the `parts` are so."""
+    """Why `text` is true or false: the values in it, or its `parts` with the quantified variables set to `bindings`."""
 
     text: str
     truth: bool
@@ -129,7 +129,7 @@ class Explainer:
         out.parts.append(inner)
 
     def _element(self, e: ir.Quant, scene: Scene, truth: bool, out: Reason) -> None:
-        """The first element for which the body decides."""
+        """Explains a quantifier by its first witness or counterexample."""
         elements = sorted(scene.value(e.domain), key=lambda x: natural(self.display.value(x)))
         found = next(x for x in elements if bool(scene.with_name(e.name, x).value(e.body)) == truth)
         pair = ir.base_name(e.name), self.display.value(found, getattr(e.domain.type, "elem", None))
@@ -166,7 +166,7 @@ class Explainer:
 
 
 def _words(text: str) -> list[str]:
-    """The words of a set's text, in any order."""
+    """The tokens of a set's text, sorted so that the order of elements does not matter."""
     return sorted(re.findall(r"\w+|[^\w\s]", text))
 
 

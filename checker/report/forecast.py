@@ -1,9 +1,9 @@
-"""How large a search may become, from the sizes of its levels.
+"""Estimates the remaining size of a search from the sizes of its BFS levels.
 
-Levels usually grow, by less and less, and then shrink.  While they grow, a parabola is fitted to the logarithms of their sizes.
-Its end is only told where that agrees with the fit one level before, and where it is not far away.  On three shipped specs of
-more than a million states these estimates were between 0.4 and 1.4 times the truth.  Once levels shrink, the number told is too
-large rather than too small.
+Levels usually grow at a falling rate and then shrink.  While they grow, a parabola is fitted to the logarithms of their sizes.
+The estimate is reported only if it agrees with the fit one level earlier and the end is near.  On three shipped specs of more
+than a million states these estimates were between 0.4 and 1.4 times the true number.  Once levels shrink, the estimate tends to
+be too large.
 """
 
 from __future__ import annotations
@@ -12,16 +12,15 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from math import exp, log
 
-SMALLEST = 1_000  # states of a level from which on its growth means something
-FITTED = 7  # levels
-NEAR = 9  # times the states seen, up to which an estimate is told
+SMALLEST = 1_000  # the growth of smaller levels is ignored
+FITTED = 7  # levels used for the fit
+NEAR = 9  # no estimate above this multiple of the states seen
 
 
 @dataclass(frozen=True)
 class Forecast:
-    """growth: of the last finished level over the one before.  left: states still to be found, if that can be told.
-
-    each: the bytes that a state takes, if known."""
+    """growth: the ratio of successive levels, averaged over the last two.  left: the estimated states still to be found, or None.
+    each: bytes per state, if known."""
 
     growth: float
     left: int | None
@@ -52,7 +51,7 @@ class Forecast:
 
 
 def forecast(levels: Sequence[int], each: float = 0.0) -> Forecast | None:
-    """From the sizes of the finished levels; None if they are too small to tell anything.  each: the bytes that a state takes."""
+    """The forecast from the sizes of the finished levels; None if they are too small.  each: bytes per state."""
     if len(levels) < 3 or min(levels[-3:]) < SMALLEST:
         return None
     growth = (levels[-1] / levels[-3]) ** 0.5
@@ -64,12 +63,12 @@ def forecast(levels: Sequence[int], each: float = 0.0) -> Forecast | None:
 
 
 def _fitted(levels: Sequence[int]) -> float | None:
-    """The states still to come if the logarithms of sizes go on along a parabola; None if they do not end soon."""
+    """The remaining states if the logarithms of the level sizes follow a parabola; None if it predicts no near end."""
     if len(levels) < FITTED or min(levels[-FITTED:]) < SMALLEST / 10:
         return None
     places = range(-(FITTED // 2), FITTED // 2 + 1)
     logs = [log(n) for n in levels[-FITTED:]]
-    slope = sum(x * y for x, y in zip(places, logs, strict=True)) / 28  # least squares for seven places
+    slope = sum(x * y for x, y in zip(places, logs, strict=True)) / 28  # least squares over seven points
     bend = sum((x * x - 4) * y for x, y in zip(places, logs, strict=True)) / 84
     size, left, step = float(levels[-1]), 0.0, slope + FITTED * bend
     while size >= 1:
@@ -82,7 +81,7 @@ def _fitted(levels: Sequence[int]) -> float | None:
 
 
 def rounded(n: float) -> int:
-    """To two digits: more would look exact."""
+    """Rounded to two significant digits: more would look exact."""
     digits = max(0, len(str(int(n))) - 2)
     return int(round(n, -digits))
 

@@ -31,8 +31,8 @@ from spectrace.checker.settings import Mistake
 from spectrace.checker.verdict import Limits
 
 MAX_STATES = 20_000
-MAX_DRAWN = 200  # with more states, those that look alike to the properties are one node
-COUNTED_FROM = 2_000  # states after which the native engine counts whether there are too many
+MAX_DRAWN = 200  # with more states, those that agree on what the properties read are merged
+COUNTED_FROM = 2_000  # at this many states, the native engine checks whether there are too many
 SECONDS = 10.0  # time limit for checking properties
 RED = ", color=red, fontcolor=red"
 
@@ -80,7 +80,7 @@ class Graph:
             self.stuck += [n] if stuck else []
 
     def _label(self, action: Transition, o: Outcome, before: State) -> str:
-        """The name of a step; most steps happen in many states."""
+        """The label of a step.  Cached, since most steps occur in many states."""
         if action.kind in ("loss", "duplication"):
             return self.display.label(as_step(action, o), before)
         same = action.name, action.process, action.kind, o.choices, o.received, o.sent
@@ -130,7 +130,7 @@ class Graph:
         return True
 
     def _has_more(self) -> bool:
-        """Are there more states than can be looked at?"""
+        """Does the instance have more than `most` states?"""
         bare = replace(self.small, properties=(), temporal=(), refinements=(), scenarios=(), terminal=TRUE)
         with suppress(Unable), representable():
             exploration = Exploration(bare, symmetry=False, deadlock=False)
@@ -176,9 +176,9 @@ class Graph:
 
     @cached_property
     def _read(self) -> set[str]:
-        """The variables that the properties read, also those that hold messages."""
+        """The variables that the properties read, including those of the network."""
         i = self.instance
-        asked = [p.expr for p in i.properties if p.kind != "lemma"]  # those are for proofs
+        asked = [p.expr for p in i.properties if p.kind != "lemma"]  # lemmas are only for proofs
         for t in i.temporal:
             asked += [e for e in (t.first, t.then, *(domain for _, domain in t.binders)) if e is not None]
         found = {v for e in asked for v in reads(e)}
@@ -208,7 +208,7 @@ def _messages(e: Expr) -> Iterator[str]:
 
 @dataclass(frozen=True)
 class Node:
-    """A state, or so many that look alike.  wrong: what is wrong with it."""
+    """A state, or `count` merged states.  wrong: the violation in it, if any."""
 
     lines: tuple[str, ...]
     initial: bool = False
@@ -229,7 +229,7 @@ class Edge:
 
 @dataclass(frozen=True)
 class Drawing:
-    """Nodes and edges.  merged: the number of states, if there are fewer nodes.  checked: all properties were looked at."""
+    """Nodes and edges.  merged: the number of states if they were merged, else 0.  checked: checking the properties finished."""
 
     name: str
     nodes: list[Node]
@@ -239,7 +239,7 @@ class Drawing:
 
     @property
     def notes(self) -> list[str]:
-        """What a reader has to know."""
+        """Caveats to show with the graph."""
         found = []
         if self.merged:
             found.append(f"{self.merged:,} states; those that agree in what the properties read are one node")

@@ -1,4 +1,4 @@
-"""What is said of the sizes that a spec leaves out: how large they have become, and which of them may have no end."""
+"""Reports on the sizes that a spec leaves out: how large they became, and which may be unbounded."""
 
 from __future__ import annotations
 
@@ -12,13 +12,13 @@ from spectrace.checker.core.rooms import LEAST, Room
 MESSAGES = {"bag": "messages in the network", "fifo": "messages in a channel"}
 
 
-SHOWN = 6  # sizes in a line
+SHOWN = 6  # sizes that are printed
 
 
 @dataclass(frozen=True)
 class Owner:
-    """What has a size.  ends: a number with both ends of its range, instead of a length.  bound: a condition that limits it, with
-    a place for the limit; empty if there is no short one."""
+    """A value with an open size.  ends: the names of its Rooms: two for the range of a number, one for a length.  bound: a
+    condition that would limit it, up to and including `<=`; empty if there is no short one."""
 
     name: str
     ends: tuple[str, ...] = ()
@@ -30,7 +30,7 @@ class Owner:
 
 
 def owners(instance: Instance) -> dict[str, Owner]:
-    """What each room is for, by the name of the room."""
+    """The owner of each Room, by the Room's name."""
     found: dict[str, Owner] = {}
     for v in instance.vars.values():
         for owner in _of_variable(instance, v):
@@ -50,7 +50,7 @@ def _of_variable(instance: Instance, v: Var) -> Iterator[Owner]:
 
 
 def _sizes(name: str, value: str, t: types.Type, around: str) -> Iterator[Owner]:
-    """value: how a condition names it; empty inside of collections."""
+    """The owners of the open sizes in type t.  value: the expression for the value; empty inside collections."""
     match t:
         case types.Int(lo, hi) if isinstance(lo, Room) and isinstance(hi, Room):
             yield Owner(name, (lo.name, hi.name), f"{around}{value} <= " if value else "")
@@ -75,13 +75,14 @@ def needed(instance: Instance, found: Mapping[str, int]) -> list[str]:
     """`log 7`, `count 0..12`, `messages in a channel 3`"""
     every = owners(instance)
     known = list({id(every[name]): every[name] for name in found if name in every}.values())
-    known = [owner for owner in known if len({0, *(found[end] for end in owner.ends if end in found)}) > 1]  # not what stays 0
-    known.sort(key=lambda owner: not owner.bound)  # what is part of another value comes last
+    # Omit sizes that stay 0.
+    known = [owner for owner in known if len({0, *(found[end] for end in owner.ends if end in found)}) > 1]
+    known.sort(key=lambda owner: not owner.bound)  # sizes nested in another value come last
     return [owner.told(found) for owner in known[:SHOWN]] + ["…"] * (len(known) > SHOWN)
 
 
 def reached(instance: Instance, found: Mapping[str, int]) -> dict[str, int | list[int]]:
-    """The same as data: a length, or the ends of a range."""
+    """Like `needed`, as data: a length, or the ends of a range."""
     every = owners(instance)
     ends = {every[name].name: [found[end] for end in every[name].ends if end in found] for name in found if name in every}
     return {name: n if len(n) > 1 else n[0] for name, n in ends.items()}

@@ -1,5 +1,4 @@
-"""Writes to the standard streams, also if they are closed, a broken pipe, on a full disk, or in an encoding without some
-characters.
+"""Writes to the standard streams, coping with closed streams, broken pipes, full disks and limited encodings.
 
 With `--json`, stdout gets exactly one object.  A failure to write ends the command with one line, without a traceback.
 """

@@ -1,4 +1,4 @@
-"""Why a step is none of the abstract protocol: what each abstract action would do instead, or which of its guards forbids it."""
+"""Explains a refinement violation: what each abstract action would do instead, or which of its guards is false."""
 
 from __future__ import annotations
 
@@ -24,8 +24,8 @@ MAX_CHANGES = 3  # differences of one abstract step that are shown
 
 @dataclass(frozen=True)
 class Impossible:
-    """The last step of a behaviour, as the abstract protocol sees it.  `before` None: its first state.  `actions`: for each
-    abstract action why it is not this step."""
+    """The last step of a behaviour, mapped to the abstract protocol.  `before` is None if the initial state is wrong.  `actions`:
+    for each abstract action, why it does not match."""
 
     name: str
     before: State | None
@@ -57,9 +57,9 @@ def neglect(instance: Instance, name: str, t: Trace) -> str:
 
 
 def _reasons(r: Refinement, before: State, after: State) -> Iterator[tuple[str, str]]:
-    """For each abstract action the way to take it that comes nearest, and why it is not this step; the nearest first."""
+    """For each abstract action, its closest match to this step and why that fails; closest first."""
     found = []
-    with suppress(Late):  # then some actions are missing
+    with suppress(Late):  # on timeout, the remaining actions are omitted
         for a in r.abstract.actions:
             found += [x] if (x := _nearest(r.abstract, a, before, after)) else []
     for wrong, label, guard in sorted(found, key=lambda x: (len(x[0]), bool(x[2]))):
@@ -68,8 +68,8 @@ def _reasons(r: Refinement, before: State, after: State) -> Iterator[tuple[str, 
 
 
 def _nearest(abstract: Instance, action: Transition, before: State, after: State) -> tuple[list[Change], str, str] | None:
-    """The way to take an action that leads nearest to a state: the differences from that state, the step, and the first guard
-    that forbids it.  None if there is nothing to choose."""
+    """The successor by `action`, ignoring guards, that is closest to `after`: its differences from `after`, its label, and its
+    first false guard.  None if there is nothing to choose."""
     display, explainer = Display(abstract), Explainer(abstract)
     free, best = replace(action, body=tuple(_unguarded(action.body))), None
     for o in successors(abstract, free, before):
@@ -84,7 +84,7 @@ def _nearest(abstract: Instance, action: Transition, before: State, after: State
 
 
 def _unguarded(body: tuple[ir.Stmt, ...]) -> Iterator[ir.Stmt]:
-    """Statements without what forbids the action."""
+    """The statements without their guards."""
     for s in body:
         match s:
             case ir.Require():
@@ -108,7 +108,7 @@ def _guard(explainer: Explainer, instance: Instance, action: Transition, state: 
 
 
 def _with(body: tuple[ir.Stmt, ...], chosen: dict[str, object]) -> Iterator[ir.Stmt]:
-    """Statements in which these choices are made."""
+    """The statements with each `choose` fixed to its value in `chosen`."""
     for s in body:
         match s:
             case ir.Choose() if s.name in chosen:

@@ -47,7 +47,7 @@ def said(formulas: Iterable[Any]) -> tuple[list[str], str]:
 
 
 def script(title: str, asked: str, shared: tuple[list[str], str], formulas: Iterable[Any], status: str) -> str:
-    """One file.  shared: formulas that are declared already.  status: the answer of Z3: unsat, sat or unknown."""
+    """One file.  shared: the common formulas, as `said` returns them.  status: Z3's answer: unsat, sat or unknown."""
     declared, asserted = said(formulas)
     known = set(shared[0])
     head = [f"; {title}", f"; {asked} unsat: it cannot be.", "(set-info :smt-lib-version 2.6)", "(set-logic ALL)"]
@@ -61,8 +61,8 @@ Written = Callable[[Query], Iterable[tuple[list[Any], str]]]
 def files(
     title: str, asked: Sequence[Query], actions: Sequence[str], written: Written, shared: Iterable[Any] = ()
 ) -> dict[str, str]:
-    """A file for every case of every query, by name.  `shared`: formulas of all files, which are written out only once, as they
-    may be large."""
+    """A file for every case of every query, by name. `shared`: formulas of all files, which are converted to text only once, as
+    they may be large."""
     always = said(shared)
     found: dict[str, str] = {}
     for q in asked:

@@ -40,9 +40,9 @@ FORCING = {"FORCE_COLOR", "TTY_COMPATIBLE"}  # variables that make rich take any
 WATCHED = "magenta"
 GOOD, BAD, DOUBT, DIM, BOLD = "bold green", "bold red", "bold yellow", "dim", "bold"
 COLOURS = {Verdict.HOLDS: GOOD, Verdict.UNKNOWN: DOUBT}
-CONTINUED = 4  # more blanks before the rest of a broken line
-LOOKED_AT = 1 << 22  # states whose sizes are all known (usage.py)
-NARROWEST = 24  # columns for which lines are broken
+CONTINUED = 4  # extra indentation of a wrapped line
+LOOKED_AT = 1 << 22  # above this many states, sizes are measured on a sample (usage.py)
+NARROWEST = 24  # lines are not wrapped to fewer columns
 STOPS = {
     "states": "the limit on states",
     "depth": "the limit on depth",
@@ -172,7 +172,7 @@ def _viewed(instance: Instance, r: Result) -> list[str]:
     said = f"with the view {view(instance)}" + (f" (without {', '.join(without)})" if without else "")
     if r.trace is not None:
         return [said]
-    asked = {name for d in m.instances.values() for name in d.asks}  # these are checked only there anyway
+    asked = {name for d in m.instances.values() for name in d.asks}  # checked only in the instances that ask for them
     others = ", ".join(x.name for x in (*m.temporal, *m.refinements) if x.name not in asked)  # type: ignore[attr-defined]
     lines = [f"{said}: of states that are equal in it only the first was looked at, so behaviours may be missing"]
     return lines + ([f"not looked at: {others} (an instance without a view has all states and steps)"] if others else [])

@@ -33,13 +33,13 @@ class Watched:
         return found
 
     def changes(self, before: State, after: State) -> list[Change]:
-        """Those whose values differ."""
+        """The expressions whose values changed."""
         pairs = zip(self.values(before), self.values(after), strict=True)
         return [Change(text, old, new) for (text, old), (_, new) in pairs if old != new]
 
 
 def watched(instance: Instance, texts: Iterable[str]) -> Watched | None:
-    """Reads expressions as a property may have them.  Raises SpecErrors."""
+    """Reads expressions in the scope of a property.  Raises SpecErrors."""
     from spectrace.checker.language import Phrases
 
     given = [texts] if isinstance(texts, str) else list(texts)

@@ -1,4 +1,4 @@
-"""A behaviour as lanes: one for each process, with the messages between them.  What all formats draw."""
+"""A behaviour as a sequence diagram: a lane for each process, and the messages between them.  All formats draw this."""
 
 from __future__ import annotations
 
@@ -18,12 +18,12 @@ from spectrace.checker.verdict import Trace
 
 ALL_LANES = 8  # with more processes, only those that take part have lanes
 RECEIVES, ACTS = re.compile(r"([\w .-]+) receives (.+?)(?: from ([\w .-]+))?"), re.compile(r"([\w .-]+): (.+)")  # labels of steps
-WITHOUT = "(gone)"  # the new value of a place that is no longer there
+WITHOUT = "(gone)"  # the new value of a location that has disappeared
 
 
 @dataclass(frozen=True)
 class Moment:
-    """One step.  changes: the new values.  wrong: the step or the state after it is what the picture is about."""
+    """One step.  changes: the new values.  wrong: this step, or the state after it, is the violation."""
 
     label: str
     event: Event
@@ -47,11 +47,12 @@ class Arrow:
 
 @dataclass
 class Behaviour:
-    """What a picture shows.
+    """The content of a picture.
 
-    title: what it is a behaviour of.  claim: the verdict in a line, and `facts` more lines about it.  owners: the process, or the
-    kind of processes, of a variable.  first: the values at the beginning.  loop: the step after which it begins again and again.
-    why: lines that explain its end."""
+    title: the spec or file.  claim: the verdict in one line; facts: further lines about it.  owners: the process, or kind of
+    process, of each variable.  first: the initial values.  loop: the step after which the cycle starts.  why: the explanation of
+    the violation.
+    """
 
     title: str
     claim: str = ""
@@ -73,7 +74,7 @@ class Behaviour:
         known = dict.fromkeys([*self.processes, *(s.event.process for s in self.steps), *(a.sender for a in self.arrows)])
         known |= dict.fromkeys(a.receiver for a in self.arrows)
         self.lanes = [p for p in known if p is not None and (len(known) <= ALL_LANES or p in taking)]
-        if not self.processes:  # a file that does not say which there are
+        if not self.processes:  # a trace file that does not list its processes
             self.lanes.sort(key=natural)
 
     @property
@@ -82,7 +83,7 @@ class Behaviour:
         return sum(p not in self.lanes for p in self.processes)
 
     def owner(self, path: str) -> tuple[str, str]:
-        """The lane to which a place of the state belongs ("" if to none), and its name there: `x[RM1].y` is `x.y` of RM1."""
+        """The lane of a state location ("" if none), and its name there: `x[RM1].y` is `x.y` of RM1."""
         name, bracket, rest = path.partition("[")
         kind = self.owners.get(name, "")
         known = dict.fromkeys([*self.processes, *self.lanes])
@@ -170,7 +171,7 @@ def _changes(old: dict[str, str], new: dict[str, str]) -> Iterable[Change]:
 
 
 def _event(n: int, f: Frame, changes: Sequence[Change], state: dict[str, Any]) -> Event:
-    """What the file says of step n; in other files, what its label says, or the process whose variables it changes."""
+    """The event of step n from the file's metadata.  Without that, it is guessed from the label or the changed variables."""
     try:
         told = msgspec.convert(_dict(state.get("#meta")).get("event"), Event)
     except msgspec.ValidationError:
@@ -180,7 +181,7 @@ def _event(n: int, f: Frame, changes: Sequence[Change], state: dict[str, Any]) -
 
 
 def _labelled(label: str, keys: set[str]) -> Event:
-    """The step with this label.  keys: of the places that it changes."""
+    """Guesses an event from its label.  keys: the map keys of the locations that it changes."""
     if found := RECEIVES.fullmatch(label):
         who, text, sender = found.groups()
         return Event(who, "handler", text.partition("(")[0], Passed(text, sender, who))

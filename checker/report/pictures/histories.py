@@ -17,8 +17,8 @@ LEFT = 16
 
 @dataclass(frozen=True)
 class Operation:
-    """A bar.  start, end: places in the order of events, end None if it was never answered.  order: its place in the order that
-    was found, None if it has none; state: the state after it."""
+    """A bar.  start, end: positions in the sequence of events; end is None without a response.  order: its position in the
+    partial linearization, or None.  state: the state after it."""
 
     process: str
     text: str
@@ -43,7 +43,7 @@ class Timeline:
 
 
 class Chart:
-    """Where the bars are.  Each is as wide as its text, and the order of events is that of time."""
+    """The layout of the bars.  Each is at least as wide as its text: the x axis shows only the order of events."""
 
     def __init__(self, t: Timeline) -> None:
         self.timeline = t
@@ -65,7 +65,7 @@ class Chart:
         return width(cut(o.text, MAX_CHARACTERS)) * SMALL + 26
 
     def effects(self) -> Iterator[tuple[Operation, float]]:
-        """Where the operations take effect: inside of their bars, in the order that was found."""
+        """The x positions of the linearization points: inside the bars, in linearization order."""
         at = 0.0
         for o in sorted((o for o in self.timeline.operations if o.order is not None), key=lambda o: o.order or 0):
             at = max(at + 2, self.x[o.start] + 5)

@@ -1,5 +1,5 @@
-"""The lanes of a behaviour as SVG elements.  Each element knows from where to where it reaches, so that rows can be drawn one by
-one: a page is then broken between two steps when it is printed."""
+"""The lanes of a behaviour as SVG elements.  Each element has its vertical extent, so that rows can be drawn separately and
+printed pages break between steps."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ class Shape:
 
 
 def n(x: float) -> str:
-    """A coordinate, in short."""
+    """A coordinate with at most one decimal."""
     return f"{x:.1f}".removesuffix(".0")
 
 
@@ -58,7 +58,7 @@ def _mark(layout: Layout, i: int, s: Moment) -> Iterator[Shape]:
     row, kind = layout.rows[i], s.event.kind
     x, y, side = layout.x(s.event.process), row.y, layout.side(i)
     if x is None:
-        if kind not in ("loss", "duplication") and layout.behaviour.lanes:  # nobody in particular
+        if kind not in ("loss", "duplication") and layout.behaviour.lanes:  # a step without a process
             yield Shape(y, y, f'<path class="all" d="M{n(layout.left - 12)} {n(y)}H{n(layout.width - layout.right + 12)}"/>')
         return
     look = {"crash": "crash", "stop": "crash", "byzantine": "byz"}.get(kind, "")
@@ -97,7 +97,7 @@ def _arrow(layout: Layout, i: int, a: Arrow) -> Iterator[Shape]:
         yield _line(i, "msg", (to - 26, end - 12), (to, end), True)
     elif there == to:
         yield _own(i, to, end if start is None or layout.far(a) else start, end)
-    elif start is None or layout.far(a):  # too long a way: only its two ends
+    elif start is None or layout.far(a):  # a long arrow: draw only its two ends
         if start is not None:
             yield _line(i, "msg far", (there, start), (there + math.copysign(layout.gap * 0.36, to - there), start + 13), False)
         yield _line(i, "msg far", (there, end), (to, end), True)

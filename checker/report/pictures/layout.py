@@ -1,4 +1,4 @@
-"""Where things are in a picture of lanes.
+"""The layout of a sequence diagram.
 
 All texts have a font of fixed width, so their sizes are known without a browser.  Each step is a row, and rows are as high as the
 text beside them.  Coordinates are pixels.
@@ -17,9 +17,9 @@ from spectrace.checker.report.pictures.text import Line, clipped, cut, flow, vis
 
 CELL, SMALL = 7.83, 6.63  # the width of a character in the text beside the lanes, and in the lanes
 LINE, PAD = 18, 8  # the height of a line, and the space above and below the lines of a row
-COLUMNS = (58, 84)  # of the text beside the lanes: at least, and at most
-FEWEST = 32  # if all lines are short
-SCREEN = 1250  # the width that is filled before there are fewer columns
+COLUMNS = (58, 84)  # minimum and maximum columns of the text beside the lanes
+FEWEST = 32  # minimum columns if all lines are short
+SCREEN = 1250  # the target width; the text gets fewer columns to stay within it
 MOST_LINES = 12  # in a row; the page shows the rest for the chosen step
 GUTTER = 46  # for the numbers of the steps
 FAR = 16  # rows; a message that takes longer is drawn as two ends
@@ -43,7 +43,7 @@ class Row:
 
 
 class Layout:
-    """The places of lanes and rows.  screen: the width that is filled before there are fewer columns."""
+    """The positions of lanes and rows.  screen: the target width."""
 
     def __init__(self, b: Behaviour, screen: int = SCREEN) -> None:
         self.behaviour = b
@@ -53,7 +53,7 @@ class Layout:
         longest = max([9, *(width(s.event.name) for s in b.steps), *(width(p) / 2 for p in b.lanes)])
         room = (screen - GUTTER - COLUMNS[0] * CELL - 30) / (n + 0.6)  # with the margins
         self.gap = round(min(longest * SMALL + 34, max(room, 76), 168))
-        self.cells = int((self.gap - 22) / SMALL)  # of a text between two lanes
+        self.cells = int((self.gap - 22) / SMALL)  # characters that fit between two lanes
         self.sides = dict(map(self._side, b.arrows))
         self.names = [_name(p, int((self.gap - 8) / SMALL)) for p in b.lanes]
         self.left, self.right = self._margin(0, -1), self._margin(-1, 1)
@@ -70,7 +70,7 @@ class Layout:
         self.height = tops[-1]
 
     def _side(self, a: Arrow) -> tuple[int | None, int]:
-        """On which side of its mark the text of a step stands: not where its message comes from."""
+        """The receiving step of an arrow, and the side for its text: opposite to where the arrow comes from."""
         at = self.place
         return a.end, -1 if a.sender in at and a.receiver in at and at[a.sender] > at[a.receiver] else 1
 
@@ -88,7 +88,7 @@ class Layout:
         return self.sides.get(n, 1)
 
     def x(self, lane: str | None) -> float | None:
-        """The place of a lane."""
+        """The x position of a lane."""
         return self.left + self.place[lane] * self.gap if lane in self.place else None
 
     def far(self, a: Arrow) -> bool:
@@ -136,14 +136,14 @@ def beside(s: Moment, columns: int) -> list[Line]:
 
 
 def _limited(parts: list[list[Line]]) -> list[Line]:
-    """The lines of all parts, or of the first ones and how many there are more."""
+    """The lines of all parts, truncated to MOST_LINES with a count of the omitted parts."""
     lines = [line for part in parts for line in part]
     if len(lines) <= MOST_LINES:
         return lines
     shown: list[Line] = []
     for n, part in enumerate(parts):
         if len(shown) + len(part) >= MOST_LINES:
-            rest = part[: MOST_LINES - 1 - len(shown)] if n < 2 else []  # a first value may be longer than all the room
+            rest = part[: MOST_LINES - 1 - len(shown)] if n < 2 else []  # show at least the start of a long first value
             more = len(parts) - n
             return [*shown, *rest, [("d", f"  … and {more} more" if not rest else "  …")]]
         shown += part

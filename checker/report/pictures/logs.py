@@ -116,7 +116,7 @@ class Rejection:
         return None
 
     def _sender(self, at: int) -> str | None:
-        """The process of an event before."""
+        """The process of the earlier event number `at`."""
         if not 0 < at <= len(self.stopped.past):
             return None
         return self._process(self.stopped.past[at - 1].event, [])

@@ -15,7 +15,7 @@ UNSAFE = re.compile(r"[^\w\s.,:(){}\[\]=→…·—/×*+'|!?-]|(?<=wrap):|^:|\b[
 
 
 def text(t: str) -> str:
-    """Text in Mermaid: whatever could mean something there is written as the number of its character."""
+    """Escapes text for Mermaid: characters that could be syntax become numeric entities."""
     return UNSAFE.sub(lambda found: "".join(f"#{ord(c)};" for c in found[0]), isolated(visible(t))) or "#160;"
 
 
@@ -28,7 +28,7 @@ def shortened(b: Behaviour, draw: Callable[[list[int]], str], limit: int) -> str
     """Draws as many steps as fit: the first few, and the last ones."""
     every = list(range(1, len(b.steps) + 1))
     found = draw(every)
-    low, high = 0, len(every)  # of the steps that are left out, `low` are too few
+    low, high = 0, len(every)  # binary search for the number of steps to omit: `low` is too few
     while len(found) > limit and high - low > 1:
         middle = (low + high) // 2
         if len(draw(_without(every, middle))) > limit:
@@ -39,7 +39,7 @@ def shortened(b: Behaviour, draw: Callable[[list[int]], str], limit: int) -> str
 
 
 def _without(steps: list[int], n: int) -> list[int]:
-    """The steps without n of them, which begin after the first few."""
+    """The steps with n of them omitted after the first few."""
     first = min(5, len(steps) - n)
     return steps[:first] + steps[first + n :]
 

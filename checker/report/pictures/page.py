@@ -20,7 +20,7 @@ from spectrace.checker.report.pictures.text import Line, clipped, markup, visibl
 
 PAPERS = ((700, 1000, "portrait"), (1020, 660, "landscape"), (1500, 990, "A3 landscape"))  # width and height in pixels, name
 LONGEST = 2_000  # characters of a value in the state
-SMALLEST = 0.6  # a picture is printed on larger paper before it is scaled down further
+SMALLEST = 0.6  # below this scale, larger paper is used
 
 
 @cache
@@ -55,7 +55,8 @@ def printed(width: float, height: float = 0) -> str:
 
 
 def document(title: str, style: str, body: list[str], told: dict[str, Any], script: str, asks: bool = False) -> str:
-    """A page.  Its policy lets no other script run, and nothing be loaded.  asks: it may ask the server that it comes from."""
+    """An HTML page whose Content Security Policy blocks other scripts and all loading.  asks: allow requests to its own
+    server."""
     digest = base64.b64encode(hashlib.sha256(script.encode()).digest()).decode()
     policy = f"default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-{digest}'; base-uri 'none'; form-action 'none'"
     policy += "; connect-src 'self'" * asks
@@ -80,12 +81,12 @@ def document(title: str, style: str, body: list[str], told: dict[str, Any], scri
 
 
 def embedded(told: dict[str, Any]) -> str:
-    """JSON that cannot end the element in which it stands."""
+    """JSON that is safe inside a <script> element."""
     return msgspec.json.encode(told).decode().replace("<", "\\u003c").replace(">", "\\u003e").replace("&", "\\u0026")
 
 
 def _foot(b: Behaviour) -> int:
-    """The height that shows the state of every process, if that is not too much."""
+    """The height of the footer that shows the state of every process."""
     places = {*(p for p, _ in b.first), *(c.path for s in b.steps for c in s.changes)}
     lines = Counter(b.owner(path)[0] for path in places)
     return 64 + 19 * max([2, *(n + (lane != "") for lane, n in lines.items())]) * (1 + (len(lines) > 5))
@@ -161,7 +162,7 @@ def _footer(b: Behaviour) -> Iterator[str]:
 
 
 def data(b: Behaviour, layout: Layout) -> dict[str, Any]:
-    """What the script needs: the places of the state by process, their first values, and the changes of each step."""
+    """What the script needs: the locations of the state by process, their first values, and the changes of each step."""
     first = dict(b.first)
     places = {p: i for i, p in enumerate(dict.fromkeys([*first, *(c.path for s in b.steps for c in s.changes)]))}
     groups: dict[str, list[tuple[int, str]]] = {"": [], **{p: [] for p in (*b.processes, *b.lanes)}}

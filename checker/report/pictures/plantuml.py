@@ -16,7 +16,7 @@ UNSAFE = re.compile(
 
 
 def text(t: str) -> str:
-    """Text in PlantUML: whatever could mean something there is written as the number of its character."""
+    """Escapes text for PlantUML: characters that could be syntax become code points."""
     return UNSAFE.sub(lambda found: "".join(f"<U+{ord(c):04X}>" for c in found[0]), isolated(visible(t)))
 
 

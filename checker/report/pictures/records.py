@@ -10,7 +10,7 @@ from typing import Any
 from spectrace.checker.report.display import Change
 from spectrace.checker.report.pictures.behaviour import Behaviour, Event, Moment, Passed
 
-MAX_STEPS = 500  # steps of a picture: the last ones
+MAX_STEPS = 500  # only this many last steps are drawn
 APART = ("id", "to", "from", "message")  # fields of a message that are not its content
 
 
@@ -92,7 +92,7 @@ class Recorded:
         return Moment(f"{client} is answered {text}", Event(client, "handler", text, passed))
 
     def _changes(self, node: str | None, d: dict[str, Any]) -> tuple[Change, ...]:
-        """The variables that a line tells, and that had other values."""
+        """The variables whose values in this line differ from their previous ones."""
         told = {f"{name}[{node}]": shown(v) for name, v in _dict(d.get("state")).items()}
         found = tuple(Change(p, self.now.get(p, ""), v) for p, v in told.items() if self.now.get(p) != v)
         self.now |= told
@@ -109,7 +109,7 @@ class Recorded:
 
 
 def _shifted(e: Event, before: int) -> Event:
-    """A step whose message was sent so many steps earlier, as those are not drawn."""
+    """The event with its message's sending step renumbered, since the first `before` steps are not drawn."""
     if e.message is None or e.message.at is None:
         return e
     at = e.message.at - before
@@ -125,7 +125,7 @@ def of_record(lines: Iterable[dict[str, Any]], **told: Any) -> Behaviour:
 
 
 def until(lines: Iterable[Any], file: str, number: int) -> Iterator[dict[str, Any]]:
-    """The lines up to one."""
+    """The data of the lines up to and including line `number` of `file`."""
     for line in lines:
         yield line.data
         if (line.file, line.number) == (file, number):

@@ -1,7 +1,7 @@
 """State graphs as SVG and HTML, without other programs.
 
-The layers are the distances from the initial states, so a step never leads further down than to the next layer.  Layered layouts
-for any graph would break other edges into pieces; here they are curves that lead back.
+A node's layer is its distance from the initial states, so no edge skips a layer downwards. Back edges are drawn as single curves,
+not split by dummy nodes as in general layered layouts.
 """
 
 from __future__ import annotations
@@ -20,8 +20,8 @@ from spectrace.checker.report.pictures.svg import image, text
 from spectrace.checker.report.pictures.text import clipped, cut, flow, markup, visible, width
 from spectrace.checker.settings import Mistake, nearest
 
-MAX_NODES = 400  # nodes of a picture that can be read
-LABELLED = 60  # with more edges that lead on, only those on the way to a violation have texts
+MAX_NODES = 400  # a larger picture is unreadable
+LABELLED = 60  # with more forward edges, only those on the path to a violation are labelled
 WIDEST, LONGEST = 46, 34  # characters of a line in a node, and of the text of an edge
 MOST_ROWS = 8  # of a value in a node
 ROW = 14  # the height of a line
@@ -31,7 +31,7 @@ SWEEPS = 12
 
 @dataclass
 class Box:
-    """A node and its place.  x, y: of the middle of its upper side."""
+    """A node and its position.  x, y: the middle of its top edge."""
 
     lines: list[str]
     width: float
@@ -43,7 +43,7 @@ class Box:
 
 @dataclass
 class Curve:
-    """An edge: from a point through two others to its end.  label: its text, and where that stands."""
+    """An edge as a cubic Bézier curve.  at: the position of its label."""
 
     edge: Edge
     points: tuple[tuple[float, float], ...] = ()
@@ -58,7 +58,7 @@ class Curve:
 
 
 class Places:
-    """Where nodes and edges are.  Raises Mistake if there are too many."""
+    """The layout of nodes and edges.  Raises Mistake if there are too many."""
 
     def __init__(self, d: Drawing) -> None:
         if len(d.nodes) > MAX_NODES:
@@ -100,7 +100,7 @@ class Places:
         return layers
 
     def _order(self) -> None:
-        """Puts nodes near those that they are connected to in the layers above and below."""
+        """Orders each layer by the barycentres of its neighbours in the adjacent layers, to reduce crossings."""
         beside: list[list[int]] = [[] for _ in self.boxes]
         for a, targets in enumerate(self.next):
             for b in targets:
@@ -134,11 +134,12 @@ class Places:
             b.x -= left
 
     def _settle(self, layer: list[int], wanted: list[float]) -> None:
-        """The places with the least squares of distances to the wanted ones: neighbours that would overlap move as one block."""
+        """Places a layer at the least squared distance from `wanted`, by pooling: neighbours that would overlap move as one
+        block."""
         room = [0.0]
         for a, b in pairwise(layer):
             room.append(room[-1] + (self.boxes[a].width + self.boxes[b].width) / 2 + BETWEEN)
-        blocks: list[tuple[float, int]] = []  # mean and number
+        blocks: list[tuple[float, int]] = []  # mean and count
         for w, r in zip(wanted, room, strict=True):
             mean, count = w - r, 1
             while blocks and blocks[-1][0] > mean:

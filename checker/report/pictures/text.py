@@ -21,12 +21,12 @@ Line = list[Piece]
 
 
 def visible(text: str) -> str:
-    """The text with escapes instead of characters that nobody sees: `\\n`, `\\u202e`."""
+    """The text with invisible characters escaped: `\\n`, `\\u202e`."""
     return UNSEEN.sub(lambda c: c[0].encode("unicode_escape").decode("ascii"), text)
 
 
 def isolated(text: str) -> str:
-    """Text from right to left keeps its order to itself."""
+    """Wraps right-to-left text in Unicode isolates, so that it cannot reorder its surroundings."""
     return f"\u2068{text}\u2069" if RIGHT_TO_LEFT.search(text) else text
 
 
@@ -46,8 +46,8 @@ def clipped(text: str, most: int) -> str:
 
 
 def cut(text: str, cells: int) -> str:
-    """A text of at most so many columns.  The middle is left out: names often differ at their ends."""
-    if len(text) > 20 * cells:  # only its ends are looked at
+    """Shortens a text to at most `cells` columns.  The middle is cut, because names often differ at their ends."""
+    if len(text) > 20 * cells:  # for speed: only the ends matter
         text = text[: 10 * cells] + text[-10 * cells :]
     text = visible(text)
     if width(text) <= cells:
@@ -60,7 +60,7 @@ def cut(text: str, cells: int) -> str:
 
 
 def flow(pieces: Iterable[Piece], cells: int, indent: int = 0) -> list[Line]:
-    """Breaks pieces of text into lines of at most so many columns.  Later lines are indented further."""
+    """Breaks pieces of text into lines of at most `cells` columns.  Later lines are indented further."""
     lines: list[Line] = [[("", " " * indent)]] if indent else [[]]
     used = indent
     for kind, text in pieces:

@@ -1,5 +1,5 @@
-"""Instance → TLA+ module and TLC configuration, to be run as they are: the same distinct states, verdict and length of a
-counterexample.
+"""Exports an instance as a TLA+ module and TLC configuration, ready to run.  TLC finds the same distinct states, verdict and
+counterexample length.
 
 Every declared variable is a TLA+ variable of its name; identities are model values, enum members strings, records records, a
 message is a pair of its name and a record, sequences are TLA+ sequences (from 1), bags are functions to counts. An action is

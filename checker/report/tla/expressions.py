@@ -18,11 +18,11 @@ from spectrace.checker.report.tla.names import Naming, identifier
 from spectrace.checker.report.tla.numbers import LARGEST, ExportError, Numbers
 
 SHAPE = "shape__"  # a field that tells apart the records of `A or B`
-MAX_LISTED = 10_000  # values of a type that are written out, one by one
+MAX_LISTED = 10_000  # the most values of a type that are enumerated
 
 
 def shapes(instance: Instance) -> frozenset[str]:
-    """The records that are told apart somewhere, but for messages."""
+    """The names of the records that occur in a union type, except messages."""
     found = set[str]()
     seen = set[types.Type]()
 
@@ -57,30 +57,30 @@ def shapes(instance: Instance) -> frozenset[str]:
 
 @dataclass
 class Scope:
-    """What the variables are called where an expression stands."""
+    """The TLA+ names of the variables at some point in an action."""
 
     vars: dict[str, str]
     primed: dict[str, str] = field(default_factory=dict)
 
 
 class Expressions:
-    """Writes what has a value."""
+    """Translates values, types and expressions."""
 
     def __init__(self, instance: Instance) -> None:
         self.instance = instance
         self.low = Lowering(instance, expand=False)
         self.names = Naming(instance)
         self.numbers = Numbers(instance.model.source)
-        self.enums: dict[str, tuple[str, types.Enum]] = {}  # those whose members are compared: the operator that ranks them
+        self.enums: dict[str, tuple[str, types.Enum]] = {}  # enums that are compared by order, with their rank operator
         self.shapes = shapes(instance)
-        self.constants: dict[str, str] = {}  # sets of sets, as quorums are: TLC evaluates a definition without arguments once
+        self.constants: dict[str, str] = {}  # sets of sets, such as quorums, as definitions: TLC evaluates those only once
 
     def now(self) -> Scope:
-        """Both states of a step by their own names."""
+        """The scope with plain and primed variables."""
         return Scope(dict(self.names.vars), {n: v + "'" for n, v in self.names.vars.items()})
 
     def constant(self, value: str) -> str:
-        """The name of a definition of its own."""
+        """The name of a top-level definition with this value."""
         if value not in self.constants:
             self.constants[value] = self.names.fresh("Sets")
         return self.constants[value]
@@ -333,7 +333,7 @@ class Expressions:
         return f"({xs[0]} \\in {elements})"
 
     def _between(self, lo: Any, x: str, hi: Any) -> str:
-        """Is x in a range?  What no number of TLC can be beyond is not asked."""
+        """Is x in a range?  Bounds beyond TLC's 32-bit numbers are omitted."""
         low = [f"{self.numbers.written(lo)} <= {x}"] if lo > -LARGEST else []
         high = [f"{x} <= {self.numbers.written(hi)}"] if hi < LARGEST else []
         return "(" + " /\\ ".join([*low, *high]) + ")" if low or high else "TRUE"

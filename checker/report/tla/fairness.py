@@ -1,4 +1,4 @@
-"""Fairness and properties of endless behaviours in TLA+."""
+"""Fairness and liveness properties in TLA+."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from spectrace.checker.report.tla.expressions import Scope
 from spectrace.checker.report.tla.numbers import ExportError
 from spectrace.checker.report.tla.steps import Steps, indent
 
-MOST_WAYS = 256  # to take an action: TLC makes a formula of each
+MOST_WAYS = 256  # argument combinations of a fair action: TLC makes a formula for each
 FORMULAS = {
     "eventually": "<>({})",
     "always eventually": "[]<>({})",
@@ -23,13 +23,14 @@ FORMULAS = {
 
 
 class Fairness(Steps):
-    """Writes what is promised, and what is asked of it."""
+    """Translates fairness conditions and temporal properties."""
 
     def promises(self, a: Transition, plain: tuple[str, str], name: str, own: str) -> tuple[list[str], list[str]]:
-        """Definitions, and the formulas that say how fair an action is.
+        """The extra definitions and the fairness formulas of an action.
 
-        `plain`: the definition of the action under its `name`, and a call that takes it in any way.  `own`: the name of one that
-        tells the ways apart, where that one does not."""
+        `plain`: the action's definition under `name`, and its call in Next.  `own`: the name for a second definition, used if
+        fairness needs other parameters than the plain one has.
+        """
         definitions, formulas = [], []
         for f in a.fair:
             word = "SF_vars" if f.strong else "WF_vars"
@@ -46,12 +47,12 @@ class Fairness(Steps):
         return definitions, formulas
 
     def _way(self, a: Transition, name: str) -> tuple[str, list[tuple[str, str]]]:
-        """An action as a definition whose parameters tell its ways apart, and the values that these have."""
+        """An action as a definition with the parameters over which fairness is quantified, and their domains."""
         lowered = self.low.action(a)
         chosen = [s for s in lowered.body if isinstance(s, ir.Choose)]
         mine = {local.name for local in lowered.way}
         if a.receive and self.instance.network != "fifo":
-            mine.add(chosen[0].name)  # the message, as the network has it
+            mine.add(chosen[0].name)  # the received message
         params, body = [], list[ir.Stmt]()
         ways = 1
         for s in lowered.body:

@@ -1,4 +1,4 @@
-"""The definitions that every exported module has for operators that TLA+ has not."""
+"""Definitions in every exported module, for operators that TLA+ lacks."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 """The module and its configuration.
 
-A step property is looked at as an invariant of `broken`, which names the one that the last step broke: `[][P]_vars` would say
-nothing of a step that changes nothing, and here that is a step like others.
+A step property is checked as an invariant over the variable `broken`, which names the property that the last step violated.
+`[][P]_vars` would exempt stuttering steps, which spectrace checks like any other.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from spectrace.checker.report.tla.names import module_name
 from spectrace.checker.report.tla.numbers import ExportError
 from spectrace.checker.report.tla.steps import called, indent
 
-MOST_ORDERS = 5_040  # of the identities of a sort: seven of them
+MOST_ORDERS = 5_040  # permutations of a sort: 7!
 
 
 def _too_large(t: Type) -> bool:
@@ -86,7 +86,7 @@ class Exporter(Fairness):
             f"VARIABLES {every}",
             f"vars == <<{every}>>",
             HELPERS,
-            *self._orders(),  # these two: what has been met in all of the above
+            *self._orders(),  # this line and the next hold what the translation above has collected
             *(f"{name} == {value}" for value, name in self.constants.items()),
             f"Init ==\n{init}\n",
             *watched,
@@ -118,7 +118,7 @@ class Exporter(Fairness):
         return ["\n".join(lines).removesuffix(","), f"{self.refined[r.name]} == {name}!Spec"]
 
     def _fairness(self, actions: list[tuple[str, str]]) -> tuple[list[str], list[str]]:
-        """Definitions of the ways to take fair actions, and what is promised of them."""
+        """The extra definitions for fair actions, and the fairness formulas."""
         found = [
             self.promises(a, plain, name, self.names.name(f"{called(a)}_way"))
             for a, plain, name in zip(self.instance.actions, actions, self.actions, strict=True)
@@ -155,7 +155,7 @@ class Exporter(Fairness):
         return out
 
     def _view(self) -> list[str]:
-        """What tells states apart.  A fault or a broken step property always does."""
+        """The VIEW definition.  It always includes `fault` and `broken`."""
         if not self.view:
             return []
         values = f"<<{', '.join(self.expr(e, self.now()) for e in view.seen(self.instance))}>>"
@@ -164,12 +164,12 @@ class Exporter(Fairness):
         return [f"{self.view} == <<fault, {'broken, ' * bool(self.watched)}{values}>>"]
 
     def _symmetry(self) -> list[str]:
-        """For whoever wants to switch it on, unless it is large: TLC makes the set even if nobody uses it."""
+        """The definition of Symmetry.  If unused, it is omitted when large, because TLC computes the set anyway."""
         if not self.symmetry and sum(map(factorial, self.instance.sorts.values())) > MOST_ORDERS:
             return []
         return ["Symmetry == " + (" \\cup ".join(f"Permutations({s})" for s in self.names.sorts.values()) or "{}")]
 
-    # what happens
+    # actions
 
     def _next(self, calls: list[str]) -> str:
         t = self.instance.terminal
@@ -191,10 +191,10 @@ class Exporter(Fairness):
             cases.append(f'~ {self.formulas[p.name]} -> "{p.name}"')
         return [*out, f'Broken == CASE {" [] ".join(cases)} [] OTHER -> ""\n']
 
-    # what must hold
+    # properties
 
     def _no_fault(self) -> str:
-        """No step ran into a spec fault, and whatever is asked of a state has a value there."""
+        """The invariant NoFault: no step had a spec fault, and all properties are defined."""
         defined = [self._defined(p.expr) for p, _ in self.instance.asked()] + [self._defined(view.defined(self.instance))]
         own = ["fault = FALSE", *(['broken # "no value"'] if any(self._defined(p.expr) for p in self._of_steps()) else [])]
         parts = dict.fromkeys([*own, *filter(None, defined)])
@@ -217,6 +217,6 @@ class Exporter(Fairness):
                 continue
             e = self.expr(p.expr, self.now())
             if not _reads(p.expr):
-                e = f"fault \\in BOOLEAN /\\ {e}"  # TLC takes no invariant that is false whatever the state
+                e = f"fault \\in BOOLEAN /\\ {e}"  # TLC rejects an invariant that is constantly false
             out.append(f"{self.asked[p.name]} == {f'Bound => ({e})' if self.instance.bound is not None else e}")
         return out

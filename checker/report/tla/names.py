@@ -1,6 +1,6 @@
-"""What the things of an instance are called in its TLA+ module: as the spec calls them, wherever TLC reads that as a name.
+"""Names in the TLA+ module: those of the spec, where they are valid for TLC.
 
-TLA+ lets no name hide another, so whatever is named here, also a bound variable, has its name for itself in the whole module.
+TLA+ forbids shadowing, so every name, even of a bound variable, is unique in the module.
 """
 
 from __future__ import annotations
@@ -16,14 +16,14 @@ from spectrace.checker.report.tla import helpers, words
 
 KEYWORDS = words.SANY | words.BUILT_IN
 RESERVED = KEYWORDS | words.CONFIGURATION | words.OPERATORS | words.OWN | helpers.NAMES
-FILES = frozenset(m.lower() for m in words.MODULES)  # some file systems do not tell TLC.tla from tlc.tla
-TYPED = re.compile("[A-Za-z]_")  # how TLC has a model value begin that it compares only with others of this letter
+FILES = frozenset(m.lower() for m in words.MODULES)  # for case-insensitive file systems
+TYPED = re.compile("[A-Za-z]_")  # the prefix of a typed model value, which TLC compares only within its type
 
 
 def identifier(name: str) -> str:
-    """An identifier of TLA+ for a name, and another one for another name.  So records keep their fields apart."""
+    """A valid TLA+ identifier for a name.  Different names stay different, so record fields do not collide."""
     text = re.sub(r"[^A-Za-z0-9_]", "_", name)
-    if re.fullmatch("[_0-9]+x*", text):  # a name has a letter
+    if re.fullmatch("[_0-9]+x*", text):  # an identifier needs a letter
         return text + "x"
     if re.match("x*[WS]F(_|$)", text):
         return "x" + text
@@ -58,7 +58,7 @@ class Naming:
         return self.unused(f"{stem}_{k}" for k in count(1))
 
     def model_value(self, name: str) -> str:
-        """A name for an identity, which TLC compares with every other."""
+        """A name for an identity: an untyped model value, which TLC can compare with any other."""
         base = identifier(name)
         while TYPED.match(base):
             base = base[0] + base[2:]

@@ -1,4 +1,4 @@
-"""TLC has numbers of 32 bits: what is beyond is refused where it would be written, and told where arithmetic may lead there."""
+"""TLC has 32-bit numbers.  Larger constants are refused, and arithmetic that may overflow gets a warning."""
 
 from __future__ import annotations
 
@@ -11,15 +11,15 @@ LARGEST = 2**31 - 1
 
 
 class ExportError(Mistake):
-    """What cannot be written, in words."""
+    """The instance cannot be exported; the message says why."""
 
 
 class Numbers:
-    """Looks at the numbers of one export."""
+    """Checks the numbers of one export."""
 
     def __init__(self, source: Source) -> None:
         self.source = source
-        self.at: Span | None = None  # the innermost expression with a place that is being written
+        self.at: Span | None = None  # span of the innermost expression being translated
         self.warnings: list[str] = []
 
     def written(self, n: int) -> str:
@@ -34,7 +34,7 @@ class Numbers:
         return f"{self.source.name}:{self.at.line}:{self.at.column}: " if self.at else f"{self.source.name}: "
 
     def look(self, e: Expr) -> None:
-        """Warns of an operation whose result may be too large, if what it works on is not."""
+        """Warns of an operation that may overflow, unless an operand has that warning already."""
         if _computes(e) and _beyond(e) and not any(_computes(x) and _beyond(x) for x in (e.args if isinstance(e, Apply) else ())):
             assert isinstance(e.type, Int)
             most = max((b for b in (e.type.hi, e.type.lo) if isinstance(b, int)), key=abs, default=None)
@@ -46,7 +46,7 @@ class Numbers:
 
 
 def _computes(e: Expr) -> bool:
-    """Does it make numbers that were not there?"""
+    """Is it arithmetic that can increase the magnitude?"""
     return (isinstance(e, Apply) and e.op in ("add", "sub", "mul", "neg")) or (isinstance(e, Fold) and e.kind == "sum")
 
 

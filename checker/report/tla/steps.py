@@ -1,7 +1,7 @@
 """Statements in TLA+: an action as one formula over the state before and after.
 
-A statement names what it makes by `\\E x \\in {value}`, which TLC evaluates once (a LET of an action at each use), or primes the
-variable, where nothing can fail after it.
+Intermediate values are bound by `\\E x \\in {value}`, which TLC evaluates once; it would evaluate a LET at each use. If nothing
+can fail afterwards, the primed variable is assigned directly.
 """
 
 from __future__ import annotations
@@ -23,16 +23,16 @@ from spectrace.checker.report.tla.expressions import Expressions, Scope
 from spectrace.checker.report.tla.names import identifier
 from spectrace.checker.report.tla.numbers import ExportError
 
-MOST_RUNS = 256  # of a `for`: it becomes nested formulas, and TLC's stack is finite
+MOST_RUNS = 256  # iterations of a `for`: they become nested formulas, and TLC's stack is finite
 
 
 class Steps(Expressions):
-    """Writes what leads from a state to the next."""
+    """Translates actions and the initial predicate."""
 
     def __init__(self, instance: Instance) -> None:
         super().__init__(instance)
-        self.bound: list[str] = []  # what the statements so far have named
-        self.watched = any(p.kind == "step" for p in instance.properties)  # then `broken` tells what the last step broke
+        self.bound: list[str] = []  # the names that the enclosing statements bind
+        self.watched = any(p.kind == "step" for p in instance.properties)  # if so, the module has the variable `broken`
 
     def initial(self) -> str:
         return indent(self.block(self.low.block(self.instance.initial), Scope(dict.fromkeys(self.names.vars, "")), start=True), 4)
@@ -86,7 +86,7 @@ class Steps(Expressions):
 
     @contextmanager
     def _binding(self, name: str) -> Iterator[str]:
-        """What a name that a statement binds is called after it: anew in each run of a loop, as those stand in each other."""
+        """The TLA+ name for a name that a statement binds.  It is fresh in each iteration, since unrolled iterations nest."""
         outer = self.names.locals.pop(name) if name in self.bound else None
         self.bound.append(name)
         yield self.names.local(name)
@@ -105,7 +105,7 @@ class Steps(Expressions):
             return "\n".join([f"/\\ {v} = {scope.vars[n]}" for n, v in self.names.vars.items()] + own)
         changed = [f"/\\ {v}' = {scope.vars[n]}" for n, v in self.names.vars.items() if scope.vars[n] not in (v, f"{v}'")]
         same = [v for n, v in self.names.vars.items() if scope.vars[n] == v] + ["fault"]
-        last = ["/\\ broken' = Broken"] if self.watched else []  # all the rest of the state after has its value by now
+        last = ["/\\ broken' = Broken"] if self.watched else []  # last, as it reads the other primed variables
         return "\n".join([*changed, f"/\\ UNCHANGED <<{', '.join(same)}>>", *last])
 
     def _faulty(self, start: bool) -> str:
@@ -185,7 +185,7 @@ class Steps(Expressions):
         return out
 
     def _written_out(self, s: ir.ForAll) -> tuple[ir.Stmt, ...]:
-        """A loop over all the values its variable can have, each guarded by being in the domain."""
+        """Unrolls a loop over all values of its variable's type, each guarded by membership in the domain."""
         t: Type = s.domain.type.elem  # type: ignore[attr-defined]
         if (n := card(t)) > MOST_RUNS:
             why = f"a `for` over a type of {n:,} values is too long to be written out for TLA+ (at most {MOST_RUNS})"
@@ -200,12 +200,12 @@ class Steps(Expressions):
 
 
 def called(a: Transition) -> str:
-    """An action's name, with its process's, as two may have one that is called so."""
+    """An action's name, prefixed by its process, since two processes may have actions of the same name."""
     return re.sub(r"\W+|_+", "_", f"{a.process}_{a.name}" if a.process else a.name)
 
 
 def _guard(cond: str) -> str:
-    """A guard as TLC must read it: where it sees `\\/` or `\\E` in an action, it would try each side as a step of its own."""
+    """Wraps a guard if needed: TLC would treat `\\/` or `\\E` in an action as a choice between steps."""
     return f"TRUE = {cond}" if re.search(r"\\/|=>|\\E", cond) else cond
 
 
@@ -214,7 +214,7 @@ def indent(text: str, n: int) -> str:
 
 
 def _all_substituted(body: tuple[ir.Stmt, ...], env: dict[str, ir.Expr]) -> tuple[ir.Stmt, ...]:
-    """Statements with locals replaced, up to where a later run of a loop names them anew."""
+    """Substitutes locals in statements, until a later iteration binds the same name again."""
     out: list[ir.Stmt] = []
     for s in body:
         out.append(_substituted(s, env))

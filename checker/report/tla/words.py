@@ -1,6 +1,6 @@
-"""The names that nothing of a spec may have in an exported module, because SANY, the configuration or a standard module has them.
+"""Names that an exported module cannot use, because SANY, the configuration syntax or a standard module reserves them.
 
-SANY's grammar also takes `WF_` and `SF_` for words of their own, whatever follows (`names.identifier`).
+SANY also treats any name that starts with `WF_` or `SF_` as a keyword (see `names.identifier`).
 """
 
 from __future__ import annotations
@@ -32,5 +32,5 @@ OPERATORS = _words("""
     RTBound RTnow SelectSeq Seq SetToBag SortSeq SubBag SubSeq Sum Tail TestRandomSetOfSubsets Timer
     TLCEval TLCGet TLCSet ToString
 """)
-OWN_VARS = ("fault", "broken")  # the variables of the module that the spec has not
+OWN_VARS = ("fault", "broken")  # variables that the export adds
 OWN = _words("Bound Broken Init Next NoFault Spec Symmetry Terminal broken fault none vars")

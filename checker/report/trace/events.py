@@ -69,7 +69,8 @@ def _passed(
 
 
 def _sent_at(network: str, kind: str, sent: list[int]) -> int | None:
-    """The step that sent a message.  In a set it stays, and the last one counts; otherwise the first copy is taken out."""
+    """The step that sent a message.  A set network keeps messages, so the last send counts; otherwise the oldest copy is
+    taken."""
     if not sent:
         return None
     if network == "set":

@@ -80,7 +80,7 @@ def _printed(text: str, name: str) -> dict[str, Any]:
             now[variable] = reader.value()
         if not now:
             if found["defined"]:
-                continue  # Apalache lists constants, here none
+                continue  # Apalache's definition of the constants, if it is empty
             reader.at = found.start()
             raise reader.mistake("this state has no variables")
         places[number] = len(states)

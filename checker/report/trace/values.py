@@ -20,7 +20,7 @@ from spectrace.checker.settings import Mistake
 
 UNIT = "U_OF_UNIT"  # Apalache's empty value: its records and tuples have at least one field
 ITF_NONE = {"tag": "None", "value": UNIT}
-ELSE, KEYS = "else", "keys"  # a vast map as ITF: the value of most keys, and the keys with another value
+ELSE, KEYS = "else", "keys"  # ITF fields of a sparse map: the default value, and the exceptions
 
 NONE_NAMES = ("none", "null", "nil")  # common names for "no value" in TLA+ modules
 
@@ -84,7 +84,7 @@ class Itf:
     # reading
 
     def decode(self, t: types.Type, j: Any) -> Value:
-        """The value of type t that stands there.  Raises Mistake."""
+        """Decodes `j` as a value of type t.  Raises Mistake."""
         try:
             return self._decode(t, j)
         except DoesNotFit as why:
@@ -173,7 +173,7 @@ class Itf:
             return self._decode(t.elem, only)
 
     def _is_named(self, t: types.Type, name: str) -> bool:
-        """Does the spec have this name in a type?"""
+        """Is `name` an identity or enum member of type t?"""
         return isinstance(t, types.Sort | types.Enum) and name in self._members(t)
 
     def _record(self, t: types.Record, j: Any) -> Rec:
