@@ -1,4 +1,4 @@
-"""`spectrace completion`: what a shell needs to complete commands, flags, specs and instances.
+"""`spectrace completion`: shell scripts that complete commands, flags, specs and instances.
 
 The scripts call `spectrace` with the words so far and `_SPECTRACE_COMPLETE` set; spectrace/completion.py answers.
 """

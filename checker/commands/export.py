@@ -30,9 +30,10 @@ if TYPE_CHECKING:
 
 Files = dict[str, str]  # name: text
 
-ANSWERS = 60.0  # seconds in which our own solver answers the questions of an export
-PER_QUESTION = 10.0  # seconds for the answer of our own solver to a question of a proof
-DEPTHS = Limits(max_states=1_000_000)  # of the search for the depth of recursion; by time, modules would differ by machine
+ANSWERS = 60.0  # default total seconds for Z3 to answer the exported queries
+PER_QUESTION = 10.0  # seconds for Z3 to answer one query
+# Limits the search for the recursion depth; a time limit would make the export depend on the machine.
+DEPTHS = Limits(max_states=1_000_000)
 
 
 def graph(instance: Instance, form: str, every: bool = False) -> Files:
@@ -41,7 +42,7 @@ def graph(instance: Instance, form: str, every: bool = False) -> Files:
 
 
 def _deep_enough(instance: Instance) -> tuple[Instance, bool]:
-    """The instance with calls as deep as its first states need, and whether these are all states."""
+    """The instance with the recursion depths that a bounded search needs, and whether that search was complete."""
     if not instance.view:
         with explore_with(instance, DEPTHS, False) as (exploration, result):
             return exploration.instance, result.stopped_by in (None, "event")
@@ -86,8 +87,8 @@ def itf(instance: Instance, witness: str | None = None) -> Files:
 
 
 def questions(asked: Asked) -> dict[str, str]:
-    """The questions of a proof by induction as SMT-LIB scripts, by file name.  They say what our own solver answers within the
-    limits.  Raises what `prove` does."""
+    """The queries of a proof by induction as SMT-LIB scripts, by file name.  Each records Z3's answer within the limits.  Raises
+    what `prove` does."""
     instance = instance_of(asked)
     if asked.unbounded:
         return without_sizes(instance, lambda: _questions_any(instance, asked))
@@ -143,10 +144,11 @@ def smt2(
     unbounded: bool = False,
     seconds: float | None = None,
 ) -> Files:
-    """The questions of a proof by induction, of an instance or for any size.
+    """The queries of a proof by induction, for an instance or for any size.
 
-    seconds: for their encoding and for the answers of our own solver (None: a time for the answers only).  What it has not
-    answered by then is written as unknown."""
+    seconds: the limit for encoding them and for Z3's answers (None: ANSWERS, for the answers only).  Queries without an answer by
+    then get the status unknown.
+    """
     return questions(Asked(spec, instance, sizes or {}, timeout=PER_QUESTION, unbounded=unbounded, time_limit=seconds))
 
 

@@ -1,4 +1,4 @@
-"""`spectrace linearizable`: searches an order in which one object could have answered a history."""
+"""`spectrace linearizable`: searches for a linearization of a history of clients."""
 
 from __future__ import annotations
 
@@ -35,13 +35,13 @@ from spectrace.checker.settings import duration
 if TYPE_CHECKING:
     from spectrace.checker.report.pictures.histories import Timeline
 
-KINDS = {"counter": int, "element_set": list}  # what these objects read
+KINDS = {"counter": int, "element_set": list}  # the type that a read of these objects returns
 QUEUE = "fifo_queue"
 MAX_STATES = 2_000_000  # configurations for each key
-FIRST_TRY, GROWTH = 5_000, 10  # configurations of the first search of each key; later ones have so many times as many
-LAST, OPEN, VALUES = 8, 6, 6  # rows of a witness
-DRAWN = 40  # operations in a picture that took effect
-BACK, AHEAD, TRIED = 40, 100, 10  # `without`: answers looked at before and after the operation, operations left out
+FIRST_TRY, GROWTH = 5_000, 10  # configurations in the first search of each key, and the factor for each retry
+LAST, OPEN, VALUES = 8, 6, 6  # rows shown in a witness: of the prefix, concurrent operations, values
+DRAWN = 40  # linearized operations that a picture shows
+BACK, AHEAD, TRIED = 40, 100, 10  # for `Witness.without`: responses searched before and after the operation, and removals tried
 
 
 Json = bool | int | float | str | Sequence[object] | Mapping[object, object]
@@ -49,7 +49,7 @@ Json = bool | int | float | str | Sequence[object] | Mapping[object, object]
 
 @dataclass(frozen=True)
 class Initial:
-    """The values at the start: `everywhere`, or under some keys."""
+    """The initial values: `everywhere` is the default, and `keys` has values for single keys."""
 
     everywhere: Any = MISSING
     keys: tuple[tuple[Any, Any], ...] = ()
@@ -109,9 +109,10 @@ def _plain(text: str) -> Any:
 class Witness:
     """Why the operations on a key are not linearizable.
 
-    operation: fits nowhere.  length, prefix: the number of operations in the longest possible order, and its end.  without:
-    operations; without any one of them the search gets further.  first: a value that was read but never written, which may have
-    been there at the start."""
+    operation: the one that cannot be linearized.  length, prefix: the length of the longest partial linearization, and its last
+    operations.  without: operations of which removing any one lets the search get further.  first: a value that was read but
+    never written, so it may be the initial value.
+    """
 
     key: Any
     operation: dict[str, Any]
@@ -180,7 +181,7 @@ class HistoryAnswer(Answer):
         return None if o.answer in written or any(kind(p.f) == "append" for p in part.operations) else _json(o.answer)
 
     def _rank(self, part: Part, way: list[Link]) -> tuple[int, int]:
-        """The best order first: the one with the fewest unanswered operations, then the longest."""
+        """Sort key for orders: fewest unanswered operations first, then the longest."""
         unknown = sum(not part.operations[x.number].known for x in way)
         return unknown, -len(way)
 
@@ -199,7 +200,7 @@ class HistoryAnswer(Answer):
         return None if last is None else self._row(part, way[last].number)
 
     def _helpful(self, part: Part, found: Found) -> list[int]:
-        """Operations near the rejected one; without any one of them the search gets further."""
+        """The operations near the rejected one of which removing any one lets the search get further."""
         start = max(0, found.level - BACK)
         until = min(found.level + AHEAD, len(part.levels))
         since = part.operations[part.levels[start - 1].number].ret if start else -1
@@ -232,7 +233,7 @@ class HistoryAnswer(Answer):
         return (histories.html if form == "html" else histories.svg)(self._timeline(claim, facts))
 
     def _timeline(self, claim: str, facts: list[str]) -> Timeline:
-        """The operations around the one that has no place."""
+        """The operations around the one that cannot be linearized."""
         from spectrace.checker.report.pictures.histories import Operation as Bar
         from spectrace.checker.report.pictures.histories import Timeline
 
@@ -252,7 +253,7 @@ class HistoryAnswer(Answer):
         return Timeline(self.history.name, claim, [facts[0].strip().rpartition(", ")[0]], bars, facts[2:], before)
 
     def _way(self, part: Part, found: Found) -> list[Link]:
-        """The longest order that is explained."""
+        """The longest partial linearization."""
         ends = sorted(((s, steps(link)) for s, link in found.ends), key=lambda e: self._rank(part, e[1]))
         return part.order(ends[0][1])
 
@@ -356,13 +357,14 @@ def _json(x: Any) -> str:
 
 
 def fitting(operations: list[Operation]) -> str | None:
-    """The name of the shipped object that has all these operations, and can answer so; None if there is none."""
+    """The name of a shipped object that has all these operations and matches their results; None if there is none."""
     names = {o.f for o in operations}
     if any(kind(f) == "txn" for f in names):
         return NAME
     able = [n for n in OBJECTS if all(has_operation(load(n), f) for f in names)]
     read = [o.answer for o in operations if o.known and "read" in meant(o.f) and o.answer not in (None, MISSING)]
-    if not {"write", "cas"} & {n for f in names for n in meant(f)}:  # then what is read tells a register from the others
+    # Without writes, only the type of the values read identifies the object.
+    if not {"write", "cas"} & {n for f in names for n in meant(f)}:
         able = [n for n in able if all(isinstance(x, KINDS.get(n, object)) for x in read)]
     empty = any(o.answer == "" for o in operations) and not any(o.given == "" for o in operations)
     return "append_register" if empty and "append_register" in able else next(iter(able), None)
@@ -407,13 +409,13 @@ def _unfitting(operations: list[Operation]) -> str:
 
 
 def _search(parts: dict[str, Part], max_states: int, found: dict[str, Found]) -> None:
-    """Searches each part, until one is rejected.  All parts get a short search before any gets a longer one: one bad key
-    decides."""
+    """Searches the parts until one is rejected.  Each gets a short search before any gets a longer one, since one bad key decides
+    the verdict."""
     left, bound = list(parts), FIRST_TRY
     while left:
         bound = min(bound, max_states)
         for k in left:
-            found[k] = parts[k].search(bound)  # a time limit leaves the result of the search before
+            found[k] = parts[k].search(bound)  # on timeout, the previous result stays
             if found[k].verdict == "reject":
                 return
             found[k].seen.clear()
@@ -526,7 +528,7 @@ def command(
     """Is a history of clients linearizable?
 
     Exit codes: 0 accepted, 1 usage, a history that cannot be read, 14 rejected, 20 inconclusive: a bound was hit."""
-    is_stdout(html, json)  # refuses both before the work
+    is_stdout(html, json)  # rejects `--html -` with --json before the work starts
     seconds = duration(time_limit) if time_limit else None
     answer = linearizable(
         [history, *(more or ())],

@@ -8,7 +8,7 @@ from spectrace.checker import library
 from spectrace.checker.commands import options
 from spectrace.checker.report.output import emit, say
 
-DESCRIPTION = re.compile(r'\s*protocol +\w+\s+"([^"]*)"')  # at the beginning of a spec: parsing all of them takes seconds
+DESCRIPTION = re.compile(r'\s*protocol +\w+\s+"([^"]*)"')  # a regex, since parsing all specs takes seconds
 
 
 def shipped() -> dict[str, str]:

@@ -1,6 +1,6 @@
 """`spectrace mcp`: tools for language models and other programs, by the Model Context Protocol.
 
-Each tool runs a command in a process of its own, so a request that is given up ends its work.
+Each tool runs a command in a subprocess, so cancelling a request stops its work.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from spectrace.checker.settings import duration
 if TYPE_CHECKING:
     from mcp.server.mcpserver import MCPServer
 
-LINES = 400  # of an explanation
+LINES = 400  # maximum lines of an explanation
 ABOUT = """Checks specs of distributed protocols.  Call `guide` before you write one: the language is neither Python nor TLA+.
 
 - A `spec` is the path of a file, the name of a shipped protocol, or the whole text of a spec.

@@ -27,7 +27,7 @@ from spectrace.checker.core.model import Model
 from spectrace.checker.errors import Mistake
 from spectrace.checker.settings import nearest
 
-WORST, SHOWN = 15, 12  # at most so many rows of fields, and examples
+WORST, SHOWN = 15, 12  # maximum rows of fields, and of examples
 
 
 class Scores(Answer):
@@ -130,7 +130,7 @@ def _example(o: Outcome) -> str:
     return f"{o.place} ({o.title}): {what}: " + (f"rejected at {o.at}" if o.is_ == "rejected" else o.is_)
 
 
-# ── making it ────────────────────────────────────────────────────────────────────────────────────────────────────────────
+# ── the library function ──
 
 
 def mutate(
@@ -179,7 +179,7 @@ def mutate(
 def _mutation(
     spec: str, model: Model, traces: list[str], logs: list[Log], binding: str | Path | None, instance: str | None, horizon: int
 ) -> tuple[Mutation, str | None, bool]:
-    """What tries the mutants, the file of the binding, and whether the log is a record."""
+    """The Mutation that validates mutants, the binding's file, and whether the log is a record."""
     files: list[list[Line]] = [list(log) for log in logs]
     if not any(files):
         raise Mistake(f"{', '.join(traces)}: there are no lines in it")

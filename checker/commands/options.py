@@ -52,8 +52,8 @@ def limits(max_memory: str | None, time_limit: str | None) -> tuple[int | None, 
 
 
 def answered(ask: Callable[[Ticker], Answer], json: bool, html: Path | None = None, brief: bool = False) -> int:
-    """Calls a function of the library with a line of progress, and prints its answer; the exit code."""
-    is_stdout(html, json)  # refuses both before the work
+    """Calls a library function with a progress line, prints its answer, and returns the exit code."""
+    is_stdout(html, json)  # rejects `--html -` with --json before the work starts
     ticker = Ticker()
     ticker.first_run()
     try:
@@ -71,9 +71,11 @@ def printed(
     html: Path | None = None,
     brief: bool = False,
 ) -> int:
-    """Prints an answer; the exit code.
+    """Prints an answer and returns the exit code.
 
-    aside: on stderr, as stdout gets a file.  lines: instead of `answer.lines()`.  html: where its page is written."""
+    aside: print on stderr, because stdout gets a file.  lines: printed instead of `answer.lines()`.  html: where to write the
+    page.
+    """
     answer.total = elapsed()
     if html:
         aside = is_stdout(html, json) or aside

@@ -38,7 +38,7 @@ if TYPE_CHECKING:
 
 Answered = TypeVar("Answered")
 PLAIN = 0.4  # with --find-lemmas: the part of the time for a first proof without new lemmas
-LAST = 10.0  # with --find-lemmas: at most so many seconds to explain why that proof fails
+LAST = 10.0  # with --find-lemmas: the most seconds reserved for explaining why that proof fails
 METHODS = ("induction", "k-induction", "bmc")
 
 
@@ -308,7 +308,7 @@ def instance_of(asked: Asked) -> Instance:
 
 
 def _bound(asked: Asked) -> Instance:
-    """The instance; with --unbounded any sizes will do where the spec has no instance."""
+    """Binds the instance.  With --unbounded and a spec without instances, any valid sizes will do."""
     model = model_of(asked.spec)
     if not asked.unbounded or model.instances:
         return bind(model, asked.instance, asked.sizes)
@@ -340,7 +340,7 @@ def settings_of(asked: Asked) -> Settings:
 
 
 def _found(asked: Asked, instance: Instance, attempt: type[Attempt]) -> Inductive:
-    """A proof, with new lemmas if it needs them.  If none are found, the proof without."""
+    """A proof, with new lemmas if it needs them.  If none are found, the result of the attempt without them."""
     from spectrace.checker.proving.lemmas.find import SECONDS, Finder, Found
 
     settings = settings_of(asked)
@@ -399,7 +399,7 @@ def encodable(work: Callable[[], Answered]) -> Answered:
 def _bounded(asked: Asked, instance: Instance, progress: Callable[[Progress], None] | None) -> Bounded:
     from spectrace.checker.engines.smt.bmc import check
 
-    if rooms_of(instance):  # the solver pays for all room, whether it is used or not
+    if rooms_of(instance):  # unused capacity slows the solver down, so find tight sizes first
         with suppress(Late), until(asked.end):
             instance = tried(instance)[0]
     left = None if asked.end is None else max(asked.end - time.perf_counter(), 0.001)

@@ -28,14 +28,14 @@ from spectrace.checker.settings import Mistake, Size, defined
 from spectrace.checker.stepping.scenarios import Following, follow
 from spectrace.checker.verdict import Limits, Trace
 
-NUMBERED = re.compile(r"\s*\d+  +(?=[^\W\d])(.*)")  # a step of a printed behaviour; below it stands what it changes
+NUMBERED = re.compile(r"\s*\d+  +(?=[^\W\d])(.*)")  # a step of a printed behaviour; its changes are on the lines below
 
 
 class Scenarios(Answer):
     """Which scenarios are possible.
 
     verdict: of a single scenario "possible", "impossible" or "unknown"; of several "as_expected", "unexpected" or "unknown".
-    found: what came of each.  trace: the behaviour of the first; if it is impossible, one that gets as far as any does."""
+    found: the result of each.  trace: the behaviour of the first scenario, or its longest possible prefix."""
 
     def __init__(self, found: Sequence[tuple[Instance, Following]], seconds: float = 0.0) -> None:
         self.instances, self.found, self.total = [i for i, _ in found], [f for _, f in found], seconds
@@ -165,7 +165,7 @@ def scenario(
 
 
 def lines_of(steps: str | Sequence[str]) -> str:
-    """Steps as text.  Of a printed behaviour only its steps are left."""
+    """The steps as one text.  If they are a printed behaviour, its other lines are dropped."""
     text = steps if isinstance(steps, str) else "\n".join(steps)
     found = [line for line in text.split("\n") if line.strip()]
     if any(NUMBERED.fullmatch(line) for line in found):

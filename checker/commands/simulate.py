@@ -44,7 +44,7 @@ STARTS = 1_000  # random initial states, where there are too many to list
 
 
 class Walks(Sequence[Trace]):
-    """Traces that are made when they are looked at."""
+    """A lazy sequence of traces: each is built on access."""
 
     def __init__(self, number: int, made: Callable[[int], Trace]) -> None:
         self._number, self._made = number, made
@@ -72,7 +72,7 @@ class Walks(Sequence[Trace]):
         return [*other, *self]
 
     def __reduce__(self) -> tuple[Any, ...]:
-        """A copy, or what another process gets, is a list."""
+        """Copies and pickles as a plain list."""
         return list, (list(self),)
 
 
@@ -136,7 +136,7 @@ class Simulation(Answer):
         return self.report.pictured()
 
     def save(self, output: str | Path) -> list[str]:
-        """Writes ITF files, and returns their names: of the walk that shows something wrong, or else of every walk."""
+        """Writes the walk with a violation, or else all walks, as ITF files.  Returns their names."""
         output, trace = Path(output), self.result.trace
         todo = [trace] if trace is not None else self.traces
         one = len(todo) == 1 or str(output) == "-"
@@ -207,7 +207,7 @@ def simulate(
 
 
 def _weights(instance: Instance, given: Mapping[str, float]) -> dict[str, float]:
-    """Raises Mistake."""
+    """Validates the weights of actions.  Raises Mistake."""
     known = {a.name for a in instance.actions}
     for name, weight in given.items():
         if name not in known:
@@ -221,7 +221,7 @@ def _weights(instance: Instance, given: Mapping[str, float]) -> dict[str, float]
 
 @dataclass
 class Walked:
-    """What was walked."""
+    """The result and the traces of a batch of walks."""
 
     result: Result
     traces: Sequence[Trace]

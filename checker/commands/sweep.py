@@ -28,7 +28,7 @@ class Interrupted(Error):
     exit, kind = Exit.INTERRUPTED, "interrupted"
 
 
-Told = Callable[[int, int, str], None]  # how many runs are over, of how many, and the last of them
+Told = Callable[[int, int, str], None]  # progress callback: finished runs, all runs, title of the last one
 
 
 def sweep(
@@ -61,7 +61,7 @@ def _store(file: str | Path | Mapping[str, object], store: str | Path | None) ->
 def run_plan(
     plan: Plan, jobs: int | None, path: Path | None, retry: bool, progress: Told | None, ray: str | None = None
 ) -> Sweep:
-    """Runs what the store does not have."""
+    """Executes the runs that are not in the store yet."""
     from spectrace.checker.sweeps.store import Store, is_done
 
     started, tell = time.perf_counter(), progress or (lambda done, of, name: None)
@@ -86,7 +86,7 @@ def run_plan(
 def _results(
     plan: Plan, tasks: list[tuple[str, Run]], jobs: int | None, ray: str | None
 ) -> Iterator[Iterable[tuple[str, Run, Row]]]:
-    """The runs with what they measured, as they end, here or on a cluster."""
+    """The runs with their measurements, in order of completion; locally or on a Ray cluster."""
     if ray is None or not tasks:
         from spectrace.checker.sweeps.pool import Pool
 
@@ -152,8 +152,8 @@ def command(
 def answered(
     plan: Plan, run: Callable[[Told], Sweep], output: Sequence[Path] | None, json: bool, go_on: str, title: str = ""
 ) -> int:
-    """Runs a plan with a progress bar, writes its tables, and prints the answer; the exit code.  go_on: what to do after an
-    interrupt.  title: of a plan without one."""
+    """Runs a plan with a progress bar, writes its tables, prints the answer and returns the exit code.  go_on: the hint after an
+    interrupt.  title: used if the plan has none."""
     from spectrace.checker.sweeps.progress import Bar
 
     aside = any(is_stdout(path, json) for path in output or ())

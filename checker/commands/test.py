@@ -31,7 +31,7 @@ class Tests(Answer):
     verdict: "as_expected", "unexpected", "unknown" (a limit came before a verdict) or "interrupted".  others: files in given
     folders that end in `.spec`, but belong to other programs."""
 
-    __test__ = False  # no class of tests for pytest
+    __test__ = False  # keeps pytest from collecting this class
 
     def __init__(self, found: Sequence[Case], others: Sequence[str] = (), seconds: float = 0.0) -> None:
         self.cases, self.others, self.total = list(found), list(others), seconds
@@ -110,7 +110,7 @@ setattr(test, "__test__", False)  # else pytest runs it in files that import it
 
 
 def rows(case: Case) -> list[Text]:
-    """A row of the table; below it what is wrong, and the counterexample."""
+    """The table row of a case, followed by its problems and counterexample."""
     size = f"{case.states:,} states" if case.states else f"{case.orbits:,} orbits" if case.orbits is not None else ""
     if case.states and case.orbits is not None:
         size += f", {case.orbits:,} orbits"

@@ -1,4 +1,4 @@
-"""`spectrace validate`: holds a log against a spec."""
+"""`spectrace validate`: checks a log against a spec."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ from spectrace.checker.report.output import is_stdout
 if TYPE_CHECKING:
     from spectrace.checker.report.pictures.behaviour import Behaviour
 
-LINES, WIDTH = 40, 200  # of a rejection: most lines, and most characters of a line
+LINES, WIDTH = 40, 200  # maximum lines of a rejection, and characters of a line
 
 
 class Validated(Answer):
@@ -284,7 +284,7 @@ def _recorded(model: Model, traces: list[str], logs: list[Log]) -> RecordAnswer:
 
 
 class Unfinished(Validated):
-    """The answer where a limit came first."""
+    """The answer when the time or memory limit is reached before a verdict."""
 
     verdict = "inconclusive"
 
@@ -441,7 +441,7 @@ def command(
     Exit codes: 0 accepted, 1 usage, a log or binding that cannot be read, 14 rejected, 20 inconclusive: a bound was hit,
     130 --follow was ended and all lines so far are explained."""
 
-    is_stdout(html, json)  # refuses both before the work
+    is_stdout(html, json)  # rejects `--html -` with --json before the work starts
     if history:
         if binding or follow or coverage or max_memory:
             raise Mistake("--history takes neither --binding, --follow, --coverage nor --max-memory")

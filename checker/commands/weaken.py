@@ -33,12 +33,12 @@ if TYPE_CHECKING:
 
 MAX_STATES = 100_000
 VERDICTS = ("noticed", "unnoticed", "same", "undecided")
-LISTED = 15  # changes in each part of the text
-SHOWN = 3  # steps of an example, the last ones
+LISTED = 15  # changes listed in each section of the text
+SHOWN = 3  # only this many last steps of an example are shown
 
 
 class Weakening(Answer):
-    """The changes of a spec, and what came of each.
+    """The changes of a spec, and the result of each.
 
     verdict: "done", or "unknown" if a limit or Ctrl-C came before the last change (`stopped_by`).  unnoticed: the changes that no
     property notices, the important ones first."""
@@ -58,7 +58,7 @@ class Weakening(Answer):
 
     @property
     def properties(self) -> dict[str, tuple[int, int]]:
-        """For each property how many changes it notices, and how many of them alone."""
+        """For each property: how many changes it notices, and how many only it notices."""
         i = self.instance
         names = [p.name for kind in (i.properties, i.temporal, i.refinements, i.scenarios) for p in kind]
         noticed = [t.by for t in self.trials if t.verdict == "noticed"]
@@ -194,7 +194,7 @@ def weaken(
 
 
 def _check_original(instance: Instance, seen: Seen) -> None:
-    """Raises Mistake if the instance does not hold, or is too large to know."""
+    """Raises Mistake if the unchanged instance has a violation or too many states."""
     name, model = f"{instance.model.name} · {instance.name}", instance.model
     if seen.false:
         others = (d for n, d in model.instances.items() if n != instance.name)
