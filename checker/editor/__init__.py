@@ -1,4 +1,5 @@
-"""What editors ask of a spec while it is written: `spectrace lsp` speaks the Language Server Protocol.
+"""Editor support: `spectrace lsp` speaks the Language Server Protocol.
 
-document.py reads a text, places.py converts positions, and each other file but server.py answers one kind of question.
+server.py dispatches requests, document.py analyses a text, and places.py converts positions.  Most other files implement one
+feature each.
 """

@@ -1,6 +1,6 @@
-"""What can stand at a place of a text that is being written: visible names, fields, keywords; and the parameters of a call.
+"""Completion (visible names, fields, keywords) and signature help.
 
-The line of the cursor is often broken, so it is read by its words; all other lines are known from the front end.
+The cursor's line often does not parse, so it is analysed by its tokens.  Everything else comes from the front end.
 """
 
 from __future__ import annotations
@@ -58,7 +58,7 @@ BINDERS = re.compile(r"\b(?:forall|exists|for)\s+(\w+(?:\s*,\s*\w+)*)\s*(?::\s*(
 
 @dataclass(frozen=True)
 class Item:
-    """kind: what it is, as "variable", or "keyword", "function", "field".  detail: its type or parameters."""
+    """A completion.  kind: such as "variable", "keyword", "function" or "field".  detail: its type or parameters."""
 
     label: str
     kind: str
@@ -68,22 +68,23 @@ class Item:
 
 @dataclass
 class Spot:
-    """Where the cursor is: the text of the line before it, its process, and the first word of the block around it."""
+    """The cursor's context: the line's text before it, the enclosing process, and the first word of the enclosing block."""
 
     line: int
     before: str
     process: Process | None
     block: str
-    start: int  # the line of the declaration or member around it
+    start: int  # the first line of the enclosing declaration or member
 
     def with_text(self, before: str) -> Spot:
         return replace(self, before=before)
 
 
 def spot(document: Document, place: Place) -> tuple[Document, Spot]:
-    """Where the cursor is, and the document to look names up in.
+    """The cursor's context, and the document in which to look up names.
 
-    An action without a block is not read.  So a line that says nothing stands for the first statement while it is written."""
+    An action with an empty or broken block may not parse, so the cursor's line is then replaced by `pass`.
+    """
     at = _spot(document, place)
     if at.block in HEADS and any(d.code.startswith("E1") and at.start <= d.span.line <= at.line for d in document.problems):
         lines = list(document.source.lines)
@@ -115,7 +116,7 @@ def _spot(document: Document, place: Place) -> Spot:
 
 
 def complete(document: Document, place: Place) -> list[Item]:
-    """What fits there; the editor chooses by what is typed."""
+    """The completions at a position.  The editor filters them by the typed prefix."""
     if document.reading is None:
         return []
     document, at = spot(document, place)
@@ -152,7 +153,7 @@ def complete(document: Document, place: Place) -> list[Item]:
 
 
 def _wants_type(first: str, last: str, before: str) -> bool:
-    """Does a type stand here: after the colon of a declaration or a quantifier, and within types?"""
+    """Is a type expected here: after the colon of a declaration or quantifier, or within a type?"""
     if first in ("type", "quorum") and last in ("=", "of", ",", "[", "->"):
         return True
     declared = first in ("param", "var", "durable", "ghost", "record", "message", "action", "def") and "=" not in before
@@ -174,7 +175,7 @@ def _beginnings(names: Names, at: Spot) -> Iterator[Item]:
 
 
 def _items(names: Names, at: Spot, last: str) -> Iterator[Item]:
-    """Parts of an instance."""
+    """The completions inside an instance."""
     if last == "violates" or last == "asks":
         yield from (Item(name, "property") for name in names.properties)
     elif last == "expect":
@@ -207,10 +208,10 @@ def _message(names: Names, name: str) -> Item:
 
 
 def _blocks(document: Document, at: Spot) -> Iterator[Item]:
-    """Definitions whose statements a line can run."""
+    """The definitions with a block that can be called here."""
     assert document.reading is not None
     for d in (at.process.procedures if at.process else document.reading.names.procedures).values():
-        if " " not in d.name:  # `steps` make some
+        if " " not in d.name:  # skip those that `steps` generates
             params = ", ".join(f"{n.name}: {describe(t)}" for n, t in d.params)
             yield Item(
                 d.name, "function", f"({params})", document.comment(d.decl.span.line) if d.decl.span.line < IMPORTED else ""
@@ -218,7 +219,7 @@ def _blocks(document: Document, at: Spot) -> Iterator[Item]:
 
 
 def _imported(document: Document, at: Spot, base: str) -> Iterator[Item]:
-    """What a module declares, after its name and a dot."""
+    """The completions after `module.`: the names that the module declares."""
     found = [*_blocks(document, at), *(_values(document, at) if document.reading else [])]
     for item in found:
         if item.label.startswith(f"{base}."):
@@ -274,7 +275,7 @@ def local_names(document: Document, at: Spot) -> dict[str, Type]:
 
 
 def _type_of(document: Document, at: Spot, text: str, bound: dict[str, Type]) -> Type:
-    """The type of an expression that is written here."""
+    """The type of the expression `text` in the cursor's scope."""
     assert document.reading is not None
     source = Source("here", text)
     names = replace(document.reading.names, report=Report(source), uses=Uses())
@@ -327,7 +328,7 @@ def _parts(document: Document, at: Spot, base: str) -> Iterator[Item]:
 
 @dataclass(frozen=True)
 class Signature:
-    """A call and which of its parameters the cursor is at."""
+    """A call's signature.  active: the index of the parameter at the cursor."""
 
     name: str
     params: list[str]
@@ -336,7 +337,7 @@ class Signature:
 
 
 def signature(document: Document, place: Place) -> Signature | None:
-    """The call around a place."""
+    """The signature of the call around a position."""
     if document.reading is None:
         return None
     document, at = spot(document, place)

@@ -22,9 +22,10 @@ from spectrace.checker.source import Source, Span
 
 @dataclass
 class Declared:
-    """A declaration: its name, what it declares, and the process or record that it belongs to.
+    """A declaration: its name, kind and node, and the declarations nested in it (`parts`).
 
-    kind: the keyword that declares it, or "member" (of an enum), "field", "on"."""
+    kind: the keyword that declares it, or "member" (of an enum), "field", "on".
+    """
 
     name: s.Ident
     kind: str
@@ -44,7 +45,8 @@ class Document:
         self.problems: list[Diagnostic] = []
         try:
             self.reading = read_text(Source(path, text), load=load, parse=parse_parts, module=module)
-            self.problems = self.reading.errors or self.reading.warnings  # a name that is never read may be one that is misspelt
+            # Errors hide warnings: "never read" may be due to a misspelt use.
+            self.problems = self.reading.errors or self.reading.warnings
         except SpecErrors as why:
             self.problems = why.diagnostics
 
@@ -68,14 +70,14 @@ class Document:
 
     @cached_property
     def by_span(self) -> dict[Span, Declared]:
-        """Every declaration by the place of its name."""
+        """Every declaration, by the span of its name."""
         return {d.name.span: d for top in self.declared for d in (top, *top.parts, *(x for p in top.parts for x in p.parts))}
 
     # ── names ──
 
     @cached_property
     def names(self) -> dict[int, list[Span]]:
-        """The places of names that stand for something, by line."""
+        """The spans of all resolved names, by line."""
         found: dict[int, list[Span]] = defaultdict(list)
         if self.reading:
             uses = self.reading.names.uses
@@ -84,12 +86,12 @@ class Document:
         return found
 
     def name_at(self, place: Place) -> Span | None:
-        """The name at a place of the editor, or right before it."""
+        """The name at an editor position, or right before it."""
         line, column = self.places.parsed(place)
         return next((span for span in self.names.get(line, []) if span.column <= column <= span.end_column), None)
 
     def meaning(self, name: Span) -> Span | Abroad:
-        """The place where this name is declared."""
+        """The span of this name's declaration, or an Abroad if that is in another file."""
         found = self.reading.names.uses.found if self.reading else {}
         seen = {name}
         while isinstance(to := found.get(name), Span) and to not in seen:
@@ -98,14 +100,14 @@ class Document:
         return to if isinstance(to, Abroad) else name
 
     def uses(self, declared: Span | Abroad) -> list[Span]:
-        """Every place of a name that is declared there, with that of the declaration."""
+        """The spans of all references to a declaration, including its own name."""
         return sorted(
             (span for row in self.names.values() for span in row if self.meaning(span) == declared),
             key=lambda span: (span.line, span.column),
         )
 
     def global_place(self, name: str) -> Span | None:
-        """Where a name is declared that another spec uses: `R.f` is a field of a record, "" the protocol."""
+        """The declaration of a name that another spec refers to.  `R.f` is a field of a record, and "" the protocol."""
         if self.reading is None:
             return None
         names = self.reading.names
@@ -126,7 +128,7 @@ class Document:
     # ── text ──
 
     def block(self, line: int) -> list[str]:
-        """A logical line: this one, and those that are deeper or close its brackets."""
+        """This line and the following ones that are indented deeper or close its brackets."""
         lines = self.source.lines
         indent = _indent(lines[line - 1])
         found = [lines[line - 1]]

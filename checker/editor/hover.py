@@ -1,4 +1,4 @@
-"""What an editor shows about the word at a place: a declaration with its type and comment, an operator, a keyword."""
+"""Hover text for the word at a position: a declaration with its type and comment, an operator, or a keyword."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ SYMBOLS = re.compile(r":=|[+\-]=|[<>=!]=|//|[+\-*%|&<>]|\w+")
 
 
 def hover(specs: Specs, document: Document, place: Place) -> tuple[str, Span] | None:
-    """Markdown, and the place that it is about."""
+    """The hover text as Markdown, and the span that it describes."""
     if document.reading is None:
         return None
     name = document.name_at(place)
@@ -75,7 +75,7 @@ def declared_type(document: Document, declared: Span) -> Type | None:
 
 
 def _operator(document: Document, at: Span, text: str) -> Row | None:
-    """The operator that stands there, which depends on the types of its operands."""
+    """The operator at a span.  Overloads are resolved by the types of the operands."""
     assert document.reading is not None
     types = document.reading.names.uses.types
     for node in nodes(document.reading.tree):

@@ -1,7 +1,7 @@
-"""Places as editors count them, and as the parser does.
+"""Converts between editor positions and parser positions.
 
-An editor counts lines from 0, and characters in the units of an encoding: in UTF-16, which is the default, an emoji is two.  The
-parser reads a text in which pasted characters are replaced (language/pasted.py) and tabs are blanks.
+An editor counts lines from 0, and characters in code units: in UTF-16, the default, an emoji is two.  The parser reads a text in
+which pasted characters are replaced (language/pasted.py) and tabs are expanded.
 """
 
 from __future__ import annotations
@@ -47,7 +47,7 @@ def _moved(offset: int, here: list[int], there: list[int]) -> int:
 
 
 def replaced(text: str, changes: Iterable[tuple[int, int, str]]) -> tuple[str, Shift]:
-    """The text with other words from start up to end, for each change in order."""
+    """Applies the ordered replacements (start, end, new).  Returns the new text and the mapping of offsets."""
     parts, at, length, shift = [], 0, 0, Shift()
     for start, end, new in changes:
         parts += [text[at:start], new]
@@ -60,7 +60,7 @@ def replaced(text: str, changes: Iterable[tuple[int, int, str]]) -> tuple[str, S
 
 
 def _tabs(text: str) -> Iterator[tuple[int, int, str]]:
-    """What `expandtabs` does."""
+    """The replacements that `expandtabs` would make."""
     start = grown = 0
     for found in re.finditer(r"[\t\n]", text):
         if found.group() == "\n":
@@ -72,7 +72,7 @@ def _tabs(text: str) -> Iterator[tuple[int, int, str]]:
 
 
 class Places:
-    """The places of one text.  `read`: what the parser reads."""
+    """Converts positions in one text.  `read`: the text as the parser sees it."""
 
     def __init__(self, text: str, encoding: str = "utf-16") -> None:
         self.text, self.encoding = text, encoding
@@ -90,18 +90,18 @@ class Places:
         self.shifts.append(shift)
 
     def offset(self, line: int, column: int) -> int:
-        """Of a place of the parser, in the text of the editor."""
+        """The offset in the editor's text for a parser position."""
         offset = self.lines[min(line, len(self.lines)) - 1] + column - 1
         for shift in reversed(self.shifts):
             offset = shift.old(offset)
         return min(offset, len(self.text))
 
     def place(self, line: int, column: int) -> Place:
-        """A place of the parser, in the editor."""
+        """The editor position for a parser position."""
         return self.at(self.offset(line, column))
 
     def at(self, offset: int) -> Place:
-        """The place of an offset, in the editor."""
+        """The editor position for an offset."""
         number = bisect_right(self.starts, offset) - 1
         return Place(number, self._units(self.text[self.starts[number] : offset]))
 
@@ -109,7 +109,7 @@ class Places:
         return self.place(span.line, span.column), self.place(span.end_line, span.end_column)
 
     def parsed(self, place: Place) -> tuple[int, int]:
-        """The line and column of the parser, from 1."""
+        """The parser's line and column, from 1, for an editor position."""
         number = min(place.line, len(self.starts) - 1)
         end = self.starts[number + 1] if number + 1 < len(self.starts) else len(self.text)
         line = ENDS.sub("", self.text[self.starts[number] : end])
@@ -125,7 +125,7 @@ class Places:
         return len(text) + (0 if self.encoding == "utf-32" or text.isascii() else sum(c > "\uffff" for c in text))
 
     def _characters(self, line: str, units: int) -> int:
-        """How many characters of a line lie before so many units."""
+        """The number of characters in the first `units` code units of a line."""
         if line.isascii() or self.encoding == "utf-32":
             return min(units, len(line))
         for i, char in enumerate(line):

@@ -1,6 +1,6 @@
-"""Renames a declaration wherever it is meant, and only there.
+"""Renames a declaration and its references.
 
-The new texts are read again.  If any name then stands for something else, or a mistake is new, nothing is renamed.
+The edited texts are loaded again.  If any name then resolves differently, or there is a new error, the rename is refused.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from spectrace.checker.source import Span
 
 @dataclass(frozen=True)
 class Edit:
-    """Another text for a span of the parser."""
+    """Replacement text for a span, in parser positions."""
 
     span: Span
     text: str
@@ -48,7 +48,7 @@ def rename(specs: Specs, document: Document, name: Span, new: str) -> dict[str, 
         raise Mistake(f"`{new}` cannot be a name", "a name has letters, digits and `_`" if new not in RESERVED else None)
     if new == old:
         return {}
-    if _is_protocol(there, declared):  # other specs call it by the name of its file
+    if _is_protocol(there, declared):  # other specs refer to it by its file name
         return {there.path: [Edit(declared, new)]}
     edits = {path: [Edit(span, new) for span in spans] for path, spans in specs.references(there, declared).items()}
     for path, line in _mapped(specs, there, declared, old, new):
@@ -62,7 +62,7 @@ def _is_protocol(document: Document, declared: Span) -> bool:
 
 
 def _mapped(specs: Specs, there: Document, declared: Span, old: str, new: str) -> list[tuple[str, Edit]]:
-    """Lines below `refines` for names that were the same in two specs, and no longer are."""
+    """The mapping lines to add below `refines` where the rename breaks an implicit mapping by equal names."""
     found = [
         (there.path, _line_below(there, d.span.line, f"{old} = {new}"))
         for d, name in implied(there)

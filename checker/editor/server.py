@@ -1,4 +1,4 @@
-"""The language server: from requests of the Language Server Protocol to the functions beside this file."""
+"""The language server: dispatches LSP requests to the other modules of this package."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ from spectrace.checker.language import syntax as s
 from spectrace.checker.language.fixes import fixes
 from spectrace.checker.source import Source, Span
 
-PAUSE = 0.1  # seconds without typing before mistakes are told
+PAUSE = 0.1  # seconds without typing before diagnostics are published
 UNUSED = ("W601", "W603")
 SYMBOLS = {
     "protocol": lsp.SymbolKind.Module,
@@ -68,10 +68,11 @@ ITEMS = {
 
 
 class Server(LanguageServer):
-    """One editor.  seconds: the time limit of a check."""
+    """The server for one editor.  seconds: the time limit of a check."""
 
     def __init__(self, seconds: float) -> None:
-        version = import_module("spectrace").__version__  # not by an import statement: the package offers the cluster, too
+        # An import statement would break the contract that the checker does not import impl.
+        version = import_module("spectrace").__version__
         super().__init__("spectrace", version, text_document_sync_kind=lsp.TextDocumentSyncKind.Full)
         self.specs = Specs()
         self.verdicts = Verdicts(self.specs, seconds, self.show_verdicts)
@@ -79,12 +80,12 @@ class Server(LanguageServer):
         self.waiting: dict[str, asyncio.TimerHandle] = {}
 
     def report_server_error(self, error: Exception, source: Any) -> None:
-        """Tells of errors on stderr only: an editor that cannot be reached cannot be told that it cannot be reached."""
-        if source is not FeatureRequestError:  # that is the answer of a request
+        """Reports errors on stderr only, since the connection to the editor may be what failed."""
+        if source is not FeatureRequestError:  # those are sent as the request's response
             print(f"spectrace lsp: {type(error).__name__}: {error}", file=sys.stderr)
 
     def end(self) -> None:
-        """Ends all that runs or waits."""
+        """Cancels all running checks and pending diagnostics."""
         self.verdicts.stop()
         for handle in self.waiting.values():
             handle.cancel()
@@ -103,11 +104,11 @@ class Server(LanguageServer):
     def document(self, uri: str) -> Document:
         try:
             return self.specs.document(self.path(uri))
-        except Mistake as why:  # its hint is one for the command line
+        except Mistake as why:  # drop its hint, which is for the command line
             raise JsonRpcInvalidParams(why.text) from None
 
     def changed(self, uri: str, text: str) -> None:
-        """Notes a new text, and tells its mistakes as soon as nobody types."""
+        """Stores a new text, and publishes its diagnostics once typing pauses."""
         path = self.path(uri)
         self.uris[path] = uri
         if self.specs.texts.get(path) == text:
@@ -123,7 +124,7 @@ class Server(LanguageServer):
             self.waiting[path] = asyncio.get_running_loop().call_later(PAUSE, self.diagnose, path)
 
     def diagnose(self, path: str) -> None:
-        """Publishes the mistakes of an open file, and of open files that refine it."""
+        """Publishes the diagnostics of an open file, and of the open files that refine or import it."""
         self.waiting.pop(path, None)
         others = [
             name for name in self.specs.texts if name != path and Path(path) in self.specs.abstract(self.specs.document(name))
@@ -131,7 +132,7 @@ class Server(LanguageServer):
         for name in (path, *others):
             if name in self.specs.texts:
                 found = diagnostics(self, self.specs.document(name))
-                with suppress(BrokenPipeError):  # stdin ends, too
+                with suppress(BrokenPipeError):  # the editor has gone; the server stops when stdin closes
                     self.text_document_publish_diagnostics(lsp.PublishDiagnosticsParams(uri=self.uri(name), diagnostics=found))
 
     def closed(self, uri: str) -> None:
@@ -144,7 +145,7 @@ class Server(LanguageServer):
         self.text_document_publish_diagnostics(lsp.PublishDiagnosticsParams(uri=uri, diagnostics=[]))
 
     def show_verdicts(self) -> None:
-        """Asks the editor to fetch the lines above instances again."""
+        """Asks the editor to refresh the code lenses above instances."""
         workspace = self.client_capabilities.workspace
         if workspace and workspace.code_lens and workspace.code_lens.refresh_support:
             self.workspace_code_lens_refresh(None)
@@ -166,7 +167,7 @@ def span_range(document: Document, span: Span) -> lsp.Range:
 
 
 def diagnostics(server: Server, document: Document) -> list[lsp.Diagnostic]:
-    """The mistakes and warnings of a text.  Those of its abstract spec are told where it is named."""
+    """The errors and warnings of a text.  Those in an abstract spec are shown at the `refines` line."""
     found = []
     for d in document.problems:
         if d.source.name == document.path:
@@ -188,7 +189,7 @@ def _diagnostic(document: Document, d: Diagnostic, span: Span) -> lsp.Diagnostic
 
 
 def symbols(document: Document, found: Iterable[Declared], end: int) -> list[lsp.DocumentSymbol]:
-    """The outline.  end: the last line of the declaration around these."""
+    """The outline.  end: the last line of the enclosing declaration."""
     rows, out = list(found), []
     for i, d in enumerate(rows):
         later = next((x.node.span.line for x in rows[i + 1 :] if x.node.span.line > d.node.span.line), end + 1)
@@ -205,7 +206,7 @@ def symbols(document: Document, found: Iterable[Declared], end: int) -> list[lsp
 
 
 def formatted(document: Document) -> list[lsp.TextEdit]:
-    """The lines that `spectrace fmt` changes; none if the text has mistakes."""
+    """The edits that `spectrace fmt` would make; none if the text does not parse."""
     try:
         new = format_text(Source(document.path, document.text))
     except SpecErrors:
@@ -231,17 +232,17 @@ def serve(seconds: float) -> None:
     register(server)
     logging.getLogger("pygls.protocol.json_rpc").addFilter(is_news)
     answers = os.fdopen(os.dup(1), "wb")
-    os.dup2(2, 1)  # whatever a library prints is no answer
+    os.dup2(2, 1)  # keeps stray prints out of the protocol stream
     server.start_io(stdout=answers)
 
 
 def is_news(record: logging.LogRecord) -> bool:
-    """Is it no request that was refused, which the editor tells its user, and no editor that has ended?"""
+    """Log filter: drops refused requests, which the editor shows itself, and broken pipes."""
     return not (isinstance(record.exc_info, tuple) and isinstance(record.exc_info[1], JsonRpcInvalidParams | BrokenPipeError))
 
 
 def register(server: Server) -> None:
-    """Says which function answers which request."""
+    """Registers the request handlers."""
     feature, specs = server.feature, server.specs
 
     @feature(lsp.INITIALIZE)
@@ -410,7 +411,7 @@ def register(server: Server) -> None:
 
 @contextmanager
 def refused() -> Iterator[None]:
-    """Turns a Mistake into the answer that the request cannot be carried out."""
+    """Turns a Mistake into an LSP error response."""
     try:
         yield
     except Mistake as why:
@@ -418,7 +419,7 @@ def refused() -> Iterator[None]:
 
 
 def lenses(server: Server, uri: str) -> list[lsp.CodeLens]:
-    """What stands over each instance: its verdict, and what can be done."""
+    """The code lenses above each instance: its verdict and the available commands."""
     document = server.document(uri)
     found = []
     for d in document.decls:

@@ -1,4 +1,4 @@
-"""The specs that an editor has open, and those on disk that belong to them.  What is open counts as it is there."""
+"""The specs that are open in an editor, and related ones on disk.  An open buffer takes precedence over its file."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ from spectrace.checker.language.uses import Abroad
 from spectrace.checker.source import Source, Span
 
 REFINES = re.compile(r'^ *(?:refines|import)\s+(?:"([^"\n]+)"|(\w+))', re.M)
-MAX_SEARCHED = 3000  # folders that are searched for specs, and names that stand for each other
-RECENT = 5.0  # seconds for which the files of a folder are known
+MAX_SEARCHED = 3000  # limit on folders searched for specs, and on references followed across files
+RECENT = 5.0  # seconds for which a folder listing is cached
 
 
 class Specs:
@@ -31,7 +31,8 @@ class Specs:
         self.folders: list[Path] = []
         self.documents: dict[str, Document] = {}
         self.models: dict[tuple[str, str], Model] = {}  # of abstract specs, by path and text
-        self.nearby: dict[tuple[str, ...], tuple[float, list[str]]] = {}  # when folders were searched, and what was found
+        # By folders: the time of the search, and the specs found.
+        self.nearby: dict[tuple[str, ...], tuple[float, list[str]]] = {}
 
     # ── texts ──
 
@@ -45,7 +46,7 @@ class Specs:
         self._forget(path)
 
     def _forget(self, path: str) -> None:
-        """Drops what was read of a file, and of the specs that refine it."""
+        """Drops the cached documents of a file and of the specs that refine or import it."""
         for name, document in list(self.documents.items()):
             if name == path or any(str(p) == path for p in self.abstract(document)):
                 del self.documents[name]
@@ -56,7 +57,7 @@ class Specs:
         return self.texts[path] if path in self.texts else library.read(path).text
 
     def document(self, path: str) -> Document:
-        """A file and what is known of it.  Raises Mistake."""
+        """The analysed document of a file, cached.  Raises Mistake."""
         text = self.text(path)
         known = self.documents.get(path)
         if known is None or known.text != text:
@@ -81,7 +82,7 @@ class Specs:
     # ── refinements ──
 
     def abstract(self, document: Document) -> dict[Path, str]:
-        """The files of the abstract specs of a document, with what it calls them."""
+        """The files that a document refines or imports, each with its name as written."""
         return dict(self._refined(document.path, document.text))
 
     def _refined(self, path: str, text: str) -> Iterator[tuple[Path, str]]:
@@ -91,7 +92,7 @@ class Specs:
                 yield file.resolve(), written
 
     def refining(self, path: str) -> list[Document]:
-        """The specs that refine this one: among open files, those beside it, and those in the folders of the editor."""
+        """The specs that refine or import this one, among the open files and below its folder and the workspace folders."""
         wanted, found = Path(path).resolve(), list[Document]()
         for name in self._nearby(path):
             try:
@@ -103,7 +104,7 @@ class Specs:
         return found
 
     def _nearby(self, path: str) -> list[str]:
-        """Open files, and the specs in the folders around."""
+        """The open files, and the specs below the folder of `path` and the workspace folders."""
         folders = (str(Path(path).parent), *map(str, self.folders))
         if folders not in self.nearby or time.monotonic() - self.nearby[folders][0] > RECENT:
             self.nearby[folders] = time.monotonic(), [str(file) for folder in folders for file in below(folder)]
@@ -128,7 +129,7 @@ class Specs:
         return None
 
     def references(self, document: Document, declared: Span) -> dict[str, list[Span]]:
-        """Every place that names this declaration of the document, by file."""
+        """All references to a declaration of the document, by file."""
         found = {document.path: document.uses(declared)}
         for other in self.refining(document.path):
             if other.path != document.path and (there := self._abroad(other, document, declared)):
@@ -136,7 +137,7 @@ class Specs:
         return found
 
     def _abroad(self, other: Document, document: Document, declared: Span) -> list[Span]:
-        """The places in a spec that refines the document."""
+        """The references to the declaration in `other`, which refines or imports the document."""
         calls = self.abstract(other).get(Path(document.path).resolve())
         return sorted(
             (
@@ -152,14 +153,14 @@ class Specs:
 
 
 def below(folder: str) -> Iterator[Path]:
-    """The specs below a folder, from the top; without those in hidden and foreign folders."""
+    """The specs below a folder, breadth first.  Skips hidden folders and those in library.FOREIGN."""
     todo = [Path(folder)]
     for seen, here in enumerate(todo):
         if seen >= MAX_SEARCHED:
             return
         try:
             inside = sorted(os.scandir(here), key=lambda entry: entry.name)
-        except OSError:  # somebody else's
+        except OSError:  # no permission, for example
             continue
         for entry in inside:
             if entry.name.startswith(".") or entry.name in library.FOREIGN:
@@ -171,7 +172,7 @@ def below(folder: str) -> Iterator[Path]:
 
 
 def implied(document: Document) -> Iterator[tuple[s.RefinesDecl, str]]:
-    """What has the same name in a spec and its abstract spec, so that `refines` has no line for it."""
+    """The names that `refines` maps implicitly, because both specs declare them."""
     refinements = {r.name: r for r in document.reading.model.refinements} if document.reading else {}
     for d in document.decls:
         if isinstance(d, s.RefinesDecl) and (found := refinements.get(d.name.name)):

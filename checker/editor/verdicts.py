@@ -25,7 +25,7 @@ Key = tuple[str, str]  # the path of a spec, and an instance
 
 @dataclass(frozen=True)
 class Verdict:
-    """What was found for the texts of a spec and its abstract specs."""
+    """A check's result, with the texts of the spec and its abstract specs that it was computed from."""
 
     texts: tuple[str, ...]
     found: dict[str, Any]
@@ -44,7 +44,7 @@ class Verdict:
 
 
 class Verdicts:
-    """Checks instances of what is open, one after the other.  changed: is called when there is something new to show."""
+    """Checks instances of open specs, one at a time.  changed: called when there is something new to show."""
 
     def __init__(self, specs: Specs, seconds: float, changed: Callable[[], None]) -> None:
         self.specs, self.seconds, self.changed = specs, seconds, changed
@@ -53,7 +53,7 @@ class Verdicts:
         self.turn = asyncio.Semaphore(1)
 
     def texts(self, path: str) -> tuple[str, ...]:
-        """What a verdict depends on."""
+        """The texts that a verdict depends on: the spec, and transitively what it refines or imports."""
         found, todo = dict[str, str](), [path]
         while todo:
             name = todo.pop()
@@ -64,7 +64,7 @@ class Verdicts:
         return tuple(found.values())
 
     def title(self, key: Key) -> tuple[str, bool] | None:
-        """What is known of an instance, and whether it is about the current text."""
+        """The title of an instance's last verdict, and whether that is up to date."""
         verdict = self.known.get(key)
         if verdict is None:
             return None
@@ -79,7 +79,7 @@ class Verdicts:
             self.changed()
 
     def again(self, path: str) -> None:
-        """Checks those instances again whose verdicts are old."""
+        """Reruns the checks of a spec whose verdicts are out of date."""
         for key, verdict in self.known.items():
             if key[0] == path and verdict.texts != self.texts(path):
                 self.check(*key)
@@ -104,7 +104,7 @@ class Verdicts:
         self.changed()
 
     async def ask(self, key: Key, page: bool = False) -> dict[str, Any]:
-        """What a process of its own answers about an instance."""
+        """Checks an instance in a worker process, and returns its answer."""
         texts = {path: self.specs.text(path) for path in {key[0], *self.specs.texts}}
         request = {"path": key[0], "texts": texts, "instance": key[1], "seconds": self.seconds, "page": page}
         process = await asyncio.create_subprocess_exec(

@@ -1,4 +1,4 @@
-"""What the manual says of the words of the language, as editors show it."""
+"""Documentation of keywords and built-ins for editors, taken from the manual."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def forms() -> dict[str, list[str]]:
 
 
 def word(text: str) -> str:
-    """What the manual says of a keyword, a function that is built in, or a sign of a statement; empty if nothing."""
+    """The manual's text on a keyword, built-in function or statement symbol such as `:=`; empty if there is none."""
     if not text.isidentifier():
         return next((form for rows in forms().values() for form in rows if f" {text} " in form.partition(": ")[0]), "")
     rows = [row.reference for row in TABLE.values() if row.called == text]

@@ -20,7 +20,7 @@ MEMORY = 2 << 30
 def main() -> None:
     """Answers one request."""
     answers, nothing = os.dup(1), os.open(os.devnull, os.O_WRONLY)
-    os.dup2(nothing, 1)  # whatever a library prints is no answer
+    os.dup2(nothing, 1)  # keeps stray prints out of the answer
     found = json.dumps(answer(json.load(sys.stdin))).encode()
     while found:
         found = found[os.write(answers, found) :]
