@@ -25,8 +25,8 @@ if TYPE_CHECKING:
     from spectrace.checker.verdict import Limits, Progress, Result
 
 ENGINES = ("native", "python")
-LONG = 10.0  # seconds of a search after which it is looked at whether `reduce` would help
-LARGEST = 1 << 20  # identities of a sort: the engines list them all
+LONG = 10.0  # seconds; after a longer search, check whether `reduce` would help
+LARGEST = 1 << 20  # maximum size of a sort: the engines enumerate its identities
 
 
 def load(spec: str | Path) -> Model:
@@ -88,8 +88,8 @@ def bind_within(
     limits: Limits,
     faults: str = "",
 ) -> tuple[Instance, Limits]:
-    """An instance, with the given faults beside its own, and what is left of the limits.  Raises what `bind` does; Late or Full
-    if a limit comes first."""
+    """Binds an instance, with `faults` added to its own.  Also returns the remaining limits.  Raises what `bind` does, and Late
+    or Full if a limit is reached."""
     from spectrace.checker.checking.instances import with_faults
 
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
@@ -152,7 +152,7 @@ def check(
     arguments.check_switches(every=every)
     from spectrace.checker.report.watch import watched
 
-    shown = watched(bound, watch) if watch else None  # now, as it may be wrong
+    shown = watched(bound, watch) if watch else None  # before the search, so that errors show early
     settings: dict[str, Any] = {
         "symmetry": symmetry,
         "reduce": reduce,
@@ -164,10 +164,10 @@ def check(
     end = None if left.time_limit is None else time.perf_counter() + left.time_limit
     result = explore(bound, left, deadlock=deadlock, witnesses=witnesses, save=save, resume=resume, disk=disk, **settings)
     assert isinstance(result.reporter, _Reporter)
-    bound = result.reporter.instance  # it may have more room
+    bound = result.reporter.instance  # the search may have widened it
     result.reporter = replace(result.reporter, limits=limits, watched=shown)
     if every:
-        settings["disk"] = disk is not False  # the given folder may hold the first search
+        settings["disk"] = disk is not False  # the given folder may be in use by the first search
         result.others = tuple(_others(bound, result, replace(result.reporter, witnesses=()), end, settings))
     if crosscheck:
         from spectrace.checker.proving.crosscheck import crosscheck as compare
@@ -184,7 +184,7 @@ def check(
 def _others(
     instance: Instance, first: Result, reporter: _Reporter, end: float | None, settings: dict[str, Any]
 ) -> Iterator[Result]:
-    """What else is wrong: explores again without the properties that are known to be false, until nothing is found."""
+    """The further violations: explores again without the properties known to be false, until nothing is found."""
     limits, deadlock, found = reporter.limits, reporter.deadlock, first
     while found.verdict in ("violated", "deadlock"):
         if found.verdict == "deadlock":
@@ -275,7 +275,7 @@ def explore(
     def explored(instance: Instance, limits: Limits, again: bool) -> Result:
         if engine == "python":
             return _explore_slowly(instance, limits, deadlock, deepest)
-        if folder and again and not earlier:  # what is there was saved with less room
+        if folder and again and not earlier:  # the checkpoint has a narrower layout
             folder.remove()
         rooms = dict(instance.model.rooms)
         used = folder and replace(folder, goes_on=folder.goes_on and not again, rooms=rooms, replaces=bool(earlier))
@@ -288,7 +288,7 @@ def explore(
     if engine == "python":
         instance = widening.unlimited(instance)
     with _cluster(ray, threads) as cluster:
-        if cluster and end is not None:  # to connect may take long
+        if cluster and end is not None:  # connecting may have taken a while
             limits = replace(limits, time_limit=max(0.001, end - time.perf_counter()))
         instance, result = widening.explored(instance, limits, explored, small=folder is None)
     earlier.clear()
@@ -305,7 +305,7 @@ def explore(
 
 
 def _check_view(instance: Instance, **flags: object) -> None:
-    """Raises Mistake if one of these settings is given, with none of which a search can have a view."""
+    """Raises Mistake if any of `flags` is set: none of them can be combined with a view."""
     if flag := next((name for name, given in flags.items() if given), None):
         hint = "a search with a view runs in memory, in one thread, and merges nothing else"
         raise Mistake(f"--{flag} does not go with the `view` of the instance {instance.name}", hint)
@@ -355,14 +355,15 @@ def _explore_natively(
     cluster: Cluster | None,
     earlier: list[Earlier],
 ) -> Result:
-    """earlier: has the levels of the last search, if that lacked room and they can be carried over; then it gets these."""
+    """earlier: an in/out list.  It holds the levels of the previous search if that ran out of room and they can be carried over,
+    and receives this search's levels in the same case."""
     from spectrace.checker.checking import widening
     from spectrace.checker.engines.native.run import Exploration
 
     if instance.refinements:
         from spectrace.checker.engines.native import refinement
 
-        refinement.LOOPS.load()  # now, not within the time limit
+        refinement.LOOPS.load()  # load now, outside the time limit
     if reduce:
         from spectrace.checker.reduction.explore import explored
 
@@ -380,7 +381,7 @@ def _explore_natively(
         exploration.earlier = earlier.pop() if earlier else None
         result = exploration.run(limits, threads, progress, folder, disk)
     try:
-        if widening.is_narrow(result) and result.trace is None:  # it cannot begin
+        if widening.is_narrow(result) and result.trace is None:  # not even the initial states fit
             return result
         if exploration.in_memory:
             result.needed, result.growing = widening.used(exploration, result)

@@ -1,4 +1,4 @@
-"""Instances of specs: their errors, and their native exploration for whoever needs the explored states."""
+"""Helpers for instances: errors of binding, extra faults, and a native search that keeps its states."""
 
 from __future__ import annotations
 
@@ -21,14 +21,14 @@ from spectrace.checker.verdict import Limits, Result
 if TYPE_CHECKING:
     from spectrace.checker.engines.native.run import Exploration
 
-# The kinds of faults, and what each happens to.
+# The kinds of faults, and the kind of target of each.
 FAULTS = {"crash": "process", "stop": "process", "byzantine": "process", "loss": "message", "duplication": "message"}
 SLOWLY = "--engine python explores it, slowly"
 
 
 @contextmanager
 def binding(model: Model, given: bool) -> Iterator[None]:
-    """Completes errors of `bind` with the source of the spec.  `given`: sizes were given that the spec does not have."""
+    """Adds the spec's source to errors of `bind`.  `given`: the caller has overridden sizes."""
     try:
         yield
     except (BindError, Infinite, TypeMismatch) as why:
@@ -38,8 +38,8 @@ def binding(model: Model, given: bool) -> Iterator[None]:
 
 
 def with_faults(model: Model, instance: str | None, faults: str) -> Model:
-    """The model with more faults in one instance: `crash(Acceptor) <= 2, loss`.  A fault that is declared gets this budget, by
-    default 1.  What the instance expects no longer applies.  Raises Mistake."""
+    """The model with more faults in one instance: `crash(Acceptor) <= 2, loss`.  The budget, by default 1, replaces that of a
+    fault already declared.  The instance's `expect` is dropped.  Raises Mistake."""
     name = checked_name(model, instance) or next(iter(model.instances), "default")
     decl = model.instances.get(name) or InstanceDecl(name)
     found = {(f.kind, f.target): f for f in decl.faults}
@@ -64,15 +64,15 @@ def representable() -> Iterator[None]:
     try:
         yield
     except Exception as why:
-        if type(why).__name__ in ("TooWide", "Unsupported"):  # their modules are slow to import
+        if type(why).__name__ in ("TooWide", "Unsupported"):  # by name, since their modules are slow to import
             raise Unable(f"the native engine cannot represent this instance: {why}", SLOWLY) from why
         raise
 
 
 @contextmanager
 def explore_with(instance: Instance, limits: Limits, deadlock: bool, grows: bool = True) -> Iterator[tuple[Exploration, Result]]:
-    """Explores natively; the explored states are there until the block ends.  grows: again with more room if that is needed, for
-    which the instance must be as `bind` made it.  Raises Unable."""
+    """Explores natively, and keeps the states until the block ends.  grows: retry with more room if needed; the instance must
+    then come unchanged from `bind`.  Raises Unable."""
     from spectrace.checker.checking import widening
     from spectrace.checker.engines.native.run import Exploration
 

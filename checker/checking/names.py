@@ -27,12 +27,12 @@ class NamedId(Id):
 
 
 class NamedMap(Map):
-    """A map that also finds keys by the names of identities, in pairs, too."""
+    """A map that can also be indexed by the names of identities, including inside tuple keys."""
 
     __slots__ = ()
 
     def _find(self, key: object) -> Value:
-        """The key that is printed so.  Raises KeyError."""
+        """The key whose printed name is `key`.  Raises KeyError."""
         for known in self:
             if _is_called(known, key):
                 return known
@@ -82,7 +82,7 @@ class Namer:
                 identity.name = names[i] if i < len(names) else f"{sort}{i + 1}"
                 self.ids[identity] = identity
         self.plain = {n for n, v in instance.vars.items() if not sorts_in(v.type)}
-        self.copies: dict[int, tuple[Value, Value]] = {}  # by id; with the value itself, which keeps the id its own
+        self.copies: dict[int, tuple[Value, Value]] = {}  # by id(); holding the original keeps its id from being reused
 
     def value(self, v: Value) -> Value:
         if isinstance(v, bool | int | str | None):

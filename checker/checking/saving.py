@@ -1,5 +1,5 @@
-"""The folders in which a search saves its levels, or goes on when memory is full; and what identifies it: another search cannot
-go on with them."""
+"""The folders in which a search saves checkpoints or spills to disk, with the fingerprint that keeps a different search from
+resuming them."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from spectrace.checker.report.trace import Plain
 if TYPE_CHECKING:
     from spectrace.checker.engines.native.checkpoint import Folder
 
-SPARE = 0.5  # share of the free space that a search leaves free beside the cache
+SPARE = 0.5  # fraction of the free disk space that a search in the cache folder leaves free
 
 Place = str | Path
 
@@ -39,9 +39,10 @@ def folders_of(
     deadlock: bool,
     shared: bool = False,
 ) -> tuple[Folder | None, Callable[[], Folder] | None]:
-    """The folder for the levels of a search, if one is given, and what gives the one where it goes on when memory is full.
+    """The checkpoint folder, if one is given, and a function that returns the folder for spilling to disk.
 
-    native: does the native engine search?  shared: on several machines?  Raises Mistake, Unusable."""
+    native: the native engine is used.  shared: the search runs on several machines.  Raises Mistake, Unusable.
+    """
     from spectrace.checker.engines.native.checkpoint import Folder
 
     given = save if resume is None else resume
@@ -74,13 +75,13 @@ def folders_of(
         return None, lambda: replace(beside_the_cache(instance.model.name, about, same, version), resumable=not reduce)
     place = Folder(Path(disk), False, about, same, version, temporary=True, made=not Path(disk).exists(), resumable=not reduce)
     place.check_unused()
-    place.hold()()  # now, not when memory is full
+    place.hold()()  # lock and release, to fail now and not when memory is full
     place.remove()
     return None, lambda: place
 
 
 def beside_the_cache(name: str, about: dict[str, Any], same: dict[str, str], version: str) -> Folder:
-    """A new folder.  What stopped searches have left there is removed."""
+    """A new temporary folder beside the cache.  Also removes the folders that dead searches have left there."""
     from spectrace.checker.engines.native.checkpoint import Folder, Unusable
 
     around = _made([base / "spectrace" / "searches" for base in (cache.base(), Path(tempfile.gettempdir())) if base])

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from spectrace.checker.distributed.calls import Failure
 
 Watcher = Callable[[Progress], None]
-REDUCED_FROM = 1 << 18  # states from which on it pays to look for those that can be merged
+REDUCED_FROM = 1 << 18  # from this many states on, `reduce` pays off
 UNSAID = ("interrupted", "diagnostics", "steps")  # not in the output of --json
 
 
@@ -35,9 +35,9 @@ UNSAID = ("interrupted", "diagnostics", "steps")  # not in the output of --json
 class Case:
     """The result of one instance.  status: "ok" | "FAIL" | "unknown" | "skipped".
 
-    file, line: the place that a reader should look at.  counterexample: its text and the explanation, if what is found is not
-    expected.  steps: the label of each of its steps, and the line of the action.  diagnostics: the errors in a spec that cannot
-    be read; then there is no instance."""
+    file, line: the location to report. counterexample: its text and explanation, if the result is unexpected. steps: the label of
+    each step of it, with the line of the action. diagnostics: the errors of a spec that does not load; `instance` is then
+    empty."""
 
     spec: str
     instance: str
@@ -135,7 +135,7 @@ def _case_there(model: bytes, instance: str, slow: bool, threads: int, limits: L
 
 
 def _lost(asked: Any, why: Failure) -> Case:
-    """The case of a check without an answer."""
+    """The case for a remote check that timed out or failed."""
     model, decl = asked
     status, said = ("unknown", "unknown") if why.late else ("FAIL", "")
     return Case(model.name, decl.name, status, found=said, problems=[why.why], seconds=why.seconds, file=model.source.name)
@@ -201,7 +201,7 @@ def case(
 def _explored(
     instance: Instance, expect: Expect, limits: Limits, symmetry: bool, threads: int, progress: Watcher | None
 ) -> Result:
-    """The result of an exploration.  Many states are merged if possible, unless their number is expected."""
+    """Explores an instance.  A large search is restarted with `reduce`, unless counts are expected."""
     end = _end(limits)
     if instance.view or expect.counts.keys() - {"length"} or (limits.max_states or REDUCED_FROM) < REDUCED_FROM:
         return explore(instance, limits, symmetry=symmetry, threads=threads, progress=progress)

@@ -1,7 +1,7 @@
-"""How large the values in explored states have become where their spec gives no size (core/rooms.py).
+"""Measures how large the values of open sizes (core/rooms.py) have become in the explored states.
 
-Reads the packed rows of a search (core/layout.py) by arithmetic on whole columns, and goes into the parts of a value only with
-the rows that have them.
+Reads the packed rows of a search (core/layout.py) with vectorized operations on columns.  It descends into a part of a value only
+for the rows in which that part is present.
 """
 
 from __future__ import annotations
@@ -17,12 +17,12 @@ from spectrace.checker.core.packing import StateLayout, unrank
 from spectrace.checker.core.rooms import Room, reached, rooms_in
 
 Rows = NDArray[np.uint64]
-MAX_ROWS = 1 << 22  # rows that are looked at; where there are more, the last ones and some of the others
+MAX_ROWS = 1 << 22  # with more rows, only the last ones and a sample of the others are read
 CHUNK = 1 << 16
 
 
 def used(where: StateLayout, blocks: Sequence[Rows]) -> dict[str, int]:
-    """The largest number (of a lower end: the least) for each room, by name."""
+    """The largest value for each room (the smallest for a lower bound), by name."""
     look = Look()
     for rows in blocks:
         share = MAX_ROWS // 2 // len(blocks)
@@ -32,7 +32,8 @@ def used(where: StateLayout, blocks: Sequence[Rows]) -> dict[str, int]:
                 for name, t in where.types.items():
                     at = where.slots[name]
                     own = some[first : first + CHUNK, at.word : at.word + max(1, layout(t).words)]
-                    look.at(np.asfortranarray(own) if _is_open(t) else own, t, Slot(0, at.shift))  # a column is read many times
+                    # Column-major, as each column is read many times.
+                    look.at(np.asfortranarray(own) if _is_open(t) else own, t, Slot(0, at.shift))
     return dict.fromkeys(look.empty - look.filled, 0) | look.found
 
 
@@ -41,10 +42,11 @@ class Look:
 
     def __init__(self) -> None:
         self.found: dict[str, int] = {}
-        self.empty, self.filled = set[str](), set[str]()  # rooms of masks; one that stays empty is better a short list
+        # Rooms of bitmask sets; one that is always empty is better stored as a short list.
+        self.empty, self.filled = set[str](), set[str]()
 
     def at(self, rows: Rows, t: types.Type, slot: Slot) -> None:
-        """Notes the sizes in a value of type t, which each of the rows has at this place."""
+        """Records the sizes in the value of type t that each row holds at `slot`."""
         if not len(rows) or not _is_open(t):
             return
         how = layout(t)

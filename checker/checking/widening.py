@@ -1,7 +1,7 @@
-"""Explores an instance again with more room, until all sizes that its spec leaves out are large enough (core/rooms.py).
+"""Widening: repeats a search with larger rooms until every size that the spec leaves out is large enough (core/rooms.py).
 
-A breadth-first search meets most values that need more room early, in small levels, where it is cheap to begin again.  Later it
-carries its finished levels over (engines/native/carry.py).
+A room is the capacity assumed for such a size.  Breadth-first search finds most overflows early, in small levels, where a restart
+is cheap.  After a later overflow, the finished levels are carried over (engines/native/carry.py).
 """
 
 from __future__ import annotations
@@ -40,17 +40,17 @@ def rooms_of(instance: Instance) -> dict[str, int]:
 
 
 def is_narrow(result: Result) -> bool:
-    """Has a search ended because a value had no room?"""
+    """Did the search end because a value overflowed its room?"""
     return result.verdict is Verdict.SPEC_FAULT and NO_ROOM in result.message
 
 
 def needs(instance: Instance, result: Result) -> dict[str, int]:
-    """What must be larger, if that is why a search has ended."""
+    """The sizes needed by the rooms that overflowed; empty if the search ended for another reason."""
     if not is_narrow(result):
         return {}
     if result.growing:  # in an abstract spec, or in an initial value
         return result.growing
-    if result.trace is None:  # it cannot begin
+    if result.trace is None:  # not even the initial states fit
         return {name: 2 * n + 1 for name, n in rooms_of(instance).items()}
     state: State = result.trace.states[-1]
     found: dict[str, int] = {}
@@ -77,13 +77,13 @@ def _faults(instance: Instance, state: State) -> Iterator[Fault]:
             yield fault
 
 
-MAX_ELEMENTS = 1 << 14  # elements; a collection that needs more grows without end, as it seems
-WIDEST = 1 << 62  # the same for numbers
+MAX_ELEMENTS = 1 << 14  # a collection that needs more elements is taken to be unbounded
+WIDEST = 1 << 62  # likewise for the magnitude of a number
 
 
 @dataclass(frozen=True)
 class Asked:
-    """How an instance was made, and how to make it again with other rooms.  bind: None in a copy that was pickled."""
+    """The arguments from which an instance was bound, to bind it again with other rooms.  bind: None after unpickling."""
 
     source: Source
     instance: str | None
@@ -109,14 +109,14 @@ class Asked:
 def remembered(
     source: Source, instance: str | None, sizes: Mapping[str, int | bool | str], bind: Callable[[Rooms], Instance]
 ) -> Instance:
-    """An instance with the rooms that were enough before."""
+    """Binds an instance with the rooms cached from earlier runs."""
     asked = Asked(source, instance, dict(sizes), bind)
     known = cache.read(asked.name)
     return asked.with_rooms(json.loads(known) if known else {})
 
 
 def widened(instance: Instance, needed: Rooms, times: float = 1.5) -> Instance:
-    """The same instance with room for so many times what is needed."""
+    """The same instance with `times` as much room as is needed."""
     return _with_more(instance, {**instance.model.rooms, **rooms_of(instance)}, needed, times)
 
 
@@ -125,23 +125,24 @@ def _with_more(instance: Instance, rooms: Rooms, needed: Rooms, times: float = 1
 
 
 def _again(instance: Instance, rooms: Rooms) -> Instance:
-    """The same instance with these rooms, which are remembered."""
+    """The same instance with these rooms, which are cached for later runs."""
     asked: Asked | None = vars(instance).get("_asked")
     if asked and asked.bind and name_of(instance):
-        if not instance.view:  # which state is the first may depend on the rooms, so each run has to have the same ones
+        if not instance.view:  # under a view, results may depend on the rooms, so every run must start from the same ones
             cache.write(asked.name, json.dumps(rooms).encode())
         return asked.with_rooms(rooms)
     return _bound(instance, rooms)
 
 
 def unlimited(instance: Instance) -> Instance:
-    """The same instance for those who take steps by the definition and store no states: with room for everything."""
-    limited = rooms_of(instance) or recursive(instance.model.defs)  # a scenario may call what nothing else does
+    """The same instance with ample room, for code that steps by the definition and does not pack states."""
+    # A scenario may call a recursive definition that nothing else calls.
+    limited = rooms_of(instance) or recursive(instance.model.defs)
     return _bound(instance, PLENTY) if limited and instance.model.rooms != PLENTY else instance
 
 
 def stored(instance: Instance, state: State | None = None) -> Instance:
-    """The same instance for an engine that stores states, with little room, but enough for this state."""
+    """The same instance for an engine that packs states: with small rooms, but large enough for `state`."""
     if EVERY not in instance.model.rooms:
         return instance
     found: dict[str, int] = {}
@@ -163,12 +164,13 @@ def _bound(instance: Instance, rooms: Rooms) -> Instance:
 
 
 def used(exploration: Exploration, result: Result) -> tuple[dict[str, int], dict[str, int]]:
-    """How large the sizes have become that the spec leaves out, and, if a limit has ended the search, those that still grow: that
-    are not reached in the first quarter of the states."""
+    """The values that the open sizes have reached and, if a limit ended the search, those that still grow.  A size counts as
+    growing if it does not reach its value within the first quarter of the states."""
     from spectrace.checker.checking.usage import used
     from spectrace.checker.engines.native.search import Search
 
-    if not isinstance(exploration.search, Search) or not rooms_of(exploration.instance):  # on disk there are too many states
+    # A search from disk is too large to scan.
+    if not isinstance(exploration.search, Search) or not rooms_of(exploration.instance):
         return {}, {}
 
     where, blocks = exploration.compiled.layout, list(exploration.search.states())
@@ -179,18 +181,18 @@ def used(exploration: Exploration, result: Result) -> tuple[dict[str, int], dict
     return found, {name: n for name, n in found.items() if n != before.get(name)}
 
 
-TRIAL = Limits(max_states=1 << 17, max_memory=1 << 28)  # of a search with much room, before it is known how much is needed
+TRIAL = Limits(max_states=1 << 17, max_memory=1 << 28)  # limits of the first search, whose generous rooms are only a guess
 
 
 Explore = Callable[["Instance", Limits, bool], Result]
 
 
 def explored(instance: Instance, limits: Limits, explore: Explore, small: bool = True) -> tuple[Instance, Result]:
-    """What `explore` finds in an instance that has room for everything, and this instance.
+    """Runs `explore`, widening the instance until nothing overflows.  Returns the final instance and the result.
 
-    The first rooms are large, as a small search does not mind.  If it is not over within TRIAL, it begins again with what was
-    needed so far, and some more.  small: whether a first search may end that early.  `explore` is told whether it is called
-    again."""
+    The first rooms are generous, which costs a small search little.  If that search exceeds TRIAL, it restarts with the sizes
+    needed so far plus a margin.  small: allow this trial search.  The third argument of `explore` is true on a restart.
+    """
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
     first, again = small and bool(rooms_of(instance)) and not instance.model.rooms, False
     narrow: tuple[Instance, Result] | None = None  # the last search that had too little room
@@ -215,7 +217,8 @@ def explored(instance: Instance, limits: Limits, explore: Explore, small: bool =
                 return instance, result.with_(stopped_by="time")
             first, instance = False, _with_more(instance, instance.depths, result.needed)
         elif narrow and result.verdict is Verdict.UNKNOWN and result.stopped_by in ("time", "memory", "disk"):
-            if result.distinct_states < narrow[1].distinct_states and not result.message:  # the message names saved levels
+            # A message would name saved levels, and must not be lost.
+            if result.distinct_states < narrow[1].distinct_states and not result.message:
                 return narrow[0], narrow[1].with_(stopped_by=result.stopped_by)
             return instance, result if result.needed else result.with_(growing=narrow[1].growing)
         else:
@@ -223,7 +226,7 @@ def explored(instance: Instance, limits: Limits, explore: Explore, small: bool =
 
 
 def _tight(instance: Instance, used: Rooms) -> dict[str, int]:
-    """The sizes that are near their room.  They grow with the one that was too small, or they would end the next search."""
+    """The sizes that are close to their rooms.  They are widened too, or they would soon end the next search."""
     rooms = rooms_of(instance)
     return {name: used[name] for name, n in wider({}, used).items() if abs(n) > abs(rooms.get(name, n))}
 
@@ -236,7 +239,7 @@ def _ended_early(result: Result, limits: Limits) -> bool:
 
 
 def _least(a: Limits, b: Limits) -> Limits:
-    """Both limits."""
+    """The limits `a`, with states and memory capped by `b`."""
 
     def least(*both: int | None) -> int | None:
         return min((x for x in both if x is not None), default=None)
@@ -252,11 +255,11 @@ def saved(instance: Instance, folder: Path) -> Instance:
     return instance if rooms == instance.model.rooms else _again(instance, rooms)
 
 
-MASKED = 4096  # possible elements, of which a solver can have a bit for each
+MASKED = 4096  # up to this many possible elements, the solver encodes a set as one bit each
 
 
 def _masks(t: Type) -> Iterator[Room]:
-    """The rooms of the sets that need none with a bit for each possible element."""
+    """The rooms of the sets that can be bitmasks, and so need no capacity."""
     if isinstance(t, Set) and isinstance(t.cap, Room) and card(t.elem) <= MASKED:
         yield t.cap
     for part in children(t):
@@ -267,7 +270,7 @@ TRIED = Limits(max_states=20_000, time_limit=3.0)
 
 
 def _narrowed(instance: Instance, needed: Rooms) -> tuple[Instance, bool]:
-    """`tried`, beginning with hardly more room than the states need.  Within a step more may be needed."""
+    """Like `tried`, but starts from rooms just above `needed`.  Values within a step may need more, so it searches again."""
     from spectrace.checker.checking.instances import explore_with
 
     least = {name: needed.get(name, 0) for name in rooms_of(instance)}
@@ -277,8 +280,8 @@ def _narrowed(instance: Instance, needed: Rooms) -> tuple[Instance, bool]:
 
 
 def tried(instance: Instance) -> tuple[Instance, bool]:
-    """The same instance with room for what a short search finds, for an engine that looks at all values of a type.  Also whether
-    that is enough for all reachable states."""
+    """The same instance with the rooms that a short search needs, for an engine that ranges over all values of a type.  Also
+    returns whether these rooms suffice for all reachable states."""
     from spectrace.checker.checking.instances import explore_with
     from spectrace.checker.errors import Unable
 
