@@ -217,7 +217,7 @@ def explored(instance: Instance, limits: Limits, explore: Explore, small: bool =
                 return instance, result.with_(stopped_by="time")
             first, instance = False, _with_more(instance, instance.depths, result.needed)
         elif narrow and result.verdict is Verdict.UNKNOWN and result.stopped_by in ("time", "memory", "disk"):
-            # A message would name saved levels, and must not be lost.
+            # Report the search that got further, unless this one has a message: that names the saved levels.
             if result.distinct_states < narrow[1].distinct_states and not result.message:
                 return narrow[0], narrow[1].with_(stopped_by=result.stopped_by)
             return instance, result if result.needed else result.with_(growing=narrow[1].growing)

@@ -1,11 +1,10 @@
 """Exports an instance as a TLA+ module and TLC configuration, ready to run.  TLC finds the same distinct states, verdict and
 counterexample length.
 
-Every declared variable is a TLA+ variable of its name; identities are model values, enum members strings, records records, a
-message is a pair of its name and a record, sequences are TLA+ sequences (from 1), bags are functions to counts. An action is
-one operator. A spec fault is a step that sets `fault`, which the invariant `NoFault` forbids; so TLC's counterexample to a fault
-is one step longer than ours. `reachable` and
-scenarios have no counterpart and are left out.
+Each declared variable becomes a TLA+ variable of the same name, and each action one operator.  Identities become model values,
+enum members strings, messages pairs of a name and a record, and bags functions to counts.  Records and sequences map to those of
+TLA+, whose sequences start at 1.  A spec fault is a step that sets `fault`, which the invariant `NoFault` forbids, so TLC's
+counterexample to a fault is one step longer than ours.  `reachable` and scenarios have no counterpart and are left out.
 """
 
 from spectrace.checker.core.instance import Instance
