@@ -314,7 +314,7 @@ def _bound(asked: Asked) -> Instance:
         return bind(model, asked.instance, asked.sizes)
     numbers = (n for n, d in model.params.items() if isinstance(d.type, Int) and d.default is None)
     missing = [n for n in (*model.sorts, *numbers) if n not in asked.sizes]
-    for size in SIZES[: len(SIZES) * bool(missing) - 1]:
+    for size in SIZES[:-1] if missing else ():
         with suppress(BindError):
             return bind(model, None, {**asked.sizes, **dict.fromkeys(missing, size)})
     return bind(model, None, {**asked.sizes, **dict.fromkeys(missing, SIZES[-1])})

@@ -445,7 +445,9 @@ def command(
     if history:
         if binding or follow or coverage or max_memory:
             raise Mistake("--history takes neither --binding, --follow, --coverage nor --max-memory")
-        return linearizable.command(traces[0], traces[1:], spec, instance, time_limit=time_limit, html=html, json=json)
+        return linearizable.command(
+            traces[0], traces[1:], spec, instance, time_limit=time_limit, html=html, brief=brief, json=json
+        )
     if follow and not Path(traces[0]).exists() and traces != ["-"]:
         sys.stderr.write(f"waiting for {traces[0]}\n")
     max_bytes, seconds = options.limits(max_memory, time_limit)

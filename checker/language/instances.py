@@ -305,7 +305,8 @@ class Instances:
         kind = next((k for k, known in kinds.items() if name in known), None)
         if kind is None:
             what = "message" if item.handler else "action or process"
-            self.report.unknown("E510", what, item.name, [n for known in kinds.values() for n in known], f"an {what}")
+            expected = f"{'a' if item.handler else 'an'} {what}"
+            self.report.unknown("E510", what, item.name, [n for known in kinds.values() for n in known], expected)
             return []
         places = [self.names.messages[name].decl.name.span] if kind == "on" else self.names.actions.get(name, [])
         for other in places[1:]:  # all actions of this name count as one symbol

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-from called import Command
+from called import REPO, Command
 
 from spectrace.checker.answer import PAGE, shortened
 from spectrace.checker.core.operators import CALLS
@@ -29,6 +29,11 @@ def test_a_brief_answer_is_never_long() -> None:
     lines = shortened([f"line {n} {'x' * n}" for n in range(1000)])
     assert len(lines) == PAGE and max(map(len, lines)) <= 240
     assert lines[0].startswith("line 0") and lines[-1].startswith("line 999")
+
+
+def test_a_history_is_answered_briefly_by_validate_too(cli: Command) -> None:
+    history = REPO / "traces" / "register" / "stale_read.ndjson"
+    assert set(cli("validate", "register", history, "--history", "--brief", "--json").json) == {"verdict", "exit", "lines"}
 
 
 def test_brief_mistakes(cli: Command, tmp_path: Path) -> None:
