@@ -1,6 +1,6 @@
 """Does the recorded behaviour of an implementation belong to a spec?
 
-Each room imports only those before it:
+Each subpackage imports only those listed before it:
 
 logs        log files: encodings, layouts, lines
 events      lines as events in one order, as a binding or a file of rules describes them

@@ -1,1 +1,1 @@
-"""Events of a log in one order.  Bindings and files of rules describe them by expressions over the fields of a line."""
+"""Turns log lines into ordered events.  Bindings and rule files describe events by expressions over the fields of a line."""

@@ -19,7 +19,7 @@ Texts = dict[str, Any]
 
 @dataclass
 class Rule:
-    """One kind of event.  `do`: its steps, or none if it only shows the state.  `set`: it gives the initial state."""
+    """One kind of event.  `do`: its steps (empty if the event only reports the state).  `set`: the initial values it gives."""
 
     name: str = ""
     when: str = "true"
@@ -30,15 +30,15 @@ class Rule:
     require: list[str] = field(default_factory=list)
     require_before: list[str] = field(default_factory=list)
     set: Texts = field(default_factory=dict)
-    observe: bool = True  # compare also what the binding's own [before] and [after] say
-    sends: bool = True  # compare also what [send] says
+    observe: bool = True  # also apply the binding's top-level [before] and [after]
+    sends: bool = True  # also compare the sent messages, as [send] describes them
     at: int = 0
 
 
 @dataclass
 class SilentSteps:
-    """Steps that leave no line: `do` may happen before an event with `when`, at most `limit` times in all and `run` times in a
-    row."""
+    """Steps that are not logged: `do` may happen before an event that matches `when`, at most `limit` times in total and `run`
+    times in a row."""
 
     do: str = ""
     when: str = "true"
@@ -50,8 +50,8 @@ class SilentSteps:
 
 @dataclass
 class UnloggedSteps:
-    """The process of an event with `when` may have been killed in the step before, so that this step left no line.  `do`: what it
-    may have been."""
+    """Before an event that matches `when`, its process may have been killed between taking a step and logging it.  `do`: the
+    candidates for that step."""
 
     when: str = "false"
     do: str | list[str] = ""
@@ -60,7 +60,7 @@ class UnloggedSteps:
 
 @dataclass
 class Sends:
-    """The messages that an event sent: `each` is the list, `as_` the name of its item.  `complete`: the list has all of them."""
+    """The messages that an event sent.  `each`: their list.  `as_`: the name of an item.  `complete`: the list omits none."""
 
     each: str = "[]"
     as_: str = "it"
@@ -84,25 +84,25 @@ class Receives:
 
 @dataclass
 class Order:
-    """The order of events.  by: "file" (as the lines stand), "clock" (vector clocks), "time" (within an uncertainty), or "pairs"
-    (each node's own order, and messages before their receipts)."""
+    """The order of events.  `by`: "file" (line order), "clock" (vector clocks), "time" (timestamps, within an uncertainty), or
+    "pairs" (each node's own order, and each send before its receive)."""
 
     by: str = "file"
     node: str = "node"
     clock: str = "vc"
     time: str = "ts"
     uncertainty: float = 0.0  # in the unit of `time`
-    shuffled: bool = False  # with clocks: only the lines of a node are in order, not those of a file
+    shuffled: bool = False  # with clocks: a file is ordered only within each node
     lazy: bool = False  # try another order only where nothing else explains an event
-    merge: bool = False  # merge several files by `time`; with clocks, `time` decides what they leave open
-    loose: str = "true"  # which events may happen later than they stand,
+    merge: bool = False  # merge several files by `time`; with clocks, `time` orders concurrent events
+    loose: str = "true"  # which events may take effect later than they are logged,
     sent: str = "missing"  # except those that receive an id (`received`)
-    received: str = "missing"  # which no line before them has sent (`sent`)
+    received: str = "missing"  # that no earlier line has sent (`sent`)
 
 
 @dataclass
 class Agree:
-    """Events with the same `of` also have the same `field`, if they have one.  For facts that no variable of the spec holds."""
+    """Events with equal `of` must have equal `field`, where present.  For facts that no variable of the spec holds."""
 
     of: str = "missing"
     field: str = "missing"
@@ -147,8 +147,8 @@ class Binding(TomlFile):
     unlogged: UnloggedSteps = field(default_factory=UnloggedSteps)
     skip: list[str] = field(default_factory=list)
     initial: str = "spec"  # without effect; accepted because released bindings may have it
-    states: int = 20_000  # the most states that may explain a prefix of the log
-    repeat: int = 64  # the most rounds of `*` in one event
+    states: int = 20_000  # limit on the states that explain a prefix of the log
+    repeat: int = 64  # limit on the repetitions of `*` in one event
 
 
 def load(path: str | Path) -> Binding:
@@ -157,7 +157,7 @@ def load(path: str | Path) -> Binding:
 
 
 def parse(text: str, file: str = "<binding>") -> Binding:
-    """The binding that a text is.  Raises Mistake."""
+    """Parses a binding.  Raises Mistake."""
     b = Binding(file, text)
     _fill(b, b, b.data(), "the binding")
     return b
@@ -169,7 +169,7 @@ RENAMED = {"as": "as_", "from": "sender"}
 
 
 def _fill(b: Binding, target: Any, data: dict[str, Any], where: str) -> None:
-    """Sets the attributes of `target` from a table, each of the kind that it has by default."""
+    """Sets the attributes of `target` from a TOML table, checking each value against the declared type."""
     known = [f for f in target.__dataclass_fields__ if f not in ("file", "text", "at")]
     for key, value in data.items():
         name = RENAMED.get(key, key)

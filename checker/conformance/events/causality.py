@@ -1,7 +1,7 @@
-"""Finds the next event of a log that is ordered by vector clocks, or by messages and their receipts.
+"""Finds the next event of a log that is ordered by vector clocks, or by send/receive pairs.
 
-Events stand in queues, one for each file or node.  The first event of a queue is either ready, or waits for one thing: a message
-that is sent, or a count of another node's clock.  So each event is looked at a few times only, however many queues there are.
+There is one queue of events for each file or node.  The head of a queue is either ready, or waits for one thing: a message to be
+sent, or another node's clock to reach a count.  So each event is examined only a few times, however many queues there are.
 """
 
 from __future__ import annotations
@@ -36,12 +36,12 @@ class CausalOrder:
         self.last: dict[str, int] = {}
         self.clocks: dict[str, dict[str, int]] = {}
         self.ids: set[Any] = set()  # by pairs: the ids of messages that were sent
-        self.message_clocks: dict[Any, dict[str, int]] = {}  # by clock: the clock of each message on its way
+        self.message_clocks: dict[Any, dict[str, int]] = {}  # by clock: the clock of each message in flight
         self.queues: dict[Any, deque[Event]] = {}
         self.ready: Heap = []  # events that can be next, by time
         self.heads: Heap = []  # the first event of each queue, in the order they were read
         self.for_id: dict[Any, list[Event]] = defaultdict(list)  # events that wait for a message
-        self.for_count: dict[str, Heap] = defaultdict(list)  # events that wait for a count of a node
+        self.for_count: dict[str, Heap] = defaultdict(list)  # events that wait for a node's clock to reach a count
         self.own: dict[str, Heap] = defaultdict(list)  # the queued events of each node, by their own count
 
     def waits(self, key: Any) -> bool:
@@ -64,7 +64,7 @@ class CausalOrder:
         self._file(e)
 
     def _file(self, e: Event) -> None:
-        """Files the first event of a queue under what it waits for, or as ready."""
+        """Registers the head of a queue as ready, or under the message or count that it waits for."""
         if self.by == "pairs" and self.received:
             got = self.received(e.data)
             if got is not MISSING and got not in self.ids:
@@ -83,7 +83,7 @@ class CausalOrder:
         e.finished = True
         queue = self.queues[e.queue]
         queue.popleft()
-        _top(self.heads)  # drops those that have come out
+        _top(self.heads)  # drops finished events
         if queue:
             self._head(queue[0])
         if e.clock:
@@ -95,7 +95,7 @@ class CausalOrder:
                     self._file(other)
 
     def _clock(self, e: Event) -> None:
-        """Checks a clock against the last one of its node and that of the received message, and makes it known."""
+        """Checks an event's clock against its node's previous clock and the received message's, then wakes the waiting events."""
         node, count = str(e.node), e.clock[str(e.node)]
         _top(self.own[node])
         if count <= self.last.get(node, -1):
@@ -118,7 +118,7 @@ class CausalOrder:
         return _top(self.ready)
 
     def forced(self) -> Event | None:
-        """The next event when none is ready: one that waits only for something no log has, else the first that was read."""
+        """The next event when none is ready: one whose missing predecessors are in no log, else the first that was read."""
         first, passed, found = _top(self.heads), [], None
         while found is None and (e := _top(self.heads)) is not None:
             passed.append(heappop(self.heads))
@@ -147,14 +147,14 @@ class CausalOrder:
 
 
 def _top(heap: Heap) -> Event | None:
-    """The first event of a heap that has not come out."""
+    """The first unfinished event of a heap."""
     while heap and heap[0][2].finished:
         heappop(heap)
     return heap[0][2] if heap else None
 
 
 def _lacking(clock: dict[str, int], known: dict[str, int], how: str) -> str:
-    """How a vector clock lacks what it must include, "" if it does not."""
+    """An error message if `clock` is behind `known` in some component, else ""."""
     for n, k in known.items():
         if clock.get(n, 0) < k:
             return f"its vector clock has {clock.get(n, 0)} for {n}, and must have at least {k}, {how}"

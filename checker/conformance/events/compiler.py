@@ -1,9 +1,10 @@
 """Compiles expressions over fields to Python code that can only read the fields of a line.
 
-Bindings are passed on between people, so their expressions are untrusted.  A text is parsed by Python, and a new syntax tree is
-built from it: only the kinds of nodes listed here have a method that builds their counterpart, all others are refused.
+People share bindings, so their expressions are untrusted.  Python parses the text, and a new syntax tree is built from the
+result: each allowed kind of node has a method that translates it, and all other kinds are refused.
+
 Invariant: no name, attribute or target of the text gets into the code.  Fields become constant keys, variables of comprehensions
-get new names, functions are those of `functions`, and there are no attributes.
+are renamed, functions come from the module `functions`, and there is no attribute access.
 """
 
 from __future__ import annotations
@@ -22,16 +23,16 @@ MAX_LENGTH, MAX_DEPTH = 20_000, 100  # characters of an expression; levels of ne
 WORDS = {"null": None, "none": None, "true": True, "false": False}
 LINE, GET, NAMED, MISSING_NAME = "_line", "_get", "_named", "_missing"  # names in the generated code
 
-# Fields may be called like keywords of Python, except those that expressions use.
+# A field may be named like a Python keyword, except for the keywords that expressions use.
 OPERATORS = {"and", "or", "not", "in", "is", "if", "else", "for"}
-MARK = "\N{MIDDLE DOT}"  # added to such a name while Python parses it, where it counts as a letter
+MARK = "\N{MIDDLE DOT}"  # appended to such a name for parsing; Python accepts it in identifiers
 TOKENS = re.compile(
     r"""'''.*?'''|\"\"\".*?\"\"\"|'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|(?P<dot>\.\s*)?\b(?P<word>[^\W\d]\w*)""", re.DOTALL
 )
 
 
 def _escaped(text: str) -> str:
-    """The text with a mark behind each field that is called like a keyword of Python."""
+    """The text with MARK appended to each field that is named like a Python keyword."""
 
     def marked(found: re.Match[str]) -> str:
         word = found["word"]
@@ -47,7 +48,7 @@ def parsed(text: str) -> ast.expr:
         raise Mistake(f"`{short(text)}` has {len(text):,} letters, which is too long for an expression over fields")
     try:
         with warnings.catch_warnings():
-            warnings.simplefilter("ignore")  # about `\d` in a text, or `is` with a number
+            warnings.simplefilter("ignore")  # about `\d` in a string, or `is` with a number
             tree = ast.parse(_escaped(text.strip()), mode="eval").body
     except (SyntaxError, ValueError, RecursionError, MemoryError) as why:
         said = getattr(why, "msg", None) or str(why) or "it is nested too deep"
@@ -80,12 +81,12 @@ def free(e: ast.AST, bound: frozenset[str] = frozenset()) -> Iterator[str]:
 
 
 class Names:
-    """Names for other expressions (the binding's `[fields]`).  Raises Mistake if one is defined by itself."""
+    """Names for other expressions (the binding's `[fields]`).  Raises Mistake if a definition is circular."""
 
     def __init__(self, trees: dict[str, ast.expr]) -> None:
         self.trees = trees
         direct = {name: set(free(tree)) for name, tree in trees.items()}
-        self.uses: dict[str, set[str]] = {}  # all names that one uses, also indirectly
+        self.uses: dict[str, set[str]] = {}  # name → the names that it uses, transitively
         for name in self.trees:
             self._follow(name, direct, [])
         self.keys: dict[str, Keys | None] = {}
@@ -104,7 +105,7 @@ Keys = tuple[Any, ...]  # the keys that lead to a part of a line
 
 
 class Formula:
-    """One expression and the syntax tree built from it.  `functions`: the names of those it may call."""
+    """One expression and the syntax tree built from it.  `functions`: the names of the functions it may call."""
 
     def __init__(self, text: str, tree: ast.expr, names: Names, functions: Iterable[str]) -> None:
         self.text, self.names, self.functions = text, names, list(functions)
@@ -131,7 +132,7 @@ class Formula:
         return Mistake(f"`{short(self.text)}`: `{short(what)}` is not possible in an expression over fields")
 
     def expr(self, e: ast.expr) -> ast.expr:
-        """The counterpart of a node."""
+        """Translates a node."""
         make = KINDS.get(type(e))
         if make is None:
             raise self.refused(e)
@@ -303,7 +304,7 @@ def _indexing(keys: Keys) -> ast.expr:
 
 
 def _lookup(keys: Keys) -> ast.expr:
-    """The same, as a part of a larger expression: a missing part is MISSING."""
+    """Like `_indexing`, but for use inside a larger expression: a missing part is MISSING and does not raise."""
     found: ast.expr = _name(LINE)
     for key in keys:
         found = _call(GET, found, ast.Constant(key))

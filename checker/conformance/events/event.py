@@ -1,4 +1,4 @@
-"""Events: what happened at once, in one line or a group of lines."""
+"""Events: one line of a log, or a group of lines, that counts as atomic."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from spectrace.checker.conformance.logs.lines import Line
 
 @dataclass(slots=True)
 class Event:
-    """What happened at once: the first line and the fields.  `seq`: its place in the order."""
+    """One atomic event: its lines and their fields.  `seq`: its position in the order."""
 
     lines: list[Line]
     data: Fields
@@ -24,7 +24,7 @@ class Event:
     time: float = 0.0
     clock_error: str = ""  # how it contradicts its vector clock
     conflict: str = ""  # how it contradicts another event
-    fixed: bool = False  # it cannot happen later than it stands
+    fixed: bool = False  # it cannot be postponed past later events
     queue: Any = None  # the queue where it waits for its turn
     finished: bool = False
     log_truncated: bool = False  # its clock counts an event that no log has: a log is truncated

@@ -1,7 +1,7 @@
 """Expressions over the fields of a line, like `msg.entries[0][1]` or `ev == "recv" and src != node`.
 
-They are a subset of Python's.  Names are fields of the line (`_["in"]` for a field called like an operator), `.` and `[…]` select
-parts, `null`, `true` and `false` are as in JSON.  A missing field is `missing`; so is what is computed from it, except that
+They are a subset of Python's.  Names are fields of the line (`_["in"]` for a field named like an operator), `.` and `[…]` select
+parts, `null`, `true` and `false` are as in JSON.  A missing field is `missing`; so is anything computed from it, except that
 comparisons with it are false.  `compiler` accepts this subset only, `functions` limits its cost.
 """
 
@@ -21,7 +21,7 @@ from spectrace.checker.settings import Mistake
 
 Fields = dict[str, Any]
 Getter = Callable[[Fields], Any]
-Code = tuple[CodeType, bool]  # of an expression, and whether it can be costly
+Code = tuple[CodeType, bool]  # a compiled expression, and whether it can be costly
 
 
 class Costly(Mistake):
@@ -56,8 +56,8 @@ def key_of(x: Any) -> Any:
 
 
 class Reader:
-    """Compiles expressions.  `defined`: names for other expressions (the binding's `[fields]`).  `file`: where the expressions
-    stand. Raises Mistake."""
+    """Compiles expressions.  `defined`: names for other expressions (the binding's `[fields]`).  `file`: their source file.
+    Raises Mistake."""
 
     def __init__(self, defined: dict[str, str] | None = None, file: TomlFile | None = None) -> None:
         self.file, self.budget = file, Budget()
@@ -100,8 +100,8 @@ class Reader:
         return lambda fields: fields.get(name, MISSING)
 
     def read(self, text: Any, near: Any = None) -> Getter:
-        """The expression as a function of the fields of a line; anything but a text is a constant.  `near`: what to look for in
-        the file to locate an error, if not the text.  Raises Mistake."""
+        """The expression as a function of the fields of a line; anything but a string is a constant.  `near`: what to search for
+        in the file to locate an error (default: `text`).  Raises Mistake."""
         if not isinstance(text, str):
             return lambda _: text
         code, is_costly = self.codes.get(text) or self._code(self._parsed(text, near), text, near)
@@ -139,7 +139,7 @@ class Reader:
         return self.codes[text]
 
     def _guarded(self, code: CodeType) -> Getter:
-        """The value of an expression as a function, which gives MISSING where it fails."""
+        """The compiled expression as a function that returns MISSING if evaluation fails."""
         run = eval(code, self.namespace)  # `Formula` built this code from allowed nodes only
 
         def value(fields: Fields) -> Any:
@@ -153,7 +153,7 @@ class Reader:
 
 @lru_cache(maxsize=16)
 def _codes(defined: str) -> dict[str, Code]:
-    """The compiled expressions under these defined names, by text.  Each pass of a validation asks for all of them."""
+    """The cache of compiled expressions, by text, for these definitions.  Every pass of a validation needs them again."""
     return {}
 
 

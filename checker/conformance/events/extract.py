@@ -66,7 +66,7 @@ def _log_names(paths: list[Path]) -> list[str]:
 
 
 def _rotated(readers: list[_Reading]) -> list[list[_Reading]]:
-    """The logs, each with its older pieces before it: `app.log.2.gz`, `app.log.1`, `app.log`.  They share what lines teach."""
+    """Groups rotated files by log, oldest first: `app.log.2.gz`, `app.log.1`, `app.log`.  They share the tables of `learn`."""
     given = {r.path.absolute(): r for r in readers}
     pieces: dict[Path, list[tuple[tuple[int, str], _Reading]]] = {path: [((1, ""), r)] for path, r in given.items()}
     for path, reader in given.items():
@@ -86,7 +86,7 @@ class _Reading:
 
     def __init__(self, rules: Rules, path: Path, name: str) -> None:
         self.rules, self.path, self.name = rules, path, name
-        self.whole = path  # the log of which this is an older piece
+        self.whole = path  # for a rotated file: the log that it belongs to
         self.groups = LineGroups(rules)
         self.kinds = [(r, [(part, p.search, p.pattern) for part, p in r.match]) for r in rules.events]
         self.known: dict[str, Any] = defaultdict(dict)  # tables filled by `learn`
@@ -194,7 +194,7 @@ def _pair_messages(rules: Rules, events: list[Found]) -> None:
 
 
 def _merged(logs: list[list[Found]]) -> Iterator[Found]:
-    """All events in one order: each log's own, messages before receipts, otherwise by time."""
+    """Merges the logs: each keeps its own order, sends come before their receives, and otherwise time decides."""
     queues = [deque(events) for events in logs]
     while any(queues):
         heads = [(q[0].time, n) for n, q in enumerate(queues) if q]

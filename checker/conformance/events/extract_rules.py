@@ -1,6 +1,6 @@
-"""Rules for `spectrace extract`: the format of lines, which lines are events, and the fields of these.
+"""Rules for `spectrace extract`: the format of lines, which lines are events, and which fields the events get.
 
-`spectrace docs extract` explains the file.  Mistakes name its line.
+`spectrace docs extract` explains the file format.  Errors give the line number.
 """
 
 from __future__ import annotations
@@ -126,7 +126,7 @@ class _File:
             raise self.source.mistake(why.text, given if isinstance(given, str) else near, why.hint) from None
 
     def names(self, key: str, default: list[str]) -> list[str]:
-        """A text, or a list of texts."""
+        """A string, or a list of strings."""
         found = self.data.get(key, default)
         found = [found] if isinstance(found, str) else found
         if not isinstance(found, list) or not all(isinstance(x, str) for x in found):

@@ -1,6 +1,6 @@
 """Functions and operators of expressions over fields, with limits on memory and time.
 
-Whatever goes through a list, or builds something as long as its parts, is counted; more than MAX_ITEMS for one line raises
+Every operation that iterates over a list or builds a large value is charged to a budget; more than MAX_ITEMS for one line raises
 TooCostly.  Nothing here reads attributes, so expressions only ever see JSON values.
 """
 

@@ -1,4 +1,4 @@
-"""From the text of a line to named groups, as rules say: by a regular expression, and from fields in JSON or logfmt."""
+"""Splits a line into named groups, as the rules specify: by a regular expression, and by parsing JSON or logfmt."""
 
 from __future__ import annotations
 
@@ -17,14 +17,14 @@ COLOUR = re.compile(r"\x1b\[[0-9;]*m")
 
 
 class LineGroups:
-    """Reads the groups of lines by some rules."""
+    """Reads the named groups of lines."""
 
     def __init__(self, rules: Rules) -> None:
         self.rules = rules
         self.whole = [(p.match, p.pattern) for p in rules.line]
 
     def all(self, text: str, known: Fields) -> Iterator[Fields]:
-        """The groups of each object in a line, after those that are known; nothing if the line does not fit."""
+        """The groups of each object in a line, merged over `known`; nothing if the line does not match."""
         if "\x1b" in text:
             text = COLOUR.sub("", text)
         for match, pattern in self.whole:
@@ -46,7 +46,7 @@ class LineGroups:
             yield {**groups, **x} if isinstance(x, dict) else {**groups, "item": x}
 
     def _add_fields(self, groups: Fields) -> bool:
-        """Adds the fields of groups in JSON or logfmt; false if the line should have some and has none."""
+        """Parses the groups that hold JSON or logfmt and adds their fields.  False if the line needs such fields and has none."""
         added = not self.rules.json and not self.rules.logfmt
         for name in self.rules.json:
             fields = _object(lookup(groups, name))
@@ -70,7 +70,7 @@ def lookup(groups: Fields, name: str) -> Any:
 
 
 def as_text(x: Any) -> str:
-    """What a regular expression is matched with."""
+    """A value as a string for a regular expression to match."""
     return x if isinstance(x, str) else "" if x is None or x is MISSING else msgspec.json.encode(x).decode()
 
 

@@ -133,7 +133,7 @@ class Mismatch:
             return Mistake(f"{at}: no line has fields in {'logfmt' if self.rules.logfmt else 'JSON'}{where}", hint)
         if not matched:
             fits = [(fit(p, text, True), p, at, text) for at, text in self.lines[:MAX_LINES] for p in self.rules.line]
-            best, pattern, at, text = max(fits, key=lambda x: x[0])  # the first of the best
+            best, pattern, at, text = max(fits, key=lambda x: x[0])  # the first one wins a tie
             place = self.rules.source.mistake("", pattern.pattern).text.rstrip(": ")
             return Mistake(
                 f"{at}: no line matches `line` ({place}).  This one comes closest: {best.describe()}",
@@ -144,7 +144,7 @@ class Mismatch:
         return Mistake(f"{at}: no line is an event.  This one comes closest: {described}", f"it is `{short(text)}`")
 
     def _tries(self, at: str, text: str, groups: Fields) -> Iterator[tuple[int, int, str, str, str]]:
-        """For each rule: how many parts of a line match, how far the first other part matches, an explanation, and the line."""
+        """For each rule: how many parts of a line match, how far the first failing part matches, an explanation, and the line."""
         for rule in self.rules.events:
             which = f"the [[event]] at {self.rules.name}:{rule.at}"
             fits = [(fit(p, as_text(lookup(groups, part)), False), part) for part, p in rule.match]

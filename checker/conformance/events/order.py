@@ -33,8 +33,8 @@ class Ordering:
         )
         self.grouping, self.agreement = Grouping(binding, reader), Agreement(binding, reader)
         self.times = Times()
-        self.by_time = False  # time decides what clocks leave open
-        self.slack: float | None = None  # how much earlier than its predecessor an event can be; None: unknown
+        self.by_time = False  # timestamps order the events that clocks leave concurrent
+        self.slack: float | None = None  # the largest step back in time between events; None: unknown
         self.gaps: list[str] = []  # places where a node's clock skips a line
         self.forgets = False  # a restarted node may have forgotten the clocks of others
         self.sent: Callable[[Fields], list[Any]] | None = None
@@ -104,7 +104,7 @@ class Ordering:
         return t if isinstance(t, int | float) and t == t else None
 
     def _merged(self, streams: list[Iterator[Event]], timed: bool) -> Iterator[Event]:
-        """Merges the queues of files or nodes; an event comes out as soon as it can be next."""
+        """Merges the queues of files or nodes, yielding each event as soon as it is ready."""
         if timed:
             yield from _by_time(streams)
             return
@@ -132,7 +132,7 @@ class Ordering:
             yield e
 
     def may_wait(self, e: Event, f: Event) -> bool:
-        """May e, which came out before f, happen after it?"""
+        """May e, which was yielded before f, happen after f?"""
         if self.kind == "file" or e.node is None or f.node is None or e.node == f.node:
             return False
         if self.kind == "time":
@@ -151,7 +151,7 @@ class Ordering:
         return worst
 
     def may_follow(self, e: Event, f: Event) -> bool:
-        """May f wait while e waits?  Within one node it must, but only as long as the uncertainty allows."""
+        """May f be postponed too while e is?  Within one node, only if f lies within the uncertainty of e."""
         return e.node != f.node or (self.kind == "time" and f.time - e.time <= self.binding.order.uncertainty)
 
 
@@ -159,14 +159,14 @@ Statements = dict[tuple[int, Any], tuple[Any, str]]  # (rule, key) → field and
 
 
 class Agreement:
-    """[[agree]], compiled: lines about the same thing say the same."""
+    """[[agree]], compiled: lines with the same key must have the same value."""
 
     def __init__(self, binding: Binding, reader: Reader) -> None:
         self.rules = [(a, reader.read(a.of), reader.read(a.field)) for a in binding.agree]
         self.ignored = [reader.read(x) for x in binding.ignore] if self.rules else []
 
     def says(self, data: Fields) -> list[tuple[Any, Any]]:
-        """For each rule: the thing that some fields are about, and what they say of it."""
+        """The key and the value that each rule reads from a line."""
         return [(key_of(of(data)), field_(data)) for _, of, field_ in self.rules]
 
     def conflict(self, e: Event, statements: Statements) -> str:

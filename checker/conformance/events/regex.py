@@ -87,5 +87,5 @@ def compile_pattern(text: Any) -> re.Pattern[str]:
 
 
 def short(text: str) -> str:
-    """A text, shortened to be readable in a message."""
+    """Shortens a text for an error message."""
     return text if len(text) <= 120 else text[:118] + " …"

@@ -15,7 +15,7 @@ from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.values import REST, Bag, Id, Map, Rec, Sparse, Value
 from spectrace.checker.settings import Mistake, nearest
 
-NUMBER = re.compile(r"-?\d{1,400}", re.ASCII)  # some programs write numbers as texts
+NUMBER = re.compile(r"-?\d{1,400}", re.ASCII)  # some programs write numbers as strings
 
 
 class Unreadable(Exception):
@@ -27,8 +27,8 @@ class Unreadable(Exception):
 
 
 class Foreign(Mistake):
-    """A value that no state of the spec can have, in a field that was readable on other lines.  So the log contradicts the spec,
-    and the binding is not wrong."""
+    """A value that no state of the spec can have, in a field that was readable on other lines.  This means that the log
+    contradicts the spec, not that the binding is wrong."""
 
 
 def text_of(j: Any) -> str:
@@ -51,7 +51,7 @@ class Decoder:
 
     def read(self, t: types.Type, j: Any) -> Value:
         """The value of type t.  Ranges are not checked.  Raises Unreadable."""
-        known = self.quick.get(id(t))  # types are large to hash
+        known = self.quick.get(id(t))  # keyed by id, as hashing a type is slow
         if known is None:
             known = self.quick[id(t)] = t, self._quick(t)
         return known[1](j)
@@ -178,5 +178,5 @@ def _names(instance: Instance, sort: str) -> list[str]:
 def _shown(j: Any) -> str:
     import msgspec
 
-    text = msgspec.json.encode(j, enc_hook=repr).decode()  # part of it may be missing
+    text = msgspec.json.encode(j, enc_hook=repr).decode()  # enc_hook: a part may be MISSING
     return text if len(text) <= 60 else text[:58] + " …"

@@ -1,4 +1,4 @@
-"""What a search keeps: configurations, how far the steps of an event have led, notes and counts."""
+"""The data of a search: configurations, progress within an event, notes and statistics."""
 
 from __future__ import annotations
 

@@ -27,8 +27,8 @@ class Coverage:
         return {base_name(a.name): taken.get(a.name, 0) for a in self.result.instance.actions}
 
     def guards(self) -> dict[str, tuple[int | None, int]]:
-        """For each `require`, by its place: the steps in which it held (None: unknown, as it stands in a branch), and the tries
-        that it refused."""
+        """For each `require`, by location: the number of steps in which it held (None: unknown, as it is inside a branch), and
+        the number of attempts that it blocked."""
         machine = getattr(self.result.search, "machine", None)
         if machine is None:
             return {}
@@ -70,7 +70,7 @@ class Coverage:
         return out
 
     def warnings(self) -> list[str]:
-        """Comparisons that never happened, because their fields never occurred.  Only a whole log can tell."""
+        """Warnings about checks that never ran, such as comparisons whose field never occurred.  Only for an accepted log."""
         if self.result.verdict != "accept":
             return []
         used = [k for k in self.rules.kinds if k.seen]

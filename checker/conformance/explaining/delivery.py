@@ -19,13 +19,13 @@ from spectrace.checker.settings import Mistake
 
 
 class Delivery:
-    """The network of one search.  `note`: gets the reasons why messages do not fit."""
+    """The network of one search.  `note`: is called with each reason why a message does not match."""
 
     def __init__(self, rules: Rules, machine: Machine, note: Callable[[Note], None]) -> None:
         self.rules, self.machine, self.note = rules, machine, note
         self.instance, self.binding = machine.instance, rules.binding
         self.set_network = self.instance.network == "set"
-        self.duplicates = any(a.kind == "duplication" for a in self.instance.actions)  # the state alone knows all copies
+        self.duplicates = any(a.kind == "duplication" for a in self.instance.actions)  # if so, only the state tracks the copies
 
     def fits(self, c: Config, o: DecodedEvent) -> bool:
         """Is the received message in flight, with this content and between these processes?"""
@@ -92,12 +92,12 @@ class Delivery:
         return [m for m in there if m == known] if known is not None else there
 
     def _incomplete(self, c: Config, p: Progress, decl: Any, patterns: list[Any], me: Value) -> list[Rec]:
-        """The messages in flight that may be meant by an incomplete message from outside."""
+        """The messages in flight that match a partly logged message of an `open` receive."""
         only_received = all(len(x.known) >= len(decl.full.fields) - (decl.to is not None and me is not None) for x in patterns)
         return [] if only_received else list(self.in_flight(c, p, decl, MISSING, me, patterns))
 
     def _complete(self, decl: Any, patterns: list[Any], me: Value, o: DecodedEvent) -> Iterator[Rec]:
-        """A message from outside of the log, which must be complete."""
+        """Builds a message that comes from outside the log.  The line must give all its fields."""
         for x in patterns:
             known = dict(x.known)
             if decl.to is not None and me is not None:
@@ -109,8 +109,8 @@ class Delivery:
             yield Rec(decl.name, tuple(known[i] for i in range(len(fields))))
 
     def discarded_message(self, c: Config, state: State, call: Call, args: dict[str, Value], r: Received | None) -> Rec | None:
-        """A message that was sent and fits the received one, but that the receiver discards.  The network may have lost it
-        already, or keeps it for other receivers."""
+        """A sent message that matches the received one, but that the receiver discards.  The network may have dropped it already,
+        or may keep it for other receivers."""
         if r is None or r.open or id(call.action) not in self.machine.discard_guards:
             return None
         decl, me = self.instance.messages[call.action.receive.message], args.get("self")  # type: ignore[union-attr]

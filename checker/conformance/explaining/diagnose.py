@@ -1,7 +1,7 @@
-"""Explains why no step explains an event: what refuses each candidate, what was expected, what is possible, and what would help.
+"""Explains why no step explains an event: what blocks each candidate, what was expected, what is possible, and what would help.
 
-The search runs again from the last configurations and takes notes, so each reason is one that the search had.  Then small changes
-of the log are tried: a missing line, two lines swapped, a step that left no line.  Those that help are reported.
+The search runs again from the last configurations and takes notes, so the reasons are those of the actual search.  Then small
+changes of the log are tried: a line removed, two lines swapped, a step that left no line.  Those that help are reported.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from spectrace.checker.settings import Mistake
 
 MOST_STATES = 4  # configurations that a diagnosis starts from
 MOST_CANDIDATES = 6
-LATER_EVENTS = 6  # a remedy helps if so many later events are explained
+LATER_EVENTS = 6  # a remedy counts if it also explains this many later events
 
 
 @dataclass
@@ -97,7 +97,7 @@ class Diagnoser:
         return notes, [n for n in broken if any(n.state == c.state for c in found)] or broken
 
     def _notes(self) -> tuple[list[Note], list[Config]]:
-        """Runs the search on the rejected event: why steps fail, and the configurations of those that do not."""
+        """Reruns the search on the rejected event.  Returns the notes on failing steps, and the configurations reached."""
         self.search.notes, e = [], self.stopped.event
         try:
             found = self._try(self.configs, e)
@@ -131,7 +131,7 @@ class Diagnoser:
         return [self.reasons.past(p.event, p.kind) for p in own[-3:]]
 
     def _related(self) -> tuple[list[str], bool]:
-        """The line that sends the received message; and whether it stands after the line that receives it."""
+        """The line that sends the received message, and whether it comes after the line that receives it."""
         m = self.search.rules.messages
         got = m.received(self.stopped.event) if m.id else None
         if got is None or got.id is MISSING or not m.sends:
@@ -182,7 +182,7 @@ class Diagnoser:
 
 
 def _apart(e: Event, others: list[Event]) -> bool:
-    """Could a log misplace an event relative to these?  Not if one is of the same node, as a node knows its own order."""
+    """Could a log have misordered e relative to `others`?  Not if one is from e's node, as a node logs in its own order."""
     return e.node is None or all(o.node != e.node for o in others)
 
 

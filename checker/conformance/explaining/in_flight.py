@@ -1,7 +1,7 @@
-"""The messages in flight, by id: an immutable map that is cheap to change, however many messages there are.
+"""The messages in flight, by id: a persistent map that is cheap to update, however many messages there are.
 
-A large part is shared between versions, and a small part has the changes.  When that has grown to about the square root of the
-large part, both are merged.  A message that is in flight several times has its id once, and a `ExtraCopy` for each further time.
+Versions share a large base, and each has a small overlay of changes.  When the overlay grows to about the square root of the
+base's size, the two are merged.  Further copies of a message in flight are stored under `ExtraCopy` keys.
 """
 
 from __future__ import annotations
@@ -63,7 +63,7 @@ class InFlight:
         return next(c for n in count() if self.get(c := ExtraCopy(key, n)) is None)
 
     def changed(self, add: MessagesById, gone: Any = None) -> InFlight:
-        """A copy with these messages added, and without that of the id `gone`."""
+        """A copy with the messages `add`, and without the message whose id is `gone`."""
         new: dict[Any, Rec | None] = dict(add)
         if gone is not None:
             new[gone] = None

@@ -1,4 +1,4 @@
-"""Chooses the instance for a log: sizes stand in the binding or are found in the log.
+"""Chooses the instance for a log: sizes are given in the binding or derived from the log.
 
 A size is a number, a list of names (of identities), `{ from = FIELD }` (the names that occur in a field, single or in lists) or
 `{ max = FIELD, plus = N }` (the largest number in a field).  Capacities are set so high that they reject nothing.

@@ -101,7 +101,7 @@ class States(Log):
     def __iter__(self) -> Iterator[Line]:
         for n, s in enumerate(self.data["states"]):
             yield Line(f"{self.name}, state", n, s)
-        if self.back is not None:  # without the action by which it was reached before
+        if self.back is not None:  # omit the action that first reached this state
             again = {k: v for k, v in self.data["states"][self.back].items() if k[:1] != "#" and not k.startswith("mbt::")}
             yield Line(f"{self.name}, from the last state back to state", self.back, again)
 

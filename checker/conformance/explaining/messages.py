@@ -1,4 +1,4 @@
-"""Reads messages of a log: the kind of message of an object, its fields, and which messages an event sent and received.
+"""Reads the messages in a log: their kinds, their fields, and which messages an event sent and received.
 
 `[message.M]` says when an object is an M (`when`, over the fields of the object) and where its fields are.  By default a field
 has the same name, and an object is an M if its `type` (or `message`, `name`, `kind`) is "M".
@@ -37,7 +37,7 @@ class Pattern:
         return Rec(self.message.name, tuple(self.known[i] for i in range(n))) if len(self.known) == n else None
 
 
-Identities = frozenset[Value] | None  # the identities that a name may stand for; None: unknown, or none
+Identities = frozenset[Value] | None  # the identities that a name may stand for; None: no constraint
 
 
 class AddressedMessage(Rec):

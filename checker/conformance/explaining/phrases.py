@@ -138,7 +138,7 @@ def overlap(a: Type, b: Type) -> bool:
 
 
 def put(machine: Any, state: dict[str, Value], path: Path, env: dict[str, Value], value: Value) -> dict[str, Value]:
-    """The state with another value at a place."""
+    """A copy of the state with `value` at `path`."""
 
     def inside(old: Value, steps: tuple[Any, ...]) -> Value:
         if not steps:

@@ -42,7 +42,7 @@ class Reasons:
         self.source = self.instance.model.source
 
     def describe(self, notes: list[Note], s: Stopped, most: int) -> tuple[list[str], list[dict[str, Any]]]:
-        """The different reasons, best first; and the values that differ, as data."""
+        """The distinct reasons, best first; and the values that differ, as data."""
         rows: dict[str, int] = {}
         different: list[dict[str, Any]] = []
         for n in notes:

@@ -1,7 +1,7 @@
 """Compiles a binding for an instance: the steps that an event may stand for, and what to compare.
 
-`Rules.occasion(event)` decodes an event once, for all states that the search tries.  All expressions of the binding are checked
-here, before the first line is read.
+`Rules.decode` decodes an event once, for all states that the search tries.  All expressions of the binding are checked here,
+before the first line is read.
 """
 
 from __future__ import annotations

@@ -28,9 +28,9 @@ from spectrace.checker.core.meaning import Fault, Outcome, State
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.settings import Mistake
 
-MAX_WAITING = 6  # events that may wait at a time,
-MAX_WAITING_LAZY = 256  # or, if the binding is `lazy`, so that they wait only when they must
-MAX_KEPT = 16  # ways kept for a diagnosis when none can explain the event
+MAX_WAITING = 6  # limit on the events that wait at the same time
+MAX_WAITING_LAZY = 256  # the same with `lazy`, where events wait only when they must
+MAX_KEPT = 16  # candidates kept for a diagnosis when none explains the event
 
 
 class Search:
@@ -43,7 +43,7 @@ class Search:
         self.notes: list[Note] | None = None
         self.acted: set[Any] = set()
         self.broken = False  # all initial states violate a property, and no line has set another one yet
-        self.frontier: list[Config] = []  # at the end
+        self.frontier: list[Config] = []  # the configurations where the search ended
         self.delivery = Delivery(rules, machine, self._note)
         self.reorders, self.lazy = order.kind == "time", rules.binding.order.lazy
 
@@ -148,7 +148,7 @@ class Search:
     # ── silent steps ──
 
     def after_silent_steps(self, frontier: list[Config], o: DecodedEvent, all_of: bool) -> list[Config]:
-        """The configurations after silent steps; with `all_of` also the given ones, without any."""
+        """The configurations after one or more silent steps; with `all_of`, also those in `frontier`."""
         out, rows = list(frontier) if all_of else [], list(frontier)
         notes, self.notes = self.notes, None  # a diagnosis is not about silent steps
         able = [(i, q) for i, q in enumerate(self.rules.silent_rules) if q.when(o.event.data)]
@@ -265,7 +265,7 @@ class Search:
             yield from self._run_plan(c, r, plan, at + 1, o, quiet)
 
     def _as_reported(self, rows: list[Progress], o: DecodedEvent, quiet: bool) -> list[Progress]:
-        """Drops the ways that sent more messages than the lines report.  If none is left, keeps a few for the diagnosis."""
+        """Drops the candidates that sent more messages than the log reports.  If none is left, keeps a few for the diagnosis."""
         if quiet or o.sent is None or not self.binding.send.complete:
             return rows
         lines = o.line_counts

@@ -30,7 +30,7 @@ IDS = ("mid", "msg_id", "message_id", "msgId", "id")
 ARRIVALS = re.compile(r"recv|receive[sd]?|deliver(?:s|ed)?|handle[sd]?|receiv", re.I)
 RETURNS = re.compile(r"restart|recover|reboot", re.I)
 DEFAULT_NUMBER = 100  # a value for parameters that the log does not give
-MAX_LINES, MAX_LISTED, MAX_REMEMBERED = 200_000, 12, 48  # lines read; values listed of a field; values remembered
+MAX_LINES, MAX_LISTED, MAX_REMEMBERED = 200_000, 12, 48  # lines read; values listed per field; values kept per field
 
 
 @dataclass
@@ -54,7 +54,7 @@ class Fields:
         self.n, self.count, self.kinds = 0, Counter[str](), dict[str, Counter[str]]()
         self.values: dict[str, Counter[str]] = {}
         self.rows: list[dict[str, Any]] = []
-        self.header = False  # the first line is that of `spectrace extract`
+        self.header = False  # the log starts with the header of `spectrace extract`
         for line in islice(log, MAX_LINES):
             if not self.n and line.data.get("ev") == HEADER and isinstance(line.data.get("nodes"), list):
                 self.header = True
@@ -110,7 +110,7 @@ class Fields:
         return Counter(_text(x) for r in self.rows if (x := _at(r, self.event)) is not None) if self.event else Counter()
 
     def words(self, path: str) -> list[str]:
-        """The different texts in a field."""
+        """The distinct strings in a field."""
         return [x for v in self.values[path] if isinstance(x := msgspec.json.decode(v), str)] if self.kinds[path]["text"] else []
 
 
@@ -121,7 +121,7 @@ def _best_named(paths: list[str], names: tuple[str, ...]) -> str | None:
 
 
 def _words(name: str) -> str:
-    """`currentTerm` and `CurrentTerm` as `current_term`."""
+    """Converts to snake case: `currentTerm` and `CurrentTerm` become `current_term`."""
     return re.sub(r"(?<=[a-z0-9])(?=[A-Z])", "_", name).lower()
 
 
@@ -242,7 +242,7 @@ def _self(model: Model | None) -> str | None:
 
 
 def _single_processes(f: Fields, model: Model | None) -> list[str]:
-    """Nodes called like single processes.  Those have no identity, so `self` does not stand for them."""
+    """Nodes that are named like singleton processes.  These have no identity, so `self` does not apply to them."""
     single = {_key(n) for n, p in (model.processes if model else {}).items() if p.ident is None}
     return [n for n in (f.words(f.node) if f.node else ()) if _key(n) in single]
 
@@ -435,7 +435,7 @@ def _events(f: Fields, model: Model | None) -> list[str]:
 
 
 def _close(name: str, f: Fields, but: tuple[str, ...] = ()) -> str | None:
-    """The field with the most similar name, except those inside of `but`."""
+    """The field with the most similar name, ignoring fields nested in one of `but`."""
     ends: dict[str, str] = {}
     for p in sorted(f.count, key=lambda p: p.count("."), reverse=True):
         if all(part.isidentifier() for part in p.split(".")) and not set(p.split(".")[:-1]) & {*but}:

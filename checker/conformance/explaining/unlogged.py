@@ -48,7 +48,7 @@ def after_unlogged_send(c: Config, o: DecodedEvent, kinds: Unlogged, steps: Step
 
 
 def _later(e: Event, g: KilledProcess) -> bool:
-    """Does the event know of steps after the restart?"""
+    """Does the event's clock count steps of this process after its restart?"""
     n = str(g.node)
     return n in g.restart.event.clock and e.clock.get(n, 0) > g.restart.event.clock[n]
 

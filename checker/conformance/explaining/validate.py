@@ -59,7 +59,7 @@ class Stopped:
     past: list[PastEvent]
     ahead: list[tuple[Event, EventRule]]
     search: Search
-    left: bool = False  # events had to wait, and never fitted
+    left: bool = False  # the log ended with waiting events that no order explains
 
 
 @dataclass
@@ -79,7 +79,7 @@ class Result:
     thorough: bool = False
     seconds: float = 0.0
     why: str = ""
-    interrupted: bool = False  # the user ended a log that was followed
+    interrupted: bool = False  # the user interrupted while the log was being followed
     diagnosis: Any = None
     warnings: list[str] = field(default_factory=list)
     fields: set[str] = field(default_factory=set)  # fields of the lines: `post`, `post.term`
@@ -109,8 +109,8 @@ class Validation:
             log.follow = on and not log.interrupted
 
     def run(self, follow: bool = False) -> Result:
-        """The verdict.  `follow`: only when the user ends the log, or it is rejected.  Raises Mistake for an unreadable log or
-        binding."""
+        """The verdict.  With `follow`, waits for more lines until the log is rejected or the user interrupts.  Raises Mistake for
+        an unreadable log or binding."""
         self.following = follow
         self.follow(follow)
         result = self._search(False)
@@ -221,7 +221,7 @@ def _paths(data: dict[str, Any]) -> Iterator[str]:
 
 
 def _readable(events: Iterator[tuple[Event, EventRule]]) -> Iterator[tuple[Event, EventRule]]:
-    """The events up to the first unreadable line, without an error: they only serve a diagnosis."""
+    """The events up to the first unreadable line.  The error is ignored, as these events only serve a diagnosis."""
     try:
         yield from events
     except Mistake:
@@ -229,7 +229,7 @@ def _readable(events: Iterator[tuple[Event, EventRule]]) -> Iterator[tuple[Event
 
 
 def binding_beside(spec: str, traces: list[str]) -> str:
-    """The binding for a trace: `binding.toml`, or one called like the spec, in the trace's folder or the two above; otherwise the
+    """The binding for a trace: `binding.toml`, or one named after the spec, in the trace's folder or the two above; otherwise the
     one shipped for the spec.  Another binding in the same folder wins if its `lines` match the trace.  Raises Mistake."""
     name = Path(spec).stem.split("/")[-1]
     for trace in traces:

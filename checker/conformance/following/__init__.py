@@ -1,1 +1,1 @@
-"""Runs a spec step by step along with given steps, and checks its properties after each."""
+"""Runs a spec along a given sequence of steps, and checks its properties after each."""

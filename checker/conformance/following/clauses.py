@@ -1,11 +1,12 @@
-"""Checks properties at a cost that depends on what changed, not on how large the state is.
+"""Checks properties incrementally: the cost depends on what changed, not on the size of the state.
 
-A property is split into clauses: `forall` processes, under conditions, either a plain body or a body for every index of a
-sequence (a *scan*).  Logs grow, and what held for their first entries still holds while nothing it depends on changes.  So a scan
-remembers up to which index its body held, and for which values of its inputs.  It continues from the first index that a change
-can affect: a changed item at (or near) the index, or a comparison of the index with a changed number.  Any other change restarts
-it.  Where two sequences must have a common *prefix*, the length already compared is remembered.
-Invariant: remembered results are true for the inputs remembered with them, whatever was checked in between.
+A property is split into clauses.  A clause is a `forall` over processes with a guard, and either a plain body or a body for every
+index of a sequence (a *scan*).  Logs grow, and what held for their first entries still holds while its inputs are unchanged.  So
+a scan caches up to which index its body held, and for which inputs.  It resumes at the first index that a change can affect: a
+changed item at (or near) the index, or a comparison of the index with a changed number.  Any other change restarts it.  Where two
+sequences must have a common *prefix*, the length already compared is cached.
+
+Invariant: a cached result is true for the inputs cached with it, whatever was checked in between.
 """
 
 from __future__ import annotations
@@ -28,9 +29,9 @@ from spectrace.checker.core.types import Int, Option, Seq, Tuple, Type, card, va
 from spectrace.checker.core.values import Value
 
 FIRST, END = "first", "end"  # cannot collide: names of a spec are numbered
-MAX_CASES = 64  # quantifiers over at most so many values are expanded
+MAX_CASES = 64  # quantifiers over at most this many values are expanded
 
-Evaluate = Callable[[ir.Expr, dict[str, Value]], Value]  # the value of an expression with these names
+Evaluate = Callable[[ir.Expr, dict[str, Value]], Value]  # evaluates an expression in an environment
 
 
 @dataclass(frozen=True)
@@ -102,9 +103,9 @@ class Prefix:
 
 @dataclass
 class Clause:
-    """A part of a property.  `cells`: the variables that it reads, with the binders that index them (None: also elsewhere).
-    `rows`: all values of the binders.  `frame`: the inputs of the scan or prefix as one expression; its value is None if the
-    guard is false."""
+    """A part of a property.  `cells`: the variables that it reads, with the binders that index them (None: read in other ways
+    too).  `rows`: all assignments of values to the binders.  `frame`: the inputs of the scan or prefix as one expression; its
+    value is None if the guard is false."""
 
     property: Property
     binders: tuple[tuple[str, Type], ...]
@@ -206,7 +207,7 @@ def _frame(guard: ir.Expr | None, of: Scan | Prefix | None) -> ir.Expr | None:
 
 
 def _shared_prefix(exprs: tuple[ir.Expr, ...]) -> ir.Expr:
-    """The expressions as a tuple; a `let` that all of them share stands once around it."""
+    """The expressions as a tuple, with a `let` that all of them share hoisted out."""
     first = exprs[0]
     if isinstance(first, ir.Let):
         inner = [e.body for e in exprs if isinstance(e, ir.Let) and (e.name, e.value) == (first.name, first.value)]
@@ -221,7 +222,7 @@ def _length(s: ir.Expr) -> ir.Expr:
 
 
 def _with(e: ir.Expr, names: tuple[tuple[str, Value], ...]) -> ir.Expr:
-    """An expression in which these names have values."""
+    """Wraps an expression in `let`s that bind `names`."""
     for n, v in names:
         e = ir.Let(e.type, n, ir.Const(e.type, v), e)
     return e
@@ -276,7 +277,7 @@ def _push_let(e: ir.Expr) -> ir.Expr:
 
 
 def _prefix(e: ir.Expr) -> Prefix | None:
-    """The prefix comparison that an expression is; None for any other."""
+    """The expression as a comparison of prefixes; None if it is not one."""
     match e:
         case ir.Apply(op="eq", args=(a, b)) if isinstance(a.type, Seq) and isinstance(b.type, Seq):
             sides = _side(a), _side(b)
@@ -322,7 +323,7 @@ def _inputs(e: ir.Expr, i: str, names: tuple[tuple[str, Value], ...] = ()) -> It
                 yield replace(of, expr=within, names=names) if n in free(of.expr) else of
         case ir.Let(name=n, value=v, body=body) if i not in free(body) and _offset(v, i) == 0:  # the index by another name
             yield from _inputs(body, n, names)
-        case ir.Quant() | ir.Fold() | ir.SetOf() | ir.Mapping() | ir.Let():  # what it binds has no value here
+        case ir.Quant() | ir.Fold() | ir.SetOf() | ir.Mapping() | ir.Let():  # its bound variable has no value outside
             yield from (Input("value", x) for x in _reads(e))
         case _:
             for x in parts(e):

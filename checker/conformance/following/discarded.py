@@ -1,7 +1,8 @@
-"""Messages that have left a set network during a run, because their receivers discard them; properties ask about the others.
+"""Tracks which messages have left a set network because their receivers discard them; properties see only the rest.
 
 Exploration removes such messages in the step that makes them useless (`core/discard.py`), and they stay useless.
-Invariant: `alive` has the messages that a receiver may still use, of the kinds that properties ask about and receivers can
+
+Invariant: `alive` holds the messages that a receiver may still use, of the kinds that properties read and receivers can
 discard.
 """
 
@@ -18,7 +19,7 @@ from spectrace.checker.core.values import Rec
 
 
 class DiscardedMessages:
-    """Tracks messages of the kinds `asked`.  False if none of them is ever discarded."""
+    """Tracks messages of the kinds in `asked`.  The object is falsy if none of these kinds is ever discarded."""
 
     def __init__(self, instance: Instance, asked: set[str]) -> None:
         self.instance = instance
@@ -32,7 +33,7 @@ class DiscardedMessages:
         return bool(self.tests)
 
     def copy(self) -> DiscardedMessages:
-        """A copy at the same place."""
+        """An independent copy."""
         other = object.__new__(DiscardedMessages)
         other.__dict__.update(self.__dict__, alive=dict(self.alive))
         return other

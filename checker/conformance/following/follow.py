@@ -1,9 +1,9 @@
 """Follows one run of an unbounded spec step by step: `Follower` holds the global state and checks the properties.
 
-The network is not part of the state.  A separate log keeps messages of the kinds that a property asks about: with a set network
-all that were sent and can still be used, otherwise those in flight.  An invariant is checked after each step that can affect it.
-One that cannot be split into cheap `clauses` is checked ever more rarely in long runs, and once more at the end.  The caller (a
-simulation or a recorded run) provides the steps and compares the results.
+The network is not part of the state.  A separate log keeps the kinds of messages that properties read: with a set network all
+that were sent and can still be used, otherwise those in flight.  An invariant is checked after each step that can affect it. If
+it cannot be split into cheap `clauses`, it is checked less and less often as the run grows, and once more at the end.  The caller
+(a simulation or a recorded run) provides the steps and compares the results.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ from spectrace.checker.core.values import Bag, Map, Rec, Value
 from spectrace.checker.engines.python.compiled import Compiled, Disabled, Predicate, Step, chosen
 from spectrace.checker.engines.python.module import TooLarge
 
-EVERY = 200  # the first EVERY relevant steps are all checked, of the next EVERY each second, then each third, …
+EVERY = 200  # all of the first EVERY relevant steps are checked, then every 2nd of the next EVERY, then every 3rd, …
 
 
 class MessageLog:
@@ -109,7 +109,7 @@ class NotEnabled(Exception):
 
 
 class Follower:
-    """The global state, with its properties checked.  `processes`: checks begin when so many have started."""
+    """The global state, with its properties checked.  `processes`: checks begin once this many processes have started."""
 
     def __init__(self, instance: Instance, processes: int) -> None:
         self.instance, self.processes = instance, processes
@@ -143,12 +143,12 @@ class Follower:
         self.taken = 0
 
     def keep_messages(self) -> None:
-        """Keeps the messages of all kinds, also of those that no property asks about.  Before the first step."""
+        """Keeps messages of all kinds, even those that no property reads.  Call it before the first step."""
         self.logged = set(self.instance.messages)
         self.discarded = DiscardedMessages(self.instance, self.logged)
 
     def copy(self) -> Follower:
-        """A copy at the same place."""
+        """An independent copy."""
         other = copy(self)
         other.log, other.relevant_steps, other.started = self.log.copy(), self.relevant_steps.copy(), set(self.started)
         other.open, other.witnesses, other.discarded = list(self.open), dict(self.witnesses), self.discarded.copy()
@@ -297,8 +297,8 @@ def _changed(network: Value, m: Rec, n: int) -> Value:
 
 @lru_cache(maxsize=4)
 def _functions(of: Same[Instance]) -> tuple[Compiled, Valuations, frozenset[str]]:
-    """The compiled functions of an instance, which many runs may have, and the properties that are costly after each step: they
-    ask about messages, or have clauses that are not brief."""
+    """The compiled functions of an instance (cached, as many runs share it), and the properties that are too costly to check
+    after each step: they read messages, or have a clause that is not cheap."""
     instance = of.it
     compiled, values = Compiled(instance, log=True), Valuations(instance)
     known = {p.property.name: p for p in compiled.predicates}

@@ -1,7 +1,7 @@
-"""Maps with thousands of keys, for logs with as many nodes.
+"""Maps with thousands of keys, for logs with thousands of nodes.
 
-A plain `Map` copies all its keys for each change.  A `Layered` map shares a large part with its predecessors and copies only a
-small part with recent changes.  When that has grown to about the square root of the large part, both are merged.  It equals the
+A plain `Map` is copied on every update.  A `Layered` map shares a large base with its predecessors and copies only a small
+overlay of recent changes.  When the overlay grows to about the square root of the base's size, the two are merged.  It equals the
 plain map with the same pairs.
 """
 
@@ -14,7 +14,7 @@ from weakref import ref
 from spectrace.checker.core.meaning import State
 from spectrace.checker.core.values import Map, Sparse, Value
 
-LARGE = 256  # keys
+LARGE = 256  # maps with at least this many keys are layered
 MAX_PREDECESSORS = 7  # predecessors that a map remembers
 
 

@@ -41,7 +41,7 @@ class Properties:
         self.clauses = [c for p in kept for c in clauses(values.instance, p)]
         self.last: State | None = None  # the last state that was checked and found correct
         self.plans: dict[Changed | None, Plan] = {}
-        self.pending: dict[int, Rows] = {}  # clause of a step property → rows to check again, even if nothing in them moves
+        self.pending: dict[int, Rows] = {}  # clause of a step property → rows to check again, even if unchanged
 
     def breach(self, before: State | None, after: State) -> Breach | None:
         """The first property that is false after a step; `before` is None for an initial state."""
@@ -75,7 +75,7 @@ class Properties:
     def _false(
         self, c: Clause, look: Valuation, rows: Rows, state: State, after: State | None, value: Evaluate
     ) -> dict[str, Value] | None:
-        """The first of some rows in which a clause is false."""
+        """The first of `rows` in which a clause is false."""
         for row in rows:
             try:
                 found = look(state, after, row)
@@ -95,15 +95,15 @@ class Properties:
             return True
 
     def _step_rows(self, c: Clause, rows: Rows) -> Rows:
-        """The rows of a step property that this step changes, and those that the last step changed: there a step without change
-        may be a violation now."""
+        """The rows of a step property that this step or the previous step changed.  In the latter, even a step that changes
+        nothing may now be a violation."""
         before = self.pending.get(id(c), c.rows)
         self.pending[id(c)] = rows
         if not before or before is rows or rows is c.rows:
             return rows
         return before if not rows or before is c.rows else _merged([before, rows])
 
-    # ── what to look at ──
+    # ── which rows to check ──
 
     def _plan(self, moved: Changed | None) -> Plan:
         """The clauses to check after these variables changed, with their rows; None: all."""

@@ -1,6 +1,6 @@
 """Runs the actions of an instance with the parameters, choices and received message that an event gives.
 
-`Machine` is the only access of the search to the spec: it compiles the instance (engines/python) and the expressions of the
+The search accesses the spec only through `Machine`, which compiles the instance (engines/python) and the expressions of the
 binding.  Parameters that an event does not give are enumerated if they have few values.
 """
 
@@ -162,7 +162,7 @@ class Machine(Valuations):
 
 
 def _guard(a: Transition) -> Require:
-    """The guard of a handler that may discard its message, which follows the guards of its process."""
+    """The guard of a handler that may discard its message: the first `require` after the implicit guards of its process."""
     return next(s for s in a.body if isinstance(s, Require) and s.span is not None)
 
 

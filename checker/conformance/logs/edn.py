@@ -1,7 +1,7 @@
-"""Histories of Jepsen: EDN (history.edn: maps, one after the other or in a vector), and the columns of history.txt.
+"""Jepsen histories: EDN (history.edn: a series or a vector of maps), and the columns of history.txt.
 
-EDN becomes JSON: keywords and symbols are texts without the colon; lists, vectors and sets are lists; tags are dropped. Each form
-comes with its line.
+EDN becomes JSON: keywords and symbols become strings without the colon; lists, vectors and sets become lists; tags are dropped.
+Each form comes with its line number.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ class NotEdn(Exception):
 
 
 def forms(text: str) -> Iterator[tuple[int, Any]]:
-    """The forms of a text with their lines; of a single vector its items.  Raises NotEdn."""
+    """The forms of a text with their line numbers; if the text is a single vector, its items.  Raises NotEdn."""
     found = list(_items(_tokens(text), None))
     if len(found) == 1 and isinstance(found[0][1], _List):
         yield from found[0][1].items
@@ -42,7 +42,7 @@ def forms(text: str) -> Iterator[tuple[int, Any]]:
 
 
 def columns(text: str) -> Iterator[tuple[int, Any]]:
-    """The lines `process  :type  :f  value`, with any prefix of a logger."""
+    """Parses lines of the form `process  :type  :f  value`, ignoring any logger prefix."""
     for n, line in enumerate(text.split("\n"), 1):
         m = COLUMNS.match(line)
         if m:
@@ -52,7 +52,7 @@ def columns(text: str) -> Iterator[tuple[int, Any]]:
 
 
 class _List:
-    """A list whose items still have their lines."""
+    """A list whose items still have their line numbers."""
 
     def __init__(self, items: list[tuple[int, Any]]) -> None:
         self.items = items

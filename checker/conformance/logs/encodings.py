@@ -39,7 +39,7 @@ def unpacked(path: Path) -> BinaryIO:
 
 
 def _zstd(path: Path) -> Any:
-    """Python has a module for Zstandard since 3.14; before, that is a package."""
+    """Opens a Zstandard file: with the standard library from Python 3.14, otherwise with the package `zstandard`."""
     for module in ("compression.zstd", "zstandard"):
         try:
             return import_module(module).open(path, "rb")
@@ -54,7 +54,7 @@ def encoding_of(first: bytes) -> str:
         if first.startswith(mark):
             return name
     some = first[:64]
-    if len(some) >= 4 and some.count(0) * 3 >= len(some):  # ASCII letters, each with a zero byte
+    if len(some) >= 4 and some.count(0) * 3 >= len(some):  # ASCII characters in UTF-16 have one zero byte each
         return "utf-16-be" if some[0] == 0 else "utf-16-le"
     return "utf-8"
 

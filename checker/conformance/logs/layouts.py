@@ -1,8 +1,7 @@
-"""Logs that are not one JSON object a line: a JSON array of objects, a table (CSV) whose first line names the fields, or the JSON
-of a table by its columns, as pandas writes it.
+"""Logs that are not NDJSON: a JSON array of objects, a table (CSV) with a header line, or a table in JSON as pandas writes it.
 
-All are read whole.  In a table, numbers, truth values and lists are read as JSON or Python write them, and an empty cell is a
-missing field.
+None of them is streamed.  In a table, numbers, booleans and lists may be in JSON or Python syntax, and an empty cell is a missing
+field.
 """
 
 from __future__ import annotations
@@ -21,7 +20,7 @@ Row = tuple[int, Any]  # line number and content
 NAME = re.compile(r"""\s*(?:"[^",;\t]+"|[A-Za-z_][\w .-]*)\s*""")
 NUMBER = re.compile(r"-?(?:0|[1-9]\d{0,300})(\.\d+)?(?:[eE][+-]?\d{1,3})?", re.ASCII)
 WORDS = {"true": True, "false": False, "null": None, "True": True, "False": False, "None": None}
-MAX_LITERAL = 10_000  # characters of a list in a cell, as Python writes it
+MAX_LITERAL = 10_000  # longest Python literal in a cell, in characters
 FRAME = re.compile(rb'\s*\{\s*"(?:(?:columns|index)"\s*:\s*\[|schema"\s*:\s*\{\s*"fields"|[^"]*"\s*:\s*\{\s*"0"\s*:)')
 
 
@@ -63,7 +62,7 @@ def _cell(x: str) -> Any:
 
 
 def literal(x: str) -> Any:
-    """A list, tuple or dict as Python prints it; the text if it is none."""
+    """Parses a Python list, tuple or dict literal; returns the text unchanged if it is not one."""
     try:
         return msgspec.json.decode(msgspec.json.encode(ast.literal_eval(x))) if len(x) <= MAX_LITERAL else x
     except (ValueError, SyntaxError, TypeError, MemoryError, RecursionError):

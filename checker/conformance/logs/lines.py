@@ -55,7 +55,7 @@ class Log:
     latest: ClassVar[Log | None] = None
 
     def __init__(self, name: str) -> None:
-        self.follow, self.interrupted = False, False  # at the end, wait for more lines; the user has stopped that
+        self.follow, self.interrupted = False, False  # wait for more lines at the end; the user has interrupted the wait
         self.at = 0
         self.columns: list[str] = []  # of a table, once it is read
         self.truncated_line = 0  # number of a truncated last line: the writer was killed
@@ -151,7 +151,7 @@ class Log:
             raise Mistake(f"{self.name}: after line {number}: {_reason(why)}") from None
 
     def _layout(self, start: str) -> Iterator[tuple[int, Any]] | None:
-        """The rows of a JSON array or a table; None for one object a line."""
+        """The rows of a JSON array or a table; None for NDJSON."""
         if start.startswith("{"):
             return frame(self.bytes())
         if start.startswith("["):
@@ -187,7 +187,7 @@ class Log:
 
 
 def _decoded(raw: Raw) -> Any:
-    """Decodes a line.  Some programs write NaN and Infinity, which are not JSON, or print a dict of Python."""
+    """Decodes a line.  Also accepts NaN, Infinity and printed Python dicts, which some programs write instead of JSON."""
     try:
         return DECODER.decode(raw)
     except msgspec.DecodeError:

@@ -47,7 +47,7 @@ class Times:
 
     def __init__(self, format: str = "", zone: str = "") -> None:
         self.format, self.zone = format, _zone(zone)
-        self.places = UNITS.get(format)  # decimal places of the unit; found at the first number
+        self.places = UNITS.get(format)  # decimal places of the unit; if None, guessed from the first number
         self.yearless = bool(format) and format not in ("iso", *UNITS) and not re.search(r"%[YyGcx]", format)
         self.period = 0 if not self.yearless else 366 * DAY if re.search(r"%[djbBm]", format) else DAY
 

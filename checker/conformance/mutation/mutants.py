@@ -144,7 +144,8 @@ class Sampler:
             return []
         if isinstance(old, list):
             i = self.random.randrange(len(old))
-            return [old[:i] + old[i + 1 :]] if len(self._lengths[field]) > 1 else []  # lists of constant length are rows
+            # A list of constant length is a tuple: keep its items
+            return [old[:i] + old[i + 1 :]] if len(self._lengths[field]) > 1 else []
         if isinstance(old, bool):
             return [not old]
         seen = [v for v in self._seen[field].values() if v != old]

@@ -1,11 +1,11 @@
-"""Mutation testing: how many small changes of an accepted log are rejected?  That measures a spec and its binding.
+"""Mutation testing: how many small changes of an accepted log are rejected?  That measures how strict a spec and its binding are.
 
 The original is validated once.  At the first change, the validation is copied and continues with the changed lines, until an
 event is rejected, or the copy is in the same state as the original and so accepts the rest.  It also stops after `horizon`
 accepted events.
 
 Accepted mutants are of three kinds.  *same*: the field is read, but both values mean the same to the binding, or only the order
-of independent lines changed.  *explained*: the log tells of another behaviour that the spec allows.  *unread*: the binding does
+of independent lines changed.  *explained*: the log describes another behaviour that the spec allows.  *unread*: the binding does
 not use the field here.  The first two are equivalent to the original; the third counts against the score.
 """
 
@@ -24,7 +24,7 @@ from spectrace.checker.conformance.mutation.validators import Validator
 from spectrace.checker.settings import Mistake
 
 NEVER = "\0"  # a value that no field has
-NEAR = 3  # events
+NEAR = 3  # a rejection within this many events of the change is near
 
 
 @dataclass
@@ -171,8 +171,8 @@ def _alike(a: Event, b: Event) -> bool:
 
 
 class Mutation:
-    """Validates mutants of a log.  `make()` creates validators for its beginning, of which the last decides; the others are
-    cheaper. `horizon`: a mutant is accepted after so many further events."""
+    """Validates mutants of a log.  `make()` creates fresh validators: cheaper ones first, and last the one that decides.
+    `horizon`: a mutant counts as accepted after this many further events."""
 
     def __init__(self, make: Callable[[], list[Validator]], files: list[list[Line]], horizon: int) -> None:
         self.make, self.files, self.horizon = make, files, horizon
@@ -273,7 +273,7 @@ class Mutation:
         return "unread" if unread else "same"
 
     def _says(self, validator: Validator, events: list[Event]) -> list[Any]:
-        """What events say, without ignored ones."""
+        """The decoded contents of the events that are not ignored."""
         return [x for x in map(validator.says, events) if x is not None]
 
 

@@ -40,7 +40,7 @@ class Validator(Protocol):
         """Will both accept the same further events?"""
 
     def says(self, e: Event) -> Any:
-        """What an event says, as a value: equal if two events say the same."""
+        """The decoded content of an event: equal for two events that mean the same."""
 
     def title(self, e: Event) -> str:
         """The kind of event, for reports."""
@@ -150,7 +150,7 @@ class RecordValidator:
         return bool(self.replay.position() == other.replay.position())
 
     def says(self, e: Event) -> Any:
-        """The position after the event, as it determines everything else in the line."""
+        """The replay's state after the event, which determines everything else in the line."""
         after = self.copy()
         return (after.replay.position(), after.title(e)) if after.take(e) else next(UNREADABLE)
 

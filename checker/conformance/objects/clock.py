@@ -15,7 +15,7 @@ from spectrace.checker.settings import Mistake
 NUMBER = re.compile(r"-?\d{1,30}(\.\d{1,30})?(e[+-]?\d\d?)?", re.ASCII | re.IGNORECASE)
 LENGTH = re.compile(r"([0-9]+(?:\.[0-9]+)?) ?([a-zµ]+)")
 MAX_SECONDS = 1e11  # a larger number is in a smaller unit
-SINCE_1970 = 1e9, 1e10  # seconds that are surely a date: 2001 to 2286
+SINCE_1970 = 1e9, 1e10  # seconds in this range are taken as Unix time: 2001 to 2286
 WHICH = "a name can have a unit, as `start_ms` or `duration_us`"
 
 
@@ -25,8 +25,8 @@ class Clock:
     def __init__(self, units: dict[str, int], uncertainty: float = 0.0) -> None:
         self.units, self.uncertainty = units, uncertainty
         self.margin = round(uncertainty * 5e8)  # half of it, in nanoseconds
-        self.places: int | None = None  # the unit of numbers without one, from the first of them
-        self.dated = False  # they count from 1970, or are dates
+        self.places: int | None = None  # the unit of numbers that name none, guessed from the first
+        self.dated = False  # the times are Unix times or dates
 
     def read(self, line: Line, name: str) -> int | None:
         """The time in a field; None if there is none.  Raises Mistake."""
@@ -70,7 +70,7 @@ MEASURES = {name: 10.0**-places for name, places in UNITS.items()} | {"µs": 1e-
 
 
 def length_of(x: Any) -> float | None:
-    """A length of time in seconds: a number, or a text such as `1.5ms` or `2m3s`.  None if it is none."""
+    """A duration in seconds, from a number or a string such as `1.5ms` or `2m3s`.  None for anything else."""
     if (number := _number(x)) is not None:
         return float(number) if math.isfinite(number) else None
     parts = LENGTH.findall(x) if isinstance(x, str) else []
@@ -97,8 +97,8 @@ def is_time(x: Any) -> bool:
 
 
 def interval(lines: list[Line]) -> tuple[str, str, str] | None:
-    """The fields with the begin, end and duration of operations that stand in one line each; one is empty.  None if calls and
-    answers have lines of their own.  Raises Mistake."""
+    """The names of the start, end and duration fields (one of them empty), if each operation is one line.  None if calls and
+    answers have separate lines.  Raises Mistake."""
     for names in (TIMES, [(a, b) for a in (*FIRST, *LAST, *STAMPS) for b in LENGTHS]):
         for a, b in names:
             both = next((x for x in lines if a in x.data and b in x.data), None)

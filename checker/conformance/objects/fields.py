@@ -1,4 +1,4 @@
-"""The names that fields of histories have, and the words for what became of an operation.
+"""The known field names of histories, and the known words for the outcome of an operation.
 
 Names are compared in lower case with `_` between words, and without a unit or `_time` at the end: `startTimeMs` is `start`.
 """
@@ -56,7 +56,7 @@ END |= {"fail": "fail", "info": "info"}
 END |= dict.fromkeys(
     ("unknown", "timeout", "timed_out", "timedout", "error", "failed", "failure", "exception", "crash", "crashed", "cancelled"),
     "info",
-)  # an operation that ended so may have taken effect
+)  # with these outcomes, the operation may have taken effect
 OUTCOMES = ("type", "status", "outcome")
 ERRORS = ("error", "err", "exception")
 
@@ -94,7 +94,7 @@ def first(d: dict[str, Any], names: tuple[str, ...], default: Any = None) -> Any
 
 
 def outcome(said: Any) -> str | None:
-    """ok, fail, or info if it is unknown; None if this is no word for it.  A number is a status of HTTP."""
+    """Returns "ok", "fail" or "info" (outcome unknown); None for an unrecognized value.  A number is an HTTP status."""
     if isinstance(said, bool):
         return "ok" if said else "info"
     if isinstance(said, int):
@@ -103,7 +103,7 @@ def outcome(said: Any) -> str | None:
 
 
 def arguments(d: dict[str, Any], is_cas: bool) -> Any:
-    """What an operation asks, from the fields of a line; MISSING if none of them tells."""
+    """The arguments of an operation, from the fields of a line; MISSING if no field gives them."""
     if is_cas and not isinstance(first(d, ARGUMENTS), list):
         pair = first(d, OLD, MISSING), first(d, NEW, MISSING)
         if MISSING not in pair:
@@ -113,7 +113,7 @@ def arguments(d: dict[str, Any], is_cas: bool) -> Any:
 
 
 def unread(rows: list[dict[str, Any]]) -> list[str]:
-    """Fields without a known name that could be keys: the same few texts or numbers stand in many lines."""
+    """Unrecognized fields that could be keys: a few distinct strings or numbers recur in many lines."""
     known = KNOWN.union(KEYS, CALLS, ARGUMENTS, ANSWERS, CHANGED, OLD, NEW, OUTCOMES, ERRORS, KINDS, ("index",))
     out = []
     for name in dict.fromkeys(k for d in rows for k in d if k not in known):

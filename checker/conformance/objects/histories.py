@@ -65,11 +65,11 @@ class Operation:
     call: int
     at: Line
     answer: Any = MISSING
-    explicit: bool = False  # the answer does not only repeat the argument, as Jepsen does
+    explicit: bool = False  # the line has a real answer field, not just Jepsen's echo of the argument
     ret: int = NEVER
     done: Line | None = None
     failed: bool = False
-    changed: Any = MISSING  # did it change anything, if the line says so apart from the answer?
+    changed: Any = MISSING  # whether it changed anything, if a separate field says so
 
     @property
     def known(self) -> bool:
@@ -84,7 +84,7 @@ class History:
     operations: list[Operation]
     failed: int = 0
     ignored: int = 0
-    several: bool = False  # it stands in several files
+    several: bool = False  # it was read from several files
     unread: tuple[str, ...] = ()  # fields that could be keys, if no operation has one
 
     @property
@@ -93,8 +93,8 @@ class History:
 
 
 def read(logs: Log | Sequence[Log], whole: bool = False, uncertainty: float = 0.0) -> History:
-    """The history in some files.  `whole`: do not split pairs into key and value.  `uncertainty`: the most seconds by which the
-    clocks of two clients differ.  Raises Mistake."""
+    """Reads a history from one or more files.  `whole`: do not split pairs into key and value.  `uncertainty`: the maximum clock
+    skew between clients, in seconds.  Raises Mistake."""
     logs = [logs] if isinstance(logs, Log) else logs
     name, several = ", ".join(log.name for log in logs), len(logs) > 1
     units = dict[str, int]()
@@ -209,8 +209,8 @@ def _event_kind(d: dict[str, Any]) -> str | None:
 
 
 def _places(lines: list[Line], clock: Clock, several: bool) -> list[int]:
-    """The position of each line in real time: its position in the file, or its time, if all calls and answers have one, the times
-    are not sorted and no `index` orders the lines."""
+    """The position of each line in real time.  That is its timestamp with several files, with clock skew, or if the timestamps
+    are out of order and no `index` orders the lines.  Otherwise it is the position in the file."""
     kinds = {*BEGIN, *END}
     told = [x for x in lines if _event_kind(x.data) in kinds]
     stamp = next((s for s in STAMPS if all(is_time(x.data.get(s)) for x in told)), "")
@@ -353,7 +353,7 @@ class Span:
 
 
 def _ranked(out: History, spans: list[Span], margin: int) -> History:
-    """Puts operations in the order of their times.  `margin`: an operation may have begun so much earlier, and ended later."""
+    """Ranks operations by their times.  `margin`: widens the interval of each operation at both ends."""
     out.failed = sum(s.operation.failed for s in spans)
     spans = [s for s in spans if not s.operation.failed]
     times = sorted({s.begin - margin for s in spans} | {s.end + margin for s in spans if s.end is not None})

@@ -22,8 +22,8 @@ from spectrace.checker.conformance.objects.histories import Operation
 
 @dataclass(slots=True)
 class Level:
-    """The operations that are open when one of them is answered.  `pending`: (bit, class, number, changes nothing); `unanswered`:
-    the number of unanswered operations that were called so far."""
+    """The operations that are open when one of them is answered.  `pending`: (bit, class, number, read-only); `unanswered`: how
+    many operations that never get an answer have been called so far."""
 
     number: int
     bit: int
@@ -35,8 +35,8 @@ class Level:
 
 @dataclass(slots=True)
 class Link:
-    """An operation that took effect, the state after it, and the operations before it.  `open`: the level.  `early`: it took
-    effect at an earlier place, unobserved."""
+    """A node of a linked list: an operation that took effect, and the state after it.  `open`: the level.  `early`: its
+    linearization point is earlier, at a place where it was unobservable."""
 
     before: Link | None
     number: int
@@ -61,11 +61,11 @@ class Found:
 # Bit sets: pending operations that took effect; pending operations that are free (they may have taken effect unobserved);
 # unanswered operations that took effect.
 Taken = tuple[int, int, int]
-# Level, bit sets, state, operations so far; the state before the last unanswered operation, until another operation needs it;
-# whether another unanswered operation comes next.
+# (level, bit sets, state, operations so far, the state before the last unanswered operation as long as no other operation has
+# needed that one, whether an unanswered operation comes next)
 Row = tuple[int, Taken, int, Link | None, int, bool]
 NO_UNANSWERED = -1
-MAX_RETRY = 20_000  # configurations of a search for an explanation
+MAX_RETRY = 20_000  # limit on configurations in the extra searches that explain a rejection
 
 
 class Sequential(Protocol):
@@ -90,9 +90,9 @@ class Foreseeing(Protocol):
     def successor_levels(
         self, classes: Sequence[int], since: Sequence[int], answered: Sequence[int | None], first: Sequence[int]
     ) -> Callable[[int, int], int] | None:
-        """The first level at which one state may follow another, as a function.  A state is kept until all operations that read
-        it were called.  `since`, `answered`: the levels at which the operations of these classes were called and answered.  None:
-        no restriction."""
+        """A function that gives the first level at which one state may follow another: a state must last until all operations
+        that read it have been called.  `since`, `answered`: the levels at which the operations in `classes` were called and
+        answered.  None: no restriction."""
 
 
 class Rule:
@@ -186,7 +186,7 @@ class Part:
         return Rule(earliest) if earliest else None
 
     def without(self, found: Found, number: int, start: int, until: int) -> bool:
-        """Can the search get from one level to another without the operation `number`?  It is called after the first of them."""
+        """Can the search get from level `start` to level `until` if the operation `number` is left out?"""
         out = _bit(self.levels[start], number)
         seen = ((s, p, *t) for (s, p), every in found.seen[start].items() for t in every)
         rows: list[Row] = [(start, (live, free & ~out, u), s, None, p, False) for s, p, live, free, u in seen if not live & out]
@@ -248,7 +248,7 @@ class Part:
             answered = [(level + 1, (live & ~at.bit, free & ~at.bit, used), state, how, NO_UNANSWERED, False)]
         if live & at.bit or (free & at.bit and self.object.reads_only(self.classes[at.number])):
             return answered
-        free &= ~at.bit  # from here on it has to take effect itself
+        free &= ~at.bit  # from here on it needs an explicit linearization point
         out: list[Row] = [(level, (live, free, used), state, link, before, True)] if at.unanswered else []
         for bit, c, i, pure in reversed(at.pending):
             if not pure and not live & bit and i != without:

@@ -1,5 +1,6 @@
-"""What the answers of a queue tell in advance: of two items, the one that left first was added first, and an item stays until
-somebody asks who gets it.  Without this, the search tries all orders in which concurrent clients may have added their items."""
+"""Prunes the search for a FIFO queue by looking ahead at the answers: of two items, the one dequeued first was enqueued first,
+and an item stays until the operation that dequeues it is called.  Without this, the search tries all orders of concurrent
+enqueues."""
 
 from __future__ import annotations
 
@@ -16,9 +17,9 @@ Items = tuple[Value, ...]
 
 
 class Queue:
-    """Which contents of a queue may follow which.  puts: the items that operations add, in any order.  taken: items, with the
-    levels at which the operations that got them were called and answered.  Items that were added or got twice, or that were there
-    at first, are left out."""
+    """Which contents of a queue may follow which.  `puts`: the enqueued items, in any order.  `taken`: the dequeued items, with
+    the levels at which their dequeues were called and answered.  `first`: the initial items.  Items that occur twice are not
+    constrained."""
 
     def __init__(self, puts: Iterable[Value], taken: Sequence[tuple[Value, int, int]], first: Iterable[Value]) -> None:
         added, got = Counter(puts), Counter(x for x, _, _ in taken)
@@ -26,7 +27,7 @@ class Queue:
         self.taken = {x: (called, answered) for x, called, answered in taken if added[x] == got[x] == 1}
 
     def earliest(self, items: Items, after: Items) -> int:
-        """The first level at which these contents may become others."""
+        """The first level at which the contents `items` may change to `after`."""
         if len(after) < len(items):
             called, _ = self.taken.get(items[0], (0, 0))
             return called
@@ -37,8 +38,8 @@ class Queue:
 
 
 def noticed(operations: list[Operation], puts: set[str], key: Any) -> list[Operation]:
-    """The operations without those that nobody can have noticed: what an unanswered one added did not come out, and an unanswered
-    one took nothing if all items came out otherwise.  puts: the names of operations that add.  key: makes items comparable."""
+    """Drops unanswered operations that nobody can have observed: enqueues whose item was never dequeued, and all dequeues if the
+    answered ones account for every item.  `puts`: the names of enqueue operations.  `key`: makes items comparable."""
     out = Counter(key(o.answer) for o in operations if o.f not in puts and o.known and o.answer is not MISSING)
     added = Counter(key(o.given) for o in operations if o.f in puts and o.known)
     left = [o for o in operations if o.known or o.f not in puts or key(o.given) in out]

@@ -1,8 +1,9 @@
 """Objects that hold one value, like a register, a lock or a growing text.  They allow a smaller search.
 
-Such an object only compares its whole value with the values in operations.  So all values that no operation names behave alike,
-and one state stands for them (`NamedValues`).  A value that only one operation writes cannot return after it was overwritten, so
-it is kept until all operations that read it were called (`Overwriting`).  The spec decides whether an object is of this kind.
+Such an object only compares its whole value with the values in operations.  So all values that no operation mentions behave
+alike, and one state stands for them (`NamedValues`).  A value that only one operation writes cannot come back once it is
+overwritten, so it must last until all operations that read it have been called (`Overwriting`).  The actions of the spec
+determine whether an object is of this kind.
 """
 
 from __future__ import annotations

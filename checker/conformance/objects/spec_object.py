@@ -36,7 +36,7 @@ from spectrace.checker.engines.python.compiled import Compiled
 from spectrace.checker.report.trace import Plain
 from spectrace.checker.settings import Mistake, nearest
 
-SYNONYMS = (  # names of operations that mean the same; the first is that of an action of a shipped object
+SYNONYMS = (  # synonyms for operations; the first of each row is an action of a shipped object
     ("read", "get", "r", "fetch", "load", "members", "smembers"),
     ("write", "put", "set", "w", "store", "save"),
     ("cas", "compareandset", "compareandswap"),
@@ -52,7 +52,7 @@ SYNONYMS = (  # names of operations that mean the same; the first is that of an 
     ("contains", "sismember", "has"),
 )
 OBJECTS = ("register", "mutex", "append_register", "counter", "element_set", "fifo_queue")  # in the order in which they are tried
-DONE = ("ok", "done", "success")  # answers that say no more than that
+DONE = ("ok", "done", "success")  # answers that only acknowledge
 ARGUED = "`value`, `arg`, `args` or `input` would"
 NUMBER = re.compile(r"-?(0|[1-9]\d{0,17})", re.ASCII)
 MAX_SHOWN = 60  # characters of a text that are shown
@@ -102,8 +102,8 @@ class SpecObject:
             self.named = NamedValues(self.single_value, calls, {a.name for a in self.instance.actions if self._overwrites(a)})
 
     def _splitter(self, model: Model) -> re.Pattern[str]:
-        """How texts are split: into the texts that operations wrote or appended, if that is unique as none is a prefix of
-        another; otherwise into characters."""
+        """The pattern that splits texts: into the pieces that operations wrote or appended, if no piece is a prefix of another
+        (so the split is unique); otherwise into characters."""
         every = sorted(self.written_texts)
         lists = any(isinstance(t, Seq) for a in model.actions for _, t in a.params)
         if lists and any(b.startswith(a) for a, b in pairwise(every)):
@@ -164,7 +164,8 @@ class SpecObject:
         return self.classes[key]
 
     def _action(self, o: Operation) -> Transition:
-        """The action of an operation.  Of several with its name, one that takes what it asks."""
+        """The action of an operation.  If several names match, prefers one that takes arguments exactly if the operation has
+        any."""
         found = [self.actions[n] for n in meant(o.f) if n in self.actions]
         if not found:
             names = [a.name for a in self.instance.actions]
@@ -203,8 +204,8 @@ class SpecObject:
         return any(base_name(n) == "result" for n, _ in action.params)
 
     def _answered(self, o: Operation, asks: bool, t: Type) -> Any:
-        """The answer that the history gives.  Jepsen repeats the argument if there is none; for a bool it is true then, as false
-        would be a failure."""
+        """The answer in the history, or MISSING.  If an operation has no answer, Jepsen echoes its argument; a bool result is
+        then true, as false would have been logged as a failure."""
         if isinstance(t, Bool) and not o.explicit and isinstance(o.changed, bool):
             return o.changed
         if isinstance(t, Bool | Int) and isinstance(o.answer, str) and o.answer.lower() in DONE:
@@ -245,7 +246,7 @@ class SpecObject:
         return self.decoder.read(t, j)
 
     def _pieces(self, t: Type, text: str) -> Value:
-        """A text as a sequence of pieces; one with other parts is a single piece."""
+        """A text as a sequence of known pieces; a text that cannot be split this way is a single piece."""
         if not text:
             return ()
         if text in self.written_texts:
@@ -291,7 +292,7 @@ class SpecObject:
         return list(dict.fromkeys(self._number({**self.states[s], **found}) for s in self.initial))
 
     def anything(self, operations: list[Operation]) -> list[int]:
-        """Initial states with each value that these operations ask for or read.  Raises Mistake."""
+        """The initial states, plus one for each value that occurs in these operations.  Raises Mistake."""
         if self.single_value is None or self.single_value.text:
             raise Mistake(f"--any-initial is for registers and locks, not for {self.name}", "--initial says what there was")
         held = self.instance.vars[self.single_value.name].type
@@ -412,7 +413,7 @@ def _text(x: Any) -> str:
 
 
 def named(x: Any) -> str:
-    """A value as the name of an identity.  A number in a text is that number, since many stores answer with texts."""
+    """A value as the name of an identity.  A numeric string equals its number, since many stores answer with strings."""
     return x if isinstance(x, str) and NUMBER.fullmatch(x) else _text(x)
 
 

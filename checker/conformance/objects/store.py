@@ -1,9 +1,10 @@
-"""A key-value store as a sequential object.  Its operations are transactions that take effect at one moment between call and
-answer, so the check is one for strict serializability.
+"""A key-value store as a sequential object.  Its operations are transactions that take effect atomically between call and answer,
+so this checks strict serializability.
 
-As for other objects, states and classes of operations are numbers.  A value is numbered by its JSON; a list that grows by
-appending is numbered by the list before and the new item, so long lists are cheap.  A state is a tree over the keys whose equal
-parts are shared, so a transaction costs what it touches.
+As for other objects, states and classes of operations are numbers.  A value is interned by its JSON; a list that grows by
+appending is interned as (previous list, new item), so long lists are cheap.  A state is a hash-consed tree over the keys, so the
+cost of a transaction depends only on the keys that it touches.
+
 Invariant: two states have the same number if and only if all keys have the same values.
 """
 
@@ -29,8 +30,8 @@ NAME = "transactions"
 
 @dataclass(frozen=True)
 class Call:
-    """An operation in numbers.  `done`: did its conditions hold (None: unknown)?  `found`: the value that each step read (None:
-    it does not read, or the value is unknown)."""
+    """An operation with interned keys and values.  `done`: did its conditions hold (None: unknown)?  `found`: the value that each
+    step read (None: it does not read, or the value is unknown)."""
 
     txn: Txn
     done: bool | None
@@ -75,12 +76,12 @@ class Store:
     # ── observed values ──
 
     def matters(self, o: Operation) -> bool:
-        """Can it matter for the others?  An unanswered operation can be left out if nobody read or expected what it writes."""
+        """Can this operation affect others?  An unanswered one can be left out if nobody read or expected what it writes."""
         return id(o) in self.needed
 
     def _needed(self, operations: list[Operation]) -> set[int]:
-        """The operations with an answer, and those whose writes a needed operation has read, expected, or may have been refused
-        for."""
+        """The answered operations and, transitively, those whose writes a needed operation read or expected, or that may have
+        made its condition fail."""
         needed, left = set[int](), operations
         while more := [o for o in left if o.known or self._noticed(self.asked[id(o)])]:
             needed |= set(map(id, more))
@@ -126,8 +127,8 @@ class Store:
         return {k: (set(way), way[0]) for k, way in longest.items()}
 
     def _simplified(self, o: Operation) -> Call:
-        """An operation in numbers.  If it is unanswered, one value replaces all that nobody observed, so fewer operations and
-        states differ."""
+        """The Call for an operation.  If it is unanswered, all written values that nobody observed are replaced by one value, so
+        that there are fewer distinct operations and states."""
         call = self.asked[id(o)]
         if o.known:
             return call

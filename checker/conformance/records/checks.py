@@ -67,9 +67,9 @@ class LineChecks:
     sent: SentMessages
     channels: dict[tuple[str, str], list[str]]  # fifo: ids in flight, in order
     redelivers: bool  # a message can be received again
-    last_sent: dict[str, tuple[int, int]]  # node → start and number of its last message
+    last_sent: dict[str, tuple[int, int]]  # node → (start, number) of its last message
     clients: Clients
-    earlier: EarlierMessages | None  # None if the record begins with the run
+    earlier: EarlierMessages | None  # None if the record covers the run from its start
 
     # ── messages ──
 
@@ -157,7 +157,7 @@ class LineChecks:
                 self.channels.setdefault((node.name, target), []).append(x["id"])
 
     def _check_id(self, mid: Any, node: Node) -> None:
-        """Checks that the id is the next one of the node: NODE.START.NUMBER."""
+        """Checks that the id, NODE.START.NUMBER, is the next in the node's sequence."""
         before = self.last_sent.get(node.name, (0, 0))
         if before[1] and mid == f"{node.name}.{before[0]}.{before[1] + 1}":
             self.last_sent[node.name] = before[0], before[1] + 1

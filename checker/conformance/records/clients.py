@@ -1,14 +1,14 @@
-"""Checks the answers that the clients of a recorded run got, by what the nodes executed.
+"""Checks the answers that the clients of a recorded run got against the commands that the nodes executed.
 
 The first line of a record says how the spec serves clients (`service`): the action and parameter that take a command, and where a
 node keeps the executed commands (`Entries`).  A command is a number; its bytes are 1, then [client, number, operation,
-…arguments] in msgpack.  The commands that any node executed are executed here again, in the same order, on a single store.  Each
-must have been requested before, and each answer must be that of this store.  So the order of execution shows that the history of
-the clients is linearizable.
+…arguments] in msgpack.  The commands that any node executed are replayed here, in the same order, on a single store.  Each must
+have been requested before, and each answer must match this store's.  So the order of execution is a linearization of the clients'
+history.
 
-A store may remember only a number of `sessions` (given in the first line), and must not execute a command of a session that it
-may have forgotten.  The session NAME@N began when N commands had been executed; it is forgotten if N is less than `floor`, the
-time at which the last forgotten session was served last.
+A store may remember only a limited number of `sessions` (given in the first line), and must not execute a command of a session
+that it may have evicted.  The session NAME@N began when N commands had been executed; an unknown session counts as evicted if N
+is less than `floor`, the position of the last command of the most recently evicted session.
 """
 
 from __future__ import annotations
@@ -32,8 +32,8 @@ class Unexplained(Exception):
 
 @dataclass(frozen=True)
 class Entries:
-    """Where a node keeps the executed commands: in the field number `part` of the entries of the sequence `log` (None: the
-    entries are commands), up to `until` (None: all).  An entry may have no command."""
+    """Where a node keeps the executed commands: in the sequence `log`, up to the variable `until` (None: all of it).  `part`: the
+    index of the command's field in an entry (None: the entries are commands).  An entry may have no command."""
 
     log: str
     until: str | None
@@ -77,8 +77,8 @@ class Asked:
 
 
 class Clients:
-    """The clients of a run, and the store as they should see it.  `service`: from the first line of the record, or None.  `late`:
-    the record begins in the middle of the run."""
+    """The clients of a run, and the store as they should see it.  `service`: from the first line of the record, or None.
+    `partial`: the record begins in the middle of the run."""
 
     max_sessions: int | None = None  # sessions that a store remembers
 
@@ -107,7 +107,7 @@ class Clients:
         self.answers: dict[Any, dict[int, Any]] = {}  # client → number → answer
 
     def copy(self) -> Clients:
-        """A copy at the same place."""
+        """An independent copy."""
         other = object.__new__(Clients)
         other.__dict__.update(self.__dict__)
         other.asked = {k: Asked(dict(a.requests), a.last, a.open) for k, a in self.asked.items()}
@@ -116,7 +116,7 @@ class Clients:
         return other
 
     def position(self) -> Any:
-        """Equal for two that treat all further lines alike."""
+        """The state that decides how further lines are judged, for comparing copies."""
         return self.asked, self.executed, self.pairs, self.sessions, self.answers
 
     # ── clients ──
@@ -180,7 +180,7 @@ class Clients:
             raise Unexplained(f"{client}'s number {number} is {_json(what)} where it was asked, and {told} where it was taken")
 
     def advance(self, process: str, state: dict[str, Value]) -> None:
-        """A node has these variables after a step: commands that it is the first to execute are executed here."""
+        """Replays the commands that a node is the first to execute, given its variables after a step."""
         if process != self.process or self.entries.count(state) <= self.executed:
             return
         for v in self.entries(state, self.executed):

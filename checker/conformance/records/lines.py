@@ -1,5 +1,5 @@
-"""The lines of a record, also where some are truncated: a node that is killed while it writes leaves half a line, and its next
-start may continue on that line.  Other lines must be JSON objects."""
+"""Reads the lines of a record and tolerates truncated ones: a node that is killed while writing leaves half a line, and after its
+restart it may continue on the same line.  All other lines must be JSON objects."""
 
 from __future__ import annotations
 

@@ -1,8 +1,8 @@
 """Merges the records of several nodes by time, with each message sent before it is received.
 
-All nodes run on one machine, so their times are comparable.  That also works where a record begins in the middle of a run, and
-vector clocks do not count what was before.  A node numbers its messages in order after each start, so the number of the last one
-tells whether another was already sent.  Files are streamed.
+All nodes run on one machine, so their times are comparable.  Unlike vector clocks, this also works for records that begin in the
+middle of a run.  A node numbers its messages consecutively after each start, so the number of its last message tells whether a
+given message has been sent yet.  Files are streamed.
 """
 
 from __future__ import annotations
@@ -46,7 +46,7 @@ def merge_lines(logs: Sequence[Iterable[Line]]) -> Iterator[Line]:
     streams = [Stream(log) for log in logs]
 
     def ready(s: Stream) -> bool:
-        """Was the message that it receives next already sent, if its sender is known?"""
+        """Has the message that this stream receives next been sent?  Also true if its sender has no lines left."""
         received = s.head.data.get("received") if s.head else None
         if not isinstance(received, dict):
             return True
@@ -68,7 +68,7 @@ def _pair(x: Any) -> tuple[int, ...]:
 
 
 def number_of(mid: Any) -> tuple[str, tuple[int, int]]:
-    """The node, and the start and number, of NODE.START.NUMBER or NODE.NUMBER."""
+    """Parses NODE.START.NUMBER or NODE.NUMBER into (node, (start, number))."""
     node, _, number = str(mid).rpartition(".")
     before, _, start = node.rpartition(".")
     if not number.isdecimal() or len(number) > 20 or len(start) > 20:

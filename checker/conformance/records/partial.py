@@ -54,7 +54,7 @@ def _reads_messages(e: Expr) -> bool:
 
 @dataclass
 class EarlierMessages:
-    """Messages from before the record of their sender, as their receivers report them."""
+    """Messages that were sent before their sender's record begins, as their receivers report them."""
 
     begins: dict[str, tuple[int, int]] = field(
         default_factory=dict

@@ -63,7 +63,7 @@ def ordered(logs: Sequence[Iterable[Line]]) -> Ordering:
 
 
 def in_order(logs: Sequence[Log]) -> tuple[Line, Iterator[Event]]:
-    """The first line of a record, or of those of all nodes of a run, and what happened in order."""
+    """The first line of a record (or of the records of all nodes of a run), and the events in order."""
     about = beginning(logs[0])
     assert about is not None
     lines: Sequence[Iterable[Line]] = record_lines(logs)

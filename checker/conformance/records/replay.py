@@ -60,7 +60,7 @@ def is_header(line: Line) -> bool:
 
 @lru_cache(maxsize=4)
 def _instance(model: Same[Model], name: str | None, sizes: str) -> Instance:
-    """The instance of many records; `sizes` as JSON."""
+    """Binds an instance; cached, as many records share it.  `sizes`: as JSON."""
     return bind_local(model.it, name, json.loads(sizes))
 
 
@@ -103,7 +103,7 @@ class Replay(LineChecks):
         self.numbers: dict[str, int] = {}
         self.clients = Clients(d.get("service"), bool(self.earlier))
         self.requests: str | None = d.get("clients")  # the action that takes requests of clients
-        self.last_sent: dict[str, tuple[int, int]] = {}  # node → start and number of its last message
+        self.last_sent: dict[str, tuple[int, int]] = {}  # node → (start, number) of its last message
         self.simulated = d.get("at") == 0
         self.lossy = not self.simulated and not d.get("format")
         self.times: dict[tuple[str, Any], float] = {}
@@ -115,7 +115,7 @@ class Replay(LineChecks):
         return Node(name, process, self.plain_reader.read(ident, identity) if ident else None)
 
     def copy(self) -> Replay:
-        """A copy at the same place."""
+        """An independent copy."""
         other = copy(self)
         other.follower = self.follower.copy()
         other.nodes = {n: replace(x) for n, x in self.nodes.items()}
@@ -127,7 +127,7 @@ class Replay(LineChecks):
         return other
 
     def position(self) -> Any:
-        """Equal for two that treat all further lines alike."""
+        """The state that decides how further lines are judged, for comparing copies."""
         return (
             self.nodes,
             self.numbers,
@@ -161,7 +161,8 @@ class Replay(LineChecks):
             case "step" | "start" | "restart":
                 self._step(d, self._node_called(d.get("node")))
             case "crash":
-                self._node_called(d.get("node")).running = False  # it may not run: a crash during its start has no line before it
+                # The node may be down already: a crash during start-up has no start line before it.
+                self._node_called(d.get("node")).running = False
             case "lost" | "duplicated":
                 m = self._message(d.get("id"))
                 if m.target != d.get("node"):

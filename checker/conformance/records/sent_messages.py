@@ -1,7 +1,7 @@
 """The messages of a record that can still be received, by id.  There may be millions.
 
-An id is NODE.START.NUMBER, and a node numbers its messages in order after each start.  So the messages of a start are columns of
-arrays, without an object for each id or message, and equal payloads are shared.
+An id is NODE.START.NUMBER: START identifies the node's incarnation, in which messages are numbered consecutively.  So the
+messages of one start are stored in columnar arrays, without an object for each id or message, and equal payloads are shared.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 from spectrace.checker.core.values import Value
 
 Payload = tuple[Value, ...]  # the fields of a message, without receiver and sender
-MAX_RECENT = 1000  # recent payloads that are compared to find equal ones
+MAX_RECENT = 1000  # size of the cache through which equal payloads are shared
 
 
 class SentMessage(NamedTuple):
@@ -36,7 +36,7 @@ class Columns:
     payloads: list[Payload | None] = field(default_factory=list)
     kinds: array[int] = field(default_factory=lambda: array("L"))
     clocks: array[int] = field(default_factory=lambda: array("q"))
-    before: int = 0  # unknown messages before the first
+    before: int = 0  # number of messages sent before the record begins
 
     def copy(self) -> Columns:
         return Columns(self.payloads[:], self.kinds[:], self.clocks[:], self.before)
@@ -106,7 +106,7 @@ class SentMessages:
         rows.clocks.frombytes(clock)
 
     def skip(self, node: str, start: int, number: int) -> None:
-        """The messages of a start begin after this number."""
+        """Marks the first `number` messages of a start as sent before the record begins."""
         self.rows[f"{node}.{start}"] = Columns(before=number)
 
     def pack(self, clock: Any) -> bytes:

@@ -27,7 +27,7 @@ def _fail() -> Any:
 
 
 class Numbers(dict[str, Value]):
-    """The numbers of a vast range, by their text."""
+    """Maps strings to the numbers of a range that is too large to tabulate."""
 
     def __init__(self, t: types.Int) -> None:
         self.type = t
@@ -90,7 +90,8 @@ class PlainReader:
             case types.Sort(s, int(size)) if size <= MAX_TABLE:
                 return {self.display.identity(Id(s, i)): Id(s, i) for i in range(size)}.__getitem__
             case types.Sort():
-                return lru_cache(MAX_TABLE)(partial(self._identity, t))  # a value that is new to one node soon reaches the others
+                # Cached: a value that is new to one node soon reaches the others
+                return lru_cache(MAX_TABLE)(partial(self._identity, t))
             case types.Record(name, fields):
                 parts = [(n, self.reader(f)) for n, f in fields]
                 return lambda j: Rec(name, tuple([f(j[n]) for n, f in parts])) if len(j) == len(parts) else _fail()
@@ -136,7 +137,7 @@ class PlainReader:
         return Sparse(rest, pairs) if rest not in pairs.values() else _fail()
 
     def keys(self, t: types.Type) -> dict[str, Value]:
-        """The values of a type, by their text as keys."""
+        """The values of a type, keyed by their text."""
         if t not in self.tables:
             if isinstance(t, types.Int) and types.card(t) > types.VAST:
                 return Numbers(t)

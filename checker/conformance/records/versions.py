@@ -1,4 +1,4 @@
-"""The format of stored data (records and the folders of clusters), and the text of the spec it was made with.
+"""Format versions of stored data (records and cluster folders), and the text of the spec that the data was made with.
 
 Stored data contains its `format`, `text` and `sizes`, so it keeps its meaning when a shipped spec changes.  Data of format 0 only
 names its spec; `format0.tar.xz` has the specs of that time, and never changes.
@@ -19,7 +19,7 @@ from spectrace.checker.library import shipped
 from spectrace.checker.settings import Mistake
 from spectrace.checker.source import unpacked
 
-FORMAT = 1  # of new data
+FORMAT = 1  # the version that is written
 ARCHIVE = Path(__file__).with_name("format0.tar.xz")
 
 
@@ -67,7 +67,7 @@ def reread(name: str, text: str, of: str) -> Model:
 
 
 def written_sizes(instance: Instance) -> dict[str, Any]:
-    """The sizes of an instance as JSON; a number of more than 63 bits becomes a text."""
+    """The sizes of an instance as JSON; a number of more than 63 bits becomes a string."""
     return {n: str(v) if type(v) is int and v.bit_length() > 63 else v for n, v in instance.sizes.items()}
 
 
