@@ -19,7 +19,7 @@ import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
-MAX_FILES = 4096  # in a folder; beyond them the least recently used eighth is deleted
+MAX_FILES = 4096  # per folder; above this, the least recently used eighth is deleted
 OTHERS = stat.S_IWGRP | stat.S_IWOTH
 _warned: list[str] = []
 _written: list[str] = []
@@ -51,13 +51,13 @@ def write(name: str, data: bytes) -> None:
 
 @contextlib.contextmanager
 def alone(name: str) -> Iterator[None]:
-    """A block that one process at a time runs for this name.  So what takes long to make is made once, and the others read it."""
+    """An inter-process lock for this name, so that one process builds an expensive entry and the others read it."""
     with contextlib.ExitStack() as held:
         for folder in _folders():
             with contextlib.suppress(OSError):
                 _make(folder)
                 file = held.enter_context(open(folder / f"{_file(name)}.lock", "w"))
-                fcntl.flock(file, fcntl.LOCK_EX)  # it ends with the process
+                fcntl.flock(file, fcntl.LOCK_EX)  # released even if the process dies
                 break
         yield
 
@@ -103,7 +103,7 @@ def _folders() -> Iterator[Path]:
 
 
 def base() -> Path | None:
-    """The folder that the user has for caches; None without a home folder."""
+    """The user's cache folder; None without a home folder."""
     if given := os.environ.get("SPECTRACE_CACHE_DIR") or os.environ.get("XDG_CACHE_HOME"):
         return Path(given).absolute()
     try:
@@ -163,7 +163,7 @@ def _make(folder: Path) -> None:
 
 
 def _write(path: Path, data: bytes) -> None:
-    """Writes a whole file, and deletes old ones if there are more than MAX_FILES."""
+    """Writes a file atomically, and evicts old ones if there are more than MAX_FILES."""
     _make(path.parent)
     number, made = tempfile.mkstemp(dir=path.parent)
     try:

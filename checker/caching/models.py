@@ -1,4 +1,4 @@
-"""Models of specs and their instances, kept between runs (cache.py): to make them takes longer than a small search."""
+"""Caches models and instances between runs (cache.py), since building them takes longer than a small search."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ RECENT = 16  # models that are also kept in memory
 
 def model_of(source: Source, refined: bool = True) -> Model:
     """The model of a text.  refined: whether to read its abstract specs.  Raises SpecErrors."""
-    if source.imported or (not refined and "refines" in source.text):  # as it was stored, whatever the modules say now
+    if source.imported or (not refined and "refines" in source.text):  # use the stored modules, not the current files
         return _stored(source, refined)
     found = _kept(source)
     if not _is_current(found):
@@ -35,7 +35,8 @@ def model_of(source: Source, refined: bool = True) -> Model:
 
 
 def _stored(source: Source, refined: bool) -> Model:
-    """The model of a text that brings its modules along, or whose abstract specs are left out.  Every node of a cluster asks."""
+    """The model of a source that embeds its modules, or is read without its abstract specs.  Cached, as every node of a cluster
+    loads it."""
     name = f"stored model {code_version()} {refined} {source.name}\0{source.packed}"
     if (known := cache.read(name)) is not None:
         found: Model = pickle.loads(known)
@@ -68,7 +69,7 @@ def _kept(source: Source) -> Model:
 
 
 def _is_current(model: Model) -> bool:
-    """Are the abstract specs and the modules of a kept model as they were?"""
+    """Are the abstract specs and the modules of a cached model unchanged on disk?"""
     for module in model.source.imported:
         if not Path(module.name).is_file() or read(module.name) != module:
             return False
@@ -82,7 +83,7 @@ def _is_current(model: Model) -> bool:
 def instance_of(
     source: Source, instance: str | None, sizes: Mapping[str, int | bool | str], bind: Callable[[], Instance]
 ) -> Instance:
-    """What `bind` makes of a text, the name of an instance and changed sizes."""
+    """The result of `bind`, cached by the spec's text, the instance's name and the overridden sizes."""
     given = sorted(sizes.items(), key=repr)
     if not all(type(x) in (int, bool, str) for item in given for x in item):
         return bind()
@@ -97,7 +98,7 @@ def instance_of(
 
 
 def _refined(model: Model) -> Iterator[str]:
-    """The texts of its modules and its abstract specs."""
+    """The texts of a model's modules and abstract specs, recursively."""
     yield from (module.text for module in model.source.imported)
     for r in model.refinements:
         yield r.spec.source.text

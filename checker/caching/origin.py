@@ -1,6 +1,7 @@
-"""Names for bound instances, under which engines keep what they make from them.
+"""Names for bound instances, which engines use as cache keys for what they compile.
 
-An instance is known by the texts of its specs, the sizes that were asked for, and the code that binds and compiles it.
+A name is derived from the texts of the specs, the requested sizes, and the code that binds and compiles the instance.
+
 Invariant: an instance that differs in any way from the one that was bound has no name.
 """
 
@@ -17,7 +18,7 @@ if TYPE_CHECKING:
     from spectrace.checker.core.instance import Instance
 
 HERE = os.path.dirname(os.path.dirname(__file__))
-FOLDERS = ("caching", "checking", "core", "language", "engines/native")  # with all below them
+FOLDERS = ("caching", "checking", "core", "language", "engines/native")  # including subfolders
 
 
 def give_name(instance: Instance, name: str) -> None:
@@ -31,7 +32,7 @@ def name_of(instance: Instance) -> str | None:
 
 
 def _content(instance: Instance) -> dict[str, Any]:
-    """What the fields hold.  Dicts are copied, because somebody could change them."""
+    """A snapshot of the fields.  Dicts are copied, so that later mutation is detected."""
     found = {f.name: getattr(instance, f.name) for f in fields(instance)}
     return {name: dict(x) if isinstance(x, dict) else x for name, x in found.items()}
 
