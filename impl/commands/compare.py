@@ -1,4 +1,4 @@
-"""`spectrace compare`: protocols on the same work, in the deterministic simulator."""
+"""`spectrace compare`: runs protocols under the same workload in the deterministic simulator."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ def compare(
 
 @dataclass(eq=False)
 class Entry:
-    """What is compared: `raft`, or `raft:pre_vote` for one of its instances.  sizes: those of the given ones that it has."""
+    """One protocol to compare: `raft`, or `raft:pre_vote` for an instance.  `sizes`: the given sizes that its spec has."""
 
     given: str
     spec: str
@@ -74,7 +74,7 @@ class Entry:
 
     @property
     def nodes(self) -> int | None:
-        """How many nodes of each kind there are by default; None if the sizes say that."""
+        """The default number of nodes of each kind; None if the given sizes determine it."""
         return None if any(size_of(p.ident, self.model) in self.sizes for p in self.model.processes.values()) else NODES
 
 
@@ -103,7 +103,7 @@ def plan_of(
     many = {e: nodes or e.nodes for e in entries}
     families = {e: family_of(planned(e.model, e.instance, many[e], e.sizes)) for e in entries}
     runs = []
-    for name in [n for n in (SPEC, *CONDITIONS) if n in conditions or not conditions]:  # first what takes longest
+    for name in [n for n in (SPEC, *CONDITIONS) if n in conditions or not conditions]:  # slowest first
         for e in entries:
             run = {"command": "compare", "spec": e.spec, "sizes": e.sizes, "condition": name}
             run |= {"instance": e.instance} if e.instance else {}
@@ -113,7 +113,7 @@ def plan_of(
     if not runs:
         raise Mistake(f"--condition {', '.join(conditions)}: that means nothing for {' and '.join(protocols)}")
     try:
-        read({"run": runs[-1]})  # a mistake in a setting is told once
+        read({"run": runs[-1]})  # validate one run, so that a wrong setting is reported once
     except Mistake as why:
         raise Mistake(f"--{why.text.removeprefix('run 1, ')}", why.hint) from None
     drawn = [p for p in PLOTS if p["y"] != "silence" or any(family.silence for family in families.values())]
@@ -137,7 +137,7 @@ def _compared(run: Run) -> tuple[str, str | None]:
 
 
 def _names(plan: Plan) -> dict[tuple[str, str | None], str]:
-    """A name for each column: that of the protocol, with its path or instance if others have the same."""
+    """A name for each column: the protocol's name, or its path or instance where that would be ambiguous."""
     given = {_compared(run): run.spec for run in plan.runs.values()}
     names = Counter(plan.models[source].name for source in {source for source, _ in given})
     specs = {source: m.name if names[m.name] == 1 else next(g for (s, _), g in given.items() if s == source)

@@ -1,4 +1,4 @@
-"""Simulated runs of clusters as a part of a sweep: the settings of `run --simulate`, and the figures of a run."""
+"""Simulated cluster runs in a sweep: the settings of `run --simulate` and `compare`, and the figures of a run."""
 
 from __future__ import annotations
 
@@ -81,7 +81,8 @@ def _measure(model: Model, run: Run) -> Row:
         "property": a.property,
         "message": a.message,
         "exit": int(a.exit),
-        "sizes": {n: v for n, v in sizes.items() if n in run.sizes or n not in a.plan.protocol.sizes},  # not those without end
+        # Omit the sizes that the protocol makes unbounded
+        "sizes": {n: v for n, v in sizes.items() if n in run.sizes or n not in a.plan.protocol.sizes},
         "steps": a.outcome.steps,
         **by_message("messages", received),
         "simulated_seconds": a.outcome.seconds,
@@ -130,7 +131,7 @@ RUN = Kind(
 # ── compare ──────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-PLANS: dict[tuple[str, ...], Plan] = {}  # of earlier runs of this process: compiling one takes a quarter of a run
+PLANS: dict[tuple[str, ...], Plan] = {}  # cache: compiling a plan takes a quarter of a run's time
 MANY_PLANS = 16
 
 
@@ -144,7 +145,7 @@ def _planned(model: Model, run: Run, nodes: int | None) -> Plan:
 
 
 def _compare(model: Model, run: Run) -> Row:
-    """A run under one condition, or what the spec itself says."""
+    """Measures one run under a condition; for the condition SPEC, the spec itself."""
     settings = {"nodes": None, "seed": 0, "condition": "normal", **run.settings}
     if settings["condition"] == SPEC:
         return {"verdict": "nothing_found", "exit": 0, "sizes": run.sizes, **measure(model, run.instance)}
@@ -152,7 +153,8 @@ def _compare(model: Model, run: Run) -> Row:
     found, cluster = measured(plan, settings["seed"], settings["condition"])
     outcome = cluster.outcome
     result = result_of(plan, outcome, None, None, None)
-    silent = set(found) == {"family", "answers"} and result.verdict == "nothing_found"  # not even before the measured time
+    # No answer at all, not even during warm-up
+    silent = set(found) == {"family", "answers"} and result.verdict == "nothing_found"
     return {
         "verdict": "unknown" if silent else result.verdict,
         "property": result.property,

@@ -86,7 +86,7 @@ def run(
     if plan.protocol.lossy_alone and not clients:
         plan = replace(plan, protocol=replace(plan.protocol, reliable=False))
     if plan.clients:
-        clients = 0  # they are nodes
+        clients = 0  # the clients are nodes of the cluster
     elif clients and not plan.protocol.service:
         what = f"--clients {clients}: {plan.nodes.instance.model.name} does not serve a key-value store"
         own = "a spec of your own does with `def decided() = …`: see `spectrace docs compare`"

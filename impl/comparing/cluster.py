@@ -29,18 +29,18 @@ CONDITIONS = {  # name: label
     "full_load": "full load",
     "stops": "one machine after the other stops",
 }
-DIGITS = 6  # of figures: sums of times differ in the last ones
+DIGITS = 6  # figures are rounded to hide floating-point noise
 DELAY = 0.005  # seconds; all times below are in delays
 INTERVAL = 2.5  # mean time between two requests
-FIXED = 0.8  # part of a delay that is the same for every message; the rest is exponential
-SYNC = (0.05, 0.75)  # the time of a disk for one step, between these bounds
-TIMEOUT = (30.0, 60.0)  # until a node tries to replace a leader, between these bounds
-WARM_UP = 50.0  # from the first answer to the measured time
+FIXED = 0.8  # the constant fraction of a delay; the rest is exponentially distributed
+SYNC = (0.05, 0.75)  # bounds of the time of one disk sync
+TIMEOUT = (30.0, 60.0)  # bounds of the election timeout
+WARM_UP = 50.0  # from the first answer to the start of the measurement
 LOSS = 0.05
 SLOWER = 10.0
 PARTITION = 200.0
 START = 10_000.0  # without an answer by then, nothing is measured
-PATIENCE = 500.0  # how long an answer is waited for after the measured time
+PATIENCE = 500.0  # how long to wait for answers after the measurement
 
 
 class Cluster(Simulation):
@@ -57,11 +57,11 @@ class Cluster(Simulation):
         self.machine = {node.address.name: name for name, nodes in self.machines.items() for node in nodes}
         self.slow: str | None = None  # a machine
         self.served: str | None = None  # the machine that answered last
-        self.begun: float | None = None  # when the measured time began
-        self.costly: set[str] = set()  # the nodes whose last step was for a user
-        self.due: set[str] = set()  # the messages that were sent for a user
+        self.begun: float | None = None  # when the measurement began
+        self.costly: set[str] = set()  # the nodes whose last step served a user request
+        self.due: set[str] = set()  # ids of the messages sent for user requests
         self.messages = self.bytes = self.syncs = self.others = 0
-        self.handled: Counter[str] = Counter()  # messages for users that a machine sent or received
+        self.handled: Counter[str] = Counter()  # machine → messages for user requests that it sent or received
         self.types = {m.name: [t for _, t in m.payload.fields] for m in plan.nodes.instance.messages.values()}
 
     def _machine(self, node: Node) -> str:
@@ -100,7 +100,7 @@ class Cluster(Simulation):
         elif ready.request or ready.name in self.begins:
             costly = True
         else:
-            costly = not work and name in self.costly  # the work of a timer, or what follows from the step before
+            costly = not work and name in self.costly  # a timer's step is overhead; an eager step counts like the step before it
         (self.costly.add if costly else self.costly.discard)(name)
         if self.begun is not None and costly and ready.persist:
             self.syncs += 1
@@ -121,18 +121,18 @@ class Cluster(Simulation):
     # ── faults ──
 
     def leader(self) -> str:
-        """The machine that leads.  If that are several or none: the one that answered last."""
+        """The machine that leads.  If several or none do: the one that answered last."""
         found = {self.machine[n.address.name] for n in self.nodes.values() if self.leads(n)}
         return found.pop() if len(found) == 1 else self.served or self.rng.choice(list(self.machines))
 
     def other(self) -> str:
-        """A machine that does not lead, and whose failure the spec can report if it reports any."""
+        """A machine that does not lead, preferably one whose failure the spec can report."""
         leader = self.leader()
         found = [m for m in self.machines if m != leader] or [leader]
         return self.rng.choice([m for m in found if any(map(self._reports, self.machines[m]))] or found)
 
     def _reports(self, node: Node) -> bool:
-        """Can a node take the step by which the spec reports that it fails?"""
+        """Is the action by which the spec reports a failure enabled at this node?"""
         action = node.core.process.spontaneous.get(str(self.plan.protocol.fails)) if node.core else None
         assert node.core or not action
         return bool(action) and isinstance(action.first(node.core.state, node.address.identity), Taken)  # type: ignore[union-attr]
@@ -143,7 +143,7 @@ class Cluster(Simulation):
             self._halt(node)
 
     def _halt(self, node: Node) -> None:
-        """Stops a node, after the step by which the spec reports that, if it has one."""
+        """Stops a node, after the step by which the spec reports the failure, if there is one."""
         core, last = node.core, self.plan.protocol.fails
         if core and node.writing and last in core.process.spontaneous:
             self.after(RETRY_DELAY, self._halt, node)
@@ -158,7 +158,7 @@ class Cluster(Simulation):
             self.stop(node)
 
     def strike(self) -> None:
-        """The fault of this condition happens."""
+        """Injects the fault of this condition."""
         match self.condition:
             case "node_stops" | "leader_stops":
                 self.halt(self.other() if self.condition == "node_stops" else self.leader())
@@ -171,7 +171,7 @@ class Cluster(Simulation):
 
 
 def _same_timers(plan: Plan) -> Plan:
-    """The same time for all protocols until a node tries to replace a leader."""
+    """Gives every protocol the same election timeout."""
     low, high = (t * DELAY for t in TIMEOUT)
     timers = plan.protocol.timers
     same = {name: replace(timers.get(name, Timer()), low=low, high=high) for name in plan.protocol.replaces_leader}
@@ -179,7 +179,7 @@ def _same_timers(plan: Plan) -> Plan:
 
 
 def quantile(values: list[float], part: float) -> float:
-    """The smallest value that so many are not above."""
+    """The quantile `part` (from 0 to 1) of the values, without interpolation."""
     ordered = sorted(values)
     return ordered[min(len(ordered) - 1, int(part * len(ordered)))]
 

@@ -1,7 +1,7 @@
-"""Which differences between protocols the runs support.
+"""Finds the statistically significant differences between protocols.
 
 Each pair of protocols gets a permutation test of the difference of their means: how often is it at least as large if the runs are
-dealt to the two at random?  Holm's method then keeps the chance of even one wrong claim, in all tables together, below `LEVEL`.
+assigned to the two at random?  Holm's method then keeps the family-wise error rate, over all tables, below `LEVEL`.
 """
 
 from __future__ import annotations
@@ -21,13 +21,13 @@ Pair = tuple[Any, str, str]  # a row, and the protocols with the lower and with 
 
 @cache
 def _deals(first: int, second: int) -> Any:
-    """Random choices of `first` among `first + second` runs, one a row."""
+    """A 0/1 matrix in which each row selects `first` of `first + second` runs at random."""
     rng = np.random.default_rng(0)
     return (rng.random((SHUFFLES, first + second), dtype=np.float32).argsort(axis=1) < first).astype(np.float32)
 
 
 def chance(a: Sequence[float], b: Sequence[float]) -> float:
-    """How probable a difference of the means at least as large is, if `a` and `b` are runs of the same."""
+    """The p-value: the probability of a difference of means at least this large, if `a` and `b` have the same distribution."""
     if len(a) < 2 or len(b) < 2:
         return 1.0
     pooled = np.array([*a, *b], dtype=np.float64)
@@ -39,7 +39,7 @@ def chance(a: Sequence[float], b: Sequence[float]) -> float:
 
 
 def supported(rows: Mapping[Any, Mapping[str, Sequence[float]]]) -> set[Pair]:
-    """The differences that can be claimed.  rows: of each row of the tables the values of every protocol, one for each run."""
+    """The significant differences.  `rows`: table row → protocol → its values, one for each run."""
     tested: list[tuple[float, Pair]] = []
     for row, values in rows.items():
         for one, other in combinations([name for name, found in values.items() if found], 2):

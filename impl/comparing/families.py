@@ -14,8 +14,8 @@ from spectrace.impl.runtime.plan import Plan
 
 @dataclass(frozen=True)
 class Family:
-    """name: of what is compared.  without: the conditions that mean nothing for it.  silence: are there several in a run, so that
-    there can be a time without any answer?"""
+    """A class of comparable protocols.  `name`: what is compared.  `without`: the conditions that do not apply.  `silence`: does
+    a run have several operations, so that the longest time without an answer can be measured?"""
 
     name: str
     without: tuple[str, ...] = ()
@@ -27,7 +27,7 @@ class Family:
 
 
 REQUESTS = Family("requests")
-FAMILIES = {  # operations: the protocols that have them
+FAMILIES = {  # names of operations → the family of the protocols that have them
     ("read", "write"): Family("requests", ("full_load", "stops")),
     ("acquire",): Family("locks", ("stops",)),
     ("commit",): Family("transactions", ("full_load", "stops"), False),

@@ -28,9 +28,9 @@ FIGURES = (
     Figure("proof", "proved for any size"),
     Figure("tolerates", "tolerated faults"),
 )
-LOSSES = ("unanswered",)  # figures of which a row of zeros says nothing
+LOSSES = ("unanswered",)  # figures whose row is omitted if it is all zeros
 SPEC = "spec"  # the condition of the run that measures the spec itself
-LEVEL = 0.05  # the chance of a wrong claim
+LEVEL = 0.05  # significance level, for all tables together
 NOTE = (
     "Means and standard deviations over the runs.",
     "Differences are those that permutation tests with Holm's correction support:",

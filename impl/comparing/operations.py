@@ -16,20 +16,20 @@ from spectrace.impl.runtime.protocol import Timer
 from spectrace.impl.runtime.simulation.simulator import RETRY_DELAY, Node
 
 TRANSACTIONS = 30  # in a run of `compare`
-DEADLINE = 1000.0  # a transaction without an outcome after so many delays is blocked
-STRIKE = 4.0  # a fault happens at random in the first delays of a transaction
-LOAD = {  # operation: delays between two that a node begins, or from one to the other
+DEADLINE = 1000.0  # a transaction without an outcome after this many delays is blocked
+STRIKE = 4.0  # the fault strikes at a random time within this many delays
+LOAD = {  # operation → bounds, in delays, of the pause before a node begins it
     "acquire": (20.0, 60.0),
     "release": (1.0, 3.0),
     "commit": (1e9, 1e9),  # `Transaction` begins it
 }
-OTHER_LOAD = {"one_client": 5.0, "full_load": 0.02}  # conditions with longer or shorter pauses: a factor
-WARM_UP, LENGTH, REST = 100.0, 800.0, 400.0  # delays: before the measured time, in which operations begin, and until they end
+OTHER_LOAD = {"one_client": 5.0, "full_load": 0.02}  # condition → factor for these pauses
+WARM_UP, LENGTH, REST = 100.0, 800.0, 400.0  # in delays: warm-up, measurement, and time for open operations to finish
 LATENCIES = {"read": "read_latency", "write": "write_latency"}
 
 
 def same_load(plan: Plan, condition: str) -> Plan:
-    """The cluster with the load that is the same for all."""
+    """The plan with the timers that give every protocol the same load."""
     timers = dict(plan.protocol.timers)
     for name, operation in plan.protocol.operations.items():
         bounds = LOAD.get(name)
@@ -44,7 +44,7 @@ def same_load(plan: Plan, condition: str) -> Plan:
 
 
 class Operations(Cluster):
-    """A cluster whose nodes are watched.  `waits`: of each kind of operation how long those took that are over."""
+    """A cluster whose operations are timed.  `waits`: the latencies of finished operations, by kind."""
 
     def __init__(self, plan: Plan, seed: int, condition: str) -> None:
         super().__init__(same_load(plan, condition), seed, condition)
@@ -66,7 +66,7 @@ class Operations(Cluster):
         super()._take(node, ready, work)
 
     def accepts(self) -> bool:
-        """Are operations counted that begin now?"""
+        """Is an operation that begins now counted?"""
         return self.begun is not None and self.now <= self.begun + LENGTH * DELAY
 
     def _complete(self, node: Node, ready: Ready, send: bool = True) -> None:
@@ -95,7 +95,7 @@ class Operations(Cluster):
             super().strike()
 
     def other(self) -> str:
-        """Of locks the client that has it, and of registers a server."""
+        """For locks the client that holds the lock; for registers a server."""
         if "acquire" in self.watched and self.holder:
             return self.machine[self.holder]
         if LATENCIES.keys().isdisjoint(self.watched):
@@ -109,7 +109,7 @@ class Operations(Cluster):
             del self.open[key]
 
     def _begin(self) -> None:
-        if self.exact and self.open:  # between two operations, so that each is counted as a whole
+        if self.exact and self.open:  # start between two operations, so that none is counted in part
             self.after(DELAY, self._begin)
             return
         self.open.clear()
@@ -133,7 +133,7 @@ class Operations(Cluster):
 
 
 def figures(waits: list[float], late: int, runs: list[Any]) -> dict[str, Any]:
-    """The figures of operations that took so long, of which some were not over at the end."""
+    """The figures for the latencies `waits`, of which `late` belong to operations that were unfinished at the end."""
     done = len(waits) - late
     found: dict[str, Any] = {"answers": done, "unanswered": late / max(1, len(waits))}
     if not waits:
@@ -164,7 +164,7 @@ class Transaction(Operations):
         self.after(self.rng.uniform(0, STRIKE) * DELAY, self.strike)
 
     def _ask(self, node: Node, action: str) -> None:
-        """A node begins, as soon as it has started."""
+        """Makes a node begin the transaction, once it is not waiting for its disk."""
         if node.writing:
             self.after(RETRY_DELAY, self._ask, node, action)
         elif node.core and (ready := node.core.attempt(action)):
@@ -186,7 +186,7 @@ class Transaction(Operations):
         self._look()
 
     def _look(self) -> None:
-        """Is the transaction over?"""
+        """Ends the run soon if the transaction is over."""
         (o,) = self.watched.values()
         up = [n for n in self.nodes.values() if n.core and n.address.process == o.process]
         if self.took is None and up and all(n.address.name in self.done for n in up):
@@ -195,7 +195,7 @@ class Transaction(Operations):
 
 
 def transactions(plan: Plan, seed: int, condition: str) -> tuple[dict[str, Any], Cluster]:
-    """The figures of some transactions, and the first run that found something wrong, or the last one."""
+    """The figures of TRANSACTIONS transactions, and the first run that found something wrong (else the last run)."""
     runs = []
     for n in range(TRANSACTIONS):
         runs.append(Transaction(plan, seed * TRANSACTIONS + n, condition))

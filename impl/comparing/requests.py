@@ -1,7 +1,7 @@
 """Clients that read and write a replicated store, in a cluster that is measured.
 
-Requests arrive at random times, whether the earlier ones were answered or not, as from many users: so all who come in a time
-without service wait.  A client asks the machine that answered last.  One that does not lead refuses at once.
+The load is open-loop: requests arrive at random times whether or not earlier ones were answered, so every request that arrives
+during an outage waits.  A client asks the machine that answered last.  A machine that does not lead refuses at once.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ KINDS = {"read_latency": "get", "write_latency": "put"}
 VALUE = "x" * 50  # the beginning of every value that is written
 MEASURED = {"one_client": 300.0, "full_load": 100.0}  # how long requests arrive, in delays
 STOP_INTERVAL = 400.0  # delays between two machines that stop; without an answer in this time, the service has ended
-LONGEST = 500.0  # the same under other conditions
+LONGEST = 500.0  # how long requests arrive under conditions not in MEASURED
 CLIENTS = {"one_client": 1, "full_load": 16}
 USUAL_CLIENTS = 8  # clients under other conditions
 RETRY = 20.0  # delays until a client asks another machine
@@ -37,14 +37,14 @@ class Client:
         self.number = self.tries = 0
         self.arrived = 0.0
         self.current: Operation | None = None
-        self.machines = [cluster.rng.choice(role) for role in cluster.roles]  # to ask, one of each role
+        self.machines = [cluster.rng.choice(role) for role in cluster.roles]  # the machines to ask, one for each role
         self.history: list[Operation] = []
 
     def begin(self) -> None:
         self.cluster.free(self)
 
     def ask(self, arrived: float, op: str, args: tuple[Any, ...]) -> None:
-        """Begins an operation.  arrived: when its user came."""
+        """Begins an operation.  `arrived`: when the request arrived."""
         self.number += 1
         self.arrived, self.current = arrived, Operation(self.name, op, args, self.cluster.now)
         self.history.append(self.current)
@@ -61,7 +61,7 @@ class Client:
         s.after(RETRY * DELAY, self._again, tries, None)
 
     def _later(self, machine: str, act: Callable[..., None], *args: Any) -> None:
-        """Acts when the message of a machine has arrived."""
+        """Calls `act` after the network delay from a machine."""
         self.cluster.after(self.cluster.trip(machine), act, *args)
 
     def _again(self, tries: int, role: int | None) -> None:
@@ -93,13 +93,13 @@ class Store(Cluster):
                            for has in (service.accepts, service.executes))  # fmt: skip
         self.roles = [accept] if set(execute) <= set(accept) else [accept, execute]
         self.queues: dict[str, deque[Callable[[], None]]] = {name: deque() for name in self.nodes}
-        self.closed = condition in CLIENTS  # does a client ask again at once?
+        self.closed = condition in CLIENTS  # closed loop: a client asks again at once
         self.length = MEASURED.get(condition, LONGEST) * DELAY
         self.idle: deque[Client] = deque()
-        self.arrived: deque[float] = deque()  # those for whom no client was free
+        self.arrived: deque[float] = deque()  # arrival times of the requests that wait for a free client
         self.warm = False
-        self.survived = -1  # how many machines have stopped, without the last one
-        self.stopped, self.served_since = 0.0, True  # when that was, and whether somebody who came later got an answer
+        self.survived = -1  # machines stopped so far, not counting the latest
+        self.stopped, self.served_since = 0.0, True  # time of the latest stop; has a later request been answered?
         self.written = 0
         self.waits: dict[str, list[float]] = {"get": [], "put": []}
         self.answers, self.last_answer, self.silence = 0, 0.0, 0.0
@@ -138,17 +138,17 @@ class Store(Cluster):
         return found
 
     def _waiting(self) -> list[float]:
-        """When those came who have no answer yet."""
+        """The arrival times of the unanswered requests."""
         return [*(c.arrived for c in self.clients if c.current), *self.arrived]  # type: ignore[attr-defined]
 
     def _silent(self) -> float:
-        """How long somebody has waited since the last answer."""
+        """How long requests have been waiting without any answer."""
         return self.now - max(self.last_answer, min(self._waiting()))
 
     def free(self, client: Client) -> None:
         """A client has nothing to do."""
         if self.exact and self.begun is None and self.warm:
-            self._begin()  # between two requests, so that each is counted as a whole
+            self._begin()  # start between two requests, so that none is counted in part
         if self.arrived:
             self._ask(client, self.arrived.popleft())
         elif self.begun is not None and self.now >= self.begun + self.length:
@@ -165,7 +165,7 @@ class Store(Cluster):
         client.ask(arrived, *(("get", (key,)) if self.rng.random() < 0.5 else ("put", (key, f"{VALUE}{self.written}"))))
 
     def _arrival(self) -> None:
-        """A user comes, and the next one later."""
+        """Handles the arrival of a request, and schedules the next."""
         assert self.begun is not None
         if self.now < self.begun + self.length:
             self.after(self.rng.expovariate(1 / (INTERVAL * DELAY)), self._arrival)
@@ -180,7 +180,7 @@ class Store(Cluster):
             self._begin()
 
     def _begin(self) -> None:
-        """The measured time begins, with the fault."""
+        """Starts the measurement and injects the fault."""
         self.begun = self.last_answer = self.now
         if not self.closed:
             self._arrival()
@@ -192,7 +192,7 @@ class Store(Cluster):
             self.strike()
 
     def _stop_next(self) -> None:
-        """Another machine stops, if somebody who came since the last one stopped got an answer."""
+        """Stops another machine if a request that arrived after the last stop was answered; otherwise ends the run."""
         up = [m for m in self.machines if any(n.core for n in self.machines[m])]
         if not self.served_since or not up:
             self.end = self.now

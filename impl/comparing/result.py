@@ -18,11 +18,11 @@ from spectrace.impl.comparing.differences import order, supported
 from spectrace.impl.comparing.figures import LABELS, LOSSES, NOTE, SPEC, TABLES
 from spectrace.impl.comparing.spec import Tolerance, tolerances_of
 
-DIFFERENCES = "differences"  # the head of their column
+DIFFERENCES = "differences"  # heading of the column of differences
 WIDE = 120  # characters
-MAX_REASONS = 5  # for runs that found something wrong, or failed
-MAX_NAMES = 2  # of properties that tolerate the same
-Row = tuple[str, str, str]  # of a table: what is compared, the condition and the figure
+MAX_REASONS = 5  # messages shown for runs that failed or found something wrong
+MAX_NAMES = 2  # names shown of properties with the same tolerance
+Row = tuple[str, str, str]  # a row of a table: family, condition and figure
 
 
 @dataclass
@@ -43,7 +43,7 @@ class Comparison(Sweep):
 
     @cached_property
     def families(self) -> dict[str, list[str]]:
-        """What is compared ("requests", "transactions", "locks"), and the protocols that are measured so."""
+        """The protocols of each family ("requests", "transactions", "locks")."""
         found: dict[str, list[str]] = {}
         for row in self.rows:
             if row.get("family") and row["spec"] not in found.setdefault(row["family"], []):
@@ -137,7 +137,7 @@ class Comparison(Sweep):
 
 
 def _shown(cells: list[list[str]]) -> list[str]:
-    """The lines of a table.  In a wide one the differences stand below their rows."""
+    """The lines of a table.  If it is too wide, the differences go below their rows."""
     lines = aligned(cells)
     if cells[0][-1] != DIFFERENCES or max(map(len, lines)) <= WIDE:
         return lines
@@ -151,7 +151,7 @@ def _names(properties: list[str]) -> str:
 
 
 def _tolerated(t: Tolerance) -> str:
-    """`all`, `1 Acceptor, 0 Proposer`, `2 of each` (of crashes more were not tried)"""
+    """The tolerated faults as text: `all`, `1 Acceptor, 0 Proposer`, or `2 of each` (more crashes were not tried)."""
     if t.together:
         return "all of one kind"
     if t.breaks:

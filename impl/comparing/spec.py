@@ -1,8 +1,8 @@
-"""What a spec says of a protocol without running it: its length, its states, the faults that its properties tolerate, and whether
+"""Measures a spec without running it as a cluster: its length, its states, the faults that its properties tolerate, and whether
 it is proved for any size.
 
-The tolerated faults are searched.  An instance is explored in which all processes may stop, or crash and restart.  A property
-that breaks there is looked at again with 1, 2, … faults of a single kind of process.
+The tolerated faults are found by model checking an instance in which all processes may stop, or crash and restart.  A property
+that breaks there is checked again with 1, 2, … faults of a single kind of process.
 """
 
 from __future__ import annotations
@@ -27,15 +27,15 @@ from spectrace.checker.verdict import Limits, Result
 LONGEST = 30.0  # seconds for one exploration
 ALL = 120.0  # seconds for all of them
 PROVING = 20.0  # seconds for the proof
-CRASHES = 2  # of each kind of process: one can crash again and again
+CRASHES = 2  # crashes tried for each kind of process; a process can crash any number of times
 
 
 class Tolerance(msgspec.Struct):
     """The faults of one kind that properties tolerate in an instance.
 
-    fault: "stop" or "crash".  most: how many were tried of each kind of process.  breaks: the least number of a single kind with
-    which a property breaks.  together: it breaks, but not by a single kind.  sizes: those of
-    the instance."""
+    `fault`: "stop" or "crash".  `most`: how many faults were tried for each kind of process.  `breaks`: for each kind of process,
+    the fewest faults that break a property.  `together`: it breaks only with faults of several kinds of process.  `sizes`: the
+    sizes of the instance."""
 
     properties: list[str]
     instance: str
@@ -58,17 +58,17 @@ def lines_of(model: Model) -> int:
 
 
 def holding(model: Model, asks: str | None = None, wanted: str | None = None) -> str | None:
-    """The first instance that is expected to hold, among all or among those that ask for a property.  wanted: tried first."""
+    """The first instance that is expected to hold and, if `asks` is given, asks for that property.  `wanted`: tried first."""
     found = [d for d in model.instances.values() if not d.expect or (d.expect.verdict == "holds" and not d.slow)]
     found.sort(key=lambda d: d.name != wanted)
     return next((d.name for d in found if asks is None or asks in d.asks), None)
 
 
 class Search:
-    """Searches the faults that the properties of a spec tolerate, until some time."""
+    """Searches for the faults that the properties of a spec tolerate, until a deadline."""
 
     def __init__(self, model: Model, until: float, wanted: str | None = None) -> None:
-        """wanted: the instance to look at, for the properties that it has."""
+        """`wanted`: the preferred instance, used for the properties that it has."""
         self.until, self.wanted = until, wanted
         self.model = replace(model, instances={n: replace(d, faults=()) for n, d in model.instances.items()}, refinements=())
 

@@ -22,7 +22,7 @@ def waiting(state: dict[str, Any], ids: tuple[Any, ...], rng: Random) -> list[di
 
 
 def moving(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
-    """Is nothing blocked that was blocked one interval ago?  If it is, only the first replica that is up takes it over."""
+    """Skip `Recover`?  Yes, unless an instance has been blocked for a whole interval and no lower-numbered replica is up."""
     return before is None or any(r < me for r in now.pulses) or not set(blocked(before.state)) & set(blocked(now.state))
 
 

@@ -13,7 +13,7 @@ SENT_AGAIN = 64  # open proposals that a leader repeats at once
 
 
 def pulse(state: dict[str, Any]) -> int | None:
-    """Of a replica: the length of its log.  Of a proposer: the ballot that it leads."""
+    """For a replica, the length of its log; for a proposer, the ballot that it leads."""
     if "log" in state:
         return len(state["log"])
     return state["ballot"] if state.get("phase") == "leading" else None

@@ -1,4 +1,5 @@
-"""What specs/ricart_agrawala leaves open: when a node asks, and how long it stays.  Sequence numbers are not bounded."""
+"""What specs/ricart_agrawala leaves open: when a node asks for the critical section, and how long it stays there.  Sequence
+numbers are not bounded."""
 
 from spectrace.impl.runtime.protocol import EAGER, Operation, Protocol, Timer
 

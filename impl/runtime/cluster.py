@@ -49,7 +49,7 @@ def spawn(folder: Path, name: str) -> subprocess.Popen[bytes]:
 
 @contextlib.contextmanager
 def interruptible() -> Iterator[None]:
-    """A signal to end (Ctrl-C, SIGTERM, a closed terminal) ends only the block."""
+    """In this block, a termination signal (Ctrl-C, SIGTERM, SIGHUP) ends only the block, not the process."""
 
     def end(*_: Any) -> None:
         raise KeyboardInterrupt
@@ -63,7 +63,7 @@ def interruptible() -> Iterator[None]:
 
 
 def stop(p: subprocess.Popen[bytes]) -> dict[str, Any]:
-    """Stops a node; its last report ({}: none)."""
+    """Stops a node and returns its last report ({} if none)."""
     with contextlib.suppress(ProcessLookupError):
         p.send_signal(signal.SIGTERM)
     try:
@@ -121,7 +121,7 @@ class Supervisor:
         self.reports.put((name, p, None))
 
     def watch(self, seconds: float | None) -> None:
-        """Keeps the nodes running for some time (None: without end), or until a spec fault."""
+        """Keeps the nodes running for `seconds` (None: forever), or until a spec fault."""
         end = time.monotonic() + seconds if seconds is not None else float("inf")
         while (now := time.monotonic()) < end and not self.failure and not self._fault():
             for name in [n for n, at in self.restarts.items() if at <= now]:
@@ -130,7 +130,7 @@ class Supervisor:
             self._next(min(end - now, POLL_INTERVAL))
 
     def _next(self, timeout: float | None) -> str | None:
-        """Handles the next report.  Returns the node if it listens or has ended now."""
+        """Handles the next report.  Returns the node's name if it has just started listening or has ended."""
         try:
             name, p, report = self.reports.get(timeout=timeout)
         except queue.Empty:
@@ -155,7 +155,7 @@ class Supervisor:
         return name if "listening" in report else None
 
     def _failed(self, name: str, why: str, alone: bool) -> None:
-        """A node cannot go on.  `alone`: the others can."""
+        """Handles a node that cannot continue.  `alone`: the other nodes can."""
         self.down[name] = why
         if alone and len(self.down) < len(self.plan.addresses):
             self.tell(f"{why}; {name} stays down, and the others go on")
@@ -177,7 +177,7 @@ class Supervisor:
         return any(d.get("fault") for d in self.last.values())
 
     def stop(self) -> dict[str, dict[str, Any]]:
-        """Stops all nodes; the summary of each ({}: none)."""
+        """Stops all nodes and returns the summary of each ({} if none)."""
         for p in self.running.values():
             with contextlib.suppress(ProcessLookupError):
                 p.send_signal(signal.SIGTERM)
@@ -210,7 +210,7 @@ def launch(
     tell: Callable[[str], None] = lambda line: None,
     most: int | None = RECORD_BYTES,
 ) -> dict[str, Any]:
-    """Runs a cluster for some time (None: without end), or until a spec fault or Ctrl-C; a summary as data.  `data`: the folder
+    """Runs a cluster for `seconds` (None: forever), or until a spec fault or Ctrl-C, and returns a summary.  `data`: the folder
     of the cluster (None: a temporary one).  `most`: limit of each node's record in bytes; None: no records."""
     if record:
         check_writable(record)
@@ -225,7 +225,7 @@ def launch(
         if not runs_text_of(made, plan.nodes.instance.model):
             plan = plan_of(made)
             tell(f"{folder} goes on with {plan.nodes.instance.model.name} as it was when the folder was made")
-        model_of(made)  # now it is in the cache, and no node has to parse it
+        model_of(made)  # warms the cache, so that no node has to parse the spec
         cluster = Supervisor(folder, plan, tell)
         with interruptible():
             cluster.start()

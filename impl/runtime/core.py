@@ -22,10 +22,10 @@ from spectrace.checker.engines.python.node import Blocked, LocalAction, State, T
 from spectrace.impl.runtime.plan import Address, Envelope, Plan
 from spectrace.impl.runtime.protocol import Timer
 
-# Of a set network:
-ALWAYS_KEPT = 16  # unhandled messages that are never dropped
+# Limits on the inbox in a set network:
+ALWAYS_KEPT = 16  # this many of the newest unhandled messages are never dropped
 KEPT_CHANGES = 12  # older ones are dropped after this many changes of the node's state
-MAX_KEPT = 4096  # older ones that are kept at most
+MAX_KEPT = 4096  # at most this many older ones are kept
 
 MAX_CHOICES = 8  # outcomes of `choose` that are computed before one is drawn
 
@@ -195,7 +195,7 @@ class Core:
     def _ready(self, action: LocalAction, way: Taken, params: tuple[Value, ...], e: Envelope | None) -> Ready:
         """Makes an outcome the state of this node."""
         me, before = self.address.name, self.state
-        clock = dict(self.clock)  # a copy: the messages of earlier steps refer to theirs
+        clock = dict(self.clock)  # copy, as the messages of earlier steps share the old dict
         for node, n in e.clock.items() if e else ():
             if n > clock.get(node, 0):
                 clock[node] = n
@@ -222,7 +222,7 @@ class Core:
 
 
 def differ(old: Value, new: Value) -> bool:
-    """`old != new`, but quick for sequences of different lengths, of which Python compares the common part first."""
+    """`old != new`, but fast for tuples of different lengths, where Python would first compare the common part."""
     if old is new:
         return False
     return (type(old) is tuple and type(new) is tuple and len(old) != len(new)) or bool(old != new)

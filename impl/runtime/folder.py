@@ -56,7 +56,7 @@ class Cluster:
     text: str | None = None
     sizes: dict[str, Any] | None = None
     most: int = RECORD_BYTES
-    run_file: str | None = None  # the text of the file beside the spec
+    run_file: str | None = None  # the text of NAME.run.toml
 
 
 def stored(folder: Path) -> Cluster | None:

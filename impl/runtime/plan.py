@@ -121,7 +121,7 @@ def clients_of(model: Model, protocol: Protocol) -> set[str]:
 
 
 def sizes_for(model: Model, nodes: int | None, protocol: Protocol, clients: int = 0) -> dict[str, Any]:
-    """Sizes of sorts and parameters.  With `nodes`, every process that has identities gets this many, and with `clients` those
+    """Sizes of sorts and parameters.  `nodes`: the number of identities of each process.  `clients`: the number for the processes
     that are clients."""
     known = {n: v for n, v in protocol.sizes.items() if n in model.params or n in model.sorts}
     known |= {n: v(nodes) for n, v in known.items() if callable(v)}
@@ -136,8 +136,8 @@ def sizes_for(model: Model, nodes: int | None, protocol: Protocol, clients: int 
 def make_plan(
     model: Model, instance: str | None, nodes: int | None, overrides: dict[str, Any] | None = None, clients: int = 0
 ) -> Plan:
-    """A cluster with `nodes` nodes of each process (None: as in the instance), and `clients` of those that are clients (0: like
-    the others).  Raises BindError, TooLarge, NotLocal, Mistake."""
+    """A cluster with `nodes` nodes of each process (None: as in the instance), and `clients` nodes of each client process (0:
+    like the others).  Raises BindError, TooLarge, NotLocal, Mistake."""
     protocol = protocol_for(model, text_of(model))
     plan = plan_for(model, protocol, instance, {**sizes_for(model, nodes, protocol, clients), **(overrides or {})})
     for p in plan.nodes.processes.values():

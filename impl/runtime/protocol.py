@@ -112,20 +112,20 @@ class Protocol:
     """`timers`: by action name; other actions use `default`.
     `sizes`: of sorts and parameters that a run need not bound, or functions of the number of nodes (None: as in the instance).
     `service`: how clients are served.
-    `instead`: what to run for clients, if the spec leaves out what they need, and why.
-    `compared_as`: the shipped spec of the same protocol that serves clients.  Comparisons take it in the place of this one.
+    `instead`: if the spec cannot serve clients, a hint that says why and what to run instead.
+    `compared_as`: the shipped spec of the same protocol that serves clients.  Comparisons use it instead of this one.
     `reliable`: messages are sent again until they arrive, also in a set network.  For specs that send each message only once.
-    `lossy_alone`: not in simulated runs without clients, as a seed has to give the same run as in earlier versions.
+    `lossy_alone`: ignore `reliable` in simulated runs without clients, so that a seed gives the same run as in earlier versions.
     `operations`: what nodes do for their users, where clients are processes of the spec.  Timers begin them.
     `clients`: the sort or parameter that says how many clients there are, if they are processes of the spec.
-    `leads`: do the others depend on a node with these variables and this identity?  It may be of any process.  None: those that
-    accept commands (`Service.ready`).
-    `pulse`: a short summary of a node's variables, in numbers and strings, that the node sends to its peers all the time.
+    `leads`: is a node with these variables and this identity a leader?  Called for nodes of every process.  None: the leaders
+    are the nodes that accept commands (`Service.ready`).
+    `pulse`: the content of a node's heartbeats to its peers: a short summary of its variables, in numbers and strings.
     `together`: processes whose nodes are peers of each other.  Otherwise the peers of a node are those of its own process.
     `one_machine`: processes of which every machine runs one node, in comparisons.
     `replaces_leader`: timers after which a node tries to replace the leader.  Comparisons give all protocols the same bounds.
     `fails`: the action that a node takes when it stops in a comparison, where the spec itself reports failures.
-    `complete`: adds what needs the compiled spec."""
+    `complete`: a hook that fills in the fields that depend on the compiled spec."""
 
     timers: dict[str, Timer] = field(default_factory=dict)
     default: Timer = Timer()

@@ -1,9 +1,9 @@
-"""How to run a spec of one's own: the file NAME.run.toml beside NAME.spec, and the definition `decided` in the spec.
+"""How to run a user's spec: the file NAME.run.toml beside NAME.spec, and the definition `decided` in the spec.
 
 The file has what `impl/<protocol>/` has for the shipped protocols.  `decided()` of a process says what its clients wait for:
 
 - a sequence that grows: the commands that are executed, or records with a command in one field.  Then the spec serves a store.
-- a bool or an option: each node has what it wanted as soon as this is neither `false` nor `none`.
+- a bool or an option: a node has decided as soon as this is neither `false` nor `none`.
 """
 
 from __future__ import annotations
@@ -35,8 +35,7 @@ def text_of(model: Model) -> str | None:
 
 
 def protocol_for(model: Model, text: str | None = None) -> Protocol:
-    """What a spec leaves open: by the package of its protocol, the text of the file beside it, and its definitions.  Raises
-    Mistake."""
+    """The Protocol for a spec, from its package in `impl`, the text of NAME.run.toml, and its definitions.  Raises Mistake."""
     protocol = protocol_of(model.name)
     table = Table(model, text, protocol) if text is not None else None
     protocol = table.protocol() if table else protocol
@@ -124,7 +123,7 @@ def _leads(nodes: Nodes) -> Callable[[dict[str, Any], Any], bool] | None:
 
 @dataclass
 class Table:
-    """The content of a file.  `base`: what the package of the protocol says, which the file changes."""
+    """The content of NAME.run.toml.  `base`: the settings of the protocol's package, which the file overrides."""
 
     model: Model
     text: str
@@ -138,7 +137,7 @@ class Table:
         self.begins = self._names("begins", [a.name for a in self.model.actions])
 
     def actions(self) -> list[str]:
-        """The actions that timers begin."""
+        """The actions that timers trigger."""
         return [a.name for a in self.model.actions if a.receive is None]
 
     def protocol(self) -> Protocol:

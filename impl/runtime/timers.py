@@ -1,4 +1,4 @@
-"""Other delays than those of the protocol package: `--timers Timeout=150ms..300ms,Heartbeat=50ms`."""
+"""Overrides the timers of a protocol's package: `--timers Timeout=150ms..300ms,Heartbeat=50ms`."""
 
 from __future__ import annotations
 

@@ -25,7 +25,7 @@ class BadFrame(Exception):
 
 
 def pack(v: Value, t: types.Type) -> Any:
-    """A value as types that msgpack has."""
+    """Converts a value to types that msgpack can encode."""
     match t:
         case types.Option(e):
             return None if v is None else pack(v, e)

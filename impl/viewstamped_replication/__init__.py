@@ -14,7 +14,7 @@ def is_primary(state: dict[str, Any], me: Any) -> bool:
 
 
 def progressing(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
-    """Has the first operation that is not committed been there for less than one interval?"""
+    """Has the first uncommitted operation been waiting for less than one interval?"""
     return not before or before.state["commit"] != now.state["commit"] or before.state["commit"] == len(before.state["log"])
 
 

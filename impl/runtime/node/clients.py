@@ -32,8 +32,8 @@ class Clients:
         self.core, self.recorder, self.take, self.tell = core, recorder, take, tell
         service = core.plan.protocol.service
         self.replica = Replica(service, core.process) if service else None
-        self.leads = False  # accepts commands now
-        self.exhausted: str | None = None  # the size that keeps it from accepting more
+        self.leads = False  # the node accepts commands now
+        self.exhausted: str | None = None  # which size limit keeps the node from accepting more commands
 
     def request(self, c: Command, writer: asyncio.StreamWriter) -> None:
         """Handles one request."""
@@ -79,7 +79,8 @@ class Clients:
         self.recorder.line(time.time(), self.core.address.name, event, client=c.session, number=c.number, **more)
 
     def _refusal(self, replica: Replica) -> str | None:
-        """Why a node that could accept a command has not; None if another node has to be asked.  The user is told once."""
+        """Why a node that is ready for commands has refused one; None if the client should ask another node.  Also reports the
+        reason to the user, once."""
         me = self.core.address
         if not replica.ready(self.core):
             return None

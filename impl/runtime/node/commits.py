@@ -1,6 +1,6 @@
 """Group commit: all steps of one turn of the event loop are one transaction, with one sync.
 
-Messages and answers of a step leave the node after its sync.  After a disk error nothing leaves any more.
+The messages and answers of a step are sent after its sync.  After a disk error nothing more is sent.
 """
 
 from __future__ import annotations
@@ -46,7 +46,7 @@ class Commits:
         if batch.persist or batch.inbox or batch.handled or batch.outbox or self.disk.counted:
             self.disk.commit(batch)
         else:
-            self.batch.acknowledged = batch.acknowledged  # no reason for a sync of its own
+            self.batch.acknowledged = batch.acknowledged  # not worth a sync: defer to the next batch
         self.recording.write(lines)  # before any message of these steps leaves
         for act in batch.then:
             act()

@@ -104,8 +104,8 @@ class Disk:
     # reading
 
     def boot(self, lines: Lines = NO_LINES) -> int:
-        """Counts this start; the number of starts so far.  Synced at once, as ids of messages contain it.  `lines`: the position
-        in the record."""
+        """Increments and returns the number of starts.  Synced at once, as message ids contain it.  `lines`: the position in the
+        record."""
         n = self.count("boots")
         self.commit(Batch(lines=lines))
         return n
@@ -161,7 +161,7 @@ class Disk:
     # writing
 
     def started(self) -> None:
-        """Notes that the next batch has the start of the node."""
+        """Marks the next batch as containing the node's first start."""
         self.count("started", 1)
 
     def commit(self, batch: Batch) -> None:
@@ -180,7 +180,7 @@ class Disk:
         self.db.execute("commit")
 
     def _write(self, name: str, v: Value) -> bytes:
-        """Writes the new items of a sequence or the changed pairs of a map; the value for the table `vars`."""
+        """Writes the new items of a sequence or the changed pairs of a map.  Returns the value for the table `vars`."""
         t = self.types[name]
         if isinstance(t, MapOf) and isinstance(v, Map):
             old = self.maps.get(name)

@@ -116,7 +116,7 @@ class Host:
         self._work()
 
     def _work(self) -> None:
-        """Takes all steps that are possible now, in portions, so that connections are served in between."""
+        """Takes all steps that are possible now, yielding to the event loop after every MAX_STEPS."""
         for _ in range(MAX_STEPS):
             ready = self.core.poll() or self._eager()
             self._forget_dropped()
@@ -192,7 +192,7 @@ class Host:
     # messages that arrive
 
     def _receive(self, source: str, connection: asyncio.StreamWriter, number: int, body: bytes) -> None:
-        """A frame of another node.  Raises BadFrame."""
+        """Handles a frame from another node.  Raises BadFrame."""
         if number == PULSE:
             self.pulses.receive(source, body)
             return

@@ -1,7 +1,7 @@
 """One node as a process: `python -m spectrace.impl.runtime.node.process DIR NAME`.
 
-Its standard output is a stream of JSON objects, one a line, for the supervisor (cluster.py): it listens, reports for the user,
-how it ended.
+It writes one JSON object a line to standard output, for the supervisor (cluster.py): that it is listening, reports for the user,
+and how it ended.
 """
 
 from __future__ import annotations
@@ -53,7 +53,7 @@ async def serve(cluster: Cluster, folder: Path, name: str) -> Host:
 
 
 def _end_with_parent(loop: asyncio.AbstractEventLoop, finished: asyncio.Event) -> None:
-    """Standard input is a pipe from the parent.  It is closed when the parent ends."""
+    """Sets `finished` when the parent ends, which closes the pipe on standard input."""
 
     def read() -> None:
         if not os.read(0, 100):
@@ -74,7 +74,7 @@ def tell(data: dict[str, Any]) -> None:
 
 
 def main() -> int:
-    """Runs the node that the arguments name; the exit code."""
+    """Runs the node that the arguments name, and returns the exit code."""
     folder, name = Path(sys.argv[1]), sys.argv[2]
     try:
         cluster = stored(folder)

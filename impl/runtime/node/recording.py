@@ -1,8 +1,8 @@
-"""Decides which steps of a real node its record has, and when their lines are written.
+"""Decides which steps of a real node are recorded, and when their lines are written.
 
-A step is left out if it repeats an earlier one: in a set network messages may arrive again, and a step that changes nothing and
-was taken in the same state before sends the same messages with the same ids.  The record is valid without it, and an idle node
-writes nothing.
+Repeated steps are left out.  In a set network messages may arrive again, so a step that changes nothing and was already taken in
+the same state simply resends the same messages with the same ids.  The record is valid without it, and an idle node writes
+nothing.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from spectrace.impl.runtime.plan import Envelope
 from spectrace.impl.runtime.records.journal import NO_LINES, Journal
 from spectrace.impl.runtime.records.record import Recorder
 
-MAX_REMEMBERED = 10_000  # steps without changes that are compared with new ones
+MAX_REMEMBERED = 10_000  # no-op steps remembered to detect repeats
 
 
 class Recording:
@@ -31,7 +31,7 @@ class Recording:
         self.mark: tuple[dict[str, int], int] = ({}, 0)  # vector clock and message counter after the last recorded step
 
     def boot(self, disk: Disk) -> tuple[int, State | None]:
-        """Opens the record; the number of starts, and the variables on disk."""
+        """Opens the record.  Returns the number of starts, and the variables on disk."""
         complete = self.journal is None or self.journal.open(disk.recorded())
         boots = disk.boot(self.journal.lines(b"") if self.journal else NO_LINES)
         stored = disk.state()

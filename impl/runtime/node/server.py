@@ -22,7 +22,7 @@ MESSAGE = msgspec.msgpack.Decoder(tuple[int, bytes])  # of a node: number and bo
 
 
 class Failed(Exception):
-    """A node cannot run, in words."""
+    """A node cannot run; the message is for the user."""
 
 
 class Server:
@@ -92,7 +92,7 @@ class Server:
             self._report(writer, "it does not say who it is")
         except (OSError, asyncio.CancelledError):
             pass
-        finally:  # whatever happens, the other side does not wait for an answer
+        finally:  # always close, so that the peer does not wait for an answer
             writer.close()
             self.connections.discard(task)
 

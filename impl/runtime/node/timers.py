@@ -1,4 +1,4 @@
-"""When a node tries its spontaneous actions, and the pulses on which its failure detectors depend."""
+"""The timers of a node's spontaneous actions, and the pulses (heartbeats) on which its failure detectors depend."""
 
 from __future__ import annotations
 

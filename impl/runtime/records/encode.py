@@ -31,7 +31,7 @@ def text(data: Any) -> str:
 
 
 class Cache(dict[Any, Any]):
-    """Results of a function by its argument.  A full cache is emptied."""
+    """Memoizes a function of one argument.  A full cache is emptied."""
 
     def __init__(self, compute: Callable[[Any], Any]) -> None:
         self.compute = compute
@@ -67,8 +67,8 @@ class Encoders:
         return self.fields(fields, f'"message":"{name}"{"," if fields else ""}')
 
     def variable(self, name: str, t: Type) -> Callable[[dict[str, Any], Any], str]:
-        """A function that encodes a variable with its name.  Its first argument holds the last encoded value of each variable:
-        of a sequence or map it encodes only the difference, if that is at most half."""
+        """A function that encodes a variable with its name.  Its first argument holds the last encoded value of each variable, so
+        that a sequence or map is encoded as a difference if at most half of it changed."""
         name, prefix = repr(name), f'"{name}":'.translate(ESCAPED)
         pattern, template = self._template(t)
         if not isinstance(t, Seq | MapOf):
@@ -159,7 +159,7 @@ class Encoders:
         return self.namespace[name]  # type: ignore[no-any-return]
 
     def _bind(self, value: Any) -> str:
-        """Makes a value available to the generated code; its name there."""
+        """Makes a value available to the generated code, and returns its name there."""
         name = self._name("w")
         self.namespace[name] = value
         return name

@@ -40,13 +40,14 @@ class Journal:
         self.file = -1
 
     def open(self, last: Lines | None) -> bool:
-        """Completes the newest piece from the last transaction.  False if steps are missing in it: then a new piece begins."""
+        """Completes the newest piece from the last transaction.  If steps are missing from it, begins a new piece and returns
+        False."""
         begun = last is not None and last.offset == 0 and last.text  # the transaction has the first lines of its piece
         self.piece = piece_of(self.path) or (last.piece if last and begun and self.path.exists() else 0)
         if last and self.piece and self._complete(last):
             self.file = os.open(self.path, os.O_WRONLY | os.O_APPEND)
             return True
-        self.piece = max(self.piece, last.piece if last else 0) + 1  # a gap in the numbers: the pieces are not contiguous
+        self.piece = max(self.piece, last.piece if last else 0) + 1  # skip a number, to show that the pieces are not contiguous
         self.next()
         return False
 
@@ -117,7 +118,7 @@ def piece_of(path: Path) -> int | None:
 
 
 def _cut_partial_line(file: BinaryIO) -> int:
-    """Removes an incomplete last line; the size of the file after that."""
+    """Removes an incomplete last line, and returns the new size of the file."""
     end = file.seek(0, os.SEEK_END)
     at = end
     while at:

@@ -303,7 +303,7 @@ class SkippedEntry(Replica):
 
 
 def jumps(client: Client) -> float:
-    """How often the clock of a client has been set: once a second, at different times for different clients."""
+    """How many times a client's clock has jumped: once a second, staggered between clients."""
     return (client.simulation.now + 0.3 * client.simulation.clients.index(client)) // 1.0
 
 

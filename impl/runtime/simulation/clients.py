@@ -1,7 +1,7 @@
 """Simulated clients of the key-value store.
 
-Each client runs a workload, a generator like those of store/locks.py.  It repeats a command at different nodes until it is
-answered.  Of clients with locks, a `LockMonitor` checks what no single client can see.
+Each client runs a workload, a generator like those of store/locks.py.  It retries a command at different nodes until it is
+answered.  For the lock workload, a `LockMonitor` checks the guarantees that no single client can see.
 """
 
 from __future__ import annotations
@@ -127,7 +127,7 @@ class Client:
         return [[a.name for a in plan.addresses.values() if has_role(plan.process(a))] for has_role in roles]
 
     def _refuse(self, number: int, role: int, node: str) -> None:
-        """A node says that another one has to be asked; that may be lost, too."""
+        """A node redirects the client to another one; the reply may be lost."""
         s = self.simulation
         if s.rng.random() >= s.faults.loss:
             s.after(s.delay(), self._refused, number, role, node)
@@ -203,8 +203,8 @@ WORKLOADS: dict[str, Callable[[Client], Script]] = {"store": store, "lock": lock
 
 @dataclass
 class LockMonitor:
-    """Checks the promises of the lock with a view of all clients.  `report`: called with the name of a broken promise and a
-    text."""
+    """Checks the guarantees of the lock across all clients.  `report`: called with the name of a violated guarantee and a
+    message."""
 
     clients: list[Client]
     report: Callable[[str, str], None]

@@ -45,7 +45,7 @@ class Driver:
         self.boots = 0
 
     def run(self, b: Behaviour) -> int:
-        """Takes every step of a behaviour; their number.  Raises Differs."""
+        """Takes every step of a behaviour, and returns their number.  Raises Differs."""
         for a in self.plan.addresses.values():
             self._boot(a, None, b.initial)
         self._compare(b.initial, "initially")

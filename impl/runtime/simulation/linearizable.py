@@ -1,5 +1,5 @@
-"""Checks that the answers which simulated clients got are linearizable.  The whole store is one object if there are transactions,
-which read and write several keys; else each key is one.
+"""Checks that the history of the simulated clients is linearizable.  With transactions, which span several keys, the whole store
+is one object; otherwise each key is checked separately.
 
 The search is that of checker/conformance/objects/linearize.py.  The sequential object is the state machine of the replicas,
 without network and crashes.
@@ -78,7 +78,7 @@ def unexplained(history: Iterable[Operation]) -> Operation | None:
 
 
 def _unexplained(operations: list[Operation]) -> Operation | None:
-    """The same for operations on one object, in the order of their calls."""
+    """`unexplained` for the operations on one object, sorted by call time."""
     times = sorted({t for o in operations for t in (o.invoked, o.returned) if t is not None})
     place = {t: 2 * i for i, t in enumerate(times)}
     part = Part(Store(), [_converted(o, place) for o in operations])

@@ -33,7 +33,7 @@ class Shadow(Follower):
         self.recent: deque[tuple[State, Ready, Rec | None, list[Rec], State]] = deque(maxlen=REPORTED_STEPS)
 
     def step(self, ready: Ready) -> Finding | None:
-        """Takes the step of a node; a property that is violated after it.  Raises Divergence."""
+        """Takes the step of a node, and returns the property that is violated after it, if any.  Raises Divergence."""
         action, me = ready.action.action, self.plan.addresses[ready.node].identity
         if action.kind == "start":
             finding = self.start(ready.node, me, ready.state)

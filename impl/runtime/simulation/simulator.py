@@ -102,8 +102,8 @@ class Simulation:
         self.clients = [self.make_client(f"client{i}", self, rng, workload) for i, rng in enumerate(sources, 1)]
         self.monitor = LockMonitor(self.clients, self.violated)
         self.states: States | None = None  # set by a caller that wants all states
-        self.led: set[str] = set()  # the nodes that led when the leader crashed, until another one does
-        self.led_until = 0.0  # when it crashed
+        self.led: set[str] = set()  # the leaders at the last leader crash; cleared when another node leads
+        self.led_until = 0.0  # time of that crash
 
     def run(self, duration: float) -> Outcome:
         """Runs for some simulated seconds, or until a property is violated."""
@@ -147,7 +147,7 @@ class Simulation:
             self.violated("Linearizable", f"{asked}: nothing explains the answer {bad.result}")
 
     def violated(self, name: str, text: str) -> None:
-        """Clients see a violation of a promise of the store."""
+        """Records that clients saw a guarantee of the store violated."""
         self.outcome.finding = self.outcome.finding or Finding("service", name, text)
 
     def after(self, delay: float, act: Callable[..., None], *args: Any) -> None:
@@ -320,7 +320,7 @@ class Simulation:
                 self.after(self.delay(e), self._arrive, e)
 
     def is_local(self, e: Envelope) -> bool:
-        """Does a message not go over the network?"""
+        """Does a message bypass the network?"""
         return e.source == e.target
 
     def delay(self, e: Envelope | None = None) -> float:
@@ -402,7 +402,7 @@ class Simulation:
         node.previous.clear()
         inbox = core.inbox if self.plan.reliable else []
         if writing and self.rng.random() < self.faults.torn:
-            self._complete(node, writing, send=self.plan.reliable)  # a reliable network has its messages in the same transaction
+            self._complete(node, writing, send=self.plan.reliable)  # a reliable network's outbox is in the same transaction
         elif writing and writing.received and self.plan.reliable:
             inbox = [writing.received, *inbox]
         node.undelivered = [*inbox, *node.undelivered]

@@ -30,7 +30,7 @@ CONNECT_TIMEOUT = 3.0  # seconds without any connection after which the cluster 
 
 
 class RefusedByNode(Exception):
-    """A node refuses a command, in its words."""
+    """A node refused a command; the message is its reason."""
 
 
 class Session:
@@ -45,16 +45,16 @@ class Session:
         self.nodes: Iterator[tuple[str, int]] = cycle(self.endpoints)
         self.executor: socket.socket | None = None  # the node that answered last
         self.leader: socket.socket | None = None  # the node that accepted the last command, if another one executes it
-        self.connected = False  # at least once
+        self.connected = False  # a connection has succeeded at least once
         self.name, self.number = uuid.uuid4().hex[:12], 0
-        self.session: str | None = None  # its name at the nodes, from the first command on
-        # of the current command:
+        self.session: str | None = None  # the name that the nodes know; set by the first command
+        # For the current command:
         self.accepted = 0  # nodes that said they accepted it
         self.unknown = 0  # requests without a reply
         self.leader_asked = float("-inf")  # when the leader was asked last
 
     def ask(self, op: str, *args: Any) -> Any:
-        """Executes a command; its answer.  Raises Mistake if it was not executed, Unanswered if that is unknown."""
+        """Executes a command and returns its answer.  Raises Mistake if it was not executed, Unanswered if that is unknown."""
         self.number += 1
         if self.session is None:
             self._begin()
@@ -70,7 +70,7 @@ class Session:
                 self._begin()
 
     def _begin(self) -> None:
-        """Begins a new session.  Its name has the number of commands that some node has executed."""
+        """Begins a new session.  Its name includes the number of commands that some node has executed."""
         try:
             self.session = session_name(self.name, self._answer([self.name, 0, "begin"]))
         except RefusedByNode as why:
@@ -94,7 +94,7 @@ class Session:
             except RefusedByNode as refused:
                 why = f"; {refused}"
                 expired = str(refused) == EXPIRED.why
-                if not self.unknown and self.accepted <= expired:  # the one accepted command is the refused one
+                if not self.unknown and self.accepted <= expired:  # no earlier attempt can have been executed
                     raise
                 if expired:
                     raise Unanswered(f"{refused}, and the request may have been executed before") from None
@@ -114,7 +114,7 @@ class Session:
         self.executor = None
 
     def do(self, script: Script) -> Any:
-        """Runs a generator of locks.py; its return value."""
+        """Runs a generator of locks.py, and returns its result."""
         answer = None
         while True:
             try:
@@ -128,7 +128,8 @@ class Session:
                 time.sleep(step)
 
     def _try(self, request: list[Any]) -> tuple[bool, Any]:
-        """Asks one node; whether the command is executed, and its answer.  A known leader is asked before it, once a second."""
+        """Asks one node.  Returns whether the command was executed, and its answer.  A known leader is asked first, at most once
+        a second."""
         if self.leader and request[1] and time.monotonic() - self.leader_asked >= ANSWER_TIMEOUT:
             leader, self.leader = self.leader, None
             try:

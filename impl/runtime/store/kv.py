@@ -60,7 +60,7 @@ EXPIRED = Refused("the session has expired, as others were served since")
 
 
 def session_name(name: str, executed: int) -> str:
-    """The name of a session that begins after so many commands."""
+    """The name of a session that begins after `executed` commands."""
     return f"{name}@{executed}"
 
 
@@ -107,7 +107,8 @@ class Machine:
     def __init__(self, max_sessions: int = SESSIONS) -> None:
         self.max_sessions = max_sessions
         self.pairs: dict[str, Any] = {}
-        self.sessions: dict[str, tuple[int, Any, int]] = {}  # → number, answer and position of the last command; oldest first
+        # Session → number, answer and position of its last command; oldest first
+        self.sessions: dict[str, tuple[int, Any, int]] = {}
         self.applied = 0  # commands in the log so far
         self.floor = 0
 
@@ -117,7 +118,7 @@ class Machine:
         return number, answer
 
     def apply(self, c: Command) -> Any:
-        """Executes the next command of the log unless it was executed before; its answer, or EXPIRED."""
+        """Executes the next command of the log unless it was executed before.  Returns its answer, or EXPIRED."""
         self.applied += 1
         last, answer = self.last(c.session)
         if c.number > last and answer is not EXPIRED:
@@ -169,11 +170,11 @@ class Replica:
         return self.accepts and self.service.ready(core.state, core.address.identity)
 
     def request(self, core: Core, c: Command, answer: Callable[[Any], None]) -> Ready | bool:
-        """Handles a request: the step that puts it into the log; True if `answer` is or will be called; False if another node
-        has to be asked.  Raises ValueError if the command is too long."""
+        """Handles a request.  Returns the step that puts it into the log; True if `answer` was or will be called; False if the
+        client has to ask another node.  Raises ValueError if the command is too long."""
         last, known = self.machine.last(c.session)
         if c.number <= last or known is EXPIRED:
-            if c.number >= last:  # for an older number the client no longer waits
+            if c.number >= last:  # the client no longer waits for an older number
                 answer(known)
             return True
         ready = None

@@ -25,7 +25,7 @@ Request = tuple[str, tuple[Any, ...]]
 Script = Generator[Request | float, Any, Any]
 
 MARGIN = 1.25  # tolerates clocks that are up to 11% too fast or too slow
-RETRY_INTERVAL = 0.05  # seconds between two looks at a lock that is held
+RETRY_INTERVAL = 0.05  # seconds between two polls of a lock that is held
 
 
 @dataclass(frozen=True)
