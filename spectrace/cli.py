@@ -76,8 +76,8 @@ def _command(name: str) -> Any:
 
 
 def _quick(command: Any, function: Callable[..., Any]) -> Any:
-    """The command, in which typer converts only values that need it: for that it imports pydantic, which takes as long as to
-    explore a small spec."""
+    """Patches a command to bypass typer's conversion for simple values.  That conversion imports pydantic, which takes as long as
+    exploring a small spec."""
     types, params_of = get_type_hints(function, include_extras=True), command.get_params
 
     def get_params(ctx: Any) -> Any:
@@ -146,12 +146,12 @@ def main() -> NoReturn:
     """Runs the command line and exits."""
     streams()
     code = closing(lambda: run(sys.argv[1:]))
-    gc.freeze()  # else Python searches all objects for garbage before it ends
+    gc.freeze()  # skips the garbage collection of all objects at exit
     sys.exit(code)
 
 
 def run(argv: list[str]) -> int:
-    """Runs one command; the exit code."""
+    """Runs one command, and returns its exit code."""
     try:
         signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGINT})  # start.py has blocked it
         return _complete(argv) if "_SPECTRACE_COMPLETE" in os.environ else _dispatch(argv)
@@ -174,7 +174,7 @@ def run(argv: list[str]) -> int:
 
 
 def _complete(argv: list[str]) -> int:
-    """Prints what can stand in the place of the last word, a line each."""
+    """Prints the completions of the last word, one a line."""
     from spectrace.completion import candidates
 
     group: Any = typer.main.get_command(app)

@@ -1,6 +1,6 @@
-"""What can stand in the place of the last word of a command line, for the scripts of `spectrace completion`.
+"""Completes the last word of a command line, for the scripts of `spectrace completion`.
 
-Names in specs are found by their first words, without parsing: an answer should come at once, and for a spec with errors, too.
+Names in specs are found by regular expressions, not by parsing: completion must be fast, and work for a spec with errors.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ NAMES = {"--instance": r"instance +(\w+)", "--witness": r"reachable +(\w+)", "-D
 
 
 def candidates(words: list[str], commands: Iterable[str], command: Any) -> list[str]:
-    """All that begins like the last word.  command: gives a command by its name, or None."""
+    """The completions of the last word.  `command`: looks up a command by its name, and returns None if there is none."""
     *before, word = words or [""]
     if not before:
         return _like(word, [*commands, "--help", "--version"])
@@ -40,7 +40,7 @@ class _Line:
         self.open: Any = None  # the flag whose value comes next
         self.given: list[tuple[Any, str]] = []
         for word in words:
-            if word != "=":  # bash makes a word of it
+            if word != "=":  # bash passes the `=` of `--flag=value` as a word
                 self._take(word)
 
     def _take(self, word: str) -> None:
@@ -70,7 +70,7 @@ class _Line:
         return self._names(pattern, "=" if "-D" in parameter.opts else "") if pattern else ()
 
     def _names(self, pattern: str, end: str) -> Iterator[str]:
-        """What the spec on the command line declares so."""
+        """The names that match `pattern` in the spec on the command line, each followed by `end`."""
         for parameter, spec in self.given:
             if _is_spec(parameter) and spec != "-":
                 with suppress(Mistake):

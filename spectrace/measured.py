@@ -1,6 +1,6 @@
-"""The commands that `spectrace sweep` can run: of each, where its `Kind` is (checker/sweeps/kind.py), as `module:name`.
+"""The commands that `spectrace sweep` can run, each with the `module:name` of its `Kind` (checker/sweeps/kind.py).
 
-This table belongs to neither the checker nor the cluster, since the checker knows no cluster.
+The table is here because the checker must not depend on the cluster code.
 """
 
 MEASURED = {

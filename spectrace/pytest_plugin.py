@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from spectrace.checker.core.model import InstanceDecl, Model
     from spectrace.checker.verdict import Limits, Result
 
-WHOLE = "(the spec)"  # the name of the test that a spec with errors has instead of its instances
+WHOLE = "(the spec)"  # name of the single test for a spec with errors
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -79,7 +79,7 @@ class Unexpected(Exception):
 
 
 class SpecTest(pytest.Item):
-    """A test that a spec has.  Its failure is shown as text, without a traceback."""
+    """A test collected from a spec.  Its failure is shown as text, without a traceback."""
 
     line: int | None = None
 
