@@ -79,7 +79,7 @@ class Answer:
 
 
 def shortened(lines: Sequence[str]) -> list[str]:
-    """A page of an answer: without the states of behaviours, and without the middle if it is still too long."""
+    """At most a page of an answer: drops the states of behaviours, and then the middle if it is still too long."""
     kept, behaviour = list[str](), False
     for line in lines:
         behaviour = line == "initially" or (behaviour and bool(line))
@@ -91,7 +91,7 @@ def shortened(lines: Sequence[str]) -> list[str]:
 
 
 def framed(page: str) -> str:
-    """A page inside of another one, with styles and scripts of its own."""
+    """Embeds a page in an iframe, so that it keeps its own styles and scripts."""
     look = "width: 100%; height: 640px; border: 1px solid #8886; border-radius: 4px"
     return f'<iframe srcdoc="{escape(page)}" sandbox="allow-scripts" style="{look}"></iframe>'
 

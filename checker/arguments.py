@@ -1,6 +1,7 @@
 """Checks of arguments that the library and the command line share.
 
-Each keyword is an argument of a function and names the flag: `max_states` is `--max-states`.  `None` means that it was not given.
+Arguments are passed by keyword, and the keyword names the flag in errors: `max_states` is `--max-states`.  `None` means that the
+argument was not given.
 """
 
 from __future__ import annotations
@@ -17,7 +18,7 @@ class WrongArgument(Mistake, ValueError):
     """An argument of a wrong type or value."""
 
 
-MAX_COUNT = 1 << 62  # no count in a run gets there
+MAX_COUNT = 1 << 62  # more than any count in a run reaches
 THREADS = 64
 
 
@@ -67,7 +68,7 @@ def check_types(kind: type, **given: object) -> None:
 
 
 def seconds(over: bool = False, **given: object) -> float | None:
-    """The value of a single argument that is a time in seconds.  over: it may be 0 or less.  Raises WrongArgument."""
+    """The value of a single argument that is a time in seconds.  `over`: allow 0 or less.  Raises WrongArgument."""
     ((name, value),) = given.items()
     if value is None:
         return None

@@ -24,8 +24,8 @@ RETRY = 0.02  # seconds until the next alarm, if this one could not raise its ex
 MEMORY_INTERVAL = 0.05  # seconds between checks of the memory
 
 SWALLOWING = ("__del__", "cb")  # Python prints and ignores exceptions in these functions (`cb`: in importlib)
-FOREIGN = ("z3", "llvmlite", "spectrace.checker.engines.smt.direct")  # these count references to objects of C
-# Never raise inside these.  Python ignores exceptions in the callbacks of weak references, too.
+FOREIGN = ("z3", "llvmlite", "spectrace.checker.engines.smt.direct")  # these do reference counting of C objects
+# Never raise inside these packages.  Python also ignores exceptions in the callbacks of weak references.
 PROTECTED = (*FOREIGN, "threading", "multiprocessing", "concurrent", "contextlib", "weakref", "_weakrefset")
 
 
@@ -62,7 +62,8 @@ class Watch:
 
 
 WATCHES: list[Watch] = []  # the limits that hold now, the outermost first
-WAITING: dict[FrameType, type[BaseException]] = {}  # what is raised in a frame when a call into a protected package has returned
+# Frame → exception to raise there once its call into a protected package returns
+WAITING: dict[FrameType, type[BaseException]] = {}
 
 
 def left(end: float | None) -> float:
@@ -76,7 +77,7 @@ def left(end: float | None) -> float:
 
 
 def within(end: float | None, seconds: float | None) -> float | None:
-    """`seconds` (None: any number), but no more than there are until `end`.  Raises Late."""
+    """`seconds` (None: unlimited), capped at the time left until `end`.  Raises Late."""
     rest = left(end)
     return seconds if end is None else rest if seconds is None else min(rest, seconds)
 
@@ -102,7 +103,7 @@ def limited(end: float | None, memory: int | None) -> Iterator[None]:
         yield
     finally:  # An alarm may come between any two lines.  It raises nothing here, because contextlib is protected.
         WATCHES.remove(watch)
-        _set_timer()  # without a limit no more alarms: the handler from before may end the process
+        _set_timer()  # first cancel the timer if no limit is left: the previous handler might kill the process
         signal.signal(signal.SIGALRM, before)
         _forget_waiting()
         if foreign[0]:
@@ -111,7 +112,7 @@ def limited(end: float | None, memory: int | None) -> Iterator[None]:
 
 @contextmanager
 def paused() -> Iterator[None]:
-    """Suspends all limits in the block, which starts processes or threads and has time-outs of its own."""
+    """Suspends all limits, for a block that starts processes or threads and has its own timeouts."""
     if not _can_set_alarms():
         yield
         return
@@ -144,7 +145,7 @@ def _can_set_alarms() -> bool:
 
 
 def _set_timer() -> None:
-    """Sets the next alarm for the earliest limit; without one, none."""
+    """Sets the alarm for the earliest limit, or cancels it if there is none."""
     waits = [w.end - time.perf_counter() for w in WATCHES if w.end is not None]
     waits = [max(x, 0.0001) if x > 0 else RETRY for x in waits]
     waits += [MEMORY_INTERVAL for w in WATCHES if w.memory is not None]
@@ -205,7 +206,7 @@ def _swallows(frame: FrameType) -> bool:
 
 
 def _forget_waiting() -> None:
-    """The block of a limit has ended: Late and Full are no longer raised, but Ctrl-C still is."""
+    """Cancels deferred Late and Full exceptions when a limit's block ends.  A deferred Ctrl-C is still raised."""
     for frame, what in list(WAITING.items()):
         if what is not KeyboardInterrupt:
             del WAITING[frame]

@@ -12,13 +12,13 @@ class Exit(IntEnum):
     ASSUMPTION = 10  # an assumption of the spec is false for these sizes
     DEADLOCK = 11
     VIOLATED = 12
-    NEVER = 13  # something that should happen in the end may never happen
+    NEVER = 13  # a liveness property is violated
     REJECTED = 14  # a trace or history does not belong to the spec
     NOT_INDUCTIVE = 15
     UNKNOWN = 20  # a limit was hit, or the solver left something open
     BUG = 70  # in spectrace
     DISAGREE = 71  # two engines differ
-    FAULT = 75  # the spec runs into an operation without a value
+    FAULT = 75  # the spec evaluates an undefined operation
     INTERRUPTED = 130
 
 

@@ -68,7 +68,7 @@ class Failure(Answer):
 
 
 def fitted(text: str, columns: int) -> str:
-    """A text for a terminal of this width, broken between words.  Lines of specs stay as they are, and so do the marks below."""
+    """Wraps a text for a terminal of this width.  Quoted lines of specs and the carets below them are not wrapped."""
     lines = []
     for line in text.split("\n"):
         indent = " " * (len(line) - len(line.lstrip()) + 4)
@@ -80,7 +80,7 @@ def fitted(text: str, columns: int) -> str:
 
 
 def failure(why: BaseException) -> Failure:
-    """How a command that raised this ends."""
+    """The Failure that reports an exception."""
     match why:
         case Error():
             return _error(why)
@@ -116,10 +116,10 @@ def _bug(why: BaseException) -> Failure:
 
 
 def _diagnostics(found: list[Diagnostic]) -> list[dict[str, Any]]:
-    """Each mistake; `fix` is the text that corrects it in its place, if one does."""
+    """The diagnostics as data; `fix` is the replacement text that corrects one, if there is any."""
     if not found:
         return []
-    from spectrace.checker.language.fixes import fixes  # not for other errors
+    from spectrace.checker.language.fixes import fixes  # imported late: other errors do not need it
 
     return [{**_diagnostic(d), "fix": text} for d, text in zip(found, fixes(found), strict=True)]
 

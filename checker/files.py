@@ -34,7 +34,7 @@ def replacing(path: Path, *, sync: bool = True) -> Iterator[BinaryIO]:
         yield cast(BinaryIO, sys.stdout.buffer)
         sys.stdout.buffer.flush()
         return
-    target = Path(os.path.realpath(path))  # a link stays a link
+    target = Path(os.path.realpath(path))  # write through a symlink instead of replacing it
     old = _status(target)
     if old is not None and not stat.S_ISREG(old.st_mode):  # /dev/stdout, a pipe
         with target.open("wb") as file:

@@ -27,8 +27,8 @@ ENDINGS = (".spec", ".spectrace")
 BEGINNING = re.compile(r"(?:[\s\u200b-\u200f\u2060\ufeff]|#[^\r\n\x0b\x0c\x85\u2028\u2029]*+)*+protocol\b(?!\s*[=(.])")
 MODULES = "modules"  # the folder of shipped specs that others import
 RUN_FILE = ".run.toml"  # the ending of the file beside a spec that says how to run it
-FOREIGN = ("node_modules", "site-packages", "__pycache__")  # folders of other people's files
-ENVIRONMENT = ("pyvenv.cfg", "conda-meta")  # a folder that has one of these is an environment
+FOREIGN = ("node_modules", "site-packages", "__pycache__")  # folders of third-party or generated files
+ENVIRONMENT = ("pyvenv.cfg", "conda-meta")  # a folder with one of these is a virtual or conda environment
 
 
 def root() -> Path | None:
@@ -87,7 +87,8 @@ def find(spec: str) -> Path:
 
 
 def abstract_spec(of: str, name: str) -> Path | None:
-    """The file of the abstract spec that the spec `of` calls so: a path from its folder, a spec there, or a shipped one."""
+    """The file of the abstract spec that the spec `of` calls `name`: a path relative to its folder, a spec in that folder, or a
+    shipped one."""
     folder = Path(of).parent
     if is_named_spec(Path(name)):
         return folder / name if (folder / name).is_file() else None
@@ -101,7 +102,8 @@ def modules() -> dict[str, Path]:
 
 
 def module(of: str, name: str) -> Path | None:
-    """The file of the module that the spec `of` imports by this name: a path from its folder, a spec there, or a shipped one."""
+    """The file of the module that the spec `of` imports as `name`: a path relative to its folder, a spec in that folder, or a
+    shipped one."""
     folder = Path(of).parent
     if is_named_spec(Path(name)):
         return folder / name if (folder / name).is_file() else None
@@ -128,7 +130,7 @@ def _hint(spec: str, path: Path, known: dict[str, Path]) -> str | None:
 
 @dataclass
 class Found:
-    """The specs for `test`, and the files in folders that end in `.spec` and are none."""
+    """The specs for `test`, and the `.spec` files in the given folders that are not specs."""
 
     specs: list[str] = field(default_factory=list)
     others: list[str] = field(default_factory=list)
@@ -161,7 +163,7 @@ def several(specs: list[str]) -> Found:
 
 
 def _identity(spec: str, known: dict[str, Path]) -> str:
-    """The same for two names of one file."""
+    """A key that is equal for two names of the same file."""
     return spec if spec == "-" else os.path.realpath(known[spec] if spec in known and not os.path.isfile(spec) else spec)
 
 
@@ -169,7 +171,7 @@ def _below(folder: Path) -> Iterator[Path]:
     """The files below a folder that are named like specs, sorted; without hidden ones and those in environments."""
     try:
         inside = sorted(folder.iterdir())
-    except OSError:  # somebody else's
+    except OSError:  # e.g. no permission
         return
     for path in inside:
         if path.name.startswith(".") or path.name in FOREIGN:
@@ -182,8 +184,8 @@ def _below(folder: Path) -> Iterator[Path]:
 
 
 def is_spec(path: Path) -> bool:
-    """Does a file that is named like a spec begin like one, after comments and blank lines?  What cannot be read counts, so that
-    somebody notices."""
+    """Does a file that is named like a spec begin like one, after comments and blank lines?  An unreadable file counts as a spec,
+    so that the error is reported."""
     if path.suffix.lower() != ENDINGS[0] or not path.is_file():
         return path.is_file() or path.is_symlink()
     try:

@@ -1,4 +1,4 @@
-"""Limits of a search, and its progress.  The native search shares these with the reports, and knows nothing else of a verdict."""
+"""Limits of a search, and its progress.  Separate from `verdict`, so that the native search need not import that."""
 
 from __future__ import annotations
 

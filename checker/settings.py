@@ -26,7 +26,7 @@ def nearest(name: str, known: Iterable[str]) -> str | None:
     return f"did you mean `{close[0]}`?" if close else None
 
 
-LARGEST, LONGEST = 1 << 62, 1e9  # larger limits, in bytes and seconds, are cut to these: registers and clocks hold them
+LARGEST, LONGEST = 1 << 62, 1e9  # caps on limits, in bytes and seconds, so that they fit into registers and timers
 _UNITS = {"": 1, "K": 1 << 10, "M": 1 << 20, "G": 1 << 30, "T": 1 << 40}
 _SECONDS = {"ms": 0.001, "": 1.0, "s": 1.0, "m": 60.0, "h": 3600.0}
 

@@ -40,11 +40,11 @@ class Span:
 
 
 MODULE = "#| imported module "
-IMPORTED = 10_000_000  # lines of the first imported module are numbered from here, those of the second from twice as many
+IMPORTED = 10_000_000  # the lines of the n-th imported module are numbered from n * IMPORTED
 
 
 def unpacked(name: str, text: str) -> Source:
-    """The spec that a text from `packed` is of."""
+    """The inverse of `Source.packed`."""
     own, *modules = text.split(f"\n{MODULE}")
     found = []
     for module in modules:
@@ -54,7 +54,7 @@ def unpacked(name: str, text: str) -> Source:
 
 
 def line_name(number: int) -> str:
-    """A line as it is called where no file is named."""
+    """A line number for messages that name no file."""
     return str(number) if number < IMPORTED else f"{number % IMPORTED} of an imported module"
 
 
@@ -80,19 +80,19 @@ class Source:
 
     @property
     def whole(self) -> str:
-        """The text with that of all modules."""
+        """The text, followed by the texts of all imported modules."""
         return "\n".join([self.text, *(module.text for module in self.imported)])
 
     @property
     def packed(self) -> str:
-        """The text with that of all modules as comments: what is stored of a spec that is to be read again elsewhere."""
+        """The text with all imported modules appended as comments: a self-contained form for storing a spec."""
         found = [self.text]
         for module in self.imported:
             found += [MODULE + module.name, *(f"#|{line}" for line in module.lines)]
         return "\n".join(found)
 
     def place(self, span: Span) -> tuple[Source, Span]:
-        """The file of a place, and the place there."""
+        """The file that a span lies in, and the span with that file's own line numbers."""
         if span.line < IMPORTED:
             return self, span
         there, up = span.line // IMPORTED, span.line // IMPORTED * IMPORTED
