@@ -1,4 +1,4 @@
-"""The actions of an instance, and the statements that concern the process that takes them."""
+"""Binds the actions of an instance, adding the statements that depend on the acting process."""
 
 from __future__ import annotations
 

@@ -29,8 +29,8 @@ from spectrace.checker.core.typed import elem, fit
 from spectrace.checker.core.values import Value
 from spectrace.checker.errors import BindError
 
-WALKED_LIMIT = 1 << 12  # steps to make a set of initial values; if it takes more, engines look at one value after the other
-LISTED_LIMIT = 1 << 32  # an initial value is not searched for among more values: they fit in no memory
+WALKED_LIMIT = 1 << 12  # above this evaluation cost, a set of initial values is not built; engines enumerate it
+LISTED_LIMIT = 1 << 32  # larger domains of initial values are refused: they would not fit in memory
 
 
 def bind(
@@ -71,7 +71,7 @@ def expression(instance: Instance, e: ir.Expr, env: dict[str, types.Type]) -> ir
 class Assembly:
     """Puts an instance together."""
 
-    abstract = False  # is it what another instance refines?
+    abstract = False  # true for the abstract instance of a refinement
 
     def __init__(self, binder: Binder, decl: InstanceDecl, overridden: bool) -> None:
         self.binder, self.decl, self.model, self.overridden = binder, decl, binder.model, overridden
@@ -115,7 +115,7 @@ class Assembly:
         instance = cutting_steps(instance, b.expr(self.decl.steps, {})) if self.decl.steps else instance
         return replace(instance, depths={room.name: int(room) for room in b.unfolding.depths.values()})
 
-    # a local instance differs in these
+    # hooks that LocalAssembly overrides
 
     def network(self) -> Network:
         return Network(self.binder, self.variables)
@@ -129,7 +129,7 @@ class Assembly:
         return self.actions.discards()
 
     def refinements(self, fair: bool) -> Iterator[Refinement]:
-        """The refinements that are checked in this instance.  If no action here is `fair`, the abstract ones need not be."""
+        """The refinements to check.  If this instance has no `fair` action, the fairness of the abstract spec is dropped."""
         for r in self.model.refinements:
             if self._asked(r.name):
                 abstract = self._abstract(r)
@@ -190,7 +190,7 @@ class Assembly:
     def _initial(self, var: Var, decl: VarDecl) -> Var:
         env = {"self": var.type.key} if var.keyed and isinstance(var.type, types.MapOf) else {}
         cell = self.binder.type(decl.cell)
-        if decl.constant and not self.abstract:  # all identities are alike
+        if decl.constant and not self.abstract:  # by symmetry, any identity will do
             return replace(var, init=self.binder.identity(decl), choice=False)
         e = self.binder.expr(decl.init, env)
         if var.choice:
@@ -209,13 +209,13 @@ class Assembly:
         return ir.Const(e.type, self._value(e, None, decl), span=e.span)
 
     def _is_walked(self, e: ir.Expr) -> bool:
-        """Is it a condition on so many values that they are better looked at one by one?"""
+        """Is `e` a filtered set so large that engines should enumerate it instead of building it?"""
         return some_of(e) is not None and work(e) > WALKED_LIMIT and most_listed(e) <= LISTED_LIMIT
 
     def _starts(self, e: ir.Expr, env: dict[str, types.Type], decl: VarDecl) -> None:
-        """Raises BindError if an initial value faults: that is no spec fault of a state."""
+        """Raises BindError if an initial value faults: there is no state yet in which to report a spec fault."""
         if is_all(e) or isinstance(e, ir.Const) or reads(e) or self._is_walked(e):
-            return  # a value that depends on others is looked at when they are known
+            return  # a value that reads other variables is checked when the initial states are made
         for me in types.values(env["self"]) if env else (None,):
             self._value(e, me, decl)
 
@@ -233,6 +233,6 @@ class Assembly:
 def _of_any_size(e: ir.Expr) -> ir.Expr:
     """`{x for x in S if P}` without the capacity that S was given, as it is never stored."""
     if isinstance(e, ir.SetOf) and isinstance(d := e.domain, ir.Fit) and isinstance(d.type, types.Set):
-        n = most(d.value.type)  # a few values of a vast type are a list
+        n = most(d.value.type)  # a small set over a huge type is stored as a list, which needs a capacity
         return replace(e, domain=replace(d, type=trim(d.type.elem, n if n is not None and n <= WALKED_LIMIT else None)))
     return e

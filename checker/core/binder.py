@@ -34,7 +34,7 @@ class Binder:
     """Rewrites model-level types and expressions for one choice of sizes."""
 
     def __init__(self, model: Model, sizes: dict[str, Value], sorts: dict[str, types.Type] | None = None) -> None:
-        """sorts: other types in the place of some sorts."""
+        """`sorts`: types to substitute for sorts, in the abstract spec of a refinement."""
         self.model, self.sizes, self.sorts = model, sizes, sorts or {}
         self.vars: dict[str, types.Type] = {}
         self.messages: dict[str, Message] = {}
@@ -44,7 +44,7 @@ class Binder:
     # types
 
     def type(self, t: types.Type) -> types.Type:
-        """The finite type that a model-level type is here."""
+        """The finite type that a model-level type has in this instance."""
         found = self._types.get(t)
         if found is None:
             found = self._types[t] = self._type(t)
@@ -82,7 +82,7 @@ class Binder:
         return n
 
     def listed(self, t: types.Type, at: ir.Node) -> None:
-        """Raises BindError if not all values of a type can be listed, as their sizes are left out."""
+        """Raises BindError if the values of a type cannot be enumerated because the spec leaves out one of its sizes."""
         if any(True for _ in rooms_in(t)):
             hint = "say how large they can be: `seq[T, n]`, `set[T, n]`, `0..n`"
             raise BindError(f"the values of {types.show(t)} have no largest size, so they cannot be listed", at.span, hint)
@@ -101,7 +101,7 @@ class Binder:
     def expr(self, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
         """The expression, typed for this instance; `env` types the locals."""
         out = self._expr(e, env)
-        if getattr(e, "primed", False):  # also what it was replaced by
+        if getattr(e, "primed", False):  # prime the reads of the inlined expression, too
             out = rewrite(out, lambda x: replace(x, primed=True) if isinstance(x, ir.Read | ir.Sent) else x)
         if out.span is None and e.span is not None:
             out = replace(out, span=e.span)
@@ -128,7 +128,7 @@ class Binder:
                 if isinstance(c, ir.Const):
                     taken, other = (e.then, e.orelse) if c.value else (e.orelse, e.then)
                     a = self.expr(taken, env)
-                    with self.unfolding.unused(), suppress(TypeMismatch):  # it may take an element of a known empty sequence
+                    with self.unfolding.unused(), suppress(TypeMismatch):  # the dead branch may index an empty sequence
                         return fit(a, join(a.type, self.expr(other, env).type))
                     return a
                 a, b = self.expr(e.then, env), self.expr(e.orelse, env)
@@ -176,7 +176,7 @@ class Binder:
             case ir.Apply(op="member", args=(x, ir.Apply(op="all", attr=shape))) if _has_shapes(x.type, shape):
                 return ir.Apply(types.BOOL, "fits", (self.expr(x, env),), self.type(shape))  # `x in Req` lists no values
             case ir.Apply(op="member", args=(x, ir.Apply(op="all", attr=t))) if any(True for _ in rooms_in(self.type(t))):
-                x = self.expr(x, env)  # where a size is left out, any will do
+                x = self.expr(x, env)  # a size that the spec leaves out does not restrict membership
                 own = x.type.elem if isinstance(x.type, types.Option) and not isinstance(t, types.Option) else x.type
                 return ir.Apply(types.BOOL, "fits", (x,), with_room(self.type(t), own))
         args = []
@@ -400,7 +400,7 @@ def _nothing(d: ir.Expr) -> bool:
 
 
 def _has_shapes(t: types.Type, shape: types.Type) -> bool:
-    """Is t one of several records, or an option of such, and `shape` one or some of them?"""
+    """Is t a union of records (or an optional one), and `shape` a record or a union?"""
     several = isinstance(t.elem if isinstance(t, types.Option) else t, types.Union)
     return several and isinstance(shape, types.Record | types.Union)
 

@@ -1,9 +1,10 @@
-"""Cuts steps that leave the bound of an instance with a value that does not fit its variable.  Without this they would be spec
-faults.
+"""Cuts steps that leave the bound of an instance by assigning a value that does not fit its variable.  Otherwise they would be
+spec faults.
 
 This allows `bound len(log) <= 2` with `var log: seq[Entry, 2]`.  Such a step sets the variable BEYOND and keeps the old value;
-states with BEYOND are outside the bound.  The bound is evaluated with the value that does not fit.  Sizes that the spec
-leaves out cut nothing: the rest of the step may lead back into the bound, and the states must not depend on the rooms.
+states with BEYOND are outside the bound.  The bound is evaluated with the oversized value.  Exceeding a size that the spec leaves
+out never cuts a step: the rest of the step may lead back into the bound, and the reachable states must not depend on the current
+rooms (rooms.py).
 """
 
 from __future__ import annotations

@@ -224,7 +224,7 @@ class Terms:
         return frozenset(_plus(x, y, -1).items()), c - d + by
 
     def orders(self, a: Expr, b: Expr) -> tuple[tuple[Row, Row], ...]:
-        """a < b and b < a, each with the other one."""
+        """The pairs (a < b, b < a) and (b < a, a < b)."""
         less, more = self.less(a, b, 1), self.less(b, a, 1)
         return (less, more), (more, less)
 

@@ -28,7 +28,7 @@ def cutting_steps(instance: Instance, allowed: ir.Expr) -> Instance:
         return ir.Local(e.type, old.name, span=e.span)
 
     def searched(e: ir.Expr) -> ir.Expr:
-        """The network before the step is kept like any variable."""
+        """Rewrites `sent` as a read of the network variable, so that its old value is saved like any other."""
         return TotalExpressions(instance).sent(e) if isinstance(e, ir.Sent) else e
 
     after = rewrite(rewrite(allowed, searched), look)

@@ -20,8 +20,11 @@ from spectrace.checker.core.types import BOOL, Record, Union
 
 @dataclass(frozen=True)
 class Discard:
-    """The condition `useless`, under which the receiver `me` discards a `message` of type `record` in the variable `net`.
-    `names`: the fields of the record by the locals of `useless` that stand for them; also "self" if the message is addressed."""
+    """The condition `useless` under which the receiver `me` discards a `message` of type `record` from the variable `net`.
+
+    `names` maps the locals of `useless` to the record fields that they stand for, including "self" if the message has an
+    addressee.
+    """
 
     message: str
     record: Record
@@ -44,7 +47,7 @@ class Discard:
 
 
 def _plain(e: ir.Expr) -> ir.Expr:
-    """Replaces the names of fields by the fields: a binder name may occur only once in an action."""
+    """Inlines a Let of a constant, local or field: a binder name may occur only once in an action."""
     if isinstance(e, ir.Let) and (
         isinstance(e.value, ir.Const | ir.Local) or (isinstance(e.value, ir.Apply) and e.value.op == "field")
     ):

@@ -1,7 +1,7 @@
 """`enabled A(x)`: whether an action can be taken, as an expression over the state.
 
-The statements of the action are read from the top: a `require` is a condition, a `choose` is an `exists`, and what is assigned is
-put in the place of later reads.  What follows the last condition does not matter.
+The statements of the action are translated in order: a `require` becomes a conjunct, a `choose` an `exists`, and assigned values
+are substituted into later reads.  Statements after the last condition are ignored.
 """
 
 from __future__ import annotations
@@ -37,10 +37,10 @@ def meant(model: Model, e: ir.Enabled) -> list[Action]:
 
 
 class Conditions(ABC):
-    """Statements as a condition.  Subclasses build the expressions: of an instance, or of a model."""
+    """Translates statements into their enabling condition.  Subclasses build the expressions, for an instance or a model."""
 
     def drawn(self, body: tuple[ir.Stmt, ...], args: Sequence[ir.Expr | None]) -> tuple[ir.Stmt, ...]:
-        """The body with the given members of quorums, which its first statements choose."""
+        """The body with its leading choices, the quorum parameters, fixed to `args` where these are not None."""
         out = list(body)
         for i, (choice, arg) in enumerate(zip(body, args, strict=False)):
             if arg is not None and isinstance(choice, ir.Choose):
@@ -81,15 +81,15 @@ class Conditions(ABC):
 
     @abstractmethod
     def put(self, old: ir.Expr, path: tuple[ir.Expr | str, ...], value: ir.Expr) -> ir.Expr:
-        """A value with another one at a path."""
+        """`old` with the part at `path` replaced by `value`."""
 
     @abstractmethod
     def now(self, e: ir.Expr, state: State) -> ir.Expr:
-        """The expression with new values in the place of variables."""
+        """The expression with the values in `state` substituted for their variables."""
 
     @abstractmethod
     def unread(self, s: ir.Stmt, rest: tuple[ir.Stmt, ...]) -> None:
-        """Raises if what a loop or a `send` does matters for later conditions."""
+        """Raises if `rest` reads what the loop or `send` s changes: such effects are not tracked."""
 
 
 class Guard(Conditions):
@@ -131,7 +131,7 @@ class Guard(Conditions):
     # messages
 
     def received(self, m: Message, found: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
-        """Is there a message of these fields to receive?"""
+        """The condition that a message with the `wanted` fields can be received and satisfies the guard `found`."""
         receive = self.action.receive
         assert receive
         net: ir.Expr = ir.Read(self.binder.vars[m.var], m.var)
@@ -141,7 +141,7 @@ class Guard(Conditions):
         return ir.Quant(types.BOOL, "exists", x.name, net, self._message(m, x, found, wanted), span=self.e.span)
 
     def _message(self, m: Message, x: ir.Expr, found: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
-        """Is x such a message, and can it be received?"""
+        """The condition that x is a message of type m with the `wanted` fields and satisfies the guard `found`."""
         receive = self.action.receive
         assert receive
         r = apply("project", x, attr=m.name) if isinstance(x.type, types.Union) else x
@@ -156,7 +156,7 @@ class Guard(Conditions):
         return both(apply("is", x, attr=m.name), found) if isinstance(x.type, types.Union) else found
 
     def _first(self, m: Message, net: ir.Expr, found: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
-        """The same of the first messages of channels."""
+        """Like `received`, for fifo channels: only the head of a queue can be received."""
         assert isinstance(net.type, types.MapOf) and isinstance(net.type.val, types.MapOf)
         sender = ir.Local(net.type.key, fresh("from"))
         to = net.type.val.key
@@ -201,7 +201,7 @@ class Guard(Conditions):
 
 
 def asked(e: ir.Expr) -> set[str]:
-    """The messages that an expression asks for."""
+    """The messages that an expression tests with `sent`."""
     return ({e.message} if isinstance(e, ir.Sent) else set()).union(*map(asked, parts(e)))
 
 

@@ -1,6 +1,6 @@
-"""What an exploration may forget of a state (found by checker/reduction, used by the engines).
+"""The parts of a state that a search may drop (computed by checker/reduction, used by the engines).
 
-`Forgetting.light` is the definition; forget.py does the same to packed rows.
+`Forgetting.light` is the reference implementation; forget.py does the same to packed rows.
 """
 
 from __future__ import annotations
@@ -13,8 +13,8 @@ Local = tuple[Value, ...]  # the values of a process's variables
 
 @dataclass(frozen=True)
 class Forgetful:
-    """One process.  `me`: its identity, None if there is only one.  `states`: for each local state the one that stands for it,
-    and the messages that can still be of use."""
+    """The reduction for one process.  `me`: its identity, None for a single process.  `states` maps each local state to its
+    representative and the messages that the process can still use."""
 
     variables: tuple[str, ...]
     me: Value
@@ -32,7 +32,7 @@ class Forgetting:
     networks: frozenset[str]  # the variables with messages of these kinds
 
     def light(self, state: dict[str, Value]) -> dict[str, Value]:
-        """The state that stands for this one."""
+        """The representative of a state."""
         found, useful, all_known = dict(state), set[Rec](), True
         for p in self.processes:
             local = tuple(state[v] if p.me is None else state[v][p.me] for v in p.variables)

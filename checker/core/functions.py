@@ -1,6 +1,6 @@
-"""Recursive definitions that are called, not unfolded: for those who take steps in Python and store no states.
+"""Recursive definitions that are called instead of unfolded, for engines that run in Python and pack no states.
 
-In an expression such a definition is a constant map, whose values are computed when they are looked up.
+In an expression such a definition is a constant map whose values are computed on lookup.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.values import Map, Value
 
-MAX_NESTED = 100_000  # calls; more are taken to have no end
+MAX_NESTED = 100_000  # deeper recursion counts as non-termination
 
 Arguments = tuple[Value, ...]
 
@@ -21,7 +21,7 @@ class Pending(Exception):
 
 
 class Results(dict[Arguments, Value]):
-    """The calls of one definition that have ended."""
+    """The memoized results of one definition."""
 
     def __init__(self, name: str) -> None:
         self.name = name
@@ -32,8 +32,12 @@ class Results(dict[Arguments, Value]):
 
 @dataclass(frozen=True, eq=False)
 class Function:
-    """A key is the arguments of the definition `name`, followed by the values of the variables in `reads`.  Of those in `own` it
-    has only the cell of `self`.  bodies: parameters and body of each definition; there, a local of its name is its Results."""
+    """A recursive definition as a lazy map.
+
+    A key is the arguments of the definition `name`, followed by the values of the variables in `reads`; for variables in `own`,
+    only the cell of `self`.  `bodies`: the parameters and body of each definition.  In a body, a local with the name of a
+    definition is bound to its Results.
+    """
 
     name: str
     bodies: dict[str, tuple[tuple[str, ...], ir.Expr]]
@@ -41,7 +45,7 @@ class Function:
     own: frozenset[str]
 
     def __getitem__(self, key: Arguments) -> Value:
-        """Raises Fault.  The calls wait in a list, as Python's stack is too small for a long sequence."""
+        """Raises Fault.  Uses an explicit call stack, since Python's is too small for recursion over a long sequence."""
         params = self.bodies[self.name][0]
         first, cells = key[: len(params)], zip(self.reads, key[len(params) :], strict=True)
         world = World(None, {v: Map([(first[params.index("self")], x)]) if v in self.own else x for v, x in cells})

@@ -1,6 +1,6 @@
 """`hide g` in an instance: the protocol without this ghost, and without the properties that read it.
 
-No step depends on a ghost.  So the states that are left are exactly those of the whole protocol, seen without the ghost.
+No step depends on a ghost, so the remaining states are exactly the projections of those of the full protocol.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from spectrace.checker.errors import BindError
 
 
 def hiding(m: Model, ghosts: Iterable[str]) -> Model:
-    """The model without these ghosts.  The binder reports whatever else reads them."""
+    """The model without these ghosts.  The binder reports any remaining read of them."""
     hidden = m.vars.keys() & set(ghosts)
     if not hidden:
         return m

@@ -16,7 +16,7 @@ Pick = Callable[[Var, Value, list[Value]], Iterable[Value]]
 
 
 class NoRoom(BindError):
-    """An initial value lacks room, which is no mistake of the spec (rooms.py).  needs: what must be larger."""
+    """An initial value exceeds a room (rooms.py), which is not a mistake in the spec.  `needs`: the required sizes."""
 
     needs: dict[str, int]
 
@@ -30,7 +30,7 @@ def initial_states(instance: Instance, pick: Pick | None = None) -> Iterator[Sta
     if not order:
         yield {}
         return
-    open_ = [_values(instance, order[0], found, once, pick)]  # for each variable so far the values that are still to come
+    open_ = [_values(instance, order[0], found, once, pick)]  # a stack: the remaining values of each variable so far
     while open_:
         value = next(open_[-1], None)
         if value is None:
@@ -46,7 +46,7 @@ def initial_states(instance: Instance, pick: Pick | None = None) -> Iterator[Sta
 def _values(
     instance: Instance, v: Var, state: State, once: dict[str, list[list[Value]]], pick: Pick | None
 ) -> Iterator[tuple[Value]]:
-    """The possible initial values of a variable, given those of the variables before it.  That of the last process changes
+    """The possible initial values of a variable, given the values of the earlier ones.  The cell of the last process varies
     fastest."""
     keys: list[Value] = list(types.values(v.type.key)) if v.keyed and isinstance(v.type, types.MapOf) else [None]
     cells = once.get(v.name) or [_cell(instance, v, k, state) for k in keys]

@@ -33,7 +33,7 @@ class Var(ir.Node):
     hidden: str = ""
 
     def begin(self, me: ir.Expr | None, local: str) -> Iterator[ir.Stmt]:
-        """The statements that give the variable (of the process `me`) an initial value.  `local`: a name for what is chosen."""
+        """The statements that initialize the variable (of the process `me`).  `local`: the name for a chosen value."""
         path: tuple[ir.Expr | str, ...] = () if me is None else (me,)
         init = self.init if me is None else subst(self.init, {"self": me})
         if not self.choice:
@@ -49,13 +49,13 @@ class Var(ir.Node):
 
 
 def some_of(e: ir.Expr) -> ir.SetOf | None:
-    """`{x for x in S if P}`, if this is one: its elements can be found without making the set."""
+    """`e` if it is a filter `{x for x in S if P}`, whose elements can be enumerated without building the set; else None."""
     e = e.value if isinstance(e, ir.Fit) else e
     return e if isinstance(e, ir.SetOf) and isinstance(e.body, ir.Local) and e.body.name == e.name else None
 
 
 def dependent(variables: Iterable[Var]) -> list[Var]:
-    """The variables in an order in which each comes after those that its initial value reads; otherwise as they are."""
+    """The variables in a stable topological order: each comes after those that its initial value reads."""
     known, found = {v.name: v for v in variables}, dict[str, Var]()
 
     def add(v: Var) -> None:
@@ -142,7 +142,7 @@ class Instance:
     refinements: tuple[Refinement, ...] = ()
     scenarios: tuple[Scenario, ...] = ()
     depths: dict[str, int] = field(default_factory=dict)  # the rooms for the depth of recursive definitions
-    view: tuple[ir.Expr, ...] = ()  # what tells states apart for `check`, if not everything: see view.py
+    view: tuple[ir.Expr, ...] = ()  # if not empty, `check` identifies states by these expressions (view.py)
 
     def __repr__(self) -> str:
         sizes = ", ".join(f"{n} = {v}" for n, v in self.sizes.items())

@@ -1,8 +1,7 @@
 """Finds short counterexamples to temporal properties: a lasso, which is a path to a state and a fair cycle from there.
 
-The state graph is given as a function: `steps(state)` are the steps to other states, each with its target (None: outside the
-graph) and the promises that it keeps (see liveness.py).
-"""
+The state graph is given as a function: `steps(state)` yields the steps to other states, each with its target (None: outside the
+graph) and the promises (fairness conditions, see liveness.py) that it keeps."""
 
 from __future__ import annotations
 
@@ -14,8 +13,8 @@ from operator import eq
 
 from spectrace.checker.core.liveness import Promise
 
-TRIED = 300  # stems for which a cycle is searched
-LOOKED = 50_000  # steps after which no shorter lasso is searched
+TRIED = 300  # the most stems for which a cycle is searched
+LOOKED = 50_000  # stop looking for a shorter lasso after this many steps
 
 Steps = Callable[[int], Iterable[tuple[int | None, frozenset[Promise]]]]
 Way = list[tuple[int, frozenset[Promise]]]  # the states of a path, each with the promises that the step to it keeps
@@ -84,8 +83,11 @@ def least(stems: Iterable[list[int]], cycle: Callable[[int], Cycle]) -> Lasso | 
 
 
 class Cycle:
-    """Finds a fair cycle in a set of states that a fair behaviour can visit infinitely often.  `targets`: where the steps lead,
-    if that is known sooner than the promises that they keep.  `same`: do two numbers mean one state?"""
+    """Finds a fair cycle within a set of states that a fair behaviour can visit infinitely often.
+
+    `targets`: the successors of a state, if they are cheaper to compute than `steps`.  `same`: do two numbers denote the same
+    state?
+    """
 
     def __init__(
         self,

@@ -125,7 +125,7 @@ def layout(t: Type) -> Layout:
 
 @dataclass(frozen=True)
 class _Area(Type):
-    """Room for any one of several types."""
+    """Space for a value of any one of these types: the payload of a union."""
 
     types: tuple[Type, ...]
 

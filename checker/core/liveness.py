@@ -1,8 +1,8 @@
 """The reference semantics of temporal properties and fairness, in plain Python over the state graph.
 
-Behaviours are infinite: if nothing more happens, the last state is repeated.  A behaviour is fair if it keeps all promises.  A
-weakly fair step is taken infinitely often if it is enabled from some time on, a strongly fair one also if it is enabled
-infinitely often.  Steps that do not change the state are ignored.
+Behaviours are infinite: if nothing more happens, the last state is repeated.  A behaviour is fair if it keeps all promises
+(fairness conditions).  A weakly fair step is taken infinitely often if it is eventually always enabled, a strongly fair one if it
+is enabled infinitely often.  Stuttering steps are ignored.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ class Promise:
 
 
 def kept(instance: Instance, a: Transition, step: Outcome) -> frozenset[Promise]:
-    """The fairness conditions that require this step."""
+    """The fairness conditions that this step satisfies."""
     if not a.fair:
         return frozenset()
     given = tuple(value for _, value in step.choices[: len(a.params) + a.drawn])

@@ -50,7 +50,7 @@ class Lowering(TotalExpressions):
         """The statement with its inner blocks lowered."""
         inner = known.copy()
         if isinstance(s, ir.ForAll):
-            inner.forget(self._written(s))  # in earlier iterations
+            inner.forget(self._written(s))  # an earlier iteration may have written them
             return replace(s, body=self.block(s.body, inner))
         other = known.copy()
         inner.learn(s.cond)
@@ -178,7 +178,7 @@ class Lowering(TotalExpressions):
         return ProgramAction(a.name, (*head, *self.block(a.body)), tuple(way))
 
     def _receive(self, a: Transition) -> tuple[list[ir.Stmt], ir.Local]:
-        """The statements that take a message, and the name of it (in a fifo network: of its sender)."""
+        """The statements that receive a message, and the local that holds the message (in a fifo network: its sender)."""
         assert a.receive
         m = self.instance.messages[a.receive.message]
         net = self.read(m.var)
@@ -268,7 +268,7 @@ def _defined(low: Lowering, e: ir.Expr) -> tuple[ir.Expr, Site | None]:
 
 
 def _predicates(low: Lowering, instance: Instance) -> Iterator[Predicate]:
-    """The predicates for every state.  For each property the one that it faults comes first."""
+    """The predicates to evaluate in every state.  The fault predicate of a property comes before the property itself."""
     for p, index in instance.asked():
         kind = "reachable" if p.kind == "reachable" else "invariant"
         defined, site = _defined(low, p.expr)

@@ -24,8 +24,8 @@ Env = dict[str, Value]
 
 
 class Fault(Exception):
-    """A partial operation outside its domain: a spec fault at `node`.  needs: what a value needs that has no room in this
-    instance, which is no fault of the spec (core/rooms.py)."""
+    """A partial operation outside its domain: a spec fault at `node`.  If `needs` is set, the spec is not at fault: a value needs
+    these larger rooms (core/rooms.py)."""
 
     def __init__(self, node: ir.Node, text: str, needs: dict[str, int] | None = None) -> None:
         super().__init__(text)
@@ -72,7 +72,7 @@ def evaluate(e: ir.Expr, env: Env, world: World = NOWHERE) -> Value:
 
 
 def _over_elements(e: ir.Expr, env: Env, world: World) -> Value:
-    """The value of an expression that goes through a collection."""
+    """The value of an expression that iterates over a collection."""
     match e:
         case ir.Quant():
             found = [evaluate(e.body, {**env, e.name: x}, world) for x in evaluate(e.domain, env, world)]

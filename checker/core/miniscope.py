@@ -48,7 +48,7 @@ def sink_into_branches(q: Quant, e: If) -> Expr:
 
 
 def neutral(q: Quant, constant: Expr) -> bool:
-    """Is the quantified constant equal to the constant?"""
+    """Does quantifying this constant leave it unchanged?  Over an empty domain it may not."""
     return inhabited(q) or (constant == TRUE) == (q.kind == "forall")
 
 

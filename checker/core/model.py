@@ -41,7 +41,7 @@ class VarDecl(Node):
     durable: bool = False
     ghost: bool = False
     after: tuple[str, ...] = ()
-    constant: bool = False  # one identity of a sort, which is always the same
+    constant: bool = False  # a `param` of a sort: one fixed identity
 
 
 @dataclass(frozen=True)
@@ -110,7 +110,7 @@ class Action(Node):
     process: str | None = None
     receive: Receive | None = None
     fair: tuple[Fairness, ...] = ()
-    drawn: int = 0  # parameters that are members of a quorum: the first choices of the body
+    drawn: int = 0  # the number of quorum parameters; they are the first choices of the body
 
 
 @dataclass(frozen=True)
@@ -147,7 +147,7 @@ class Property(Node):
 
 @dataclass(frozen=True)
 class Temporal(Node):
-    """A property of endless behaviours, for each value of `binders` (name, set).  kind: "eventually" | "eventually always" |
+    """A property of infinite behaviours, for each value of `binders` (name, set).  kind: "eventually" | "eventually always" |
     "always eventually" (of `first`) | "leads_to" | "leads_to always" (from `first` to `then`) | "recoverable" (from every
     reachable state the protocol can reach one in which `first` is true)."""
 
@@ -208,18 +208,18 @@ class InstanceDecl(Node):
     expect: Expect | None = None
     slow: bool = False
     fair: tuple[tuple[str, str, Fairness | None], ...] = ()  # "action", "on" or "process"; its name; its fairness
-    asks: tuple[str, ...] = ()  # the temporal properties and refinements to check here, of those that are checked only on request
+    asks: tuple[str, ...] = ()  # the on-request temporal properties and refinements that this instance checks
     steps: Expr | None = None  # the bound of steps, over the states before and after
-    network: str | None = None  # another kind than the spec's
-    hidden: tuple[str, ...] = ()  # ghosts that are no part of the states
-    view: tuple[Expr, ...] = ()  # what tells states apart for `check`, if not everything
+    network: str | None = None  # overrides the spec's kind of network
+    hidden: tuple[str, ...] = ()  # ghosts that are left out of the state
+    view: tuple[Expr, ...] = ()  # if not empty, `check` identifies states by these expressions
 
 
 @dataclass(frozen=True)
 class Refinement(Node):
     """A property: this protocol implements the abstract one that `spec` describes.
 
-    written: what that spec is called here.  sorts: for each sort of `spec` the type that it is here.  params: the values of its
+    written: the name of that spec in this one.  sorts: the type that stands for each sort of `spec`.  params: the values of its
     parameters.  mapping: the values of its variables, as expressions over the state of this protocol."""
 
     name: str
@@ -234,10 +234,10 @@ class Refinement(Node):
 class Event(Node):
     """A line of a scenario.
 
-    kind: "anything" (any number of steps), "expect" (`cond` is true here), or that of a Transition, which then is taken.
-    name: of the action or message.  process: the kind of process that takes the step, None: any; identity: which one of them.
-    given: the positions of parameters or fields, with their values.  to, sender: the ends of the message.  forged: a Byzantine
-    process sends it.  chosen: what is chosen in the step."""
+    kind: "anything" (any number of steps), "expect" (`cond` is true here), or the kind of the Transition to take.  name: of the
+    action or message.  process: the process type that takes the step (None: any); identity: which process of that type.  given:
+    (position, value) of parameters or fields.  to, sender: the receiver and sender of the message.  forged: a Byzantine process
+    sends it.  chosen: (name, value) of choices in the step."""
 
     kind: str
     name: str = ""

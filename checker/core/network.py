@@ -19,7 +19,7 @@ from spectrace.checker.core.values import Bag, Map, Value
 from spectrace.checker.errors import BindError
 
 MASK_LIMIT = 4096  # a message type with more possible contents gets no bit mask
-NETWORK = "network"  # the name of its room, if the spec gives it no capacity
+NETWORK = "network"  # the name of the network's room, if the spec gives no capacity
 
 
 class Network:
@@ -35,7 +35,8 @@ class Network:
         capacity = self.binder.capacity(net.capacity) if net.capacity is not None else None
         if kind == "set":
             large = []
-            free = capacity is None and any(types.card(m.full) > LISTED for m in infos.values())  # one will be stored as a list
+            # some type will be stored as a list
+            free = capacity is None and any(types.card(m.full) > LISTED for m in infos.values())
             for m in infos.values():
                 own = self.model.messages[m.name].cap
                 cap = self.binder.capacity(own) if own is not None else None

@@ -114,7 +114,7 @@ def write(words: list[int], word: int, shift: int, t: Type, v: Value) -> None:
         case Set(e, _) | Seq(e, _) | BagOf(e, _):
             assert how.array
             _at(words, word, shift, how.parts[0], len(v))
-            if isinstance(e, Int) and type(v) is tuple and how.array.per:  # as below, for long sequences of numbers
+            if isinstance(e, Int) and type(v) is tuple and how.array.per:  # a fast path for long sequences of numbers
                 a, lo = how.array, int(e.lo)  # type: ignore[arg-type]
                 word, shift = word + a.slot.word, shift + a.slot.shift
                 for i, y in enumerate(v):
@@ -125,7 +125,7 @@ def write(words: list[int], word: int, shift: int, t: Type, v: Value) -> None:
 
 
 def _slots(e: Type, v: Value) -> list[Value]:
-    """The elements in the order in which they are stored: that of a sequence, else sorted by their words, the last word first."""
+    """The elements in storage order: a sequence keeps its order; sets and bags are sorted by packed words, last word first."""
     if type(v) is tuple:
         return list(v)
     every = [x for x in v for _ in range(v[x])] if isinstance(v, Bag) else list(v)

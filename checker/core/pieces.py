@@ -20,7 +20,7 @@ MAX_ELEMENTS = 1 << 12  # of a set, for a footprint that consists of single elem
 
 
 def pieces(e: Expr, most: int = MAX_PIECES) -> list[Expr]:
-    """At most so many total expressions whose disjunction is `e`."""
+    """At most `most` total expressions whose disjunction is `e`."""
     match e:
         case Apply(op="not", args=(Apply(op="not", args=(inner,)),)):
             return pieces(inner, most)
@@ -80,7 +80,7 @@ def _looks(state: StateLayout, e: Expr) -> Iterator[tuple[int, int]]:
 
 
 def _ranks(t: Type, x: Expr) -> set[int]:
-    """The ranks that an expression's value may have in a type; values of other types have none."""
+    """The possible ranks in type t of the value of x.  A constant outside t has none."""
     match x, t:
         case (Const(value=v), _) | (Fit(value=Const(value=v)), _):
             return {rank(t, v)} if member(v, t) else set()

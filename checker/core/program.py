@@ -1,5 +1,5 @@
-"""What native code and solver terms are made from: total expressions, choices, conditions, Checks and assignments to finite
-variables.  See lower.py."""
+"""The lowered program from which native code and solver terms are generated: total expressions, choices, conditions, Checks and
+assignments to finite variables.  See lower.py."""
 
 from __future__ import annotations
 
@@ -41,8 +41,8 @@ class StepCheck:
 
 @dataclass(frozen=True)
 class ProgramAction:
-    """`body` has choices for everything, parameters included.  `way`: what tells the ways to take it apart for fairness: names of
-    the process, the parameters and the message (in a fifo network: the sender)."""
+    """An action whose `body` has a choice for everything, parameters included.  `way`: the locals that distinguish its instances
+    for fairness: the process, the parameters and the message (in a fifo network: the sender)."""
 
     name: str
     body: tuple[ir.Stmt, ...]

@@ -1,4 +1,4 @@
-"""The last few things that were made from models: runs with many seeds, and validations of many logs, ask for the same."""
+"""A small cache of results derived from models: runs with many seeds and validations of many logs need the same ones."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ KEPT = 8
 
 
 class Recent(Generic[T]):
-    """A memo by the identity of a model, and the `repr` of all else that a result depends on, which tells 1 from True."""
+    """A cache keyed by the identity of a model and the `repr` of the other inputs (`repr` distinguishes 1 from True)."""
 
     def __init__(self) -> None:
         self.kept: deque[tuple[Model, str, T]] = deque(maxlen=KEPT)

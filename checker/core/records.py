@@ -1,7 +1,7 @@
-"""`dataclass` for the many small classes of trees: classes and objects are made in a third of the time.
+"""A faster `dataclass` for the many small tree classes: classes and objects are created in a third of the time.
 
-Python writes and compiles up to six functions for each dataclass at every start, and `frozen` makes each object slower.  Here
-only `__init__` is written, the other functions are shared, and `frozen` holds for the type checker alone.
+The standard one generates and compiles up to six methods per class at every start, and `frozen` slows down construction.  Here
+only `__init__` is generated, the other methods are shared, and only the type checker enforces `frozen`.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ else:
 
         def make(cls: type) -> type:
             own = vars(cls)
-            cls.__doc__ = cls.__doc__ or cls.__name__  # else a signature is written for it
+            cls.__doc__ = cls.__doc__ or cls.__name__  # otherwise `dataclass` generates one from the signature
             made = dataclasses.dataclass(eq=False, repr=False, **options)(cls)
             if eq and "__eq__" not in own:
                 made.__eq__ = equal
@@ -35,7 +35,7 @@ else:
         return make if cls is None else make(cls)
 
     def replace(record: Any, /, **changes: Any) -> Any:
-        """Like `dataclasses.replace`, which looks through the declarations of the fields at every call."""
+        """Like `dataclasses.replace`, but caches the field names of each class."""
         cls = type(record)
         for name in GIVEN.get(cls) or _given(cls):
             if name not in changes:
@@ -85,7 +85,7 @@ def shown(self: Any) -> str:
 
 
 class Same(Generic[T]):
-    """An object as an argument of cached functions: another one counts as another, even if it is equal."""
+    """Wraps an argument of a cached function so that it is compared by identity, not by equality."""
 
     def __init__(self, it: T) -> None:
         self.it = it

@@ -1,11 +1,11 @@
-"""Definitions that call themselves, unfolded where they are called.
+"""Recursive definitions, unfolded at each call site.
 
-A call that has begun with the same arguments before would go on for ever, as the state does not change meanwhile.  So a row of
-calls of one definition is at most as long as there are different arguments; at its end stands a fault.  Types get narrower on
-the way (`f(n - 1)` of 0..5 is a call with 0..4), and where a condition is decided, only one branch is unfolded.
+The state does not change during a call, so a nested call with the same arguments would never end.  The depth is therefore at most
+the number of different arguments; beyond it stands a fault.  Types narrow with each level (`f(n - 1)` with n in 0..5 is a call
+with 0..4), and if a condition is constant, only one branch is unfolded.
 
-If that is too deep, as for `seq[T]` or `int`, the depth is a size that the spec leaves out (rooms.py).  With room for everything
-the definition is not unfolded but called (functions.py).
+If that is too deep, as for `seq[T]` or `int`, the depth becomes a size that the spec leaves out (rooms.py).  With unlimited rooms
+(PLENTY) the definition is called instead of unfolded (functions.py).
 """
 
 from __future__ import annotations
@@ -79,11 +79,11 @@ class Unfolding:
 
     def __init__(self, binder: Any, defs: dict[str, Def]) -> None:
         self.binder, self.names = binder, recursive(defs)
-        self.active: dict[str, tuple[int, int | None]] = {}  # how often each definition has begun, and how often it can
+        self.active: dict[str, tuple[int, int | None]] = {}  # for each definition: its current and its greatest possible depth
         self.calls = 0
         self.idle = False
-        self.depths: dict[str, Room] = {}  # of the definitions that are too deep to be unfolded to their end
-        self.room: Room | None = None  # for the depth of the current call
+        self.depths: dict[str, Room] = {}  # the depth limits of definitions that cannot be unfolded completely
+        self.room: Room | None = None  # the depth limit of the current outermost call
         self.bodies: dict[str, Any] | None = None  # of the Function that is being made
 
     @contextmanager
@@ -100,7 +100,8 @@ class Unfolding:
         if self.active:
             return self._unfolded(e, d, args)
         depth = room(self.binder.model.rooms, DEPTH + ir.base_name(d.name))
-        too_deep = (d.name in self.depths or depth.name in self.binder.model.rooms) and any(map(free, args))  # as is known
+        # known from an earlier attempt
+        too_deep = (d.name in self.depths or depth.name in self.binder.model.rooms) and any(map(free, args))
         if not too_deep and (found := self._tried(e, d, args, None)) is not None:
             return found
         self.depths[d.name] = depth
@@ -112,7 +113,7 @@ class Unfolding:
         return found
 
     def _tried(self, e: ir.Call, d: Def, args: list[ir.Expr], depth: Room | None) -> ir.Expr | None:
-        """An outermost call, unfolded so deep or to its end; None if these are too many calls."""
+        """An outermost call, unfolded to `depth` (None: completely); None if that takes too many calls."""
         self.calls, self.room, idle = 0, depth, self.idle
         with suppress(TooMany, RecursionError):
             return self._unfolded(e, d, args)
@@ -145,7 +146,7 @@ class Unfolding:
         return _named(body, [(fresh(ir.base_name(n)), a) for a, (n, _) in zip(args, d.params, strict=True)], e)
 
     def _body(self, d: Def, args: list[ir.Expr]) -> ir.Expr:
-        # a name stays as it is: code of a process knows its own variables by `self`
+        # An argument that is a local keeps its name: process code recognizes its own variables by `self`.
         names = [a.name if isinstance(a, ir.Local) else fresh(ir.base_name(n)) for a, (n, _) in zip(args, d.params, strict=True)]
         known: dict[str, str | ir.Const] = {}
         for new, a, (n, t) in zip(names, args, d.params, strict=True):
@@ -157,7 +158,8 @@ class Unfolding:
         return _named(body, list(zip(names, args, strict=True)), d)
 
     def _function(self, d: Def, args: list[ir.Expr]) -> ir.Expr | None:
-        """The call as a look-up in a Function; None if it asks about messages, which a Function does not see."""
+        """The call as a lookup in a Function; None if it uses `sent`, `enabled` or the messages in flight, which a Function
+        cannot see."""
         model, variables = self.binder.model, self.binder.vars
         if any(isinstance(x, ir.Sent | ir.Enabled | ir.InFlight) for x in used(model, d.body)):
             return None
@@ -184,7 +186,7 @@ class Unfolding:
 
 
 def _roomy(t: types.Type) -> types.Type:
-    """The type with room for everything, where it has no size."""
+    """The type with practically unlimited sizes where it has none."""
     match t := types.rebuild(t, _roomy):
         case types.Int(None, None):
             return types.Int(-LARGEST, LARGEST - 1)
@@ -195,14 +197,14 @@ def _roomy(t: types.Type) -> types.Type:
 
 def _named(body: ir.Expr, args: list[tuple[str, ir.Expr]], at: ir.Node) -> ir.Expr:
     for name, a in reversed(args):
-        written = isinstance(a, ir.Const) and _known(a) is not None  # in the place of the name
+        written = isinstance(a, ir.Const) and _known(a) is not None  # already substituted for the name
         if not written and not (isinstance(a, ir.Local) and a.name == name):
             body = ir.Let(body.type, name, a, body, span=at.span)
     return body
 
 
 def _narrowed(a: ir.Expr, t: types.Type, name: str) -> ir.Expr:
-    """The argument as one of type t; a number in the part of the range that it can be in."""
+    """The argument converted to type t, keeping a tighter range or capacity where one is known."""
     if isinstance(a, ir.Fit) and a.type == t and isinstance(a.value.type, types.Int):
         a = a.value
     match a.type, t:
@@ -220,7 +222,7 @@ def _room(part: ir.Apply) -> int | None:
     """How long `s[a:b]` can be, if that is known."""
     s, first = part.args[0].type, part.args[1].type
     if not isinstance(s, types.Seq) or not isinstance(s.cap, int) or isinstance(s.cap, Room):
-        return None  # how deep calls go may not depend on the room that there is now
+        return None  # the recursion depth must not depend on the current rooms
     return max(0, s.cap - max(0, first.lo)) if isinstance(first, types.Int) and isinstance(first.lo, int) else None
 
 
@@ -233,8 +235,7 @@ def _misfit(a: ir.Expr) -> bool:
 
 
 def _known(a: ir.Expr) -> Value:
-    """The only value that a number, truth value, identity or member of an enum can have, or a sequence that has no room; None if
-    it may have several."""
+    """The value of `a` if it is a constant scalar, a scalar of a one-value type, or a sequence of capacity 0; else None."""
     if isinstance(a.type, types.Seq) and a.type.cap == 0:
         return ()
     if isinstance(a, ir.Const) and types.is_scalar(a.type):
@@ -243,7 +244,7 @@ def _known(a: ir.Expr) -> Value:
 
 
 def _different(params: list[types.Type]) -> int | None:
-    """How many combinations of arguments there are; None: no end of them."""
+    """The number of combinations of arguments; None if it is infinite."""
     try:
         return types.card(types.Tuple(tuple(params)))
     except types.Infinite:
@@ -251,7 +252,7 @@ def _different(params: list[types.Type]) -> int | None:
 
 
 def _exactly(t: types.Type, v: Value) -> types.Type:
-    """The type of the plainest value v, with sizes where t has none."""
+    """A finite type for v, the default value of t (`types.plainest`): missing sizes are as small as possible."""
     if isinstance(t, types.Int):
         return types.Int(v, v)
     t = types.rebuild(t, lambda part: _exactly(part, types.plainest(part)) if _different([part]) is None else part)
@@ -259,8 +260,8 @@ def _exactly(t: types.Type, v: Value) -> types.Type:
 
 
 def _renamed(e: ir.Expr, known: dict[str, str | ir.Const]) -> ir.Expr:
-    """An expression of the model with other names or values for its names, and with binders of its own: a call may stand within
-    another one."""
+    """A model-level expression with its locals renamed or replaced as in `known`.  Binders get fresh names, because one unfolded
+    call may be nested in another."""
     if isinstance(e, ir.Local):
         new = known.get(e.name, e.name)
         return replace(e, name=new) if isinstance(new, str) else replace(new, span=e.span)

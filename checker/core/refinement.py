@@ -1,8 +1,8 @@
 """The reference semantics of refinement, in plain Python over the state graph.
 
-A mapping gives each state of a protocol a state of an abstract one.  The protocol refines the abstract one if the initial states
-are mapped to initial ones, and each step to a step or to none (the abstract state stays as it is).  If actions of both are fair,
-each fair behaviour must be mapped to a fair one.
+A mapping gives each state of a protocol a state of an abstract protocol.  The protocol refines the abstract one if initial states
+map to initial states, and each step maps to an abstract step or to stuttering.  If both have fair actions, each fair behaviour
+must map to a fair one.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ from spectrace.checker.core.values import Value
 
 
 def behaviours(spec: Model) -> Model:
-    """A spec without what does not influence its steps: properties and ghosts."""
+    """The spec without properties and ghosts, which do not influence its steps."""
     ghosts = {name for name, v in spec.vars.items() if v.ghost}
 
     def without(body: tuple[ir.Stmt, ...]) -> Iterator[ir.Stmt]:
@@ -64,7 +64,7 @@ def allowed(r: Refinement, before: State | None, after: State) -> bool:
 
 
 def _outcomes(r: Refinement, actions: Iterable[Transition], state: State) -> Iterator[tuple[Transition, Outcome]]:
-    """The outcomes of abstract actions.  After the last one raises TooNarrow if some lacked room: these may be steps, too."""
+    """The outcomes of abstract actions.  At the end raises TooNarrow if any exceeded a room, since it may be a valid step."""
     needs: dict[str, int] = {}
     for a in actions:
         for o in successors(r.abstract, a, state):
@@ -75,7 +75,7 @@ def _outcomes(r: Refinement, actions: Iterable[Transition], state: State) -> Ite
 
 
 def _only(state: State, v: Var, me: Value, found: list[Value]) -> list[Value]:
-    """Of the possible values of a variable the one that it has in this state."""
+    """Restricts the possible values `found` of a variable to its value in `state`."""
     value = state[v.name] if me is None else state[v.name][me]
     return [value] if value in found else []
 
@@ -110,9 +110,11 @@ def violation(instance: Instance, r: Refinement) -> list[State] | None:
 
 @dataclass(frozen=True)
 class Neglect:
-    """A fairness condition of the abstract protocol that a fair behaviour breaks.  Such a behaviour leads through the `whole`
-    graph to one of `parts`.  There it stays, in `graph`, which lacks the steps that meet the condition, and visits a state of
-    `visits` infinitely often."""
+    """A fairness condition of the abstract protocol that a fair behaviour violates.
+
+    The behaviour leads through the `whole` graph to one of `parts` and stays there.  From then on it takes only steps of `graph`,
+    which lacks the steps that satisfy the condition, and visits a state of `visits` infinitely often.
+    """
 
     promise: Promise
     whole: Graph
@@ -144,8 +146,8 @@ class Promises:
 
 
 def broken(instance: Instance, r: Refinement, cycle: list[State]) -> list[Promise]:
-    """The fairness conditions of the abstract protocol that the endless repetition of these states breaks.  The last state is the
-    first; a single one stays as it is."""
+    """The abstract fairness conditions that are violated if this cycle repeats forever.  The last state of the cycle equals the
+    first; a single state means stuttering."""
     promises, images = Promises(r), [mapped(instance, r, s) for s in cycle]
     possible = [promises.possible(s) for s in images]
     met = frozenset[Promise]().union(*(promises.met(a, b) for a, b in pairwise(images)))

@@ -1,4 +1,4 @@
-"""Values with other names for their identities, and what that makes of a finite set of values."""
+"""Permutations of identities, applied to values, and the orbits that they generate."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ def identities(v: Value) -> Iterator[Id]:
 
 
 def in_order(sorts: Mapping[str, int], seen: Iterable[Id]) -> dict[Id, Id]:
-    """New names for all identities of these sorts: those that were seen come first, in that order."""
+    """A renaming of all identities of these sorts that puts those in `seen` first, in that order."""
     names = dict[Id, Id]()
     for sort, size in sorts.items():
         every = dict.fromkeys([*(x for x in seen if x.sort == sort), *(Id(sort, i) for i in range(size))])
@@ -56,11 +56,11 @@ def in_order(sorts: Mapping[str, int], seen: Iterable[Id]) -> dict[Id, Id]:
 
 
 def exchanges(values: Iterable[Value], renamings: Sequence[Names], most: float = math.inf) -> tuple[list[Value], list[list[int]]]:
-    """The values and all that they become by these renamings; for each of them the numbers of those that it becomes, but only
-    until more than `most` values are known."""
+    """The closure of `values` under the renamings, and for each value the indices of its images.  Stops when more than `most`
+    values are known."""
     known = {v: n for n, v in enumerate(values)}
     found, numbers = list(known), list[list[int]]()
-    for v in found if renamings else ():  # which grows
+    for v in found if renamings else ():  # `found` grows during the loop
         if len(found) > most:
             break
         others = [renamed(v, names) for names in renamings]
@@ -71,13 +71,13 @@ def exchanges(values: Iterable[Value], renamings: Sequence[Names], most: float =
 
 
 def orbits(exchanged: list[list[int]]) -> list[list[int]]:
-    """The values that can become each other, as `exchanges` numbers them."""
+    """The orbits, as lists of indices, from the image table that `exchanges` returns."""
     found, seen = [], set[int]()
     for first in range(len(exchanged)):
         if first not in seen:
             orbit = [first]
             seen.add(first)
-            for v in orbit:  # which grows
+            for v in orbit:  # `orbit` grows during the loop
                 new = dict.fromkeys(x for x in exchanged[v] if x not in seen)
                 seen.update(new)
                 orbit += new

@@ -1,9 +1,10 @@
-"""Sizes that a spec leaves out: the length of `seq[Entry]`, the messages in `network fifo`, the range of `int`.
+"""Sizes that a spec leaves out: the length of `seq[Entry]`, the capacity of `network fifo`, the range of `int`.
 
-In a model such a size is `Open`, in an instance a `Room`: a number with a name.  It starts small.  A value that needs more is no
-spec fault but a request for an instance with more room, which whoever explores an instance fulfils (checking/widening.py).
-Invariant: an exploration that has met no such value is that of an instance with any larger rooms.  So nothing else may depend on
-a Room; types that have one are never listed.
+In a model such a size is `Open`; in an instance it is a `Room`, a named number that starts small.  A value that exceeds a room is
+not a spec fault: the search continues in an instance with a larger room (checking/widening.py).
+
+Invariant: a search that has exceeded no room has the same result with any larger rooms.  So nothing else may depend on a Room,
+and types that contain one are never enumerated.
 """
 
 from __future__ import annotations
@@ -16,25 +17,25 @@ from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.subtyping import variants
 from spectrace.checker.core.values import Sparse, Value
 
-EVERY = ""  # the room of all sizes that have no entry of their own
-FIRST, NUMBERS = 16, 64  # elements, and numbers from -64 to 63, of which a small search needs no more
+EVERY = ""  # the key of the default for all rooms without an entry
+FIRST, NUMBERS = 16, 64  # the initial rooms, enough for a small search: 16 elements, numbers from -64 to 63
 LISTED = 128  # a set of more possible elements may be stored as a list, which needs a size
-PLENTY: Mapping[str, int] = {EVERY: 1 << 30}  # for those who store nothing
-LARGEST = 1 << 62  # and for their numbers
-NO_ROOM = "there is no room for"  # begins the text of a fault that is none of the spec
-LEAST, MOST = "least ", "most "  # before the names of the ends of a range
-DEPTH, FIRST_DEPTH = "depth of ", 5  # before the name of a recursive definition; how deep it is unfolded at first
+PLENTY: Mapping[str, int] = {EVERY: 1 << 30}  # practically unlimited rooms, for engines that pack no states
+LARGEST = 1 << 62  # the limit of numbers with PLENTY
+NO_ROOM = "there is no room for"  # prefix of the message of a fault that only means an exceeded room
+LEAST, MOST = "least ", "most "  # prefixes of the room names for the ends of a range
+DEPTH, FIRST_DEPTH = "depth of ", 5  # prefix of the room name for a recursion depth; the initial depth
 
 
 @dataclass(frozen=True)
 class Open(ir.Param):
-    """A size that the spec leaves out.  `name`: where it would stand."""
+    """A size that the spec leaves out.  `name` identifies its place in the spec."""
 
     left_out = True  # see types.show
 
 
 class Room(int):
-    """How much there is room for in this instance.  `name`: that of the `Open`."""
+    """The value of an `Open` size in an instance, with the same `name`."""
 
     left_out = True
 
@@ -46,13 +47,13 @@ class Room(int):
         return made
 
     def note(self, found: dict[str, int], n: int) -> None:
-        """Notes a number or length for this room, if it is the most (of the lower end of a range: the least) so far."""
+        """Records n in `found` if it is the largest need of this room so far (for the lower end of a range: the smallest)."""
         worst = min if self.name.startswith(LEAST) else max
         found[self.name] = worst(n, found.get(self.name, n))
 
 
 def room(rooms: Mapping[str, int], name: str) -> Room:
-    """The room for a size that is left out.  rooms: those that are not the first ones."""
+    """The room for a size that is left out.  `rooms`: the sizes that differ from the initial ones."""
     if name in rooms:
         return Room(rooms[name], name)
     if name.startswith(DEPTH):
@@ -62,7 +63,7 @@ def room(rooms: Mapping[str, int], name: str) -> Room:
 
 
 def sized(elem: types.Type, t: types.Type, rooms: Mapping[str, int]) -> Room | None:
-    """The room for a set type t of a model without a capacity, if its elements, here of type `elem`, have very many values."""
+    """The room for a model-level set type t without a capacity; None if `elem`, its element type here, is small or infinite."""
     try:
         few = types.card(elem) <= LISTED
     except types.Infinite:
@@ -80,7 +81,7 @@ def rooms_in(t: types.Type) -> Iterator[Room]:
 
 
 class TooNarrow(Exception):
-    """An instance cannot begin with these rooms.  needs: see `needed`."""
+    """An instance needs larger rooms, as for a constant or an initial value.  `needs`: see `needed`."""
 
     def __init__(self, needs: dict[str, int]) -> None:
         super().__init__(", ".join(needs))
@@ -88,7 +89,7 @@ class TooNarrow(Exception):
 
 
 def wider(rooms: Mapping[str, int], needs: Mapping[str, int], times: float = 1.5) -> dict[str, int]:
-    """Rooms that have `times` what is needed, so that few steps lead to any size."""
+    """The rooms, enlarged to `times` the need: geometric growth reaches any size in few steps."""
     return {**rooms, **{name: _more(name, n, times) for name, n in needs.items()}}
 
 
@@ -102,7 +103,7 @@ def _more(name: str, n: int, times: float) -> int:
 
 
 def with_room(t: types.Type, a: types.Type) -> types.Type:
-    """Type t with as much room as type a, whose values are to be stored as a t: what then does not fit is a fault of the spec."""
+    """Type t with its rooms replaced by the sizes of type a.  A value of a that does not fit the result is a real spec fault."""
     match t, a:
         case types.Option(x), types.Option(y):
             return types.Option(with_room(x, y))
@@ -130,7 +131,7 @@ def with_room(t: types.Type, a: types.Type) -> types.Type:
 
 
 def needed(v: Value, t: types.Type) -> dict[str, int]:
-    """The rooms of type t that are too small for a value, with what it needs.  Empty also if it never fits."""
+    """The rooms of type t that are too small for v, with the sizes needed.  Empty also if v would not fit with any rooms."""
     found: dict[str, int] = {}
     rooms = {room.name: int(room) for room in rooms_in(t)}
     if not reached(v, t, found):
@@ -139,7 +140,7 @@ def needed(v: Value, t: types.Type) -> dict[str, int]:
 
 
 def reached(v: Value, t: types.Type, found: dict[str, int]) -> bool:
-    """Notes the numbers and lengths in a value for the rooms of its type.  False if it does not fit whatever these are."""
+    """Records in `found` the size that v needs for each room of t.  False if v would not fit with any rooms."""
     match t:
         case types.Option(e):
             return v is None or reached(v, e, found)

@@ -1,7 +1,7 @@
 """A scenario as an instance of its own, which any engine can explore.
 
-A hidden variable counts the lines that the behaviour has followed.  A step that a line describes moves it on; any other step is
-possible only where `...` stands.  The scenario is possible if some reachable state has followed all lines.
+A hidden variable counts the lines that the behaviour has followed.  A step that matches the next line increments it; any other
+step is allowed only at a `...`.  The scenario is possible if some reachable state has followed all lines.
 """
 
 from __future__ import annotations
@@ -22,12 +22,12 @@ from spectrace.checker.core.values import Id, Value
 from spectrace.checker.errors import BindError
 
 LINES = "lines followed"  # the hidden variable
-FOLLOWS = "follows#scenario"  # the choice whether a step is that of the next line
+FOLLOWS = "follows#scenario"  # the name of the choice whether a step counts as the next line
 GOAL = "goal"
-MAX_LINES = 60  # lines: as many conditions can be watched at once
+MAX_LINES = 60  # each line needs a watched condition, and their number is limited
 
 
-Cases = list[tuple[ir.Expr, tuple[tuple[str, ir.Expr], ...]]]  # conditions on choices, and when they apply
+Cases = list[tuple[ir.Expr, tuple[tuple[str, ir.Expr], ...]]]  # pairs of a case and the conditions on choices that apply in it
 
 
 @dataclass(frozen=True)
@@ -40,15 +40,15 @@ class Line:
 
 @dataclass(frozen=True)
 class Way:
-    """A transition that can be the step of a line, if `conds` are true of its parameters and its message, and `where` of its
-    choices: each with the name of the choice."""
+    """A transition that matches a line if `conds` hold of its parameters and message, and `where` of its choices.  `where`: pairs
+    of the name of a choice and a condition."""
 
     action: Transition
     conds: tuple[ir.Expr, ...]
     where: tuple[tuple[str, ir.Expr], ...] = ()
 
     def alone(self) -> Transition:
-        """The transition where nothing else can be this step.  Conditions on its parameters have no place in the spec."""
+        """The transition restricted to the steps that match the line.  The added conditions have no source span."""
         head = [ir.Require(c) for c in self.conds]
         return replace(self.action, body=(*head, *_choosing(self.action.body, [(TRUE, self.where)])))
 
@@ -87,7 +87,7 @@ def following(instance: Instance, found: tuple[Line, ...], start: State | None =
     watched = [Property("reachable", str(k), apply("eq", count, number(k))) for k in range(1, n)]
     return replace(
         instance,
-        model=replace(instance.model, sorts=tuple(s for s in instance.model.sorts if s not in named)),  # those that are symmetric
+        model=replace(instance.model, sorts=tuple(s for s in instance.model.sorts if s not in named)),  # the symmetric sorts
         vars=variables,
         actions=tuple(actions),
         properties=(Property("invariant", GOAL, apply("ne", count, number(n))), *watched),
@@ -106,7 +106,7 @@ def _next(count: ir.Read, value: ir.Expr) -> ir.Assign:
 def _following(
     index: int, a: Transition, ways: list[tuple[int, tuple[int, Way]]], loose: list[int], count: ir.Read
 ) -> Transition | None:
-    """A transition that is taken for a line, or where `...` stands; None if it is possible nowhere."""
+    """The transition, restricted to steps that match the next line or occur at a `...`; None if there can be none."""
     mine = [(k, w) for k, (i, w) in ways if i == index]
     if not mine and not loose:
         return None
@@ -142,7 +142,7 @@ def _all(conds: Iterable[ir.Expr]) -> ir.Expr:
 
 
 def _choosing(body: tuple[ir.Stmt, ...], cases: Cases) -> tuple[ir.Stmt, ...]:
-    """Statements whose choices meet these conditions in each of the cases."""
+    """The statements with each choice restricted by the conditions of the cases that apply."""
     if not any(where for _, where in cases):
         return body
     out: list[ir.Stmt] = []
@@ -193,7 +193,7 @@ def ways_of(instance: Instance, e: Event) -> Iterator[tuple[int, Way]]:
 
 
 def _chosen(e: Event, a: Transition) -> tuple[tuple[str, ir.Expr], ...]:
-    """What a line says of the choices of a transition."""
+    """The conditions that a line puts on the choices of a transition."""
     found = [s for s in statements(a.body) if isinstance(s, ir.Choose)]
     return tuple(
         (s.name, equal(ir.Local(s.type, s.name), v)) for name, v in e.chosen for s in found if ir.base_name(s.name) == name

@@ -1,6 +1,6 @@
-"""Gives a name to a call that an expression of the model makes twice, as in `x if x > top(rest) else top(rest)`.
+"""Common subexpression elimination for recursive calls, as in `x if x > top(rest) else top(rest)`.
 
-An expression cannot name a value itself, and unfolded, such a definition would double with each level.
+A spec cannot name a value within an expression, and without sharing the unfolded definition would double with each level.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from spectrace.checker.core.traversal import parts, rebuilt
 
 
 def shared(e: ir.Expr, names: Collection[str]) -> ir.Expr:
-    """The same expression, in which equal calls of these definitions are made once if one of them is made in any case."""
+    """The expression with equal calls of these definitions bound by one Let, if at least one of them is always evaluated."""
     for call in _certain(e):
         if call.name in names and _count(e, call) > 1:
             result = ir.Local(call.type, fresh("result"), span=call.span)

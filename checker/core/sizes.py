@@ -63,7 +63,7 @@ def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> d
     return sizes
 
 
-# Sizes that shipped specs had as parameters, and that the checker now finds itself.  They can still be given, for nothing.
+# Former parameters of shipped specs, for sizes that the checker now finds itself.  They are still accepted, and ignored.
 FORMER = {
     "epaxos_instances": ("under_way",),
     "kafka_replication": ("asks",),

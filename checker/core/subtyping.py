@@ -55,7 +55,7 @@ def join(a: types.Type, b: types.Type) -> types.Type:
 
 
 def variants(t: types.Type) -> tuple[types.Record, ...]:
-    """The shapes that a value of this type can have."""
+    """The records that a value of this type can be."""
     return t.variants if isinstance(t, types.Union) else (t,) if isinstance(t, types.Record) else ()
 
 
@@ -232,7 +232,7 @@ def within(a: types.Type, b: types.Type) -> bool:
 
 
 def check_keys(a: types.Type, b: types.Type, span: Span | None) -> None:
-    """Raises TypeMismatch if a map in type a has other keys than that at its place in b.  A conversion changes only values."""
+    """Raises TypeMismatch if a map in type a has other keys than the corresponding map in b: a conversion cannot change keys."""
     match a, b:
         case types.MapOf(k1, _), types.MapOf(k2, _) if not (within(k1, k2) and within(k2, k1)):
             why = TypeMismatch(f"this map has the keys {types.show(k1)}, and it must have {types.show(k2)}")

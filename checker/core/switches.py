@@ -11,18 +11,19 @@ from spectrace.checker.core.operators.table import FALSE, apply
 from spectrace.checker.core.traversal import parts, statements
 from spectrace.checker.source import Span
 
-Conditions = Mapping[Span | None, Expr]  # those of a model, by their places
+Conditions = Mapping[Span | None, Expr]  # the conditions of a model, by source span
 
 
 def switched_off(instance: Instance, never: Collection[str]) -> dict[str, tuple[str, ...]]:
-    """Which of the actions that `never` happen cannot happen with the parameters of this instance, and with which: a `require`
-    over them is false in all states, or the message that a handler takes is only sent where such a condition would be true."""
+    """The actions among `never` that the parameters of this instance disable, each with the responsible parameters.
+
+    An action is disabled if they make a `require` false in all states.  A handler is also disabled if they rule out every send of
+    its message.
+    """
     conditions = {s.span: s.cond for a in instance.model.actions for s in statements(a.body) if isinstance(s, Require | IfStmt)}
     actions = [a for a in instance.actions if a.name in never]
     off = {a.name: settings for a in actions if (settings := _forbidden(a, conditions))}
-    senders: dict[
-        str, dict[str, tuple[str, ...]]
-    ] = {}  # message: actions that send it, and the parameters that keep them from it
+    senders: dict[str, dict[str, tuple[str, ...]]] = {}  # message → sending action → the parameters that disable the send
     for a in instance.actions:
         for message, settings in _sent(a.body, conditions, ()):
             known = senders.setdefault(message, {})
@@ -38,7 +39,7 @@ def switched_off(instance: Instance, never: Collection[str]) -> dict[str, tuple[
 
 
 def _forbidden(action: Transition, conditions: Conditions) -> tuple[str, ...]:
-    """The parameters of the instance in the first `require` of an action that is false in all states because of them."""
+    """The parameters that make a leading `require` of the action false in all states (the first such `require`)."""
     for s in action.body:
         if not isinstance(s, Require):
             break
@@ -48,7 +49,7 @@ def _forbidden(action: Transition, conditions: Conditions) -> tuple[str, ...]:
 
 
 def _sent(body: tuple[Stmt, ...], conditions: Conditions, off: tuple[str, ...]) -> Iterator[tuple[str, tuple[str, ...]]]:
-    """The messages that statements send, each with the parameters of the instance that keep this from happening."""
+    """The messages that the statements send, each with the parameters that disable the send."""
     for s in body:
         match s:
             case Send():
@@ -61,7 +62,7 @@ def _sent(body: tuple[Stmt, ...], conditions: Conditions, off: tuple[str, ...]) 
 
 
 def _false(bound: Expr, written: Expr | None) -> tuple[str, ...]:
-    """The parameters of the instance that make a condition false in all states, if they do.  written: it before it was bound."""
+    """The parameters that make a condition false in all states, if any.  `written`: the condition before binding."""
     if written is None:
         return ()
     parts_, texts = _combined(bound), _combined(written)
@@ -74,7 +75,7 @@ def _false(bound: Expr, written: Expr | None) -> tuple[str, ...]:
 
 
 def _combined(e: Expr) -> list[Expr]:
-    """The conditions that `and` combines; in the core, `A and B` is an `If`."""
+    """The conjuncts of an expression; in the core, `A and B` is an `If`."""
     return [*_combined(e.cond), *_combined(e.then)] if isinstance(e, If) and e.orelse == FALSE else [e]
 
 

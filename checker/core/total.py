@@ -1,6 +1,6 @@
-"""Expressions in primitive operators, and the conditions under which they have a value.
+"""Rewrites expressions into primitive operators, and computes the conditions under which they are defined.
 
-So engines can treat all operators as total: a Check of the conditions stands before the statement.
+A Check of these conditions precedes each statement, so engines can treat all operators as total.
 """
 
 from __future__ import annotations
@@ -33,13 +33,13 @@ class TotalExpressions:
 
     def __init__(self, instance: Instance, expand: bool = True, certain: bool = True) -> None:
         self.instance, self.expand, self.certain = instance, expand, certain
-        self._totals: dict[int, tuple[ir.Expr, ir.Expr]] = {}  # by identity, with what keeps it
+        self._totals: dict[int, tuple[ir.Expr, ir.Expr]] = {}  # by id; the entry keeps the original alive
 
     def total(self, e: ir.Expr) -> ir.Expr:
         """The expression in primitive operators.  It has a value where its `checks` hold."""
         if type(e) in LEAVES:
             return e
-        if (known := self._totals.get(id(e))) is None:  # `checks` ask for the same ones again and again
+        if (known := self._totals.get(id(e))) is None:  # `checks` lowers the same expressions repeatedly
             known = self._totals[id(e)] = e, self._total(e)
         return known[1]
 
@@ -84,10 +84,10 @@ class TotalExpressions:
         return []
 
     def _fitting(self, e: ir.Fit) -> list[ir.Check]:
-        """That the value fits its type.  The last check is for the sizes that the spec leaves out; exports need none."""
+        """The checks that the value fits its type.  The last one is for the rooms (rooms.py); exports do not need it."""
         given, texts = e.value.type, {with_room(e.type, e.value.type): "the value does not fit"}
         if self.expand and any(True for _ in rooms_in(e.type)):
-            texts.setdefault(e.type, NO_ROOM)  # if the value has the same rooms, these are not what it lacks
+            texts.setdefault(e.type, NO_ROOM)  # with equal rooms, the spec fault takes precedence
         checks = {t: f"{text} {e.what}".rstrip() for t, text in texts.items() if not within(given, t)}
         return [ir.Check(ir.Apply(BOOL, "fits", (self.total(e.value),), t), text, span=e.span) for t, text in checks.items()]
 

@@ -13,7 +13,7 @@ from spectrace.checker.core.records import replace
 Env = dict[str, ir.Expr]
 BINDERS = ir.Quant, ir.Fold, ir.SetOf, ir.Mapping, ir.Let
 NO_NAMES = frozenset[str]()
-LEAVES = frozenset((ir.Const, ir.Local, ir.Read))  # most expressions; `match` would compare them with each other kind first
+LEAVES = frozenset((ir.Const, ir.Local, ir.Read))  # the most common nodes, tested first because `match` is slow
 
 
 def statements(body: tuple[ir.Stmt, ...]) -> Iterator[ir.Stmt]:
@@ -31,7 +31,7 @@ def assigned(body: Iterable[ir.Stmt]) -> set[str]:
 
 
 def without(body: Iterable[ir.Stmt], taken: set[str]) -> tuple[ir.Stmt, ...]:
-    """The statements but for assignments to these variables."""
+    """The statements without the assignments to these variables."""
     out: list[ir.Stmt] = []
     for st in body:
         match st:
@@ -103,14 +103,14 @@ def reads(e: ir.Expr) -> frozenset[str]:
 
 
 def subst(e: ir.Expr, env: Env) -> ir.Expr:
-    """Replaces free locals.  A name is bound again where one call of a definition stands within another."""
+    """Substitutes free locals.  Respects shadowing, which occurs where one inlined call of a definition is nested in another."""
     return _substituted(env, e)
 
 
 def _substituted(env: Env, e: ir.Expr) -> ir.Expr:
     if type(e) in LEAVES:
         return env.get(e.name, e) if type(e) is ir.Local else e
-    go = partial(_substituted, env)  # a nested function that calls itself would be left to the garbage collector
+    go = partial(_substituted, env)  # a recursive closure would be a reference cycle
     if not isinstance(e, BINDERS) or e.name not in env:
         return rebuilt(e, go)
     rest = {name: value for name, value in env.items() if name != e.name}

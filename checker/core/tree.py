@@ -8,8 +8,8 @@ from spectrace.checker.core.records import content
 
 
 class Tree:
-    """Base of frozen dataclasses.  A tree is hashed once; the hash is kept in it, like other results that depend on nothing else
-    (names that start with `_`).  They are no part of its value: not compared, not copied, not pickled."""
+    """Base of frozen dataclasses.  The hash and other derived results are cached in attributes that start with `_`.  These are
+    not compared, copied or pickled."""
 
     _hash: int | None = None
     _free: frozenset[str] | None = None  # see `traversal.free`
@@ -24,7 +24,7 @@ class Tree:
         return self._hash  # type: ignore[return-value]
 
     def _keep(self, name: str, result: Any) -> None:
-        object.__setattr__(self, name, result)  # the dataclasses are frozen; a look at `__dict__` would make them slower
+        object.__setattr__(self, name, result)  # the dataclasses are frozen; accessing `__dict__` would slow them down
 
     def __getstate__(self) -> dict[str, Any]:
         if self._hash is None and self._free is None and self._reads is None:

@@ -57,7 +57,7 @@ def _element_op(op: str, args: tuple[ir.Expr, ...], span: Span | None) -> ir.Exp
     at = 0 if op in ("member", "in_set") else 1
     x, c = args[at], args[1 - at]
     if isinstance(c, ir.Apply) and c.op == "all" and isinstance(getattr(x.type, "elem", x.type), types.Union):
-        return ir.Apply(types.BOOL, "fits", (x,), c.attr, span=span)  # `x in Req`: which shape is it?
+        return ir.Apply(types.BOOL, "fits", (x,), c.attr, span=span)  # `x in Req` tests the variant
     of = elem_type(c.type)
     if isinstance(of, types.Unknown):
         return FALSE if op in ("member", "in_set") else number(0) if op == "count" else args[0]

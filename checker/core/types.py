@@ -286,7 +286,7 @@ def values(t: Type) -> Iterator[Value]:
 
 
 def plainest(t: Type) -> Value:
-    """Any value of a type, the plainest."""
+    """A default value of a type: the lowest, first or empty one."""
     match t:
         case Int(lo, _):
             return lo if isinstance(lo, int) else 0
@@ -347,7 +347,7 @@ def member(v: Value, t: Type) -> bool:
 
 def _holds_members(v: Value, t: Type) -> bool:
     match t:
-        case Seq(Int(int(lo), int(hi)), int(cap)) if None not in v:  # as below, for long sequences
+        case Seq(Int(int(lo), int(hi)), int(cap)) if None not in v:  # a fast path for long sequences
             return len(v) <= cap and (not v or (lo <= min(v) and max(v) <= hi))
         case Set() | Seq() | BagOf():
             return (t.cap is None or len(v) <= t.cap) and all(map(member, v, repeat(t.elem)))  # type: ignore[operator]
@@ -394,7 +394,7 @@ def _cap(cap: Any) -> str:
 
 
 def _left_out(b: Any) -> bool:
-    """Does the text say nothing of this size?"""
+    """Does the spec leave this size out?"""
     return b is None or getattr(b, "left_out", False)
 
 

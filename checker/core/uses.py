@@ -1,4 +1,4 @@
-"""Everything that a piece of a model consists of, through the definitions that it calls."""
+"""Traversal of a part of a model, including the definitions that it calls."""
 
 from __future__ import annotations
 

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from weakref import ref
 
 Value = Any
-LARGE = 16  # keys; from here on a map remembers which maps it was made from
+LARGE = 16  # a map with at least this many keys remembers the maps that it was derived from
 REST = "else"  # the printed key for all keys that a sparse map does not list
 
 

@@ -1,7 +1,7 @@
 """`view x, y % 2` in an instance: of the states with equal values of these expressions, a search explores only the first.
 
-A spec cannot name its network or what is left of its faults, so these belong to every view.  So do the identities that
-parameters stand for, which no renaming may move.
+A spec cannot name its network or its fault counters, so every view includes them.  It also includes the parameters that are
+identities, which symmetry must not permute.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ NAME = "the view"  # in the message of a spec fault
 
 
 def seen(instance: Instance) -> list[ir.Expr]:
-    """What tells states apart: the expressions of the view, then the variables that belong to every view."""
+    """The expressions that identify a state: those of the view, then the variables that every view includes."""
     declared = instance.model.vars
     always = [v for v in instance.vars.values() if v.hidden or declared[v.name].constant]
     return [*instance.view, *(ir.Read(v.type, v.name) for v in always)]
@@ -40,7 +40,7 @@ def defined(instance: Instance) -> ir.Expr:
 
 
 def watched(instance: Instance) -> Instance:
-    """The instance for a search with its view: it also asks whether the view has a value."""
+    """The instance with an extra invariant that faults where the view is undefined."""
     return replace(instance, properties=(*instance.properties, Property("invariant", NAME, defined(instance))))
 
 

@@ -1,6 +1,6 @@
-"""Rooms for lists that fill the words they take (core/layout.py).
+"""Rounds the rooms of lists to whole words (core/layout.py).
 
-A list of several words has room for some more elements at no cost, and one that just begins a word is better without it.
+Spare bits in the last word hold more elements for free, and a list that barely reaches into a word is better off without it.
 """
 
 from __future__ import annotations
@@ -12,13 +12,14 @@ from spectrace.checker.core import types
 from spectrace.checker.core.layout import TooWide, layout
 from spectrace.checker.core.rooms import Room
 
-SPARE = 1.25  # times what is needed, that a room keeps at least
+SPARE = 1.25  # a room that is rounded down stays above this multiple of the need
 
 Listed = types.Set | types.Seq | types.BagOf
 
 
 def fitted(rooms: Mapping[str, int], needs: Mapping[str, int], variables: Iterable[types.Type]) -> dict[str, int]:
-    """The rooms, with other sizes for the lists among those in `needs`.  variables: their types with the earlier rooms."""
+    """The rooms, with those of the lists in `needs` rounded to whole words.  `variables`: the state's types with the old
+    rooms."""
     lists = {t.cap.name: t for variable in variables for t in _lists(variable) if isinstance(t.cap, Room)}
     return {name: _fitted(lists[name], n, needs[name]) if name in needs and name in lists else n for name, n in rooms.items()}
 

@@ -181,7 +181,7 @@ def _sorted_expand(n: Apply) -> Expr:
         return each(n.type, c, lambda x: x)
 
     def ranked(r: Local) -> Expr:
-        """The element with r lesser ones."""
+        """The element of rank r: exactly r elements are smaller."""
         x, y = Local(of, fresh("x")), Local(of, fresh("y"))
         lesser = SetOf(c.type, y.name, c, apply("lt", y, x), y)
         return Fold(of, "only", x.name, c, apply("eq", apply("len", lesser), r), x)
@@ -190,7 +190,7 @@ def _sorted_expand(n: Apply) -> Expr:
 
 
 def _sorted_items(n: Apply, s: Expr) -> Expr:
-    """Of equal items the earlier comes first."""
+    """Sorts a sequence stably, by the rank of each item."""
     domain = apply("indices", s)
 
     def rank(i: Local) -> Expr:

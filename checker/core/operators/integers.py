@@ -68,7 +68,7 @@ def _divisor(node: Apply) -> Expr:
 def _pick(op: str) -> Callable[[Apply], Expr]:
     def expand(node: Apply) -> Expr:
         a, b = node.args
-        return If(node.type, apply(op, a, b), Fit(node.type, a), Fit(node.type, b))  # the Fit of the chosen one cannot fail
+        return If(node.type, apply(op, a, b), Fit(node.type, a), Fit(node.type, b))  # the Fit in the taken branch cannot fail
 
     return expand
 
@@ -83,7 +83,7 @@ def _abs(args: Args, attr: Any) -> Type:
 
 def _abs_expand(node: Apply) -> Expr:
     (a,) = node.args
-    return Fit(node.type, apply("max2", a, apply("neg", a)))  # which cannot fail
+    return Fit(node.type, apply("max2", a, apply("neg", a)))  # this Fit cannot fail
 
 
 SUB = Row(

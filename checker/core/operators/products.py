@@ -80,7 +80,7 @@ def _any_value(n: Apply) -> Expr:
 
 
 def _having(t: types.Type, field: str) -> list[types.Record]:
-    """The records among several that have a field."""
+    """The variants of a union that have this field."""
     want(isinstance(t, types.Union), f"one of several records, not {types.show(t)}", 0)
     found = [r for r in t.variants if field in dict(r.fields)]  # type: ignore[attr-defined]
     want(bool(found), f"a field of {types.show(t)}, not `{field}`")

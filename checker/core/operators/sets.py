@@ -19,7 +19,7 @@ def _all(t: types.Type) -> frozenset[Any]:
 
 @lru_cache(maxsize=256)
 def _few(t: types.Type) -> frozenset[Any] | None:
-    """The values of a small type: quantifiers ask for them again and again."""
+    """The values of a small type, cached because quantifiers need them repeatedly; None for a large type."""
     return frozenset(types.values(t)) if types.card(t) <= 1024 else None
 
 
@@ -71,7 +71,7 @@ def _compare(args: Args, _: Any) -> types.Type:
 
 
 def same_elements(args: Args) -> Args:
-    """Sets of one element type, each with its own capacity."""
+    """The argument types converted to a common element type; each keeps its capacity."""
     t = element(join(*args))
     return tuple(trim(t, most(a)) for a in args)
 
@@ -99,7 +99,7 @@ def _literal(args: Args, _: Any) -> types.Type:
 
 
 def one_type(args: Args) -> Args:
-    """The smallest type that has the values of all arguments, for each of them."""
+    """The join of all argument types, once for each argument."""
     t: types.Type = types.Unknown()
     for a in args:
         t = join(t, a)
@@ -216,7 +216,7 @@ def _some_set(node: Apply) -> Expr:
 
 
 def _range_meaning(_: Apply, a: int, b: int) -> frozenset[int]:
-    """In a Python loop, which a time limit can interrupt."""
+    """Uses a generator, so that a time limit can interrupt it."""
     return frozenset(x for x in range(a, b))
 
 
