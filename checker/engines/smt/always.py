@@ -27,7 +27,7 @@ def always(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
 
 
 def _unwritten(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
-    """Variables that no action writes have an initial value; so a channel into which nobody sends is empty."""
+    """Variables that no action writes keep their initial value; so a channel into which nobody sends is empty."""
     done = [s for a in program.instance.actions for s in statements(a.body)]
     written = {s.var for s in done if isinstance(s, Assign)}
     written |= {program.instance.messages[s.message].var for s in done if isinstance(s, Send)}
@@ -44,7 +44,7 @@ def _unwritten(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
 
 def _about(s: object) -> str:
     """The variable that an initial statement is about."""
-    if isinstance(s, Require | Check):  # of what is chosen for it
+    if isinstance(s, Require | Check):  # a condition on its chosen initial value
         return next((name.partition("#")[0] for name in sorted(free(s.cond)) if "#init" in name), "")
     return s.var if isinstance(s, Assign) else s.name.partition("#")[0] if isinstance(s, Choose) else ""
 

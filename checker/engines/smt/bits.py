@@ -54,7 +54,7 @@ def negation(a: Bit) -> Bit:
 
 
 def both(a: Bit, b: Bit) -> Bit:
-    if isinstance(a, bool):  # most are
+    if isinstance(a, bool):  # the common case
         return b if a else False
     return all_of((a, b))
 

@@ -22,8 +22,8 @@ from spectrace.checker.engines.smt.order import Order
 from spectrace.checker.engines.smt.template import Bad, Template, term
 from spectrace.checker.verdict import Finding, Progress, Result, State, Trace, Verdict
 
-INDUCTIVE_AT = 2  # the length of paths at which inductive properties are sought
-MAX_CONFLICTS = 5000  # of the solver, for that
+INDUCTIVE_AT = 2  # the path length at which inductive properties are dropped
+MAX_CONFLICTS = 5000  # the solver's budget for finding them
 
 
 class Stopped(Exception):
@@ -188,14 +188,14 @@ class Bmc:
         if stopped is not None:
             return result
         missing = [n for n in self.template.reachable if n not in self.witnesses]
-        if self.cut and (missing or depth < 0):  # there may be one beyond; there was nothing to look at
+        if self.cut and (missing or depth < 0):  # a witness may lie beyond the bound, or no state is within it
             return result.with_(stopped_by="bound")
         if missing:
             return result.with_(verdict=Verdict.VIOLATED, property=missing[0], message="no reachable state is a witness")
         return result.with_(verdict=Verdict.HOLDS)
 
     def _report(self, result: Result, f: Found) -> Result:
-        """The finding as the definition tells it.  Raises Disagreement."""
+        """The result for a violation, confirmed by replay in `meaning`.  Raises Disagreement."""
         trace = behaviour(self.instance, f.states, f.actions)
         last = f.states[-1]
         prop = next((p for p in self.instance.properties if p.name == f.bad.property), None)

@@ -44,7 +44,7 @@ class Reader:
 
     bits: Iterator[Bit]
     rules: list[Bit] = field(default_factory=list)
-    order: list[Bit] = field(default_factory=list)  # of slots: excludes other rows for the same set
+    order: list[Bit] = field(default_factory=list)  # symmetry breaking: sorted slots give each set one encoding
     origin: dict[int, tuple[Sym, list[Bit]]] = field(default_factory=dict)  # a decoded value → its bits
     used: list[Bit] = field(default_factory=list)
 
@@ -85,7 +85,7 @@ class Reader:
         return self._next(on) if t == types.BOOL else self._cases(list(types.values(t)), on)
 
     def _cases(self, keys: list[Any], on: Bit) -> OneHot:
-        """One bit for two cases, none for one."""
+        """A one-hot value.  Two cases need only one bit, and a single case none."""
         if len(keys) <= 1:
             return OneHot(dict.fromkeys(keys, True))
         if len(keys) == 2:
@@ -96,7 +96,7 @@ class Reader:
         return OneHot(cases)
 
     def _items(self, t: types.Type, e: types.Type, cap: int, on: Bit) -> Sequence | Slots:
-        """Items of which a prefix is present; those of a set differ."""
+        """`cap` slots of which a prefix is in use; the items of a set are distinct."""
         items: list[tuple[Bit, Sym]] = []
         rows: list[list[Bit]] = []
         for _ in range(cap):

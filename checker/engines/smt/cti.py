@@ -1,8 +1,8 @@
-"""The smallest counterexample to induction, as states of the spec, replayed by the definition.
+"""The smallest counterexample to induction (CTI), as states of the spec, replayed by `meaning`.
 
-Smallest: with the fewest facts in the first state (elements of sets, options that are not none, true booleans), then with the
-first cases.  Invariant: by `meaning`, the first state satisfies all lemmas and invariants, and the last step or state violates
-the property.
+Smallest means the fewest facts in the first state (elements of sets, options that are not none, true booleans); ties go to the
+earliest values of enums and numbers.  Invariant: by `meaning`, the first state satisfies all lemmas and invariants, and the last
+step or state violates the property.
 """
 
 from __future__ import annotations
@@ -135,7 +135,7 @@ def _replayed(induction: Induction, cti: Cti) -> Cti:
 
 
 def named(instance: Instance, name: str | None) -> Property | None:
-    """The property of this name; `bound` and `terminal` are such."""
+    """The property of this name; `bound` and `terminal` count as properties."""
     everything = [*instance.properties, *(x for x, _ in instance.asked())]
     return next((x for x in everything if x.name == name), None)
 

@@ -22,7 +22,7 @@ ADDRESS = "Q" if ctypes.sizeof(c_void_p) == 8 else "I"  # the type code of an ar
 
 
 def _bare(name: str, result: Any, *more: Any) -> Any:
-    """The C function behind one of z3py.  Its first parameter is the context."""
+    """The C function that a z3py function wraps.  Its first parameter is the context."""
     function = getattr(z3core, name).__defaults__[0].f
     return ctypes.PYFUNCTYPE(result, c_void_p, *more)(ctypes.cast(function, c_void_p).value or 0)
 

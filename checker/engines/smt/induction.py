@@ -24,12 +24,15 @@ from spectrace.checker.engines.smt.plan import Answered, Plan, Query
 from spectrace.checker.engines.smt.template import FaultRule, Template, term
 from spectrace.checker.engines.smt.timeouts import check
 
-FULL = "the capacity of the network"  # the end of the message of a spec fault (core/lower.py)
+FULL = "the capacity of the network"  # the suffix of the fault message for a full network (core/lower.py)
 
 
 class Induction:
-    """The queries about one instance.  k = 1: plain induction.  full: a full network is a spec fault, which proofs for any size
-    ignore.  roomy: the sizes that the spec leaves out are taken to be large enough; otherwise to outgrow them is a fault."""
+    """The induction queries about one instance.
+
+    k: the induction depth (1: plain induction).  full: a full network is a spec fault (proofs for any size ignore it).  roomy:
+    assume that the sizes which the spec leaves out are large enough; otherwise exceeding one is a fault.
+    """
 
     def __init__(self, instance: Instance, k: int = 1, deadlock: bool = True, full: bool = True, roomy: bool = True) -> None:
         self.instance, self.k, self.full, self.roomy = instance, k, full, roomy
@@ -102,7 +105,7 @@ class Induction:
         t = self.template
         good = both(t.inside, self.good((*self.plan.lemmas, *self.plan.invariants)))
         moved = [t.at(t.moves, i) for i in range(self.k - 1)]
-        ordered = [t.at(all_of(t.pre.order), 0)]  # one row for each first state
+        ordered = [t.at(all_of(t.pre.order), 0)]  # symmetry breaking: the slots of the first state are sorted
         return z3.And(ordered + [t.at(good, i) for i in range(self.k)] + moved + list(self._different()))
 
     def _different(self) -> Iterator[z3.BoolRef]:
@@ -147,7 +150,7 @@ class Induction:
         return bool(check(solver, timeout or None, t.at(t.is_initial, 0), t.at(t.inside, 0)) != z3.unsat)
 
     def has_room(self, timeout: float | None = None) -> bool:
-        """Do the lemmas and invariants imply that no step needs more room, where the spec leaves sizes out?"""
+        """Do the lemmas and invariants imply that no step exceeds a size that the spec leaves out?"""
         t = self.template
         beyond = t.at(any_of(f.guard for f in t.faults if NO_ROOM in f.site.text), self.k - 1)
         solver = self.fresh()

@@ -1,4 +1,4 @@
-"""Evaluates single states with the solver, by the same terms as in proofs (template.py).  For comparison with another engine."""
+"""Evaluates single states with the solver terms that proofs use (template.py), to compare them with another engine."""
 
 from __future__ import annotations
 
@@ -25,11 +25,11 @@ class Judged:
 
 
 class NotAState(Exception):
-    """The solver's terms exclude a state."""
+    """The solver's encoding rejects a state as invalid."""
 
 
 class Judge:
-    """Evaluates the terms of one instance.  At the time `end` encoding stops: then some properties or all actions are left out.
+    """Evaluates the terms of one instance.  Encoding stops at the deadline `end`, leaving out some properties or all actions.
     Raises TooLarge if the terms are too large."""
 
     def __init__(self, instance: Instance, end: float | None = None) -> None:

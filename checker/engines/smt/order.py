@@ -1,8 +1,8 @@
-"""Symmetry breaking for paths: of those that differ only by renamed identities, the solver examines one.
+"""Symmetry breaking for paths: the solver need not examine all paths that differ only by a permutation of identities.
 
-Renaming the identities of a sort turns a path into one of the same length with the same violations.  So it suffices to examine
-paths whose steps choose the identities of each sort for the first time in their order.  Identities inside chosen sets and maps
-are not counted, as they have no order.
+Permuting the identities of a sort gives a path of the same length with the same violations.  So it suffices to examine paths in
+which the identities of each sort are first chosen in ascending order.  Identities inside chosen sets and maps do not count, as
+they have no order.
 """
 
 from __future__ import annotations
@@ -17,8 +17,8 @@ from spectrace.checker.engines.smt.template import Renaming, Template, term
 
 
 def demand(xs: list[Id]) -> tuple[int, int]:
-    """(how many identities of the sort must have been used before these, so that each is the next one or used already; how many
-    have been used after them, at least)"""
+    """Returns (need, used) for a step that chooses the identities xs of one sort.  need: how many must be in use before the step,
+    so that xs skips none.  used: at least so many are in use after it."""
     need = used = 0
     for x in xs:
         if x.index > used:
@@ -28,7 +28,7 @@ def demand(xs: list[Id]) -> tuple[int, int]:
 
 
 class Order:
-    """Bits beside those of the template: for each state of a path, sort and n: have n identities been used?"""
+    """Adds a bit to the template for each state of a path, sort and n: have n identities of the sort been used?"""
 
     def __init__(self, template: Template) -> None:
         self.template = template

@@ -55,14 +55,16 @@ class Plan:
     deadlock: bool
 
     def implied(self, invariant: str, before: frozenset[str]) -> Query:
-        """Do the other lemmas and invariants, without those in `before`, imply it?  Then it needs no further queries.
+        """The query whether the other lemmas and invariants, without those in `before`, imply this invariant.  If so, it needs no
+        further queries.
 
-        This is sound: in the reverse order, each such invariant follows from those that remain."""
+        This is not circular: taken in reverse order, each implied invariant follows from those that remain.
+        """
         given = tuple(n for n in (*self.lemmas, *self.invariants) if n != invariant and n not in before)
         return Query(IMPLIED, invariant, None, given)
 
     def rest(self, implied: frozenset[str]) -> list[Query]:
-        """Everything else, given the invariants that are implied."""
+        """All queries except the IMPLIED ones, given the invariants that are implied."""
         names = [n for n in (*self.lemmas, *self.invariants) if n not in implied]
         found = [Query(INITIALLY, n) for n in names]
         found += [Query(PRESERVED, n, a) for n in names for a in self.actions]

@@ -120,7 +120,7 @@ class Runner:
         return replace(path, state={**path.state, s.var: new}, written=path.written | {s.var})
 
     def _if(self, s: IfStmt, path: Path, here: Expressions) -> Iterator[Path]:
-        """Branches that only compute are merged; with choices or `require` in one, both become paths."""
+        """Branches without `choose` or `require` are merged into one path; otherwise each becomes a path of its own."""
         c: Bit = here.value(s.cond, path.env)
         if isinstance(c, bool):
             yield from self.run(s.then if c else s.orelse, path)
@@ -140,7 +140,7 @@ class Runner:
         yield Path(either(a.guard, b.guard), state, path.env, written, path.chosen)
 
     def _for_all(self, s: ForAll, path: Path, here: Expressions) -> Path:
-        """One element after the other; the body is one way through (checked by the front end)."""
+        """Unrolls the loop.  The front end has checked that the body has a single path."""
         for g, x in here.each(s.domain.type, here.value(s.domain, path.env)):
             if g is False or path.guard is False:
                 continue
@@ -157,7 +157,7 @@ class Runner:
 
 
 def identities(v: Value) -> Iterator[Id]:
-    """The identities in a value, in an order that does not depend on what they are; those of sets and maps have none."""
+    """The identities in a value by position, so that the order does not depend on their names.  Skips sets and maps."""
     if isinstance(v, Id):
         yield v
     elif isinstance(v, Rec | tuple):
@@ -170,7 +170,7 @@ def _merged(c: Bit, a: Sym, b: Sym) -> Sym:
 
 
 def _computes(body: tuple[Stmt, ...]) -> bool:
-    """Is there one way through, with nothing named for what follows?"""
+    """Is the block free of `require` and `choose`, so that it has a single path?"""
     return not any(
         isinstance(s, Require | Choose) or (isinstance(s, IfStmt) and not (_computes(s.then) and _computes(s.orelse)))
         for s in body
@@ -193,7 +193,8 @@ def rules(program: Program, state: dict[str, Sym]) -> tuple[list[Rule], list[Fau
 
 
 class _Starter(Runner):
-    """Choices are unknowns here, not ways of their own: processes choose independently."""
+    """Runs the initial statements.  A choice becomes a solver variable instead of a fork, since processes choose
+    independently."""
 
     def __init__(self, vars: dict[str, Type]) -> None:
         super().__init__(vars)
@@ -210,7 +211,7 @@ class _Starter(Runner):
 
 
 def initial(program: Program, body: Sequence[Stmt] | None = None) -> tuple[dict[str, Sym], list[Bit]]:
-    """The state at the start (or after some of the statements that make it), and what must be true of the unknowns in it."""
+    """The initial state (or the state after `body`, a part of the initial statements), and the constraints on its variables."""
     starter = _Starter(program.vars)
     nothing = {v: junk(t) for v, t in program.vars.items()}
     ends = list(starter.run(program.initial if body is None else tuple(body), Path(True, nothing, {})))

@@ -51,8 +51,8 @@ def answers(
     end: float | None = None,
     memory: int | None = None,
 ) -> Iterator[Answered]:
-    """The answers, as they come.  timeout: seconds for each.  end: of all (of time.perf_counter).  memory: more bytes that all
-    children together may take."""
+    """Yields the answers as they arrive.  timeout: seconds per query.  end: the overall deadline (time.perf_counter).  memory:
+    additional bytes for all children together."""
     jobs = min(jobs, len(queries) // 4)  # starting a child takes longer than a few queries
     if jobs < 2 or "fork" not in multiprocessing.get_all_start_methods():
         yield from (ask(q, timeout) for q in queries)
@@ -130,7 +130,7 @@ def interrupted_beyond(memory: int | None) -> Iterator[None]:
 
 
 def ends_with(parent: int, memory: int | None = None) -> None:
-    """Ends this process when its parent ends, or when it takes that many more bytes.  A parent that is killed cannot end its
+    """Ends this process when its parent ends, or when it has grown by `memory` bytes.  A killed parent cannot end its
     children."""
     most = room(memory)
 

@@ -94,7 +94,7 @@ class Template:
 
     @cached_property
     def is_state(self) -> Bit:
-        """The bits before encode a state that satisfies the invariants in always.py."""
+        """The `pre` bits encode a valid state that satisfies the invariants in always.py."""
         return all_of([*self.pre.rules, *always(self.program, self.pre.state)])
 
     @cached_property
@@ -125,7 +125,7 @@ class Template:
     # properties
 
     def predicate(self, p: Predicate) -> Bit:
-        """Is it true in the state before?"""
+        """The truth of a predicate in the state `pre`."""
         bit: Bit = self._here.value(p.expr, {})
         return bit
 
@@ -160,7 +160,7 @@ class Template:
         return found
 
     def _checked(self, s: StepCheck) -> tuple[Bit, list[tuple[Bit, Site]]]:
-        """Where a step property has a value, and the faults it has elsewhere."""
+        """The condition under which a step property is defined, and its faults with their conditions."""
         defined: Bit = True
         faults = []
         for c in s.checks:
@@ -185,7 +185,7 @@ class Template:
         return [b for b in (*out, *frame) if b is not True]
 
     def writes(self, r: Rule) -> list[tuple[int, Bit]]:
-        """The bits that a rule changes, and what they are then."""
+        """(position, new value) of each bit that a rule changes."""
         return [change for v, value in r.after.items() for change in self.pre.changes(v, self.program.vars[v], value)]
 
     @cached_property
@@ -205,7 +205,7 @@ class Template:
     # paths
 
     def at(self, b: Bit, step: int) -> z3.BoolRef:
-        """A term of the template as one about step `step` of a path (0: from the first state to the second)."""
+        """A term of the template, renamed for step `step` of a path (0: from the first state to the second)."""
         return term(b) if isinstance(b, bool) else self._renaming(step)(b)
 
     def _renaming(self, step: int) -> Renaming:
@@ -253,7 +253,7 @@ class Template:
 
 
 class _Evaluator:
-    """The truth of the terms that a row is read as: bits, negations and conjunctions of bits."""
+    """Evaluates the terms that a decoded row consists of: bits, negations and conjunctions."""
 
     def __init__(self, on: dict[str, bool]) -> None:
         self.on = on
@@ -269,7 +269,7 @@ class _Evaluator:
 
 
 def _at_most_one(bits: list[z3.BoolRef], seen: list[z3.BoolRef]) -> list[Bit]:
-    """A ladder: `seen` of each is true if it is, or one before it."""
+    """The ladder encoding of at-most-one: seen[i] is true if any of bits[0..i] is."""
     out: list[Bit] = [either(negation(b), s) for b, s in zip(bits, seen, strict=False)]
     out += [either(negation(a), b) for a, b in pairwise(seen)]
     return out + [negation(both(s, b)) for s, b in zip(seen, bits[1:], strict=True)]

@@ -125,7 +125,7 @@ def junk(t: types.Type) -> Sym:
 
 
 def one_hot(found: Iterable[tuple[Any, Bit]]) -> OneHot:
-    """The value that was found where its bit is true."""
+    """A one-hot value from (value, condition) pairs."""
     every: dict[Any, list[Bit]] = {}
     for k, bit in found:
         if bit is not False:
@@ -168,7 +168,7 @@ def chosen_of(c: Bit, a: Sym, b: Sym) -> Sym:
 
 
 def pick(found: list[tuple[Bit, Sym]], among: Table | Sequence) -> Sym:
-    """The one whose guard is true; of none, anything from `among`."""
+    """The value whose guard is true; if there is none, an arbitrary value of the element type of `among`."""
     found = [(g, x) for g, x in found if g is not False]
     sure = [x for g, x in found if g is True]
     if sure:
@@ -260,7 +260,7 @@ def _all_same(a: dict[Any, Bit], b: dict[Any, Bit]) -> Bit:
 
 
 def occurs(x: Sym, items: Iterable[tuple[Bit, Sym]]) -> Bit:
-    """Is it among these?"""
+    """Is x equal to an item whose guard is true?"""
     return any_of(both(g, equal(e, x)) for g, e in items)
 
 

@@ -11,8 +11,8 @@ from typing import Any
 
 import z3
 
-MIN_SHARE = 0.7  # of the time-out, in processor time; with less, the query is repeated
-MAX_FACTOR = 4.0  # of the time-out, in elapsed time
+MIN_SHARE = 0.7  # a query that got less than this share of its time-out as processor time is repeated
+MAX_FACTOR = 4.0  # the elapsed time of both attempts is at most this multiple of the time-out
 NEVER = 4294967295  # milliseconds
 
 

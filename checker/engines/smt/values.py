@@ -383,7 +383,7 @@ class Values:
         return self._one_of(name, list(types.values(t)), rules)
 
     def _declare_slots(self, t: types.Type, items: list[Any], name: str, rules: list[Bit]) -> Slots:
-        """Slots of which a prefix is present; those of a set differ."""
+        """Slots of which a prefix is in use; the items of a set are distinct."""
         there = [z3.Bool(f"{name}.{i}!") for i in range(len(items))]
         rules += [either(a, negation(b)) for a, b in pairwise(there)]
         if isinstance(t, types.Set):
@@ -392,7 +392,7 @@ class Values:
         return Slots(tuple(zip(there, items, strict=True)), isinstance(t, types.BagOf))
 
     def _one_of(self, name: str, keys: list[Any], rules: list[Bit]) -> OneHot:
-        """One of these values: needs no term for one, and one term for two."""
+        """A one-hot choice among `keys`.  Two keys need only one variable, and a single key none."""
         if len(keys) == 1:
             return OneHot({keys[0]: True})
         if len(keys) == 2:

@@ -1,7 +1,7 @@
-"""Arithmetic that solvers do not decide.
+"""Non-linear arithmetic, which solvers cannot decide.
 
 The remainder by an unknown divisor is exact for dividends up to twice the divisor, as in `(n + 1) % nodes`.  For others it is an
-arbitrary number below the divisor, the same for the same arguments.  This over-approximates, so proofs remain valid.
+uninterpreted function with values below the divisor.  This over-approximates, so proofs remain valid.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Sequences of any length that are filtered or sorted.  Functions say from which position each item comes."""
+"""Filtering and sorting sequences of any length.  Axiomatized functions map each result position to its source position."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def sorted_items(w: Theory, s: Sequence) -> Sequence:
     if s.items is None:
         return s
     i, j, n = (unknown(POSITION, name) for name in "ijn")
-    if not _is_term(s.at(i)):  # where a relation describes no value, the items have no order
+    if not _is_term(s.at(i)):  # a cut or pick may denote no value, and then the items have no total order
         raise Refused("`sorted` of items that are found by a quantifier", "store the sequence in one step, sort it in the next")
     less = w.less(s.elem, s.at(i), s.at(j)).pos
     f = w.definitions.family("sorted", less, i, j)
@@ -50,7 +50,8 @@ def sorted_items(w: Theory, s: Sequence) -> Sequence:
 
 
 def sorted_numbers(w: Theory, s: Members) -> Sequence:
-    """The axioms apply only if all elements are in the range of their type: an infinite set cannot be sorted."""
+    """A set of numbers as an ascending sequence.  The axioms are guarded by all elements being in the range of their type, since
+    an infinite set cannot be sorted."""
     if not isinstance(s.elem, types.Int) or any(end is None for end in w.bounds(s.elem)):
         raise Refused(f"`sorted` of a set of {types.show(s.elem)}", "a set of numbers in a range, or a sequence, can be sorted")
     x, i, j = (unknown(POSITION, name) for name in "xij")

@@ -33,7 +33,8 @@ class _Unclear(Exception):
 
 @dataclass(frozen=True)
 class _Counting:
-    """Conditions on sizes.  `params`: the values of switches; `binder`: the set that is counted, and its size."""
+    """Translates conditions on sizes into terms.  `params`: the values of bool and enum parameters.  `binder`: the name of the
+    counted set; `size`: its size."""
 
     params: dict[str, Any]
     binder: str | None = None
@@ -71,7 +72,7 @@ class _Counting:
 
 
 def _assumed(model: Model, params: dict[str, Any]) -> list[Any]:
-    """The assumptions that are about sizes.  Without one, more sizes are considered, which is sound."""
+    """The assumptions about sizes.  Those that cannot be translated are dropped, which is sound: more sizes are considered."""
     found = [z3.Int(names.size(s)) >= 1 for s in model.sorts]
     for a in model.assumes:
         try:

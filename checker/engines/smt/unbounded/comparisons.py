@@ -125,7 +125,7 @@ class Comparisons(Sorts):
         return either(neither, all_of((a.present, b.present, self.equal(a.value, b.value))))
 
     def _same_sequences(self, a: Sequence, b: Sequence) -> F:
-        """Compares lengths and items; elements of the sort of sequences are compared directly where equality is asserted."""
+        """Compares lengths and items.  In positive polarity, two terms of the sequence sort are compared directly."""
         lengths = self.equal(a.length, b.length)
         if a.items is None or b.items is None:
             return lengths
@@ -194,7 +194,8 @@ class Comparisons(Sorts):
         return both(one, s.has(y)) if not is_false(one) else FALSE
 
     def narrowed(self, t: types.Type, x: Value) -> tuple[F, Value]:
-        """(is x, whose type may be wider, a value of type t, without regard to ranges?, x as such a value)"""
+        """Narrows x, whose type may be wider, to type t.  Returns the condition that this is possible (ignoring ranges), and the
+        narrowed value."""
         if isinstance(t, types.Unknown):
             return FALSE, x
         if isinstance(t, types.Option):

@@ -1,7 +1,7 @@
-"""Functions that only axioms describe: positions in a filtered or sorted sequence, results of recursive definitions.
+"""Uninterpreted functions defined by axioms: positions in a filtered or sorted sequence, results of recursive definitions.
 
-Invariant: in every state such functions exist, whatever the values of the bound variables around them.  So the axioms exclude no
-state, and a query needs only those of the functions that it mentions.
+Invariant: such functions exist in every state, for all values of the enclosing bound variables.  So the axioms exclude no state,
+and a query needs only the axioms of the functions that it mentions.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ NUMBERED = re.compile(r"!\d+")  # ends the names that `unknown` makes
 
 @dataclass
 class Definition:
-    """prefix: of the names of its functions.  made: of a recursive definition, its functions (recursion.py)."""
+    """Functions and their axioms.  prefix: starts their names.  made: the functions of a recursive definition (recursion.py)."""
 
     prefix: str
     axioms: list[Any] = field(default_factory=list)
@@ -32,7 +32,7 @@ class Definition:
 
 @dataclass(frozen=True)
 class Family:
-    """Functions of whole numbers that also depend on the bound variables `around` them.  new: they have no axioms yet."""
+    """Integer functions that also take the enclosing bound variables, `around`.  new: they have no axioms yet."""
 
     definition: Definition
     around: list[Any]
@@ -43,7 +43,7 @@ class Family:
         return lambda *xs: f(*self.around, *xs)
 
     def axiom(self, xs: list[Any], given: Iterable[Any], *said: Any) -> None:
-        """For all xs, what is given implies what is said."""
+        """Adds the axiom: for all xs, `given` implies `said`."""
         if self.new:
             rule, bound = z3.Implies(z3.And(*given), z3.And(*said)), [*self.around, *xs]
             self.definition.axioms.append(z3.ForAll(bound, rule) if bound else rule)

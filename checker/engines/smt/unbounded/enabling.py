@@ -20,7 +20,8 @@ def enabled(model: Model, stopping: frozenset[str | None], e: ir.Enabled) -> ir.
     """stopping: the processes that may stop.  Raises Refused."""
     if e.process in stopping:
         raise Refused(f"`enabled {e.action}`: which processes have stopped is not known here", HINT, e)
-    given = [ir.Local(a.type, fresh("given")) if a else None for a in e.args]  # named first: the action has a `self` of its own
+    # bind the arguments first: the action has its own `self`
+    given = [ir.Local(a.type, fresh("given")) if a else None for a in e.args]
     found: ir.Expr = FALSE
     for a in reversed(meant(model, e)):
         found = either(Guard(model, a).whole(given), found)

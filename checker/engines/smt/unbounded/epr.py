@@ -1,8 +1,8 @@
-"""The quantifier graph of a model: for which sorts does the existence of an element imply that of another?
+"""The quantifier alternation graph of a model.
 
 An edge A → B stands for a formula "for every A there is a B", or a function from A to B.  If the graph has no cycle, the formulas
-are in effectively propositional logic (EPR): finitely many elements matter, and every query is decided.  On a cycle the solver
-may create new elements forever.  That every map has a value is asserted only if a query needs it.
+are in effectively propositional logic (EPR): finitely many elements matter, and every query is decidable.  With a cycle the
+solver may create new elements forever.  The totality of maps is asserted only if a query needs it.
 """
 
 from __future__ import annotations
@@ -113,7 +113,7 @@ def _name(sort: Any) -> str:
     return "numbers" if sort.kind() == z3.Z3_INT_SORT else names.shown(sort.name())
 
 
-Needs = frozenset[str]  # the universal variables that a bound variable depends on
+Needs = frozenset[str]  # the sorts of the universal variables that a bound variable depends on
 
 
 def _pairs(f: Any, asserted: bool, outer: tuple[Needs, ...] = ()) -> Iterator[tuple[str, str, str]]:

@@ -57,7 +57,7 @@ class Evaluator(Operators):
     after: tuple[dict[str, Value], Net] | None = None
 
     def when(self, e: ir.Expr) -> Self:
-        """The state in which an expression is evaluated: for a primed one that after the step."""
+        """The evaluator for an expression: if it is primed, that of the state after the step."""
         return replace(self, state=self.after[0], net=self.after[1]) if self.after and getattr(e, "primed", False) else self
 
     def value(self, e: ir.Expr, env: Env) -> Value:
@@ -107,7 +107,7 @@ class Evaluator(Operators):
                 return self._sent(e, env)
             case ir.Apply():
                 return self._apply(e, env)
-            case ir.Byzantine():  # the fault is refused at its declaration, so there are none
+            case ir.Byzantine():  # Byzantine faults are refused (ways.py), so no process is Byzantine
                 ident = self.w.model.processes[e.process].ident
                 return FALSE if ident is None else Members(ident, lambda _: FALSE)
             case ir.Size():
@@ -249,7 +249,7 @@ class Evaluator(Operators):
         return arranging.filtered(w, whole, lambda i: self.formula(e.where, at(i)))
 
     def _range(self, d: ir.Expr, env: Env) -> tuple[Value, Value]:
-        """The first of a range of numbers, and how many they are."""
+        """The first number of a range, and its length."""
         assert isinstance(d, ir.Apply)
         if not self.w.numbers:
             raise NeedsNumbers

@@ -1,6 +1,6 @@
 """Expressions of a model over sorts without a size: `value` gives an expression its value, `defined` says where it has one.
 
-What has no meaning without sizes is Refused, with its node.
+Expressions that need known sizes raise Refused, with their node.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ class Expressions(Evaluator):
     """Expressions in one state, or over a step."""
 
     def defined(self, e: ir.Expr, env: Env) -> F:
-        """Where the expression has a value."""
+        """The condition under which the expression is defined."""
         match e:
             case ir.Const() | ir.Local() | ir.Read() | ir.Param():
                 return TRUE
@@ -83,7 +83,7 @@ class Expressions(Evaluator):
         return self.stored(t, self.value(e, env))
 
     def stored(self, t: types.Type, v: Value) -> F:
-        """Does the value fit type t?  Checks the value, as inference gives expressions the type that is expected."""
+        """Does the value fit type t?  The type of its expression does not tell: inference gives it the expected type."""
         there = lifted(v).present if isinstance(v, Opt) and not isinstance(t, types.Option) else TRUE
         return both(there, self.w.fits(t, v))
 
@@ -125,7 +125,7 @@ class Expressions(Evaluator):
         return implies(both(self.w.contains(s, x), self.w.contains(s, y)), self.w.equal(x, y))
 
     def _defined_part(self, e: ir.Apply, env: Env) -> F:
-        """Is the position inside the sequence?  The sequence itself has a value."""
+        """Is the position inside the sequence?  Assumes that the sequence itself is defined."""
         s, *at = (self.value(a, env) for a in e.args)
         if e.op == "slice":
             return sequences.sliceable(self.w, s, *at)

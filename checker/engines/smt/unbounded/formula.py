@@ -1,4 +1,4 @@
-"""Formulas with two encodings: one for positive positions (asserted), one for negative ones (denied).
+"""Formulas with one encoding for each polarity: positive (asserted) and negative (denied).
 
 "x is the highest ballot of a" can be written with either quantifier.  Both are equivalent in every state, but the solver does
 better if asserted formulas are universal.  Invariant: in every state of the protocol, at all sizes, `pos` and `neg` are
@@ -39,7 +39,7 @@ def same(f: Any) -> F:
 TRUE, FALSE = same(z3.BoolVal(True)), same(z3.BoolVal(False))
 
 
-_TRUE, _FALSE = TRUE.pos.ast.value, FALSE.pos.ast.value  # unique in the solver, so comparing addresses suffices
+_TRUE, _FALSE = TRUE.pos.ast.value, FALSE.pos.ast.value  # Z3 shares equal terms, so comparing addresses suffices
 
 
 def is_true(f: F) -> bool:
@@ -197,7 +197,7 @@ def deepen(f: Any, known: dict[str, list[Any]], asserted: bool = True) -> Any:
 
 
 def alternates(f: Any, asserted: bool = True) -> bool:
-    """Has the formula, asserted or denied, an existential quantifier?"""
+    """Does the formula have a quantifier that is existential in this polarity?"""
     if z3.is_quantifier(f):
         return bool(f.is_exists() == asserted) or alternates(f.body(), asserted)
     if (kind := _kind(f)) == z3.Z3_OP_NOT:

@@ -48,14 +48,14 @@ from spectrace.checker.engines.smt.unbounded.state import Symbols, empty, of
 from spectrace.checker.engines.smt.unbounded.steps import Runner
 from spectrace.checker.engines.smt.unbounded.ways import Step, Way, steps
 
-FIRST_TIMEOUT, SEEDS = 0.3, 4  # seconds of the first attempt; attempts with different seeds
+FIRST_TIMEOUT, SEEDS = 0.3, 4  # seconds for the first attempt; the number of random seeds to try
 TIMEOUT = 2.0  # seconds for a query that is exported
-MAX_TERMS = 400  # at which a map is known to be total
+MAX_TERMS = 400  # the most key tuples at which the totality of a map is instantiated
 
 
 @dataclass
 class Unbounded:
-    """The queries about one model, with the switches of one of its instances."""
+    """The queries about one model, with the bool and enum parameters of one of its instances."""
 
     model: Model
     decl: InstanceDecl
@@ -119,7 +119,8 @@ class Unbounded:
             raise
 
     def _partial(self) -> tuple[dict[str, F], list[str]]:
-        """The partial ones among `reachable` properties, the bound and `terminal`, and those that cannot be encoded."""
+        """The definedness conditions of the partial `reachable` properties, bound and `terminal`, and the names of those that
+        cannot be encoded."""
         asked = [(x.name, x.expr) for x in self.model.properties if x.kind == "reachable"]
         others = ("bound", self.decl.bound), ("terminal", self.model.terminal)
         asked += [(name, expr) for name, expr in others if expr is not None]
@@ -136,7 +137,7 @@ class Unbounded:
     def _initially(self) -> tuple[Expressions, list[F]]:
         """The initial state, and the conditions on its choices."""
         state, rules = dict[str, Value](), []
-        nothing = Expressions(self.w, state, empty)  # but for the variables before each one
+        nothing = Expressions(self.w, state, empty)  # an initial value sees only the earlier variables
         for v in self.model.beginning:
             keyed = v.process is not None and self.model.processes[v.process].ident is not None
             if v.choice:
@@ -189,7 +190,7 @@ class Unbounded:
         return out
 
     def _as_at_first(self, v: VarDecl, start: Expressions) -> F:
-        """The variable has an initial value."""
+        """The condition that the variable has one of its initial values."""
         if not v.choice:
             return self.w.equal(self.state[v.name], start.state[v.name])
         keyed = v.process is not None and self.model.processes[v.process].ident is not None
@@ -219,7 +220,7 @@ class Unbounded:
                     yield [*good, *way.guards]
 
     def _afterwards(self, name: str, way: Way) -> F:
-        """A property after a step, or of it.  Memoised."""
+        """A property in the state after a step, or a step property of that step.  Memoised."""
         found = self._then.get((name, id(way)))
         if found is None:
             prop = self.props[name]
@@ -285,7 +286,8 @@ class Unbounded:
         return [f for f in case if not any(f is g for n, g in self.good.items() if n not in needed)]
 
     def written(self, q: Query) -> Iterator[tuple[list[Any], str]]:
-        """Each case of a query for export, with the answer of Z3: with only the lemmas, and the totality, that are needed."""
+        """The formulas of each case of a query for export, with Z3's answer.  They have only the lemmas and totality axioms that
+        are needed."""
         late = self.end is not None and time.perf_counter() > self.end
         needed = None if late or self.small is None else self.small.needed(q)
         for case in self.cases(q):
@@ -352,7 +354,7 @@ class Unbounded:
 
     @cached_property
     def everywhere(self) -> list[Any]:
-        """Totality for all keys, and that every match of a pattern is a whole message."""
+        """The totality axioms for all keys, and the axioms that every match of a pattern extends to a whole message."""
         out = []
         for look in self.symbols.lookups:
             ks, x = [unknown(k) for k in look.keys], unknown(look.sort)

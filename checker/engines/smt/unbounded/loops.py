@@ -1,6 +1,6 @@
-"""`for` over a set without a size: each statement of the body is done once, for all elements at the same time.
+"""`for` over a set without a size: each statement of the body runs once, for all elements at the same time.
 
-That is the same as one run for each element, as the runs do not depend on their order.
+This equals one iteration for each element, since the iterations commute.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ from spectrace.checker.engines.smt.unbounded.writing import Writer, type_at
 
 @dataclass(frozen=True)
 class Each:
-    """The elements of a `for`.  when: the condition under which a statement runs for one.  env: the values of names."""
+    """The elements of a `for`.  when(k): the condition under which a statement runs for element k.  env(k): its bindings."""
 
     name: str
     type: Type
@@ -71,7 +71,7 @@ class Loops(Writer):
         return way
 
     def _for_each(self, b: ir.Stmt, each: Each, way: Way) -> tuple[Way, Each]:
-        """Runs one statement for all elements; the new path and names."""
+        """Runs one statement for all elements.  Returns the new path and bindings."""
         here, env = self._here(way), each.env
         match b:
             case ir.Assign(path=(ir.Local(name=name), *_)) if name == each.name:
@@ -115,7 +115,7 @@ class Loops(Writer):
         return replace(way, state={**way.state, b.var: Table(t.key, cell)})
 
     def _gather(self, each: Each, b: ir.Assign, way: Way) -> Way:
-        """The elements that all runs together add to a set, or remove from it."""
+        """Adds to a set, or removes from it, the elements of all iterations at once."""
         here, old, t = self._here(way), way.state[b.var], self.model.vars[b.var].type
         assert isinstance(b.value, ir.Apply) and isinstance(t, Set) and isinstance(old, Members)
         part, adds = b.value.args[1], b.value.op == "union"

@@ -46,7 +46,7 @@ class Operators:
     w: Theory
 
     def fit(self, t: types.Type, v: Value) -> Value:
-        """A value where one of type t is expected."""
+        """The value converted to type t."""
         if isinstance(t, types.Option):
             o = lifted(v)
             return o if o.value is None else Opt(o.present, self.fit(t.elem, o.value))
@@ -131,7 +131,7 @@ class Operators:
         return Members(t, lambda x: both(negation(self.w.less(t, x, a)), negation(self.w.less(t, b, x))))
 
     def _op_only(self, e: ir.Apply, s: Members) -> Value:
-        """The single element, described by what is in the set."""
+        """The only element of a set, as a pick or cut."""
         if not types.is_scalar(e.type) or isinstance(e.type, types.Bool):
             raise Refused(f"the only element of a set of {types.show(e.type)}")
         sort = self.w.sort(e.type)

@@ -1,7 +1,7 @@
-"""Recursive definitions over sorts without a size: a function for the result, and a relation for "the call has one".
+"""Recursive definitions over sorts without a size: a function for the result, and a relation for "the call is defined".
 
-Axioms unfold both by one call.  That calls end follows by induction over a number: if some call has no result, there is one with
-the least such number, and one with the greatest.  Other facts about all calls are not derived.
+Axioms unfold both by one level.  Termination follows by induction over an integer parameter: if some call is undefined, there is
+an undefined call with the least value of it, and one with the greatest.  No other facts are derived by induction.
 """
 
 from __future__ import annotations
@@ -18,11 +18,11 @@ from spectrace.checker.engines.smt.unbounded.shapes import Parts, Refused, Value
 from spectrace.checker.engines.smt.unbounded.sorts import Case
 from spectrace.checker.engines.smt.unbounded.state import Symbols
 
-Result = Callable[[list[Any]], Parts]  # for the terms of the arguments: does the call have a result?, the result
+Result = Callable[[list[Any]], Parts]  # argument terms → (is the call defined?, its result)
 
 
 def called(here: Any, d: Def, args: list[Value]) -> tuple[F, Value]:
-    """Whether a call has a result in the state of the `Expressions` here, and the result."""
+    """Whether a call is defined, and its result.  `here`: the `Expressions` of the current state."""
     w, results = here.w, _results(here, d)
     found = None
     for case in product(*(w.scalars(t, a) for a, (_, t) in zip(args, d.params, strict=True))):
@@ -33,7 +33,7 @@ def called(here: Any, d: Def, args: list[Value]) -> tuple[F, Value]:
 
 
 def _results(here: Any, d: Def) -> dict[tuple[str, ...], Result]:
-    """A function for each case of the arguments.  States share them if the definition reads nothing in which they differ."""
+    """A function for each case of the arguments.  States share these functions if they agree on all that the definition reads."""
     w, inside = here.w, list(used(here.w.model, d.body))
     anything = any(isinstance(x, ir.Enabled) for x in inside)
     read = sorted(here.state if anything else {x.var for x in inside if isinstance(x, ir.Read)})
@@ -56,7 +56,7 @@ def _axioms(here: Any, d: Def, case: tuple[Case, ...], result: Result) -> Iterat
     w = here.w
 
     def call() -> tuple[list[Any], dict[str, Value], F]:
-        """New terms, the arguments made of them, and whether these are of their types."""
+        """Fresh constants, the arguments built from them, and the condition that the arguments fit their types."""
         terms = [[unknown(s) for s in sorts] for _, sorts, _ in case]
         env = {name: make(xs) for (name, _), (_, _, make), xs in zip(d.params, case, terms, strict=True)}
         return [x for xs in terms for x in xs], env, all_of(w.fits(t, env[name]) for name, t in d.params)

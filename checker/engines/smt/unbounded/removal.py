@@ -1,8 +1,8 @@
 """Messages that leave the network: when they are received, lost, or useless, as handlers declare with `discard`.
 
-The network is a set of messages; the number and order of copies matters only to `in_flight`.  So a receive from a bag or channel
-takes the last copy, or not.  After a step, a message remains if it was there or was sent, and some possible receiver does not
-discard it.  Invariant: a step removes the same messages as in an instance (core/discard.py).
+The network is modelled as a set: the number and order of copies matter only to `in_flight`.  So a receive from a bag or channel
+may or may not remove the last copy.  After a step, a message remains if it was there or was sent, and some possible receiver does
+not discard it.  Invariant: a step removes the same messages as in an instance (core/discard.py).
 """
 
 from __future__ import annotations
@@ -45,7 +45,8 @@ class Kind:
         return any_of(some(new, both(net(self.message, p, ys), said(self.values(p, ys)))) for p, new, ys in every_kind)
 
     def whole(self, pattern: Pattern, xs: list[Any]) -> Iterator[tuple[Pattern, list[Any], list[Any]]]:
-        """The patterns without "_" that a pattern covers, each with its new terms and all its terms."""
+        """The patterns without "_" that refine a pattern, each with the fresh constants for its "_" fields and with all its
+        terms."""
         for p in self.w.relations.whole(self.message):
             if p != pattern and not self.w.relations.finer(self.message, p, pattern):
                 continue
@@ -66,7 +67,7 @@ class Kind:
         return found
 
     def is_one(self, vs: list[Value]) -> Callable[[list[Value]], F]:
-        """The condition to be this message."""
+        """A predicate: do a message's fields equal `vs`?"""
         return lambda xs: all_of(self.w.equal(x, v) for x, v in zip(xs, vs, strict=True))
 
 
@@ -87,7 +88,7 @@ class Discarded:
                 raise Refused("`discard` that depends on what was sent", "say it with a variable of the process", a)
 
     def useless(self, here: Expressions, step: Step) -> Iterator[Useless]:
-        """The kinds of messages that a step can make useless, as they are after it."""
+        """For each kind of message that a step can make useless, the useless ones in the state after it."""
         return (Useless(here, self.handlers[message], message) for message in self._concerned(step))
 
     def _concerned(self, step: Step) -> list[str]:
@@ -121,11 +122,11 @@ class Useless(Kind):
         return self._receivers(vs, lambda env: self.here.formula(self.what, env))
 
     def unclear(self, vs: list[Value]) -> F:
-        """The condition has no value for some receiver."""
+        """The `discard` condition is undefined for some receiver."""
         return negation(self._receivers(vs, lambda env: self.here.defined(self.what, env)))
 
     def _receivers(self, vs: list[Value], said: Callable[[dict[str, Value]], F]) -> F:
-        """A formula for every process that can receive the message."""
+        """`said` holds for every process that can receive the message."""
         env: dict[str, Value] = dict(zip(self.names.fields, vs, strict=False))
         if self.names.sender:
             env[self.names.sender] = vs[-1]

@@ -40,7 +40,7 @@ class Term:
 
 @dataclass(frozen=True, eq=False)
 class Cut:
-    """A member v of an ordered sort.  ge(x): x <= v; gt(x): x < v."""
+    """A value v of an ordered sort, given by two predicates instead of a term.  ge(x): x <= v; gt(x): x < v."""
 
     sort: Any
     ge: Callable[[Any], F]
@@ -49,7 +49,7 @@ class Cut:
 
 @dataclass(frozen=True, eq=False)
 class Pick:
-    """A member of an unordered sort.  at(x): it is x."""
+    """A value v of an unordered sort, given by a predicate instead of a term.  at(x): x = v."""
 
     sort: Any
     at: Callable[[Any], F]
@@ -73,7 +73,7 @@ class Parts:
 
 @dataclass(frozen=True, eq=False)
 class OneOf:
-    """One of several records: for each name that it may have, when it has it, and the record then."""
+    """A union: for each possible record name, the condition that the value is that record, and the record."""
 
     cases: dict[str, Opt]
 

@@ -81,7 +81,7 @@ class Small:
 
 
 def _least(solver: z3.Solver, use: dict[str, z3.BoolRef], names: list[str]) -> tuple[str, ...] | None:
-    """A minimal subset with which the solver's formulas are unsatisfiable."""
+    """A minimal unsat core among `names`; None if the solver does not answer unsat."""
     if solver.check([use[n] for n in names]) != z3.unsat:
         return None
     kept = names

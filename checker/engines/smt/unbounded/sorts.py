@@ -32,11 +32,12 @@ from spectrace.checker.engines.smt.unbounded.shapes import (
 
 _enums = count()
 
-Case = tuple[str, list[Any], Callable[[list[Any]], Value]]  # a tag, the sorts of the parts, the value made of such terms
+# a tag, the sorts of the parts, and a constructor from terms of these sorts
+Case = tuple[str, list[Any], Callable[[list[Any]], Value]]
 
 
 def _present(case: Case) -> Case:
-    """A case of a type, as one of its option."""
+    """A case of a type, lifted to its option type."""
     tag, sorts, make = case
     return f"some{tag}", sorts, lambda xs: Opt(TRUE, make(xs))
 
@@ -61,7 +62,7 @@ class Sorts:
                 return self.sorts.setdefault(name, z3.DeclareSort(names.sort(name)))
             case types.Enum(name, members):
                 if t not in self.enums:
-                    n = next(_enums)  # the solver takes each name once
+                    n = next(_enums)  # Z3 rejects a second enum of the same name
                     sort, consts = z3.EnumSort(names.enum(name, n), [names.member(name, m, n) for m in members])
                     self.enums[t] = sort, dict(zip(members, consts, strict=True))
                 return self.enums[t][0]
@@ -146,7 +147,7 @@ class Sorts:
         raise Refused(f"a value of type {types.show(t)} cannot stand in a message, in a set, or under a quantifier", ONE_BY_ONE)
 
     def sequences(self, elem: types.Type) -> tuple[Any, Callable[[Any], Sequence]]:
-        """The sort of sequences of such elements, and a term of it as a sequence."""
+        """The sort of sequences of such elements, and a function that turns its terms into Sequences."""
         raise Refused(f"a sequence of {types.show(elem)} here")
 
     def _product(self, ts: list[types.Type], whole: types.Type) -> list[Case]:

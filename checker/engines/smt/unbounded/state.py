@@ -1,7 +1,7 @@
 """States over sorts without a size: symbols for the parts of each variable, and relations for each kind of message.
 
-A map to an ordered type is two relations, "x <= m[k]" and "x < m[k]"; a map to another sort is one, "x is m[k]".  That m[k]
-exists is asserted only for the terms of a query, and for all k only as a last resort.  Messages have a relation for each pattern
+A map to an ordered type is two relations, "x <= m[k]" and "x < m[k]"; a map to another sort is one, "x is m[k]".  Totality (m[k]
+exists) is asserted only for the terms of a query, and for all k only as a last resort.  Messages have a relation for each pattern
 of fields that the spec uses, so that "sent M(a, _)" needs no quantifier.
 """
 
@@ -41,7 +41,7 @@ Make = Callable[[list[Any]], Value]
 
 @dataclass(frozen=True)
 class Lookup:
-    """A value that exists for all keys: the sorts of the keys, its sort, and the relation between them."""
+    """A total function encoded as a relation: the sorts of its keys, the sort of its value, and the relation `at`."""
 
     name: str
     keys: tuple[Any, ...]

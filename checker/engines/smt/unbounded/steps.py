@@ -46,7 +46,7 @@ class Runner(Loops):
         return [self._discard(step, w) for w in ends], self.faults
 
     def _discard(self, step: Step, way: Way) -> Way:
-        """The way without the messages that are useless after it; whether they are must have a value."""
+        """The path with useless messages removed.  An undefined `discard` condition is a spec fault."""
         for useless in self.discarded.useless(self._here(way), step):
             way = self._unless_fault(way, negation(useless.exists(way.net, useless.unclear)))
             way = replace(way, net=useless.without(way.net, useless.so))
@@ -78,7 +78,7 @@ class Runner(Loops):
             yield from self._with(grown, rest)
 
     def _received(self, a: Action, way: Way) -> Iterator[Way]:
-        """A message that was sent, to this receiver."""
+        """The paths on which the handler receives a message from the network."""
         r = a.receive
         assert r is not None
         d = self.model.messages[r.message]
@@ -94,7 +94,7 @@ class Runner(Loops):
                 yield self._without(r.message, vs, got)
 
     def _without(self, message: str, vs: list[Value], way: Way) -> Way:
-        """The path on which it was the last copy."""
+        """The path on which the last copy of this message leaves the network."""
         kind = Kind(self.w, message)
         return replace(way, net=kind.without(way.net, kind.is_one(vs)))
 

@@ -46,7 +46,7 @@ from spectrace.checker.engines.smt.unbounded.values import World
 
 
 class Theory(World):
-    """The sorts of a model, its quorums and its parameters.  `params`: those whose value matters (switches)."""
+    """The sorts of a model, its quorums and its parameters.  `params`: the bool and enum parameters, whose values are fixed."""
 
     def __init__(self, model: Model, params: dict[str, Any], numbers: bool = False) -> None:
         super().__init__(numbers)
@@ -120,7 +120,7 @@ class Theory(World):
         return both(low, high)
 
     def fits(self, t: types.Type, v: Value) -> F:
-        """Is the value, whose type may be wider, one of type t?  Raises NeedsNumbers."""
+        """Is the value, whose type may be wider, a value of type t?  Raises NeedsNumbers."""
         match t:
             case types.Int():
                 return self._fits_number(t, lifted(v).value)

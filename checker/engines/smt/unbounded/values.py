@@ -50,7 +50,7 @@ from spectrace.checker.engines.smt.unbounded.shapes import (
 
 
 class World(Comparisons):
-    """Values made of others, and functions of values."""
+    """Builds values from other values, and applies functions to them."""
 
     def plus(self, a: Value, b: Value, sign: int) -> Value:
         """a + b, or a - b: of whole numbers."""
@@ -59,7 +59,7 @@ class World(Comparisons):
         return self.whole_numbers([a, b], lambda xs: Term(xs[0] + xs[1] if sign > 0 else xs[0] - xs[1]))
 
     def whole_numbers(self, vs: list[Value], body: Callable[[list[Any]], Value]) -> Value:
-        """`body` of whole numbers."""
+        """`body` applied to the values as integer terms."""
         if not self.numbers:
             raise NeedsNumbers
         return self.within_all([self.settle(v, z3.IntSort()) for v in vs], body)

@@ -1,4 +1,4 @@
-"""What can happen in a model of any size: the actions and faults, and the ways in which they can go."""
+"""The steps of a model of any size (its actions and faults), and the paths through them."""
 
 from __future__ import annotations
 

@@ -46,7 +46,7 @@ class Writer:
         return Expressions(self.w, way.state, way.net)
 
     def _safe(self, way: Way, *es: ir.Expr) -> Way:
-        """The path on which these expressions have values; otherwise there is a fault."""
+        """The path on which these expressions are defined.  The opposite case is recorded as a fault."""
         here = self._here(way)
         return self._unless_fault(way, all_of(here.defined(e, way.env) for e in es))
 
