@@ -1,4 +1,4 @@
-"""Recursive definitions with compiled bodies.  They give what core/functions.py defines, and remember their latest results."""
+"""Recursive definitions with compiled bodies.  The results are those of core/functions.py; the latest ones are cached."""
 
 from __future__ import annotations
 
@@ -10,12 +10,12 @@ from spectrace.checker.core.meaning import Fault, State
 from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.values import Map, Value
 
-DIRECT = 40  # calls on Python's stack; deeper ones wait in a list
-KEPT = 32  # results of outermost calls: a step often asks again, or for one element more
+DIRECT = 40  # the recursion depth on Python's stack; deeper calls go on an explicit stack
+KEPT = 32  # cached outermost calls: a step often repeats one, or extends it by one element
 
 
 class _Calls:
-    """One outermost call.  known: for each definition, the calls that have ended."""
+    """The context of one outermost call.  known: the memoized results of each definition."""
 
     def __init__(self, bodies: dict[str, Callable[..., Value]], state: State) -> None:
         self.state, self.depth = state, 0
@@ -37,8 +37,8 @@ class _Results(dict[Arguments, Value]):
 
 
 class Called:
-    """Stands for a Function.  names: those of the compiled bodies in `space`; each takes the state, the results of all
-    definitions, and its arguments."""
+    """The compiled form of a Function.  names: the name in `space` of each compiled body, which takes the state, the results of
+    all definitions, and its arguments."""
 
     def __init__(self, function: Function, names: dict[str, str], space: dict[str, Any]) -> None:
         self.function, self.names, self.space = function, names, space
@@ -58,7 +58,7 @@ class Called:
         try:
             return _latest(latest, args, self._ended(calls, args))
         finally:
-            calls.known.clear()  # they refer to each other
+            calls.known.clear()  # breaks the reference cycles
 
     def _ended(self, calls: _Calls, first: Arguments) -> Value:
         waiting = {(self.function.name, first): None}
@@ -76,7 +76,7 @@ class Called:
 
 
 def _latest(kept: dict[Arguments, Any], key: Arguments, value: Any) -> Any:
-    """The value, which takes the place of the oldest one if there are many."""
+    """Stores the value in a cache, evicts the oldest entry if the cache is full, and returns the value."""
     kept[key] = value
     if len(kept) > KEPT:
         del kept[next(iter(kept))]

@@ -1,4 +1,4 @@
-"""Finds the message fields that give the only relevant values of a quantified variable.
+"""Finds the message fields that contain all relevant values of a quantified variable.
 
 In `forall v: Value. sent Chosen(v) implies …` only values that a Chosen message carries can make the body false.  The type may be
 huge, while a run has few messages.
@@ -9,12 +9,12 @@ from __future__ import annotations
 from spectrace.checker.core import ir
 
 Known = tuple[tuple[int, str], ...]  # fields, by position, and the names that they must equal
-Field = tuple[str, int, Known]  # a message, the position of the field, and what is known of its other fields
+Field = tuple[str, int, Known]  # a message, the position of the field, and the constraints on its other fields
 
 
 def fields_of(name: str, e: ir.Expr, wanted: bool) -> frozenset[Field] | None:
-    """The fields of sent messages among whose values `name` must be for `e` to be `wanted`; None if `e` can be `wanted` for other
-    values, too."""
+    """The message fields such that `e` can equal `wanted` only if `name` occurs in one of them; None if there are no such
+    fields."""
     alias: dict[str, str] = {}  # names that stand for other names
 
     def either(*found: frozenset[Field] | None) -> frozenset[Field] | None:

@@ -40,7 +40,7 @@ Run = Callable[[Pick], Any]
 
 
 def chosen(x: Any) -> Value:
-    """The chosen value.  An option whose condition faults is a pair with that Fault, which is raised here."""
+    """The chosen value.  An option whose condition faults is a pair (value, Fault); choosing it raises the Fault."""
     if type(x) is tuple and len(x) == 2 and isinstance(x[1], Fault):
         raise x[1]
     return x
@@ -83,7 +83,7 @@ class Paths:
         return chosen(self.trail[self.at - 1][1])
 
     def _advance(self) -> bool:
-        """Replaces the last choice that has another option."""
+        """Backtracks: advances the last choice that has another option.  False if there is none."""
         while self.trail:
             site, _, rest = self.trail.pop()
             for x in rest:

@@ -30,7 +30,7 @@ class Explorer:
     """One exploration.  `states` has every state found, with its parent and the first step that led to it."""
 
     def __init__(self, instance: Instance, limits: Limits | None = None, deadlock: bool = True, viewed: bool = False) -> None:
-        """viewed: with the view of the instance, if it has one."""
+        """`viewed`: identify states by the view of the instance, if it has one."""
         self.seen = view.seen(instance) if viewed and instance.view else []
         instance = view.watched(instance) if self.seen else instance
         self.instance, self.limits, self.deadlock = instance, limits or Limits(), deadlock
@@ -45,7 +45,8 @@ class Explorer:
         self.reachable = [p for p in instance.properties if p.kind == "reachable"]
 
     def key(self, state: State) -> Key:
-        """What tells a state from others.  All states in which the view has no value are alike: the first reports the fault."""
+        """The key that identifies a state.  All states with an undefined view share one key; the first of them reports the
+        fault."""
         if not self.seen:
             return key(state)
         try:

@@ -19,8 +19,8 @@ def both(a: ir.Expr, b: ir.Expr) -> ir.Expr:
 
 
 class Expressions(Loops):
-    """Writes expressions.  `cells`: the code of one process, which has only its own variables, and not the maps of all processes.
-    `log`: the network is no variable but a log beside the state, which only properties read."""
+    """Writes expressions.  `cells`: write the code of one process, which has its own cells instead of the maps over all
+    processes.  `log`: the network is not a variable but a separate log, which only properties read."""
 
     def __init__(self, module: Module, cells: bool = False, log: bool = False) -> None:
         super().__init__(module)
@@ -66,10 +66,10 @@ class Expressions(Loops):
         raise AssertionError(f"not an instance-level expression: {e}")
 
     def _called(self, f: Function) -> str:
-        """The name of a recursive definition.  If its bodies cannot be compiled, they are evaluated."""
+        """The Python name of a recursive definition.  If its bodies cannot be compiled, they are interpreted."""
         names: dict[str, str] = {}
         called = self.module.keep(Called(f, names, self.module.space), "K", ("called", f))
-        if getattr(self.module.space[called], "names", None) is not names:  # it was written before
+        if getattr(self.module.space[called], "names", None) is not names:  # already compiled
             return called
         try:
             for i, (name, (params, body)) in enumerate(f.bodies.items()):
@@ -80,7 +80,7 @@ class Expressions(Loops):
         return called
 
     def define(self, name: str, called: list[str], params: tuple[str, ...], body: ir.Expr) -> None:
-        """Adds a body as `Called` takes it.  called: the definitions that it may call."""
+        """Adds a function for a body, with the signature that `Called` expects.  called: the definitions that it may call."""
         self.called, self.env = called, {n: self.name(n) for n in (*called, *params)}
         text = self.expr(body)
         lines = [f"{self.env[n]} = KNOWN[{n!r}]" for n in called] + [f"{local} = S[{v!r}]" for v, local in self.vars.items()]
@@ -175,7 +175,7 @@ class Expressions(Loops):
         return self.temp(f"extreme({self.node(e)}, {r})")
 
     def _joined(self, e: ir.Fold, x: str, over: str, lines: list[str], test: str, inner: list[str], value: str) -> str:
-        """The union of sets, or sequences one after the other."""
+        """A fold that unites sets or concatenates sequences."""
         wrap = "frozenset" if e.kind == "union" else "tuple"
         if e.kind == "concat" and not over.startswith("range("):
             over = f"sorted({over})"
@@ -227,7 +227,7 @@ class Expressions(Loops):
         return e.name in self.called if isinstance(e, ir.Local) else isinstance(e, ir.Const) and isinstance(e.value, Function)
 
     def _own(self, args: tuple[ir.Expr, ...]) -> bool:
-        """Are they a variable of the process and its own identity?"""
+        """Are the arguments a process variable and `self`?"""
         return (
             isinstance(args[0], ir.Read)
             and isinstance(args[1], ir.Local)

@@ -1,7 +1,7 @@
-"""Loops over domains, with fewer elements and less work for each.
+"""Optimized loops over domains: fewer iterations, and less work in each.
 
-- A costly expression that does not depend on the element is computed once, when the loop first needs it.  So it faults only if it
-  would fault without this (`_hoisted`).
+- A costly loop-invariant expression is computed once, when the loop first needs it (`_hoisted`).  Evaluating it lazily
+  introduces no new faults.
 - A search for an item in a sequence uses a table of positions (`matching`).
 - Comparisons at the start of a condition narrow a range (`narrowed`).
 - For a huge type only the values in messages are tried, if no others can matter (`carried`).
@@ -77,8 +77,8 @@ class Loops(Operators):
         super().__init__(module)
         self.loops: list[Loop] = []  # the enclosing loops, the outermost first
         self.depends: dict[str, frozenset[int]] = {}  # the loops that the value of a name in `env` depends on
-        self.fixed: frozenset[int] = frozenset()  # the loops whose element does not matter for the expression at hand
-        self.within: dict[str, tuple[ir.Expr, str]] = {}  # for the name of an index, its sequence and the text of that
+        self.fixed: frozenset[int] = frozenset()  # loops for which the current expression is already hoisted
+        self.within: dict[str, tuple[ir.Expr, str]] = {}  # index variable → the sequence that it ranges over, and its Python text
         self.answers: dict[str, str] = {}  # names for the results of calls of LOG, by the call
 
     def _loops_of(self, e: ir.Expr) -> frozenset[int]:
@@ -86,8 +86,8 @@ class Loops(Operators):
         return frozenset[int]().union(*(self.depends[n] for n in free(e) if n in self.depends))
 
     def _place(self, e: ir.Expr) -> int | None:
-        """The outermost loop that an expression does not depend on; None if there is none.  If the expression depends on a loop
-        within that one, its values need a table, which only heavy expressions are worth."""
+        """The outermost loop that an expression does not depend on; None if there is none.  If it depends on a loop nested in
+        that one, hoisting needs a table, which pays off only for heavy expressions."""
         on = self._loops_of(e)
         at = next((i for i in range(len(self.loops)) if i not in on | self.fixed), None)
         return None if at is None or (any(i > at for i in on) and not heavy(e)) else at

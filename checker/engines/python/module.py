@@ -71,7 +71,7 @@ class Module:
 
 @lru_cache(maxsize=256)
 def _code(source: str, name: str) -> CodeType:
-    """Several logs or seeds of one spec often need the same module."""
+    """Cached, since several logs or seeds of one spec often need the same module."""
     with warnings.catch_warnings():
         warnings.simplefilter("ignore", SyntaxWarning)  # generated code may contain `3 is not None`
         return compile(source, f"<{name}>", "exec")

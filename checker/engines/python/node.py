@@ -186,8 +186,8 @@ class Nodes:
         self.processes = {p: self._process(p) for p in instance.model.processes}
 
     def definition(self, found: Def, anybody: bool = False) -> Callable[[State, Value], Value]:
-        """A definition of a process without parameters, as a function of a node's variables and identity.  anybody: it must not
-        depend on the identity.  Raises NotLocal."""
+        """A parameterless definition of a process, as a function of a node's variables and identity.  anybody: refuse a
+        definition that depends on the identity.  Raises NotLocal."""
         module = Module(self.instance)
         w = Writer(module, cells=True)
         w.env["self"] = "SELF"

@@ -30,7 +30,7 @@ def judge(instance: Instance, result: Result, limits: Limits | None = None) -> R
 
 
 def judge_fairness(instance: Instance, result: Result, limits: Limits | None = None) -> Result:
-    """The result of an exploration, updated by the check of what the abstract specs promise of fair behaviours."""
+    """The result of an exploration, updated by the check of the abstract specs' fairness conditions."""
 
     def look() -> Result:
         for r in instance.refinements:

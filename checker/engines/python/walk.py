@@ -59,7 +59,7 @@ class Walker:
         return self.random.choice([move for move in moves if move[0].name == name])
 
     def some_initial(self, number: int) -> list[State]:
-        """So many random initial states; fewer if there are fewer."""
+        """Up to `number` initial states: the first ones if all are listed, else random ones."""
         return self.initial[:number] if self.initial is not None else list(islice(self._drawn(), number))
 
     def _drawn(self) -> Iterator[State]:
@@ -78,7 +78,7 @@ class Walker:
         """The possible steps; a Result if one faults, or if there is a deadlock."""
         moves = [(a, o) for a in self.instance.actions for o in successors(self.instance, a, state)]
         for a in {a.name for a, o in moves if o.state == state}:
-            self.fired[a] = self.fired[a] or 1  # it happens, but is not chosen
+            self.fired[a] = self.fired[a] or 1  # a stuttering step counts as fired, but is never chosen
         fault = next((o.fault for _, o in moves if o.fault), None)
         if fault:
             return self._faulty(fault)
@@ -131,7 +131,8 @@ def without_loops(trace: Trace) -> Trace:
 
 
 def walks(walker: Walker, number: int, depth: int, result: Result) -> list[Trace]:
-    """So many walks, or up to the first one that finds something: `result` then says what.  It is right after each walk."""
+    """Runs `number` walks, stopping at the first violation.  `result` is updated after each walk, so it is valid if
+    interrupted."""
     found: list[Trace] = []
     result.fired, result.witnesses = walker.fired, walker.witnesses
     while walker.initial != [] and len(found) < number and result.verdict is Verdict.UNKNOWN:
