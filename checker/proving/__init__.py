@@ -1,1 +1,1 @@
-"""Proofs with a solver: what is asked, what becomes of a refuted question, and lemmas that are found."""
+"""Proofs with a solver: answering queries, examining refuted ones, and finding lemmas."""

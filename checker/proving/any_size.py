@@ -1,7 +1,7 @@
-"""Proofs for all sizes.  Refuted queries are checked at small sizes, where the definition can replay a counterexample.
+"""Proofs for all sizes.  Refuted queries are checked at small sizes, where `meaning` can replay a counterexample.
 
-Invariant: the final answer "refuted" means that there is a counterexample at sizes that are shown.  If no small instance confirms
-a model of the solver, the answer is "unknown".
+Invariant: the final answer "refuted" means that there is a counterexample at the reported sizes.  If no small instance confirms a
+model of the solver, the answer is "unknown".
 """
 
 from __future__ import annotations
@@ -29,12 +29,12 @@ from spectrace.checker.proving.induction import Attempt, Proof, Settings, ask_al
 
 TIMEOUT, SMALL_SECONDS = 10.0, 30.0  # seconds: for a query; for all counterexamples at small sizes
 SMALL_TIMEOUT = 5.0  # seconds: for a query at a small size; for further counterexamples
-ATTEMPTS = 12  # time-outs that a query may take, with its cases and encodings
-LARGEST = 4  # of a sort
+ATTEMPTS = 12  # a query may take this many time-outs, for all its cases and encodings
+LARGEST = 4  # the largest size of a sort in the search for counterexamples
 
 
 class AttemptAny(Attempt):
-    """A proof for any size.  Uses only the switches and faults of the instance."""
+    """A proof for any size.  Of the instance it uses only the switches (bool and enum parameters) and the faults."""
 
     def encode(self) -> None:
         self.proof, self.encoded = prepare(self.instance, self.settings)
@@ -95,7 +95,8 @@ def _open(proof: Proof) -> list[Query]:
 
 
 def _refuted(proof: Proof, encoded: Unbounded) -> Iterator[tuple[Instance, Query, Induction, Query]]:
-    """The queries with a counterexample at a small size, the smallest first: (instance, query, its encoding, the query there)."""
+    """Yields (instance, query, encoding of the instance, query in that encoding) for each query that a small instance refutes,
+    the smallest instance first."""
     end, decided = time.perf_counter() + SMALL_SECONDS, True
     for small in _small(proof.instance):
         if time.perf_counter() > end or not _open(proof):

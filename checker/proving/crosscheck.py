@@ -14,7 +14,7 @@ from spectrace.checker.report import text as report
 from spectrace.checker.report.crosscheck import CrossCheck
 from spectrace.checker.verdict import Limits, State
 
-SAMPLE, EXPLORED = 200, 200_000  # states: compared; explored to choose them from
+SAMPLE, EXPLORED = 200, 200_000  # how many states are compared; how many are explored to sample them from
 ENCODING = 5.0  # seconds for the solver's terms
 SECONDS = 10.0  # for everything
 

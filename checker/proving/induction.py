@@ -32,13 +32,13 @@ from spectrace.checker.verdict import Limits, Result, Trace, Verdict
 
 CTI_SECONDS = 10.0
 FIRST_TIMEOUT = 2.0  # time-out of the first round: most queries need less
-KILLABLE_FROM = 20.0  # seconds left from which on compilation runs in a process that can be killed
+KILLABLE_FROM = 20.0  # with fewer seconds left, compilation runs in a process that can be killed
 
 
 @dataclass(frozen=True)
 class Settings:
-    """timeout: seconds for each query.  max_states: of the search for a counterexample.  end: the time limit (of
-    time.perf_counter).  memory: bytes that may be taken in addition."""
+    """timeout: seconds per query.  max_states: limits the search for a counterexample.  end: the deadline (time.perf_counter).
+    memory: how many additional bytes may be used."""
 
     k: int = 1
     jobs: int = 1
@@ -74,14 +74,14 @@ class Proof:
     label: Label | None = None
     found: Report | None = None  # a real counterexample, from an initial state
     step: Report | None = None  # the counterexample to induction, explained
-    scope: tuple[str, ...] | None = None  # of a proof for any size: which sizes are open; None: a proof of this instance
+    scope: tuple[str, ...] | None = None  # in a proof for any size, the description of its scope; None: one instance
     shown: Instance | None = None  # the instance of the counterexample to induction, if it is another one
-    confirmed: set[Query] = field(default_factory=set)  # of a proof for any size: the queries refuted at a small one
+    confirmed: set[Query] = field(default_factory=set)  # in a proof for any size, the queries refuted at a small size
     tried: Instance | None = None  # the largest instance without a counterexample to open queries
     seconds: dict[str, float] = field(default_factory=dict)
     late: bool = False  # did the time limit end the proof?
     nothing: bool = False  # does the bound exclude every initial state?
-    assumed: list[str] = field(default_factory=list)  # sizes that the spec leaves out, if they may be too small here
+    assumed: list[str] = field(default_factory=list)  # sizes that the spec leaves out and that are only assumed to suffice
 
     def status(self, status: str) -> list[Answered]:
         """The answers with this status, without those to POSSIBLE and IMPLIED queries."""
@@ -99,7 +99,7 @@ class Proof:
         return {n: self.instance.sizes[n] for n, d in params.items() if isinstance(d.type, Bool | Enum)}
 
     def cut_short(self) -> None:
-        """At the time limit: unanswered queries are unknown, and a counterexample without a label is dropped."""
+        """At the time limit: marks unanswered queries unknown, and drops a counterexample whose reachability was not checked."""
         self.late = True
         known = {a.query for a in self.answered}
         self.answered += [Answered(q, "unknown", 0.0) for q in self.plan.rest(self.implied) if q not in known]
@@ -151,7 +151,7 @@ class Attempt:
         return True
 
     def whole(self) -> Proof:
-        """Both, one after the other."""
+        """Runs both parts."""
         if not self.ask():
             raise no_time()
         return self._explained()
@@ -174,7 +174,7 @@ class Attempt:
         self.settle()
         return self.proof
 
-    # of a proof of an instance
+    # stages of the proof of an instance; AttemptAny overrides them
 
     def encode(self) -> None:
         self.induction = Induction(self.instance, self.settings.k, self.settings.deadlock)
@@ -198,7 +198,7 @@ def prove(instance: Instance, settings: Settings, progress: Callable[[Answered],
 
 
 def has_room(proof: Proof) -> bool:
-    """Does what is proved imply that the sizes which the spec leaves out are large enough?"""
+    """Do the proved properties imply that the sizes which the spec leaves out are large enough?"""
     settings = proof.settings
     try:
         with until(settings.end):
@@ -209,7 +209,7 @@ def has_room(proof: Proof) -> bool:
 
 @contextmanager
 def encoding(settings: Settings) -> Iterator[None]:
-    """For the encoding of queries.  Raises Unable if it takes longer than the time limit."""
+    """A context for encoding queries.  Raises Unable at the time limit."""
     try:
         with until(settings.end):
             yield
@@ -329,7 +329,7 @@ def judge(proof: Proof) -> None:
 
 
 def _result(instance: Instance, cti: Cti) -> Result:
-    """A counterexample to induction in the vocabulary of `check`."""
+    """A counterexample to induction as a Result, like those of `check`."""
     if cti.query.kind == p.DEADLOCK:
         return Result(Verdict.DEADLOCK, engine="smt", trace=cti.trace)
     text, place = cti.fault or ("", None)

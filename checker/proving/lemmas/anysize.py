@@ -1,8 +1,7 @@
-"""Queries for any size, with clauses as hypotheses.  Counterexamples are models of the solver, given as the truth of atoms.
+"""Queries for any size, with clauses as hypotheses.  A counterexample is a model of the solver, given as truth tables of atoms.
 
-Lemmas that suffice at each fixed size may not suffice for all sizes at once: an argument that follows a ring is longer on a
-longer ring.  So further lemmas are derived from models for any size.  Small models are tried first, with one to three elements of
-a sort.
+Lemmas that suffice at each fixed size may not suffice for all sizes at once: an argument that follows a ring grows with the ring.
+So further lemmas are derived from models for any size.  Small models are tried first, with one to three elements of a sort.
 """
 
 from __future__ import annotations
@@ -30,7 +29,7 @@ from spectrace.checker.proving.lemmas.backward import INITIALLY, Asked, Needed, 
 from spectrace.checker.proving.lemmas.samples import Bits, Tables
 
 SIZES = (1, 2, 3)  # elements of each sort in a model
-TIMEOUT, LONG_TIMEOUT = 3.0, 10.0  # seconds for an attempt; for one that may save many others
+TIMEOUT, LONG_TIMEOUT = 3.0, 10.0  # seconds for an attempt; for an IMPLIED query, which saves many others
 
 
 class AnySize:
@@ -44,8 +43,8 @@ class AnySize:
         self.implied = self._implied(start)
 
     def _implied(self, start: Needed) -> dict[str, Query]:
-        """The invariants that follow from clauses and each other, with the clauses that sufficed at fixed sizes.  They need no
-        further queries."""
+        """The invariants that follow from each other and from the clauses that sufficed at fixed sizes.  They need no further
+        queries."""
         found: dict[str, Query] = {}
         for name in self.encoded.plan.invariants:
             core = start.get((p.IMPLIED, name, None, ""))
@@ -100,7 +99,7 @@ class AnySize:
         return [*asserted, *extra, *self.encoded.local(asserted), *self.encoded.background([*asserted, *extra])], names
 
     def _case(self, case: list[F], given: list[Clause]) -> frozenset[Clause] | None:
-        """The clauses with which the formulas are unsatisfiable; None if there are none."""
+        """The clauses in the unsat core; None if there is a counterexample.  Raises Undecided if the solver finds neither."""
         some, names = self._formulas(case, given)
         core = self._proved(some, names)
         if core is None:
@@ -157,7 +156,7 @@ class AnySize:
         return self._said[c]
 
     def formula(self, c: Clause, where: Expressions) -> F:
-        """The clause, about a state."""
+        """The clause as a formula over a state."""
         kinds: dict[int, Type] = {}
         for a, vs, _ in c.literals:
             for v, (_, t) in zip(vs, self.words.atoms[a].slots, strict=True):
@@ -188,8 +187,8 @@ class AnySize:
 
 
 def harmless(encoded: Unbounded, a: Atom) -> Atom:
-    """The atom with the signs that it may have in a lemma for any size: something of a sort that exists for everything of that
-    sort makes a solver go round in circles (and may be true only because instances are finite)."""
+    """The atom with the polarities in which it may occur in a lemma.  A forall-exists alternation within one sort leaves EPR, so
+    the solver may not terminate (and the lemma may hold only because instances are finite)."""
     try:
         f, slots = generic(encoded, a)
     except (Refused, NeedsNumbers):
@@ -199,12 +198,12 @@ def harmless(encoded: Unbounded, a: Atom) -> Atom:
 
 
 def _said_of_all(encoded: Unbounded) -> set[str]:
-    """The sorts of which the spec itself says that something exists for everything: a lemma may say such things, too."""
+    """The sorts for which the spec already has a forall-exists alternation within the sort, so that lemmas may have one, too."""
     return set().union(*(exist(f.pos, True, frozenset()) for f in encoded.good.values()))
 
 
 def generic(encoded: Unbounded, a: Atom) -> tuple[F, list[Any]]:
-    """What an atom says of constants in its slots."""
+    """The formula of an atom with fresh constants in its slots, and these constants."""
     slots = []
     env: Env = {}
     for n, t in a.slots:
@@ -216,8 +215,8 @@ def generic(encoded: Unbounded, a: Atom) -> tuple[F, list[Any]]:
 
 
 def exist(f: Any, asserted: bool, over: frozenset[str] | None = None) -> set[str]:
-    """The sorts of which something exists, where the formula is asserted (or denied); `over`: only those of which something
-    exists for everything of the same sort, or of these."""
+    """The sorts of the existential quantifiers of a formula in this polarity.  If `over` is given: only sorts that are in `over`
+    or have an enclosing universal quantifier."""
     if z3.is_quantifier(f):
         own = {f.var_sort(i).name() for i in range(f.num_vars())}
         if f.is_exists() == asserted:
@@ -262,7 +261,7 @@ class Structure(Tables):
         return self._elements[sort.name()]
 
     def table(self, i: int) -> Bits:
-        """The truth of an atom for each choice for its slots."""
+        """The truth of an atom for each assignment of its slots."""
         said, slots = generic(self.oracle.encoded, self.atoms[i])
         formula = said.pos
         rows = product(*self.domains[i])

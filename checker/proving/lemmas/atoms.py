@@ -1,4 +1,4 @@
-"""Atoms, which are text and its typed expression, and clauses of them.
+"""Atoms, each a text with its typed expression, and clauses over them.
 
 A clause is a lemma: a universally quantified disjunction of atoms and negated atoms.  Clauses that differ only in the names of
 variables are equal.
@@ -25,7 +25,7 @@ from spectrace.checker.source import Source
 
 @dataclass(frozen=True)
 class Atom:
-    """slots: the free names of `expr`, with their types.  signs: may it occur negated, and as it is, in a lemma?"""
+    """slots: the free names of `expr`, with their types.  signs: may it occur in a lemma (negatively, positively)?"""
 
     pattern: Pattern
     slots: tuple[tuple[str, Type], ...]
@@ -33,7 +33,7 @@ class Atom:
     signs: tuple[bool, bool] = (True, True)
 
 
-Literal = tuple[int, tuple[int, ...], bool]  # the number of an atom, the variables in its slots, and whether it holds
+Literal = tuple[int, tuple[int, ...], bool]  # the index of an atom, the variables in its slots, and its polarity
 
 
 @dataclass(frozen=True)
@@ -130,7 +130,7 @@ class Words:
 
 
 def renamed(p: Pattern, names: dict[str, str]) -> Pattern:
-    """A pattern with other names for what it binds."""
+    """A pattern with its bound variables renamed."""
     import re
 
     return replace(p, text=re.sub(r"\b[xq]\b", lambda m: names[m[0]], p.text)) if "(exists q" in p.text else p
@@ -152,8 +152,8 @@ def _atom(p: Pattern, e: Expr) -> Atom:
 
 
 def prefixes(words: Words, most: int, wide: bool = False) -> list[tuple[str, ...]]:
-    """The types that a lemma may quantify over, the fewest first.  `wide`: as many of one as two atoms need that have no name in
-    common."""
+    """The quantifier prefixes of lemmas, as tuples of at most `most` types, the shortest first.  `wide`: allow enough variables
+    of each type for two atoms that share none."""
     need = Counter[str]()
     for a in words.atoms:
         for t, n in Counter(a.pattern.slots).items():
@@ -168,7 +168,7 @@ def prefixes(words: Words, most: int, wide: bool = False) -> list[tuple[str, ...
 
 
 def literals(words: Words, types: tuple[str, ...]) -> list[tuple[int, tuple[int, ...]]]:
-    """The atoms about variables of these types; of those that say the same, one."""
+    """The instances of atoms over variables of these types.  Of the two orders of a symmetric atom only one is kept."""
     out = []
     for i, a in enumerate(words.atoms):
         choices = [[v for v, t in enumerate(types) if t == s] for s in a.pattern.slots]
@@ -181,7 +181,7 @@ def literals(words: Words, types: tuple[str, ...]) -> list[tuple[int, tuple[int,
 
 
 def mirrored(p: Pattern) -> bool:
-    """Does it say the same with its two slots exchanged?"""
+    """Is the atom symmetric in its two slots?"""
     left, _, right = p.text.partition(" == ")
     return len(p.slots) == 2 and p.filled(["$1", "$0"]) == f"{right} == {left}"
 

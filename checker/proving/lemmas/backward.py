@@ -52,7 +52,7 @@ Needed = dict[Asked, frozenset[Clause]]
 
 
 def named(t: Target, part: str, actions: list[str]) -> Asked:
-    """What is asked, given the names of the actions."""
+    """The name-based key of a query, which is the same for all oracles.  `actions`: the names of the actions."""
     q = t.query
     if q is None:
         return INITIALLY if part == INITIALLY else PRESERVED, None, t.clause, "" if part == INITIALLY else part
@@ -71,7 +71,7 @@ class Oracle(Protocol):
         """The parts of a target, each a query of its own."""
 
     def asked(self, t: Target, part: str) -> Asked:
-        """What is asked, in names."""
+        """The name-based key of a query (see `named`)."""
 
     def ask(self, t: Target, part: str, given: list[Clause]) -> frozenset[Clause] | None:
         """The clauses that the proof used; None: there is a counterexample.  Raises Late, Undecided."""
@@ -82,8 +82,8 @@ class Oracle(Protocol):
 
 @dataclass
 class Backward:
-    """One search.  `proved`: for each target and part the clauses that were needed; `start`: clauses to begin with; `hints`: the
-    clauses that were needed elsewhere, by what is asked and of which action."""
+    """One search.  `proved`: the unsat core of each target and part.  `start`: the clauses to begin with.  `hints`: the unsat
+    cores of an earlier search."""
 
     oracle: Oracle
     pool: Pool
@@ -97,7 +97,7 @@ class Backward:
         while True:
             needed, failed = self._closed(None)
             if failed is None:
-                return needed if self.start else self._fewest(needed)  # the first clauses are minimal already
+                return needed if self.start else self._fewest(needed)  # with `start`, the clauses are minimal already
             if failed.clause is None:
                 return None
             self.ban(failed.clause)
@@ -115,12 +115,12 @@ class Backward:
             if c in found:
                 kept, failed = self._closed([x for x in found if x != c])
                 found = kept if failed is None else found
-        self._closed(found)  # `proved` then speaks of these
+        self._closed(found)  # updates `proved` for the final clauses
         return found
 
     def _closed(self, allowed: list[Clause] | None) -> tuple[list[Clause], Target | None]:
-        """The clauses that the goals need, those that these need, and so on; or the first target that cannot be proved.
-        `allowed`: no others may be used."""
+        """The transitive closure of the clauses that the goals need, or the first target that cannot be proved.  `allowed`: if
+        given, the only clauses that may be used."""
         todo = [Target(query=q) for q in self.oracle.goals()]
         seen = dict.fromkeys(todo)
         while todo:
@@ -136,7 +136,7 @@ class Backward:
         return [t.clause for t in seen if t.clause], None
 
     def _discharge(self, t: Target, part: str, known: list[Clause], allowed: list[Clause] | None) -> frozenset[Clause] | None:
-        """The clauses that are needed for one query, as far as possible among those that are known; None: no clauses do."""
+        """The clauses that prove one query, preferably from `known`; None if none are found."""
         old = self.proved.get((t, part))
         if old is not None and (allowed is None or old <= set(allowed)):
             return old
@@ -158,7 +158,7 @@ class Backward:
         return None
 
     def _as_before(self, t: Target, part: str, given: set[Clause]) -> bool:
-        """Tries the clauses that sufficed elsewhere."""
+        """Tries to prove the query from its hint."""
         hint = self.hints.get(self.oracle.asked(t, part))
         if hint is None or not hint <= given:
             return False

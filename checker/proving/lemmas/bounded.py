@@ -94,14 +94,14 @@ class Bounded:
         return self.induction.fresh()
 
     def _named(self, c: Clause) -> z3.BoolRef:
-        """A literal that implies the clause in the state before."""
+        """An assumption literal that implies the clause in the pre-state."""
         if c not in self._names:
             self._names[c] = z3.Bool(f"clause {len(self._names)}")
             self._solver.add(z3.Implies(self._names[c], self.induction.template.at(self.bit(c), 0)))
         return self._names[c]
 
     def _goal(self, t: Target, part: str) -> z3.BoolRef:
-        """A literal that implies what must be impossible."""
+        """An assumption literal that implies the negation of the goal."""
         if (t, part) not in self._asked:
             name = self._asked[t, part] = z3.Bool(f"goal {len(self._asked)}")
             self._solver.add(z3.Implies(name, self.induction.condition(t.query) if t.query else self._broken(t, part)))
@@ -116,7 +116,7 @@ class Bounded:
         return z3.And(self.induction.hypothesis(), template.at(bit, 0), self.induction.takes(step), after)
 
     def bit(self, c: Clause) -> Bit:
-        """The clause, about the state before."""
+        """The clause as a term over the pre-state."""
         domains = self.judge.domains_of(c.types)
         return all_of(
             any_of(self._literal(a, tuple(xs[v] for v in vs), sign) for a, vs, sign in c.literals) for xs in product(*domains)

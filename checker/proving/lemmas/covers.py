@@ -1,8 +1,8 @@
-"""Smallest sets of columns in which a row differs from every one of many others.
+"""Small hitting sets: sets of columns in which one row differs from each of many others.
 
-One row has the literals of a bad state, the others have those of reachable states.  If no other row agrees with the bad one in a
-set of columns, the negation of these literals is a lemma that excludes the bad state.  So each other row must differ in some
-column of the set: the set is a cover.  The search branches on the row that differs in the fewest columns.
+One row has the literals of a bad state, the others those of reachable states.  A set of columns is a cover if every reachable row
+differs from the bad row in at least one of them.  The negation of the bad row's literals in a cover is then a lemma that excludes
+the bad state.  The search branches on the row that differs in the fewest columns.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from spectrace.checker.proving.lemmas.samples import Bits
 
 
 class Rows:
-    """Rows that grow in number; also packed, and each column as the bits of a number."""
+    """A growing Boolean matrix, also kept as packed rows and as one bit mask for each column."""
 
     def __init__(self, rows: Bits) -> None:
         self._add(rows)
@@ -41,7 +41,7 @@ ONES = np.array([n.bit_count() for n in range(1 << 16)], dtype=np.uint8)
 
 
 def packed(rows: Bits) -> NDArray[np.uint16]:
-    """Each row as numbers below the length of ONES."""
+    """Each row packed into 16-bit words, which index the popcount table ONES."""
     found = np.packbits(rows, axis=1)
     wide = np.zeros((len(rows), (found.shape[1] + 1) // 2 * 2), dtype=np.uint8)
     wide[:, : found.shape[1]] = found
@@ -59,7 +59,7 @@ class Covers:
     def __init__(self, reached: Rows, bad: Bits, weights: list[int]) -> None:
         self.reached, self.bad, self.weights = reached, bad, weights
         self.counts = ONES[reached.packed ^ packed(bad[None, :])].sum(axis=1, dtype=np.int64)
-        self.levels = np.flatnonzero(np.bincount(self.counts)).tolist()  # in how many columns rows differ
+        self.levels = np.flatnonzero(np.bincount(self.counts)).tolist()  # the Hamming distances that occur, ascending
         self.possible = 0 not in self.levels
         self._masks: list[int] = []
 
@@ -69,13 +69,13 @@ class Covers:
         return [self.reached.all ^ c if b else c for c, b in zip(self.reached.columns, self.bad.tolist(), strict=True)]
 
     def _mask(self, k: int) -> int:
-        """The rows of a level."""
+        """The mask of the rows at Hamming distance `levels[k]` from the bad row."""
         while len(self._masks) <= k:
             self._masks.append(bits(self.counts == self.levels[len(self._masks)]))
         return self._masks[k]
 
     def within(self, most: int, budget: int) -> Iterator[tuple[int, ...]]:
-        """Covers with limits on the number of columns and their cost."""
+        """The covers with at most `most` columns and a cost of at most `budget`."""
         if self.possible:
             yield from self._grow(self.reached.all, (), most, budget, frozenset())
 
@@ -95,7 +95,7 @@ class Covers:
                 without = without | {c}
 
     def _hardest(self, left: int) -> int:
-        """The row that the fewest columns tell apart."""
+        """The row among `left` that differs from the bad one in the fewest columns."""
         here = next(x for k in range(len(self.levels)) if (x := left & self._mask(k)))
         return (here & -here).bit_length() - 1
 

@@ -38,10 +38,10 @@ from spectrace.checker.verdict import Limits, Verdict
 
 SECONDS = 120.0  # for everything, by default
 MAX_STATES, MAX_OTHER_STATES = 20_000, 2_000  # of the main instance; of each other instance
-MAX_IDENTITIES, MAX_NUMBER = 3, 3  # of a sort, of a parameter, where lemmas are looked for
-EXPLORING = 10.0  # seconds, for each
-QUORUM_IDENTITIES = 5  # identities that form quorums
-VARIABLES, LITERALS = 4, 4  # of a lemma
+MAX_IDENTITIES, MAX_NUMBER = 3, 3  # the largest sort and integer parameter in the lemma search
+EXPLORING = 10.0  # seconds for the exploration of each instance
+QUORUM_IDENTITIES = 5  # the size of a quorum's sort in an additional sample
+VARIABLES, LITERALS = 4, 4  # the most variables and literals of a lemma
 
 
 @dataclass
@@ -52,7 +52,7 @@ class Found:
     proof: Proof | None = None
     tried: Tried = field(default_factory=Tried)
     why: str = ""  # why there is no proof
-    sizes: str = ""  # of the instance where lemmas were looked for
+    sizes: str = ""  # of the instance in which lemmas were searched for
     seconds: float = 0.0
 
 
@@ -92,7 +92,7 @@ class Finder:
         return self.found
 
     def _search(self) -> str | None:
-        """Why there is no proof; None: there is one."""
+        """Returns the reason why there is no proof, or None if one was found."""
         where = self._first()
         if where is None:
             return "what is to be proved is false at small sizes, or too large to be explored"
@@ -112,7 +112,7 @@ class Finder:
         return [f.target for f in faults if f.kind == "byzantine" and f.target]
 
     def _at(self, where: Instance) -> str | None:
-        """Looks for lemmas with which this instance is proved; for any size then for those that are missing."""
+        """Finds lemmas that prove this instance; for an unbounded proof, then adds those that other sizes need."""
         judges = [(self._judge(i), states) for i, states in self.samples]
         tried = self.found.tried
         tried.atoms = len(self.words.atoms)
@@ -156,7 +156,8 @@ class Finder:
     # instances
 
     def _first(self) -> Instance | None:
-        """The instance where lemmas are looked for, its states among the samples."""
+        """The largest instance that can be explored completely, in which lemmas are searched for.  Adds its states to the
+        samples."""
         for small in self._descending():
             if self._sample(small, MAX_STATES):
                 return small
@@ -171,7 +172,7 @@ class Finder:
                 self._sample(other, MAX_OTHER_STATES)
 
     def _larger(self, where: Instance) -> Instance | None:
-        """A larger instance to look at: of all sizes one more, as far as that can be explored."""
+        """A larger instance that can be explored completely: as many sizes as possible are increased by one."""
         sizes = {n: where.sizes[n] for n in self._open_sizes()}
         rows = sorted(product((1, 0), repeat=len(sizes)), key=lambda r: (-sum(r), r))[:-1]
         for row in rows:
@@ -181,7 +182,8 @@ class Finder:
         return None
 
     def _sample(self, instance: Instance, most: int) -> bool:
-        """Adds up to `most` states of an instance to the samples.  Were these all?"""
+        """Adds up to `most` states of an instance to the samples.  True if these are all its states and none violates a
+        property."""
         left(self.end)
         states, fine, whole = explored(instance, self.settings, most, min(EXPLORING, left(self.end)))
         self.fine = self.fine and fine
@@ -191,11 +193,11 @@ class Finder:
         return fine and whole and bool(states)
 
     def _open_sizes(self) -> list[str]:
-        """The names of what has a size."""
+        """The names of the sorts and integer parameters."""
         return [*self.model.sorts, *(n for n, d in self.model.params.items() if isinstance(d.type, Int))]
 
     def _descending(self) -> Iterator[Instance]:
-        """This instance (no larger than need be), then smaller ones."""
+        """This instance (capped, for an unbounded proof), then smaller ones."""
         most = {n: MAX_IDENTITIES if n in self.model.sorts else MAX_NUMBER for n in self._open_sizes()}
         sizes = {n: self.instance.sizes[n] for n in most}
         if self.unbounded:
@@ -209,7 +211,8 @@ class Finder:
             sizes = {**sizes, large: sizes[large] - 1}
 
     def _around(self, where: Instance) -> Iterator[Instance]:
-        """Instances with one size more or less, and the smallest; where there are quorums, also a large one."""
+        """The smallest instance; those with one size changed, to any smaller value or to one more; a large one for each
+        quorum."""
         sizes = {n: where.sizes[n] for n in self._open_sizes()}
         tried = [{**sizes, n: k} for n, v in sizes.items() for k in range(1, v + 2) if k != v]
         least = dict.fromkeys(sizes, 1)
@@ -232,7 +235,7 @@ class Finder:
         return d.type if d else None
 
     def _encodable(self, words: Words) -> list[Atom]:
-        """The atoms that can be said without sizes, in the sense in which they do no harm there."""
+        """The atoms that can be encoded for any size, restricted to their harmless polarities."""
         from spectrace.checker.proving.any_size import prepare
 
         _, self.encoded = prepare(self.instance, self.settings)
@@ -246,7 +249,7 @@ class Finder:
         yield from (n for i in range(1, 1000) if (n := f"Found{i}") not in taken)
 
     def _proof(self, search: Backward) -> Proof:
-        """Of the spec with what was found."""
+        """Proves the spec with the lemmas that were found."""
         source = self.model.source
         model = load_model(Source(source.name, "\n".join([source.text.rstrip("\n"), *self.found.lemmas, ""])))
         instance = bind(model, self.instance.name, {**self.instance.sizes})
@@ -255,7 +258,7 @@ class Finder:
         return self._any(instance, search)
 
     def _any(self, instance: Instance, search: Backward) -> Proof:
-        """For any size: each query first with only what was needed for it when it was found."""
+        """The proof for any size.  Each query is first tried with only the lemmas that it needed during the search."""
         from spectrace.checker.proving.any_size import prepare
 
         started = time.perf_counter()
@@ -289,8 +292,8 @@ class Finder:
 
 
 def _fewer(q: Query, proof: Proof, found: dict[str, Clause], wanted: list[str] | None) -> Query | None:
-    """The query with no more of the lemmas that were found than are wanted: what follows from less follows.  It never assumes
-    what the query itself may not."""
+    """The query with only the `wanted` ones of the found lemmas as hypotheses.  This is sound: the hypotheses are a subset of
+    those of the original query."""
     allowed = q.given if q.kind == p.IMPLIED else (*proof.plan.lemmas, *proof.plan.invariants)
     if wanted is None or q.kind == p.INITIALLY:
         return None
@@ -299,7 +302,7 @@ def _fewer(q: Query, proof: Proof, found: dict[str, Clause], wanted: list[str] |
 
 
 def explored(instance: Instance, settings: Settings, most: int, seconds: float) -> tuple[list[State], bool, bool]:
-    """States of an instance, whether nothing is wrong in them, and whether they are all."""
+    """(states of an instance, are they free of violations?, was the search complete?)"""
     from spectrace.checker.checking.instances import Unable, explore_with
 
     try:

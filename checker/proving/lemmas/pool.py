@@ -1,7 +1,7 @@
 """Clauses that hold in all reachable states and exclude a given bad state.
 
-There are too many clauses to list.  A bad state gives a row of literals for each choice of values.  The smallest sets of these
-literals that no reachable state satisfies are found; the negation of each is a clause.
+There are too many clauses to list.  A bad state gives a row of literals for each assignment of the variables.  The search finds
+the smallest sets of these literals that no reachable state satisfies; the negation of each set is a clause.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from spectrace.checker.proving.lemmas.atoms import Clause, Words, literals, pref
 from spectrace.checker.proving.lemmas.covers import Covers, Rows
 from spectrace.checker.proving.lemmas.samples import MAX_CHOICES, Bits, Grid, Judge, Tables, distinct
 
-FIRST_STATES = 100  # of each instance, whose rows are kept from the start
+FIRST_STATES = 100  # states of each instance whose rows are stored from the start
 MAX_FOUND = 60  # clauses of one size that are compared
 
 
@@ -38,7 +38,7 @@ class Pool:
         self._rows: dict[Grid, Rows] = {}
         self.banned: set[Clause] = set()
         self._holds: set[Clause] = set()
-        self.most = size * 2 + variables  # what a clause may cost
+        self.most = size * 2 + variables  # the highest cost of a clause
 
     def rows(self, grid: Grid) -> Rows:
         """The stored rows of reachable states."""
@@ -48,8 +48,8 @@ class Pool:
         return self._rows[grid]
 
     def holds(self, c: Clause, grid: Grid, columns: list[int], bad: Bits) -> bool:
-        """Does no reachable state have these values in these columns, that is: break the clause?  If one does, its rows are
-        kept."""
+        """Does the clause hold in all sampled states, so that no row has the values `bad` in these columns?  If not, violating
+        rows are stored."""
         if c in self._holds:
             return True
         found = np.concatenate([j.broken(tables, grid, columns, bad) for j, tables in self.samples])
@@ -60,8 +60,8 @@ class Pool:
         return not len(found)
 
     def against(self, judge: Tables, tables: list[Bits], late: Callable[[], None]) -> Clause | None:
-        """The simplest clause that the first state of the tables breaks and no reachable one; of the simplest, one that breaks
-        most of the others."""
+        """The cheapest clause that holds in the reachable states and excludes the first state of the tables.  Ties go to the
+        clause that excludes most of the other states."""
         looks = [Look(self, judge, tables, grid) for grid in self.grids]
         for cost in range(1, self.most + 1):
             found: dict[Clause, int] = {}
@@ -74,17 +74,17 @@ class Pool:
         return None
 
     def weight(self, c: Clause) -> int:
-        """How much there is to read."""
+        """The total cost of a clause's atoms, a measure of its length."""
         return sum(self.words.atoms[a].pattern.cost for a, _, _ in c.literals)
 
     def heft(self, atom: int, sign: bool) -> int:
-        """What a literal costs; more than a clause may, if it must not stand in one."""
+        """The cost of a literal; above the limit for clauses if its polarity is forbidden."""
         a = self.words.atoms[atom]
         return max(1, a.pattern.cost) if a.signs[sign] else self.most + 1
 
 
 class Look:
-    """Clauses of a grid that exclude a bad state, the first of those in the tables."""
+    """Searches a grid for clauses that exclude a bad state, the first state of the tables."""
 
     def __init__(self, pool: Pool, judge: Tables, tables: list[Bits], grid: Grid) -> None:
         self.pool, self.judge, self.tables, self.grid = pool, judge, tables, grid
@@ -100,13 +100,14 @@ class Look:
         return [self.judge.rows([t[k : k + 1] for t in self.tables], self.grid) for k in range(1, len(self.tables[0]))]
 
     def within(self, budget: int, found: dict[Clause, int]) -> None:
-        """Adds those that cost no more than this, each with how many of the other states it excludes as well."""
+        """Adds to `found` the clauses within the budget, each with the number of other bad states that it also excludes."""
         for k in range(len(self.bad)):
             while not self._row(k, budget, found):
                 self.covers.clear()
 
     def _row(self, number: int, budget: int, found: dict[Clause, int]) -> bool:
-        """Those against one bad row; False: reachable states were learnt on the way, and it is to be tried again."""
+        """Adds the clauses that exclude one bad row.  False if new reachable rows were stored, so that the search must be
+        repeated."""
         row = self.bad[number]
         if number not in self.covers:
             weights = [self.pool.heft(a, not value) for (a, _), value in zip(self.grid.wanted, row.tolist(), strict=True)]

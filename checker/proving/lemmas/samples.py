@@ -29,14 +29,14 @@ from spectrace.checker.proving.lemmas.atoms import Atom
 
 Bits = NDArray[np.bool_]
 MAX_CELLS = 1 << 25  # of a block of rows
-MAX_CHOICES = 4096  # of values for the names of an atom, or of a clause
-MAX_SHOWN = 16  # rows that show that a clause is false
+MAX_CHOICES = 4096  # assignments of the variables of an atom or a clause
+MAX_SHOWN = 16  # violating rows that are collected for a false clause
 
 
 @dataclass(frozen=True)
 class Grid:
-    """Literals about variables of these types.  `ordered`: of variables of one type only those values that do not descend: all
-    others say the same of other names."""
+    """The literals over variables of these types.  `ordered`: variables of one type take only ascending values; other assignments
+    are the same up to renaming."""
 
     types: tuple[str, ...]
     wanted: tuple[tuple[int, tuple[int, ...]], ...]
@@ -44,7 +44,8 @@ class Grid:
 
 
 class Tables:
-    """Rows from tables of truth: for each atom a row for each state, a column for each choice of values for its slots."""
+    """Builds rows of literals from truth tables.  An atom's table has a row for each state and a column for each assignment of
+    its slots."""
 
     def __init__(self, atoms: list[Atom]) -> None:
         self.atoms = atoms
@@ -52,7 +53,7 @@ class Tables:
         self._indexes: dict[Grid, NDArray[np.int64]] = {}
 
     def rows(self, tables: list[Bits], grid: Grid) -> Bits:
-        """The different rows of the literals (columns) for all values of variables of these types."""
+        """The distinct rows of a grid: one for each state and assignment of the variables, with a column for each literal."""
         index = self._index(grid)
         n = len(tables[0]) if tables else 0
         step = max(1, MAX_CELLS // max(1, index.shape[1] * len(grid.wanted)))
@@ -60,7 +61,7 @@ class Tables:
         return distinct(np.concatenate(found)) if found else np.zeros((0, len(grid.wanted)), dtype=np.bool_)
 
     def _index(self, grid: Grid) -> NDArray[np.int64]:
-        """For each literal and each choice of values the column of its atom's table."""
+        """For each literal and assignment, the column in the table of its atom."""
         if grid not in self._indexes:
             domains = self.domains_of(grid.types)
             chosen = np.array(list(product(*(range(len(d)) for d in domains))), dtype=np.int64)
@@ -82,7 +83,7 @@ class Tables:
         return distinct(out.reshape(-1, len(grid.wanted)))
 
     def broken(self, tables: list[Bits], grid: Grid, columns: list[int], bad: Bits) -> Bits:
-        """Rows (all their literals) that have these values in these columns: some of them, if there are any."""
+        """Up to MAX_SHOWN complete rows that have the values `bad` in these columns."""
         index = self._index(grid)
         parts = ((tables[grid.wanted[c][0]][:, index[c]], b) for c, b in zip(columns, bad, strict=True))
         alike = np.logical_and.reduce([t if b else ~t for t, b in parts])
@@ -134,7 +135,7 @@ class Judge(Tables):
         return e if few and not self.low.checks(e) else None
 
     def tables(self, states: list[State]) -> list[Bits]:
-        """For each atom its truth in each state (rows) for each choice for its slots (columns)."""
+        """The truth table of each atom: a row for each state, a column for each assignment of its slots."""
         ids = {v: _numbered([s[v] for s in states]) for v in self.instance.vars}
         return [self._table(i, states, ids) for i in range(len(self.atoms))]
 
@@ -168,13 +169,13 @@ def distinct(rows: Bits) -> Bits:
 
 
 def _numbered(found: Iterable[Value]) -> NDArray[np.int64]:
-    """Equal values as equal numbers."""
+    """Numbers the values so that equal values get equal numbers."""
     known: dict[Value, int] = {}
     return np.array([known.setdefault(v, len(known)) for v in found], dtype=np.int64)
 
 
 def _write(module: Module, name: str, e: Expr, slots: list[str]) -> list[str]:
-    """Adds the function of an atom; the variables it reads."""
+    """Adds the function of an atom.  Returns the variables that it reads."""
     w = Writer(module)
     params = [w.env.setdefault(n, w.name(n)) for n in slots]
     text = w.expr(e)

@@ -109,7 +109,7 @@ class Vocabulary:
                 yield Term(f"byzantine({p})", (), 0, types.Set(ident))
 
     def _parts(self, t: Term) -> Iterator[Term]:
-        """The values that a value is made of."""
+        """The components of a term: map cells, record fields and tuple items, recursively."""
         match t.type:
             case types.MapOf(types.Enum(_, ms), e) if len(ms) <= MAX_ENUM_KEYS:
                 for m in ms:
@@ -129,7 +129,7 @@ class Vocabulary:
     # atoms
 
     def _of_slots(self) -> Iterator[Pattern]:
-        """Quantified names compared."""
+        """Comparisons of quantified variables."""
         seen = dict.fromkeys(t for t in self._slot_types() if not isinstance(t, types.Enum))
         for t in seen:
             name = written(t)
@@ -149,7 +149,7 @@ class Vocabulary:
             yield types.Sort(q.sort)
 
     def _of_term(self, t: Term) -> Iterator[Pattern]:
-        """What can be said of a value."""
+        """The atoms about one term."""
         match t.type:
             case types.Bool():
                 yield Pattern(t.text, t.slots, t.cost + 1)
@@ -165,7 +165,7 @@ class Vocabulary:
                 yield from self._equal(t, t.type)
 
     def _whole(self, t: Term, e: types.Type) -> Iterator[Pattern]:
-        """Of a set: that it is everything, or a quorum."""
+        """The atoms that a set is its whole type, or is a quorum."""
         if isinstance(t.type, types.Set) and (name := written(e)):
             yield self._said(t, f"== {name}")
             for q in self.model.quorums.values():
@@ -173,7 +173,7 @@ class Vocabulary:
                     yield self._said(t, f"in {q.name}")
 
     def _equal(self, t: Term, e: types.Type) -> Iterator[Pattern]:
-        """A value of type e (or none) compared with every kind of value."""
+        """Comparisons of a term of type e (or an option of e) with each candidate value."""
         values = list(self._values(e))
         for x in values[:1] if isinstance(t.type, types.Enum) and len(values) == 2 else values:
             yield _joined(t, " == ", x, 1)
@@ -183,7 +183,7 @@ class Vocabulary:
                 yield self._said(t, f"== {e.lo}")
 
     def _values(self, t: types.Type) -> Iterator[Pattern]:
-        """Values to compare with: constants of an enum, a slot, a record of such."""
+        """Values to compare with: enum members, a slot, or records and tuples of these."""
         match t:
             case types.Bool():
                 yield Pattern("true", (), 0)
@@ -204,7 +204,7 @@ class Vocabulary:
         return Pattern(f"{t.text} {what}", t.slots, t.cost + 1)
 
     def _pairs(self, terms: list[Term]) -> Iterator[Pattern]:
-        """Two values of one type compared."""
+        """Comparisons of two terms of the same kind of type."""
         for i, a in enumerate(terms):
             for b in terms[i:]:
                 t, u = (x.type.elem if isinstance(x.type, types.Option) else x.type for x in (a, b))
@@ -231,7 +231,7 @@ class Vocabulary:
             yield from sorted((replace(x, cost=x.cost + 1) for x in found), key=lambda x: x.cost)[:MAX_PATTERNS]
 
     def _arguments(self, t: types.Type, terms: list[Term]) -> Iterator[Pattern]:
-        """What a field of a message can be asked to be."""
+        """The candidate arguments for a field in `sent`."""
         if isinstance(t, types.MapOf | types.Set | types.Seq | types.BagOf):
             return
         yield from self._values(t)
@@ -240,7 +240,7 @@ class Vocabulary:
                 yield replace(x, cost=x.cost + 1)
 
     def _definitions(self) -> Iterator[Pattern]:
-        """The definitions of the spec, of names and of quorums."""
+        """Calls of the spec's Boolean definitions, with slots or a quorum as arguments."""
         for d in self.model.defs.values():
             if d.process is not None or d.name in self.model.quorums or not isinstance(d.body.type, types.Bool):
                 continue
@@ -266,7 +266,7 @@ class Vocabulary:
                         yield Pattern(f"(exists q: {q.name}. {call})", tuple(slots), 3)
 
     def _quorums(self, atoms: list[Pattern]) -> Iterator[Pattern]:
-        """That something is so of all members of some quorum."""
+        """For each atom, that it holds for all members of some quorum."""
         for q in self.model.quorums.values():
             for a in atoms:
                 for i, s in enumerate(a.slots):
@@ -277,7 +277,7 @@ class Vocabulary:
 
 
 def phrases(model: Model) -> Iterator[Pattern]:
-    """What properties say exists, or is so of everything, of names that they quantify further out."""
+    """The quantified subformulas of properties as atoms, with their free variables as slots."""
     for p in model.properties:
         for e in _quantified(p.expr):
             free = {x.name: x.type for x in _free(e, frozenset())}
@@ -291,7 +291,7 @@ def phrases(model: Model) -> Iterator[Pattern]:
 
 
 def bound(model: Model) -> set[str]:
-    """The names that are quantified in phrases: no others may be given these names."""
+    """The names that are bound in `phrases`; lemma variables must avoid them."""
     return {x.name.partition("#")[0] for p in model.properties for e in _quantified(p.expr) for x in _binders(e)}
 
 
@@ -327,7 +327,7 @@ def _slice(model: Model, span: Span) -> str:
 
 
 def _inside(t: types.Type) -> Iterator[types.Type]:
-    """The types of names that a value of this type can be compared with, or looked up by."""
+    """The scalar types that occur in a type, as keys or values."""
     match t:
         case types.MapOf(k, e):
             yield from (*_inside(k), *_inside(e))
