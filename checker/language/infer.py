@@ -1,6 +1,7 @@
-"""Expressions: from syntax tree to typed core.  Here: literals, operators, parts, binders; RULES is the table of them all.
+"""Types expressions, from syntax tree to core.  This file has literals, operators, indexing, updates and binders; RULES lists all
+rules.
 
-After an error a node has the type Unknown, which goes with everything: one mistake, one message.
+After an error a node has the type Unknown, which is compatible with everything, so one mistake gives one message.
 """
 
 from __future__ import annotations
@@ -20,7 +21,7 @@ from spectrace.checker.source import Span
 
 COMPARE = {"==": "eq", "!=": "ne", "<": "lt", "<=": "le", ">": "gt", ">=": "ge"}
 ARITHMETIC = {"+": "add", "-": "sub", "*": "mul", "//": "div", "%": "mod", "|": "union", "&": "inter"}
-LONG = 30  # from so many operators in a row on their values are taken by halves
+LONG = 30  # a longer chain of one associative operator becomes a balanced tree
 
 
 class Infer(Calls):
@@ -68,7 +69,7 @@ class Infer(Calls):
         return self._alike("seq", e, e.items)
 
     def _alike(self, op: str, e: s.Expr, items: list[s.Expr]) -> ir.Expr:
-        """A set or sequence of these, which must be of one kind."""
+        """A set or sequence literal, whose items must have a common type."""
         args = as_members(list(map(self.expr, items)))
         t: types.Type = types.Unknown()
         for a, item in zip(args, items, strict=True):
@@ -94,7 +95,7 @@ class Infer(Calls):
         return self.apply("neg", [self.expr(e.operand)], e, [e.operand], label="`-`")
 
     def binary(self, e: s.Binary) -> ir.Expr:
-        """A row of operators of one level, which may be long, from the left: without calls in calls."""
+        """Types a left-associative chain of operators of one precedence in a loop: it may be too long for recursion."""
         row = [e]
         while e.op != "implies" and isinstance(e.left, s.Binary) and s.PRECEDENCE[e.left.op] == s.PRECEDENCE[e.op]:
             e = e.left
@@ -108,7 +109,7 @@ class Infer(Calls):
         return found
 
     def _halved(self, row: list[s.Binary], values: list[ir.Expr], start: int, end: int) -> ir.Expr:
-        """One operator between many values, from `start` up to `end`, as a tree that is not deep: brackets do not matter."""
+        """A balanced tree of one associative operator over values[start:end]."""
         if end - start == 1:
             return values[start]
         middle = (start + end) // 2
@@ -152,7 +153,7 @@ class Infer(Calls):
     def joined(
         self, left: ir.Expr, right: ir.Expr, at: Span, what: str, e: s.Binary | None = None, hint: str | None = None
     ) -> types.Type | None:
-        """The type two values share; an error (and None) if they have none."""
+        """The common type of two values.  Reports an error and returns None if there is none."""
         try:
             return comparable(left.type, right.type) if e else join(left.type, right.type)
         except TypeMismatch:
@@ -213,7 +214,7 @@ class Infer(Calls):
         return found or self.apply(op, [left, right], e, [e.left, e.right], label=f"`{e.op}`")
 
     def one_element(self, e: s.Binary, op: str, left: ir.Expr, right: ir.Expr) -> ir.Expr | None:
-        """`S + x` and `s + x`, where `{x}` and `[x]` are meant."""
+        """Reports `S + x` and `s + x`, where `{x}` and `[x]` are meant."""
         for a, b, node in ((left.type, right.type, e.right), (right.type, left.type, e.left)):
             if (
                 isinstance(a, types.Set | types.Seq)
@@ -235,7 +236,7 @@ class Infer(Calls):
         return ir.If(t, cond, then, orelse, span=e.span) if t is not None else self.bad(e.span)
 
     def _with_hint(self, e: s.Ternary) -> str | None:
-        """`r with f = v if c else r` is `r with f = (v if c else r)`."""
+        """A hint for `r with f = v if c else r`, which parses as `r with f = (v if c else r)`."""
         whole = self.updates.get(id(e))
         if whole is None or e.inside:
             return None
@@ -259,7 +260,7 @@ class Infer(Calls):
         return self.apply("index", [base, key], e, [e.base, e.index], label="an index")
 
     def no_index(self, t: types.Type, base: s.Expr) -> None:
-        """Says why there is no indexing here."""
+        """Reports that a value of this type cannot be indexed."""
         text, hint = self.text(base), None
         own = self.scope.process
         if own and isinstance(base, s.Name) and base.name in own.vars and own.vars[base.name].keyed:
@@ -297,7 +298,8 @@ class Infer(Calls):
         parts = [e.base, e.low or e, e.high or e]
         if e.high:
             return self.apply("slice", [base, low, self.expr(e.high)], e, parts, label="a slice")
-        again = self.expr(e.base) if isinstance(base.type, types.Seq) else base  # with binders of its own
+        # typed again, so that its binders get fresh names
+        again = self.expr(e.base) if isinstance(base.type, types.Seq) else base
         return self.apply("slice", [base, low, ir.Apply(types.INT, "len", (again,), span=e.span)], e, parts, label="a slice")
 
     def _from_the_end(self, base: s.Expr, *positions: s.Expr | None) -> None:
@@ -395,7 +397,7 @@ def bare(t: types.Type) -> types.Type:
 
 
 def overloaded(op: str, a: types.Type, b: types.Type) -> str:
-    """Which operator of the table `+`, `-`, `|`, `&`, … is for these types."""
+    """The table operator that `+`, `-`, `|`, `&`, … stands for with these operand types."""
     if op == "+" and (isinstance(a, types.Seq) or isinstance(b, types.Seq)):
         return "concat"
     if op in ("+", "-") and (isinstance(a, types.Set) or isinstance(b, types.Set)):

@@ -1,4 +1,4 @@
-"""From text to Model: parse, resolve, type every body, judge the whole, put it together.  The order of the checks lives here."""
+"""From text to Model: parses, resolves names, types the bodies, and runs the whole-spec checks.  This file fixes their order."""
 
 from __future__ import annotations
 
@@ -32,12 +32,12 @@ from spectrace.checker.language.typenames import TypeReader
 from spectrace.checker.language.unused import warn_unused
 from spectrace.checker.source import Source, Span
 
-read_once = lru_cache(maxsize=8)(parse_all)  # a binding's expressions ask for the tree of a spec that was just read
+read_once = lru_cache(maxsize=8)(parse_all)  # cached: the expressions of a binding need the tree of the spec again
 
 
 @dataclass
 class Reading:
-    """What is known of a text, also of one with mistakes.  `model`: of what could be read, so only to be shown."""
+    """The result of reading a text, even one with errors.  Then `model` has only the readable parts and is for display only."""
 
     tree: s.File
     source: Source
@@ -54,8 +54,7 @@ class Reading:
 def load_model(source: Source, above: tuple[Path, ...] = (), refined: bool = True) -> m.Model:
     """The model a text declares.  Raises SpecErrors with everything that is wrong with it.
 
-    above: the specs of which this one is an abstract spec.  refined: whether to read its own abstract specs, which are in other
-    files."""
+    above: the chain of specs that refine this one.  refined: whether to read its own abstract specs, which are in other files."""
     found = read_text(source, above, load_file if refined else None)
     if found.errors:
         raise SpecErrors(found.errors)
@@ -74,8 +73,8 @@ def read_text(
     parse: Callable[[Source], Parsed] = read_once,
     module: Read = read_file,
 ) -> Reading:
-    """All that is known of a text.  load: reads its abstract specs; None: leave them out.  module: reads what it imports.  Raises
-    SpecErrors only if the text is nested too deeply."""
+    """Reads a text and collects its errors.  load: reads its abstract specs (None: skip them).  module: reads its imports.
+    Raises SpecErrors only if the text is nested too deeply."""
     report = Report(source)
     with not_too_deep(source, lambda: report.at):
         read = parse(source)
@@ -294,7 +293,7 @@ class Loader:
         return found, terminal
 
     def _temporal(self) -> tuple[m.Temporal, ...]:
-        """What is asked of endless behaviours."""
+        """The liveness and `recoverable` properties."""
         found = []
         for d in self.tree.decls:
             if isinstance(d, s.PropertyDecl) and d.kind == "recoverable" and d.name:
@@ -336,7 +335,7 @@ class Loader:
         return Statements(infer).block(body)
 
     def _procedure(self, b: Procedure) -> None:
-        """Checks the block of a definition, also if nobody calls it."""
+        """Checks the body of a procedure, even if it is never called."""
         self.report.at = b.decl.name.span
         infer = self.infer("process" if b.process else "action", b.process)
         for name, t in b.params:
@@ -383,7 +382,7 @@ class Loader:
             self.actions.append(m.Action(name, (), body, process.name, receive, _fair(h.fair), span=h.message.span))
 
     def _discard(self, infer: Infer, h: s.Handler) -> tuple[ir.Expr | None, tuple[ir.Stmt, ...]]:
-        """When a handler throws its message away, if it says so, and what it does otherwise."""
+        """The `discard` condition of a handler, if any, and its body, which then starts with the negated condition as a guard."""
         first = h.body[0]
         if not isinstance(first, s.Discard):
             return None, self._statements(infer, h.body)
@@ -414,7 +413,7 @@ class Loader:
         return found
 
     def _sender_type(self, h: s.Handler) -> Type:
-        """Of whoever sends this message, as far as the text says: judged in network.py."""
+        """The identity type of the only process that sends this message, else Unknown.  network.py reports the errors."""
         senders = self.senders.get(h.message.name, [])
         return senders[0].ident if len(senders) == 1 and senders[0].ident is not None else Unknown()
 
@@ -457,8 +456,8 @@ def sent(node: object) -> Iterator[str]:
 
 
 def parse_expr_in(model: m.Model, text: str, scope: str = "constant", name: str = "<argument>") -> ir.Expr:
-    """A typed expression given on its own, as after `-D`: scope "constant" (numbers, bools, enum members, parameters, sizes) or
-    "property" (over the state, too).  Raises SpecErrors."""
+    """Parses and types a standalone expression, as after `-D`.  scope: "constant" (numbers, bools, enum members, parameters,
+    sizes) or "property" (also the state).  Raises SpecErrors."""
     return Phrases(model).read(text, scope, name)
 
 
@@ -497,8 +496,8 @@ class Phrases:
         self.loader = Loader(read_once(model.source).tree, model.source, Report(model.source))
 
     def read(self, text: str, scope: str = "constant", name: str = "<argument>", names: dict[str, Type] | None = None) -> ir.Expr:
-        """A typed expression; `names`: what it may call by name beside what the spec declares (`self` among them), each a Local
-        of just that name.  Raises SpecErrors."""
+        """A typed expression.  `names`: additional names in scope (possibly `self`) with their types; each becomes a Local of the
+        same name.  Raises SpecErrors."""
         from spectrace.checker.language.parse import parse_expression
 
         source = Source(name, text)

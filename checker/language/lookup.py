@@ -1,4 +1,4 @@
-"""Names and variables: what a name stands for where it stands, and whether that may be looked at there.
+"""Name lookup: what a name refers to in its scope, and whether it may be read there.
 
 Every name of an expression is looked up here and nowhere else; so locality, ghosts and primes are checked here, too.
 """
@@ -74,7 +74,7 @@ class Lookup(Typing):
         return self.bad(e.span) if isinstance(t, Unknown) else ir.Apply(Set(t), "all", (), t, span=e.span)
 
     def _elsewhere(self, e: s.Name) -> ir.Expr:
-        """A name that is nothing here: perhaps a variable of a process, or nothing at all."""
+        """A name that is not in scope: a variable of a process, `in_flight`, or an error."""
         found = self.names.process_vars(e.name)
         if len(found) == 1:
             return self.read(found[0], e)
@@ -126,7 +126,7 @@ class Lookup(Typing):
     # ── variables ──
 
     def read(self, v: Variable, e: s.Expr) -> ir.Expr:
-        """A variable as a value: the whole, or in its own process the cell."""
+        """Reads a variable: inside its own process the cell of `self`, elsewhere the whole variable."""
         v.read = True
         self.names.uses.refer(e.name.span if isinstance(e, s.Member) else e.place, v.decl.name.span)
         primed = self.primed is e
@@ -204,7 +204,7 @@ class Lookup(Typing):
         return self.bad(e.span)
 
     def no_field(self, t: Type, name: s.Ident, text: str) -> None:
-        """Says why there is no such field."""
+        """Reports that a value of this type has no such field."""
         if isinstance(t, Record):
             fields = ", ".join(f"`{f}`" for f, _ in t.fields)
             self.report.error(
@@ -289,7 +289,7 @@ class Lookup(Typing):
         return replace(found, span=e.span)
 
     def _after(self, x: ir.Expr, e: s.Prime) -> ir.Expr:
-        """An expression as it is after the step: with every variable in it, and in the definitions that it calls."""
+        """Primes an expression: every variable in it, and in the definitions that it calls, is read after the step."""
         if isinstance(x, ir.Read | ir.Sent | ir.InFlight | ir.Enabled | ir.Byzantine | ir.Call):
             if x.primed:
                 self.report.error("E408", "a prime inside of a prime", e.span, "one prime, on the whole or on its parts")

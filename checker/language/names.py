@@ -1,7 +1,7 @@
-"""What names stand for: the symbol tables of one protocol, and the report that collects what is wrong with it.
+"""The symbol tables of one protocol, and the report that collects its errors.
 
-`resolve` fills Names once; `infer` and everything after it only look things up (and note what is used, for warnings).
-One table holds all global names but those of messages, actions, properties and instances, which never stand where a value can.
+`resolve` fills Names once; `infer` and later passes only look names up (and record uses, for warnings).  One table holds all
+global names except those of messages, actions, properties and instances, which never occur as values.
 """
 
 from __future__ import annotations
@@ -23,18 +23,18 @@ if TYPE_CHECKING:
     from collections.abc import Iterable
 
 
-MAX_COMPARED = 500  # so many names are compared with one that nobody knows, and so many such names with others
+MAX_COMPARED = 500  # limits "did you mean": the candidates for one name, and the errors that get a hint
 
 
 class Report:
-    """Collects diagnostics.  `torn`: names that occur in text that could not be read; what is said about those is no news."""
+    """Collects diagnostics.  `torn`: names that occur in text that failed to parse; they are not reported as unknown."""
 
     def __init__(self, source: Source, torn: frozenset[str] = frozenset()) -> None:
         self.source, self.torn = source, torn
         self.errors: list[Diagnostic] = []
-        self.at: Span | None = None  # the declaration that is being looked at
+        self.at: Span | None = None  # the declaration that is being checked
         self._said: dict[Span, set[str]] = {}  # codes by place
-        self.gaps: list[Span] = []  # places without a value
+        self.gaps: list[Span] = []  # the places of placeholder expressions (`Typing.bad`)
         self.warnings: list[Diagnostic] = []
 
     def error(self, code: str, message: str, span: Span, expected: str | None = None, hint: str | None = None) -> None:
@@ -48,13 +48,13 @@ class Report:
     def unknown(
         self, code: str, kind: str, at: s.Ident | s.Name | s.Named, known: Iterable[str], expected: str, of: str = ""
     ) -> None:
-        """A name that stands for nothing, with the nearest that does."""
+        """Reports an unknown name, and suggests the closest known one."""
         if at.name not in self.torn:
             hint = nearest(at.name, known) if len(self.errors) < MAX_COMPARED else None
             self.error(code, f"unknown {kind} `{at.name}`{f' of {of}' if of else ''}", at.span, expected, hint)
 
     def warning(self, code: str, message: str, span: Span, hint: str | None = None) -> None:
-        if span.line < IMPORTED:  # others may use all of a module
+        if span.line < IMPORTED:  # no warnings in imported modules: other specs may use the rest
             self.warnings.append(Diagnostic(code, message, span, self.source, None, hint))
 
 
@@ -73,7 +73,7 @@ SYNONYMS = {
 def nearest(name: str, known: Iterable[str]) -> str | None:
     """A hint at the known name that was probably meant."""
     names = [k for k in known if k != name]
-    if len(names) > MAX_COMPARED:  # to compare a name takes its time
+    if len(names) > MAX_COMPARED:  # fuzzy matching is slow
         names = [k for k in names if k[:1] == name[:1] and abs(len(k) - len(name)) < 3][:MAX_COMPARED]
     close = [k for k in names if k.lower() == SYNONYMS.get(name.lower(), name.lower())] or get_close_matches(name, names, 1, 0.6)
     return f"did you mean `{close[0]}`?" if close else None
@@ -81,7 +81,7 @@ def nearest(name: str, known: Iterable[str]) -> str | None:
 
 @dataclass
 class Process:
-    """`ident` None: single."""
+    """A process type.  `ident`: the type of its identities; None for a single process."""
 
     name: str
     decl: s.ProcessDecl
@@ -117,7 +117,7 @@ class Variable:
 
 @dataclass
 class Footprint:
-    """What evaluating an expression looks at: variables with where they are first read, `sent`, `byzantine`, and `self`."""
+    """What an expression reads, each with the place of the first read: variables, `sent`, `byzantine`, `enabled`; also `self`."""
 
     reads: dict[str, Span] = field(default_factory=dict)
     sent: Span | None = None
@@ -126,7 +126,7 @@ class Footprint:
     itself: bool = False
 
     def add(self, other: Footprint, at: Span) -> None:
-        """As much as `other` does, from here."""
+        """Adds the reads of `other`, attributed to the place `at`."""
         for key in other.reads:
             self.reads.setdefault(key, at)
         self.sent = self.sent or (at if other.sent else None)
@@ -137,7 +137,7 @@ class Footprint:
 
 @dataclass(eq=False)
 class Definition:
-    """`state`: "new", "busy" (its body is being looked at) or "done"."""
+    """A definition.  `state`: "new", "busy" (its body is being typed) or "done"."""
 
     name: str
     key: str
@@ -150,7 +150,7 @@ class Definition:
     locals: tuple[tuple[str, Type], ...] = ()
     body: ir.Expr | None = None
     used: bool = False
-    cycle: list[Definition] = field(default_factory=list)  # those through which it calls itself
+    cycle: list[Definition] = field(default_factory=list)  # the definitions through which it calls itself
 
     @property
     def type(self) -> Type:
@@ -171,7 +171,7 @@ class Procedure:
 
 @dataclass(eq=False)
 class Message:
-    """`sends`, `handlers`: where; filled by the statements."""
+    """A message type, with the places where it is sent, handled and tested by `sent`.  These are added as bodies are typed."""
 
     name: str
     decl: s.MessageDecl
@@ -228,11 +228,11 @@ class Names:
     messages: dict[str, Message] = field(default_factory=dict)
     network: str = "set"
     counter: int = 0
-    busy: list[Definition] = field(default_factory=list)  # definitions whose bodies are being looked at
+    busy: list[Definition] = field(default_factory=list)  # definitions whose bodies are being typed
     uses: Uses = field(default_factory=Uses)
     properties: dict[str, Span] = field(default_factory=dict)  # where they are declared
     acts: dict[str, s.ActionDecl] = field(default_factory=dict)  # global actions
-    actions: dict[str, list[Span]] = field(default_factory=dict)  # where those of each name are declared
+    actions: dict[str, list[Span]] = field(default_factory=dict)  # action name → its declarations
 
     steps: dict[str, list[tuple[str, str]]] = field(default_factory=dict)  # "action" or "on", and the name of each step
 
@@ -265,7 +265,7 @@ class Names:
         return own or name in self.symbols or name in self.messages
 
     def imports(self, name: str) -> bool:
-        """Is what stands before the last `.` a module?"""
+        """Is the part of the name before the last `.` an imported module?"""
         start = name.rpartition(".")[0] + "."
         own = (n for p in self.processes.values() for n in (*p.vars, *p.defs, *p.procedures))
         return any(n.startswith(start) for n in (*self.symbols, *own))

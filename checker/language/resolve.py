@@ -1,6 +1,7 @@
-"""Declares everything a file declares: names to types, variables, messages, processes, definitions.  Bodies are left for infer.
+"""Enters the declarations of a file into the symbol tables: types, variables, messages, processes, definitions.
 
-Two passes: first every name is entered (so that order does not matter, and duplicates are found), then types are read.
+There are two passes: the first enters every name (so that order does not matter, and duplicates are found), the second reads the
+types.  Bodies are left to infer.py.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ from spectrace.checker.source import Source
 
 D = TypeVar("D", bound=s.Decl)
 
-# No definition can have these names.  The other operators give way to whatever a spec calls so: specs may be older than they.
+# No definition can have these names.  Other built-in operators can be shadowed, so that a new operator breaks no existing spec.
 RESERVED = frozenset(
     [
         "len",
@@ -140,12 +141,12 @@ class Resolver:
         for m in members:
             self.names.members.setdefault(m.name, t)
 
-    # ── pass 2: what they are ──
+    # ── pass 2: types ──
 
     def _params(self) -> None:
         for d in each(self.tree, s.ParamDecl):
             if self.names.symbols[d.name.name].span == d.name.span:
-                self.names.params[d.name.name] = INT  # while the types of parameters are read
+                self.names.params[d.name.name] = INT  # a placeholder while the types of parameters are read
         for d in each(self.tree, s.ParamDecl):
             t = self.types.read(d.type, stored=False)
             if not isinstance(t, Int | Bool | Enum | Unknown):
@@ -200,7 +201,7 @@ class Resolver:
             self._members(p)
 
     def _ident(self, d: s.ProcessDecl) -> Type:
-        """The type of the identities of a process, which is what it is called after."""
+        """The identity type of a process: the type that has the name of the process."""
         name = d.name
         self.names.use(name.name, name.span)
         t = self.types.declared(name.name)
@@ -231,7 +232,7 @@ class Resolver:
             self.report.error("E201", "a second `on restart`", r.span, "one `on restart` in a process")
 
     def _own_name(self, p: Process, name: s.Ident, seen: dict[str, s.Ident]) -> bool:
-        """Is the name of a member free?  It may be used in another process, but is no global name."""
+        """Is the name of a member free?  Another process may use it too, but it must not be a global name."""
         before = self.names.symbols.get(name.name)
         if name.name in seen:
             self.report.error(

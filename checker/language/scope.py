@@ -1,6 +1,6 @@
-"""Where an expression stands, and what every rule uses: fitting a value to a declared type, binding names, applying operators.
+"""Scopes, and the helpers of all typing rules: fitting a value to a declared type, binding names, applying operators.
 
-`Typing` is the base of `Infer` (lookup.py, calls.py and infer.py add the rules); it knows no syntax of its own.
+`Typing` is the base of `Infer` (lookup.py, calls.py and infer.py add the rules); it handles no syntax itself.
 """
 
 from __future__ import annotations
@@ -28,7 +28,8 @@ TRUE, FALSE = ir.Const(BOOL, True), ir.Const(BOOL, False)
 
 @dataclass
 class LocalName:
-    """A bound name: `what` it is, for messages ("a parameter of the action"), and what stands for it."""
+    """A bound name.  expr: the expression that it stands for.  what: its description in messages ("a parameter of the
+    action")."""
 
     expr: ir.Expr
     what: str
@@ -38,10 +39,11 @@ class LocalName:
 
 @dataclass
 class Scope:
-    """Where an expression stands, which says what it may look at.
+    """The context of an expression, which determines what it may read.
 
-    where: "constant" (parameters and sizes only), "action" (anything but ghosts), "process" (what is local), "property", "step"
-    (with primes), "def" (anything; what it looks at is noted, and judged where it is called)."""
+    where: "constant" (parameters and sizes only), "action" (anything but ghosts), "process" (local state), "property", "step"
+    (with primes), "def" (anything; its reads are recorded and checked at each call).
+    """
 
     where: str
     process: Process | None = None
@@ -49,16 +51,16 @@ class Scope:
     ghosts: bool = False
     itself: Type | None = None  # the type of `self`
     footprint: Footprint = field(default_factory=Footprint)
-    what: str = ""  # for messages where="constant": "an initial value"
+    what: str = ""  # names a constant expression in messages: "an initial value"
 
 
 class Typing:
-    """What the rules share."""
+    """The state and helpers that the typing rules share."""
 
     def __init__(self, names: Names, types: TypeReader, scope: Scope) -> None:
         self.names, self.types, self.scope, self.report = names, types, scope, names.report
         self.primed: s.Expr | None = None  # the name to which a prime applies
-        self.updates: dict[int, s.With] = {}  # by the identity of a new value, what it is for
+        self.updates: dict[int, s.With] = {}  # id of an update's value → its `with` expression
 
     def expr(self, e: s.Expr) -> ir.Expr:
         """The typed expression."""
@@ -72,7 +74,7 @@ class Typing:
         return self.truth(self.expr(e), e, what)
 
     def truth(self, found: ir.Expr, e: s.Expr, what: str) -> ir.Expr:
-        """The value of such an expression."""
+        """`found`, the typed form of e, if it is a bool; otherwise reports an error."""
         if not isinstance(found.type, Bool | Unknown):
             hint = f"compare it: `{self.text(e)} != none`" if isinstance(found.type, Option) else None
             self.report.error("E305", f"{what} is {value_of_type(found.type)}", e.span, "a bool", hint)
@@ -84,7 +86,7 @@ class Typing:
         return self.fit(self.expr(e), t, what, e.span)
 
     def fit(self, found: ir.Expr, t: Type, what: str, span: Span) -> ir.Expr:
-        """The value as one of type t; an error if its kind is another."""
+        """The value converted to type t.  Reports an error if the types are incompatible."""
         found = retype(found, t)
         if not fits(found.type, t):
             self.report.error(
@@ -114,7 +116,7 @@ class Typing:
         return None
 
     def bad(self, span: Span) -> ir.Expr:
-        """What stands where there was an error (or is one, if none is reported: see load.py)."""
+        """A placeholder for an erroneous expression.  If no error is reported at all, load.py reports the placeholder itself."""
         self.report.gaps.append(span)
         return ir.Const(Unknown(), None, span=span)
 
@@ -125,13 +127,13 @@ class Typing:
 
     @contextmanager
     def bind(self, name: s.Ident, t: Type, what: str) -> Iterator[ir.Local]:
-        """A name that is bound for a while."""
+        """Binds a name for the duration of a `with` block."""
         outer = dict(self.scope.locals)
         yield self.declare(name, t, what)
         self.scope.locals = outer
 
     def declare(self, name: s.Ident, t: Type, what: str) -> ir.Local:
-        """Enters a bound name; it may not hide what could be read here."""
+        """Declares a bound name.  Shadowing a visible name is an error."""
         local = ir.Local(t, self.names.fresh(name.name), span=name.span)
         self.stands_for(name, local, what)
         return local
@@ -161,7 +163,7 @@ class Typing:
         return self.set_domain(self.expr(e), e)
 
     def set_domain(self, found: ir.Expr, e: s.Expr) -> ir.Expr:
-        """The value of such an expression."""
+        """`found`, the typed form of e, if it is a set; otherwise reports an error."""
         if isinstance(found.type, Set | Unknown):
             return found
         hints: dict[type, str] = {
@@ -203,7 +205,7 @@ class Typing:
         return ir.Apply(t, op, tuple(args), attr, span=e.span)
 
     def _option_hint(self, t: Type, op: str, attr: Any, args: list[ir.Expr], where: int, at: s.Expr) -> str | None:
-        """`the(x)`, where that would help."""
+        """A hint to write `the(x)`, if that would fix the type error."""
         if not isinstance(t, Option):
             return None
         tried = [a.type if i != where else t.elem for i, a in enumerate(args)]
@@ -226,7 +228,8 @@ def element(t: Type) -> Type:
 
 
 def retype_empty(e: ir.Expr, t: Type) -> ir.Expr:
-    """`{}` where a bag is wanted is the empty bag, inside of other values, too."""
+    """Adapts literals to the expected type t, recursively: `{}` becomes the empty bag, and enum members are converted
+    (`as_member`)."""
     t = t.elem if isinstance(t, Option) and not isinstance(e.type, Option) else t
     match e, t:
         case ir.Const(type=Set(), value=frozenset()), BagOf() if not e.value:
@@ -253,7 +256,7 @@ def retype_empty(e: ir.Expr, t: Type) -> ir.Expr:
 
 
 def as_member(e: ir.Expr, t: Enum) -> ir.Expr | None:
-    """A member of an enum as that of another, which has the same name: places in `steps`.  None if there is none."""
+    """An enum member as the member of t with the same name, or None.  The enums generated for `steps` can share member names."""
     if e.type == t:
         return e
     match e:
@@ -266,7 +269,7 @@ def as_member(e: ir.Expr, t: Enum) -> ir.Expr | None:
 
 
 def as_members(args: list[ir.Expr]) -> list[ir.Expr]:
-    """Members of enums as those of one enum, if one has them all."""
+    """The enum members converted to one of their enums, if one contains them all."""
     for t in {a.type: None for a in args if isinstance(a.type, Enum)}:
         found = [as_member(a, t) for a in args]
         if all(found):
@@ -275,7 +278,7 @@ def as_members(args: list[ir.Expr]) -> list[ir.Expr]:
 
 
 def retype(e: ir.Expr, t: Type) -> ir.Expr:
-    """A literal whose type says nothing (none, {}, []), as one of type t."""
+    """Gives an untyped literal (none, {}, []) the type t."""
     e = retype_empty(e, t)
     if isinstance(e, ir.Const) and not isinstance(e.type, Unknown) and unknown_inside(e.type) and fits(e.type, t):
         return replace(e, type=t)
