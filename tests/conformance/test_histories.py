@@ -307,3 +307,8 @@ def test_transactions_that_are_not_named(write: Any, capsys: Any) -> None:
     {:process 1 :type :ok :value [[:append 4 1] [:r 4 [%s]]]}"""
     assert run(["linearizable", write(rows % 1)]) == 0
     assert run(["linearizable", write(rows % 2)]) == 14
+
+
+def test_json_whose_first_key_has_an_escape(write: Any) -> None:
+    lines = [{"größe": 1, "process": 0, "type": "invoke", "f": "read"}, {"process": 0, "type": "ok", "f": "read", "value": None}]
+    assert verdict(write(lines)) == verdict(write([{k: v for k, v in line.items() if k.isascii()} for line in lines]))

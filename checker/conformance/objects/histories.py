@@ -160,7 +160,7 @@ def _objects(x: Any) -> bool:
 
 def _is_json(data: bytes) -> bool:
     """Does it begin like JSON?  Keys of EDN maps are keywords, and have no colon after them."""
-    return re.match(rb"\s*\[?\s*(\{\s*(\"([^\"\\\\]|\\\\.)*\"\s*:|\})|[^:{]*\Z)", data) is not None
+    return re.match(rb"\s*\[?\s*(\{\s*(\"([^\"\\]|\\.)*\"\s*:|\})|[^:{]*\Z)", data) is not None
 
 
 def _array(log: Log, data: bytes) -> Iterator[Line]:
