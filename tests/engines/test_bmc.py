@@ -195,3 +195,11 @@ instance one:
     instance = instance_of(text)
     found = check(instance, 8)
     assert (found.verdict, found.property, found.trace is not None and len(found.trace)) == (Verdict.VIOLATED, "Moves", 4)
+
+
+def test_of_two_faults_at_one_depth_the_same_is_reported() -> None:
+    instance = instance_of(
+        "var q: seq[bool, 1] = []\naction Fill\n    q := [true]\nstep Kept: q[0] or q'[0]\n"
+        "reachable First: q == []\nreachable Second: q[0]\n"
+    )
+    assert check(instance, 2).place == Explorer(instance).run().place

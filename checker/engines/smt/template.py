@@ -142,12 +142,9 @@ class Template:
             if p.kind == "invariant":
                 found.append(Bad("invariant", p.index, self.predicate(p), p.name))
             elif p.kind == "fault":
-                found.append(Bad("fault", self._fault_index(p), self.predicate(p), p.name, p.site))
+                found.append(Bad("fault", p.index, self.predicate(p), p.name, p.site))
         found += [Bad("fault", 0, f.guard, None, f.site, f.action) for f in self.faults]
         return [*found, Bad("deadlock", 0, self.stuck)]
-
-    def _fault_index(self, p: Predicate) -> int:
-        return (1000 if p.name in self.reachable else 1) + p.index
 
     @cached_property
     def bad_steps(self) -> list[Bad]:
