@@ -13,7 +13,7 @@ from models import Dice, Impossible, write
 from test_filters import COMMON, discards, in_a_row, specs
 
 from spectrace.checker.core.bind import bind
-from spectrace.checker.engines.native import compile, memos
+from spectrace.checker.engines.native import actions, compile, memos
 from spectrace.checker.engines.native.machine import can_extract
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.errors import BindError
@@ -95,3 +95,23 @@ def test_shipped_counts(eager, spec, name):
     exploration = Exploration(instance, symmetry=False)
     assert exploration.run(threads=2).distinct_states == instance.expect.counts["states"].number
     exploration.close()
+
+
+STEPS = """
+var seen: 0..2 = 0
+var x: 0..3 = 0
+action Step(up: bool)
+    require seen < 2
+    seen += 1
+    if up
+        x := (x + 3) % 4
+terminal: true
+step S: {property}
+"""
+
+
+@pytest.mark.parametrize("asked", ["x' >= x", "x' != x", "x' >= x or seen' == 2"])
+def test_step_properties_are_skipped_only_where_nothing_that_they_read_has_changed(eager, asked, monkeypatch):
+    for module in (actions, compile):
+        monkeypatch.setattr(module, "STEP_BUDGET", 0)
+    agree(STEPS.format(property=asked))

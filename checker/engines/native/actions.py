@@ -6,6 +6,7 @@ The source state is copied there at the first assignment of a path, so a path th
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
+from functools import cached_property
 from typing import Any
 
 from spectrace.checker.core import ir, types
@@ -22,6 +23,7 @@ from spectrace.checker.engines.native.fields import NARROW
 from spectrace.checker.engines.native.filters import is_filter, write_filter
 from spectrace.checker.engines.native.module import Module
 from spectrace.checker.engines.native.operands import Mem, Val
+from spectrace.checker.engines.native.unaffected import unaffected
 
 FILTER = [("ptr noalias", "row"), ("ptr noalias", "memo")]
 
@@ -266,7 +268,7 @@ class Actions(Expressions):
             write_filter(inner, s.value, Val(s.value.type, mem=Mem("%row", slot.word, slot.shift)), self.memo)
             fn.ret("void")
         look, some, after = (self.fn.fresh(x) for x in ("look", "some", "after"))
-        if s in self.settled:
+        if s in self.settled and s.var not in self._written_beside(s):  # comparing the set would cost as much as filtering it
             self.fn.branch(self._changed(reads(s.value) & self._written_beside(s)), look, after)
             self.fn.label(look)
         if self.memo:  # many sets are empty
@@ -338,11 +340,23 @@ class Actions(Expressions):
         """Checks the step properties from the source to the new row.  Short ones are inlined, so that LLVM can remove what the
         action does not affect; otherwise all actions call one shared function."""
         if judging(self.steps, self.costs) > STEP_BUDGET:
+            look, after = self.fn.fresh("look"), self.fn.fresh("after")
+            self.fn.branch(self._changed(self._judged) if self._judged is not None else True, look, after)
+            self.fn.label(look)
             self.fn.line(f"call void @judge(ptr %src, ptr {self.cur}, ptr %event)")
+            self.fn.label(after)
             return
         row, self.after, self.cur, self.foreseen = self.cur, self.cur, "%src", True
         self.judge()
         self.cur, self.foreseen = row, False
+
+    @cached_property
+    def _judged(self) -> set[str] | None:
+        """The variables that the step properties read and the action writes, if the properties hold of every step that leaves
+        these unchanged.  Only optimised code asks."""
+        if not (self.memo and all(unaffected(p, set()) for p in self.steps)):
+            return None
+        return {v for p in self.steps for e in (p.expr, *(c.cond for c in p.checks)) for v in reads(e)} & assigned(self.body)
 
     def judge(self) -> None:
         """Notes which step properties are false of the step from `cur` to `after`."""
