@@ -64,7 +64,8 @@ def grammar() -> dict[str, Any]:
                     match(rf"\b(expect)\s+({any_of(VERDICTS)})\b", "keyword.other", "constant.language"),
                     match(rf"\b(fault)\s+({any_of(FAULTS)})\b", "keyword.other", "constant.language"),
                     match(rf"\b({any_of(COUNTS)})(?=\s+\d)", "support.constant"),
-                    match(rf"(?<![=<>+*/-] )\b(?:{any_of(ITEMS)})\b(?!\s*[=<>+*/.-])", "keyword.other"),
+                    match(rf"(?:^\s+|(?<=[,:] ))(view){BEFORE}", "keyword.other"),  # also a common name of a variable
+                    match(rf"(?<![=<>+*/-] )\b(?:{any_of(ITEMS - {'view'})})\b(?!\s*[=<>+*/.-])", "keyword.other"),
                     {"include": "#expression"},
                 ],
             },
