@@ -85,14 +85,25 @@ def beside_the_cache(name: str, about: dict[str, Any], same: dict[str, str], ver
     from spectrace.checker.engines.native.checkpoint import Folder, Unusable
 
     around = _made([base / "spectrace" / "searches" for base in (cache.base(), Path(tempfile.gettempdir())) if base])
-    for path in around.iterdir():
+    for path in filter(_is_orphan, around.iterdir()):
         left = Folder(path, False, {}, {}, version, made=True)
         with suppress(Unusable, OSError):
             left.hold()()
             left.remove()
-    path = Path(tempfile.mkdtemp(prefix=f"{name}-", dir=around))
+    path = Path(tempfile.mkdtemp(prefix=f"{name}-{os.getpid()}-", dir=around))
     spare = int(shutil.disk_usage(path).free * SPARE)
     return Folder(path, False, about, same, version, spare, temporary=True, made=True)
+
+
+def _is_orphan(path: Path) -> bool:
+    """Has the process that made this folder ended?  A new folder is not locked yet, so the lock alone cannot tell."""
+    try:
+        os.kill(int(path.name.split("-")[-2]), 0)
+    except PermissionError:  # that of another user
+        return False
+    except (OSError, ValueError, IndexError, OverflowError):
+        return True
+    return False
 
 
 def _made(folders: list[Path]) -> Path:

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import itertools
+import subprocess
+import sys
 import time
 from pathlib import Path
 from typing import Any
@@ -11,6 +13,7 @@ import numpy as np
 import pytest
 from test_search import LATTICE, essence, lattice, successors, two_phase, two_phase_kernel
 
+from spectrace.checker.checking.saving import beside_the_cache
 from spectrace.checker.engines.native import blockfile, external, partition
 from spectrace.checker.engines.native.checkpoint import Folder
 from spectrace.checker.engines.native.external import Clock, External
@@ -102,3 +105,13 @@ def test_more_states_than_allowed(tmp_path: Path, threads: int) -> None:
     search, outcome = begun(two_phase_kernel(5), tmp_path, threads, max_states=5000)
     assert (outcome.distinct, outcome.stopped_by, outcome.exhausted) == (5000, "states", False)
     search.close()
+
+
+def test_a_new_folder_is_left_alone_and_that_of_an_ended_process_is_removed(tmp_path, monkeypatch):
+    monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
+    new = beside_the_cache("lock", {}, {}, "").path
+    with subprocess.Popen([sys.executable, "-S", "-c", ""]) as ended:
+        old = new.with_name(f"lock-{ended.pid}-x")
+    old.mkdir()
+    beside_the_cache("lock", {}, {}, "")
+    assert new.is_dir() and not old.exists()
