@@ -16,7 +16,7 @@ from spectrace.checker.engines.native.actions import Actions
 from spectrace.checker.engines.native.compiled import IMPROVED, MAX_PREDICATES, Compiled, Recipe
 from spectrace.checker.engines.native.costs import PREDICATE_BUDGET, STEP_BUDGET, Costs, judging
 from spectrace.checker.engines.native.differences import Differences
-from spectrace.checker.engines.native.emit import DECLARATIONS, EXTRACTING, Fn
+from spectrace.checker.engines.native.emit import Fn
 from spectrace.checker.engines.native.expressions import Expressions
 from spectrace.checker.engines.native.filters import settled
 from spectrace.checker.engines.native.machine import extracts
@@ -25,6 +25,7 @@ from spectrace.checker.engines.native.objects import load, name_of
 from spectrace.checker.engines.native.predicates import Predicates
 from spectrace.checker.engines.native.shortcuts import ALL, Shortcuts
 from spectrace.checker.engines.native.signatures import Signatures
+from spectrace.checker.engines.native.standalone import text_of
 from spectrace.checker.engines.native.symmetry import Symmetry, unary
 from spectrace.checker.engines.native.unaffected import affected
 
@@ -93,8 +94,7 @@ class Compiler:
         return found
 
     def _text(self) -> str:
-        head = [DECLARATIONS, "declare i64 @llvm.umin.i64(i64, i64)", *([EXTRACTING] if self.module.extracts else [])]
-        return "\n".join(head + [f.text() for f in self.functions] + self.module.text())
+        return text_of(self.module, *self.functions)
 
     def _judge(self) -> None:
         fn = Fn("judge", JUDGE, "void", "nounwind", "internal")

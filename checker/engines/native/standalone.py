@@ -1,4 +1,4 @@
-"""Modules with a single function, which are compiled apart from those of a program."""
+"""The text of an LLVM module, from its functions."""
 
 from __future__ import annotations
 
@@ -6,10 +6,10 @@ from spectrace.checker.engines.native.emit import DECLARATIONS, EXTRACTING, Fn
 from spectrace.checker.engines.native.module import Module
 
 
-def text_of(module: Module, fn: Fn) -> str:
-    """The function and what it needs, as LLVM IR."""
+def text_of(module: Module, *functions: Fn) -> str:
+    """The functions and what they need, as LLVM IR."""
     head = [DECLARATIONS, "declare i64 @llvm.umin.i64(i64, i64)", *([EXTRACTING] if module.extracts else [])]
-    return "\n".join([*head, fn.text(), *module.text()])
+    return "\n".join([*head, *(fn.text() for fn in functions), *module.text()])
 
 
 __all__ = ["text_of"]
