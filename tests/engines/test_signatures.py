@@ -6,6 +6,7 @@ import numpy as np
 import pytest
 from agreement import instance_of, renamed, renamings
 
+import spectrace
 from spectrace.checker.core import types
 from spectrace.checker.core.lower import lower
 from spectrace.checker.core.values import Bag, Map, Rec
@@ -69,3 +70,11 @@ def test_an_orbit_has_one_form(shapes, optimised):
         orbit = {tuple(code.layout.pack({n: renamed(v, how) for n, v in state.items()})) for how in renamings(instance.sorts)}
         (form,) = {tuple(map(int, plan(np.array(row, np.uint64)))) for row in orbit for plan in plans}
         assert form in orbit
+
+
+def test_a_search_that_was_saved_with_other_forms_is_not_resumed(tmp_path, monkeypatch):
+    assert spectrace.check("raft", max_depth=3, save=tmp_path).verdict == "unknown"
+    assert spectrace.check("raft", max_depth=4, resume=tmp_path).depth == 4
+    monkeypatch.setattr("spectrace.checker.engines.native.run.FORMS", 0)
+    with pytest.raises(spectrace.Error, match="has changed since"):
+        spectrace.check("raft", resume=tmp_path)
