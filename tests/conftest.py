@@ -1,6 +1,7 @@
-"""Processes that tests start run the checkout, too, and not an installed copy."""
+"""Tests, and the processes that they start, run the checkout and not an installed copy."""
 
 import gc
+import importlib
 import os
 import sys
 import zlib
@@ -12,6 +13,9 @@ from hypothesis.internal.conjecture import providers
 
 ROOT = Path(__file__).parent.parent
 os.environ["PYTHONPATH"] = str(ROOT)
+
+if "spectrace" in sys.modules:  # the spectrace.pth of an installed copy has imported it, before the checkout was on the path
+    importlib.reload(sys.modules["spectrace"])
 
 if sys.dont_write_bytecode:  # each of the many processes would compile all modules again
     sys.dont_write_bytecode = False

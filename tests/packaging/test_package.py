@@ -9,6 +9,8 @@ from pathlib import Path
 import installed
 import pytest
 
+import spectrace
+
 THEIRS = "raise SystemExit('not this one')\n"
 SPEC = (installed.ROOT / "tests" / "cli" / "specs" / "lock.spec").read_text()
 
@@ -32,6 +34,10 @@ def repository(tmp_path: Path) -> Path:
 def said(command: list[object], folder: Path, **variables: str) -> subprocess.CompletedProcess[str]:
     environment = {**installed.environment(), **variables}
     return subprocess.run([str(x) for x in command], cwd=folder, env=environment, capture_output=True, text=True, timeout=120)
+
+
+def test_other_tests_run_the_checkout() -> None:
+    assert [Path(folder).resolve() for folder in spectrace.__path__] == [installed.ROOT / "spectrace"]
 
 
 def test_one_package(python: Path) -> None:
