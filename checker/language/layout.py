@@ -19,6 +19,7 @@ SCENARIO_HEADS = frozenset(["SCENARIO", "IMPOSSIBLE"])
 STAGES = frozenset(["IF", "ELIF", "ELSE", "WHILE", "EITHER", "OR"])  # between the actions of `steps`
 OTHER_HEADS = frozenset(["PROTOCOL", "IMPORT", "STEPS", "PROCESS", "SINGLE", "REFINES", "INSTANCE"])
 BLOCK_HEADS = STAGES | (STATEMENT_HEADS - {"DEF"}) | SCENARIO_HEADS | OTHER_HEADS
+NAMING_HEADS = STATEMENT_HEADS | SCENARIO_HEADS  # in their blocks, the first word of a declaration is a name
 BRACKETS = {"(": 1, "[": 1, "{": 1, ")": -1, "]": -1, "}": -1}
 DECLARATION_WORDS = frozenset(w.upper() for w in (*DECLARATIONS, *MEMBERS, "await", "break", "continue", "either", "while"))
 
@@ -40,7 +41,7 @@ class Layout(PostLex):
         levels, heads, depth, first, valued = [0], [""], 0, "", False
         for token in stream:
             if token.type != "_NL":
-                if not first and heads[-1] in STATEMENT_HEADS | SCENARIO_HEADS and token.type in DECLARATION_WORDS:
+                if not first and token.type in DECLARATION_WORDS and heads[-1] in NAMING_HEADS:
                     token = token.update(type="NAME")  # a variable may be called `step`
                 first = first or token.type
                 first = "STEPS" if token.type == "STEPS" else first

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
-from functools import cached_property, lru_cache
+from functools import cached_property
 from pathlib import Path, PurePath
 
 from spectrace.checker import library
@@ -21,7 +21,7 @@ from spectrace.checker.language.initial import check_circles, distinguished, ini
 from spectrace.checker.language.instances import Instances, value_of
 from spectrace.checker.language.names import Names, Procedure, Process, Report, Variable
 from spectrace.checker.language.network import Network
-from spectrace.checker.language.parse import Parsed, not_too_deep, parse_all
+from spectrace.checker.language.parse import Parsed, not_too_deep, read_once
 from spectrace.checker.language.refinement import Load, Refinements
 from spectrace.checker.language.resolve import Resolver, each
 from spectrace.checker.language.scenarios import Given, Scenarios
@@ -31,8 +31,6 @@ from spectrace.checker.language.steps import awaiting, listed, write_out
 from spectrace.checker.language.typenames import TypeReader
 from spectrace.checker.language.unused import warn_unused
 from spectrace.checker.source import Source, Span
-
-read_once = lru_cache(maxsize=8)(parse_all)  # cached: the expressions of a binding need the tree of the spec again
 
 
 @dataclass

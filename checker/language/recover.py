@@ -35,8 +35,9 @@ TRIES = 40  # errors in one declaration before it is abandoned
 MAX_ERRORS = 100  # errors in a text before the rest is skipped: it may not be a spec at all
 
 
-def recover(source: Source) -> tuple[s.File, list[Diagnostic], frozenset[str]]:
-    """The declarations that parse, the diagnostics, and the names in the discarded lines."""
+def recover(source: Source, broken: bool = False) -> tuple[s.File, list[Diagnostic], frozenset[str]]:
+    """The declarations that parse, the diagnostics, and the names in the discarded lines.  `broken`: the whole text is known
+    to have an error."""
     decls: list[s.Decl] = []
     found: list[Diagnostic] = []
     torn: set[str] = set()
@@ -52,10 +53,11 @@ def recover(source: Source) -> tuple[s.File, list[Diagnostic], frozenset[str]]:
             decls += chunk.read()
             found += chunk.found
             torn |= chunk.torn
-        elif (whole := _sound(part)) is not None:
+        elif not broken and (whole := _sound(part)) is not None:
             decls += whole
         else:
             parts += [part[len(part) // 2 :], part[: len(part) // 2]]
+            broken = False
     return s.File(s.NOWHERE, decls), _causes(source, found), frozenset(torn)
 
 

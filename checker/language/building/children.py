@@ -15,7 +15,7 @@ Problem = tuple[str, str, Span, str | None, str | None]  # code, message, span, 
 def span_of(x: Any) -> Span:
     """The span of a token or a node."""
     if isinstance(x, Token):
-        return over([x])
+        return Span(x.line, x.column, x.end_line, x.end_column)  # type: ignore[arg-type]
     return x.span  # type: ignore[no-any-return]
 
 
@@ -28,9 +28,9 @@ def over(c: list[Any]) -> Span:
 
 def head(c: list[Any]) -> Span:
     """The span of a declaration or statement, without its line end and block."""
-    last = next(
-        (x for x in reversed(c) if not (isinstance(x, Token) and x.type.startswith("_")) and not isinstance(x, list)), c[0]
-    )
+    for last in reversed(c):
+        if not (last.type.startswith("_") if isinstance(last, Token) else isinstance(last, list)):
+            break
     return over([c[0], last])
 
 
@@ -49,7 +49,7 @@ def beyond(c: list[Any], word: str) -> list[Any]:
 
 
 def start_of(x: Any) -> tuple[int, int]:
-    p = span_of(x)
+    p: Any = x if isinstance(x, Token) else x.span
     return p.line, p.column
 
 

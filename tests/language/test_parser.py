@@ -1,0 +1,85 @@
+"""The parser has its own lexer and reductions for speed.  It reads what Lark reads without them, with the same places."""
+
+from __future__ import annotations
+
+import io
+from dataclasses import fields
+from functools import cache
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+from lark import Lark
+from lark.exceptions import UnexpectedInput
+
+from spectrace.checker.errors import SpecErrors
+from spectrace.checker.language import load_model
+from spectrace.checker.language import syntax as s
+from spectrace.checker.language.building import Builder
+from spectrace.checker.language.layout import BadIndent, Layout
+from spectrace.checker.language.parse import parser, tables
+from spectrace.checker.library import shipped
+from spectrace.checker.source import Source
+
+TEXTS = [
+    "assume a inb orc\n",  # where no name can stand, a keyword may be the start of a word
+    "type T = 0..3   \nvar x: map T->T = {t: t for t in T}   # a comment\n\n  # another\n",
+    "assume a<-1 and b->c\n",
+    "assume forall x in S.x.y\n",
+    "def f(a: A)\n  # note\n\n    = a\ndef g = steps\n",
+    "process P\n    var steps: bool\n    steps Go\n        action A\n            step := enabled A or enabled or steps x\n",
+    "scenario s\n    ...\n    …\n    P 1: Go\n",
+    'protocol p\n    "text" $\n',
+    "assume a\r\nassume (b +\r\n   c)  ",
+    "assume 1 2\n",
+    "assume\n",
+    "action A\n        pass\n    pass\n",
+]
+
+
+@cache
+def plain() -> Lark:
+    builder = Builder()
+    methods = SimpleNamespace(**{name: getattr(builder, name) for name in dir(builder) if not name.startswith("_")})
+    return Lark.__new__(Lark)._load(io.BytesIO(tables()), postlex=Layout(), transformer=methods)
+
+
+def placed(x: Any) -> Any:
+    """A tree with the spans that equality ignores."""
+    if isinstance(x, s.Node):
+        return type(x), [placed(getattr(x, f.name)) for f in fields(x)]
+    return (getattr(x, "span", None), [placed(part) for part in x]) if isinstance(x, list | tuple) else x
+
+
+def read(lark: Lark, text: str) -> list[Any]:
+    """The tokens, and then the tree or the error."""
+    found: list[Any] = []
+    try:
+        for t in lark.parse_interactive(text, "start").iter_parse():
+            found.append((t.type, t.value, str(t), t.start_pos, t.end_pos, t.line, t.column, t.end_line, t.end_column))
+        found.append(placed(lark.parse(text, "start")))
+    except UnexpectedInput as e:
+        found += [type(e), e.line, e.column, getattr(e, "token", None), getattr(e, "token_history", None)]
+    except BadIndent as e:
+        found.append(e.span)
+    return found
+
+
+@pytest.mark.parametrize("text", TEXTS)
+def test_odd_texts(text: str) -> None:
+    assert read(parser(), text) == read(plain(), text)
+
+
+@pytest.mark.parametrize("name", [n if n == "paxos" else pytest.param(n, marks=pytest.mark.slow) for n in sorted(shipped())])
+def test_shipped_specs(name: str) -> None:
+    text = shipped()[name].read_text(encoding="utf-8")
+    assert read(parser(), text) == read(plain(), text)
+
+
+def test_a_text_that_was_read_under_another_name() -> None:
+    text = "def f(a: set[bool]) = a | a - a\n"
+    for name in ("one.spec", "other.spec"):
+        assert {d.source.name for d in load_model(Source(name, text)).warnings if d.code == "W606"} == {name}
+        with pytest.raises(SpecErrors) as raised:
+            load_model(Source(name, f"{text}assume\n"))
+        assert [d.source.name for d in raised.value.diagnostics] == [name]
