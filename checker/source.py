@@ -29,6 +29,10 @@ class Span:
     end_line: int
     end_column: int
 
+    def __reduce__(self) -> tuple[type[Span], tuple[int, int, int, int]]:
+        """Models hold thousands of spans, and the default for classes with slots is slow."""
+        return Span, (self.line, self.column, self.end_line, self.end_column)
+
     @property
     def empty(self) -> bool:
         """Is it the place of something that is not in the text?"""

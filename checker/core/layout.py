@@ -11,6 +11,7 @@ from __future__ import annotations
 from functools import cache
 
 from spectrace.checker.core.records import dataclass
+from spectrace.checker.core.tree import kept
 from spectrace.checker.core.types import (
     BagOf,
     Bool,
@@ -90,6 +91,7 @@ class TooWide(Exception):
     span: Span | None = None
 
 
+@kept
 @cache
 def layout(t: Type) -> Layout:
     """The layout of a finite type.  Raises TooWide."""
@@ -130,6 +132,7 @@ class _Area(Type):
     types: tuple[Type, ...]
 
 
+@kept
 def is_mask(t: Type) -> bool:
     """Is this set stored as one bit for each possible element?"""
     assert isinstance(t, Set)
@@ -175,6 +178,7 @@ def rankable(t: Type) -> bool:
 TABLE_LIMIT = 1 << 12  # values of a type whose ranks are in a table
 
 
+@kept
 def tabled(t: Type) -> bool:
     """Are ranks looked up in a table?  There is no formula for sets with a capacity and for bags."""
     if isinstance(t, Set) and t.cap is None and card(t.elem) <= WORD and rankable(t.elem):
@@ -182,6 +186,7 @@ def tabled(t: Type) -> bool:
     return isinstance(t, Set | BagOf) and card(t) <= TABLE_LIMIT
 
 
+@kept
 @cache
 def table(t: Type) -> tuple[tuple[Value, ...], dict[Value, int]]:
     """The values of a tabled type in rank order, and the rank of each."""

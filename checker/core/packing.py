@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
+from functools import lru_cache, partial
+from typing import Any
 
 from spectrace.checker.core.layout import WORD, Slot, TooWide, is_number, layout, place, table, tabled
 from spectrace.checker.core.records import dataclass
+from spectrace.checker.core.tree import kept
 from spectrace.checker.core.types import (
     BagOf,
     Bool,
@@ -28,8 +31,30 @@ from spectrace.checker.core.types import (
 from spectrace.checker.core.values import Bag, Id, Map, Rec, Value
 
 
+class _Codes:
+    """The latest conversions of the values of one type.  States differ in few places, so most parts occur again and again."""
+
+    def __init__(self, t: Type) -> None:
+        def remembered(convert: Callable[[Type, Any], Any]) -> Callable[[Any], Any]:
+            return lru_cache(maxsize=512)(partial(convert, t))
+
+        self.rank, self.unrank = remembered(_rank), remembered(unrank)
+        self.encode, self.decode = remembered(_encoded), remembered(_decoded)
+
+
+@kept
+@lru_cache(maxsize=256)
+def _codes(t: Type) -> _Codes:
+    return _Codes(t)
+
+
 def rank(t: Type, v: Value) -> int:
     """The position of a value in `values(t)`, by arithmetic."""
+    found: int = _codes(t).rank(v)
+    return found
+
+
+def _rank(t: Type, v: Value) -> int:
     match t:
         case Bool():
             return int(v)
@@ -79,6 +104,19 @@ def pack(t: Type, v: Value) -> list[int]:
 
 def write(words: list[int], word: int, shift: int, t: Type, v: Value) -> None:
     """Writes a value to a position in words that are 0 there."""
+    if layout(t).wide:
+        _write(words, word, shift, t, v)
+    else:
+        words[word] |= _codes(t).encode(v) << shift
+
+
+def _encoded(t: Type, v: Value) -> int:
+    """The bits of a narrow value."""
+    _write(words := [0], 0, 0, t, v)
+    return words[0]
+
+
+def _write(words: list[int], word: int, shift: int, t: Type, v: Value) -> None:
     how = layout(t)
     match t:
         case Int() if how.wide:
@@ -187,6 +225,16 @@ def _unmixed(ts: list[Type], i: int) -> list[Value]:
 def read(words: list[int], word: int, shift: int, t: Type) -> Value:
     """The value at a position: the inverse of `write`."""
     how = layout(t)
+    return _read(words, word, shift, t) if how.wide else _codes(t).decode(words[word] >> shift & (1 << how.bits) - 1)
+
+
+def _decoded(t: Type, bits: int) -> Value:
+    """The narrow value with these bits."""
+    return _read([bits], 0, 0, t)
+
+
+def _read(words: list[int], word: int, shift: int, t: Type) -> Value:
+    how = layout(t)
 
     def bits(slot: Slot, n: int) -> int:
         return words[word + slot.word] >> (shift + slot.shift) & ((1 << n) - 1)
@@ -216,7 +264,7 @@ def read(words: list[int], word: int, shift: int, t: Type) -> Value:
             assert isinstance(t, Set)
             every = card(t.elem)
             whole = sum(words[word + j] << WORD * j for j in range(how.words)) >> shift & ((1 << every) - 1)
-            return frozenset(unrank(t.elem, i) for i in range(every) if whole >> i & 1)
+            return frozenset(map(_codes(t.elem).unrank, _ones(whole)))
         case Set(e, int(cap)) | Seq(e, int(cap)) | BagOf(e, int(cap)):
             assert how.array
             found = tuple(part(how.array.at(i), e) for i in range(bits(how.parts[0], cap.bit_length())))
@@ -224,6 +272,13 @@ def read(words: list[int], word: int, shift: int, t: Type) -> Value:
                 return found
             return frozenset(found) if isinstance(t, Set) else Bag({x: found.count(x) for x in found})
     raise TooWide(show(t))
+
+
+def _ones(bits: int) -> Iterator[int]:
+    """The positions of the bits that are set, the lowest first."""
+    while bits:
+        yield (bits & -bits).bit_length() - 1
+        bits &= bits - 1
 
 
 @dataclass(frozen=True)

@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
-from typing import Any
+import sys
+from collections.abc import Callable
+from functools import wraps
+from typing import Any, TypeVar
 
 from spectrace.checker.core.records import content
 
@@ -19,14 +22,34 @@ class Tree:
         cls.__hash__ = Tree.__hash__  # type: ignore[method-assign]  # else `dataclass` adds one that goes through the tree
 
     def __hash__(self) -> int:
-        if self._hash is None:
-            self._keep("_hash", hash((type(self), content(type(self))(self))))
-        return self._hash  # type: ignore[return-value]
+        found = self._hash
+        if found is None:
+            found = self._hash = hash((type(self), content(type(self))(self)))
+        return found
 
     def _keep(self, name: str, result: Any) -> None:
-        object.__setattr__(self, name, result)  # the dataclasses are frozen; accessing `__dict__` would slow them down
+        setattr(self, name, result)  # accessing `__dict__` would slow the object down
 
     def __getstate__(self) -> dict[str, Any]:
-        if self._hash is None and self._free is None and self._reads is None:
-            return self.__dict__
-        return {name: x for name, x in self.__dict__.items() if not name.startswith("_")}
+        found = self.__dict__
+        if len(found) == len(self.__dataclass_fields__):  # type: ignore[attr-defined]
+            return found
+        return {name: x for name, x in found.items() if name[0] != "_"}
+
+
+T = TypeVar("T")
+R = TypeVar("R")
+
+
+def kept(function: Callable[[T], R]) -> Callable[[T], R]:
+    """Keeps the result of a function of a tree, which is not None, in the tree.  A cache would hash and compare trees."""
+    name = sys.intern(f"_{function.__module__}.{function.__name__}")
+
+    @wraps(function)
+    def result(tree: T) -> R:
+        found = getattr(tree, name, None)
+        if found is None:
+            setattr(tree, name, found := function(tree))
+        return found
+
+    return result

@@ -14,10 +14,11 @@ from operator import itemgetter
 from typing import Any
 
 from spectrace.checker.core.records import dataclass, replace
-from spectrace.checker.core.tree import Tree
+from spectrace.checker.core.tree import Tree, kept
 from spectrace.checker.core.values import Bag, Id, Map, Rec, Sparse, Value
 
 VAST = 1 << 20  # maps from a larger range of integers are Sparse
+FEW = 64  # scalar types keep a list of so many values
 Bound = int | Tree | None  # a Tree: an expression over parameters (ir.Expr), which has a value in an instance
 
 
@@ -73,6 +74,12 @@ class Record(Type):
     def index(self, field: str) -> int:
         """Position of a field; ValueError if there is none."""
         return [f for f, _ in self.fields].index(field)
+
+
+@kept
+def positions(t: Record) -> dict[str, int]:
+    """The position of each field."""
+    return {name: i for i, (name, _) in enumerate(t.fields)}
 
 
 @dataclass(frozen=True)
@@ -138,9 +145,11 @@ INT = Int()
 
 def children(t: Type) -> tuple[Type, ...]:
     """The types of the parts of a value."""
+    if is_scalar(t):  # most types
+        return ()
     match t:
-        case Option(e) | Set(e, _) | BagOf(e, _) | Seq(e, _):
-            return (e,)
+        case Option() | Set() | BagOf() | Seq():
+            return (t.elem,)
         case MapOf(k, v):
             return (k, v)
         case Tuple(es):
@@ -162,13 +171,14 @@ def sorts_in(t: Type) -> set[Sort]:
 
 def is_scalar(t: Type) -> bool:
     """Is a value a single number (bool, int, enum, sort)?"""
-    return isinstance(t, Bool | Int | Enum | Sort)
+    return isinstance(t, (Bool, Int, Enum, Sort))
 
 
 class Infinite(Exception):
     """The type does not have finitely many values: an unbounded integer, a sort without a size."""
 
 
+@kept
 @cache
 def card(t: Type) -> int:
     """The number of values of a finite type, at most HUGE.  Raises Infinite."""
@@ -241,6 +251,19 @@ def _choose(n: int, k: int) -> int:
 
 def values(t: Type) -> Iterator[Value]:
     """All values of a finite type, in rank order: the first has rank 0.  Raises Infinite."""
+    return iter(_few(t) or _values(t))
+
+
+@kept
+def _few(t: Type) -> tuple[Value, ...]:
+    """The values of a small scalar type, which parameters and keys need again and again; empty for other types."""
+    try:
+        return tuple(_values(t)) if is_scalar(t) and card(t) <= FEW else ()
+    except Infinite:
+        return ()
+
+
+def _values(t: Type) -> Iterator[Value]:
     match t:
         case Bool():
             yield from (False, True)
@@ -346,16 +369,17 @@ def member(v: Value, t: Type) -> bool:
 
 
 def _holds_members(v: Value, t: Type) -> bool:
-    match t:
-        case Seq(Int(int(lo), int(hi)), int(cap)) if None not in v:  # a fast path for long sequences
-            return len(v) <= cap and (not v or (lo <= min(v) and max(v) <= hi))
-        case Set() | Seq() | BagOf():
-            return (t.cap is None or len(v) <= t.cap) and all(map(member, v, repeat(t.elem)))  # type: ignore[operator]
-        case Tuple():
-            return all(member(x, e) for x, e in zip(v, t.elems, strict=True))
-        case MapOf():
-            return all(map(member, v.image() if isinstance(v, Sparse) else v.values(), repeat(t.val)))
-    return True
+    if type(t) is MapOf:
+        return all(map(member, v.image() if isinstance(v, Sparse) else v.values(), repeat(t.val)))
+    if type(t) is Tuple:
+        return all(member(x, e) for x, e in zip(v, t.elems, strict=True))
+    if not isinstance(t, (Seq, Set, BagOf)) or not v:
+        return True
+    if t.cap is not None and len(v) > t.cap:  # type: ignore[operator]
+        return False
+    if type(t.elem) is Int and None not in v:  # a fast path for long sequences
+        return member(min(v), t.elem) and member(max(v), t.elem)
+    return all(map(member, v, repeat(t.elem)))
 
 
 def show(t: Type) -> str:

@@ -45,7 +45,7 @@ class Map(dict[Value, Value]):
 
     __slots__ = ("__weakref__", "_hash", "_made")
 
-    _hash: int
+    _hash: int | None
     _made: tuple[tuple[ref[Map], Value], ...]  # the latest first; weak, so they keep no map alive
 
     def __eq__(self, other: object) -> bool:
@@ -56,10 +56,12 @@ class Map(dict[Value, Value]):
 
     def __hash__(self) -> int:  # type: ignore[override]
         try:
-            return self._hash
+            found = self._hash
         except AttributeError:
-            self._hash = hash(frozenset(self.items()))
-        return self._hash
+            found = None
+        if found is None:
+            found = self._hash = hash(frozenset(self.items()))
+        return found
 
     def __repr__(self) -> str:
         return f"Map({dict(self)!r})"
@@ -108,6 +110,7 @@ class Map(dict[Value, Value]):
         if key in self and self[key] is value:
             return self
         found = Map(self)
+        found._hash = None  # saves an exception in `__hash__`
         dict.__setitem__(found, key, value)
         if len(self) >= LARGE:
             found._made = ((ref(self), key), *getattr(self, "_made", ())[:2])
