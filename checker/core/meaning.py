@@ -7,7 +7,8 @@ value, which is never changed in place.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from itertools import compress
 from typing import Any
 
 from spectrace.checker.core import ir, types
@@ -46,16 +47,18 @@ NOWHERE = World(None, {})
 
 def evaluate(e: ir.Expr, env: Env, world: World = NOWHERE) -> Value:
     """The value of an expression.  Raises Fault."""
-    if type(e) is ir.Apply:  # `match` would take twice as long
-        args = []
-        for a in e.args:  # a comprehension would slow down every call of this function
-            args.append(evaluate(a, env, world))
+    if type(e) is ir.Local:  # `match` would take twice as long
+        return env[e.name]
+    if type(e) is ir.Apply:
+        meaning, args = TABLE[e.op].meaning, e.args
         try:
-            return TABLE[e.op].meaning(e, *args)
+            if len(args) == 2:  # a call with a list of arguments takes much longer
+                return meaning(e, evaluate(args[0], env, world), evaluate(args[1], env, world))
+            if len(args) == 1:
+                return meaning(e, evaluate(args[0], env, world))
+            return meaning(e, *_each(args, env, world)) if args else meaning(e)
         except Undefined as why:
             raise Fault(e, str(why)) from None
-    if type(e) is ir.Local:
-        return env[e.name]
     if type(e) is ir.Const:
         return e.value
     if type(e) is ir.Read:
@@ -64,38 +67,53 @@ def evaluate(e: ir.Expr, env: Env, world: World = NOWHERE) -> Value:
         return state[e.var]
     if type(e) is ir.If:
         return evaluate(e.then if evaluate(e.cond, env, world) else e.orelse, env, world)
+    if type(e) is ir.Quant:
+        found = _for_each(e.body, e.name, evaluate(e.domain, env, world), env, world)
+        return all(found) if e.kind == "forall" else any(found)
     if type(e) is ir.Let:
-        return evaluate(e.body, {**env, e.name: evaluate(e.value, env, world)}, world)
+        inner = env.copy()
+        inner[e.name] = evaluate(e.value, env, world)
+        return evaluate(e.body, inner, world)
     if type(e) is ir.Fit:
         return fit(e, evaluate(e.value, env, world), e.type)
-    return _over_elements(e, env, world)
+    if type(e) is ir.Sent:
+        return _is_sent(e, env, world)
+    return _collected(e, env, world)
 
 
-def _over_elements(e: ir.Expr, env: Env, world: World) -> Value:
-    """The value of an expression that iterates over a collection."""
-    match e:
-        case ir.Quant():
-            found = [evaluate(e.body, {**env, e.name: x}, world) for x in evaluate(e.domain, env, world)]
-            return all(found) if e.kind == "forall" else any(found)
-        case ir.SetOf():
-            inner = [{**env, e.name: x} for x in evaluate(e.domain, env, world)]
-            kept = [i for i in inner if evaluate(e.where, i, world)]
-            return frozenset(evaluate(e.body, i, world) for i in kept)
-        case ir.Fold():
-            domain = evaluate(e.domain, env, world)
-            inner = [{**env, e.name: x} for x in (sorted(domain) if e.kind == "concat" else domain)]
-            kept = [i for i in inner if evaluate(e.where, i, world)]
-            return _fold(e, [evaluate(e.body, i, world) for i in kept])
-        case ir.Mapping():
-            assert isinstance(e.type, types.MapOf)
-            if types.is_vast(e.type) and e.name not in free(e.body):
-                return Sparse(evaluate(e.body, env, world))
-            return Map((k, evaluate(e.body, {**env, e.name: k}, world)) for k in types.values(e.type.key))
-        case ir.Sent():
-            wanted = _wanted(e, env, world)  # strict: the arguments may fault even if the network is empty
-            then = World(world.instance, world.after or {}) if e.primed else world
-            return any(_matches(wanted, m) for m in in_network(then, e.message))
+def _each(args: tuple[ir.Expr, ...], env: Env, world: World) -> list[Value]:
+    return [evaluate(a, env, world) for a in args]
+
+
+def _for_each(body: ir.Expr, name: str, elements: Iterable[Value], env: Env, world: World) -> list[Value]:
+    """The value of `body` with each of the elements as `name`."""
+    inner, found = env.copy(), []
+    for x in elements:
+        inner[name] = x
+        found.append(evaluate(body, inner, world))
+    return found
+
+
+def _collected(e: ir.Expr, env: Env, world: World) -> Value:
+    """The value of an expression that collects a value for each element of a domain."""
+    if type(e) is ir.SetOf:
+        return frozenset(_selected(e, evaluate(e.domain, env, world), env, world))
+    if type(e) is ir.Fold:
+        domain = evaluate(e.domain, env, world)
+        return _fold(e, _selected(e, sorted(domain) if e.kind == "concat" else domain, env, world))
+    if type(e) is ir.Mapping:
+        assert isinstance(e.type, types.MapOf)
+        if types.is_vast(e.type) and e.name not in free(e.body):
+            return Sparse(evaluate(e.body, env, world))
+        keys = types.values(e.type.key)
+        return Map(zip(keys, _for_each(e.body, e.name, types.values(e.type.key), env, world), strict=True))
     raise AssertionError(f"not an instance-level expression: {e}")
+
+
+def _selected(e: ir.SetOf | ir.Fold, domain: Iterable[Value], env: Env, world: World) -> list[Value]:
+    """The value of the body for each element that satisfies `where`."""
+    kept = compress(domain, _for_each(e.where, e.name, domain, env, world))
+    return _for_each(e.body, e.name, kept, env, world)
 
 
 def _fold(e: ir.Fold, found: list[Value]) -> Value:
@@ -128,27 +146,26 @@ def fit(node: ir.Node, value: Value, t: types.Type) -> Value:
 # ── the network ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-def in_network(world: World, name: str) -> Iterator[Rec]:
+def in_network(world: World, name: str) -> list[Rec]:
     """The messages of this name that were ever sent (set) or are in flight (bag, fifo)."""
     assert world.instance is not None
-    m = world.instance.messages[name]
-    content = world.state[m.var]
-    found = (
-        (x for row in content.values() for q in row.values() for x in q) if world.instance.network == "fifo" else iter(content)
-    )
-    return (x for x in found if x.name == name)
+    content = world.state[world.instance.messages[name].var]
+    if world.instance.network == "fifo":
+        return [x for row in content.values() for queue in row.values() for x in queue if x.name == name]
+    return [x for x in content if x.name == name]
 
 
-def _wanted(e: ir.Sent, env: Env, world: World) -> list[tuple[int, Value]]:
-    """The fields that must match: the position and value of each."""
+def _is_sent(e: ir.Sent, env: Env, world: World) -> bool:
+    """Strict: the arguments may fault even if the network is empty."""
     assert world.instance is not None
     decl = world.instance.messages[e.message]
-    asked = [*e.args, *([e.to] if decl.to else []), *([e.sender] if decl.sender else [])]
-    return [(i, evaluate(a, env, world)) for i, a in enumerate(asked) if a is not None]
-
-
-def _matches(wanted: list[tuple[int, Value]], m: Rec) -> bool:
-    return all(m.values[i] == v for i, v in wanted)
+    asked = e.args + ((e.to,) if decl.to else ()) + ((e.sender,) if decl.sender else ())
+    matching = in_network(World(world.instance, world.after or {}) if e.primed else world, e.message)
+    for i, a in enumerate(asked):
+        if a is not None:
+            wanted = evaluate(a, env, world)
+            matching = matching and [m for m in matching if m.values[i] == wanted]
+    return bool(matching)
 
 
 def _put(s: ir.Send, world: World, m: Message, message: Rec) -> State:
@@ -205,7 +222,7 @@ def successors(instance: Instance, action: Transition, state: State) -> Iterator
             yield from _run(action.body, env, world, Outcome(state, tuple(env.items())))
             continue
         m = instance.messages[action.receive.message]
-        for message in list(deliverable(world, m, env.get("self"))):
+        for message in deliverable(world, m, env.get("self")):
             bound = dict(zip(action.receive.fields, message.values, strict=False))
             if action.receive.sender:
                 bound[action.receive.sender] = message.values[-1]
@@ -217,25 +234,22 @@ def _assignments(params: tuple[tuple[str, types.Type], ...]) -> Iterator[Env]:
     if not params:
         yield {}
         return
-    (name, t), rest = params[0], params[1:]
-    for v in types.values(t):
-        for env in _assignments(rest):
-            yield {name: v, **env}
+    name, t = params[-1]
+    for env in _assignments(params[:-1]):
+        for v in types.values(t):
+            yield {**env, name: v}
 
 
-def deliverable(world: World, m: Message, receiver: Value) -> Iterator[Rec]:
+def deliverable(world: World, m: Message, receiver: Value) -> list[Rec]:
     """The different messages that this receiver can receive; from a fifo channel only the first."""
     assert world.instance is not None
     if world.instance.network == "fifo":
-        for row in world.state[m.var].values():
-            queue = row[receiver if receiver is not None else m.receiver]
-            if queue and queue[0].name == m.name:
-                yield queue[0]
-        return
-    at = len(m.payload.fields)
-    for x in in_order(list(in_network(world, m.name))):
-        if not m.to or receiver is None or x.values[at] == receiver:
-            yield x
+        queues = [row[receiver if receiver is not None else m.receiver] for row in world.state[m.var].values()]
+        return [queue[0] for queue in queues if queue and queue[0].name == m.name]
+    found, at = in_network(world, m.name), len(m.payload.fields)
+    if found and m.to and receiver is not None:
+        found = [x for x in found if x.values[at] == receiver]
+    return list(in_order(found))
 
 
 def _run(body: tuple[ir.Stmt, ...], env: Env, world: World, so_far: Outcome) -> Iterator[Outcome]:
@@ -251,13 +265,10 @@ def _run(body: tuple[ir.Stmt, ...], env: Env, world: World, so_far: Outcome) -> 
                 case ir.Require():
                     if not evaluate(s.cond, env, world):
                         return
-                case ir.Check():
-                    if not evaluate(s.cond, env, world):
-                        raise Fault(s, s.fault)
-                case ir.LetStmt():
-                    env = {**env, s.name: evaluate(s.value, env, world)}
                 case ir.Assign():
                     world = World(world.instance, _assign(s, env, world))
+                case ir.LetStmt():
+                    env = {**env, s.name: evaluate(s.value, env, world)}
                 case ir.Send():
                     world, so_far = _send(s, env, world, so_far)
                 case ir.IfStmt():
@@ -268,6 +279,9 @@ def _run(body: tuple[ir.Stmt, ...], env: Env, world: World, so_far: Outcome) -> 
                     rest = tuple(x for block in reversed(todo) for x in block)
                     yield from _choose(s, rest, env, world, so_far)
                     return
+                case ir.Check():
+                    if not evaluate(s.cond, env, world):
+                        raise Fault(s, s.fault)
                 case _:
                     raise AssertionError(s)
         except Fault as fault:
@@ -316,7 +330,7 @@ def _send(s: ir.Send, env: Env, world: World, so_far: Outcome) -> tuple[World, O
     for r in receivers:
         message = Rec(m.name, (*fields, *([r] if m.to else []), *sender))
         world = World(world.instance, _put(s, world, m, message))
-        so_far = replace(so_far, sent=(*so_far.sent, message))
+        so_far = Outcome(so_far.state, so_far.choices, so_far.received, (*so_far.sent, message))
     return world, so_far
 
 

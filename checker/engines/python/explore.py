@@ -120,22 +120,23 @@ class Explorer:
                     continue
                 self.transitions += 1
                 self.fired[action.name] += 1
-                self._check_step(state, action, outcome)
+                if self.steps:
+                    self._check_step(state, action, outcome)
                 if not self._inside(outcome.state):
                     self.cut += 1
                     continue
-                if self._visit(outcome.state, source, as_step(action, outcome), self.depth + 1):
+                if self._visit(outcome.state, source, (action, outcome), self.depth + 1):
                     new.append(outcome.state)
         if stuck and self.deadlock and not self._true(self.instance.terminal, state):
             self._find("deadlock", 0, self.depth, state)
         return new
 
-    def _visit(self, state: State, parent: Key | None, step: Step | None, depth: int) -> bool:
+    def _visit(self, state: State, parent: Key | None, step: tuple[Transition, Outcome] | None, depth: int) -> bool:
         """Adds a state and checks its properties, if it is new.  Returns whether it is."""
         k = self.key(state)
         if k in self.states:
             return False
-        self.states[k] = (parent, step, state)
+        self.states[k] = (parent, step and as_step(*step), state)
         world = World(self.instance, state)
         for index, p in self.asked.items():
             try:
