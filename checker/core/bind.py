@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.actions import Actions
@@ -20,6 +19,7 @@ from spectrace.checker.core.model import Expect, InstanceDecl, Model, Temporal, 
 from spectrace.checker.core.model import Refinement as RefinementDecl
 from spectrace.checker.core.network import Network
 from spectrace.checker.core.operators.table import FALSE
+from spectrace.checker.core.records import replace
 from spectrace.checker.core.refinement import behaviours
 from spectrace.checker.core.rooms import TooNarrow, wider
 from spectrace.checker.core.sizes import check_assumptions, declaration, sizes_of

@@ -15,11 +15,11 @@ from spectrace.checker.core.enabling import enabled
 from spectrace.checker.core.hiding import is_hidden
 from spectrace.checker.core.instance import Message
 from spectrace.checker.core.meaning import Fault, evaluate
-from spectrace.checker.core.model import Model, VarDecl
+from spectrace.checker.core.model import Def, Model, VarDecl
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh, number
 from spectrace.checker.core.records import replace
 from spectrace.checker.core.recursion import Unfolding, inlined
-from spectrace.checker.core.rooms import Open, TooNarrow, room, rooms_in, sized, with_room
+from spectrace.checker.core.rooms import Open, TooNarrow, has_rooms, room, sized, with_room
 from spectrace.checker.core.subsets import premise, sized_subsets
 from spectrace.checker.core.subtyping import TypeMismatch, card_of, join, loose, most, trim
 from spectrace.checker.core.traversal import BINDERS, LEAVES, binds, free, parts, rewrite, subst
@@ -28,6 +28,7 @@ from spectrace.checker.core.values import Bag, Value
 from spectrace.checker.errors import BindError
 
 FOLD_LIMIT = 1 << 16  # closed expressions are evaluated once if that takes at most this many steps
+MAX_SHARED = 30  # the height of a body that calls share; higher ones are bound again, so that the limit on nesting holds
 
 
 class Binder:
@@ -39,6 +40,7 @@ class Binder:
         self.vars: dict[str, types.Type] = {}
         self.messages: dict[str, Message] = {}
         self._types: dict[types.Type, types.Type] = {}
+        self._bodies: dict[tuple[str, tuple[types.Type, ...]], ir.Expr] = {}
         self.unfolding = Unfolding(self, model.defs)
 
     # types
@@ -83,7 +85,7 @@ class Binder:
 
     def listed(self, t: types.Type, at: ir.Node) -> None:
         """Raises BindError if the values of a type cannot be enumerated because the spec leaves out one of its sizes."""
-        if any(True for _ in rooms_in(t)):
+        if has_rooms(t):
             hint = "say how large they can be: `seq[T, n]`, `set[T, n]`, `0..n`"
             raise BindError(f"the values of {types.show(t)} have no largest size, so they cannot be listed", at.span, hint)
 
@@ -115,10 +117,6 @@ class Binder:
                 return ir.Local(env[e.name], e.name, span=e.span)
             case ir.Const():
                 return ir.Const(self._literal(e), e.value, span=e.span)
-            case ir.Param():
-                return self._constant(self.type(e.type), self.sizes[e.name])
-            case ir.Size():
-                return number(self.sizes[e.sort])
             case ir.Read():
                 if e.var not in self.vars:
                     raise is_hidden(e.var, e)
@@ -132,10 +130,14 @@ class Binder:
                         return fit(a, join(a.type, self.expr(other, env).type))
                     return a
                 a, b = self.expr(e.then, env), self.expr(e.orelse, env)
-                if (a, b) == (TRUE, FALSE):
+                if type(a) is ir.Const and (a, b) == (TRUE, FALSE):
                     return c
                 t = join(a.type, b.type)
-                return replace(e, type=t, cond=c, then=fit(a, t), orelse=fit(b, t))
+                return ir.If(t, c, fit(a, t), fit(b, t), span=e.span)
+            case ir.Param():
+                return self._constant(self.type(e.type), self.sizes[e.name])
+            case ir.Size():
+                return number(self.sizes[e.sort])
             case ir.Let():
                 v = self.expr(e.value, env)
                 body = self.expr(e.body, {**env, e.name: v.type})
@@ -172,10 +174,11 @@ class Binder:
         raise AssertionError(e)
 
     def _apply(self, e: ir.Apply, env: dict[str, types.Type]) -> ir.Expr:
-        match e:
-            case ir.Apply(op="member", args=(x, ir.Apply(op="all", attr=shape))) if _has_shapes(x.type, shape):
-                return ir.Apply(types.BOOL, "fits", (self.expr(x, env),), self.type(shape))  # `x in Req` lists no values
-            case ir.Apply(op="member", args=(x, ir.Apply(op="all", attr=t))) if any(True for _ in rooms_in(self.type(t))):
+        if e.op == "member" and isinstance(every := e.args[1], ir.Apply) and every.op == "all":
+            x, t = e.args[0], every.attr
+            if _has_shapes(x.type, t):
+                return ir.Apply(types.BOOL, "fits", (self.expr(x, env),), self.type(t))  # `x in Req` lists no values
+            if has_rooms(self.type(t)):
                 x = self.expr(x, env)  # a size that the spec leaves out does not restrict membership
                 own = x.type.elem if isinstance(x.type, types.Option) and not isinstance(t, types.Option) else x.type
                 return ir.Apply(types.BOOL, "fits", (x,), with_room(self.type(t), own))
@@ -197,12 +200,7 @@ class Binder:
             return types.Int(e.value, e.value)
         if e.value is None:
             return types.Option(types.Unknown())
-        nothing: dict[type, types.Type] = {
-            tuple: types.Seq(types.Unknown(), 0),
-            frozenset: types.Set(types.Unknown()),
-            Bag: types.BagOf(types.Unknown(), 0),
-        }
-        empty = nothing.get(type(e.value))
+        empty = EMPTY.get(type(e.value))
         return empty if empty is not None and not e.value else self.type(e.type)
 
     def identity(self, v: VarDecl) -> ir.Const:
@@ -224,13 +222,24 @@ class Binder:
         if e.name in self.unfolding.names:
             return self.unfolding.call(e, d, [self.expr(a, env) for a in e.args])
         args = [fit(self.expr(a, env), self.type(t), n) for a, (n, t) in zip(e.args, d.params, strict=True)]
-        body = self.expr(d.body, {n: a.type for a, (n, _) in zip(args, d.params, strict=True)})
+        body = self._body(d, tuple(a.type for a in args))
         params = list(d.params)
         for i, (name, t) in enumerate(d.params):
             if name != "self" and any(binds(later, name) for later in args[i + 1 :]):  # as in f(a, f(b, c))
                 params[i] = fresh(ir.base_name(name)), t
                 body = subst(body, {name: ir.Local(args[i].type, params[i][0])})
         return inlined(params, args, body, e.span)
+
+    def _body(self, d: Def, given: tuple[types.Type, ...]) -> ir.Expr:
+        """The body of a definition for arguments of these types.  Calls share it, unless it may depend on more: on the depth of a
+        recursion, or on the names of rooms, which equality ignores."""
+        shared = not self.unfolding.names and not any(map(has_rooms, given))
+        found = self._bodies.get((d.name, given)) if shared else None
+        if found is None:
+            found = self.expr(d.body, {n: t for t, (n, _) in zip(given, d.params, strict=True)})
+            if shared and _height(found) <= MAX_SHARED:
+                self._bodies[d.name, given] = found
+        return found
 
     def _set_of(self, e: ir.SetOf, env: dict[str, types.Type]) -> ir.Expr:
         d = self._domain(e.domain, env)
@@ -287,14 +296,12 @@ class Binder:
     def _fold(self, e: ir.Expr) -> ir.Expr:
         """Evaluates an expression without free names, if that takes few steps."""
         inner = parts(e)
-        if isinstance(e, ir.Sent) or (not inner and not isinstance(e, ir.Apply)):
-            return e
-        if isinstance(e, ir.Apply) and e.op == "all":
-            return e
-        if not isinstance(e, BINDERS):
+        if type(e) is ir.Apply or not isinstance(e, BINDERS):
             for p in inner:
-                if not isinstance(p, ir.Const) and not is_all(p):
+                if type(p) is not ir.Const and not is_all(p):
                     return e
+        if isinstance(e, ir.Sent) or is_all(e) or (not inner and not isinstance(e, ir.Apply)):
+            return e
         if not closed_term(e) or work(e) > FOLD_LIMIT:
             return e
         try:
@@ -392,6 +399,7 @@ class Binder:
 
 
 NOTHING = types.Set(types.Unknown())
+EMPTY: dict[type, types.Type] = {tuple: types.Seq(types.Unknown(), 0), frozenset: NOTHING, Bag: types.BagOf(types.Unknown(), 0)}
 
 
 def _nothing(d: ir.Expr) -> bool:
@@ -405,8 +413,15 @@ def _has_shapes(t: types.Type, shape: types.Type) -> bool:
     return several and isinstance(shape, types.Record | types.Union)
 
 
+def _height(e: ir.Expr) -> int:
+    level, height = [e], 0
+    while level and height <= MAX_SHARED:
+        level, height = [p for x in level for p in parts(x)], height + 1
+    return height
+
+
 def is_all(e: ir.Expr) -> bool:
-    return isinstance(e, ir.Apply) and e.op == "all"
+    return type(e) is ir.Apply and e.op == "all"
 
 
 def closed_term(e: ir.Expr) -> bool:

@@ -98,14 +98,13 @@ def written_out(e: Expr, names: dict[str, Expr]) -> Expr:
         nodes += 1
         if nodes > MAX_NODES:
             raise TooLong
-        match x:
-            case Let():
-                inside[x.name] = go(x.value)
-                return go(x.body)
-            case Local():
-                return inside.get(x.name, x)
-            case Fit(type=Int(), value=Expr(type=Int())):
-                return go(x.value)
+        if type(x) is Local:
+            return inside.get(x.name, x)
+        if type(x) is Let:
+            inside[x.name] = go(x.value)
+            return go(x.body)
+        if type(x) is Fit and _numbers(x, x.value):
+            return go(x.value)
         return rebuilt(x, go)
 
     found = go(e)
@@ -290,11 +289,11 @@ def _without(t: int, system: set[Row]) -> set[Row]:
     """The system after the elimination of term t."""
     of = {r: dict(r[0]).get(t, 0) for r in system}
     out = {r for r, k in of.items() if k == 0}
-    for p, a in of.items():
-        for q, b in of.items():
-            if a > 0 > b:
-                terms = _plus({x: -b * k for x, k in p[0]}, dict(q[0]), a)
-                out.add(_divided((frozenset(terms.items()), -b * p[1] + a * q[1])))
+    above, below = [(r, k) for r, k in of.items() if k > 0], [(r, k) for r, k in of.items() if k < 0]
+    for p, a in above:
+        for q, b in below:
+            terms = _plus({x: -b * k for x, k in p[0]}, dict(q[0]), a)
+            out.add(_divided((frozenset(terms.items()), -b * p[1] + a * q[1])))
     return out
 
 

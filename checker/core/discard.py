@@ -7,12 +7,11 @@ Invariant: no state has a message that all its receivers discard.
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import replace
 from typing import Any
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.operators.table import FALSE, apply, both, either, fresh
-from spectrace.checker.core.records import dataclass
+from spectrace.checker.core.records import dataclass, replace
 from spectrace.checker.core.traversal import assigned, reads, rewrite, statements, subst
 from spectrace.checker.core.typed import elem
 from spectrace.checker.core.types import BOOL, Record, Union

@@ -10,11 +10,11 @@ and types that contain one are never enumerated.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import replace
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.records import dataclass
+from spectrace.checker.core.records import dataclass, replace
 from spectrace.checker.core.subtyping import variants
+from spectrace.checker.core.tree import kept
 from spectrace.checker.core.values import Sparse, Value
 
 EVERY = ""  # the key of the default for all rooms without an entry
@@ -78,6 +78,11 @@ def rooms_in(t: types.Type) -> Iterator[Room]:
             yield size
     for part in types.children(t):
         yield from rooms_in(part)
+
+
+@kept
+def has_rooms(t: types.Type) -> bool:
+    return any(True for _ in rooms_in(t))
 
 
 class TooNarrow(Exception):
@@ -180,6 +185,7 @@ __all__ = [
     "Open",
     "Room",
     "TooNarrow",
+    "has_rooms",
     "needed",
     "reached",
     "room",

@@ -6,10 +6,10 @@ A spec cannot name a value within an expression, and without sharing the unfolde
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator
-from dataclasses import replace
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.operators.table import fresh
+from spectrace.checker.core.records import replace
 from spectrace.checker.core.traversal import parts, rebuilt
 
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from spectrace.checker.core import types
+from spectrace.checker.core.tree import kept
 from spectrace.checker.source import Span
 
 
@@ -25,11 +26,11 @@ def join(a: types.Type, b: types.Type) -> types.Type:
     """The smallest type that has all values of both.  Raises TypeMismatch."""
     if a is b or a == b:
         return a
+    if type(a) is types.Int and type(b) is types.Int:
+        return types.Int(_least(a.lo, b.lo), _most(a.hi, b.hi))
     match a, b:
         case (types.Unknown(), t) | (t, types.Unknown()):
             return t
-        case types.Int(l1, h1), types.Int(l2, h2):
-            return types.Int(_least(l1, l2), _most(h1, h2))
         case (types.Option(x), types.Option(y)) | (types.Option(x), y) | (x, types.Option(y)):
             inner = join(x, y)
             return inner if isinstance(inner, types.Option) else types.Option(inner)
@@ -59,10 +60,11 @@ def variants(t: types.Type) -> tuple[types.Record, ...]:
     return t.variants if isinstance(t, types.Union) else (t,) if isinstance(t, types.Record) else ()
 
 
-def shapes(t: types.Type) -> set[frozenset[str]]:
+@kept
+def shapes(t: types.Type) -> frozenset[frozenset[str]]:
     """The names of the records in each `A or B` of a type."""
-    own = {frozenset(r.name for r in t.variants)} if isinstance(t, types.Union) else set[frozenset[str]]()
-    return own.union(*map(shapes, types.children(t)))
+    own = [frozenset(r.name for r in t.variants)] if isinstance(t, types.Union) else []
+    return frozenset(own).union(*map(shapes, types.children(t)))
 
 
 def comparable(a: types.Type, b: types.Type) -> types.Type:
@@ -92,7 +94,7 @@ def _most(a: Any, b: Any) -> Any:
 def fits(a: types.Type, b: types.Type) -> bool:
     """Can a value of type a be stored as a b, if ranges and capacities are ignored?"""
     match a, b:
-        case _ if a == b:
+        case _ if a is b or a == b:
             return True
         case types.Unknown(), _:
             return True
@@ -167,6 +169,10 @@ def loose(elem: types.Type, cap: Any) -> types.Set:
 
 def settled(a: types.Type, t: types.Type) -> types.Type:
     """Type t, with missing bounds and capacities taken from type a."""
+    if isinstance(t, (types.Sort, types.Bool, types.Enum, types.Record, types.Union)):
+        return t
+    if type(t) is types.Int and t.lo is not None and t.hi is not None:
+        return t
     match a, t:
         case types.Int(), types.Int(None, None):
             return a

@@ -13,7 +13,7 @@ from spectrace.checker.core.instance import Instance, Message
 from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, both, fresh, naming
 from spectrace.checker.core.records import replace
-from spectrace.checker.core.rooms import NO_ROOM, rooms_in, with_room
+from spectrace.checker.core.rooms import NO_ROOM, has_rooms, with_room
 from spectrace.checker.core.subtyping import within
 from spectrace.checker.core.traversal import LEAVES, rebuilt
 from spectrace.checker.core.typed import build, elem
@@ -34,6 +34,7 @@ class TotalExpressions:
     def __init__(self, instance: Instance, expand: bool = True, certain: bool = True) -> None:
         self.instance, self.expand, self.certain = instance, expand, certain
         self._totals: dict[int, tuple[ir.Expr, ir.Expr]] = {}  # by id; the entry keeps the original alive
+        self._found: dict[int, tuple[ir.Expr, list[ir.Check]]] = {}  # likewise
 
     def total(self, e: ir.Expr) -> ir.Expr:
         """The expression in primitive operators.  It has a value where its `checks` hold."""
@@ -54,6 +55,13 @@ class TotalExpressions:
     def checks(self, e: ir.Expr) -> list[ir.Check]:
         """The conditions under which the expression has a value, in the order of evaluation.  Each is total if the earlier ones
         hold."""
+        if type(e) in LEAVES:
+            return []
+        if (known := self._found.get(id(e))) is None:  # the calls of a definition share its body
+            known = self._found[id(e)] = e, self._checks(e)
+        return list(known[1])
+
+    def _checks(self, e: ir.Expr) -> list[ir.Check]:
         match e:
             case ir.Sent():  # the arguments may fault even if the network is empty
                 return [c for w in self._wanted(e) if w is not None for c in self.checks(w)]
@@ -86,7 +94,7 @@ class TotalExpressions:
     def _fitting(self, e: ir.Fit) -> list[ir.Check]:
         """The checks that the value fits its type.  The last one is for the rooms (rooms.py); exports do not need it."""
         given, texts = e.value.type, {with_room(e.type, e.value.type): "the value does not fit"}
-        if self.expand and any(True for _ in rooms_in(e.type)):
+        if self.expand and has_rooms(e.type):
             texts.setdefault(e.type, NO_ROOM)  # with equal rooms, the spec fault takes precedence
         checks = {t: f"{text} {e.what}".rstrip() for t, text in texts.items() if not within(given, t)}
         return [ir.Check(ir.Apply(BOOL, "fits", (self.total(e.value),), t), text, span=e.span) for t, text in checks.items()]
@@ -103,7 +111,7 @@ class TotalExpressions:
     def own_checks(self, e: ir.Apply) -> list[ir.Check]:
         """The conditions of this operator alone."""
         row = TABLE[e.op]
-        if row.defined is None:
+        if row.defined is None or (e.op == "index" and isinstance(e.args[0].type, MapOf)):  # maps are total
             return []
         args = tuple(self.total(a) for a in e.args)
         defined = row.defined

@@ -48,15 +48,17 @@ def without(body: Iterable[ir.Stmt], taken: set[str]) -> tuple[ir.Stmt, ...]:
 
 def parts(e: ir.Expr) -> tuple[ir.Expr, ...]:
     """The sub-expressions of an expression."""
+    if type(e) is ir.Apply:
+        return e.args
     if type(e) in LEAVES:
         return ()
     match e:
-        case ir.Apply():
-            return e.args
         case ir.If():
             return e.cond, e.then, e.orelse
-        case ir.Quant() | ir.Fold() | ir.SetOf():
-            return tuple(x for x in (e.domain, getattr(e, "where", None), e.body) if x is not None)
+        case ir.Quant():
+            return e.domain, e.body
+        case ir.Fold() | ir.SetOf():
+            return e.domain, e.where, e.body
         case ir.Mapping():
             return (e.body,)
         case ir.Let():
@@ -72,18 +74,23 @@ def parts(e: ir.Expr) -> tuple[ir.Expr, ...]:
 
 def free(e: ir.Expr) -> frozenset[str]:
     """The free locals of an expression; "" stands for the state."""
-    if e._free is None:
-        e._keep("_free", _free(e))
-    return e._free  # type: ignore[return-value]
+    found = e._free
+    if found is None:
+        found = e._free = _free(e)
+    return found
 
 
 def _free(e: ir.Expr) -> frozenset[str]:
-    inner = NO_NAMES.union(*map(free, parts(e)))
+    if type(e) is ir.Local:
+        return frozenset((e.name,))
+    inner = NO_NAMES
+    for part in parts(e):
+        names = free(part)
+        if not names <= inner:  # most nodes share the set of a part
+            inner = inner | names if inner else names
     match e:
-        case ir.Apply():
+        case ir.Apply() | ir.Const() | ir.If():
             return inner
-        case ir.Local():
-            return frozenset((e.name,))
         case ir.Read() | ir.Sent():
             return inner | {""}
         case ir.Quant() | ir.Fold() | ir.SetOf():
@@ -134,12 +141,12 @@ def _rewritten(f: Callable[[ir.Expr], ir.Expr], e: ir.Expr) -> ir.Expr:
 
 def rebuilt(e: ir.Expr, go: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
     """Applies `go` to the direct parts, in order.  Returns the same object if none changes."""
+    if type(e) is ir.Apply:
+        new = tuple(map(go, e.args))
+        return e if all(map(is_, new, e.args)) else ir.Apply(e.type, e.op, new, e.attr, span=e.span)
     if type(e) in LEAVES:
         return e
     match e:
-        case ir.Apply(args=args):
-            new = tuple(map(go, args))
-            return e if all(map(is_, new, args)) else ir.Apply(e.type, e.op, new, e.attr, span=e.span)
         case ir.If():
             cond, then, orelse = go(e.cond), go(e.then), go(e.orelse)
             return (
@@ -168,5 +175,9 @@ def rebuilt(e: ir.Expr, go: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
 
 def _with(e: ir.Expr, go: Callable[[ir.Expr], ir.Expr], *names: str) -> ir.Expr:
     """Applies `go` to the parts with these names."""
-    new: dict[str, Any] = {n: go(getattr(e, n)) for n in names}
-    return e if all(new[n] is getattr(e, n) for n in names) else replace(e, **new)
+    changed: dict[str, Any] = {}
+    for name in names:
+        old = getattr(e, name)
+        if (new := go(old)) is not old:
+            changed[name] = new
+    return replace(e, **changed) if changed else e

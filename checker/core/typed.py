@@ -9,7 +9,7 @@ from typing import Any
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.operators import TABLE
-from spectrace.checker.core.operators.table import FALSE, number
+from spectrace.checker.core.operators.table import FALSE, number, types_of
 from spectrace.checker.core.subtyping import TypeMismatch, check_keys, fits, join, settled, within
 from spectrace.checker.core.values import Bag, Value
 from spectrace.checker.source import Span
@@ -27,8 +27,9 @@ def elem(d: ir.Expr) -> types.Type:
 
 def build(op: str, args: tuple[ir.Expr, ...], attr: Any = None, span: Span | None = None) -> ir.Expr:
     """An operator on typed arguments, which are converted to a common type if the operator needs one."""
-    if share := TABLE[op].share:
-        args = tuple(map(fit, args, share(tuple(a.type for a in args))))
+    row = TABLE[op]
+    if row.share:
+        args = tuple(map(fit, args, row.share(types_of(args))))
     if op in ("member", "in_set", "count", "bag_remove"):
         return _element_op(op, args, span)
     if op == "record":
@@ -38,8 +39,8 @@ def build(op: str, args: tuple[ir.Expr, ...], attr: Any = None, span: Span | Non
     if op in ("with_field", "with_item", "with_index"):
         args = (_widened(op, args, attr), *args[1:])
         inner = TABLE[{"with_field": "field", "with_item": "item", "with_index": "index"}[op]]
-        args = (*args[:-1], fit(args[-1], inner.type(tuple(a.type for a in args[:-1]), attr)))
-    return ir.Apply(TABLE[op].type(tuple(a.type for a in args), attr), op, args, attr, span=span)
+        args = (*args[:-1], fit(args[-1], inner.type(types_of(args[:-1]), attr)))
+    return ir.Apply(row.type(types_of(args), attr), op, args, attr, span=span)
 
 
 def _widened(op: str, args: tuple[ir.Expr, ...], attr: Any) -> ir.Expr:

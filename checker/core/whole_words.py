@@ -6,10 +6,10 @@ Spare bits in the last word hold more elements for free, and a list that barely 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import replace
 
 from spectrace.checker.core import types
 from spectrace.checker.core.layout import TooWide, layout
+from spectrace.checker.core.records import replace
 from spectrace.checker.core.rooms import Room
 
 SPARE = 1.25  # a room that is rounded down stays above this multiple of the need

@@ -7,11 +7,12 @@ The importer supplies the module's sorts and parameters.  The module's line numb
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import fields, replace
+from dataclasses import fields
 from pathlib import Path
 from typing import Any
 
 from spectrace.checker import library
+from spectrace.checker.core.records import replace
 from spectrace.checker.errors import Mistake
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.names import Report, nearest

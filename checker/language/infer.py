@@ -7,10 +7,10 @@ After an error a node has the type Unknown, which is compatible with everything,
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import replace
 from typing import Any
 
 from spectrace.checker.core import ir, types
+from spectrace.checker.core.records import replace
 from spectrace.checker.core.subtyping import TypeMismatch, comparable, join, ordered
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.calls import Calls

@@ -6,10 +6,10 @@ Every name of an expression is looked up here and nowhere else; so locality, gho
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import replace
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.operators import CALLS
+from spectrace.checker.core.records import replace
 from spectrace.checker.core.traversal import rebuilt
 from spectrace.checker.core.types import BOOL, INT, Int, Option, Record, Set, Type, Union, Unknown
 from spectrace.checker.language import syntax as s

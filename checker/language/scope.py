@@ -7,12 +7,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from operator import is_
 from typing import Any
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.operators import TABLE
+from spectrace.checker.core.records import replace
 from spectrace.checker.core.subtyping import TypeMismatch
 from spectrace.checker.core.types import BOOL, BagOf, Bool, Enum, Int, MapOf, Option, Seq, Set, Tuple, Type, Unknown
 from spectrace.checker.core.values import Bag

@@ -6,12 +6,11 @@ Control flow between two steps is evaluated at the end of the first, which assig
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import replace
 from functools import partial
 from itertools import count
 from typing import Any
 
-from spectrace.checker.core.records import dataclass
+from spectrace.checker.core.records import dataclass, replace
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.imports import nodes
 from spectrace.checker.language.names import Report

@@ -8,11 +8,11 @@ fault for one element is a fault of the whole loop.
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import replace
 from typing import Any
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.operators.table import TRUE
+from spectrace.checker.core.records import replace
 from spectrace.checker.core.traversal import rebuilt
 from spectrace.checker.core.tree import Tree
 from spectrace.checker.core.types import BOOL, INT, Int, MapOf, Set, Type

@@ -7,10 +7,9 @@ is an error.
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.operators import TABLE
+from spectrace.checker.core.records import replace
 from spectrace.checker.core.rooms import LEAST, MOST, Open
 from spectrace.checker.core.subtyping import variants
 from spectrace.checker.language import syntax as s

@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.operators.table import apply, number
+from spectrace.checker.core.rooms import Room, has_rooms
 from spectrace.checker.core.traversal import free
 
 X, Y = ir.Local(types.BOOL, "x"), ir.Local(types.BOOL, "y")
@@ -43,3 +44,12 @@ def test_free_names() -> None:
     assert free(ir.Quant(types.BOOL, "forall", "x", some, apply("eq", X, Y))) == {"y"}
     assert free(ir.Let(types.BOOL, "x", X, Y)) == {"x", "y"}
     assert free(ir.SetOf(types.Set(types.BOOL), "x", some, X, ir.Read(types.BOOL, "v"))) == {""}
+
+
+def test_a_kept_result_belongs_to_one_object() -> None:
+    """Equal types may differ in their rooms."""
+    plain, roomy = types.Int(0, 3), types.Int(0, Room(3, "most x"))
+    before = pickle.dumps(roomy)
+    assert plain == roomy and not has_rooms(plain) and has_rooms(roomy) and not has_rooms(replace(roomy, hi=3))
+    assert types.card(roomy) == 4 and list(types.values(replace(roomy, hi=1))) == [0, 1]
+    assert pickle.dumps(roomy) == before

@@ -9,26 +9,38 @@ from spectrace.checker.core import types
 from spectrace.checker.core.ir import Apply, Const, Expr, Fold, Let, Local, Quant, SetOf
 from spectrace.checker.core.operators.logic import least_first
 from spectrace.checker.core.operators.sets import one_type
-from spectrace.checker.core.operators.table import TRUE, Args, Row, Undefined, apply, both, either, fresh, is_int, number, want
+from spectrace.checker.core.operators.table import (
+    TRUE,
+    Args,
+    Row,
+    Undefined,
+    apply,
+    both,
+    either,
+    fresh,
+    is_int,
+    number,
+    want,
+    want_type,
+)
 from spectrace.checker.core.subtyping import TypeMismatch, fits, join, loose, most, ordered
 from spectrace.checker.core.values import Bag, Map
 
 
 def _index(args: Args, _: Any) -> types.Type:
-    match args[0]:
-        case types.MapOf(k, v):
-            want(fits(args[1], k), f"a key of type {types.show(k)}, not {types.show(args[1])}", 1)
-            return v
-        case types.Seq(e, _):
-            want(is_int(args[1]), f"a number as the index, not {types.show(args[1])}", 1)
-            return e
-    raise TypeMismatch(f"a map or sequence, not {types.show(args[0])}", 0)
+    t, key = args[0], args[1]
+    if isinstance(t, types.MapOf):
+        if not fits(key, t.key):
+            raise TypeMismatch(f"a key of type {types.show(t.key)}, not {types.show(key)}", 1)
+        return t.val
+    if isinstance(t, types.Seq):
+        want_type(is_int(key), "a number as the index", key, 1)
+        return t.elem
+    raise TypeMismatch(f"a map or sequence, not {types.show(t)}", 0)
 
 
 def _at(n: Apply, c: Any, i: Any) -> Any:
-    if isinstance(n.args[0].type, types.MapOf):
-        return c[i]
-    if not 0 <= i < len(c):
+    if type(n.args[0].type) is not types.MapOf and not 0 <= i < len(c):
         raise Undefined(f"index {i} of a sequence of length {len(c)}")
     return c[i]
 
@@ -54,7 +66,7 @@ def _put(n: Apply, c: Any, i: Any, v: Any) -> Any:
 
 
 def _map(args: Args) -> types.MapOf:
-    want(isinstance(args[0], types.MapOf), f"a map, not {types.show(args[0])}", 0)
+    want_type(isinstance(args[0], types.MapOf), "a map", args[0], 0)
     assert isinstance(args[0], types.MapOf)
     return args[0]
 
@@ -74,7 +86,7 @@ def _values_expand(n: Apply) -> Expr:
 
 
 def _seq(t: types.Type, position: int = 0) -> Any:
-    want(isinstance(t, types.Seq), f"a sequence, not {types.show(t)}", position)
+    want_type(isinstance(t, types.Seq), "a sequence", t, position)
     return t
 
 
@@ -163,9 +175,9 @@ def _zip_expand(n: Apply) -> Expr:
 
 def _sorted(args: Args, _: Any) -> types.Type:
     t = args[0]
-    want(isinstance(t, types.Set | types.Seq), f"a set or sequence, not {types.show(t)}", 0)
+    want_type(isinstance(t, types.Set | types.Seq), "a set or sequence", t, 0)
     of = t.elem  # type: ignore[attr-defined]
-    want(ordered(of), f"ordered values, not {types.show(of)}", 0)
+    want_type(ordered(of), "ordered values", of, 0)
     return types.Seq(of, most(t) if isinstance(t, types.Set) else t.cap)  # type: ignore[attr-defined]
 
 
@@ -222,7 +234,7 @@ def _literal(args: Args, _: Any) -> types.Type:
 
 def _concat(args: Args, _: Any) -> types.Type:
     for i, a in enumerate(args):
-        want(isinstance(a, types.Seq | types.Unknown), f"a sequence, not {types.show(a)}", i)
+        want_type(isinstance(a, types.Seq | types.Unknown), "a sequence", a, i)
     t = join(*args)
     caps = [getattr(a, "cap", 0) for a in args]
     return types.Seq(t.elem, sum(caps) if all(isinstance(c, int) for c in caps) else None)  # type: ignore[attr-defined]
@@ -236,7 +248,7 @@ def _same_items(args: Args) -> Args:
 def _slice(args: Args, _: Any) -> types.Type:
     t = _seq(args[0])
     for i in (1, 2):
-        want(is_int(args[i]), f"a number, not {types.show(args[i])}", i)
+        want_type(is_int(args[i]), "a number", args[i], i)
     return types.Seq(t.elem, t.cap)
 
 
@@ -252,7 +264,7 @@ def _sliceable(n: Apply) -> Expr:
 
 
 def _bag(args: Args) -> types.BagOf:
-    want(isinstance(args[0], types.BagOf), f"a bag, not {types.show(args[0])}", 0)
+    want_type(isinstance(args[0], types.BagOf), "a bag", args[0], 0)
     assert isinstance(args[0], types.BagOf)
     if len(args) > 1:
         want(fits(args[1], args[0].elem), f"an element of type {types.show(args[0].elem)}, not {types.show(args[1])}", 1)

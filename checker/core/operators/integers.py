@@ -7,9 +7,9 @@ from collections.abc import Callable
 from typing import Any
 
 from spectrace.checker.core.ir import Apply, Expr, Fit, If
-from spectrace.checker.core.operators.table import Args, Row, Undefined, apply, is_int, number, want
+from spectrace.checker.core.operators.table import Args, Row, Undefined, apply, is_int, number, want_type
 from spectrace.checker.core.subtyping import TypeMismatch
-from spectrace.checker.core.types import Int, Type, show
+from spectrace.checker.core.types import Int, Type
 
 WIDEST = 14_000  # bits of a number; Python does not print longer ones
 
@@ -23,7 +23,7 @@ def _arith(corners: Callable[[int, int, int, int], tuple[int, int]]) -> Callable
 
     def rule(args: Args, _: Any) -> Type:
         for i, t in enumerate(args):
-            want(is_int(t), f"a number, not {show(t)}", i)
+            want_type(is_int(t), "a number", t, i)
         a, b = _bounds(args[0]), _bounds(args[1])
         if not a or not b:
             return Int()

@@ -7,12 +7,12 @@ from typing import Any
 
 from spectrace.checker.core import types
 from spectrace.checker.core.ir import Apply, Expr
-from spectrace.checker.core.operators.table import Args, Row, apply, want
+from spectrace.checker.core.operators.table import Args, Row, apply, want_type
 from spectrace.checker.core.subtyping import join, ordered
 
 
 def _not(args: Args, _: Any) -> types.Type:
-    want(isinstance(args[0], types.Bool | types.Unknown), f"a bool, not {types.show(args[0])}", 0)
+    want_type(isinstance(args[0], types.Bool | types.Unknown), "a bool", args[0], 0)
     return types.BOOL
 
 
@@ -23,7 +23,7 @@ def _same(args: Args, _: Any) -> types.Type:
 
 def _order(args: Args, _: Any) -> types.Type:
     t = join(*args)
-    want(ordered(t), f"ordered values (numbers, enums, tuples, records and options of them), not {types.show(t)}")
+    want_type(ordered(t), "ordered values (numbers, enums, tuples, records and options of them)", t)
     return types.BOOL
 
 

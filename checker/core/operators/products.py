@@ -6,24 +6,26 @@ from typing import Any
 
 from spectrace.checker.core import types
 from spectrace.checker.core.ir import Apply, Const, Expr, Fit, If
-from spectrace.checker.core.operators.table import FALSE, TRUE, Args, Row, Undefined, apply, either, want
-from spectrace.checker.core.subtyping import fits, join
+from spectrace.checker.core.operators.table import FALSE, TRUE, Args, Row, Undefined, apply, either, want, want_type
+from spectrace.checker.core.subtyping import TypeMismatch, fits, join
 from spectrace.checker.core.values import Rec
 
 
 def _record(args: Args, attr: types.Record) -> types.Type:
     want(len(args) == len(attr.fields), f"{len(attr.fields)} fields, not {len(args)}")
     for i, (a, (name, t)) in enumerate(zip(args, attr.fields, strict=True)):
-        want(fits(a, t), f"{types.show(t)} for `{name}`, not {types.show(a)}", i)
+        if not fits(a, t):
+            raise TypeMismatch(f"{types.show(t)} for `{name}`, not {types.show(a)}", i)
     return attr
 
 
 def _field(args: Args, attr: str) -> types.Type:
     t = args[0]
-    want(isinstance(t, types.Record), f"a record, not {types.show(t)}", 0)
+    want_type(isinstance(t, types.Record), "a record", t, 0)
     assert isinstance(t, types.Record)
-    want(attr in dict(t.fields), f"a field of {t.name} ({', '.join(n for n, _ in t.fields)}), not `{attr}`")
-    return dict(t.fields)[attr]
+    if attr not in types.positions(t):
+        raise TypeMismatch(f"a field of {t.name} ({', '.join(types.positions(t))}), not `{attr}`")
+    return t.fields[t.index(attr)][1]
 
 
 def _with_field(args: Args, attr: str) -> types.Type:
@@ -34,7 +36,7 @@ def _with_field(args: Args, attr: str) -> types.Type:
 
 def _item(args: Args, attr: int) -> types.Type:
     t = args[0]
-    want(isinstance(t, types.Tuple), f"a tuple, not {types.show(t)}", 0)
+    want_type(isinstance(t, types.Tuple), "a tuple", t, 0)
     assert isinstance(t, types.Tuple)
     want(0 <= attr < len(t.elems), f"a position from 0 to {len(t.elems) - 1}, not {attr}")
     return t.elems[attr]
@@ -52,12 +54,12 @@ def _replace(values: tuple[Any, ...], at: int, value: Any) -> tuple[Any, ...]:
 
 def _position(n: Apply) -> int:
     t = n.args[0].type
-    return t.index(n.attr) if isinstance(t, types.Record) else int(n.attr)
+    return types.positions(t)[n.attr] if isinstance(t, types.Record) else int(n.attr)
 
 
 def _the(args: Args, _: Any) -> types.Type:
     t = args[0]
-    want(isinstance(t, types.Option | types.Unknown), f"an optional value, not {types.show(t)}", 0)
+    want_type(isinstance(t, types.Option | types.Unknown), "an optional value", t, 0)
     return t.elem if isinstance(t, types.Option) else t
 
 
@@ -81,7 +83,7 @@ def _any_value(n: Apply) -> Expr:
 
 def _having(t: types.Type, field: str) -> list[types.Record]:
     """The variants of a union that have this field."""
-    want(isinstance(t, types.Union), f"one of several records, not {types.show(t)}", 0)
+    want_type(isinstance(t, types.Union), "one of several records", t, 0)
     found = [r for r in t.variants if field in dict(r.fields)]  # type: ignore[attr-defined]
     want(bool(found), f"a field of {types.show(t)}, not `{field}`")
     return found

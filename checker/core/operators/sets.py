@@ -9,22 +9,28 @@ from typing import Any
 from spectrace.checker.core import types
 from spectrace.checker.core.ir import Apply, Const, Expr, Fold, Local, Quant, SetOf
 from spectrace.checker.core.operators.logic import least_first
-from spectrace.checker.core.operators.table import TRUE, Args, Row, Undefined, apply, both, fresh, is_int, number, want
+from spectrace.checker.core.operators.table import TRUE, Args, Row, Undefined, apply, both, fresh, is_int, number, want, want_type
 from spectrace.checker.core.subtyping import TypeMismatch, join, loose, most, ordered, trim
+from spectrace.checker.core.tree import kept
+
+
+@kept
+def _few(t: types.Type) -> frozenset[Any]:
+    """The values of a small type, which quantifiers need repeatedly; empty for a large type."""
+    return _listed(t)
+
+
+@lru_cache(maxsize=256)
+def _listed(t: types.Type) -> frozenset[Any]:
+    return frozenset(types.values(t) if types.card(t) <= 1024 else ())
 
 
 def _all(t: types.Type) -> frozenset[Any]:
     return _few(t) or frozenset(types.values(t))
 
 
-@lru_cache(maxsize=256)
-def _few(t: types.Type) -> frozenset[Any] | None:
-    """The values of a small type, cached because quantifiers need them repeatedly; None for a large type."""
-    return frozenset(types.values(t)) if types.card(t) <= 1024 else None
-
-
 def collection(t: types.Type, position: int = 0) -> types.Type:
-    want(isinstance(t, types.Set | types.Seq | types.BagOf), f"a set, sequence or bag, not {types.show(t)}", position)
+    want_type(isinstance(t, types.Set | types.Seq | types.BagOf), "a set, sequence or bag", t, position)
     return t
 
 
@@ -178,7 +184,7 @@ def _subsets_expand(node: Apply) -> Expr:
 def _members(args: Args) -> types.Type:
     """The element type of the sets in a set of sets."""
     inner = element(args[0])
-    want(isinstance(inner, types.Set | types.Unknown), f"a set of sets, not {types.show(args[0])}", 0)
+    want_type(isinstance(inner, types.Set | types.Unknown), "a set of sets", args[0], 0)
     return element(inner)
 
 
@@ -216,8 +222,8 @@ def _some_set(node: Apply) -> Expr:
 
 
 def _range_meaning(_: Apply, a: int, b: int) -> frozenset[int]:
-    """Uses a generator, so that a time limit can interrupt it."""
-    return frozenset(x for x in range(a, b))
+    """A long range is made by a generator, so that a time limit can interrupt it."""
+    return frozenset(range(a, b) if b - a <= 1024 else (x for x in range(a, b)))
 
 
 def _only_meaning(_: Apply, s: frozenset[Any]) -> Any:
@@ -237,7 +243,7 @@ def _span(args: Args, _: Any) -> types.Type:
 
 def _range(args: Args, _: Any) -> types.Type:
     for i, t in enumerate(args):
-        want(is_int(t), f"a number, not {types.show(t)}", i)
+        want_type(is_int(t), "a number", t, i)
     lo, hi = getattr(args[0], "lo", None), getattr(args[1], "hi", None)
     return types.Set(types.Int(lo, max(lo, hi - 1)) if isinstance(lo, int) and isinstance(hi, int) else types.Int())
 
@@ -386,7 +392,7 @@ ROWS = [
         "span",
         "`a..b`: {a, …, b}",
         _span,
-        lambda _, a, b: frozenset(x for x in range(a, b + 1)),
+        lambda n, a, b: _range_meaning(n, a, b + 1),
         expand=lambda n: apply("range", n.args[0], apply("add", n.args[1], number(1))),
     ),
 ]

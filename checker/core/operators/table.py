@@ -76,9 +76,13 @@ def either(a: Expr, b: Expr) -> Expr:
     return If(types.BOOL, a, TRUE, b)
 
 
+def types_of(args: tuple[Expr, ...]) -> Args:
+    return tuple([a.type for a in args])
+
+
 def apply(op: str, *args: Expr, attr: Any = None) -> Expr:
     """An Apply with the type that its row gives."""
-    return Apply(TABLE[op].type(tuple(a.type for a in args), attr), op, args, attr)
+    return Apply(TABLE[op].type(types_of(args), attr), op, args, attr)
 
 
 def number(n: int) -> Const:
@@ -87,7 +91,7 @@ def number(n: int) -> Const:
 
 def simple(e: Expr) -> bool:
     """Is it cheap enough to be evaluated twice?"""
-    return isinstance(e, Const | Local | Read)
+    return isinstance(e, (Const, Local, Read))
 
 
 _fresh = 0
@@ -115,8 +119,14 @@ def want(ok: bool, text: str, position: int | None = None) -> None:
         raise TypeMismatch(text, position)
 
 
+def want_type(ok: bool, wanted: str, given: types.Type, position: int | None = None) -> None:
+    """Like `want`, but the type is shown only if it is wrong: rules run for every node of every instance."""
+    if not ok:
+        raise TypeMismatch(f"{wanted}, not {types.show(given)}", position)
+
+
 def is_int(t: types.Type) -> bool:
-    return isinstance(t, types.Int | types.Unknown)
+    return isinstance(t, (types.Int, types.Unknown))
 
 
 def union_members(t: types.Union) -> tuple[str, ...]:

@@ -10,8 +10,9 @@ and `pick`, which it calls at every `choose`; `Paths` runs it once for each sequ
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from itertools import product
+from math import prod
 from typing import Any
 
 from spectrace.checker.core.initial import initial_states
@@ -37,6 +38,8 @@ class Disabled(Exception):
 Options = Callable[[Iterable[Value]], Iterator[Value]]
 Pick = Callable[[int, Iterable[Value], Options | None], Value]
 Run = Callable[[Pick], Any]
+Assignment = tuple[tuple[Value, ...], tuple[tuple[str, Value], ...], Value]  # parameters, the same with their names, and `self`
+FEW = 4096  # combinations of parameters
 
 
 def chosen(x: Any) -> Value:
@@ -185,6 +188,7 @@ class Compiled:
         self.predicates = [found[n] for n in found if n.startswith("property_")]
         self.terminal, self.bound = found.get("terminal"), found.get("bound")
         self._listed: dict[Type, list[Value]] = {}
+        self._few: dict[int, list[Assignment]] = {}  # by the id of the action
 
     def _written(self, name: str, p: Property) -> Writer | None:
         """Adds the function of a property.  With a log: None if the property lists all values of a huge type."""
@@ -232,20 +236,31 @@ class Compiled:
     def _ways(self, step: Step, state: State, known: Mapping[str, Value], received: Rec | None) -> Iterator[Any]:
         """The choices, message and result for each combination of parameters, message and choices."""
         a = step.action
+        for params, env, me in self._assignments(a, known):
+            for message in (None,) if a.receive is None else self._messages(a, state, me, known, received):
+                before, fields, sender = (state, (), None) if message is None else self._taken(a, state, message)
+                if step.chooses:
+                    yield from self._paths(step, known, env, message, (before, params, fields, sender))
+                    continue
+                try:
+                    result = step.run(before, params, fields, sender, None)
+                except Fault as fault:
+                    result = fault
+                yield env, message, result
+
+    def _assignments(self, a: Transition, known: Mapping[str, Value]) -> Iterable[Assignment]:
+        """The combinations of parameters.  Those of an action with few are kept."""
+        if not known and (found := self._few.get(id(a))) is not None:
+            return found
         names = [n for n, _ in a.params]
-        for params in product(*(self._candidates(n, t, known) for n, t in a.params)):
-            env = tuple(zip(names, params, strict=True))
-            for message in self._messages(a, state, dict(env).get("self"), known, received):
-                before, fields, sender = self._taken(a, state, message)
-                yield from self._paths(step, known, env, message, (before, params, fields, sender))
+        candidates = [self._candidates(n, t, known) for n, t in a.params]
+        me = names.index("self") if "self" in names else None
+        every = ((xs, tuple(zip(names, xs, strict=True)), None if me is None else xs[me]) for xs in product(*candidates))
+        if known or prod(map(len, candidates)) > FEW:
+            return every
+        return self._few.setdefault(id(a), list(every))
 
     def _paths(self, step: Step, known: Mapping[str, Value], env: Any, message: Rec | None, given: Any) -> Iterator[Any]:
-        if not step.chooses:
-            try:
-                yield env, message, step.run(*given, None)
-            except Fault as fault:
-                yield env, message, fault
-            return
         sites = {i: known[n] for i, n in self._sites(step) if n in known} if known else None
         for choices, result in Paths(lambda pick: step.run(*given, pick), sites):
             named = tuple((self.place(site).name, x) for site, x in choices)  # type: ignore[attr-defined]
@@ -254,7 +269,7 @@ class Compiled:
     def _sites(self, step: Step) -> Iterator[tuple[int, str]]:
         return ((i, base_name(s.name)) for i, s in enumerate(self.module.sites) if isinstance(s, Choose))
 
-    def _candidates(self, name: str, t: Type, known: Mapping[str, Value]) -> Iterable[Value]:
+    def _candidates(self, name: str, t: Type, known: Mapping[str, Value]) -> Sequence[Value]:
         """The possible values of a parameter."""
         if (name := base_name(name)) in known:
             return (known[name],) if member(known[name], t) else ()
@@ -265,24 +280,25 @@ class Compiled:
     def _messages(
         self, a: Transition, state: State, me: Value, known: Mapping[str, Value], received: Rec | None
     ) -> Iterable[Any]:
-        """The messages that a handler can receive; for other actions only None."""
-        if a.receive is None:
-            return (None,)
+        """The messages that a handler can receive."""
+        assert a.receive is not None
         if self.log:
             return (received,)
         m = self.instance.messages[a.receive.message]
         if received is not None:
             return (received,) if self._there(m, state, me, received) else ()
-        wanted = [(i, known[n]) for i, (n, _) in enumerate(m.full.fields) if n in known]
         found = self._deliverable(m, state, me)
-        return list(in_order([x for x in found if all(x.values[i] == v for i, v in wanted)]))
+        if found and known:
+            wanted = [(i, known[n]) for i, (n, _) in enumerate(m.full.fields) if n in known]
+            found = [x for x in found if all(x.values[i] == v for i, v in wanted)]
+        return list(in_order(found))
 
-    def _deliverable(self, m: Message, state: State, me: Value) -> Iterable[Rec]:
+    def _deliverable(self, m: Message, state: State, me: Value) -> list[Rec]:
         """The same as `meaning.deliverable`, in any order."""
         if self.instance.network == "fifo":
             return deliverable(World(self.instance, state), m, me)
-        at = len(m.payload.fields)
-        return (x for x in state[m.var] if x.name == m.name and (not m.to or me is None or x.values[at] == me))
+        at, name, anyone = len(m.payload.fields), m.name, not m.to or me is None
+        return [x for x in state[m.var] if x.name == name and (anyone or x.values[at] == me)]
 
     def _there(self, m: Message, state: State, me: Value, message: Rec) -> bool:
         """Can this message be received in the state?"""

@@ -6,7 +6,7 @@ from spectrace.checker.core import ir, types
 from spectrace.checker.core.functions import Function
 from spectrace.checker.core.operators.table import FALSE, TRUE
 from spectrace.checker.core.subtyping import within
-from spectrace.checker.core.traversal import free
+from spectrace.checker.core.traversal import LEAVES, free
 from spectrace.checker.engines.python.called import Called
 from spectrace.checker.engines.python.carried import fields_of
 from spectrace.checker.engines.python.loops import Loops, as_range, costly
@@ -30,7 +30,7 @@ class Expressions(Loops):
 
     def expr(self, e: ir.Expr) -> str:
         """The text of an expression; writes the lines that must run before it."""
-        at = self._place(e) if self.loops and costly(e) else None
+        at = self._place(e) if self.loops and type(e) not in LEAVES and costly(e) else None
         if at is None:
             return self._expr(e)
         names = tuple(sorted(self.env[n] for n in free(e) if n))  # the same local may have another Python name elsewhere
@@ -38,16 +38,14 @@ class Expressions(Loops):
 
     def _expr(self, e: ir.Expr) -> str:
         match e:
-            case ir.Const(value=Function() as f):
-                return self._called(f)
-            case ir.Const():
-                return self.constant(e.value, e.type)
-            case ir.Local():
-                return self.env[e.name]
-            case ir.Read():
-                return self._read(e)
             case ir.Apply():
                 return self._apply(e)
+            case ir.Local():
+                return self.env[e.name]
+            case ir.Const():
+                return self._called(e.value) if isinstance(e.value, Function) else self.constant(e.value, e.type)
+            case ir.Read():
+                return self._read(e)
             case ir.If():
                 return self._if(e)
             case ir.Quant():

@@ -17,6 +17,7 @@ from spectrace.checker.core import ir, types
 from spectrace.checker.core.meaning import in_order
 from spectrace.checker.core.operators.table import FALSE, apply, number
 from spectrace.checker.core.traversal import free, parts
+from spectrace.checker.core.tree import kept
 from spectrace.checker.engines.python.carried import Field, Known
 from spectrace.checker.engines.python.module import Module, TooLarge
 from spectrace.checker.engines.python.operators import Operators, condition
@@ -39,9 +40,10 @@ def conjuncts(e: ir.Expr) -> list[ir.Expr]:
     return [e]
 
 
+@kept
 def costly(e: ir.Expr) -> bool:
     """Does it take more than a few steps to compute?"""
-    if isinstance(e, ir.Quant | ir.Fold | ir.SetOf | ir.Mapping | ir.Sent) or (isinstance(e, ir.Apply) and e.op not in CHEAP):
+    if isinstance(e, (ir.Quant, ir.Fold, ir.SetOf, ir.Mapping, ir.Sent)) or (isinstance(e, ir.Apply) and e.op not in CHEAP):
         return True
     return any(map(costly, parts(e)))
 

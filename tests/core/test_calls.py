@@ -1,0 +1,38 @@
+"""The calls of a definition share its bound body, where this changes nothing."""
+
+from __future__ import annotations
+
+import pytest
+
+from spectrace.checker.core import ir, types
+from spectrace.checker.core.bind import bind
+from spectrace.checker.core.binder import Binder
+from spectrace.checker.core.rooms import Room, has_rooms
+from spectrace.checker.errors import BindError
+from spectrace.checker.language import load_model
+from spectrace.checker.source import Source
+
+
+def test_each_call_has_the_types_of_its_arguments() -> None:
+    model = load_model(Source("calls.spec", "def f(a: int) = a\n"))
+    binder = Binder(model, {})
+
+    def result(t: types.Type) -> types.Type:
+        return binder._body(model.defs["f"], (t,)).type
+
+    assert [result(types.Int(0, hi)) for hi in (3, 5, 3)] == [types.Int(0, 3), types.Int(0, 5), types.Int(0, 3)]
+    assert has_rooms(result(types.Int(0, Room(3, "most x")))) and not has_rooms(result(types.Int(0, 3)))
+
+
+def test_a_primed_call_leaves_the_others_as_they_are() -> None:
+    text = "var x: bool = false\ndef f() = x\naction Flip\n    x := not x\nstep Changes: f()' != f()\n"
+    e = bind(load_model(Source("calls.spec", text))).properties[0].expr
+    assert isinstance(e, ir.Apply) and [getattr(a, "primed", None) for a in e.args] == [True, False]
+
+
+def test_shared_bodies_count_as_nesting() -> None:
+    """Each definition is called when the one before it is known already."""
+    defs = "".join(f"def f{i}() = not f{i - 1}()\n" for i in range(1, 501))
+    uses = "".join(f"invariant I{i}: f{i}()\n" for i in (10, 20, 200, 380, 500))
+    with pytest.raises(BindError, match="too deeply"):
+        bind(load_model(Source("calls.spec", f"var x: bool = false\ndef f0() = x\n{defs}{uses}")))
