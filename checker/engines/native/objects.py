@@ -9,6 +9,7 @@ import hashlib
 from typing import Any
 
 from spectrace.checker.caching import cache
+from spectrace.checker.caching.origin import code_version
 from spectrace.checker.engines.native.aside import compiled
 from spectrace.checker.engines.native.machine import engine_of, machine_key
 
@@ -47,7 +48,8 @@ def kept(name: str, draft: bool) -> tuple[Any, bool] | None:
 
 
 def _key(name: str, thorough: bool) -> str:
-    return f"{machine_key()} {thorough} {name}"
+    """The name of optimised code may be that of its draft, which does not tell how this version would write it."""
+    return f"{machine_key()} {thorough and code_version()} {name}"
 
 
 __all__ = ["kept", "load", "name_of"]
