@@ -13,10 +13,12 @@ from models import Dice, Impossible, write
 from test_filters import COMMON, discards, in_a_row, specs
 
 from spectrace.checker.core.bind import bind
-from spectrace.checker.engines.native import actions, compile, memos
+from spectrace.checker.engines.native import actions, compile, memos, objects
 from spectrace.checker.engines.native.machine import can_extract
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.errors import BindError
+
+EAGER = {"MIN_COST": 0, "MIN_LINES": 0, "SCREEN_LINES": 0, "TABLE_WORDS": 32, "SCREEN_WORDS": 128, "SHARE": 1}
 
 VOTES = """
 sort Node
@@ -38,7 +40,7 @@ instance i: Node = 2
 def eager(tmp_path, monkeypatch):
     compile_search()
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
-    for name, value in {"MIN_COST": 0, "MIN_LINES": 0, "TABLE_WORDS": 32, "SHARE": 1}.items():
+    for name, value in EAGER.items():
         monkeypatch.setattr(memos, name, value)
     kernel = Exploration._kernel
 
@@ -68,6 +70,57 @@ def test_a_key_that_lacks_bits_is_noticed(eager, place, monkeypatch):
     monkeypatch.setattr(memos, place, careless)
     with pytest.raises(AssertionError):
         agree(VOTES)
+
+
+# When y becomes 2, the table has long had that key: from x.
+TWINS = """
+var x: 0..3 = 0
+var y: 0..3 = 0
+action Count
+    if x < 2
+        x += 1
+    else
+        y := min(y + 1, 2)
+invariant X: x != 3
+invariant Y: y != 2
+"""
+
+
+def test_no_footprint_finds_the_keys_of_another(eager):
+    assert agree(TWINS).result.property == "Y"
+
+
+def test_footprints_with_the_same_slots_are_noticed(eager, monkeypatch):
+    entry = memos._entry
+    monkeypatch.setattr(memos, "_entry", lambda *args: entry(*args[:5]))
+    with pytest.raises(AssertionError):
+        agree(TWINS)
+
+
+DIGITS = """
+var x: 0..3 = 0
+var y: 0..3 = 0
+action Count
+    x := (x + 1) % 3
+    if x == 0
+        y := (y + 1) % 3
+invariant X: x != 3
+invariant Y: y != 3
+invariant Product: x * y != 4
+"""
+
+
+def test_a_property_that_reads_too_much_for_a_key_is_evaluated_in_every_state(eager, monkeypatch):
+    monkeypatch.setattr(memos, "SHARE", 0.5)
+    assert agree(DIGITS).result.property == "Product"
+
+
+def test_optimised_code_of_another_version_is_not_used(tmp_path, monkeypatch):
+    monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
+    objects.load("define i64 @f() { ret i64 1 }", name="its draft")
+    assert objects.kept("its draft", draft=True)
+    monkeypatch.setattr(objects, "code_version", lambda: "later")
+    assert not objects.kept("its draft", draft=True)
 
 
 @pytest.mark.parametrize("examples", [2, pytest.param(25, marks=pytest.mark.slow)])

@@ -39,6 +39,7 @@ ACT = [
 ]
 JUDGE = [("ptr noalias nocapture readonly", "src"), ("ptr noalias nocapture readonly", "row"), ("ptr noalias", "event")]
 CHECK = [("ptr nocapture readonly", "src"), ("ptr nocapture readonly", "old"), ("i64", "want")]
+SUSPECTS = [("ptr noalias nocapture readonly", "rows"), ("i64", "n"), ("i64", "want")]
 MEMO = ("ptr noalias", "memo")
 
 
@@ -76,15 +77,15 @@ class Compiler:
             raise Unsupported(f"more than {MAX_PREDICATES} properties")
         if judging(p.steps, self.costs) > STEP_BUDGET:
             self._judge()
+        lines = self._check("check", [q.expr for q in p.predicates])
         if memo := not self.draft:
-            self._screen([q.expr for q in p.predicates])
+            self._screen([q.expr for q in p.predicates], lines)
             self._without_memo()
         for i, a in enumerate(p.actions):
             self._action(f"act{i}", a.body, True, memo)
         self._expand("successors" if memo else "expand", [f"act{i}" for i in range(len(p.actions))], memo)
         self._action("start", p.initial, False)
         self._expand("initial", ["start"])
-        self._check("check", [q.expr for q in p.predicates])
         self._touched("touched", [q.expr for q in p.predicates])
         found = [self._text()]
         if self.sorts:
@@ -104,13 +105,16 @@ class Compiler:
         fn.ret("void")
         self.functions.append(fn)
 
-    def _screen(self, exprs: list[Expr]) -> None:
-        """Emits `screen`, a memoised filter before `check`, if the predicates cost more than the look-ups."""
-        found, costs = memos.groups(self.layout, exprs), Costs(PREDICATE_BUDGET)
-        covered = [e for k, e in enumerate(exprs) if any(bits >> k & 1 for bits in found.values())]
-        if sum(map(costs, covered)) > memos.MIN_COST * len(found):
+    def _screen(self, exprs: list[Expr], lines: list[int]) -> None:
+        """Emits `screen` and `suspects`, memoised filters before `check`, if the predicates cost more than the look-ups.
+        lines: the length of each predicate's code."""
+        found = memos.groups(self.layout, exprs)
+        covered = [n for k, n in enumerate(lines) if any(bits >> k & 1 for bits in found.values())]
+        if sum(covered) > memos.SCREEN_LINES * len(found) and len(found) <= memos.MAX_GROUPS:
             self.functions.append(fn := Fn("screen", [*CHECK, MEMO], "i64", "nounwind"))
             memos.screen(fn, self.module, found)
+            self.functions.append(fn := Fn("suspects", [*SUSPECTS, MEMO], "i64", "nounwind"))
+            memos.suspects(fn, self.module, found, self.layout.words)
 
     def _without_memo(self) -> None:
         self.functions.append(fn := Fn("expand", EXPAND, "i64", "nounwind"))
@@ -188,14 +192,18 @@ class Compiler:
         fn.store(fn.zext(gen.bit(gen.value(self.program.terminal, {}))), "%result", 3)
         fn.label(done)
 
-    def _check(self, name: str, exprs: list[Expr]) -> None:
+    def _check(self, name: str, exprs: list[Expr]) -> list[int]:
         """Bit k of the result: expression k is wanted, and true in `src`.  `old`: null, or a predecessor in which the
-        expression was false."""
+        expression was false.  Returns the lines of code of each expression."""
         fn = Fn(name, CHECK, "i64", "nounwind")
         gen = Predicates(fn, self.module, self.layout, Costs(PREDICATE_BUDGET, self.draft))
-        rest = [k for k, e in enumerate(exprs) if not gen.always(k, e)]
+        rest, lines = [], [0] * len(exprs)
+        for k, e in enumerate(exprs):
+            mark = len(fn.body)
+            rest += [] if gen.always(k, e) else [k]
+            lines[k] = len(fn.body) - mark
         while rest:
-            k = rest.pop(0)
+            k, mark = rest.pop(0), len(fn.body)
             look, hit, after = fn.fresh("look"), fn.fresh("hit"), fn.fresh("after")
             defined = _shared(exprs, k) if k + 1 in rest else None
             fn.branch(fn.icmp("ne", fn.bin("and", "%want", (3 if defined else 1) << k), 0), look, after)
@@ -213,8 +221,10 @@ class Compiler:
             fn.label(hit)
             gen.note(k)
             fn.label(after)
+            lines[k] = len(fn.body) - mark
         fn.ret(f"i64 {fn.num(fn.bin('and', fn.load(gen.found), '%want'))}")
         self.functions.append(fn)
+        return lines
 
     def _touched(self, name: str, exprs: list[Expr]) -> None:
         """Bit k of the result: two states differ in a variable that expression k reads."""

@@ -13,7 +13,8 @@ from spectrace.checker.engines.native.objects import kept, load
 
 MAX_PREDICATES = 62
 FORMS = 2  # version of the hashes in signatures.py; saved states are canonical only under the version that saved them
-IMPROVED = ("expand", "successors", "check", "screen", "touched", "refine", "permute", "key")  # swapped during a search
+# The functions that are swapped during a search.
+IMPROVED = ("expand", "successors", "check", "screen", "suspects", "touched", "refine", "permute", "key")
 SECONDS_PER_LINE = 50e-6  # approximate time that LLVM takes to optimise a line of IR
 SAVED = 0.4  # fraction of the search time that optimisation saves
 UNROLLED = 1.5  # length of the IR written for optimisation, relative to a draft

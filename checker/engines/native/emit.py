@@ -321,6 +321,7 @@ declare i64 @llvm.x86.bmi.pdep.64(i64, i64)
 DECLARATIONS = """
 declare i1 @llvm.expect.i1(i1, i1)
 declare void @llvm.sideeffect()
+declare void @llvm.prefetch.p0(ptr, i32, i32, i32)
 declare i64 @llvm.ctpop.i64(i64)
 declare i64 @llvm.cttz.i64(i64, i1)
 declare void @llvm.memcpy.p0.p0.i64(ptr, ptr, i64, i1)

@@ -24,11 +24,11 @@ FIELDS = (
     # address of a cell that is 1 when the search must stop at once; results of the spec's functions are then invalid
     "HALT",
     # the spec's functions that take a memo, and its address
-    "SUCCESSORS", "SCREEN", "MEMO",
+    "SUCCESSORS", "SCREEN", "SUSPECTS", "MEMO",
     # rows are the same state if so many of their first words are equal
     "COMPARED",
-    # a buffer with an address for each row of a batch
-    "PLACES",
+    # two buffers with an address for each row of a batch: of a row, and of a slot of the table
+    "PLACES", "SLOTS",
 )
 (
     WORDS, EXPAND, CHECK, TOUCHED, CANON, PLAN, WANT, DEADLOCK, ME, PARTS,
@@ -38,8 +38,8 @@ FIELDS = (
     STATS, EVENT, BEST, NOTED, TRANSITIONS, BUDGET,
     KEPT, ACTIONS,
     HALT,
-    SUCCESSORS, SCREEN, MEMO,
-    COMPARED, PLACES,
+    SUCCESSORS, SCREEN, SUSPECTS, MEMO,
+    COMPARED, PLACES, SLOTS,
 ) = range(len(FIELDS))
 
 # why a kernel returned: (go on), budget spent, end of the level, no room for rows, buffer too small, lane full, too many states
@@ -51,7 +51,7 @@ NARROW = 4  # words of a row that is cheaper to compare and copy than to look up
 AT_ONCE = 24  # parents that are written for each state, whatever the number of its successors
 WORK = 4096  # expanded states and successors per batch, duplicates included
 RECENT_ROWS = 1 << 15  # size of the cache of recent successors; fewer if they are wide
-MEMO_WORDS = 1 << 19  # of which only those in use take memory
+MEMO_WORDS = 1 << 20  # of which only those in use take memory
 MAX_ENDS = 1024  # levels that one call may finish
 NO_PARENT = 0xFFFFFFFF
 LANE = 3  # words of a lane: address of rows, address of parents, rows in it

@@ -171,13 +171,16 @@ def fold(_context: Any, a: Any, b: Any) -> Any:
     return types.uint64(types.uint64, types.uint64), emit
 
 
-def _which(builder: Any, base: Any, bits: Any, most: int) -> Any:
-    """Mask of the 8 words at `base` that differ from `bits` by at most `most`, seen as an unsigned exclusive or."""
-    vector = ir.VectorType(_I64, 8)
-    words = builder.load(builder.inttoptr(base, vector.as_pointer()), typ=vector, align=64)
-    most = ir.Constant(vector, [most] * 8)
-    mask = builder.icmp_unsigned("<=", builder.xor(words, _every(builder, bits, 8)), most)
-    return builder.zext(builder.bitcast(mask, _I8), _I64)
+def _with_tag(builder: Any, base: Any, mixed: Any) -> Any:
+    """Which of the 8 aligned words at `base` have the upper half of `mixed`, as a vector of bits."""
+    vector = ir.VectorType(_I32, 16)
+    halves = builder.load(builder.inttoptr(base, vector.as_pointer()), typ=vector, align=64)
+    tags = builder.shuffle_vector(halves, halves, ir.Constant(ir.VectorType(_I32, 8), list(range(1, 16, 2))))  # little-endian
+    return builder.icmp_unsigned("==", tags, _every(builder, builder.trunc(builder.lshr(mixed, _I64(32)), _I32), 8))
+
+
+def _mask(builder: Any, bits: Any) -> Any:
+    return builder.zext(builder.bitcast(bits, _I8), _I64)
 
 
 @intrinsic
@@ -185,19 +188,29 @@ def tagged(_context: Any, base: Any, mixed: Any) -> Any:
     """Bit i is set if word i of the 8 aligned ones at `base` has the upper half of `mixed`."""
 
     def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
-        return _which(builder, args[0], args[1], 0xFFFFFFFF)
+        return _mask(builder, _with_tag(builder, *args))
 
     return types.int64(types.int64, types.uint64), emit
 
 
 @intrinsic
 def vacant(_context: Any, base: Any) -> Any:
-    """Bit i is set if word i of the 8 aligned ones at `base` is zero."""
+    """Bit i is set if the upper half of word i of the 8 aligned ones at `base` is zero."""
 
     def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
-        return _which(builder, args[0], ir.Constant(_I64, 0), 0)
+        return _mask(builder, _with_tag(builder, args[0], _I64(0)))
 
     return types.int64(types.int64), emit
+
+
+@intrinsic
+def tagged_or_vacant(_context: Any, base: Any, mixed: Any) -> Any:
+    """`tagged` | `vacant`."""
+
+    def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
+        return _mask(builder, builder.or_(_with_tag(builder, *args), _with_tag(builder, args[0], _I64(0))))
+
+    return types.int64(types.int64, types.uint64), emit
 
 
 @intrinsic

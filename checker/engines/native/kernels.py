@@ -38,6 +38,7 @@ from .fields import (
     FULL,
     GATHER,
     GOING,
+    GROUP,
     GROUP_BYTES,
     GROW,
     HALT,
@@ -71,11 +72,13 @@ from .fields import (
     ROUTE,
     SCREEN,
     SLICE,
+    SLOTS,
     SOURCE,
     STATES,
     STATS,
     STEPS,
     SUCCESSORS,
+    SUSPECTS,
     TABLE,
     TOUCHED,
     TRANSITIONS,
@@ -95,10 +98,12 @@ from .instructions import (
     get32,
     load,
     lowest,
+    prefetch,
     put,
     put32,
     store,
     tagged,
+    tagged_or_vacant,
     vacant,
 )
 from .kernel_code import kernel
@@ -164,71 +169,110 @@ def before(p, parent):
 
 @njit(**HELPER)
 def hash_all(p, rows, n, words, compared):
-    hashes = p[HASHES]
+    """Put the hashes of `n` rows into HASHES, and request their groups from memory, which answers while the others are hashed."""
+    hashes, table, bits = p[HASHES], p[TABLE], p[BITS]
     for j in range(n):
-        put(hashes, j, digest(rows + j * 8 * words, compared))
+        mixed = digest(rows + j * 8 * words, compared)
+        put(hashes, j, mixed)
+        prefetch(table + group_of(mixed, bits))
 
 
 @njit(**PART)
 def fetch(p, n):
-    """For each of the `n` hashes in HASHES, put into PLACES the address of a stored row with its tag, or else of the arena.
+    """For each of the `n` hashes in HASHES, put into SLOTS the first slot of its group that has its tag or is vacant, and into
+    PLACES the row of that slot, or the address of the arena.
 
-    This brings the groups and rows into the cache.  Memory answers many loads at once only if they follow each other closely, so
-    each kind has a loop of its own.  They are no prefetches, which a busy processor drops.
+    The groups were requested with the hashes; this requests the rows.  Each kind of request has a short loop of its own: amid
+    longer work, each would wait alone for the translation of its address.
     """
-    arena, table, hashes, places, bits, width = p[ARENA], p[TABLE], p[HASHES], p[PLACES], p[BITS], 8 * p[WORDS]
-    seen, middle = 0, width >> 4
-    for j in range(n):
-        seen |= load(table + group_of(get(hashes, j), bits), 0)
+    arena, table, hashes, bits, width = p[ARENA], p[TABLE], p[HASHES], p[BITS], 8 * p[WORDS]
+    places, slots = p[PLACES], p[SLOTS]
     for j in range(n):
         mixed = get(hashes, j)
         group = table + group_of(mixed, bits)
-        alike = tagged(group, mixed)
-        store(places, j, arena + ((np.int64(get(group, lowest(alike) & 7) & LOW) - 1) * width & -np.int64(alike != 0)))
-    for j in range(n):  # a row may lie in several cache lines
-        row = load(places, j)
-        seen |= load(row, 0) | load(row, middle) | load(row + width, -1)
-    store(places, n, seen)  # or the loads would be removed
+        at = lowest(tagged_or_vacant(group, mixed) | 1 << GROUP)
+        prefetch(group + 8 * at)  # in the next group, if this one has overflowed
+        slot = group + 8 * (at & GROUP - 1)
+        number = np.int64(get(slot, 0) & LOW)
+        store(slots, j, slot)
+        row = arena + (number - np.int64(number != 0)) * width
+        store(places, j, row)
+        prefetch(row)  # it may lie in several cache lines
+        prefetch(row + (width >> 1))
+        prefetch(row + width - 8)
+
+
+@njit(**PART)
+def vacancy(p, row, mixed):
+    """The address of the slot for a new row; 0 if the table has the row."""
+    table, width, mask = p[TABLE], 8 * p[WORDS], (GROUP_BYTES << p[BITS]) - 1
+    offset, away = group_of(mixed, p[BITS]), 0
+    while True:
+        alike = tagged(table + offset, mixed)
+        while alike:
+            if not unlike(p[ARENA] + (np.int64(get(table + offset, lowest(alike)) & LOW) - 1) * width, row, p[COMPARED]):
+                return np.int64(0)
+            alike &= alike - 1
+        free = vacant(table + offset)
+        if free:
+            p[FAR] = away if away > p[FAR] else p[FAR]
+            return table + offset + 8 * lowest(free)
+        offset = (offset + GROUP_BYTES) & mask
+        away += 1
 
 
 @njit(**HELPER)
 def insert(p, rows, parents, n, words, compared):
-    """Insert the `n` rows whose hashes are in HASHES, after `fetch`."""
-    arena, table, count = p[ARENA], p[TABLE], p[COUNT]
-    hashes, places, quota, bits = p[HASHES], p[PLACES], p[QUOTA], p[BITS]
-    width, mask, farthest = 8 * words, (GROUP_BYTES << bits) - 1, p[FAR]
-    for j in range(n):
-        mixed, row, likely = get(hashes, j), rows + j * width, load(places, j)
-        if likely != arena and not unlike(likely, row, compared):
-            continue
-        offset, known, away = group_of(mixed, bits), False, 0
-        while True:
-            alike = tagged(table + offset, mixed)
-            while alike and not known:
-                entry = get(table + offset, lowest(alike))
-                known = not unlike(arena + (np.int64(entry & LOW) - 1) * width, row, compared)
-                alike &= alike - 1
-            free = 0 if known else vacant(table + offset)
-            if known or free:
-                break
-            offset = (offset + GROUP_BYTES) & mask
-            away += 1
-        if known:
-            continue
-        if count == quota:
-            p[FULL] = 1
-            continue
-        copy(row, arena + count * width, words)
-        put32(p[PARENTS], count, get32(parents, j))
-        count += 1
-        put(table + offset, lowest(free), (mixed & HIGH) | np.uint64(count))
-        farthest = away if away > farthest else farthest
-    p[COUNT], p[FAR] = count, farthest
+    """Insert the `n` rows whose hashes are in HASHES, after `fetch`.
+
+    Known rows are sorted out first, without a branch, which could not be predicted.  Groups fill from the front, so if the slot
+    of a row is still vacant, its group has not changed and the row is new.
+    """
+    arena, count, quota, width = p[ARENA], p[COUNT], p[QUOTA], 8 * words
+    hashes, places, slots, stored = p[HASHES], p[PLACES], p[SLOTS], p[PARENTS]
+    for start in range(0, n, TOGETHER):
+        new = 0
+        for j in range(start, start + TOGETHER if start + TOGETHER < n else n):
+            likely = load(places, j)
+            new |= np.int64((likely == arena) | (unlike(likely, rows + j * width, compared) != 0)) << (j - start)
+        while new:
+            j = start + lowest(new)
+            new &= new - 1
+            mixed, row, slot = get(hashes, j), rows + j * width, load(slots, j)
+            if load(slot, 0):
+                slot = vacancy(p, row, mixed)
+                if slot == 0:
+                    continue
+            if count == quota:
+                p[FULL] = 1
+                continue
+            copy(row, arena + count * width, words)
+            put32(stored, count, get32(parents, j))
+            count += 1
+            put(slot, 0, (mixed & HIGH) | np.uint64(count))
+    p[COUNT] = count
+
+
+@njit(**HELPER)
+def evaluate(p, first):
+    """Evaluate the wanted predicates in the states from `first` on.  A screen calls `touched` by itself."""
+    width = 8 * p[WORDS]
+    for start in range(first, p[COUNT], TOGETHER):
+        n = TOGETHER if start + TOGETHER < p[COUNT] else p[COUNT] - start
+        suspects = call4(p[SUSPECTS], p[ARENA] + start * width, n, p[WANT], p[MEMO]) if p[SUSPECTS] else (1 << n) - 1
+        while suspects:
+            state = start + lowest(suspects)
+            suspects &= suspects - 1
+            row, old = p[ARENA] + state * width, before(p, get32(p[PARENTS], state))
+            want = p[WANT] & call2(p[TOUCHED], row, old) if old and p[SCREEN] == p[CHECK] else p[WANT]
+            hits = call4(p[SCREEN], row, old, want, p[MEMO]) if want else 0
+            if hits:
+                note_bits(p, PREDICATES, hits, state)
 
 
 @njit(**PART)
 def settle(p, rows, parents, n):
-    """`insert`, and evaluate the wanted predicates in the rows that were new.  A screen calls `touched` by itself."""
+    """`insert`, and `evaluate` the rows that were new."""
     first = p[COUNT]
     fetch(p, n)
     if p[WORDS] > 3 or p[COMPARED] < p[WORDS]:
@@ -240,13 +284,7 @@ def settle(p, rows, parents, n):
     else:
         insert(p, rows, parents, n, W3, W3)
     if p[WANT]:
-        for state in range(first, p[COUNT]):
-            row = p[ARENA] + state * 8 * p[WORDS]
-            old = before(p, get32(p[PARENTS], state))
-            want = p[WANT] & call2(p[TOUCHED], row, old) if old and p[SCREEN] == p[CHECK] else p[WANT]
-            hits = call4(p[SCREEN], row, old, want, p[MEMO]) if want else 0
-            if hits:
-                note_bits(p, PREDICATES, hits, state)
+        evaluate(p, first)
 
 
 @kernel("int64(int64[::1], int64, int64, int64, int64)")
@@ -312,7 +350,8 @@ def drop_recent(p, rows, parents, n, first, last, words):
     short loops, as a load may have to wait until the addresses of all earlier stores are known.
     """
     hashes, places, recent, mask = p[HASHES], p[PLACES], p[RECENT], p[REMEMBERED]
-    width, arena, fill = 8 * words, p[ARENA], 0
+    width, arena, table, fill = 8 * words, p[ARENA], p[TABLE], 0
+    bits = p[BITS] if p[PARTS] == 1 else 1  # or most requests would be for rows of other partitions
     for source in range(first, last):
         copy(arena + source * width, place_of(recent, mask, arena + source * width, words), words)
     for k in range(n):
@@ -324,7 +363,9 @@ def drop_recent(p, rows, parents, n, first, last, words):
         while new:
             k = start + lowest(new)
             new &= new - 1
-            put(hashes, fill, digest(rows + k * width, words))
+            mixed = digest(rows + k * width, words)
+            put(hashes, fill, mixed)
+            prefetch(table + group_of(mixed, bits))
             copy(rows + k * width, rows + fill * width, words)
             put32(parents, fill, get32(parents, k))
             fill += 1
@@ -357,6 +398,7 @@ def route(p, n):
         lane = lanes + 8 * LANE * target
         fill = load(lane, 2)
         put(hashes, load(own, 2), mixed)
+        prefetch(p[TABLE] + (group_of(mixed, p[BITS]) & -np.int64(target == me)))
         copy(rows + j * 8 * words, load(lane, 0) + 8 * words * fill, words)
         put32(load(lane, 1), fill, get32(parents, j))
         store(lane, 2, fill + 1)

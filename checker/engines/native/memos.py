@@ -1,17 +1,19 @@
 """Memoises results that depend on a small part of the state: guards, filters, and the fact that properties hold.
 
-Each thread of a search has a memo, with a direct-mapped cache for each such place in the code.  A key has all the bits that the
-result depends on, so a hit is exact.  Word 0 of a memo is not part of a table (see `partition.Kernel`).
+Each thread of a search has a memo, with a direct-mapped cache for each such place in the code, and a larger one for properties.
+A key has all the bits that the result depends on, so a hit is exact.  Word 0 is not part of a table (see `partition.Kernel`).
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from functools import reduce
 from itertools import product
 from math import prod
 from operator import or_
 
 from spectrace.checker.core import ir, types
+from spectrace.checker.core.layout import WORD
 from spectrace.checker.core.packing import StateLayout, unrank
 from spectrace.checker.core.pieces import footprint, pieces
 from spectrace.checker.core.records import dataclass
@@ -22,10 +24,13 @@ from spectrace.checker.engines.native.fields import MEMO_WORDS
 from spectrace.checker.engines.native.module import Module
 
 TABLE_WORDS = 1 << 12
+SCREEN_WORDS = 1 << 17  # of the table for properties, at the end of the memo
 KEY_WORDS, KEY_BITS = 6, 63  # most words and bits of a state in a key
 SHARE = 0.5  # largest fraction of a state's bits in a key
 FEW_BITS = 30  # most bits in the key of a filter
 MIN_COST, MIN_LINES = 150, 30  # least cost of an expression, and least lines of branch-free code, worth a look-up
+SCREEN_LINES = 100  # least lines of code for properties that are worth one more look-up in every state
+MAX_GROUPS = 100  # of footprints in a screen
 MAX_CASES = 64  # combinations of the parameters of a guard
 MULTIPLIER = 0x9E3779B97F4A7C15
 
@@ -41,10 +46,14 @@ class Entry:
     key: Sequence[Num]
 
     def hit(self) -> Bit:
+        return self.fn.icmp("eq", self.difference(), 0)
+
+    def difference(self) -> Num:
+        """0 if the entry has the key."""
         different: Num = 0
         for i, word in enumerate(self.key):
             different = self.fn.bin("or", different, self.fn.bin("xor", word, self.fn.load(self.at, i)))
-        return self.fn.icmp("eq", different, 0)
+        return different
 
     def fill(self, *results: Num) -> None:
         for i, word in enumerate((*self.key, *results)):
@@ -52,18 +61,24 @@ class Entry:
 
 
 def has_room(module: Module) -> bool:
-    return (module.tables + 2) * TABLE_WORDS <= MEMO_WORDS
+    return (module.tables + 2) * TABLE_WORDS <= MEMO_WORDS - SCREEN_WORDS
 
 
 def entry(fn: Fn, module: Module, key: Sequence[Num], results: int) -> Entry:
     """The entry for a key in a new table of `%memo`.  At first all its words are 0."""
     module.tables += 1
+    return _entry(fn, key, results, module.tables * TABLE_WORDS, TABLE_WORDS)
+
+
+def _entry(fn: Fn, key: Sequence[Num], results: int, first: int, words: int, shift: int = 0) -> Entry:
+    """The entry for a key in the table of `words` words from word `first` on, `shift` slots after its hash."""
     size = (len(key) + results - 1).bit_length()
     mixed: Num = 0
     for i, word in enumerate(key):
         mixed = fn.bin("add", mixed, fn.bin("mul", word, pow(MULTIPLIER, i + 1, 1 << 64)))
-    slot = fn.bin("lshr", mixed, 65 - TABLE_WORDS.bit_length() + size)
-    at = fn.bin("add", fn.bin("shl", slot, size), module.tables * TABLE_WORDS)
+    unused = 65 - words.bit_length() + size
+    slot = fn.bin("lshr", fn.bin("add", mixed, shift << unused), unused)
+    at = fn.bin("add", fn.bin("shl", slot, size), first)
     return Entry(fn, fn.new(f"getelementptr i64, ptr %memo, i64 {at}"), key)  # not `inbounds`: it may be null
 
 
@@ -178,19 +193,48 @@ def groups(state: StateLayout, predicates: list[ir.Expr]) -> dict[Footprint, int
     return found
 
 
+def _entries(fn: Fn, module: Module, row: str, found: dict[Footprint, int]) -> list[Entry]:
+    """The entries of a row, one for each footprint.
+
+    All footprints share one large table.  Each shifts the slots by its own number, so none finds the key of another.
+    """
+    keys = [key_of(fn, module, row, where) for where in found]
+    padded = [[*key, *[0] * (max(map(len, keys)) - len(key))] for key in keys]
+    return [_entry(fn, key, 0, MEMO_WORDS - SCREEN_WORDS, SCREEN_WORDS, number) for number, key in enumerate(padded)]
+
+
+def suspects(fn: Fn, module: Module, found: dict[Footprint, int], words: int) -> None:
+    """The body of a function that returns a bit for each of `%n` <= 64 rows: might `screen` call `check`?  A first loop requests
+    the entries and a second one reads them, so the cache misses of all rows overlap."""
+    with fn.loop("%n") as (i, _, _):
+        entries = _entries(fn, module, fn.word("%rows", fn.bin("mul", i, words)), found)
+        each = 1 + len(entries[0].key)
+        noted = fn.alloca(WORD * each * len(entries))  # for each row and footprint: the address of the entry, and the key
+        mine = fn.word(noted, fn.bin("mul", i, each * len(entries)))
+        for k, word in enumerate(w for one in entries for w in (fn.new(f"ptrtoint ptr {one.at} to i64"), *one.key)):
+            fn.store(word, mine, k)
+        for one in entries:
+            fn.line(f"call void @llvm.prefetch.p0(ptr {one.at}, i32 0, i32 3, i32 1)")
+    uncovered = fn.bin("and", "%want", ~reduce(or_, found.values()))
+    wanted = [fn.select(fn.icmp("ne", fn.bin("and", "%want", bits), 0), -1, 0) for bits in found.values()]
+    fn.store(0, mask := fn.alloca())
+    with fn.loop("%n") as (i, _, _):
+        mine, unknown = fn.word(noted, fn.bin("mul", i, each * len(entries))), uncovered
+        for k, counts in enumerate(wanted):
+            at, *key = (fn.load(mine, k * each + w) for w in range(each))
+            one = Entry(fn, fn.new(f"inttoptr i64 {at} to ptr"), key)
+            unknown = fn.bin("or", unknown, fn.bin("and", one.difference(), counts))
+        fn.store(fn.bin("or", fn.load(mask), fn.bin("shl", fn.zext(fn.icmp("ne", unknown, 0)), i)), mask)
+    fn.ret(f"i64 {fn.load(mask)}")
+
+
 def screen(fn: Fn, module: Module, found: dict[Footprint, int]) -> None:
     """The body of a function that calls `check`, but not for predicates that were false in states with the same footprints."""
-    entries: list[Entry] = []
-    unknown: Num = 0
-    covered = 0
-    for where, bits in found.items():
-        covered |= bits
-        known: Bit = False
-        if has_room(module):
-            entries.append(entry(fn, module, key_of(fn, module, "%src", where), 0))
-            known = entries[-1].hit()
-        unknown = fn.bin("or", unknown, fn.select(known, 0, bits))
-    want = fn.bin("and", "%want", fn.bin("or", unknown, ~covered))
+    entries = _entries(fn, module, "%src", found)
+    unknown: Num = ~reduce(or_, found.values())
+    for one, bits in zip(entries, found.values(), strict=True):
+        unknown = fn.bin("or", unknown, fn.select(one.hit(), 0, bits))
+    want = fn.bin("and", "%want", unknown)
     look, keep, done, nothing = (fn.fresh(x) for x in ("look", "keep", "done", "nothing"))
     fn.branch(fn.icmp("ne", want, 0), look, nothing)
     fn.label(look)

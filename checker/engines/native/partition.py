@@ -26,7 +26,7 @@ FIRST_BITS, MAX_BITS = 13, 29  # log2 of the number of groups in the table
 FIRST_CAP = 1 << 10  # initial capacity for the successors of one state
 FIRST_BYTES = 1 << 20  # upper limit on the size of that buffer
 BATCH_BYTES = 1 << 14  # upper limit on a batch, which should stay in the L1 cache
-RECENT_BYTES = 1 << 16  # upper limit on the cache of recent successors, which should stay in the CPU cache
+RECENT_BYTES = 1 << 17  # upper limit on the cache of recent successors, which should stay in the CPU cache
 LANE_BYTES = 1 << 20
 HELD_ENTRIES = 1 << 10  # entries set aside while the table is doubled: usually enough
 MAX_IDS = k.NO_PARENT - 1
@@ -41,6 +41,7 @@ class Kernel:
     touched: a function that says which predicates may differ between two rows.
     successors, screen: `expand` and `check` with a memo as last argument (memos.py).  The first may leave out successors that
     equal their source, and writes their number to word 0 of the memo.
+    suspects: a function that says for which of some rows `screen` has to be called.
     sorts: the sizes of the symmetric sorts; empty: no symmetry.  faults: the number of fault sites.
     forget: the address of the tables that say what may be forgotten of a row (forget_tables.py).
     halts: addresses of cells that make the functions return at once (see halt.py).
@@ -66,6 +67,7 @@ class Kernel:
     successors: int = 0
     screen: int = 0
     compared: int = 0
+    suspects: int = 0
 
     @property
     def merges(self) -> bool:
@@ -134,7 +136,7 @@ class Partition:
     def _use(self, kernel: Kernel) -> None:
         """`touched` needs the rows before canonisation, so it is not used where rows are merged."""
         self.put(EXPAND=kernel.expand, CHECK=kernel.check, TOUCHED=0 if kernel.merges else kernel.touched)
-        self.put(SUCCESSORS=kernel.successors or kernel.expand, SCREEN=kernel.screen or kernel.check)
+        self.put(SUCCESSORS=kernel.successors or kernel.expand, SCREEN=kernel.screen or kernel.check, SUSPECTS=kernel.suspects)
         self._new_memo()
 
     def _new_memo(self) -> None:
@@ -163,8 +165,9 @@ class Partition:
     def make_buffers(self, cap: int) -> None:
         """Buffers for states of up to `cap` successors.  Call it between rounds: it empties the lanes."""
         self.out = np.zeros((cap + 1) * self.words, np.uint64)
-        self.hashes = np.zeros((2, self.batch + cap), np.uint64)
-        self.put(OUT=address_of(self.out), CAP=cap, HASHES=address_of(self.hashes[0]), PLACES=address_of(self.hashes[1]))
+        self.hashes = np.zeros((3, self.batch + cap), np.uint64)
+        hashes, places, slots = map(address_of, self.hashes)
+        self.put(OUT=address_of(self.out), CAP=cap, HASHES=hashes, PLACES=places, SLOTS=slots)
         self.make_lanes(self.p[k.PARTS], cap)
 
     def enlarge(self) -> bool:
@@ -179,7 +182,7 @@ class Partition:
     @property
     def _buffer_row_bytes(self) -> int:
         """The bytes that one more successor takes in the buffers, about."""
-        return 16 * self.words + 28 + (len(self.lanes) - 1) * 2 * self._row_bytes
+        return 16 * self.words + 36 + (len(self.lanes) - 1) * 2 * self._row_bytes
 
     @property
     def buffer_bytes(self) -> int:

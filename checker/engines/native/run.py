@@ -309,6 +309,7 @@ class Exploration:
             touched=at["touched"] if self.shortcuts.touched else 0,
             successors=at.get("successors", 0),
             screen=at.get("screen", 0),
+            suspects=at.get("suspects", 0),
             faults=len(self.compiled.sites),
             halts=self.compiled.halts,
             forget=self._tables.address if self._tables else 0,

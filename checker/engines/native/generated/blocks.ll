@@ -1,4 +1,4 @@
-; made from d02526bc2a64215d72ae9ce627ab25b3b09415a53894dd203ca8d50da378933c
+; made from 9151b10deed57d1c12ecf904ff96afc477431bf537ca3189e8fdd76f69f1f306
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = shl nsw i64 %3, 3

@@ -1,4 +1,4 @@
-; made from ba4e681b44375d737b0f83211b5c2d1be072e36121874204f2de9de5ee8d4c2d
+; made from 5911592dcf90af27060a869dfb50f4e936ed20955d446947a36137caaf706350
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null
@@ -516,7 +516,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %53 = icmp slt i64 %47, %52
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br i1 %53, label %54, label %739
+  br i1 %53, label %54, label %743
 54:
   %55 = getelementptr i8, ptr %35, i64 360
   %56 = getelementptr i8, ptr %35, i64 80
@@ -555,7 +555,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %89 = select i1 %80, i1 true, i1 %88
   br label %90
 90:
-  %91 = phi i64 [ %534, %736 ], [ %47, %54 ]
+  %91 = phi i64 [ %534, %740 ], [ %47, %54 ]
   %92 = icmp slt i64 %91, 0
   %93 = select i1 %92, i64 %9, i64 0
   %94 = getelementptr i64, ptr %8, i64 %91
@@ -575,9 +575,9 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %106 = icmp eq i64 %105, 0
   br i1 %106, label %110, label %109
 107:
-  %108 = phi i64 [ 0, %739 ], [ -4, %444 ], [ -3, %246 ], [ -2, %175 ], [ -1, %109 ]
+  %108 = phi i64 [ 0, %743 ], [ -4, %444 ], [ -3, %246 ], [ -2, %175 ], [ -1, %109 ]
   tail call fastcc void @1(ptr null)
-  br label %767
+  br label %771
 109:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -696,13 +696,13 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %181 = add nsw i64 %169, %102
   %182 = mul i64 %169, %43
   %183 = icmp sgt i64 %182, 0
-  br i1 %62, label %767, label %745
+  br i1 %62, label %771, label %749
 184:
-  %185 = phi i64 [ %197, %184 ], [ 0, %756 ]
-  %186 = phi i64 [ %198, %184 ], [ 0, %756 ]
+  %185 = phi i64 [ %197, %184 ], [ 0, %760 ]
+  %186 = phi i64 [ %198, %184 ], [ 0, %760 ]
   %187 = shl nsw i64 %186, 3
-  %188 = add nsw i64 %187, %760
-  %189 = add nsw i64 %187, %763
+  %188 = add nsw i64 %187, %764
+  %189 = add nsw i64 %187, %767
   %190 = inttoptr i64 %188 to ptr
   %191 = load <4 x i64>, ptr %190, align 8
   %192 = inttoptr i64 %189 to ptr
@@ -716,13 +716,13 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %200 = icmp sgt i64 %199, %40
   br i1 %200, label %201, label %184
 201:
-  %202 = phi i64 [ 0, %756 ], [ %197, %184 ]
-  %203 = phi i64 [ 0, %756 ], [ %198, %184 ]
+  %202 = phi i64 [ 0, %760 ], [ %197, %184 ]
+  %203 = phi i64 [ 0, %760 ], [ %198, %184 ]
   br i1 %66, label %217, label %204
 204:
   %205 = shl nsw i64 %203, 3
-  %206 = add nsw i64 %205, %760
-  %207 = add nsw i64 %205, %763
+  %206 = add nsw i64 %205, %764
+  %207 = add nsw i64 %205, %767
   %208 = inttoptr i64 %206 to ptr
   %209 = load <2 x i64>, ptr %208, align 8
   %210 = inttoptr i64 %207 to ptr
@@ -736,23 +736,23 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
 217:
   %218 = phi i64 [ %215, %204 ], [ %202, %201 ]
   %219 = phi i64 [ %216, %204 ], [ %203, %201 ]
-  br i1 %68, label %764, label %220
+  br i1 %68, label %768, label %220
 220:
   %221 = shl i64 %219, 3
-  %222 = add i64 %221, %760
+  %222 = add i64 %221, %764
   %223 = inttoptr i64 %222 to ptr
   %224 = load i64, ptr %223, align 8
-  %225 = add i64 %221, %763
+  %225 = add i64 %221, %767
   %226 = inttoptr i64 %225 to ptr
   %227 = load i64, ptr %226, align 8
   %228 = icmp ne i64 %224, %227
   %229 = zext i1 %228 to i64
   %230 = or i64 %218, %229
-  br label %764
+  br label %768
 231:
   %232 = load i64, ptr %69, align 8
   %233 = shl i64 %232, 3
-  %234 = add i64 %233, %760
+  %234 = add i64 %233, %764
   %235 = inttoptr i64 %234 to ptr
   %236 = load i64, ptr %235, align 8
   %237 = icmp eq i64 %236, 0
@@ -760,7 +760,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
 238:
   %239 = load i64, ptr %70, align 8
   %240 = shl nsw i64 %239, 3
-  %241 = add nsw i64 %240, %760
+  %241 = add nsw i64 %240, %764
   %242 = load i64, ptr %71, align 8
   %243 = load i64, ptr %72, align 8
   store i64 0, ptr %30, align 8
@@ -789,10 +789,10 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   store i64 %250, ptr %72, align 8
   br label %251
 251:
-  %252 = phi i1 [ false, %247 ], [ %757, %231 ]
+  %252 = phi i1 [ false, %247 ], [ %761, %231 ]
   br i1 %46, label %445, label %253
 253:
-  %254 = sub nsw i64 %758, %96
+  %254 = sub nsw i64 %762, %96
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
@@ -811,7 +811,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   br i1 %262, label %269, label %263
 263:
   %264 = shl i64 %257, 3
-  %265 = add i64 %264, %760
+  %265 = add i64 %264, %764
   %266 = inttoptr i64 %265 to ptr
   %267 = load i64, ptr %266, align 8
   %268 = xor i64 %267, %260
@@ -837,7 +837,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %287 = inttoptr i64 %286 to ptr
   %288 = load i64, ptr %287, align 8
   %289 = icmp slt i64 %288, 1
-  %290 = icmp sgt i64 %288, %758
+  %290 = icmp sgt i64 %288, %762
   %291 = select i1 %289, i1 true, i1 %290
   br i1 %291, label %380, label %323
 292:
@@ -849,7 +849,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %298 = icmp eq i64 %297, 0
   br i1 %298, label %259, label %299
 299:
-  %300 = add i64 %760, 8
+  %300 = add i64 %764, 8
   br label %301
 301:
   %302 = phi i64 [ -7046029254386353131, %299 ], [ %321, %301 ]
@@ -858,7 +858,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %305 = add nsw i64 %304, -1
   %306 = add nuw i64 %303, 2
   %307 = shl i64 %303, 3
-  %308 = add i64 %307, %760
+  %308 = add i64 %307, %764
   %309 = inttoptr i64 %308 to ptr
   %310 = load i64, ptr %309, align 8
   %311 = xor i64 %310, -2960836687051489901
@@ -881,7 +881,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %326 = phi i64 [ %338, %325 ], [ 0, %323 ]
   %327 = phi i64 [ %339, %325 ], [ 0, %323 ]
   %328 = shl nsw i64 %327, 3
-  %329 = add nsw i64 %328, %760
+  %329 = add nsw i64 %328, %764
   %330 = add nsw i64 %328, %285
   %331 = inttoptr i64 %329 to ptr
   %332 = load <4 x i64>, ptr %331, align 8
@@ -903,7 +903,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   br i1 %346, label %360, label %347
 347:
   %348 = shl nsw i64 %344, 3
-  %349 = add nsw i64 %348, %760
+  %349 = add nsw i64 %348, %764
   %350 = add nsw i64 %348, %285
   %351 = inttoptr i64 %349 to ptr
   %352 = load <2 x i64>, ptr %351, align 8
@@ -921,7 +921,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   br i1 %262, label %406, label %363
 363:
   %364 = shl i64 %362, 3
-  %365 = add i64 %364, %760
+  %365 = add i64 %364, %764
   %366 = inttoptr i64 %365 to ptr
   %367 = load i64, ptr %366, align 8
   %368 = add i64 %364, %285
@@ -953,7 +953,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %384 = load i64, ptr %44, align 8
   %385 = load i64, ptr %77, align 8
   %386 = inttoptr i64 %384 to ptr
-  %387 = tail call i64 %386(i64 %760, i64 %383, i64 %385)
+  %387 = tail call i64 %386(i64 %764, i64 %383, i64 %385)
   %388 = load i64, ptr %77, align 8
   tail call fastcc void @1(ptr null)
   %389 = add i64 %388, 80
@@ -977,9 +977,9 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %399 = tail call i64 @llvm.smax.i64(i64 %398, i64 %397)
   store i64 %399, ptr %78, align 8
   tail call fastcc void @1(ptr null)
-  %400 = icmp slt i64 %758, 0
+  %400 = icmp slt i64 %762, 0
   %401 = select i1 %400, i64 %13, i64 0
-  %402 = getelementptr i32, ptr %12, i64 %758
+  %402 = getelementptr i32, ptr %12, i64 %762
   %403 = getelementptr i32, ptr %402, i64 %401
   %404 = trunc i64 %393 to i32
   store i32 %404, ptr %403, align 4
@@ -993,7 +993,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
 409:
   %410 = phi i64 [ %417, %409 ], [ 0, %396 ]
   %411 = shl nsw i64 %410, 3
-  %412 = add nsw i64 %411, %760
+  %412 = add nsw i64 %411, %764
   %413 = add nsw i64 %411, %285
   %414 = inttoptr i64 %413 to ptr
   %415 = inttoptr i64 %412 to ptr
@@ -1010,7 +1010,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   br i1 %423, label %432, label %424
 424:
   %425 = shl nsw i64 %421, 3
-  %426 = add nsw i64 %425, %760
+  %426 = add nsw i64 %425, %764
   %427 = add nsw i64 %425, %285
   %428 = inttoptr i64 %427 to ptr
   %429 = inttoptr i64 %426 to ptr
@@ -1023,7 +1023,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   br i1 %262, label %441, label %434
 434:
   %435 = shl i64 %433, 3
-  %436 = add i64 %435, %760
+  %436 = add i64 %435, %764
   %437 = inttoptr i64 %436 to ptr
   %438 = load i64, ptr %437, align 8
   %439 = add i64 %435, %285
@@ -1031,7 +1031,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   store i64 %438, ptr %440, align 8
   br label %441
 441:
-  %442 = add nsw i64 %758, 1
+  %442 = add nsw i64 %762, 1
   store i64 %442, ptr %287, align 8
   %443 = icmp slt i64 %383, 0
   br i1 %443, label %444, label %445
@@ -1050,7 +1050,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   tail call fastcc void @1(ptr null)
   br label %107
 445:
-  %446 = phi i64 [ %383, %441 ], [ %760, %251 ]
+  %446 = phi i64 [ %383, %441 ], [ %764, %251 ]
   %447 = icmp eq i64 %446, 0
   br i1 %447, label %513, label %448
 448:
@@ -1076,7 +1076,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %465 = xor i64 %464, %463
   %466 = or i64 %465, 4294967296
   %467 = load i64, ptr %87, align 8
-  %468 = sub nsw i64 %758, %96
+  %468 = sub nsw i64 %762, %96
   %469 = shl i64 %468, 3
   %470 = add i64 %467, %469
   %471 = inttoptr i64 %470 to ptr
@@ -1128,14 +1128,14 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %512 = icmp sgt i64 %494, 1
   br i1 %512, label %491, label %449
 513:
-  %514 = add nsw i64 %758, 1
-  br label %741
+  %514 = add nsw i64 %762, 1
+  br label %745
 515:
-  %516 = zext i1 %743 to i8
+  %516 = zext i1 %747 to i8
   br label %517
 517:
-  %518 = phi i64 [ %101, %747 ], [ %742, %515 ], [ %101, %745 ]
-  %519 = phi i8 [ 1, %747 ], [ %516, %515 ], [ 1, %745 ]
+  %518 = phi i64 [ %101, %751 ], [ %746, %515 ], [ %101, %749 ]
+  %519 = phi i8 [ 1, %751 ], [ %516, %515 ], [ 1, %749 ]
   %520 = icmp slt i64 %100, 0
   %521 = select i1 %520, i64 %15, i64 0
   %522 = getelementptr i8, ptr %14, i64 %100
@@ -1163,10 +1163,10 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %536 = load i64, ptr %0, align 8
   %537 = sub nsw i64 %535, %96
   %538 = icmp slt i64 %537, 1
-  br i1 %538, label %736, label %539
+  br i1 %538, label %740, label %539
 539:
   %540 = load i64, ptr %87, align 8
-  br label %683
+  br label %685
 541:
   %542 = shl nsw i64 %536, 3
   %543 = icmp sgt i64 %536, 3
@@ -1174,23 +1174,23 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %545 = icmp eq i64 %544, 0
   %546 = and i64 %536, 1
   %547 = icmp eq i64 %546, 0
-  br label %726
+  br label %730
 548:
-  %549 = xor i64 %734, -1
+  %549 = xor i64 %738, -1
   %550 = getelementptr i32, ptr %10, i64 %549
   %551 = load i32, ptr %550, align 4
   %552 = getelementptr i32, ptr %12, i64 %549
   %553 = load i32, ptr %552, align 4
-  %554 = icmp slt i64 %729, 0
+  %554 = icmp slt i64 %733, 0
   %555 = select i1 %554, i64 %11, i64 0
-  %556 = getelementptr i32, ptr %10, i64 %729
+  %556 = getelementptr i32, ptr %10, i64 %733
   %557 = getelementptr i32, ptr %556, i64 %555
   store i32 %551, ptr %557, align 4
   %558 = select i1 %554, i64 %13, i64 0
-  br label %676
+  br label %678
 559:
   %560 = load i64, ptr %87, align 8
-  %561 = add i64 %560, %731
+  %561 = add i64 %560, %735
   %562 = inttoptr i64 %561 to ptr
   %563 = load i64, ptr %562, align 8
   %564 = and i64 %563, 4294967295
@@ -1209,194 +1209,198 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %577 = sub nsw i64 64, %572
   %578 = lshr i64 %563, %577
   %579 = shl nsw i64 %578, 6
-  %580 = insertelement <8 x i64> poison, i64 %563, i64 0
-  %581 = shufflevector <8 x i64> %580, <8 x i64> poison, <8 x i32> zeroinitializer
-  br label %582
-582:
-  %583 = phi i64 [ %579, %559 ], [ %661, %659 ]
-  %584 = add nsw i64 %583, %570
-  %585 = inttoptr i64 %584 to ptr
-  %586 = load <8 x i64>, ptr %585, align 64
-  %587 = xor <8 x i64> %586, %581
-  %588 = icmp ult <8 x i64> %587, splat (i64 4294967296)
-  %589 = bitcast <8 x i1> %588 to i8
-  %590 = icmp eq i8 %589, 0
-  br i1 %590, label %655, label %591
-591:
-  %592 = zext i8 %589 to i64
-  br label %593
+  %580 = lshr i64 %563, 32
+  %581 = trunc nuw i64 %580 to i32
+  %582 = insertelement <8 x i32> poison, i32 %581, i64 0
+  %583 = shufflevector <8 x i32> %582, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %584
+584:
+  %585 = phi i64 [ %579, %559 ], [ %663, %661 ]
+  %586 = add nsw i64 %585, %570
+  %587 = inttoptr i64 %586 to ptr
+  %588 = load <16 x i32>, ptr %587, align 64
+  %589 = shufflevector <16 x i32> %588, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %590 = icmp eq <8 x i32> %589, %583
+  %591 = bitcast <8 x i1> %590 to i8
+  %592 = icmp eq i8 %591, 0
+  br i1 %592, label %657, label %593
 593:
-  %594 = phi i64 [ %653, %651 ], [ %592, %591 ]
-  %595 = tail call i64 @llvm.cttz.i64(i64 %594, i1 false)
-  %596 = shl nuw nsw i64 %595, 3
-  %597 = add i64 %596, %584
-  %598 = inttoptr i64 %597 to ptr
-  %599 = load i64, ptr %598, align 8
-  %600 = and i64 %599, 4294967295
-  %601 = add nsw i64 %600, -1
-  %602 = mul nsw i64 %542, %601
-  %603 = add nsw i64 %602, %574
-  br i1 %543, label %604, label %621
-604:
-  %605 = phi i64 [ %618, %604 ], [ 0, %593 ]
-  %606 = phi i64 [ %617, %604 ], [ 0, %593 ]
-  %607 = shl nsw i64 %605, 3
-  %608 = add nsw i64 %607, %603
-  %609 = add nuw nsw i64 %607, %734
-  %610 = inttoptr i64 %608 to ptr
-  %611 = load <4 x i64>, ptr %610, align 8
-  %612 = inttoptr i64 %609 to ptr
+  %594 = zext i8 %591 to i64
+  br label %595
+595:
+  %596 = phi i64 [ %655, %653 ], [ %594, %593 ]
+  %597 = tail call i64 @llvm.cttz.i64(i64 %596, i1 false)
+  %598 = shl nuw nsw i64 %597, 3
+  %599 = add i64 %598, %586
+  %600 = inttoptr i64 %599 to ptr
+  %601 = load i64, ptr %600, align 8
+  %602 = and i64 %601, 4294967295
+  %603 = add nsw i64 %602, -1
+  %604 = mul nsw i64 %542, %603
+  %605 = add nsw i64 %604, %574
+  br i1 %543, label %606, label %623
+606:
+  %607 = phi i64 [ %620, %606 ], [ 0, %595 ]
+  %608 = phi i64 [ %619, %606 ], [ 0, %595 ]
+  %609 = shl nsw i64 %607, 3
+  %610 = add nsw i64 %609, %605
+  %611 = add nuw nsw i64 %609, %738
+  %612 = inttoptr i64 %610 to ptr
   %613 = load <4 x i64>, ptr %612, align 8
-  %614 = icmp ne <4 x i64> %611, %613
-  %615 = bitcast <4 x i1> %614 to i4
-  %616 = zext i4 %615 to i64
-  %617 = or i64 %606, %616
-  %618 = add nuw nsw i64 %605, 4
-  %619 = add nuw nsw i64 %605, 8
-  %620 = icmp sgt i64 %619, %536
-  br i1 %620, label %621, label %604
-621:
-  %622 = phi i64 [ 0, %593 ], [ %618, %604 ]
-  %623 = phi i64 [ 0, %593 ], [ %617, %604 ]
-  br i1 %545, label %637, label %624
-624:
-  %625 = shl nsw i64 %622, 3
-  %626 = add nsw i64 %625, %603
-  %627 = add nsw i64 %625, %734
-  %628 = inttoptr i64 %626 to ptr
-  %629 = load <2 x i64>, ptr %628, align 8
-  %630 = inttoptr i64 %627 to ptr
+  %614 = inttoptr i64 %611 to ptr
+  %615 = load <4 x i64>, ptr %614, align 8
+  %616 = icmp ne <4 x i64> %613, %615
+  %617 = bitcast <4 x i1> %616 to i4
+  %618 = zext i4 %617 to i64
+  %619 = or i64 %608, %618
+  %620 = add nuw nsw i64 %607, 4
+  %621 = add nuw nsw i64 %607, 8
+  %622 = icmp sgt i64 %621, %536
+  br i1 %622, label %623, label %606
+623:
+  %624 = phi i64 [ 0, %595 ], [ %620, %606 ]
+  %625 = phi i64 [ 0, %595 ], [ %619, %606 ]
+  br i1 %545, label %639, label %626
+626:
+  %627 = shl nsw i64 %624, 3
+  %628 = add nsw i64 %627, %605
+  %629 = add nsw i64 %627, %738
+  %630 = inttoptr i64 %628 to ptr
   %631 = load <2 x i64>, ptr %630, align 8
-  %632 = icmp ne <2 x i64> %629, %631
-  %633 = bitcast <2 x i1> %632 to i2
-  %634 = zext i2 %633 to i64
-  %635 = or i64 %623, %634
-  %636 = add nsw i64 %622, 2
-  br label %637
-637:
-  %638 = phi i64 [ %636, %624 ], [ %622, %621 ]
-  %639 = phi i64 [ %635, %624 ], [ %623, %621 ]
-  br i1 %547, label %662, label %640
-640:
-  %641 = shl i64 %638, 3
-  %642 = add i64 %641, %603
-  %643 = inttoptr i64 %642 to ptr
-  %644 = load i64, ptr %643, align 8
-  %645 = add i64 %641, %734
-  %646 = inttoptr i64 %645 to ptr
-  %647 = load i64, ptr %646, align 8
-  %648 = icmp ne i64 %644, %647
-  %649 = zext i1 %648 to i64
-  %650 = or i64 %639, %649
-  br label %662
-651:
-  %652 = add nsw i64 %594, -1
-  %653 = and i64 %652, %594
-  %654 = icmp eq i64 %653, 0
-  br i1 %654, label %655, label %593
-655:
-  %656 = icmp eq <8 x i64> %586, zeroinitializer
-  %657 = bitcast <8 x i1> %656 to i8
-  %658 = icmp eq i8 %657, 0
-  br i1 %658, label %659, label %672
-659:
-  %660 = add nsw i64 %583, 64
-  %661 = and i64 %660, %576
-  br label %582
-662:
-  %663 = phi i64 [ %650, %640 ], [ %639, %637 ]
-  %664 = icmp eq i64 %663, 0
-  br i1 %664, label %665, label %651
-665:
-  %666 = icmp eq i64 %600, 0
-  br i1 %666, label %672, label %667
+  %632 = inttoptr i64 %629 to ptr
+  %633 = load <2 x i64>, ptr %632, align 8
+  %634 = icmp ne <2 x i64> %631, %633
+  %635 = bitcast <2 x i1> %634 to i2
+  %636 = zext i2 %635 to i64
+  %637 = or i64 %625, %636
+  %638 = add nsw i64 %624, 2
+  br label %639
+639:
+  %640 = phi i64 [ %638, %626 ], [ %624, %623 ]
+  %641 = phi i64 [ %637, %626 ], [ %625, %623 ]
+  br i1 %547, label %664, label %642
+642:
+  %643 = shl i64 %640, 3
+  %644 = add i64 %643, %605
+  %645 = inttoptr i64 %644 to ptr
+  %646 = load i64, ptr %645, align 8
+  %647 = add i64 %643, %738
+  %648 = inttoptr i64 %647 to ptr
+  %649 = load i64, ptr %648, align 8
+  %650 = icmp ne i64 %646, %649
+  %651 = zext i1 %650 to i64
+  %652 = or i64 %641, %651
+  br label %664
+653:
+  %654 = add nsw i64 %596, -1
+  %655 = and i64 %654, %596
+  %656 = icmp eq i64 %655, 0
+  br i1 %656, label %657, label %595
+657:
+  %658 = icmp eq <8 x i32> %589, zeroinitializer
+  %659 = bitcast <8 x i1> %658 to i8
+  %660 = icmp eq i8 %659, 0
+  br i1 %660, label %661, label %674
+661:
+  %662 = add nsw i64 %585, 64
+  %663 = and i64 %662, %576
+  br label %584
+664:
+  %665 = phi i64 [ %652, %642 ], [ %641, %639 ]
+  %666 = icmp eq i64 %665, 0
+  br i1 %666, label %667, label %653
 667:
-  %668 = getelementptr i64, ptr %3, i64 %566
-  %669 = load i64, ptr %668, align 8
-  %670 = add nsw i64 %669, %601
-  %671 = trunc i64 %670 to i32
-  br label %672
-672:
-  %673 = phi i32 [ %671, %667 ], [ -1, %665 ], [ -1, %655 ]
-  %674 = icmp slt i64 %729, 0
-  %675 = select i1 %674, i64 %11, i64 0
-  br label %676
-676:
-  %677 = phi ptr [ %10, %672 ], [ %12, %548 ]
-  %678 = phi i64 [ %675, %672 ], [ %558, %548 ]
-  %679 = phi i32 [ %673, %672 ], [ %553, %548 ]
-  %680 = getelementptr i32, ptr %677, i64 %729
-  %681 = getelementptr i32, ptr %680, i64 %678
-  store i32 %679, ptr %681, align 4
-  %682 = icmp eq i64 %537, %728
-  br i1 %682, label %736, label %726
-683:
-  %684 = phi i64 [ 0, %539 ], [ %685, %683 ]
-  %685 = add nuw nsw i64 %684, 1
-  %686 = shl i64 %684, 3
-  %687 = add i64 %686, %540
-  %688 = inttoptr i64 %687 to ptr
-  %689 = load i64, ptr %688, align 8
-  %690 = and i64 %689, 4294967295
-  %691 = mul i64 %690, %1
-  %692 = lshr i64 %691, 32
-  %693 = mul i64 %692, %2
-  %694 = getelementptr i64, ptr %0, i64 %693
-  %695 = getelementptr i8, ptr %694, i64 112
-  %696 = load i64, ptr %695, align 8
-  %697 = sub nsw i64 64, %696
-  %698 = lshr i64 %689, %697
-  %699 = shl nsw i64 %698, 6
-  %700 = getelementptr i8, ptr %694, i64 104
-  %701 = load i64, ptr %700, align 8
-  %702 = add nsw i64 %699, %701
-  %703 = inttoptr i64 %702 to ptr
-  %704 = load <8 x i64>, ptr %703, align 64
-  %705 = insertelement <8 x i64> poison, i64 %689, i64 0
-  %706 = shufflevector <8 x i64> %705, <8 x i64> poison, <8 x i32> zeroinitializer
-  %707 = xor <8 x i64> %704, %706
-  %708 = icmp ult <8 x i64> %707, splat (i64 4294967296)
-  %709 = bitcast <8 x i1> %708 to i8
-  %710 = zext i8 %709 to i64
-  %711 = tail call i64 @llvm.cttz.i64(i64 %710, i1 false)
-  %712 = shl nuw nsw i64 %711, 3
-  %713 = and i64 %712, 56
-  %714 = add i64 %713, %702
-  %715 = inttoptr i64 %714 to ptr
-  %716 = load i64, ptr %715, align 8
-  %717 = getelementptr i8, ptr %694, i64 80
-  %718 = load i64, ptr %717, align 8
-  %719 = shl i64 %716, 3
-  %720 = and i64 %719, 34359738360
-  %721 = add nsw i64 %720, -8
-  %722 = mul nsw i64 %721, %536
-  %723 = add nsw i64 %722, %718
-  %724 = inttoptr i64 %723 to ptr
-  tail call void @llvm.prefetch.p0(ptr %724, i32 0, i32 3, i32 1)
-  %725 = icmp eq i64 %537, %685
-  br i1 %725, label %541, label %683
-726:
-  %727 = phi i64 [ 0, %541 ], [ %728, %676 ]
-  %728 = add nuw nsw i64 %727, 1
-  %729 = add nsw i64 %727, %96
-  %730 = load i64, ptr %75, align 8
-  %731 = shl i64 %727, 3
-  %732 = add i64 %730, %731
-  %733 = inttoptr i64 %732 to ptr
-  %734 = load i64, ptr %733, align 8
-  %735 = icmp slt i64 %734, 0
-  br i1 %735, label %548, label %559
-736:
+  %668 = icmp eq i64 %602, 0
+  br i1 %668, label %674, label %669
+669:
+  %670 = getelementptr i64, ptr %3, i64 %566
+  %671 = load i64, ptr %670, align 8
+  %672 = add nsw i64 %671, %603
+  %673 = trunc i64 %672 to i32
+  br label %674
+674:
+  %675 = phi i32 [ %673, %669 ], [ -1, %667 ], [ -1, %657 ]
+  %676 = icmp slt i64 %733, 0
+  %677 = select i1 %676, i64 %11, i64 0
+  br label %678
+678:
+  %679 = phi ptr [ %10, %674 ], [ %12, %548 ]
+  %680 = phi i64 [ %677, %674 ], [ %558, %548 ]
+  %681 = phi i32 [ %675, %674 ], [ %553, %548 ]
+  %682 = getelementptr i32, ptr %679, i64 %733
+  %683 = getelementptr i32, ptr %682, i64 %680
+  store i32 %681, ptr %683, align 4
+  %684 = icmp eq i64 %537, %732
+  br i1 %684, label %740, label %730
+685:
+  %686 = phi i64 [ 0, %539 ], [ %687, %685 ]
+  %687 = add nuw nsw i64 %686, 1
+  %688 = shl i64 %686, 3
+  %689 = add i64 %688, %540
+  %690 = inttoptr i64 %689 to ptr
+  %691 = load i64, ptr %690, align 8
+  %692 = and i64 %691, 4294967295
+  %693 = mul i64 %692, %1
+  %694 = lshr i64 %693, 32
+  %695 = mul i64 %694, %2
+  %696 = getelementptr i64, ptr %0, i64 %695
+  %697 = getelementptr i8, ptr %696, i64 112
+  %698 = load i64, ptr %697, align 8
+  %699 = sub nsw i64 64, %698
+  %700 = lshr i64 %691, %699
+  %701 = shl nsw i64 %700, 6
+  %702 = getelementptr i8, ptr %696, i64 104
+  %703 = load i64, ptr %702, align 8
+  %704 = add nsw i64 %701, %703
+  %705 = inttoptr i64 %704 to ptr
+  %706 = load <16 x i32>, ptr %705, align 64
+  %707 = shufflevector <16 x i32> %706, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %708 = lshr i64 %691, 32
+  %709 = trunc nuw i64 %708 to i32
+  %710 = insertelement <8 x i32> poison, i32 %709, i64 0
+  %711 = shufflevector <8 x i32> %710, <8 x i32> poison, <8 x i32> zeroinitializer
+  %712 = icmp eq <8 x i32> %707, %711
+  %713 = bitcast <8 x i1> %712 to i8
+  %714 = zext i8 %713 to i64
+  %715 = tail call i64 @llvm.cttz.i64(i64 %714, i1 false)
+  %716 = shl nuw nsw i64 %715, 3
+  %717 = and i64 %716, 56
+  %718 = add i64 %717, %704
+  %719 = inttoptr i64 %718 to ptr
+  %720 = load i64, ptr %719, align 8
+  %721 = getelementptr i8, ptr %696, i64 80
+  %722 = load i64, ptr %721, align 8
+  %723 = shl i64 %720, 3
+  %724 = and i64 %723, 34359738360
+  %725 = add nsw i64 %724, -8
+  %726 = mul nsw i64 %725, %536
+  %727 = add nsw i64 %726, %722
+  %728 = inttoptr i64 %727 to ptr
+  tail call void @llvm.prefetch.p0(ptr %728, i32 0, i32 3, i32 1)
+  %729 = icmp eq i64 %537, %687
+  br i1 %729, label %541, label %685
+730:
+  %731 = phi i64 [ 0, %541 ], [ %732, %678 ]
+  %732 = add nuw nsw i64 %731, 1
+  %733 = add nsw i64 %731, %96
+  %734 = load i64, ptr %75, align 8
+  %735 = shl i64 %731, 3
+  %736 = add i64 %734, %735
+  %737 = inttoptr i64 %736 to ptr
+  %738 = load i64, ptr %737, align 8
+  %739 = icmp slt i64 %738, 0
+  br i1 %739, label %548, label %559
+740:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  %737 = load i64, ptr %51, align 8
-  %738 = icmp slt i64 %534, %737
-  br i1 %738, label %90, label %739
-739:
-  %740 = phi i64 [ %47, %28 ], [ %534, %736 ]
+  %741 = load i64, ptr %51, align 8
+  %742 = icmp slt i64 %534, %741
+  br i1 %742, label %90, label %743
+743:
+  %744 = phi i64 [ %47, %28 ], [ %534, %740 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -1409,42 +1413,42 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  store i64 %740, ptr %26, align 8
+  store i64 %744, ptr %26, align 8
   br label %107
-741:
-  %742 = phi i64 [ %514, %513 ], [ %758, %764 ]
-  %743 = phi i1 [ %252, %513 ], [ %757, %764 ]
-  %744 = icmp samesign ugt i64 %759, 1
-  br i1 %744, label %756, label %515
 745:
-  %746 = xor i1 %63, %183
-  br i1 %746, label %517, label %747
-747:
-  %748 = srem i64 %182, %43
-  %749 = sub nsw i64 0, %748
-  %750 = select i1 %183, i64 %748, i64 %749
-  %751 = icmp sgt i64 %750, 0
-  %752 = sdiv i64 %182, %43
-  %753 = zext i1 %751 to i64
-  %754 = add i64 %752, %753
+  %746 = phi i64 [ %514, %513 ], [ %762, %768 ]
+  %747 = phi i1 [ %252, %513 ], [ %761, %768 ]
+  %748 = icmp samesign ugt i64 %763, 1
+  br i1 %748, label %760, label %515
+749:
+  %750 = xor i1 %63, %183
+  br i1 %750, label %517, label %751
+751:
+  %752 = srem i64 %182, %43
+  %753 = sub nsw i64 0, %752
+  %754 = select i1 %183, i64 %752, i64 %753
   %755 = icmp sgt i64 %754, 0
-  br i1 %755, label %756, label %517
-756:
-  %757 = phi i1 [ %743, %741 ], [ true, %747 ]
-  %758 = phi i64 [ %742, %741 ], [ %101, %747 ]
-  %759 = phi i64 [ %761, %741 ], [ %754, %747 ]
-  %760 = phi i64 [ %762, %741 ], [ %180, %747 ]
-  %761 = add nsw i64 %759, -1
-  %762 = add i64 %760, %43
-  %763 = load i64, ptr %57, align 8
+  %756 = sdiv i64 %182, %43
+  %757 = zext i1 %755 to i64
+  %758 = add i64 %756, %757
+  %759 = icmp sgt i64 %758, 0
+  br i1 %759, label %760, label %517
+760:
+  %761 = phi i1 [ %747, %745 ], [ true, %751 ]
+  %762 = phi i64 [ %746, %745 ], [ %101, %751 ]
+  %763 = phi i64 [ %765, %745 ], [ %758, %751 ]
+  %764 = phi i64 [ %766, %745 ], [ %180, %751 ]
+  %765 = add nsw i64 %763, -1
+  %766 = add i64 %764, %43
+  %767 = load i64, ptr %57, align 8
   br i1 %64, label %184, label %201
-764:
-  %765 = phi i64 [ %230, %220 ], [ %218, %217 ]
-  %766 = icmp eq i64 %765, 0
-  br i1 %766, label %741, label %231
-767:
-  %768 = phi i64 [ %108, %107 ], [ undef, %177 ]
-  ret i64 %768
+768:
+  %769 = phi i64 [ %230, %220 ], [ %218, %217 ]
+  %770 = icmp eq i64 %769, 0
+  br i1 %770, label %745, label %231
+771:
+  %772 = phi i64 [ %108, %107 ], [ undef, %177 ]
+  ret i64 %772
 }
 define i64 @components(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr readonly %9, i64 %10, i64 %11, ptr readonly %12, i64 %13, ptr %14, i64 %15, ptr %16, i64 %17, ptr %18, i64 %19, ptr writeonly %20, i64 %21, ptr %22, i64 %23, ptr %24, i64 %25, ptr %26, i64 %27) nounwind {
   %29 = trunc i64 %11 to i32

@@ -1,4 +1,4 @@
-; made from 27b420b3e217887283e8c2960aaed6446eddee15ec4a94d3b07f6567329d8e85
+; made from b019eaa4ab15b96a78b77d7d2ca9100d268ac8c3d097aba426808dcc7a3d309a
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4
@@ -38,6 +38,7 @@ define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounw
   %37 = phi i64 [ %15, %12 ], [ %15, %31 ], [ %28, %17 ]
   ret i64 %37
 }
+declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = getelementptr i8, ptr %1, i64 128
   %7 = load i64, ptr %6, align 8
@@ -47,1009 +48,1418 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %11 = load i64, ptr %10, align 8
   %12 = getelementptr i8, ptr %1, i64 240
   %13 = load i64, ptr %12, align 8
-  %14 = getelementptr i8, ptr %1, i64 400
-  %15 = load i64, ptr %14, align 8
-  %16 = getelementptr i8, ptr %1, i64 112
-  %17 = load i64, ptr %1, align 8
-  %18 = shl nsw i64 %17, 3
-  %19 = icmp sgt i64 %4, 0
-  br i1 %19, label %20, label %95
-20:
-  %21 = load i64, ptr %16, align 8
-  %22 = sub nsw i64 64, %21
+  %14 = load i64, ptr %1, align 8
+  %15 = shl nsw i64 %14, 3
+  %16 = getelementptr i8, ptr %1, i64 408
+  %17 = load i64, ptr %16, align 8
+  %18 = getelementptr i8, ptr %1, i64 416
+  %19 = load i64, ptr %18, align 8
+  %20 = icmp slt i64 %4, 1
+  br i1 %20, label %76, label %21
+21:
+  %22 = getelementptr i8, ptr %1, i64 112
+  %23 = load i64, ptr %22, align 8
+  %24 = sub nsw i64 64, %23
+  %25 = shl nsw i64 %14, 2
+  %26 = add i64 %15, -8
   br label %27
-23:
-  %24 = shl nsw i64 %17, 2
-  %25 = and i64 %24, -8
-  %26 = add i64 %18, -8
-  br label %75
 27:
-  %28 = phi i64 [ 0, %20 ], [ %40, %27 ]
-  %29 = phi i64 [ 0, %20 ], [ %30, %27 ]
-  %30 = add nuw nsw i64 %29, 1
-  %31 = shl i64 %29, 3
-  %32 = add i64 %31, %13
-  %33 = inttoptr i64 %32 to ptr
-  %34 = load i64, ptr %33, align 8
-  %35 = lshr i64 %34, %22
-  %36 = shl nsw i64 %35, 6
-  %37 = add nsw i64 %36, %11
-  %38 = inttoptr i64 %37 to ptr
-  %39 = load i64, ptr %38, align 8
-  %40 = or i64 %39, %28
-  %41 = icmp eq i64 %4, %30
-  br i1 %41, label %42, label %27
-42:
-  %43 = phi i64 [ %44, %42 ], [ 0, %27 ]
-  %44 = add nuw nsw i64 %43, 1
-  %45 = shl i64 %43, 3
-  %46 = add i64 %45, %13
-  %47 = inttoptr i64 %46 to ptr
-  %48 = load i64, ptr %47, align 8
-  %49 = lshr i64 %48, %22
-  %50 = shl nsw i64 %49, 6
-  %51 = add nsw i64 %50, %11
-  %52 = inttoptr i64 %51 to ptr
-  %53 = load <8 x i64>, ptr %52, align 64
-  %54 = insertelement <8 x i64> poison, i64 %48, i64 0
-  %55 = shufflevector <8 x i64> %54, <8 x i64> poison, <8 x i32> zeroinitializer
-  %56 = xor <8 x i64> %55, %53
-  %57 = icmp ult <8 x i64> %56, splat (i64 4294967296)
-  %58 = bitcast <8 x i1> %57 to i8
-  %59 = zext i8 %58 to i64
-  %60 = tail call i64 @llvm.cttz.i64(i64 %59, i1 false)
-  %61 = shl nuw nsw i64 %60, 3
-  %62 = and i64 %61, 56
-  %63 = add i64 %62, %51
-  %64 = inttoptr i64 %63 to ptr
-  %65 = load i64, ptr %64, align 8
-  %66 = and i64 %65, 4294967295
-  %67 = add nsw i64 %66, -1
-  %68 = mul nsw i64 %67, %18
-  %69 = icmp eq i8 %58, 0
-  %70 = select i1 %69, i64 0, i64 %68
-  %71 = add nsw i64 %70, %9
-  %72 = add i64 %45, %15
-  %73 = inttoptr i64 %72 to ptr
-  store i64 %71, ptr %73, align 8
-  %74 = icmp eq i64 %4, %44
-  br i1 %74, label %23, label %42
-75:
-  %76 = phi i64 [ %40, %23 ], [ %93, %75 ]
-  %77 = phi i64 [ 0, %23 ], [ %78, %75 ]
-  %78 = add nuw nsw i64 %77, 1
-  %79 = shl i64 %77, 3
-  %80 = add i64 %79, %15
-  %81 = inttoptr i64 %80 to ptr
-  %82 = load i64, ptr %81, align 8
-  %83 = inttoptr i64 %82 to ptr
-  %84 = load i64, ptr %83, align 8
-  %85 = add i64 %82, %25
-  %86 = inttoptr i64 %85 to ptr
-  %87 = load i64, ptr %86, align 8
-  %88 = add i64 %26, %82
-  %89 = inttoptr i64 %88 to ptr
-  %90 = load i64, ptr %89, align 8
-  %91 = or i64 %84, %76
-  %92 = or i64 %91, %87
-  %93 = or i64 %92, %90
-  %94 = icmp eq i64 %4, %78
-  br i1 %94, label %95, label %75
+  %28 = phi i64 [ 0, %21 ], [ %29, %27 ]
+  %29 = add nuw nsw i64 %28, 1
+  %30 = shl i64 %28, 3
+  %31 = add i64 %30, %13
+  %32 = inttoptr i64 %31 to ptr
+  %33 = load i64, ptr %32, align 8
+  %34 = lshr i64 %33, %24
+  %35 = shl nsw i64 %34, 6
+  %36 = add nsw i64 %35, %11
+  %37 = inttoptr i64 %36 to ptr
+  %38 = load <16 x i32>, ptr %37, align 64
+  %39 = shufflevector <16 x i32> %38, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %40 = lshr i64 %33, 32
+  %41 = trunc nuw i64 %40 to i32
+  %42 = insertelement <8 x i32> poison, i32 %41, i64 0
+  %43 = shufflevector <8 x i32> %42, <8 x i32> poison, <8 x i32> zeroinitializer
+  %44 = icmp eq <8 x i32> %39, %43
+  %45 = icmp eq <8 x i32> %39, zeroinitializer
+  %46 = or <8 x i1> %45, %44
+  %47 = bitcast <8 x i1> %46 to i8
+  %48 = zext i8 %47 to i64
+  %49 = or disjoint i64 %48, 256
+  %50 = tail call i64 @llvm.cttz.i64(i64 %49, i1 true)
+  %51 = shl nuw nsw i64 %50, 3
+  %52 = add nsw i64 %51, %36
+  %53 = inttoptr i64 %52 to ptr
+  tail call void @llvm.prefetch.p0(ptr %53, i32 0, i32 3, i32 1)
+  %54 = and i64 %51, 56
+  %55 = add nsw i64 %54, %36
+  %56 = inttoptr i64 %55 to ptr
+  %57 = load i64, ptr %56, align 8
+  %58 = and i64 %57, 4294967295
+  %59 = add i64 %30, %19
+  %60 = inttoptr i64 %59 to ptr
+  store i64 %55, ptr %60, align 8
+  %61 = icmp ne i64 %58, 0
+  %62 = sext i1 %61 to i64
+  %63 = add nsw i64 %58, %62
+  %64 = mul nsw i64 %63, %15
+  %65 = add nsw i64 %64, %9
+  %66 = add i64 %30, %17
+  %67 = inttoptr i64 %66 to ptr
+  store i64 %65, ptr %67, align 8
+  %68 = inttoptr i64 %65 to ptr
+  tail call void @llvm.prefetch.p0(ptr %68, i32 0, i32 3, i32 1)
+  %69 = add nsw i64 %65, %25
+  %70 = inttoptr i64 %69 to ptr
+  tail call void @llvm.prefetch.p0(ptr %70, i32 0, i32 3, i32 1)
+  %71 = add i64 %26, %65
+  %72 = inttoptr i64 %71 to ptr
+  tail call void @llvm.prefetch.p0(ptr %72, i32 0, i32 3, i32 1)
+  %73 = icmp eq i64 %29, %4
+  br i1 %73, label %74, label %27
+74:
+  %75 = load i64, ptr %1, align 8
+  br label %76
+76:
+  %77 = phi i64 [ %75, %74 ], [ %14, %5 ]
+  %78 = icmp sgt i64 %77, 3
+  %79 = getelementptr i8, ptr %1, i64 400
+  %80 = load i64, ptr %79, align 8
+  %81 = icmp slt i64 %80, %77
+  %82 = select i1 %78, i1 true, i1 %81
+  br i1 %82, label %83, label %386
+83:
+  %84 = getelementptr i8, ptr %1, i64 400
+  %85 = load i64, ptr %8, align 8
+  %86 = load i64, ptr %6, align 8
+  %87 = getelementptr i8, ptr %1, i64 144
+  %88 = load i64, ptr %87, align 8
+  %89 = shl nsw i64 %77, 3
+  %90 = load i64, ptr %12, align 8
+  %91 = load i64, ptr %16, align 8
+  %92 = load i64, ptr %18, align 8
+  %93 = getelementptr i8, ptr %1, i64 96
+  %94 = load i64, ptr %93, align 8
+  br i1 %20, label %1042, label %353
 95:
-  %96 = phi i64 [ 0, %5 ], [ %93, %75 ]
-  %97 = shl i64 %4, 3
-  %98 = add i64 %15, %97
-  %99 = inttoptr i64 %98 to ptr
-  store i64 %96, ptr %99, align 8
-  %100 = load i64, ptr %1, align 8
-  %101 = icmp sgt i64 %100, 3
-  %102 = getelementptr i8, ptr %1, i64 392
-  %103 = load i64, ptr %102, align 8
-  %104 = icmp slt i64 %103, %100
-  %105 = select i1 %101, i1 true, i1 %104
-  %106 = load i64, ptr %8, align 8
-  %107 = load i64, ptr %10, align 8
-  %108 = load i64, ptr %6, align 8
-  %109 = load i64, ptr %12, align 8
-  %110 = load i64, ptr %14, align 8
-  %111 = getelementptr i8, ptr %1, i64 144
-  %112 = load i64, ptr %111, align 8
-  %113 = load i64, ptr %16, align 8
-  br i1 %105, label %114, label %354
-114:
-  %115 = shl nsw i64 %100, 3
-  %116 = shl i64 64, %113
-  %117 = add nsw i64 %116, -1
-  %118 = getelementptr i8, ptr %1, i64 120
-  %119 = load i64, ptr %118, align 8
-  %120 = icmp slt i64 %4, 1
-  br i1 %120, label %347, label %121
-121:
-  %122 = icmp sgt i64 %103, 3
-  %123 = and i64 %103, 2
-  %124 = icmp eq i64 %123, 0
-  %125 = and i64 %103, 1
-  %126 = icmp eq i64 %125, 0
-  %127 = sub nsw i64 64, %113
-  %128 = and i64 %100, 2
-  %129 = icmp eq i64 %128, 0
-  %130 = and i64 %100, 1
-  %131 = icmp eq i64 %130, 0
-  %132 = getelementptr i8, ptr %1, i64 96
-  %133 = getelementptr i8, ptr %1, i64 152
-  br label %134
-134:
-  %135 = phi i64 [ %119, %121 ], [ %352, %350 ]
-  %136 = phi i64 [ %108, %121 ], [ %351, %350 ]
-  %137 = phi i64 [ 0, %121 ], [ %138, %350 ]
-  %138 = add nuw nsw i64 %137, 1
-  %139 = shl i64 %137, 3
-  %140 = add i64 %139, %109
-  %141 = inttoptr i64 %140 to ptr
-  %142 = load i64, ptr %141, align 8
-  %143 = mul nsw i64 %137, %115
-  %144 = add nsw i64 %143, %2
-  %145 = add i64 %139, %110
-  %146 = inttoptr i64 %145 to ptr
-  %147 = load i64, ptr %146, align 8
-  %148 = icmp eq i64 %147, %106
-  br i1 %148, label %200, label %149
-149:
-  br i1 %122, label %150, label %167
-150:
-  %151 = phi i64 [ %164, %150 ], [ 0, %149 ]
-  %152 = phi i64 [ %163, %150 ], [ 0, %149 ]
-  %153 = shl nsw i64 %151, 3
-  %154 = add nsw i64 %153, %147
-  %155 = add nsw i64 %153, %144
-  %156 = inttoptr i64 %154 to ptr
-  %157 = load <4 x i64>, ptr %156, align 8
-  %158 = inttoptr i64 %155 to ptr
-  %159 = load <4 x i64>, ptr %158, align 8
-  %160 = icmp ne <4 x i64> %157, %159
-  %161 = bitcast <4 x i1> %160 to i4
-  %162 = zext i4 %161 to i64
-  %163 = or i64 %152, %162
-  %164 = add nuw nsw i64 %151, 4
-  %165 = add nuw nsw i64 %151, 8
-  %166 = icmp sgt i64 %165, %103
-  br i1 %166, label %167, label %150
-167:
-  %168 = phi i64 [ 0, %149 ], [ %164, %150 ]
-  %169 = phi i64 [ 0, %149 ], [ %163, %150 ]
-  br i1 %124, label %183, label %170
-170:
-  %171 = shl nsw i64 %168, 3
-  %172 = add nsw i64 %171, %147
-  %173 = add nsw i64 %171, %144
-  %174 = inttoptr i64 %172 to ptr
-  %175 = load <2 x i64>, ptr %174, align 8
-  %176 = inttoptr i64 %173 to ptr
-  %177 = load <2 x i64>, ptr %176, align 8
-  %178 = icmp ne <2 x i64> %175, %177
-  %179 = bitcast <2 x i1> %178 to i2
-  %180 = zext i2 %179 to i64
-  %181 = or i64 %169, %180
-  %182 = add nsw i64 %168, 2
-  br label %183
-183:
-  %184 = phi i64 [ %182, %170 ], [ %168, %167 ]
-  %185 = phi i64 [ %181, %170 ], [ %169, %167 ]
-  br i1 %126, label %197, label %186
-186:
-  %187 = shl i64 %184, 3
-  %188 = add i64 %187, %147
-  %189 = inttoptr i64 %188 to ptr
-  %190 = load i64, ptr %189, align 8
-  %191 = add i64 %187, %144
-  %192 = inttoptr i64 %191 to ptr
-  %193 = load i64, ptr %192, align 8
-  %194 = icmp ne i64 %190, %193
-  %195 = zext i1 %194 to i64
-  %196 = or i64 %185, %195
-  br label %197
-197:
-  %198 = phi i64 [ %196, %186 ], [ %185, %183 ]
-  %199 = icmp eq i64 %198, 0
-  br i1 %199, label %350, label %200
-200:
-  %201 = lshr i64 %142, %127
-  %202 = shl nsw i64 %201, 6
-  %203 = insertelement <8 x i64> poison, i64 %142, i64 0
-  %204 = shufflevector <8 x i64> %203, <8 x i64> poison, <8 x i32> zeroinitializer
-  br label %205
+  %96 = phi i64 [ %86, %360 ], [ %348, %347 ]
+  %97 = phi i64 [ %358, %360 ], [ %99, %347 ]
+  %98 = phi i64 [ 0, %360 ], [ %100, %347 ]
+  %99 = add nsw i64 %97, -1
+  %100 = add i64 %98, 60
+  %101 = tail call i64 @llvm.smin.i64(i64 %100, i64 %4)
+  %102 = sub i64 %101, %98
+  %103 = icmp slt i64 %102, 1
+  br i1 %103, label %347, label %373
+104:
+  %105 = icmp eq i64 %160, 0
+  br i1 %105, label %347, label %162
+106:
+  %107 = phi i64 [ %120, %106 ], [ 0, %373 ]
+  %108 = phi i64 [ %119, %106 ], [ 0, %373 ]
+  %109 = shl nsw i64 %107, 3
+  %110 = add nsw i64 %109, %382
+  %111 = add nsw i64 %109, %385
+  %112 = inttoptr i64 %110 to ptr
+  %113 = load <4 x i64>, ptr %112, align 8
+  %114 = inttoptr i64 %111 to ptr
+  %115 = load <4 x i64>, ptr %114, align 8
+  %116 = icmp ne <4 x i64> %113, %115
+  %117 = bitcast <4 x i1> %116 to i4
+  %118 = zext i4 %117 to i64
+  %119 = or i64 %108, %118
+  %120 = add nuw nsw i64 %107, 4
+  %121 = add nuw nsw i64 %107, 8
+  %122 = icmp sgt i64 %121, %80
+  br i1 %122, label %123, label %106
+123:
+  %124 = phi i64 [ 0, %373 ], [ %120, %106 ]
+  %125 = phi i64 [ 0, %373 ], [ %119, %106 ]
+  br i1 %363, label %139, label %126
+126:
+  %127 = shl nsw i64 %124, 3
+  %128 = add nsw i64 %127, %382
+  %129 = add nsw i64 %127, %385
+  %130 = inttoptr i64 %128 to ptr
+  %131 = load <2 x i64>, ptr %130, align 8
+  %132 = inttoptr i64 %129 to ptr
+  %133 = load <2 x i64>, ptr %132, align 8
+  %134 = icmp ne <2 x i64> %131, %133
+  %135 = bitcast <2 x i1> %134 to i2
+  %136 = zext i2 %135 to i64
+  %137 = or i64 %125, %136
+  %138 = add nsw i64 %124, 2
+  br label %139
+139:
+  %140 = phi i64 [ %138, %126 ], [ %124, %123 ]
+  %141 = phi i64 [ %137, %126 ], [ %125, %123 ]
+  br i1 %365, label %153, label %142
+142:
+  %143 = shl i64 %140, 3
+  %144 = add i64 %143, %382
+  %145 = inttoptr i64 %144 to ptr
+  %146 = load i64, ptr %145, align 8
+  %147 = add i64 %143, %385
+  %148 = inttoptr i64 %147 to ptr
+  %149 = load i64, ptr %148, align 8
+  %150 = icmp ne i64 %146, %149
+  %151 = zext i1 %150 to i64
+  %152 = or i64 %141, %151
+  br label %153
+153:
+  %154 = phi i64 [ %152, %142 ], [ %141, %139 ]
+  %155 = icmp ne i64 %154, 0
+  %156 = or i1 %383, %155
+  %157 = zext i1 %156 to i64
+  %158 = sub nsw i64 %376, %98
+  %159 = shl nuw i64 %157, %158
+  %160 = or i64 %159, %374
+  %161 = icmp samesign ugt i64 %375, 1
+  br i1 %161, label %373, label %104
+162:
+  %163 = phi i64 [ %346, %345 ], [ %96, %104 ]
+  %164 = phi i64 [ %168, %345 ], [ %160, %104 ]
+  %165 = tail call i64 @llvm.cttz.i64(i64 %164, i1 true)
+  %166 = add nsw i64 %165, %98
+  %167 = add nsw i64 %164, -1
+  %168 = and i64 %167, %164
+  %169 = shl i64 %166, 3
+  %170 = add i64 %169, %90
+  %171 = inttoptr i64 %170 to ptr
+  %172 = load i64, ptr %171, align 8
+  %173 = mul nsw i64 %166, %89
+  %174 = add nsw i64 %173, %2
+  %175 = add i64 %169, %92
+  %176 = inttoptr i64 %175 to ptr
+  %177 = load i64, ptr %176, align 8
+  %178 = inttoptr i64 %177 to ptr
+  %179 = load i64, ptr %178, align 8
+  %180 = icmp eq i64 %179, 0
+  br i1 %180, label %295, label %181
+181:
+  %182 = load i64, ptr %10, align 8
+  %183 = load i64, ptr %1, align 8
+  %184 = shl nsw i64 %183, 3
+  %185 = load i64, ptr %366, align 8
+  %186 = shl i64 64, %185
+  %187 = add nsw i64 %186, -1
+  %188 = sub nsw i64 64, %185
+  %189 = lshr i64 %172, %188
+  %190 = shl nsw i64 %189, 6
+  %191 = lshr i64 %172, 32
+  %192 = trunc nuw i64 %191 to i32
+  %193 = insertelement <8 x i32> poison, i32 %192, i64 0
+  %194 = shufflevector <8 x i32> %193, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %195
+195:
+  %196 = phi i64 [ 0, %181 ], [ %286, %283 ]
+  %197 = phi i64 [ %190, %181 ], [ %285, %283 ]
+  %198 = add nsw i64 %197, %182
+  %199 = inttoptr i64 %198 to ptr
+  %200 = load <16 x i32>, ptr %199, align 64
+  %201 = shufflevector <16 x i32> %200, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %202 = icmp eq <8 x i32> %201, %194
+  %203 = bitcast <8 x i1> %202 to i8
+  %204 = icmp eq i8 %203, 0
+  br i1 %204, label %279, label %205
 205:
-  %206 = phi i64 [ 0, %200 ], [ %292, %289 ]
-  %207 = phi i64 [ %202, %200 ], [ %291, %289 ]
-  %208 = add nsw i64 %207, %107
-  %209 = inttoptr i64 %208 to ptr
-  %210 = load <8 x i64>, ptr %209, align 64
-  %211 = xor <8 x i64> %210, %204
-  %212 = icmp ult <8 x i64> %211, splat (i64 4294967296)
-  %213 = bitcast <8 x i1> %212 to i8
-  %214 = icmp eq i8 %213, 0
-  br i1 %214, label %285, label %215
-215:
-  %216 = zext i8 %213 to i64
-  br label %217
-217:
-  %218 = phi i64 [ %216, %215 ], [ %279, %275 ]
-  %219 = tail call i64 @llvm.cttz.i64(i64 %218, i1 false)
-  %220 = shl nuw nsw i64 %219, 3
-  %221 = add i64 %220, %208
-  %222 = inttoptr i64 %221 to ptr
-  %223 = load i64, ptr %222, align 8
-  %224 = and i64 %223, 4294967295
-  %225 = add nsw i64 %224, -1
-  %226 = mul nsw i64 %225, %115
-  %227 = add nsw i64 %226, %106
-  br i1 %122, label %228, label %245
-228:
-  %229 = phi i64 [ %242, %228 ], [ 0, %217 ]
-  %230 = phi i64 [ %241, %228 ], [ 0, %217 ]
-  %231 = shl nsw i64 %229, 3
-  %232 = add nsw i64 %231, %227
-  %233 = add nsw i64 %231, %144
-  %234 = inttoptr i64 %232 to ptr
-  %235 = load <4 x i64>, ptr %234, align 8
-  %236 = inttoptr i64 %233 to ptr
-  %237 = load <4 x i64>, ptr %236, align 8
-  %238 = icmp ne <4 x i64> %235, %237
-  %239 = bitcast <4 x i1> %238 to i4
-  %240 = zext i4 %239 to i64
-  %241 = or i64 %230, %240
-  %242 = add nuw nsw i64 %229, 4
-  %243 = add nuw nsw i64 %229, 8
-  %244 = icmp sgt i64 %243, %103
-  br i1 %244, label %245, label %228
+  %206 = zext i8 %203 to i64
+  %207 = load i64, ptr %8, align 8
+  %208 = load i64, ptr %84, align 8
+  %209 = icmp sgt i64 %208, 3
+  %210 = and i64 %208, 2
+  %211 = icmp eq i64 %210, 0
+  %212 = and i64 %208, 1
+  %213 = icmp eq i64 %212, 0
+  br label %214
+214:
+  %215 = phi i64 [ %277, %275 ], [ %206, %205 ]
+  %216 = tail call i64 @llvm.cttz.i64(i64 %215, i1 false)
+  %217 = shl nuw nsw i64 %216, 3
+  %218 = add i64 %217, %198
+  %219 = inttoptr i64 %218 to ptr
+  %220 = load i64, ptr %219, align 8
+  %221 = and i64 %220, 4294967295
+  %222 = add nsw i64 %221, -1
+  %223 = mul nsw i64 %184, %222
+  %224 = add nsw i64 %223, %207
+  br i1 %209, label %225, label %242
+225:
+  %226 = phi i64 [ %239, %225 ], [ 0, %214 ]
+  %227 = phi i64 [ %238, %225 ], [ 0, %214 ]
+  %228 = shl nsw i64 %226, 3
+  %229 = add nsw i64 %228, %224
+  %230 = add nsw i64 %228, %174
+  %231 = inttoptr i64 %229 to ptr
+  %232 = load <4 x i64>, ptr %231, align 8
+  %233 = inttoptr i64 %230 to ptr
+  %234 = load <4 x i64>, ptr %233, align 8
+  %235 = icmp ne <4 x i64> %232, %234
+  %236 = bitcast <4 x i1> %235 to i4
+  %237 = zext i4 %236 to i64
+  %238 = or i64 %227, %237
+  %239 = add nuw nsw i64 %226, 4
+  %240 = add nuw nsw i64 %226, 8
+  %241 = icmp sgt i64 %240, %208
+  br i1 %241, label %242, label %225
+242:
+  %243 = phi i64 [ 0, %214 ], [ %239, %225 ]
+  %244 = phi i64 [ 0, %214 ], [ %238, %225 ]
+  br i1 %211, label %258, label %245
 245:
-  %246 = phi i64 [ 0, %217 ], [ %242, %228 ]
-  %247 = phi i64 [ 0, %217 ], [ %241, %228 ]
-  br i1 %124, label %261, label %248
-248:
-  %249 = shl nsw i64 %246, 3
-  %250 = add nsw i64 %249, %227
-  %251 = add nsw i64 %249, %144
-  %252 = inttoptr i64 %250 to ptr
-  %253 = load <2 x i64>, ptr %252, align 8
-  %254 = inttoptr i64 %251 to ptr
-  %255 = load <2 x i64>, ptr %254, align 8
-  %256 = icmp ne <2 x i64> %253, %255
-  %257 = bitcast <2 x i1> %256 to i2
-  %258 = zext i2 %257 to i64
-  %259 = or i64 %247, %258
-  %260 = add nsw i64 %246, 2
-  br label %261
+  %246 = shl nsw i64 %243, 3
+  %247 = add nsw i64 %246, %224
+  %248 = add nsw i64 %246, %174
+  %249 = inttoptr i64 %247 to ptr
+  %250 = load <2 x i64>, ptr %249, align 8
+  %251 = inttoptr i64 %248 to ptr
+  %252 = load <2 x i64>, ptr %251, align 8
+  %253 = icmp ne <2 x i64> %250, %252
+  %254 = bitcast <2 x i1> %253 to i2
+  %255 = zext i2 %254 to i64
+  %256 = or i64 %244, %255
+  %257 = add nsw i64 %243, 2
+  br label %258
+258:
+  %259 = phi i64 [ %257, %245 ], [ %243, %242 ]
+  %260 = phi i64 [ %256, %245 ], [ %244, %242 ]
+  br i1 %213, label %272, label %261
 261:
-  %262 = phi i64 [ %260, %248 ], [ %246, %245 ]
-  %263 = phi i64 [ %259, %248 ], [ %247, %245 ]
-  br i1 %126, label %275, label %264
-264:
-  %265 = shl i64 %262, 3
-  %266 = add i64 %265, %227
+  %262 = shl i64 %259, 3
+  %263 = add i64 %262, %224
+  %264 = inttoptr i64 %263 to ptr
+  %265 = load i64, ptr %264, align 8
+  %266 = add i64 %262, %174
   %267 = inttoptr i64 %266 to ptr
   %268 = load i64, ptr %267, align 8
-  %269 = add i64 %265, %144
-  %270 = inttoptr i64 %269 to ptr
-  %271 = load i64, ptr %270, align 8
-  %272 = icmp ne i64 %268, %271
-  %273 = zext i1 %272 to i64
-  %274 = or i64 %263, %273
-  br label %275
+  %269 = icmp ne i64 %265, %268
+  %270 = zext i1 %269 to i64
+  %271 = or i64 %260, %270
+  br label %272
+272:
+  %273 = phi i64 [ %271, %261 ], [ %260, %258 ]
+  %274 = icmp eq i64 %273, 0
+  br i1 %274, label %350, label %275
 275:
-  %276 = phi i64 [ %274, %264 ], [ %263, %261 ]
-  %277 = icmp eq i64 %276, 0
-  %278 = add nsw i64 %218, -1
-  %279 = and i64 %278, %218
-  %280 = icmp eq i64 %279, 0
-  %281 = select i1 %280, i1 true, i1 %277
-  br i1 %281, label %282, label %217
-282:
-  %283 = xor i1 %280, true
-  %284 = select i1 %283, i1 true, i1 %277
-  br i1 %284, label %350, label %285
-285:
-  %286 = icmp eq <8 x i64> %210, zeroinitializer
-  %287 = bitcast <8 x i1> %286 to i8
-  %288 = icmp eq i8 %287, 0
-  br i1 %288, label %289, label %293
-289:
-  %290 = add nsw i64 %207, 64
-  %291 = and i64 %290, %117
-  %292 = add nuw nsw i64 %206, 1
-  br label %205
-293:
-  %294 = icmp eq i64 %136, %112
-  br i1 %294, label %295, label %296
+  %276 = add nsw i64 %215, -1
+  %277 = and i64 %276, %215
+  %278 = icmp eq i64 %277, 0
+  br i1 %278, label %279, label %214
+279:
+  %280 = icmp eq <8 x i32> %201, zeroinitializer
+  %281 = bitcast <8 x i1> %280 to i8
+  %282 = icmp eq i8 %281, 0
+  br i1 %282, label %283, label %287
+283:
+  %284 = add nsw i64 %197, 64
+  %285 = and i64 %284, %187
+  %286 = add nuw nsw i64 %196, 1
+  br label %195
+287:
+  %288 = load i64, ptr %367, align 8
+  %289 = tail call i64 @llvm.smax.i64(i64 %196, i64 %288)
+  store i64 %289, ptr %367, align 8
+  %290 = tail call i8 @llvm.cttz.i8(i8 %281, i1 true)
+  %291 = shl nuw nsw i8 %290, 3
+  %292 = zext nneg i8 %291 to i64
+  %293 = add nsw i64 %198, %292
+  %294 = icmp eq i64 %293, 0
+  br i1 %294, label %350, label %295
 295:
-  store i64 1, ptr %133, align 8
+  %296 = phi i64 [ %293, %287 ], [ %177, %162 ]
+  %297 = icmp eq i64 %163, %88
+  br i1 %297, label %298, label %299
+298:
+  store i64 1, ptr %372, align 8
   br label %350
-296:
-  %297 = mul nsw i64 %136, %115
-  %298 = add nsw i64 %297, %106
-  br i1 %101, label %299, label %310
 299:
-  %300 = phi i64 [ %307, %299 ], [ 0, %296 ]
-  %301 = shl nsw i64 %300, 3
-  %302 = add nsw i64 %301, %144
-  %303 = add nsw i64 %301, %298
-  %304 = inttoptr i64 %303 to ptr
-  %305 = inttoptr i64 %302 to ptr
-  %306 = load <4 x i64>, ptr %305, align 8
-  store <4 x i64> %306, ptr %304, align 8
-  %307 = add nuw nsw i64 %300, 4
-  %308 = add nuw nsw i64 %300, 8
-  %309 = icmp sgt i64 %308, %100
-  br i1 %309, label %310, label %299
-310:
-  %311 = phi i64 [ 0, %296 ], [ %307, %299 ]
-  br i1 %129, label %320, label %312
-312:
-  %313 = shl nsw i64 %311, 3
-  %314 = add nsw i64 %313, %144
-  %315 = add nsw i64 %313, %298
-  %316 = inttoptr i64 %315 to ptr
-  %317 = inttoptr i64 %314 to ptr
-  %318 = load <2 x i64>, ptr %317, align 8
-  store <2 x i64> %318, ptr %316, align 8
-  %319 = add nsw i64 %311, 2
-  br label %320
-320:
-  %321 = phi i64 [ %319, %312 ], [ %311, %310 ]
-  br i1 %131, label %329, label %322
-322:
-  %323 = shl i64 %321, 3
-  %324 = add i64 %323, %144
-  %325 = inttoptr i64 %324 to ptr
-  %326 = load i64, ptr %325, align 8
-  %327 = add i64 %323, %298
+  %300 = mul nsw i64 %163, %89
+  %301 = add nsw i64 %300, %85
+  br i1 %78, label %302, label %313
+302:
+  %303 = phi i64 [ %310, %302 ], [ 0, %299 ]
+  %304 = shl nsw i64 %303, 3
+  %305 = add nsw i64 %304, %174
+  %306 = add nsw i64 %304, %301
+  %307 = inttoptr i64 %306 to ptr
+  %308 = inttoptr i64 %305 to ptr
+  %309 = load <4 x i64>, ptr %308, align 8
+  store <4 x i64> %309, ptr %307, align 8
+  %310 = add nuw nsw i64 %303, 4
+  %311 = add nuw nsw i64 %303, 8
+  %312 = icmp sgt i64 %311, %77
+  br i1 %312, label %313, label %302
+313:
+  %314 = phi i64 [ 0, %299 ], [ %310, %302 ]
+  br i1 %369, label %323, label %315
+315:
+  %316 = shl nsw i64 %314, 3
+  %317 = add nsw i64 %316, %174
+  %318 = add nsw i64 %316, %301
+  %319 = inttoptr i64 %318 to ptr
+  %320 = inttoptr i64 %317 to ptr
+  %321 = load <2 x i64>, ptr %320, align 8
+  store <2 x i64> %321, ptr %319, align 8
+  %322 = add nsw i64 %314, 2
+  br label %323
+323:
+  %324 = phi i64 [ %322, %315 ], [ %314, %313 ]
+  br i1 %371, label %332, label %325
+325:
+  %326 = shl i64 %324, 3
+  %327 = add i64 %326, %174
   %328 = inttoptr i64 %327 to ptr
-  store i64 %326, ptr %328, align 8
-  br label %329
-329:
-  %330 = load i64, ptr %132, align 8
-  %331 = shl i64 %137, 2
-  %332 = add i64 %331, %3
-  %333 = inttoptr i64 %332 to ptr
-  %334 = load i32, ptr %333, align 4
-  %335 = shl i64 %136, 2
-  %336 = add i64 %330, %335
-  %337 = inttoptr i64 %336 to ptr
-  store i32 %334, ptr %337, align 4
-  %338 = add nsw i64 %136, 1
-  %339 = tail call i8 @llvm.cttz.i8(i8 %287, i1 true)
-  %340 = and i64 %142, -4294967296
-  %341 = or i64 %340, %338
-  %342 = shl nuw nsw i8 %339, 3
-  %343 = zext nneg i8 %342 to i64
-  %344 = add i64 %208, %343
-  %345 = inttoptr i64 %344 to ptr
-  store i64 %341, ptr %345, align 8
-  %346 = tail call i64 @llvm.smax.i64(i64 %206, i64 %135)
-  br label %350
+  %329 = load i64, ptr %328, align 8
+  %330 = add i64 %326, %301
+  %331 = inttoptr i64 %330 to ptr
+  store i64 %329, ptr %331, align 8
+  br label %332
+332:
+  %333 = shl i64 %166, 2
+  %334 = add i64 %333, %3
+  %335 = inttoptr i64 %334 to ptr
+  %336 = load i32, ptr %335, align 4
+  %337 = shl i64 %163, 2
+  %338 = add i64 %337, %94
+  %339 = inttoptr i64 %338 to ptr
+  store i32 %336, ptr %339, align 4
+  %340 = add nsw i64 %163, 1
+  %341 = and i64 %172, -4294967296
+  %342 = or i64 %341, %340
+  %343 = inttoptr i64 %296 to ptr
+  store i64 %342, ptr %343, align 8
+  %344 = icmp eq i64 %168, 0
+  br i1 %344, label %347, label %345
+345:
+  %346 = phi i64 [ %340, %332 ], [ %351, %350 ]
+  br label %162
 347:
-  %348 = phi i64 [ %108, %114 ], [ %351, %350 ]
-  %349 = phi i64 [ %119, %114 ], [ %352, %350 ]
-  store i64 %348, ptr %6, align 8
-  store i64 %349, ptr %118, align 8
-  br label %714
+  %348 = phi i64 [ %96, %95 ], [ %96, %104 ], [ %351, %350 ], [ %340, %332 ]
+  %349 = icmp sgt i64 %97, 1
+  br i1 %349, label %95, label %1042
 350:
-  %351 = phi i64 [ %136, %197 ], [ %112, %295 ], [ %338, %329 ], [ %136, %282 ]
-  %352 = phi i64 [ %135, %197 ], [ %135, %295 ], [ %346, %329 ], [ %135, %282 ]
-  %353 = icmp eq i64 %138, %4
-  br i1 %353, label %347, label %134
-354:
-  %355 = shl i64 64, %113
-  %356 = add nsw i64 %355, -1
-  %357 = getelementptr i8, ptr %1, i64 120
-  %358 = load i64, ptr %357, align 8
-  switch i64 %100, label %579 [
-    i64 1, label %359
-    i64 2, label %467
+  %351 = phi i64 [ %163, %287 ], [ %88, %298 ], [ %163, %272 ]
+  %352 = icmp eq i64 %168, 0
+  br i1 %352, label %347, label %345
+353:
+  %354 = urem i64 %4, 60
+  %355 = icmp ne i64 %354, 0
+  %356 = udiv i64 %4, 60
+  %357 = zext i1 %355 to i64
+  %358 = add nuw nsw i64 %356, %357
+  %359 = icmp eq i64 %358, 0
+  br i1 %359, label %1042, label %360
+360:
+  %361 = icmp sgt i64 %80, 3
+  %362 = and i64 %80, 2
+  %363 = icmp eq i64 %362, 0
+  %364 = and i64 %80, 1
+  %365 = icmp eq i64 %364, 0
+  %366 = getelementptr i8, ptr %1, i64 112
+  %367 = getelementptr i8, ptr %1, i64 120
+  %368 = and i64 %77, 2
+  %369 = icmp eq i64 %368, 0
+  %370 = and i64 %77, 1
+  %371 = icmp eq i64 %370, 0
+  %372 = getelementptr i8, ptr %1, i64 152
+  br label %95
+373:
+  %374 = phi i64 [ %160, %153 ], [ 0, %95 ]
+  %375 = phi i64 [ %377, %153 ], [ %102, %95 ]
+  %376 = phi i64 [ %378, %153 ], [ %98, %95 ]
+  %377 = add nsw i64 %375, -1
+  %378 = add i64 %376, 1
+  %379 = shl i64 %376, 3
+  %380 = add i64 %379, %91
+  %381 = inttoptr i64 %380 to ptr
+  %382 = load i64, ptr %381, align 8
+  %383 = icmp eq i64 %382, %85
+  %384 = mul nsw i64 %376, %89
+  %385 = add nsw i64 %384, %2
+  br i1 %361, label %106, label %123
+386:
+  %387 = load i64, ptr %8, align 8
+  %388 = load i64, ptr %6, align 8
+  %389 = getelementptr i8, ptr %1, i64 144
+  %390 = load i64, ptr %389, align 8
+  %391 = load i64, ptr %12, align 8
+  %392 = load i64, ptr %16, align 8
+  %393 = load i64, ptr %18, align 8
+  %394 = getelementptr i8, ptr %1, i64 96
+  %395 = load i64, ptr %394, align 8
+  switch i64 %77, label %816 [
+    i64 1, label %396
+    i64 2, label %604
   ]
-359:
-  %360 = icmp slt i64 %4, 1
-  br i1 %360, label %444, label %361
-361:
-  %362 = sub nsw i64 64, %113
-  %363 = add i64 %106, -8
-  %364 = getelementptr i8, ptr %1, i64 96
-  %365 = getelementptr i8, ptr %1, i64 152
-  br label %451
-366:
-  %367 = inttoptr i64 %463 to ptr
-  %368 = load i64, ptr %367, align 8
-  %369 = inttoptr i64 %460 to ptr
-  %370 = load i64, ptr %369, align 8
-  %371 = icmp eq i64 %368, %370
-  br i1 %371, label %447, label %372
-372:
-  %373 = phi ptr [ %466, %465 ], [ %369, %366 ]
-  %374 = lshr i64 %459, %362
-  %375 = shl nsw i64 %374, 6
-  %376 = insertelement <8 x i64> poison, i64 %459, i64 0
-  %377 = shufflevector <8 x i64> %376, <8 x i64> poison, <8 x i32> zeroinitializer
-  br label %378
-378:
-  %379 = phi i64 [ 0, %372 ], [ %418, %415 ]
-  %380 = phi i64 [ %375, %372 ], [ %417, %415 ]
-  %381 = add nsw i64 %380, %107
-  %382 = inttoptr i64 %381 to ptr
-  %383 = load <8 x i64>, ptr %382, align 64
-  %384 = xor <8 x i64> %383, %377
-  %385 = icmp ult <8 x i64> %384, splat (i64 4294967296)
-  %386 = bitcast <8 x i1> %385 to i8
-  %387 = icmp eq i8 %386, 0
-  br i1 %387, label %411, label %388
-388:
-  %389 = zext i8 %386 to i64
-  %390 = load i64, ptr %373, align 8
-  br label %391
-391:
-  %392 = phi i64 [ %389, %388 ], [ %405, %391 ]
-  %393 = tail call i64 @llvm.cttz.i64(i64 %392, i1 false)
-  %394 = shl nuw nsw i64 %393, 3
-  %395 = add i64 %394, %381
-  %396 = inttoptr i64 %395 to ptr
-  %397 = load i64, ptr %396, align 8
-  %398 = shl i64 %397, 3
-  %399 = and i64 %398, 34359738360
-  %400 = add i64 %363, %399
-  %401 = inttoptr i64 %400 to ptr
-  %402 = load i64, ptr %401, align 8
-  %403 = icmp eq i64 %402, %390
-  %404 = add nsw i64 %392, -1
-  %405 = and i64 %404, %392
-  %406 = icmp eq i64 %405, 0
-  %407 = select i1 %406, i1 true, i1 %403
-  br i1 %407, label %408, label %391
-408:
-  %409 = xor i1 %406, true
-  %410 = select i1 %409, i1 true, i1 %403
-  br i1 %410, label %447, label %411
-411:
-  %412 = icmp eq <8 x i64> %383, zeroinitializer
-  %413 = bitcast <8 x i1> %412 to i8
-  %414 = icmp eq i8 %413, 0
-  br i1 %414, label %415, label %419
-415:
-  %416 = add nsw i64 %380, 64
-  %417 = and i64 %416, %356
-  %418 = add nuw nsw i64 %379, 1
-  br label %378
-419:
-  %420 = icmp eq i64 %453, %112
-  br i1 %420, label %421, label %422
-421:
-  store i64 1, ptr %365, align 8
-  br label %447
-422:
-  %423 = shl nsw i64 %453, 3
-  %424 = add nsw i64 %423, %106
-  %425 = load i64, ptr %373, align 8
-  %426 = inttoptr i64 %424 to ptr
-  store i64 %425, ptr %426, align 8
-  %427 = load i64, ptr %364, align 8
-  %428 = shl i64 %454, 2
-  %429 = add i64 %428, %3
-  %430 = inttoptr i64 %429 to ptr
-  %431 = load i32, ptr %430, align 4
-  %432 = shl i64 %453, 2
-  %433 = add i64 %427, %432
-  %434 = inttoptr i64 %433 to ptr
-  store i32 %431, ptr %434, align 4
-  %435 = add nsw i64 %453, 1
-  %436 = tail call i8 @llvm.cttz.i8(i8 %413, i1 true)
-  %437 = and i64 %459, -4294967296
-  %438 = or i64 %437, %435
-  %439 = shl nuw nsw i8 %436, 3
-  %440 = zext nneg i8 %439 to i64
-  %441 = add i64 %381, %440
-  %442 = inttoptr i64 %441 to ptr
-  store i64 %438, ptr %442, align 8
-  %443 = tail call i64 @llvm.smax.i64(i64 %379, i64 %452)
-  br label %447
-444:
-  %445 = phi i64 [ %108, %359 ], [ %448, %447 ]
-  %446 = phi i64 [ %358, %359 ], [ %449, %447 ]
-  store i64 %445, ptr %6, align 8
-  store i64 %446, ptr %357, align 8
-  br label %714
-447:
-  %448 = phi i64 [ %453, %366 ], [ %112, %421 ], [ %435, %422 ], [ %453, %408 ]
-  %449 = phi i64 [ %452, %366 ], [ %452, %421 ], [ %443, %422 ], [ %452, %408 ]
-  %450 = icmp eq i64 %455, %4
-  br i1 %450, label %444, label %451
-451:
-  %452 = phi i64 [ %358, %361 ], [ %449, %447 ]
-  %453 = phi i64 [ %108, %361 ], [ %448, %447 ]
-  %454 = phi i64 [ 0, %361 ], [ %455, %447 ]
-  %455 = add nuw nsw i64 %454, 1
-  %456 = shl i64 %454, 3
-  %457 = add i64 %456, %109
-  %458 = inttoptr i64 %457 to ptr
-  %459 = load i64, ptr %458, align 8
-  %460 = add nsw i64 %456, %2
-  %461 = add i64 %456, %110
-  %462 = inttoptr i64 %461 to ptr
-  %463 = load i64, ptr %462, align 8
-  %464 = icmp eq i64 %463, %106
-  br i1 %464, label %465, label %366
-465:
-  %466 = inttoptr i64 %460 to ptr
-  br label %372
-467:
-  br i1 %19, label %468, label %555
-468:
-  %469 = sub nsw i64 64, %113
-  %470 = add i64 %106, -16
-  %471 = getelementptr i8, ptr %1, i64 96
-  %472 = getelementptr i8, ptr %1, i64 152
-  br label %562
-473:
-  %474 = inttoptr i64 %575 to ptr
-  %475 = load <2 x i64>, ptr %474, align 8
-  %476 = inttoptr i64 %572 to ptr
-  %477 = load <2 x i64>, ptr %476, align 8
-  %478 = icmp ne <2 x i64> %475, %477
-  %479 = bitcast <2 x i1> %478 to i2
-  %480 = icmp eq i2 %479, 0
-  br i1 %480, label %558, label %481
+396:
+  br i1 %20, label %1042, label %561
+397:
+  %398 = icmp eq i64 %602, 0
+  br i1 %398, label %555, label %399
+399:
+  %400 = phi i64 [ %554, %553 ], [ %573, %397 ]
+  %401 = phi i64 [ %405, %553 ], [ %602, %397 ]
+  %402 = tail call i64 @llvm.cttz.i64(i64 %401, i1 true)
+  %403 = add nsw i64 %402, %575
+  %404 = add nsw i64 %401, -1
+  %405 = and i64 %404, %401
+  %406 = shl i64 %403, 3
+  %407 = add i64 %406, %391
+  %408 = inttoptr i64 %407 to ptr
+  %409 = load i64, ptr %408, align 8
+  %410 = add nsw i64 %406, %2
+  %411 = add i64 %406, %393
+  %412 = inttoptr i64 %411 to ptr
+  %413 = load i64, ptr %412, align 8
+  %414 = inttoptr i64 %413 to ptr
+  %415 = load i64, ptr %414, align 8
+  %416 = icmp eq i64 %415, 0
+  br i1 %416, label %531, label %417
+417:
+  %418 = load i64, ptr %10, align 8
+  %419 = load i64, ptr %1, align 8
+  %420 = shl nsw i64 %419, 3
+  %421 = load i64, ptr %569, align 8
+  %422 = shl i64 64, %421
+  %423 = add nsw i64 %422, -1
+  %424 = sub nsw i64 64, %421
+  %425 = lshr i64 %409, %424
+  %426 = shl nsw i64 %425, 6
+  %427 = lshr i64 %409, 32
+  %428 = trunc nuw i64 %427 to i32
+  %429 = insertelement <8 x i32> poison, i32 %428, i64 0
+  %430 = shufflevector <8 x i32> %429, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %431
+431:
+  %432 = phi i64 [ 0, %417 ], [ %522, %519 ]
+  %433 = phi i64 [ %426, %417 ], [ %521, %519 ]
+  %434 = add nsw i64 %433, %418
+  %435 = inttoptr i64 %434 to ptr
+  %436 = load <16 x i32>, ptr %435, align 64
+  %437 = shufflevector <16 x i32> %436, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %438 = icmp eq <8 x i32> %437, %430
+  %439 = bitcast <8 x i1> %438 to i8
+  %440 = icmp eq i8 %439, 0
+  br i1 %440, label %515, label %441
+441:
+  %442 = zext i8 %439 to i64
+  %443 = load i64, ptr %8, align 8
+  %444 = load i64, ptr %79, align 8
+  %445 = icmp sgt i64 %444, 3
+  %446 = and i64 %444, 2
+  %447 = icmp eq i64 %446, 0
+  %448 = and i64 %444, 1
+  %449 = icmp eq i64 %448, 0
+  br label %450
+450:
+  %451 = phi i64 [ %513, %511 ], [ %442, %441 ]
+  %452 = tail call i64 @llvm.cttz.i64(i64 %451, i1 false)
+  %453 = shl nuw nsw i64 %452, 3
+  %454 = add i64 %453, %434
+  %455 = inttoptr i64 %454 to ptr
+  %456 = load i64, ptr %455, align 8
+  %457 = and i64 %456, 4294967295
+  %458 = add nsw i64 %457, -1
+  %459 = mul nsw i64 %420, %458
+  %460 = add nsw i64 %459, %443
+  br i1 %445, label %461, label %478
+461:
+  %462 = phi i64 [ %475, %461 ], [ 0, %450 ]
+  %463 = phi i64 [ %474, %461 ], [ 0, %450 ]
+  %464 = shl nsw i64 %462, 3
+  %465 = add nsw i64 %464, %460
+  %466 = add nsw i64 %464, %410
+  %467 = inttoptr i64 %465 to ptr
+  %468 = load <4 x i64>, ptr %467, align 8
+  %469 = inttoptr i64 %466 to ptr
+  %470 = load <4 x i64>, ptr %469, align 8
+  %471 = icmp ne <4 x i64> %468, %470
+  %472 = bitcast <4 x i1> %471 to i4
+  %473 = zext i4 %472 to i64
+  %474 = or i64 %463, %473
+  %475 = add nuw nsw i64 %462, 4
+  %476 = add nuw nsw i64 %462, 8
+  %477 = icmp sgt i64 %476, %444
+  br i1 %477, label %478, label %461
+478:
+  %479 = phi i64 [ 0, %450 ], [ %475, %461 ]
+  %480 = phi i64 [ 0, %450 ], [ %474, %461 ]
+  br i1 %447, label %494, label %481
 481:
-  %482 = phi ptr [ %578, %577 ], [ %476, %473 ]
-  %483 = lshr i64 %570, %469
-  %484 = shl nsw i64 %483, 6
-  %485 = insertelement <8 x i64> poison, i64 %570, i64 0
-  %486 = shufflevector <8 x i64> %485, <8 x i64> poison, <8 x i32> zeroinitializer
-  br label %487
-487:
-  %488 = phi i64 [ 0, %481 ], [ %529, %526 ]
-  %489 = phi i64 [ %484, %481 ], [ %528, %526 ]
-  %490 = add nsw i64 %489, %107
-  %491 = inttoptr i64 %490 to ptr
-  %492 = load <8 x i64>, ptr %491, align 64
-  %493 = xor <8 x i64> %492, %486
-  %494 = icmp ult <8 x i64> %493, splat (i64 4294967296)
-  %495 = bitcast <8 x i1> %494 to i8
-  %496 = icmp eq i8 %495, 0
-  br i1 %496, label %522, label %497
+  %482 = shl nsw i64 %479, 3
+  %483 = add nsw i64 %482, %460
+  %484 = add nsw i64 %482, %410
+  %485 = inttoptr i64 %483 to ptr
+  %486 = load <2 x i64>, ptr %485, align 8
+  %487 = inttoptr i64 %484 to ptr
+  %488 = load <2 x i64>, ptr %487, align 8
+  %489 = icmp ne <2 x i64> %486, %488
+  %490 = bitcast <2 x i1> %489 to i2
+  %491 = zext i2 %490 to i64
+  %492 = or i64 %480, %491
+  %493 = add nsw i64 %479, 2
+  br label %494
+494:
+  %495 = phi i64 [ %493, %481 ], [ %479, %478 ]
+  %496 = phi i64 [ %492, %481 ], [ %480, %478 ]
+  br i1 %449, label %508, label %497
 497:
-  %498 = zext i8 %495 to i64
-  %499 = load <2 x i64>, ptr %482, align 8
-  br label %500
-500:
-  %501 = phi i64 [ %498, %497 ], [ %516, %500 ]
-  %502 = tail call i64 @llvm.cttz.i64(i64 %501, i1 false)
-  %503 = shl nuw nsw i64 %502, 3
-  %504 = add i64 %503, %490
-  %505 = inttoptr i64 %504 to ptr
-  %506 = load i64, ptr %505, align 8
-  %507 = shl i64 %506, 4
-  %508 = and i64 %507, 68719476720
-  %509 = add i64 %470, %508
-  %510 = inttoptr i64 %509 to ptr
-  %511 = load <2 x i64>, ptr %510, align 8
-  %512 = icmp ne <2 x i64> %511, %499
-  %513 = bitcast <2 x i1> %512 to i2
-  %514 = icmp eq i2 %513, 0
-  %515 = add nsw i64 %501, -1
-  %516 = and i64 %515, %501
-  %517 = icmp eq i64 %516, 0
-  %518 = select i1 %517, i1 true, i1 %514
-  br i1 %518, label %519, label %500
+  %498 = shl i64 %495, 3
+  %499 = add i64 %498, %460
+  %500 = inttoptr i64 %499 to ptr
+  %501 = load i64, ptr %500, align 8
+  %502 = add i64 %498, %410
+  %503 = inttoptr i64 %502 to ptr
+  %504 = load i64, ptr %503, align 8
+  %505 = icmp ne i64 %501, %504
+  %506 = zext i1 %505 to i64
+  %507 = or i64 %496, %506
+  br label %508
+508:
+  %509 = phi i64 [ %507, %497 ], [ %496, %494 ]
+  %510 = icmp eq i64 %509, 0
+  br i1 %510, label %558, label %511
+511:
+  %512 = add nsw i64 %451, -1
+  %513 = and i64 %512, %451
+  %514 = icmp eq i64 %513, 0
+  br i1 %514, label %515, label %450
+515:
+  %516 = icmp eq <8 x i32> %437, zeroinitializer
+  %517 = bitcast <8 x i1> %516 to i8
+  %518 = icmp eq i8 %517, 0
+  br i1 %518, label %519, label %523
 519:
-  %520 = xor i1 %517, true
-  %521 = select i1 %520, i1 true, i1 %514
-  br i1 %521, label %558, label %522
-522:
-  %523 = icmp eq <8 x i64> %492, zeroinitializer
-  %524 = bitcast <8 x i1> %523 to i8
-  %525 = icmp eq i8 %524, 0
-  br i1 %525, label %526, label %530
-526:
-  %527 = add nsw i64 %489, 64
-  %528 = and i64 %527, %356
-  %529 = add nuw nsw i64 %488, 1
-  br label %487
-530:
-  %531 = icmp eq i64 %564, %112
-  br i1 %531, label %532, label %533
-532:
-  store i64 1, ptr %472, align 8
+  %520 = add nsw i64 %433, 64
+  %521 = and i64 %520, %423
+  %522 = add nuw nsw i64 %432, 1
+  br label %431
+523:
+  %524 = load i64, ptr %570, align 8
+  %525 = tail call i64 @llvm.smax.i64(i64 %432, i64 %524)
+  store i64 %525, ptr %570, align 8
+  %526 = tail call i8 @llvm.cttz.i8(i8 %517, i1 true)
+  %527 = shl nuw nsw i8 %526, 3
+  %528 = zext nneg i8 %527 to i64
+  %529 = add nsw i64 %434, %528
+  %530 = icmp eq i64 %529, 0
+  br i1 %530, label %558, label %531
+531:
+  %532 = phi i64 [ %529, %523 ], [ %413, %399 ]
+  %533 = icmp eq i64 %400, %390
+  br i1 %533, label %534, label %535
+534:
+  store i64 1, ptr %571, align 8
   br label %558
-533:
-  %534 = shl nsw i64 %564, 4
-  %535 = add nsw i64 %534, %106
-  %536 = inttoptr i64 %535 to ptr
-  %537 = load <2 x i64>, ptr %482, align 8
-  store <2 x i64> %537, ptr %536, align 8
-  %538 = load i64, ptr %471, align 8
-  %539 = shl i64 %565, 2
-  %540 = add i64 %539, %3
-  %541 = inttoptr i64 %540 to ptr
-  %542 = load i32, ptr %541, align 4
-  %543 = shl i64 %564, 2
-  %544 = add i64 %538, %543
-  %545 = inttoptr i64 %544 to ptr
-  store i32 %542, ptr %545, align 4
-  %546 = add nsw i64 %564, 1
-  %547 = tail call i8 @llvm.cttz.i8(i8 %524, i1 true)
-  %548 = and i64 %570, -4294967296
-  %549 = or i64 %548, %546
-  %550 = shl nuw nsw i8 %547, 3
-  %551 = zext nneg i8 %550 to i64
-  %552 = add i64 %490, %551
-  %553 = inttoptr i64 %552 to ptr
-  store i64 %549, ptr %553, align 8
-  %554 = tail call i64 @llvm.smax.i64(i64 %488, i64 %563)
-  br label %558
+535:
+  %536 = shl nsw i64 %400, 3
+  %537 = add nsw i64 %536, %387
+  %538 = inttoptr i64 %410 to ptr
+  %539 = load i64, ptr %538, align 8
+  %540 = inttoptr i64 %537 to ptr
+  store i64 %539, ptr %540, align 8
+  %541 = shl i64 %403, 2
+  %542 = add i64 %541, %3
+  %543 = inttoptr i64 %542 to ptr
+  %544 = load i32, ptr %543, align 4
+  %545 = shl i64 %400, 2
+  %546 = add i64 %545, %395
+  %547 = inttoptr i64 %546 to ptr
+  store i32 %544, ptr %547, align 4
+  %548 = add nsw i64 %400, 1
+  %549 = and i64 %409, -4294967296
+  %550 = or i64 %549, %548
+  %551 = inttoptr i64 %532 to ptr
+  store i64 %550, ptr %551, align 8
+  %552 = icmp eq i64 %405, 0
+  br i1 %552, label %555, label %553
+553:
+  %554 = phi i64 [ %548, %535 ], [ %559, %558 ]
+  br label %399
 555:
-  %556 = phi i64 [ %108, %467 ], [ %559, %558 ]
-  %557 = phi i64 [ %358, %467 ], [ %560, %558 ]
-  store i64 %556, ptr %6, align 8
-  store i64 %557, ptr %357, align 8
-  br label %714
+  %556 = phi i64 [ %573, %572 ], [ %573, %397 ], [ %559, %558 ], [ %548, %535 ]
+  %557 = icmp sgt i64 %574, 1
+  br i1 %557, label %572, label %1042
 558:
-  %559 = phi i64 [ %564, %473 ], [ %112, %532 ], [ %546, %533 ], [ %564, %519 ]
-  %560 = phi i64 [ %563, %473 ], [ %563, %532 ], [ %554, %533 ], [ %563, %519 ]
-  %561 = icmp eq i64 %566, %4
-  br i1 %561, label %555, label %562
-562:
-  %563 = phi i64 [ %358, %468 ], [ %560, %558 ]
-  %564 = phi i64 [ %108, %468 ], [ %559, %558 ]
-  %565 = phi i64 [ 0, %468 ], [ %566, %558 ]
-  %566 = add nuw nsw i64 %565, 1
-  %567 = shl i64 %565, 3
-  %568 = add i64 %567, %109
-  %569 = inttoptr i64 %568 to ptr
-  %570 = load i64, ptr %569, align 8
-  %571 = shl nsw i64 %565, 4
-  %572 = add nsw i64 %571, %2
-  %573 = add i64 %567, %110
-  %574 = inttoptr i64 %573 to ptr
-  %575 = load i64, ptr %574, align 8
-  %576 = icmp eq i64 %575, %106
-  br i1 %576, label %577, label %473
-577:
-  %578 = inttoptr i64 %572 to ptr
-  br label %481
-579:
-  %580 = icmp slt i64 %4, 1
-  br i1 %580, label %688, label %581
+  %559 = phi i64 [ %400, %523 ], [ %390, %534 ], [ %400, %508 ]
+  %560 = icmp eq i64 %405, 0
+  br i1 %560, label %555, label %553
+561:
+  %562 = urem i64 %4, 60
+  %563 = icmp ne i64 %562, 0
+  %564 = udiv i64 %4, 60
+  %565 = zext i1 %563 to i64
+  %566 = add nuw nsw i64 %564, %565
+  %567 = icmp eq i64 %566, 0
+  br i1 %567, label %1042, label %568
+568:
+  %569 = getelementptr i8, ptr %1, i64 112
+  %570 = getelementptr i8, ptr %1, i64 120
+  %571 = getelementptr i8, ptr %1, i64 152
+  br label %572
+572:
+  %573 = phi i64 [ %388, %568 ], [ %556, %555 ]
+  %574 = phi i64 [ %566, %568 ], [ %576, %555 ]
+  %575 = phi i64 [ 0, %568 ], [ %577, %555 ]
+  %576 = add nsw i64 %574, -1
+  %577 = add i64 %575, 60
+  %578 = tail call i64 @llvm.smin.i64(i64 %577, i64 %4)
+  %579 = sub i64 %578, %575
+  %580 = icmp slt i64 %579, 1
+  br i1 %580, label %555, label %581
 581:
-  %582 = sub nsw i64 64, %113
-  %583 = add i64 %106, -24
-  %584 = getelementptr i8, ptr %1, i64 96
-  %585 = getelementptr i8, ptr %1, i64 152
-  br label %695
-586:
-  %587 = inttoptr i64 %708 to ptr
-  %588 = load <2 x i64>, ptr %587, align 8
-  %589 = inttoptr i64 %705 to ptr
-  %590 = load <2 x i64>, ptr %589, align 8
-  %591 = icmp ne <2 x i64> %588, %590
-  %592 = bitcast <2 x i1> %591 to i2
-  %593 = add i64 %708, 16
-  %594 = inttoptr i64 %593 to ptr
-  %595 = load i64, ptr %594, align 8
-  %596 = add i64 %705, 16
-  %597 = inttoptr i64 %596 to ptr
-  %598 = load i64, ptr %597, align 8
-  %599 = icmp ne i64 %595, %598
-  %600 = zext i1 %599 to i2
-  %601 = or i2 %600, %592
-  %602 = icmp eq i2 %601, 0
-  br i1 %602, label %691, label %603
-603:
-  %604 = phi ptr [ %713, %710 ], [ %597, %586 ]
-  %605 = phi ptr [ %711, %710 ], [ %589, %586 ]
-  %606 = lshr i64 %703, %582
-  %607 = shl nsw i64 %606, 6
-  %608 = insertelement <8 x i64> poison, i64 %703, i64 0
-  %609 = shufflevector <8 x i64> %608, <8 x i64> poison, <8 x i32> zeroinitializer
-  br label %610
-610:
-  %611 = phi i64 [ %607, %603 ], [ %658, %656 ]
-  %612 = phi i64 [ 0, %603 ], [ %659, %656 ]
-  %613 = add nsw i64 %611, %107
-  %614 = inttoptr i64 %613 to ptr
-  %615 = load <8 x i64>, ptr %614, align 64
-  %616 = xor <8 x i64> %615, %609
-  %617 = icmp ult <8 x i64> %616, splat (i64 4294967296)
-  %618 = bitcast <8 x i1> %617 to i8
-  %619 = icmp eq i8 %618, 0
-  br i1 %619, label %652, label %620
-620:
-  %621 = zext i8 %618 to i64
-  %622 = load <2 x i64>, ptr %605, align 8
-  %623 = load i64, ptr %604, align 8
-  br label %624
-624:
-  %625 = phi i64 [ %621, %620 ], [ %646, %624 ]
-  %626 = tail call i64 @llvm.cttz.i64(i64 %625, i1 false)
-  %627 = shl nuw nsw i64 %626, 3
-  %628 = add i64 %627, %613
-  %629 = inttoptr i64 %628 to ptr
-  %630 = load i64, ptr %629, align 8
-  %631 = and i64 %630, 4294967295
-  %632 = mul nuw nsw i64 %631, 24
-  %633 = add i64 %583, %632
-  %634 = inttoptr i64 %633 to ptr
-  %635 = load <2 x i64>, ptr %634, align 8
-  %636 = icmp ne <2 x i64> %635, %622
-  %637 = bitcast <2 x i1> %636 to i2
-  %638 = add i64 %633, 16
-  %639 = inttoptr i64 %638 to ptr
-  %640 = load i64, ptr %639, align 8
-  %641 = icmp ne i64 %640, %623
-  %642 = zext i1 %641 to i2
-  %643 = or i2 %642, %637
-  %644 = icmp eq i2 %643, 0
-  %645 = add nsw i64 %625, -1
-  %646 = and i64 %645, %625
-  %647 = icmp eq i64 %646, 0
-  %648 = select i1 %647, i1 true, i1 %644
-  br i1 %648, label %649, label %624
-649:
-  %650 = xor i1 %647, true
-  %651 = select i1 %650, i1 true, i1 %644
-  br i1 %651, label %691, label %652
-652:
-  %653 = icmp eq <8 x i64> %615, zeroinitializer
-  %654 = bitcast <8 x i1> %653 to i8
-  %655 = icmp eq i8 %654, 0
-  br i1 %655, label %656, label %660
-656:
-  %657 = add nsw i64 %611, 64
-  %658 = and i64 %657, %356
-  %659 = add nuw nsw i64 %612, 1
-  br label %610
-660:
-  %661 = icmp eq i64 %696, %112
-  br i1 %661, label %662, label %663
-662:
-  store i64 1, ptr %585, align 8
-  br label %691
-663:
-  %664 = mul nsw i64 %696, 24
-  %665 = add nsw i64 %664, %106
-  %666 = inttoptr i64 %665 to ptr
-  %667 = load <2 x i64>, ptr %605, align 8
-  store <2 x i64> %667, ptr %666, align 8
-  %668 = load i64, ptr %604, align 8
-  %669 = add i64 %665, 16
-  %670 = inttoptr i64 %669 to ptr
-  store i64 %668, ptr %670, align 8
-  %671 = load i64, ptr %584, align 8
-  %672 = shl i64 %698, 2
-  %673 = add i64 %672, %3
-  %674 = inttoptr i64 %673 to ptr
-  %675 = load i32, ptr %674, align 4
-  %676 = shl i64 %696, 2
-  %677 = add i64 %671, %676
-  %678 = inttoptr i64 %677 to ptr
-  store i32 %675, ptr %678, align 4
-  %679 = add nsw i64 %696, 1
-  %680 = tail call i8 @llvm.cttz.i8(i8 %654, i1 true)
-  %681 = and i64 %703, -4294967296
-  %682 = or i64 %681, %679
-  %683 = shl nuw nsw i8 %680, 3
-  %684 = zext nneg i8 %683 to i64
-  %685 = add i64 %613, %684
-  %686 = inttoptr i64 %685 to ptr
-  store i64 %682, ptr %686, align 8
-  %687 = tail call i64 @llvm.smax.i64(i64 %612, i64 %697)
-  br label %691
-688:
-  %689 = phi i64 [ %358, %579 ], [ %692, %691 ]
-  %690 = phi i64 [ %108, %579 ], [ %693, %691 ]
-  store i64 %690, ptr %6, align 8
-  store i64 %689, ptr %357, align 8
-  br label %714
-691:
-  %692 = phi i64 [ %697, %586 ], [ %697, %662 ], [ %687, %663 ], [ %697, %649 ]
-  %693 = phi i64 [ %696, %586 ], [ %112, %662 ], [ %679, %663 ], [ %696, %649 ]
-  %694 = icmp eq i64 %699, %4
-  br i1 %694, label %688, label %695
-695:
-  %696 = phi i64 [ %108, %581 ], [ %693, %691 ]
-  %697 = phi i64 [ %358, %581 ], [ %692, %691 ]
-  %698 = phi i64 [ 0, %581 ], [ %699, %691 ]
-  %699 = add nuw nsw i64 %698, 1
-  %700 = shl i64 %698, 3
-  %701 = add i64 %700, %109
-  %702 = inttoptr i64 %701 to ptr
-  %703 = load i64, ptr %702, align 8
-  %704 = mul nuw nsw i64 %698, 24
-  %705 = add nsw i64 %704, %2
-  %706 = add i64 %700, %110
-  %707 = inttoptr i64 %706 to ptr
-  %708 = load i64, ptr %707, align 8
-  %709 = icmp eq i64 %708, %106
-  br i1 %709, label %710, label %586
-710:
-  %711 = inttoptr i64 %705 to ptr
-  %712 = add i64 %705, 16
-  %713 = inttoptr i64 %712 to ptr
-  br label %603
-714:
-  %715 = phi i64 [ %690, %688 ], [ %556, %555 ], [ %445, %444 ], [ %348, %347 ]
-  %716 = getelementptr i8, ptr %1, i64 48
-  %717 = load i64, ptr %716, align 8
-  %718 = icmp eq i64 %717, 0
-  br i1 %718, label %857, label %719
-719:
-  %720 = sub i64 %715, %7
-  %721 = icmp slt i64 %720, 1
-  br i1 %721, label %857, label %722
-722:
-  %723 = getelementptr i8, ptr %1, i64 96
-  %724 = getelementptr i8, ptr %1, i64 24
-  %725 = getelementptr i8, ptr %1, i64 72
-  %726 = getelementptr i8, ptr %1, i64 88
-  %727 = getelementptr i8, ptr %1, i64 376
-  %728 = getelementptr i8, ptr %1, i64 16
-  %729 = getelementptr i8, ptr %1, i64 384
-  %730 = getelementptr i8, ptr %1, i64 312
-  %731 = getelementptr i8, ptr %1, i64 320
-  br label %732
+  %582 = phi i64 [ %602, %581 ], [ 0, %572 ]
+  %583 = phi i64 [ %585, %581 ], [ %579, %572 ]
+  %584 = phi i64 [ %586, %581 ], [ %575, %572 ]
+  %585 = add nsw i64 %583, -1
+  %586 = add i64 %584, 1
+  %587 = shl i64 %584, 3
+  %588 = add i64 %587, %392
+  %589 = inttoptr i64 %588 to ptr
+  %590 = load i64, ptr %589, align 8
+  %591 = icmp eq i64 %590, %387
+  %592 = add nsw i64 %587, %2
+  %593 = inttoptr i64 %590 to ptr
+  %594 = load i64, ptr %593, align 8
+  %595 = inttoptr i64 %592 to ptr
+  %596 = load i64, ptr %595, align 8
+  %597 = icmp ne i64 %594, %596
+  %598 = or i1 %591, %597
+  %599 = zext i1 %598 to i64
+  %600 = sub nsw i64 %584, %575
+  %601 = shl nuw i64 %599, %600
+  %602 = or i64 %601, %582
+  %603 = icmp samesign ugt i64 %583, 1
+  br i1 %603, label %581, label %397
+604:
+  br i1 %20, label %1042, label %770
+605:
+  %606 = icmp eq i64 %814, 0
+  br i1 %606, label %764, label %607
+607:
+  %608 = phi i64 [ %763, %762 ], [ %782, %605 ]
+  %609 = phi i64 [ %613, %762 ], [ %814, %605 ]
+  %610 = tail call i64 @llvm.cttz.i64(i64 %609, i1 true)
+  %611 = add nsw i64 %610, %784
+  %612 = add nsw i64 %609, -1
+  %613 = and i64 %612, %609
+  %614 = shl i64 %611, 3
+  %615 = add i64 %614, %391
+  %616 = inttoptr i64 %615 to ptr
+  %617 = load i64, ptr %616, align 8
+  %618 = shl nsw i64 %611, 4
+  %619 = add nsw i64 %618, %2
+  %620 = add i64 %614, %393
+  %621 = inttoptr i64 %620 to ptr
+  %622 = load i64, ptr %621, align 8
+  %623 = inttoptr i64 %622 to ptr
+  %624 = load i64, ptr %623, align 8
+  %625 = icmp eq i64 %624, 0
+  br i1 %625, label %740, label %626
+626:
+  %627 = load i64, ptr %10, align 8
+  %628 = load i64, ptr %1, align 8
+  %629 = shl nsw i64 %628, 3
+  %630 = load i64, ptr %778, align 8
+  %631 = shl i64 64, %630
+  %632 = add nsw i64 %631, -1
+  %633 = sub nsw i64 64, %630
+  %634 = lshr i64 %617, %633
+  %635 = shl nsw i64 %634, 6
+  %636 = lshr i64 %617, 32
+  %637 = trunc nuw i64 %636 to i32
+  %638 = insertelement <8 x i32> poison, i32 %637, i64 0
+  %639 = shufflevector <8 x i32> %638, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %640
+640:
+  %641 = phi i64 [ 0, %626 ], [ %731, %728 ]
+  %642 = phi i64 [ %635, %626 ], [ %730, %728 ]
+  %643 = add nsw i64 %642, %627
+  %644 = inttoptr i64 %643 to ptr
+  %645 = load <16 x i32>, ptr %644, align 64
+  %646 = shufflevector <16 x i32> %645, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %647 = icmp eq <8 x i32> %646, %639
+  %648 = bitcast <8 x i1> %647 to i8
+  %649 = icmp eq i8 %648, 0
+  br i1 %649, label %724, label %650
+650:
+  %651 = zext i8 %648 to i64
+  %652 = load i64, ptr %8, align 8
+  %653 = load i64, ptr %79, align 8
+  %654 = icmp sgt i64 %653, 3
+  %655 = and i64 %653, 2
+  %656 = icmp eq i64 %655, 0
+  %657 = and i64 %653, 1
+  %658 = icmp eq i64 %657, 0
+  br label %659
+659:
+  %660 = phi i64 [ %722, %720 ], [ %651, %650 ]
+  %661 = tail call i64 @llvm.cttz.i64(i64 %660, i1 false)
+  %662 = shl nuw nsw i64 %661, 3
+  %663 = add i64 %662, %643
+  %664 = inttoptr i64 %663 to ptr
+  %665 = load i64, ptr %664, align 8
+  %666 = and i64 %665, 4294967295
+  %667 = add nsw i64 %666, -1
+  %668 = mul nsw i64 %629, %667
+  %669 = add nsw i64 %668, %652
+  br i1 %654, label %670, label %687
+670:
+  %671 = phi i64 [ %684, %670 ], [ 0, %659 ]
+  %672 = phi i64 [ %683, %670 ], [ 0, %659 ]
+  %673 = shl nsw i64 %671, 3
+  %674 = add nsw i64 %673, %669
+  %675 = add nsw i64 %673, %619
+  %676 = inttoptr i64 %674 to ptr
+  %677 = load <4 x i64>, ptr %676, align 8
+  %678 = inttoptr i64 %675 to ptr
+  %679 = load <4 x i64>, ptr %678, align 8
+  %680 = icmp ne <4 x i64> %677, %679
+  %681 = bitcast <4 x i1> %680 to i4
+  %682 = zext i4 %681 to i64
+  %683 = or i64 %672, %682
+  %684 = add nuw nsw i64 %671, 4
+  %685 = add nuw nsw i64 %671, 8
+  %686 = icmp sgt i64 %685, %653
+  br i1 %686, label %687, label %670
+687:
+  %688 = phi i64 [ 0, %659 ], [ %684, %670 ]
+  %689 = phi i64 [ 0, %659 ], [ %683, %670 ]
+  br i1 %656, label %703, label %690
+690:
+  %691 = shl nsw i64 %688, 3
+  %692 = add nsw i64 %691, %669
+  %693 = add nsw i64 %691, %619
+  %694 = inttoptr i64 %692 to ptr
+  %695 = load <2 x i64>, ptr %694, align 8
+  %696 = inttoptr i64 %693 to ptr
+  %697 = load <2 x i64>, ptr %696, align 8
+  %698 = icmp ne <2 x i64> %695, %697
+  %699 = bitcast <2 x i1> %698 to i2
+  %700 = zext i2 %699 to i64
+  %701 = or i64 %689, %700
+  %702 = add nsw i64 %688, 2
+  br label %703
+703:
+  %704 = phi i64 [ %702, %690 ], [ %688, %687 ]
+  %705 = phi i64 [ %701, %690 ], [ %689, %687 ]
+  br i1 %658, label %717, label %706
+706:
+  %707 = shl i64 %704, 3
+  %708 = add i64 %707, %669
+  %709 = inttoptr i64 %708 to ptr
+  %710 = load i64, ptr %709, align 8
+  %711 = add i64 %707, %619
+  %712 = inttoptr i64 %711 to ptr
+  %713 = load i64, ptr %712, align 8
+  %714 = icmp ne i64 %710, %713
+  %715 = zext i1 %714 to i64
+  %716 = or i64 %705, %715
+  br label %717
+717:
+  %718 = phi i64 [ %716, %706 ], [ %705, %703 ]
+  %719 = icmp eq i64 %718, 0
+  br i1 %719, label %767, label %720
+720:
+  %721 = add nsw i64 %660, -1
+  %722 = and i64 %721, %660
+  %723 = icmp eq i64 %722, 0
+  br i1 %723, label %724, label %659
+724:
+  %725 = icmp eq <8 x i32> %646, zeroinitializer
+  %726 = bitcast <8 x i1> %725 to i8
+  %727 = icmp eq i8 %726, 0
+  br i1 %727, label %728, label %732
+728:
+  %729 = add nsw i64 %642, 64
+  %730 = and i64 %729, %632
+  %731 = add nuw nsw i64 %641, 1
+  br label %640
 732:
-  %733 = phi i64 [ %720, %722 ], [ %735, %855 ]
-  %734 = phi i64 [ %7, %722 ], [ %736, %855 ]
-  %735 = add nsw i64 %733, -1
-  %736 = add i64 %734, 1
-  %737 = load i64, ptr %8, align 8
-  %738 = shl nsw i64 %734, 3
-  %739 = load i64, ptr %1, align 8
-  %740 = mul nsw i64 %738, %739
-  %741 = add nsw i64 %740, %737
-  %742 = load i64, ptr %723, align 8
-  %743 = shl i64 %734, 2
-  %744 = add i64 %742, %743
-  %745 = inttoptr i64 %744 to ptr
-  %746 = load i32, ptr %745, align 4
-  %747 = zext i32 %746 to i64
-  %748 = load i64, ptr %724, align 8
-  %749 = icmp eq i64 %748, 0
-  %750 = icmp eq i32 %746, -1
-  %751 = select i1 %749, i1 true, i1 %750
-  br i1 %751, label %799, label %752
-752:
-  %753 = load i64, ptr %725, align 8
-  %754 = icmp eq i64 %753, 1
-  br i1 %754, label %755, label %759
-755:
-  %756 = shl i64 %739, 3
-  %757 = mul i64 %756, %747
-  %758 = add nsw i64 %757, %737
-  br label %858
-759:
-  %760 = load i64, ptr %726, align 8
-  %761 = icmp eq i64 %753, 0
-  br i1 %761, label %762, label %766
+  %733 = load i64, ptr %779, align 8
+  %734 = tail call i64 @llvm.smax.i64(i64 %641, i64 %733)
+  store i64 %734, ptr %779, align 8
+  %735 = tail call i8 @llvm.cttz.i8(i8 %726, i1 true)
+  %736 = shl nuw nsw i8 %735, 3
+  %737 = zext nneg i8 %736 to i64
+  %738 = add nsw i64 %643, %737
+  %739 = icmp eq i64 %738, 0
+  br i1 %739, label %767, label %740
+740:
+  %741 = phi i64 [ %738, %732 ], [ %622, %607 ]
+  %742 = icmp eq i64 %608, %390
+  br i1 %742, label %743, label %744
+743:
+  store i64 1, ptr %780, align 8
+  br label %767
+744:
+  %745 = shl nsw i64 %608, 4
+  %746 = add nsw i64 %745, %387
+  %747 = inttoptr i64 %746 to ptr
+  %748 = inttoptr i64 %619 to ptr
+  %749 = load <2 x i64>, ptr %748, align 8
+  store <2 x i64> %749, ptr %747, align 8
+  %750 = shl i64 %611, 2
+  %751 = add i64 %750, %3
+  %752 = inttoptr i64 %751 to ptr
+  %753 = load i32, ptr %752, align 4
+  %754 = shl i64 %608, 2
+  %755 = add i64 %754, %395
+  %756 = inttoptr i64 %755 to ptr
+  store i32 %753, ptr %756, align 4
+  %757 = add nsw i64 %608, 1
+  %758 = and i64 %617, -4294967296
+  %759 = or i64 %758, %757
+  %760 = inttoptr i64 %741 to ptr
+  store i64 %759, ptr %760, align 8
+  %761 = icmp eq i64 %613, 0
+  br i1 %761, label %764, label %762
 762:
-  %763 = inttoptr i64 %760 to ptr
-  %764 = load i64, ptr %763, align 8
-  %765 = icmp eq i64 %764, 0
-  br i1 %765, label %799, label %778
-766:
-  %767 = srem i64 %747, %753
-  %768 = sdiv i64 %747, %753
-  %769 = icmp eq i64 %767, 0
-  %770 = tail call i64 @llvm.smin.i64(i64 %753, i64 0)
-  %771 = select i1 %769, i64 0, i64 %770
-  %772 = add nsw i64 %771, %767
-  %773 = shl i64 %772, 3
-  %774 = add i64 %773, %760
-  %775 = inttoptr i64 %774 to ptr
-  %776 = load i64, ptr %775, align 8
-  %777 = icmp eq i64 %776, 0
-  br i1 %777, label %799, label %782
-778:
-  %779 = phi i64 [ %776, %782 ], [ %764, %762 ]
-  %780 = phi i64 [ %789, %782 ], [ 0, %762 ]
-  %781 = add nsw i64 %780, %779
-  br label %858
-782:
-  %783 = icmp slt i64 %753, 0
-  %784 = icmp ne i64 %767, 0
-  %785 = and i1 %783, %784
-  %786 = sext i1 %785 to i64
-  %787 = add nsw i64 %768, %786
-  %788 = shl i64 %739, 3
-  %789 = mul i64 %788, %787
-  br label %778
+  %763 = phi i64 [ %757, %744 ], [ %768, %767 ]
+  br label %607
+764:
+  %765 = phi i64 [ %782, %781 ], [ %782, %605 ], [ %768, %767 ], [ %757, %744 ]
+  %766 = icmp sgt i64 %783, 1
+  br i1 %766, label %781, label %1042
+767:
+  %768 = phi i64 [ %608, %732 ], [ %390, %743 ], [ %608, %717 ]
+  %769 = icmp eq i64 %613, 0
+  br i1 %769, label %764, label %762
+770:
+  %771 = urem i64 %4, 60
+  %772 = icmp ne i64 %771, 0
+  %773 = udiv i64 %4, 60
+  %774 = zext i1 %772 to i64
+  %775 = add nuw nsw i64 %773, %774
+  %776 = icmp eq i64 %775, 0
+  br i1 %776, label %1042, label %777
+777:
+  %778 = getelementptr i8, ptr %1, i64 112
+  %779 = getelementptr i8, ptr %1, i64 120
+  %780 = getelementptr i8, ptr %1, i64 152
+  br label %781
+781:
+  %782 = phi i64 [ %388, %777 ], [ %765, %764 ]
+  %783 = phi i64 [ %775, %777 ], [ %785, %764 ]
+  %784 = phi i64 [ 0, %777 ], [ %786, %764 ]
+  %785 = add nsw i64 %783, -1
+  %786 = add i64 %784, 60
+  %787 = tail call i64 @llvm.smin.i64(i64 %786, i64 %4)
+  %788 = sub i64 %787, %784
+  %789 = icmp slt i64 %788, 1
+  br i1 %789, label %764, label %790
 790:
-  %791 = load i64, ptr %727, align 8
-  %792 = load i64, ptr %728, align 8
-  %793 = icmp eq i64 %791, %792
-  br i1 %793, label %794, label %799
-794:
-  %795 = load i64, ptr %716, align 8
-  %796 = inttoptr i64 %748 to ptr
-  %797 = tail call i64 %796(i64 %741, i64 %859)
-  %798 = and i64 %797, %795
-  br label %802
-799:
-  %800 = phi i64 [ %859, %790 ], [ 0, %858 ], [ 0, %732 ], [ 0, %766 ], [ 0, %762 ]
-  %801 = load i64, ptr %716, align 8
-  br label %802
-802:
-  %803 = phi i64 [ %859, %794 ], [ %800, %799 ]
-  %804 = phi i64 [ %798, %794 ], [ %801, %799 ]
-  %805 = icmp eq i64 %804, 0
-  br i1 %805, label %855, label %806
-806:
-  %807 = load i64, ptr %727, align 8
-  %808 = load i64, ptr %729, align 8
-  %809 = inttoptr i64 %807 to ptr
-  %810 = tail call i64 %809(i64 %741, i64 %803, i64 %804, i64 %808)
-  %811 = icmp eq i64 %810, 0
-  br i1 %811, label %855, label %812
-812:
-  %813 = phi i64 [ %852, %851 ], [ %810, %806 ]
-  %814 = phi i64 [ %853, %851 ], [ 0, %806 ]
-  %815 = and i64 %813, 1
-  %816 = icmp eq i64 %815, 0
-  br i1 %816, label %851, label %817
+  %791 = phi i64 [ %814, %790 ], [ 0, %781 ]
+  %792 = phi i64 [ %794, %790 ], [ %788, %781 ]
+  %793 = phi i64 [ %795, %790 ], [ %784, %781 ]
+  %794 = add nsw i64 %792, -1
+  %795 = add i64 %793, 1
+  %796 = shl i64 %793, 3
+  %797 = add i64 %796, %392
+  %798 = inttoptr i64 %797 to ptr
+  %799 = load i64, ptr %798, align 8
+  %800 = icmp eq i64 %799, %387
+  %801 = shl nsw i64 %793, 4
+  %802 = add nsw i64 %801, %2
+  %803 = inttoptr i64 %799 to ptr
+  %804 = load <2 x i64>, ptr %803, align 8
+  %805 = inttoptr i64 %802 to ptr
+  %806 = load <2 x i64>, ptr %805, align 8
+  %807 = icmp ne <2 x i64> %804, %806
+  %808 = bitcast <2 x i1> %807 to i2
+  %809 = icmp ne i2 %808, 0
+  %810 = or i1 %800, %809
+  %811 = zext i1 %810 to i64
+  %812 = sub nsw i64 %793, %784
+  %813 = shl nuw i64 %811, %812
+  %814 = or i64 %813, %791
+  %815 = icmp samesign ugt i64 %792, 1
+  br i1 %815, label %790, label %605
+816:
+  br i1 %20, label %1042, label %987
 817:
-  %818 = load i64, ptr %730, align 8
-  %819 = shl i64 %814, 3
-  %820 = add i64 %818, %819
-  %821 = inttoptr i64 %820 to ptr
-  %822 = load i64, ptr %821, align 8
-  %823 = icmp slt i64 %822, 1
-  br i1 %823, label %849, label %824
-824:
-  %825 = add nsw i64 %822, -1
-  %826 = load i64, ptr %8, align 8
-  %827 = load i64, ptr %1, align 8
-  %828 = shl nsw i64 %827, 3
-  %829 = mul nsw i64 %828, %734
-  %830 = add nsw i64 %829, %826
-  %831 = mul nsw i64 %828, %825
-  %832 = add nsw i64 %831, %826
-  %833 = tail call i64 @llvm.smax.i64(i64 %827, i64 0)
-  br label %834
-834:
-  %835 = phi i64 [ 0, %824 ], [ %840, %839 ]
-  %836 = icmp eq i64 %835, %833
-  br i1 %836, label %850, label %839
-837:
-  %838 = icmp ult i64 %844, %847
-  br i1 %838, label %849, label %850
-839:
-  %840 = add nuw i64 %835, 1
-  %841 = shl i64 %835, 3
-  %842 = add i64 %830, %841
-  %843 = inttoptr i64 %842 to ptr
-  %844 = load i64, ptr %843, align 8
-  %845 = add i64 %832, %841
-  %846 = inttoptr i64 %845 to ptr
-  %847 = load i64, ptr %846, align 8
-  %848 = icmp eq i64 %844, %847
-  br i1 %848, label %834, label %837
-849:
-  store i64 %736, ptr %821, align 8
-  br label %850
-850:
-  store i64 1, ptr %731, align 8
-  br label %851
-851:
-  %852 = ashr i64 %813, 1
-  %853 = add nuw nsw i64 %814, 1
-  %854 = icmp eq i64 %852, 0
-  br i1 %854, label %855, label %812
-855:
-  %856 = icmp sgt i64 %733, 1
-  br i1 %856, label %732, label %857
-857:
+  %818 = icmp eq i64 %1040, 0
+  br i1 %818, label %981, label %819
+819:
+  %820 = phi i64 [ %980, %979 ], [ %999, %817 ]
+  %821 = phi i64 [ %825, %979 ], [ %1040, %817 ]
+  %822 = tail call i64 @llvm.cttz.i64(i64 %821, i1 true)
+  %823 = add nsw i64 %822, %1001
+  %824 = add nsw i64 %821, -1
+  %825 = and i64 %824, %821
+  %826 = shl i64 %823, 3
+  %827 = add i64 %826, %391
+  %828 = inttoptr i64 %827 to ptr
+  %829 = load i64, ptr %828, align 8
+  %830 = mul nsw i64 %823, 24
+  %831 = add nsw i64 %830, %2
+  %832 = add i64 %826, %393
+  %833 = inttoptr i64 %832 to ptr
+  %834 = load i64, ptr %833, align 8
+  %835 = inttoptr i64 %834 to ptr
+  %836 = load i64, ptr %835, align 8
+  %837 = icmp eq i64 %836, 0
+  br i1 %837, label %952, label %838
+838:
+  %839 = load i64, ptr %10, align 8
+  %840 = load i64, ptr %1, align 8
+  %841 = shl nsw i64 %840, 3
+  %842 = load i64, ptr %995, align 8
+  %843 = shl i64 64, %842
+  %844 = add nsw i64 %843, -1
+  %845 = sub nsw i64 64, %842
+  %846 = lshr i64 %829, %845
+  %847 = shl nsw i64 %846, 6
+  %848 = lshr i64 %829, 32
+  %849 = trunc nuw i64 %848 to i32
+  %850 = insertelement <8 x i32> poison, i32 %849, i64 0
+  %851 = shufflevector <8 x i32> %850, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %852
+852:
+  %853 = phi i64 [ %847, %838 ], [ %942, %940 ]
+  %854 = phi i64 [ 0, %838 ], [ %943, %940 ]
+  %855 = add nsw i64 %853, %839
+  %856 = inttoptr i64 %855 to ptr
+  %857 = load <16 x i32>, ptr %856, align 64
+  %858 = shufflevector <16 x i32> %857, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %859 = icmp eq <8 x i32> %858, %851
+  %860 = bitcast <8 x i1> %859 to i8
+  %861 = icmp eq i8 %860, 0
+  br i1 %861, label %936, label %862
+862:
+  %863 = zext i8 %860 to i64
+  %864 = load i64, ptr %8, align 8
+  %865 = load i64, ptr %79, align 8
+  %866 = icmp sgt i64 %865, 3
+  %867 = and i64 %865, 2
+  %868 = icmp eq i64 %867, 0
+  %869 = and i64 %865, 1
+  %870 = icmp eq i64 %869, 0
+  br label %871
+871:
+  %872 = phi i64 [ %934, %932 ], [ %863, %862 ]
+  %873 = tail call i64 @llvm.cttz.i64(i64 %872, i1 false)
+  %874 = shl nuw nsw i64 %873, 3
+  %875 = add i64 %874, %855
+  %876 = inttoptr i64 %875 to ptr
+  %877 = load i64, ptr %876, align 8
+  %878 = and i64 %877, 4294967295
+  %879 = add nsw i64 %878, -1
+  %880 = mul nsw i64 %841, %879
+  %881 = add nsw i64 %880, %864
+  br i1 %866, label %882, label %899
+882:
+  %883 = phi i64 [ %895, %882 ], [ 0, %871 ]
+  %884 = phi i64 [ %896, %882 ], [ 0, %871 ]
+  %885 = shl nsw i64 %884, 3
+  %886 = add nsw i64 %885, %881
+  %887 = add nsw i64 %885, %831
+  %888 = inttoptr i64 %886 to ptr
+  %889 = load <4 x i64>, ptr %888, align 8
+  %890 = inttoptr i64 %887 to ptr
+  %891 = load <4 x i64>, ptr %890, align 8
+  %892 = icmp ne <4 x i64> %889, %891
+  %893 = bitcast <4 x i1> %892 to i4
+  %894 = zext i4 %893 to i64
+  %895 = or i64 %883, %894
+  %896 = add nuw nsw i64 %884, 4
+  %897 = add nuw nsw i64 %884, 8
+  %898 = icmp sgt i64 %897, %865
+  br i1 %898, label %899, label %882
+899:
+  %900 = phi i64 [ 0, %871 ], [ %895, %882 ]
+  %901 = phi i64 [ 0, %871 ], [ %896, %882 ]
+  br i1 %868, label %915, label %902
+902:
+  %903 = shl nsw i64 %901, 3
+  %904 = add nsw i64 %903, %881
+  %905 = add nsw i64 %903, %831
+  %906 = inttoptr i64 %904 to ptr
+  %907 = load <2 x i64>, ptr %906, align 8
+  %908 = inttoptr i64 %905 to ptr
+  %909 = load <2 x i64>, ptr %908, align 8
+  %910 = icmp ne <2 x i64> %907, %909
+  %911 = bitcast <2 x i1> %910 to i2
+  %912 = zext i2 %911 to i64
+  %913 = or i64 %900, %912
+  %914 = add nsw i64 %901, 2
+  br label %915
+915:
+  %916 = phi i64 [ %913, %902 ], [ %900, %899 ]
+  %917 = phi i64 [ %914, %902 ], [ %901, %899 ]
+  br i1 %870, label %929, label %918
+918:
+  %919 = shl i64 %917, 3
+  %920 = add i64 %919, %881
+  %921 = inttoptr i64 %920 to ptr
+  %922 = load i64, ptr %921, align 8
+  %923 = add i64 %919, %831
+  %924 = inttoptr i64 %923 to ptr
+  %925 = load i64, ptr %924, align 8
+  %926 = icmp ne i64 %922, %925
+  %927 = zext i1 %926 to i64
+  %928 = or i64 %916, %927
+  br label %929
+929:
+  %930 = phi i64 [ %928, %918 ], [ %916, %915 ]
+  %931 = icmp eq i64 %930, 0
+  br i1 %931, label %984, label %932
+932:
+  %933 = add nsw i64 %872, -1
+  %934 = and i64 %933, %872
+  %935 = icmp eq i64 %934, 0
+  br i1 %935, label %936, label %871
+936:
+  %937 = icmp eq <8 x i32> %858, zeroinitializer
+  %938 = bitcast <8 x i1> %937 to i8
+  %939 = icmp eq i8 %938, 0
+  br i1 %939, label %940, label %944
+940:
+  %941 = add nsw i64 %853, 64
+  %942 = and i64 %941, %844
+  %943 = add nuw nsw i64 %854, 1
+  br label %852
+944:
+  %945 = load i64, ptr %996, align 8
+  %946 = tail call i64 @llvm.smax.i64(i64 %854, i64 %945)
+  store i64 %946, ptr %996, align 8
+  %947 = tail call i8 @llvm.cttz.i8(i8 %938, i1 true)
+  %948 = shl nuw nsw i8 %947, 3
+  %949 = zext nneg i8 %948 to i64
+  %950 = add nsw i64 %855, %949
+  %951 = icmp eq i64 %950, 0
+  br i1 %951, label %984, label %952
+952:
+  %953 = phi i64 [ %950, %944 ], [ %834, %819 ]
+  %954 = icmp eq i64 %820, %390
+  br i1 %954, label %955, label %956
+955:
+  store i64 1, ptr %997, align 8
+  br label %984
+956:
+  %957 = mul nsw i64 %820, 24
+  %958 = add nsw i64 %957, %387
+  %959 = inttoptr i64 %958 to ptr
+  %960 = inttoptr i64 %831 to ptr
+  %961 = load <2 x i64>, ptr %960, align 8
+  store <2 x i64> %961, ptr %959, align 8
+  %962 = add i64 %831, 16
+  %963 = inttoptr i64 %962 to ptr
+  %964 = load i64, ptr %963, align 8
+  %965 = add i64 %958, 16
+  %966 = inttoptr i64 %965 to ptr
+  store i64 %964, ptr %966, align 8
+  %967 = shl i64 %823, 2
+  %968 = add i64 %967, %3
+  %969 = inttoptr i64 %968 to ptr
+  %970 = load i32, ptr %969, align 4
+  %971 = shl i64 %820, 2
+  %972 = add i64 %971, %395
+  %973 = inttoptr i64 %972 to ptr
+  store i32 %970, ptr %973, align 4
+  %974 = add nsw i64 %820, 1
+  %975 = and i64 %829, -4294967296
+  %976 = or i64 %975, %974
+  %977 = inttoptr i64 %953 to ptr
+  store i64 %976, ptr %977, align 8
+  %978 = icmp eq i64 %825, 0
+  br i1 %978, label %981, label %979
+979:
+  %980 = phi i64 [ %974, %956 ], [ %985, %984 ]
+  br label %819
+981:
+  %982 = phi i64 [ %999, %998 ], [ %999, %817 ], [ %985, %984 ], [ %974, %956 ]
+  %983 = icmp sgt i64 %1000, 1
+  br i1 %983, label %998, label %1042
+984:
+  %985 = phi i64 [ %820, %944 ], [ %390, %955 ], [ %820, %929 ]
+  %986 = icmp eq i64 %825, 0
+  br i1 %986, label %981, label %979
+987:
+  %988 = urem i64 %4, 60
+  %989 = icmp ne i64 %988, 0
+  %990 = udiv i64 %4, 60
+  %991 = zext i1 %989 to i64
+  %992 = add nuw nsw i64 %990, %991
+  %993 = icmp eq i64 %992, 0
+  br i1 %993, label %1042, label %994
+994:
+  %995 = getelementptr i8, ptr %1, i64 112
+  %996 = getelementptr i8, ptr %1, i64 120
+  %997 = getelementptr i8, ptr %1, i64 152
+  br label %998
+998:
+  %999 = phi i64 [ %388, %994 ], [ %982, %981 ]
+  %1000 = phi i64 [ %992, %994 ], [ %1002, %981 ]
+  %1001 = phi i64 [ 0, %994 ], [ %1003, %981 ]
+  %1002 = add nsw i64 %1000, -1
+  %1003 = add i64 %1001, 60
+  %1004 = tail call i64 @llvm.smin.i64(i64 %1003, i64 %4)
+  %1005 = sub i64 %1004, %1001
+  %1006 = icmp slt i64 %1005, 1
+  br i1 %1006, label %981, label %1007
+1007:
+  %1008 = phi i64 [ %1040, %1007 ], [ 0, %998 ]
+  %1009 = phi i64 [ %1011, %1007 ], [ %1005, %998 ]
+  %1010 = phi i64 [ %1012, %1007 ], [ %1001, %998 ]
+  %1011 = add nsw i64 %1009, -1
+  %1012 = add i64 %1010, 1
+  %1013 = shl i64 %1010, 3
+  %1014 = add i64 %1013, %392
+  %1015 = inttoptr i64 %1014 to ptr
+  %1016 = load i64, ptr %1015, align 8
+  %1017 = icmp eq i64 %1016, %387
+  %1018 = mul nsw i64 %1010, 24
+  %1019 = add nsw i64 %1018, %2
+  %1020 = inttoptr i64 %1016 to ptr
+  %1021 = load <2 x i64>, ptr %1020, align 8
+  %1022 = inttoptr i64 %1019 to ptr
+  %1023 = load <2 x i64>, ptr %1022, align 8
+  %1024 = icmp ne <2 x i64> %1021, %1023
+  %1025 = bitcast <2 x i1> %1024 to i2
+  %1026 = add i64 %1016, 16
+  %1027 = inttoptr i64 %1026 to ptr
+  %1028 = load i64, ptr %1027, align 8
+  %1029 = add i64 %1019, 16
+  %1030 = inttoptr i64 %1029 to ptr
+  %1031 = load i64, ptr %1030, align 8
+  %1032 = icmp ne i64 %1028, %1031
+  %1033 = zext i1 %1032 to i2
+  %1034 = or i2 %1033, %1025
+  %1035 = icmp ne i2 %1034, 0
+  %1036 = or i1 %1017, %1035
+  %1037 = zext i1 %1036 to i64
+  %1038 = sub nsw i64 %1010, %1001
+  %1039 = shl nuw i64 %1037, %1038
+  %1040 = or i64 %1039, %1008
+  %1041 = icmp samesign ugt i64 %1009, 1
+  br i1 %1041, label %1007, label %817
+1042:
+  %1043 = phi i64 [ %556, %555 ], [ %982, %981 ], [ %348, %347 ], [ %86, %353 ], [ %86, %83 ], [ %388, %561 ], [ %388, %396 ], [ %388, %770 ], [ %388, %604 ], [ %388, %987 ], [ %388, %816 ], [ %765, %764 ]
+  store i64 %1043, ptr %6, align 8
+  %1044 = getelementptr i8, ptr %1, i64 48
+  %1045 = load i64, ptr %1044, align 8
+  %1046 = icmp eq i64 %1045, 0
+  br i1 %1046, label %1228, label %1047
+1047:
+  %1048 = load i64, ptr %1, align 8
+  %1049 = shl nsw i64 %1048, 3
+  %1050 = sub i64 %1043, %7
+  %1051 = icmp slt i64 %1050, 1
+  br i1 %1051, label %1228, label %1210
+1052:
+  %1053 = phi i64 [ %1215, %1217 ], [ %1055, %1208 ]
+  %1054 = phi i64 [ %7, %1217 ], [ %1056, %1208 ]
+  %1055 = add nsw i64 %1053, -1
+  %1056 = add i64 %1054, 60
+  %1057 = load i64, ptr %6, align 8
+  %1058 = icmp slt i64 %1056, %1057
+  %1059 = sub nsw i64 %1057, %1054
+  %1060 = select i1 %1058, i64 60, i64 %1059
+  %1061 = load i64, ptr %1218, align 8
+  %1062 = icmp eq i64 %1061, 0
+  br i1 %1062, label %1071, label %1063
+1063:
+  %1064 = load i64, ptr %8, align 8
+  %1065 = mul nsw i64 %1054, %1049
+  %1066 = add nsw i64 %1064, %1065
+  %1067 = load i64, ptr %1044, align 8
+  %1068 = load i64, ptr %1219, align 8
+  %1069 = inttoptr i64 %1061 to ptr
+  %1070 = tail call i64 %1069(i64 %1066, i64 %1060, i64 %1067, i64 %1068)
+  br label %1074
+1071:
+  %1072 = shl nsw i64 -1, %1060
+  %1073 = xor i64 %1072, -1
+  br label %1074
+1074:
+  %1075 = phi i64 [ %1070, %1063 ], [ %1073, %1071 ]
+  %1076 = icmp eq i64 %1075, 0
+  br i1 %1076, label %1208, label %1077
+1077:
+  %1078 = phi i64 [ %1082, %1206 ], [ %1075, %1074 ]
+  %1079 = tail call i64 @llvm.cttz.i64(i64 %1078, i1 true)
+  %1080 = add nsw i64 %1079, %1054
+  %1081 = add nsw i64 %1078, -1
+  %1082 = and i64 %1081, %1078
+  %1083 = load i64, ptr %8, align 8
+  %1084 = mul nsw i64 %1080, %1049
+  %1085 = add nsw i64 %1084, %1083
+  %1086 = load i64, ptr %1220, align 8
+  %1087 = shl i64 %1080, 2
+  %1088 = add i64 %1087, %1086
+  %1089 = inttoptr i64 %1088 to ptr
+  %1090 = load i32, ptr %1089, align 4
+  %1091 = zext i32 %1090 to i64
+  %1092 = load i64, ptr %1221, align 8
+  %1093 = icmp eq i64 %1092, 0
+  %1094 = icmp eq i32 %1090, -1
+  %1095 = select i1 %1093, i1 true, i1 %1094
+  br i1 %1095, label %1148, label %1096
+1096:
+  %1097 = load i64, ptr %1222, align 8
+  %1098 = icmp eq i64 %1097, 1
+  br i1 %1098, label %1099, label %1104
+1099:
+  %1100 = shl nuw nsw i64 %1091, 3
+  %1101 = load i64, ptr %1, align 8
+  %1102 = mul nsw i64 %1100, %1101
+  %1103 = add nsw i64 %1102, %1083
+  br label %1136
+1104:
+  %1105 = load i64, ptr %1223, align 8
+  %1106 = icmp eq i64 %1097, 0
+  br i1 %1106, label %1107, label %1111
+1107:
+  %1108 = inttoptr i64 %1105 to ptr
+  %1109 = load i64, ptr %1108, align 8
+  %1110 = icmp eq i64 %1109, 0
+  br i1 %1110, label %1148, label %1123
+1111:
+  %1112 = srem i64 %1091, %1097
+  %1113 = sdiv i64 %1091, %1097
+  %1114 = icmp eq i64 %1112, 0
+  %1115 = tail call i64 @llvm.smin.i64(i64 %1097, i64 0)
+  %1116 = select i1 %1114, i64 0, i64 %1115
+  %1117 = add nsw i64 %1116, %1112
+  %1118 = shl i64 %1117, 3
+  %1119 = add i64 %1118, %1105
+  %1120 = inttoptr i64 %1119 to ptr
+  %1121 = load i64, ptr %1120, align 8
+  %1122 = icmp eq i64 %1121, 0
+  br i1 %1122, label %1148, label %1129
+1123:
+  %1124 = phi i64 [ %1121, %1129 ], [ %1109, %1107 ]
+  %1125 = phi i64 [ %1135, %1129 ], [ 0, %1107 ]
+  %1126 = load i64, ptr %1, align 8
+  %1127 = mul nsw i64 %1126, %1125
+  %1128 = add nsw i64 %1127, %1124
+  br label %1136
+1129:
+  %1130 = icmp slt i64 %1097, 0
+  %1131 = icmp ne i64 %1112, 0
+  %1132 = and i1 %1130, %1131
+  %1133 = sext i1 %1132 to i64
+  %1134 = add nsw i64 %1113, %1133
+  %1135 = shl nsw i64 %1134, 3
+  br label %1123
+1136:
+  %1137 = phi i64 [ %1128, %1123 ], [ %1103, %1099 ]
+  %1138 = icmp eq i64 %1137, 0
+  br i1 %1138, label %1148, label %1139
+1139:
+  %1140 = load i64, ptr %1224, align 8
+  %1141 = load i64, ptr %1225, align 8
+  %1142 = icmp eq i64 %1140, %1141
+  br i1 %1142, label %1143, label %1148
+1143:
+  %1144 = load i64, ptr %1044, align 8
+  %1145 = inttoptr i64 %1092 to ptr
+  %1146 = tail call i64 %1145(i64 %1085, i64 %1137)
+  %1147 = and i64 %1146, %1144
+  br label %1151
+1148:
+  %1149 = phi i64 [ 0, %1136 ], [ %1137, %1139 ], [ 0, %1077 ], [ 0, %1111 ], [ 0, %1107 ]
+  %1150 = load i64, ptr %1044, align 8
+  br label %1151
+1151:
+  %1152 = phi i64 [ %1137, %1143 ], [ %1149, %1148 ]
+  %1153 = phi i64 [ %1147, %1143 ], [ %1150, %1148 ]
+  %1154 = icmp eq i64 %1153, 0
+  br i1 %1154, label %1206, label %1155
+1155:
+  %1156 = load i64, ptr %1224, align 8
+  %1157 = load i64, ptr %1219, align 8
+  %1158 = inttoptr i64 %1156 to ptr
+  %1159 = tail call i64 %1158(i64 %1085, i64 %1152, i64 %1153, i64 %1157)
+  %1160 = icmp eq i64 %1159, 0
+  br i1 %1160, label %1206, label %1161
+1161:
+  %1162 = add nsw i64 %1080, 1
+  br label %1163
+1163:
+  %1164 = phi i64 [ %1203, %1202 ], [ %1159, %1161 ]
+  %1165 = phi i64 [ %1204, %1202 ], [ 0, %1161 ]
+  %1166 = and i64 %1164, 1
+  %1167 = icmp eq i64 %1166, 0
+  br i1 %1167, label %1202, label %1168
+1168:
+  %1169 = load i64, ptr %1226, align 8
+  %1170 = shl i64 %1165, 3
+  %1171 = add i64 %1169, %1170
+  %1172 = inttoptr i64 %1171 to ptr
+  %1173 = load i64, ptr %1172, align 8
+  %1174 = icmp slt i64 %1173, 1
+  br i1 %1174, label %1200, label %1175
+1175:
+  %1176 = add nsw i64 %1173, -1
+  %1177 = load i64, ptr %8, align 8
+  %1178 = load i64, ptr %1, align 8
+  %1179 = shl nsw i64 %1178, 3
+  %1180 = mul nsw i64 %1179, %1080
+  %1181 = add nsw i64 %1180, %1177
+  %1182 = mul nsw i64 %1179, %1176
+  %1183 = add nsw i64 %1182, %1177
+  %1184 = tail call i64 @llvm.smax.i64(i64 %1178, i64 0)
+  br label %1185
+1185:
+  %1186 = phi i64 [ 0, %1175 ], [ %1191, %1190 ]
+  %1187 = icmp eq i64 %1186, %1184
+  br i1 %1187, label %1201, label %1190
+1188:
+  %1189 = icmp ult i64 %1195, %1198
+  br i1 %1189, label %1200, label %1201
+1190:
+  %1191 = add nuw i64 %1186, 1
+  %1192 = shl i64 %1186, 3
+  %1193 = add i64 %1181, %1192
+  %1194 = inttoptr i64 %1193 to ptr
+  %1195 = load i64, ptr %1194, align 8
+  %1196 = add i64 %1183, %1192
+  %1197 = inttoptr i64 %1196 to ptr
+  %1198 = load i64, ptr %1197, align 8
+  %1199 = icmp eq i64 %1195, %1198
+  br i1 %1199, label %1185, label %1188
+1200:
+  store i64 %1162, ptr %1172, align 8
+  br label %1201
+1201:
+  store i64 1, ptr %1227, align 8
+  br label %1202
+1202:
+  %1203 = ashr i64 %1164, 1
+  %1204 = add nuw nsw i64 %1165, 1
+  %1205 = icmp eq i64 %1203, 0
+  br i1 %1205, label %1206, label %1163
+1206:
+  %1207 = icmp eq i64 %1082, 0
+  br i1 %1207, label %1208, label %1077
+1208:
+  %1209 = icmp sgt i64 %1053, 1
+  br i1 %1209, label %1052, label %1228
+1210:
+  %1211 = urem i64 %1050, 60
+  %1212 = icmp ne i64 %1211, 0
+  %1213 = udiv i64 %1050, 60
+  %1214 = zext i1 %1212 to i64
+  %1215 = add nuw nsw i64 %1213, %1214
+  %1216 = icmp eq i64 %1215, 0
+  br i1 %1216, label %1228, label %1217
+1217:
+  %1218 = getelementptr i8, ptr %1, i64 384
+  %1219 = getelementptr i8, ptr %1, i64 392
+  %1220 = getelementptr i8, ptr %1, i64 96
+  %1221 = getelementptr i8, ptr %1, i64 24
+  %1222 = getelementptr i8, ptr %1, i64 72
+  %1223 = getelementptr i8, ptr %1, i64 88
+  %1224 = getelementptr i8, ptr %1, i64 376
+  %1225 = getelementptr i8, ptr %1, i64 16
+  %1226 = getelementptr i8, ptr %1, i64 312
+  %1227 = getelementptr i8, ptr %1, i64 320
+  br label %1052
+1228:
   store ptr null, ptr %0, align 8
   ret void
-858:
-  %859 = phi i64 [ %781, %778 ], [ %758, %755 ]
-  %860 = icmp eq i64 %859, 0
-  br i1 %860, label %799, label %790
 }
 define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1, i64 %2, i64 %3) nounwind {
   %5 = load i64, ptr %1, align 8
@@ -1269,7 +1679,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %14 = load i64, ptr %13, align 8
   %15 = getelementptr i8, ptr %0, i64 368
   %16 = load i64, ptr %15, align 8
-  %17 = getelementptr i8, ptr %0, i64 384
+  %17 = getelementptr i8, ptr %0, i64 392
   %18 = load i64, ptr %17, align 8
   %19 = getelementptr i8, ptr %0, i64 296
   %20 = load i64, ptr %19, align 8
@@ -1281,7 +1691,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %25 = icmp sgt i64 %5, 4
   br i1 %25, label %30, label %26
 26:
-  %27 = getelementptr i8, ptr %0, i64 392
+  %27 = getelementptr i8, ptr %0, i64 400
   %28 = load i64, ptr %27, align 8
   %29 = icmp slt i64 %28, %5
   br label %30
@@ -1327,1937 +1737,2032 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %69 = getelementptr i8, ptr %0, i64 224
   %70 = getelementptr i8, ptr %0, i64 8
   %71 = getelementptr i8, ptr %0, i64 240
-  %72 = getelementptr i8, ptr %0, i64 400
+  %72 = getelementptr i8, ptr %0, i64 408
   %73 = getelementptr i8, ptr %0, i64 248
-  %74 = getelementptr i8, ptr %0, i64 392
-  %75 = getelementptr i8, ptr %0, i64 328
-  %76 = getelementptr i8, ptr %0, i64 152
-  %77 = getelementptr i8, ptr %0, i64 176
-  %78 = getelementptr i8, ptr %0, i64 184
-  %79 = getelementptr i8, ptr %0, i64 200
-  %80 = getelementptr i8, ptr %0, i64 344
-  %81 = getelementptr i8, ptr %0, i64 352
-  %82 = getelementptr i8, ptr %0, i64 192
-  br label %83
-83:
-  %84 = phi i64 [ %44, %30 ], [ %1670, %1668 ]
-  %85 = phi i64 [ %42, %30 ], [ %1571, %1668 ]
-  br label %86
-86:
-  %87 = load i64, ptr %45, align 8
-  %88 = icmp eq i64 %85, %87
-  br i1 %88, label %89, label %140
-89:
-  %90 = load i64, ptr %13, align 8
-  %91 = icmp sgt i64 %90, 1
-  br i1 %91, label %1724, label %92
-92:
-  %93 = load i64, ptr %64, align 8
-  %94 = icmp eq i64 %93, 0
-  br i1 %94, label %95, label %1724
-95:
-  %96 = load i64, ptr %47, align 8
-  %97 = icmp eq i64 %96, %85
-  br i1 %97, label %1724, label %98
-98:
-  %99 = load i64, ptr %77, align 8
-  %100 = load i64, ptr %78, align 8
-  %101 = icmp eq i64 %99, %100
-  br i1 %101, label %1724, label %102
-102:
-  %103 = load i64, ptr %79, align 8
-  %104 = icmp eq i64 %103, 1024
-  br i1 %104, label %1724, label %105
-105:
-  %106 = load i64, ptr %80, align 8
-  %107 = load i64, ptr %75, align 8
-  %108 = inttoptr i64 %106 to ptr
-  store i64 %107, ptr %108, align 8
-  %109 = load i64, ptr %9, align 8
-  %110 = inttoptr i64 %109 to ptr
-  %111 = load i64, ptr %110, align 8
-  %112 = add i64 %106, 8
-  %113 = inttoptr i64 %112 to ptr
-  store i64 %111, ptr %113, align 8
-  %114 = load i64, ptr %81, align 8
-  %115 = icmp slt i64 %114, 1
-  br i1 %115, label %129, label %116
-116:
-  %117 = add i64 %106, 16
-  br label %118
+  %74 = getelementptr i8, ptr %0, i64 104
+  %75 = getelementptr i8, ptr %0, i64 112
+  %76 = getelementptr i8, ptr %0, i64 400
+  %77 = getelementptr i8, ptr %0, i64 328
+  %78 = getelementptr i8, ptr %0, i64 152
+  %79 = getelementptr i8, ptr %0, i64 176
+  %80 = getelementptr i8, ptr %0, i64 184
+  %81 = getelementptr i8, ptr %0, i64 200
+  %82 = getelementptr i8, ptr %0, i64 344
+  %83 = getelementptr i8, ptr %0, i64 352
+  %84 = getelementptr i8, ptr %0, i64 192
+  br label %85
+85:
+  %86 = phi i64 [ %44, %30 ], [ %1748, %1746 ]
+  %87 = phi i64 [ %42, %30 ], [ %1640, %1746 ]
+  br label %88
+88:
+  %89 = load i64, ptr %45, align 8
+  %90 = icmp eq i64 %87, %89
+  br i1 %90, label %91, label %142
+91:
+  %92 = load i64, ptr %13, align 8
+  %93 = icmp sgt i64 %92, 1
+  br i1 %93, label %1802, label %94
+94:
+  %95 = load i64, ptr %64, align 8
+  %96 = icmp eq i64 %95, 0
+  br i1 %96, label %97, label %1802
+97:
+  %98 = load i64, ptr %47, align 8
+  %99 = icmp eq i64 %98, %87
+  br i1 %99, label %1802, label %100
+100:
+  %101 = load i64, ptr %79, align 8
+  %102 = load i64, ptr %80, align 8
+  %103 = icmp eq i64 %101, %102
+  br i1 %103, label %1802, label %104
+104:
+  %105 = load i64, ptr %81, align 8
+  %106 = icmp eq i64 %105, 1024
+  br i1 %106, label %1802, label %107
+107:
+  %108 = load i64, ptr %82, align 8
+  %109 = load i64, ptr %77, align 8
+  %110 = inttoptr i64 %108 to ptr
+  store i64 %109, ptr %110, align 8
+  %111 = load i64, ptr %9, align 8
+  %112 = inttoptr i64 %111 to ptr
+  %113 = load i64, ptr %112, align 8
+  %114 = add i64 %108, 8
+  %115 = inttoptr i64 %114 to ptr
+  store i64 %113, ptr %115, align 8
+  %116 = load i64, ptr %83, align 8
+  %117 = icmp slt i64 %116, 1
+  br i1 %117, label %131, label %118
 118:
-  %119 = phi i64 [ 0, %116 ], [ %120, %118 ]
-  %120 = add nuw nsw i64 %119, 1
-  %121 = shl i64 %119, 3
-  %122 = load i64, ptr %19, align 8
-  %123 = add i64 %122, %121
-  %124 = inttoptr i64 %123 to ptr
-  %125 = load i64, ptr %124, align 8
-  %126 = add i64 %117, %121
-  %127 = inttoptr i64 %126 to ptr
-  store i64 %125, ptr %127, align 8
-  %128 = icmp eq i64 %120, %114
-  br i1 %128, label %129, label %118
-129:
-  %130 = load i64, ptr %82, align 8
-  %131 = load i64, ptr %79, align 8
-  %132 = load i64, ptr %47, align 8
-  %133 = shl i64 %131, 3
-  %134 = add i64 %133, %130
-  %135 = inttoptr i64 %134 to ptr
-  store i64 %132, ptr %135, align 8
-  %136 = load i64, ptr %79, align 8
-  %137 = add nsw i64 %136, 1
-  store i64 %137, ptr %79, align 8
-  %138 = load i64, ptr %77, align 8
+  %119 = add i64 %108, 16
+  br label %120
+120:
+  %121 = phi i64 [ 0, %118 ], [ %122, %120 ]
+  %122 = add nuw nsw i64 %121, 1
+  %123 = shl i64 %121, 3
+  %124 = load i64, ptr %19, align 8
+  %125 = add i64 %124, %123
+  %126 = inttoptr i64 %125 to ptr
+  %127 = load i64, ptr %126, align 8
+  %128 = add i64 %119, %123
+  %129 = inttoptr i64 %128 to ptr
+  store i64 %127, ptr %129, align 8
+  %130 = icmp eq i64 %122, %116
+  br i1 %130, label %131, label %120
+131:
+  %132 = load i64, ptr %84, align 8
+  %133 = load i64, ptr %81, align 8
+  %134 = load i64, ptr %47, align 8
+  %135 = shl i64 %133, 3
+  %136 = add i64 %135, %132
+  %137 = inttoptr i64 %136 to ptr
+  store i64 %134, ptr %137, align 8
+  %138 = load i64, ptr %81, align 8
   %139 = add nsw i64 %138, 1
-  store i64 %139, ptr %77, align 8
-  store i64 %132, ptr %45, align 8
-  br label %86
-140:
-  %141 = icmp slt i64 %84, 1
-  br i1 %141, label %1724, label %142
+  store i64 %139, ptr %81, align 8
+  %140 = load i64, ptr %79, align 8
+  %141 = add nsw i64 %140, 1
+  store i64 %141, ptr %79, align 8
+  store i64 %134, ptr %45, align 8
+  br label %88
 142:
-  %143 = load i64, ptr %46, align 8
-  %144 = inttoptr i64 %143 to ptr
-  %145 = load i64, ptr %144, align 8
-  %146 = icmp eq i64 %145, 0
-  br i1 %146, label %147, label %1724
-147:
-  %148 = load i64, ptr %47, align 8
-  %149 = add i64 %48, %148
-  %150 = load i64, ptr %49, align 8
-  %151 = icmp sgt i64 %149, %150
-  br i1 %151, label %1724, label %152
-152:
-  br i1 %50, label %153, label %180
-153:
-  %154 = load i64, ptr %13, align 8
-  %155 = icmp slt i64 %154, 1
-  br i1 %155, label %172, label %156
-156:
-  %157 = load i64, ptr %32, align 8
-  %158 = add i64 %157, 16
-  %159 = load i64, ptr %11, align 8
-  br label %160
-160:
-  %161 = phi i64 [ 0, %156 ], [ %170, %160 ]
-  %162 = phi i64 [ 0, %156 ], [ %163, %160 ]
-  %163 = add nuw nsw i64 %162, 1
-  %164 = mul i64 %162, 24
-  %165 = add i64 %158, %164
-  %166 = inttoptr i64 %165 to ptr
-  %167 = load i64, ptr %166, align 8
-  %168 = icmp eq i64 %162, %159
-  %169 = tail call i64 @llvm.smax.i64(i64 %167, i64 %161)
-  %170 = select i1 %168, i64 %161, i64 %169
-  %171 = icmp eq i64 %163, %154
-  br i1 %171, label %172, label %160
-172:
-  %173 = phi i64 [ 0, %153 ], [ %170, %160 ]
-  %174 = load i64, ptr %21, align 8
-  %175 = add nsw i64 %174, %173
-  %176 = load i64, ptr %7, align 8
-  %177 = add nsw i64 %175, %176
-  %178 = load i64, ptr %51, align 8
-  %179 = icmp sgt i64 %177, %178
-  br i1 %179, label %1724, label %180
-180:
-  %181 = icmp slt i64 %85, %87
-  %182 = select i1 %181, i1 %52, i1 false
-  br i1 %182, label %183, label %451
-183:
-  %184 = phi i64 [ %1713, %1711 ], [ %85, %180 ]
-  %185 = phi i64 [ %1712, %1711 ], [ 0, %180 ]
-  %186 = phi i64 [ %206, %1711 ], [ 0, %180 ]
-  %187 = phi i64 [ %208, %1711 ], [ 0, %180 ]
-  %188 = load i64, ptr %53, align 8
-  %189 = mul nsw i64 %184, %6
-  %190 = add nsw i64 %188, %189
-  %191 = mul nsw i64 %185, %6
-  %192 = add nsw i64 %191, %37
-  %193 = load i64, ptr %54, align 8
+  %143 = icmp slt i64 %86, 1
+  br i1 %143, label %1802, label %144
+144:
+  %145 = load i64, ptr %46, align 8
+  %146 = inttoptr i64 %145 to ptr
+  %147 = load i64, ptr %146, align 8
+  %148 = icmp eq i64 %147, 0
+  br i1 %148, label %149, label %1802
+149:
+  %150 = load i64, ptr %47, align 8
+  %151 = add i64 %48, %150
+  %152 = load i64, ptr %49, align 8
+  %153 = icmp sgt i64 %151, %152
+  br i1 %153, label %1802, label %154
+154:
+  br i1 %50, label %155, label %182
+155:
+  %156 = load i64, ptr %13, align 8
+  %157 = icmp slt i64 %156, 1
+  br i1 %157, label %174, label %158
+158:
+  %159 = load i64, ptr %32, align 8
+  %160 = add i64 %159, 16
+  %161 = load i64, ptr %11, align 8
+  br label %162
+162:
+  %163 = phi i64 [ 0, %158 ], [ %172, %162 ]
+  %164 = phi i64 [ 0, %158 ], [ %165, %162 ]
+  %165 = add nuw nsw i64 %164, 1
+  %166 = mul i64 %164, 24
+  %167 = add i64 %160, %166
+  %168 = inttoptr i64 %167 to ptr
+  %169 = load i64, ptr %168, align 8
+  %170 = icmp eq i64 %164, %161
+  %171 = tail call i64 @llvm.smax.i64(i64 %169, i64 %163)
+  %172 = select i1 %170, i64 %163, i64 %171
+  %173 = icmp eq i64 %165, %156
+  br i1 %173, label %174, label %162
+174:
+  %175 = phi i64 [ 0, %155 ], [ %172, %162 ]
+  %176 = load i64, ptr %21, align 8
+  %177 = add nsw i64 %176, %175
+  %178 = load i64, ptr %7, align 8
+  %179 = add nsw i64 %177, %178
+  %180 = load i64, ptr %51, align 8
+  %181 = icmp sgt i64 %179, %180
+  br i1 %181, label %1802, label %182
+182:
+  %183 = icmp slt i64 %87, %89
+  %184 = select i1 %183, i1 %52, i1 false
+  br i1 %184, label %185, label %453
+185:
+  %186 = phi i64 [ %1791, %1789 ], [ %87, %182 ]
+  %187 = phi i64 [ %1790, %1789 ], [ 0, %182 ]
+  %188 = phi i64 [ %208, %1789 ], [ 0, %182 ]
+  %189 = phi i64 [ %210, %1789 ], [ 0, %182 ]
+  %190 = load i64, ptr %53, align 8
+  %191 = mul nsw i64 %186, %6
+  %192 = add nsw i64 %190, %191
+  %193 = mul nsw i64 %187, %6
+  %194 = add nsw i64 %193, %37
+  %195 = load i64, ptr %54, align 8
   store i64 0, ptr %56, align 8
   store i64 0, ptr %58, align 8
   store i64 0, ptr %60, align 8
-  %194 = tail call i64 %61(i64 %190, i64 %192, i64 %8, i64 %20, i64 %10, i64 %18)
-  %195 = icmp sgt i64 %194, %8
-  br i1 %195, label %196, label %200
-196:
-  store i64 %194, ptr %69, align 8
-  %197 = load i64, ptr %46, align 8
-  %198 = inttoptr i64 %197 to ptr
-  %199 = load i64, ptr %198, align 8
-  br label %442
-200:
-  %201 = load i64, ptr %54, align 8
-  %202 = load i64, ptr %62, align 8
-  %203 = add nsw i64 %202, %194
-  %204 = sub i64 %186, %193
-  %205 = add i64 %204, %201
-  %206 = add i64 %205, %203
-  %207 = add nsw i64 %187, 1
-  %208 = add i64 %207, %203
-  %209 = icmp eq i64 %203, 0
-  br i1 %209, label %215, label %210
-210:
-  %211 = load i64, ptr %56, align 8
-  %212 = load i64, ptr %58, align 8
-  %213 = or i64 %212, %211
-  %214 = icmp eq i64 %213, 0
-  br i1 %214, label %352, label %215
-215:
-  %216 = load i64, ptr %9, align 8
-  %217 = add i64 %216, 8
-  %218 = inttoptr i64 %217 to ptr
-  %219 = load i64, ptr %218, align 8
-  %220 = add i64 %216, 16
-  %221 = inttoptr i64 %220 to ptr
-  %222 = load i64, ptr %221, align 8
-  %223 = icmp eq i64 %222, 0
-  br i1 %223, label %350, label %224
-224:
-  %225 = add nsw i64 %184, 1
-  br label %226
+  %196 = tail call i64 %61(i64 %192, i64 %194, i64 %8, i64 %20, i64 %10, i64 %18)
+  %197 = icmp sgt i64 %196, %8
+  br i1 %197, label %198, label %202
+198:
+  store i64 %196, ptr %69, align 8
+  %199 = load i64, ptr %46, align 8
+  %200 = inttoptr i64 %199 to ptr
+  %201 = load i64, ptr %200, align 8
+  br label %444
+202:
+  %203 = load i64, ptr %54, align 8
+  %204 = load i64, ptr %62, align 8
+  %205 = add nsw i64 %204, %196
+  %206 = sub i64 %188, %195
+  %207 = add i64 %206, %203
+  %208 = add i64 %207, %205
+  %209 = add nsw i64 %189, 1
+  %210 = add i64 %209, %205
+  %211 = icmp eq i64 %205, 0
+  br i1 %211, label %217, label %212
+212:
+  %213 = load i64, ptr %56, align 8
+  %214 = load i64, ptr %58, align 8
+  %215 = or i64 %214, %213
+  %216 = icmp eq i64 %215, 0
+  br i1 %216, label %354, label %217
+217:
+  %218 = load i64, ptr %9, align 8
+  %219 = add i64 %218, 8
+  %220 = inttoptr i64 %219 to ptr
+  %221 = load i64, ptr %220, align 8
+  %222 = add i64 %218, 16
+  %223 = inttoptr i64 %222 to ptr
+  %224 = load i64, ptr %223, align 8
+  %225 = icmp eq i64 %224, 0
+  br i1 %225, label %352, label %226
 226:
-  %227 = phi i64 [ %267, %265 ], [ 64, %224 ]
-  %228 = phi i64 [ %266, %265 ], [ %222, %224 ]
-  %229 = and i64 %228, 1
-  %230 = icmp eq i64 %229, 0
-  br i1 %230, label %265, label %231
-231:
-  %232 = load i64, ptr %63, align 8
-  %233 = shl i64 %227, 3
-  %234 = add i64 %232, %233
-  %235 = inttoptr i64 %234 to ptr
-  %236 = load i64, ptr %235, align 8
-  %237 = icmp slt i64 %236, 1
-  br i1 %237, label %263, label %238
-238:
-  %239 = add nsw i64 %236, -1
-  %240 = load i64, ptr %53, align 8
-  %241 = load i64, ptr %0, align 8
-  %242 = shl nsw i64 %241, 3
-  %243 = mul nsw i64 %242, %184
-  %244 = add nsw i64 %243, %240
-  %245 = mul nsw i64 %242, %239
-  %246 = add nsw i64 %245, %240
-  %247 = tail call i64 @llvm.smax.i64(i64 %241, i64 0)
-  br label %248
-248:
-  %249 = phi i64 [ 0, %238 ], [ %254, %253 ]
-  %250 = icmp eq i64 %249, %247
-  br i1 %250, label %264, label %253
-251:
-  %252 = icmp ult i64 %258, %261
-  br i1 %252, label %263, label %264
+  %227 = add nsw i64 %186, 1
+  br label %228
+228:
+  %229 = phi i64 [ %269, %267 ], [ 64, %226 ]
+  %230 = phi i64 [ %268, %267 ], [ %224, %226 ]
+  %231 = and i64 %230, 1
+  %232 = icmp eq i64 %231, 0
+  br i1 %232, label %267, label %233
+233:
+  %234 = load i64, ptr %63, align 8
+  %235 = shl i64 %229, 3
+  %236 = add i64 %234, %235
+  %237 = inttoptr i64 %236 to ptr
+  %238 = load i64, ptr %237, align 8
+  %239 = icmp slt i64 %238, 1
+  br i1 %239, label %265, label %240
+240:
+  %241 = add nsw i64 %238, -1
+  %242 = load i64, ptr %53, align 8
+  %243 = load i64, ptr %0, align 8
+  %244 = shl nsw i64 %243, 3
+  %245 = mul nsw i64 %244, %186
+  %246 = add nsw i64 %245, %242
+  %247 = mul nsw i64 %244, %241
+  %248 = add nsw i64 %247, %242
+  %249 = tail call i64 @llvm.smax.i64(i64 %243, i64 0)
+  br label %250
+250:
+  %251 = phi i64 [ 0, %240 ], [ %256, %255 ]
+  %252 = icmp eq i64 %251, %249
+  br i1 %252, label %266, label %255
 253:
-  %254 = add nuw i64 %249, 1
-  %255 = shl i64 %249, 3
-  %256 = add i64 %244, %255
-  %257 = inttoptr i64 %256 to ptr
-  %258 = load i64, ptr %257, align 8
-  %259 = add i64 %246, %255
-  %260 = inttoptr i64 %259 to ptr
-  %261 = load i64, ptr %260, align 8
-  %262 = icmp eq i64 %258, %261
-  br i1 %262, label %248, label %251
-263:
-  store i64 %225, ptr %235, align 8
-  br label %264
-264:
-  store i64 1, ptr %64, align 8
-  br label %265
+  %254 = icmp ult i64 %260, %263
+  br i1 %254, label %265, label %266
+255:
+  %256 = add nuw i64 %251, 1
+  %257 = shl i64 %251, 3
+  %258 = add i64 %246, %257
+  %259 = inttoptr i64 %258 to ptr
+  %260 = load i64, ptr %259, align 8
+  %261 = add i64 %248, %257
+  %262 = inttoptr i64 %261 to ptr
+  %263 = load i64, ptr %262, align 8
+  %264 = icmp eq i64 %260, %263
+  br i1 %264, label %250, label %253
 265:
-  %266 = ashr i64 %228, 1
-  %267 = add nuw nsw i64 %227, 1
-  %268 = icmp eq i64 %266, 0
-  br i1 %268, label %350, label %226
-269:
-  %270 = icmp slt i64 %219, 1048577
-  %271 = shl i64 %219, 3
-  %272 = add i64 %271, 1024
-  %273 = select i1 %270, i64 %272, i64 8389632
-  %274 = load i64, ptr %63, align 8
-  %275 = add i64 %274, %273
-  %276 = inttoptr i64 %275 to ptr
-  %277 = load i64, ptr %276, align 8
-  %278 = icmp slt i64 %277, 1
-  br i1 %278, label %346, label %279
-279:
-  %280 = add nsw i64 %277, -1
-  %281 = load i64, ptr %53, align 8
-  %282 = load i64, ptr %0, align 8
-  %283 = shl nsw i64 %282, 3
-  %284 = mul nsw i64 %283, %184
-  %285 = add nsw i64 %284, %281
-  %286 = mul nsw i64 %283, %280
-  %287 = add nsw i64 %286, %281
-  %288 = tail call i64 @llvm.smax.i64(i64 %282, i64 0)
-  br label %289
-289:
-  %290 = phi i64 [ 0, %279 ], [ %295, %294 ]
-  %291 = icmp eq i64 %290, %288
-  br i1 %291, label %349, label %294
-292:
-  %293 = icmp ult i64 %299, %302
-  br i1 %293, label %346, label %349
-294:
-  %295 = add nuw i64 %290, 1
-  %296 = shl i64 %290, 3
-  %297 = add i64 %285, %296
-  %298 = inttoptr i64 %297 to ptr
-  %299 = load i64, ptr %298, align 8
-  %300 = add i64 %287, %296
-  %301 = inttoptr i64 %300 to ptr
-  %302 = load i64, ptr %301, align 8
-  %303 = icmp eq i64 %299, %302
-  br i1 %303, label %289, label %292
-304:
-  %305 = icmp eq i64 %201, %193
-  %306 = select i1 %209, i1 %305, i1 false
-  br i1 %306, label %307, label %352
-307:
-  %308 = add i64 %216, 24
-  %309 = inttoptr i64 %308 to ptr
-  %310 = load i64, ptr %309, align 8
-  %311 = icmp eq i64 %310, 0
-  br i1 %311, label %312, label %352
-312:
-  %313 = load i64, ptr %65, align 8
-  %314 = icmp eq i64 %313, 0
-  br i1 %314, label %352, label %315
-315:
-  %316 = load i64, ptr %63, align 8
-  %317 = add i64 %316, 1024
-  %318 = inttoptr i64 %317 to ptr
-  %319 = load i64, ptr %318, align 8
-  %320 = icmp slt i64 %319, 1
-  br i1 %320, label %346, label %321
-321:
-  %322 = add nsw i64 %319, -1
-  %323 = load i64, ptr %53, align 8
-  %324 = load i64, ptr %0, align 8
-  %325 = shl nsw i64 %324, 3
-  %326 = mul nsw i64 %325, %184
-  %327 = add nsw i64 %326, %323
-  %328 = mul nsw i64 %325, %322
-  %329 = add nsw i64 %328, %323
-  %330 = tail call i64 @llvm.smax.i64(i64 %324, i64 0)
-  br label %331
-331:
-  %332 = phi i64 [ 0, %321 ], [ %337, %336 ]
-  %333 = icmp eq i64 %332, %330
-  br i1 %333, label %349, label %336
-334:
-  %335 = icmp ult i64 %341, %344
-  br i1 %335, label %346, label %349
-336:
-  %337 = add nuw i64 %332, 1
-  %338 = shl i64 %332, 3
-  %339 = add i64 %327, %338
-  %340 = inttoptr i64 %339 to ptr
-  %341 = load i64, ptr %340, align 8
-  %342 = add i64 %329, %338
-  %343 = inttoptr i64 %342 to ptr
-  %344 = load i64, ptr %343, align 8
-  %345 = icmp eq i64 %341, %344
-  br i1 %345, label %331, label %334
-346:
-  %347 = phi ptr [ %276, %269 ], [ %276, %292 ], [ %318, %334 ], [ %318, %315 ]
-  %348 = add nsw i64 %184, 1
-  store i64 %348, ptr %347, align 8
-  br label %349
-349:
+  store i64 %227, ptr %237, align 8
+  br label %266
+266:
   store i64 1, ptr %64, align 8
-  br label %352
-350:
-  %351 = icmp eq i64 %219, 0
-  br i1 %351, label %304, label %269
+  br label %267
+267:
+  %268 = ashr i64 %230, 1
+  %269 = add nuw nsw i64 %229, 1
+  %270 = icmp eq i64 %268, 0
+  br i1 %270, label %352, label %228
+271:
+  %272 = icmp slt i64 %221, 1048577
+  %273 = shl i64 %221, 3
+  %274 = add i64 %273, 1024
+  %275 = select i1 %272, i64 %274, i64 8389632
+  %276 = load i64, ptr %63, align 8
+  %277 = add i64 %276, %275
+  %278 = inttoptr i64 %277 to ptr
+  %279 = load i64, ptr %278, align 8
+  %280 = icmp slt i64 %279, 1
+  br i1 %280, label %348, label %281
+281:
+  %282 = add nsw i64 %279, -1
+  %283 = load i64, ptr %53, align 8
+  %284 = load i64, ptr %0, align 8
+  %285 = shl nsw i64 %284, 3
+  %286 = mul nsw i64 %285, %186
+  %287 = add nsw i64 %286, %283
+  %288 = mul nsw i64 %285, %282
+  %289 = add nsw i64 %288, %283
+  %290 = tail call i64 @llvm.smax.i64(i64 %284, i64 0)
+  br label %291
+291:
+  %292 = phi i64 [ 0, %281 ], [ %297, %296 ]
+  %293 = icmp eq i64 %292, %290
+  br i1 %293, label %351, label %296
+294:
+  %295 = icmp ult i64 %301, %304
+  br i1 %295, label %348, label %351
+296:
+  %297 = add nuw i64 %292, 1
+  %298 = shl i64 %292, 3
+  %299 = add i64 %287, %298
+  %300 = inttoptr i64 %299 to ptr
+  %301 = load i64, ptr %300, align 8
+  %302 = add i64 %289, %298
+  %303 = inttoptr i64 %302 to ptr
+  %304 = load i64, ptr %303, align 8
+  %305 = icmp eq i64 %301, %304
+  br i1 %305, label %291, label %294
+306:
+  %307 = icmp eq i64 %203, %195
+  %308 = select i1 %211, i1 %307, i1 false
+  br i1 %308, label %309, label %354
+309:
+  %310 = add i64 %218, 24
+  %311 = inttoptr i64 %310 to ptr
+  %312 = load i64, ptr %311, align 8
+  %313 = icmp eq i64 %312, 0
+  br i1 %313, label %314, label %354
+314:
+  %315 = load i64, ptr %65, align 8
+  %316 = icmp eq i64 %315, 0
+  br i1 %316, label %354, label %317
+317:
+  %318 = load i64, ptr %63, align 8
+  %319 = add i64 %318, 1024
+  %320 = inttoptr i64 %319 to ptr
+  %321 = load i64, ptr %320, align 8
+  %322 = icmp slt i64 %321, 1
+  br i1 %322, label %348, label %323
+323:
+  %324 = add nsw i64 %321, -1
+  %325 = load i64, ptr %53, align 8
+  %326 = load i64, ptr %0, align 8
+  %327 = shl nsw i64 %326, 3
+  %328 = mul nsw i64 %327, %186
+  %329 = add nsw i64 %328, %325
+  %330 = mul nsw i64 %327, %324
+  %331 = add nsw i64 %330, %325
+  %332 = tail call i64 @llvm.smax.i64(i64 %326, i64 0)
+  br label %333
+333:
+  %334 = phi i64 [ 0, %323 ], [ %339, %338 ]
+  %335 = icmp eq i64 %334, %332
+  br i1 %335, label %351, label %338
+336:
+  %337 = icmp ult i64 %343, %346
+  br i1 %337, label %348, label %351
+338:
+  %339 = add nuw i64 %334, 1
+  %340 = shl i64 %334, 3
+  %341 = add i64 %329, %340
+  %342 = inttoptr i64 %341 to ptr
+  %343 = load i64, ptr %342, align 8
+  %344 = add i64 %331, %340
+  %345 = inttoptr i64 %344 to ptr
+  %346 = load i64, ptr %345, align 8
+  %347 = icmp eq i64 %343, %346
+  br i1 %347, label %333, label %336
+348:
+  %349 = phi ptr [ %278, %271 ], [ %278, %294 ], [ %320, %336 ], [ %320, %317 ]
+  %350 = add nsw i64 %186, 1
+  store i64 %350, ptr %349, align 8
+  br label %351
+351:
+  store i64 1, ptr %64, align 8
+  br label %354
 352:
-  %353 = load i64, ptr %66, align 8
-  %354 = icmp eq i64 %353, 0
-  br i1 %354, label %413, label %355
-355:
-  %356 = load i64, ptr %67, align 8
-  %357 = load i64, ptr %68, align 8
-  %358 = load i64, ptr %0, align 8
-  %359 = and i64 %358, 1
-  %360 = icmp eq i64 %359, 0
-  br i1 %360, label %367, label %361
-361:
-  %362 = shl i64 %358, 3
-  %363 = add i64 %190, -8
-  %364 = add i64 %363, %362
-  %365 = inttoptr i64 %364 to ptr
-  %366 = load i64, ptr %365, align 8
-  br label %367
-367:
-  %368 = phi i64 [ %366, %361 ], [ -7046029254386353131, %355 ]
-  %369 = icmp slt i64 %358, 2
-  br i1 %369, label %370, label %379
-370:
-  %371 = phi i64 [ %368, %379 ], [ %368, %367 ], [ %411, %389 ]
-  %372 = mul i64 %371, -2960836687051489901
-  %373 = lshr i64 %372, 49
-  %374 = and i64 %373, %357
-  %375 = shl i64 %358, 3
-  %376 = mul i64 %375, %374
-  %377 = add nsw i64 %376, %356
-  %378 = icmp sgt i64 %358, 3
-  br i1 %378, label %1677, label %1688
-379:
-  %380 = add nsw i64 %358, -1
-  %381 = and i64 %380, -9223372036854775807
-  %382 = icmp eq i64 %381, 1
-  %383 = lshr i64 %380, 1
-  %384 = zext i1 %382 to i64
-  %385 = add nuw nsw i64 %383, %384
-  %386 = icmp eq i64 %385, 0
-  br i1 %386, label %370, label %387
-387:
-  %388 = add i64 %190, 8
-  br label %389
+  %353 = icmp eq i64 %221, 0
+  br i1 %353, label %306, label %271
+354:
+  %355 = load i64, ptr %66, align 8
+  %356 = icmp eq i64 %355, 0
+  br i1 %356, label %415, label %357
+357:
+  %358 = load i64, ptr %67, align 8
+  %359 = load i64, ptr %68, align 8
+  %360 = load i64, ptr %0, align 8
+  %361 = and i64 %360, 1
+  %362 = icmp eq i64 %361, 0
+  br i1 %362, label %369, label %363
+363:
+  %364 = shl i64 %360, 3
+  %365 = add i64 %192, -8
+  %366 = add i64 %365, %364
+  %367 = inttoptr i64 %366 to ptr
+  %368 = load i64, ptr %367, align 8
+  br label %369
+369:
+  %370 = phi i64 [ %368, %363 ], [ -7046029254386353131, %357 ]
+  %371 = icmp slt i64 %360, 2
+  br i1 %371, label %372, label %381
+372:
+  %373 = phi i64 [ %370, %381 ], [ %370, %369 ], [ %413, %391 ]
+  %374 = mul i64 %373, -2960836687051489901
+  %375 = lshr i64 %374, 49
+  %376 = and i64 %375, %359
+  %377 = shl i64 %360, 3
+  %378 = mul i64 %377, %376
+  %379 = add nsw i64 %378, %358
+  %380 = icmp sgt i64 %360, 3
+  br i1 %380, label %1755, label %1766
+381:
+  %382 = add nsw i64 %360, -1
+  %383 = and i64 %382, -9223372036854775807
+  %384 = icmp eq i64 %383, 1
+  %385 = lshr i64 %382, 1
+  %386 = zext i1 %384 to i64
+  %387 = add nuw nsw i64 %385, %386
+  %388 = icmp eq i64 %387, 0
+  br i1 %388, label %372, label %389
 389:
-  %390 = phi i64 [ %368, %387 ], [ %411, %389 ]
-  %391 = phi i64 [ %385, %387 ], [ %393, %389 ]
-  %392 = phi i64 [ 0, %387 ], [ %394, %389 ]
-  %393 = add nsw i64 %391, -1
-  %394 = add nuw i64 %392, 2
-  %395 = shl i64 %392, 3
-  %396 = add i64 %395, %190
-  %397 = inttoptr i64 %396 to ptr
-  %398 = load i64, ptr %397, align 8
-  %399 = xor i64 %398, -2960836687051489901
-  %400 = add i64 %388, %395
-  %401 = inttoptr i64 %400 to ptr
-  %402 = load i64, ptr %401, align 8
-  %403 = add i64 %392, -7046029254386353131
-  %404 = xor i64 %402, %403
-  %405 = zext i64 %399 to i128
-  %406 = zext i64 %404 to i128
-  %407 = mul nuw i128 %406, %405
-  %408 = lshr i128 %407, 64
-  %409 = xor i128 %408, %407
-  %410 = trunc i128 %409 to i64
-  %411 = xor i64 %390, %410
-  %412 = icmp samesign ugt i64 %391, 1
-  br i1 %412, label %389, label %370
-413:
-  %414 = phi i64 [ %1710, %1709 ], [ %194, %352 ]
-  %415 = mul nsw i64 %184, %14
-  %416 = add nsw i64 %415, %12
-  %417 = trunc i64 %416 to i32
-  %418 = insertelement <24 x i32> poison, i32 %417, i64 0
-  %419 = shufflevector <24 x i32> %418, <24 x i32> poison, <24 x i32> zeroinitializer
-  %420 = shl i64 %185, 2
-  %421 = add i64 %420, %40
-  %422 = inttoptr i64 %421 to ptr
-  store <24 x i32> %419, ptr %422, align 4
-  %423 = add i64 %414, -24
-  %424 = icmp slt i64 %423, 1
-  br i1 %424, label %1711, label %425
-425:
-  %426 = urem i64 %423, 24
-  %427 = icmp ne i64 %426, 0
-  %428 = udiv i64 %423, 24
-  %429 = zext i1 %427 to i64
-  %430 = add nuw nsw i64 %428, %429
-  %431 = icmp eq i64 %430, 0
-  br i1 %431, label %1711, label %432
-432:
-  %433 = phi i64 [ %436, %432 ], [ 24, %425 ]
-  %434 = phi i64 [ %435, %432 ], [ %430, %425 ]
-  %435 = add nsw i64 %434, -1
-  %436 = add i64 %433, 24
-  %437 = add nsw i64 %433, %185
-  %438 = shl i64 %437, 2
-  %439 = add i64 %438, %40
-  %440 = inttoptr i64 %439 to ptr
-  store <24 x i32> %419, ptr %440, align 4
-  %441 = icmp samesign ugt i64 %434, 1
-  br i1 %441, label %432, label %1711
-442:
-  %443 = phi i64 [ %199, %196 ], [ %1716, %1711 ]
-  %444 = phi i64 [ 4, %196 ], [ 0, %1711 ]
-  %445 = phi i64 [ %184, %196 ], [ %1713, %1711 ]
-  %446 = phi i64 [ %185, %196 ], [ %1712, %1711 ]
-  %447 = phi i64 [ %186, %196 ], [ %206, %1711 ]
-  %448 = phi i64 [ %187, %196 ], [ %208, %1711 ]
-  %449 = icmp eq i64 %443, 0
-  br i1 %449, label %450, label %1724
-450:
-  br i1 %31, label %452, label %521
-451:
-  br i1 %31, label %1569, label %521
+  %390 = add i64 %192, 8
+  br label %391
+391:
+  %392 = phi i64 [ %370, %389 ], [ %413, %391 ]
+  %393 = phi i64 [ %387, %389 ], [ %395, %391 ]
+  %394 = phi i64 [ 0, %389 ], [ %396, %391 ]
+  %395 = add nsw i64 %393, -1
+  %396 = add nuw i64 %394, 2
+  %397 = shl i64 %394, 3
+  %398 = add i64 %397, %192
+  %399 = inttoptr i64 %398 to ptr
+  %400 = load i64, ptr %399, align 8
+  %401 = xor i64 %400, -2960836687051489901
+  %402 = add i64 %390, %397
+  %403 = inttoptr i64 %402 to ptr
+  %404 = load i64, ptr %403, align 8
+  %405 = add i64 %394, -7046029254386353131
+  %406 = xor i64 %404, %405
+  %407 = zext i64 %401 to i128
+  %408 = zext i64 %406 to i128
+  %409 = mul nuw i128 %408, %407
+  %410 = lshr i128 %409, 64
+  %411 = xor i128 %410, %409
+  %412 = trunc i128 %411 to i64
+  %413 = xor i64 %392, %412
+  %414 = icmp samesign ugt i64 %393, 1
+  br i1 %414, label %391, label %372
+415:
+  %416 = phi i64 [ %1788, %1787 ], [ %196, %354 ]
+  %417 = mul nsw i64 %186, %14
+  %418 = add nsw i64 %417, %12
+  %419 = trunc i64 %418 to i32
+  %420 = insertelement <24 x i32> poison, i32 %419, i64 0
+  %421 = shufflevector <24 x i32> %420, <24 x i32> poison, <24 x i32> zeroinitializer
+  %422 = shl i64 %187, 2
+  %423 = add i64 %422, %40
+  %424 = inttoptr i64 %423 to ptr
+  store <24 x i32> %421, ptr %424, align 4
+  %425 = add i64 %416, -24
+  %426 = icmp slt i64 %425, 1
+  br i1 %426, label %1789, label %427
+427:
+  %428 = urem i64 %425, 24
+  %429 = icmp ne i64 %428, 0
+  %430 = udiv i64 %425, 24
+  %431 = zext i1 %429 to i64
+  %432 = add nuw nsw i64 %430, %431
+  %433 = icmp eq i64 %432, 0
+  br i1 %433, label %1789, label %434
+434:
+  %435 = phi i64 [ %438, %434 ], [ 24, %427 ]
+  %436 = phi i64 [ %437, %434 ], [ %432, %427 ]
+  %437 = add nsw i64 %436, -1
+  %438 = add i64 %435, 24
+  %439 = add nsw i64 %435, %187
+  %440 = shl i64 %439, 2
+  %441 = add i64 %440, %40
+  %442 = inttoptr i64 %441 to ptr
+  store <24 x i32> %421, ptr %442, align 4
+  %443 = icmp samesign ugt i64 %436, 1
+  br i1 %443, label %434, label %1789
+444:
+  %445 = phi i64 [ %201, %198 ], [ %1794, %1789 ]
+  %446 = phi i64 [ 4, %198 ], [ 0, %1789 ]
+  %447 = phi i64 [ %186, %198 ], [ %1791, %1789 ]
+  %448 = phi i64 [ %187, %198 ], [ %1790, %1789 ]
+  %449 = phi i64 [ %188, %198 ], [ %208, %1789 ]
+  %450 = phi i64 [ %189, %198 ], [ %210, %1789 ]
+  %451 = icmp eq i64 %445, 0
+  br i1 %451, label %452, label %1802
 452:
-  %453 = load i64, ptr %0, align 8
-  %454 = load i64, ptr %71, align 8
-  %455 = icmp slt i64 %446, 1
-  br i1 %455, label %1569, label %456
-456:
+  br i1 %31, label %454, label %530
+453:
+  br i1 %31, label %1638, label %530
+454:
+  %455 = load i64, ptr %0, align 8
+  %456 = load i64, ptr %71, align 8
   %457 = load i64, ptr %74, align 8
-  %458 = add nsw i64 %457, -1
-  %459 = icmp slt i64 %457, 2
-  %460 = and i64 %458, -9223372036854775807
-  %461 = icmp eq i64 %460, 1
-  %462 = lshr i64 %458, 1
-  %463 = zext i1 %461 to i64
-  %464 = add nuw nsw i64 %462, %463
-  %465 = and i64 %457, 1
-  %466 = icmp eq i64 %465, 0
-  %467 = shl i64 %458, 3
-  %468 = icmp eq i64 %464, 0
-  %469 = select i1 %459, i1 true, i1 %468
-  br label %515
-470:
-  %471 = phi i64 [ -7046029254386353131, %515 ], [ %513, %493 ]
-  br i1 %466, label %477, label %472
-472:
-  %473 = add i64 %520, %467
-  %474 = inttoptr i64 %473 to ptr
-  %475 = load i64, ptr %474, align 8
-  %476 = xor i64 %475, %471
-  br label %477
+  %458 = icmp slt i64 %448, 1
+  br i1 %458, label %1638, label %459
+459:
+  %460 = load i64, ptr %75, align 8
+  %461 = load i64, ptr %76, align 8
+  %462 = add nsw i64 %461, -1
+  %463 = icmp slt i64 %461, 2
+  %464 = and i64 %462, -9223372036854775807
+  %465 = icmp eq i64 %464, 1
+  %466 = lshr i64 %462, 1
+  %467 = zext i1 %465 to i64
+  %468 = add nuw nsw i64 %466, %467
+  %469 = and i64 %461, 1
+  %470 = icmp eq i64 %469, 0
+  %471 = shl i64 %462, 3
+  %472 = sub nsw i64 64, %460
+  %473 = icmp eq i64 %468, 0
+  %474 = select i1 %463, i1 true, i1 %473
+  br label %524
+475:
+  %476 = phi i64 [ -7046029254386353131, %524 ], [ %522, %502 ]
+  br i1 %470, label %482, label %477
 477:
-  %478 = phi i64 [ %476, %472 ], [ %471, %470 ]
-  %479 = lshr i64 %478, 32
-  %480 = xor i64 %479, %478
-  %481 = mul i64 %480, -2960836687051489901
-  %482 = lshr i64 %481, 32
-  %483 = xor i64 %482, %481
-  %484 = mul i64 %483, -2960836687051489901
-  %485 = lshr i64 %484, 32
-  %486 = xor i64 %485, %484
-  %487 = or i64 %486, 4294967296
-  %488 = add i64 %518, %454
-  %489 = inttoptr i64 %488 to ptr
-  store i64 %487, ptr %489, align 8
-  %490 = icmp eq i64 %517, %446
-  br i1 %490, label %1569, label %515
-491:
-  %492 = add i64 %520, 8
-  br label %493
-493:
-  %494 = phi i64 [ -7046029254386353131, %491 ], [ %513, %493 ]
-  %495 = phi i64 [ 0, %491 ], [ %498, %493 ]
-  %496 = phi i64 [ %464, %491 ], [ %497, %493 ]
-  %497 = add nsw i64 %496, -1
-  %498 = add nuw i64 %495, 2
-  %499 = shl i64 %495, 3
-  %500 = add i64 %499, %520
-  %501 = inttoptr i64 %500 to ptr
-  %502 = load i64, ptr %501, align 8
-  %503 = xor i64 %502, -2960836687051489901
-  %504 = add i64 %492, %499
-  %505 = inttoptr i64 %504 to ptr
-  %506 = load i64, ptr %505, align 8
-  %507 = xor i64 %506, %494
-  %508 = zext i64 %503 to i128
-  %509 = zext i64 %507 to i128
-  %510 = mul nuw i128 %509, %508
-  %511 = lshr i128 %510, 64
-  %512 = xor i128 %511, %510
-  %513 = trunc i128 %512 to i64
-  %514 = icmp sgt i64 %496, 1
-  br i1 %514, label %493, label %470
-515:
-  %516 = phi i64 [ 0, %456 ], [ %517, %477 ]
-  %517 = add nuw nsw i64 %516, 1
-  %518 = shl i64 %516, 3
-  %519 = mul nsw i64 %518, %453
-  %520 = add nsw i64 %519, %37
-  br i1 %469, label %470, label %491
-521:
-  %522 = phi i64 [ 0, %451 ], [ %444, %450 ]
-  %523 = phi i64 [ %85, %451 ], [ %445, %450 ]
-  %524 = phi i64 [ 0, %451 ], [ %446, %450 ]
-  %525 = phi i64 [ 0, %451 ], [ %447, %450 ]
-  %526 = phi i64 [ 0, %451 ], [ %448, %450 ]
-  %527 = load i64, ptr %70, align 8
-  %528 = icmp eq i64 %16, %527
-  br i1 %528, label %533, label %529
-529:
-  %530 = load i64, ptr %66, align 8
-  %531 = icmp eq i64 %530, 0
-  %532 = select i1 %531, i64 %523, i64 %85
-  br label %533
-533:
-  %534 = phi i64 [ %85, %521 ], [ %532, %529 ]
-  %535 = load i64, ptr %0, align 8
-  %536 = load i64, ptr %71, align 8
-  %537 = load i64, ptr %72, align 8
-  %538 = load i64, ptr %73, align 8
-  %539 = load i64, ptr %68, align 8
-  switch i64 %535, label %1183 [
-    i64 1, label %540
-    i64 2, label %655
-    i64 3, label %810
-    i64 4, label %991
+  %478 = add i64 %529, %471
+  %479 = inttoptr i64 %478 to ptr
+  %480 = load i64, ptr %479, align 8
+  %481 = xor i64 %480, %476
+  br label %482
+482:
+  %483 = phi i64 [ %481, %477 ], [ %476, %475 ]
+  %484 = lshr i64 %483, 32
+  %485 = xor i64 %484, %483
+  %486 = mul i64 %485, -2960836687051489901
+  %487 = lshr i64 %486, 32
+  %488 = xor i64 %487, %486
+  %489 = mul i64 %488, -2960836687051489901
+  %490 = lshr i64 %489, 32
+  %491 = xor i64 %490, %489
+  %492 = or i64 %491, 4294967296
+  %493 = add i64 %527, %456
+  %494 = inttoptr i64 %493 to ptr
+  store i64 %492, ptr %494, align 8
+  %495 = lshr i64 %492, %472
+  %496 = shl nsw i64 %495, 6
+  %497 = add nsw i64 %496, %457
+  %498 = inttoptr i64 %497 to ptr
+  tail call void @llvm.prefetch.p0(ptr %498, i32 0, i32 3, i32 1)
+  %499 = icmp eq i64 %526, %448
+  br i1 %499, label %1638, label %524
+500:
+  %501 = add i64 %529, 8
+  br label %502
+502:
+  %503 = phi i64 [ -7046029254386353131, %500 ], [ %522, %502 ]
+  %504 = phi i64 [ 0, %500 ], [ %507, %502 ]
+  %505 = phi i64 [ %468, %500 ], [ %506, %502 ]
+  %506 = add nsw i64 %505, -1
+  %507 = add nuw i64 %504, 2
+  %508 = shl i64 %504, 3
+  %509 = add i64 %508, %529
+  %510 = inttoptr i64 %509 to ptr
+  %511 = load i64, ptr %510, align 8
+  %512 = xor i64 %511, -2960836687051489901
+  %513 = add i64 %501, %508
+  %514 = inttoptr i64 %513 to ptr
+  %515 = load i64, ptr %514, align 8
+  %516 = xor i64 %515, %503
+  %517 = zext i64 %512 to i128
+  %518 = zext i64 %516 to i128
+  %519 = mul nuw i128 %518, %517
+  %520 = lshr i128 %519, 64
+  %521 = xor i128 %520, %519
+  %522 = trunc i128 %521 to i64
+  %523 = icmp sgt i64 %505, 1
+  br i1 %523, label %502, label %475
+524:
+  %525 = phi i64 [ 0, %459 ], [ %526, %482 ]
+  %526 = add nuw nsw i64 %525, 1
+  %527 = shl i64 %525, 3
+  %528 = mul nsw i64 %527, %455
+  %529 = add nsw i64 %528, %37
+  br i1 %474, label %475, label %500
+530:
+  %531 = phi i64 [ 0, %453 ], [ %446, %452 ]
+  %532 = phi i64 [ %87, %453 ], [ %447, %452 ]
+  %533 = phi i64 [ 0, %453 ], [ %448, %452 ]
+  %534 = phi i64 [ 0, %453 ], [ %449, %452 ]
+  %535 = phi i64 [ 0, %453 ], [ %450, %452 ]
+  %536 = load i64, ptr %70, align 8
+  %537 = icmp eq i64 %16, %536
+  br i1 %537, label %542, label %538
+538:
+  %539 = load i64, ptr %66, align 8
+  %540 = icmp eq i64 %539, 0
+  %541 = select i1 %540, i64 %532, i64 %87
+  br label %542
+542:
+  %543 = phi i64 [ %87, %530 ], [ %541, %538 ]
+  %544 = load i64, ptr %0, align 8
+  %545 = load i64, ptr %71, align 8
+  %546 = load i64, ptr %72, align 8
+  %547 = load i64, ptr %73, align 8
+  %548 = load i64, ptr %68, align 8
+  switch i64 %544, label %1240 [
+    i64 1, label %549
+    i64 2, label %676
+    i64 3, label %843
+    i64 4, label %1036
   ]
-540:
-  %541 = load i64, ptr %53, align 8
-  %542 = sub i64 %523, %534
-  %543 = icmp slt i64 %542, 1
-  br i1 %543, label %544, label %587
-544:
-  %545 = icmp sgt i64 %524, 0
-  br i1 %545, label %603, label %1569
-546:
-  %547 = icmp eq i64 %653, 0
-  br i1 %547, label %584, label %548
-548:
-  %549 = phi i64 [ %582, %548 ], [ %626, %546 ]
-  %550 = phi i64 [ %554, %548 ], [ %653, %546 ]
-  %551 = tail call i64 @llvm.cttz.i64(i64 %550, i1 true)
-  %552 = add nsw i64 %551, %628
-  %553 = add nsw i64 %550, -1
-  %554 = and i64 %553, %550
-  %555 = shl nsw i64 %552, 3
-  %556 = add nsw i64 %555, %37
-  %557 = inttoptr i64 %556 to ptr
-  %558 = load i64, ptr %557, align 8
-  %559 = xor i64 %558, -7046029254386353131
-  %560 = lshr i64 %559, 32
-  %561 = xor i64 %560, %559
-  %562 = mul i64 %561, -2960836687051489901
-  %563 = lshr i64 %562, 32
-  %564 = xor i64 %563, %562
-  %565 = mul i64 %564, -2960836687051489901
-  %566 = lshr i64 %565, 32
-  %567 = xor i64 %566, %565
-  %568 = or i64 %567, 4294967296
-  %569 = shl i64 %549, 3
-  %570 = add i64 %569, %536
-  %571 = inttoptr i64 %570 to ptr
-  store i64 %568, ptr %571, align 8
-  %572 = add nsw i64 %569, %37
-  %573 = load i64, ptr %557, align 8
-  %574 = inttoptr i64 %572 to ptr
-  store i64 %573, ptr %574, align 8
-  %575 = shl i64 %552, 2
-  %576 = add i64 %575, %40
-  %577 = inttoptr i64 %576 to ptr
-  %578 = load i32, ptr %577, align 4
-  %579 = shl i64 %549, 2
-  %580 = add i64 %579, %40
-  %581 = inttoptr i64 %580 to ptr
-  store i32 %578, ptr %581, align 4
-  %582 = add nsw i64 %549, 1
-  %583 = icmp eq i64 %554, 0
-  br i1 %583, label %584, label %548
-584:
-  %585 = phi i64 [ %626, %546 ], [ %626, %625 ], [ %582, %548 ]
-  %586 = icmp samesign ugt i64 %627, 1
-  br i1 %586, label %625, label %1569
-587:
-  %588 = phi i64 [ %590, %587 ], [ %542, %540 ]
-  %589 = phi i64 [ %591, %587 ], [ %534, %540 ]
-  %590 = add nsw i64 %588, -1
-  %591 = add i64 %589, 1
-  %592 = shl nsw i64 %589, 3
-  %593 = add nsw i64 %592, %541
-  %594 = inttoptr i64 %593 to ptr
-  %595 = load i64, ptr %594, align 8
-  %596 = mul i64 %595, -2960836687051489901
-  %597 = lshr i64 %596, 49
-  %598 = and i64 %597, %539
-  %599 = shl nuw nsw i64 %598, 3
-  %600 = add nsw i64 %599, %538
-  %601 = inttoptr i64 %600 to ptr
-  store i64 %595, ptr %601, align 8
-  %602 = icmp samesign ugt i64 %588, 1
-  br i1 %602, label %587, label %544
-603:
-  %604 = phi i64 [ %605, %603 ], [ 0, %544 ]
-  %605 = add nuw nsw i64 %604, 1
-  %606 = shl i64 %604, 3
-  %607 = add nsw i64 %606, %37
-  %608 = inttoptr i64 %607 to ptr
-  %609 = load i64, ptr %608, align 8
-  %610 = mul i64 %609, -2960836687051489901
-  %611 = lshr i64 %610, 49
-  %612 = and i64 %611, %539
-  %613 = shl nuw nsw i64 %612, 3
-  %614 = add nsw i64 %613, %538
-  %615 = add i64 %606, %537
-  %616 = inttoptr i64 %615 to ptr
-  store i64 %614, ptr %616, align 8
-  %617 = icmp eq i64 %524, %605
-  br i1 %617, label %618, label %603
-618:
-  %619 = urem i64 %524, 60
-  %620 = icmp ne i64 %619, 0
-  %621 = udiv i64 %524, 60
-  %622 = zext i1 %620 to i64
-  %623 = add nuw nsw i64 %621, %622
-  %624 = icmp eq i64 %623, 0
-  br i1 %624, label %1569, label %625
-625:
-  %626 = phi i64 [ %585, %584 ], [ 0, %618 ]
-  %627 = phi i64 [ %629, %584 ], [ %623, %618 ]
-  %628 = phi i64 [ %630, %584 ], [ 0, %618 ]
-  %629 = add nsw i64 %627, -1
-  %630 = add i64 %628, 60
-  %631 = tail call i64 @llvm.smin.i64(i64 %630, i64 %524)
-  %632 = sub i64 %631, %628
-  %633 = icmp slt i64 %632, 1
-  br i1 %633, label %584, label %634
-634:
-  %635 = phi i64 [ %653, %634 ], [ 0, %625 ]
-  %636 = phi i64 [ %638, %634 ], [ %632, %625 ]
-  %637 = phi i64 [ %639, %634 ], [ %628, %625 ]
-  %638 = add nsw i64 %636, -1
-  %639 = add i64 %637, 1
-  %640 = shl i64 %637, 3
-  %641 = add i64 %640, %537
-  %642 = inttoptr i64 %641 to ptr
-  %643 = load i64, ptr %642, align 8
-  %644 = add nsw i64 %640, %37
-  %645 = inttoptr i64 %644 to ptr
-  %646 = load i64, ptr %645, align 8
-  %647 = inttoptr i64 %643 to ptr
-  %648 = load i64, ptr %647, align 8
-  %649 = icmp ne i64 %646, %648
-  %650 = zext i1 %649 to i64
-  store i64 %646, ptr %647, align 8
-  %651 = sub nsw i64 %637, %628
-  %652 = shl nuw i64 %650, %651
-  %653 = or i64 %652, %635
-  %654 = icmp samesign ugt i64 %636, 1
-  br i1 %654, label %634, label %546
+549:
+  %550 = load i64, ptr %53, align 8
+  %551 = load i64, ptr %74, align 8
+  %552 = load i64, ptr %13, align 8
+  %553 = icmp eq i64 %552, 1
+  br i1 %553, label %554, label %557
+554:
+  %555 = load i64, ptr %75, align 8
+  %556 = sub nsw i64 64, %555
+  br label %557
+557:
+  %558 = phi i64 [ %556, %554 ], [ 63, %549 ]
+  %559 = sub i64 %532, %543
+  %560 = icmp slt i64 %559, 1
+  br i1 %560, label %561, label %608
+561:
+  %562 = icmp sgt i64 %533, 0
+  br i1 %562, label %624, label %1638
+563:
+  %564 = icmp eq i64 %674, 0
+  br i1 %564, label %605, label %565
+565:
+  %566 = phi i64 [ %603, %565 ], [ %647, %563 ]
+  %567 = phi i64 [ %571, %565 ], [ %674, %563 ]
+  %568 = tail call i64 @llvm.cttz.i64(i64 %567, i1 true)
+  %569 = add nsw i64 %568, %649
+  %570 = add nsw i64 %567, -1
+  %571 = and i64 %570, %567
+  %572 = shl nsw i64 %569, 3
+  %573 = add nsw i64 %572, %37
+  %574 = inttoptr i64 %573 to ptr
+  %575 = load i64, ptr %574, align 8
+  %576 = xor i64 %575, -7046029254386353131
+  %577 = lshr i64 %576, 32
+  %578 = xor i64 %577, %576
+  %579 = mul i64 %578, -2960836687051489901
+  %580 = lshr i64 %579, 32
+  %581 = xor i64 %580, %579
+  %582 = mul i64 %581, -2960836687051489901
+  %583 = lshr i64 %582, 32
+  %584 = xor i64 %583, %582
+  %585 = or i64 %584, 4294967296
+  %586 = shl i64 %566, 3
+  %587 = add i64 %586, %545
+  %588 = inttoptr i64 %587 to ptr
+  store i64 %585, ptr %588, align 8
+  %589 = lshr i64 %585, %558
+  %590 = shl nsw i64 %589, 6
+  %591 = add nsw i64 %590, %551
+  %592 = inttoptr i64 %591 to ptr
+  tail call void @llvm.prefetch.p0(ptr %592, i32 0, i32 3, i32 1)
+  %593 = add nsw i64 %586, %37
+  %594 = load i64, ptr %574, align 8
+  %595 = inttoptr i64 %593 to ptr
+  store i64 %594, ptr %595, align 8
+  %596 = shl i64 %569, 2
+  %597 = add i64 %596, %40
+  %598 = inttoptr i64 %597 to ptr
+  %599 = load i32, ptr %598, align 4
+  %600 = shl i64 %566, 2
+  %601 = add i64 %600, %40
+  %602 = inttoptr i64 %601 to ptr
+  store i32 %599, ptr %602, align 4
+  %603 = add nsw i64 %566, 1
+  %604 = icmp eq i64 %571, 0
+  br i1 %604, label %605, label %565
+605:
+  %606 = phi i64 [ %647, %563 ], [ %647, %646 ], [ %603, %565 ]
+  %607 = icmp samesign ugt i64 %648, 1
+  br i1 %607, label %646, label %1638
+608:
+  %609 = phi i64 [ %611, %608 ], [ %559, %557 ]
+  %610 = phi i64 [ %612, %608 ], [ %543, %557 ]
+  %611 = add nsw i64 %609, -1
+  %612 = add i64 %610, 1
+  %613 = shl nsw i64 %610, 3
+  %614 = add nsw i64 %613, %550
+  %615 = inttoptr i64 %614 to ptr
+  %616 = load i64, ptr %615, align 8
+  %617 = mul i64 %616, -2960836687051489901
+  %618 = lshr i64 %617, 49
+  %619 = and i64 %618, %548
+  %620 = shl nuw nsw i64 %619, 3
+  %621 = add nsw i64 %620, %547
+  %622 = inttoptr i64 %621 to ptr
+  store i64 %616, ptr %622, align 8
+  %623 = icmp samesign ugt i64 %609, 1
+  br i1 %623, label %608, label %561
+624:
+  %625 = phi i64 [ %626, %624 ], [ 0, %561 ]
+  %626 = add nuw nsw i64 %625, 1
+  %627 = shl i64 %625, 3
+  %628 = add nsw i64 %627, %37
+  %629 = inttoptr i64 %628 to ptr
+  %630 = load i64, ptr %629, align 8
+  %631 = mul i64 %630, -2960836687051489901
+  %632 = lshr i64 %631, 49
+  %633 = and i64 %632, %548
+  %634 = shl nuw nsw i64 %633, 3
+  %635 = add nsw i64 %634, %547
+  %636 = add i64 %627, %546
+  %637 = inttoptr i64 %636 to ptr
+  store i64 %635, ptr %637, align 8
+  %638 = icmp eq i64 %533, %626
+  br i1 %638, label %639, label %624
+639:
+  %640 = urem i64 %533, 60
+  %641 = icmp ne i64 %640, 0
+  %642 = udiv i64 %533, 60
+  %643 = zext i1 %641 to i64
+  %644 = add nuw nsw i64 %642, %643
+  %645 = icmp eq i64 %644, 0
+  br i1 %645, label %1638, label %646
+646:
+  %647 = phi i64 [ %606, %605 ], [ 0, %639 ]
+  %648 = phi i64 [ %650, %605 ], [ %644, %639 ]
+  %649 = phi i64 [ %651, %605 ], [ 0, %639 ]
+  %650 = add nsw i64 %648, -1
+  %651 = add i64 %649, 60
+  %652 = tail call i64 @llvm.smin.i64(i64 %651, i64 %533)
+  %653 = sub i64 %652, %649
+  %654 = icmp slt i64 %653, 1
+  br i1 %654, label %605, label %655
 655:
-  %656 = load i64, ptr %53, align 8
-  %657 = sub i64 %523, %534
-  %658 = icmp slt i64 %657, 1
-  br i1 %658, label %659, label %713
-659:
-  %660 = icmp sgt i64 %524, 0
-  br i1 %660, label %742, label %1569
-661:
-  %662 = icmp eq i64 %808, 0
-  br i1 %662, label %710, label %663
-663:
-  %664 = phi i64 [ %708, %663 ], [ %778, %661 ]
-  %665 = phi i64 [ %684, %663 ], [ %808, %661 ]
-  %666 = tail call i64 @llvm.cttz.i64(i64 %665, i1 true)
-  %667 = add nsw i64 %666, %780
-  %668 = shl nsw i64 %667, 4
-  %669 = add nsw i64 %668, %37
-  %670 = add i64 %669, 8
-  %671 = inttoptr i64 %669 to ptr
-  %672 = load i64, ptr %671, align 8
-  %673 = xor i64 %672, -2960836687051489901
-  %674 = inttoptr i64 %670 to ptr
-  %675 = load i64, ptr %674, align 8
-  %676 = xor i64 %675, -7046029254386353131
-  %677 = zext i64 %673 to i128
-  %678 = zext i64 %676 to i128
-  %679 = mul nuw i128 %678, %677
-  %680 = lshr i128 %679, 64
-  %681 = xor i128 %680, %679
-  %682 = trunc i128 %681 to i64
-  %683 = add nsw i64 %665, -1
-  %684 = and i64 %683, %665
-  %685 = lshr i64 %682, 32
-  %686 = xor i64 %685, %682
-  %687 = mul i64 %686, -2960836687051489901
-  %688 = lshr i64 %687, 32
-  %689 = xor i64 %688, %687
-  %690 = mul i64 %689, -2960836687051489901
-  %691 = lshr i64 %690, 32
-  %692 = xor i64 %691, %690
-  %693 = or i64 %692, 4294967296
-  %694 = shl i64 %664, 3
-  %695 = add i64 %694, %536
-  %696 = inttoptr i64 %695 to ptr
-  store i64 %693, ptr %696, align 8
-  %697 = shl nsw i64 %664, 4
+  %656 = phi i64 [ %674, %655 ], [ 0, %646 ]
+  %657 = phi i64 [ %659, %655 ], [ %653, %646 ]
+  %658 = phi i64 [ %660, %655 ], [ %649, %646 ]
+  %659 = add nsw i64 %657, -1
+  %660 = add i64 %658, 1
+  %661 = shl i64 %658, 3
+  %662 = add i64 %661, %546
+  %663 = inttoptr i64 %662 to ptr
+  %664 = load i64, ptr %663, align 8
+  %665 = add nsw i64 %661, %37
+  %666 = inttoptr i64 %665 to ptr
+  %667 = load i64, ptr %666, align 8
+  %668 = inttoptr i64 %664 to ptr
+  %669 = load i64, ptr %668, align 8
+  %670 = icmp ne i64 %667, %669
+  %671 = zext i1 %670 to i64
+  store i64 %667, ptr %668, align 8
+  %672 = sub nsw i64 %658, %649
+  %673 = shl nuw i64 %671, %672
+  %674 = or i64 %673, %656
+  %675 = icmp samesign ugt i64 %657, 1
+  br i1 %675, label %655, label %563
+676:
+  %677 = load i64, ptr %53, align 8
+  %678 = load i64, ptr %74, align 8
+  %679 = load i64, ptr %13, align 8
+  %680 = icmp eq i64 %679, 1
+  br i1 %680, label %681, label %684
+681:
+  %682 = load i64, ptr %75, align 8
+  %683 = sub nsw i64 64, %682
+  br label %684
+684:
+  %685 = phi i64 [ %683, %681 ], [ 63, %676 ]
+  %686 = sub i64 %532, %543
+  %687 = icmp slt i64 %686, 1
+  br i1 %687, label %688, label %746
+688:
+  %689 = icmp sgt i64 %533, 0
+  br i1 %689, label %775, label %1638
+690:
+  %691 = icmp eq i64 %841, 0
+  br i1 %691, label %743, label %692
+692:
+  %693 = phi i64 [ %741, %692 ], [ %811, %690 ]
+  %694 = phi i64 [ %713, %692 ], [ %841, %690 ]
+  %695 = tail call i64 @llvm.cttz.i64(i64 %694, i1 true)
+  %696 = add nsw i64 %695, %813
+  %697 = shl nsw i64 %696, 4
   %698 = add nsw i64 %697, %37
-  %699 = inttoptr i64 %698 to ptr
-  %700 = load <2 x i64>, ptr %671, align 8
-  store <2 x i64> %700, ptr %699, align 8
-  %701 = shl i64 %667, 2
-  %702 = add i64 %701, %40
-  %703 = inttoptr i64 %702 to ptr
-  %704 = load i32, ptr %703, align 4
-  %705 = shl i64 %664, 2
-  %706 = add i64 %705, %40
-  %707 = inttoptr i64 %706 to ptr
-  store i32 %704, ptr %707, align 4
-  %708 = add nsw i64 %664, 1
-  %709 = icmp eq i64 %684, 0
-  br i1 %709, label %710, label %663
-710:
-  %711 = phi i64 [ %778, %661 ], [ %778, %777 ], [ %708, %663 ]
-  %712 = icmp samesign ugt i64 %779, 1
-  br i1 %712, label %777, label %1569
-713:
-  %714 = phi i64 [ %732, %713 ], [ %657, %655 ]
-  %715 = phi i64 [ %733, %713 ], [ %534, %655 ]
-  %716 = shl nsw i64 %715, 4
-  %717 = add nsw i64 %716, %656
-  %718 = add i64 %717, 8
-  %719 = inttoptr i64 %717 to ptr
-  %720 = load i64, ptr %719, align 8
-  %721 = xor i64 %720, -2960836687051489901
-  %722 = inttoptr i64 %718 to ptr
-  %723 = load i64, ptr %722, align 8
-  %724 = xor i64 %723, -7046029254386353131
-  %725 = zext i64 %721 to i128
-  %726 = zext i64 %724 to i128
-  %727 = mul nuw i128 %726, %725
-  %728 = lshr i128 %727, 64
-  %729 = xor i128 %728, %727
-  %730 = trunc i128 %729 to i64
-  %731 = xor i64 %730, -7046029254386353131
-  %732 = add nsw i64 %714, -1
-  %733 = add i64 %715, 1
-  %734 = mul i64 %731, -2960836687051489901
-  %735 = lshr i64 %734, 49
-  %736 = and i64 %735, %539
-  %737 = shl nuw nsw i64 %736, 4
-  %738 = add nsw i64 %737, %538
-  %739 = inttoptr i64 %738 to ptr
-  %740 = load <2 x i64>, ptr %719, align 8
-  store <2 x i64> %740, ptr %739, align 8
-  %741 = icmp samesign ugt i64 %714, 1
-  br i1 %741, label %713, label %659
-742:
-  %743 = phi i64 [ %760, %742 ], [ 0, %659 ]
-  %744 = shl nsw i64 %743, 4
-  %745 = add nsw i64 %744, %37
-  %746 = add i64 %745, 8
-  %747 = inttoptr i64 %745 to ptr
-  %748 = load i64, ptr %747, align 8
-  %749 = xor i64 %748, -2960836687051489901
-  %750 = inttoptr i64 %746 to ptr
-  %751 = load i64, ptr %750, align 8
-  %752 = xor i64 %751, -7046029254386353131
-  %753 = zext i64 %749 to i128
-  %754 = zext i64 %752 to i128
-  %755 = mul nuw i128 %754, %753
-  %756 = lshr i128 %755, 64
-  %757 = xor i128 %756, %755
-  %758 = trunc i128 %757 to i64
-  %759 = xor i64 %758, -7046029254386353131
-  %760 = add nuw nsw i64 %743, 1
-  %761 = mul i64 %759, -2960836687051489901
-  %762 = lshr i64 %761, 49
-  %763 = and i64 %762, %539
-  %764 = shl nuw nsw i64 %763, 4
-  %765 = add nsw i64 %764, %538
-  %766 = shl i64 %743, 3
-  %767 = add i64 %766, %537
-  %768 = inttoptr i64 %767 to ptr
-  store i64 %765, ptr %768, align 8
-  %769 = icmp eq i64 %524, %760
-  br i1 %769, label %770, label %742
-770:
-  %771 = urem i64 %524, 60
-  %772 = icmp ne i64 %771, 0
-  %773 = udiv i64 %524, 60
-  %774 = zext i1 %772 to i64
-  %775 = add nuw nsw i64 %773, %774
-  %776 = icmp eq i64 %775, 0
-  br i1 %776, label %1569, label %777
-777:
-  %778 = phi i64 [ %711, %710 ], [ 0, %770 ]
-  %779 = phi i64 [ %781, %710 ], [ %775, %770 ]
-  %780 = phi i64 [ %782, %710 ], [ 0, %770 ]
-  %781 = add nsw i64 %779, -1
-  %782 = add i64 %780, 60
-  %783 = tail call i64 @llvm.smin.i64(i64 %782, i64 %524)
-  %784 = sub i64 %783, %780
-  %785 = icmp slt i64 %784, 1
-  br i1 %785, label %710, label %786
-786:
-  %787 = phi i64 [ %808, %786 ], [ 0, %777 ]
-  %788 = phi i64 [ %790, %786 ], [ %784, %777 ]
-  %789 = phi i64 [ %791, %786 ], [ %780, %777 ]
-  %790 = add nsw i64 %788, -1
-  %791 = add i64 %789, 1
-  %792 = shl i64 %789, 3
-  %793 = add i64 %792, %537
-  %794 = inttoptr i64 %793 to ptr
-  %795 = load i64, ptr %794, align 8
-  %796 = shl nsw i64 %789, 4
-  %797 = add nsw i64 %796, %37
-  %798 = inttoptr i64 %797 to ptr
-  %799 = load <2 x i64>, ptr %798, align 8
-  %800 = inttoptr i64 %795 to ptr
-  %801 = load <2 x i64>, ptr %800, align 8
-  %802 = icmp ne <2 x i64> %799, %801
-  %803 = bitcast <2 x i1> %802 to i2
-  %804 = icmp ne i2 %803, 0
-  %805 = zext i1 %804 to i64
-  store <2 x i64> %799, ptr %800, align 8
-  %806 = sub nsw i64 %789, %780
-  %807 = shl nuw i64 %805, %806
-  %808 = or i64 %807, %787
-  %809 = icmp samesign ugt i64 %788, 1
-  br i1 %809, label %786, label %661
+  %699 = add i64 %698, 8
+  %700 = inttoptr i64 %698 to ptr
+  %701 = load i64, ptr %700, align 8
+  %702 = xor i64 %701, -2960836687051489901
+  %703 = inttoptr i64 %699 to ptr
+  %704 = load i64, ptr %703, align 8
+  %705 = xor i64 %704, -7046029254386353131
+  %706 = zext i64 %702 to i128
+  %707 = zext i64 %705 to i128
+  %708 = mul nuw i128 %707, %706
+  %709 = lshr i128 %708, 64
+  %710 = xor i128 %709, %708
+  %711 = trunc i128 %710 to i64
+  %712 = add nsw i64 %694, -1
+  %713 = and i64 %712, %694
+  %714 = lshr i64 %711, 32
+  %715 = xor i64 %714, %711
+  %716 = mul i64 %715, -2960836687051489901
+  %717 = lshr i64 %716, 32
+  %718 = xor i64 %717, %716
+  %719 = mul i64 %718, -2960836687051489901
+  %720 = lshr i64 %719, 32
+  %721 = xor i64 %720, %719
+  %722 = or i64 %721, 4294967296
+  %723 = shl i64 %693, 3
+  %724 = add i64 %723, %545
+  %725 = inttoptr i64 %724 to ptr
+  store i64 %722, ptr %725, align 8
+  %726 = lshr i64 %722, %685
+  %727 = shl nsw i64 %726, 6
+  %728 = add nsw i64 %727, %678
+  %729 = inttoptr i64 %728 to ptr
+  tail call void @llvm.prefetch.p0(ptr %729, i32 0, i32 3, i32 1)
+  %730 = shl nsw i64 %693, 4
+  %731 = add nsw i64 %730, %37
+  %732 = inttoptr i64 %731 to ptr
+  %733 = load <2 x i64>, ptr %700, align 8
+  store <2 x i64> %733, ptr %732, align 8
+  %734 = shl i64 %696, 2
+  %735 = add i64 %734, %40
+  %736 = inttoptr i64 %735 to ptr
+  %737 = load i32, ptr %736, align 4
+  %738 = shl i64 %693, 2
+  %739 = add i64 %738, %40
+  %740 = inttoptr i64 %739 to ptr
+  store i32 %737, ptr %740, align 4
+  %741 = add nsw i64 %693, 1
+  %742 = icmp eq i64 %713, 0
+  br i1 %742, label %743, label %692
+743:
+  %744 = phi i64 [ %811, %690 ], [ %811, %810 ], [ %741, %692 ]
+  %745 = icmp samesign ugt i64 %812, 1
+  br i1 %745, label %810, label %1638
+746:
+  %747 = phi i64 [ %765, %746 ], [ %686, %684 ]
+  %748 = phi i64 [ %766, %746 ], [ %543, %684 ]
+  %749 = shl nsw i64 %748, 4
+  %750 = add nsw i64 %749, %677
+  %751 = add i64 %750, 8
+  %752 = inttoptr i64 %750 to ptr
+  %753 = load i64, ptr %752, align 8
+  %754 = xor i64 %753, -2960836687051489901
+  %755 = inttoptr i64 %751 to ptr
+  %756 = load i64, ptr %755, align 8
+  %757 = xor i64 %756, -7046029254386353131
+  %758 = zext i64 %754 to i128
+  %759 = zext i64 %757 to i128
+  %760 = mul nuw i128 %759, %758
+  %761 = lshr i128 %760, 64
+  %762 = xor i128 %761, %760
+  %763 = trunc i128 %762 to i64
+  %764 = xor i64 %763, -7046029254386353131
+  %765 = add nsw i64 %747, -1
+  %766 = add i64 %748, 1
+  %767 = mul i64 %764, -2960836687051489901
+  %768 = lshr i64 %767, 49
+  %769 = and i64 %768, %548
+  %770 = shl nuw nsw i64 %769, 4
+  %771 = add nsw i64 %770, %547
+  %772 = inttoptr i64 %771 to ptr
+  %773 = load <2 x i64>, ptr %752, align 8
+  store <2 x i64> %773, ptr %772, align 8
+  %774 = icmp samesign ugt i64 %747, 1
+  br i1 %774, label %746, label %688
+775:
+  %776 = phi i64 [ %793, %775 ], [ 0, %688 ]
+  %777 = shl nsw i64 %776, 4
+  %778 = add nsw i64 %777, %37
+  %779 = add i64 %778, 8
+  %780 = inttoptr i64 %778 to ptr
+  %781 = load i64, ptr %780, align 8
+  %782 = xor i64 %781, -2960836687051489901
+  %783 = inttoptr i64 %779 to ptr
+  %784 = load i64, ptr %783, align 8
+  %785 = xor i64 %784, -7046029254386353131
+  %786 = zext i64 %782 to i128
+  %787 = zext i64 %785 to i128
+  %788 = mul nuw i128 %787, %786
+  %789 = lshr i128 %788, 64
+  %790 = xor i128 %789, %788
+  %791 = trunc i128 %790 to i64
+  %792 = xor i64 %791, -7046029254386353131
+  %793 = add nuw nsw i64 %776, 1
+  %794 = mul i64 %792, -2960836687051489901
+  %795 = lshr i64 %794, 49
+  %796 = and i64 %795, %548
+  %797 = shl nuw nsw i64 %796, 4
+  %798 = add nsw i64 %797, %547
+  %799 = shl i64 %776, 3
+  %800 = add i64 %799, %546
+  %801 = inttoptr i64 %800 to ptr
+  store i64 %798, ptr %801, align 8
+  %802 = icmp eq i64 %533, %793
+  br i1 %802, label %803, label %775
+803:
+  %804 = urem i64 %533, 60
+  %805 = icmp ne i64 %804, 0
+  %806 = udiv i64 %533, 60
+  %807 = zext i1 %805 to i64
+  %808 = add nuw nsw i64 %806, %807
+  %809 = icmp eq i64 %808, 0
+  br i1 %809, label %1638, label %810
 810:
-  %811 = load i64, ptr %53, align 8
-  %812 = sub i64 %523, %534
-  %813 = icmp slt i64 %812, 1
-  br i1 %813, label %814, label %875
-814:
-  %815 = icmp sgt i64 %524, 0
-  br i1 %815, label %910, label %1569
-816:
-  %817 = icmp eq i64 %989, 0
-  br i1 %817, label %872, label %818
-818:
-  %819 = phi i64 [ %870, %818 ], [ %949, %816 ]
-  %820 = phi i64 [ %839, %818 ], [ %989, %816 ]
-  %821 = tail call i64 @llvm.cttz.i64(i64 %820, i1 true)
-  %822 = add nsw i64 %821, %951
-  %823 = mul nsw i64 %822, 24
-  %824 = add nsw i64 %823, %37
-  %825 = add i64 %824, 8
-  %826 = inttoptr i64 %824 to ptr
-  %827 = load i64, ptr %826, align 8
-  %828 = xor i64 %827, -2960836687051489901
-  %829 = inttoptr i64 %825 to ptr
-  %830 = load i64, ptr %829, align 8
-  %831 = xor i64 %830, -7046029254386353131
-  %832 = zext i64 %828 to i128
-  %833 = zext i64 %831 to i128
-  %834 = mul nuw i128 %833, %832
-  %835 = lshr i128 %834, 64
-  %836 = xor i128 %835, %834
-  %837 = trunc i128 %836 to i64
-  %838 = add nsw i64 %820, -1
-  %839 = and i64 %838, %820
-  %840 = add i64 %824, 16
-  %841 = inttoptr i64 %840 to ptr
-  %842 = load i64, ptr %841, align 8
-  %843 = xor i64 %842, %837
-  %844 = lshr i64 %843, 32
-  %845 = xor i64 %844, %843
-  %846 = mul i64 %845, -2960836687051489901
-  %847 = lshr i64 %846, 32
-  %848 = xor i64 %847, %846
-  %849 = mul i64 %848, -2960836687051489901
-  %850 = lshr i64 %849, 32
-  %851 = xor i64 %850, %849
-  %852 = or i64 %851, 4294967296
-  %853 = shl i64 %819, 3
-  %854 = add i64 %853, %536
-  %855 = inttoptr i64 %854 to ptr
-  store i64 %852, ptr %855, align 8
-  %856 = mul nsw i64 %819, 24
-  %857 = add nsw i64 %856, %37
-  %858 = inttoptr i64 %857 to ptr
-  %859 = load <2 x i64>, ptr %826, align 8
-  store <2 x i64> %859, ptr %858, align 8
-  %860 = load i64, ptr %841, align 8
-  %861 = add i64 %857, 16
-  %862 = inttoptr i64 %861 to ptr
-  store i64 %860, ptr %862, align 8
-  %863 = shl i64 %822, 2
-  %864 = add i64 %863, %40
-  %865 = inttoptr i64 %864 to ptr
-  %866 = load i32, ptr %865, align 4
-  %867 = shl i64 %819, 2
-  %868 = add i64 %867, %40
-  %869 = inttoptr i64 %868 to ptr
-  store i32 %866, ptr %869, align 4
-  %870 = add nsw i64 %819, 1
-  %871 = icmp eq i64 %839, 0
-  br i1 %871, label %872, label %818
-872:
-  %873 = phi i64 [ %949, %816 ], [ %949, %948 ], [ %870, %818 ]
-  %874 = icmp samesign ugt i64 %950, 1
-  br i1 %874, label %948, label %1569
-875:
-  %876 = phi i64 [ %897, %875 ], [ %812, %810 ]
-  %877 = phi i64 [ %898, %875 ], [ %534, %810 ]
-  %878 = mul nsw i64 %877, 24
-  %879 = add nsw i64 %878, %811
-  %880 = add i64 %879, 16
-  %881 = inttoptr i64 %880 to ptr
-  %882 = load i64, ptr %881, align 8
-  %883 = add i64 %879, 8
-  %884 = inttoptr i64 %879 to ptr
-  %885 = load i64, ptr %884, align 8
-  %886 = xor i64 %885, -2960836687051489901
-  %887 = inttoptr i64 %883 to ptr
-  %888 = load i64, ptr %887, align 8
-  %889 = xor i64 %888, -7046029254386353131
-  %890 = zext i64 %886 to i128
-  %891 = zext i64 %889 to i128
-  %892 = mul nuw i128 %891, %890
-  %893 = lshr i128 %892, 64
-  %894 = xor i128 %893, %892
-  %895 = trunc i128 %894 to i64
-  %896 = xor i64 %882, %895
-  %897 = add nsw i64 %876, -1
-  %898 = add i64 %877, 1
-  %899 = mul i64 %896, -2960836687051489901
-  %900 = lshr i64 %899, 49
-  %901 = and i64 %900, %539
-  %902 = mul nuw nsw i64 %901, 24
-  %903 = add nsw i64 %902, %538
-  %904 = inttoptr i64 %903 to ptr
-  %905 = load <2 x i64>, ptr %884, align 8
-  store <2 x i64> %905, ptr %904, align 8
-  %906 = load i64, ptr %881, align 8
-  %907 = add i64 %903, 16
-  %908 = inttoptr i64 %907 to ptr
-  store i64 %906, ptr %908, align 8
-  %909 = icmp samesign ugt i64 %876, 1
-  br i1 %909, label %875, label %814
-910:
-  %911 = phi i64 [ %931, %910 ], [ 0, %814 ]
-  %912 = mul nuw nsw i64 %911, 24
-  %913 = add nsw i64 %912, %37
-  %914 = add i64 %913, 16
-  %915 = inttoptr i64 %914 to ptr
-  %916 = load i64, ptr %915, align 8
-  %917 = add i64 %913, 8
-  %918 = inttoptr i64 %913 to ptr
-  %919 = load i64, ptr %918, align 8
-  %920 = xor i64 %919, -2960836687051489901
-  %921 = inttoptr i64 %917 to ptr
-  %922 = load i64, ptr %921, align 8
-  %923 = xor i64 %922, -7046029254386353131
-  %924 = zext i64 %920 to i128
-  %925 = zext i64 %923 to i128
-  %926 = mul nuw i128 %925, %924
-  %927 = lshr i128 %926, 64
-  %928 = xor i128 %927, %926
-  %929 = trunc i128 %928 to i64
-  %930 = xor i64 %916, %929
-  %931 = add nuw nsw i64 %911, 1
-  %932 = mul i64 %930, -2960836687051489901
-  %933 = lshr i64 %932, 49
-  %934 = and i64 %933, %539
-  %935 = mul nuw nsw i64 %934, 24
-  %936 = add nsw i64 %935, %538
-  %937 = shl i64 %911, 3
-  %938 = add i64 %937, %537
-  %939 = inttoptr i64 %938 to ptr
-  store i64 %936, ptr %939, align 8
-  %940 = icmp eq i64 %524, %931
-  br i1 %940, label %941, label %910
-941:
-  %942 = urem i64 %524, 60
-  %943 = icmp ne i64 %942, 0
-  %944 = udiv i64 %524, 60
-  %945 = zext i1 %943 to i64
-  %946 = add nuw nsw i64 %944, %945
-  %947 = icmp eq i64 %946, 0
-  br i1 %947, label %1569, label %948
-948:
-  %949 = phi i64 [ %873, %872 ], [ 0, %941 ]
-  %950 = phi i64 [ %952, %872 ], [ %946, %941 ]
-  %951 = phi i64 [ %953, %872 ], [ 0, %941 ]
-  %952 = add nsw i64 %950, -1
-  %953 = add i64 %951, 60
-  %954 = tail call i64 @llvm.smin.i64(i64 %953, i64 %524)
-  %955 = sub i64 %954, %951
-  %956 = icmp slt i64 %955, 1
-  br i1 %956, label %872, label %957
-957:
-  %958 = phi i64 [ %989, %957 ], [ 0, %948 ]
-  %959 = phi i64 [ %961, %957 ], [ %955, %948 ]
-  %960 = phi i64 [ %962, %957 ], [ %951, %948 ]
-  %961 = add nsw i64 %959, -1
-  %962 = add i64 %960, 1
-  %963 = shl i64 %960, 3
-  %964 = add i64 %963, %537
-  %965 = inttoptr i64 %964 to ptr
-  %966 = load i64, ptr %965, align 8
-  %967 = mul nsw i64 %960, 24
-  %968 = add nsw i64 %967, %37
-  %969 = inttoptr i64 %968 to ptr
-  %970 = load <2 x i64>, ptr %969, align 8
-  %971 = inttoptr i64 %966 to ptr
-  %972 = load <2 x i64>, ptr %971, align 8
-  %973 = icmp ne <2 x i64> %970, %972
-  %974 = bitcast <2 x i1> %973 to i2
-  %975 = add i64 %968, 16
-  %976 = inttoptr i64 %975 to ptr
-  %977 = load i64, ptr %976, align 8
-  %978 = add i64 %966, 16
-  %979 = inttoptr i64 %978 to ptr
-  %980 = load i64, ptr %979, align 8
-  %981 = icmp ne i64 %977, %980
-  %982 = zext i1 %981 to i2
-  %983 = or i2 %982, %974
-  %984 = icmp ne i2 %983, 0
-  %985 = zext i1 %984 to i64
-  store <2 x i64> %970, ptr %971, align 8
-  %986 = load i64, ptr %976, align 8
-  store i64 %986, ptr %979, align 8
-  %987 = sub nsw i64 %960, %951
-  %988 = shl nuw i64 %985, %987
-  %989 = or i64 %988, %958
-  %990 = icmp samesign ugt i64 %959, 1
-  br i1 %990, label %957, label %816
-991:
-  %992 = load i64, ptr %53, align 8
-  %993 = sub i64 %523, %534
-  %994 = icmp slt i64 %993, 1
-  br i1 %994, label %1031, label %1139
-995:
-  %996 = add nsw i64 %1140, -1
-  %997 = add i64 %1141, 1
-  %998 = mul i64 %1029, -2960836687051489901
-  %999 = lshr i64 %998, 49
-  %1000 = and i64 %999, %539
-  %1001 = shl nuw nsw i64 %1000, 5
-  %1002 = add nsw i64 %1001, %538
-  %1003 = inttoptr i64 %1002 to ptr
-  %1004 = inttoptr i64 %1143 to ptr
-  %1005 = load <4 x i64>, ptr %1004, align 8
-  store <4 x i64> %1005, ptr %1003, align 8
-  %1006 = icmp sgt i64 %1140, 1
-  br i1 %1006, label %1139, label %1031
-1007:
-  %1008 = phi i64 [ -7046029254386353131, %1139 ], [ %1029, %1007 ]
-  %1009 = phi i64 [ 2, %1139 ], [ %1011, %1007 ]
-  %1010 = phi i64 [ 0, %1139 ], [ %1012, %1007 ]
-  %1011 = add nsw i64 %1009, -1
-  %1012 = add nuw nsw i64 %1010, 2
-  %1013 = shl i64 %1010, 3
-  %1014 = add i64 %1013, %1143
-  %1015 = inttoptr i64 %1014 to ptr
-  %1016 = load i64, ptr %1015, align 8
-  %1017 = xor i64 %1016, -2960836687051489901
-  %1018 = add i64 %1144, %1013
-  %1019 = inttoptr i64 %1018 to ptr
-  %1020 = load i64, ptr %1019, align 8
-  %1021 = add nuw nsw i64 %1010, -7046029254386353131
-  %1022 = xor i64 %1020, %1021
-  %1023 = zext i64 %1017 to i128
-  %1024 = zext i64 %1022 to i128
-  %1025 = mul nuw i128 %1024, %1023
-  %1026 = lshr i128 %1025, 64
-  %1027 = xor i128 %1026, %1025
-  %1028 = trunc i128 %1027 to i64
-  %1029 = xor i64 %1008, %1028
-  %1030 = icmp samesign ugt i64 %1009, 1
-  br i1 %1030, label %1007, label %995
-1031:
-  %1032 = icmp sgt i64 %524, 0
-  br i1 %1032, label %1145, label %1569
-1033:
-  %1034 = add nuw nsw i64 %1146, 1
-  %1035 = mul i64 %1066, -2960836687051489901
-  %1036 = lshr i64 %1035, 49
-  %1037 = and i64 %1036, %539
-  %1038 = shl nuw nsw i64 %1037, 5
-  %1039 = add nsw i64 %1038, %538
-  %1040 = shl i64 %1146, 3
-  %1041 = add i64 %1040, %537
-  %1042 = inttoptr i64 %1041 to ptr
-  store i64 %1039, ptr %1042, align 8
-  %1043 = icmp eq i64 %524, %1034
-  br i1 %1043, label %1068, label %1145
-1044:
-  %1045 = phi i64 [ -7046029254386353131, %1145 ], [ %1066, %1044 ]
-  %1046 = phi i64 [ 2, %1145 ], [ %1048, %1044 ]
-  %1047 = phi i64 [ 0, %1145 ], [ %1049, %1044 ]
-  %1048 = add nsw i64 %1046, -1
-  %1049 = add nuw nsw i64 %1047, 2
-  %1050 = shl i64 %1047, 3
-  %1051 = add i64 %1050, %1148
-  %1052 = inttoptr i64 %1051 to ptr
-  %1053 = load i64, ptr %1052, align 8
-  %1054 = xor i64 %1053, -2960836687051489901
-  %1055 = add i64 %1149, %1050
-  %1056 = inttoptr i64 %1055 to ptr
-  %1057 = load i64, ptr %1056, align 8
-  %1058 = add nuw nsw i64 %1047, -7046029254386353131
-  %1059 = xor i64 %1057, %1058
-  %1060 = zext i64 %1054 to i128
-  %1061 = zext i64 %1059 to i128
-  %1062 = mul nuw i128 %1061, %1060
-  %1063 = lshr i128 %1062, 64
-  %1064 = xor i128 %1063, %1062
-  %1065 = trunc i128 %1064 to i64
-  %1066 = xor i64 %1045, %1065
-  %1067 = icmp samesign ugt i64 %1046, 1
-  br i1 %1067, label %1044, label %1033
-1068:
-  %1069 = urem i64 %524, 60
-  %1070 = icmp ne i64 %1069, 0
-  %1071 = udiv i64 %524, 60
-  %1072 = zext i1 %1070 to i64
-  %1073 = add nuw nsw i64 %1071, %1072
-  %1074 = icmp eq i64 %1073, 0
-  br i1 %1074, label %1569, label %1150
-1075:
-  %1076 = icmp eq i64 %1181, 0
-  br i1 %1076, label %1136, label %1077
-1077:
-  %1078 = phi i64 [ %1112, %1085 ], [ %1151, %1075 ]
-  %1079 = phi i64 [ %1087, %1085 ], [ %1181, %1075 ]
-  %1080 = tail call i64 @llvm.cttz.i64(i64 %1079, i1 true)
-  %1081 = add nsw i64 %1080, %1153
-  %1082 = shl nsw i64 %1081, 5
-  %1083 = add nsw i64 %1082, %37
-  %1084 = add i64 %1083, 8
-  br label %1114
-1085:
-  %1086 = add nsw i64 %1079, -1
-  %1087 = and i64 %1086, %1079
-  %1088 = lshr i64 %1134, 32
-  %1089 = xor i64 %1088, %1134
-  %1090 = mul i64 %1089, -2960836687051489901
-  %1091 = lshr i64 %1090, 32
-  %1092 = xor i64 %1091, %1090
-  %1093 = mul i64 %1092, -2960836687051489901
-  %1094 = lshr i64 %1093, 32
-  %1095 = xor i64 %1094, %1093
-  %1096 = or i64 %1095, 4294967296
-  %1097 = shl i64 %1078, 3
-  %1098 = add i64 %1097, %536
-  %1099 = inttoptr i64 %1098 to ptr
-  store i64 %1096, ptr %1099, align 8
-  %1100 = shl nsw i64 %1078, 5
-  %1101 = add nsw i64 %1100, %37
-  %1102 = inttoptr i64 %1101 to ptr
-  %1103 = inttoptr i64 %1083 to ptr
-  %1104 = load <4 x i64>, ptr %1103, align 8
-  store <4 x i64> %1104, ptr %1102, align 8
-  %1105 = shl i64 %1081, 2
-  %1106 = add i64 %1105, %40
-  %1107 = inttoptr i64 %1106 to ptr
-  %1108 = load i32, ptr %1107, align 4
-  %1109 = shl i64 %1078, 2
-  %1110 = add i64 %1109, %40
-  %1111 = inttoptr i64 %1110 to ptr
-  store i32 %1108, ptr %1111, align 4
-  %1112 = add nsw i64 %1078, 1
-  %1113 = icmp eq i64 %1087, 0
-  br i1 %1113, label %1136, label %1077
-1114:
-  %1115 = phi i64 [ -7046029254386353131, %1077 ], [ %1134, %1114 ]
-  %1116 = phi i64 [ 2, %1077 ], [ %1118, %1114 ]
-  %1117 = phi i64 [ 0, %1077 ], [ %1119, %1114 ]
-  %1118 = add nsw i64 %1116, -1
-  %1119 = add nuw nsw i64 %1117, 2
-  %1120 = shl i64 %1117, 3
-  %1121 = add i64 %1120, %1083
-  %1122 = inttoptr i64 %1121 to ptr
-  %1123 = load i64, ptr %1122, align 8
-  %1124 = xor i64 %1123, -2960836687051489901
-  %1125 = add i64 %1084, %1120
-  %1126 = inttoptr i64 %1125 to ptr
-  %1127 = load i64, ptr %1126, align 8
-  %1128 = xor i64 %1127, %1115
-  %1129 = zext i64 %1124 to i128
-  %1130 = zext i64 %1128 to i128
-  %1131 = mul nuw i128 %1130, %1129
-  %1132 = lshr i128 %1131, 64
-  %1133 = xor i128 %1132, %1131
-  %1134 = trunc i128 %1133 to i64
-  %1135 = icmp samesign ugt i64 %1116, 1
-  br i1 %1135, label %1114, label %1085
-1136:
-  %1137 = phi i64 [ %1151, %1075 ], [ %1151, %1150 ], [ %1112, %1085 ]
-  %1138 = icmp sgt i64 %1152, 1
-  br i1 %1138, label %1150, label %1569
-1139:
-  %1140 = phi i64 [ %996, %995 ], [ %993, %991 ]
-  %1141 = phi i64 [ %997, %995 ], [ %534, %991 ]
-  %1142 = shl nsw i64 %1141, 5
-  %1143 = add nsw i64 %1142, %992
-  %1144 = add i64 %1143, 8
-  br label %1007
-1145:
-  %1146 = phi i64 [ %1034, %1033 ], [ 0, %1031 ]
-  %1147 = shl nsw i64 %1146, 5
-  %1148 = add nsw i64 %1147, %37
-  %1149 = add i64 %1148, 8
+  %811 = phi i64 [ %744, %743 ], [ 0, %803 ]
+  %812 = phi i64 [ %814, %743 ], [ %808, %803 ]
+  %813 = phi i64 [ %815, %743 ], [ 0, %803 ]
+  %814 = add nsw i64 %812, -1
+  %815 = add i64 %813, 60
+  %816 = tail call i64 @llvm.smin.i64(i64 %815, i64 %533)
+  %817 = sub i64 %816, %813
+  %818 = icmp slt i64 %817, 1
+  br i1 %818, label %743, label %819
+819:
+  %820 = phi i64 [ %841, %819 ], [ 0, %810 ]
+  %821 = phi i64 [ %823, %819 ], [ %817, %810 ]
+  %822 = phi i64 [ %824, %819 ], [ %813, %810 ]
+  %823 = add nsw i64 %821, -1
+  %824 = add i64 %822, 1
+  %825 = shl i64 %822, 3
+  %826 = add i64 %825, %546
+  %827 = inttoptr i64 %826 to ptr
+  %828 = load i64, ptr %827, align 8
+  %829 = shl nsw i64 %822, 4
+  %830 = add nsw i64 %829, %37
+  %831 = inttoptr i64 %830 to ptr
+  %832 = load <2 x i64>, ptr %831, align 8
+  %833 = inttoptr i64 %828 to ptr
+  %834 = load <2 x i64>, ptr %833, align 8
+  %835 = icmp ne <2 x i64> %832, %834
+  %836 = bitcast <2 x i1> %835 to i2
+  %837 = icmp ne i2 %836, 0
+  %838 = zext i1 %837 to i64
+  store <2 x i64> %832, ptr %833, align 8
+  %839 = sub nsw i64 %822, %813
+  %840 = shl nuw i64 %838, %839
+  %841 = or i64 %840, %820
+  %842 = icmp samesign ugt i64 %821, 1
+  br i1 %842, label %819, label %690
+843:
+  %844 = load i64, ptr %53, align 8
+  %845 = load i64, ptr %74, align 8
+  %846 = load i64, ptr %13, align 8
+  %847 = icmp eq i64 %846, 1
+  br i1 %847, label %848, label %851
+848:
+  %849 = load i64, ptr %75, align 8
+  %850 = sub nsw i64 64, %849
+  br label %851
+851:
+  %852 = phi i64 [ %850, %848 ], [ 63, %843 ]
+  %853 = sub i64 %532, %543
+  %854 = icmp slt i64 %853, 1
+  br i1 %854, label %855, label %920
+855:
+  %856 = icmp sgt i64 %533, 0
+  br i1 %856, label %955, label %1638
+857:
+  %858 = icmp eq i64 %1034, 0
+  br i1 %858, label %917, label %859
+859:
+  %860 = phi i64 [ %915, %859 ], [ %994, %857 ]
+  %861 = phi i64 [ %880, %859 ], [ %1034, %857 ]
+  %862 = tail call i64 @llvm.cttz.i64(i64 %861, i1 true)
+  %863 = add nsw i64 %862, %996
+  %864 = mul nsw i64 %863, 24
+  %865 = add nsw i64 %864, %37
+  %866 = add i64 %865, 8
+  %867 = inttoptr i64 %865 to ptr
+  %868 = load i64, ptr %867, align 8
+  %869 = xor i64 %868, -2960836687051489901
+  %870 = inttoptr i64 %866 to ptr
+  %871 = load i64, ptr %870, align 8
+  %872 = xor i64 %871, -7046029254386353131
+  %873 = zext i64 %869 to i128
+  %874 = zext i64 %872 to i128
+  %875 = mul nuw i128 %874, %873
+  %876 = lshr i128 %875, 64
+  %877 = xor i128 %876, %875
+  %878 = trunc i128 %877 to i64
+  %879 = add nsw i64 %861, -1
+  %880 = and i64 %879, %861
+  %881 = add i64 %865, 16
+  %882 = inttoptr i64 %881 to ptr
+  %883 = load i64, ptr %882, align 8
+  %884 = xor i64 %883, %878
+  %885 = lshr i64 %884, 32
+  %886 = xor i64 %885, %884
+  %887 = mul i64 %886, -2960836687051489901
+  %888 = lshr i64 %887, 32
+  %889 = xor i64 %888, %887
+  %890 = mul i64 %889, -2960836687051489901
+  %891 = lshr i64 %890, 32
+  %892 = xor i64 %891, %890
+  %893 = or i64 %892, 4294967296
+  %894 = shl i64 %860, 3
+  %895 = add i64 %894, %545
+  %896 = inttoptr i64 %895 to ptr
+  store i64 %893, ptr %896, align 8
+  %897 = lshr i64 %893, %852
+  %898 = shl nsw i64 %897, 6
+  %899 = add nsw i64 %898, %845
+  %900 = inttoptr i64 %899 to ptr
+  tail call void @llvm.prefetch.p0(ptr %900, i32 0, i32 3, i32 1)
+  %901 = mul nsw i64 %860, 24
+  %902 = add nsw i64 %901, %37
+  %903 = inttoptr i64 %902 to ptr
+  %904 = load <2 x i64>, ptr %867, align 8
+  store <2 x i64> %904, ptr %903, align 8
+  %905 = load i64, ptr %882, align 8
+  %906 = add i64 %902, 16
+  %907 = inttoptr i64 %906 to ptr
+  store i64 %905, ptr %907, align 8
+  %908 = shl i64 %863, 2
+  %909 = add i64 %908, %40
+  %910 = inttoptr i64 %909 to ptr
+  %911 = load i32, ptr %910, align 4
+  %912 = shl i64 %860, 2
+  %913 = add i64 %912, %40
+  %914 = inttoptr i64 %913 to ptr
+  store i32 %911, ptr %914, align 4
+  %915 = add nsw i64 %860, 1
+  %916 = icmp eq i64 %880, 0
+  br i1 %916, label %917, label %859
+917:
+  %918 = phi i64 [ %994, %857 ], [ %994, %993 ], [ %915, %859 ]
+  %919 = icmp samesign ugt i64 %995, 1
+  br i1 %919, label %993, label %1638
+920:
+  %921 = phi i64 [ %942, %920 ], [ %853, %851 ]
+  %922 = phi i64 [ %943, %920 ], [ %543, %851 ]
+  %923 = mul nsw i64 %922, 24
+  %924 = add nsw i64 %923, %844
+  %925 = add i64 %924, 16
+  %926 = inttoptr i64 %925 to ptr
+  %927 = load i64, ptr %926, align 8
+  %928 = add i64 %924, 8
+  %929 = inttoptr i64 %924 to ptr
+  %930 = load i64, ptr %929, align 8
+  %931 = xor i64 %930, -2960836687051489901
+  %932 = inttoptr i64 %928 to ptr
+  %933 = load i64, ptr %932, align 8
+  %934 = xor i64 %933, -7046029254386353131
+  %935 = zext i64 %931 to i128
+  %936 = zext i64 %934 to i128
+  %937 = mul nuw i128 %936, %935
+  %938 = lshr i128 %937, 64
+  %939 = xor i128 %938, %937
+  %940 = trunc i128 %939 to i64
+  %941 = xor i64 %927, %940
+  %942 = add nsw i64 %921, -1
+  %943 = add i64 %922, 1
+  %944 = mul i64 %941, -2960836687051489901
+  %945 = lshr i64 %944, 49
+  %946 = and i64 %945, %548
+  %947 = mul nuw nsw i64 %946, 24
+  %948 = add nsw i64 %947, %547
+  %949 = inttoptr i64 %948 to ptr
+  %950 = load <2 x i64>, ptr %929, align 8
+  store <2 x i64> %950, ptr %949, align 8
+  %951 = load i64, ptr %926, align 8
+  %952 = add i64 %948, 16
+  %953 = inttoptr i64 %952 to ptr
+  store i64 %951, ptr %953, align 8
+  %954 = icmp samesign ugt i64 %921, 1
+  br i1 %954, label %920, label %855
+955:
+  %956 = phi i64 [ %976, %955 ], [ 0, %855 ]
+  %957 = mul nuw nsw i64 %956, 24
+  %958 = add nsw i64 %957, %37
+  %959 = add i64 %958, 16
+  %960 = inttoptr i64 %959 to ptr
+  %961 = load i64, ptr %960, align 8
+  %962 = add i64 %958, 8
+  %963 = inttoptr i64 %958 to ptr
+  %964 = load i64, ptr %963, align 8
+  %965 = xor i64 %964, -2960836687051489901
+  %966 = inttoptr i64 %962 to ptr
+  %967 = load i64, ptr %966, align 8
+  %968 = xor i64 %967, -7046029254386353131
+  %969 = zext i64 %965 to i128
+  %970 = zext i64 %968 to i128
+  %971 = mul nuw i128 %970, %969
+  %972 = lshr i128 %971, 64
+  %973 = xor i128 %972, %971
+  %974 = trunc i128 %973 to i64
+  %975 = xor i64 %961, %974
+  %976 = add nuw nsw i64 %956, 1
+  %977 = mul i64 %975, -2960836687051489901
+  %978 = lshr i64 %977, 49
+  %979 = and i64 %978, %548
+  %980 = mul nuw nsw i64 %979, 24
+  %981 = add nsw i64 %980, %547
+  %982 = shl i64 %956, 3
+  %983 = add i64 %982, %546
+  %984 = inttoptr i64 %983 to ptr
+  store i64 %981, ptr %984, align 8
+  %985 = icmp eq i64 %533, %976
+  br i1 %985, label %986, label %955
+986:
+  %987 = urem i64 %533, 60
+  %988 = icmp ne i64 %987, 0
+  %989 = udiv i64 %533, 60
+  %990 = zext i1 %988 to i64
+  %991 = add nuw nsw i64 %989, %990
+  %992 = icmp eq i64 %991, 0
+  br i1 %992, label %1638, label %993
+993:
+  %994 = phi i64 [ %918, %917 ], [ 0, %986 ]
+  %995 = phi i64 [ %997, %917 ], [ %991, %986 ]
+  %996 = phi i64 [ %998, %917 ], [ 0, %986 ]
+  %997 = add nsw i64 %995, -1
+  %998 = add i64 %996, 60
+  %999 = tail call i64 @llvm.smin.i64(i64 %998, i64 %533)
+  %1000 = sub i64 %999, %996
+  %1001 = icmp slt i64 %1000, 1
+  br i1 %1001, label %917, label %1002
+1002:
+  %1003 = phi i64 [ %1034, %1002 ], [ 0, %993 ]
+  %1004 = phi i64 [ %1006, %1002 ], [ %1000, %993 ]
+  %1005 = phi i64 [ %1007, %1002 ], [ %996, %993 ]
+  %1006 = add nsw i64 %1004, -1
+  %1007 = add i64 %1005, 1
+  %1008 = shl i64 %1005, 3
+  %1009 = add i64 %1008, %546
+  %1010 = inttoptr i64 %1009 to ptr
+  %1011 = load i64, ptr %1010, align 8
+  %1012 = mul nsw i64 %1005, 24
+  %1013 = add nsw i64 %1012, %37
+  %1014 = inttoptr i64 %1013 to ptr
+  %1015 = load <2 x i64>, ptr %1014, align 8
+  %1016 = inttoptr i64 %1011 to ptr
+  %1017 = load <2 x i64>, ptr %1016, align 8
+  %1018 = icmp ne <2 x i64> %1015, %1017
+  %1019 = bitcast <2 x i1> %1018 to i2
+  %1020 = add i64 %1013, 16
+  %1021 = inttoptr i64 %1020 to ptr
+  %1022 = load i64, ptr %1021, align 8
+  %1023 = add i64 %1011, 16
+  %1024 = inttoptr i64 %1023 to ptr
+  %1025 = load i64, ptr %1024, align 8
+  %1026 = icmp ne i64 %1022, %1025
+  %1027 = zext i1 %1026 to i2
+  %1028 = or i2 %1027, %1019
+  %1029 = icmp ne i2 %1028, 0
+  %1030 = zext i1 %1029 to i64
+  store <2 x i64> %1015, ptr %1016, align 8
+  %1031 = load i64, ptr %1021, align 8
+  store i64 %1031, ptr %1024, align 8
+  %1032 = sub nsw i64 %1005, %996
+  %1033 = shl nuw i64 %1030, %1032
+  %1034 = or i64 %1033, %1003
+  %1035 = icmp samesign ugt i64 %1004, 1
+  br i1 %1035, label %1002, label %857
+1036:
+  %1037 = load i64, ptr %53, align 8
+  %1038 = load i64, ptr %74, align 8
+  %1039 = load i64, ptr %13, align 8
+  %1040 = icmp eq i64 %1039, 1
+  br i1 %1040, label %1041, label %1044
+1041:
+  %1042 = load i64, ptr %75, align 8
+  %1043 = sub nsw i64 64, %1042
   br label %1044
-1150:
-  %1151 = phi i64 [ %1137, %1136 ], [ 0, %1068 ]
-  %1152 = phi i64 [ %1154, %1136 ], [ %1073, %1068 ]
-  %1153 = phi i64 [ %1155, %1136 ], [ 0, %1068 ]
-  %1154 = add nsw i64 %1152, -1
-  %1155 = add i64 %1153, 60
-  %1156 = tail call i64 @llvm.smin.i64(i64 %1155, i64 %524)
-  %1157 = sub i64 %1156, %1153
-  %1158 = icmp slt i64 %1157, 1
-  br i1 %1158, label %1136, label %1159
-1159:
-  %1160 = phi i64 [ %1181, %1159 ], [ 0, %1150 ]
-  %1161 = phi i64 [ %1163, %1159 ], [ %1157, %1150 ]
-  %1162 = phi i64 [ %1164, %1159 ], [ %1153, %1150 ]
-  %1163 = add nsw i64 %1161, -1
-  %1164 = add i64 %1162, 1
-  %1165 = shl i64 %1162, 3
-  %1166 = add i64 %1165, %537
-  %1167 = inttoptr i64 %1166 to ptr
-  %1168 = load i64, ptr %1167, align 8
-  %1169 = shl nsw i64 %1162, 5
-  %1170 = add nsw i64 %1169, %37
-  %1171 = inttoptr i64 %1170 to ptr
-  %1172 = load <4 x i64>, ptr %1171, align 8
-  %1173 = inttoptr i64 %1168 to ptr
-  %1174 = load <4 x i64>, ptr %1173, align 8
-  %1175 = icmp ne <4 x i64> %1172, %1174
-  %1176 = bitcast <4 x i1> %1175 to i4
-  %1177 = icmp ne i4 %1176, 0
-  %1178 = zext i1 %1177 to i64
-  store <4 x i64> %1172, ptr %1173, align 8
-  %1179 = sub nsw i64 %1162, %1153
-  %1180 = shl nuw i64 %1178, %1179
-  %1181 = or i64 %1180, %1160
-  %1182 = icmp samesign ugt i64 %1161, 1
-  br i1 %1182, label %1159, label %1075
-1183:
-  %1184 = shl i64 %535, 3
-  %1185 = load i64, ptr %53, align 8
-  %1186 = sub i64 %523, %534
-  %1187 = icmp slt i64 %1186, 1
-  br i1 %1187, label %1246, label %1188
-1188:
-  %1189 = and i64 %535, 1
-  %1190 = icmp eq i64 %1189, 0
-  %1191 = add nsw i64 %1184, -8
-  %1192 = icmp slt i64 %535, 2
-  %1193 = add nsw i64 %535, -1
-  %1194 = and i64 %1193, -9223372036854775807
-  %1195 = icmp eq i64 %1194, 1
-  %1196 = lshr i64 %1193, 1
-  %1197 = zext i1 %1195 to i64
-  %1198 = add nuw nsw i64 %1196, %1197
-  %1199 = icmp sgt i64 %535, 3
-  %1200 = and i64 %535, 2
-  %1201 = icmp eq i64 %1200, 0
-  br label %1467
+1044:
+  %1045 = phi i64 [ %1043, %1041 ], [ 63, %1036 ]
+  %1046 = sub i64 %532, %543
+  %1047 = icmp slt i64 %1046, 1
+  br i1 %1047, label %1084, label %1196
+1048:
+  %1049 = add nsw i64 %1197, -1
+  %1050 = add i64 %1198, 1
+  %1051 = mul i64 %1082, -2960836687051489901
+  %1052 = lshr i64 %1051, 49
+  %1053 = and i64 %1052, %548
+  %1054 = shl nuw nsw i64 %1053, 5
+  %1055 = add nsw i64 %1054, %547
+  %1056 = inttoptr i64 %1055 to ptr
+  %1057 = inttoptr i64 %1200 to ptr
+  %1058 = load <4 x i64>, ptr %1057, align 8
+  store <4 x i64> %1058, ptr %1056, align 8
+  %1059 = icmp sgt i64 %1197, 1
+  br i1 %1059, label %1196, label %1084
+1060:
+  %1061 = phi i64 [ -7046029254386353131, %1196 ], [ %1082, %1060 ]
+  %1062 = phi i64 [ 2, %1196 ], [ %1064, %1060 ]
+  %1063 = phi i64 [ 0, %1196 ], [ %1065, %1060 ]
+  %1064 = add nsw i64 %1062, -1
+  %1065 = add nuw nsw i64 %1063, 2
+  %1066 = shl i64 %1063, 3
+  %1067 = add i64 %1066, %1200
+  %1068 = inttoptr i64 %1067 to ptr
+  %1069 = load i64, ptr %1068, align 8
+  %1070 = xor i64 %1069, -2960836687051489901
+  %1071 = add i64 %1201, %1066
+  %1072 = inttoptr i64 %1071 to ptr
+  %1073 = load i64, ptr %1072, align 8
+  %1074 = add nuw nsw i64 %1063, -7046029254386353131
+  %1075 = xor i64 %1073, %1074
+  %1076 = zext i64 %1070 to i128
+  %1077 = zext i64 %1075 to i128
+  %1078 = mul nuw i128 %1077, %1076
+  %1079 = lshr i128 %1078, 64
+  %1080 = xor i128 %1079, %1078
+  %1081 = trunc i128 %1080 to i64
+  %1082 = xor i64 %1061, %1081
+  %1083 = icmp samesign ugt i64 %1062, 1
+  br i1 %1083, label %1060, label %1048
+1084:
+  %1085 = icmp sgt i64 %533, 0
+  br i1 %1085, label %1202, label %1638
+1086:
+  %1087 = add nuw nsw i64 %1203, 1
+  %1088 = mul i64 %1119, -2960836687051489901
+  %1089 = lshr i64 %1088, 49
+  %1090 = and i64 %1089, %548
+  %1091 = shl nuw nsw i64 %1090, 5
+  %1092 = add nsw i64 %1091, %547
+  %1093 = shl i64 %1203, 3
+  %1094 = add i64 %1093, %546
+  %1095 = inttoptr i64 %1094 to ptr
+  store i64 %1092, ptr %1095, align 8
+  %1096 = icmp eq i64 %533, %1087
+  br i1 %1096, label %1121, label %1202
+1097:
+  %1098 = phi i64 [ -7046029254386353131, %1202 ], [ %1119, %1097 ]
+  %1099 = phi i64 [ 2, %1202 ], [ %1101, %1097 ]
+  %1100 = phi i64 [ 0, %1202 ], [ %1102, %1097 ]
+  %1101 = add nsw i64 %1099, -1
+  %1102 = add nuw nsw i64 %1100, 2
+  %1103 = shl i64 %1100, 3
+  %1104 = add i64 %1103, %1205
+  %1105 = inttoptr i64 %1104 to ptr
+  %1106 = load i64, ptr %1105, align 8
+  %1107 = xor i64 %1106, -2960836687051489901
+  %1108 = add i64 %1206, %1103
+  %1109 = inttoptr i64 %1108 to ptr
+  %1110 = load i64, ptr %1109, align 8
+  %1111 = add nuw nsw i64 %1100, -7046029254386353131
+  %1112 = xor i64 %1110, %1111
+  %1113 = zext i64 %1107 to i128
+  %1114 = zext i64 %1112 to i128
+  %1115 = mul nuw i128 %1114, %1113
+  %1116 = lshr i128 %1115, 64
+  %1117 = xor i128 %1116, %1115
+  %1118 = trunc i128 %1117 to i64
+  %1119 = xor i64 %1098, %1118
+  %1120 = icmp samesign ugt i64 %1099, 1
+  br i1 %1120, label %1097, label %1086
+1121:
+  %1122 = urem i64 %533, 60
+  %1123 = icmp ne i64 %1122, 0
+  %1124 = udiv i64 %533, 60
+  %1125 = zext i1 %1123 to i64
+  %1126 = add nuw nsw i64 %1124, %1125
+  %1127 = icmp eq i64 %1126, 0
+  br i1 %1127, label %1638, label %1207
+1128:
+  %1129 = icmp eq i64 %1238, 0
+  br i1 %1129, label %1193, label %1130
+1130:
+  %1131 = phi i64 [ %1169, %1138 ], [ %1208, %1128 ]
+  %1132 = phi i64 [ %1140, %1138 ], [ %1238, %1128 ]
+  %1133 = tail call i64 @llvm.cttz.i64(i64 %1132, i1 true)
+  %1134 = add nsw i64 %1133, %1210
+  %1135 = shl nsw i64 %1134, 5
+  %1136 = add nsw i64 %1135, %37
+  %1137 = add i64 %1136, 8
+  br label %1171
+1138:
+  %1139 = add nsw i64 %1132, -1
+  %1140 = and i64 %1139, %1132
+  %1141 = lshr i64 %1191, 32
+  %1142 = xor i64 %1141, %1191
+  %1143 = mul i64 %1142, -2960836687051489901
+  %1144 = lshr i64 %1143, 32
+  %1145 = xor i64 %1144, %1143
+  %1146 = mul i64 %1145, -2960836687051489901
+  %1147 = lshr i64 %1146, 32
+  %1148 = xor i64 %1147, %1146
+  %1149 = or i64 %1148, 4294967296
+  %1150 = shl i64 %1131, 3
+  %1151 = add i64 %1150, %545
+  %1152 = inttoptr i64 %1151 to ptr
+  store i64 %1149, ptr %1152, align 8
+  %1153 = lshr i64 %1149, %1045
+  %1154 = shl nsw i64 %1153, 6
+  %1155 = add nsw i64 %1154, %1038
+  %1156 = inttoptr i64 %1155 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1156, i32 0, i32 3, i32 1)
+  %1157 = shl nsw i64 %1131, 5
+  %1158 = add nsw i64 %1157, %37
+  %1159 = inttoptr i64 %1158 to ptr
+  %1160 = inttoptr i64 %1136 to ptr
+  %1161 = load <4 x i64>, ptr %1160, align 8
+  store <4 x i64> %1161, ptr %1159, align 8
+  %1162 = shl i64 %1134, 2
+  %1163 = add i64 %1162, %40
+  %1164 = inttoptr i64 %1163 to ptr
+  %1165 = load i32, ptr %1164, align 4
+  %1166 = shl i64 %1131, 2
+  %1167 = add i64 %1166, %40
+  %1168 = inttoptr i64 %1167 to ptr
+  store i32 %1165, ptr %1168, align 4
+  %1169 = add nsw i64 %1131, 1
+  %1170 = icmp eq i64 %1140, 0
+  br i1 %1170, label %1193, label %1130
+1171:
+  %1172 = phi i64 [ -7046029254386353131, %1130 ], [ %1191, %1171 ]
+  %1173 = phi i64 [ 2, %1130 ], [ %1175, %1171 ]
+  %1174 = phi i64 [ 0, %1130 ], [ %1176, %1171 ]
+  %1175 = add nsw i64 %1173, -1
+  %1176 = add nuw nsw i64 %1174, 2
+  %1177 = shl i64 %1174, 3
+  %1178 = add i64 %1177, %1136
+  %1179 = inttoptr i64 %1178 to ptr
+  %1180 = load i64, ptr %1179, align 8
+  %1181 = xor i64 %1180, -2960836687051489901
+  %1182 = add i64 %1137, %1177
+  %1183 = inttoptr i64 %1182 to ptr
+  %1184 = load i64, ptr %1183, align 8
+  %1185 = xor i64 %1184, %1172
+  %1186 = zext i64 %1181 to i128
+  %1187 = zext i64 %1185 to i128
+  %1188 = mul nuw i128 %1187, %1186
+  %1189 = lshr i128 %1188, 64
+  %1190 = xor i128 %1189, %1188
+  %1191 = trunc i128 %1190 to i64
+  %1192 = icmp samesign ugt i64 %1173, 1
+  br i1 %1192, label %1171, label %1138
+1193:
+  %1194 = phi i64 [ %1208, %1128 ], [ %1208, %1207 ], [ %1169, %1138 ]
+  %1195 = icmp sgt i64 %1209, 1
+  br i1 %1195, label %1207, label %1638
+1196:
+  %1197 = phi i64 [ %1049, %1048 ], [ %1046, %1044 ]
+  %1198 = phi i64 [ %1050, %1048 ], [ %543, %1044 ]
+  %1199 = shl nsw i64 %1198, 5
+  %1200 = add nsw i64 %1199, %1037
+  %1201 = add i64 %1200, 8
+  br label %1060
 1202:
-  %1203 = add i64 %1191, %1473
-  %1204 = inttoptr i64 %1203 to ptr
-  %1205 = load i64, ptr %1204, align 8
-  br label %1206
-1206:
-  %1207 = phi i64 [ %1205, %1202 ], [ -7046029254386353131, %1467 ]
-  br i1 %1192, label %1208, label %1220
-1208:
-  %1209 = mul i64 %1207, -2960836687051489901
-  %1210 = lshr i64 %1209, 49
-  %1211 = and i64 %1210, %539
-  %1212 = mul i64 %1211, %1184
-  %1213 = add nsw i64 %1212, %538
-  br label %1485
-1214:
-  %1215 = mul i64 %1244, -2960836687051489901
-  %1216 = lshr i64 %1215, 49
-  %1217 = and i64 %1216, %539
-  %1218 = mul i64 %1217, %1184
-  %1219 = add nsw i64 %1218, %538
-  br i1 %1199, label %1474, label %1485
-1220:
-  %1221 = add i64 %1473, 8
-  br label %1222
-1222:
-  %1223 = phi i64 [ %1207, %1220 ], [ %1244, %1222 ]
-  %1224 = phi i64 [ %1198, %1220 ], [ %1226, %1222 ]
-  %1225 = phi i64 [ 0, %1220 ], [ %1227, %1222 ]
-  %1226 = add nsw i64 %1224, -1
-  %1227 = add nuw i64 %1225, 2
-  %1228 = shl i64 %1225, 3
-  %1229 = add i64 %1228, %1473
-  %1230 = inttoptr i64 %1229 to ptr
-  %1231 = load i64, ptr %1230, align 8
-  %1232 = xor i64 %1231, -2960836687051489901
-  %1233 = add i64 %1221, %1228
-  %1234 = inttoptr i64 %1233 to ptr
-  %1235 = load i64, ptr %1234, align 8
-  %1236 = add i64 %1225, -7046029254386353131
-  %1237 = xor i64 %1235, %1236
-  %1238 = zext i64 %1232 to i128
-  %1239 = zext i64 %1237 to i128
-  %1240 = mul nuw i128 %1239, %1238
-  %1241 = lshr i128 %1240, 64
-  %1242 = xor i128 %1241, %1240
-  %1243 = trunc i128 %1242 to i64
-  %1244 = xor i64 %1223, %1243
-  %1245 = icmp sgt i64 %1224, 1
-  br i1 %1245, label %1222, label %1214
+  %1203 = phi i64 [ %1087, %1086 ], [ 0, %1084 ]
+  %1204 = shl nsw i64 %1203, 5
+  %1205 = add nsw i64 %1204, %37
+  %1206 = add i64 %1205, 8
+  br label %1097
+1207:
+  %1208 = phi i64 [ %1194, %1193 ], [ 0, %1121 ]
+  %1209 = phi i64 [ %1211, %1193 ], [ %1126, %1121 ]
+  %1210 = phi i64 [ %1212, %1193 ], [ 0, %1121 ]
+  %1211 = add nsw i64 %1209, -1
+  %1212 = add i64 %1210, 60
+  %1213 = tail call i64 @llvm.smin.i64(i64 %1212, i64 %533)
+  %1214 = sub i64 %1213, %1210
+  %1215 = icmp slt i64 %1214, 1
+  br i1 %1215, label %1193, label %1216
+1216:
+  %1217 = phi i64 [ %1238, %1216 ], [ 0, %1207 ]
+  %1218 = phi i64 [ %1220, %1216 ], [ %1214, %1207 ]
+  %1219 = phi i64 [ %1221, %1216 ], [ %1210, %1207 ]
+  %1220 = add nsw i64 %1218, -1
+  %1221 = add i64 %1219, 1
+  %1222 = shl i64 %1219, 3
+  %1223 = add i64 %1222, %546
+  %1224 = inttoptr i64 %1223 to ptr
+  %1225 = load i64, ptr %1224, align 8
+  %1226 = shl nsw i64 %1219, 5
+  %1227 = add nsw i64 %1226, %37
+  %1228 = inttoptr i64 %1227 to ptr
+  %1229 = load <4 x i64>, ptr %1228, align 8
+  %1230 = inttoptr i64 %1225 to ptr
+  %1231 = load <4 x i64>, ptr %1230, align 8
+  %1232 = icmp ne <4 x i64> %1229, %1231
+  %1233 = bitcast <4 x i1> %1232 to i4
+  %1234 = icmp ne i4 %1233, 0
+  %1235 = zext i1 %1234 to i64
+  store <4 x i64> %1229, ptr %1230, align 8
+  %1236 = sub nsw i64 %1219, %1210
+  %1237 = shl nuw i64 %1235, %1236
+  %1238 = or i64 %1237, %1217
+  %1239 = icmp samesign ugt i64 %1218, 1
+  br i1 %1239, label %1216, label %1128
+1240:
+  %1241 = shl i64 %544, 3
+  %1242 = load i64, ptr %53, align 8
+  %1243 = load i64, ptr %74, align 8
+  %1244 = load i64, ptr %13, align 8
+  %1245 = icmp eq i64 %1244, 1
+  br i1 %1245, label %1246, label %1249
 1246:
-  %1247 = icmp sgt i64 %524, 0
-  br i1 %1247, label %1248, label %1569
-1248:
-  %1249 = and i64 %535, 1
-  %1250 = icmp eq i64 %1249, 0
-  %1251 = add nsw i64 %1184, -8
-  %1252 = icmp slt i64 %535, 2
-  %1253 = add nsw i64 %535, -1
-  %1254 = and i64 %1253, -9223372036854775807
-  %1255 = icmp eq i64 %1254, 1
-  %1256 = lshr i64 %1253, 1
-  %1257 = zext i1 %1255 to i64
-  %1258 = add nuw nsw i64 %1256, %1257
-  %1259 = icmp eq i64 %1258, 0
-  %1260 = select i1 %1252, i1 true, i1 %1259
-  br label %1507
-1261:
-  %1262 = add i64 %1251, %1511
-  %1263 = inttoptr i64 %1262 to ptr
-  %1264 = load i64, ptr %1263, align 8
-  br label %1265
-1265:
-  %1266 = phi i64 [ %1264, %1261 ], [ -7046029254386353131, %1507 ]
-  br i1 %1260, label %1267, label %1278
+  %1247 = load i64, ptr %75, align 8
+  %1248 = sub nsw i64 64, %1247
+  br label %1249
+1249:
+  %1250 = phi i64 [ %1248, %1246 ], [ 63, %1240 ]
+  %1251 = sub i64 %532, %543
+  %1252 = icmp slt i64 %1251, 1
+  br i1 %1252, label %1311, label %1253
+1253:
+  %1254 = and i64 %544, 1
+  %1255 = icmp eq i64 %1254, 0
+  %1256 = add nsw i64 %1241, -8
+  %1257 = icmp slt i64 %544, 2
+  %1258 = add nsw i64 %544, -1
+  %1259 = and i64 %1258, -9223372036854775807
+  %1260 = icmp eq i64 %1259, 1
+  %1261 = lshr i64 %1258, 1
+  %1262 = zext i1 %1260 to i64
+  %1263 = add nuw nsw i64 %1261, %1262
+  %1264 = icmp sgt i64 %544, 3
+  %1265 = and i64 %544, 2
+  %1266 = icmp eq i64 %1265, 0
+  br label %1536
 1267:
-  %1268 = phi i64 [ %1266, %1265 ], [ %1302, %1280 ]
-  %1269 = mul i64 %1268, -2960836687051489901
-  %1270 = lshr i64 %1269, 49
-  %1271 = and i64 %1270, %539
-  %1272 = mul i64 %1271, %1184
-  %1273 = add nsw i64 %1272, %538
-  %1274 = shl i64 %1508, 3
-  %1275 = add i64 %1274, %537
-  %1276 = inttoptr i64 %1275 to ptr
-  store i64 %1273, ptr %1276, align 8
-  %1277 = icmp eq i64 %1509, %524
-  br i1 %1277, label %1304, label %1507
-1278:
-  %1279 = add i64 %1511, 8
-  br label %1280
-1280:
-  %1281 = phi i64 [ %1266, %1278 ], [ %1302, %1280 ]
-  %1282 = phi i64 [ %1258, %1278 ], [ %1284, %1280 ]
-  %1283 = phi i64 [ 0, %1278 ], [ %1285, %1280 ]
-  %1284 = add nsw i64 %1282, -1
-  %1285 = add nuw i64 %1283, 2
-  %1286 = shl i64 %1283, 3
-  %1287 = add i64 %1286, %1511
-  %1288 = inttoptr i64 %1287 to ptr
-  %1289 = load i64, ptr %1288, align 8
-  %1290 = xor i64 %1289, -2960836687051489901
-  %1291 = add i64 %1279, %1286
-  %1292 = inttoptr i64 %1291 to ptr
-  %1293 = load i64, ptr %1292, align 8
-  %1294 = add i64 %1283, -7046029254386353131
-  %1295 = xor i64 %1293, %1294
-  %1296 = zext i64 %1290 to i128
-  %1297 = zext i64 %1295 to i128
-  %1298 = mul nuw i128 %1297, %1296
-  %1299 = lshr i128 %1298, 64
-  %1300 = xor i128 %1299, %1298
-  %1301 = trunc i128 %1300 to i64
-  %1302 = xor i64 %1281, %1301
-  %1303 = icmp sgt i64 %1282, 1
-  br i1 %1303, label %1280, label %1267
-1304:
-  %1305 = urem i64 %524, 60
-  %1306 = icmp ne i64 %1305, 0
-  %1307 = udiv i64 %524, 60
-  %1308 = zext i1 %1306 to i64
-  %1309 = add nuw nsw i64 %1307, %1308
-  %1310 = icmp eq i64 %1309, 0
-  br i1 %1310, label %1569, label %1512
+  %1268 = add i64 %1256, %1542
+  %1269 = inttoptr i64 %1268 to ptr
+  %1270 = load i64, ptr %1269, align 8
+  br label %1271
+1271:
+  %1272 = phi i64 [ %1270, %1267 ], [ -7046029254386353131, %1536 ]
+  br i1 %1257, label %1273, label %1285
+1273:
+  %1274 = mul i64 %1272, -2960836687051489901
+  %1275 = lshr i64 %1274, 49
+  %1276 = and i64 %1275, %548
+  %1277 = mul i64 %1276, %1241
+  %1278 = add nsw i64 %1277, %547
+  br label %1554
+1279:
+  %1280 = mul i64 %1309, -2960836687051489901
+  %1281 = lshr i64 %1280, 49
+  %1282 = and i64 %1281, %548
+  %1283 = mul i64 %1282, %1241
+  %1284 = add nsw i64 %1283, %547
+  br i1 %1264, label %1543, label %1554
+1285:
+  %1286 = add i64 %1542, 8
+  br label %1287
+1287:
+  %1288 = phi i64 [ %1272, %1285 ], [ %1309, %1287 ]
+  %1289 = phi i64 [ %1263, %1285 ], [ %1291, %1287 ]
+  %1290 = phi i64 [ 0, %1285 ], [ %1292, %1287 ]
+  %1291 = add nsw i64 %1289, -1
+  %1292 = add nuw i64 %1290, 2
+  %1293 = shl i64 %1290, 3
+  %1294 = add i64 %1293, %1542
+  %1295 = inttoptr i64 %1294 to ptr
+  %1296 = load i64, ptr %1295, align 8
+  %1297 = xor i64 %1296, -2960836687051489901
+  %1298 = add i64 %1286, %1293
+  %1299 = inttoptr i64 %1298 to ptr
+  %1300 = load i64, ptr %1299, align 8
+  %1301 = add i64 %1290, -7046029254386353131
+  %1302 = xor i64 %1300, %1301
+  %1303 = zext i64 %1297 to i128
+  %1304 = zext i64 %1302 to i128
+  %1305 = mul nuw i128 %1304, %1303
+  %1306 = lshr i128 %1305, 64
+  %1307 = xor i128 %1306, %1305
+  %1308 = trunc i128 %1307 to i64
+  %1309 = xor i64 %1288, %1308
+  %1310 = icmp sgt i64 %1289, 1
+  br i1 %1310, label %1287, label %1279
 1311:
-  %1312 = phi i64 [ 0, %1512 ], [ %1465, %1464 ]
-  %1313 = phi i64 [ %1309, %1512 ], [ %1315, %1464 ]
-  %1314 = phi i64 [ 0, %1512 ], [ %1316, %1464 ]
-  %1315 = add nsw i64 %1313, -1
-  %1316 = add i64 %1314, 60
-  %1317 = tail call i64 @llvm.smin.i64(i64 %1316, i64 %524)
-  %1318 = sub i64 %1317, %1314
-  %1319 = icmp slt i64 %1318, 1
-  br i1 %1319, label %1464, label %1517
-1320:
-  %1321 = phi i64 [ %1333, %1320 ], [ 0, %1517 ]
-  %1322 = phi i64 [ %1334, %1320 ], [ 0, %1517 ]
-  %1323 = shl nsw i64 %1322, 3
-  %1324 = add nsw i64 %1323, %1528
-  %1325 = add nsw i64 %1323, %1526
-  %1326 = inttoptr i64 %1324 to ptr
-  %1327 = load <4 x i64>, ptr %1326, align 8
-  %1328 = inttoptr i64 %1325 to ptr
-  %1329 = load <4 x i64>, ptr %1328, align 8
-  %1330 = icmp ne <4 x i64> %1327, %1329
-  %1331 = bitcast <4 x i1> %1330 to i4
-  %1332 = zext i4 %1331 to i64
-  %1333 = or i64 %1321, %1332
-  %1334 = add nuw nsw i64 %1322, 4
-  %1335 = add nuw nsw i64 %1322, 8
-  %1336 = icmp sgt i64 %1335, %535
-  br i1 %1336, label %1337, label %1320
-1337:
-  %1338 = phi i64 [ 0, %1517 ], [ %1333, %1320 ]
-  %1339 = phi i64 [ 0, %1517 ], [ %1334, %1320 ]
-  br i1 %1515, label %1353, label %1340
-1340:
-  %1341 = shl nsw i64 %1339, 3
-  %1342 = add nsw i64 %1341, %1528
-  %1343 = add nsw i64 %1341, %1526
-  %1344 = inttoptr i64 %1342 to ptr
-  %1345 = load <2 x i64>, ptr %1344, align 8
-  %1346 = inttoptr i64 %1343 to ptr
-  %1347 = load <2 x i64>, ptr %1346, align 8
-  %1348 = icmp ne <2 x i64> %1345, %1347
-  %1349 = bitcast <2 x i1> %1348 to i2
-  %1350 = zext i2 %1349 to i64
-  %1351 = or i64 %1338, %1350
-  %1352 = add nsw i64 %1339, 2
-  br label %1353
-1353:
-  %1354 = phi i64 [ %1351, %1340 ], [ %1338, %1337 ]
-  %1355 = phi i64 [ %1352, %1340 ], [ %1339, %1337 ]
-  br i1 %1250, label %1367, label %1356
-1356:
-  %1357 = shl i64 %1355, 3
-  %1358 = add i64 %1357, %1528
-  %1359 = inttoptr i64 %1358 to ptr
-  %1360 = load i64, ptr %1359, align 8
-  %1361 = add i64 %1357, %1526
-  %1362 = inttoptr i64 %1361 to ptr
-  %1363 = load i64, ptr %1362, align 8
-  %1364 = icmp ne i64 %1360, %1363
-  %1365 = zext i1 %1364 to i64
-  %1366 = or i64 %1354, %1365
-  br label %1367
-1367:
-  %1368 = phi i64 [ %1366, %1356 ], [ %1354, %1353 ]
-  %1369 = icmp ne i64 %1368, 0
-  %1370 = zext i1 %1369 to i64
-  br i1 %1513, label %1371, label %1382
-1371:
-  %1372 = phi i64 [ %1379, %1371 ], [ 0, %1367 ]
-  %1373 = shl nsw i64 %1372, 3
-  %1374 = add nsw i64 %1373, %1528
-  %1375 = add nsw i64 %1373, %1526
-  %1376 = inttoptr i64 %1375 to ptr
-  %1377 = inttoptr i64 %1374 to ptr
-  %1378 = load <4 x i64>, ptr %1377, align 8
-  store <4 x i64> %1378, ptr %1376, align 8
-  %1379 = add nuw nsw i64 %1372, 4
-  %1380 = add nuw nsw i64 %1372, 8
-  %1381 = icmp sgt i64 %1380, %535
-  br i1 %1381, label %1382, label %1371
-1382:
-  %1383 = phi i64 [ 0, %1367 ], [ %1379, %1371 ]
-  br i1 %1515, label %1392, label %1384
-1384:
-  %1385 = shl nsw i64 %1383, 3
-  %1386 = add nsw i64 %1385, %1528
-  %1387 = add nsw i64 %1385, %1526
-  %1388 = inttoptr i64 %1387 to ptr
-  %1389 = inttoptr i64 %1386 to ptr
-  %1390 = load <2 x i64>, ptr %1389, align 8
-  store <2 x i64> %1390, ptr %1388, align 8
-  %1391 = add nsw i64 %1383, 2
-  br label %1392
-1392:
-  %1393 = phi i64 [ %1391, %1384 ], [ %1383, %1382 ]
-  br i1 %1250, label %1401, label %1394
-1394:
-  %1395 = shl i64 %1393, 3
-  %1396 = add i64 %1395, %1528
-  %1397 = inttoptr i64 %1396 to ptr
-  %1398 = load i64, ptr %1397, align 8
-  %1399 = add i64 %1395, %1526
-  %1400 = inttoptr i64 %1399 to ptr
-  store i64 %1398, ptr %1400, align 8
-  br label %1401
-1401:
-  %1402 = sub nsw i64 %1520, %1314
-  %1403 = shl nuw i64 %1370, %1402
-  %1404 = or i64 %1403, %1518
-  %1405 = icmp samesign ugt i64 %1519, 1
-  br i1 %1405, label %1517, label %1406
-1406:
-  %1407 = icmp eq i64 %1404, 0
-  br i1 %1407, label %1464, label %1408
-1408:
-  %1409 = phi i64 [ %1567, %1559 ], [ %1312, %1406 ]
-  %1410 = phi i64 [ %1414, %1559 ], [ %1404, %1406 ]
-  %1411 = tail call i64 @llvm.cttz.i64(i64 %1410, i1 true)
-  %1412 = add nsw i64 %1411, %1314
-  %1413 = add nsw i64 %1410, -1
-  %1414 = and i64 %1413, %1410
-  %1415 = mul nsw i64 %1412, %1184
-  %1416 = add nsw i64 %1415, %37
-  br i1 %1260, label %1417, label %1440
-1417:
-  %1418 = phi i64 [ -7046029254386353131, %1408 ], [ %1462, %1442 ]
-  br i1 %1250, label %1424, label %1419
-1419:
-  %1420 = add i64 %1416, %1516
-  %1421 = inttoptr i64 %1420 to ptr
-  %1422 = load i64, ptr %1421, align 8
-  %1423 = xor i64 %1422, %1418
-  br label %1424
-1424:
-  %1425 = phi i64 [ %1423, %1419 ], [ %1418, %1417 ]
-  %1426 = lshr i64 %1425, 32
-  %1427 = xor i64 %1426, %1425
-  %1428 = mul i64 %1427, -2960836687051489901
-  %1429 = lshr i64 %1428, 32
-  %1430 = xor i64 %1429, %1428
-  %1431 = mul i64 %1430, -2960836687051489901
-  %1432 = lshr i64 %1431, 32
-  %1433 = xor i64 %1432, %1431
-  %1434 = or i64 %1433, 4294967296
-  %1435 = shl i64 %1409, 3
-  %1436 = add i64 %1435, %536
-  %1437 = inttoptr i64 %1436 to ptr
-  store i64 %1434, ptr %1437, align 8
-  %1438 = mul nsw i64 %1409, %1184
-  %1439 = add nsw i64 %1438, %37
-  br i1 %1513, label %1529, label %1540
-1440:
-  %1441 = add i64 %1416, 8
-  br label %1442
-1442:
-  %1443 = phi i64 [ -7046029254386353131, %1440 ], [ %1462, %1442 ]
-  %1444 = phi i64 [ %1258, %1440 ], [ %1446, %1442 ]
-  %1445 = phi i64 [ 0, %1440 ], [ %1447, %1442 ]
-  %1446 = add nsw i64 %1444, -1
-  %1447 = add nuw i64 %1445, 2
-  %1448 = shl i64 %1445, 3
-  %1449 = add i64 %1448, %1416
-  %1450 = inttoptr i64 %1449 to ptr
-  %1451 = load i64, ptr %1450, align 8
-  %1452 = xor i64 %1451, -2960836687051489901
-  %1453 = add i64 %1441, %1448
-  %1454 = inttoptr i64 %1453 to ptr
-  %1455 = load i64, ptr %1454, align 8
-  %1456 = xor i64 %1455, %1443
-  %1457 = zext i64 %1452 to i128
-  %1458 = zext i64 %1456 to i128
-  %1459 = mul nuw i128 %1458, %1457
-  %1460 = lshr i128 %1459, 64
-  %1461 = xor i128 %1460, %1459
-  %1462 = trunc i128 %1461 to i64
-  %1463 = icmp sgt i64 %1444, 1
-  br i1 %1463, label %1442, label %1417
-1464:
-  %1465 = phi i64 [ %1312, %1406 ], [ %1312, %1311 ], [ %1567, %1559 ]
-  %1466 = icmp sgt i64 %1313, 1
-  br i1 %1466, label %1311, label %1569
-1467:
-  %1468 = phi i64 [ %1186, %1188 ], [ %1470, %1505 ]
-  %1469 = phi i64 [ %534, %1188 ], [ %1471, %1505 ]
-  %1470 = add nsw i64 %1468, -1
-  %1471 = add i64 %1469, 1
-  %1472 = mul nsw i64 %1469, %1184
-  %1473 = add nsw i64 %1472, %1185
-  br i1 %1190, label %1206, label %1202
-1474:
-  %1475 = phi i64 [ %1482, %1474 ], [ 0, %1214 ]
-  %1476 = shl nsw i64 %1475, 3
-  %1477 = add nsw i64 %1476, %1473
-  %1478 = add nsw i64 %1476, %1219
-  %1479 = inttoptr i64 %1478 to ptr
-  %1480 = inttoptr i64 %1477 to ptr
-  %1481 = load <4 x i64>, ptr %1480, align 8
-  store <4 x i64> %1481, ptr %1479, align 8
-  %1482 = add nuw nsw i64 %1475, 4
-  %1483 = add nuw nsw i64 %1475, 8
-  %1484 = icmp sgt i64 %1483, %535
-  br i1 %1484, label %1485, label %1474
-1485:
-  %1486 = phi i64 [ %1219, %1214 ], [ %1213, %1208 ], [ %1219, %1474 ]
-  %1487 = phi i64 [ 0, %1214 ], [ 0, %1208 ], [ %1482, %1474 ]
-  br i1 %1201, label %1496, label %1488
-1488:
-  %1489 = shl nsw i64 %1487, 3
-  %1490 = add nsw i64 %1489, %1473
-  %1491 = add nsw i64 %1489, %1486
-  %1492 = inttoptr i64 %1491 to ptr
-  %1493 = inttoptr i64 %1490 to ptr
-  %1494 = load <2 x i64>, ptr %1493, align 8
-  store <2 x i64> %1494, ptr %1492, align 8
-  %1495 = add nsw i64 %1487, 2
-  br label %1496
-1496:
-  %1497 = phi i64 [ %1495, %1488 ], [ %1487, %1485 ]
-  br i1 %1190, label %1505, label %1498
-1498:
-  %1499 = shl i64 %1497, 3
-  %1500 = add i64 %1499, %1473
-  %1501 = inttoptr i64 %1500 to ptr
-  %1502 = load i64, ptr %1501, align 8
-  %1503 = add i64 %1499, %1486
-  %1504 = inttoptr i64 %1503 to ptr
-  store i64 %1502, ptr %1504, align 8
-  br label %1505
-1505:
-  %1506 = icmp samesign ugt i64 %1468, 1
-  br i1 %1506, label %1467, label %1246
-1507:
-  %1508 = phi i64 [ 0, %1248 ], [ %1509, %1267 ]
-  %1509 = add nuw nsw i64 %1508, 1
-  %1510 = mul nsw i64 %1508, %1184
-  %1511 = add nsw i64 %1510, %37
-  br i1 %1250, label %1265, label %1261
-1512:
-  %1513 = icmp sgt i64 %535, 3
-  %1514 = and i64 %535, 2
-  %1515 = icmp eq i64 %1514, 0
-  %1516 = shl i64 %1253, 3
-  br label %1311
-1517:
-  %1518 = phi i64 [ %1404, %1401 ], [ 0, %1311 ]
-  %1519 = phi i64 [ %1521, %1401 ], [ %1318, %1311 ]
-  %1520 = phi i64 [ %1522, %1401 ], [ %1314, %1311 ]
-  %1521 = add nsw i64 %1519, -1
-  %1522 = add i64 %1520, 1
-  %1523 = shl i64 %1520, 3
-  %1524 = add i64 %1523, %537
-  %1525 = inttoptr i64 %1524 to ptr
-  %1526 = load i64, ptr %1525, align 8
-  %1527 = mul nsw i64 %1520, %1184
-  %1528 = add nsw i64 %1527, %37
-  br i1 %1513, label %1320, label %1337
-1529:
-  %1530 = phi i64 [ %1537, %1529 ], [ 0, %1424 ]
-  %1531 = shl nsw i64 %1530, 3
-  %1532 = add nsw i64 %1531, %1416
-  %1533 = add nsw i64 %1531, %1439
-  %1534 = inttoptr i64 %1533 to ptr
-  %1535 = inttoptr i64 %1532 to ptr
-  %1536 = load <4 x i64>, ptr %1535, align 8
-  store <4 x i64> %1536, ptr %1534, align 8
-  %1537 = add nuw nsw i64 %1530, 4
-  %1538 = add nuw nsw i64 %1530, 8
-  %1539 = icmp sgt i64 %1538, %535
-  br i1 %1539, label %1540, label %1529
-1540:
-  %1541 = phi i64 [ 0, %1424 ], [ %1537, %1529 ]
-  br i1 %1515, label %1550, label %1542
-1542:
-  %1543 = shl nsw i64 %1541, 3
-  %1544 = add nsw i64 %1543, %1416
-  %1545 = add nsw i64 %1543, %1439
-  %1546 = inttoptr i64 %1545 to ptr
-  %1547 = inttoptr i64 %1544 to ptr
-  %1548 = load <2 x i64>, ptr %1547, align 8
-  store <2 x i64> %1548, ptr %1546, align 8
-  %1549 = add nsw i64 %1541, 2
-  br label %1550
-1550:
-  %1551 = phi i64 [ %1549, %1542 ], [ %1541, %1540 ]
-  br i1 %1250, label %1559, label %1552
-1552:
-  %1553 = shl i64 %1551, 3
-  %1554 = add i64 %1553, %1416
-  %1555 = inttoptr i64 %1554 to ptr
-  %1556 = load i64, ptr %1555, align 8
-  %1557 = add i64 %1553, %1439
-  %1558 = inttoptr i64 %1557 to ptr
-  store i64 %1556, ptr %1558, align 8
-  br label %1559
-1559:
-  %1560 = shl i64 %1412, 2
-  %1561 = add i64 %1560, %40
-  %1562 = inttoptr i64 %1561 to ptr
-  %1563 = load i32, ptr %1562, align 4
-  %1564 = shl i64 %1409, 2
-  %1565 = add i64 %1564, %40
-  %1566 = inttoptr i64 %1565 to ptr
-  store i32 %1563, ptr %1566, align 4
-  %1567 = add nsw i64 %1409, 1
-  %1568 = icmp eq i64 %1414, 0
-  br i1 %1568, label %1464, label %1408
-1569:
-  %1570 = phi i64 [ %522, %1246 ], [ %522, %872 ], [ 0, %451 ], [ %522, %710 ], [ %444, %452 ], [ %522, %618 ], [ %522, %544 ], [ %522, %770 ], [ %522, %659 ], [ %522, %941 ], [ %522, %814 ], [ %522, %1068 ], [ %522, %1031 ], [ %444, %477 ], [ %522, %1304 ], [ %522, %1464 ], [ %522, %584 ], [ %522, %1136 ]
-  %1571 = phi i64 [ %523, %1246 ], [ %523, %872 ], [ %85, %451 ], [ %523, %710 ], [ %445, %452 ], [ %523, %618 ], [ %523, %544 ], [ %523, %770 ], [ %523, %659 ], [ %523, %941 ], [ %523, %814 ], [ %523, %1068 ], [ %523, %1031 ], [ %445, %477 ], [ %523, %1304 ], [ %523, %1464 ], [ %523, %584 ], [ %523, %1136 ]
-  %1572 = phi i64 [ %525, %1246 ], [ %525, %872 ], [ 0, %451 ], [ %525, %710 ], [ %447, %452 ], [ %525, %618 ], [ %525, %544 ], [ %525, %770 ], [ %525, %659 ], [ %525, %941 ], [ %525, %814 ], [ %525, %1068 ], [ %525, %1031 ], [ %447, %477 ], [ %525, %1304 ], [ %525, %1464 ], [ %525, %584 ], [ %525, %1136 ]
-  %1573 = phi i64 [ %526, %1246 ], [ %526, %872 ], [ 0, %451 ], [ %526, %710 ], [ %448, %452 ], [ %526, %618 ], [ %526, %544 ], [ %526, %770 ], [ %526, %659 ], [ %526, %941 ], [ %526, %814 ], [ %526, %1068 ], [ %526, %1031 ], [ %448, %477 ], [ %526, %1304 ], [ %526, %1464 ], [ %526, %584 ], [ %526, %1136 ]
-  %1574 = phi i64 [ 0, %1246 ], [ %873, %872 ], [ 0, %451 ], [ %711, %710 ], [ %446, %452 ], [ 0, %618 ], [ 0, %544 ], [ 0, %770 ], [ 0, %659 ], [ 0, %941 ], [ 0, %814 ], [ 0, %1068 ], [ 0, %1031 ], [ %446, %477 ], [ 0, %1304 ], [ %1465, %1464 ], [ %585, %584 ], [ %1137, %1136 ]
-  br i1 %50, label %1575, label %1668
-1575:
-  %1576 = load i64, ptr %0, align 8
-  %1577 = load i64, ptr %71, align 8
-  %1578 = load i64, ptr %32, align 8
-  %1579 = load i64, ptr %13, align 8
-  %1580 = load i64, ptr %11, align 8
-  %1581 = mul nsw i64 %1580, 24
-  %1582 = add nsw i64 %1581, %1578
-  %1583 = inttoptr i64 %1582 to ptr
-  %1584 = load i64, ptr %1583, align 8
-  %1585 = add i64 %1582, 8
-  %1586 = inttoptr i64 %1585 to ptr
-  %1587 = load i64, ptr %1586, align 8
-  %1588 = icmp slt i64 %1574, 1
-  %1589 = add i64 %1582, 16
-  %1590 = inttoptr i64 %1589 to ptr
-  br i1 %1588, label %1666, label %1591
-1591:
-  %1592 = shl nsw i64 %1576, 3
-  %1593 = icmp sgt i64 %1576, 3
-  %1594 = and i64 %1576, 2
-  %1595 = icmp eq i64 %1594, 0
-  %1596 = and i64 %1576, 1
-  %1597 = icmp eq i64 %1596, 0
-  br label %1598
+  %1312 = icmp sgt i64 %533, 0
+  br i1 %1312, label %1313, label %1638
+1313:
+  %1314 = and i64 %544, 1
+  %1315 = icmp eq i64 %1314, 0
+  %1316 = add nsw i64 %1241, -8
+  %1317 = icmp slt i64 %544, 2
+  %1318 = add nsw i64 %544, -1
+  %1319 = and i64 %1318, -9223372036854775807
+  %1320 = icmp eq i64 %1319, 1
+  %1321 = lshr i64 %1318, 1
+  %1322 = zext i1 %1320 to i64
+  %1323 = add nuw nsw i64 %1321, %1322
+  %1324 = icmp eq i64 %1323, 0
+  %1325 = select i1 %1317, i1 true, i1 %1324
+  br label %1576
+1326:
+  %1327 = add i64 %1316, %1580
+  %1328 = inttoptr i64 %1327 to ptr
+  %1329 = load i64, ptr %1328, align 8
+  br label %1330
+1330:
+  %1331 = phi i64 [ %1329, %1326 ], [ -7046029254386353131, %1576 ]
+  br i1 %1325, label %1332, label %1343
+1332:
+  %1333 = phi i64 [ %1331, %1330 ], [ %1367, %1345 ]
+  %1334 = mul i64 %1333, -2960836687051489901
+  %1335 = lshr i64 %1334, 49
+  %1336 = and i64 %1335, %548
+  %1337 = mul i64 %1336, %1241
+  %1338 = add nsw i64 %1337, %547
+  %1339 = shl i64 %1577, 3
+  %1340 = add i64 %1339, %546
+  %1341 = inttoptr i64 %1340 to ptr
+  store i64 %1338, ptr %1341, align 8
+  %1342 = icmp eq i64 %1578, %533
+  br i1 %1342, label %1369, label %1576
+1343:
+  %1344 = add i64 %1580, 8
+  br label %1345
+1345:
+  %1346 = phi i64 [ %1331, %1343 ], [ %1367, %1345 ]
+  %1347 = phi i64 [ %1323, %1343 ], [ %1349, %1345 ]
+  %1348 = phi i64 [ 0, %1343 ], [ %1350, %1345 ]
+  %1349 = add nsw i64 %1347, -1
+  %1350 = add nuw i64 %1348, 2
+  %1351 = shl i64 %1348, 3
+  %1352 = add i64 %1351, %1580
+  %1353 = inttoptr i64 %1352 to ptr
+  %1354 = load i64, ptr %1353, align 8
+  %1355 = xor i64 %1354, -2960836687051489901
+  %1356 = add i64 %1344, %1351
+  %1357 = inttoptr i64 %1356 to ptr
+  %1358 = load i64, ptr %1357, align 8
+  %1359 = add i64 %1348, -7046029254386353131
+  %1360 = xor i64 %1358, %1359
+  %1361 = zext i64 %1355 to i128
+  %1362 = zext i64 %1360 to i128
+  %1363 = mul nuw i128 %1362, %1361
+  %1364 = lshr i128 %1363, 64
+  %1365 = xor i128 %1364, %1363
+  %1366 = trunc i128 %1365 to i64
+  %1367 = xor i64 %1346, %1366
+  %1368 = icmp sgt i64 %1347, 1
+  br i1 %1368, label %1345, label %1332
+1369:
+  %1370 = urem i64 %533, 60
+  %1371 = icmp ne i64 %1370, 0
+  %1372 = udiv i64 %533, 60
+  %1373 = zext i1 %1371 to i64
+  %1374 = add nuw nsw i64 %1372, %1373
+  %1375 = icmp eq i64 %1374, 0
+  br i1 %1375, label %1638, label %1581
+1376:
+  %1377 = phi i64 [ 0, %1581 ], [ %1534, %1533 ]
+  %1378 = phi i64 [ %1374, %1581 ], [ %1380, %1533 ]
+  %1379 = phi i64 [ 0, %1581 ], [ %1381, %1533 ]
+  %1380 = add nsw i64 %1378, -1
+  %1381 = add i64 %1379, 60
+  %1382 = tail call i64 @llvm.smin.i64(i64 %1381, i64 %533)
+  %1383 = sub i64 %1382, %1379
+  %1384 = icmp slt i64 %1383, 1
+  br i1 %1384, label %1533, label %1586
+1385:
+  %1386 = phi i64 [ %1398, %1385 ], [ 0, %1586 ]
+  %1387 = phi i64 [ %1399, %1385 ], [ 0, %1586 ]
+  %1388 = shl nsw i64 %1387, 3
+  %1389 = add nsw i64 %1388, %1597
+  %1390 = add nsw i64 %1388, %1595
+  %1391 = inttoptr i64 %1389 to ptr
+  %1392 = load <4 x i64>, ptr %1391, align 8
+  %1393 = inttoptr i64 %1390 to ptr
+  %1394 = load <4 x i64>, ptr %1393, align 8
+  %1395 = icmp ne <4 x i64> %1392, %1394
+  %1396 = bitcast <4 x i1> %1395 to i4
+  %1397 = zext i4 %1396 to i64
+  %1398 = or i64 %1386, %1397
+  %1399 = add nuw nsw i64 %1387, 4
+  %1400 = add nuw nsw i64 %1387, 8
+  %1401 = icmp sgt i64 %1400, %544
+  br i1 %1401, label %1402, label %1385
+1402:
+  %1403 = phi i64 [ 0, %1586 ], [ %1398, %1385 ]
+  %1404 = phi i64 [ 0, %1586 ], [ %1399, %1385 ]
+  br i1 %1584, label %1418, label %1405
+1405:
+  %1406 = shl nsw i64 %1404, 3
+  %1407 = add nsw i64 %1406, %1597
+  %1408 = add nsw i64 %1406, %1595
+  %1409 = inttoptr i64 %1407 to ptr
+  %1410 = load <2 x i64>, ptr %1409, align 8
+  %1411 = inttoptr i64 %1408 to ptr
+  %1412 = load <2 x i64>, ptr %1411, align 8
+  %1413 = icmp ne <2 x i64> %1410, %1412
+  %1414 = bitcast <2 x i1> %1413 to i2
+  %1415 = zext i2 %1414 to i64
+  %1416 = or i64 %1403, %1415
+  %1417 = add nsw i64 %1404, 2
+  br label %1418
+1418:
+  %1419 = phi i64 [ %1416, %1405 ], [ %1403, %1402 ]
+  %1420 = phi i64 [ %1417, %1405 ], [ %1404, %1402 ]
+  br i1 %1315, label %1432, label %1421
+1421:
+  %1422 = shl i64 %1420, 3
+  %1423 = add i64 %1422, %1597
+  %1424 = inttoptr i64 %1423 to ptr
+  %1425 = load i64, ptr %1424, align 8
+  %1426 = add i64 %1422, %1595
+  %1427 = inttoptr i64 %1426 to ptr
+  %1428 = load i64, ptr %1427, align 8
+  %1429 = icmp ne i64 %1425, %1428
+  %1430 = zext i1 %1429 to i64
+  %1431 = or i64 %1419, %1430
+  br label %1432
+1432:
+  %1433 = phi i64 [ %1431, %1421 ], [ %1419, %1418 ]
+  %1434 = icmp ne i64 %1433, 0
+  %1435 = zext i1 %1434 to i64
+  br i1 %1582, label %1436, label %1447
+1436:
+  %1437 = phi i64 [ %1444, %1436 ], [ 0, %1432 ]
+  %1438 = shl nsw i64 %1437, 3
+  %1439 = add nsw i64 %1438, %1597
+  %1440 = add nsw i64 %1438, %1595
+  %1441 = inttoptr i64 %1440 to ptr
+  %1442 = inttoptr i64 %1439 to ptr
+  %1443 = load <4 x i64>, ptr %1442, align 8
+  store <4 x i64> %1443, ptr %1441, align 8
+  %1444 = add nuw nsw i64 %1437, 4
+  %1445 = add nuw nsw i64 %1437, 8
+  %1446 = icmp sgt i64 %1445, %544
+  br i1 %1446, label %1447, label %1436
+1447:
+  %1448 = phi i64 [ 0, %1432 ], [ %1444, %1436 ]
+  br i1 %1584, label %1457, label %1449
+1449:
+  %1450 = shl nsw i64 %1448, 3
+  %1451 = add nsw i64 %1450, %1597
+  %1452 = add nsw i64 %1450, %1595
+  %1453 = inttoptr i64 %1452 to ptr
+  %1454 = inttoptr i64 %1451 to ptr
+  %1455 = load <2 x i64>, ptr %1454, align 8
+  store <2 x i64> %1455, ptr %1453, align 8
+  %1456 = add nsw i64 %1448, 2
+  br label %1457
+1457:
+  %1458 = phi i64 [ %1456, %1449 ], [ %1448, %1447 ]
+  br i1 %1315, label %1466, label %1459
+1459:
+  %1460 = shl i64 %1458, 3
+  %1461 = add i64 %1460, %1597
+  %1462 = inttoptr i64 %1461 to ptr
+  %1463 = load i64, ptr %1462, align 8
+  %1464 = add i64 %1460, %1595
+  %1465 = inttoptr i64 %1464 to ptr
+  store i64 %1463, ptr %1465, align 8
+  br label %1466
+1466:
+  %1467 = sub nsw i64 %1589, %1379
+  %1468 = shl nuw i64 %1435, %1467
+  %1469 = or i64 %1468, %1587
+  %1470 = icmp samesign ugt i64 %1588, 1
+  br i1 %1470, label %1586, label %1471
+1471:
+  %1472 = icmp eq i64 %1469, 0
+  br i1 %1472, label %1533, label %1473
+1473:
+  %1474 = phi i64 [ %1479, %1628 ], [ %1469, %1471 ]
+  %1475 = phi i64 [ %1636, %1628 ], [ %1377, %1471 ]
+  %1476 = tail call i64 @llvm.cttz.i64(i64 %1474, i1 true)
+  %1477 = add nsw i64 %1476, %1379
+  %1478 = add nsw i64 %1474, -1
+  %1479 = and i64 %1478, %1474
+  %1480 = mul nsw i64 %1477, %1241
+  %1481 = add nsw i64 %1480, %37
+  br i1 %1325, label %1482, label %1509
+1482:
+  %1483 = phi i64 [ -7046029254386353131, %1473 ], [ %1531, %1511 ]
+  br i1 %1315, label %1489, label %1484
+1484:
+  %1485 = add i64 %1481, %1585
+  %1486 = inttoptr i64 %1485 to ptr
+  %1487 = load i64, ptr %1486, align 8
+  %1488 = xor i64 %1487, %1483
+  br label %1489
+1489:
+  %1490 = phi i64 [ %1488, %1484 ], [ %1483, %1482 ]
+  %1491 = lshr i64 %1490, 32
+  %1492 = xor i64 %1491, %1490
+  %1493 = mul i64 %1492, -2960836687051489901
+  %1494 = lshr i64 %1493, 32
+  %1495 = xor i64 %1494, %1493
+  %1496 = mul i64 %1495, -2960836687051489901
+  %1497 = lshr i64 %1496, 32
+  %1498 = xor i64 %1497, %1496
+  %1499 = or i64 %1498, 4294967296
+  %1500 = shl i64 %1475, 3
+  %1501 = add i64 %1500, %545
+  %1502 = inttoptr i64 %1501 to ptr
+  store i64 %1499, ptr %1502, align 8
+  %1503 = lshr i64 %1499, %1250
+  %1504 = shl nsw i64 %1503, 6
+  %1505 = add nsw i64 %1504, %1243
+  %1506 = inttoptr i64 %1505 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1506, i32 0, i32 3, i32 1)
+  %1507 = mul nsw i64 %1475, %1241
+  %1508 = add nsw i64 %1507, %37
+  br i1 %1582, label %1598, label %1609
+1509:
+  %1510 = add i64 %1481, 8
+  br label %1511
+1511:
+  %1512 = phi i64 [ -7046029254386353131, %1509 ], [ %1531, %1511 ]
+  %1513 = phi i64 [ %1323, %1509 ], [ %1515, %1511 ]
+  %1514 = phi i64 [ 0, %1509 ], [ %1516, %1511 ]
+  %1515 = add nsw i64 %1513, -1
+  %1516 = add nuw i64 %1514, 2
+  %1517 = shl i64 %1514, 3
+  %1518 = add i64 %1517, %1481
+  %1519 = inttoptr i64 %1518 to ptr
+  %1520 = load i64, ptr %1519, align 8
+  %1521 = xor i64 %1520, -2960836687051489901
+  %1522 = add i64 %1510, %1517
+  %1523 = inttoptr i64 %1522 to ptr
+  %1524 = load i64, ptr %1523, align 8
+  %1525 = xor i64 %1524, %1512
+  %1526 = zext i64 %1521 to i128
+  %1527 = zext i64 %1525 to i128
+  %1528 = mul nuw i128 %1527, %1526
+  %1529 = lshr i128 %1528, 64
+  %1530 = xor i128 %1529, %1528
+  %1531 = trunc i128 %1530 to i64
+  %1532 = icmp sgt i64 %1513, 1
+  br i1 %1532, label %1511, label %1482
+1533:
+  %1534 = phi i64 [ %1377, %1471 ], [ %1377, %1376 ], [ %1636, %1628 ]
+  %1535 = icmp sgt i64 %1378, 1
+  br i1 %1535, label %1376, label %1638
+1536:
+  %1537 = phi i64 [ %1251, %1253 ], [ %1539, %1574 ]
+  %1538 = phi i64 [ %543, %1253 ], [ %1540, %1574 ]
+  %1539 = add nsw i64 %1537, -1
+  %1540 = add i64 %1538, 1
+  %1541 = mul nsw i64 %1538, %1241
+  %1542 = add nsw i64 %1541, %1242
+  br i1 %1255, label %1271, label %1267
+1543:
+  %1544 = phi i64 [ %1551, %1543 ], [ 0, %1279 ]
+  %1545 = shl nsw i64 %1544, 3
+  %1546 = add nsw i64 %1545, %1542
+  %1547 = add nsw i64 %1545, %1284
+  %1548 = inttoptr i64 %1547 to ptr
+  %1549 = inttoptr i64 %1546 to ptr
+  %1550 = load <4 x i64>, ptr %1549, align 8
+  store <4 x i64> %1550, ptr %1548, align 8
+  %1551 = add nuw nsw i64 %1544, 4
+  %1552 = add nuw nsw i64 %1544, 8
+  %1553 = icmp sgt i64 %1552, %544
+  br i1 %1553, label %1554, label %1543
+1554:
+  %1555 = phi i64 [ %1284, %1279 ], [ %1278, %1273 ], [ %1284, %1543 ]
+  %1556 = phi i64 [ 0, %1279 ], [ 0, %1273 ], [ %1551, %1543 ]
+  br i1 %1266, label %1565, label %1557
+1557:
+  %1558 = shl nsw i64 %1556, 3
+  %1559 = add nsw i64 %1558, %1542
+  %1560 = add nsw i64 %1558, %1555
+  %1561 = inttoptr i64 %1560 to ptr
+  %1562 = inttoptr i64 %1559 to ptr
+  %1563 = load <2 x i64>, ptr %1562, align 8
+  store <2 x i64> %1563, ptr %1561, align 8
+  %1564 = add nsw i64 %1556, 2
+  br label %1565
+1565:
+  %1566 = phi i64 [ %1564, %1557 ], [ %1556, %1554 ]
+  br i1 %1255, label %1574, label %1567
+1567:
+  %1568 = shl i64 %1566, 3
+  %1569 = add i64 %1568, %1542
+  %1570 = inttoptr i64 %1569 to ptr
+  %1571 = load i64, ptr %1570, align 8
+  %1572 = add i64 %1568, %1555
+  %1573 = inttoptr i64 %1572 to ptr
+  store i64 %1571, ptr %1573, align 8
+  br label %1574
+1574:
+  %1575 = icmp samesign ugt i64 %1537, 1
+  br i1 %1575, label %1536, label %1311
+1576:
+  %1577 = phi i64 [ 0, %1313 ], [ %1578, %1332 ]
+  %1578 = add nuw nsw i64 %1577, 1
+  %1579 = mul nsw i64 %1577, %1241
+  %1580 = add nsw i64 %1579, %37
+  br i1 %1315, label %1330, label %1326
+1581:
+  %1582 = icmp sgt i64 %544, 3
+  %1583 = and i64 %544, 2
+  %1584 = icmp eq i64 %1583, 0
+  %1585 = shl i64 %1318, 3
+  br label %1376
+1586:
+  %1587 = phi i64 [ %1469, %1466 ], [ 0, %1376 ]
+  %1588 = phi i64 [ %1590, %1466 ], [ %1383, %1376 ]
+  %1589 = phi i64 [ %1591, %1466 ], [ %1379, %1376 ]
+  %1590 = add nsw i64 %1588, -1
+  %1591 = add i64 %1589, 1
+  %1592 = shl i64 %1589, 3
+  %1593 = add i64 %1592, %546
+  %1594 = inttoptr i64 %1593 to ptr
+  %1595 = load i64, ptr %1594, align 8
+  %1596 = mul nsw i64 %1589, %1241
+  %1597 = add nsw i64 %1596, %37
+  br i1 %1582, label %1385, label %1402
 1598:
-  %1599 = phi i64 [ 0, %1591 ], [ %1600, %1653 ]
-  %1600 = add nuw nsw i64 %1599, 1
-  %1601 = shl i64 %1599, 3
-  %1602 = add i64 %1601, %1577
+  %1599 = phi i64 [ %1606, %1598 ], [ 0, %1489 ]
+  %1600 = shl nsw i64 %1599, 3
+  %1601 = add nsw i64 %1600, %1481
+  %1602 = add nsw i64 %1600, %1508
   %1603 = inttoptr i64 %1602 to ptr
-  %1604 = load i64, ptr %1603, align 8
-  %1605 = and i64 %1604, 4294967295
-  %1606 = mul i64 %1605, %1579
-  %1607 = lshr i64 %1606, 32
-  %1608 = mul nuw nsw i64 %1607, 24
-  %1609 = add nsw i64 %1608, %1578
-  %1610 = add i64 %1609, 16
-  %1611 = inttoptr i64 %1610 to ptr
-  %1612 = load i64, ptr %1611, align 8
-  %1613 = load i64, ptr %1590, align 8
-  %1614 = shl i64 %1613, 3
-  %1615 = add i64 %1614, %1577
-  %1616 = inttoptr i64 %1615 to ptr
-  store i64 %1604, ptr %1616, align 8
-  %1617 = mul nsw i64 %1601, %1576
-  %1618 = add nsw i64 %1617, %1584
-  %1619 = inttoptr i64 %1609 to ptr
-  %1620 = load i64, ptr %1619, align 8
-  %1621 = mul nsw i64 %1592, %1612
-  %1622 = add nsw i64 %1620, %1621
-  br i1 %1593, label %1623, label %1634
-1623:
-  %1624 = phi i64 [ %1631, %1623 ], [ 0, %1598 ]
-  %1625 = shl nsw i64 %1624, 3
-  %1626 = add nsw i64 %1625, %1618
-  %1627 = add nsw i64 %1625, %1622
-  %1628 = inttoptr i64 %1627 to ptr
-  %1629 = inttoptr i64 %1626 to ptr
-  %1630 = load <4 x i64>, ptr %1629, align 8
-  store <4 x i64> %1630, ptr %1628, align 8
-  %1631 = add nuw nsw i64 %1624, 4
-  %1632 = add nuw nsw i64 %1624, 8
-  %1633 = icmp sgt i64 %1632, %1576
-  br i1 %1633, label %1634, label %1623
-1634:
-  %1635 = phi i64 [ 0, %1598 ], [ %1631, %1623 ]
-  br i1 %1595, label %1644, label %1636
-1636:
-  %1637 = shl nsw i64 %1635, 3
-  %1638 = add nsw i64 %1637, %1618
-  %1639 = add nsw i64 %1637, %1622
-  %1640 = inttoptr i64 %1639 to ptr
-  %1641 = inttoptr i64 %1638 to ptr
-  %1642 = load <2 x i64>, ptr %1641, align 8
-  store <2 x i64> %1642, ptr %1640, align 8
-  %1643 = add nsw i64 %1635, 2
-  br label %1644
+  %1604 = inttoptr i64 %1601 to ptr
+  %1605 = load <4 x i64>, ptr %1604, align 8
+  store <4 x i64> %1605, ptr %1603, align 8
+  %1606 = add nuw nsw i64 %1599, 4
+  %1607 = add nuw nsw i64 %1599, 8
+  %1608 = icmp sgt i64 %1607, %544
+  br i1 %1608, label %1609, label %1598
+1609:
+  %1610 = phi i64 [ 0, %1489 ], [ %1606, %1598 ]
+  br i1 %1584, label %1619, label %1611
+1611:
+  %1612 = shl nsw i64 %1610, 3
+  %1613 = add nsw i64 %1612, %1481
+  %1614 = add nsw i64 %1612, %1508
+  %1615 = inttoptr i64 %1614 to ptr
+  %1616 = inttoptr i64 %1613 to ptr
+  %1617 = load <2 x i64>, ptr %1616, align 8
+  store <2 x i64> %1617, ptr %1615, align 8
+  %1618 = add nsw i64 %1610, 2
+  br label %1619
+1619:
+  %1620 = phi i64 [ %1618, %1611 ], [ %1610, %1609 ]
+  br i1 %1315, label %1628, label %1621
+1621:
+  %1622 = shl i64 %1620, 3
+  %1623 = add i64 %1622, %1481
+  %1624 = inttoptr i64 %1623 to ptr
+  %1625 = load i64, ptr %1624, align 8
+  %1626 = add i64 %1622, %1508
+  %1627 = inttoptr i64 %1626 to ptr
+  store i64 %1625, ptr %1627, align 8
+  br label %1628
+1628:
+  %1629 = shl i64 %1477, 2
+  %1630 = add i64 %1629, %40
+  %1631 = inttoptr i64 %1630 to ptr
+  %1632 = load i32, ptr %1631, align 4
+  %1633 = shl i64 %1475, 2
+  %1634 = add i64 %1633, %40
+  %1635 = inttoptr i64 %1634 to ptr
+  store i32 %1632, ptr %1635, align 4
+  %1636 = add nsw i64 %1475, 1
+  %1637 = icmp eq i64 %1479, 0
+  br i1 %1637, label %1533, label %1473
+1638:
+  %1639 = phi i64 [ %531, %1311 ], [ %531, %917 ], [ 0, %453 ], [ %531, %743 ], [ %446, %454 ], [ %531, %639 ], [ %531, %561 ], [ %531, %803 ], [ %531, %688 ], [ %531, %986 ], [ %531, %855 ], [ %531, %1121 ], [ %531, %1084 ], [ %446, %482 ], [ %531, %1369 ], [ %531, %1533 ], [ %531, %605 ], [ %531, %1193 ]
+  %1640 = phi i64 [ %532, %1311 ], [ %532, %917 ], [ %87, %453 ], [ %532, %743 ], [ %447, %454 ], [ %532, %639 ], [ %532, %561 ], [ %532, %803 ], [ %532, %688 ], [ %532, %986 ], [ %532, %855 ], [ %532, %1121 ], [ %532, %1084 ], [ %447, %482 ], [ %532, %1369 ], [ %532, %1533 ], [ %532, %605 ], [ %532, %1193 ]
+  %1641 = phi i64 [ %534, %1311 ], [ %534, %917 ], [ 0, %453 ], [ %534, %743 ], [ %449, %454 ], [ %534, %639 ], [ %534, %561 ], [ %534, %803 ], [ %534, %688 ], [ %534, %986 ], [ %534, %855 ], [ %534, %1121 ], [ %534, %1084 ], [ %449, %482 ], [ %534, %1369 ], [ %534, %1533 ], [ %534, %605 ], [ %534, %1193 ]
+  %1642 = phi i64 [ %535, %1311 ], [ %535, %917 ], [ 0, %453 ], [ %535, %743 ], [ %450, %454 ], [ %535, %639 ], [ %535, %561 ], [ %535, %803 ], [ %535, %688 ], [ %535, %986 ], [ %535, %855 ], [ %535, %1121 ], [ %535, %1084 ], [ %450, %482 ], [ %535, %1369 ], [ %535, %1533 ], [ %535, %605 ], [ %535, %1193 ]
+  %1643 = phi i64 [ 0, %1311 ], [ %918, %917 ], [ 0, %453 ], [ %744, %743 ], [ %448, %454 ], [ 0, %639 ], [ 0, %561 ], [ 0, %803 ], [ 0, %688 ], [ 0, %986 ], [ 0, %855 ], [ 0, %1121 ], [ 0, %1084 ], [ %448, %482 ], [ 0, %1369 ], [ %1534, %1533 ], [ %606, %605 ], [ %1194, %1193 ]
+  br i1 %50, label %1644, label %1746
 1644:
-  %1645 = phi i64 [ %1643, %1636 ], [ %1635, %1634 ]
-  br i1 %1597, label %1653, label %1646
-1646:
-  %1647 = shl i64 %1645, 3
-  %1648 = add i64 %1647, %1618
-  %1649 = inttoptr i64 %1648 to ptr
-  %1650 = load i64, ptr %1649, align 8
-  %1651 = add i64 %1647, %1622
+  %1645 = load i64, ptr %0, align 8
+  %1646 = load i64, ptr %71, align 8
+  %1647 = load i64, ptr %32, align 8
+  %1648 = load i64, ptr %13, align 8
+  %1649 = load i64, ptr %11, align 8
+  %1650 = mul nsw i64 %1649, 24
+  %1651 = add nsw i64 %1650, %1647
   %1652 = inttoptr i64 %1651 to ptr
-  store i64 %1650, ptr %1652, align 8
-  br label %1653
-1653:
-  %1654 = add i64 %1609, 8
+  %1653 = load i64, ptr %1652, align 8
+  %1654 = add i64 %1651, 8
   %1655 = inttoptr i64 %1654 to ptr
   %1656 = load i64, ptr %1655, align 8
-  %1657 = shl i64 %1599, 2
-  %1658 = add i64 %1657, %1587
+  %1657 = icmp slt i64 %1643, 1
+  %1658 = add i64 %1651, 16
   %1659 = inttoptr i64 %1658 to ptr
-  %1660 = load i32, ptr %1659, align 4
-  %1661 = shl i64 %1612, 2
-  %1662 = add i64 %1656, %1661
-  %1663 = inttoptr i64 %1662 to ptr
-  store i32 %1660, ptr %1663, align 4
-  %1664 = add nsw i64 %1612, 1
-  store i64 %1664, ptr %1611, align 8
-  %1665 = icmp eq i64 %1600, %1574
-  br i1 %1665, label %1666, label %1598
-1666:
-  %1667 = load i64, ptr %1590, align 8
-  store i64 0, ptr %1590, align 8
-  br label %1668
-1668:
-  %1669 = phi i64 [ %1667, %1666 ], [ %1574, %1569 ]
-  store ptr null, ptr %4, align 8
-  call fastcc void @0(ptr %4, ptr %0, i64 %37, i64 %40, i64 %1669)
-  %1670 = sub nsw i64 %84, %1573
-  %1671 = load i64, ptr %75, align 8
-  %1672 = add nsw i64 %1671, %1572
-  store i64 %1672, ptr %75, align 8
-  %1673 = load i64, ptr %76, align 8
-  %1674 = icmp eq i64 %1673, 0
-  %1675 = select i1 %1674, i64 %1570, i64 6
-  %1676 = icmp eq i64 %1675, 0
-  br i1 %1676, label %83, label %1724
-1677:
-  %1678 = phi i64 [ %1685, %1677 ], [ 0, %370 ]
-  %1679 = shl nsw i64 %1678, 3
-  %1680 = add nsw i64 %1679, %190
-  %1681 = add nsw i64 %1679, %377
-  %1682 = inttoptr i64 %1681 to ptr
-  %1683 = inttoptr i64 %1680 to ptr
-  %1684 = load <4 x i64>, ptr %1683, align 8
-  store <4 x i64> %1684, ptr %1682, align 8
-  %1685 = add nuw nsw i64 %1678, 4
-  %1686 = add nuw nsw i64 %1678, 8
-  %1687 = icmp sgt i64 %1686, %358
-  br i1 %1687, label %1688, label %1677
-1688:
-  %1689 = phi i64 [ 0, %370 ], [ %1685, %1677 ]
-  %1690 = and i64 %358, 2
-  %1691 = icmp eq i64 %1690, 0
-  br i1 %1691, label %1700, label %1692
-1692:
-  %1693 = shl nsw i64 %1689, 3
-  %1694 = add nsw i64 %1693, %190
-  %1695 = add nsw i64 %1693, %377
-  %1696 = inttoptr i64 %1695 to ptr
-  %1697 = inttoptr i64 %1694 to ptr
-  %1698 = load <2 x i64>, ptr %1697, align 8
-  store <2 x i64> %1698, ptr %1696, align 8
-  %1699 = add nsw i64 %1689, 2
-  br label %1700
-1700:
-  %1701 = phi i64 [ %1699, %1692 ], [ %1689, %1688 ]
-  br i1 %360, label %1709, label %1702
-1702:
-  %1703 = shl i64 %1701, 3
-  %1704 = add i64 %1703, %190
-  %1705 = inttoptr i64 %1704 to ptr
-  %1706 = load i64, ptr %1705, align 8
-  %1707 = add i64 %1703, %377
-  %1708 = inttoptr i64 %1707 to ptr
-  store i64 %1706, ptr %1708, align 8
-  br label %1709
-1709:
-  store i64 0, ptr %3, align 8
-  call fastcc void @1(ptr %3, ptr nonnull %0, i64 %192, i64 %194)
-  %1710 = load i64, ptr %3, align 8
-  br label %413
-1711:
-  %1712 = add nsw i64 %414, %185
-  %1713 = add nsw i64 %184, 1
-  %1714 = load i64, ptr %46, align 8
-  %1715 = inttoptr i64 %1714 to ptr
-  %1716 = load i64, ptr %1715, align 8
-  %1717 = icmp eq i64 %1716, 0
-  %1718 = icmp slt i64 %1713, %87
-  %1719 = select i1 %1717, i1 %1718, i1 false
-  %1720 = icmp slt i64 %1712, %22
-  %1721 = select i1 %1719, i1 %1720, i1 false
-  %1722 = icmp slt i64 %208, 4096
-  %1723 = select i1 %1721, i1 %1722, i1 false
-  br i1 %1723, label %183, label %442
+  br i1 %1657, label %1744, label %1660
+1660:
+  %1661 = shl nsw i64 %1645, 3
+  %1662 = icmp sgt i64 %1645, 3
+  %1663 = and i64 %1645, 2
+  %1664 = icmp eq i64 %1663, 0
+  %1665 = and i64 %1645, 1
+  %1666 = icmp eq i64 %1665, 0
+  br label %1667
+1667:
+  %1668 = phi i64 [ 0, %1660 ], [ %1669, %1731 ]
+  %1669 = add nuw nsw i64 %1668, 1
+  %1670 = shl i64 %1668, 3
+  %1671 = add i64 %1670, %1646
+  %1672 = inttoptr i64 %1671 to ptr
+  %1673 = load i64, ptr %1672, align 8
+  %1674 = and i64 %1673, 4294967295
+  %1675 = mul i64 %1674, %1648
+  %1676 = lshr i64 %1675, 32
+  %1677 = mul nuw nsw i64 %1676, 24
+  %1678 = add nsw i64 %1677, %1647
+  %1679 = add i64 %1678, 16
+  %1680 = inttoptr i64 %1679 to ptr
+  %1681 = load i64, ptr %1680, align 8
+  %1682 = load i64, ptr %1659, align 8
+  %1683 = shl i64 %1682, 3
+  %1684 = add i64 %1683, %1646
+  %1685 = inttoptr i64 %1684 to ptr
+  store i64 %1673, ptr %1685, align 8
+  %1686 = load i64, ptr %75, align 8
+  %1687 = sub nsw i64 64, %1686
+  %1688 = lshr i64 %1673, %1687
+  %1689 = shl nsw i64 %1688, 6
+  %1690 = load i64, ptr %74, align 8
+  %1691 = icmp eq i64 %1676, %1649
+  %1692 = select i1 %1691, i64 %1689, i64 0
+  %1693 = add nsw i64 %1692, %1690
+  %1694 = inttoptr i64 %1693 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1694, i32 0, i32 3, i32 1)
+  %1695 = mul nsw i64 %1670, %1645
+  %1696 = add nsw i64 %1695, %1653
+  %1697 = inttoptr i64 %1678 to ptr
+  %1698 = load i64, ptr %1697, align 8
+  %1699 = mul nsw i64 %1661, %1681
+  %1700 = add nsw i64 %1698, %1699
+  br i1 %1662, label %1701, label %1712
+1701:
+  %1702 = phi i64 [ %1709, %1701 ], [ 0, %1667 ]
+  %1703 = shl nsw i64 %1702, 3
+  %1704 = add nsw i64 %1703, %1696
+  %1705 = add nsw i64 %1703, %1700
+  %1706 = inttoptr i64 %1705 to ptr
+  %1707 = inttoptr i64 %1704 to ptr
+  %1708 = load <4 x i64>, ptr %1707, align 8
+  store <4 x i64> %1708, ptr %1706, align 8
+  %1709 = add nuw nsw i64 %1702, 4
+  %1710 = add nuw nsw i64 %1702, 8
+  %1711 = icmp sgt i64 %1710, %1645
+  br i1 %1711, label %1712, label %1701
+1712:
+  %1713 = phi i64 [ 0, %1667 ], [ %1709, %1701 ]
+  br i1 %1664, label %1722, label %1714
+1714:
+  %1715 = shl nsw i64 %1713, 3
+  %1716 = add nsw i64 %1715, %1696
+  %1717 = add nsw i64 %1715, %1700
+  %1718 = inttoptr i64 %1717 to ptr
+  %1719 = inttoptr i64 %1716 to ptr
+  %1720 = load <2 x i64>, ptr %1719, align 8
+  store <2 x i64> %1720, ptr %1718, align 8
+  %1721 = add nsw i64 %1713, 2
+  br label %1722
+1722:
+  %1723 = phi i64 [ %1721, %1714 ], [ %1713, %1712 ]
+  br i1 %1666, label %1731, label %1724
 1724:
-  %1725 = phi i64 [ 2, %89 ], [ 2, %102 ], [ 2, %98 ], [ 2, %95 ], [ 2, %92 ], [ %1675, %1668 ], [ 1, %442 ], [ 1, %142 ], [ 3, %147 ], [ 1, %140 ], [ 5, %172 ]
-  %1726 = phi i64 [ %84, %89 ], [ %84, %102 ], [ %84, %98 ], [ %84, %95 ], [ %84, %92 ], [ %1670, %1668 ], [ %84, %442 ], [ %84, %142 ], [ %84, %147 ], [ %84, %140 ], [ %84, %172 ]
-  %1727 = phi i64 [ %85, %89 ], [ %85, %102 ], [ %85, %98 ], [ %85, %95 ], [ %85, %92 ], [ %1571, %1668 ], [ %85, %442 ], [ %85, %142 ], [ %85, %147 ], [ %85, %140 ], [ %85, %172 ]
-  store i64 %1727, ptr %41, align 8
-  store i64 %1726, ptr %43, align 8
-  ret i64 %1725
+  %1725 = shl i64 %1723, 3
+  %1726 = add i64 %1725, %1696
+  %1727 = inttoptr i64 %1726 to ptr
+  %1728 = load i64, ptr %1727, align 8
+  %1729 = add i64 %1725, %1700
+  %1730 = inttoptr i64 %1729 to ptr
+  store i64 %1728, ptr %1730, align 8
+  br label %1731
+1731:
+  %1732 = add i64 %1678, 8
+  %1733 = inttoptr i64 %1732 to ptr
+  %1734 = load i64, ptr %1733, align 8
+  %1735 = shl i64 %1668, 2
+  %1736 = add i64 %1735, %1656
+  %1737 = inttoptr i64 %1736 to ptr
+  %1738 = load i32, ptr %1737, align 4
+  %1739 = shl i64 %1681, 2
+  %1740 = add i64 %1734, %1739
+  %1741 = inttoptr i64 %1740 to ptr
+  store i32 %1738, ptr %1741, align 4
+  %1742 = add nsw i64 %1681, 1
+  store i64 %1742, ptr %1680, align 8
+  %1743 = icmp eq i64 %1669, %1643
+  br i1 %1743, label %1744, label %1667
+1744:
+  %1745 = load i64, ptr %1659, align 8
+  store i64 0, ptr %1659, align 8
+  br label %1746
+1746:
+  %1747 = phi i64 [ %1745, %1744 ], [ %1643, %1638 ]
+  store ptr null, ptr %4, align 8
+  call fastcc void @0(ptr %4, ptr %0, i64 %37, i64 %40, i64 %1747)
+  %1748 = sub nsw i64 %86, %1642
+  %1749 = load i64, ptr %77, align 8
+  %1750 = add nsw i64 %1749, %1641
+  store i64 %1750, ptr %77, align 8
+  %1751 = load i64, ptr %78, align 8
+  %1752 = icmp eq i64 %1751, 0
+  %1753 = select i1 %1752, i64 %1639, i64 6
+  %1754 = icmp eq i64 %1753, 0
+  br i1 %1754, label %85, label %1802
+1755:
+  %1756 = phi i64 [ %1763, %1755 ], [ 0, %372 ]
+  %1757 = shl nsw i64 %1756, 3
+  %1758 = add nsw i64 %1757, %192
+  %1759 = add nsw i64 %1757, %379
+  %1760 = inttoptr i64 %1759 to ptr
+  %1761 = inttoptr i64 %1758 to ptr
+  %1762 = load <4 x i64>, ptr %1761, align 8
+  store <4 x i64> %1762, ptr %1760, align 8
+  %1763 = add nuw nsw i64 %1756, 4
+  %1764 = add nuw nsw i64 %1756, 8
+  %1765 = icmp sgt i64 %1764, %360
+  br i1 %1765, label %1766, label %1755
+1766:
+  %1767 = phi i64 [ 0, %372 ], [ %1763, %1755 ]
+  %1768 = and i64 %360, 2
+  %1769 = icmp eq i64 %1768, 0
+  br i1 %1769, label %1778, label %1770
+1770:
+  %1771 = shl nsw i64 %1767, 3
+  %1772 = add nsw i64 %1771, %192
+  %1773 = add nsw i64 %1771, %379
+  %1774 = inttoptr i64 %1773 to ptr
+  %1775 = inttoptr i64 %1772 to ptr
+  %1776 = load <2 x i64>, ptr %1775, align 8
+  store <2 x i64> %1776, ptr %1774, align 8
+  %1777 = add nsw i64 %1767, 2
+  br label %1778
+1778:
+  %1779 = phi i64 [ %1777, %1770 ], [ %1767, %1766 ]
+  br i1 %362, label %1787, label %1780
+1780:
+  %1781 = shl i64 %1779, 3
+  %1782 = add i64 %1781, %192
+  %1783 = inttoptr i64 %1782 to ptr
+  %1784 = load i64, ptr %1783, align 8
+  %1785 = add i64 %1781, %379
+  %1786 = inttoptr i64 %1785 to ptr
+  store i64 %1784, ptr %1786, align 8
+  br label %1787
+1787:
+  store i64 0, ptr %3, align 8
+  call fastcc void @1(ptr %3, ptr nonnull %0, i64 %194, i64 %196)
+  %1788 = load i64, ptr %3, align 8
+  br label %415
+1789:
+  %1790 = add nsw i64 %416, %187
+  %1791 = add nsw i64 %186, 1
+  %1792 = load i64, ptr %46, align 8
+  %1793 = inttoptr i64 %1792 to ptr
+  %1794 = load i64, ptr %1793, align 8
+  %1795 = icmp eq i64 %1794, 0
+  %1796 = icmp slt i64 %1791, %89
+  %1797 = select i1 %1795, i1 %1796, i1 false
+  %1798 = icmp slt i64 %1790, %22
+  %1799 = select i1 %1797, i1 %1798, i1 false
+  %1800 = icmp slt i64 %210, 4096
+  %1801 = select i1 %1799, i1 %1800, i1 false
+  br i1 %1801, label %185, label %444
+1802:
+  %1803 = phi i64 [ 2, %91 ], [ 2, %104 ], [ 2, %100 ], [ 2, %97 ], [ 2, %94 ], [ %1753, %1746 ], [ 1, %444 ], [ 1, %144 ], [ 3, %149 ], [ 1, %142 ], [ 5, %174 ]
+  %1804 = phi i64 [ %86, %91 ], [ %86, %104 ], [ %86, %100 ], [ %86, %97 ], [ %86, %94 ], [ %1748, %1746 ], [ %86, %444 ], [ %86, %144 ], [ %86, %149 ], [ %86, %142 ], [ %86, %174 ]
+  %1805 = phi i64 [ %87, %91 ], [ %87, %104 ], [ %87, %100 ], [ %87, %97 ], [ %87, %94 ], [ %1640, %1746 ], [ %87, %444 ], [ %87, %144 ], [ %87, %149 ], [ %87, %142 ], [ %87, %174 ]
+  store i64 %1805, ptr %41, align 8
+  store i64 %1804, ptr %43, align 8
+  ret i64 %1803
 }
 define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -3561,139 +4066,149 @@ define i64 @absorb(ptr %0, i64 %1, i64 %2) nounwind {
   %12 = getelementptr i8, ptr %0, i64 288
   %13 = load i64, ptr %12, align 8
   %14 = icmp slt i64 %13, %9
-  br i1 %14, label %15, label %112
+  br i1 %14, label %15, label %121
 15:
   %16 = getelementptr i8, ptr %0, i64 360
   %17 = getelementptr i8, ptr %0, i64 128
   %18 = getelementptr i8, ptr %0, i64 136
   %19 = inttoptr i64 %2 to ptr
-  %20 = getelementptr i8, ptr %0, i64 392
+  %20 = getelementptr i8, ptr %0, i64 400
   %21 = getelementptr i8, ptr %0, i64 240
-  %22 = add i64 %2, 8
-  %23 = inttoptr i64 %22 to ptr
-  %24 = getelementptr i8, ptr %0, i64 152
-  br label %25
-25:
-  %26 = phi i64 [ %13, %15 ], [ %121, %110 ]
-  %27 = load i64, ptr %16, align 8
-  %28 = inttoptr i64 %27 to ptr
-  %29 = load i64, ptr %28, align 8
-  %30 = icmp eq i64 %29, 0
-  br i1 %30, label %31, label %124
-31:
-  %32 = load i64, ptr %17, align 8
-  %33 = add nsw i64 %32, %11
-  %34 = load i64, ptr %18, align 8
-  %35 = icmp sgt i64 %33, %34
-  br i1 %35, label %124, label %36
-36:
-  %37 = sub nsw i64 %9, %26
-  %38 = tail call i64 @llvm.smin.i64(i64 %37, i64 %11)
-  %39 = load i64, ptr %19, align 8
-  %40 = mul nsw i64 %6, %26
-  %41 = add nsw i64 %39, %40
-  %42 = load i64, ptr %0, align 8
-  %43 = load i64, ptr %21, align 8
-  %44 = icmp slt i64 %38, 1
-  br i1 %44, label %115, label %45
-45:
-  %46 = load i64, ptr %20, align 8
-  %47 = add nsw i64 %46, -1
-  %48 = icmp slt i64 %46, 2
-  %49 = and i64 %47, -9223372036854775807
-  %50 = icmp eq i64 %49, 1
-  %51 = lshr i64 %47, 1
-  %52 = zext i1 %50 to i64
-  %53 = add nuw nsw i64 %51, %52
-  %54 = and i64 %46, 1
-  %55 = icmp eq i64 %54, 0
-  %56 = shl i64 %47, 3
-  %57 = icmp eq i64 %53, 0
-  %58 = select i1 %48, i1 true, i1 %57
-  br label %104
-59:
-  %60 = phi i64 [ -7046029254386353131, %104 ], [ %102, %82 ]
-  br i1 %55, label %66, label %61
-61:
-  %62 = add i64 %109, %56
-  %63 = inttoptr i64 %62 to ptr
-  %64 = load i64, ptr %63, align 8
-  %65 = xor i64 %64, %60
-  br label %66
+  %22 = getelementptr i8, ptr %0, i64 104
+  %23 = getelementptr i8, ptr %0, i64 112
+  %24 = add i64 %2, 8
+  %25 = inttoptr i64 %24 to ptr
+  %26 = getelementptr i8, ptr %0, i64 152
+  br label %27
+27:
+  %28 = phi i64 [ %13, %15 ], [ %130, %119 ]
+  %29 = load i64, ptr %16, align 8
+  %30 = inttoptr i64 %29 to ptr
+  %31 = load i64, ptr %30, align 8
+  %32 = icmp eq i64 %31, 0
+  br i1 %32, label %33, label %133
+33:
+  %34 = load i64, ptr %17, align 8
+  %35 = add nsw i64 %34, %11
+  %36 = load i64, ptr %18, align 8
+  %37 = icmp sgt i64 %35, %36
+  br i1 %37, label %133, label %38
+38:
+  %39 = sub nsw i64 %9, %28
+  %40 = tail call i64 @llvm.smin.i64(i64 %39, i64 %11)
+  %41 = load i64, ptr %19, align 8
+  %42 = mul nsw i64 %6, %28
+  %43 = add nsw i64 %41, %42
+  %44 = load i64, ptr %0, align 8
+  %45 = load i64, ptr %21, align 8
+  %46 = load i64, ptr %22, align 8
+  %47 = icmp slt i64 %40, 1
+  br i1 %47, label %124, label %48
+48:
+  %49 = load i64, ptr %23, align 8
+  %50 = load i64, ptr %20, align 8
+  %51 = add nsw i64 %50, -1
+  %52 = icmp slt i64 %50, 2
+  %53 = and i64 %51, -9223372036854775807
+  %54 = icmp eq i64 %53, 1
+  %55 = lshr i64 %51, 1
+  %56 = zext i1 %54 to i64
+  %57 = add nuw nsw i64 %55, %56
+  %58 = and i64 %50, 1
+  %59 = icmp eq i64 %58, 0
+  %60 = shl i64 %51, 3
+  %61 = sub nsw i64 64, %49
+  %62 = icmp eq i64 %57, 0
+  %63 = select i1 %52, i1 true, i1 %62
+  br label %113
+64:
+  %65 = phi i64 [ -7046029254386353131, %113 ], [ %111, %91 ]
+  br i1 %59, label %71, label %66
 66:
-  %67 = phi i64 [ %65, %61 ], [ %60, %59 ]
-  %68 = lshr i64 %67, 32
-  %69 = xor i64 %68, %67
-  %70 = mul i64 %69, -2960836687051489901
-  %71 = lshr i64 %70, 32
-  %72 = xor i64 %71, %70
-  %73 = mul i64 %72, -2960836687051489901
-  %74 = lshr i64 %73, 32
-  %75 = xor i64 %74, %73
-  %76 = or i64 %75, 4294967296
-  %77 = add i64 %107, %43
-  %78 = inttoptr i64 %77 to ptr
-  store i64 %76, ptr %78, align 8
-  %79 = icmp eq i64 %106, %38
-  br i1 %79, label %113, label %104
-80:
-  %81 = add i64 %109, 8
-  br label %82
-82:
-  %83 = phi i64 [ -7046029254386353131, %80 ], [ %102, %82 ]
-  %84 = phi i64 [ %53, %80 ], [ %86, %82 ]
-  %85 = phi i64 [ 0, %80 ], [ %87, %82 ]
-  %86 = add nsw i64 %84, -1
-  %87 = add nuw i64 %85, 2
-  %88 = shl i64 %85, 3
-  %89 = add i64 %88, %109
-  %90 = inttoptr i64 %89 to ptr
-  %91 = load i64, ptr %90, align 8
-  %92 = xor i64 %91, -2960836687051489901
-  %93 = add i64 %81, %88
-  %94 = inttoptr i64 %93 to ptr
-  %95 = load i64, ptr %94, align 8
-  %96 = xor i64 %95, %83
-  %97 = zext i64 %92 to i128
-  %98 = zext i64 %96 to i128
-  %99 = mul nuw i128 %98, %97
-  %100 = lshr i128 %99, 64
-  %101 = xor i128 %100, %99
-  %102 = trunc i128 %101 to i64
-  %103 = icmp sgt i64 %84, 1
-  br i1 %103, label %82, label %59
-104:
-  %105 = phi i64 [ 0, %45 ], [ %106, %66 ]
-  %106 = add nuw nsw i64 %105, 1
-  %107 = shl i64 %105, 3
-  %108 = mul nsw i64 %107, %42
-  %109 = add nsw i64 %108, %41
-  br i1 %58, label %59, label %80
-110:
-  %111 = icmp slt i64 %121, %9
-  br i1 %111, label %25, label %112
-112:
+  %67 = add i64 %118, %60
+  %68 = inttoptr i64 %67 to ptr
+  %69 = load i64, ptr %68, align 8
+  %70 = xor i64 %69, %65
+  br label %71
+71:
+  %72 = phi i64 [ %70, %66 ], [ %65, %64 ]
+  %73 = lshr i64 %72, 32
+  %74 = xor i64 %73, %72
+  %75 = mul i64 %74, -2960836687051489901
+  %76 = lshr i64 %75, 32
+  %77 = xor i64 %76, %75
+  %78 = mul i64 %77, -2960836687051489901
+  %79 = lshr i64 %78, 32
+  %80 = xor i64 %79, %78
+  %81 = or i64 %80, 4294967296
+  %82 = add i64 %116, %45
+  %83 = inttoptr i64 %82 to ptr
+  store i64 %81, ptr %83, align 8
+  %84 = lshr i64 %81, %61
+  %85 = shl nsw i64 %84, 6
+  %86 = add nsw i64 %85, %46
+  %87 = inttoptr i64 %86 to ptr
+  tail call void @llvm.prefetch.p0(ptr %87, i32 0, i32 3, i32 1)
+  %88 = icmp eq i64 %115, %40
+  br i1 %88, label %122, label %113
+89:
+  %90 = add i64 %118, 8
+  br label %91
+91:
+  %92 = phi i64 [ -7046029254386353131, %89 ], [ %111, %91 ]
+  %93 = phi i64 [ %57, %89 ], [ %95, %91 ]
+  %94 = phi i64 [ 0, %89 ], [ %96, %91 ]
+  %95 = add nsw i64 %93, -1
+  %96 = add nuw i64 %94, 2
+  %97 = shl i64 %94, 3
+  %98 = add i64 %97, %118
+  %99 = inttoptr i64 %98 to ptr
+  %100 = load i64, ptr %99, align 8
+  %101 = xor i64 %100, -2960836687051489901
+  %102 = add i64 %90, %97
+  %103 = inttoptr i64 %102 to ptr
+  %104 = load i64, ptr %103, align 8
+  %105 = xor i64 %104, %92
+  %106 = zext i64 %101 to i128
+  %107 = zext i64 %105 to i128
+  %108 = mul nuw i128 %107, %106
+  %109 = lshr i128 %108, 64
+  %110 = xor i128 %109, %108
+  %111 = trunc i128 %110 to i64
+  %112 = icmp sgt i64 %93, 1
+  br i1 %112, label %91, label %64
+113:
+  %114 = phi i64 [ 0, %48 ], [ %115, %71 ]
+  %115 = add nuw nsw i64 %114, 1
+  %116 = shl i64 %114, 3
+  %117 = mul nsw i64 %116, %44
+  %118 = add nsw i64 %117, %43
+  br i1 %63, label %64, label %89
+119:
+  %120 = icmp slt i64 %130, %9
+  br i1 %120, label %27, label %121
+121:
   store i64 0, ptr %8, align 8
   store i64 0, ptr %12, align 8
+  br label %133
+122:
+  %123 = load i64, ptr %12, align 8
   br label %124
-113:
-  %114 = load i64, ptr %12, align 8
-  br label %115
-115:
-  %116 = phi i64 [ %114, %113 ], [ %26, %36 ]
-  %117 = load i64, ptr %23, align 8
-  %118 = shl nsw i64 %116, 2
-  %119 = add nsw i64 %118, %117
-  call fastcc void @0(ptr %4, ptr nonnull %0, i64 %41, i64 %119, i64 %38)
-  %120 = load i64, ptr %12, align 8
-  %121 = add nsw i64 %120, %38
-  store i64 %121, ptr %12, align 8
-  %122 = load i64, ptr %24, align 8
-  %123 = icmp eq i64 %122, 0
-  br i1 %123, label %110, label %124
 124:
-  %125 = phi i64 [ 0, %112 ], [ 6, %115 ], [ 1, %25 ], [ 3, %31 ]
-  ret i64 %125
+  %125 = phi i64 [ %123, %122 ], [ %28, %38 ]
+  %126 = load i64, ptr %25, align 8
+  %127 = shl nsw i64 %125, 2
+  %128 = add nsw i64 %127, %126
+  call fastcc void @0(ptr %4, ptr nonnull %0, i64 %43, i64 %128, i64 %40)
+  %129 = load i64, ptr %12, align 8
+  %130 = add nsw i64 %129, %40
+  store i64 %130, ptr %12, align 8
+  %131 = load i64, ptr %26, align 8
+  %132 = icmp eq i64 %131, 0
+  br i1 %132, label %119, label %133
+133:
+  %134 = phi i64 [ 0, %121 ], [ 6, %124 ], [ 1, %27 ], [ 3, %33 ]
+  ret i64 %134
 }
 define i64 @deal(ptr readonly %0, i64 %1, i64 %2, i64 %3, ptr %4, i64 %5, i64 %6) nounwind {
   %8 = load i64, ptr %0, align 8
@@ -3875,6 +4390,6 @@ define i64 @deal(ptr readonly %0, i64 %1, i64 %2, i64 %3, ptr %4, i64 %5, i64 %6
   %160 = phi i64 [ %3, %7 ], [ %34, %47 ], [ %3, %138 ]
   ret i64 %160
 }
+declare i8 @llvm.cttz.i8(i8, i1 immarg)
 declare i64 @llvm.smax.i64(i64, i64)
 declare i64 @llvm.smin.i64(i64, i64)
-declare i8 @llvm.cttz.i8(i8, i1 immarg)
