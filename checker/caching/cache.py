@@ -156,14 +156,15 @@ def _alone(group: int) -> bool:
 
 def _make(folder: Path) -> None:
     """Makes a folder if it is missing.  Raises PermissionError if another user could write to it."""
-    missing = [place for place in (folder, *folder.parents) if not place.exists()]
+    missing = [] if folder.exists() else [place for place in (folder, *folder.parents) if not place.exists()]
     _safe(missing[-1].parent if missing else folder)
     for place in reversed(missing):
         place.mkdir(mode=0o700, exist_ok=True)
 
 
 def _write(path: Path, data: bytes) -> None:
-    """Writes a file atomically, and evicts old ones if there are more than MAX_FILES."""
+    """Writes a file atomically, and evicts old ones if there are more than MAX_FILES.  A process counts them at its first
+    write, and then now and again."""
     _make(path.parent)
     number, made = tempfile.mkstemp(dir=path.parent)
     try:
@@ -174,6 +175,8 @@ def _write(path: Path, data: bytes) -> None:
         with contextlib.suppress(OSError):
             os.unlink(made)
         raise
+    if len(_written) % (MAX_FILES // 128 or 1):  # to list the folder takes longer than to write
+        return
     with contextlib.suppress(OSError):  # another process may delete files, too
         if len(os.listdir(path.parent)) > MAX_FILES:
             every = sorted(path.parent.iterdir(), key=lambda p: p.stat().st_mtime)

@@ -108,6 +108,13 @@ def test_another_folder_takes_its_place(folder: Path, tmp_path: Path, monkeypatc
     assert f"kept in {tmp_path / 'nowhere'}" in capsys.readouterr().err
 
 
+def test_a_process_that_writes_much_keeps_to_the_limit(folder: Path, monkeypatch: pytest.MonkeyPatch):
+    monkeypatch.setattr(cache, "MAX_FILES", 256)
+    for n in range(270):
+        cache.write(str(n), b"code")
+    assert len(list(folder.iterdir())) <= 258
+
+
 def test_only_the_newest_are_kept(folder: Path, monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setattr(cache, "MAX_FILES", 3)
     for n in range(6):
