@@ -6,6 +6,7 @@ arbitrary ones.
 
 from __future__ import annotations
 
+from collections.abc import Container
 from functools import reduce
 from operator import and_, or_
 from random import Random
@@ -20,6 +21,8 @@ from spectrace.checker.engines.smt.bits import Bit
 from spectrace.checker.engines.smt.terms import Mask, is_flat, plain
 
 from .domains import pool
+
+Node = tuple[int, int, list[int]]  # the address of a term, its operator, and the addresses of its parts
 
 
 def unknowns(t: Type) -> int:
@@ -111,25 +114,19 @@ class Columns:
         found = self.known.get(term.ast.value)  # most are asked for many times
         if found is None:
             self.kept.append(term)
-            found = self._of(term.ast.value)
+            self.learn(in_order(term.ast.value, self.known))
+            found = self.known[term.ast.value]
         return found
 
-    def _of(self, ast: int) -> int:
-        """Parts first, without recursion: terms are deep."""
-        todo = [(ast, None)]
-        while todo:
-            node, parts = todo.pop()
-            if node in self.known:
-                continue
-            if parts is None:
-                parts = _parts(node)
-                todo += [(node, parts), *((p, None) for p in parts)]
-            else:
-                self.known[node] = self._computed(node, [self.known[p] for p in parts])
-        return self.known[ast]
+    def learn(self, nodes: list[Node]) -> None:
+        """Computes the columns of these nodes.  The caller keeps their term alive."""
+        known = self.known
+        for node, operator, parts in nodes:
+            if node not in known:
+                known[node] = self._computed(operator, [known[p] for p in parts])
 
-    def _computed(self, ast: int, args: list[int]) -> int:
-        match direct.operator(ast):
+    def _computed(self, operator: int, args: list[int]) -> int:
+        match operator:
             case z3.Z3_OP_AND:
                 return reduce(and_, args, self.all)
             case z3.Z3_OP_OR:
@@ -147,5 +144,16 @@ class Columns:
         return plain(lambda bit: bool(self.column(bit) >> row & 1), v)
 
 
-def _parts(ast: int) -> list[Any]:
-    return [direct.argument(direct.HERE, ast, i) for i in range(direct.arity(direct.HERE, ast))]
+def in_order(ast: int, known: Container[int] = ()) -> list[Node]:
+    """The nodes of a term that are not known, parts first.  Without recursion: terms are deep."""
+    found: dict[int, Node] = {}
+    todo: list[tuple[int, list[int] | None]] = [(ast, None)]
+    while todo:
+        node, parts = todo.pop()
+        if parts is not None:
+            found[node] = node, direct.operator(node), parts
+        elif node not in found:
+            parts = [direct.argument(direct.HERE, node, i) for i in range(direct.arity(direct.HERE, node))]
+            todo.append((node, parts))
+            todo += [(p, None) for p in parts if p not in known and p not in found]
+    return list(found.values())

@@ -22,7 +22,7 @@ from spectrace.checker.engines.smt.expr import Expressions
 
 from .cases import MORE, ROWS, Case, cases
 from .native import Batch, Rows
-from .symbolic import Columns, unknowns
+from .symbolic import Columns, Node, in_order, unknowns
 
 sys.setrecursionlimit(20_000)
 LOWERING = Lowering(None)  # type: ignore[arg-type]
@@ -89,8 +89,9 @@ def symbolically(case: Case, defined: Expr, value: Expr, rows: list[dict[str, An
     columns, state = Columns(len(rows)), dict[str, Any]()
     smt = Expressions(state)
     for name, t in case.vars.items():
-        state[name], rule = declared(t, name)
+        state[name], rule, nodes = declared(t, name)
         columns.assign(t, state[name], [r[name] for r in rows])
+        columns.learn(nodes)
         assert columns.column(rule) == columns.all, f"{name}: what Z3 takes for a value"
     is_defined, v = columns.column(smt.value(defined, {})), smt.value(value, {})
     found = [columns.value(v, i) if is_defined >> i & 1 else NOT_DEFINED for i in range(len(rows))]
@@ -99,9 +100,10 @@ def symbolically(case: Case, defined: Expr, value: Expr, rows: list[dict[str, An
 
 
 @cache
-def declared(t: Type, name: str) -> tuple[Any, Any]:
-    """An unknown value, and what says that it is one: many cases have the same."""
-    return Expressions({}).declare(t, name)
+def declared(t: Type, name: str) -> tuple[Any, Any, list[Node]]:
+    """An unknown value, what says that it is one, and the nodes of that: many cases have the same."""
+    value, rule = Expressions({}).declare(t, name)
+    return value, rule, [] if isinstance(rule, bool) else in_order(rule.ast.value)
 
 
 def by_constants(case: Case, defined: Expr, value: Expr, row: dict[str, Any]) -> Any:
