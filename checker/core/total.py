@@ -57,6 +57,8 @@ class TotalExpressions:
         hold."""
         if type(e) in LEAVES:
             return []
+        if not self.expand:  # exports give each check names of its own
+            return self._checks(e)
         if (known := self._found.get(id(e))) is None:  # the calls of a definition share its body
             known = self._found[id(e)] = e, self._checks(e)
         return list(known[1])
