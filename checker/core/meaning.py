@@ -13,6 +13,7 @@ from typing import Any
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.instance import Instance, Message, Transition
+from spectrace.checker.core.ir import Apply, Const, Fit, If, Let, Local, Quant, Read, Sent
 from spectrace.checker.core.operators import TABLE, Undefined
 from spectrace.checker.core.operators.logic import least_first
 from spectrace.checker.core.records import dataclass, replace
@@ -47,9 +48,9 @@ NOWHERE = World(None, {})
 
 def evaluate(e: ir.Expr, env: Env, world: World = NOWHERE) -> Value:
     """The value of an expression.  Raises Fault."""
-    if type(e) is ir.Local:  # `match` would take twice as long
+    if type(e) is Local:  # `match` would take twice as long
         return env[e.name]
-    if type(e) is ir.Apply:
+    if type(e) is Apply:
         meaning, args = TABLE[e.op].meaning, e.args
         try:
             if len(args) == 2:  # a call with a list of arguments takes much longer
@@ -59,24 +60,24 @@ def evaluate(e: ir.Expr, env: Env, world: World = NOWHERE) -> Value:
             return meaning(e, *_each(args, env, world)) if args else meaning(e)
         except Undefined as why:
             raise Fault(e, str(why)) from None
-    if type(e) is ir.Const:
+    if type(e) is Const:
         return e.value
-    if type(e) is ir.Read:
+    if type(e) is Read:
         state = world.after if e.primed else world.state
         assert state is not None
         return state[e.var]
-    if type(e) is ir.If:
+    if type(e) is If:
         return evaluate(e.then if evaluate(e.cond, env, world) else e.orelse, env, world)
-    if type(e) is ir.Quant:
+    if type(e) is Quant:
         found = _for_each(e.body, e.name, evaluate(e.domain, env, world), env, world)
         return all(found) if e.kind == "forall" else any(found)
-    if type(e) is ir.Let:
+    if type(e) is Let:
         inner = env.copy()
         inner[e.name] = evaluate(e.value, env, world)
         return evaluate(e.body, inner, world)
-    if type(e) is ir.Fit:
+    if type(e) is Fit:
         return fit(e, evaluate(e.value, env, world), e.type)
-    if type(e) is ir.Sent:
+    if type(e) is Sent:
         return _is_sent(e, env, world)
     return _collected(e, env, world)
 
@@ -171,15 +172,18 @@ def _is_sent(e: ir.Sent, env: Env, world: World) -> bool:
 def _put(s: ir.Send, world: World, m: Message, message: Rec) -> State:
     """The state with one more message in the network."""
     assert world.instance is not None
-    kind, content = world.instance.network, world.state[m.var]
-    if kind == "set":
-        new: Value = content | {message}
-    elif kind == "bag":
-        new = content.add(message)
-    else:
+    kind, content, t = world.instance.network, world.state[m.var], world.instance.vars[m.var].type
+    if kind == "fifo":
+        assert isinstance(t, types.MapOf) and isinstance(t.val, types.MapOf)
         sender, to = message.values[-1], message.values[-2]
-        new = content.set(sender, content[sender].set(to, (*content[sender][to], message)))
-    fit(replace_what(s), new, world.instance.vars[m.var].type)
+        grown, of = (*content[sender][to], message), t.val.val
+        new: Value = content.set(sender, content[sender].set(to, grown))
+    else:
+        grown = new = content | {message} if kind == "set" else content.add(message)
+        of = t
+    assert isinstance(of, (types.Set, types.Seq, types.BagOf))
+    if (isinstance(of.cap, int) and len(grown) > of.cap) or not types.member(message, of.elem):  # the other messages fit
+        fit(replace_what(s), new, t)
     return {**world.state, m.var: new}
 
 

@@ -100,6 +100,8 @@ class Flow:
     def reads(self, e: ir.Expr) -> frozenset[str]:
         """The variables that `e` reads."""
         match e:
+            case ir.Local() | ir.Const():
+                return frozenset()
             case ir.Read():
                 return frozenset((e.var,))
             case ir.Call():

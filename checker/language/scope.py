@@ -15,7 +15,7 @@ from spectrace.checker.core import ir
 from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.records import replace
 from spectrace.checker.core.subtyping import TypeMismatch
-from spectrace.checker.core.types import BOOL, BagOf, Bool, Enum, Int, MapOf, Option, Seq, Set, Tuple, Type, Unknown
+from spectrace.checker.core.types import BOOL, BagOf, Bool, Enum, Int, MapOf, Option, Seq, Set, Sort, Tuple, Type, Unknown
 from spectrace.checker.core.values import Bag
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.names import Definition, Footprint, Names, Process
@@ -232,6 +232,8 @@ def retype_empty(e: ir.Expr, t: Type) -> ir.Expr:
     """Adapts literals to the expected type t, recursively: `{}` becomes the empty bag, and enum members are converted
     (`as_member`)."""
     t = t.elem if isinstance(t, Option) and not isinstance(e.type, Option) else t
+    if isinstance(t, (Bool, Int, Sort)):  # most expressions; no literal is adapted to these
+        return e
     match e, t:
         case ir.Const(type=Set(), value=frozenset()), BagOf() if not e.value:
             return replace(e, type=t, value=Bag())

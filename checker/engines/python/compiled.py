@@ -11,6 +11,7 @@ and `pick`, which it calls at every `choose`; `Paths` runs it once for each sequ
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from functools import lru_cache
 from itertools import product
 from math import prod
 from typing import Any
@@ -18,7 +19,7 @@ from typing import Any
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Message, Transition
 from spectrace.checker.core.ir import Choose, Expr, Node, Stmt, base_name
-from spectrace.checker.core.meaning import Fault, Outcome, State, World, deliverable, in_order, take
+from spectrace.checker.core.meaning import Fault, Outcome, State, World, deliverable, render, take
 from spectrace.checker.core.model import Property
 from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import Type, member, values
@@ -189,6 +190,7 @@ class Compiled:
         self.terminal, self.bound = found.get("terminal"), found.get("bound")
         self._listed: dict[Type, list[Value]] = {}
         self._few: dict[int, list[Assignment]] = {}  # by the id of the action
+        self._rendered = lru_cache(maxsize=FEW)(render)  # of one instance: elsewhere an equal message may have true for 1
 
     def _written(self, name: str, p: Property) -> Writer | None:
         """Adds the function of a property.  With a log: None if the property lists all values of a huge type."""
@@ -291,7 +293,7 @@ class Compiled:
         if found and known:
             wanted = [(i, known[n]) for i, (n, _) in enumerate(m.full.fields) if n in known]
             found = [x for x in found if all(x.values[i] == v for i, v in wanted)]
-        return list(in_order(found))
+        return sorted(found, key=self._rendered) if len(found) > 1 else found
 
     def _deliverable(self, m: Message, state: State, me: Value) -> list[Rec]:
         """The same as `meaning.deliverable`, in any order."""
