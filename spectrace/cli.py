@@ -22,6 +22,7 @@ from spectrace import __version__
 from spectrace.checker.exits import Exit
 from spectrace.checker.report.output import Unwritable, closing, emit, put, streams
 from spectrace.checker.settings import Mistake
+from spectrace.stack import with_room
 
 CHECKER, CLUSTER = "spectrace.checker.commands", "spectrace.impl.commands"
 COMMANDS = {  # name: (package of its file, first line of its help)
@@ -145,7 +146,7 @@ def top(context: typer.Context, version: Annotated[bool, typer.Option("--version
 def main() -> NoReturn:
     """Runs the command line and exits."""
     streams()
-    code = closing(lambda: run(sys.argv[1:]))
+    code = closing(lambda: with_room(lambda: run(sys.argv[1:])))
     gc.freeze()  # skips the garbage collection of all objects at exit
     sys.exit(code)
 

@@ -5,6 +5,7 @@ import importlib
 import os
 import sys
 import zlib
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -36,6 +37,14 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
     try others."""
     if "SPECTRACE_RANDOM" not in os.environ:
         core.global_force_seed = zlib.crc32(item.nodeid.encode())
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_call(item: pytest.Item) -> None:
+    """Tests have room for deep recursion, as the command line has."""
+    from spectrace.stack import with_room
+
+    item.runtest = partial(with_room, item.runtest)
 
 
 @pytest.fixture(autouse=True, scope="module")

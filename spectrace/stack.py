@@ -1,0 +1,20 @@
+"""Room for Python's frames, so that recursion needs no system calls.
+
+CPython keeps frames in blocks of 16 KB.  It maps a new block when a call does not fit, and unmaps it when that call returns.  The
+passes over expressions cross such a border thousands of times a second.  A frame that is too large for one block gets a block of
+the next power of two, and the calls below it use the rest.
+"""
+
+from collections.abc import Callable
+from typing import TypeVar
+
+T = TypeVar("T")
+WORDS = 1 << 16  # of the large frame; about as many are left in its block.  Unused pages take no memory.
+
+
+def with_room(work: Callable[[], T]) -> T:
+    """Calls `work` from a large frame."""
+    return work()
+
+
+with_room.__code__ = with_room.__code__.replace(co_stacksize=WORDS)
