@@ -241,16 +241,22 @@ class Unbounded:
         return Answered(q, status, time.perf_counter() - started)
 
     def _status(self, q: Query, timeout: float | None) -> str:
-        cases = list(self.cases(q))
-        found = [self._check(self.formulas(c), FIRST_TIMEOUT, 0) for c in cases]
-        left = [c for c, answer in zip(cases, found, strict=True) if answer != z3.unsat]
-        if not left:
-            return "proved"
-        if (q.kind == p.POSSIBLE and z3.sat in found) or (self.small is not None and self.small.refutes(q)):
-            return "refuted"
-        needed = self.small.needed(q) if self.small is not None else None
-        answers = [self._decide(c, needed, timeout, q.kind) for c in left]
-        return "refuted" if "refuted" in answers else "unknown" if "unknown" in answers else "proved"
+        """One refuted case settles the query, so the later ones are not tried."""
+        left: list[list[F]] = []
+        for case in self.cases(q):
+            answer = self._check(self.formulas(case), FIRST_TIMEOUT, 0)
+            if answer == z3.unsat:
+                continue
+            if (q.kind == p.POSSIBLE and answer == z3.sat) or (not left and self.small is not None and self.small.refutes(q)):
+                return "refuted"
+            left.append(case)
+        needed = self.small.needed(q) if left and self.small is not None else None
+        status = "proved"
+        for case in left:
+            if (found := self._decide(case, needed, timeout, q.kind)) == "refuted":
+                return found
+            status = found if found == "unknown" else status
+        return status
 
     def formulas(self, case: list[F]) -> list[Any]:
         """The formulas of the first attempt: with Skolem constants, and totality only at these."""
