@@ -17,6 +17,7 @@ import z3
 from spectrace.checker.core import types
 from spectrace.checker.core.values import Value
 from spectrace.checker.engines.smt.bits import Bit, any_of, both, either, exactly_one, negation
+from spectrace.checker.engines.smt.direct import variable
 from spectrace.checker.engines.smt.terms import (
     Mask,
     Maybe,
@@ -179,7 +180,7 @@ def unknown(vars: dict[str, types.Type], prefix: str = "") -> Row:
     if len(named) > MAX_BITS:
         raise TooLarge(f"a state has more than {MAX_BITS:,} bits")
     seen: set[str] = set()
-    bits = [z3.Bool(_once(name, seen)) for *_, name in named]
+    bits = [variable(_once(name, seen)) for *_, name in named]
     reader = Reader(iter(bits))
     state: dict[str, Sym] = {}
     spans: dict[str, range] = {}

@@ -9,7 +9,7 @@ from __future__ import annotations
 import ctypes
 from array import array
 from collections.abc import Callable, Collection, Iterable
-from ctypes import c_uint, c_void_p
+from ctypes import c_char_p, c_uint, c_void_p
 from functools import partial
 from typing import Any
 
@@ -39,6 +39,17 @@ body = _bare("Z3_get_quantifier_body", c_void_p, c_void_p)
 _declaration = _bare("Z3_get_app_decl", c_void_p, c_void_p)
 _declaration_kind = _bare("Z3_get_decl_kind", c_uint, c_void_p)
 _hold = _bare("Z3_inc_ref", None, c_void_p)
+_symbol = _bare("Z3_mk_string_symbol", c_void_p, c_char_p)
+_constant = _bare("Z3_mk_const", c_void_p, c_void_p, c_void_p)
+_BOOL = z3.BoolSort()
+
+
+class Boolean(z3.BoolRef):  # type: ignore[misc]
+    """A Boolean term that is released without the checks of z3py, which take longer than making it."""
+
+    def __del__(self, release: Any = _bare("Z3_dec_ref", None, c_void_p), here: int = HERE) -> None:
+        if self.ctx.ctx is not None:  # when Python exits, the context and the globals may go first
+            release(here, self.ast)
 
 
 def operator(address: int) -> int:
@@ -56,12 +67,17 @@ def held(kind: Any, address: int | None) -> Any:
     return term
 
 
-boolean: Callable[[int | None], z3.BoolRef] = partial(held, z3.BoolRef)
+boolean: Callable[[int | None], z3.BoolRef] = partial(held, Boolean)
+
+
+def variable(name: str) -> z3.BoolRef:
+    """Like `z3.Bool`."""
+    return boolean(_constant(HERE, _symbol(HERE, name.encode()), _BOOL.ast))
 
 
 def formula(address: int) -> z3.BoolRef:
     """Like `boolean`, for a term that may be a quantifier."""
-    return held(z3.QuantifierRef if node_kind(HERE, address) == z3.Z3_QUANTIFIER_AST else z3.BoolRef, address)
+    return held(z3.QuantifierRef if node_kind(HERE, address) == z3.Z3_QUANTIFIER_AST else Boolean, address)
 
 
 def connected(make: Any, addresses: Collection[int]) -> z3.BoolRef:

@@ -10,6 +10,7 @@ from spectrace.checker.core.lower import lower
 from spectrace.checker.core.records import dataclass
 from spectrace.checker.deadline import Late, left, until
 from spectrace.checker.engines.smt.bits import Bit, any_of
+from spectrace.checker.engines.smt.direct import variable
 from spectrace.checker.engines.smt.expr import Expressions
 from spectrace.checker.engines.smt.template import Template, term
 from spectrace.checker.verdict import State
@@ -46,7 +47,7 @@ class Judge:
         except Late:
             del asked[self.predicates :]
         self.actions = max(0, len(asked) - self.predicates - 1)
-        self.names = [z3.Bool(f"asked {i}") for i in range(len(asked))]
+        self.names = [variable(f"asked {i}") for i in range(len(asked))]
         self.negated = [z3.Not(b) for b in t.pre.bits]
         self.solver = z3.SolverFor("QF_FD")
         self.solver.add(term(t.is_state), *(n == term(a) for n, a in zip(self.names, asked, strict=True)))

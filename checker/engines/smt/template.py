@@ -18,7 +18,7 @@ from spectrace.checker.core.records import dataclass
 from spectrace.checker.engines.smt.always import always
 from spectrace.checker.engines.smt.bits import Bit, all_of, any_of, both, either, negation, same
 from spectrace.checker.engines.smt.cells import Row, unknown
-from spectrace.checker.engines.smt.direct import CONTEXT
+from spectrace.checker.engines.smt.direct import CONTEXT, variable
 from spectrace.checker.engines.smt.expr import Expressions
 from spectrace.checker.engines.smt.rules import FaultRule, Rule, initial, rules
 from spectrace.checker.verdict import State
@@ -80,11 +80,11 @@ class Template:
 
     @cached_property
     def selectors(self) -> list[z3.BoolRef]:
-        return [z3.Bool(f"step {i}") for i in range(len(self.rules))]
+        return [variable(f"step {i}") for i in range(len(self.rules))]
 
     @cached_property
     def ladder(self) -> list[z3.BoolRef]:
-        return [z3.Bool(f"seen {i}") for i in range(len(self.rules) - 1)]
+        return [variable(f"seen {i}") for i in range(len(self.rules) - 1)]
 
     @cached_property
     def _names(self) -> list[z3.BoolRef]:
@@ -207,7 +207,7 @@ class Template:
 
     def _renaming(self, step: int) -> Renaming:
         if step not in self._steps:
-            chosen = [z3.Bool(f"{step} {s.decl().name()}") for s in (*self.selectors, *self.ladder)]
+            chosen = [variable(f"{step} {s.decl().name()}") for s in (*self.selectors, *self.ladder)]
             new = [*self.row(step), *self.row(step + 1), *chosen]
             self._steps[step] = Renaming(self._names, new)
         return self._steps[step]
@@ -219,7 +219,7 @@ class Template:
     def row(self, n: int) -> list[z3.BoolRef]:
         """The bits of state n of a path."""
         if n not in self._rows:
-            self._rows[n] = [z3.Bool(f"{n} {name}") for name in self._bit_names]
+            self._rows[n] = [variable(f"{n} {name}") for name in self._bit_names]
         return self._rows[n]
 
     @cached_property

@@ -16,6 +16,7 @@ from spectrace.checker.core import types
 from spectrace.checker.core.subtyping import variants
 from spectrace.checker.core.values import Value
 from spectrace.checker.engines.smt.bits import Bit, all_of, any_of, both, either, exactly_one, negation
+from spectrace.checker.engines.smt.direct import variable
 from spectrace.checker.engines.smt.terms import (
     Mask,
     Maybe,
@@ -359,7 +360,7 @@ class Values:
 
         match t:
             case types.Option(e):
-                return Maybe(z3.Bool(f"{name}?"), inner(e, "the"))
+                return Maybe(variable(f"{name}?"), inner(e, "the"))
             case types.Record(n, fs):
                 return Product(n, tuple(inner(e, f) for f, e in fs))
             case types.Union(vs):
@@ -368,7 +369,7 @@ class Values:
             case types.Tuple(es):
                 return Product(None, tuple(inner(e, i) for i, e in enumerate(es)))
             case types.Set(e, cap) if is_flat(t):
-                out = Mask({v: z3.Bool(f"{name}[{v}]") for v in types.values(e)})
+                out = Mask({v: variable(f"{name}[{v}]") for v in types.values(e)})
                 rules.append(self._short(out, cap))
                 return out
             case types.Set(e, int(cap)) | types.BagOf(e, int(cap)):
@@ -379,12 +380,12 @@ class Values:
                 length = self._one_of(f"{name}.len", list(range(cap + 1)), rules)
                 return Sequence(length, tuple(inner(e, i) for i in range(cap)), e)
         if t == types.BOOL:
-            return z3.Bool(name)
+            return variable(name)
         return self._one_of(name, list(types.values(t)), rules)
 
     def _declare_slots(self, t: types.Type, items: list[Any], name: str, rules: list[Bit]) -> Slots:
         """Slots of which a prefix is in use; the items of a set are distinct."""
-        there = [z3.Bool(f"{name}.{i}!") for i in range(len(items))]
+        there = [variable(f"{name}.{i}!") for i in range(len(items))]
         rules += [either(a, negation(b)) for a, b in pairwise(there)]
         if isinstance(t, types.Set):
             pairs = [(i, j) for j in range(len(items)) for i in range(j)]
@@ -396,9 +397,9 @@ class Values:
         if len(keys) == 1:
             return OneHot({keys[0]: True})
         if len(keys) == 2:
-            bit = z3.Bool(f"{name}={keys[1]}")
+            bit = variable(f"{name}={keys[1]}")
             return OneHot({keys[0]: negation(bit), keys[1]: bit})
-        out = OneHot({k: z3.Bool(f"{name}={k}") for k in keys})
+        out = OneHot({k: variable(f"{name}={k}") for k in keys})
         rules.append(exactly_one(list(out.cases.values())))
         return out
 
