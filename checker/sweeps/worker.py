@@ -7,30 +7,34 @@ input is closed, even in the middle of a run.
 from __future__ import annotations
 
 import contextlib
+import gc
 import os
 import queue
 import signal
 import sys
 import threading
 import time
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 import msgspec
 
+from spectrace.checker.caching.models import model_of
 from spectrace.checker.core.model import Model
 from spectrace.checker.deadline import Full, Late
 from spectrace.checker.errors import AssumptionFails
 from spectrace.checker.failures import failure
-from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
 from spectrace.checker.sweeps.kind import Row, Run
 from spectrace.checker.sweeps.plan import kind_of
+from spectrace.stack import with_room
 
 
 def main() -> None:
     """Serves the process that started this one."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
+    gc.set_threshold(100_000, 5, 100)  # most objects stay
     answers, nothing = os.dup(1), os.open(os.devnull, os.O_WRONLY)
     os.dup2(nothing, 1)  # keep the output of libraries out of the answer stream
     with contextlib.suppress(OSError):  # let the OOM killer pick this process, not the parent that holds the results
@@ -42,10 +46,10 @@ def main() -> None:
     while True:
         request = msgspec.json.decode(requests.get())
         if "text" in request:
-            models[request["source"]] = load_model(Source(request["name"], request["text"]))
+            models[request["source"]] = model_of(Source(request["name"], request["text"]))
             continue
         run = msgspec.convert(request, Run)
-        answer = msgspec.json.encode(measured(models[run.source], run)) + b"\n"
+        answer = msgspec.json.encode(with_room(partial(measured, models[run.source], run))) + b"\n"
         while answer:
             answer = answer[os.write(answers, answer) :]
 

@@ -34,7 +34,8 @@ POLL_INTERVAL = 0.2  # seconds
 
 # The process of a node imports modules from where this process does, never from the working directory.
 NODE = """
-import sys
+import gc, sys
+gc.disable()  # until the node has its plan
 sys.path[:] = sys.argv.pop(1).split({!r})
 from spectrace.impl.runtime.node.process import main
 sys.exit(main())

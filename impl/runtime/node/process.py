@@ -7,6 +7,7 @@ and how it ended.
 from __future__ import annotations
 
 import asyncio
+import gc
 import os
 import signal
 import stat
@@ -30,6 +31,8 @@ from spectrace.impl.runtime.records.record import Recorder
 async def serve(cluster: Cluster, folder: Path, name: str) -> Host:
     """Runs one node until a signal arrives or its parent process ends.  Raises Failed, Unreadable, OSError."""
     plan = plan_of(cluster)
+    gc.freeze()  # modules and the plan stay: neither later collections nor the exit need to search them
+    gc.enable()
     address = plan.addresses[name]
     disk = Disk(folder / f"{name}.db", plan.process(address).vars)
     journal = Journal(folder / f"{name}.ndjson", cluster.most) if cluster.record else None
