@@ -201,7 +201,7 @@ class Core:
                 clock[node] = n
         clock[me] = clock.get(me, 0) + 1
         self.clock, self.state = clock, way.state
-        changed = {v: x for v, x in way.state.items() if v not in before or differ(before[v], x)}
+        changed = {v: x for v, x in way.state.items() if v not in before or (x is not before[v] and differ(before[v], x))}
         self.changes += bool(changed)
         persist = {v: x for v, x in changed.items() if v in self.process.durable}
         return Ready(me, action, params, way.choices, e, way.state, changed, persist, tuple(self._envelopes(way)), clock)

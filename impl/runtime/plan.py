@@ -7,12 +7,14 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import field
+from functools import lru_cache
 from typing import Any
 
+from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.local import bind_local
 from spectrace.checker.core.meaning import render
 from spectrace.checker.core.model import Model
-from spectrace.checker.core.records import dataclass
+from spectrace.checker.core.records import Same, dataclass
 from spectrace.checker.core.sizes import uses
 from spectrace.checker.core.types import Int, Sort
 from spectrace.checker.core.values import Id, Rec, Value
@@ -151,10 +153,16 @@ def make_plan(
 
 def plan_for(model: Model, protocol: Protocol, instance: str | None, sizes: dict[str, Any]) -> Plan:
     """A cluster with the given sizes.  Raises BindError, TooLarge, NotLocal."""
-    compiled = Nodes(bind_local(model, instance, sizes))
+    compiled = _compiled(Same(bind_local(model, instance, sizes)))
     protocol = protocol.complete(protocol, compiled) if protocol.complete else protocol
     found = [Address(_name(p.name, i), p.name, i) for p in compiled.processes.values() for i in p.identities]
     return Plan(compiled, protocol, {a.name: a for a in found}, {(a.process, a.identity): a for a in found})
+
+
+@lru_cache(maxsize=16)
+def _compiled(instance: Same[Instance]) -> Nodes:
+    """Cached, as runs with many seeds need the same processes."""
+    return Nodes(instance.it)
 
 
 def _name(process: str, identity: Value) -> str:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
+from functools import lru_cache
 from typing import Any
 
 from spectrace.checker.conformance.events.event import Event
@@ -20,6 +21,7 @@ from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import Const, base_name
 from spectrace.checker.core.meaning import Fault, State, World, in_order, take
+from spectrace.checker.core.records import Same
 from spectrace.checker.core.types import INT, Type, member, show, values
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.errors import BindError
@@ -31,6 +33,17 @@ from spectrace.checker.source import line_name
 from spectrace.checker.verdict import Step
 
 RANK = ("foreign", "property", "after", "sent", "twice", "fault", "blocked", "astray", "received", "before", "late")
+
+
+@lru_cache(maxsize=8)
+def _with_other_faults(of: Same[Instance]) -> Instance:
+    """The instance with one of each crash and loss that it does not have, instead of its own faults.  Raises BindError."""
+    instance = of.it
+    model, name = instance.model, instance.name
+    known = {(f.kind, f.target) for f in model.instances[name].faults}
+    new = [("crash", p) for p in model.processes] + ([("loss", None)] if instance.network != "set" else [])
+    faults = tuple(m.Fault(k, p, Const(INT, 1)) for k, p in new if (k, p) not in known)
+    return bind(replace(model, instances={name: replace(model.instances[name], faults=faults)}), name, dict(instance.sizes))
 
 
 class Reasons:
@@ -244,13 +257,8 @@ class Reasons:
 
     def faults(self, c: Config, e: Event) -> Iterator[tuple[str, Config]]:
         """Steps after crashes and losses that the binding does not declare."""
-        model, name = self.instance.model, self.instance.name
-        known = {(f.kind, f.target) for f in model.instances[name].faults}
-        new = [("crash", p) for p in model.processes] + ([("loss", None)] if self.instance.network != "set" else [])
-        faults = tuple(m.Fault(k, p, Const(INT, 1)) for k, p in new if (k, p) not in known)
-        decl = replace(model.instances[name], faults=faults)
         try:
-            other = bind(replace(model, instances={name: decl}), name, dict(self.instance.sizes))
+            other = _with_other_faults(Same(self.instance))
             words = Reasons(self.search, other)
             words.machine = Machine(other, self.search.machine.network_outside)
         except (BindError, Mistake):

@@ -295,7 +295,7 @@ def _changed(network: Value, m: Rec, n: int) -> Value:
     return network.set(sender, network[sender].set(to, (*queue, m) if n > 0 else (*queue[:at], *queue[at + 1 :])))
 
 
-@lru_cache(maxsize=4)
+@lru_cache(maxsize=16)
 def _functions(of: Same[Instance]) -> tuple[Compiled, Valuations, frozenset[str]]:
     """The compiled functions of an instance (cached, as many runs share it), and the properties that are too costly to check
     after each step: they read messages, or have a clause that is not cheap."""

@@ -76,7 +76,7 @@ class Valuations:
         return made  # type: ignore[no-any-return]
 
 
-@lru_cache(maxsize=4)
+@lru_cache(maxsize=16)
 def _actions(instance: Same[Instance], network_outside: bool) -> Compiled:
     """The compiled actions, for all searches in an instance."""
     return Compiled(replace(instance.it, properties=(), bound=None), log=network_outside)

@@ -44,7 +44,12 @@ def texts_of_format_0() -> dict[str, str]:
 def is_shipped(model: Model) -> bool:
     """Is it a spec of this installation, and not a file of the user?"""
     path = Path(model.source.name).resolve()
-    return any(path == known.resolve() for known in shipped().values())
+    return any(path == _resolved(known) for known in shipped().values())
+
+
+@cache
+def _resolved(known: Path) -> Path:
+    return known.resolve()
 
 
 def text_of(name: str, data: dict[str, Any]) -> str | None:
