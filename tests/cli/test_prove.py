@@ -10,6 +10,14 @@ from spectrace.checker.deadline import Full, Late, interruptible
 from spectrace.checker.engines.smt.induction import Induction
 from spectrace.checker.verdict import Limits
 
+
+@pytest.fixture
+def prove(cli):
+    """`prove` without child processes: forking the large test process costs more than a small proof.  `test_induction` has
+    every verdict with them."""
+    return lambda *args: cli("prove", *args, "--jobs", 1)
+
+
 BMC = {
     "holds": (["two_phase_commit", "--depth", "11"], 0),
     "unknown": (["two_phase_commit", "--depth", "4"], 20),
@@ -68,21 +76,21 @@ INDUCTION = {
 
 
 @pytest.mark.parametrize("case", INDUCTION)
-def test_induction(cli, case):
+def test_induction(cli, prove, case):
     args, code = INDUCTION[case]
-    assert cli("prove", *args).code == code
+    assert prove(*args).code == code
     found = cli("prove", *args, "--json")
     assert (found.code, found.err) == (code, "")
     if "error" not in found.json:
         assert {"verdict", "queries", "cti", "trace", "lemmas", "implied", "seconds"} <= found.json.keys()
 
 
-def test_a_counterexample_to_induction(cli):
+def test_a_counterexample_to_induction(cli, prove):
     found = cli("prove", "lock.spec", "--json").json
     assert (found["verdict"], found["trace"]) == ("not_inductive", None)
     assert found["cti"]["reachable"] is False and found["cti"]["minimal"]
     assert len(found["cti"]["trace"]) == 2
-    text = cli("prove", "lock.spec").out
+    text = prove("lock.spec").out
     assert "the smallest state in which all lemmas and invariants hold" in text
     assert "in the network: " in text and "a lemma that excludes it is missing" in text
 
@@ -118,12 +126,12 @@ def test_a_behaviour_and_a_counterexample_to_induction_of_different_sizes(cli, t
     assert "violated: Never — a shortest behaviour to it has 3 steps, at Node = 2" in said
 
 
-def test_a_witness_with_a_value_is_not_called_reachable(cli, tmp_path):
+def test_a_witness_with_a_value_is_not_called_reachable(prove, tmp_path):
     """That a `reachable` property has a value everywhere is proved, not that it is reached."""
     path = tmp_path / "valued.spec"
     path.write_text("protocol valued\nvar n: 0..3? = 1\nreachable R: the(n) == 2\nterminal: true\ninstance one:\n")
     for how in ((), ("--unbounded",)):
-        said = cli("prove", path, *how).out
+        said = prove(path, *how).out
         assert "no spec fault in R  proved" in said and "reachable R" not in said
 
 
@@ -147,12 +155,12 @@ instance one:
 """
 
 
-def test_what_lies_beyond_a_bound_is_not_called_unreachable(cli, tmp_path):
+def test_what_lies_beyond_a_bound_is_not_called_unreachable(prove, tmp_path):
     """The state before the counterexample can only be reached beyond the bound, which a proof for any size does not know."""
     path = tmp_path / "beyond.spec"
     path.write_text(BEYOND)
-    assert "unreachable within the bound: there is only the initial one" in cli("prove", path).out
-    found = cli("prove", path, "--unbounded")
+    assert "unreachable within the bound: there is only the initial one" in prove(path).out
+    found = prove(path, "--unbounded")
     assert found.code == 15 and "not among the 1 state explored within the bound" in found.out
 
 
@@ -176,22 +184,22 @@ METHODS = {
 
 
 @pytest.mark.parametrize("method", METHODS)
-def test_a_bound_limits_what_is_claimed(cli, tmp_path, method):
+def test_a_bound_limits_what_is_claimed(prove, tmp_path, method):
     """Beyond the bound the invariant fails and the witness lies; and where nothing is inside, nothing holds."""
     path = tmp_path / "climb.spec"
     path.write_text(CLIMB.replace("BOUND", "< 3").replace("reachable High: x == 4", "reachable High: x == 2"))
-    found = cli("prove", path, *METHODS[method])
+    found = prove(path, *METHODS[method])
     assert found.code == 0 and "within the bound x < 3" in found.out and "all behaviours" not in found.out
-    assert cli("prove", path, *METHODS[method], "--json").json["bound"] == "x < 3"
+    assert prove(path, *METHODS[method], "--json").json["bound"] == "x < 3"
     path.write_text(CLIMB.replace("BOUND", "> 0"))
-    found = cli("prove", path, *METHODS[method])
+    found = prove(path, *METHODS[method])
     assert found.code == 20 and "no initial state is within the bound" in found.out
 
 
-def test_a_witness_may_lie_beyond_the_bound(cli, tmp_path):
+def test_a_witness_may_lie_beyond_the_bound(prove, tmp_path):
     path = tmp_path / "climb.spec"
     path.write_text(CLIMB.replace("BOUND", "< 3"))
-    found = cli("prove", path, *METHODS["bmc"])
+    found = prove(path, *METHODS["bmc"])
     assert found.code == 20 and "High was not reached within the bound" in found.out
 
 
@@ -216,31 +224,31 @@ instance one: Node = 1
 
 
 @pytest.mark.parametrize("network", ["bag capacity 2", "fifo capacity 2"])
-def test_copies_of_a_message_are_explained(cli, tmp_path, network):
+def test_copies_of_a_message_are_explained(prove, tmp_path, network):
     path = tmp_path / "twice.spec"
     path.write_text(TWICE.replace("NETWORK", network))
-    assert "a message is there more than once" in cli("prove", path, "--no-deadlock").out
-    assert "a message is there more than once" not in cli("prove", "lock.spec").out
+    assert "a message is there more than once" in prove(path, "--no-deadlock").out
+    assert "a message is there more than once" not in prove("lock.spec").out
 
 
-def test_a_search_that_stops_early_does_not_say_unreachable(cli):
-    found = cli("prove", "lock.spec", "--max-states", "3", "--json").json
+def test_a_search_that_stops_early_does_not_say_unreachable(prove):
+    found = prove("lock.spec", "--max-states", "3", "--json").json
     assert (found["verdict"], found["cti"]["reachable"]) == ("not_inductive", None)
 
 
-def test_a_limit_before_the_first_state_leaves_it_open(cli, monkeypatch):
+def test_a_limit_before_the_first_state_leaves_it_open(prove, monkeypatch):
     monkeypatch.setattr("spectrace.checker.proving.induction._limits", lambda _: Limits(time_limit=1e-9))
-    found = cli("prove", "lock.spec")
+    found = prove("lock.spec")
     assert found.code == 15 and "whether the first state is reachable was not looked at" in found.out
 
 
-def test_lemmas_that_exclude_everything_are_warned_of(cli, tmp_path):
+def test_lemmas_that_exclude_everything_are_warned_of(prove, tmp_path):
     spec = tmp_path / "empty.spec"
     spec.write_text(
         "protocol empty\nvar n: 0..2 = 0\naction Up\n    require n == 1\n    n := 2\n"
         "lemma Zero: n == 0\ninvariant Low: n < 2\nterminal: true\ninstance one: slow\n"
     )
-    found = cli("prove", spec, "--json")
+    found = prove(spec, "--json")
     assert found.code == 0
     assert found.json["warnings"] == ["action Up cannot happen where the lemmas and invariants hold"]
 
@@ -255,26 +263,26 @@ FOUND = {
 
 
 @pytest.mark.parametrize("case", FOUND)
-def test_lemmas_are_found(cli, case):
+def test_lemmas_are_found(prove, case):
     args, code = FOUND[case]
-    found = cli("prove", *args, "--json")
+    found = prove(*args, "--json")
     assert (found.code, found.err) == (code, "")
     if "error" not in found.json:
         assert bool(found.json["found_lemmas"]) == (case == "found")
         assert bool(found.json["not_found"]) == (code != 0)
 
 
-def test_what_is_found_is_shown_as_lines_of_a_spec(cli):
-    out = cli("prove", "tokens.spec", "--find-lemmas").out
+def test_what_is_found_is_shown_as_lines_of_a_spec(prove):
+    out = prove("tokens.spec", "--find-lemmas").out
     assert "\nlemma Found1: " in out and "found in" in out
 
 
-def test_where_no_lemmas_are_found_the_proof_without_is_shown(cli, monkeypatch):
+def test_where_no_lemmas_are_found_the_proof_without_is_shown(prove, monkeypatch):
     def late(_):
         raise Late
 
     monkeypatch.setattr("spectrace.checker.proving.lemmas.find.Finder._search", late)
-    found = cli("prove", "tokens.spec", "--find-lemmas")
+    found = prove("tokens.spec", "--find-lemmas")
     assert found.code == 15 and "not inductive: " in found.out
     assert "no proof found: the time was over" in found.out and "tried: " in found.out
 

@@ -268,7 +268,8 @@ def test_where_there_is_nothing_nothing_is_found(tmp_path: Path, capsys: pytest.
 
 
 def test_a_pattern_that_takes_for_ever(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(regex, "SEARCH_SECONDS", 0.5)
+    monkeypatch.setattr(regex, "TIMER_SECONDS", 0.025)
+    monkeypatch.setattr(regex, "SEARCH_SECONDS", 0.05)
     line = b"1 INFO user u has 1\n1 INFO " + b"a" * 60 + b"!\n"
     for old, new in (
         ("[[event]]", "[[event]]\nmatch = { text = '^(a|a)+$' }\n[[event]]"),

@@ -242,7 +242,8 @@ def test_nested_too_deep(text: str) -> None:
 
 
 def test_a_regular_expression_that_takes_for_ever(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(regex, "SEARCH_SECONDS", 0.5)
+    monkeypatch.setattr(regex, "TIMER_SECONDS", 0.025)
+    monkeypatch.setattr(regex, "SEARCH_SECONDS", 0.05)
     with limited_searches(), pytest.raises(Mistake, match=r"the regular expression `\(a\+\)\+b` takes too long"):
         Reader().read("matches(text, '(a+)+b')")(dict(LINE))
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 from agreement import instance_of
+from machine import compile_search
 
 from spectrace import simulate
 from spectrace.checker.core.initial import initial_states
@@ -31,9 +32,13 @@ instance main:
 """
 
 
-def run(text: str, limits: Limits) -> Result:
+def run(text: str, limits: Limits, compiled: bool = False) -> Result:
+    """compiled: the machine code is made before the limits begin, so that a short time is spent in the search."""
     exploration = Exploration(instance_of(text))
     try:
+        if compiled:
+            compile_search()
+            assert exploration.compiled
         return exploration.run(limits)
     finally:
         exploration.close()
@@ -41,15 +46,15 @@ def run(text: str, limits: Limits) -> Result:
 
 @pytest.mark.parametrize(
     ("limits", "why", "states"),
-    [(Limits(time_limit=2), "time", 0), (Limits(max_memory=30_000_000), "memory", 0), (Limits(max_states=50), "states", 50)],
+    [(Limits(time_limit=0.3), "time", 0), (Limits(max_memory=30_000_000), "memory", 0), (Limits(max_states=50), "states", 50)],
 )
 def test_initial_states_without_end(limits: Limits, why: str, states: int) -> None:
-    result = run(MANY_STARTS, limits)
+    result = run(MANY_STARTS, limits, compiled=why == "time")
     assert (result.verdict, result.stopped_by, result.distinct_states) == (Verdict.UNKNOWN, why, states)
 
 
 def test_a_condition_that_takes_for_ever_is_ended() -> None:
-    result = run(LONG_CONDITION, Limits(time_limit=2))
+    result = run(LONG_CONDITION, Limits(time_limit=0.3), compiled=True)
     assert (result.verdict, result.stopped_by, result.exhaustive) == (Verdict.UNKNOWN, "time", False)
 
 

@@ -70,7 +70,7 @@ def test_a_claim_and_its_false_twin(text, claim, true, false, tmp_path):
     def verdict(part):
         path = tmp_path / "t.spec"
         path.write_text(f"sort Node\nparam most: int\n{text}{claim.format(part)}\ninstance i: Node = 2, most = 2\n")
-        return spectrace.prove(path, unbounded=True).verdict
+        return spectrace.prove(path, unbounded=True, jobs=1).verdict
 
     assert verdict(true) == "holds"
     assert verdict(false) in ("violated", "spec_fault")

@@ -71,7 +71,7 @@ def test_nothing_false_is_proved():
 
 def test_records_with_the_same_fields_differ():
     text = "var b: bool = true\naction Flip\n    b := false\ninvariant I: forall n: Node. (Req(n) if b else Nak(n)) == Req(n)\n"
-    assert spectrace.prove(model_of(RECORDS + text).model, unbounded=True).verdict != "holds"
+    assert spectrace.prove(model_of(RECORDS + text).model, unbounded=True, jobs=1).verdict != "holds"
 
 
 SERVER = """message M(i: Item)
@@ -96,5 +96,5 @@ invariant Latest: latest not in Nak
 
 @pytest.mark.parametrize("old, new", [("", ""), ("Ack(i.n, 1)", "Ack(i.n, 0)"), ("if i in Req", "if i not in Nak")])
 def test_a_server(old, new):
-    found = spectrace.prove(model_of(RECORDS + SERVER.replace(old, new)).model, unbounded=True)
+    found = spectrace.prove(model_of(RECORDS + SERVER.replace(old, new)).model, unbounded=True, jobs=1)
     assert (found.verdict == "holds") == (not old)

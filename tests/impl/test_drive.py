@@ -107,7 +107,7 @@ def test_nodes_of_a_different_spec_are_detected() -> None:
     whole, _ = paired(model, None, {"Value": 1})
     plan = plan_for(model, Protocol(), whole.name, {**whole.sizes, "raise_promise": False})
     with pytest.raises(Differs, match=r"on Accept of Acceptor.*`promised` of Acceptor. is"):
-        for b in covering(whole).behaviours:
+        for b in covering(whole, 3000).behaviours:
             Driver(whole, plan).run(b)
 
 

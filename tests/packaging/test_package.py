@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shutil
 import subprocess
 import zipfile
 from pathlib import Path
@@ -94,10 +95,12 @@ def test_beside_packages_of_these_names(tmp_path: Path, python: Path) -> None:
             wheel.writestr(f"{name}-1.dist-info/WHEEL", "Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n")
             wheel.writestr(f"{name}-1.dist-info/RECORD", "")
     (tmp_path / "lock.spec").write_text(SPEC)
-    for place, order in enumerate(([[ours], theirs], [theirs, [ours]])):
-        other = installed.fresh(tmp_path / str(place))
-        for wheels in order:
-            installed.install(other, *wheels)
+    ours_first, theirs_first = (installed.fresh(tmp_path / name) for name in ("ours", "theirs"))
+    there, here = installed.packages(python.parents[1]), installed.packages(tmp_path / "ours")
+    shutil.copytree(there, here, ignore=shutil.ignore_patterns("__pycache__"), dirs_exist_ok=True)  # what pip has installed
+    for other, wheels in ((ours_first, theirs), (theirs_first, theirs), (theirs_first, [ours])):
+        installed.install(other, *wheels)
+    for other in (ours_first, theirs_first):
         program = "import checker, impl, spectrace; print(checker.mine, impl.mine, spectrace.load('lock.spec').name)"
         found = said([other, "-W", "error", "-c", program], tmp_path)
         assert found.stdout == "checker impl lock\n", found.stderr
