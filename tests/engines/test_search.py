@@ -57,7 +57,7 @@ def lattice(**settings: int) -> Iterator[Callable[..., Kernel]]:
     for name, value in {**dict.fromkeys(DIALS, 0), **defaults, **settings}.items():
         LATTICE.memory[DIALS.index(name)] = value
     functions = [LATTICE.address(f"lattice_{name}") for name in ("expand", "initial", "check")]
-    yield lambda **changes: Kernel(3, 3, *functions, **{"stop": 0, "watch": 0, "check_deadlock": False, **changes})
+    yield lambda **changes: Kernel(3, 3, *functions, **{"stop": 0, "watch": 0, "check_deadlock": False, "faults": 64, **changes})
 
 
 def explore(kernel: Kernel, threads: int = 1, **limits: Any) -> Outcome:

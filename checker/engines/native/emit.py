@@ -84,7 +84,7 @@ class Fn:
 
     def bin(self, op: str, a: Num, b: Num, bits: int = 64) -> Num:
         """An operation on two numbers of `bits` bits."""
-        if isinstance(a, str) and isinstance(b, str):
+        if isinstance(a, str) and (isinstance(b, str) or (1 < b < HALF and bits == 64)):  # most often, and nothing to simplify
             return self.new(f"{op} i{bits} {a}, {b}")
         if isinstance(a, int):
             a = signed(a, bits)

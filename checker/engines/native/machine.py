@@ -17,13 +17,17 @@ def _processor() -> tuple[str, str]:
     return llvm.get_host_cpu_name(), llvm.get_host_cpu_features().flatten()
 
 
-def machine(opt: int = 2) -> Any:
-    """A target machine for this processor with all its features.  Not cached: each engine owns its target and deletes it."""
+@cache
+def _target() -> Any:
     llvm.initialize_native_target()
     llvm.initialize_native_asmprinter()
-    target = llvm.Target.from_default_triple()
+    return llvm.Target.from_default_triple()
+
+
+def machine(opt: int = 2) -> Any:
+    """A target machine for this processor with all its features.  Not cached, since threads may compile at the same time."""
     name, features = _processor()
-    return target.create_target_machine(cpu=name, features=features, opt=opt, codemodel="jitdefault")
+    return _target().create_target_machine(cpu=name, features=features, opt=opt, codemodel="jitdefault")
 
 
 def can_extract() -> bool:
@@ -63,9 +67,10 @@ def object_code(ir: str) -> bytes:
 
 def engine_of(code: bytes) -> Any:
     """An engine with this object code; None if it is damaged."""
-    target = machine()
+    target, empty = _target().create_target_machine(), llvm.parse_assembly("")  # it only links, so any processor will do
     try:
-        engine = llvm.create_mcjit_compiler(llvm.parse_assembly(""), target)
+        engine = llvm.create_mcjit_compiler(empty, target)
+        engine.remove_module(empty)  # to compile it would take longer than to link
         engine.add_object_file(llvm.ObjectFileRef.from_data(code))
         engine.finalize_object()
     except RuntimeError:

@@ -16,6 +16,7 @@ from numpy.typing import NDArray
 
 LARGE = 2 << 20  # size from which a randomly accessed region uses huge pages
 CACHE_LINE = 64
+UNLIMITED = 1 << 62  # version 1 of control groups writes no limit as a number above this
 
 
 class Region:
@@ -127,7 +128,9 @@ def _group_memory() -> list[int]:
 
 def _room(group: Path, limit: str, usage: str, reclaimable: str) -> int | None:
     try:
-        most, used = int((group / limit).read_text()), int((group / usage).read_text())
+        if (most := int((group / limit).read_text())) >= UNLIMITED:
+            return None
+        used = int((group / usage).read_text())
         stat = dict(line.split() for line in (group / "memory.stat").read_text().splitlines())
         return most - used + int(stat.get(reclaimable, 0))
     except (OSError, ValueError):  # no such group, or its limit is "max"

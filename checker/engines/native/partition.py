@@ -62,7 +62,7 @@ class Kernel:
     forget: int = 0
     touched: int = 0
     check_deadlock: bool = True
-    faults: int = k.MAX_FAULTS
+    faults: int = 0
     halts: tuple[int, ...] = ()
     successors: int = 0
     screen: int = 0
