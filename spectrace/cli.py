@@ -183,9 +183,14 @@ def _complete(argv: list[str]) -> int:
     return 0
 
 
+@cache
+def _top() -> Any:
+    return _quick(typer.main.get_command(app), top)
+
+
 def _dispatch(argv: list[str]) -> int:
     try:
-        command = _quick(typer.main.get_command(app), top)
+        command = _top()
         with command.make_context("spectrace", list(argv)) as context:  # `app()` would end at Ctrl-C without a message
             code = command.invoke(context)
         return code if isinstance(code, int) else 0
