@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Sequence
+from functools import cache
 from itertools import permutations
 from pathlib import Path
 from typing import Any
@@ -58,20 +60,30 @@ def _fits(order: list[Operation]) -> bool:
     return state is not None
 
 
+def values_of(kinds: Sequence[str]) -> list[Any]:
+    return [None, [1], [2], [1, 2], [2, 1]] if "append" in kinds else [None, 1, 2]
+
+
+@cache
+def parts(kinds: tuple[str, ...]) -> tuple[Any, Any]:
+    """Strategies for the steps and the conditions of a transaction.  Made once: to make one takes longer than to draw from it."""
+    what = st.tuples(st.sampled_from(["r", *kinds]), st.sampled_from("xy"), st.sampled_from([1, 2, 3]))
+    expects = st.tuples(st.sampled_from("xy"), st.sampled_from(values_of(kinds))).map(list)
+    return st.lists(what, min_size=1, max_size=2), st.lists(expects, min_size=1, max_size=2)
+
+
 @st.composite
 def histories(draw: Any, kinds: list[str], conditions: bool) -> list[Operation]:
     """Some operations at the same time, with answers that may have been given."""
     events = draw(st.permutations([i for i in range(4) for _ in range(2)]))
     ops: dict[int, Operation] = {}
-    values = [None, [1], [2], [1, 2], [2, 1]] if "append" in kinds else [None, 1, 2]
-    items = [1, 2, 3]
+    values = values_of(kinds)
+    steps, expected = parts(tuple(kinds))
     for at, i in enumerate(events):
         if i not in ops:
-            what = st.tuples(st.sampled_from(["r", *kinds]), st.sampled_from("xy"), st.sampled_from(items))
-            given: Any = [[f, k, None if f == "r" else v] for f, k, v in draw(st.lists(what, min_size=1, max_size=2))]
+            given: Any = [[f, k, None if f == "r" else v] for f, k, v in draw(steps)]
             if draw(st.booleans()) and conditions:
-                expects = st.tuples(st.sampled_from("xy"), st.sampled_from(values)).map(list)
-                given = [draw(st.lists(expects, min_size=1, max_size=2)), given]
+                given = [draw(expected), given]
             ops[i] = Operation("txn", None, given, i, at, Line("", at, {}))
         elif draw(st.integers(0, 3)):
             o, o_body = ops[i], ops[i].given[1] if conditional(ops[i]) else ops[i].given

@@ -10,6 +10,7 @@ from multiprocessing import get_context
 from typing import Any
 
 import pytest
+import z3
 from agreement import instance_of
 from hypothesis import HealthCheck, Phase, event, given, reject, seed, settings
 from models import specs
@@ -24,6 +25,7 @@ from spectrace.checker.core.types import card, values
 from spectrace.checker.engines.replay import judged
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.cti import find
+from spectrace.checker.engines.smt.direct import variable
 from spectrace.checker.engines.smt.induction import Induction
 from spectrace.checker.engines.smt.plan import Answered, Query, distinct
 from spectrace.checker.engines.smt.solve import answers
@@ -203,6 +205,13 @@ def test_processes_answer_everything_once(jobs: int) -> None:
     assert {a.query for a in found} == set(queries) and len(found) == len(queries)
     assert {a.status for a in found if a.query.kind != p.POSSIBLE} == {"proved"}
     assert {a.status for a in found if a.query.kind == p.POSSIBLE} == {"refuted"}
+
+
+def test_terms_made_without_z3py_are_its_terms_and_are_released() -> None:
+    """Z3 gives the number of a released term to a later one."""
+    kept = variable("größe 1")
+    assert len({variable(f"dropped {i}").get_id() for i in range(1000)}) < 10
+    assert kept.eq(z3.Bool("größe 1"))
 
 
 def test_a_child_that_fails_is_an_error() -> None:

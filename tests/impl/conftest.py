@@ -21,7 +21,7 @@ if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
 EVERYTHING = "crash=1,partition=2,loss,duplicate,drift,delay"
 
 
-@pytest.fixture
+@pytest.fixture(scope="session")
 def simulate() -> Any:
     """simulate(spec, instance, seed, faults, seconds, nodes, sizes, clients) → (outcome, recorded bytes, the simulation)."""
 

@@ -64,13 +64,14 @@ def test_a_forgotten_session_is_refused_and_nothing_is_executed_twice(data: Any)
     validation gives the same answers."""
     m, sent, served = Counting(), list[Command](), list[str]()
     other = Clients({"process": "P", "param": "v", "log": "log", "until": None, "part": 0, "sessions": m.max_sessions})
+    kinds = st.sampled_from(["begin", "next", "again"])
     for i in range(data.draw(st.integers(1, 40))):
-        match data.draw(st.sampled_from(["begin", "next", "again"])):
+        match data.draw(kinds):
             case "next" if sent:
-                c = data.draw(st.sampled_from(sent))
+                c = sent[data.draw(st.integers(0, len(sent) - 1))]
                 c = replace(c, number=max(d.number for d in sent if d.session == c.session) + 1)
             case "again" if sent:
-                c = data.draw(st.sampled_from(sent))
+                c = sent[data.draw(st.integers(0, len(sent) - 1))]
             case _:
                 c = Command(session_name(f"s{i}", data.draw(st.integers(0, m.applied))), 1, "put", ("k", i))
         sent.append(c)

@@ -6,6 +6,7 @@ import json
 import os
 import random
 from collections.abc import Callable, Iterator
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -29,6 +30,12 @@ from spectrace.impl.runtime.simulation.simulator import Simulation
 EVERYTHING = "crash=1,partition=2,loss,duplicate,drift,delay"
 PROTOCOLS = [n for n in ("paxos", "multi_paxos", "zab", "raft", "two_phase_commit") if n in shipped()]
 HARMLESS = {"two_phase_commit": "loss,duplicate,partition=2,delay"}  # without crashes: it has no durable variables
+
+
+@pytest.fixture(scope="module")
+def simulate(simulate: Any) -> Any:
+    """Each run is made once: many tests alter copies of the same record."""
+    return cache(simulate)
 
 
 def recorded(simulate: Any, file: Path, name: str, seed: int, seconds: float = 2) -> list[dict[str, Any]]:
