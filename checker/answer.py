@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from rich.text import Text
 
 
-PAGE, WIDTH = 40, 240  # lines and characters of a brief answer
+BRIEF_LINES, BRIEF_WIDTH = 40, 240  # lines and characters of a brief answer
 STATE = re.compile(r" +(?!\d+  )|initially$")  # a line of a behaviour that names no step
 
 
@@ -84,9 +84,9 @@ def shortened(lines: Sequence[str]) -> list[str]:
     for line in lines:
         behaviour = line == "initially" or (behaviour and bool(line))
         if not behaviour or not STATE.match(line):
-            kept.append(str(line) if len(line) <= WIDTH else f"{line[: WIDTH - 2]} …")
-    if len(kept) > PAGE:
-        kept[PAGE // 2 : 1 - PAGE // 2] = [f"… {len(kept) - PAGE + 1} lines left out"]
+            kept.append(str(line) if len(line) <= BRIEF_WIDTH else f"{line[: BRIEF_WIDTH - 2]} …")
+    if len(kept) > BRIEF_LINES:
+        kept[BRIEF_LINES // 2 : 1 - BRIEF_LINES // 2] = [f"… {len(kept) - BRIEF_LINES + 1} lines left out"]
     return kept
 
 

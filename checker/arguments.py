@@ -11,7 +11,7 @@ from math import isnan
 from pathlib import Path
 
 from spectrace.checker.errors import Mistake
-from spectrace.checker.settings import LONGEST, nearest
+from spectrace.checker.settings import MAX_SECONDS, nearest
 
 
 class WrongArgument(Mistake, ValueError):
@@ -19,7 +19,7 @@ class WrongArgument(Mistake, ValueError):
 
 
 MAX_COUNT = 1 << 62  # more than any count in a run reaches
-THREADS = 64
+MAX_THREADS = 64
 
 
 def check_numbers(least: int, most: int = MAX_COUNT, **given: object) -> None:
@@ -74,7 +74,7 @@ def seconds(over: bool = False, **given: object) -> float | None:
         return None
     if isinstance(value, bool) or not isinstance(value, int | float) or isnan(value) or (value <= 0 and not over):
         raise WrongArgument(f"{_flag(name)} {value}: it takes a time in seconds, more than 0", f"for example {name}=30")
-    return min(float(value), LONGEST)
+    return min(float(value), MAX_SECONDS)
 
 
 def paths(**given: object) -> list[str]:
@@ -92,7 +92,7 @@ def _flag(name: str) -> str:
 
 __all__ = [
     "MAX_COUNT",
-    "THREADS",
+    "MAX_THREADS",
     "check_choices",
     "check_numbers",
     "check_switches",

@@ -20,7 +20,7 @@ from types import FrameType
 
 from spectrace.checker.exits import Error, Exit
 
-RETRY = 0.02  # seconds until the next alarm, if this one could not raise its exception
+RETRY_SECONDS = 0.02  # seconds until the next alarm, if this one could not raise its exception
 MEMORY_INTERVAL = 0.05  # seconds between checks of the memory
 
 SWALLOWING = ("__del__", "cb")  # Python prints and ignores exceptions in these functions (`cb`: in importlib)
@@ -147,9 +147,9 @@ def _can_set_alarms() -> bool:
 def _set_timer() -> None:
     """Sets the alarm for the earliest limit, or cancels it if there is none."""
     waits = [w.end - time.perf_counter() for w in WATCHES if w.end is not None]
-    waits = [max(x, 0.0001) if x > 0 else RETRY for x in waits]
+    waits = [max(x, 0.0001) if x > 0 else RETRY_SECONDS for x in waits]
     waits += [MEMORY_INTERVAL for w in WATCHES if w.memory is not None]
-    signal.setitimer(signal.ITIMER_REAL, min(waits, default=0), RETRY)
+    signal.setitimer(signal.ITIMER_REAL, min(waits, default=0), RETRY_SECONDS)
 
 
 @contextmanager

@@ -26,7 +26,7 @@ def nearest(name: str, known: Iterable[str]) -> str | None:
     return f"did you mean `{close[0]}`?" if close else None
 
 
-LARGEST, LONGEST = 1 << 62, 1e9  # caps on limits, in bytes and seconds, so that they fit into registers and timers
+MAX_BYTES, MAX_SECONDS = 1 << 62, 1e9  # caps on limits, in bytes and seconds, so that they fit into registers and timers
 _UNITS = {"": 1, "K": 1 << 10, "M": 1 << 20, "G": 1 << 30, "T": 1 << 40}
 _SECONDS = {"ms": 0.001, "": 1.0, "s": 1.0, "m": 60.0, "h": 3600.0}
 
@@ -36,7 +36,7 @@ def memory(text: str) -> int:
     found = re.fullmatch(r"(\d+(?:\.\d+)?)\s*([KMGT]?)(?:i?B)?", text.strip(), re.IGNORECASE)
     if not found or not float(found[1]):
         raise Mistake(f"`{text}` is not an amount of memory", "write a number with a unit: 500M, 4G")
-    return int(min(float(found[1]) * _UNITS[found[2].upper()], LARGEST))
+    return int(min(float(found[1]) * _UNITS[found[2].upper()], MAX_BYTES))
 
 
 def duration(text: str) -> float:
@@ -47,7 +47,7 @@ def duration(text: str) -> float:
     seconds = sum(float(n) * _SECONDS[unit] for n, unit in parts)
     if not seconds:
         raise Mistake(f"a time limit of `{text}`", "give a time longer than nothing")
-    return min(seconds, LONGEST)
+    return min(seconds, MAX_SECONDS)
 
 
 def sizes(model: Model, given: Sequence[str]) -> dict[str, Size]:

@@ -44,7 +44,7 @@ class Span:
 
 
 MODULE = "#| imported module "
-IMPORTED = 10_000_000  # the lines of the n-th imported module are numbered from n * IMPORTED
+LINES_PER_MODULE = 10_000_000  # the lines of the n-th imported module are numbered from n * LINES_PER_MODULE
 
 
 def unpacked(name: str, text: str) -> Source:
@@ -59,7 +59,7 @@ def unpacked(name: str, text: str) -> Source:
 
 def line_name(number: int) -> str:
     """A line number for messages that name no file."""
-    return str(number) if number < IMPORTED else f"{number % IMPORTED} of an imported module"
+    return str(number) if number < LINES_PER_MODULE else f"{number % LINES_PER_MODULE} of an imported module"
 
 
 @dataclass(frozen=True)
@@ -77,9 +77,9 @@ class Source:
 
     def line(self, number: int) -> str:
         """The text of a line (from 1), without its end; empty past the end."""
-        if number > IMPORTED:
-            there = number // IMPORTED - 1
-            return self.imported[there].line(number % IMPORTED) if there < len(self.imported) else ""
+        if number > LINES_PER_MODULE:
+            there = number // LINES_PER_MODULE - 1
+            return self.imported[there].line(number % LINES_PER_MODULE) if there < len(self.imported) else ""
         return self.lines[number - 1].rstrip("\r") if 0 < number <= len(self.lines) else ""
 
     @property
@@ -97,9 +97,9 @@ class Source:
 
     def place(self, span: Span) -> tuple[Source, Span]:
         """The file that a span lies in, and the span with that file's own line numbers."""
-        if span.line < IMPORTED:
+        if span.line < LINES_PER_MODULE:
             return self, span
-        there, up = span.line // IMPORTED, span.line // IMPORTED * IMPORTED
+        there, up = span.line // LINES_PER_MODULE, span.line // LINES_PER_MODULE * LINES_PER_MODULE
         return self.imported[there - 1], Span(span.line - up, span.column, span.end_line - up, span.end_column)
 
     def snippet(self, span: Span) -> str:

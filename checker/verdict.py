@@ -10,7 +10,7 @@ from typing import Any, ClassVar
 
 from spectrace.checker.answer import Answer, framed
 from spectrace.checker.core.ir import base_name
-from spectrace.checker.core.liveness import Promise
+from spectrace.checker.core.liveness import FairnessCondition
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.exits import VERDICTS
 from spectrace.checker.limits import Limits, Progress
@@ -65,7 +65,7 @@ class Trace:
     steps: tuple[Step, ...] = ()
     fault: str | None = None
     loop: int | None = None
-    fair: tuple[tuple[Promise, str, int], ...] = ()
+    fair: tuple[tuple[FairnessCondition, str, int], ...] = ()
     drawer: Callable[[Trace, str], str] | None = field(default=None, repr=False, compare=False)
     """Draws the behaviour in one of the formats of `draw`."""
 

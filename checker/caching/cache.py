@@ -20,7 +20,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 MAX_FILES = 4096  # per folder; above this, the least recently used eighth is deleted
-OTHERS = stat.S_IWGRP | stat.S_IWOTH
+WRITABLE_BY_OTHERS = stat.S_IWGRP | stat.S_IWOTH
 _warned: list[str] = []
 _written: list[str] = []
 
@@ -119,7 +119,7 @@ def _trusted(path: Path) -> bytes:
     number = os.open(path, os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK)
     with os.fdopen(number, "rb") as file:
         status = os.fstat(number)
-        if not stat.S_ISREG(status.st_mode) or not _ours(status) or status.st_mode & OTHERS:
+        if not stat.S_ISREG(status.st_mode) or not _ours(status) or status.st_mode & WRITABLE_BY_OTHERS:
             raise PermissionError(f"others can write {path}")
         with contextlib.suppress(OSError):  # another owner, or a read-only file system
             os.utime(number)
@@ -131,7 +131,7 @@ def _safe(folder: Path) -> None:
     real = Path(os.path.realpath(folder))
     for place in (real, *real.parents[:-1]):
         status = place.stat()
-        others = status.st_mode & OTHERS
+        others = status.st_mode & WRITABLE_BY_OTHERS
         if status.st_mode & stat.S_ISVTX or (others == stat.S_IWGRP and _alone(status.st_gid)):
             others = 0  # in a sticky folder users can only replace their own files
         if others or not _ours(status):

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 
 from spectrace.checker.caching import cache
 from spectrace.checker.caching.origin import code_version, give_name
-from spectrace.checker.core.depth import READ, at_most
+from spectrace.checker.core.depth import READ_DEPTH, at_most
 from spectrace.checker.library import abstract_spec, read
 
 if TYPE_CHECKING:
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from spectrace.checker.core.model import Model
     from spectrace.checker.source import Source
 
-RECENT = 16  # models that are also kept in memory
+MODELS_IN_MEMORY = 16  # models that are also kept in memory
 
 
 def model_of(source: Source, refined: bool = True) -> Model:
@@ -50,11 +50,11 @@ def _stored(source: Source, refined: bool) -> Model:
 
 
 def _write(name: str, made: object) -> None:
-    with suppress(RecursionError), at_most(2 * READ):
+    with suppress(RecursionError), at_most(2 * READ_DEPTH):
         cache.write(name, pickle.dumps(made, pickle.HIGHEST_PROTOCOL))
 
 
-@lru_cache(maxsize=RECENT)
+@lru_cache(maxsize=MODELS_IN_MEMORY)
 def _kept(source: Source) -> Model:
     name = f"model {code_version()} {source.name}\0{source.text}"
     if (known := cache.read(name)) is not None:

@@ -25,8 +25,8 @@ if TYPE_CHECKING:
     from spectrace.checker.verdict import Limits, Progress, Result
 
 ENGINES = ("native", "python")
-LONG = 10.0  # seconds; after a longer search, check whether `reduce` would help
-LARGEST = 1 << 20  # maximum size of a sort: the engines enumerate its identities
+ADVICE_AFTER_SECONDS = 10.0  # seconds; after a longer search, check whether `reduce` would help
+MAX_SORT_SIZE = 1 << 20  # maximum size of a sort: the engines enumerate its identities
 
 
 def load(spec: str | Path) -> Model:
@@ -77,7 +77,7 @@ def _bound(model: Model, instance: str | None, sizes: Mapping[str, int | bool | 
 
     given = checked(model, sizes or {})
     with binding(model, bool(given)):
-        found = bind_model(model, checked_name(model, instance), given, LARGEST)
+        found = bind_model(model, checked_name(model, instance), given, MAX_SORT_SIZE)
     return replace(found, expect=None) if given else found
 
 
@@ -385,7 +385,7 @@ def _explore_natively(
             return result
         if exploration.in_memory:
             result.needed, result.growing = widening.used(exploration, result)
-        if not reduce and not instance.view and result.seconds["explore"] > LONG:
+        if not reduce and not instance.view and result.seconds["explore"] > ADVICE_AFTER_SECONDS:
             from spectrace.checker.reduction.explore import advice
 
             result.advice = advice(exploration)

@@ -23,7 +23,7 @@ from spectrace.checker.report.trace import Plain
 if TYPE_CHECKING:
     from spectrace.checker.engines.native.checkpoint import Folder
 
-SPARE = 0.5  # fraction of the free disk space that a search in the cache folder leaves free
+SPARE_DISK = 0.5  # fraction of the free disk space that a search in the cache folder leaves free
 
 Place = str | Path
 
@@ -91,7 +91,7 @@ def beside_the_cache(name: str, about: dict[str, Any], same: dict[str, str], ver
             left.hold()()
             left.remove()
     path = Path(tempfile.mkdtemp(prefix=f"{name}-{os.getpid()}-", dir=around))
-    spare = int(shutil.disk_usage(path).free * SPARE)
+    spare = int(shutil.disk_usage(path).free * SPARE_DISK)
     return Folder(path, False, about, same, version, spare, temporary=True, made=True)
 
 

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
 Watcher = Callable[[Progress], None]
 REDUCED_FROM = 1 << 18  # from this many states on, `reduce` pays off
-UNSAID = ("interrupted", "diagnostics", "steps")  # not in the output of --json
+NOT_IN_JSON = ("interrupted", "diagnostics", "steps")  # not in the output of --json
 
 
 @dataclass
@@ -70,7 +70,7 @@ class Case:
         return "\n".join([*self.problems, *([""] if self.counterexample else []), *self.counterexample])
 
     def data(self) -> dict[str, Any]:
-        return {n: getattr(self, n) for n in self.__dataclass_fields__ if n not in UNSAID}
+        return {n: getattr(self, n) for n in self.__dataclass_fields__ if n not in NOT_IN_JSON}
 
 
 def cases(

@@ -23,7 +23,7 @@ CHUNK = 1 << 16
 
 def used(where: StateLayout, blocks: Sequence[Rows]) -> dict[str, int]:
     """The largest value for each room (the smallest for a lower bound), by name."""
-    look = Look()
+    look = SizeCollector()
     for rows in blocks:
         share = MAX_ROWS // 2 // len(blocks)
         step = max(1, (len(rows) - share) // share)
@@ -37,7 +37,7 @@ def used(where: StateLayout, blocks: Sequence[Rows]) -> dict[str, int]:
     return dict.fromkeys(look.empty - look.filled, 0) | look.found
 
 
-class Look:
+class SizeCollector:
     """Collects sizes.  `found`: the result."""
 
     def __init__(self) -> None:

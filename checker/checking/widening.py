@@ -21,7 +21,17 @@ from spectrace.checker.core.initial import NoRoom
 from spectrace.checker.core.meaning import Fault, World, evaluate
 from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.recursion import recursive
-from spectrace.checker.core.rooms import EVERY, LEAST, MOST, NO_ROOM, PLENTY, Room, reached, rooms_in, wider
+from spectrace.checker.core.rooms import (
+    DEFAULT_KEY,
+    LOWER_PREFIX,
+    NO_ROOM,
+    UNLIMITED_ROOMS,
+    UPPER_PREFIX,
+    Room,
+    reached,
+    rooms_in,
+    wider,
+)
 from spectrace.checker.core.types import Set, Type, card, children
 from spectrace.checker.core.whole_words import fitted
 from spectrace.checker.verdict import Limits, Result, State, Verdict
@@ -78,11 +88,11 @@ def _faults(instance: Instance, state: State) -> Iterator[Fault]:
 
 
 MAX_ELEMENTS = 1 << 14  # a collection that needs more elements is taken to be unbounded
-WIDEST = 1 << 62  # likewise for the magnitude of a number
+MAX_MAGNITUDE = 1 << 62  # likewise for the magnitude of a number
 
 
 @dataclass(frozen=True)
-class Asked:
+class BindArguments:
     """The arguments from which an instance was bound, to bind it again with other rooms.  bind: None after unpickling."""
 
     source: Source
@@ -110,7 +120,7 @@ def remembered(
     source: Source, instance: str | None, sizes: Mapping[str, int | bool | str], bind: Callable[[Rooms], Instance]
 ) -> Instance:
     """Binds an instance with the rooms cached from earlier runs."""
-    asked = Asked(source, instance, dict(sizes), bind)
+    asked = BindArguments(source, instance, dict(sizes), bind)
     known = cache.read(asked.name)
     return asked.with_rooms(json.loads(known) if known else {})
 
@@ -126,7 +136,7 @@ def _with_more(instance: Instance, rooms: Rooms, needed: Rooms, times: float = 1
 
 def _again(instance: Instance, rooms: Rooms) -> Instance:
     """The same instance with these rooms, which are cached for later runs."""
-    asked: Asked | None = vars(instance).get("_asked")
+    asked: BindArguments | None = vars(instance).get("_asked")
     if asked and asked.bind and name_of(instance):
         if not instance.view:  # under a view, results may depend on the rooms, so every run must start from the same ones
             cache.write(asked.name, json.dumps(rooms).encode())
@@ -138,12 +148,12 @@ def unlimited(instance: Instance) -> Instance:
     """The same instance with ample room, for code that steps by the definition and does not pack states."""
     # A scenario may call a recursive definition that nothing else calls.
     limited = rooms_of(instance) or recursive(instance.model.defs)
-    return _bound(instance, PLENTY) if limited and instance.model.rooms != PLENTY else instance
+    return _bound(instance, UNLIMITED_ROOMS) if limited and instance.model.rooms != UNLIMITED_ROOMS else instance
 
 
 def stored(instance: Instance, state: State | None = None) -> Instance:
     """The same instance for an engine that packs states: with small rooms, but large enough for `state`."""
-    if EVERY not in instance.model.rooms:
+    if DEFAULT_KEY not in instance.model.rooms:
         return instance
     found: dict[str, int] = {}
     for name, v in (state or {}).items():
@@ -206,7 +216,11 @@ def explored(instance: Instance, limits: Limits, explore: Explore, small: bool =
             limits = replace(limits, time_limit=max(end - time.perf_counter(), 0.0))
         if needed := needs(instance, result):
             unknown = {"verdict": Verdict.UNKNOWN, "exhaustive": False, "message": "", "place": None, "trace": None}
-            if endless := {n: k for n, k in needed.items() if abs(k) > (WIDEST if n.startswith((LEAST, MOST)) else MAX_ELEMENTS)}:
+            if endless := {
+                n: k
+                for n, k in needed.items()
+                if abs(k) > (MAX_MAGNITUDE if n.startswith((LOWER_PREFIX, UPPER_PREFIX)) else MAX_ELEMENTS)
+            }:
                 return instance, result.with_(**unknown, stopped_by="size", growing=endless)
             narrow = instance, result.with_(**unknown, stopped_by="time", growing=needed)
             if limits.time_limit == 0:
@@ -251,22 +265,22 @@ def saved(instance: Instance, folder: Path) -> Instance:
     """The instance with the rooms that its saved states have."""
     from spectrace.checker.engines.native.checkpoint import saved_rooms
 
-    rooms = {name: n for name, n in saved_rooms(folder).items() if type(n) is int and abs(n) <= WIDEST}
+    rooms = {name: n for name, n in saved_rooms(folder).items() if type(n) is int and abs(n) <= MAX_MAGNITUDE}
     return instance if rooms == instance.model.rooms else _again(instance, rooms)
 
 
-MASKED = 4096  # up to this many possible elements, the solver encodes a set as one bit each
+MAX_MASK_BITS = 4096  # up to this many possible elements, the solver encodes a set as one bit each
 
 
 def _masks(t: Type) -> Iterator[Room]:
     """The rooms of the sets that can be bitmasks, and so need no capacity."""
-    if isinstance(t, Set) and isinstance(t.cap, Room) and card(t.elem) <= MASKED:
+    if isinstance(t, Set) and isinstance(t.cap, Room) and card(t.elem) <= MAX_MASK_BITS:
         yield t.cap
     for part in children(t):
         yield from _masks(part)
 
 
-TRIED = Limits(max_states=20_000, time_limit=3.0)
+SIZING_LIMITS = Limits(max_states=20_000, time_limit=3.0)
 
 
 def _narrowed(instance: Instance, needed: Rooms) -> tuple[Instance, bool]:
@@ -274,8 +288,10 @@ def _narrowed(instance: Instance, needed: Rooms) -> tuple[Instance, bool]:
     from spectrace.checker.checking.instances import explore_with
 
     least = {name: needed.get(name, 0) for name in rooms_of(instance)}
-    rooms = {name: min(n, 0) - 1 if name.startswith(LEAST) else max(n, 0) + 1 for name, n in least.items()} | instance.depths
-    with explore_with(_bound(instance, {**instance.model.rooms, **rooms}), TRIED, False) as (exploration, result):
+    rooms = {
+        name: min(n, 0) - 1 if name.startswith(LOWER_PREFIX) else max(n, 0) + 1 for name, n in least.items()
+    } | instance.depths
+    with explore_with(_bound(instance, {**instance.model.rooms, **rooms}), SIZING_LIMITS, False) as (exploration, result):
         return exploration.instance, result.stopped_by is None
 
 
@@ -285,10 +301,10 @@ def tried(instance: Instance) -> tuple[Instance, bool]:
     from spectrace.checker.checking.instances import explore_with
     from spectrace.checker.errors import Unable
 
-    if masks := {room.name: MASKED for v in instance.vars.values() for room in _masks(v.type)}:
+    if masks := {room.name: MAX_MASK_BITS for v in instance.vars.values() for room in _masks(v.type)}:
         instance = _bound(instance, {**instance.model.rooms, **masks})
     if rooms_of(instance):
-        with suppress(Unable), explore_with(instance, TRIED, False) as (exploration, result):
+        with suppress(Unable), explore_with(instance, SIZING_LIMITS, False) as (exploration, result):
             if result.stopped_by not in (None, "event"):
                 return exploration.instance, False
             return _narrowed(exploration.instance, used(exploration, result)[0])

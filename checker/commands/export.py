@@ -15,7 +15,7 @@ from typer import Option
 from spectrace.checker.checking.api import bind, explore
 from spectrace.checker.checking.instances import explore_with
 from spectrace.checker.commands import options
-from spectrace.checker.commands.prove import Asked, encodable, instance_of, settings_of, without_sizes
+from spectrace.checker.commands.prove import ProveArguments, encodable, instance_of, settings_of, without_sizes
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.report.answer import Report
 from spectrace.checker.report.output import emit, is_stdout, save
@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 
 Files = dict[str, str]  # name: text
 
-ANSWERS = 60.0  # default total seconds for Z3 to answer the exported queries
+ANSWER_SECONDS = 60.0  # default total seconds for Z3 to answer the exported queries
 PER_QUESTION = 10.0  # seconds for Z3 to answer one query
 # Limits the search for the recursion depth; a time limit would make the export depend on the machine.
 DEPTHS = Limits(max_states=1_000_000)
@@ -86,7 +86,7 @@ def itf(instance: Instance, witness: str | None = None) -> Files:
     return {f"{instance.model.name}.itf.json": text}
 
 
-def questions(asked: Asked) -> dict[str, str]:
+def questions(asked: ProveArguments) -> dict[str, str]:
     """The queries of a proof by induction as SMT-LIB scripts, by file name.  Each records Z3's answer within the limits.  Raises
     what `prove` does."""
     instance = instance_of(asked)
@@ -96,11 +96,11 @@ def questions(asked: Asked) -> dict[str, str]:
 
 
 def _soon(settings: Settings) -> Settings:
-    """The settings, with a limit of ANSWERS seconds if they have none."""
-    return settings if settings.end is not None else replace(settings, end=time.perf_counter() + ANSWERS)
+    """The settings, with a limit of ANSWER_SECONDS seconds if they have none."""
+    return settings if settings.end is not None else replace(settings, end=time.perf_counter() + ANSWER_SECONDS)
 
 
-def _questions(instance: Instance, asked: Asked) -> dict[str, str]:
+def _questions(instance: Instance, asked: ProveArguments) -> dict[str, str]:
     from spectrace.checker.checking.widening import tried
     from spectrace.checker.engines.smt.induction import Induction
     from spectrace.checker.engines.smt.plan import distinct
@@ -123,7 +123,7 @@ def _questions(instance: Instance, asked: Asked) -> dict[str, str]:
     return files(title, questions_of(proof), actions, written, induction.background())
 
 
-def _questions_any(instance: Instance, asked: Asked) -> dict[str, str]:
+def _questions_any(instance: Instance, asked: ProveArguments) -> dict[str, str]:
     from spectrace.checker.proving.any_size import ATTEMPTS, prepare
     from spectrace.checker.proving.induction import ask_all, encoding, questions_of, stages
     from spectrace.checker.report.smt2 import files
@@ -146,10 +146,10 @@ def smt2(
 ) -> Files:
     """The queries of a proof by induction, for an instance or for any size.
 
-    seconds: the limit for encoding them and for Z3's answers (None: ANSWERS, for the answers only).  Queries without an answer by
-    then get the status unknown.
+    seconds: the limit for encoding them and for Z3's answers (None: ANSWER_SECONDS, for the answers only).  Queries without an
+    answer by then get the status unknown.
     """
-    return questions(Asked(spec, instance, sizes or {}, timeout=PER_QUESTION, unbounded=unbounded, time_limit=seconds))
+    return questions(ProveArguments(spec, instance, sizes or {}, timeout=PER_QUESTION, unbounded=unbounded, time_limit=seconds))
 
 
 GRAPHS = ("dot", "html", "svg")

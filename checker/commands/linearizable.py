@@ -39,9 +39,13 @@ KINDS = {"counter": int, "element_set": list}  # the type that a read of these o
 QUEUE = "fifo_queue"
 MAX_STATES = 2_000_000  # configurations for each key
 FIRST_TRY, GROWTH = 5_000, 10  # configurations in the first search of each key, and the factor for each retry
-LAST, OPEN, VALUES = 8, 6, 6  # rows shown in a witness: of the prefix, concurrent operations, values
-DRAWN = 40  # linearized operations that a picture shows
-BACK, AHEAD, TRIED = 40, 100, 10  # for `Witness.without`: responses searched before and after the operation, and removals tried
+PREFIX_ROWS, CONCURRENT_ROWS, VALUE_ROWS = 8, 6, 6  # rows shown in a witness: of the prefix, concurrent operations, values
+MAX_DRAWN = 40  # linearized operations that a picture shows
+RESPONSES_BEFORE, RESPONSES_AFTER, MAX_REMOVALS = (
+    40,
+    100,
+    10,
+)  # for `Witness.without`: responses searched before and after the operation, and removals tried
 
 
 Json = bool | int | float | str | Sequence[object] | Mapping[object, object]
@@ -154,7 +158,7 @@ class HistoryAnswer(Answer):
         part, found = self.parts[k], self.found[k]
         at = part.levels[found.level]
         ends = sorted(((s, steps(link)) for s, link in found.ends), key=lambda e: self._rank(part, e[1]))
-        way = self._way(part, found)
+        way = self._longest(part, found)
         row = self._row
         self.object.look_at(part.classes[at.number])
         return Witness(
@@ -162,7 +166,7 @@ class HistoryAnswer(Answer):
             row(part, at.number),
             len(part.operations),
             len(way),
-            [{**row(part, x.number), "state": self.object.state(x.state)} for x in way[-LAST:]],
+            [{**row(part, x.number), "state": self.object.state(x.state)} for x in way[-PREFIX_ROWS:]],
             [row(part, i) for _, _, i, _ in at.pending if i != at.number],
             list(dict.fromkeys(self.object.state(s) for s, _ in ends)),
             self._fitted(part, way, at.number),
@@ -201,11 +205,11 @@ class HistoryAnswer(Answer):
 
     def _helpful(self, part: Part, found: Found) -> list[int]:
         """The operations near the rejected one of which removing any one lets the search get further."""
-        start = max(0, found.level - BACK)
-        until = min(found.level + AHEAD, len(part.levels))
+        start = max(0, found.level - RESPONSES_BEFORE)
+        until = min(found.level + RESPONSES_AFTER, len(part.levels))
         since = part.operations[part.levels[start - 1].number].ret if start else -1
         near = [x.number for x in part.levels[start : found.level + 1] if part.operations[x.number].call > since]
-        return [i for i in near[: -TRIED - 1 : -1] if part.without(found, i, start, until)]
+        return [i for i in near[: -MAX_REMOVALS - 1 : -1] if part.without(found, i, start, until)]
 
     def _row(self, part: Part, i: int) -> dict[str, Any]:
         o = part.operations[i]
@@ -238,10 +242,10 @@ class HistoryAnswer(Answer):
         from spectrace.checker.report.pictures.histories import Timeline
 
         part, found = self.parts[self.bad[0]], self.found[self.bad[0]]
-        at, way = part.levels[found.level], self._way(part, found)
+        at, way = part.levels[found.level], self._longest(part, found)
         self.object.look_at(part.classes[at.number])
         placed = {link.number: (n, self.object.state(link.state)) for n, link in enumerate(way, 1)}
-        shown = {at.number, *(i for _, _, i, _ in at.pending), *(link.number for link in way[-DRAWN:])}
+        shown = {at.number, *(i for _, _, i, _ in at.pending), *(link.number for link in way[-MAX_DRAWN:])}
         bars = []
         for i in sorted(shown, key=lambda i: part.operations[i].call):
             o, row, stuck = part.operations[i], self._row(part, i), i == at.number
@@ -249,10 +253,10 @@ class HistoryAnswer(Answer):
             end = 2 * o.ret + 1 if o.known else None  # an answer and a call at the same time are concurrent
             process = f"process {o.process}"
             bars.append(Bar(process, row["operation"], _span(row), 2 * o.call, end, None if stuck else order, state, stuck))
-        before = self.object.state(way[-DRAWN - 1].state) if len(way) > DRAWN else ""
+        before = self.object.state(way[-MAX_DRAWN - 1].state) if len(way) > MAX_DRAWN else ""
         return Timeline(self.history.name, claim, [facts[0].strip().rpartition(", ")[0]], bars, facts[2:], before)
 
-    def _way(self, part: Part, found: Found) -> list[Link]:
+    def _longest(self, part: Part, found: Found) -> list[Link]:
         """The longest partial linearization."""
         ends = sorted(((s, steps(link)) for s, link in found.ends), key=lambda e: self._rank(part, e[1]))
         return part.order(ends[0][1])
@@ -286,7 +290,7 @@ class HistoryAnswer(Answer):
         counts = f"  {len(h.operations):,} operations{keys}, {h.unknown:,} without a known outcome, {h.failed:,} failed; "
         counts += f"{ways:,} configurations, {self.seconds:.2f} s"
         if w:
-            return [self._cut(x) for x in [f"REJECT  {self._place(w)}", counts, *self._told(w)]]
+            return [self._cut(x) for x in [f"REJECT  {self._place(w)}", counts, *self._witness_lines(w)]]
         if self.verdict == "accept":
             return [f"ACCEPT  {h.name}: linearizable, by {self.names}", counts]
         where = _where(self._key(self.parts[self.bad[0]]))
@@ -300,20 +304,20 @@ class HistoryAnswer(Answer):
             f"{o.get('file', self.history.name)}:{o['return']}{where}: nothing explains `{o['operation']}` by {self.object.name}"
         )
 
-    def _told(self, w: Witness) -> list[str]:
+    def _witness_lines(self, w: Witness) -> list[str]:
         out = ["", "the operation that has no place:", *_table([w.operation])]
         if w.fitted:
             out.append(f"    it would have fitted last right after `{w.fitted['operation']}` of {_span(w.fitted)}")
-        shown = w.states[:VALUES]
-        more = f" or {len(w.states) - VALUES} others" if len(w.states) > VALUES else ""
+        shown = w.states[:VALUE_ROWS]
+        more = f" or {len(w.states) - VALUE_ROWS} others" if len(w.states) > VALUE_ROWS else ""
         out += ["", "possible when it was to take effect:", f"    {' or '.join(shown)}{more}"]
         longest = f"the longest order that is explained has {w.length:,} of {w.of:,} operations; its end:"
         out += ["", longest, *_table(w.prefix)] if w.prefix else []
         if w.concurrent:
-            over = len(w.concurrent) - OPEN
-            out += ["", "concurrent with it, not answered yet:", *_table(w.concurrent[:OPEN])]
+            over = len(w.concurrent) - CONCURRENT_ROWS
+            out += ["", "concurrent with it, not answered yet:", *_table(w.concurrent[:CONCURRENT_ROWS])]
             out += [f"    and {over} more"] if over > 0 else []
-        out += ["", "it would go on without any one of:", *_table(w.without[:OPEN])] if w.without else []
+        out += ["", "it would go on without any one of:", *_table(w.without[:CONCURRENT_ROWS])] if w.without else []
         where = "" if w.key is None or isinstance(w.key, list) else f"{w.key}="
         told = f"nobody had written {w.first}: if it was there at first, say --initial {where}{w.first}, or --any-initial"
         out += ["", told] if w.first else []
@@ -348,7 +352,8 @@ def _table(rows: list[dict[str, Any]]) -> list[str]:
 
 def _where(key: Any) -> str:
     if isinstance(key, list):
-        return f", keys {', '.join(map(_json, key[:VALUES]))}{f' and {len(key) - VALUES} more' if len(key) > VALUES else ''}"
+        more = f" and {len(key) - VALUE_ROWS} more" if len(key) > VALUE_ROWS else ""
+        return f", keys {', '.join(map(_json, key[:VALUE_ROWS]))}{more}"
     return "" if key is None else f", key {_json(key)}"
 
 

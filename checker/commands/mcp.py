@@ -20,7 +20,7 @@ from spectrace.checker.settings import duration
 if TYPE_CHECKING:
     from mcp.server.mcpserver import MCPServer
 
-LINES = 400  # maximum lines of an explanation
+MAX_LINES = 400  # maximum lines of an explanation
 ABOUT = """Checks specs of distributed protocols.  Call `guide` before you write one: the language is neither Python nor TLA+.
 
 - A `spec` is the path of a file, the name of a shipped protocol, or the whole text of a spec.
@@ -88,7 +88,7 @@ def server(seconds: str = "60s") -> MCPServer[Any]:
         """A counterexample with all that each step changes and sends, and why the property is false at its end."""
         done = await run("check", spec, flags=[*chosen(instance, sizes, faults), *limit])
         lines = (done.stdout + done.stderr).decode().splitlines()
-        return "\n".join(lines[:LINES] + [f"… {len(lines) - LINES} lines left out"] * (len(lines) > LINES))
+        return "\n".join(lines[:MAX_LINES] + [f"… {len(lines) - MAX_LINES} lines left out"] * (len(lines) > MAX_LINES))
 
     @found.tool()
     async def scenario(

@@ -20,14 +20,14 @@ from spectrace.checker.conformance.explaining.itf import is_itf
 from spectrace.checker.conformance.explaining.validate import Validation, binding_beside
 from spectrace.checker.conformance.logs.lines import Line, Log
 from spectrace.checker.conformance.mutation.mutants import KINDS, Sampler
-from spectrace.checker.conformance.mutation.mutate import NEAR, Mutation, Outcome, Score, run_mutants, scores
+from spectrace.checker.conformance.mutation.mutate import NEAR_EVENTS, Mutation, Outcome, Score, run_mutants, scores
 from spectrace.checker.conformance.mutation.validators import LogValidator, RecordValidator, Validator
 from spectrace.checker.conformance.records.record import Replay, beginning, is_header, is_record, ordered
 from spectrace.checker.core.model import Model
 from spectrace.checker.errors import Mistake
 from spectrace.checker.settings import nearest
 
-WORST, SHOWN = 15, 12  # maximum rows of fields, and of examples
+MAX_FIELDS, MAX_EXAMPLES = 15, 12  # maximum rows of fields, and of examples
 
 
 class Scores(Answer):
@@ -63,8 +63,8 @@ class Scores(Answer):
         }
 
     def _farthest(self) -> list[Outcome]:
-        far = [o for o in self.outcomes if o.is_ == "rejected" and o.distance > NEAR]
-        return sorted(far, key=lambda o: -o.distance)[:SHOWN]
+        far = [o for o in self.outcomes if o.is_ == "rejected" and o.distance > NEAR_EVENTS]
+        return sorted(far, key=lambda o: -o.distance)[:MAX_EXAMPLES]
 
     # ── text ──
 
@@ -76,14 +76,15 @@ class Scores(Answer):
             f"that are not equivalent are rejected",
             f"  {whole.rejected:,} of {whole.all:,} in all; {self.count:,} lines, seed {self.seed}, {self.seconds:.1f} s{rate}",
             "",
-            f"  {'':12}{'mutants':>9}{'rejected':>10}{'at it':>8}{f'within {NEAR}':>10}{'same':>7}{'explained':>11}{'unread':>8}",
+            f"  {'':12}{'mutants':>9}{'rejected':>10}{'at it':>8}{f'within {NEAR_EVENTS}':>10}"
+            f"{'same':>7}{'explained':>11}{'unread':>8}",
         ]
         out += [_row(k, s) for k, s in scores(self.outcomes, lambda o: o.mutant.kind).items()]
         weak = sorted(((s.rejected / s.all, k, s) for k, s in self._fields().items() if s.rejected < s.all), key=lambda x: x[:2])
         if weak:
-            wide = max(len(f"{e}: {f}") for _, (e, f), _ in weak[:WORST])
+            wide = max(len(f"{e}: {f}") for _, (e, f), _ in weak[:MAX_FIELDS])
             out += ["", "fields whose changes are noticed least:"]
-            out += [f"  {f'{e}: {f}':{wide}}  {_told(s)}" for _, (e, f), s in weak[:WORST]]
+            out += [f"  {f'{e}: {f}':{wide}}  {_summary(s)}" for _, (e, f), s in weak[:MAX_FIELDS]]
         return [cut(x) for x in out + self._examples()]
 
     def _examples(self) -> list[str]:
@@ -103,20 +104,20 @@ def _percent(part: int, whole: int) -> str:
 
 
 def _row(kind: str, s: Score) -> str:
-    at, near = (_percent(s.within(n), s.rejected) for n in (0, NEAR))
+    at, near = (_percent(s.within(n), s.rejected) for n in (0, NEAR_EVENTS))
     same, explained, unread = (s.counts[x] for x in ("same", "explained", "unread"))
     return f"  {kind:12}{s.all:9,}{_percent(s.rejected, s.all):>10}{at:>8}{near:>10}{same:7,}{explained:11,}{unread:8,}"
 
 
-def _told(s: Score) -> str:
+def _summary(s: Score) -> str:
     rest = ", ".join(f"{s.counts[x]:,} {x}" for x in ("explained", "same", "unread", "inconclusive") if s.counts[x])
     return f"{s.rejected:,} of {s.all:,} rejected, {rest}"
 
 
 def _spread(outcomes: list[Outcome]) -> list[Outcome]:
-    """One outcome for each field, at most SHOWN."""
+    """One outcome for each field, at most MAX_EXAMPLES."""
     first = {(o.title, o.mutant.field): o for o in reversed(outcomes)}
-    return sorted(first.values(), key=lambda o: (o.mutant.file, o.mutant.at))[:SHOWN]
+    return sorted(first.values(), key=lambda o: (o.mutant.file, o.mutant.at))[:MAX_EXAMPLES]
 
 
 def _example(o: Outcome) -> str:
@@ -158,7 +159,7 @@ def mutate(
             raise Mistake(f"--kinds {k}: no such mutants", nearest(str(k), KINDS) or f"there are {', '.join(KINDS)}")
     arguments.check_numbers(1, limit=limit, horizon=horizon)
     arguments.check_numbers(0, seed=seed)
-    arguments.check_numbers(1, arguments.THREADS, jobs=jobs)
+    arguments.check_numbers(1, arguments.MAX_THREADS, jobs=jobs)
     started, names = time.perf_counter(), arguments.paths(traces=traces)
     model, logs = model_of(spec), [Log(t) for t in names]
     with binding_errors(model, given=True):

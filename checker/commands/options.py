@@ -9,7 +9,7 @@ from typing import Annotated
 from typer import Argument, Option
 
 from spectrace.checker.answer import Answer, Line
-from spectrace.checker.arguments import THREADS
+from spectrace.checker.arguments import MAX_THREADS
 from spectrace.checker.report.output import elapsed, emit, is_stdout, save, say
 from spectrace.checker.report.text import Ticker
 from spectrace.checker.settings import duration, memory
@@ -35,7 +35,7 @@ Tables = Annotated[
 Html = Annotated[
     Path | None, Option("--html", metavar="FILE", help="Also write a page that shows it in a browser (`-`: to stdout).")
 ]
-Threads = Annotated[int, Option("--threads", metavar="N", help="How many threads.", min=1, max=THREADS)]
+Threads = Annotated[int, Option("--threads", metavar="N", help="How many threads.", min=1, max=MAX_THREADS)]
 Witness = Annotated[str | None, Option("--witness", metavar="NAME", help="Show how a `reachable` property is reached.")]
 MaxMemory = Annotated[str | None, Option("--max-memory", metavar="SIZE", help="Stop at so much memory: 500M, 4G.")]
 TimeLimit = Annotated[str | None, Option("--time-limit", metavar="TIME", help="Stop after so long: 30s, 2m, 1h.")]

@@ -37,13 +37,13 @@ if TYPE_CHECKING:
     from spectrace.checker.report.epr import Epr
 
 Answered = TypeVar("Answered")
-PLAIN = 0.4  # with --find-lemmas: the part of the time for a first proof without new lemmas
-LAST = 10.0  # with --find-lemmas: the most seconds reserved for explaining why that proof fails
+FIRST_PROOF_SHARE = 0.4  # with --find-lemmas: the part of the time for a first proof without new lemmas
+EXPLAIN_SECONDS = 10.0  # with --find-lemmas: the most seconds reserved for explaining why that proof fails
 METHODS = ("induction", "k-induction", "bmc")
 
 
 @dataclass(frozen=True)
-class Asked:
+class ProveArguments:
     """The arguments of `prove`."""
 
     spec: str | Path | Model
@@ -73,7 +73,7 @@ class Asked:
 class Bounded(Answer):
     """The answer of bounded model checking."""
 
-    asked: Asked
+    asked: ProveArguments
     report: Report
 
     @property
@@ -167,7 +167,7 @@ class Bounded(Answer):
         }
 
 
-def head(i: Instance, asked: Asked) -> dict[str, Any]:
+def head(i: Instance, asked: ProveArguments) -> dict[str, Any]:
     """The instance and the method, as data."""
     plain = Plain(i)
     sizes = {n: plain.value(v) for n, v in i.sizes.items()}
@@ -179,7 +179,7 @@ def head(i: Instance, asked: Asked) -> dict[str, Any]:
 class Inductive(Answer):
     """The answer of a proof by induction."""
 
-    asked: Asked
+    asked: ProveArguments
     proof: Proof
     found: Found | None = None
 
@@ -239,7 +239,7 @@ def prove(
     to search for a counterexample to induction.  show="epr": not the proof for any sizes, but its quantifier graph.  faults: more
     than the instance has.  Raises what `bind` does, and Unable if the solver cannot represent the instance."""
     asked = _asked(
-        Asked(
+        ProveArguments(
             with_faults(model_of(spec), instance, faults) if faults else spec,
             instance,
             sizes or {},
@@ -269,12 +269,12 @@ def prove(
     return found
 
 
-def _asked(asked: Asked) -> Asked:
+def _asked(asked: ProveArguments) -> ProveArguments:
     """Checks the arguments.  Raises Mistake."""
     arguments.check_choices(METHODS, method=asked.method)
     arguments.check_numbers(0, depth=asked.depth)
     arguments.check_numbers(1, k=asked.k, max_states=asked.max_states, max_memory=asked.max_memory)
-    arguments.check_numbers(1, arguments.THREADS, jobs=asked.jobs)
+    arguments.check_numbers(1, arguments.MAX_THREADS, jobs=asked.jobs)
     arguments.check_switches(unbounded=asked.unbounded, find_lemmas=asked.find_lemmas, deadlock=asked.deadlock)
     for flag, given in (("--unbounded", asked.unbounded), ("--find-lemmas", asked.find_lemmas)):
         if given and asked.method != "induction":
@@ -288,7 +288,7 @@ def _asked(asked: Asked) -> Asked:
 
 
 @contextmanager
-def _solving(asked: Asked) -> Iterator[None]:
+def _solving(asked: ProveArguments) -> Iterator[None]:
     """Ctrl-C and the memory limit also end solver calls in the block."""
     from spectrace.checker.engines.smt.solve import interrupted_beyond
 
@@ -299,7 +299,7 @@ def _solving(asked: Asked) -> Iterator[None]:
 SIZES = (2, 1, 3, 0)  # tried for sorts and parameters without a value
 
 
-def instance_of(asked: Asked) -> Instance:
+def instance_of(asked: ProveArguments) -> Instance:
     """The instance to prove.  Raises Unable if the time limit comes first."""
     from spectrace.checker.proving.induction import encoding
 
@@ -307,7 +307,7 @@ def instance_of(asked: Asked) -> Instance:
         return _bound(asked)
 
 
-def _bound(asked: Asked) -> Instance:
+def _bound(asked: ProveArguments) -> Instance:
     """Binds the instance.  With --unbounded and a spec without instances, any valid sizes will do."""
     model = model_of(asked.spec)
     if not asked.unbounded or model.instances:
@@ -320,7 +320,7 @@ def _bound(asked: Asked) -> Instance:
     return bind(model, None, {**asked.sizes, **dict.fromkeys(missing, SIZES[-1])})
 
 
-def _inductive(asked: Asked, instance: Instance) -> Inductive:
+def _inductive(asked: ProveArguments, instance: Instance) -> Inductive:
     from spectrace.checker.proving.induction import Attempt, has_room, prove
 
     instance, enough = tried(instance)
@@ -330,7 +330,7 @@ def _inductive(asked: Asked, instance: Instance) -> Inductive:
     return found
 
 
-def settings_of(asked: Asked) -> Settings:
+def settings_of(asked: ProveArguments) -> Settings:
     from spectrace.checker.proving.induction import Settings
 
     k = asked.k if asked.method == "k-induction" else 1
@@ -339,25 +339,25 @@ def settings_of(asked: Asked) -> Settings:
     )
 
 
-def _found(asked: Asked, instance: Instance, attempt: type[Attempt]) -> Inductive:
+def _found(asked: ProveArguments, instance: Instance, attempt: type[Attempt]) -> Inductive:
     """A proof, with new lemmas if it needs them.  If none are found, the result of the attempt without them."""
     from spectrace.checker.proving.lemmas.find import SECONDS, Finder, Found
 
     settings = settings_of(asked)
     end = settings.end or time.perf_counter() + SECONDS
     limit = max(end - time.perf_counter(), 0.0)
-    plain = attempt(instance, replace(settings, end=end - limit * (1 - PLAIN)))
+    plain = attempt(instance, replace(settings, end=end - limit * (1 - FIRST_PROOF_SHARE)))
     if plain.ask() and plain.proof.verdict is Verdict.HOLDS:
         return Inductive(asked, plain.proof, Found(proof=plain.proof))
     left = end - time.perf_counter()
-    found = Finder(instance, replace(settings, end=None), asked.unbounded, left - min(LAST, left / 3)).run()
+    found = Finder(instance, replace(settings, end=None), asked.unbounded, left - min(EXPLAIN_SECONDS, left / 3)).run()
     if found.proof is not None:
         return Inductive(asked, found.proof, found)
     proof = plain.finish(end)
     return Inductive(asked, proof, Found(proof=proof) if proof.verdict is Verdict.HOLDS else found)
 
 
-def _any_size(asked: Asked, instance: Instance) -> Inductive:
+def _any_size(asked: ProveArguments, instance: Instance) -> Inductive:
     from spectrace.checker.proving.any_size import AttemptAny, prove_any
 
     if asked.find_lemmas:
@@ -365,7 +365,7 @@ def _any_size(asked: Asked, instance: Instance) -> Inductive:
     return Inductive(asked, without_sizes(instance, lambda: prove_any(instance, settings_of(asked))))
 
 
-def _quantifiers(asked: Asked, instance: Instance) -> Epr:
+def _quantifiers(asked: ProveArguments, instance: Instance) -> Epr:
     from spectrace.checker.proving.any_size import prepare
     from spectrace.checker.proving.induction import encoding
     from spectrace.checker.report.epr import epr
@@ -396,7 +396,7 @@ def encodable(work: Callable[[], Answered]) -> Answered:
         raise Unable(f"the solver cannot represent this instance: {why}", hint) from why
 
 
-def _bounded(asked: Asked, instance: Instance, progress: Callable[[Progress], None] | None) -> Bounded:
+def _bounded(asked: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None) -> Bounded:
     from spectrace.checker.engines.smt.bmc import check
 
     if rooms_of(instance):  # unused capacity slows the solver down, so find tight sizes first

@@ -40,7 +40,7 @@ COMMON = ("spec", "file", "instance", "sizes", "property", "message", "place", "
 
 
 ENGINES = ("native", "python")
-STARTS = 1_000  # random initial states, where there are too many to list
+INITIAL_SAMPLE = 1_000  # random initial states, where there are too many to list
 
 
 class Walks(Sequence[Trace]):
@@ -244,7 +244,7 @@ def _walked(
         from spectrace.checker.engines.native.random_walks import Walker as Native
 
         def some() -> list[State]:
-            return Walker(instance, seed, deadlock).some_initial(STARTS)
+            return Walker(instance, seed, deadlock).some_initial(INITIAL_SAMPLE)
 
         with suppress(Unable), representable():
             native = Native(instance, seed, depth, deadlock, weights, some)

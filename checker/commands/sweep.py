@@ -49,7 +49,7 @@ def sweep(
     ones are run the next time (default: for a file, the one beside it with the ending .sqlite).  retry: run again what failed.
     ray: the address of a Ray cluster that runs them, or "local".  progress: is called with the number of finished runs, the
     number of all, and the last one.  Raises Mistake."""
-    arguments.check_numbers(1, arguments.THREADS, jobs=jobs)
+    arguments.check_numbers(1, arguments.MAX_THREADS, jobs=jobs)
     arguments.check_switches(retry=retry)
     return run_plan(read(file), jobs, _store(file, store), retry, progress, ray)
 
@@ -94,9 +94,9 @@ def _results(
             yield results
         return
     from spectrace.checker.distributed.cluster import connected
-    from spectrace.checker.sweeps.elsewhere import Elsewhere
+    from spectrace.checker.sweeps.elsewhere import RemotePool
 
-    with connected(ray, jobs or cores()) as cluster, closing(Elsewhere(cluster, plan.models, jobs).run(tasks)) as results:
+    with connected(ray, jobs or cores()) as cluster, closing(RemotePool(cluster, plan.models, jobs).run(tasks)) as results:
         yield results
 
 

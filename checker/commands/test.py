@@ -94,7 +94,7 @@ def test(
     started = time.perf_counter()
     names = arguments.paths(specs=specs) if specs else []
     arguments.check_switches(slow=slow)
-    arguments.check_numbers(1, arguments.THREADS, threads=threads)
+    arguments.check_numbers(1, arguments.MAX_THREADS, threads=threads)
     (memory,) = arguments.integers(0, max_memory=max_memory)
     limits = Limits(None, None, memory, arguments.seconds(over=True, time_limit=time_limit))
     found = library.several(names)

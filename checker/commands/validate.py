@@ -39,7 +39,7 @@ from spectrace.checker.report.output import is_stdout
 if TYPE_CHECKING:
     from spectrace.checker.report.pictures.behaviour import Behaviour
 
-LINES, WIDTH = 40, 200  # maximum lines of a rejection, and characters of a line
+MAX_LINES, WIDTH = 40, 200  # maximum lines of a rejection, and characters of a line
 
 
 class Validated(Answer):
@@ -151,7 +151,7 @@ class LogAnswer(Validated):
         if self.diagnosis:
             out += self._diagnosis(self.diagnosis)
         out += [f"  warning: {w}" for w in self.warnings()]
-        out = out[:LINES] if self.diagnosis else out
+        out = out[:MAX_LINES] if self.diagnosis else out
         return [cut(x) for x in out] + (self.coverage.lines() if coverage else [])
 
     def _scope(self) -> str:

@@ -28,13 +28,13 @@ from spectrace.checker.verdict import Limits
 from spectrace.checker.weakening.changes import KINDS, changes
 
 if TYPE_CHECKING:
-    from spectrace.checker.engines.native.variants import Seen
+    from spectrace.checker.engines.native.variants import Observed
     from spectrace.checker.weakening.trials import Trial
 
 MAX_STATES = 100_000
 VERDICTS = ("noticed", "unnoticed", "same", "undecided")
-LISTED = 15  # changes listed in each section of the text
-SHOWN = 3  # only this many last steps of an example are shown
+MAX_LISTED = 15  # changes listed in each section of the text
+EXAMPLE_STEPS = 3  # only this many last steps of an example are shown
 
 
 class Weakening(Answer):
@@ -103,8 +103,8 @@ class Weakening(Answer):
             ("unnoticed, and the protocol can do more:", [t for t in self.unnoticed if t.more]),
             ("unnoticed, and it does less, or takes other steps:", [t for t in self.unnoticed if not t.more]),
         ):
-            out += ["", title, *(line for t in found[:LISTED] for line in _rows(t, i.model.source.name))] if found else []
-            out += [f"  and {len(found) - LISTED:,} more, which --json lists"] if len(found) > LISTED else []
+            out += ["", title, *(line for t in found[:MAX_LISTED] for line in _rows(t, i.model.source.name))] if found else []
+            out += [f"  and {len(found) - MAX_LISTED:,} more, which --json lists"] if len(found) > MAX_LISTED else []
         return [*out, "", "how many changes each property notices:", *self._properties()]
 
     def _properties(self) -> list[str]:
@@ -114,7 +114,7 @@ class Weakening(Answer):
 
 def _rows(t: Trial, file: str) -> list[str]:
     edit, steps = t.change.edit, report.count(len(t.steps), "step")
-    last = "; ".join(["…"] * (len(t.steps) > SHOWN) + t.steps[-SHOWN:])
+    last = "; ".join(["…"] * (len(t.steps) > EXAMPLE_STEPS) + t.steps[-EXAMPLE_STEPS:])
     example = [f"      new after {steps}: {last}"] if t.steps else []
     return [f"  {file}:{edit.span.line}  {t.change.where}: {edit.text}", *example]
 
@@ -193,7 +193,7 @@ def weaken(
     return Weakening(bound, done, len(todo), stopped, time.perf_counter() - started)
 
 
-def _check_original(instance: Instance, seen: Seen) -> None:
+def _check_original(instance: Instance, seen: Observed) -> None:
     """Raises Mistake if the unchanged instance has a violation or too many states."""
     name, model = f"{instance.model.name} · {instance.name}", instance.model
     if seen.false:

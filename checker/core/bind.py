@@ -9,7 +9,7 @@ from spectrace.checker.core.actions import Actions
 from spectrace.checker.core.binder import Binder, is_all, most_listed, work
 from spectrace.checker.core.bounds import cutting
 from spectrace.checker.core.cuts import cutting_steps
-from spectrace.checker.core.depth import BOUND, at_most
+from spectrace.checker.core.depth import BIND_DEPTH, at_most
 from spectrace.checker.core.discard import Discard, discarding
 from spectrace.checker.core.faults import Faults
 from spectrace.checker.core.hiding import hiding
@@ -41,7 +41,7 @@ def bind(
     decl = declaration(model, name)
     model = hiding(model.carried(decl), decl.hidden)
     try:
-        with at_most(BOUND):
+        with at_most(BIND_DEPTH):
             sizes = sizes_of(model, decl, overrides or {})
             for sort in model.sorts:
                 if largest is not None and sizes[sort] > largest:

@@ -9,12 +9,12 @@ import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-READ, BOUND, ROOM = 900, 1800, 6000  # recursion limits: to read a spec, to bind it, for all later passes
+READ_DEPTH, BIND_DEPTH, PASS_DEPTH = 900, 1800, 6000  # recursion limits: to read a spec, to bind it, for all later passes
 
 
 @contextmanager
 def at_most(calls: int) -> Iterator[None]:
-    """Limits the nested calls within the block; more raise RecursionError.  Afterwards the limit is at least ROOM."""
+    """Limits the nested calls within the block; more raise RecursionError.  Afterwards the limit is at least PASS_DEPTH."""
     before, frame = sys.getrecursionlimit(), sys._getframe()
     depth = 1
     while frame.f_back is not None:
@@ -23,4 +23,4 @@ def at_most(calls: int) -> Iterator[None]:
     try:
         yield
     finally:
-        sys.setrecursionlimit(max(before, ROOM))
+        sys.setrecursionlimit(max(before, PASS_DEPTH))

@@ -12,7 +12,7 @@ Local = tuple[Value, ...]  # the values of a process's variables
 
 
 @dataclass(frozen=True)
-class Forgetful:
+class ProcessReduction:
     """The reduction for one process.  `me`: its identity, None for a single process.  `states` maps each local state to its
     representative and the messages that the process can still use."""
 
@@ -26,7 +26,7 @@ class Forgetting:
     """`kinds`: the messages that are removed when no process can use them.  `exact`: steps that change nothing are kept, too, so
     that a state without steps is a deadlock."""
 
-    processes: tuple[Forgetful, ...]
+    processes: tuple[ProcessReduction, ...]
     kinds: frozenset[str]
     exact: bool
     networks: frozenset[str]  # the variables with messages of these kinds

@@ -11,13 +11,13 @@ from dataclasses import dataclass
 from itertools import islice, pairwise
 from operator import eq
 
-from spectrace.checker.core.liveness import Promise
+from spectrace.checker.core.liveness import FairnessCondition
 
-TRIED = 300  # the most stems for which a cycle is searched
-LOOKED = 50_000  # stop looking for a shorter lasso after this many steps
+MAX_STEMS = 300  # the most stems for which a cycle is searched
+MAX_SEARCH_STEPS = 50_000  # stop looking for a shorter lasso after this many steps
 
-Steps = Callable[[int], Iterable[tuple[int | None, frozenset[Promise]]]]
-Way = list[tuple[int, frozenset[Promise]]]  # the states of a path, each with the promises that the step to it keeps
+Steps = Callable[[int], Iterable[tuple[int | None, frozenset[FairnessCondition]]]]
+Way = list[tuple[int, frozenset[FairnessCondition]]]  # the states of a path, each with the promises that the step to it keeps
 
 
 @dataclass
@@ -28,7 +28,7 @@ class Lasso:
 
     stem: list[int]
     cycle: Way
-    fair: dict[Promise, tuple[str, int]]
+    fair: dict[FairnessCondition, tuple[str, int]]
 
 
 def ways(start: Iterable[int], steps: Callable[[int], Iterable[int]], goal: Callable[[int], bool]) -> Iterator[list[int]]:
@@ -72,8 +72,8 @@ def least(stems: Iterable[list[int]], cycle: Callable[[int], Cycle]) -> Lasso | 
     """The shortest lasso with one of these stems, which are sorted by length."""
     best: Lasso | None = None
     looked = 0
-    for stem in islice(stems, TRIED):
-        if best and (looked > LOOKED or len(stem) > len(best.stem) + len(best.cycle)):
+    for stem in islice(stems, MAX_STEMS):
+        if best and (looked > MAX_SEARCH_STEPS or len(stem) > len(best.stem) + len(best.cycle)):
             break
         found = cycle(stem[-1])
         looked += found.looked
@@ -100,7 +100,7 @@ class Cycle:
     ) -> None:
         self.inside, self.visits, self.steps, self.same = inside, visits, steps, same
         self.targets = targets or (lambda n: (target for target, _ in steps(n) if target is not None))
-        self.start, self.way, self.looked = start, list[tuple[int, frozenset[Promise]]](), 0
+        self.start, self.way, self.looked = start, list[tuple[int, frozenset[FairnessCondition]]](), 0
         while missing := self._missing():
             self._go(missing)
             if not self._missing():
@@ -110,13 +110,13 @@ class Cycle:
     def states(self) -> list[int]:
         return [self.start, *(n for n, _ in self.way)]
 
-    def _possible(self, n: int) -> frozenset[Promise]:
+    def _possible(self, n: int) -> frozenset[FairnessCondition]:
         return frozenset(p for _, promises in self.steps(n) for p in promises)
 
-    def _missing(self) -> list[Callable[[int, frozenset[Promise], int], bool]]:
+    def _missing(self) -> list[Callable[[int, frozenset[FairnessCondition], int], bool]]:
         """The requirements that the path does not meet yet, each as a test: does a step (from, promises, to) meet it?"""
         states = self.states
-        wanted: list[Callable[[int, frozenset[Promise], int], bool]] = []
+        wanted: list[Callable[[int, frozenset[FairnessCondition], int], bool]] = []
         if not any(map(self.visits, states)):
             wanted.append(lambda _, __, to: self.visits(to))
         taken = frozenset(p for _, promises in self.way for p in promises)
@@ -128,11 +128,11 @@ class Cycle:
                 wanted.append(lambda _, promises, to, p=p: p in promises or p not in self._possible(to))  # type: ignore[misc]
         return wanted
 
-    def _go(self, missing: list[Callable[[int, frozenset[Promise], int], bool]]) -> None:
+    def _go(self, missing: list[Callable[[int, frozenset[FairnessCondition], int], bool]]) -> None:
         """Extends the path to the nearest step that meets a requirement; of several, the one that meets most."""
         here = self.states[-1]
-        before: dict[int, tuple[int, frozenset[Promise]] | None] = {here: None}
-        level, best = [here], (0, here, here, frozenset[Promise]())
+        before: dict[int, tuple[int, frozenset[FairnessCondition]] | None] = {here: None}
+        level, best = [here], (0, here, here, frozenset[FairnessCondition]())
         while level and not best[0]:
             following = []
             for n in level:
@@ -152,7 +152,7 @@ class Cycle:
         self._walk(before, n)
         self.way.append((target, promises))
 
-    def _walk(self, before: dict[int, tuple[int, frozenset[Promise]] | None], to: int) -> None:
+    def _walk(self, before: dict[int, tuple[int, frozenset[FairnessCondition]] | None], to: int) -> None:
         way: Way = []
         while (last := before[to]) is not None:
             way.append((to, last[1]))
@@ -171,10 +171,10 @@ class Cycle:
             if self.inside(target):
                 yield target
 
-    def fair(self) -> dict[Promise, tuple[str, int]]:
+    def fair(self) -> dict[FairnessCondition, tuple[str, int]]:
         """Why each promise is kept, see Lasso."""
         states = self.states
-        found: dict[Promise, tuple[str, int]] = {}
+        found: dict[FairnessCondition, tuple[str, int]] = {}
         for p in sorted(frozenset().union(*map(self._possible, states)), key=lambda p: p.order):
             step = next((i for i, (_, promises) in enumerate(self.way) if p in promises), None)
             if step is not None:

@@ -37,8 +37,8 @@ from spectrace.checker.source import Span
 
 WORD = 64
 MASK_BITS = 1 << 16  # the widest mask for a set
-MOST_BITS = 4096  # of a number
-MOST_WORDS = 1 << 23  # of a state
+MAX_BITS = 4096  # of a number
+MAX_WORDS = 1 << 23  # of a state
 
 
 @dataclass(frozen=True)
@@ -200,8 +200,8 @@ def _round(bits: int) -> int:
 
 def _scalar(n: int) -> Layout:
     bits = (n - 1).bit_length() if n else 0
-    if bits > MOST_BITS:
-        raise TooWide(f"a number of more than {MOST_BITS:,} bits")
+    if bits > MAX_BITS:
+        raise TooWide(f"a number of more than {MAX_BITS:,} bits")
     return Layout("scalar", bits, 1) if bits <= WORD else Layout("scalar", _round(bits), -(-bits // WORD))
 
 
@@ -233,8 +233,8 @@ def place(parts: list[Type | int], whole_words: bool = False) -> tuple[int, int,
     for i in sorted(range(len(parts)), key=lambda i: -sizes[i][0]):
         bits, words = sizes[i]
         if bits > WORD:
-            if len(used) + words > MOST_WORDS:
-                raise TooWide(f"a state of more than {8 * MOST_WORDS >> 20} MB")
+            if len(used) + words > MAX_WORDS:
+                raise TooWide(f"a state of more than {8 * MAX_WORDS >> 20} MB")
             found[i] = Slot(len(used), 0)
             used += [WORD] * words
             continue

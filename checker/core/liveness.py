@@ -21,7 +21,7 @@ Env = dict[str, Value]
 
 
 @dataclass(frozen=True)
-class Promise:
+class FairnessCondition:
     """A fairness condition on an action with certain parameters.  `given`: the process, the parameters and the message (in a fifo
     network: its sender); None: the condition is on all of them together."""
 
@@ -35,14 +35,14 @@ class Promise:
         return self.process or "", self.action, repr(self.given)
 
 
-def kept(instance: Instance, a: Transition, step: Outcome) -> frozenset[Promise]:
+def kept(instance: Instance, a: Transition, step: Outcome) -> frozenset[FairnessCondition]:
     """The fairness conditions that this step satisfies."""
     if not a.fair:
         return frozenset()
     given = tuple(value for _, value in step.choices[: len(a.params) + a.drawn])
     if step.received is not None:
         given += (step.received.values[-1] if instance.network == "fifo" else step.received,)
-    return frozenset(Promise(a.name, a.process, f.strong, None if f.joint else given) for f in a.fair)
+    return frozenset(FairnessCondition(a.name, a.process, f.strong, None if f.joint else given) for f in a.fair)
 
 
 @dataclass
@@ -52,9 +52,9 @@ class Graph:
 
     states: list[State] = field(default_factory=list)
     initial: list[int] = field(default_factory=list)
-    steps: list[list[tuple[int | None, frozenset[Promise], bool]]] = field(default_factory=list)
+    steps: list[list[tuple[int | None, frozenset[FairnessCondition], bool]]] = field(default_factory=list)
 
-    def possible(self, at: int) -> frozenset[Promise]:
+    def possible(self, at: int) -> frozenset[FairnessCondition]:
         """The promises for which a step is enabled in a state."""
         return frozenset(p for _, promises, _ in self.steps[at] for p in promises)
 

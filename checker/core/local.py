@@ -20,7 +20,7 @@ from spectrace.checker.core.model import Model
 from spectrace.checker.core.network import Network
 from spectrace.checker.core.recent import Recent
 from spectrace.checker.core.records import replace
-from spectrace.checker.core.rooms import PLENTY
+from spectrace.checker.core.rooms import UNLIMITED_ROOMS
 from spectrace.checker.core.sizes import check_assumptions, declaration, sizes_of
 from spectrace.checker.core.types import Int, Set, Type, Union
 from spectrace.checker.core.values import Value
@@ -58,7 +58,7 @@ def _bound(model: Model, name: str | None, overrides: dict[str, Value] | None) -
         raise NotRunnable(text, node.span, "put it into a process, which sends messages to the others")
     if not model.processes:
         raise NotRunnable(f"{model.name} has no process to run")
-    model = replace(model, rooms=PLENTY)
+    model = replace(model, rooms=UNLIMITED_ROOMS)
     model = model.carried(declaration(model, name))
     decl = replace(declaration(model, name), faults=(), bound=None, steps=None, view=())
     binder = LocalBinder(model, sizes_of(model, decl, overrides or {}))

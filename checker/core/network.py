@@ -12,7 +12,7 @@ from spectrace.checker.core import ir, types
 from spectrace.checker.core.binder import Binder
 from spectrace.checker.core.instance import Message, Var, check_finite, hidden
 from spectrace.checker.core.records import replace
-from spectrace.checker.core.rooms import LISTED, room
+from spectrace.checker.core.rooms import MAX_UNSIZED_SET, room
 from spectrace.checker.core.subtyping import trim
 from spectrace.checker.core.traversal import statements
 from spectrace.checker.core.values import Bag, Map, Value
@@ -36,7 +36,7 @@ class Network:
         if kind == "set":
             large = []
             # some type will be stored as a list
-            free = capacity is None and any(types.card(m.full) > LISTED for m in infos.values())
+            free = capacity is None and any(types.card(m.full) > MAX_UNSIZED_SET for m in infos.values())
             for m in infos.values():
                 own = self.model.messages[m.name].cap
                 cap = self.binder.capacity(own) if own is not None else None

@@ -50,12 +50,12 @@ def _instances(q: Quant) -> Iterator[Expr]:
 def footprint(state: StateLayout, e: Expr) -> tuple[int, ...]:
     """The bits that an expression depends on, word by word."""
     words = [0] * state.words
-    for word, mask in _looks(state, e):
+    for word, mask in _bits_read(state, e):
         words[word] |= mask
     return tuple(words)
 
 
-def _looks(state: StateLayout, e: Expr) -> Iterator[tuple[int, int]]:
+def _bits_read(state: StateLayout, e: Expr) -> Iterator[tuple[int, int]]:
     match e:
         case Apply(op="index", args=(Read(type=MapOf() as t) as r, Const() as key)) if member(key.value, t.key):
             array = layout(t).array
@@ -67,16 +67,16 @@ def _looks(state: StateLayout, e: Expr) -> Iterator[tuple[int, int]]:
             for i in _ranks(t.elem, x):
                 at = slot.shift + i
                 yield slot.word + at // 64, 1 << at % 64
-            yield from _looks(state, x)
+            yield from _bits_read(state, x)
         case Let(value=Const() | Local() | Fit() | Apply(op="record")):  # the name may stand for an element of a set
-            yield from _looks(state, e.value)
-            yield from _looks(state, subst(e.body, {e.name: e.value}))
+            yield from _bits_read(state, e.value)
+            yield from _bits_read(state, subst(e.body, {e.name: e.value}))
         case Read():
             slot = state.slots[e.var]
             yield from state.extent(state.types[e.var], slot.word, slot.shift)
         case _:
             for p in parts(e):
-                yield from _looks(state, p)
+                yield from _bits_read(state, p)
 
 
 def _ranks(t: Type, x: Expr) -> set[int]:

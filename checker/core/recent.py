@@ -9,14 +9,14 @@ from typing import Generic, TypeVar
 from spectrace.checker.core.model import Model
 
 T = TypeVar("T")
-KEPT = 8
+CACHE_SIZE = 8
 
 
 class Recent(Generic[T]):
     """A cache keyed by the identity of a model and the `repr` of the other inputs (`repr` distinguishes 1 from True)."""
 
     def __init__(self) -> None:
-        self.kept: deque[tuple[Model, str, T]] = deque(maxlen=KEPT)
+        self.kept: deque[tuple[Model, str, T]] = deque(maxlen=CACHE_SIZE)
 
     def get(self, model: Model, given: object, make: Callable[[], T]) -> T:
         key = repr(given)

@@ -5,7 +5,7 @@ the number of different arguments; beyond it stands a fault.  Types narrow with 
 with 0..4), and if a condition is constant, only one branch is unfolded.
 
 If that is too deep, as for `seq[T]` or `int`, the depth becomes a size that the spec leaves out (rooms.py).  With unlimited rooms
-(PLENTY) the definition is called instead of unfolded (functions.py).
+(UNLIMITED_ROOMS) the definition is called instead of unfolded (functions.py).
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from spectrace.checker.core.functions import Function
 from spectrace.checker.core.model import Def
 from spectrace.checker.core.operators.table import apply, fresh, number
 from spectrace.checker.core.records import Same, replace
-from spectrace.checker.core.rooms import DEPTH, EVERY, LARGEST, PLENTY, Room, room
+from spectrace.checker.core.rooms import DEFAULT_KEY, DEPTH, MAX_MAGNITUDE, UNLIMITED_ROOMS, Room, room
 from spectrace.checker.core.sharing import shared
 from spectrace.checker.core.traversal import free, parts, reads, rebuilt
 from spectrace.checker.core.typed import fit
@@ -105,7 +105,7 @@ class Unfolding:
         if not too_deep and (found := self._tried(e, d, args, None)) is not None:
             return found
         self.depths[d.name] = depth
-        found = self._function(d, args) if EVERY in self.binder.model.rooms else self._tried(e, d, args, depth)
+        found = self._function(d, args) if DEFAULT_KEY in self.binder.model.rooms else self._tried(e, d, args, depth)
         if found is None:
             text = f"`{ir.base_name(d.name)}` calls itself too often here, perhaps without end"
             hint = f"{MAX_CALLS:,} calls can be written out, {MAX_DEPTH} deep; a variable (a ghost) can keep the result instead"
@@ -189,9 +189,9 @@ def _roomy(t: types.Type) -> types.Type:
     """The type with practically unlimited sizes where it has none."""
     match t := types.rebuild(t, _roomy):
         case types.Int(None, None):
-            return types.Int(-LARGEST, LARGEST - 1)
+            return types.Int(-MAX_MAGNITUDE, MAX_MAGNITUDE - 1)
         case types.Seq(_, None) | types.BagOf(_, None):
-            return replace(t, cap=PLENTY[EVERY])
+            return replace(t, cap=UNLIMITED_ROOMS[DEFAULT_KEY])
     return t
 
 

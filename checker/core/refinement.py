@@ -14,7 +14,7 @@ from itertools import pairwise
 from spectrace.checker.core import ir
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Refinement, Transition, Var
-from spectrace.checker.core.liveness import Graph, Promise, endless, graph, kept
+from spectrace.checker.core.liveness import FairnessCondition, Graph, endless, graph, kept
 from spectrace.checker.core.meaning import Outcome, State, World, evaluate, successors
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.records import replace
@@ -109,28 +109,28 @@ def violation(instance: Instance, r: Refinement) -> list[State] | None:
 
 
 @dataclass(frozen=True)
-class Neglect:
+class FairnessViolation:
     """A fairness condition of the abstract protocol that a fair behaviour violates.
 
     The behaviour leads through the `whole` graph to one of `parts` and stays there.  From then on it takes only steps of `graph`,
     which lacks the steps that satisfy the condition, and visits a state of `visits` infinitely often.
     """
 
-    promise: Promise
+    promise: FairnessCondition
     whole: Graph
     graph: Graph
     parts: list[set[int]]
     visits: set[int]
 
 
-class Promises:
+class AbstractFairness:
     """The fairness conditions of the abstract protocol that its steps meet."""
 
     def __init__(self, r: Refinement) -> None:
         self.refinement = r
-        self._known: dict[frozenset[tuple[str, Value]], list[tuple[State, frozenset[Promise]]]] = {}
+        self._known: dict[frozenset[tuple[str, Value]], list[tuple[State, frozenset[FairnessCondition]]]] = {}
 
-    def steps(self, state: State) -> list[tuple[State, frozenset[Promise]]]:
+    def steps(self, state: State) -> list[tuple[State, frozenset[FairnessCondition]]]:
         """The steps to other states."""
         key, r = frozenset(state.items()), self.refinement
         if key not in self._known:
@@ -138,29 +138,29 @@ class Promises:
             self._known[key] = [(o.state, promises) for o, promises in found if o.state not in (None, state)]
         return self._known[key]
 
-    def possible(self, state: State) -> frozenset[Promise]:
+    def possible(self, state: State) -> frozenset[FairnessCondition]:
         return frozenset(p for _, promises in self.steps(state) for p in promises)
 
-    def met(self, before: State, after: State) -> frozenset[Promise]:
+    def met(self, before: State, after: State) -> frozenset[FairnessCondition]:
         return frozenset(p for s, promises in self.steps(before) if s == after for p in promises)
 
 
-def broken(instance: Instance, r: Refinement, cycle: list[State]) -> list[Promise]:
+def broken(instance: Instance, r: Refinement, cycle: list[State]) -> list[FairnessCondition]:
     """The abstract fairness conditions that are violated if this cycle repeats forever.  The last state of the cycle equals the
     first; a single state means stuttering."""
-    promises, images = Promises(r), [mapped(instance, r, s) for s in cycle]
+    promises, images = AbstractFairness(r), [mapped(instance, r, s) for s in cycle]
     possible = [promises.possible(s) for s in images]
-    met = frozenset[Promise]().union(*(promises.met(a, b) for a, b in pairwise(images)))
+    met = frozenset[FairnessCondition]().union(*(promises.met(a, b) for a, b in pairwise(images)))
     strong = {p for found in possible for p in found if p.strong}
     return sorted((strong | frozenset.intersection(*possible)) - met, key=lambda p: p.order)
 
 
-def neglected(instance: Instance, r: Refinement) -> Neglect | None:
+def neglected(instance: Instance, r: Refinement) -> FairnessViolation | None:
     """A fairness condition of the abstract protocol that some fair behaviour breaks, if there is one."""
-    concrete, promises = graph(instance), Promises(r)
+    concrete, promises = graph(instance), AbstractFairness(r)
     images = [mapped(instance, r, s) for s in concrete.states]
     possible = [promises.possible(s) for s in images]
-    for p in sorted(frozenset[Promise]().union(*possible), key=lambda p: p.order):
+    for p in sorted(frozenset[FairnessCondition]().union(*possible), key=lambda p: p.order):
         without = Graph(concrete.states, concrete.initial)
         for n, steps in enumerate(concrete.steps):
             without.steps.append(
@@ -173,5 +173,5 @@ def neglected(instance: Instance, r: Refinement) -> Neglect | None:
         everything = set(range(len(images)))
         parts = list(endless(everything if p.strong else enabled, without, enabled))
         if parts:
-            return Neglect(p, concrete, without, parts, enabled)
+            return FairnessViolation(p, concrete, without, parts, enabled)
     return None

@@ -17,13 +17,13 @@ from spectrace.checker.core.subtyping import variants
 from spectrace.checker.core.tree import kept
 from spectrace.checker.core.values import Sparse, Value
 
-EVERY = ""  # the key of the default for all rooms without an entry
-FIRST, NUMBERS = 16, 64  # the initial rooms, enough for a small search: 16 elements, numbers from -64 to 63
-LISTED = 128  # a set of more possible elements may be stored as a list, which needs a size
-PLENTY: Mapping[str, int] = {EVERY: 1 << 30}  # practically unlimited rooms, for engines that pack no states
-LARGEST = 1 << 62  # the limit of numbers with PLENTY
+DEFAULT_KEY = ""  # the key of the default for all rooms without an entry
+FIRST_ELEMENTS, FIRST_MAGNITUDE = 16, 64  # the initial rooms, enough for a small search: 16 elements, numbers from -64 to 63
+MAX_UNSIZED_SET = 128  # a set of more possible elements may be stored as a list, which needs a size
+UNLIMITED_ROOMS: Mapping[str, int] = {DEFAULT_KEY: 1 << 30}  # practically unlimited rooms, for engines that pack no states
+MAX_MAGNITUDE = 1 << 62  # the limit of numbers with UNLIMITED_ROOMS
 NO_ROOM = "there is no room for"  # prefix of the message of a fault that only means an exceeded room
-LEAST, MOST = "least ", "most "  # prefixes of the room names for the ends of a range
+LOWER_PREFIX, UPPER_PREFIX = "least ", "most "  # prefixes of the room names for the ends of a range
 DEPTH, FIRST_DEPTH = "depth of ", 5  # prefix of the room name for a recursion depth; the initial depth
 
 
@@ -48,7 +48,7 @@ class Room(int):
 
     def note(self, found: dict[str, int], n: int) -> None:
         """Records n in `found` if it is the largest need of this room so far (for the lower end of a range: the smallest)."""
-        worst = min if self.name.startswith(LEAST) else max
+        worst = min if self.name.startswith(LOWER_PREFIX) else max
         found[self.name] = worst(n, found.get(self.name, n))
 
 
@@ -57,15 +57,15 @@ def room(rooms: Mapping[str, int], name: str) -> Room:
     if name in rooms:
         return Room(rooms[name], name)
     if name.startswith(DEPTH):
-        return Room(rooms.get(EVERY, FIRST_DEPTH), name)
-    most, elements = (LARGEST, rooms[EVERY]) if EVERY in rooms else (NUMBERS, FIRST)
-    return Room(-most if name.startswith(LEAST) else most - 1 if name.startswith(MOST) else elements, name)
+        return Room(rooms.get(DEFAULT_KEY, FIRST_DEPTH), name)
+    most, elements = (MAX_MAGNITUDE, rooms[DEFAULT_KEY]) if DEFAULT_KEY in rooms else (FIRST_MAGNITUDE, FIRST_ELEMENTS)
+    return Room(-most if name.startswith(LOWER_PREFIX) else most - 1 if name.startswith(UPPER_PREFIX) else elements, name)
 
 
 def sized(elem: types.Type, t: types.Type, rooms: Mapping[str, int]) -> Room | None:
     """The room for a model-level set type t without a capacity; None if `elem`, its element type here, is small or infinite."""
     try:
-        few = types.card(elem) <= LISTED
+        few = types.card(elem) <= MAX_UNSIZED_SET
     except types.Infinite:
         return None
     return None if few else room(rooms, types.show(t))
@@ -101,9 +101,9 @@ def wider(rooms: Mapping[str, int], needs: Mapping[str, int], times: float = 1.5
 def _more(name: str, n: int, times: float) -> int:
     if name.startswith(DEPTH):  # the number of calls may grow exponentially
         return n + n // 3
-    if name.startswith((LEAST, MOST)):  # whole bits
+    if name.startswith((LOWER_PREFIX, UPPER_PREFIX)):  # whole bits
         bits = int(abs(n) * times).bit_length()
-        return min(n, 0) and -(1 << bits) if name.startswith(LEAST) else (1 << bits) - 1 if n > 0 else 0
+        return min(n, 0) and -(1 << bits) if name.startswith(LOWER_PREFIX) else (1 << bits) - 1 if n > 0 else 0
     return max(n + 1, int(n * times))
 
 
@@ -141,7 +141,7 @@ def needed(v: Value, t: types.Type) -> dict[str, int]:
     rooms = {room.name: int(room) for room in rooms_in(t)}
     if not reached(v, t, found):
         return {}
-    return {name: n for name, n in found.items() if (n < rooms[name] if name.startswith(LEAST) else n > rooms[name])}
+    return {name: n for name, n in found.items() if (n < rooms[name] if name.startswith(LOWER_PREFIX) else n > rooms[name])}
 
 
 def reached(v: Value, t: types.Type, found: dict[str, int]) -> bool:
@@ -174,14 +174,14 @@ def _within(n: int, end: types.Bound, inside: bool, found: dict[str, int]) -> bo
 
 
 __all__ = [
+    "DEFAULT_KEY",
     "DEPTH",
-    "EVERY",
-    "FIRST",
-    "LEAST",
-    "LISTED",
-    "MOST",
+    "FIRST_ELEMENTS",
+    "LOWER_PREFIX",
+    "MAX_UNSIZED_SET",
     "NO_ROOM",
-    "PLENTY",
+    "UNLIMITED_ROOMS",
+    "UPPER_PREFIX",
     "Open",
     "Room",
     "TooNarrow",

@@ -39,7 +39,7 @@ class Line:
 
 
 @dataclass(frozen=True)
-class Way:
+class Candidate:
     """A transition that matches a line if `conds` hold of its parameters and message, and `where` of its choices.  `where`: pairs
     of the name of a choice and a condition."""
 
@@ -104,7 +104,7 @@ def _next(count: ir.Read, value: ir.Expr) -> ir.Assign:
 
 
 def _following(
-    index: int, a: Transition, ways: list[tuple[int, tuple[int, Way]]], loose: list[int], count: ir.Read
+    index: int, a: Transition, ways: list[tuple[int, tuple[int, Candidate]]], loose: list[int], count: ir.Read
 ) -> Transition | None:
     """The transition, restricted to steps that match the next line or occur at a `...`; None if there can be none."""
     mine = [(k, w) for k, (i, w) in ways if i == index]
@@ -170,22 +170,22 @@ def equal(a: ir.Expr, b: ir.Expr) -> ir.Expr:
 # ── which transitions a line describes ───────────────────────────────────────────────────────────────────────────────
 
 
-def ways_of(instance: Instance, e: Event) -> Iterator[tuple[int, Way]]:
+def ways_of(instance: Instance, e: Event) -> Iterator[tuple[int, Candidate]]:
     """The transitions that a line can mean, each with its number."""
     for i, a in enumerate(instance.actions):
         if e.process not in (None, a.process):
             continue
-        found: Way | None = None
+        found: Candidate | None = None
         match e.kind:
             case "action" if a.kind == "action" and ir.base_name(a.name) == e.name:
                 params = [ir.Local(t, n) for n, t in a.params if n != "self"]
-                found = Way(a, (*_itself(e, a), *(equal(params[at], v) for at, v in e.given)), _chosen(e, a))
+                found = Candidate(a, (*_itself(e, a), *(equal(params[at], v) for at, v in e.given)), _chosen(e, a))
             case "handler" if not e.forged and a.kind == "handler" and a.receive and a.receive.message == e.name:
                 found = _handler(instance, e, a)
             case "handler" | "byzantine" if e.forged and a.kind == "byzantine" and a.name.split()[2] == e.name:
                 found = _forged(instance, e, a)
             case "crash" | "stop" if a.kind == e.kind:
-                found = Way(a, _itself(e, a), _chosen(e, a))
+                found = Candidate(a, _itself(e, a), _chosen(e, a))
             case "loss" | "duplication" if a.kind == e.kind:
                 found = _passed(instance, e, a)
         if found:
@@ -205,7 +205,7 @@ def _itself(e: Event, a: Transition) -> tuple[ir.Expr, ...]:
     return (equal(ir.Local(own, "self"), e.identity),) if e.identity is not None and own is not None else ()
 
 
-def _handler(instance: Instance, e: Event, a: Transition) -> Way:
+def _handler(instance: Instance, e: Event, a: Transition) -> Candidate:
     assert a.receive
     m, receive = instance.messages[e.name], a.receive
     fields = [ir.Local(t, n) for n, (_, t) in zip(receive.fields, m.payload.fields, strict=True)]
@@ -213,10 +213,10 @@ def _handler(instance: Instance, e: Event, a: Transition) -> Way:
     if e.sender is not None and m.sender is not None:
         receive = receive if receive.sender else replace(receive, sender="from#scenario")
         conds.append(equal(ir.Local(m.sender, str(receive.sender)), e.sender))
-    return Way(replace(a, receive=receive), tuple(conds), _chosen(e, a))
+    return Candidate(replace(a, receive=receive), tuple(conds), _chosen(e, a))
 
 
-def _forged(instance: Instance, e: Event, a: Transition) -> Way:
+def _forged(instance: Instance, e: Event, a: Transition) -> Candidate:
     """A message of a Byzantine process.  Its fields are the last parameters (core/faults.py)."""
     m = instance.messages[e.name]
     params = [ir.Local(t, n) for n, t in a.params]
@@ -225,10 +225,10 @@ def _forged(instance: Instance, e: Event, a: Transition) -> Way:
     for end in (e.to, e.sender):
         if end is not None and first > 0 and params[first - 1].name != "self":
             conds.append(equal(params[first - 1], end))
-    return Way(a, tuple(conds), _chosen(e, a))
+    return Candidate(a, tuple(conds), _chosen(e, a))
 
 
-def _passed(instance: Instance, e: Event, a: Transition) -> Way | None:
+def _passed(instance: Instance, e: Event, a: Transition) -> Candidate | None:
     """A message that the network loses or duplicates."""
     m = instance.messages[e.name]
     chosen = {ir.base_name(s.name): s for s in statements(a.body) if isinstance(s, ir.Choose)}
@@ -250,7 +250,7 @@ def _passed(instance: Instance, e: Event, a: Transition) -> Way | None:
     wanted += [(fields[names.index(end)], v) for end, v in (("to", e.to), ("from", e.sender)) if v is not None and end in names]
     same = _all(equal(f, v) for f, v in wanted)
     same = both(apply("is", x, attr=m.name), same) if isinstance(x.type, types.Union) else same
-    return Way(a, (), ((s.name, same),))
+    return Candidate(a, (), ((s.name, same),))
 
 
 # ── values ───────────────────────────────────────────────────────────────────────────────────────────────────────────

@@ -11,7 +11,7 @@ from typing import Any
 
 Items = tuple[Any, ...]
 
-SHORT = 32  # shorter sequences are compared each time
+MIN_TRACKED_LENGTH = 32  # shorter sequences are compared each time
 MAX_ANSWERS = 16  # cached results of `common`
 MAX_RECORDS = 512  # of `made`
 MAX_ITEMS = 1 << 20  # in all recorded sequences, approximately
@@ -22,7 +22,7 @@ MADE: dict[int, tuple[Items, Items, int]] = {}
 
 def made(new: Items, old: Items, keep: int) -> None:
     """Records that the first `keep` items of a new sequence are those of an old one."""
-    if type(new) is tuple and len(new) >= SHORT:  # `Shared` sequences track their own prefix
+    if type(new) is tuple and len(new) >= MIN_TRACKED_LENGTH:  # `Shared` sequences track their own prefix
         while len(MADE) >= min(MAX_RECORDS, MAX_ITEMS // len(new) + 1):
             del MADE[next(iter(MADE))]
         MADE.pop(id(new), None)
@@ -33,7 +33,7 @@ def common(a: Items, b: Items) -> int:
     """The length of the common prefix."""
     if (known := MADE.get(id(b))) and known[1] is a and known[2] == min(len(a), len(b)):
         return known[2]
-    if len(a) < SHORT or len(b) < SHORT:
+    if len(a) < MIN_TRACKED_LENGTH or len(b) < MIN_TRACKED_LENGTH:
         return _common(a, b, 0)
     found = RECENT.get((id(a), id(b)))
     if found is None:

@@ -156,13 +156,13 @@ def most(t: types.Type) -> Any:
         return 0 if isinstance(t.elem, types.Unknown) else None
 
 
-SMALL = 4096  # sets of so few possible elements need no capacity
+MAX_UNCAPPED_SET = 4096  # sets of so few possible elements need no capacity
 
 
 def loose(elem: types.Type, cap: Any) -> types.Set:
     """The type of a set that an operator returns, with a capacity only if there are many possible elements."""
     try:
-        return types.Set(elem) if types.card(elem) <= SMALL else trim(elem, cap)
+        return types.Set(elem) if types.card(elem) <= MAX_UNCAPPED_SET else trim(elem, cap)
     except types.Infinite:
         return trim(elem, cap)
 

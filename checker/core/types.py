@@ -17,8 +17,8 @@ from spectrace.checker.core.records import dataclass, replace
 from spectrace.checker.core.tree import Tree, kept
 from spectrace.checker.core.values import Bag, Id, Map, Rec, Sparse, Value
 
-VAST = 1 << 20  # maps from a larger range of integers are Sparse
-FEW = 64  # scalar types keep a list of so many values
+MAX_DENSE_KEYS = 1 << 20  # maps from a larger range of integers are Sparse
+MAX_CACHED_VALUES = 64  # scalar types keep a list of so many values
 Bound = int | Tree | None  # a Tree: an expression over parameters (ir.Expr), which has a value in an instance
 
 
@@ -123,7 +123,12 @@ class MapOf(Type):
 
 def is_vast(t: MapOf) -> bool:
     """Does it have so many keys that its values are `Sparse`?"""
-    return isinstance(t.key, Int) and isinstance(t.key.lo, int) and isinstance(t.key.hi, int) and t.key.hi - t.key.lo >= VAST
+    return (
+        isinstance(t.key, Int)
+        and isinstance(t.key.lo, int)
+        and isinstance(t.key.hi, int)
+        and t.key.hi - t.key.lo >= MAX_DENSE_KEYS
+    )
 
 
 @dataclass(frozen=True)
@@ -258,7 +263,7 @@ def values(t: Type) -> Iterator[Value]:
 def _few(t: Type) -> tuple[Value, ...]:
     """The values of a small scalar type, which parameters and keys need again and again; empty for other types."""
     try:
-        return tuple(_values(t)) if is_scalar(t) and card(t) <= FEW else ()
+        return tuple(_values(t)) if is_scalar(t) and card(t) <= MAX_CACHED_VALUES else ()
     except Infinite:
         return ()
 

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from weakref import ref
 
 Value = Any
-LARGE = 16  # a map with at least this many keys remembers the maps that it was derived from
+MIN_TRACKED_KEYS = 16  # a map with at least this many keys remembers the maps that it was derived from
 REST = "else"  # the printed key for all keys that a sparse map does not list
 
 
@@ -112,7 +112,7 @@ class Map(dict[Value, Value]):
         found = Map(self)
         found._hash = None  # saves an exception in `__hash__`
         dict.__setitem__(found, key, value)
-        if len(self) >= LARGE:
+        if len(self) >= MIN_TRACKED_KEYS:
             found._made = ((ref(self), key), *getattr(self, "_made", ())[:2])
         return found
 
@@ -219,7 +219,7 @@ class Sparse(Map):
         found._lower, found._upper = self._lower, {**self._upper, key: value}
         if value == self.rest and key not in self._lower:
             del found._upper[key]
-        elif len(found._upper) ** 2 > len(self._lower) + LARGE:
+        elif len(found._upper) ** 2 > len(self._lower) + MIN_TRACKED_KEYS:
             found._lower, found._upper = found._merged(found._upper), {}
         found._count = self._count + (value != self.rest) - (key in self)
         found._made = ((ref(self), key), *getattr(self, "_made", ())[:2])

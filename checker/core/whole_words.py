@@ -12,7 +12,7 @@ from spectrace.checker.core.layout import TooWide, layout
 from spectrace.checker.core.records import replace
 from spectrace.checker.core.rooms import Room
 
-SPARE = 1.25  # a room that is rounded down stays above this multiple of the need
+MIN_HEADROOM = 1.25  # a room that is rounded down stays above this multiple of the need
 
 Listed = types.Set | types.Seq | types.BagOf
 
@@ -41,7 +41,7 @@ def _fitted(t: Listed, room: int, need: int) -> int:
     near = range(max(1, room - 2 * how.array.per), room + 2 * how.array.per)
     words = {n: layout(replace(t, cap=n)).words for n in near}
     fewer = max((n for n in near if words[n] < how.words), default=0)
-    return fewer if fewer > need * SPARE else max(n for n in near if words[n] <= how.words)
+    return fewer if fewer > need * MIN_HEADROOM else max(n for n in near if words[n] <= how.words)
 
 
 __all__ = ["fitted"]

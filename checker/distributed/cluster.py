@@ -21,8 +21,8 @@ from spectrace.checker.errors import Mistake
 
 LOCAL = "local"
 HERE = "127.0.0.1"
-FEWEST = 2  # minimum number of workers in a private cluster
-STORE = 256 << 20  # bytes in the object store of a private cluster
+MIN_WORKERS = 2  # minimum number of workers in a private cluster
+STORE_BYTES = 256 << 20  # bytes in the object store of a private cluster
 ANSWER_SECONDS = 10.0  # timeout for connecting to a cluster
 READY_SECONDS = 60.0  # timeout for its machines to respond
 MISSING = Mistake("Ray is not installed", "python -m pip install 'spectrace[ray]'")
@@ -61,7 +61,7 @@ class Cluster:
 @contextmanager
 def connected(address: str, workers: int) -> Iterator[Cluster]:
     """Connects to HOST:PORT, or with `local` starts a private cluster of `workers` workers (at least 2).  Raises Mistake."""
-    ray, workers = _ray(address), max(FEWEST, workers)
+    ray, workers = _ray(address), max(MIN_WORKERS, workers)
     if ray.is_initialized():  # by the program that calls the library
         yield _checked(ray, 0)
         return
@@ -83,7 +83,7 @@ def _start(ray: Any, address: str, workers: int, folder: str | None) -> None:
         if folder is None:
             ray.init(address, **quiet)
             return
-        settings = {"num_cpus": workers, "num_gpus": 0, "include_dashboard": False, "object_store_memory": STORE}
+        settings = {"num_cpus": workers, "num_gpus": 0, "include_dashboard": False, "object_store_memory": STORE_BYTES}
         with without_reports(import_module("ray._private.node").Node):
             ray.init(LOCAL, _node_ip_address=HERE, _temp_dir=folder, **settings, **quiet)
     except ConnectionError as why:

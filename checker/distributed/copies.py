@@ -21,7 +21,7 @@ from spectrace.checker.files import flush, replace
 
 GROWING = ("sorted", "index")  # append-only files
 HEAD = "checkpoint.json"  # records how much of each is valid
-READ = 512  # blocks that are read at once
+BLOCKS_PER_READ = 512  # blocks that are read at once
 
 
 class Copy:
@@ -70,8 +70,8 @@ def _folder(path: Path) -> Folder:
 def _dealt(old: list[Levels], level: int, me: int, owners: int) -> Iterator[Rows]:
     for levels in old:
         index = levels.level(level)
-        for i in range(0, len(index), READ):
-            yield dealt(levels.file.rows(index[i : i + READ]), owners)[me].copy()
+        for i in range(0, len(index), BLOCKS_PER_READ):
+            yield dealt(levels.file.rows(index[i : i + BLOCKS_PER_READ]), owners)[me].copy()
 
 
 def tidy(folder: Path, owners: int | None = None) -> None:

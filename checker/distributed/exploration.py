@@ -24,7 +24,7 @@ from spectrace.checker.errors import Mistake
 from spectrace.checker.limits import Limits, Progress
 from spectrace.checker.verdict import Result, Verdict
 
-ALONE = 1 << 20  # states found locally before the workers take over
+LOCAL_STATES = 1 << 20  # states found locally before the workers take over
 
 
 class Distributed(Exploration):
@@ -50,12 +50,12 @@ class Distributed(Exploration):
             return self._shared(limits, progress, folder, clock, initial, saved[1])
         if folder:
             tidy(folder.path)
-        few = limits.max_states is not None and limits.max_states <= ALONE
-        first = self._begun(limits if few else replace(limits, max_states=ALONE), threads, progress)
+        few = limits.max_states is not None and limits.max_states <= LOCAL_STATES
+        first = self._begun(limits if few else replace(limits, max_states=LOCAL_STATES), threads, progress)
         outcome = first.run()
         if few or outcome.stopped_by != "states":
             return outcome
-        if not first.known_levels:  # the initial states alone exceed ALONE
+        if not first.known_levels:  # the initial states alone exceed LOCAL_STATES
             first = self._begun(replace(limits, max_depth=0), threads, progress)
             if (outcome := first.run()).stopped_by != "depth":
                 return outcome

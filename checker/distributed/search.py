@@ -27,7 +27,7 @@ from spectrace.checker.limits import Limits, Progress
 
 OWN_MEMORY = 64 << 20  # bytes for the kernels that the coordinator calls; it stores no states
 ATTEMPTS = 3  # retries of a level in which shares are lost
-SAVING = 0.08  # fraction of the time that may be spent on checkpoints
+CHECKPOINT_SHARE = 0.08  # fraction of the time that may be spent on checkpoints
 
 
 class Lost(Exception):
@@ -57,7 +57,7 @@ class Shares(Protocol):
 
 
 @dataclass
-class Past:
+class Rollback:
     """The coordinator's state at the end of a level, kept for rollback."""
 
     sizes: list[int] = field(default_factory=list)
@@ -91,7 +91,7 @@ class Spread(States):
         self._named: list[tuple[Rows, int]] = []  # states that have an id, with their depths
         witnesses = {which: (self._name(row, depth), depth) for which, (row, depth) in known.witnesses.items()}
         self._found.know(witnesses)
-        self._now = Past(list(sizes), known.transitions, known.cut, known.outside, np.array(known.stats, np.int64), witnesses)
+        self._now = Rollback(list(sizes), known.transitions, known.cut, known.outside, np.array(known.stats, np.int64), witnesses)
         self._saved = copy.deepcopy(self._now)
         self._exhausted = False
         self._loads: list[Load] = []
@@ -197,7 +197,7 @@ class Spread(States):
             self.record(list(self._now.sizes), self._known())
             self.recorded = True
         self._last = time.perf_counter()
-        self._pause = (self._last - began) / SAVING
+        self._pause = (self._last - began) / CHECKPOINT_SHARE
 
     def _known(self) -> Known:
         now = self._now

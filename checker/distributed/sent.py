@@ -7,12 +7,12 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
-from spectrace.checker.core.depth import READ, at_most
+from spectrace.checker.core.depth import READ_DEPTH, at_most
 
 
 def packed(thing: Any) -> bytes:
     """Pickles a model or an instance: only its dataclass fields, without cached attributes."""
-    with at_most(2 * READ):
+    with at_most(2 * READ_DEPTH):
         return pickle.dumps(replace(thing), pickle.HIGHEST_PROTOCOL)
 
 

@@ -28,7 +28,7 @@ from spectrace.checker.language.scope import LocalName, Scope, element
 from spectrace.checker.language.typenames import TypeReader
 from spectrace.checker.language.uses import NOWHERE, Uses
 from spectrace.checker.language.wording import KIND, describe
-from spectrace.checker.source import IMPORTED, Source
+from spectrace.checker.source import LINES_PER_MODULE, Source
 
 EXPRESSION = (
     "forall",
@@ -67,7 +67,7 @@ class Item:
 
 
 @dataclass
-class Spot:
+class CursorContext:
     """The cursor's context: the line's text before it, the enclosing process, and the first word of the enclosing block."""
 
     line: int
@@ -76,11 +76,11 @@ class Spot:
     block: str
     start: int  # the first line of the enclosing declaration or member
 
-    def with_text(self, before: str) -> Spot:
+    def with_text(self, before: str) -> CursorContext:
         return replace(self, before=before)
 
 
-def spot(document: Document, place: Place) -> tuple[Document, Spot]:
+def spot(document: Document, place: Place) -> tuple[Document, CursorContext]:
     """The cursor's context, and the document in which to look up names.
 
     An action with an empty or broken block may not parse, so the cursor's line is then replaced by `pass`.
@@ -95,7 +95,7 @@ def spot(document: Document, place: Place) -> tuple[Document, Spot]:
     return document, at
 
 
-def _spot(document: Document, place: Place) -> Spot:
+def _spot(document: Document, place: Place) -> CursorContext:
     assert document.reading is not None
     number, column = document.places.parsed(place)
     line = document.source.line(number)
@@ -112,7 +112,7 @@ def _spot(document: Document, place: Place) -> Spot:
                 process = document.reading.names.processes.get(words[-1])
             else:
                 start = above
-    return Spot(number, before, process, "process" if block == "single" else block, start)
+    return CursorContext(number, before, process, "process" if block == "single" else block, start)
 
 
 def complete(document: Document, place: Place) -> list[Item]:
@@ -164,7 +164,7 @@ def _wants_type(first: str, last: str, before: str) -> bool:
     )
 
 
-def _beginnings(names: Names, at: Spot) -> Iterator[Item]:
+def _beginnings(names: Names, at: CursorContext) -> Iterator[Item]:
     """The keywords that can begin this line."""
     known = {"": s.DECLARATIONS, "process": s.MEMBERS, "instance": ITEMS, "protocol": (), "refines": (), "import": ()}
     known |= dict.fromkeys(("steps", "while", "either", "or"), STAGES)
@@ -174,7 +174,7 @@ def _beginnings(names: Names, at: Spot) -> Iterator[Item]:
         yield from _globals(names, ("sort", "param"))
 
 
-def _items(names: Names, at: Spot, last: str) -> Iterator[Item]:
+def _items(names: Names, at: CursorContext, last: str) -> Iterator[Item]:
     """The completions inside an instance."""
     if last == "violates" or last == "asks":
         yield from (Item(name, "property") for name in names.properties)
@@ -207,18 +207,21 @@ def _message(names: Names, name: str) -> Item:
     return Item(name, "message", f"({', '.join(f'{n}: {describe(t)}' for n, t in names.messages[name].fields)})")
 
 
-def _blocks(document: Document, at: Spot) -> Iterator[Item]:
+def _blocks(document: Document, at: CursorContext) -> Iterator[Item]:
     """The definitions with a block that can be called here."""
     assert document.reading is not None
     for d in (at.process.procedures if at.process else document.reading.names.procedures).values():
         if " " not in d.name:  # skip those that `steps` generates
             params = ", ".join(f"{n.name}: {describe(t)}" for n, t in d.params)
             yield Item(
-                d.name, "function", f"({params})", document.comment(d.decl.span.line) if d.decl.span.line < IMPORTED else ""
+                d.name,
+                "function",
+                f"({params})",
+                document.comment(d.decl.span.line) if d.decl.span.line < LINES_PER_MODULE else "",
             )
 
 
-def _imported(document: Document, at: Spot, base: str) -> Iterator[Item]:
+def _imported(document: Document, at: CursorContext, base: str) -> Iterator[Item]:
     """The completions after `module.`: the names that the module declares."""
     found = [*_blocks(document, at), *(_values(document, at) if document.reading else [])]
     for item in found:
@@ -226,7 +229,7 @@ def _imported(document: Document, at: Spot, base: str) -> Iterator[Item]:
             yield replace(item, label=item.label.removeprefix(f"{base}."))
 
 
-def _values(document: Document, at: Spot) -> Iterator[Item]:
+def _values(document: Document, at: CursorContext) -> Iterator[Item]:
     """Everything that can be part of an expression."""
     assert document.reading is not None
     names, own = document.reading.names, at.process
@@ -236,7 +239,7 @@ def _values(document: Document, at: Spot) -> Iterator[Item]:
         yield Item(v.name, "variable", describe(v.cell if v.process and v.process is own else v.type))
     for d in (*(own.defs if own else {}).values(), *names.defs.values()):
         params = f"({', '.join(f'{n.name}: {describe(t)}' for n, t in d.params)})" if d.decl.params is not None else ""
-        comment = document.comment(d.decl.span.line) if d.decl.span.line < IMPORTED else ""
+        comment = document.comment(d.decl.span.line) if d.decl.span.line < LINES_PER_MODULE else ""
         yield Item(d.name, "function", f"{params}: {describe(d.type)}", comment)
     yield from _globals(names, KIND)
     for name in sorted(BUILT_IN):
@@ -249,7 +252,7 @@ def _values(document: Document, at: Spot) -> Iterator[Item]:
 # ── names that are bound here ──
 
 
-def local_names(document: Document, at: Spot) -> dict[str, Type]:
+def local_names(document: Document, at: CursorContext) -> dict[str, Type]:
     """Parameters, names of `let`, `choose` and `for`, and what the line binds before the cursor."""
     assert document.reading is not None
     indent = len(at.before) - len(at.before.lstrip())
@@ -274,7 +277,7 @@ def local_names(document: Document, at: Spot) -> dict[str, Type]:
     return found
 
 
-def _type_of(document: Document, at: Spot, text: str, bound: dict[str, Type]) -> Type:
+def _type_of(document: Document, at: CursorContext, text: str, bound: dict[str, Type]) -> Type:
     """The type of the expression `text` in the cursor's scope."""
     assert document.reading is not None
     source = Source("here", text)
@@ -309,7 +312,7 @@ def _before_dot(before: str) -> str | None:
     return text if text and not text[0].isdigit() else None
 
 
-def _parts(document: Document, at: Spot, base: str) -> Iterator[Item]:
+def _parts(document: Document, at: CursorContext, base: str) -> Iterator[Item]:
     """The fields of a record, or what a process declares."""
     assert document.reading is not None
     names, bound = document.reading.names, local_names(document, at)

@@ -16,7 +16,7 @@ from spectrace.checker.language.imports import Read, read_file
 from spectrace.checker.language.load import Reading, load_file, read_text
 from spectrace.checker.language.parts import parse_parts
 from spectrace.checker.language.refinement import Load
-from spectrace.checker.language.uses import Abroad
+from spectrace.checker.language.uses import ExternalDecl
 from spectrace.checker.source import Source, Span
 
 
@@ -90,16 +90,16 @@ class Document:
         line, column = self.places.parsed(place)
         return next((span for span in self.names.get(line, []) if span.column <= column <= span.end_column), None)
 
-    def meaning(self, name: Span) -> Span | Abroad:
+    def meaning(self, name: Span) -> Span | ExternalDecl:
         """The span of this name's declaration, or an Abroad if that is in another file."""
         found = self.reading.names.uses.found if self.reading else {}
         seen = {name}
         while isinstance(to := found.get(name), Span) and to not in seen:
             seen.add(to)
             name = to
-        return to if isinstance(to, Abroad) else name
+        return to if isinstance(to, ExternalDecl) else name
 
-    def uses(self, declared: Span | Abroad) -> list[Span]:
+    def uses(self, declared: Span | ExternalDecl) -> list[Span]:
         """The spans of all references to a declaration, including its own name."""
         return sorted(
             (span for row in self.names.values() for span in row if self.meaning(span) == declared),

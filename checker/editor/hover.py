@@ -16,7 +16,7 @@ from spectrace.checker.language.infer import COMPARE, overloaded
 from spectrace.checker.language.wording import describe
 from spectrace.checker.source import Span
 
-SHOWN = 8  # lines of a declaration
+MAX_LINES = 8  # lines of a declaration
 SYMBOLS = re.compile(r":=|[+\-]=|[<>=!]=|//|[+\-*%|&<>]|\w+")
 
 
@@ -52,7 +52,7 @@ def _name(specs: Specs, document: Document, name: Span) -> str:
         parts += [f"```spectrace\n{text}: {describe(bound.type)}\n```", f"{bound.what} of line {declared.line}"]
     else:
         block = there.block(declared.line)
-        lines = [*block[:SHOWN], *(["    …"] if len(block) > SHOWN else [])]
+        lines = [*block[:MAX_LINES], *(["    …"] if len(block) > MAX_LINES else [])]
         shown = dedent("\n".join(lines)).rstrip()
         parts += [f"```spectrace\n{shown}\n```"]
         parts += [f"`{text}`: `{describe(t)}`"] if t is not None and describe(t) != text else []

@@ -30,7 +30,7 @@ from spectrace.checker.language import syntax as s
 from spectrace.checker.language.fixes import fixes
 from spectrace.checker.source import Source, Span
 
-PAUSE = 0.1  # seconds without typing before diagnostics are published
+DEBOUNCE_SECONDS = 0.1  # seconds without typing before diagnostics are published
 UNUSED = ("W601", "W603")
 SYMBOLS = {
     "protocol": lsp.SymbolKind.Module,
@@ -121,7 +121,7 @@ class Server(LanguageServer):
         if opened:
             self.diagnose(path)
         else:
-            self.waiting[path] = asyncio.get_running_loop().call_later(PAUSE, self.diagnose, path)
+            self.waiting[path] = asyncio.get_running_loop().call_later(DEBOUNCE_SECONDS, self.diagnose, path)
 
     def diagnose(self, path: str) -> None:
         """Publishes the diagnostics of an open file, and of the open files that refine or import it."""

@@ -14,12 +14,12 @@ from spectrace.checker.editor.document import Document
 from spectrace.checker.errors import Mistake, SpecErrors
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.load import read_text
-from spectrace.checker.language.uses import Abroad
+from spectrace.checker.language.uses import ExternalDecl
 from spectrace.checker.source import Source, Span
 
 REFINES = re.compile(r'^ *(?:refines|import)\s+(?:"([^"\n]+)"|(\w+))', re.M)
 MAX_SEARCHED = 3000  # limit on folders searched for specs, and on references followed across files
-RECENT = 5.0  # seconds for which a folder listing is cached
+LISTING_SECONDS = 5.0  # seconds for which a folder listing is cached
 
 
 class Specs:
@@ -106,7 +106,7 @@ class Specs:
     def _nearby(self, path: str) -> list[str]:
         """The open files, and the specs below the folder of `path` and the workspace folders."""
         folders = (str(Path(path).parent), *map(str, self.folders))
-        if folders not in self.nearby or time.monotonic() - self.nearby[folders][0] > RECENT:
+        if folders not in self.nearby or time.monotonic() - self.nearby[folders][0] > LISTING_SECONDS:
             self.nearby[folders] = time.monotonic(), [str(file) for folder in folders for file in below(folder)]
         return list(dict.fromkeys([*self.texts, *self.nearby[folders][1]]))
 
@@ -144,7 +144,7 @@ class Specs:
                 span
                 for row in other.names.values()
                 for span in row
-                if isinstance(to := other.meaning(span), Abroad)
+                if isinstance(to := other.meaning(span), ExternalDecl)
                 and to.spec == calls
                 and document.global_place(to.name) == declared
             ),

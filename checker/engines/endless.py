@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.lasso import Lasso
-from spectrace.checker.core.liveness import Promise, kept
+from spectrace.checker.core.liveness import FairnessCondition, kept
 from spectrace.checker.core.meaning import State
 from spectrace.checker.core.model import Temporal
 from spectrace.checker.engines.replay import Disagreement, as_step, as_text, outcomes
@@ -46,7 +46,7 @@ def behaviour(instance: Instance, lasso: Lasso, state: Callable[[int], State]) -
     return Trace(start, tuple(steps), loop=loop, fair=fair)
 
 
-def walked(instance: Instance, state: State, way: Iterable[tuple[State, frozenset[Promise]]]) -> list[Step]:
+def walked(instance: Instance, state: State, way: Iterable[tuple[State, frozenset[FairnessCondition]]]) -> list[Step]:
     """The steps through these states; each must fulfil the given fairness conditions.  Raises Disagreement."""
     steps: list[Step] = []
     for after, promises in way:

@@ -17,8 +17,8 @@ from spectrace.checker.errors import Mistake
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.names import Report, nearest
 from spectrace.checker.language.parse import Parsed
-from spectrace.checker.language.uses import Abroad, Uses
-from spectrace.checker.source import IMPORTED, Source, Span
+from spectrace.checker.language.uses import ExternalDecl, Uses
+from spectrace.checker.source import LINES_PER_MODULE, Source, Span
 
 # Declarations that are not imported.
 OWN = (
@@ -57,10 +57,10 @@ class Imports:
     def settle(self, uses: Uses) -> None:
         """Drops the uses inside modules, and marks references to a module's names as pointing to another file."""
         for at, to in list(uses.found.items()):
-            if at.line > IMPORTED:
+            if at.line > LINES_PER_MODULE:
                 del uses.found[at]
-            elif isinstance(to, Span) and to.line > IMPORTED:
-                uses.found[at] = Abroad(self.written[to.line // IMPORTED - 1], self.report.source.snippet(to))
+            elif isinstance(to, Span) and to.line > LINES_PER_MODULE:
+                uses.found[at] = ExternalDecl(self.written[to.line // LINES_PER_MODULE - 1], self.report.source.snippet(to))
 
     def _expand(self, tree: s.File, file: str, above: tuple[Path, ...]) -> s.File:
         imports = [x for d in tree.decls for x in (d.members if isinstance(d, s.ProcessDecl) else [d]) if _is_import(x)]
@@ -109,7 +109,7 @@ class Imports:
             return []
         self.found.append(source)
         self.written.append(d.written)
-        down = IMPORTED * len(self.found)
+        down = LINES_PER_MODULE * len(self.found)
         self.report.source = replace(self.report.source, imported=tuple(self.found))
         parsed = self.parse(replace(source, imported=()))
         if parsed.problems:

@@ -21,7 +21,7 @@ from spectrace.checker.source import Span
 
 COMPARE = {"==": "eq", "!=": "ne", "<": "lt", "<=": "le", ">": "gt", ">=": "ge"}
 ARITHMETIC = {"+": "add", "-": "sub", "*": "mul", "//": "div", "%": "mod", "|": "union", "&": "inter"}
-LONG = 30  # a longer chain of one associative operator becomes a balanced tree
+MAX_CHAIN = 30  # a longer chain of one associative operator becomes a balanced tree
 
 
 class Infer(Calls):
@@ -101,7 +101,7 @@ class Infer(Calls):
             e = e.left
             row.append(e)
         row.reverse()
-        if len(row) > LONG and len({x.op for x in row}) == 1 and e.op in ("and", "or", "+", "|", "&", "*"):
+        if len(row) > MAX_CHAIN and len({x.op for x in row}) == 1 and e.op in ("and", "or", "+", "|", "&", "*"):
             return self._halved(row, [self.expr(x) for x in (e.left, *(x.right for x in row))], 0, len(row) + 1)
         found = self.expr(e.left)
         for x in row:

@@ -17,7 +17,7 @@ from spectrace.checker.core.types import Enum, Type, Unknown
 from spectrace.checker.errors import Diagnostic
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.uses import Uses
-from spectrace.checker.source import IMPORTED, Source, Span
+from spectrace.checker.source import LINES_PER_MODULE, Source, Span
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -39,7 +39,7 @@ class Report:
 
     def error(self, code: str, message: str, span: Span, expected: str | None = None, hint: str | None = None) -> None:
         said = self._said.setdefault(span, set())
-        hides = code == "E202" and span.line > IMPORTED  # a module does not know the names of its importer
+        hides = code == "E202" and span.line > LINES_PER_MODULE  # a module does not know the names of its importer
         if code not in said and not hides and not (said and code == "E202"):
             said.add(code)
             source, at = self.source.place(span)
@@ -54,7 +54,7 @@ class Report:
             self.error(code, f"unknown {kind} `{at.name}`{f' of {of}' if of else ''}", at.span, expected, hint)
 
     def warning(self, code: str, message: str, span: Span, hint: str | None = None) -> None:
-        if span.line < IMPORTED:  # no warnings in imported modules: other specs may use the rest
+        if span.line < LINES_PER_MODULE:  # no warnings in imported modules: other specs may use the rest
             self.warnings.append(Diagnostic(code, message, span, self.source, None, hint))
 
 

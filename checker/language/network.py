@@ -35,7 +35,7 @@ class Network:
                     site.span,
                     "`send` in an action of a process",
                 )
-        self._looks(msg, to, sender)
+        self._check_parties(msg, to, sender)
         self._unused(msg)
         cap: ir.Expr | None = None
         if msg.decl.capacity:
@@ -124,7 +124,7 @@ class Network:
             self.report.error("E413", problem, asked, expected, hint)
         return process.ident if process and not problem else None
 
-    def _looks(self, msg: Message, to: Type | None, sender: Type | None) -> None:
+    def _check_parties(self, msg: Message, to: Type | None, sender: Type | None) -> None:
         """Checks p and q in `sent M to p from q` against the message's addressee and sender types."""
         for look in msg.looked_at:
             if look.to and to is None:

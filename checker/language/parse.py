@@ -18,7 +18,7 @@ from lark.exceptions import UnexpectedInput
 from lark.grammar import NonTerminal, Rule
 
 from spectrace.checker.caching import cache
-from spectrace.checker.core.depth import READ, at_most
+from spectrace.checker.core.depth import READ_DEPTH, at_most
 from spectrace.checker.errors import Diagnostic, SpecErrors
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.building import Builder
@@ -117,7 +117,7 @@ def parse(source: Source) -> s.File:
 def not_too_deep(source: Source, place: Callable[[], Span | None] = lambda: None) -> Iterator[None]:
     """Turns RecursionError into SpecErrors.  `place` gives the span being processed; the default is the longest line."""
     try:
-        with at_most(READ):
+        with at_most(READ_DEPTH):
             yield
     except RecursionError:
         number = max(range(len(source.lines)), key=lambda i: len(source.lines[i])) + 1

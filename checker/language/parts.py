@@ -16,8 +16,8 @@ from spectrace.checker.language.pasted import tidy, without_tabs
 from spectrace.checker.language.recover import Chunk, chunks
 from spectrace.checker.source import Source, Span
 
-KEPT = 4096  # cache size, in declarations
-BROKEN = 5  # with this many broken declarations, parse the text as a whole
+CACHE_SIZE = 4096  # cache size, in declarations
+MAX_BROKEN = 5  # with this many broken declarations, parse the text as a whole
 
 
 def parse_parts(source: Source) -> Parsed:
@@ -31,7 +31,7 @@ def parse_parts(source: Source) -> Parsed:
             notes += [Diagnostic("W606", text, at, typed, None, hint) for text, at, hint in found[1]]
             continue
         broken += 1
-        if broken >= BROKEN:
+        if broken >= MAX_BROKEN:
             return parse_all(source)
         chunk = Chunk(typed, start, lines)
         decls += chunk.read()
@@ -43,7 +43,7 @@ def parse_parts(source: Source) -> Parsed:
 Part = tuple[list[s.Decl], list[tuple[str, Span, str]]]  # declarations and their warnings
 
 
-@lru_cache(maxsize=KEPT)
+@lru_cache(maxsize=CACHE_SIZE)
 def _part(start: int, text: str) -> Part | None:
     """Parses a chunk that begins at line `start`; None if it has an error."""
     found = _first(text, start)
@@ -55,7 +55,7 @@ FIRST: dict[str, tuple[int, Part | None]] = {}  # by text: the line at which it 
 
 def _first(text: str, start: int) -> tuple[int, Part | None]:
     if text not in FIRST:
-        if len(FIRST) >= KEPT:
+        if len(FIRST) >= CACHE_SIZE:
             FIRST.clear()
         FIRST[text] = start, _read(start, text)
     return FIRST[text]

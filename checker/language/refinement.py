@@ -24,7 +24,7 @@ from spectrace.checker.language.instances import value_of
 from spectrace.checker.language.names import Names, Symbol, nearest
 from spectrace.checker.language.scope import Scope
 from spectrace.checker.language.typenames import TypeReader
-from spectrace.checker.language.uses import NOWHERE, Abroad
+from spectrace.checker.language.uses import NOWHERE, ExternalDecl
 
 Load = Callable[[Path, tuple[Path, ...]], m.Model]  # loads an abstract spec, given the chain of specs that refine it
 
@@ -102,7 +102,7 @@ class Mapping:
                 expected = f"a sort, a parameter or a variable of {self.d.name.name}"
                 self.report.unknown("E705", "name", x.name, known, expected, self.d.name.name)
             else:
-                uses.refer(x.name.span, Abroad(self.d.written, x.name.name))
+                uses.refer(x.name.span, ExternalDecl(self.d.written, x.name.name))
             self.lines.setdefault(x.name.name, x)
         self.sorts = {name: self._sort(name) for name in spec.sorts}
         for name, p in spec.params.items():
@@ -111,7 +111,7 @@ class Mapping:
         mapping = {name: self._variable(name, v) for name, v in variables.items()}
         self._complete()
         uses.settle(self.d.written, self.report.source)
-        uses.refer(self.d.spec.span, Abroad(self.d.written, ""))
+        uses.refer(self.d.spec.span, ExternalDecl(self.d.written, ""))
         return m.Refinement(self.d.name.name, self.d.written, spec, self.sorts, self.params, mapping, span=self.d.span)
 
     def _complete(self) -> None:
@@ -142,7 +142,7 @@ class Mapping:
         line = self.lines.get(name)
         if line or name in self.names.params:
             e = line.value if line else s.Name(self.d.spec.span, name)
-            infer = Wanting(self.names, self.reader, Scope("constant", what="the value of a parameter"))
+            infer = MappingTyping(self.names, self.reader, Scope("constant", what="the value of a parameter"))
             infer.wanted = dict(wanted(e, p.type))
             self.params[name] = value_of(infer, e, f"`{name}`", p.type)
         elif p.default is None:
@@ -156,7 +156,7 @@ class Mapping:
         if line is None and not (name in self.names.vars or name in self.names.defs or self.names.process_vars(name)):
             self.open.append(name)
             return ir.Const(types.Unknown(), None)
-        infer = Wanting(self.extended, TypeReader(self.extended, self.reader.decls), Scope("property"))
+        infer = MappingTyping(self.extended, TypeReader(self.extended, self.reader.decls), Scope("property"))
         infer.wanted = dict(wanted(e, t))
         found = infer.expr(e) if is_open(t) else infer.fitted(e, t, f"`{name}` of {self.d.name.name}")
         self.names.counter = self.extended.counter
@@ -203,7 +203,7 @@ class Mapping:
         )
 
 
-class Wanting(Infer):
+class MappingTyping(Infer):
     """Types an expression in which the nodes in `wanted` denote enum members or records of the abstract spec."""
 
     wanted: dict[int, Type]
@@ -211,15 +211,15 @@ class Wanting(Infer):
     def expr(self, e: s.Expr) -> ir.Expr:
         t = self.wanted.get(id(e))
         if isinstance(e, s.Name) and t and e.name not in self.scope.locals:
-            self.names.uses.refer(e.place, Abroad("", e.name))
+            self.names.uses.refer(e.place, ExternalDecl("", e.name))
             return ir.Const(t, e.name, span=e.span)
         if not isinstance(e, s.Call) or t is None:
             return super().expr(e)
         found = self.record(e, t)
-        self.names.uses.refer(e.name.span, Abroad("", e.name.name))
+        self.names.uses.refer(e.name.span, ExternalDecl("", e.name.name))
         for a in e.args:
             if isinstance(a, s.Keyword):
-                self.names.uses.refer(a.name.span, Abroad("", f"{e.name.name}.{a.name.name}"))
+                self.names.uses.refer(a.name.span, ExternalDecl("", f"{e.name.name}.{a.name.name}"))
         return found
 
 

@@ -89,14 +89,16 @@ class Sums:
         old: ir.Expr = unfit(w.value).args[0]
         if fixed == len(w.path):
             total = self._total(loop, self._net(loop, writes, None))
-            return [*self._way(loop, writes, old, None), replace(w, value=_refit(w.value, old, total))]
+            return [*self._range_checks(loop, writes, old, None), replace(w, value=_refit(w.value, old, total))]
         if fixed < len(w.path) - 1 or not isinstance(old, ir.Apply) or not isinstance(old.args[0].type, MapOf):
             raise Stuck
         table = old.args[0]
         assert isinstance(table.type, MapOf)
         at, key = (ir.Local(table.type.key, self.names.fresh("k")) for _ in range(2))
         everywhere = ir.Apply(Set(at.type), "all", (), at.type)
-        way = ir.ForAll(at.name, everywhere, tuple(self._way(loop, writes, replace(old, args=(table, at)), at)), span=loop.span)
+        way = ir.ForAll(
+            at.name, everywhere, tuple(self._range_checks(loop, writes, replace(old, args=(table, at)), at)), span=loop.span
+        )
         body = _refit(w.value, replace(old, args=(table, key)), self._total(loop, self._net(loop, writes, key)))
         return [way, replace(w, path=w.path[:-1], value=ir.Mapping(table.type, key.name, body, span=w.span))]
 
@@ -104,7 +106,7 @@ class Sums:
         """Does this step of the path differ between iterations or between assignments?"""
         return any(unfit(v.path[i]) != unfit(step) for v in writes) or (isinstance(step, ir.Expr) and bool(_locals(step) & bound))
 
-    def _way(self, loop: ir.ForAll, writes: list[ir.Assign], old: ir.Expr, key: ir.Local | None) -> list[ir.Stmt]:
+    def _range_checks(self, loop: ir.ForAll, writes: list[ir.Assign], old: ir.Expr, key: ir.Local | None) -> list[ir.Stmt]:
         """Range checks that cover every order of the iterations.  In the worst order all decreasing (or increasing) iterations
         come first, followed by a prefix of one more iteration."""
         fitted, out = writes[0].value, list[ir.Stmt]()

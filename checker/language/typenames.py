@@ -10,7 +10,7 @@ from __future__ import annotations
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.records import replace
-from spectrace.checker.core.rooms import LEAST, MOST, Open
+from spectrace.checker.core.rooms import LOWER_PREFIX, UPPER_PREFIX, Open
 from spectrace.checker.core.subtyping import variants
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.names import Names
@@ -129,7 +129,7 @@ class TypeReader:
         if t.name == "bool":
             return types.BOOL
         if t.name == "int":
-            return types.Int(self._open(t, LEAST), self._open(t, MOST)) if self.stored else types.INT
+            return types.Int(self._open(t, LOWER_PREFIX), self._open(t, UPPER_PREFIX)) if self.stored else types.INT
         self.names.use(t.name, t.span)
         found = self.declared(t.name)
         if found is None:

@@ -15,7 +15,7 @@ NOWHERE = Span(1, 1, 1, 1)  # the span of a declaration in another file
 
 
 @dataclass(frozen=True)
-class Abroad:
+class ExternalDecl:
     """A declaration in an abstract spec or imported module.  `spec`: as written after `refines` or `import`.  `name`: its name
     there, `R.f` for a field of a record, or empty for the spec itself."""
 
@@ -36,22 +36,22 @@ class Uses:
     """`found`: span of a name → span of its declaration.  `bound`: bound names by the span of their binder.  `types`: types of
     expressions by span, without enclosing brackets.  `fields`: (record, field) → span of the declaration."""
 
-    found: dict[Span, Span | Abroad] = field(default_factory=dict)
+    found: dict[Span, Span | ExternalDecl] = field(default_factory=dict)
     bound: dict[Span, Bound] = field(default_factory=dict)
     types: dict[Span, Type] = field(default_factory=dict)
     fields: dict[tuple[str, str], Span] = field(default_factory=dict)
 
-    def refer(self, at: Span, to: Span | Abroad) -> None:
+    def refer(self, at: Span, to: Span | ExternalDecl) -> None:
         """Records that the name at `at` refers to the declaration `to`."""
         self.found[at] = to
 
     def refer_to_field(self, at: Span, record: Record, name: str) -> None:
-        self.found[at] = self.fields.get((record.name, name)) or Abroad("", f"{record.name}.{name}")
+        self.found[at] = self.fields.get((record.name, name)) or ExternalDecl("", f"{record.name}.{name}")
 
     def settle(self, spec: str, source: Source) -> None:
         """Assigns the external references that have no spec yet to `spec`."""
         for at, to in self.found.items():
             if to == NOWHERE:
-                self.found[at] = Abroad(spec, source.snippet(at))
-            elif isinstance(to, Abroad) and not to.spec:
-                self.found[at] = Abroad(spec, to.name)
+                self.found[at] = ExternalDecl(spec, source.snippet(at))
+            elif isinstance(to, ExternalDecl) and not to.spec:
+                self.found[at] = ExternalDecl(spec, to.name)

@@ -30,7 +30,7 @@ from spectrace.checker.proving.induction import Attempt, Proof, Settings, ask_al
 TIMEOUT, SMALL_SECONDS = 10.0, 30.0  # seconds: for a query; for all counterexamples at small sizes
 SMALL_TIMEOUT = 5.0  # seconds: for a query at a small size; for further counterexamples
 ATTEMPTS = 12  # a query may take this many time-outs, for all its cases and encodings
-LARGEST = 4  # the largest size of a sort in the search for counterexamples
+MAX_SORT_SIZE = 4  # the largest size of a sort in the search for counterexamples
 
 
 class AttemptAny(Attempt):
@@ -145,7 +145,9 @@ def _small(instance: Instance) -> Iterator[Instance]:
     """The same model at small sizes, the smallest first."""
     model = instance.model
     numbers = [n for n, d in model.params.items() if isinstance(d.type, Int)]
-    choices: list[list[Any]] = [list(range(1, LARGEST + 1)) for _ in model.sorts] + [list(range(LARGEST)) for _ in numbers]
+    choices: list[list[Any]] = [list(range(1, MAX_SORT_SIZE + 1)) for _ in model.sorts] + [
+        list(range(MAX_SORT_SIZE)) for _ in numbers
+    ]
     names = [*model.sorts, *numbers]
     for row in sorted(product(*choices), key=lambda r: (sum(r), max(r, default=0), r)):
         try:

@@ -15,7 +15,7 @@ from spectrace.checker.report.crosscheck import CrossCheck
 from spectrace.checker.verdict import Limits, State
 
 SAMPLE, EXPLORED = 200, 200_000  # how many states are compared; how many are explored to sample them from
-ENCODING = 5.0  # seconds for the solver's terms
+ENCODING_SECONDS = 5.0  # seconds for the solver's terms
 SECONDS = 10.0  # for everything
 
 
@@ -46,7 +46,7 @@ def _compare(instance: Instance, found: CrossCheck, end: float) -> None:
     from spectrace.checker.engines.smt.judge import Judge as Solver
     from spectrace.checker.engines.smt.judge import NotAState
 
-    solver = Solver(instance, time.perf_counter() + ENCODING)
+    solver = Solver(instance, time.perf_counter() + ENCODING_SECONDS)
     program, actions = solver.template.program, solver.actions
     found.properties = len({p.name for p in program.predicates[: solver.predicates]})
     found.actions, found.left_out = actions, solver.predicates < len(program.predicates) or actions < len(program.actions)

@@ -6,7 +6,7 @@ from collections.abc import Collection, Hashable, Iterator
 from dataclasses import dataclass
 
 from spectrace.checker.core import ir
-from spectrace.checker.core.forgetting import Forgetful, Forgetting, Local
+from spectrace.checker.core.forgetting import Forgetting, Local, ProcessReduction
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.traversal import assigned, statements
 from spectrace.checker.core.values import Rec
@@ -115,12 +115,12 @@ def _discarded(instance: Instance, graphs: list[Classes], kinds: frozenset[str])
     return [[seen(found, g.useful[c]) for c, found in zip(g.of, g.graph.discarded, strict=True)] for g in graphs]
 
 
-def _forgetful(c: Classes, stands: dict[int, Local]) -> Iterator[Forgetful]:
+def _forgetful(c: Classes, stands: dict[int, Local]) -> Iterator[ProcessReduction]:
     """The reduction for the graph's process, and by renaming for its symmetric copies.  `stands`: class → representative."""
     g, (me, *others) = c.graph, c.graph.identities
     states = {s: (stands[n], c.useful[n]) for s, n in zip(g.states, c.of, strict=True)}
-    yield Forgetful(g.process.variables, me, states)
+    yield ProcessReduction(g.process.variables, me, states)
     for other in others:
         r = exchange(me, other)
         useful = {x: frozenset(map(r, x)) for x in c.useful}
-        yield Forgetful(g.process.variables, other, {r(s): (r(t), useful[x]) for s, (t, x) in states.items()})
+        yield ProcessReduction(g.process.variables, other, {r(s): (r(t), useful[x]) for s, (t, x) in states.items()})

@@ -37,7 +37,7 @@ class Classes:
             for n, edges in enumerate(graph.edges)
         ]
         self.known = self._known(self._set(m for m in [*self.bits] if m.name in lasting))
-        self.of = _numbers(looks(graph))
+        self.of = _numbers(observations(graph))
         self.useful: list[frozenset[Rec]] = [frozenset()] * (max(self.of) + 1)
 
     def _set(self, messages: Iterable[Rec | None]) -> Messages:
@@ -122,7 +122,7 @@ def _numbers(keys: Iterable[Hashable]) -> list[int]:
     return [numbers.setdefault(k, len(numbers)) for k in keys]
 
 
-def looks(graph: Graph) -> list[Hashable]:
+def observations(graph: Graph) -> list[Hashable]:
     """What other processes and properties can observe of each local state."""
     p, me = graph.process, graph.me
     mine = frozenset(p.variables)

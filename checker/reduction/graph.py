@@ -103,20 +103,20 @@ def _contents(instance: Instance, kind: str, receiver: str) -> Iterator[Rec]:
     return (Rec(kind, x) for x in product(*(list(values(t)) for _, t in full.fields)))
 
 
-def _alone(instance: Instance, p: Process, base: State) -> Iterator[_Alone]:
+def _alone(instance: Instance, p: Process, base: State) -> Iterator[_ProcessExplorer]:
     """One explorer for each process of this kind; symmetric processes share one."""
     messages = {**instance.messages, **p.notes}
     actions = (*p.actions, *p.discards)
     compiled = Compiled(replace(instance, actions=actions, properties=(), temporal=(), bound=None, messages=messages), log=True)
     starts = _starts(instance, p)
     if not p.keyed:
-        yield _Alone(instance, Graph(p, [None]), compiled, base, starts)
+        yield _ProcessExplorer(instance, Graph(p, [None]), compiled, base, starts)
         return
     t = instance.vars[p.variables[0]].type
     assert isinstance(t, MapOf)
     every = list(values(t.key))
     for identities in [every] if isinstance(t.key, Sort) else [[x] for x in every]:
-        yield _Alone(instance, Graph(p, identities), compiled, base, starts)
+        yield _ProcessExplorer(instance, Graph(p, identities), compiled, base, starts)
 
 
 def _starts(instance: Instance, p: Process) -> list[State]:
@@ -146,7 +146,7 @@ def _elements(v: Value) -> int:
     return max([len(v), *map(_elements, v)]) if isinstance(v, tuple | frozenset | Bag) else 0
 
 
-class _Alone:
+class _ProcessExplorer:
     """One process while it is explored."""
 
     def __init__(self, instance: Instance, graph: Graph, compiled: Compiled, base: State, starts: list[State]) -> None:

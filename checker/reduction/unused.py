@@ -72,7 +72,7 @@ def unused(spec: str | Path | Model, *, time_limit: float = SECONDS) -> Unused:
 
     Explores the instances in turn, until every declaration has been used or the time limit (in seconds) is reached."""
     model = model_of(spec)
-    answer, end, look = Unused(model), time.perf_counter() + time_limit, _Look(model)
+    answer, end, look = Unused(model), time.perf_counter() + time_limit, _Unseen(model)
     for decl in model.instances.values():
         if not look.open:
             break
@@ -92,7 +92,7 @@ def unused(spec: str | Path | Model, *, time_limit: float = SECONDS) -> Unused:
     return answer
 
 
-class _Look:
+class _Unseen:
     """The declarations not yet seen in use.  `open`: are any left?"""
 
     def __init__(self, model: Model) -> None:

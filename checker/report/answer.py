@@ -30,7 +30,7 @@ from spectrace.checker.verdict import Limits, Result, Verdict
 if TYPE_CHECKING:
     from spectrace.checker.report.pictures.behaviour import Behaviour
 
-EXPLAINING = 2.0  # seconds for the explanation, even after the time limit
+EXPLAIN_SECONDS = 2.0  # seconds for the explanation, even after the time limit
 
 
 @dataclass
@@ -82,7 +82,7 @@ class Report(Answer):
         """Finds out why a property is violated, why there is a deadlock, or which values led to a fault."""
         if not self.explained:
             self.explained = True
-            with suppress(Late), until(None if self.end is None else max(self.end, time.perf_counter() + EXPLAINING)):
+            with suppress(Late), until(None if self.end is None else max(self.end, time.perf_counter() + EXPLAIN_SECONDS)):
                 self._explain()
         return self
 
@@ -111,7 +111,7 @@ class Report(Answer):
         if r.verdict is not Verdict.UNKNOWN:
             lines += report.expectation(self.instance.expect, self.problems, r)
         lines += report.switched_off(self.instance, r)
-        lines += report.warnings([*(_told(w) for w in model.warnings), *r.warnings])
+        lines += report.warnings([*(_warning_text(w) for w in model.warnings), *r.warnings])
         lines += self._others()
         lines += self.cross.lines(self.instance) if self.cross else []
         if r.trace is not None:
@@ -243,7 +243,7 @@ class Report(Answer):
             "peak_memory_bytes": r.peak_memory_bytes,
             "bytes_per_state": r.bytes_per_state,
             "fired": r.fired,
-            "warnings": [*(_told(w) for w in i.model.warnings), *r.warnings],
+            "warnings": [*(_warning_text(w) for w in i.model.warnings), *r.warnings],
             "switched_off": r.switched_off,
             "witnesses": r.witnesses,
             "expected": expected(i.expect),
@@ -261,9 +261,9 @@ class Report(Answer):
     def reason_data(self) -> dict[str, Any] | None:
         """The explanation as data."""
         if self.reason:
-            return {"property": self.reason.text, **_told_reason(self.reason)}
+            return {"property": self.reason.text, **_reason_data(self.reason)}
         if self.impossible:
-            return told_impossible(self.instance, self.impossible)
+            return impossible_data(self.instance, self.impossible)
         if self.stuck:
             return {"blocked": [{"who": b.who, "action": b.action, "why": b.why} for b in self.stuck]}
         if self.fault:
@@ -275,7 +275,7 @@ class Report(Answer):
         return None
 
 
-def told_impossible(instance: Instance, found: Impossible) -> dict[str, Any]:
+def impossible_data(instance: Instance, found: Impossible) -> dict[str, Any]:
     """A step that the abstract protocol does not have, as data."""
     plain = Plain(next(r.abstract for r in instance.refinements if r.name == found.name))
     before = None if found.before is None else plain.state(found.before)
@@ -290,13 +290,13 @@ def expected(e: Expect | None) -> dict[str, Any] | None:
     return {"verdict": e.verdict, "property": e.property, **{n: c.number for n, c in e.counts.items()}}
 
 
-def _told_reason(r: Reason) -> dict[str, Any]:
+def _reason_data(r: Reason) -> dict[str, Any]:
     """A reason as data, with its parts."""
-    parts = [{"text": p.text, "value": p.truth, "values": dict(p.values), **_told_reason(p)} for p in r.parts]
+    parts = [{"text": p.text, "value": p.truth, "values": dict(p.values), **_reason_data(p)} for p in r.parts]
     return {"line": r.line, "bindings": [list(b) for b in r.bindings], "parts": parts}
 
 
-def _told(w: Any) -> str:
+def _warning_text(w: Any) -> str:
     return f"{w.message} ({w.source.name}:{w.span.line})"
 
 

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 CHECKOUTS = ("GITHUB_WORKSPACE", "CI_PROJECT_DIR")  # variables in which GitHub and GitLab name the checkout
 UNPRINTABLE = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")
-LONGEST = 30_000  # characters of an annotation; GitHub drops what is longer than 64 kB
+MAX_ANNOTATION = 30_000  # characters of an annotation; GitHub drops what is longer than 64 kB
 OUTCOMES = {
     "FAIL": ("unexpected", "error", "An instance is not as the spec expects"),
     "unknown": ("no-verdict", "warning", "A limit came before a verdict"),
@@ -165,7 +165,7 @@ def _annotation(f: Finding) -> str:
     place = {"file": relative(f.file)} if f.file else {}
     place |= {"line": str(f.span.line)} if f.span else {}
     given = {**place, "title": f"spectrace: {f.title}"}
-    text = f.text if len(f.text) <= LONGEST else f.text[:LONGEST] + "…"
+    text = f.text if len(f.text) <= MAX_ANNOTATION else f.text[:MAX_ANNOTATION] + "…"
     return f"::{f.level} {','.join(f'{name}={_property(value)}' for name, value in given.items())}::{_data(text)}"
 
 

@@ -11,7 +11,7 @@ from spectrace.checker.core.instance import Instance
 from spectrace.checker.report import text as report
 from spectrace.checker.verdict import State, Trace
 
-SHOWN = 3  # disagreements that are printed
+MAX_SHOWN = 3  # disagreements that are printed
 
 
 @dataclass
@@ -41,7 +41,7 @@ class CrossCheck:
             return [Text(f"  cross-checked: solver and native code agree on {where}")]
         n = report.count(len(self.disagreements), "disagreement")
         out = [Text(""), Text(f"ENGINES DISAGREE: {n} on {where}. This is a bug in spectrace; trust no verdict.", report.BAD)]
-        for text, state in self.disagreements[:SHOWN]:
+        for text, state in self.disagreements[:MAX_SHOWN]:
             out += [Text(f"  {text}; in this state:"), *report.trace(instance, Trace(state), "")[1:]]
         return out
 

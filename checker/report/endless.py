@@ -8,7 +8,7 @@ from itertools import pairwise
 
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import base_name
-from spectrace.checker.core.liveness import Promise, kept
+from spectrace.checker.core.liveness import FairnessCondition, kept
 from spectrace.checker.core.meaning import successors
 from spectrace.checker.core.model import Fairness, InstanceDecl
 from spectrace.checker.core.values import Rec
@@ -84,7 +84,7 @@ def _declared(a: Transition) -> str:
     return a.name.split("#")[0] if a.receive else f"action {a.name}"
 
 
-def way(instance: Instance, d: Display, p: Promise) -> str:
+def way(instance: Instance, d: Display, p: FairnessCondition) -> str:
     """The action and arguments of a fairness condition: `Get(Client1)`, `RM2: Prepare`, `RM1 receives Commit`."""
     a = next(a for a in instance.actions if (a.name, a.process) == (p.action, p.process))
     if p.given is None:

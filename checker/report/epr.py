@@ -14,7 +14,7 @@ from spectrace.checker.engines.smt.unbounded.epr import CHANGES, Edge, cycles, e
 from spectrace.checker.engines.smt.unbounded.induction import Unbounded
 from spectrace.checker.report import text as report
 
-SHOWN = 4  # causes that are printed for one edge
+MAX_SHOWN = 4  # causes that are printed for one edge
 
 
 @dataclass
@@ -65,8 +65,8 @@ class Epr(Answer):
 
     def _places(self, pair: tuple[str, str], pad: str) -> report.Lines:
         mine = [e for e in self.edges if (e.source, e.target) == pair]
-        out = [Text(f"{pad}{e.why}" + (f" ({e.place})" if e.place else "")) for e in mine[:SHOWN]]
-        return out + ([Text(f"{pad}and {len(mine) - SHOWN} more")] if len(mine) > SHOWN else [])
+        out = [Text(f"{pad}{e.why}" + (f" ({e.place})" if e.place else "")) for e in mine[:MAX_SHOWN]]
+        return out + ([Text(f"{pad}and {len(mine) - MAX_SHOWN} more")] if len(mine) > MAX_SHOWN else [])
 
 
 def epr(instance: Instance, encoded: Unbounded) -> Epr:

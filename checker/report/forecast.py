@@ -12,9 +12,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from math import exp, log
 
-SMALLEST = 1_000  # the growth of smaller levels is ignored
-FITTED = 7  # levels used for the fit
-NEAR = 9  # no estimate above this multiple of the states seen
+MIN_LEVEL = 1_000  # the growth of smaller levels is ignored
+FITTED_LEVELS = 7  # levels used for the fit
+MAX_FACTOR = 9  # no estimate above this multiple of the states seen
 
 
 @dataclass(frozen=True)
@@ -52,7 +52,7 @@ class Forecast:
 
 def forecast(levels: Sequence[int], each: float = 0.0) -> Forecast | None:
     """The forecast from the sizes of the finished levels; None if they are too small.  each: bytes per state."""
-    if len(levels) < 3 or min(levels[-3:]) < SMALLEST:
+    if len(levels) < 3 or min(levels[-3:]) < MIN_LEVEL:
         return None
     growth = (levels[-1] / levels[-3]) ** 0.5
     if growth < 0.95:
@@ -64,15 +64,15 @@ def forecast(levels: Sequence[int], each: float = 0.0) -> Forecast | None:
 
 def _fitted(levels: Sequence[int]) -> float | None:
     """The remaining states if the logarithms of the level sizes follow a parabola; None if it predicts no near end."""
-    if len(levels) < FITTED or min(levels[-FITTED:]) < SMALLEST / 10:
+    if len(levels) < FITTED_LEVELS or min(levels[-FITTED_LEVELS:]) < MIN_LEVEL / 10:
         return None
-    places = range(-(FITTED // 2), FITTED // 2 + 1)
-    logs = [log(n) for n in levels[-FITTED:]]
+    places = range(-(FITTED_LEVELS // 2), FITTED_LEVELS // 2 + 1)
+    logs = [log(n) for n in levels[-FITTED_LEVELS:]]
     slope = sum(x * y for x, y in zip(places, logs, strict=True)) / 28  # least squares over seven points
     bend = sum((x * x - 4) * y for x, y in zip(places, logs, strict=True)) / 84
-    size, left, step = float(levels[-1]), 0.0, slope + FITTED * bend
+    size, left, step = float(levels[-1]), 0.0, slope + FITTED_LEVELS * bend
     while size >= 1:
-        if bend >= 0 or left > NEAR * sum(levels):
+        if bend >= 0 or left > MAX_FACTOR * sum(levels):
             return None
         size *= exp(step)
         left += size

@@ -156,7 +156,7 @@ class Graph:
         nodes = []
         for same in members.values():
             wrong = dict.fromkeys(self.wrong[n,] for n in same if (n,) in self.wrong)
-            told = self._told(same[0], states[0], states[same[0]], merged)
+            told = self._lines_of(same[0], states[0], states[same[0]], merged)
             nodes.append(Node(told, same[0] < self.initial, ", ".join(wrong), len(same)))
         edges: dict[tuple[int, int], Edge] = {}
         for (a, b), labels in self.edges.items():
@@ -184,7 +184,7 @@ class Graph:
         found = {v for e in asked for v in reads(e)}
         return found | {i.messages[m].var for e in asked for m in _messages(e)}
 
-    def _told(self, n: int, first: State, state: State, merged: bool) -> tuple[str, ...]:
+    def _lines_of(self, n: int, first: State, state: State, merged: bool) -> tuple[str, ...]:
         """The lines of a node.  merged: only what the properties read."""
         shown = [name for name in state if not merged or name in self._read]
         changes = [c for c in self.display.changes(first, state) if c.path.partition("[")[0].partition(".")[0] in shown]

@@ -7,12 +7,12 @@ from collections.abc import Iterator, Mapping
 from spectrace.checker.core import types
 from spectrace.checker.core.instance import Instance, Var
 from spectrace.checker.core.records import dataclass
-from spectrace.checker.core.rooms import LEAST, Room
+from spectrace.checker.core.rooms import LOWER_PREFIX, Room
 
 MESSAGES = {"bag": "messages in the network", "fifo": "messages in a channel"}
 
 
-SHOWN = 6  # sizes that are printed
+MAX_SHOWN = 6  # sizes that are printed
 
 
 @dataclass(frozen=True)
@@ -78,7 +78,7 @@ def needed(instance: Instance, found: Mapping[str, int]) -> list[str]:
     # Omit sizes that stay 0.
     known = [owner for owner in known if len({0, *(found[end] for end in owner.ends if end in found)}) > 1]
     known.sort(key=lambda owner: not owner.bound)  # sizes nested in another value come last
-    return [owner.told(found) for owner in known[:SHOWN]] + ["…"] * (len(known) > SHOWN)
+    return [owner.told(found) for owner in known[:MAX_SHOWN]] + ["…"] * (len(known) > MAX_SHOWN)
 
 
 def reached(instance: Instance, found: Mapping[str, int]) -> dict[str, int | list[int]]:
@@ -94,7 +94,7 @@ def endless(instance: Instance, growing: Mapping[str, int]) -> str | None:
     names = list(dict.fromkeys(every[name].name for name in growing if name in every))
     if not names:
         return None
-    upper = [(every[name], n) for name, n in growing.items() if name in every and not name.startswith(LEAST)]
+    upper = [(every[name], n) for name, n in growing.items() if name in every and not name.startswith(LOWER_PREFIX)]
     limits = [f"{owner.bound}{max(1, n // 2)}" for owner, n in upper if owner.bound]
     how = f"`bound {limits[0]}`" if limits else "`bound EXPR`"
     what = f"{', '.join(names)} {'grows' if len(names) == 1 else 'grow'}"

@@ -40,9 +40,9 @@ FORCING = {"FORCE_COLOR", "TTY_COMPATIBLE"}  # variables that make rich take any
 WATCHED = "magenta"
 GOOD, BAD, DOUBT, DIM, BOLD = "bold green", "bold red", "bold yellow", "dim", "bold"
 COLOURS = {Verdict.HOLDS: GOOD, Verdict.UNKNOWN: DOUBT}
-CONTINUED = 4  # extra indentation of a wrapped line
+WRAP_INDENT = 4  # extra indentation of a wrapped line
 LOOKED_AT = 1 << 22  # above this many states, sizes are measured on a sample (usage.py)
-NARROWEST = 24  # lines are not wrapped to fewer columns
+MIN_COLUMNS = 24  # lines are not wrapped to fewer columns
 STOPS = {
     "states": "the limit on states",
     "depth": "the limit on depth",
@@ -81,10 +81,10 @@ class Printer:
     def _wrapped(self, line: Text) -> Iterable[Text]:
         """A line that is wider than the terminal, broken between words; the rest is indented deeper."""
         width, indent = self.console.width, len(line.plain) - len(line.plain.lstrip())
-        if line.cell_len <= width or width < indent + NARROWEST:
+        if line.cell_len <= width or width < indent + MIN_COLUMNS:
             return [line]
-        first, *others = line[indent:].wrap(self.console, width - indent - CONTINUED)
-        return [Text(" " * indent) + first, *(Text(" " * (indent + CONTINUED)) + part for part in others)]
+        first, *others = line[indent:].wrap(self.console, width - indent - WRAP_INDENT)
+        return [Text(" " * indent) + first, *(Text(" " * (indent + WRAP_INDENT)) + part for part in others)]
 
 
 # ── numbers ──

@@ -25,7 +25,7 @@ from spectrace.checker.errors import BindError, Mistake
 from spectrace.checker.stepping.session import Explorer
 from spectrace.checker.verdict import State
 
-LARGE = 64  # a larger parameter value is taken to mean "no limit"
+MAX_PARAMETER = 64  # a larger parameter value is taken to mean "no limit"
 
 
 def after_line(model: Model, file: str, line: int | None, binding: str | Path | Binding | None, instance: str | None) -> Explorer:
@@ -86,7 +86,7 @@ def _small(model: Model, name: str | None, sizes: dict[str, Value], replay: Repl
     """The replayed state, and a small instance that contains it.  A cluster's numbers are practically unbounded, so its steps
     could not be enumerated; such parameters become the least power of two that fits.  Raises Mistake."""
     told = {n: v for n, v in replay.follower.state.items() if n in model.vars}
-    open_ = [n for n, v in sizes.items() if n in model.params and type(v) is int and v > LARGE]
+    open_ = [n for n, v in sizes.items() if n in model.params and type(v) is int and v > MAX_PARAMETER]
     for k in range(2, 12):
         with suppress(BindError, TypeMismatch, types.Infinite):
             instance = bind(without_capacity(model), name, sizes | dict.fromkeys(open_, 1 << k))

@@ -17,8 +17,8 @@ from spectrace.checker.report.pictures.page import data, document, header, part,
 from spectrace.checker.report.pictures.text import clipped, visible
 from spectrace.checker.stepping.session import Explorer, Judged, Move
 
-BESIDE = 370  # pixels beside the lanes, for the list of steps
-LONGEST = 400  # characters of a change in the list of steps
+STEP_LIST_WIDTH = 370  # pixels beside the lanes, for the list of steps
+MAX_CHANGE = 400  # characters of a change in the list of steps
 
 
 @cache
@@ -51,7 +51,7 @@ def page(run: Explorer, token: str, call: str) -> str:
 def view(run: Explorer) -> dict[str, Any]:
     """What the page shows: the behaviour so far, the state, and what can happen next."""
     b = of_trace(run.instance, run._trace, title="", begin=run.begin)
-    layout = Layout(b, SCREEN - BESIDE)
+    layout = Layout(b, SCREEN - STEP_LIST_WIDTH)
     told = data(b, layout)
     return {
         "choices": run.choices,
@@ -75,7 +75,7 @@ def _move(m: Move) -> dict[str, Any]:
     changes = [_change(c) for c in m.changes] or ([] if m.fault else ["changes no variable"])
     notes = [f"fault: {m.fault}"] if m.fault else ["beyond the bound"] if m.beyond else []
     sends = [f"sends {', '.join(m.sends)}"] if m.sends else []
-    told = [visible(clipped(text, LONGEST)) for text in (*notes, *sends, *changes)]
+    told = [visible(clipped(text, MAX_CHANGE)) for text in (*notes, *sends, *changes)]
     return {"label": visible(m.label), "told": told, "fault": bool(m.fault)}
 
 

@@ -14,7 +14,7 @@ from spectrace.checker.core import ir
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import Fault, World, evaluate
 from spectrace.checker.core.model import Scenario
-from spectrace.checker.core.scenario import LINES, Line, Way, following, lines, ways_of
+from spectrace.checker.core.scenario import LINES, Candidate, Line, following, lines, ways_of
 from spectrace.checker.deadline import Late, until
 from spectrace.checker.engines.python.explore import Explorer
 from spectrace.checker.report.display import Display
@@ -24,8 +24,8 @@ from spectrace.checker.verdict import Limits, Result, State, Step, Trace, Verdic
 
 COMPILED_FROM = 300  # states that the Python engine explores before compiling pays off
 SAMPLE = 20_000  # states examined to explain why a step is not possible
-EXPLAINING = 1.0  # seconds for that explanation
-PATIENCE = 20.0  # seconds for the Python engine after the native search has hit a spec fault
+EXPLAIN_SECONDS = 1.0  # seconds for that explanation
+FALLBACK_SECONDS = 20.0  # seconds for the Python engine after the native search has hit a spec fault
 
 
 @dataclass(frozen=True)
@@ -82,18 +82,18 @@ def follow(instance: Instance, scenario: Scenario, limits: Limits | None = None,
     few = min(COMPILED_FROM, limits.max_states or COMPILED_FROM)
     search = slowly(wide, replace(limits, max_states=few))
     if search.result.stopped_by != "states" or few == limits.max_states:
-        return _told(instance, scenario, todo, search)
+        return _outcome_of(instance, scenario, todo, search)
     rest = None if limits.time_limit is None else max(0.0, limits.time_limit - (time.perf_counter() - began))
     with explore_with(small, replace(limits, time_limit=rest), False, grows=False) as (exploration, result):
         if more := needs(small, result):
             return follow(widened(narrow, more), scenario, replace(limits, time_limit=rest), start)
         if result.verdict is not Verdict.SPEC_FAULT:
-            return _told(instance, scenario, todo, Search(result, exploration.states, exploration.trace))
-    patience = min(PATIENCE, PATIENCE if rest is None else rest)
-    return _told(instance, scenario, todo, slowly(wide, replace(limits, time_limit=patience)))
+            return _outcome_of(instance, scenario, todo, Search(result, exploration.states, exploration.trace))
+    patience = min(FALLBACK_SECONDS, FALLBACK_SECONDS if rest is None else rest)
+    return _outcome_of(instance, scenario, todo, slowly(wide, replace(limits, time_limit=patience)))
 
 
-class Undeterred(Explorer):
+class FaultSkipping(Explorer):
     """An exploration that skips faulting steps and continues, whereas the native search stops at the first."""
 
     def _find(self, kind: str, index: int, steps: int, state: Any, text: str = "", fault: Fault | None = None) -> None:
@@ -103,7 +103,7 @@ class Undeterred(Explorer):
 
 def slowly(product: Instance, limits: Limits) -> Search:
     """A search with the Python engine."""
-    explorer = Undeterred(product, limits, deadlock=False)
+    explorer = FaultSkipping(product, limits, deadlock=False)
     result = explorer.run()
     keys = list(explorer.states)
     return Search(result, lambda: (s for _, _, s in explorer.states.values()), lambda n: explorer.trace(keys[n]))
@@ -118,7 +118,7 @@ class Search:
     trace: Callable[[int], Trace]
 
 
-def _told(instance: Instance, scenario: Scenario, todo: tuple[Line, ...], search: Search) -> Following:
+def _outcome_of(instance: Instance, scenario: Scenario, todo: tuple[Line, ...], search: Search) -> Following:
     """The outcome in terms of the spec."""
     r = search.result
     found = Following(scenario, "unknown", states=r.distinct_states, stopped_by=r.stopped_by)
@@ -187,7 +187,7 @@ class Obstacle:
 def _nearest(instance: Instance, line: Line, at: int, search: Search) -> Obstacle | None:
     """The obstacle in the state where the line gets furthest; the first in case of a tie."""
     blame, best = Blame(instance), None
-    with suppress(Late), until(time.perf_counter() + EXPLAINING):
+    with suppress(Late), until(time.perf_counter() + EXPLAIN_SECONDS):
         for n, state in enumerate(search.states()):
             if n == SAMPLE:
                 break
@@ -223,7 +223,7 @@ class Blame:
                     found = here if found is None or here > found else found
         return found if ways else Obstacle((0, 0, 0), n, self._never(event.kind, event.process))
 
-    def _stopped(self, way: Way, stop: Stop, state: State, n: int) -> Obstacle:
+    def _stopped(self, way: Candidate, stop: Stop, state: State, n: int) -> Obstacle:
         s = stop.statement
         if stop.kind == "nothing to receive" or (isinstance(s, ir.Require) and s.cond in way.conds):
             return Obstacle((0, 0, 0), n, self._nothing(way, state))
@@ -231,9 +231,9 @@ class Blame:
             return Obstacle((0, 1, 0), n, f"it runs into a fault: {stop.fault.text}")
         if s is None or s.span is None:
             return Obstacle((1, 0, 0), n, "it has stopped, is Byzantine, or the budget of the fault is used up")
-        return Obstacle((2, s.span.line, s.span.column), n, self._said(stop))
+        return Obstacle((2, s.span.line, s.span.column), n, self._statement_text(stop))
 
-    def _said(self, stop: Stop) -> str:
+    def _statement_text(self, stop: Stop) -> str:
         assert stop.statement
         text, values = stopped_at(self.explainer, stop.statement, stop)
         return text + (f", as {values}" if values else "")
@@ -246,7 +246,7 @@ class Blame:
         values = dict(pair for r in (reason, *parts) for pair in (*r.bindings, *r.values))
         return ", as ".join(filter(None, [", and ".join(told), ", ".join(f"{n} = {v}" for n, v in values.items())]))
 
-    def _nothing(self, way: Way, state: State) -> str:
+    def _nothing(self, way: Candidate, state: State) -> str:
         """Explains that no matching message exists, or that no step has these values."""
         if way.action.receive is None:
             return "there is none with these values"

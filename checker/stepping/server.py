@@ -23,8 +23,8 @@ from spectrace.checker.stepping.page import page, view
 from spectrace.checker.stepping.session import Explorer
 
 HERE = "127.0.0.1"
-LONGEST = 1 << 20  # bytes of a request
-REACHING = 60.0  # seconds for a search
+MAX_REQUEST = 1 << 20  # bytes of a request
+SEARCH_SECONDS = 60.0  # seconds for a search
 SAFE = {
     "Cache-Control": "no-store",
     "Referrer-Policy": "no-referrer",
@@ -131,7 +131,7 @@ class Handler(BaseHTTPRequestHandler):
     def post(self) -> tuple[str, bytes]:
         self.checked(self.headers.get("X-Token", ""))
         size = self.headers.get("Content-Length", "")
-        if not size.isascii() or not size.isdigit() or int(size) > LONGEST:
+        if not size.isascii() or not size.isdigit() or int(size) > MAX_REQUEST:
             raise Refused(HTTPStatus.REQUEST_ENTITY_TOO_LARGE, "this is too long, or its length is missing")
         try:
             asked = msgspec.json.decode(self.rfile.read(int(size)))
@@ -149,7 +149,7 @@ class Handler(BaseHTTPRequestHandler):
                 case "/view":
                     return view(run)
                 case "/reach":
-                    reached = run.reach(str(asked.get("goal")), REACHING)
+                    reached = run.reach(str(asked.get("goal")), SEARCH_SECONDS)
                     return view(run) | {"reached": reached}
                 case "/save":
                     return {"text": run.itf()}

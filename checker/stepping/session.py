@@ -33,9 +33,9 @@ from spectrace.checker.stepping.scenarios import follow
 from spectrace.checker.verdict import Limits, State, Step, Trace
 
 MAX_LISTED = 2_000  # initial states, or steps from one state, that are listed
-KEPT = 500  # states whose next steps are cached
-MEMORY = 1 << 30  # memory limit, in bytes, for evaluating one state
-LOOKING = 2.0  # time limit, in seconds, for each of: next steps, blocked steps, properties
+CACHED_STATES = 500  # states whose next steps are cached
+MAX_MEMORY = 1 << 30  # memory limit, in bytes, for evaluating one state
+EVALUATION_SECONDS = 2.0  # time limit, in seconds, for each of: next steps, blocked steps, properties
 
 
 @dataclass(frozen=True)
@@ -132,10 +132,10 @@ class Explorer:
     def _looked(self) -> tuple[list[Move], bool]:
         key = tuple(self.choices)
         if key not in self._kept:
-            if len(self._kept) >= KEPT:
+            if len(self._kept) >= CACHED_STATES:
                 self._kept.clear()
             found, complete = list[Move](), False
-            with suppress(Late, Full), limited(time.perf_counter() + LOOKING, room(MEMORY)):
+            with suppress(Late, Full), limited(time.perf_counter() + EVALUATION_SECONDS, room(MAX_MEMORY)):
                 for action, o in islice(outcomes(self.instance, self._state), MAX_LISTED):
                     found.append(self._move(action, o))
                 complete = len(found) < MAX_LISTED
@@ -173,7 +173,7 @@ class Explorer:
     def blocked(self) -> list[Blocked]:
         """Why other steps are not possible: for each action the first guard that is false."""
         found: list[Blocked] = []
-        with suppress(Late, Full), limited(time.perf_counter() + LOOKING, room(MEMORY)):
+        with suppress(Late, Full), limited(time.perf_counter() + EVALUATION_SECONDS, room(MAX_MEMORY)):
             found = self.stuck.blocked(self._state)
         return found
 
@@ -182,7 +182,7 @@ class Explorer:
         """The value of each property here; `step` properties refer to the last step.  A deadlock is listed as a false
         property."""
         found, asked = list[Judged](), list(self.instance.properties)
-        with suppress(Late, Full), limited(time.perf_counter() + LOOKING, room(MEMORY)):
+        with suppress(Late, Full), limited(time.perf_counter() + EVALUATION_SECONDS, room(MAX_MEMORY)):
             while asked:
                 found += [j] if (j := self._judged(asked[0])) else []
                 del asked[0]
@@ -286,7 +286,7 @@ class Explorer:
         """Goes to the initial state with these values, even if it is not among the first MAX_LISTED."""
         found = next((n for n, s in enumerate(self.starts) if all(s[k] == v for k, v in first.items())), None)
         if found is None and len(self.starts) == MAX_LISTED:
-            with suppress(Late), until(time.perf_counter() + LOOKING):
+            with suppress(Late), until(time.perf_counter() + EVALUATION_SECONDS):
                 more = (s for s in initial_states(self.instance) if all(s[k] == v for k, v in first.items()))
                 if (state := next(more, None)) is not None:
                     found = len(self.starts)

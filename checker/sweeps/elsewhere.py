@@ -12,12 +12,12 @@ from spectrace.checker.distributed.cluster import Cluster
 from spectrace.checker.distributed.sent import packed, unpacked
 from spectrace.checker.engines.native.memory import available_memory
 from spectrace.checker.sweeps.kind import Row, Run
-from spectrace.checker.sweeps.pool import SHARE, Task, failed
+from spectrace.checker.sweeps.pool import MEMORY_SHARE, Task, failed
 from spectrace.checker.sweeps.store import machine
 from spectrace.checker.sweeps.worker import measured
 
 
-class Elsewhere:
+class RemotePool:
     """Runs tasks on a cluster.  jobs: how many at a time (default: one for each processor)."""
 
     def __init__(self, cluster: Cluster, models: Mapping[str, Model], jobs: int | None) -> None:
@@ -32,8 +32,8 @@ class Elsewhere:
 
 
 def _measured(model: bytes, run: Run) -> Row:
-    memory = run.max_memory or int(available_memory() * SHARE / (os.cpu_count() or 1))
+    memory = run.max_memory or int(available_memory() * MEMORY_SHARE / (os.cpu_count() or 1))
     return {**measured(unpacked(model), replace(run, max_memory=memory)), "machine": machine()}
 
 
-__all__ = ["Elsewhere"]
+__all__ = ["RemotePool"]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from spectrace.checker.arguments import THREADS
+from spectrace.checker.arguments import MAX_THREADS
 from spectrace.checker.caching import cache
 from spectrace.checker.checking.api import bind_within, explore
 from spectrace.checker.checking.instances import with_faults
@@ -84,7 +84,7 @@ CHECK = Kind(
         "symmetry": Key("--no-symmetry", switch, False),
         "deadlock": DEADLOCK,
         "reduce": Key("--reduce", switch, True),
-        "threads": Key("--threads", whole(1, THREADS)),
+        "threads": Key("--threads", whole(1, MAX_THREADS)),
         "max_states": Key("--max-states", whole(1)),
         "max_depth": Key("--max-depth", whole(0)),
         "engine": Key("--engine", one_of("native", "python")),
@@ -147,7 +147,7 @@ PROVE = Kind(
         "method": Key("--method", one_of("induction", "k-induction", "bmc")),
         "depth": Key("--depth", whole(0)),
         "k": Key("--k", whole(1)),
-        "jobs": Key("--jobs", whole(1, THREADS)),
+        "jobs": Key("--jobs", whole(1, MAX_THREADS)),
         "timeout": Key("--timeout", seconds),
         "max_states": Key("--max-states", whole(1)),
         "unbounded": Key("--unbounded", switch, True),

@@ -13,7 +13,7 @@ Path = tuple[str | int, ...]  # locates a value: its keys, and the index within 
 PART = r"""(?:[\w-]+|"[^"]*"|'[^']*')"""
 KEY = re.compile(rf"\s*({PART}(?:\s*\.\s*{PART})*)\s*=")
 TABLE = re.compile(rf"\s*(\[\[?)\s*({PART}(?:\s*\.\s*{PART})*)\s*\]\]?\s*(?:#.*)?$")
-MOST_SHOWN = 20
+MAX_SHOWN = 20
 
 
 @dataclass
@@ -43,8 +43,8 @@ class Places:
         if len(found) == 1:
             raise Mistake(found[0][1], found[0][2])
         lines = [text + (f" ({hint})" if hint else "") for _, text, hint in found]
-        more = [f"and {len(lines) - MOST_SHOWN} more"] if len(lines) > MOST_SHOWN else []
-        raise Mistake("\n  ".join([f"{len(lines)} mistakes", *lines[:MOST_SHOWN], *more]))
+        more = [f"and {len(lines) - MAX_SHOWN} more"] if len(lines) > MAX_SHOWN else []
+        raise Mistake("\n  ".join([f"{len(lines)} mistakes", *lines[:MAX_SHOWN], *more]))
 
     def _line(self, path: Path) -> int:
         """The line of a value, or of the nearest enclosing table whose line is known.  0 if unknown."""

@@ -25,7 +25,7 @@ from spectrace.checker.sweeps.places import Places
 from spectrace.measured import MEASURED
 
 MAX_RUNS = 100_000
-MOST_WRONG = 10  # invalid values reported for one key
+MAX_WRONG = 10  # invalid values reported for one key
 LIMITS = {"time_limit": seconds, "max_memory": size, "repeat": whole(1, 10_000)}
 RUN_KEYS = ("command", "spec", "instance", "sizes", *LIMITS)
 TOP_KEYS = ("title", "about", "measure", "run", "plot", *LIMITS)
@@ -277,7 +277,7 @@ class Reader:
         found: dict[tuple[type, Any], None] = {}  # keyed by type too, because True == 1
         wrong = 0
         for value in _spread(given):
-            if wrong == MOST_WRONG:
+            if wrong == MAX_WRONG:
                 break
             try:
                 if isinstance(value, Mistake):

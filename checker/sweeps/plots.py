@@ -17,10 +17,10 @@ from spectrace.checker.sweeps.table import Mean, axes_of, mean, number, scale
 MARKS = "osD^vPX*<>"
 DASHES = ("-", (0, (5, 2)), (0, (1, 1.5)), (0, (5, 1.5, 1, 1.5)))
 HATCHES = ("", "////", "....", "xxxx", "\\\\\\\\", "++++")
-MOST_TICKS = 10  # up to this many x values, each gets a tick on a logarithmic axis
-MOST_LABELS = 16  # tick labels on a categorical axis
-LETTERS = 4.5  # label characters per centimetre of width; above this, labels are slanted
-MOST_IN_PLOT = 8  # a legend with more entries is placed beside the plot
+MAX_TICKS = 10  # up to this many x values, each gets a tick on a logarithmic axis
+MAX_LABELS = 16  # tick labels on a categorical axis
+CHARACTERS_PER_CM = 4.5  # label characters per centimetre of width; above this, labels are slanted
+MAX_IN_PLOT = 8  # a legend with more entries is placed beside the plot
 DARKEST, LIGHTEST = 0.05, 0.8  # range used of the colour map viridis, whose lightness is monotonic
 STYLE: Any = {
     "font.size": 9,
@@ -98,13 +98,13 @@ def _series(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
     for n, (name, points) in enumerate(lines.items()):
         at = [x if numeric else xs.index(x) for x in points]
         _add(axes, plot.kind, name, (n, len(lines)), at, [m.scaled(factor) for m in points.values()], "y" in logs)
-    _scales(axes, logs, xs, numeric, round(LETTERS * plot.width))
+    _scales(axes, logs, xs, numeric, round(CHARACTERS_PER_CM * plot.width))
     if "y" not in logs and all(float(m.value).is_integer() for m in means) and factor == 1:
         axes.yaxis.set_major_locator(MaxNLocator(integer=True, steps=[1, 2, 5, 10]))
     axes.set_xlabel(plot.x_label or _label(plot.x, figures))
     label = _label(plot.y[0], figures) if len(plot.y) == 1 else {"s": "time", "B": "memory"}.get(unit, "number")
     axes.set_ylabel((plot.y_label or label) + (f" ({unit_name})" if unit_name else ""))
-    if len(lines) > MOST_IN_PLOT:
+    if len(lines) > MAX_IN_PLOT:
         canvas.legend(fontsize=7, loc="outside right upper")
     elif len(lines) > 1:
         axes.legend(fontsize=8)
@@ -168,7 +168,7 @@ def _scales(axes: Any, logs: str, xs: list[Any], numeric: bool, room: int) -> No
         axes.set_ylim(bottom=0)
     if numeric and "x" in logs and min(xs) > 0:
         axes.set_xscale("log")
-        if len(xs) <= MOST_TICKS:
+        if len(xs) <= MAX_TICKS:
             axes.set_xticks(xs, [label_of(x) for x in xs])
             axes.xaxis.set_minor_locator(NullLocator())
         else:
@@ -176,7 +176,7 @@ def _scales(axes: Any, logs: str, xs: list[Any], numeric: bool, room: int) -> No
     elif numeric and all(float(x).is_integer() for x in xs):
         axes.xaxis.set_major_locator(MaxNLocator(integer=True, steps=[1, 2, 5, 10]))
     elif not numeric:
-        step = -(-len(xs) // MOST_LABELS)
+        step = -(-len(xs) // MAX_LABELS)
         labels = [label_of(x) for x in xs[::step]]
         if sum(map(len, labels)) > room:
             labels = [re.sub(r",\s*", ",\n", label) for label in labels]

@@ -31,7 +31,7 @@ main()
 """
 GRACE = 10.0  # seconds after the time limit of a run until its worker is killed
 POLL_INTERVAL = 0.5  # seconds between checks of the time limits
-SHARE = 0.8  # fraction of the free memory shared among runs without a limit of their own
+MEMORY_SHARE = 0.8  # fraction of the free memory shared among runs without a limit of their own
 Task = tuple[str, Run]
 
 
@@ -68,7 +68,7 @@ class Pool:
 
     def __init__(self, jobs: int, models: Mapping[str, Model]) -> None:
         self.jobs, self.models = jobs, models
-        self.memory = int(available_memory() * SHARE / jobs)
+        self.memory = int(available_memory() * MEMORY_SHARE / jobs)
         self.selector = selectors.DefaultSelector()
         self.workers: list[Worker] = []
 
@@ -159,4 +159,4 @@ def _reason(worker: Worker) -> str:
     return signal.Signals(-code).name if code < 0 else f"exit code {code}"
 
 
-__all__ = ["SHARE", "Pool", "Task", "failed"]
+__all__ = ["MEMORY_SHARE", "Pool", "Task", "failed"]

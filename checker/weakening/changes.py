@@ -14,7 +14,7 @@ from spectrace.checker.core.model import Def, InstanceDecl, Model
 from spectrace.checker.core.operators.table import apply, fresh
 from spectrace.checker.core.traversal import parts, rewrite
 from spectrace.checker.core.typed import build
-from spectrace.checker.source import IMPORTED
+from spectrace.checker.source import LINES_PER_MODULE
 from spectrace.checker.weakening.edits import Block, Edit, Editor, mapped
 
 KINDS = {  # the important ones first
@@ -50,7 +50,7 @@ def changes(model: Model, instance: InstanceDecl) -> list[Change]:
     found = [*spec.actions(), *spec.restarts(), *spec.definitions(), *spec.quorums(), *spec.durable()]
     order = list(KINDS)
     # Only the spec's own text, not imported or generated code.
-    found = [c for c in found if c.edit.span.line < IMPORTED and not c.edit.span.empty]
+    found = [c for c in found if c.edit.span.line < LINES_PER_MODULE and not c.edit.span.empty]
     return sorted(found, key=lambda c: (order.index(c.edit.kind), c.edit.span.line, c.edit.span.column))
 
 

@@ -12,7 +12,7 @@ from spectrace.checker.core.binder import Binder
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.sizes import check_assumptions
 from spectrace.checker.deadline import left
-from spectrace.checker.engines.native.variants import Seen, Variant, Variants
+from spectrace.checker.engines.native.variants import Observed, Variant, Variants
 from spectrace.checker.errors import AssumptionFails, BindError
 from spectrace.checker.report.display import Display
 from spectrace.checker.settings import Size
@@ -63,7 +63,7 @@ class Trials:
     def _limits(self) -> Limits:
         return Limits(self.max_states, None, None, None if self.end is None else left(self.end))
 
-    def _ask_further(self, instance: Instance, seen: Seen) -> None:
+    def _ask_further(self, instance: Instance, seen: Observed) -> None:
         """Also checks liveness, refinements and scenarios, and adds their violations to `seen`."""
         if not instance.temporal and not instance.refinements:
             found = (follow(instance, s, self._limits()) for s in instance.scenarios)

@@ -56,7 +56,7 @@ def compare(
     (default: all).  sizes: of sorts and parameters, for the protocols that have them.  jobs: how many runs at the same time
     (default: one for each core).  store: a SQLite file that keeps the runs.  progress: as for `sweep`.  Raises Mistake."""
     arguments.check_numbers(1, nodes=nodes)
-    arguments.check_numbers(1, arguments.THREADS, jobs=jobs)
+    arguments.check_numbers(1, arguments.MAX_THREADS, jobs=jobs)
     conditions = [condition] if isinstance(condition, str) else list(condition)
     plan = plan_of([str(p) for p in protocols], instance, nodes, seed, conditions, sizes or {})
     return _run(plan, jobs, None if store is None else Path(store), progress)

@@ -32,15 +32,15 @@ CONDITIONS = {  # name: label
 DIGITS = 6  # figures are rounded to hide floating-point noise
 DELAY = 0.005  # seconds; all times below are in delays
 INTERVAL = 2.5  # mean time between two requests
-FIXED = 0.8  # the constant fraction of a delay; the rest is exponentially distributed
+FIXED_DELAY_SHARE = 0.8  # the constant fraction of a delay; the rest is exponentially distributed
 SYNC = (0.05, 0.75)  # bounds of the time of one disk sync
 TIMEOUT = (30.0, 60.0)  # bounds of the election timeout
 WARM_UP = 50.0  # from the first answer to the start of the measurement
 LOSS = 0.05
 SLOWER = 10.0
 PARTITION = 200.0
-START = 10_000.0  # without an answer by then, nothing is measured
-PATIENCE = 500.0  # how long to wait for answers after the measurement
+MAX_START = 10_000.0  # without an answer by then, nothing is measured
+DRAIN_TIME = 500.0  # how long to wait for answers after the measurement
 
 
 class Cluster(Simulation):
@@ -84,7 +84,7 @@ class Cluster(Simulation):
         if self.exact:
             return DELAY
         slower = SLOWER if self.slow in machines else 1.0
-        return DELAY * slower * (FIXED + self.rng.expovariate(1 / (1 - FIXED)))
+        return DELAY * slower * (FIXED_DELAY_SHARE + self.rng.expovariate(1 / (1 - FIXED_DELAY_SHARE)))
 
     def sync_time(self, node: Node) -> float:
         if self.exact:

@@ -1,7 +1,7 @@
 """Finds the statistically significant differences between protocols.
 
 Each pair of protocols gets a permutation test of the difference of their means: how often is it at least as large if the runs are
-assigned to the two at random?  Holm's method then keeps the family-wise error rate, over all tables, below `LEVEL`.
+assigned to the two at random?  Holm's method then keeps the family-wise error rate, over all tables, below `SIGNIFICANCE`.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from typing import Any
 
 import numpy as np
 
-from spectrace.impl.comparing.figures import LEVEL
+from spectrace.impl.comparing.figures import SIGNIFICANCE
 
 SHUFFLES = 50_000
 Pair = tuple[Any, str, str]  # a row, and the protocols with the lower and with the higher mean
@@ -47,7 +47,7 @@ def supported(rows: Mapping[Any, Mapping[str, Sequence[float]]]) -> set[Pair]:
             tested.append((chance(values[one], values[other]), (row, low, high)))
     found = set[Pair]()
     for n, (p, pair) in enumerate(sorted(tested, key=lambda t: t[0])):
-        if p * (len(tested) - n) > LEVEL:
+        if p * (len(tested) - n) > SIGNIFICANCE:
             break
         found.add(pair)
     return found

@@ -30,11 +30,11 @@ FIGURES = (
 )
 LOSSES = ("unanswered",)  # figures whose row is omitted if it is all zeros
 SPEC = "spec"  # the condition of the run that measures the spec itself
-LEVEL = 0.05  # significance level, for all tables together
+SIGNIFICANCE = 0.05  # significance level, for all tables together
 NOTE = (
     "Means and standard deviations over the runs.",
     "Differences are those that permutation tests with Holm's correction support:",
-    f"the chance of even one wrong claim in all tables together is below {LEVEL:.0%}.",
+    f"the chance of even one wrong claim in all tables together is below {SIGNIFICANCE:.0%}.",
 )
 LABELS = {figure.name: figure.label for figure in FIGURES}
 Cell = tuple[str, str, str]  # the label of a row, its condition and its figure
@@ -64,4 +64,4 @@ TABLES: tuple[tuple[str, tuple[Cell, ...]], ...] = (
     ("Part of the transactions that commit", _under("committed")),
 )
 
-__all__ = ["FIGURES", "LABELS", "LEVEL", "LOSSES", "NOTE", "SPEC", "TABLES"]
+__all__ = ["FIGURES", "LABELS", "LOSSES", "NOTE", "SIGNIFICANCE", "SPEC", "TABLES"]

@@ -17,14 +17,14 @@ from spectrace.impl.runtime.simulation.simulator import RETRY_DELAY, Node
 
 TRANSACTIONS = 30  # in a run of `compare`
 DEADLINE = 1000.0  # a transaction without an outcome after this many delays is blocked
-STRIKE = 4.0  # the fault strikes at a random time within this many delays
+FAULT_WINDOW = 4.0  # the fault strikes at a random time within this many delays
 LOAD = {  # operation → bounds, in delays, of the pause before a node begins it
     "acquire": (20.0, 60.0),
     "release": (1.0, 3.0),
     "commit": (1e9, 1e9),  # `Transaction` begins it
 }
 OTHER_LOAD = {"one_client": 5.0, "full_load": 0.02}  # condition → factor for these pauses
-WARM_UP, LENGTH, REST = 100.0, 800.0, 400.0  # in delays: warm-up, measurement, and time for open operations to finish
+WARM_UP, LENGTH, DRAIN_TIME = 100.0, 800.0, 400.0  # in delays: warm-up, measurement, and time for open operations to finish
 LATENCIES = {"read": "read_latency", "write": "write_latency"}
 
 
@@ -119,7 +119,7 @@ class Operations(Cluster):
     def measure(self) -> dict[str, Any]:
         """Runs, and returns the figures."""
         self.after(WARM_UP * DELAY, self._begin)
-        self.run((WARM_UP + LENGTH + REST) * DELAY)
+        self.run((WARM_UP + LENGTH + DRAIN_TIME) * DELAY)
         late = {key: t for key, t in self.open.items() if key[1] != "release"}
         if late:
             self.silence = max(self.silence, self.now - max(self.last_end, min(late.values())))
@@ -161,7 +161,7 @@ class Transaction(Operations):
         for node in self.nodes.values():
             if o.begins[0] in plan.process(node.address).spontaneous:
                 self.after(0.0, self._ask, node, o.begins[0])
-        self.after(self.rng.uniform(0, STRIKE) * DELAY, self.strike)
+        self.after(self.rng.uniform(0, FAULT_WINDOW) * DELAY, self.strike)
 
     def _ask(self, node: Node, action: str) -> None:
         """Makes a node begin the transaction, once it is not waiting for its disk."""

@@ -11,7 +11,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from spectrace.impl.comparing.cluster import DELAY, DIGITS, INTERVAL, PATIENCE, START, WARM_UP, Cluster, median, quantile
+from spectrace.impl.comparing.cluster import DELAY, DIGITS, DRAIN_TIME, INTERVAL, MAX_START, WARM_UP, Cluster, median, quantile
 from spectrace.impl.runtime.core import Ready
 from spectrace.impl.runtime.plan import Plan
 from spectrace.impl.runtime.simulation.clients import Operation
@@ -23,7 +23,7 @@ KINDS = {"read_latency": "get", "write_latency": "put"}
 VALUE = "x" * 50  # the beginning of every value that is written
 MEASURED = {"one_client": 300.0, "full_load": 100.0}  # how long requests arrive, in delays
 STOP_INTERVAL = 400.0  # delays between two machines that stop; without an answer in this time, the service has ended
-LONGEST = 500.0  # how long requests arrive under conditions not in MEASURED
+ARRIVAL_TIME = 500.0  # how long requests arrive under conditions not in MEASURED
 CLIENTS = {"one_client": 1, "full_load": 16}
 USUAL_CLIENTS = 8  # clients under other conditions
 RETRY = 20.0  # delays until a client asks another machine
@@ -94,7 +94,7 @@ class Store(Cluster):
         self.roles = [accept] if set(execute) <= set(accept) else [accept, execute]
         self.queues: dict[str, deque[Callable[[], None]]] = {name: deque() for name in self.nodes}
         self.closed = condition in CLIENTS  # closed loop: a client asks again at once
-        self.length = MEASURED.get(condition, LONGEST) * DELAY
+        self.length = MEASURED.get(condition, ARRIVAL_TIME) * DELAY
         self.idle: deque[Client] = deque()
         self.arrived: deque[float] = deque()  # arrival times of the requests that wait for a free client
         self.warm = False
@@ -109,7 +109,7 @@ class Store(Cluster):
 
     def measure(self) -> dict[str, Any]:
         """Runs, and returns the figures."""
-        self.run(START * DELAY)
+        self.run(MAX_START * DELAY)
         return {name: round(value, DIGITS) for name, value in self._figures().items()}
 
     def _figures(self) -> dict[str, float]:
@@ -184,9 +184,9 @@ class Store(Cluster):
         self.begun = self.last_answer = self.now
         if not self.closed:
             self._arrival()
-        self.end = self.now + self.length + PATIENCE * DELAY
+        self.end = self.now + self.length + DRAIN_TIME * DELAY
         if self.condition == "stops":
-            self.length, self.end = START * DELAY, START * DELAY
+            self.length, self.end = MAX_START * DELAY, MAX_START * DELAY
             self._stop_next()
         else:
             self.strike()

@@ -19,7 +19,7 @@ from spectrace.impl.comparing.figures import LABELS, LOSSES, NOTE, SPEC, TABLES
 from spectrace.impl.comparing.spec import Tolerance, tolerances_of
 
 DIFFERENCES = "differences"  # heading of the column of differences
-WIDE = 120  # characters
+MAX_COLUMNS = 120  # characters
 MAX_REASONS = 5  # messages shown for runs that failed or found something wrong
 MAX_NAMES = 2  # names shown of properties with the same tolerance
 Row = tuple[str, str, str]  # a row of a table: family, condition and figure
@@ -139,7 +139,7 @@ class Comparison(Sweep):
 def _shown(cells: list[list[str]]) -> list[str]:
     """The lines of a table.  If it is too wide, the differences go below their rows."""
     lines = aligned(cells)
-    if cells[0][-1] != DIFFERENCES or max(map(len, lines)) <= WIDE:
+    if cells[0][-1] != DIFFERENCES or max(map(len, lines)) <= MAX_COLUMNS:
         return lines
     values, claims = aligned([row[:-1] for row in cells]), ["", *(row[-1] for row in cells[1:])]
     return [x for pair in zip(values, claims, strict=True) for x in (pair[0], *([f"    {pair[1]}"] if pair[1] else []))]

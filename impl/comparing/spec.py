@@ -24,9 +24,9 @@ from spectrace.checker.errors import Error
 from spectrace.checker.sweeps.kind import text_of
 from spectrace.checker.verdict import Limits, Result
 
-LONGEST = 30.0  # seconds for one exploration
-ALL = 120.0  # seconds for all of them
-PROVING = 20.0  # seconds for the proof
+EXPLORE_SECONDS = 30.0  # seconds for one exploration
+TOTAL_SECONDS = 120.0  # seconds for all of them
+PROOF_SECONDS = 20.0  # seconds for the proof
 CRASHES = 2  # crashes tried for each kind of process; a process can crash any number of times
 
 
@@ -125,7 +125,7 @@ class Search:
         faults = ", ".join(f"{fault}({process}) <= {n}" for process, n in budgets.items())
         model = with_faults(replace(self.model, properties=properties, temporal=temporal), instance, faults)
         try:
-            found = explore(bind(model, instance), Limits(time_limit=min(rest, LONGEST)), deadlock=False)
+            found = explore(bind(model, instance), Limits(time_limit=min(rest, EXPLORE_SECONDS)), deadlock=False)
         except Error:
             return None
         return None if found.verdict == "unknown" else found
@@ -142,7 +142,7 @@ def proved(model: Model) -> str:
     from spectrace.checker.commands.prove import prove
 
     try:
-        answer = prove(model, unbounded=True, jobs=1, time_limit=PROVING)
+        answer = prove(model, unbounded=True, jobs=1, time_limit=PROOF_SECONDS)
     except Error:
         return "no"
     return {"holds": "yes", "unknown": "unknown"}.get(str(answer.verdict), "no")
@@ -150,9 +150,9 @@ def proved(model: Model) -> str:
 
 def measure(model: Model, instance: str | None = None) -> dict[str, Any]:
     """The figures of a spec."""
-    until = time.perf_counter() + ALL
+    until = time.perf_counter() + TOTAL_SECONDS
     found: dict[str, Any] = {"lines": lines_of(model), "proof": proved(model)}
-    first = explore(bind(model, holding(model, None, instance)), Limits(time_limit=LONGEST))
+    first = explore(bind(model, holding(model, None, instance)), Limits(time_limit=EXPLORE_SECONDS))
     if first.verdict == "holds":
         found["orbits"] = first.distinct_states
     tolerances = list(Search(model, until, instance).tolerances())

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from spectrace.checker.settings import LONGEST, Mistake, duration, nearest
+from spectrace.checker.settings import MAX_SECONDS, Mistake, duration, nearest
 from spectrace.impl.runtime.plan import Plan
 
 Bounds = tuple[float, float]  # the least and the greatest delay, in seconds
@@ -55,7 +55,7 @@ def _bounds(name: str, times: Bounds | float) -> Bounds:
     if len(pair) != 2 or any(isinstance(t, bool) or not isinstance(t, int | float) for t in pair):
         raise Mistake(f"timers={{{name!r}: {times!r}}}: it takes seconds, or the least and the most", "for example (0.15, 0.3)")
     low, high = pair
-    if not 0 < low <= high <= LONGEST:
+    if not 0 < low <= high <= MAX_SECONDS:
         raise Mistake(f"--timers {name}: {low:g} to {high:g} seconds", "the delays are longer than nothing, the shortest first")
     return float(low), float(high)
 

@@ -9,14 +9,14 @@ from typing import Any
 from spectrace.checker.conformance.events.causality import CausalOrder
 from spectrace.checker.conformance.events.event import Event
 from spectrace.checker.conformance.events.expressions import MISSING
-from spectrace.checker.conformance.following.layered import LARGE, Layered, layered
+from spectrace.checker.conformance.following.layered import MIN_LAYERED_KEYS, Layered, layered
 from spectrace.checker.conformance.logs.lines import Line
 from spectrace.checker.core.values import Map
 
 
 def test_layered_maps_are_maps() -> None:
     r = random.Random(1)
-    keys = range(LARGE)
+    keys = range(MIN_LAYERED_KEYS)
     plain, quick = Map(dict.fromkeys(keys, 0)), layered({"x": Map(dict.fromkeys(keys, 0))})["x"]
     past: list[tuple[Map, Any]] = []
     for _ in range(600):

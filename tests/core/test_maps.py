@@ -8,7 +8,7 @@ from random import Random
 import pytest
 
 from spectrace.checker.core.bind import bind
-from spectrace.checker.core.values import LARGE, Id, Map
+from spectrace.checker.core.values import MIN_TRACKED_KEYS, Id, Map
 from spectrace.checker.errors import BindError, SpecErrors
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
@@ -17,7 +17,7 @@ from spectrace.checker.source import Source
 def test_what_is_new_in_a_map_is_what_a_look_at_all_of_it_finds() -> None:
     """Of maps made one from the other in every way, between any two."""
     rng = Random(1)
-    for size in (LARGE - 1, LARGE, 2 * LARGE):
+    for size in (MIN_TRACKED_KEYS - 1, MIN_TRACKED_KEYS, 2 * MIN_TRACKED_KEYS):
         known = [Map(dict.fromkeys(range(size)))]
         quick = 0
         for _ in range(300):
@@ -27,11 +27,11 @@ def test_what_is_new_in_a_map_is_what_a_look_at_all_of_it_finds() -> None:
             new, old = rng.choice(known), rng.choice(known)
             assert new.new(old) == [(k, x) for k, x in new.items() if x is not old[k]]
             quick += new._only(old) is not None
-        assert (quick > 0) == (size >= LARGE)
+        assert (quick > 0) == (size >= MIN_TRACKED_KEYS)
 
 
 def test_a_map_is_the_same_elsewhere() -> None:
-    one = Map(dict.fromkeys(range(LARGE))).set(3, "x")
+    one = Map(dict.fromkeys(range(MIN_TRACKED_KEYS))).set(3, "x")
     assert pickle.loads(pickle.dumps(one)) == one and hash(one) == hash(Map(dict(one)))
 
 

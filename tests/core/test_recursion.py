@@ -16,7 +16,7 @@ from spectrace.checker.core import types
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.depth import at_most
 from spectrace.checker.core.meaning import Fault, World, evaluate
-from spectrace.checker.core.rooms import PLENTY
+from spectrace.checker.core.rooms import UNLIMITED_ROOMS
 from spectrace.checker.core.values import Id
 from spectrace.checker.errors import BindError
 from spectrace.checker.language import load_model
@@ -134,7 +134,7 @@ def test_calls_are_unfolded_as_deep_as_the_states_need(tmp_path) -> None:
 
 def with_plenty(definition: str, x: int) -> Any:
     model = load_model(Source("t.spec", f"var x: int = 0\n{definition}\ninvariant I: f(x) == 0\ninstance main:\n"))
-    instance = bind(replace(model, rooms=PLENTY))
+    instance = bind(replace(model, rooms=UNLIMITED_ROOMS))
     return evaluate(instance.properties[0].expr.args[0], {}, World(instance, {"x": x}))
 
 
@@ -208,5 +208,5 @@ def test_calls_in_a_property_alone(tmp_path) -> None:
 
 def test_an_export_is_as_deep_as_the_states_need_on_a_slow_machine(monkeypatch, capsys) -> None:
     instance = bind(load_model(Source("t.spec", ONES + "invariant Few: total(q) < 10\ninstance i:\n")))
-    monkeypatch.setattr(widening, "TRIED", replace(widening.TRIED, time_limit=1e-9))
+    monkeypatch.setattr(widening, "SIZING_LIMITS", replace(widening.SIZING_LIMITS, time_limit=1e-9))
     assert export.tla(instance)["t.tla"].count("SubSeq") >= 9 and not capsys.readouterr().err

@@ -77,7 +77,7 @@ def test_what_is_none_is_refused(wrong: Any) -> None:
 
 
 def test_a_map_that_depends_on_its_keys_is_listed(monkeypatch: Any) -> None:
-    monkeypatch.setattr(types, "VAST", 2)
+    monkeypatch.setattr(types, "MAX_DENSE_KEYS", 2)
     keys = Int(0, 4)
     same, own = (evaluate(IrMapping(MapOf(keys, keys), "k", body), {}) for body in (Const(keys, 3), Local(keys, "k")))
     assert same == Sparse(3) and own == Map({k: k for k in range(5)})
@@ -112,7 +112,7 @@ def whole(v: Value, n: int) -> Value:
 def always(monkeypatch: Any) -> Iterator[Any]:
     """Every map of numbers is sparse, until this is called."""
     with monkeypatch.context() as now:
-        now.setattr(types, "VAST", 0)
+        now.setattr(types, "MAX_DENSE_KEYS", 0)
         yield now.undo
 
 

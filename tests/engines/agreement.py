@@ -23,7 +23,7 @@ from spectrace.checker.source import Source
 from spectrace.checker.verdict import Finding, Limits, Result, Trace, Verdict
 
 MAX_STATES = 300
-MOST_STEPS = 30_000  # of 800 random specs two take more (one of them millions, in its first level), the others up to 15,000
+MAX_STEPS = 30_000  # of 800 random specs two take more (one of them millions, in its first level), the others up to 15,000
 
 
 class TooLarge(Exception):
@@ -33,7 +33,7 @@ class TooLarge(Exception):
 class Oracle(Explorer):
     """The oracle, with an end to its patience; whoever is asked for a number in its place would be the one under test."""
 
-    patience: float = MOST_STEPS
+    patience: float = MAX_STEPS
 
     def _check_step(self, state: State, action: Transition, outcome: Outcome) -> None:
         if self.transitions > self.patience:

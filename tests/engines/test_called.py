@@ -9,7 +9,7 @@ import pytest
 from spectrace.checker.core import functions
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.meaning import successors
-from spectrace.checker.core.rooms import PLENTY
+from spectrace.checker.core.rooms import UNLIMITED_ROOMS
 from spectrace.checker.engines.python import called
 from spectrace.checker.engines.python.compiled import Compiled
 from spectrace.checker.language import load_model
@@ -43,11 +43,11 @@ instance i: Node = 2
 
 
 def test_they_have_the_same_values_and_faults(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(called, "DIRECT", 3)
-    monkeypatch.setattr(called, "KEPT", 4)
+    monkeypatch.setattr(called, "MAX_DIRECT_DEPTH", 3)
+    monkeypatch.setattr(called, "CACHED_CALLS", 4)
     for module in (called, functions):
         monkeypatch.setattr(module, "MAX_NESTED", 50)
-    instance = bind(replace(load_model(Source("called.spec", SPEC)), rooms=PLENTY))
+    instance = bind(replace(load_model(Source("called.spec", SPEC)), rooms=UNLIMITED_ROOMS))
     compiled, faults = Compiled(instance), set()
     assert any(isinstance(x, called.Called) for x in compiled.module.space.values())
     (state,) = compiled.initial()

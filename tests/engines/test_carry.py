@@ -19,10 +19,10 @@ from spectrace.checker.verdict import Limits, Result
 @pytest.fixture
 def carried(monkeypatch: pytest.MonkeyPatch) -> list[int]:
     """How many states each search has taken over.  Rooms are tiny at first, and small searches behave like large ones."""
-    monkeypatch.setattr("spectrace.checker.core.rooms.FIRST", 1)
-    monkeypatch.setattr("spectrace.checker.core.rooms.NUMBERS", 2)
-    monkeypatch.setattr(carry, "WORTH", 0)
-    monkeypatch.setattr(search, "WIDE", 8)
+    monkeypatch.setattr("spectrace.checker.core.rooms.FIRST_ELEMENTS", 1)
+    monkeypatch.setattr("spectrace.checker.core.rooms.FIRST_MAGNITUDE", 2)
+    monkeypatch.setattr(carry, "MIN_TRANSITIONS", 0)
+    monkeypatch.setattr(search, "PARALLEL_LEVEL", 8)
     monkeypatch.setattr(finished, "PIECE_BYTES", 400)
     found, run = [], search.Search.run
 
@@ -132,7 +132,7 @@ def test_nothing_but_the_last_level_is_explored_again(carried: list[int], thread
 
 
 def test_it_begins_again_if_both_do_not_fit(carried: list[int], monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(finished, "BESIDE", 1 << 40)
+    monkeypatch.setattr(finished, "OVERHEAD_BYTES", 1 << 40)
     assert agree(LATE, symmetry=False).property == "Little" and not any(carried)
 
 

@@ -36,10 +36,10 @@ def whole() -> spectrace.Result:
 @pytest.fixture
 def eager(monkeypatch: pytest.MonkeyPatch) -> None:
     """Levels are saved at once, and threads share small levels, too."""
-    monkeypatch.setattr(checkpoint, "FIRST", 0.0)
-    monkeypatch.setattr(checkpoint, "PIECE", 100)
-    monkeypatch.setattr(levels, "SHARE", 1e9)
-    monkeypatch.setattr(search, "WIDE", 40)
+    monkeypatch.setattr(checkpoint, "FIRST_SAVE_SECONDS", 0.0)
+    monkeypatch.setattr(checkpoint, "CHUNK", 100)
+    monkeypatch.setattr(levels, "SYNC_SHARE", 1e9)
+    monkeypatch.setattr(search, "PARALLEL_LEVEL", 40)
 
 
 @pytest.mark.usefixtures("eager")
@@ -202,7 +202,7 @@ def test_a_folder_that_cannot_be_used_is_named_at_once(tmp_path: Path) -> None:
 def test_saved_states_that_no_longer_fit_into_memory(
     tmp_path: Path, whole: spectrace.Result, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(checkpoint, "PIECE", 10_000)
+    monkeypatch.setattr(checkpoint, "CHUNK", 10_000)
     spectrace.check(**LARGE, save=tmp_path, max_depth=16)
     found = spectrace.check(**LARGE, resume=tmp_path, max_memory=LITTLE, disk=True)
     assert outcome(found) == outcome(whole)

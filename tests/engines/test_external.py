@@ -26,9 +26,9 @@ def threads(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> 
     """Numbers of threads, with small blocks, chunks and shares, and room for few successors."""
     monkeypatch.setattr(blockfile, "BLOCK_ROWS", 8)
     monkeypatch.setattr(external, "CHUNK", 64)
-    monkeypatch.setattr(external, "MERGED", 100)
-    monkeypatch.setattr(external, "WIDE", 2)
-    monkeypatch.setattr("spectrace.checker.engines.native.search.WIDE", 6)
+    monkeypatch.setattr(external, "MERGE_STATES", 100)
+    monkeypatch.setattr(external, "PARALLEL_LEVEL", 2)
+    monkeypatch.setattr("spectrace.checker.engines.native.search.PARALLEL_LEVEL", 6)
     monkeypatch.setattr(partition, "FIRST_CAP", 64)
     return int(request.param)
 

@@ -17,7 +17,7 @@ from spectrace.checker.checking.api import explore
 from spectrace.checker.checking.widening import unlimited
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
-from spectrace.checker.core.rooms import NO_ROOM, PLENTY
+from spectrace.checker.core.rooms import NO_ROOM, UNLIMITED_ROOMS
 from spectrace.checker.engines.python.explore import Explorer
 from spectrace.checker.engines.replay import Disagreement
 from spectrace.checker.engines.smt.bmc import check as bmc
@@ -52,7 +52,7 @@ def false_claim(seed: int, write=write) -> str | None:
         encoded = encode(model, next(iter(model.instances.values())), {})
     except Refused:
         return None
-    for instance in instances(replace(model, rooms=PLENTY), [*spec.sorts, *spec.numbers], rng, 3):
+    for instance in instances(replace(model, rooms=UNLIMITED_ROOMS), [*spec.sorts, *spec.numbers], rng, 3):
         for e in some(list(events(instance)), rng):
             if (what := excluded(encoded, e)) is not None:
                 return f"{what} at {instance.sizes}, from {e.before} to {e.after}\n\n{spec.text}"

@@ -31,9 +31,11 @@ def strained_loops(monkeypatch: pytest.MonkeyPatch) -> None:
     """The loops refuse arrays with the wrong type of items, which machine code cannot tell, and soon ask for more room."""
     monkeypatch.setattr(survey, "FIRST_CAP", 1)
     monkeypatch.setattr(survey, "FIRST_ROOM", 1)
-    for module in (survey, edges, endless, lassos):
+    for module in (survey, edges, endless):
         monkeypatch.setattr(module, "LOOPS", TypedKernels("graph"))
-    monkeypatch.setattr(search, "WIDE", 2)  # so that threads share small levels, too
+    for module in (endless, lassos):
+        monkeypatch.setattr(module, "CYCLES", TypedKernels("cycles"))
+    monkeypatch.setattr(search, "PARALLEL_LEVEL", 2)  # so that threads share small levels, too
 
 
 FAIR = ["", "", "fair ", "fair ", "strongly fair ", "jointly fair ", "jointly strongly fair "]

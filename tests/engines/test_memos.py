@@ -18,7 +18,7 @@ from spectrace.checker.engines.native.machine import can_extract
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.errors import BindError
 
-EAGER = {"MIN_COST": 0, "MIN_LINES": 0, "SCREEN_LINES": 0, "TABLE_WORDS": 32, "SCREEN_WORDS": 128, "SHARE": 1}
+EAGER = {"MIN_COST": 0, "MIN_LINES": 0, "SCREEN_LINES": 0, "TABLE_WORDS": 32, "SCREEN_WORDS": 128, "MAX_KEY_SHARE": 1}
 
 VOTES = """
 sort Node
@@ -111,7 +111,7 @@ invariant Product: x * y != 4
 
 
 def test_a_property_that_reads_too_much_for_a_key_is_evaluated_in_every_state(eager, monkeypatch):
-    monkeypatch.setattr(memos, "SHARE", 0.5)
+    monkeypatch.setattr(memos, "MAX_KEY_SHARE", 0.5)
     assert agree(DIGITS).result.property == "Product"
 
 

@@ -22,8 +22,8 @@ KILLED = 5  # level in which a worker is killed
 @pytest.mark.slow
 def test_one_process_and_several_find_the_same(monkeypatch: pytest.MonkeyPatch) -> None:
     ray: Any = pytest.importorskip("ray")
-    monkeypatch.setattr(exploration, "ALONE", 300)
-    monkeypatch.setattr("spectrace.checker.engines.native.search.WIDE", 6)
+    monkeypatch.setattr(exploration, "LOCAL_STATES", 300)
+    monkeypatch.setattr("spectrace.checker.engines.native.search.PARALLEL_LEVEL", 6)
     steps, step = list[str](), Workers.all
 
     def all_of(workers: Workers, name: str, *args: Any, **settings: Any) -> list[Any]:

@@ -78,7 +78,7 @@ def essence(outcome: Outcome) -> tuple[Any, ...]:
 @pytest.fixture(params=[1, pytest.param(2, marks=pytest.mark.slow), 4])
 def threads(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> int:
     """Numbers of threads, with levels dealt out however narrow they are, and rounds that end early."""
-    monkeypatch.setattr(native, "WIDE", 2)
+    monkeypatch.setattr(native, "PARALLEL_LEVEL", 2)
     monkeypatch.setattr(native, "ROUND", 1 << 12)
     return int(request.param)
 
@@ -352,7 +352,7 @@ def test_every_path_is_a_shortest_behaviour(threads: int, monkeypatch: pytest.Mo
             assert path[-1].tolist() == row.tolist()
             for a, b in itertools.pairwise(path):
                 assert int(b[0]) in successors(kernel, a)
-    monkeypatch.setattr(native, "WIDE", 1 << 30)  # by the parents alone
+    monkeypatch.setattr(native, "PARALLEL_LEVEL", 1 << 30)  # by the parents alone
     for rows in search.states():
         for row in rows:
             path = search.path(search.find(row))
@@ -431,7 +431,7 @@ def test_a_search_is_the_same_every_time(run: int, threads: int) -> None:
 
 
 def test_threads_agree_on_everything_but_ids(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(native, "WIDE", 2)
+    monkeypatch.setattr(native, "PARALLEL_LEVEL", 2)
     cases: list[tuple[dict[str, int], dict[str, Any], dict[str, Any]]] = [
         ({}, {"stop": 1, "watch": 2}, {}),
         ({"FAULT_SUM": 7, "STEP_SUM": 7}, {}, {}),

@@ -30,7 +30,7 @@ exchange = Share.exchange
 
 @pytest.fixture(autouse=True)
 def few_narrow_levels(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.checker.engines.native.search.WIDE", 6)
+    monkeypatch.setattr("spectrace.checker.engines.native.search.PARALLEL_LEVEL", 6)
 
 
 class Here:
@@ -76,8 +76,8 @@ def narrow(monkeypatch: pytest.MonkeyPatch) -> None:
     """Small blocks, chunks and pieces, and room for few successors."""
     monkeypatch.setattr(blockfile, "BLOCK_ROWS", 8)
     monkeypatch.setattr(external, "CHUNK", 64)
-    monkeypatch.setattr(external, "MERGED", 100)
-    monkeypatch.setattr(external, "WIDE", 2)
+    monkeypatch.setattr(external, "MERGE_STATES", 100)
+    monkeypatch.setattr(external, "PARALLEL_LEVEL", 2)
     monkeypatch.setattr(partition, "FIRST_CAP", 64)
 
 
@@ -150,7 +150,7 @@ def test_rows_are_dealt_evenly() -> None:
 
 
 def test_workers_that_always_end_in_the_same_level(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(distributed, "SAVING", 1e9)  # after each level
+    monkeypatch.setattr(distributed, "CHECKPOINT_SHARE", 1e9)  # after each level
     with pytest.raises(Lost, match="again and again in level 3"):
         spread(two_phase_kernel(3), tmp_path, losses=(11, 2, 2, 2))
 

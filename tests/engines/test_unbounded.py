@@ -12,7 +12,7 @@ from hypothesis import HealthCheck, Phase, event, given, seed, settings
 from models import specs
 
 import spectrace
-from spectrace.checker.commands.prove import Asked, Inductive
+from spectrace.checker.commands.prove import Inductive, ProveArguments
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.engines.smt import plan as p
@@ -240,7 +240,7 @@ def test_a_remainder_may_go_round_any_number_of_times(case: str) -> None:
 
 def test_full_networks_are_not_claimed() -> None:
     text = "network set capacity 1\nmessage M(a: Node) capacity 1\naction Go(a: Node)\n    send M(a)\ninvariant I: true"
-    found = Inductive(Asked("x", unbounded=True), prove_any(model_of(text), Settings(timeout=60)))
+    found = Inductive(ProveArguments("x", unbounded=True), prove_any(model_of(text), Settings(timeout=60)))
     assert "no spec fault but for full networks" in str(found.lines()[1])
 
 

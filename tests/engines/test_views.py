@@ -37,8 +37,8 @@ def test_clocks_without_end_have_few_views() -> None:
 def test_the_same_with_optimised_code_and_levels_that_are_carried_over(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(compiled, "SECONDS_PER_LINE", 0.0)
     monkeypatch.setattr(viewed, "IMPROVED_AFTER", 0.0)
-    monkeypatch.setattr(carry, "WORTH", 0)
-    monkeypatch.setattr("spectrace.checker.core.rooms.NUMBERS", 2)
+    monkeypatch.setattr(carry, "MIN_TRANSITIONS", 0)
+    monkeypatch.setattr("spectrace.checker.core.rooms.FIRST_MAGNITUDE", 2)
     text = "sort N\nvar c: map N -> int = {n: 0 for n in N}\nvar all: int = 0\naction Up(n: N)\n    all += 1\n    c[n] += 1\n"
     found = check(text + "instance i: N = 2\n    view {n: c[n] % 4 for n in N}\n")
     assert (found.distinct_states, found.depth) == (10, 6)

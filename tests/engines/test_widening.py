@@ -63,8 +63,8 @@ def given(text: str) -> str:
 @pytest.fixture
 def narrow(monkeypatch: pytest.MonkeyPatch) -> None:
     """Begins with so little room that every size has to grow."""
-    monkeypatch.setattr("spectrace.checker.core.rooms.FIRST", 1)
-    monkeypatch.setattr("spectrace.checker.core.rooms.NUMBERS", 1)
+    monkeypatch.setattr("spectrace.checker.core.rooms.FIRST_ELEMENTS", 1)
+    monkeypatch.setattr("spectrace.checker.core.rooms.FIRST_MAGNITUDE", 1)
 
 
 def counts(r: Result) -> tuple[object, ...]:
@@ -212,7 +212,7 @@ def test_a_proof_takes_no_more_room_than_is_needed(claim: str, verdict: str) -> 
 @pytest.mark.parametrize("guard, claim, verdict", [("true", 18, "unknown"), ("len(q) < 9", 10, "holds")])
 def test_a_proof_does_not_rest_on_the_room(guard: str, claim: int, verdict: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """The first claim is true of every sequence that there is room for, and false."""
-    monkeypatch.setattr(widening, "TRIED", Limits(max_states=3))
+    monkeypatch.setattr(widening, "SIZING_LIMITS", Limits(max_states=3))
     text = f"var q: seq[bool] = []\naction Put\n    require {guard}\n    q += [true]\ninvariant I: len(q) < {claim}\n"
     assert spectrace.prove(load_model(Source("open.spec", text)), deadlock=False).verdict == verdict
 

@@ -28,7 +28,7 @@ from spectrace.checker.verdict import Limits, Result, Verdict
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from models import attempted
 
-MOST_STATES = 5_000
+MAX_STATES = 5_000
 SEED = int(os.environ.get("SPECTRACE_SEED", "0"))
 
 
@@ -36,7 +36,7 @@ def explored(instance: Instance, symmetry: bool, deadlock: bool) -> Result | Non
     """What we find, or None if there is nothing to compare: too large, or nothing ever happens."""
     exploration = Exploration(instance, symmetry, deadlock=deadlock)
     try:
-        result = exploration.run(Limits(max_states=MOST_STATES))
+        result = exploration.run(Limits(max_states=MAX_STATES))
     finally:
         exploration.close()
     cut = result.stopped_by not in (None, "event")

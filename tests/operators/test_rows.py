@@ -27,7 +27,7 @@ from .symbolic import Columns, Node, in_order, unknowns
 sys.setrecursionlimit(20_000)
 LOWERING = Lowering(None)  # type: ignore[arg-type]
 NOT_DEFINED = object()
-MOST_UNKNOWNS = 800
+MAX_UNKNOWNS = 800
 
 
 @pytest.mark.parametrize("op", TABLE)
@@ -84,7 +84,7 @@ def hold(case: Case, defined: Expr, value: Expr, batch: Batch, function: str, ro
 def symbolically(case: Case, defined: Expr, value: Expr, rows: list[dict[str, Any]]) -> list[Any]:
     """For each row the value by Z3's terms, or NOT_DEFINED: of unknowns, if these are not too many, and of constants."""
     constant = [by_constants(case, defined, value, r) for r in rows[:8]]
-    if sum(map(unknowns, case.vars.values())) > MOST_UNKNOWNS:
+    if sum(map(unknowns, case.vars.values())) > MAX_UNKNOWNS:
         return constant
     columns, state = Columns(len(rows)), dict[str, Any]()
     smt = Expressions(state)

@@ -13,11 +13,11 @@ from spectrace.checker.engines.smt.values import Values
 from .domains import TYPES, pool
 from .symbolic import Columns, unknowns
 
-MOST_MODELS = 40
+MAX_MODELS = 40
 SMT = Values()
 
 
-@pytest.mark.parametrize("t", [t for t in TYPES if card(t) <= MOST_MODELS and unknowns(t) <= 200], ids=show)
+@pytest.mark.parametrize("t", [t for t in TYPES if card(t) <= MAX_MODELS and unknowns(t) <= 200], ids=show)
 def test_the_models_of_an_unknown_are_the_values(t: Type) -> None:
     unknown, rule = SMT.declare(t, "x")
     solver = z3.Solver()

@@ -16,7 +16,7 @@ import spectrace
 from spectrace.checker.report.display import Change
 from spectrace.checker.report.pictures import mermaid, plantuml
 from spectrace.checker.report.pictures.formats import FORMATS, drawn
-from spectrace.checker.report.pictures.layout import MOST_LINES, Layout
+from spectrace.checker.report.pictures.layout import MAX_LINES, Layout
 from spectrace.checker.report.pictures.text import UNSEEN, cut, flow, isolated, markup, visible, width
 
 SVG = "{http://www.w3.org/2000/svg}"
@@ -76,7 +76,7 @@ def test_rows_and_lanes() -> None:
         layout = Layout(b := behaviour(lanes, steps))
         assert len(layout.rows) == steps + 1 and layout.rows[0].top == 0
         for row, after in zip(layout.rows, layout.rows[1:], strict=False):
-            assert row.bottom == after.top and row.top < row.y < row.bottom and len(row.lines) <= MOST_LINES
+            assert row.bottom == after.top and row.top < row.y < row.bottom and len(row.lines) <= MAX_LINES
         places = [layout.x(lane) for lane in b.lanes]
         assert places == sorted(places) and places[0] > 0 and places[-1] < layout.width  # type: ignore[type-var, operator]
 
@@ -117,7 +117,7 @@ def test_mermaid(hasty: spectrace.Result) -> None:
 
 def test_a_long_behaviour_fits_into_an_issue() -> None:
     text = mermaid.mermaid(behaviour(6, 2000))
-    assert 0.9 * mermaid.LIMIT < len(text) <= mermaid.LIMIT
+    assert 0.9 * mermaid.MAX_DIAGRAM < len(text) <= mermaid.MAX_DIAGRAM
     assert text.count("are left out") == 1 and re.search(r"steps 6 to \d+ are left out", text)
     assert " 2000 " in text
 

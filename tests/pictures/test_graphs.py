@@ -17,7 +17,7 @@ from pictured import NASTY, Page
 import spectrace
 from spectrace.checker.report.graph import Drawing, Edge, Graph, Node
 from spectrace.checker.report.pictures import states
-from spectrace.checker.report.pictures.layout import SMALL
+from spectrace.checker.report.pictures.layout import LANE_CELL
 from spectrace.checker.report.pictures.states import ROW, Places
 from spectrace.checker.report.pictures.text import width
 
@@ -37,7 +37,12 @@ def test_nothing_overlaps(n: int) -> None:
         places = Places(drawing(n, seed, ("x = 1", "a_rather_long_name = {1, 2, 3}", "y: 0")))
         boxes = [(b.x - b.width / 2, b.x + b.width / 2, b.y, b.y + b.height) for b in places.boxes]
         texts = [
-            (c.at[0] - width(c.label) * SMALL / 2, c.at[0] + width(c.label) * SMALL / 2, c.at[1] - ROW / 2, c.at[1] + ROW / 2)
+            (
+                c.at[0] - width(c.label) * LANE_CELL / 2,
+                c.at[0] + width(c.label) * LANE_CELL / 2,
+                c.at[1] - ROW / 2,
+                c.at[1] + ROW / 2,
+            )
             for c in places.curves
             if c.at
         ]

@@ -20,8 +20,8 @@ from spectrace.checker.conformance.explaining.validate import Result, Stopped
 from spectrace.checker.conformance.logs.lines import Log
 from spectrace.checker.settings import Mistake
 
-MOST_STATES = 4  # configurations that a diagnosis starts from
-MOST_CANDIDATES = 6
+MAX_STATES = 4  # configurations that a diagnosis starts from
+MAX_CANDIDATES = 6
 LATER_EVENTS = 6  # a remedy counts if it also explains this many later events
 
 
@@ -58,7 +58,7 @@ class Diagnoser:
         self.result, self.stopped, self.logs = result, result.stopped, logs
         self.search: Search = result.stopped.search
         self.reasons = Reasons(self.search)
-        self.configs = self.stopped.before[:MOST_STATES]
+        self.configs = self.stopped.before[:MAX_STATES]
 
     def diagnose(self) -> Diagnosis:
         s = self.stopped
@@ -66,9 +66,9 @@ class Diagnoser:
         remedies = list(self._remedies())
         related, order = self._related()
         about = "property" if broken else "order" if order or s.event.clock_error or any(r[1] for r in remedies) else "behaviour"
-        reasons, different = self.reasons.describe(notes, s, MOST_CANDIDATES)
+        reasons, different = self.reasons.describe(notes, s, MAX_CANDIDATES)
         if broken:
-            reasons, _ = self.reasons.describe(broken, s, MOST_CANDIDATES)
+            reasons, _ = self.reasons.describe(broken, s, MAX_CANDIDATES)
         return Diagnosis(
             s.event.place,
             dict(s.event.lines[0].data),
@@ -164,7 +164,7 @@ class Diagnoser:
         past = self.stopped.past
         for i in range(1, min(8, len(past)) + 1):
             between = [p.event for p in past[-i:]]
-            if self._follow(past[-i].before[:MOST_STATES], [e, *between]) == i + 1:
+            if self._follow(past[-i].before[:MAX_STATES], [e, *between]) == i + 1:
                 yield f"this happening before {between[0].place}", _apart(e, between)
                 return
 

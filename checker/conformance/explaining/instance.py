@@ -20,7 +20,7 @@ from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Fault, InstanceDecl, Model
 from spectrace.checker.core.recent import Recent
-from spectrace.checker.core.rooms import PLENTY
+from spectrace.checker.core.rooms import UNLIMITED_ROOMS
 from spectrace.checker.core.sizes import superfluous
 from spectrace.checker.core.types import INT
 from spectrace.checker.errors import BindError
@@ -64,7 +64,7 @@ def without_capacity(model: Model) -> Model:
     """The model with unlimited network capacity."""
     plenty = ir.Const(INT, UNLIMITED)
     messages = {n: replace(m, cap=None) for n, m in model.messages.items()}
-    return replace(model, network=replace(model.network, capacity=plenty), messages=messages, rooms=PLENTY)
+    return replace(model, network=replace(model.network, capacity=plenty), messages=messages, rooms=UNLIMITED_ROOMS)
 
 
 def _fault(model: Model, binding: Binding, text: str) -> Fault:

@@ -36,7 +36,7 @@ from spectrace.checker.language import Phrases
 from spectrace.checker.library import shipped_binding
 from spectrace.checker.settings import Mistake
 
-REMEMBERED = 48  # events kept for a diagnosis
+DIAGNOSIS_EVENTS = 48  # events kept for a diagnosis
 READ_AHEAD = 24  # events read ahead for a diagnosis
 
 
@@ -147,7 +147,7 @@ class Validation:
 
     def _through(self, search: Search, result: Result) -> Result:
         """Explains all events in turn."""
-        frontier, past = self.start(search), deque[PastEvent](maxlen=REMEMBERED)
+        frontier, past = self.start(search), deque[PastEvent](maxlen=DIAGNOSIS_EVENTS)
         events = self.events(search, result)
         last: tuple[Event, EventRule] | None = None
         for e, kind in events:

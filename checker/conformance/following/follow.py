@@ -30,7 +30,7 @@ from spectrace.checker.core.values import Bag, Map, Rec, Value
 from spectrace.checker.engines.python.compiled import Compiled, Disabled, Predicate, Step, chosen
 from spectrace.checker.engines.python.module import TooLarge
 
-EVERY = 200  # all of the first EVERY relevant steps are checked, then every 2nd of the next EVERY, then every 3rd, …
+STEPS_PER_RATE = 200  # the first 200 relevant steps are all checked, then every 2nd of the next 200, then every 3rd, …
 
 
 class MessageLog:
@@ -268,7 +268,7 @@ class Follower:
         if written is not None and not p.depends(written) and p.asks.isdisjoint(written):
             return False
         n = self.relevant_steps[p.property.name] = self.relevant_steps[p.property.name] + 1
-        return n % (1 + n // EVERY) == 0
+        return n % (1 + n // STEPS_PER_RATE) == 0
 
     def end(self) -> Finding | None:
         """Checks every invariant once more."""

@@ -14,7 +14,7 @@ from weakref import ref
 from spectrace.checker.core.meaning import State
 from spectrace.checker.core.values import Map, Sparse, Value
 
-LARGE = 256  # maps with at least this many keys are layered
+MIN_LAYERED_KEYS = 256  # maps with at least this many keys are layered
 MAX_PREDECESSORS = 7  # predecessors that a map remembers
 
 
@@ -121,6 +121,6 @@ class Layered(Map):
 
 def layered(state: State) -> State:
     """The state with large maps replaced by layered ones."""
-    if not any(type(x) is Map and len(x) >= LARGE for x in state.values()):
+    if not any(type(x) is Map and len(x) >= MIN_LAYERED_KEYS for x in state.values()):
         return state
-    return {v: Layered(dict(x)) if type(x) is Map and len(x) >= LARGE else x for v, x in state.items()}
+    return {v: Layered(dict(x)) if type(x) is Map and len(x) >= MIN_LAYERED_KEYS else x for v, x in state.items()}

@@ -24,7 +24,7 @@ from spectrace.checker.conformance.mutation.validators import Validator
 from spectrace.checker.settings import Mistake
 
 NEVER = "\0"  # a value that no field has
-NEAR = 3  # a rejection within this many events of the change is near
+NEAR_EVENTS = 3  # a rejection within this many events of the change is near
 
 
 @dataclass
@@ -83,7 +83,7 @@ class Score:
             "rejected_of_all": share(self.rejected, self.all),
             "rejected_of_not_equivalent": share(self.rejected, self.different),
             "at_the_change": share(self.within(0), self.rejected),
-            f"within_{NEAR}": share(self.within(NEAR), self.rejected),
+            f"within_{NEAR_EVENTS}": share(self.within(NEAR_EVENTS), self.rejected),
             "farthest": max(self.distances, default=0),
         }
 

@@ -29,7 +29,7 @@ from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import Assign, Choose, Node, Require, base_name
 from spectrace.checker.core.meaning import Fault, State
 from spectrace.checker.core.model import InstanceDecl, Model
-from spectrace.checker.core.rooms import PLENTY
+from spectrace.checker.core.rooms import UNLIMITED_ROOMS
 from spectrace.checker.core.types import Bool, Int, Option, Seq, Set, Sort, Tuple, Type, card
 from spectrace.checker.core.values import Id, Value
 from spectrace.checker.engines.python.compiled import Compiled
@@ -119,7 +119,9 @@ class SpecObject:
         names = {s: tuple(self.ids) or ("null",) for s in m.sorts}
         given = {k: v for k, v in base.sizes.items() if k not in m.sorts and (name or m.params[k].default is None)}
         decl = replace(base, sizes=given, names=names, bound=None, expect=None)
-        return bind(replace(m, instances={decl.name: decl}, rooms=PLENTY), decl.name, {s: len(n) for s, n in names.items()})
+        return bind(
+            replace(m, instances={decl.name: decl}, rooms=UNLIMITED_ROOMS), decl.name, {s: len(n) for s, n in names.items()}
+        )
 
     def _collect(self, x: Any) -> None:
         if x is MISSING:

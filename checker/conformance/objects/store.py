@@ -277,18 +277,18 @@ class Store:
 
     def state(self, s: int) -> str:
         names = list(self.keys)
-        return ", ".join(f"{names[k]} = {self._told(self.value_of(s, k))}" for k in self.looked)
+        return ", ".join(f"{names[k]} = {self._value_text(self.value_of(s, k))}" for k in self.looked)
 
     def call(self, o: Operation, c: int) -> str:
         """An operation with its arguments and answer, for messages."""
         call, names = self.asked[id(o)], list(self.keys)
-        parts = [f"if {names[k]} = {self._told(v)}" for k, v in call.txn.expects]
+        parts = [f"if {names[k]} = {self._value_text(v)}" for k, v in call.txn.expects]
         for (k, key, v), x in zip(call.txn.steps, call.found, strict=True):
-            value = self._told(v) if k != "r" else "?" if x is None else self._told(x)
+            value = self._value_text(v) if k != "r" else "?" if x is None else self._value_text(x)
             parts.append(f"{k} {names[key]} {value}")
         return f"{o.f}({', '.join(parts)})" + (" → false" if call.done is False else "")
 
-    def _told(self, v: int) -> str:
+    def _value_text(self, v: int) -> str:
         return _text(self._plain(v))
 
     def _plain(self, v: int) -> Any:

@@ -63,7 +63,7 @@ def command(v: Value) -> list[Any] | None:
 
 
 @dataclass
-class Asked:
+class Requests:
     """The requests of one client (at one node, if the record names it): number → (operation, arguments)."""
 
     requests: dict[int, tuple[Any, Any]] = field(default_factory=dict)
@@ -97,7 +97,7 @@ class Clients:
                 self.process, self.param, self.entries = p, a, Entries(log, until, part)
                 max_sessions = service.get("sessions")
                 self.max_sessions = max_sessions if type(max_sessions) is int else None
-        self.asked: dict[tuple[Any, Any], Asked] = {}  # (node, client) or (client, None)
+        self.asked: dict[tuple[Any, Any], Requests] = {}  # (node, client) or (client, None)
         self.executed = 0
         self.pairs: dict[Any, Any] = {}
         self.sessions: dict[
@@ -110,7 +110,7 @@ class Clients:
         """An independent copy."""
         other = object.__new__(Clients)
         other.__dict__.update(self.__dict__)
-        other.asked = {k: Asked(dict(a.requests), a.last, a.open) for k, a in self.asked.items()}
+        other.asked = {k: Requests(dict(a.requests), a.last, a.open) for k, a in self.asked.items()}
         other.pairs, other.sessions = dict(self.pairs), dict(self.sessions)
         other.answers = {k: dict(v) for k, v in self.answers.items()}
         return other
@@ -124,7 +124,7 @@ class Clients:
     def request(self, d: dict[str, Any]) -> None:
         """A client sends a request.  Raises Unexplained."""
         who, number = self._who(d), d["number"]
-        asked = self.asked.setdefault(who, Asked())
+        asked = self.asked.setdefault(who, Requests())
         if who[1] is None and (number != asked.last + 1 or asked.open):
             waits = f" is not answered number {asked.last} yet" if asked.open else f"'s number {asked.last + 1} comes first"
             raise Unexplained(f"{who[0]} asks number {number}, and{waits}" if asked.open else f"{who[0]}{waits}")
@@ -135,7 +135,7 @@ class Clients:
     def answer(self, d: dict[str, Any]) -> None:
         """A client gets an answer.  Raises Unexplained."""
         who, number = self._who(d), d["number"]
-        name, asked = str(who[1] or who[0]), self.asked.get(who, Asked())
+        name, asked = str(who[1] or who[0]), self.asked.get(who, Requests())
         if self.partial and number < min(asked.requests, default=number + 1):
             return  # asked before the record begins
         if number not in asked.requests or (who[1] is None and not (asked.open and number == asked.last)):
@@ -157,7 +157,7 @@ class Clients:
             raise Unexplained("the client or the number of its request is missing")
         return d["node"], d.get("client")
 
-    def _text(self, asked: Asked, number: int) -> str:
+    def _text(self, asked: Requests, number: int) -> str:
         op, args = asked.requests[number]
         return f"{op} {_json(args)}"
 

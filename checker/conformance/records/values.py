@@ -139,7 +139,7 @@ class PlainReader:
     def keys(self, t: types.Type) -> dict[str, Value]:
         """The values of a type, keyed by their text."""
         if t not in self.tables:
-            if isinstance(t, types.Int) and types.card(t) > types.VAST:
+            if isinstance(t, types.Int) and types.card(t) > types.MAX_DENSE_KEYS:
                 return Numbers(t)
             self.tables[t] = {self.display.value(x): x for x in types.values(t)}
         return self.tables[t]

@@ -11,7 +11,7 @@ from spectrace.checker.core.operators.table import Args, Row, Undefined, apply, 
 from spectrace.checker.core.subtyping import TypeMismatch
 from spectrace.checker.core.types import Int, Type
 
-WIDEST = 14_000  # bits of a number; Python does not print longer ones
+MAX_BITS = 14_000  # bits of a number; Python does not print longer ones
 
 
 def _bounds(t: Type) -> tuple[int, int] | None:
@@ -28,8 +28,8 @@ def _arith(corners: Callable[[int, int, int, int], tuple[int, int]]) -> Callable
         if not a or not b:
             return Int()
         lo, hi = corners(*a, *b)
-        if (bits := max(lo.bit_length(), hi.bit_length())) > WIDEST:
-            raise TypeMismatch(f"this may be a number of {bits:,} bits, and {WIDEST:,} are the most")
+        if (bits := max(lo.bit_length(), hi.bit_length())) > MAX_BITS:
+            raise TypeMismatch(f"this may be a number of {bits:,} bits, and {MAX_BITS:,} are the most")
         return Int(lo, hi)
 
     return rule

@@ -11,8 +11,8 @@ from typing import Any
 import numpy as np
 
 from spectrace.checker.core.instance import Refinement
-from spectrace.checker.core.liveness import Promise
-from spectrace.checker.core.refinement import Promises
+from spectrace.checker.core.liveness import FairnessCondition
+from spectrace.checker.core.refinement import AbstractFairness
 from spectrace.checker.core.renaming import identities, in_order, renamed
 from spectrace.checker.deadline import until
 from spectrace.checker.engines.endless import rest, settled, unfinished
@@ -55,7 +55,7 @@ class Fairness:
     """Checks the fairness of one abstract spec."""
 
     def __init__(self, edges: Edges, r: Refinement) -> None:
-        self.edges, self.promises = edges, Promises(r)
+        self.edges, self.promises = edges, AbstractFairness(r)
         check = Check(edges.exploration, r)
         f = Functions(check)
         found = [check.images(part, f, np.arange(part.count, dtype=np.int64)) for part in edges.partitions]
@@ -70,18 +70,18 @@ class Fairness:
         possible = [self.promises.possible(s) for s in self.states]
         steps = [divmod(int(x), len(self.states)) for x in self.pairs]
         met = [self.promises.met(self.states[a], self.states[b]) if a != b else frozenset() for a, b in steps]
-        for p in sorted(filter(self._is_first, frozenset[Promise]().union(*possible)), key=lambda p: p.order):
+        for p in sorted(filter(self._is_first, frozenset[FairnessCondition]().union(*possible)), key=lambda p: p.order):
             trace = self._lasso(p, np.array([p in x for x in possible]), np.array([p in x for x in met], bool))
             if trace is not None:
                 return trace
         return None
 
-    def _is_first(self, p: Promise) -> bool:
+    def _is_first(self, p: FairnessCondition) -> bool:
         """Is this the canonical one among conditions that are equal up to renaming?  Only that one needs checking."""
         names = in_order(self.edges.instance.sorts, identities(p.given))
         return bool(renamed(p.given, names) == p.given)
 
-    def _lasso(self, p: Promise, possible: Any, met: Any) -> Trace | None:
+    def _lasso(self, p: FairnessCondition, possible: Any, met: Any) -> Trace | None:
         """A fair behaviour that violates the abstract fairness condition p by never taking a step that fulfils it."""
         enabled = possible[self.image]
         stays = np.ones(len(enabled), bool) if p.strong else enabled

@@ -9,7 +9,7 @@ import sys
 from spectrace.checker.engines.native.machine import compile_ir
 
 OWN_PROCESS = 15_000  # lines of IR from which a module is optimised in a subprocess
-DRAFTS = 10  # the threshold is this many times higher for unoptimised drafts
+DRAFT_FACTOR = 10  # the threshold is this many times higher for unoptimised drafts
 WORK = """
 import sys
 sys.path[:] = sys.argv[2:]
@@ -20,7 +20,7 @@ work(sys.argv[1] == "thorough")
 
 def compiled(ir: str, thorough: bool) -> bytes:
     """Object code for a module."""
-    if ir.count("\n") < OWN_PROCESS * (1 if thorough else DRAFTS):
+    if ir.count("\n") < OWN_PROCESS * (1 if thorough else DRAFT_FACTOR):
         return compile_ir(ir, thorough)
     command = [sys.executable, "-P", "-c", WORK, "thorough" if thorough else "quick", *sys.path]
     try:

@@ -1,5 +1,5 @@
-"""Constants shared by the kernels in blocks.py and those who call them, who have no Numba."""
+"""Constants shared by the kernels in blocks.py and their callers, which do not import Numba."""
 
 DIGITS = 256
-SHORT_RUN = 24  # rows that are sorted by insertion
+SHORT_RUN = 24  # up to this many rows are sorted by insertion
 OFFSET, BYTES, ROWS = range(3)  # the last words of an entry of the index

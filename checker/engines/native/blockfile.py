@@ -25,7 +25,7 @@ BLOCKS = kernels("blocks")
 
 BLOCK_ROWS = 1 << 11  # rows of a block; fewer if they are wide
 BLOCK_BYTES = 1 << 20  # upper limit on the unpacked size of a block
-SPAN = 4 << 20  # bytes that are read at once
+READ_BYTES = 4 << 20  # bytes that are read at once
 GAP = 1 << 16  # bytes between two blocks that are read rather than skipped
 SLACK = 8  # padding after each block, which kernels may read and write
 
@@ -145,7 +145,7 @@ class BlockFile:
         for last in (*(np.flatnonzero(apart) + 1).tolist(), len(index)):
             while first < last:
                 start = int(starts[first])
-                stop = first + max(1, int(np.searchsorted(ends[first:last], start + SPAN)))
+                stop = first + max(1, int(np.searchsorted(ends[first:last], start + READ_BYTES)))
                 yield self._bytes(start, int(ends[stop - 1]) + SLACK), start, index[first:stop]
                 first = stop
 

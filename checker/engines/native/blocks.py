@@ -1,9 +1,8 @@
 """Sorted rows of words, and their blocks on disk: the inner loops of the search from disk (external.py).
 
-A block holds some sorted rows.  Of each word its difference (exclusive or) from the same word of the row before is stored,
-without leading zero bytes: first half a byte for each word, which says how many bytes it has, then these bytes.  An index has for
-each block its first and last row, its offset in the file, its bytes, and the number of its rows.
-Rows are ordered by their words, the first one first.
+Rows are sorted lexicographically by words.  A block stores each word as its XOR with the same word of the previous row, without
+leading zero bytes: first all lengths, in half a byte each, then the bytes.  For each block, the index has its first and last row,
+its offset in the file, its size in bytes, and its number of rows.
 """
 
 import numpy as np
@@ -16,7 +15,7 @@ from .table import HELPER, PART, copy, less, unlike
 from .unaligned import bytes_of, get_byte, get_word, put_byte, put_word
 
 ONE, ZERO = np.uint64(1), np.uint64(0)
-DENSE = 16  # rows for each stored one, up to which both are read in step; beyond, the stored ones are looked up
+DENSE = 16  # up to this ratio of new rows to stored ones, both lists are merged; above it, each stored row is searched
 
 
 # -- order -----------------------------------------------------------------------------------------------------------------
@@ -52,7 +51,7 @@ def insert_each(rows, n, words, spare):
 
 @njit(**PART)
 def deal_digit(rows, n, words, digit, ends, places):
-    """Group rows by one of their bytes, in place.  False if it is the same in all; else `ends` has the ends of the groups."""
+    """Groups rows in place by one byte, and writes the ends of the groups to `ends`.  False if that byte never differs."""
     width = 8 * words
     for d in range(DIGITS):
         ends[d] = 0
@@ -77,9 +76,8 @@ def deal_digit(rows, n, words, digit, ends, places):
 
 @kernel("int64(int64, int64, int64, int64, int64[:, ::1], int64[:, ::1])")
 def sort(rows, n, words, spare, groups, todo):
-    """Sort rows in place, by their bytes from the first one on.
-
-    `spare`: room for a row.  `groups`: 2 rows of DIGITS.  `todo`: room for n // SHORT_RUN + 1 groups still to be sorted."""
+    """Sorts rows in place (MSD radix sort).  Scratch: `spare` for one row, `groups` with 2 rows of DIGITS, `todo` for
+    n // SHORT_RUN + 1 unsorted groups."""
     width = 8 * words
     left = 1
     todo[0, 0], todo[0, 1], todo[0, 2] = 0, n, 0
@@ -218,7 +216,7 @@ def pack(rows, n, words, most, out, index):
 
 @kernel("int64(int64, int64, int64, int64, int64, int64)")
 def unpack(data, start, index, blocks, words, out):
-    """Write the rows of some blocks to `out`; returns their number.  `data`: the address of what the file has from `start` on."""
+    """Writes the rows of some blocks to `out`; returns their number.  `data`: the content of the file from offset `start` on."""
     n, width = 0, 8 * words
     for _ in range(blocks):
         size = load(index + 2 * width, ROWS)
@@ -270,7 +268,7 @@ def mark(rows, i, last, words, known, n, marks):
 
 @kernel("int64(int64, int64, int64, int64, int64, int64, int64, uint8[::1], int64)")
 def mark_known(data, start, index, blocks, words, rows, n, marks, room):
-    """Mark those of `n` sorted rows that are in some blocks.  `data`: as for `unpack`; `room`: for the rows of a block."""
+    """Marks those of `n` sorted rows that occur in some blocks.  `data`: as for `unpack`.  `room`: scratch for one block."""
     width = 8 * words
     for _ in range(blocks):
         size = load(index + 2 * width, ROWS)

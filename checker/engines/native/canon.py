@@ -27,15 +27,15 @@ from .plan_fields import (
     LAST,
     LEAF_IMAGE,
     LEAF_PERM,
-    LIGHT,
     NEXT,
     OFFSETS,
     ORBIT,
     ORDER,
     PERM,
     PERMUTE,
+    REDUCED,
     REFINE,
-    SIGNS,
+    SIGNATURES,
     SORTS,
     TABLES,
     TWIN,
@@ -97,7 +97,7 @@ def sort_cells(plan, colours, order):
 @njit(**_part)
 def refine(plan, row, colours, order, cells):
     """Refine the colouring until the number of cells, now `cells`, no longer grows; returns it."""
-    n, signs = load(plan, ELEMENTS), load(plan, SIGNS)
+    n, signs = load(plan, ELEMENTS), load(plan, SIGNATURES)
     while cells < n:
         for e in range(n):
             put(signs, e, np.uint64(0))
@@ -322,8 +322,8 @@ def canonical(row, out, plan):
     """Write the canonical form of `row` to `out`."""
     words, image = load(plan, WORDS), load(plan, IMAGE)
     if load(plan, FORGET):
-        call3(load(plan, FORGET), row, load(plan, LIGHT), load(plan, TABLES))
-        row = load(plan, LIGHT)
+        call3(load(plan, FORGET), row, load(plan, REDUCED), load(plan, TABLES))
+        row = load(plan, REDUCED)
     if load(plan, SORTS) == 0:
         copy_words(row, out, words)
         return 0

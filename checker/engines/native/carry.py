@@ -19,8 +19,8 @@ from spectrace.checker.engines.native.objects import load
 from spectrace.checker.engines.native.operands import Mem, Val
 from spectrace.checker.engines.native.standalone import text_of
 
-WORTH = 1 << 18  # transitions; fewer are made again in less time than the conversion takes to compile
-OPTIMISED = 1 << 21  # states from which on it pays to optimise it
+MIN_TRANSITIONS = 1 << 18  # transitions; fewer are made again in less time than the conversion takes to compile
+OPTIMISE_FROM_STATES = 1 << 21  # states from which on it pays to optimise it
 CONVERT = [("ptr", "rows"), ("i64", "n"), ("ptr", "out"), ("ptr", "canonical"), ("i64", "plan"), ("ptr", "halted")]
 
 
@@ -35,12 +35,12 @@ class Earlier:
     def carried(self, program: Program, layout: StateLayout) -> Carried | None:
         """The same for the program of an instance with more room; None if it is better to begin again."""
         saved = self.levels.saved
-        if saved.transitions < WORTH or [a.name for a in program.actions] != [a.name for a in self.program.actions]:
+        if saved.transitions < MIN_TRANSITIONS or [a.name for a in program.actions] != [a.name for a in self.program.actions]:
             return None
         bits = {(p.kind, p.name): bit for bit, p in enumerate(program.predicates)}  # what can fault depends on the rooms
         old = self.program.predicates
         witnesses = {bits[old[bit].kind, old[bit].name]: found for bit, found in saved.witnesses.items()}
-        engine, _ = load(_conversion(self.layout, layout), draft=saved.ends[-1] < OPTIMISED)
+        engine, _ = load(_conversion(self.layout, layout), draft=saved.ends[-1] < OPTIMISE_FROM_STATES)
         return Carried(self.levels, replace(saved, witnesses=witnesses), engine.get_function_address("convert"), engine)
 
 

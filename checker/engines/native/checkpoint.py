@@ -34,8 +34,8 @@ FORMAT, SORTED, SHARED = FORMATS = 1, 2, 3  # states as they were found; sorted 
 NEW = ".new"  # ends the names of files that will replace those of a search with less room
 FILES = ("checkpoint.json", "states", "parents", "states.new", "parents.new", "sorted", "index", "runs", "received", "lock")
 MARK = b"spectrace\n"  # in the file `lock`: the files of these names are ours
-FIRST = 0.1  # seconds until the first levels are saved
-PIECE = 1 << 20  # states that are read, or renumbered, at once
+FIRST_SAVE_SECONDS = 0.1  # seconds until the first levels are saved
+CHUNK = 1 << 20  # states that are read, or renumbered, at once
 
 Ids = NDArray[np.uint32]
 
@@ -111,7 +111,9 @@ class Folder:
         for name in dict.fromkeys([*about, *self.about]):
             old, new = about.get(name), self.about.get(name)
             if old != new:
-                raise Unusable(f"{self.path} was saved with {_told(name, old)}, and this search has {_told(name, new)}")
+                raise Unusable(
+                    f"{self.path} was saved with {_setting_text(name, old)}, and this search has {_setting_text(name, new)}"
+                )
         for name, value in self._same(places).items():
             if known.get(name) != value:
                 raise Unusable(f"{name} has changed since {self.path} was saved", f"spectrace {data.get('version')} saved it")
@@ -201,7 +203,7 @@ class Checkpoint:
         self.written = saved.ends[-1] if saved else 0
         self.witnesses = dict(saved.witnesses) if saved else {}
         self._numbers: list[Numbers] = []  # in each partition
-        self._last, self._pause = time.perf_counter(), FIRST
+        self._last, self._pause = time.perf_counter(), FIRST_SAVE_SECONDS
         names = [folder.path / (name + NEW * folder.replaces) for name in ("states", "parents")]
         self._new = names if folder.replaces else []
         self._files = [open(name, "r+b" if saved else "wb") for name in names]  # noqa: SIM115
@@ -223,7 +225,7 @@ class Checkpoint:
     def levels(self) -> Iterator[Iterator[Rows]]:
         """The states of each saved level, in pieces."""
         for first, last in pairwise([0, *(self.saved.ends if self.saved else ())]):
-            yield (self.read(at, min(at + PIECE, last))[0] for at in range(first, last, PIECE))
+            yield (self.read(at, min(at + CHUNK, last))[0] for at in range(first, last, CHUNK))
 
     def known(self) -> Known:
         """What was known at the end of the last saved level."""
@@ -250,8 +252,8 @@ class Checkpoint:
             numbers = []
             for part in parts:
                 new = slice(part.source, part.end)
-                for at in range(new.start, new.stop, PIECE):  # the arrays made on the way are as long
-                    some = slice(at, min(at + PIECE, new.stop))
+                for at in range(new.start, new.stop, CHUNK):  # the arrays made on the way are as long
+                    some = slice(at, min(at + CHUNK, new.stop))
                     self._later(self._append_renumbered, part.rows()[some], part.parent_ids()[some], self._numbers)
                 numbers.append(Numbers(part.source, self.written))
                 self.written += part.end - part.source
@@ -311,7 +313,7 @@ class Checkpoint:
         self.folder.write(FORMAT, self.places, vars(saved))
         self.committed = True
         self._last = time.perf_counter()
-        self._pause = max(FIRST, self._last - began)
+        self._pause = max(FIRST_SAVE_SECONDS, self._last - began)
 
     def _later(self, work: Callable[..., None], *args: Any) -> None:
         self._raise_errors()
@@ -338,7 +340,7 @@ class Checkpoint:
             name.unlink(missing_ok=True)
 
 
-def _told(name: str, value: Any) -> str:
+def _setting_text(name: str, value: Any) -> str:
     return f"{name} = {str(value).lower() if isinstance(value, bool) else value}"
 
 

@@ -12,11 +12,11 @@ from spectrace.checker.core.records import dataclass
 from spectrace.checker.engines.native.objects import kept, load
 
 MAX_PREDICATES = 62
-FORMS = 2  # version of the hashes in signatures.py; saved states are canonical only under the version that saved them
+CANONICAL_VERSION = 2  # version of the hashes in signatures.py; saved states are canonical only under the version that saved them
 # The functions that are swapped during a search.
 IMPROVED = ("expand", "successors", "check", "screen", "suspects", "touched", "refine", "permute", "key")
 SECONDS_PER_LINE = 50e-6  # approximate time that LLVM takes to optimise a line of IR
-SAVED = 0.4  # fraction of the search time that optimisation saves
+OPTIMISATION_GAIN = 0.4  # fraction of the search time that optimisation saves
 UNROLLED = 1.5  # length of the IR written for optimisation, relative to a draft
 
 
@@ -66,12 +66,12 @@ class Recipe:
 
     def drafted(self, seconds: float = 0.0) -> bool:
         """For this running time, would optimisation cost more than it saves?"""
-        return seconds * SAVED < self.optimising
+        return seconds * OPTIMISATION_GAIN < self.optimising
 
     def compiled(self, loaded: list[tuple[Any, bool]], write: Callable[[], list[str]]) -> Compiled:
         engines = [engine for engine, _ in loaded]
         addresses = {n: max(e.get_function_address(n) for e in engines) for n in self.functions}  # 0: it is not in there
-        worthwhile = math.inf if all(thorough for _, thorough in loaded) else self.optimising / SAVED
+        worthwhile = math.inf if all(thorough for _, thorough in loaded) else self.optimising / OPTIMISATION_GAIN
         halts = _halts(engines)
         return Compiled(self.layout, addresses, self.sites, self.sorts, engines, halts, worthwhile, write, self.modules)
 
@@ -81,4 +81,4 @@ class Recipe:
         return self.compiled(loaded, write) if len(loaded) == len(self.modules) else None
 
 
-__all__ = ["FORMS", "IMPROVED", "MAX_PREDICATES", "Compiled", "Recipe"]
+__all__ = ["CANONICAL_VERSION", "IMPROVED", "MAX_PREDICATES", "Compiled", "Recipe"]

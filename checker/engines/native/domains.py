@@ -11,12 +11,12 @@ from spectrace.checker.core.subtyping import most
 from spectrace.checker.core.traversal import free
 from spectrace.checker.core.types import Set, card
 
-SHORT = 1 << 12  # a filtered set is built only up to this many possible elements
+MAX_BUILT_SET = 1 << 12  # a filtered set is built only up to this many possible elements
 
 
 def all_values(e: Expr) -> Expr:
     """Rewrites a large constant set that has all values of its type to `all`, which a counting loop can enumerate."""
-    if isinstance(e, Const) and isinstance(e.type, Set) and SHORT < len(e.value) == card(e.type.elem):
+    if isinstance(e, Const) and isinstance(e.type, Set) and MAX_BUILT_SET < len(e.value) == card(e.type.elem):
         return apply("all", attr=e.type.elem)
     return e
 
@@ -26,13 +26,18 @@ def _is_filter(e: Expr) -> TypeGuard[SetOf]:
 
 
 def is_long_filter(e: Expr) -> TypeGuard[SetOf]:
-    """Is it `{x for x in S if P}` with more than SHORT possible elements?"""
-    return _is_filter(e) and card(e.body.type) > SHORT
+    """Is it `{x for x in S if P}` with more than MAX_BUILT_SET possible elements?"""
+    return _is_filter(e) and card(e.body.type) > MAX_BUILT_SET
 
 
 def is_long_conversion(e: Expr) -> TypeGuard[Fit]:
-    """Is it a conversion between set types, from one with more than SHORT possible elements?"""
-    return isinstance(e, Fit) and isinstance(e.type, Set) and isinstance(e.value.type, Set) and card(e.value.type.elem) > SHORT
+    """Is it a conversion between set types, from one with more than MAX_BUILT_SET possible elements?"""
+    return (
+        isinstance(e, Fit)
+        and isinstance(e.type, Set)
+        and isinstance(e.value.type, Set)
+        and card(e.value.type.elem) > MAX_BUILT_SET
+    )
 
 
 def of_subsets(e: Expr) -> Expr | None:

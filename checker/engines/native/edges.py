@@ -17,7 +17,7 @@ import numpy as np
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.layout import Slot, layout
-from spectrace.checker.core.liveness import Promise
+from spectrace.checker.core.liveness import FairnessCondition
 from spectrace.checker.core.lower import Program, ProgramAction
 from spectrace.checker.core.meaning import State
 from spectrace.checker.core.model import Fairness
@@ -32,8 +32,8 @@ from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.engines.native.survey import FAIR, LOOPS, WAY, Array, Caller, Survey
 
 DEGREE = types.Int(0, 2)
-MOST_ELEMENTS = 255  # identities that can be tracked from state to state
-MOST_WAYS = 50_000  # ways of actions, including their images under renaming
+MAX_ELEMENTS = 255  # identities that can be tracked from state to state
+MAX_WAYS = 50_000  # ways of actions, including their images under renaming
 
 
 class TooManyNames(Exception):
@@ -52,11 +52,11 @@ def labelled(program: Program) -> tuple[Program, StateLayout, list[tuple[int, Fa
     actions = [low for a, low in zip(program.instance.actions, program.actions, strict=True) if not a.fair]
     for _, f, lowered, record in kinds:
         way = ir.Apply(record, "record", () if f.joint else lowered.way, record)
-        told = (
+        labels = (
             ir.Assign(FAIR, (), ir.Const(DEGREE, 1 + f.strong)),
             ir.Assign(WAY, (), apply("inject", way, attr=union)),
         )
-        actions.append(replace(lowered, body=(*lowered.body, *told)))
+        actions.append(replace(lowered, body=(*lowered.body, *labels)))
     base = state_layout(program.vars)
     slots = {**base.slots, FAIR: Slot(base.words, 0), WAY: Slot(base.words + 1, 0)}
     words = base.words + 1 + (layout(union).words if layout(union).wide else 1)
@@ -88,7 +88,7 @@ class Edges:
             mine = [a.kind in ("action", "handler") for a in self.instance.actions]
             actions = tuple(a for a, is_mine in zip(self.program.actions, mine, strict=True) if is_mine)
             program = replace(program, actions=actions)
-        if len(self.elements) > MOST_ELEMENTS:
+        if len(self.elements) > MAX_ELEMENTS:
             raise TooManyNames
         self.size = self.peak = 0  # bytes
         expand = self.compile(program, self.places)["expand"]
@@ -213,16 +213,16 @@ class Edges:
     def exchanged(self) -> tuple[list[Rec], Array]:
         """The ways of fair actions in order of their numbers, closed under renaming; and for each way, the number of its image
         under each adjacent transposition."""
-        ways, numbers = exchanges(map(self.way, self.ways.rows[: self.ways.count]), self.neighbours, MOST_WAYS)
+        ways, numbers = exchanges(map(self.way, self.ways.rows[: self.ways.count]), self.neighbours, MAX_WAYS)
         if len(numbers) < len(ways):
             raise TooManyNames
         return ways, np.array(numbers, np.int32).reshape(len(ways), len(self.neighbours))
 
-    def promise(self, way: Rec) -> Promise:
+    def promise(self, way: Rec) -> FairnessCondition:
         """The fairness condition that a step of this way fulfils."""
         n, f = self.kinds[int(way.name.split()[1])]
         a = self.instance.actions[n]
-        return Promise(a.name, a.process, f.strong, None if f.joint else way.values)
+        return FairnessCondition(a.name, a.process, f.strong, None if f.joint else way.values)
 
     def steps(self, state: int) -> Iterator[tuple[int, Rec | None]]:
         """The edges from a state, each with the fair way that it takes."""

@@ -26,7 +26,7 @@ from spectrace.checker.engines.native.fields import NO_PARENT
 from spectrace.checker.engines.native.lassos import ONE, Lassos
 from spectrace.checker.engines.native.memory import address_of
 from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.engines.native.survey import LOOPS, Array
+from spectrace.checker.engines.native.survey import CYCLES, LOOPS, Array
 from spectrace.checker.verdict import Result, Trace
 
 
@@ -105,7 +105,7 @@ class Judge:
         return places, self.edges.compile(bare(self.exploration.program, places), places, functions)
 
     def marks(self, t: Temporal, envs: list[Env]) -> Array:
-        """The marks (BEGINS, STAYS, VISITS; see graph.py) of each state, for each valuation of the outer `forall`."""
+        """The marks (BEGINS, STAYS, VISITS; see graph_fields.py) of each state, for each valuation of the outer `forall`."""
         (places, functions), n = self._truths, self.instance.temporal.index(t)
         names = [f"{name} of {t.name}" for name, _ in t.binders]
         given = [[w for var, v in zip(names, env.values(), strict=True) for w in pack(places.types[var], v)] for env in envs]
@@ -130,7 +130,7 @@ class Judge:
     # ── liveness ──
 
     def cases(self, t: Temporal) -> Iterator[tuple[list[Env], Array]]:
-        """The valuations of the outer `forall`, and how permutations map them to each other (see graph.py).  With symmetry,
+        """The valuations of the outer `forall`, and how permutations map them to each other (see cycles.py).  With symmetry,
         each orbit is checked as a whole; without, one representative of it."""
         if not self.exploration.symmetry:
             yield from (([env], ONE) for env in representatives(t))
@@ -140,7 +140,7 @@ class Judge:
         for orbit in orbits(numbers):
             moves = np.zeros((len(self.edges.permutations), len(orbit)), np.int32)
             exchanged = np.searchsorted(orbit, np.array([numbers[n] for n in orbit])).astype(np.int32)
-            LOOPS.rename_all(self.edges.permutations, exchanged, self.edges.scratch, moves)
+            CYCLES.rename_all(self.edges.permutations, exchanged, self.edges.scratch, moves)
             yield [envs[found[n]] for n in orbit], moves
 
     def _violation(self, t: Temporal) -> Trace | None:

@@ -28,15 +28,15 @@ from .findings import Findings, Known
 from .levels import Levels
 from .memory import address_of
 from .partition import FIRST_BITS, FORGET_KERNELS, KERNELS, Kernel, Partition, Rows
-from .search import PROGRESS_SECONDS, REPORTED, Outcome, path_backwards
+from .search import PROGRESS_SECONDS, REPORTED_LEVELS, Outcome, path_backwards
 from .states import States
 
 CHUNK = 1 << 16  # states that a thread reads at once; fewer with little memory
-MERGED = 1 << 21  # states that a thread merges at once; fewer with little memory
-SHARE = 0.75  # fraction of the memory for successors; the rest is for merging
+MERGE_STATES = 1 << 21  # states that a thread merges at once; fewer with little memory
+SUCCESSOR_SHARE = 0.75  # fraction of the memory for successors; the rest is for merging
 BUFFERS = 4  # a thread needs this many times the size of its buffers; with less memory, fewer threads run
 SLICE = 1 << 20  # transitions between checks of the limits
-WIDE = 1 << 16  # level size from which several threads are faster
+PARALLEL_LEVEL = 1 << 16  # level size from which several threads are faster
 
 
 @dataclass(frozen=True)
@@ -108,16 +108,16 @@ class External(States):
         progress: Callable[[Progress], None] | None = None,
         better: tuple[float, Callable[[], Kernel]] | None = None,
     ) -> None:
-        super().__init__(kernel, int(SHARE * memory))
-        threads = max(1, min(threads, int(SHARE * memory) // (BUFFERS * self._parts[0].buffer_bytes)))
-        self._share = self._parts[0].memory = int(SHARE * memory) // threads
+        super().__init__(kernel, int(SUCCESSOR_SHARE * memory))
+        threads = max(1, min(threads, int(SUCCESSOR_SHARE * memory) // (BUFFERS * self._parts[0].buffer_bytes)))
+        self._share = self._parts[0].memory = int(SUCCESSOR_SHARE * memory) // threads
         self.limits, self.threads, self.levels, self.progress, self.clock = limits, threads, levels, progress, clock
         self._end, self._cpu, self.better = clock.end, clock.cpu, better
         self._parts += [Partition(kernel, 0, 1, self._share, halt=self._halt.cell) for _ in range(threads - 1)]
         words, rows = kernel.words, block_rows(kernel.words)
         self._blocks = max(1, min(CHUNK, self._share // (256 * words)) // rows)  # in a chunk
         self._chunk = self._blocks * rows
-        self._together = max(rows, min(MERGED, int(memory - SHARE * memory) // threads // (64 * words)))
+        self._together = max(rows, min(MERGE_STATES, int(memory - SUCCESSOR_SHARE * memory) // threads // (64 * words)))
         self._runs = BlockFile(levels.folder.path / "runs", words, 0, levels.folder.spare)
         self._filed: list[Index] = []
         self._before, self._known = known, known  # known: at the end of the last level
@@ -209,7 +209,7 @@ class External(States):
         self._todo = (index[i : i + self._blocks] for i in range(0, len(index), self._blocks))
         for part in self._parts:
             part.put(DEPTH=level, LAST=level, WANT=self._found.want)
-        self._each(self._work, self._parts if self._left >= WIDE else self._parts[:1])
+        self._each(self._work, self._parts if self._left >= PARALLEL_LEVEL else self._parts[:1])
 
     def _each(self, work: Callable[[Any], Any], items: Iterable[Any]) -> list[Any]:
         """Calls a function for each item in the thread pool, while the calling thread reports progress."""
@@ -379,7 +379,7 @@ class External(States):
             states, seconds = self.levels.distinct + self._merged, now - self.clock.began
             disk = self.levels.used_bytes + self._runs.size
             self.progress(
-                Progress(states, transitions, self._left, depth, seconds, self.used_bytes, tuple(sizes[-REPORTED:]), disk)
+                Progress(states, transitions, self._left, depth, seconds, self.used_bytes, tuple(sizes[-REPORTED_LEVELS:]), disk)
             )
 
     # -- the states

@@ -23,7 +23,7 @@ from spectrace.checker.engines.native.filter_tables import Table, bit_of, looked
 from spectrace.checker.engines.native.operands import Val
 
 STRAIGHT_LINES = 80  # most code for a condition that is evaluated without jumps
-FEW_SLOTS = 2  # up to this many slots per word, vector code does not pay off
+MAX_SCALAR_SLOTS = 2  # up to this many slots per word, vector code does not pay off
 MASK_WORDS = 3  # most words of a bit set whose filtering is memoised
 KEY_BITS = 56  # most state bits in the memo key of a word of slots, beside the length
 
@@ -140,7 +140,7 @@ def _sieve(gen: Expressions, e: SetOf, array: Array, memo: bool) -> Sieve:
         left, count = memos.remembered_all(gen, [*first, *own, slots], 2, lambda: one_by_one(slots, n))
         return left, count
 
-    if table and memo and gen.module.extracts and array.per > FEW_SLOTS:
+    if table and memo and gen.module.extracts and array.per > MAX_SCALAR_SLOTS:
         return extracted
     return remembered if key else one_by_one
 

@@ -22,7 +22,7 @@ from .partition import Partition, Rows
 
 CONVERT = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 6)
 PIECE_BYTES = 1 << 22  # of the rows that are converted at once
-BESIDE = 40  # bytes for a state beside its row, at most: its parent, its share of the table, its new id
+OVERHEAD_BYTES = 40  # bytes for a state beside its row, at most: its parent, its share of the table, its new id
 
 
 class NotCarried(Exception):
@@ -84,7 +84,7 @@ class Carried:
 
     def fit(self, words: int, memory: int) -> bool:
         """Is there memory for the old and the new rows?"""
-        return self.levels.used_bytes + self.saved.ends[-1] * (8 * words + BESIDE) < memory
+        return self.levels.used_bytes + self.saved.ends[-1] * (8 * words + OVERHEAD_BYTES) < memory
 
     def pieces(self, parts: list[Partition]) -> Iterator[tuple[Rows, Ids]]:
         """As those of the levels, converted by a thread for each of these partitions; fewer after a halt.  Raises NotCarried."""

@@ -1,7 +1,7 @@
-"""Replaces a row by the one that stands for all rows with the same future (see core/forgetting.py).
+"""Replaces a row by the representative of all rows with the same future (see core/forgetting.py).
 
-For each process a hash table maps the bits of its local state to those that stand for it and to the messages that it can still
-use; messages that nobody can use are removed.  `Tables` makes the arrays from a Forgetting.
+For each process, a hash table maps its local state to a representative, and to the messages that it can still use.  Messages that
+no process can use are removed.  forget_tables.py builds the tables.
 """
 
 import numpy as np
@@ -9,31 +9,31 @@ from numba import njit
 
 from .fields import ARENA, CANON, CAP, EXPAND, HALT, OUT, PLAN, WORDS
 from .forget_tables import (
-    AT,
-    BITS,
-    COUNT,
-    COUNT_BITS,
-    COUNT_SHIFT,
-    ENTRY,
-    KEEPS,
+    ELEMENT_BITS,
+    ELEMENT_WORDS,
+    FIRST_SHIFT,
+    FIRST_WORD,
     KEY_MASKS,
+    KEY_SIZE,
     KEY_WORDS,
-    KEYS,
-    LIST,
-    LIST_ENTRY,
+    LENGTH_BITS,
+    LENGTH_SHIFT,
+    LENGTH_WORD,
+    LIST_FIELDS,
+    LIST_RECORDS,
     LISTS,
+    LOCAL_SLOTS,
+    LOCAL_TABLE,
+    MASK_WORDS,
+    MESSAGE_SLOTS,
+    MESSAGE_TABLE,
     MULTIPLIER,
-    NETWORK,
-    NUMBER,
-    NUMBERS,
-    PER,
-    PROCESS,
+    PER_WORD,
+    PROCESS_FIELDS,
+    PROCESS_RECORDS,
     PROCESSES,
-    ROOM,
-    SHIFT,
-    SIZE,
-    SLOT,
-    SLOTS,
+    REMOVABLE,
+    USEFUL_MASKS,
     WIDTH,
 )
 from .instructions import call3, call5, get, load, put
@@ -49,22 +49,22 @@ _NONE = np.uint64(0)
 @njit(**HELPER)
 def shorten(out, kept, p):
     """Removes messages from a network that is a list: those without a bit in `kept`."""
-    per, bits, size = load(p, PER), load(p, BITS), load(p, SIZE)
+    per, bits, size = load(p, PER_WORD), load(p, ELEMENT_BITS), load(p, ELEMENT_WORDS)
     ones = _ALL >> np.uint64(64 - bits) if per else _ALL
-    count, left = get(out, load(p, COUNT)) >> np.uint64(load(p, COUNT_SHIFT)), 0
-    n = np.int64(count & np.uint64((1 << load(p, COUNT_BITS)) - 1))
+    count, left = get(out, load(p, LENGTH_WORD)) >> np.uint64(load(p, LENGTH_SHIFT)), 0
+    n = np.int64(count & np.uint64((1 << load(p, LENGTH_BITS)) - 1))
     for k in range(n):
-        word = load(p, AT) + (k // per if per else k * size)
-        shift = np.uint64(load(p, SHIFT) + k % per * bits) if per else _NONE
+        word = load(p, FIRST_WORD) + (k // per if per else k * size)
+        shift = np.uint64(load(p, FIRST_SHIFT) + k % per * bits) if per else _NONE
         mixed = _MULTIPLIER
         for w in range(size):
             mixed = (mixed ^ (get(out, word + w) >> shift & ones)) * _MULTIPLIER
             mixed ^= mixed >> _HALF
-        slots = load(p, NUMBERS)
+        slots = load(p, MESSAGE_SLOTS)
         slot = np.int64(mixed & np.uint64(slots - 1))
         stays = False
         while True:
-            entry = load(p, NUMBER) + 8 * (1 + size) * slot
+            entry = load(p, MESSAGE_TABLE) + 8 * (1 + size) * slot
             number = load(entry, 0) - 1
             same = number >= 0
             for w in range(size):
@@ -75,42 +75,42 @@ def shorten(out, kept, p):
                 break
             slot = (slot + 1) & (slots - 1)
         if stays:
-            to = load(p, AT) + (left // per if per else left * size)
-            by = np.uint64(load(p, SHIFT) + left % per * bits) if per else _NONE
+            to = load(p, FIRST_WORD) + (left // per if per else left * size)
+            by = np.uint64(load(p, FIRST_SHIFT) + left % per * bits) if per else _NONE
             for w in range(size):
                 moved = get(out, word + w) >> shift & ones
                 put(out, to + w, get(out, to + w) & ~(ones << by) | moved << by)
             left += 1
     for k in range(left, n):
-        word = load(p, AT) + (k // per if per else k * size)
-        shift = np.uint64(load(p, SHIFT) + k % per * bits) if per else _NONE
+        word = load(p, FIRST_WORD) + (k // per if per else k * size)
+        shift = np.uint64(load(p, FIRST_SHIFT) + k % per * bits) if per else _NONE
         for w in range(size):
             put(out, word + w, get(out, word + w) & ~(ones << shift))
-    gone = np.uint64(n - left) << np.uint64(load(p, COUNT_SHIFT))
-    put(out, load(p, COUNT), get(out, load(p, COUNT)) - gone)
+    gone = np.uint64(n - left) << np.uint64(load(p, LENGTH_SHIFT))
+    put(out, load(p, LENGTH_WORD), get(out, load(p, LENGTH_WORD)) - gone)
     return 0
 
 
 @kernel("int64(int64, int64, int64)")
 def forget(row, out, tables):
-    """Writes the row that stands for `row` to `out`, which has room for two and for LISTED more words."""
-    words, kept, room = load(tables, WIDTH), out + 8 * load(tables, WIDTH), load(tables, ROOM)
+    """Writes the representative of `row` to `out`, which holds two rows and LIST_MASK_WORDS more words."""
+    words, kept, room = load(tables, WIDTH), out + 8 * load(tables, WIDTH), load(tables, MASK_WORDS)
     for w in range(words):
         put(out, w, get(row, w))
     for w in range(room):
         put(kept, w, _NONE)
     sure = True
     for i in range(load(tables, PROCESSES)):
-        p = load(tables, PROCESS) + 8 * ENTRY * i
-        n, at, masks = load(p, KEYS), load(p, KEY_WORDS), load(p, KEY_MASKS)
+        p = load(tables, PROCESS_RECORDS) + 8 * PROCESS_FIELDS * i
+        n, at, masks = load(p, KEY_SIZE), load(p, KEY_WORDS), load(p, KEY_MASKS)
         mixed = _MULTIPLIER
         for k in range(n):
             mixed = (mixed ^ (get(row, load(at, k)) & get(masks, k))) * _MULTIPLIER
             mixed ^= mixed >> _HALF
-        slots = load(p, SLOTS)
+        slots = load(p, LOCAL_SLOTS)
         slot = np.int64(mixed & np.uint64(slots - 1))
         while True:
-            entry = load(p, SLOT) + 8 * (1 + 2 * n) * slot
+            entry = load(p, LOCAL_TABLE) + 8 * (1 + 2 * n) * slot
             keep = load(entry, 0)
             same = keep != 0
             for k in range(n):
@@ -126,11 +126,11 @@ def forget(row, out, tables):
         for k in range(n):
             put(out, load(at, k), get(out, load(at, k)) ^ get(entry, 1 + n + k))
         for w in range(room):
-            put(kept, w, get(kept, w) | get(load(tables, KEEPS) + 8 * room * (keep - 1), w))
+            put(kept, w, get(kept, w) | get(load(tables, USEFUL_MASKS) + 8 * room * (keep - 1), w))
     for w in range(words):
-        put(out, w, get(out, w) & (get(kept, w) | ~get(load(tables, NETWORK), w)))
+        put(out, w, get(out, w) & (get(kept, w) | ~get(load(tables, REMOVABLE), w)))
     for i in range(load(tables, LISTS) if sure else 0):
-        shorten(out, kept + 8 * words, load(tables, LIST) + 8 * LIST_ENTRY * i)
+        shorten(out, kept + 8 * words, load(tables, LIST_RECORDS) + 8 * LIST_FIELDS * i)
     return 0
 
 
@@ -138,8 +138,8 @@ def forget(row, out, tables):
 def stuck(p, first, last, terminal, stats, event):
     """The first of the states first..last-1 that no step changes and that is not terminal; -1: there is none, -2: halted.
 
-    A step that is left out because it changes nothing would keep a state from being a deadlock, so this is only a candidate.
-    `stats`, `event`: room for what `expand` reports.
+    It is only a candidate for a deadlock: the reduction may have removed a step that changes nothing.
+    `stats`, `event`: scratch for `expand`.
     """
     words, out, form = p[WORDS], p[OUT], p[OUT] + 8 * p[WORDS] * p[CAP]
     for state in range(first, last):

@@ -1,4 +1,4 @@
-"""The tables with which forget.py finds what stands for a row, made from a Forgetting."""
+"""Builds from a Forgetting the tables with which forget.py finds the representative of a row."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.checker.core.forgetting import Forgetful, Forgetting
+from spectrace.checker.core.forgetting import Forgetting, ProcessReduction
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.layout import WORD, Slot, is_mask, layout
 from spectrace.checker.core.packing import StateLayout, pack, rank, write
@@ -15,19 +15,34 @@ from spectrace.checker.core.types import MapOf, Set, Type
 from spectrace.checker.core.values import Rec, Value
 
 from .memory import address_of
-from .plan import LISTED
+from .plan import LIST_MASK_WORDS
 
 # fmt: off
-# Fields of the tables: words of a row, number of processes; addresses of their records, of the masks of useful messages (a row
-# for each), and of the bits of all messages that may be removed; words of a row of useful messages; number of the networks that
-# are lists, address of their records.
-WIDTH, PROCESSES, PROCESS, KEEPS, NETWORK, ROOM, LISTS, LIST = range(8)
-# Fields of a process: number of words with bits of its local state; addresses of their positions and masks; number of slots,
-# address of the table.  A slot has the number of a mask in KEEPS + 1 (0: empty), the key, and the bits by which the row changes.
-KEYS, KEY_WORDS, KEY_MASKS, SLOTS, SLOT, ENTRY = range(6)
-# Fields of a list: where its length is; word and shift of the first element, elements in a word (0: they are wide), bits or words
-# of one; number of slots, address of the table.  A slot has the number of a message + 1 (0: empty) and its words.
-COUNT, COUNT_SHIFT, COUNT_BITS, AT, SHIFT, PER, BITS, SIZE, NUMBERS, NUMBER, LIST_ENTRY = range(11)
+(  # the fields of the tables
+    WIDTH,  # words of a row
+    PROCESSES, PROCESS_RECORDS,  # the number of processes, and their records
+    USEFUL_MASKS,  # masks of the messages that a local state can still use
+    REMOVABLE,  # the mask of all messages that may be removed
+    MASK_WORDS,  # words of a mask: those of a row, then a bit for each message of a list
+    LISTS, LIST_RECORDS,  # the number of networks that are stored as lists, and their records
+) = range(8)
+
+# The record of a process has a hash table of its local states.  An entry: the index in USEFUL_MASKS + 1 (0: empty), the key,
+# and the XOR of the key with its representative.
+(
+    KEY_SIZE, KEY_WORDS, KEY_MASKS,  # how many words of a row hold the local state, which ones, and which of their bits
+    LOCAL_SLOTS, LOCAL_TABLE,
+    PROCESS_FIELDS,
+) = range(6)
+
+# The record of a list has a hash table of its messages.  An entry: the number of the message + 1 (0: empty), and its words.
+(
+    LENGTH_WORD, LENGTH_SHIFT, LENGTH_BITS,
+    FIRST_WORD, FIRST_SHIFT,  # where the elements begin
+    PER_WORD, ELEMENT_BITS, ELEMENT_WORDS,  # the first is 0 if an element takes several words
+    MESSAGE_SLOTS, MESSAGE_TABLE,
+    LIST_FIELDS,
+) = range(11)
 # fmt: on
 MULTIPLIER, _ALL = 0xD6E8FEB86659FD93, (1 << WORD) - 1
 
@@ -65,7 +80,7 @@ class Tables:
     # messages
 
     def _is_mask(self, kind: str) -> bool:
-        """Has each message of this kind a bit of its own?"""
+        """Does each message of this kind have its own bit in a row?"""
         m = self.instance.messages[kind]
         t = self.instance.vars[m.var].type
         return isinstance(t, Set) and t.elem == m.full and is_mask(t)
@@ -90,7 +105,7 @@ class Tables:
             return None
         sets = {id(useful): useful for p in forgetting.processes for _, useful in p.states.values()}.values()
         messages = list(dict.fromkeys(x for useful in sets for x in useful if x.name in mine))
-        if len(self.numbers) + len(messages) > LISTED * WORD:
+        if len(self.numbers) + len(messages) > LIST_MASK_WORDS * WORD:
             return None
         self.kinds += sorted(mine)
         how = layout(t)
@@ -108,8 +123,8 @@ class Tables:
 
     # processes
 
-    def _cells(self, p: Forgetful) -> Iterator[tuple[Slot, Type]]:
-        """Where its variables are."""
+    def _cells(self, p: ProcessReduction) -> Iterator[tuple[Slot, Type]]:
+        """The places and types of the variables of a process."""
         for name in p.variables:
             slot, t = self.places.slots[name], self.places.types[name]
             if p.me is not None and isinstance(t, MapOf):
@@ -119,7 +134,7 @@ class Tables:
                 slot = Slot(slot.word + inner.word, slot.shift + inner.shift)
             yield slot, t
 
-    def _process(self, p: Forgetful) -> tuple[int, ...]:
+    def _process(self, p: ProcessReduction) -> tuple[int, ...]:
         cells = list(self._cells(p))
         masks: dict[int, int] = {}
         for slot, t in cells:

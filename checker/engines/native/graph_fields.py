@@ -1,34 +1,39 @@
-"""Constants shared by the kernels in graph.py and those who call them (see also fields.py)."""
+"""Constants shared by the kernels in graph.py and cycles.py and their callers (see also fields.py)."""
 
 import numpy as np
 
-# What a state is for the property that is looked at: a counterexample stays in such states, begins in one, visits one again and
-# again.  What was found: nothing fair is possible in it; a fair behaviour can visit it again and again.
+# Marks of a node.  Given by the property: a counterexample stays within such nodes, begins in one, and visits one
+# infinitely often.  Found: no fair step is enabled in it; a fair behaviour can visit it infinitely often.
 STAYS, BEGINS, VISITS, STOPS, ENDLESS = (np.uint8(1 << n) for n in range(5))
 
-# Fields of `q`: the labelled actions of a spec and its buffers (state, successors, statistics); the words of a successor, and
-# where it says how fair the step is and which way was taken; for each successor of a batch its hash and its address, and its
-# canonical form; successors that were canonised recently, and the greatest index there.
 # fmt: off
-(
-    EXPAND, ROW, OUT, CAP, STATS, EVENT,
-    WIDTH, FAIR, WAY, WAY_WORDS,
-    HASHES, ROWS, FORMS, RECENT, REMEMBERED,
-    CALLER,
+(  # the fields of `q`
+    EXPAND, ROW, OUT, CAP, STATS, EVENT,  # the function of the labelled program, and its arguments
+    WIDTH, FAIR, WAY, WAY_WORDS,  # words of a successor; the words with its fairness and its way; words of a way
+    HASHES, ROWS, FORMS,  # for each successor of a batch: its hash, its address, its canonical form
+    RECENT, REMEMBERED,  # a cache of canonised successors, and its greatest index
+    CALLER,  # the number of fields
 ) = range(16)
 
-# Fields of `at`, where a loop ended: state or component, ways known, permutations known, successors to make room for, nodes that
-# are looked at again, components that were weighed, and marked; of the last one, how many classes of ways are possible, and how
-# many are so everywhere and never taken
-AT, WAYS, TURNS, NEED, AGAIN, WEIGHED, MARKED, CLASSES, MISSED, PLACES = range(10)
+(  # the fields of `at`, from which a kernel resumes
+    AT,  # the current state or component
+    WAYS, TURNS,  # ways and permutations found
+    NEED,  # successors that did not fit
+    AGAIN,  # nodes listed for another round
+    WEIGHED, MARKED,  # components examined, and marked ENDLESS
+    CLASSES, MISSED,  # in the last one: classes that are enabled somewhere; those enabled everywhere and never taken
+    PLACES,  # the number of fields
+) = range(10)
 
-# Columns of `told`, the facts about the ways of actions in one component: the last component for which there are any; the class
-# of ways that a way is in, and the last state in which it was possible; for a class, how many ways are in it, how fair they are,
-# in how many states one is possible, whether a step within the component takes one.  Two lists of classes: those that are
-# possible, and those that are so everywhere so far
-ROUND, CLASS, SEEN, SIZE, FAIRNESS, POSSIBLE, TAKEN, FOUND, LISTED, COLUMNS = range(10)
+(  # the columns of `facts`, which has a row for each way
+    ROUND,  # the component that the row is about
+    CLASS, SEEN,  # of a way: its class; the last node that enabled it
+    SIZE, FAIRNESS, POSSIBLE, TAKEN,  # of a class: its ways, their fairness, the nodes that enable it, whether it is taken
+    FOUND, LISTED,  # two lists of classes: enabled somewhere; enabled in all nodes so far
+    COLUMNS,  # the number of columns
+) = range(10)
 # fmt: on
 
-DONE, HALTED, NARROW, MANY_WAYS, MANY_TURNS = range(0, -5, -1)  # why a loop ended early
+DONE, HALTED, NARROW, MANY_WAYS, MANY_TURNS = range(0, -5, -1)  # why a kernel returned; the last three: a buffer is full
 BATCH = 512  # successors that are looked up together, to overlap cache misses
-LOOPS = 1 << 10  # permutations that are remembered, to take each one once
+LOOPS = 1 << 10  # size of the cache of permutations that were joined

@@ -13,7 +13,7 @@ from typing import Any
 
 from spectrace.checker.caching import cache
 from spectrace.checker.caching.origin import code_version, name_of
-from spectrace.checker.core.depth import READ, at_most
+from spectrace.checker.core.depth import READ_DEPTH, at_most
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Expr
 from spectrace.checker.core.program import Program
@@ -38,7 +38,7 @@ def read(instance: Instance, settings: object) -> Kept | None:
 
 def write(instance: Instance, settings: object, found: Kept) -> None:
     if name := _name(instance, settings):
-        with suppress(RecursionError), at_most(2 * READ):
+        with suppress(RecursionError), at_most(2 * READ_DEPTH):
             cache.write(name, pickle.dumps(_of(None, found), pickle.HIGHEST_PROTOCOL))  # the instance is kept elsewhere
 
 

@@ -112,7 +112,7 @@ from .table import HELPER, MULTIPLIER, PART, SEED, copy, digest, group_of, less,
 # Common row sizes, for which the innermost loop is specialised.  Typed, or Numba would compile a function for each literal.
 W1, W2, W3, W4 = (np.int64(n) for n in (1, 2, 3, 4))
 
-TOGETHER = 60  # rows of a batch that have a bit each in one word
+MASK_ROWS = 60  # rows of a batch that have a bit each in one word
 TOP = np.uint64(65 - RECENT_ROWS.bit_length())  # the bits of a product from here on are its best
 LOW = np.uint64(0xFFFFFFFF)
 HIGH = np.uint64(0xFFFFFFFF00000000)
@@ -230,9 +230,9 @@ def insert(p, rows, parents, n, words, compared):
     """
     arena, count, quota, width = p[ARENA], p[COUNT], p[QUOTA], 8 * words
     hashes, places, slots, stored = p[HASHES], p[PLACES], p[SLOTS], p[PARENTS]
-    for start in range(0, n, TOGETHER):
+    for start in range(0, n, MASK_ROWS):
         new = 0
-        for j in range(start, start + TOGETHER if start + TOGETHER < n else n):
+        for j in range(start, start + MASK_ROWS if start + MASK_ROWS < n else n):
             likely = load(places, j)
             new |= np.int64((likely == arena) | (unlike(likely, rows + j * width, compared) != 0)) << (j - start)
         while new:
@@ -257,8 +257,8 @@ def insert(p, rows, parents, n, words, compared):
 def evaluate(p, first):
     """Evaluate the wanted predicates in the states from `first` on.  A screen calls `touched` by itself."""
     width = 8 * p[WORDS]
-    for start in range(first, p[COUNT], TOGETHER):
-        n = TOGETHER if start + TOGETHER < p[COUNT] else p[COUNT] - start
+    for start in range(first, p[COUNT], MASK_ROWS):
+        n = MASK_ROWS if start + MASK_ROWS < p[COUNT] else p[COUNT] - start
         suspects = call4(p[SUSPECTS], p[ARENA] + start * width, n, p[WANT], p[MEMO]) if p[SUSPECTS] else (1 << n) - 1
         while suspects:
             state = start + lowest(suspects)
@@ -356,9 +356,9 @@ def drop_recent(p, rows, parents, n, first, last, words):
         copy(arena + source * width, place_of(recent, mask, arena + source * width, words), words)
     for k in range(n):
         store(places, k, place_of(recent, mask, rows + k * width, words))
-    for start in range(0, n, TOGETHER):
+    for start in range(0, n, MASK_ROWS):
         new = 0
-        for k in range(start, start + TOGETHER if start + TOGETHER < n else n):
+        for k in range(start, start + MASK_ROWS if start + MASK_ROWS < n else n):
             new |= is_new(load(places, k), rows + k * width, words) << (k - start)
         while new:
             k = start + lowest(new)

@@ -7,13 +7,13 @@ from functools import cached_property
 
 import numpy as np
 
-from spectrace.checker.core.lasso import TRIED, Cycle, Lasso, least
+from spectrace.checker.core.lasso import MAX_STEMS, Cycle, Lasso, least
 from spectrace.checker.core.renaming import orbits
 from spectrace.checker.engines.native import graph_fields as g
 from spectrace.checker.engines.native.edges import Edges
 from spectrace.checker.engines.native.fields import NO_PARENT
 from spectrace.checker.engines.native.memory import Region
-from spectrace.checker.engines.native.survey import LOOPS, Array
+from spectrace.checker.engines.native.survey import CYCLES, Array
 from spectrace.checker.engines.native.walk import Walk
 
 NODE_BYTES = 40  # approximate memory per node
@@ -30,7 +30,7 @@ class Lassos:
         """A short lasso that starts in a node marked BEGINS, then stays in nodes marked STAYS, and visits a node marked VISITS
         infinitely often.
 
-        `marks`: one for each node; modified in place.  `moves`: see graph.py.  `left_out`: for each edge, whether the lasso must
+        `marks`: one for each node; modified in place.  `moves`: see cycles.py.  `left_out`: for each edge, whether the lasso must
         avoid it once it has begun.  Such an edge still counts as enabled for fairness.
         """
         edges = self.edges
@@ -81,18 +81,18 @@ class Lassos:
         edges.need((NODE_BYTES + width) * n)
         memory = Region(n * width, n * width)
         frames = memory.view(np.uint8, n * width).reshape(n, width)
-        told, loops = np.zeros((len(exchanged), g.COLUMNS), np.int64), np.zeros((g.LOOPS, 2), np.int64)
+        facts, loops = np.zeros((len(exchanged), g.COLUMNS), np.int64), np.zeros((g.LOOPS, 2), np.int64)
         todo, here, at = np.flatnonzero(zone == 1).astype(np.int32), 1, np.zeros(g.PLACES, np.int64)
         while len(todo):
-            count = LOOPS.components(
+            count = CYCLES.components(
                 edges.ends, targets, edges.turns, moves, zone, here, todo, low, pending, members, bounds, *scratch
             )
             again = np.empty(len(todo), np.int32)
             at[g.AT] = at[g.AGAIN] = 0
-            while status := LOOPS.sift(
+            while status := CYCLES.sift(
                 edges.parts, edges.firsts, edges.caller.q, marks, zone, low, edges.ends, targets, edges.turns, moves,
                 edges.permutations, members, bounds, count, here + 1, edges.ways.rows, edges.ways.slots, strong, fewest, frames,
-                pending, told, exchanged, loops, edges.scratch, again, at,
+                pending, facts, exchanged, loops, edges.scratch, again, at,
             ):  # fmt: skip
                 self.search.check_halt(status == g.NARROW)
                 edges.caller.enlarge(2 * int(at[g.NEED]))
@@ -105,8 +105,8 @@ class Lassos:
         edges, n, cases = self.edges, len(marks), moves.shape[1]
         if not (marks & (g.STOPS | g.ENDLESS)).any():
             return
-        before, queue, found = np.zeros(n, np.int32), np.empty(n, np.int32), np.zeros(TRIED, np.int64)
-        count = LOOPS.nearest(edges.ends, targets, edges.turns, moves, marks, *edges.order, before, queue, found)
+        before, queue, found = np.zeros(n, np.int32), np.empty(n, np.int32), np.zeros(MAX_STEMS, np.int64)
+        count = CYCLES.nearest(edges.ends, targets, edges.turns, moves, marks, *edges.order, before, queue, found)
         for end in found[:count]:
             node, way = int(end), list[int]()  # edges
             while before[node] > 0:

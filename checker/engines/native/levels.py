@@ -18,7 +18,7 @@ from . import block_fields as b
 from .blockfile import BlockFile, Index, opened, write
 from .checkpoint import SORTED, Folder, Unusable
 
-SHARE = 0.05  # of the time that may be spent on syncing to disk
+SYNC_SHARE = 0.05  # of the time that may be spent on syncing to disk
 FIRST_BLOCKS = 1 << 10  # initial capacity of the index
 
 
@@ -92,7 +92,7 @@ class Levels:
         for name in ("states", "parents"):  # left by the in-memory search that this one continues
             (self.folder.path / name).unlink(missing_ok=True)
         self._last = time.perf_counter()
-        self._pause = (self._last - began) / SHARE
+        self._pause = (self._last - began) / SYNC_SHARE
 
     def tidy(self) -> None:
         """Removes what belongs to no finished level."""

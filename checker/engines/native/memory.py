@@ -14,7 +14,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-LARGE = 2 << 20  # size from which a randomly accessed region uses huge pages
+HUGE_PAGE = 2 << 20  # size from which a randomly accessed region uses huge pages
 CACHE_LINE = 64
 UNLIMITED = 1 << 62  # version 1 of control groups writes no limit as a number above this
 
@@ -66,7 +66,7 @@ def _aligned(size: int) -> NDArray[np.uint8]:
 
 
 def _reserve(size: int, huge_pages: bool) -> mmap.mmap | None:
-    """Reserves address space without committing it, or returns None.  With `huge_pages`, the part beyond LARGE uses them if
+    """Reserves address space without committing it, or returns None.  With `huge_pages`, the part beyond HUGE_PAGE uses them if
     the system can."""
     flags = getattr(mmap, "MAP_PRIVATE", 0) | getattr(mmap, "MAP_ANONYMOUS", 0)
     if not flags:
@@ -75,9 +75,9 @@ def _reserve(size: int, huge_pages: bool) -> mmap.mmap | None:
         area = mmap.mmap(-1, size, flags=flags | getattr(mmap, "MAP_NORESERVE", 0))
     except (OSError, ValueError, OverflowError):
         return None
-    if huge_pages and size > LARGE and hasattr(mmap, "MADV_HUGEPAGE"):
+    if huge_pages and size > HUGE_PAGE and hasattr(mmap, "MADV_HUGEPAGE"):
         with suppress(OSError):  # the kernel has no huge pages; small ones will do
-            area.madvise(mmap.MADV_HUGEPAGE, LARGE)
+            area.madvise(mmap.MADV_HUGEPAGE, HUGE_PAGE)
     return area
 
 

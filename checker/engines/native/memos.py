@@ -26,8 +26,8 @@ from spectrace.checker.engines.native.module import Module
 TABLE_WORDS = 1 << 12
 SCREEN_WORDS = 1 << 17  # of the table for properties, at the end of the memo
 KEY_WORDS, KEY_BITS = 6, 63  # most words and bits of a state in a key
-SHARE = 0.5  # largest fraction of a state's bits in a key
-FEW_BITS = 30  # most bits in the key of a filter
+MAX_KEY_SHARE = 0.5  # largest fraction of a state's bits in a key
+FILTER_KEY_BITS = 30  # most bits in the key of a filter
 MIN_COST, MIN_LINES = 150, 30  # least cost of an expression, and least lines of branch-free code, worth a look-up
 SCREEN_LINES = 100  # least lines of code for properties that are worth one more look-up in every state
 MAX_GROUPS = 100  # of footprints in a screen
@@ -136,7 +136,7 @@ def growing(gen: Expressions, key: list[Num], words: int) -> str:
     return fn.word(found.at, len(key))
 
 
-def state_key(gen: Expressions, cond: ir.Expr, most: int = FEW_BITS) -> list[Num] | None:
+def state_key(gen: Expressions, cond: ir.Expr, most: int = FILTER_KEY_BITS) -> list[Num] | None:
     """The bits of the state that a condition reads, as a key; None if they are more than `most`, or if the memo is full."""
     where = footprint(gen.state, cond)
     few = _bits(where) <= most and sum(map(bool, where)) <= KEY_WORDS
@@ -149,7 +149,7 @@ def _bits(where: Footprint) -> int:
 
 def _is_small(state: StateLayout, where: Footprint) -> bool:
     """Will many states agree in these bits?"""
-    return _bits(where) <= min(KEY_BITS, _bits(state.mask(state.types)) * SHARE) and sum(map(bool, where)) <= KEY_WORDS
+    return _bits(where) <= min(KEY_BITS, _bits(state.mask(state.types)) * MAX_KEY_SHARE) and sum(map(bool, where)) <= KEY_WORDS
 
 
 def guard(gen: Expressions, cond: ir.Expr, env: Env) -> Bit | None:

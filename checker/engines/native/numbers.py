@@ -6,7 +6,7 @@ register that fits their result, comparisons one that fits both sides, so nothin
 
 from __future__ import annotations
 
-from spectrace.checker.core.layout import MOST_BITS, WORD, TooWide
+from spectrace.checker.core.layout import MAX_BITS, WORD, TooWide
 from spectrace.checker.core.types import Int, Type
 from spectrace.checker.engines.native.emit import Bit, Fn, Num
 from spectrace.checker.engines.native.module import Module
@@ -23,7 +23,7 @@ def width(t: Type) -> int:
     """The bits of a register that holds any number of a type.  Raises TooWide."""
     lo, hi = interval(t)
     bits = 1 + max((x if x >= 0 else ~x).bit_length() for x in (lo, hi))
-    if bits > MOST_BITS:
+    if bits > MAX_BITS:
         raise TooWide(f"a number of {bits:,} bits")
     return -(-bits // WORD) * WORD
 

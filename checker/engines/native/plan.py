@@ -9,7 +9,7 @@ from .kernel_code import kernels
 from .memory import Region, address_of
 from .plan_fields import FIELDS, KEY, LEAVES, OFFSETS, REFINE
 
-LISTED = 64  # words for the messages in networks that are lists: see forget_tables.py
+LIST_MASK_WORDS = 64  # words for the messages in networks that are lists: see forget_tables.py
 
 
 class Plan:
@@ -24,7 +24,7 @@ class Plan:
             raise ValueError("symmetry needs permute, and key or refine")
         n, rows = sum(sorts), sum(sorts) + 1
         sizes = [0] * OFFSETS + [len(sorts) + 1, n, n, n, words, n]
-        sizes += [LEAVES * words, LEAVES * n, rows * n, rows * n, rows * n, rows, rows, rows, rows, 2 * words + LISTED]
+        sizes += [LEAVES * words, LEAVES * n, rows * n, rows * n, rows * n, rows, rows, rows, rows, 2 * words + LIST_MASK_WORDS]
         ends = np.cumsum([FIELDS, *sizes])
         self._memory = Region(8 * int(ends[-1]), 8 * int(ends[-1]))  # memory that is never touched costs nothing
         self._cells = self._memory.view(np.int64, int(ends[-1]))

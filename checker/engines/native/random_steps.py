@@ -25,7 +25,6 @@ from .random_fields import (
     FAULT,
     HALT,
     HALTED,
-    HOPED,
     INITIAL,
     INITIALS,
     LONGEST,
@@ -43,6 +42,7 @@ from .random_fields import (
     STUCK,
     TAKEN,
     TOUCHED,
+    UNREACHED,
     WALK,
     WATCH,
     WEIGHTS,
@@ -65,7 +65,7 @@ def below(bits, n):
 @njit(**PART)
 def note_reached(q, seen):
     """Records predicates that this walk has reached, and in how few steps."""
-    q[HOPED] &= ~seen
+    q[UNREACHED] &= ~seen
     while seen:
         k = lowest(seen)
         seen &= seen - 1
@@ -82,7 +82,7 @@ def note_reached(q, seen):
 
 @njit(**PART)
 def successor(q, drawn):
-    """The place of a random successor, and the steps of its action counted; -1 if the bound has cut all steps."""
+    """The index of a random successor; -1 if the bound has cut all steps.  Counts the step for its action."""
     stats, weights = q[STATS], q[WEIGHTS]
     total = np.int64(0)
     for i in range(q[ACTIONS]):
@@ -104,7 +104,7 @@ def successor(q, drawn):
 
 @njit(**PART)
 def change(q, n):
-    """The place of a random successor that differs from the state; -1 if there is none, or none was found."""
+    """The index of a random successor that differs from the state; -1 if none was found."""
     width = 8 * q[WORDS]
     for attempt in range(ATTEMPTS if n else 0):
         drawn = scatter(np.uint64(q[DRAWN]) + GOLDEN)
@@ -136,12 +136,12 @@ def wander(q, last):
             q[DRAWN], q[AT] = np.int64(drawn), 0
         if q[RECORD]:
             copy(row, q[RECORD] + 8 * words * q[AT], words)
-        if q[AT]:  # no predicate that is still wanted was true before
-            wanted = q[STOP] | q[HOPED] if q[AT] < q[WORST] else q[STOP]
+        if q[AT]:  # the wanted predicates were false in the previous state
+            wanted = q[STOP] | q[UNREACHED] if q[AT] < q[WORST] else q[STOP]
             seen = call2(q[TOUCHED], row, q[BEFORE]) & wanted
             seen = call3(q[CHECK], row, q[BEFORE], seen) if seen else seen
         else:
-            q[HOPED] = q[WATCH]
+            q[UNREACHED] = q[WATCH]
             seen = call3(q[CHECK], row, 0, q[STOP] | q[WATCH])
         if seen & q[WATCH]:
             note_reached(q, seen & q[WATCH])

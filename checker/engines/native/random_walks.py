@@ -31,8 +31,8 @@ LOOPS = kernels("random_steps")
 EVENTS = {k.PREDICATE: "predicate", k.FAULT: "fault", k.STEP: "step", k.STUCK: "deadlock"}
 FIRST_CAP = 1 << 8  # initial capacity for the successors of one state
 CHUNK = 1 << 14  # walks per call of the kernel
-SHARES = 1 << 20  # the weights of all actions are scaled to this sum
-SEARCHED = 100_000  # states that are searched for a shorter counterexample
+TOTAL_WEIGHT = 1 << 20  # the weights of all actions are scaled to this sum
+SHORTENING_STATES = 100_000  # states that are searched for a shorter counterexample
 
 LISTED_BYTES = 1 << 28  # for the initial states
 NEVER = 1 << 62  # steps to a predicate that was not reached
@@ -149,7 +149,7 @@ class Walker(Exploration):
         search = Exploration(self.instance, symmetry=False, deadlock=self.deadlock)
         search.__dict__["compiled"] = self.compiled
         try:
-            found = search.run(Limits(max_states=SEARCHED, max_depth=max(0, len(result.trace) - 1)))
+            found = search.run(Limits(max_states=SHORTENING_STATES, max_depth=max(0, len(result.trace) - 1)))
         finally:
             search.close()
         if found.trace is None or len(found.trace) >= len(result.trace):
@@ -168,7 +168,7 @@ class Loop:
         self.q = np.zeros(len(k.FIELDS), np.int64)
         self.buffers: dict[int, NDArray[Any]] = {}
         self._keep(k.INITIAL, np.ascontiguousarray(walker.initial))
-        shares = np.ceil(weights * (SHARES / max(1e-9, weights.sum())))  # rounded up, so that no positive weight becomes 0
+        shares = np.ceil(weights * (TOTAL_WEIGHT / max(1e-9, weights.sum())))  # rounded up, so that no positive weight becomes 0
         self._keep(k.WEIGHTS, shares.astype(np.int64))
         self._keep(k.HALT, np.zeros(1, np.int64))
         self._keep(k.ROW, np.zeros(self.words, np.uint64))

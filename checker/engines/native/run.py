@@ -39,7 +39,7 @@ from spectrace.checker.core.types import BOOL, MapOf, Type, children, is_vast
 from spectrace.checker.deadline import Full, Late, held, left, limited, until
 from spectrace.checker.engines.native import kept
 from spectrace.checker.engines.native.checkpoint import SORTED, Checkpoint, Folder, Saved
-from spectrace.checker.engines.native.compiled import FORMS, Compiled, Recipe
+from spectrace.checker.engines.native.compiled import CANONICAL_VERSION, Compiled, Recipe
 from spectrace.checker.engines.native.findings import Known
 from spectrace.checker.engines.native.finished import Carried, NotCarried
 from spectrace.checker.engines.native.forget_tables import Tables
@@ -284,7 +284,7 @@ class Exploration:
 
     def _places(self) -> str:
         """A hash of where a row has which variable, and of which row stands for an orbit."""
-        layout, forms = self.compiled.layout, [FORMS] if self.symmetry and not self.compiled.addresses["key"] else []
+        layout, forms = self.compiled.layout, [CANONICAL_VERSION] if self.symmetry and not self.compiled.addresses["key"] else []
         return hashlib.sha256(repr((layout.words, layout.slots, layout.types, *forms)).encode()).hexdigest()
 
     @cached_property

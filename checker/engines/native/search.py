@@ -38,13 +38,13 @@ from .states import States
 
 __all__ = ["Event", "Kernel", "Limits", "Outcome", "Progress", "Search"]
 
-WIDE = 1 << 14  # states of a level from which on several threads are faster
+PARALLEL_LEVEL = 1 << 14  # states of a level from which on several threads are faster
 MEMORY_SHARE = 0.85  # of what is available, if no limit is given
 SLICE_SECONDS = 0.04  # about how long a kernel runs before it returns
 PROGRESS_SECONDS = 0.2
-REPORTED = 8  # levels whose sizes are told
-RESTORED = 1 << 20  # states that are read at once
-RETRACED = 1 << 20  # states that are found again, at most, for a path through levels that were carried over
+REPORTED_LEVELS = 8  # levels whose sizes are told
+RESTORE_CHUNK = 1 << 20  # states that are read at once
+MAX_RETRACED = 1 << 20  # states that are found again, at most, for a path through levels that were carried over
 ROUND = 1 << 19  # transitions per thread and round
 
 _LIMITS = {k.GROW: "memory", k.STATES: "states"}
@@ -93,7 +93,7 @@ def memory_of(limits: Limits) -> int:
 
 def narrow_levels(sizes: list[int]) -> int:
     """How many levels come before the first wide one."""
-    return next((level for level, size in enumerate(sizes) if size >= WIDE), len(sizes))
+    return next((level for level, size in enumerate(sizes) if size >= PARALLEL_LEVEL), len(sizes))
 
 
 def path_backwards(
@@ -239,7 +239,7 @@ class Search(States):
         if not np.array_equal(np.unique(rows, axis=0), np.unique(checkpoint.read(0, saved.ends[0])[0], axis=0)):
             raise Unusable(f"{checkpoint.folder.path} was saved by a version that stores states in another way")
         end = saved.ends[-1]
-        pieces = (checkpoint.read(at, min(end, at + RESTORED)) for at in range(0, end, RESTORED))
+        pieces = (checkpoint.read(at, min(end, at + RESTORE_CHUNK)) for at in range(0, end, RESTORE_CHUNK))
         return self._fill(pieces) or self._go_on(saved)
 
     def _carry(self, carried: Carried) -> str | None:
@@ -247,7 +247,7 @@ class Search(States):
         saved, old = carried.saved, self._parts[0]
         self._began, self._cpu = self._began - carried.levels.took[0], self._cpu - carried.levels.took[1]  # it is one search
         self._improve()
-        shared = self.threads > 1 and any(b - a >= WIDE for a, b in pairwise([0, *saved.ends]))
+        shared = self.threads > 1 and any(b - a >= PARALLEL_LEVEL for a, b in pairwise([0, *saved.ends]))
         parts = self._new_parts() if shared else self._parts
         pieces = carried.pieces(parts)
         if self._checkpoint:
@@ -342,7 +342,7 @@ class Search(States):
 
     def _levels(self) -> str:
         while True:
-            if self.threads > 1 and len(self._parts) == 1 and self._frontier >= WIDE:
+            if self.threads > 1 and len(self._parts) == 1 and self._frontier >= PARALLEL_LEVEL:
                 self._deal()
             status = self._round() if len(self._parts) == 1 else self._shared_round()
             stopped = _LIMITS.get(status) or (self._end_level(self._depth) if status == k.LEVEL else None)
@@ -363,7 +363,7 @@ class Search(States):
             self._reported = now
             used, totals = sum(part.used_bytes for part in self._parts), self._totals()
             seconds = now - self._began
-            levels = tuple(b - a for a, b in pairwise(self._ends[-1 - REPORTED :]))
+            levels = tuple(b - a for a, b in pairwise(self._ends[-1 - REPORTED_LEVELS :]))
             self.progress(Progress(self._distinct, totals.transitions, self._frontier, self._depth, seconds, used, levels))
 
     # -- the end of a level
@@ -451,7 +451,7 @@ class Search(States):
     def _each(self, phase: Callable[[Partition], int]) -> list[int]:
         """Run a phase for every partition, in threads.  Near max_states, and in narrow levels, one after the other."""
         careful = self._nearly_full()
-        if careful or self._frontier < WIDE // 4:
+        if careful or self._frontier < PARALLEL_LEVEL // 4:
             return [phase(self._limited(part, careful)) for part in self._parts]
         self._pool = self._pool or ThreadPoolExecutor(len(self._parts) - 1)
         others = [self._pool.submit(phase, self._limited(part, False)) for part in self._parts[1:]]
@@ -505,7 +505,7 @@ class Search(States):
                 p[k.ARENA], p[k.PARENTS] = address_of(rows) - first * rows.strides[0], address_of(parents) - 4 * first
                 while first < last:
                     first = KERNELS.deal(p, first, last, dealt, address_of(names))
-                    for status in list((pool.map if len(rows) >= WIDE else map)(absorb, parts)):
+                    for status in list((pool.map if len(rows) >= PARALLEL_LEVEL else map)(absorb, parts)):
                         if status != k.GOING:
                             return _LIMITS.get(status) or self._halted() or "memory"
         return None
@@ -546,7 +546,7 @@ class Search(States):
                 path.append(rows[state_id % n][state_id // n])
         self._halt.clear()  # a replay needs canonical rows, also after a limit
         first = min(depth, narrow)
-        if self.carried_states and sum(ends[min(first, len(ends) - 1)]) <= RETRACED:  # other rows had given these parents
+        if self.carried_states and sum(ends[min(first, len(ends) - 1)]) <= MAX_RETRACED:  # other rows had given these parents
             again = _first_path(self.kernel, self.memory - self.used_bytes, path[depth - first], first)
             path[depth - first :] = path[depth - first :] if again is None else again[::-1]
         return np.array(path[::-1], np.uint64).reshape(-1, self.kernel.words)

@@ -2,7 +2,7 @@
 
 It reads the cheap variables first, and returns as soon as all signatures differ.  In most states the variables of the processes
 suffice, so the messages are not read.  Invariant: renaming the state and its colours renames the signatures.  Drafts and
-optimised code compute the same signatures; if you change them, raise `FORMS` in compiled.py.
+optimised code compute the same signatures; if you change them, raise `CANONICAL_VERSION` in compiled.py.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from spectrace.checker.core import types
 from spectrace.checker.core.layout import is_mask, layout
 from spectrace.checker.engines.native.emit import Bit, Num, ones
 from spectrace.checker.engines.native.operands import Val, part_types
-from spectrace.checker.engines.native.symmetry import SMALL, Identities, has_identities
+from spectrace.checker.engines.native.symmetry import MAX_UNROLLED, Identities, has_identities
 
 MULTIPLIER = 0xD6E8FEB86659FD93
 MAX_PAIRS = 32  # most pairs of same-sort elements for which the early return is worth its comparisons
@@ -36,7 +36,7 @@ class Signatures(Identities):
         if early:
             self._sketch(variables)
         for i, name in enumerate(variables):
-            if early and (i == 0 or self._width(name) > 2 * SMALL):
+            if early and (i == 0 or self._width(name) > 2 * MAX_UNROLLED):
                 self._return_if_all_differ()
             self.spread(self.var(name, "%src"), _factor(0, i), True, _factor(1, i))
 
@@ -96,13 +96,13 @@ class Signatures(Identities):
                 return self._sum(salt, *(self.seen(self.part(v, i), me, _factor(salt, n + i)) for i in range(n)))
             case types.Union():
                 return self.tag(v)
-            case types.MapOf(key, _) if isinstance(key, types.Sort) and types.card(key) <= SMALL:
+            case types.MapOf(key, _) if isinstance(key, types.Sort) and types.card(key) <= MAX_UNROLLED:
                 out: Num = 0
                 for i in range(types.card(key)):
                     entry = self.seen(self.element(v, i), me, _factor(salt, 2))
                     out = fn.bin("add", out, self.mixed(self._sum(salt, self.seen(Val(key, i), me, 0), entry)))
                 return out
-            case types.MapOf(key, _) if not has_identities(key) and types.card(key) <= SMALL:
+            case types.MapOf(key, _) if not has_identities(key) and types.card(key) <= MAX_UNROLLED:
                 n = types.card(key)
                 return self._sum(salt, *(self.seen(self.element(v, i), me, _factor(salt, n)) for i in range(n)))
             case types.Set(elem, _) if elem == me.type and is_mask(t):

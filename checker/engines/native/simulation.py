@@ -1,7 +1,7 @@
-"""The hot loop that checks refinements: is each step of an instance, seen through a mapping, a step of another instance?
+"""The kernel that checks refinement: does the mapping turn each step of an instance into a step of the abstract one?
 
-The search is over.  It keeps states, not steps, so these are made again.  `p` describes the states, and `q` the functions of both
-specs with their buffers.  Abstract steps that were found once are remembered.
+The finished search has kept only states, so their successors are computed again.  `p` describes the states, and `q` the functions
+of both specs with their buffers.  Abstract steps that were confirmed are kept in a hash table.
 """
 
 import numpy as np
@@ -70,7 +70,7 @@ def images(p, q, states, found):
 
 @kernel("int64(int64[::1], int64[::1], int32[::1], int64[::1])")
 def enter(p, q, slots, at):
-    """Enters all known abstract steps into empty slots."""
+    """Fills an empty hash table with all known abstract steps."""
     words = q[WIDTH] - p[WORDS]
     for i in range(at[1]):
         step = q[STEPS] + 16 * words * i
@@ -80,8 +80,8 @@ def enter(p, q, slots, at):
 
 @kernel("int64(int64[::1], int64[::1], int32[::1], int64[::1])")
 def follow(p, q, slots, at):
-    """Looks for a step that is no abstract step; returns why it ended.  `at`: the state to go on with, how many abstract steps
-    are known, successors to make room for, the end of the states."""
+    """Looks for a step that maps to no abstract step; returns why it ended.  `at`: the next state, the number of known abstract
+    steps, the successors that did not fit, and the number of states."""
     words, width = p[WORDS], q[WIDTH] - p[WORDS]
     for state in range(at[0], at[3]):
         at[0] = state

@@ -12,7 +12,7 @@ from spectrace.checker.engines.native import graph_fields as g
 from spectrace.checker.engines.native.kernel_code import kernels
 from spectrace.checker.engines.native.memory import Region, address_of
 
-LOOPS = kernels("graph")
+LOOPS, CYCLES = kernels("graph"), kernels("cycles")
 
 FAIR, WAY = "fair#", "way#"  # variables of a labelled program (see edges.py)
 FIRST_CAP = 4 * g.BATCH  # initial capacity of the successor buffer

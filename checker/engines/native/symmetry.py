@@ -31,7 +31,7 @@ from spectrace.checker.engines.native.emit import Num, ones
 from spectrace.checker.engines.native.expressions import Expressions
 from spectrace.checker.engines.native.operands import Mem, Val, part_types
 
-SMALL = 8  # elements of a mask, or entries of a map, that are handled without a loop
+MAX_UNROLLED = 8  # elements of a mask, or entries of a map, that are handled without a loop
 
 
 @cache
@@ -109,7 +109,7 @@ class Symmetry(Identities):
                 for _, x in self.variants(v):
                     self.write(out, self.inject(t, self.renamed(x)))
                 return self.loaded(out)
-            case Set(Sort() as sort, _) if is_mask(t) and card(sort) <= SMALL:
+            case Set(Sort() as sort, _) if is_mask(t) and card(sort) <= MAX_UNROLLED:
                 bits = [self.fn.zext(self.mask_bit(v, i)) for i in range(card(sort))]
                 return Val(t, self.join([(bit, self.num(self.renamed(Val(sort, i)))) for i, bit in enumerate(bits)]))
             case MapOf():

@@ -39,7 +39,7 @@ SHARED = ("initial", "check", "touched", "refine", "permute", "key")  # function
 
 
 @dataclass
-class Seen:
+class Observed:
     """What a whole exploration has seen.
 
     false: the properties that are false somewhere, `reachable` ones without a witness, "deadlock" and "spec fault".  stopped: the
@@ -60,7 +60,7 @@ class Variant(Exploration):
         self.changed = changed
         vars(self).update(program=program, compiled=compiled)
 
-    def look(self, limits: Limits) -> Seen:
+    def look(self, limits: Limits) -> Observed:
         """Explores all states, unless a deadlock, a fault or a false step ends the search."""
         kernel = self._kernel()
         self.search = Search(replace(kernel, stop=0, watch=kernel.stop | kernel.watch), limits)
@@ -73,12 +73,12 @@ class Variant(Exploration):
         false = [self._false(e) for e in found.events if e not in narrow]
         for k, p in enumerate(self.program.predicates):
             if p.kind == "fault" and k in found.witnesses and self._asks_beyond_room(found.witnesses[k][0]):
-                return Seen(found.distinct, [], "size")
+                return Observed(found.distinct, [], "size")
             missing = k not in found.witnesses and found.stopped_by is None
             if missing if p.kind == "reachable" else k in found.witnesses:
                 false.append("spec fault" if p.kind == "fault" else p.name)
         stopped = found.stopped_by if found.stopped_by != "event" else "size" if narrow else None
-        return Seen(found.distinct, list(dict.fromkeys(false)), stopped)
+        return Observed(found.distinct, list(dict.fromkeys(false)), stopped)
 
     def _lacks_room(self, event: Event) -> bool:
         """Has a value only outgrown a size that the spec leaves out?  That is no fault of the spec."""
@@ -240,4 +240,4 @@ def _load(ir: str) -> Any:
     return engine
 
 
-__all__ = ["Seen", "Variant", "Variants"]
+__all__ = ["Observed", "Variant", "Variants"]

@@ -12,7 +12,7 @@ from dataclasses import replace
 import numpy as np
 
 from spectrace.checker.core.lasso import Lasso
-from spectrace.checker.core.liveness import Promise
+from spectrace.checker.core.liveness import FairnessCondition
 from spectrace.checker.core.meaning import State
 from spectrace.checker.core.renaming import identities, in_order, renamed
 from spectrace.checker.core.values import Id, Rec
@@ -25,13 +25,13 @@ Place = tuple[int, tuple[int, ...], int]  # (state, the walk's name for each ide
 
 
 class Walk:
-    """Numbers the places that were visited.  `targets`, `moves`: see graph.py."""
+    """Numbers the places that were visited.  `targets`, `moves`: see graph.py and cycles.py."""
 
     def __init__(self, edges: Edges, targets: Array, moves: Array) -> None:
         self.edges, self.targets, self.moves, self.cases = edges, targets, moves, int(moves.shape[1])
         self.places, self.numbers = list[Place](), dict[Place, int]()
-        self.known: dict[int, list[tuple[int | None, frozenset[Promise]]]] = {}
-        self.promises: dict[tuple[Rec, tuple[int, ...]], frozenset[Promise]] = {}
+        self.known: dict[int, list[tuple[int | None, frozenset[FairnessCondition]]]] = {}
+        self.promises: dict[tuple[Rec, tuple[int, ...]], frozenset[FairnessCondition]] = {}
         self.states: dict[int, State] = {}
         self.inverses: dict[int, list[int]] = {}  # of permutations, by their numbers
 
@@ -76,19 +76,19 @@ class Walk:
         first, last = self.edges.ends[self.places[n][0] :][:2].tolist()
         return (self.after(n, edge) for edge in range(first, last) if self.targets[edge] >= 0)
 
-    def steps(self, n: int) -> list[tuple[int | None, frozenset[Promise]]]:
+    def steps(self, n: int) -> list[tuple[int | None, frozenset[FairnessCondition]]]:
         """The steps from a place, each with the fairness conditions that it fulfils."""
         if n not in self.known:
             self.edges.search.check_halt(True)
             self.known[n] = list(dict.fromkeys(self._steps(n)))
         return self.known[n]
 
-    def _steps(self, n: int) -> Iterator[tuple[int | None, frozenset[Promise]]]:
+    def _steps(self, n: int) -> Iterator[tuple[int | None, frozenset[FairnessCondition]]]:
         state, names, _ = self.places[n]
         for edge, way in self.edges.steps(state):
             yield None if self.targets[edge] < 0 else self.after(n, edge), self._kept(way, names)
 
-    def _kept(self, way: Rec | None, names: tuple[int, ...]) -> frozenset[Promise]:
+    def _kept(self, way: Rec | None, names: tuple[int, ...]) -> frozenset[FairnessCondition]:
         if way is None:
             return frozenset()
         if (way, names) not in self.promises:
@@ -117,7 +117,7 @@ class Walk:
         seen = [x for s in found for x in identities((tuple(v for _, v in s.binders), s.received))]
         names = in_order(self.edges.instance.sorts, seen)
 
-        def promised(p: Promise) -> Promise:
+        def promised(p: FairnessCondition) -> FairnessCondition:
             return replace(p, given=renamed(p.given, names))
 
         fair = {promised(p): why for p, why in lasso.fair.items()}

@@ -10,8 +10,8 @@ from spectrace.checker.core.meaning import Fault, State
 from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.values import Map, Value
 
-DIRECT = 40  # the recursion depth on Python's stack; deeper calls go on an explicit stack
-KEPT = 32  # cached outermost calls: a step often repeats one, or extends it by one element
+MAX_DIRECT_DEPTH = 40  # the recursion depth on Python's stack; deeper calls go on an explicit stack
+CACHED_CALLS = 32  # cached outermost calls: a step often repeats one, or extends it by one element
 
 
 class _Calls:
@@ -28,7 +28,7 @@ class _Results(dict[Arguments, Value]):
 
     def __missing__(self, args: Arguments) -> Value:
         calls = self.calls
-        if calls.depth == DIRECT:
+        if calls.depth == MAX_DIRECT_DEPTH:
             raise Pending(self.name, args)
         calls.depth += 1
         self[args] = found = self.body(calls.state, calls.known, *args)
@@ -69,7 +69,7 @@ class Called:
                 found = calls.known[name][args]
                 waiting.popitem()
             except Pending as call:
-                if call.args in waiting or len(waiting) * DIRECT > MAX_NESTED:
+                if call.args in waiting or len(waiting) * MAX_DIRECT_DEPTH > MAX_NESTED:
                     raise Fault(self.function.bodies[name][1], TABLE["endless"].fault) from None
                 waiting[call.args] = None
         return found
@@ -78,7 +78,7 @@ class Called:
 def _latest(kept: dict[Arguments, Any], key: Arguments, value: Any) -> Any:
     """Stores the value in a cache, evicts the oldest entry if the cache is full, and returns the value."""
     kept[key] = value
-    if len(kept) > KEPT:
+    if len(kept) > CACHED_CALLS:
         del kept[next(iter(kept))]
     return value
 

@@ -40,7 +40,7 @@ Options = Callable[[Iterable[Value]], Iterator[Value]]
 Pick = Callable[[int, Iterable[Value], Options | None], Value]
 Run = Callable[[Pick], Any]
 Assignment = tuple[tuple[Value, ...], tuple[tuple[str, Value], ...], Value]  # parameters, the same with their names, and `self`
-FEW = 4096  # combinations of parameters
+MAX_COMBINATIONS = 4096  # combinations of parameters
 
 
 def chosen(x: Any) -> Value:
@@ -190,7 +190,9 @@ class Compiled:
         self.terminal, self.bound = found.get("terminal"), found.get("bound")
         self._listed: dict[Type, list[Value]] = {}
         self._few: dict[int, list[Assignment]] = {}  # by the id of the action
-        self._rendered = lru_cache(maxsize=FEW)(render)  # of one instance: elsewhere an equal message may have true for 1
+        self._rendered = lru_cache(maxsize=MAX_COMBINATIONS)(
+            render
+        )  # of one instance: elsewhere an equal message may have true for 1
 
     def _written(self, name: str, p: Property) -> Writer | None:
         """Adds the function of a property.  With a log: None if the property lists all values of a huge type."""
@@ -258,7 +260,7 @@ class Compiled:
         candidates = [self._candidates(n, t, known) for n, t in a.params]
         me = names.index("self") if "self" in names else None
         every = ((xs, tuple(zip(names, xs, strict=True)), None if me is None else xs[me]) for xs in product(*candidates))
-        if known or prod(map(len, candidates)) > FEW:
+        if known or prod(map(len, candidates)) > MAX_COMBINATIONS:
             return every
         return self._few.setdefault(id(a), list(every))
 

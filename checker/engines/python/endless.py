@@ -52,7 +52,7 @@ def lasso(instance: Instance, graph: liveness.Graph, t: Temporal, env: liveness.
         return None
     begins, stays, visits, parts = found
 
-    def steps(n: int) -> list[tuple[int | None, frozenset[liveness.Promise]]]:
+    def steps(n: int) -> list[tuple[int | None, frozenset[liveness.FairnessCondition]]]:
         return [(target, promises) for target, promises, _ in graph.steps[n]]
 
     def cycle(start: int) -> Cycle:

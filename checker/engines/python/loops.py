@@ -23,7 +23,7 @@ from spectrace.checker.engines.python.module import Module, TooLarge
 from spectrace.checker.engines.python.operators import Operators, condition
 
 MAX_TRIED = 8  # for types with more values, properties over a log try only values that messages carry
-MAX_LISTED = types.VAST  # values of a type in one loop
+MAX_LISTED = types.MAX_DENSE_KEYS  # values of a type in one loop
 
 CHEAP = frozenset({
     "not", "eq", "ne", "lt", "le", "gt", "ge", "add", "sub", "mul", "neg", "min2", "max2", "div", "mod", "len", "index", "field",

@@ -7,8 +7,8 @@ from collections.abc import Callable
 
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.lasso import Cycle, Lasso, least, ways
-from spectrace.checker.core.liveness import Promise
-from spectrace.checker.core.refinement import Neglect, neglected, violation
+from spectrace.checker.core.liveness import FairnessCondition
+from spectrace.checker.core.refinement import FairnessViolation, neglected, violation
 from spectrace.checker.deadline import limited, room
 from spectrace.checker.engines import endless, replay
 from spectrace.checker.engines.endless import rest, settled
@@ -52,10 +52,10 @@ def _within(instance: Instance, result: Result, limits: Limits | None, look: Cal
     return checked(instance.refinements, result, within)
 
 
-def lasso(found: Neglect) -> Lasso:
+def lasso(found: FairnessViolation) -> Lasso:
     """A short fair behaviour that breaks the condition."""
 
-    def steps(n: int) -> list[tuple[int | None, frozenset[Promise]]]:
+    def steps(n: int) -> list[tuple[int | None, frozenset[FairnessCondition]]]:
         return [(target, promises) for target, promises, _ in found.graph.steps[n]]
 
     def cycle(start: int) -> Cycle:

@@ -22,7 +22,7 @@ from spectrace.checker.deadline import held, paused, room
 from spectrace.checker.engines.smt.plan import Answered, Query
 
 Ask = Callable[[Query, float | None], Answered]
-WATCH = 0.1  # seconds between two checks of children and memory
+POLL_SECONDS = 0.1  # seconds between two checks of children and memory
 GRACE = 2.0  # seconds after its time-out until a child is killed
 
 
@@ -117,7 +117,7 @@ def interrupted_beyond(memory: int | None) -> Iterator[None]:
     most, over = room(memory), threading.Event()
 
     def watch() -> None:
-        while not over.wait(WATCH):
+        while not over.wait(POLL_SECONDS):
             if held() > (most or 0):
                 z3.main_ctx().interrupt()
 
@@ -136,7 +136,7 @@ def ends_with(parent: int, memory: int | None = None) -> None:
 
     def watch() -> None:
         while os.getppid() == parent and (most is None or held() <= most):
-            time.sleep(WATCH)
+            time.sleep(POLL_SECONDS)
         os._exit(1)
 
     threading.Thread(target=watch, daemon=True).start()

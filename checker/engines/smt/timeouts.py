@@ -13,7 +13,7 @@ import z3
 
 MIN_SHARE = 0.7  # a query that got less than this share of its time-out as processor time is repeated
 MAX_FACTOR = 4.0  # the elapsed time of both attempts is at most this multiple of the time-out
-NEVER = 4294967295  # milliseconds
+NO_TIMEOUT = 4294967295  # milliseconds
 
 
 def check(solver: z3.Solver, seconds: float | None, *assumed: Any, end: float | None = None) -> z3.CheckSatResult:
@@ -28,7 +28,7 @@ def check(solver: z3.Solver, seconds: float | None, *assumed: Any, end: float | 
 
 def _once(solver: z3.Solver, seconds: float | None, assumed: tuple[Any, ...]) -> tuple[z3.CheckSatResult, float]:
     """The answer, and the processor time that it took."""
-    solver.set("timeout", NEVER if seconds is None else max(1, int(1000 * seconds)))
+    solver.set("timeout", NO_TIMEOUT if seconds is None else max(1, int(1000 * seconds)))
     started = time.process_time()
     answer = solver.check(*assumed)
     spent = time.process_time() - started

@@ -11,7 +11,7 @@ from spectrace.checker.language.building.children import Children, after, end_of
 from spectrace.checker.language.wording import no_method
 from spectrace.checker.source import Span
 
-DIGITS = 4000  # maximum length of a number literal; Python's int() accepts 4,300 digits
+MAX_DIGITS = 4000  # maximum length of a number literal; Python's int() accepts 4,300 digits
 
 
 def instead(word: str) -> str | None:
@@ -100,9 +100,9 @@ class Expressions(Children):
         return s.Name(span_of(t), str(t))
 
     def number(self, c: list[Any]) -> s.Expr:
-        if len(c[0]) > DIGITS:
+        if len(c[0]) > MAX_DIGITS:
             at = span_of(c[0])
-            self.problems.append(("E103", f"a number of {len(c[0]):,} digits", at, f"at most {DIGITS:,} digits", None))
+            self.problems.append(("E103", f"a number of {len(c[0]):,} digits", at, f"at most {MAX_DIGITS:,} digits", None))
             return s.Number(at, 0)
         return s.Number(span_of(c[0]), int(c[0]))
 

@@ -24,7 +24,7 @@ from spectrace.checker.engines.smt.unbounded.expr import Env, Expressions
 from spectrace.checker.engines.smt.unbounded.formula import F, any_of, constants, deepen, implies, negation, skolem, unknown
 from spectrace.checker.engines.smt.unbounded.induction import Unbounded
 from spectrace.checker.engines.smt.unbounded.shapes import NeedsNumbers, Refused
-from spectrace.checker.proving.lemmas.atoms import Atom, Clause, Words
+from spectrace.checker.proving.lemmas.atoms import Atom, Atoms, Clause
 from spectrace.checker.proving.lemmas.backward import INITIALLY, Asked, Needed, Target, Undecided, named
 from spectrace.checker.proving.lemmas.samples import Bits, Tables
 
@@ -35,7 +35,7 @@ TIMEOUT, LONG_TIMEOUT = 3.0, 10.0  # seconds for an attempt; for an IMPLIED quer
 class AnySize:
     """An oracle (backward.py) for any size."""
 
-    def __init__(self, encoded: Unbounded, words: Words, end: float, start: Needed) -> None:
+    def __init__(self, encoded: Unbounded, words: Atoms, end: float, start: Needed) -> None:
         self.encoded, self.words, self.end = encoded, words, end
         self.actions = {n: i for i, n in enumerate(p.distinct(encoded.steps))}
         self._said: dict[Clause, F] = {}
@@ -186,20 +186,20 @@ class AnySize:
         return structure, [structure.table(i) for i in range(len(self.words.atoms))]
 
 
-def harmless(encoded: Unbounded, a: Atom) -> Atom:
+def within_epr(encoded: Unbounded, a: Atom) -> Atom:
     """The atom with the polarities in which it may occur in a lemma.  A forall-exists alternation within one sort leaves EPR, so
     the solver may not terminate (and the lemma may hold only because instances are finite)."""
     try:
         f, slots = generic(encoded, a)
     except (Refused, NeedsNumbers):
         return replace(a, signs=(False, False))
-    mine = {x.sort().name() for x in slots} - _said_of_all(encoded)
-    return replace(a, signs=(not mine & exist(f.neg, False), not mine & exist(f.pos, True)))
+    mine = {x.sort().name() for x in slots} - _alternating_sorts(encoded)
+    return replace(a, signs=(not mine & existential_sorts(f.neg, False), not mine & existential_sorts(f.pos, True)))
 
 
-def _said_of_all(encoded: Unbounded) -> set[str]:
+def _alternating_sorts(encoded: Unbounded) -> set[str]:
     """The sorts for which the spec already has a forall-exists alternation within the sort, so that lemmas may have one, too."""
-    return set().union(*(exist(f.pos, True, frozenset()) for f in encoded.good.values()))
+    return set().union(*(existential_sorts(f.pos, True, frozenset()) for f in encoded.good.values()))
 
 
 def generic(encoded: Unbounded, a: Atom) -> tuple[F, list[Any]]:
@@ -214,22 +214,22 @@ def generic(encoded: Unbounded, a: Atom) -> tuple[F, list[Any]]:
     return encoded.here.formula(a.expr, env), slots
 
 
-def exist(f: Any, asserted: bool, over: frozenset[str] | None = None) -> set[str]:
+def existential_sorts(f: Any, asserted: bool, over: frozenset[str] | None = None) -> set[str]:
     """The sorts of the existential quantifiers of a formula in this polarity.  If `over` is given: only sorts that are in `over`
     or have an enclosing universal quantifier."""
     if z3.is_quantifier(f):
         own = {f.var_sort(i).name() for i in range(f.num_vars())}
         if f.is_exists() == asserted:
-            return (own if over is None else own & over) | exist(f.body(), asserted, over)
-        return exist(f.body(), asserted, None if over is None else over | own)
+            return (own if over is None else own & over) | existential_sorts(f.body(), asserted, over)
+        return existential_sorts(f.body(), asserted, None if over is None else over | own)
     if z3.is_not(f):
-        return exist(f.arg(0), not asserted, over)
+        return existential_sorts(f.arg(0), not asserted, over)
     if z3.is_implies(f):
-        return exist(f.arg(0), not asserted, over) | exist(f.arg(1), asserted, over)
+        return existential_sorts(f.arg(0), not asserted, over) | existential_sorts(f.arg(1), asserted, over)
     if z3.is_and(f) or z3.is_or(f):
-        return set().union(*(exist(c, asserted, over) for c in f.children()))
+        return set().union(*(existential_sorts(c, asserted, over) for c in f.children()))
     if z3.is_eq(f) and z3.is_bool(f.arg(0)):
-        return set().union(*(exist(c, sign, over) for c in f.children() for sign in (True, False)))
+        return set().union(*(existential_sorts(c, sign, over) for c in f.children() for sign in (True, False)))
     return set()
 
 

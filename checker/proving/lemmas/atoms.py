@@ -61,7 +61,7 @@ class Clause:
         return Clause(*self.key)
 
 
-class Words:
+class Atoms:
     """The atoms of a model that type check."""
 
     def __init__(self, model: Model, byzantine: Sequence[str] = ()) -> None:
@@ -151,7 +151,7 @@ def _atom(p: Pattern, e: Expr) -> Atom:
     return Atom(p, tuple(slots), e)
 
 
-def prefixes(words: Words, most: int, wide: bool = False) -> list[tuple[str, ...]]:
+def prefixes(words: Atoms, most: int, wide: bool = False) -> list[tuple[str, ...]]:
     """The quantifier prefixes of lemmas, as tuples of at most `most` types, the shortest first.  `wide`: allow enough variables
     of each type for two atoms that share none."""
     need = Counter[str]()
@@ -167,7 +167,7 @@ def prefixes(words: Words, most: int, wide: bool = False) -> list[tuple[str, ...
     return sorted(out, key=len)
 
 
-def literals(words: Words, types: tuple[str, ...]) -> list[tuple[int, tuple[int, ...]]]:
+def literals(words: Atoms, types: tuple[str, ...]) -> list[tuple[int, tuple[int, ...]]]:
     """The instances of atoms over variables of these types.  Of the two orders of a symmetric atom only one is kept."""
     out = []
     for i, a in enumerate(words.atoms):
@@ -186,4 +186,4 @@ def mirrored(p: Pattern) -> bool:
     return len(p.slots) == 2 and p.filled(["$1", "$0"]) == f"{right} == {left}"
 
 
-__all__ = ["Atom", "Clause", "Literal", "Words", "literals", "prefixes"]
+__all__ = ["Atom", "Atoms", "Clause", "Literal", "literals", "prefixes"]

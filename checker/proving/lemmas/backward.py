@@ -28,7 +28,7 @@ class Undecided(Exception):
 
 
 @dataclass
-class Tried:
+class Statistics:
     """Statistics of a search."""
 
     states: int = 0
@@ -87,7 +87,7 @@ class Backward:
 
     oracle: Oracle
     pool: Pool
-    tried: Tried
+    tried: Statistics
     start: list[Clause] = field(default_factory=list)
     hints: Needed = field(default_factory=dict)
     proved: dict[tuple[Target, str], frozenset[Clause]] = field(default_factory=dict)

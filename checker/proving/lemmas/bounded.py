@@ -17,7 +17,7 @@ from spectrace.checker.engines.smt.bits import Bit, all_of, any_of, negation
 from spectrace.checker.engines.smt.expr import Expressions
 from spectrace.checker.engines.smt.induction import Induction
 from spectrace.checker.engines.smt.plan import Query
-from spectrace.checker.proving.lemmas.atoms import Clause, Words
+from spectrace.checker.proving.lemmas.atoms import Atoms, Clause
 from spectrace.checker.proving.lemmas.backward import Asked, Needed, Target, named
 from spectrace.checker.proving.lemmas.samples import Bits, Judge, Tables
 
@@ -27,7 +27,7 @@ MAX_STATES = 6  # counterexamples to one query that are considered together
 class Bounded:
     """An oracle (backward.py) for one instance."""
 
-    def __init__(self, instance: Instance, words: Words, judge: Judge, deadlock: bool, end: float, full: bool = True) -> None:
+    def __init__(self, instance: Instance, words: Atoms, judge: Judge, deadlock: bool, end: float, full: bool = True) -> None:
         self.words, self.judge, self.end = words, judge, end
         self.induction = Induction(instance, 1, deadlock, full)
         self.actions = {n: i for i, n in enumerate(p.distinct(instance.actions))}

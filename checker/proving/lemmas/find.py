@@ -27,9 +27,9 @@ from spectrace.checker.engines.smt.unbounded.induction import Unbounded
 from spectrace.checker.errors import BindError
 from spectrace.checker.language.load import load_model
 from spectrace.checker.proving.induction import Proof, Settings, compiled, prove
-from spectrace.checker.proving.lemmas.anysize import AnySize, harmless
-from spectrace.checker.proving.lemmas.atoms import Atom, Clause, Words
-from spectrace.checker.proving.lemmas.backward import Backward, Tried
+from spectrace.checker.proving.lemmas.anysize import AnySize, within_epr
+from spectrace.checker.proving.lemmas.atoms import Atom, Atoms, Clause
+from spectrace.checker.proving.lemmas.backward import Backward, Statistics
 from spectrace.checker.proving.lemmas.bounded import Bounded
 from spectrace.checker.proving.lemmas.pool import Pool
 from spectrace.checker.proving.lemmas.samples import Judge
@@ -39,9 +39,9 @@ from spectrace.checker.verdict import Limits, Verdict
 SECONDS = 120.0  # for everything, by default
 MAX_STATES, MAX_OTHER_STATES = 20_000, 2_000  # of the main instance; of each other instance
 MAX_IDENTITIES, MAX_NUMBER = 3, 3  # the largest sort and integer parameter in the lemma search
-EXPLORING = 10.0  # seconds for the exploration of each instance
+EXPLORE_SECONDS = 10.0  # seconds for the exploration of each instance
 QUORUM_IDENTITIES = 5  # the size of a quorum's sort in an additional sample
-VARIABLES, LITERALS = 4, 4  # the most variables and literals of a lemma
+MAX_VARIABLES, MAX_LITERALS = 4, 4  # the most variables and literals of a lemma
 
 
 @dataclass
@@ -50,7 +50,7 @@ class Found:
 
     lemmas: list[str] = field(default_factory=list)
     proof: Proof | None = None
-    tried: Tried = field(default_factory=Tried)
+    tried: Statistics = field(default_factory=Statistics)
     why: str = ""  # why there is no proof
     sizes: str = ""  # of the instance in which lemmas were searched for
     seconds: float = 0.0
@@ -97,7 +97,7 @@ class Finder:
         if where is None:
             return "what is to be proved is false at small sizes, or too large to be explored"
         self._look_around(where)
-        self.words = Words(self.model, self._byzantine())
+        self.words = Atoms(self.model, self._byzantine())
         self.words.atoms = self._encodable(self.words) if self.unbounded else self.words.atoms
         why: str | None = None
         while where is not None:
@@ -116,14 +116,14 @@ class Finder:
         judges = [(self._judge(i), states) for i, states in self.samples]
         tried = self.found.tried
         tried.atoms = len(self.words.atoms)
-        tried.variables, tried.literals = VARIABLES, LITERALS
+        tried.variables, tried.literals = MAX_VARIABLES, MAX_LITERALS
         self.found.sizes = ", ".join(f"{n} = {v}" for n, v in where.sizes.items() if n in self._open_sizes())
         judge = next(j for j, _ in judges if j.instance is where)
         deadlock = self.settings.deadlock and not self.unbounded
         left(self.end)
         oracle = Bounded(where, self.words, judge, deadlock, self.end, not self.unbounded)
         for wide in (False, True):  # with more variables only if necessary, as there are many more clauses
-            pool = Pool(self.words, judges, VARIABLES + wide, LITERALS, wide)
+            pool = Pool(self.words, judges, MAX_VARIABLES + wide, MAX_LITERALS, wide)
             pool.banned |= self.wrong
             search: Backward = Backward(oracle, pool, tried)
             clauses = search.run()
@@ -185,7 +185,7 @@ class Finder:
         """Adds up to `most` states of an instance to the samples.  True if these are all its states and none violates a
         property."""
         left(self.end)
-        states, fine, whole = explored(instance, self.settings, most, min(EXPLORING, left(self.end)))
+        states, fine, whole = explored(instance, self.settings, most, min(EXPLORE_SECONDS, left(self.end)))
         self.fine = self.fine and fine
         if fine and states and (whole or most == MAX_OTHER_STATES):
             self.samples.append((instance, states))
@@ -234,12 +234,12 @@ class Finder:
         d = self.model.params.get(name)
         return d.type if d else None
 
-    def _encodable(self, words: Words) -> list[Atom]:
+    def _encodable(self, words: Atoms) -> list[Atom]:
         """The atoms that can be encoded for any size, restricted to their harmless polarities."""
         from spectrace.checker.proving.any_size import prepare
 
         _, self.encoded = prepare(self.instance, self.settings)
-        found = (harmless(self.encoded, a) for a in words.atoms)
+        found = (within_epr(self.encoded, a) for a in words.atoms)
         return [a for a in found if any(a.signs)]
 
     # the proof

@@ -13,7 +13,7 @@ from functools import cached_property
 import numpy as np
 
 from spectrace.checker.core.meaning import State
-from spectrace.checker.proving.lemmas.atoms import Clause, Words, literals, prefixes
+from spectrace.checker.proving.lemmas.atoms import Atoms, Clause, literals, prefixes
 from spectrace.checker.proving.lemmas.covers import Covers, Rows
 from spectrace.checker.proving.lemmas.samples import MAX_CHOICES, Bits, Grid, Judge, Tables, distinct
 
@@ -28,7 +28,7 @@ class Pool:
     violate it are added."""
 
     def __init__(
-        self, words: Words, samples: list[tuple[Judge, list[State]]], variables: int, size: int, wide: bool = False
+        self, words: Atoms, samples: list[tuple[Judge, list[State]]], variables: int, size: int, wide: bool = False
     ) -> None:
         self.words, self.size = words, size
         self.samples = [(j, j.tables(states)) for j, states in samples]
@@ -62,7 +62,7 @@ class Pool:
     def against(self, judge: Tables, tables: list[Bits], late: Callable[[], None]) -> Clause | None:
         """The cheapest clause that holds in the reachable states and excludes the first state of the tables.  Ties go to the
         clause that excludes most of the other states."""
-        looks = [Look(self, judge, tables, grid) for grid in self.grids]
+        looks = [ClauseSearch(self, judge, tables, grid) for grid in self.grids]
         for cost in range(1, self.most + 1):
             found: dict[Clause, int] = {}
             for look in looks:
@@ -77,13 +77,13 @@ class Pool:
         """The total cost of a clause's atoms, a measure of its length."""
         return sum(self.words.atoms[a].pattern.cost for a, _, _ in c.literals)
 
-    def heft(self, atom: int, sign: bool) -> int:
+    def literal_cost(self, atom: int, sign: bool) -> int:
         """The cost of a literal; above the limit for clauses if its polarity is forbidden."""
         a = self.words.atoms[atom]
         return max(1, a.pattern.cost) if a.signs[sign] else self.most + 1
 
 
-class Look:
+class ClauseSearch:
     """Searches a grid for clauses that exclude a bad state, the first state of the tables."""
 
     def __init__(self, pool: Pool, judge: Tables, tables: list[Bits], grid: Grid) -> None:
@@ -110,7 +110,7 @@ class Look:
         repeated."""
         row = self.bad[number]
         if number not in self.covers:
-            weights = [self.pool.heft(a, not value) for (a, _), value in zip(self.grid.wanted, row.tolist(), strict=True)]
+            weights = [self.pool.literal_cost(a, not value) for (a, _), value in zip(self.grid.wanted, row.tolist(), strict=True)]
             self.covers[number] = Covers(self.pool.rows(self.grid), row, weights)
         for k, columns in enumerate(self.covers[number].within(self.pool.size, budget)):
             if k == MAX_FOUND:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from spectrace.checker.report.pictures.layout import CELL, LINE, SMALL
+from spectrace.checker.report.pictures.layout import CELL, LANE_CELL, LINE
 from spectrace.checker.report.pictures.page import document, header, part, printed
 from spectrace.checker.report.pictures.svg import image, text
 from spectrace.checker.report.pictures.text import cut, markup, visible, width
@@ -48,7 +48,7 @@ class Chart:
     def __init__(self, t: Timeline) -> None:
         self.timeline = t
         self.rows = {p: i for i, p in enumerate(dict.fromkeys(o.process for o in t.operations))}
-        self.left = LEFT + max([40, *(width(cut(p, 24)) * SMALL for p in self.rows)]) + 14
+        self.left = LEFT + max([40, *(width(cut(p, 24)) * LANE_CELL for p in self.rows)]) + 14
         ends = {o.end: o for o in t.operations if o.end is not None}
         self.x: dict[int, float] = {}
         last = float(self.left)
@@ -62,7 +62,7 @@ class Chart:
         self.height = self.top + ROW * len(self.rows) + 12
 
     def _room(self, o: Operation) -> float:
-        return width(cut(o.text, MAX_CHARACTERS)) * SMALL + 26
+        return width(cut(o.text, MAX_CHARACTERS)) * LANE_CELL + 26
 
     def effects(self) -> Iterator[tuple[Operation, float]]:
         """The x positions of the linearization points: inside the bars, in linearization order."""
@@ -107,7 +107,7 @@ class Chart:
             states += [(x, o.state)] * (o.state not in ("", before))
             before = o.state or before
         for (x, state), (after, _) in zip(states, [*states[1:], (self.right, "")], strict=True):
-            if (cells := int((after - x - 8) / SMALL)) >= 5:
+            if (cells := int((after - x - 8) / LANE_CELL)) >= 5:
                 yield f'<text class="d" x="{x:g}" y="14">{markup(cut(state, cells))}</text>'
                 yield f'<path class="lane" d="M{x:g} 18V{self.top - 2}"/>'
 

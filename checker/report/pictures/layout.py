@@ -15,14 +15,14 @@ from rich.cells import chop_cells
 from spectrace.checker.report.pictures.behaviour import Arrow, Behaviour, Moment
 from spectrace.checker.report.pictures.text import Line, clipped, cut, flow, visible, width
 
-CELL, SMALL = 7.83, 6.63  # the width of a character in the text beside the lanes, and in the lanes
+CELL, LANE_CELL = 7.83, 6.63  # the width of a character in the text beside the lanes, and in the lanes
 LINE, PAD = 18, 8  # the height of a line, and the space above and below the lines of a row
 COLUMNS = (58, 84)  # minimum and maximum columns of the text beside the lanes
-FEWEST = 32  # minimum columns if all lines are short
+MIN_COLUMNS = 32  # minimum columns if all lines are short
 SCREEN = 1250  # the target width; the text gets fewer columns to stay within it
-MOST_LINES = 12  # in a row; the page shows the rest for the chosen step
+MAX_LINES = 12  # in a row; the page shows the rest for the chosen step
 GUTTER = 46  # for the numbers of the steps
-FAR = 16  # rows; a message that takes longer is drawn as two ends
+MAX_ARROW_ROWS = 16  # rows; a message that takes longer is drawn as two ends
 
 
 @dataclass(frozen=True)
@@ -52,10 +52,10 @@ class Layout:
         n = max(1, len(b.lanes))
         longest = max([9, *(width(s.event.name) for s in b.steps), *(width(p) / 2 for p in b.lanes)])
         room = (screen - GUTTER - COLUMNS[0] * CELL - 30) / (n + 0.6)  # with the margins
-        self.gap = round(min(longest * SMALL + 34, max(room, 76), 168))
-        self.cells = int((self.gap - 22) / SMALL)  # characters that fit between two lanes
+        self.gap = round(min(longest * LANE_CELL + 34, max(room, 76), 168))
+        self.cells = int((self.gap - 22) / LANE_CELL)  # characters that fit between two lanes
         self.sides = dict(map(self._side, b.arrows))
-        self.names = [_name(p, int((self.gap - 8) / SMALL)) for p in b.lanes]
+        self.names = [_name(p, int((self.gap - 8) / LANE_CELL)) for p in b.lanes]
         self.left, self.right = self._margin(0, -1), self._margin(-1, 1)
         self.width = round(self.left + self.right + (n - 1) * self.gap)
         self.head = max([1, *map(len, self.names)]) * 15 + 14
@@ -63,7 +63,7 @@ class Layout:
         self.columns = min(max(room, COLUMNS[0]), COLUMNS[1])
         texts = [_beginning(b, self.columns), *(beside(s, self.columns) for s in b.steps)] if b.steps or b.first else []
         lines = (sum(width(part) for _, part in line) for text in texts for line in text)
-        self.columns = min(self.columns, max([FEWEST, *lines]))
+        self.columns = min(self.columns, max([MIN_COLUMNS, *lines]))
         heights = [max(1, len(t)) * LINE + 2 * PAD for t in texts]
         tops = [0, *accumulate(heights)]
         self.rows = [Row(top, height, text) for top, height, text in zip(tops, heights, texts, strict=False)]
@@ -80,8 +80,8 @@ class Layout:
         if not b.lanes:
             return 24
         own = [width(s.event.name) for n, s in enumerate(b.steps, 1) if s.event.process == b.lanes[lane] and self.side(n) == side]
-        name = max(map(width, self.names[lane])) * SMALL / 2
-        return max(name + 6, 18, min(max(own, default=0), 2 * self.cells if len(b.lanes) == 1 else self.cells) * SMALL + 18)
+        name = max(map(width, self.names[lane])) * LANE_CELL / 2
+        return max(name + 6, 18, min(max(own, default=0), 2 * self.cells if len(b.lanes) == 1 else self.cells) * LANE_CELL + 18)
 
     def side(self, n: int) -> int:
         """The side for the text of step n: 1 is right, -1 left."""
@@ -92,7 +92,7 @@ class Layout:
         return self.left + self.place[lane] * self.gap if lane in self.place else None
 
     def far(self, a: Arrow) -> bool:
-        return a.start is not None and a.end is not None and a.end - a.start > FAR
+        return a.start is not None and a.end is not None and a.end - a.start > MAX_ARROW_ROWS
 
 
 def _name(name: str, cells: int) -> list[str]:
@@ -118,14 +118,14 @@ def _beginning(b: Behaviour, columns: int) -> list[Line]:
     return _limited(
         [
             flow([("b", b.begin)], columns),
-            *(flow([("", p), ("d", ": "), ("", clipped(v, MOST_LINES * columns))], columns, 2) for p, v in rows),
+            *(flow([("", p), ("d", ": "), ("", clipped(v, MAX_LINES * columns))], columns, 2) for p, v in rows),
         ]
     )
 
 
 def beside(s: Moment, columns: int) -> list[Line]:
     """The text beside a step: what happens, what it sends, and what it changes."""
-    most = MOST_LINES * columns  # more of a text is never shown
+    most = MAX_LINES * columns  # more of a text is never shown
     out = [flow([("b", clipped(s.label, most))], columns)]
     out += [flow([("d", "sends "), ("m", clipped(", ".join(s.sends), most))], columns, 2)] if s.sends else []
     for c in s.changes:
@@ -136,14 +136,14 @@ def beside(s: Moment, columns: int) -> list[Line]:
 
 
 def _limited(parts: list[list[Line]]) -> list[Line]:
-    """The lines of all parts, truncated to MOST_LINES with a count of the omitted parts."""
+    """The lines of all parts, truncated to MAX_LINES with a count of the omitted parts."""
     lines = [line for part in parts for line in part]
-    if len(lines) <= MOST_LINES:
+    if len(lines) <= MAX_LINES:
         return lines
     shown: list[Line] = []
     for n, part in enumerate(parts):
-        if len(shown) + len(part) >= MOST_LINES:
-            rest = part[: MOST_LINES - 1 - len(shown)] if n < 2 else []  # show at least the start of a long first value
+        if len(shown) + len(part) >= MAX_LINES:
+            rest = part[: MAX_LINES - 1 - len(shown)] if n < 2 else []  # show at least the start of a long first value
             more = len(parts) - n
             return [*shown, *rest, [("d", f"  … and {more} more" if not rest else "  …")]]
         shown += part

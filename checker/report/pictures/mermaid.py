@@ -9,8 +9,8 @@ from spectrace.checker.report.display import Change
 from spectrace.checker.report.pictures.behaviour import Behaviour, Moment
 from spectrace.checker.report.pictures.text import cut, isolated, visible
 
-LIMIT = 50_000  # characters of a diagram that GitHub still draws
-LONGEST = 120  # characters of a line in a note
+MAX_DIAGRAM = 50_000  # characters of a diagram that GitHub still draws
+MAX_LINE = 120  # characters of a line in a note
 UNSAFE = re.compile(r"[^\w\s.,:(){}\[\]=→…·—/×*+'|!?-]|(?<=wrap):|^:|\b[eE](?=nd\b)|_(?=_)|s(?=tyle)|c(?=lassDef)|^\s+|\*(?=\*)")
 
 
@@ -21,7 +21,7 @@ def text(t: str) -> str:
 
 def mermaid(b: Behaviour) -> str:
     """The text between the fences.  Of a long behaviour the middle is left out."""
-    return shortened(b, lambda steps: _diagram(b, steps), LIMIT)
+    return shortened(b, lambda steps: _diagram(b, steps), MAX_DIAGRAM)
 
 
 def shortened(b: Behaviour, draw: Callable[[list[int]], str], limit: int) -> str:
@@ -71,7 +71,7 @@ def _step(n: int, s: Moment, names: dict[str | None, str], over: str) -> Iterabl
     told = list(map(changed, s.changes))
     if m and m.sender in names and m.receiver in names and s.event.kind != "duplication":
         arrow = "-x" if s.event.kind == "loss" else "->>"
-        yield f"{names[m.sender]}{arrow}{names[m.receiver]}: {text(cut(f'{n} {m.text}', LONGEST))}"
+        yield f"{names[m.sender]}{arrow}{names[m.receiver]}: {text(cut(f'{n} {m.text}', MAX_LINE))}"
     else:
         told = [f"{n} {s.label}", *told]
     if told:
@@ -80,7 +80,7 @@ def _step(n: int, s: Moment, names: dict[str | None, str], over: str) -> Iterabl
 
 def notes(lines: Iterable[str]) -> str:
     """The lines of a note."""
-    return "<br/>".join(text(cut(line.strip(), LONGEST)) for line in lines)
+    return "<br/>".join(text(cut(line.strip(), MAX_LINE)) for line in lines)
 
 
 def beginning(b: Behaviour) -> Iterable[str]:

@@ -19,8 +19,8 @@ from spectrace.checker.report.pictures.layout import CELL, GUTTER, Layout, Row
 from spectrace.checker.report.pictures.text import Line, clipped, markup, visible
 
 PAPERS = ((700, 1000, "portrait"), (1020, 660, "landscape"), (1500, 990, "A3 landscape"))  # width and height in pixels, name
-LONGEST = 2_000  # characters of a value in the state
-SMALLEST = 0.6  # below this scale, larger paper is used
+MAX_VALUE = 2_000  # characters of a value in the state
+MIN_SCALE = 0.6  # below this scale, larger paper is used
 
 
 @cache
@@ -50,7 +50,7 @@ def html(b: Behaviour) -> str:
 def printed(width: float, height: float = 0) -> str:
     """The style for paper: how large it is, and how far the picture is scaled down.  height: if the picture cannot be broken."""
     scales = [(min(1.0, w / width, h / height if height else 1.0), name) for w, h, name in PAPERS]
-    scale, paper = next((s for s in scales if s[0] >= SMALLEST), max(scales))
+    scale, paper = next((s for s in scales if s[0] >= MIN_SCALE), max(scales))
     return f":root{{--zoom:{scale:.3f}}}@page{{size:{paper};margin:10mm}}"
 
 
@@ -176,11 +176,11 @@ def data(b: Behaviour, layout: Layout) -> dict[str, Any]:
             arrows.setdefault(a.end, []).append(i)
     steps: list[dict[str, Any]] = [{"label": b.begin, "process": "", "x": None, "changes": [], "arrows": []}]
     for n, s in enumerate(b.steps, 1):
-        changes = [(places[c.path], None if c.new == WITHOUT else visible(clipped(c.new, LONGEST))) for c in s.changes]
+        changes = [(places[c.path], None if c.new == WITHOUT else visible(clipped(c.new, MAX_VALUE))) for c in s.changes]
         who = {"process": visible(s.event.process or ""), "x": layout.x(s.event.process)}
         steps.append({"label": visible(s.label), **who, "changes": changes, "arrows": arrows.get(n, [])})
     return {
-        "first": [visible(clipped(first[p], LONGEST)) if p in first else None for p in places],
+        "first": [visible(clipped(first[p], MAX_VALUE)) if p in first else None for p in places],
         "groups": [(visible(name), found) for name, found in groups.items()],
         "steps": steps,
         "loop": b.loop,

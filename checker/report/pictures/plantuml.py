@@ -9,7 +9,7 @@ from spectrace.checker.report.pictures.behaviour import Behaviour, Moment
 from spectrace.checker.report.pictures.mermaid import beginning, changed
 from spectrace.checker.report.pictures.text import cut, isolated, visible
 
-LONGEST = 120  # characters of a line
+MAX_LINE = 120  # characters of a line
 UNSAFE = re.compile(
     r"[^\w\s.,(){}\[\]:=→…·—×+-]|_(?=_)|-(?=-)|=(?==)|\.(?=\.)|^\s+|^[=.:\[({+-]|[\[({](?=[\[({])|[\])}](?=[\])}])"
 )
@@ -41,7 +41,7 @@ def _step(n: int, s: Moment, names: dict[str | None, str], over: str) -> Iterabl
     told = list(map(changed, s.changes))
     if m and m.sender in names and m.receiver in names and s.event.kind != "duplication":
         arrow = "->x" if s.event.kind == "loss" else "->"
-        yield f"{names[m.sender]} {arrow} {names[m.receiver]} : {text(cut(f'{n} {m.text}', LONGEST))}"
+        yield f"{names[m.sender]} {arrow} {names[m.receiver]} : {text(cut(f'{n} {m.text}', MAX_LINE))}"
     else:
         told = [f"{n} {s.label}", *told]
     yield from _note(who or over, told)
@@ -49,5 +49,5 @@ def _step(n: int, s: Moment, names: dict[str | None, str], over: str) -> Iterabl
 
 def _note(over: str, lines: Iterable[str]) -> Iterable[str]:
     """A note of some lines."""
-    if told := [text(cut(line.strip(), LONGEST)) for line in lines]:
+    if told := [text(cut(line.strip(), MAX_LINE)) for line in lines]:
         yield f"note over {over} : " + "\\n".join(told)

@@ -14,18 +14,18 @@ from itertools import pairwise
 from spectrace.checker.answer import framed
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.report.graph import Drawing, Edge, Graph, told
-from spectrace.checker.report.pictures.layout import CELL, LINE, SMALL
+from spectrace.checker.report.pictures.layout import CELL, LANE_CELL, LINE
 from spectrace.checker.report.pictures.page import document, header, part, printed
 from spectrace.checker.report.pictures.svg import image, text
 from spectrace.checker.report.pictures.text import clipped, cut, flow, markup, visible, width
 from spectrace.checker.settings import Mistake, nearest
 
 MAX_NODES = 400  # a larger picture is unreadable
-LABELLED = 60  # with more forward edges, only those on the path to a violation are labelled
-WIDEST, LONGEST = 46, 34  # characters of a line in a node, and of the text of an edge
-MOST_ROWS = 8  # of a value in a node
+MAX_LABELLED = 60  # with more forward edges, only those on the path to a violation are labelled
+MAX_NODE_LINE, MAX_EDGE_TEXT = 46, 34  # characters of a line in a node, and of the text of an edge
+MAX_ROWS = 8  # of a value in a node
 ROW = 14  # the height of a line
-BETWEEN, GAP, EDGE = 26, 54, 24  # between two nodes, between two layers, and around the picture
+NODE_GAP, LAYER_GAP, MARGIN = 26, 54, 24  # between two nodes, between two layers, and around the picture
 SWEEPS = 12
 
 
@@ -74,14 +74,14 @@ class Places:
         self._columns()
         self.curves = [Curve(e) for e in d.edges if e.source != e.target]
         self._rows()
-        self.width = max(b.x + b.width / 2 for b in self.boxes) + EDGE + 40 if self.boxes else 100.0
+        self.width = max(b.x + b.width / 2 for b in self.boxes) + MARGIN + 40 if self.boxes else 100.0
 
     def _box(self, lines: Sequence[str]) -> Box:
         shown: list[str] = []
         for line in lines or ["(no variables)"]:
-            rows = flow([("", clipped(line, WIDEST * MOST_ROWS))], WIDEST)
-            shown += ["".join(t for _, t in row) for row in rows[:MOST_ROWS]]
-        return Box(shown, max(map(width, shown)) * SMALL + 16, len(shown) * ROW + 10)
+            rows = flow([("", clipped(line, MAX_NODE_LINE * MAX_ROWS))], MAX_NODE_LINE)
+            shown += ["".join(t for _, t in row) for row in rows[:MAX_ROWS]]
+        return Box(shown, max(map(width, shown)) * LANE_CELL + 16, len(shown) * ROW + 10)
 
     def _layers(self) -> list[list[int]]:
         """The nodes by their distance from the initial ones."""
@@ -122,14 +122,14 @@ class Places:
             at = 0.0
             for n in layer:
                 self.boxes[n].x = at + self.boxes[n].width / 2
-                at += self.boxes[n].width + BETWEEN
+                at += self.boxes[n].width + NODE_GAP
             for n in layer:
                 self.boxes[n].x -= at / 2
         for sweep in range(SWEEPS):
             for layer in self.layers[:: 1 if sweep % 2 == 0 else -1]:
                 wanted = [[self.boxes[m].x for m in self.beside[n]] or [self.boxes[n].x] for n in layer]
                 self._settle(layer, [sum(xs) / len(xs) for xs in wanted])
-        left = min((b.x - b.width / 2 for b in self.boxes), default=0.0) - EDGE
+        left = min((b.x - b.width / 2 for b in self.boxes), default=0.0) - MARGIN
         for b in self.boxes:
             b.x -= left
 
@@ -138,7 +138,7 @@ class Places:
         block."""
         room = [0.0]
         for a, b in pairwise(layer):
-            room.append(room[-1] + (self.boxes[a].width + self.boxes[b].width) / 2 + BETWEEN)
+            room.append(room[-1] + (self.boxes[a].width + self.boxes[b].width) / 2 + NODE_GAP)
         blocks: list[tuple[float, int]] = []  # mean and count
         for w, r in zip(wanted, room, strict=True):
             mean, count = w - r, 1
@@ -155,36 +155,36 @@ class Places:
     def _rows(self) -> None:
         """Places the layers below each other, with room for the texts of the edges between them."""
         down = sum(self.boxes[c.edge.source].layer <= self.boxes[c.edge.target].layer for c in self.curves)
-        every = down <= LABELLED
+        every = down <= MAX_LABELLED
         gaps: dict[int, list[Curve]] = {}
         for c in self.curves:
             down = self.boxes[c.edge.source].layer <= self.boxes[c.edge.target].layer
             if (every and down) or c.edge.wrong or c.edge.marked:
                 names = [*c.edge.labels, *([c.edge.wrong] if c.edge.wrong else [])]
                 short = names[0].partition(" from ")[0]  # an arrow has no room for the sender
-                c.label = cut(short, LONGEST) + (f" +{len(names) - 1}" if len(names) > 1 else "")
+                c.label = cut(short, MAX_EDGE_TEXT) + (f" +{len(names) - 1}" if len(names) > 1 else "")
             a, b = self.boxes[c.edge.source], self.boxes[c.edge.target]
             gaps.setdefault(a.layer if b.layer >= a.layer else a.layer - 1, []).append(c)
-        y = float(EDGE)
+        y = float(MARGIN)
         levels: dict[int, int] = {}
         for i, layer in enumerate(self.layers):
             for n in layer:
                 self.boxes[n].y = y
             levels[i] = self._levels(gaps.get(i, []))
             far = max((abs(self.boxes[c.edge.source].x - self.boxes[c.edge.target].x) for c in gaps.get(i, [])), default=0.0)
-            y += max(self.boxes[n].height for n in layer) + GAP + max(levels[i] * (ROW + 2), min(far / 8, 110))
-        self.height = y - GAP + EDGE
+            y += max(self.boxes[n].height for n in layer) + LAYER_GAP + max(levels[i] * (ROW + 2), min(far / 8, 110))
+        self.height = y - LAYER_GAP + MARGIN
         for c in self.curves:
-            c.points = self._way(c.edge)
+            c.points = self._curve(c.edge)
         self._texts([c for c in self.curves if c.label])
 
     def _levels(self, curves: list[Curve]) -> int:
         """How many lines of text a gap needs at least."""
-        room = sum(width(c.label) * SMALL + 12 for c in curves if c.label)
+        room = sum(width(c.label) * LANE_CELL + 12 for c in curves if c.label)
         wide = max((b.x for b in self.boxes), default=1.0) + 100
         return min(10, round(2.2 * room / wide + 0.5)) if room else 0
 
-    def _way(self, e: Edge) -> tuple[tuple[float, float], ...]:
+    def _curve(self, e: Edge) -> tuple[tuple[float, float], ...]:
         a, b = self.boxes[e.source], self.boxes[e.target]
         bottom = a.y + a.height
         if b.layer > a.layer:
@@ -202,7 +202,7 @@ class Places:
         """Puts each text on its curve, where no other text and no node is."""
         taken: list[tuple[float, float, float]] = []  # left, right, y
         for c in sorted(curves, key=lambda c: (not c.edge.wrong, not c.edge.marked, c.points[0][0])):
-            half = width(c.label) * SMALL / 2 + 5
+            half = width(c.label) * LANE_CELL / 2 + 5
             for t in (0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.15, 0.85, 0.1, 0.9):
                 x, y = c.point(t)
                 x = max(x, half + 4)
@@ -269,8 +269,8 @@ def svg(d: Drawing) -> str:
     places = Places(d)
     head = [[("b", visible(d.name))], *([("d", visible(note))] for note in d.notes)]
     top = LINE * len(head) + 14
-    inside = [*text(EDGE, 28, head), f'<g transform="translate(0 {top})">', *places.elements(), "</g>"]
-    wide = max(places.width, *(width(line[0][1]) * CELL + 2 * EDGE for line in head))
+    inside = [*text(MARGIN, 28, head), f'<g transform="translate(0 {top})">', *places.elements(), "</g>"]
+    wide = max(places.width, *(width(line[0][1]) * CELL + 2 * MARGIN for line in head))
     return image(round(wide), round(places.height + top), d.name, "\n".join(inside), STYLE)
 
 

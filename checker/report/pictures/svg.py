@@ -10,7 +10,7 @@ from spectrace.checker.report.pictures.layout import CELL, GUTTER, LINE, PAD, La
 from spectrace.checker.report.pictures.page import inline, part
 from spectrace.checker.report.pictures.text import Line, flow, markup
 
-EDGE = 16
+MARGIN = 16
 
 
 def image(width: float, height: float, title: str, inside: str, more: str = "") -> str:
@@ -36,9 +36,9 @@ def svg(b: Behaviour) -> str:
     beside = GUTTER + layout.width + 12
     columns = int((beside + layout.columns * CELL) / CELL)
     head = [line for kind, t in _head(b) for line in flow([(kind, t)], columns)]
-    top = EDGE + LINE * len(head) + 18
+    top = MARGIN + LINE * len(head) + 18
     body = top + layout.head
-    out = list(text(EDGE, EDGE + 13, head))
+    out = list(text(MARGIN, MARGIN + 13, head))
     out += [f'<g transform="translate({GUTTER} {top})">', *lanes.names(layout, layout.head - 4), "</g>"]
     out += [f'<g transform="translate({GUTTER} {body})">', lanes.lifelines(layout, 0, layout.height)]
     out += [*(s.text for s in lanes.shapes(layout)), "</g>"]
@@ -50,12 +50,12 @@ def svg(b: Behaviour) -> str:
     if b.loop is not None and b.ending:
         start = body + (layout.rows[b.loop + 1].top if b.loop < len(b.steps) else layout.height)
         out.append(f'<path d="M6 {start + 6:g}V{end + 14:g}" style="stroke: var(--byz); stroke-width: 3"/>')
-        out += text(EDGE, end + 18, [[("y", b.ending)]])
+        out += text(MARGIN, end + 18, [[("y", b.ending)]])
         end += 28
     why = [line for w in b.why for line in (flow([("", w)], columns) or [[]])]
-    out += text(EDGE, end + 26, why)
-    height = end + EDGE + (14 + LINE * len(why) if why else 0)
-    return image(round(beside + layout.columns * CELL + EDGE), height, b.title, "\n".join(out))
+    out += text(MARGIN, end + 26, why)
+    height = end + MARGIN + (14 + LINE * len(why) if why else 0)
+    return image(round(beside + layout.columns * CELL + MARGIN), height, b.title, "\n".join(out))
 
 
 def _head(b: Behaviour) -> Iterator[tuple[str, str]]:

@@ -15,7 +15,7 @@ from spectrace.checker.core.subtyping import join
 from spectrace.checker.core.traversal import parts, subst
 from spectrace.checker.core.values import Sparse, Value
 from spectrace.checker.report.tla.names import Naming, identifier
-from spectrace.checker.report.tla.numbers import LARGEST, ExportError, Numbers
+from spectrace.checker.report.tla.numbers import MAX_INT, ExportError, Numbers
 
 SHAPE = "shape__"  # a field that tells apart the records of `A or B`
 MAX_LISTED = 10_000  # the most values of a type that are enumerated
@@ -334,8 +334,8 @@ class Expressions:
 
     def _between(self, lo: Any, x: str, hi: Any) -> str:
         """Is x in a range?  Bounds beyond TLC's 32-bit numbers are omitted."""
-        low = [f"{self.numbers.written(lo)} <= {x}"] if lo > -LARGEST else []
-        high = [f"{x} <= {self.numbers.written(hi)}"] if hi < LARGEST else []
+        low = [f"{self.numbers.written(lo)} <= {x}"] if lo > -MAX_INT else []
+        high = [f"{x} <= {self.numbers.written(hi)}"] if hi < MAX_INT else []
         return "(" + " /\\ ".join([*low, *high]) + ")" if low or high else "TRUE"
 
     def _fits(self, x: str, a: types.Type, t: types.Type) -> str:

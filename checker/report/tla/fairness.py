@@ -12,7 +12,7 @@ from spectrace.checker.report.tla.expressions import Scope
 from spectrace.checker.report.tla.numbers import ExportError
 from spectrace.checker.report.tla.steps import Steps, indent
 
-MOST_WAYS = 256  # argument combinations of a fair action: TLC makes a formula for each
+MAX_WAYS = 256  # argument combinations of a fair action: TLC makes a formula for each
 FORMULAS = {
     "eventually": "<>({})",
     "always eventually": "[]<>({})",
@@ -64,8 +64,8 @@ class Fairness(Steps):
                     body.append(ir.Require(apply("member", ir.Local(s.type, s.name), s.domain)))
             else:
                 body.append(s)
-        if ways > MOST_WAYS:
-            raise ExportError(f"{self.numbers.place}{a.name} is fair in {ways:,} ways, too many for TLC (at most {MOST_WAYS})")
+        if ways > MAX_WAYS:
+            raise ExportError(f"{self.numbers.place}{a.name} is fair in {ways:,} ways, too many for TLC (at most {MAX_WAYS})")
         head = f"{name}({', '.join(n for n, _ in params)})" if params else name
         return f"{head} ==\n{indent(self.block(tuple(body), Scope(dict(self.names.vars))), 4)}\n", params
 

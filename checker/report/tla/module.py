@@ -22,7 +22,7 @@ from spectrace.checker.report.tla.names import module_name
 from spectrace.checker.report.tla.numbers import ExportError
 from spectrace.checker.report.tla.steps import called, indent
 
-MOST_ORDERS = 5_040  # permutations of a sort: 7!
+MAX_ORDERS = 5_040  # permutations of a sort: 7!
 
 
 def _too_large(t: Type) -> bool:
@@ -165,7 +165,7 @@ class Exporter(Fairness):
 
     def _symmetry(self) -> list[str]:
         """The definition of Symmetry.  If unused, it is omitted when large, because TLC computes the set anyway."""
-        if not self.symmetry and sum(map(factorial, self.instance.sorts.values())) > MOST_ORDERS:
+        if not self.symmetry and sum(map(factorial, self.instance.sorts.values())) > MAX_ORDERS:
             return []
         return ["Symmetry == " + (" \\cup ".join(f"Permutations({s})" for s in self.names.sorts.values()) or "{}")]
 

@@ -7,7 +7,7 @@ from spectrace.checker.core.types import Int
 from spectrace.checker.errors import Mistake
 from spectrace.checker.source import Source, Span
 
-LARGEST = 2**31 - 1
+MAX_INT = 2**31 - 1
 
 
 class ExportError(Mistake):
@@ -24,9 +24,9 @@ class Numbers:
 
     def written(self, n: int) -> str:
         """A number.  Raises ExportError."""
-        if abs(n) > LARGEST:
+        if abs(n) > MAX_INT:
             said = f"{n:,}" if abs(n) < 10**30 else "a number of more than 30 digits"
-            raise ExportError(f"{self.place}TLC has no numbers beyond {LARGEST:,}, and here is {said}")
+            raise ExportError(f"{self.place}TLC has no numbers beyond {MAX_INT:,}, and here is {said}")
         return str(n) if n >= 0 else f"(-{-n})"
 
     @property
@@ -40,7 +40,7 @@ class Numbers:
             most = max((b for b in (e.type.hi, e.type.lo) if isinstance(b, int)), key=abs, default=None)
             how = f"up to {most:,}" if most is not None and abs(most) < 10**30 else "more"
             what = f"`{self.source.snippet(self.at)}`" if self.at else "this"
-            warning = f"{self.place}TLC stops where a number goes beyond {LARGEST:,}, and {what} may be {how}"
+            warning = f"{self.place}TLC stops where a number goes beyond {MAX_INT:,}, and {what} may be {how}"
             if warning not in self.warnings:
                 self.warnings.append(warning)
 
@@ -52,4 +52,4 @@ def _computes(e: Expr) -> bool:
 
 def _beyond(e: Expr) -> bool:
     t = e.type
-    return isinstance(t, Int) and not (isinstance(t.lo, int) and isinstance(t.hi, int) and t.lo >= -LARGEST and t.hi <= LARGEST)
+    return isinstance(t, Int) and not (isinstance(t.lo, int) and isinstance(t.hi, int) and t.lo >= -MAX_INT and t.hi <= MAX_INT)

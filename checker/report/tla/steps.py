@@ -23,7 +23,7 @@ from spectrace.checker.report.tla.expressions import Expressions, Scope
 from spectrace.checker.report.tla.names import identifier
 from spectrace.checker.report.tla.numbers import ExportError
 
-MOST_RUNS = 256  # iterations of a `for`: they become nested formulas, and TLC's stack is finite
+MAX_RUNS = 256  # iterations of a `for`: they become nested formulas, and TLC's stack is finite
 
 
 class Steps(Expressions):
@@ -187,8 +187,8 @@ class Steps(Expressions):
     def _written_out(self, s: ir.ForAll) -> tuple[ir.Stmt, ...]:
         """Unrolls a loop over all values of its variable's type, each guarded by membership in the domain."""
         t: Type = s.domain.type.elem  # type: ignore[attr-defined]
-        if (n := card(t)) > MOST_RUNS:
-            why = f"a `for` over a type of {n:,} values is too long to be written out for TLA+ (at most {MOST_RUNS})"
+        if (n := card(t)) > MAX_RUNS:
+            why = f"a `for` over a type of {n:,} values is too long to be written out for TLA+ (at most {MAX_RUNS})"
             raise ExportError(self.numbers.place + why)
         domain = ir.Local(s.domain.type, fresh("domain"))
         out: list[ir.Stmt] = [ir.LetStmt(domain.name, s.domain)]

@@ -13,7 +13,7 @@ import msgspec
 
 from spectrace.checker.core.sequences import common
 from spectrace.checker.core.types import Bool, Enum, Int, MapOf, Option, Record, Seq, Set, Sort, Tuple, Type, Union, card, is_vast
-from spectrace.checker.core.values import LARGE, REST
+from spectrace.checker.core.values import MIN_TRACKED_KEYS, REST
 from spectrace.checker.report.display import natural
 from spectrace.checker.report.trace import Plain
 
@@ -84,7 +84,7 @@ class Encoders:
             result = f"""return f'{prefix}{{{{"keep":{{keep}},"add":[{{add}}]}}}}'"""
             return f" keep = COMMON(old, {v})", f" if 2 * keep > len({v}):", f"  {new}", f"  {result}"
         keys, (pattern, template) = self._keys(), self._template(t.val)
-        pairs = f"{v}.items()" if card(t.key) < LARGE else f"{v}.new(old)"
+        pairs = f"{v}.items()" if card(t.key) < MIN_TRACKED_KEYS else f"{v}.new(old)"
         each = f"for k, x in {pairs} if x is not old[k] and x != old[k] for {pattern} in (x,)"
         new = f"add = [f'[{{{keys}[k]}},{template}]' {each}]"
         return f" {new}", f" if add and 2 * len(add) <= len({v}):", f"  return f'{prefix}[{{COMMA(add)}}]'"

@@ -1,4 +1,4 @@
-; made from 9151b10deed57d1c12ecf904ff96afc477431bf537ca3189e8fdd76f69f1f306
+; made from 8e281e740116b98d618035bf764e0dd8464b8232241bd44855b1b2c530e96db1
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = shl nsw i64 %3, 3

@@ -1,4 +1,4 @@
-; made from be91c28370a8a62516829524a2839c2e3eb168cb6332d8857b641496fc748cd5
+; made from 7d4fea85ede5a5743f3f596b4d1d562b4bbc9d0408696756fc782a98ab6049ba
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 8

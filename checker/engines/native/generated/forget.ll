@@ -1,4 +1,4 @@
-; made from 0b62ed8524dbfb305a0d8f2578d09f03141164c02b57ae1ec952342a8487048b
+; made from 0effc966d48b8093405e0a657e07e1dc75dd187267c5d7eedb4084f38d47641d
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr

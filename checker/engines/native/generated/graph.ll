@@ -1,32 +1,6 @@
-; made from 5911592dcf90af27060a869dfb50f4e936ed20955d446947a36137caaf706350
+; made from ddd697f93877e3a983b93fb1617d58c35599c13c6a84efdbb9c44c98da2f7dae
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
-define internal fastcc void @0(ptr %0) nounwind {
-  %2 = icmp eq ptr %0, null
-  br i1 %2, label %3, label %4
-3:
-  ret void
-4:
-  %5 = atomicrmw add ptr %0, i64 1 monotonic, align 8
-  br label %3
-}
-define internal fastcc void @1(ptr %0) nounwind {
-  %2 = icmp eq ptr %0, null
-  br i1 %2, label %3, label %4
-3:
-  ret void
-4:
-  fence release
-  %5 = atomicrmw sub ptr %0, i64 1 monotonic, align 8
-  %6 = icmp eq i64 %5, 1
-  br i1 %6, label %7, label %3
-7:
-  fence acquire
-  br label %3
-}
 define i64 @truths(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr writeonly %9, i64 %10, i64 %11) nounwind {
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
   %13 = icmp slt i64 %10, 1
   br i1 %13, label %97, label %14
 14:
@@ -133,117 +107,93 @@ define i64 @truths(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, ptr 
   %96 = icmp eq i64 %8, %89
   br i1 %96, label %71, label %87
 97:
-  %98 = phi i64 [ %10, %12 ], [ %10, %21 ], [ %24, %23 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
+  %98 = phi i64 [ %10, %12 ], [ %24, %23 ], [ %10, %21 ]
   ret i64 %98
 }
-define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr readonly %1, ptr readonly %2, i64 %3) nounwind {
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %5 = getelementptr i8, ptr %1, i64 80
-  %6 = load i64, ptr %5, align 8
-  %7 = load i64, ptr %1, align 8
-  %8 = shl i64 %3, 3
-  %9 = mul i64 %8, %7
-  %10 = add nsw i64 %9, %6
-  %11 = getelementptr i8, ptr %2, i64 8
-  %12 = load i64, ptr %11, align 8
-  %13 = icmp sgt i64 %7, 3
-  br i1 %13, label %14, label %25
-14:
-  %15 = phi i64 [ %22, %14 ], [ 0, %4 ]
-  %16 = shl nsw i64 %15, 3
-  %17 = add nsw i64 %16, %10
-  %18 = add nsw i64 %16, %12
-  %19 = inttoptr i64 %18 to ptr
-  %20 = inttoptr i64 %17 to ptr
-  %21 = load <4 x i64>, ptr %20, align 8
-  store <4 x i64> %21, ptr %19, align 8
-  %22 = add nuw nsw i64 %15, 4
-  %23 = add nuw nsw i64 %15, 8
-  %24 = icmp sgt i64 %23, %7
-  br i1 %24, label %25, label %14
-25:
-  %26 = phi i64 [ 0, %4 ], [ %22, %14 ]
-  %27 = and i64 %7, 2
-  %28 = icmp eq i64 %27, 0
-  br i1 %28, label %37, label %29
-29:
-  %30 = shl nsw i64 %26, 3
-  %31 = add nsw i64 %30, %10
-  %32 = add nsw i64 %30, %12
-  %33 = inttoptr i64 %32 to ptr
-  %34 = inttoptr i64 %31 to ptr
-  %35 = load <2 x i64>, ptr %34, align 8
-  store <2 x i64> %35, ptr %33, align 8
-  %36 = add nsw i64 %26, 2
-  br label %37
-37:
-  %38 = phi i64 [ %36, %29 ], [ %26, %25 ]
-  %39 = and i64 %7, 1
-  %40 = icmp eq i64 %39, 0
-  br i1 %40, label %48, label %41
-41:
-  %42 = shl i64 %38, 3
-  %43 = add i64 %42, %10
-  %44 = inttoptr i64 %43 to ptr
-  %45 = load i64, ptr %44, align 8
-  %46 = add i64 %42, %12
-  %47 = inttoptr i64 %46 to ptr
-  store i64 %45, ptr %47, align 8
-  br label %48
-48:
-  tail call fastcc void @1(ptr null)
-  %49 = getelementptr i8, ptr %2, i64 40
-  %50 = load i64, ptr %49, align 8
-  %51 = add i64 %50, 8
-  %52 = inttoptr i64 %51 to ptr
-  store i64 0, ptr %52, align 8
-  %53 = load i64, ptr %2, align 8
-  %54 = load i64, ptr %11, align 8
-  %55 = getelementptr i8, ptr %2, i64 16
-  %56 = load i64, ptr %55, align 8
-  %57 = getelementptr i8, ptr %2, i64 24
-  %58 = load i64, ptr %57, align 8
-  %59 = getelementptr i8, ptr %2, i64 32
-  %60 = load i64, ptr %59, align 8
-  %61 = load i64, ptr %49, align 8
-  tail call fastcc void @1(ptr null)
-  %62 = inttoptr i64 %53 to ptr
-  %63 = tail call i64 %62(i64 %54, i64 %56, i64 %58, i64 %60, i64 %61)
-  store i64 %63, ptr %0, align 8
-  ret void
-}
 define i64 @successors(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, i64 %4) nounwind {
-  %6 = alloca i64, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  store i64 0, ptr %6, align 8
-  call fastcc void @2(ptr %6, ptr readonly %0, ptr readonly %2, i64 %4)
+  %6 = getelementptr i8, ptr %0, i64 80
   %7 = load i64, ptr %6, align 8
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  ret i64 %7
+  %8 = load i64, ptr %0, align 8
+  %9 = shl i64 %4, 3
+  %10 = mul i64 %9, %8
+  %11 = add nsw i64 %10, %7
+  %12 = getelementptr i8, ptr %2, i64 8
+  %13 = load i64, ptr %12, align 8
+  %14 = icmp sgt i64 %8, 3
+  br i1 %14, label %15, label %26
+15:
+  %16 = phi i64 [ %23, %15 ], [ 0, %5 ]
+  %17 = shl nsw i64 %16, 3
+  %18 = add nsw i64 %17, %11
+  %19 = add nsw i64 %17, %13
+  %20 = inttoptr i64 %19 to ptr
+  %21 = inttoptr i64 %18 to ptr
+  %22 = load <4 x i64>, ptr %21, align 8
+  store <4 x i64> %22, ptr %20, align 8
+  %23 = add nuw nsw i64 %16, 4
+  %24 = add nuw nsw i64 %16, 8
+  %25 = icmp sgt i64 %24, %8
+  br i1 %25, label %26, label %15
+26:
+  %27 = phi i64 [ 0, %5 ], [ %23, %15 ]
+  %28 = and i64 %8, 2
+  %29 = icmp eq i64 %28, 0
+  br i1 %29, label %38, label %30
+30:
+  %31 = shl nsw i64 %27, 3
+  %32 = add nsw i64 %31, %11
+  %33 = add nsw i64 %31, %13
+  %34 = inttoptr i64 %33 to ptr
+  %35 = inttoptr i64 %32 to ptr
+  %36 = load <2 x i64>, ptr %35, align 8
+  store <2 x i64> %36, ptr %34, align 8
+  %37 = add nsw i64 %27, 2
+  br label %38
+38:
+  %39 = phi i64 [ %37, %30 ], [ %27, %26 ]
+  %40 = and i64 %8, 1
+  %41 = icmp eq i64 %40, 0
+  br i1 %41, label %49, label %42
+42:
+  %43 = shl i64 %39, 3
+  %44 = add i64 %43, %11
+  %45 = inttoptr i64 %44 to ptr
+  %46 = load i64, ptr %45, align 8
+  %47 = add i64 %43, %13
+  %48 = inttoptr i64 %47 to ptr
+  store i64 %46, ptr %48, align 8
+  br label %49
+49:
+  %50 = getelementptr i8, ptr %2, i64 40
+  %51 = load i64, ptr %50, align 8
+  %52 = add i64 %51, 8
+  %53 = inttoptr i64 %52 to ptr
+  store i64 0, ptr %53, align 8
+  %54 = load i64, ptr %2, align 8
+  %55 = load i64, ptr %12, align 8
+  %56 = getelementptr i8, ptr %2, i64 16
+  %57 = load i64, ptr %56, align 8
+  %58 = getelementptr i8, ptr %2, i64 24
+  %59 = load i64, ptr %58, align 8
+  %60 = getelementptr i8, ptr %2, i64 32
+  %61 = load i64, ptr %60, align 8
+  %62 = load i64, ptr %50, align 8
+  %63 = inttoptr i64 %54 to ptr
+  %64 = tail call i64 %63(i64 %55, i64 %57, i64 %59, i64 %61, i64 %62)
+  ret i64 %64
 }
 define i64 @enter(ptr readonly %0, i64 returned %1, i64 %2, ptr %3, i64 %4, i64 %5, ptr %6, i64 %7) nounwind {
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
   %9 = icmp slt i64 %1, 1
-  br i1 %9, label %71, label %10
+  br i1 %9, label %72, label %10
 10:
   %11 = icmp slt i64 %2, 1
   %12 = icmp slt i64 %5, 1
   %13 = add nsw i64 %7, -1
-  br label %56
+  br label %57
 14:
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  br i1 %12, label %32, label %15
+  br i1 %12, label %34, label %15
 15:
-  %16 = mul i64 %57, %5
+  %16 = mul i64 %58, %5
   %17 = getelementptr i64, ptr %3, i64 %16
   br label %18
 18:
@@ -261,4058 +211,1266 @@ define i64 @enter(ptr readonly %0, i64 returned %1, i64 %2, ptr %3, i64 %4, i64 
 29:
   %30 = and i64 %27, %13
   %31 = freeze i64 %30
-  br label %32
-32:
-  %33 = phi i64 [ 0, %14 ], [ %31, %29 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %34 = icmp slt i64 %33, 0
-  %35 = select i1 %34, i64 %7, i64 0
-  %36 = getelementptr i64, ptr %6, i64 %33
-  %37 = getelementptr i64, ptr %36, i64 %35
-  %38 = load i64, ptr %37, align 8
-  %39 = icmp eq i64 %38, 0
-  br i1 %39, label %50, label %40
-40:
-  %41 = phi i64 [ %43, %40 ], [ %33, %32 ]
-  %42 = add nsw i64 %41, 1
-  %43 = and i64 %42, %13
-  %44 = icmp slt i64 %43, 0
-  %45 = select i1 %44, i64 %7, i64 0
-  %46 = getelementptr i64, ptr %6, i64 %43
-  %47 = getelementptr i64, ptr %46, i64 %45
-  %48 = load i64, ptr %47, align 8
-  %49 = icmp eq i64 %48, 0
-  br i1 %49, label %50, label %40
-50:
-  %51 = phi i64 [ %35, %32 ], [ %45, %40 ]
-  %52 = phi i64 [ %33, %32 ], [ %43, %40 ]
-  %53 = getelementptr i64, ptr %6, i64 %52
-  %54 = getelementptr i64, ptr %53, i64 %51
-  store i64 %58, ptr %54, align 8
-  %55 = icmp eq i64 %58, %1
-  br i1 %55, label %71, label %56
-56:
-  %57 = phi i64 [ 0, %10 ], [ %58, %50 ]
-  %58 = add nuw nsw i64 %57, 1
-  br i1 %11, label %14, label %59
-59:
-  %60 = mul i64 %57, %2
-  %61 = getelementptr i64, ptr %0, i64 %60
-  %62 = mul i64 %57, %5
-  %63 = getelementptr i64, ptr %3, i64 %62
-  br label %64
-64:
-  %65 = phi i64 [ 0, %59 ], [ %66, %64 ]
-  %66 = add nuw nsw i64 %65, 1
-  %67 = getelementptr i64, ptr %61, i64 %65
-  %68 = load i64, ptr %67, align 8
-  %69 = getelementptr i64, ptr %63, i64 %65
-  store i64 %68, ptr %69, align 8
-  %70 = icmp eq i64 %2, %66
-  br i1 %70, label %14, label %64
-71:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
+  %32 = icmp slt i64 %31, 0
+  %33 = select i1 %32, i64 %7, i64 0
+  br label %34
+34:
+  %35 = phi i64 [ 0, %14 ], [ %31, %29 ]
+  %36 = phi i64 [ 0, %14 ], [ %33, %29 ]
+  %37 = getelementptr i64, ptr %6, i64 %35
+  %38 = getelementptr i64, ptr %37, i64 %36
+  %39 = load i64, ptr %38, align 8
+  %40 = icmp eq i64 %39, 0
+  br i1 %40, label %51, label %41
+41:
+  %42 = phi i64 [ %44, %41 ], [ %35, %34 ]
+  %43 = add nsw i64 %42, 1
+  %44 = and i64 %43, %13
+  %45 = icmp slt i64 %44, 0
+  %46 = select i1 %45, i64 %7, i64 0
+  %47 = getelementptr i64, ptr %6, i64 %44
+  %48 = getelementptr i64, ptr %47, i64 %46
+  %49 = load i64, ptr %48, align 8
+  %50 = icmp eq i64 %49, 0
+  br i1 %50, label %51, label %41
+51:
+  %52 = phi i64 [ %36, %34 ], [ %46, %41 ]
+  %53 = phi i64 [ %35, %34 ], [ %44, %41 ]
+  %54 = getelementptr i64, ptr %6, i64 %53
+  %55 = getelementptr i64, ptr %54, i64 %52
+  store i64 %59, ptr %55, align 8
+  %56 = icmp eq i64 %59, %1
+  br i1 %56, label %72, label %57
+57:
+  %58 = phi i64 [ 0, %10 ], [ %59, %51 ]
+  %59 = add nuw nsw i64 %58, 1
+  br i1 %11, label %14, label %60
+60:
+  %61 = mul i64 %58, %2
+  %62 = getelementptr i64, ptr %0, i64 %61
+  %63 = mul i64 %58, %5
+  %64 = getelementptr i64, ptr %3, i64 %63
+  br label %65
+65:
+  %66 = phi i64 [ 0, %60 ], [ %67, %65 ]
+  %67 = add nuw nsw i64 %66, 1
+  %68 = getelementptr i64, ptr %62, i64 %66
+  %69 = load i64, ptr %68, align 8
+  %70 = getelementptr i64, ptr %64, i64 %66
+  store i64 %69, ptr %70, align 8
+  %71 = icmp eq i64 %2, %67
+  br i1 %71, label %14, label %65
+72:
   ret i64 %1
 }
-define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, ptr %3, i64 %4, i64 %5, ptr %6, i64 %7, i64 %8) nounwind {
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %10 = icmp slt i64 %2, 1
-  br i1 %10, label %11, label %68
-11:
-  %12 = phi i64 [ 0, %9 ], [ %79, %68 ]
-  %13 = add nsw i64 %7, -1
-  %14 = and i64 %12, %13
-  %15 = icmp slt i64 %14, 0
-  %16 = select i1 %15, i64 %7, i64 0
-  %17 = getelementptr i64, ptr %6, i64 %14
-  %18 = getelementptr i64, ptr %17, i64 %16
-  %19 = load i64, ptr %18, align 8
-  %20 = icmp eq i64 %19, 0
-  br i1 %20, label %48, label %21
-21:
-  %22 = phi i64 [ %41, %39 ], [ %14, %11 ]
-  %23 = icmp slt i64 %22, 0
-  %24 = select i1 %23, i64 %7, i64 0
-  %25 = getelementptr i64, ptr %6, i64 %22
-  %26 = getelementptr i64, ptr %25, i64 %24
-  %27 = load i64, ptr %26, align 8
-  %28 = add nsw i64 %27, -1
-  br i1 %10, label %38, label %29
-29:
-  %30 = icmp sgt i64 %27, 0
-  %31 = select i1 %30, i64 0, i64 %4
-  %32 = add i64 %31, %28
-  %33 = mul i64 %32, %5
-  %34 = getelementptr i64, ptr %3, i64 %33
-  br label %81
-35:
-  br i1 %92, label %38, label %39
-36:
-  %37 = phi i64 [ %8, %61 ], [ -1, %60 ], [ %28, %38 ]
-  tail call fastcc void @1(ptr null)
-  store i64 %37, ptr %0, align 8
-  ret void
-38:
-  tail call fastcc void @1(ptr null)
-  br label %36
-39:
-  %40 = add nsw i64 %22, 1
-  %41 = and i64 %40, %13
-  %42 = icmp slt i64 %41, 0
-  %43 = select i1 %42, i64 %7, i64 0
-  %44 = getelementptr i64, ptr %6, i64 %41
-  %45 = getelementptr i64, ptr %44, i64 %43
-  %46 = load i64, ptr %45, align 8
-  %47 = icmp eq i64 %46, 0
-  br i1 %47, label %50, label %21
-48:
-  %49 = icmp eq i64 %8, %4
-  br i1 %49, label %60, label %52
-50:
-  %51 = icmp eq i64 %8, %4
-  br i1 %51, label %60, label %53
-52:
-  br i1 %10, label %61, label %53
-53:
-  %54 = phi i64 [ %14, %52 ], [ %41, %50 ]
-  %55 = icmp slt i64 %8, 0
-  %56 = select i1 %55, i64 %4, i64 0
-  %57 = add i64 %56, %8
-  %58 = mul i64 %57, %5
-  %59 = getelementptr i64, ptr %3, i64 %58
-  br label %94
-60:
-  tail call fastcc void @1(ptr null)
-  br label %36
-61:
-  %62 = phi i64 [ %14, %52 ], [ %54, %94 ]
-  tail call fastcc void @1(ptr null)
-  %63 = add nsw i64 %8, 1
-  %64 = icmp slt i64 %62, 0
-  %65 = select i1 %64, i64 %7, i64 0
-  %66 = getelementptr i64, ptr %6, i64 %62
-  %67 = getelementptr i64, ptr %66, i64 %65
-  store i64 %63, ptr %67, align 8
-  br label %36
-68:
-  %69 = phi i64 [ %79, %68 ], [ 0, %9 ]
-  %70 = phi i64 [ %71, %68 ], [ 0, %9 ]
-  %71 = add nuw nsw i64 %70, 1
-  %72 = shl i64 %70, 3
-  %73 = add i64 %72, %1
-  %74 = inttoptr i64 %73 to ptr
-  %75 = load i64, ptr %74, align 8
-  %76 = xor i64 %75, %69
-  %77 = mul i64 %76, -7046029254386353131
-  %78 = lshr i64 %77, 29
-  %79 = xor i64 %78, %77
-  %80 = icmp eq i64 %2, %71
-  br i1 %80, label %11, label %68
-81:
-  %82 = phi i1 [ true, %29 ], [ %92, %81 ]
-  %83 = phi i64 [ 0, %29 ], [ %84, %81 ]
-  %84 = add nuw nsw i64 %83, 1
-  %85 = getelementptr i64, ptr %34, i64 %83
-  %86 = load i64, ptr %85, align 8
-  %87 = shl i64 %83, 3
-  %88 = add i64 %87, %1
-  %89 = inttoptr i64 %88 to ptr
-  %90 = load i64, ptr %89, align 8
-  %91 = icmp eq i64 %86, %90
-  %92 = and i1 %82, %91
-  %93 = icmp eq i64 %2, %84
-  br i1 %93, label %35, label %81
-94:
-  %95 = phi i64 [ 0, %53 ], [ %96, %94 ]
-  %96 = add nuw nsw i64 %95, 1
-  %97 = shl i64 %95, 3
-  %98 = add i64 %97, %1
-  %99 = inttoptr i64 %98 to ptr
-  %100 = load i64, ptr %99, align 8
-  %101 = getelementptr i64, ptr %59, i64 %95
-  store i64 %100, ptr %101, align 8
-  %102 = icmp eq i64 %2, %96
-  br i1 %102, label %61, label %94
-}
 define i64 @merge(i64 %0, ptr %1, i64 %2, i64 %3, ptr %4, i64 %5, i64 %6, ptr writeonly %7, i64 %8) nounwind {
-  %10 = alloca i64, align 8
-  %11 = shl i64 %3, 3
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %12 = icmp slt i64 %8, 1
-  br i1 %12, label %27, label %13
-13:
-  %14 = phi i64 [ %25, %13 ], [ %6, %9 ]
-  %15 = phi i64 [ %16, %13 ], [ 0, %9 ]
-  %16 = add nuw nsw i64 %15, 1
-  %17 = mul nsw i64 %15, %11
-  %18 = add nsw i64 %17, %0
-  store i64 0, ptr %10, align 8
-  call fastcc void @3(ptr %10, i64 %18, i64 %3, ptr %1, i64 %2, i64 %3, ptr %4, i64 %5, i64 %14)
-  %19 = load i64, ptr %10, align 8
-  %20 = getelementptr i32, ptr %7, i64 %15
-  %21 = trunc i64 %19 to i32
-  store i32 %21, ptr %20, align 4
-  %22 = shl i64 %19, 32
-  %23 = ashr exact i64 %22, 32
-  %24 = add nsw i64 %23, 1
-  %25 = tail call i64 @llvm.smax.i64(i64 %24, i64 %14)
-  %26 = icmp eq i64 %16, %8
-  br i1 %26, label %27, label %13
-27:
-  %28 = phi i64 [ %6, %9 ], [ %25, %13 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  ret i64 %28
+  %10 = icmp slt i64 %8, 1
+  br i1 %10, label %120, label %11
+11:
+  %12 = shl nsw i64 %3, 3
+  %13 = icmp slt i64 %3, 1
+  %14 = add nsw i64 %5, -1
+  br label %15
+15:
+  %16 = phi i64 [ %6, %11 ], [ %118, %111 ]
+  %17 = phi i64 [ 0, %11 ], [ %18, %111 ]
+  %18 = add nuw nsw i64 %17, 1
+  %19 = mul nsw i64 %12, %17
+  %20 = add nsw i64 %19, %0
+  br i1 %13, label %26, label %76
+21:
+  %22 = and i64 %87, %14
+  %23 = freeze i64 %22
+  %24 = icmp slt i64 %23, 0
+  %25 = select i1 %24, i64 %5, i64 0
+  br label %26
+26:
+  %27 = phi i64 [ 0, %15 ], [ %23, %21 ]
+  %28 = phi i64 [ 0, %15 ], [ %25, %21 ]
+  %29 = getelementptr i64, ptr %4, i64 %27
+  %30 = getelementptr i64, ptr %29, i64 %28
+  %31 = load i64, ptr %30, align 8
+  %32 = icmp eq i64 %31, 0
+  br i1 %32, label %57, label %33
+33:
+  %34 = phi i64 [ %50, %48 ], [ %27, %26 ]
+  %35 = icmp slt i64 %34, 0
+  %36 = select i1 %35, i64 %5, i64 0
+  %37 = getelementptr i64, ptr %4, i64 %34
+  %38 = getelementptr i64, ptr %37, i64 %36
+  %39 = load i64, ptr %38, align 8
+  %40 = add nsw i64 %39, -1
+  br i1 %13, label %111, label %41
+41:
+  %42 = icmp sgt i64 %39, 0
+  %43 = select i1 %42, i64 0, i64 %2
+  %44 = add i64 %43, %40
+  %45 = mul i64 %44, %3
+  %46 = getelementptr i64, ptr %1, i64 %45
+  br label %89
+47:
+  br i1 %100, label %111, label %48
+48:
+  %49 = add nsw i64 %34, 1
+  %50 = and i64 %49, %14
+  %51 = icmp slt i64 %50, 0
+  %52 = select i1 %51, i64 %5, i64 0
+  %53 = getelementptr i64, ptr %4, i64 %50
+  %54 = getelementptr i64, ptr %53, i64 %52
+  %55 = load i64, ptr %54, align 8
+  %56 = icmp eq i64 %55, 0
+  br i1 %56, label %59, label %33
+57:
+  %58 = icmp eq i64 %16, %2
+  br i1 %58, label %111, label %61
+59:
+  %60 = icmp eq i64 %16, %2
+  br i1 %60, label %111, label %62
+61:
+  br i1 %13, label %69, label %62
+62:
+  %63 = phi i64 [ %27, %61 ], [ %50, %59 ]
+  %64 = icmp slt i64 %16, 0
+  %65 = select i1 %64, i64 %2, i64 0
+  %66 = add i64 %65, %16
+  %67 = mul i64 %66, %3
+  %68 = getelementptr i64, ptr %1, i64 %67
+  br label %102
+69:
+  %70 = phi i64 [ %27, %61 ], [ %63, %102 ]
+  %71 = add nsw i64 %16, 1
+  %72 = icmp slt i64 %70, 0
+  %73 = select i1 %72, i64 %5, i64 0
+  %74 = getelementptr i64, ptr %4, i64 %70
+  %75 = getelementptr i64, ptr %74, i64 %73
+  store i64 %71, ptr %75, align 8
+  br label %111
+76:
+  %77 = phi i64 [ %87, %76 ], [ 0, %15 ]
+  %78 = phi i64 [ %79, %76 ], [ 0, %15 ]
+  %79 = add nuw nsw i64 %78, 1
+  %80 = shl i64 %78, 3
+  %81 = add i64 %80, %20
+  %82 = inttoptr i64 %81 to ptr
+  %83 = load i64, ptr %82, align 8
+  %84 = xor i64 %83, %77
+  %85 = mul i64 %84, -7046029254386353131
+  %86 = lshr i64 %85, 29
+  %87 = xor i64 %86, %85
+  %88 = icmp eq i64 %3, %79
+  br i1 %88, label %21, label %76
+89:
+  %90 = phi i1 [ true, %41 ], [ %100, %89 ]
+  %91 = phi i64 [ 0, %41 ], [ %92, %89 ]
+  %92 = add nuw nsw i64 %91, 1
+  %93 = getelementptr i64, ptr %46, i64 %91
+  %94 = load i64, ptr %93, align 8
+  %95 = shl i64 %91, 3
+  %96 = add i64 %95, %20
+  %97 = inttoptr i64 %96 to ptr
+  %98 = load i64, ptr %97, align 8
+  %99 = icmp eq i64 %94, %98
+  %100 = and i1 %90, %99
+  %101 = icmp eq i64 %3, %92
+  br i1 %101, label %47, label %89
+102:
+  %103 = phi i64 [ 0, %62 ], [ %104, %102 ]
+  %104 = add nuw nsw i64 %103, 1
+  %105 = shl i64 %103, 3
+  %106 = add i64 %105, %20
+  %107 = inttoptr i64 %106 to ptr
+  %108 = load i64, ptr %107, align 8
+  %109 = getelementptr i64, ptr %68, i64 %103
+  store i64 %108, ptr %109, align 8
+  %110 = icmp eq i64 %3, %104
+  br i1 %110, label %69, label %102
+111:
+  %112 = phi i64 [ %16, %69 ], [ -1, %59 ], [ -1, %57 ], [ %40, %33 ], [ %40, %47 ]
+  %113 = getelementptr i32, ptr %7, i64 %17
+  %114 = trunc i64 %112 to i32
+  store i32 %114, ptr %113, align 4
+  %115 = shl i64 %112, 32
+  %116 = ashr exact i64 %115, 32
+  %117 = add nsw i64 %116, 1
+  %118 = tail call i64 @llvm.smax.i64(i64 %117, i64 %16)
+  %119 = icmp eq i64 %18, %8
+  br i1 %119, label %120, label %15
+120:
+  %121 = phi i64 [ %6, %9 ], [ %118, %111 ]
+  ret i64 %121
 }
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr readonly %5, i64 %6, i64 %7, ptr %8, i64 %9, ptr %10, i64 %11, ptr %12, i64 %13, ptr writeonly %14, i64 %15, ptr %16, i64 %17, i64 %18, ptr %19, i64 %20, ptr %21, i64 %22, i64 %23, ptr %24, i64 %25, ptr %26, i64 %27) nounwind {
-  %29 = alloca i64, align 8
-  %30 = alloca i64, align 8
-  store i64 0, ptr %30, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %31 = icmp slt i64 %7, 0
-  %32 = select i1 %31, i64 %1, i64 0
-  %33 = add i64 %32, %7
-  %34 = mul i64 %33, %2
-  %35 = getelementptr i64, ptr %0, i64 %34
-  tail call fastcc void @0(ptr null)
-  %36 = select i1 %31, i64 %4, i64 0
-  %37 = getelementptr i64, ptr %3, i64 %7
-  %38 = getelementptr i64, ptr %37, i64 %36
-  %39 = load i64, ptr %38, align 8
-  tail call fastcc void @0(ptr null)
-  %40 = load i64, ptr %35, align 8
-  %41 = getelementptr i8, ptr %5, i64 48
-  %42 = load i64, ptr %41, align 8
-  %43 = shl nsw i64 %42, 3
-  %44 = getelementptr i8, ptr %35, i64 32
-  %45 = load i64, ptr %44, align 8
-  %46 = icmp eq i64 %45, 0
-  %47 = load i64, ptr %26, align 8
-  %48 = icmp slt i64 %7, -1
-  %49 = select i1 %48, i64 %4, i64 0
-  %50 = getelementptr i8, ptr %37, i64 8
-  %51 = getelementptr i64, ptr %50, i64 %49
-  %52 = load i64, ptr %51, align 8
-  %53 = icmp slt i64 %47, %52
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br i1 %53, label %54, label %743
-54:
-  %55 = getelementptr i8, ptr %35, i64 360
-  %56 = getelementptr i8, ptr %35, i64 80
-  %57 = getelementptr i8, ptr %5, i64 8
-  %58 = getelementptr i8, ptr %5, i64 40
-  %59 = getelementptr i8, ptr %5, i64 16
-  %60 = getelementptr i8, ptr %5, i64 24
-  %61 = getelementptr i8, ptr %5, i64 32
-  %62 = icmp eq i64 %42, 0
-  %63 = icmp sgt i64 %42, 0
-  %64 = icmp sgt i64 %40, 3
-  %65 = and i64 %40, 2
-  %66 = icmp eq i64 %65, 0
-  %67 = and i64 %40, 1
-  %68 = icmp eq i64 %67, 0
-  %69 = getelementptr i8, ptr %5, i64 56
-  %70 = getelementptr i8, ptr %5, i64 64
-  %71 = getelementptr i8, ptr %5, i64 72
-  %72 = getelementptr i8, ptr %26, i64 8
-  %73 = getelementptr i8, ptr %5, i64 104
-  %74 = getelementptr i8, ptr %5, i64 112
-  %75 = getelementptr i8, ptr %5, i64 88
-  %76 = getelementptr i8, ptr %5, i64 96
-  %77 = getelementptr i8, ptr %35, i64 40
-  %78 = getelementptr i8, ptr %26, i64 16
-  %79 = add nsw i64 %40, -1
-  %80 = icmp slt i64 %40, 2
-  %81 = and i64 %79, -9223372036854775807
-  %82 = icmp eq i64 %81, 1
-  %83 = lshr i64 %79, 1
-  %84 = zext i1 %82 to i64
-  %85 = add nuw nsw i64 %83, %84
-  %86 = shl i64 %79, 3
-  %87 = getelementptr i8, ptr %5, i64 80
-  %88 = icmp eq i64 %85, 0
-  %89 = select i1 %80, i1 true, i1 %88
-  br label %90
-90:
-  %91 = phi i64 [ %534, %740 ], [ %47, %54 ]
-  %92 = icmp slt i64 %91, 0
-  %93 = select i1 %92, i64 %9, i64 0
-  %94 = getelementptr i64, ptr %8, i64 %91
-  %95 = getelementptr i64, ptr %94, i64 %93
-  %96 = load i64, ptr %95, align 8
-  store i64 %91, ptr %26, align 8
-  %97 = load i64, ptr %51, align 8
-  %98 = icmp slt i64 %91, %97
-  br i1 %98, label %99, label %533
-99:
-  %100 = phi i64 [ %524, %517 ], [ %91, %90 ]
-  %101 = phi i64 [ %518, %517 ], [ %96, %90 ]
-  %102 = phi i64 [ %181, %517 ], [ 0, %90 ]
-  %103 = load i64, ptr %55, align 8
-  %104 = inttoptr i64 %103 to ptr
-  %105 = load i64, ptr %104, align 8
-  %106 = icmp eq i64 %105, 0
-  br i1 %106, label %110, label %109
-107:
-  %108 = phi i64 [ 0, %743 ], [ -4, %444 ], [ -3, %246 ], [ -2, %175 ], [ -1, %109 ]
-  tail call fastcc void @1(ptr null)
-  br label %771
-109:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %107
-110:
-  %111 = sub nsw i64 %100, %39
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %112 = load i64, ptr %56, align 8
-  %113 = load i64, ptr %35, align 8
-  %114 = shl i64 %111, 3
-  %115 = mul i64 %114, %113
-  %116 = add nsw i64 %115, %112
-  %117 = load i64, ptr %57, align 8
-  %118 = icmp sgt i64 %113, 3
-  br i1 %118, label %119, label %130
-119:
-  %120 = phi i64 [ %127, %119 ], [ 0, %110 ]
-  %121 = shl nsw i64 %120, 3
-  %122 = add nsw i64 %121, %116
-  %123 = add nsw i64 %121, %117
-  %124 = inttoptr i64 %123 to ptr
-  %125 = inttoptr i64 %122 to ptr
-  %126 = load <4 x i64>, ptr %125, align 8
-  store <4 x i64> %126, ptr %124, align 8
-  %127 = add nuw nsw i64 %120, 4
-  %128 = add nuw nsw i64 %120, 8
-  %129 = icmp sgt i64 %128, %113
-  br i1 %129, label %130, label %119
-130:
-  %131 = phi i64 [ 0, %110 ], [ %127, %119 ]
-  %132 = and i64 %113, 2
-  %133 = icmp eq i64 %132, 0
-  br i1 %133, label %142, label %134
-134:
-  %135 = shl nsw i64 %131, 3
-  %136 = add nsw i64 %135, %116
-  %137 = add nsw i64 %135, %117
-  %138 = inttoptr i64 %137 to ptr
-  %139 = inttoptr i64 %136 to ptr
-  %140 = load <2 x i64>, ptr %139, align 8
-  store <2 x i64> %140, ptr %138, align 8
-  %141 = add nsw i64 %131, 2
-  br label %142
-142:
-  %143 = phi i64 [ %141, %134 ], [ %131, %130 ]
-  %144 = and i64 %113, 1
-  %145 = icmp eq i64 %144, 0
-  br i1 %145, label %153, label %146
-146:
-  %147 = shl i64 %143, 3
-  %148 = add i64 %147, %116
-  %149 = inttoptr i64 %148 to ptr
-  %150 = load i64, ptr %149, align 8
-  %151 = add i64 %147, %117
-  %152 = inttoptr i64 %151 to ptr
-  store i64 %150, ptr %152, align 8
-  br label %153
-153:
-  tail call fastcc void @1(ptr null)
-  %154 = load i64, ptr %58, align 8
-  %155 = add i64 %154, 8
-  %156 = inttoptr i64 %155 to ptr
-  store i64 0, ptr %156, align 8
-  %157 = load i64, ptr %5, align 8
-  %158 = load i64, ptr %57, align 8
-  %159 = load i64, ptr %59, align 8
-  %160 = load i64, ptr %41, align 8
-  %161 = shl i64 %102, 3
-  %162 = mul i64 %161, %160
-  %163 = add nsw i64 %162, %159
-  %164 = load i64, ptr %60, align 8
-  %165 = sub nsw i64 %164, %102
-  %166 = load i64, ptr %61, align 8
-  %167 = load i64, ptr %58, align 8
-  tail call fastcc void @1(ptr null)
-  %168 = inttoptr i64 %157 to ptr
-  %169 = tail call i64 %168(i64 %158, i64 %163, i64 %165, i64 %166, i64 %167)
-  %170 = load i64, ptr %60, align 8
-  %171 = sub nsw i64 %170, %102
-  %172 = icmp sgt i64 %169, %171
-  br i1 %172, label %173, label %177
-173:
-  %174 = icmp eq i64 %102, 0
-  br i1 %174, label %175, label %533
-175:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %176 = getelementptr i8, ptr %26, i64 24
-  store i64 %169, ptr %176, align 8
-  br label %107
-177:
-  %178 = load i64, ptr %59, align 8
-  %179 = mul nsw i64 %102, %43
-  %180 = add nsw i64 %178, %179
-  %181 = add nsw i64 %169, %102
-  %182 = mul i64 %169, %43
-  %183 = icmp sgt i64 %182, 0
-  br i1 %62, label %771, label %749
-184:
-  %185 = phi i64 [ %197, %184 ], [ 0, %760 ]
-  %186 = phi i64 [ %198, %184 ], [ 0, %760 ]
-  %187 = shl nsw i64 %186, 3
-  %188 = add nsw i64 %187, %764
-  %189 = add nsw i64 %187, %767
-  %190 = inttoptr i64 %188 to ptr
-  %191 = load <4 x i64>, ptr %190, align 8
-  %192 = inttoptr i64 %189 to ptr
-  %193 = load <4 x i64>, ptr %192, align 8
-  %194 = icmp ne <4 x i64> %191, %193
-  %195 = bitcast <4 x i1> %194 to i4
-  %196 = zext i4 %195 to i64
-  %197 = or i64 %185, %196
-  %198 = add nuw nsw i64 %186, 4
-  %199 = add nuw nsw i64 %186, 8
-  %200 = icmp sgt i64 %199, %40
-  br i1 %200, label %201, label %184
-201:
-  %202 = phi i64 [ 0, %760 ], [ %197, %184 ]
-  %203 = phi i64 [ 0, %760 ], [ %198, %184 ]
-  br i1 %66, label %217, label %204
-204:
-  %205 = shl nsw i64 %203, 3
-  %206 = add nsw i64 %205, %764
-  %207 = add nsw i64 %205, %767
-  %208 = inttoptr i64 %206 to ptr
-  %209 = load <2 x i64>, ptr %208, align 8
-  %210 = inttoptr i64 %207 to ptr
-  %211 = load <2 x i64>, ptr %210, align 8
-  %212 = icmp ne <2 x i64> %209, %211
-  %213 = bitcast <2 x i1> %212 to i2
-  %214 = zext i2 %213 to i64
-  %215 = or i64 %202, %214
-  %216 = add nsw i64 %203, 2
-  br label %217
-217:
-  %218 = phi i64 [ %215, %204 ], [ %202, %201 ]
-  %219 = phi i64 [ %216, %204 ], [ %203, %201 ]
-  br i1 %68, label %768, label %220
-220:
-  %221 = shl i64 %219, 3
-  %222 = add i64 %221, %764
-  %223 = inttoptr i64 %222 to ptr
-  %224 = load i64, ptr %223, align 8
-  %225 = add i64 %221, %767
-  %226 = inttoptr i64 %225 to ptr
-  %227 = load i64, ptr %226, align 8
-  %228 = icmp ne i64 %224, %227
-  %229 = zext i1 %228 to i64
-  %230 = or i64 %218, %229
-  br label %768
-231:
-  %232 = load i64, ptr %69, align 8
-  %233 = shl i64 %232, 3
-  %234 = add i64 %233, %764
-  %235 = inttoptr i64 %234 to ptr
-  %236 = load i64, ptr %235, align 8
-  %237 = icmp eq i64 %236, 0
-  br i1 %237, label %251, label %238
-238:
-  %239 = load i64, ptr %70, align 8
-  %240 = shl nsw i64 %239, 3
-  %241 = add nsw i64 %240, %764
-  %242 = load i64, ptr %71, align 8
-  %243 = load i64, ptr %72, align 8
-  store i64 0, ptr %30, align 8
-  call fastcc void @3(ptr %30, i64 %241, i64 %242, ptr %16, i64 %17, i64 %18, ptr %19, i64 %20, i64 %243)
-  %244 = load i64, ptr %30, align 8
-  %245 = icmp slt i64 %244, 0
-  br i1 %245, label %246, label %247
-246:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %107
-247:
-  %248 = load i64, ptr %72, align 8
-  %249 = add nuw nsw i64 %244, 1
-  %250 = tail call i64 @llvm.smax.i64(i64 %249, i64 %248)
-  store i64 %250, ptr %72, align 8
-  br label %251
-251:
-  %252 = phi i1 [ false, %247 ], [ %761, %231 ]
-  br i1 %46, label %445, label %253
-253:
-  %254 = sub nsw i64 %762, %96
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %255 = load i64, ptr %35, align 8
-  %256 = load i64, ptr %73, align 8
-  %257 = add nsw i64 %255, -1
-  %258 = icmp slt i64 %255, 2
-  br i1 %258, label %259, label %292
-259:
-  %260 = phi i64 [ -7046029254386353131, %292 ], [ -7046029254386353131, %253 ], [ %321, %301 ]
-  %261 = and i64 %255, 1
-  %262 = icmp eq i64 %261, 0
-  br i1 %262, label %269, label %263
-263:
-  %264 = shl i64 %257, 3
-  %265 = add i64 %264, %764
-  %266 = inttoptr i64 %265 to ptr
-  %267 = load i64, ptr %266, align 8
-  %268 = xor i64 %267, %260
-  br label %269
-269:
-  %270 = phi i64 [ %268, %263 ], [ %260, %259 ]
-  %271 = lshr i64 %270, 32
-  %272 = xor i64 %271, %270
-  %273 = mul i64 %272, -2960836687051489901
-  %274 = lshr i64 %273, 32
-  %275 = xor i64 %274, %273
-  %276 = mul i64 %275, -2960836687051489901
-  %277 = lshr i64 %276, 32
-  %278 = xor i64 %277, %276
-  %279 = or i64 %278, 4294967296
-  %280 = load i64, ptr %74, align 8
-  %281 = and i64 %279, %280
-  %282 = shl i64 %255, 3
-  %283 = add i64 %282, 8
-  %284 = mul i64 %281, %283
-  %285 = add nsw i64 %284, %256
-  %286 = add i64 %285, %282
-  %287 = inttoptr i64 %286 to ptr
-  %288 = load i64, ptr %287, align 8
-  %289 = icmp slt i64 %288, 1
-  %290 = icmp sgt i64 %288, %762
-  %291 = select i1 %289, i1 true, i1 %290
-  br i1 %291, label %380, label %323
-292:
-  %293 = and i64 %257, -9223372036854775807
-  %294 = icmp eq i64 %293, 1
-  %295 = lshr i64 %257, 1
-  %296 = zext i1 %294 to i64
-  %297 = add nuw nsw i64 %295, %296
-  %298 = icmp eq i64 %297, 0
-  br i1 %298, label %259, label %299
-299:
-  %300 = add i64 %764, 8
-  br label %301
-301:
-  %302 = phi i64 [ -7046029254386353131, %299 ], [ %321, %301 ]
-  %303 = phi i64 [ 0, %299 ], [ %306, %301 ]
-  %304 = phi i64 [ %297, %299 ], [ %305, %301 ]
-  %305 = add nsw i64 %304, -1
-  %306 = add nuw i64 %303, 2
-  %307 = shl i64 %303, 3
-  %308 = add i64 %307, %764
-  %309 = inttoptr i64 %308 to ptr
-  %310 = load i64, ptr %309, align 8
-  %311 = xor i64 %310, -2960836687051489901
-  %312 = add i64 %300, %307
-  %313 = inttoptr i64 %312 to ptr
-  %314 = load i64, ptr %313, align 8
-  %315 = xor i64 %314, %302
-  %316 = zext i64 %311 to i128
-  %317 = zext i64 %315 to i128
-  %318 = mul nuw i128 %317, %316
-  %319 = lshr i128 %318, 64
-  %320 = xor i128 %319, %318
-  %321 = trunc i128 %320 to i64
-  %322 = icmp samesign ugt i64 %304, 1
-  br i1 %322, label %301, label %259
-323:
-  %324 = icmp sgt i64 %255, 3
-  br i1 %324, label %325, label %342
-325:
-  %326 = phi i64 [ %338, %325 ], [ 0, %323 ]
-  %327 = phi i64 [ %339, %325 ], [ 0, %323 ]
-  %328 = shl nsw i64 %327, 3
-  %329 = add nsw i64 %328, %764
-  %330 = add nsw i64 %328, %285
-  %331 = inttoptr i64 %329 to ptr
-  %332 = load <4 x i64>, ptr %331, align 8
-  %333 = inttoptr i64 %330 to ptr
-  %334 = load <4 x i64>, ptr %333, align 8
-  %335 = icmp ne <4 x i64> %332, %334
-  %336 = bitcast <4 x i1> %335 to i4
-  %337 = zext i4 %336 to i64
-  %338 = or i64 %326, %337
-  %339 = add nuw nsw i64 %327, 4
-  %340 = add nuw nsw i64 %327, 8
-  %341 = icmp sgt i64 %340, %255
-  br i1 %341, label %342, label %325
-342:
-  %343 = phi i64 [ 0, %323 ], [ %338, %325 ]
-  %344 = phi i64 [ 0, %323 ], [ %339, %325 ]
-  %345 = and i64 %255, 2
-  %346 = icmp eq i64 %345, 0
-  br i1 %346, label %360, label %347
-347:
-  %348 = shl nsw i64 %344, 3
-  %349 = add nsw i64 %348, %764
-  %350 = add nsw i64 %348, %285
-  %351 = inttoptr i64 %349 to ptr
-  %352 = load <2 x i64>, ptr %351, align 8
-  %353 = inttoptr i64 %350 to ptr
-  %354 = load <2 x i64>, ptr %353, align 8
-  %355 = icmp ne <2 x i64> %352, %354
-  %356 = bitcast <2 x i1> %355 to i2
-  %357 = zext i2 %356 to i64
-  %358 = or i64 %343, %357
-  %359 = add nsw i64 %344, 2
-  br label %360
-360:
-  %361 = phi i64 [ %358, %347 ], [ %343, %342 ]
-  %362 = phi i64 [ %359, %347 ], [ %344, %342 ]
-  br i1 %262, label %406, label %363
-363:
-  %364 = shl i64 %362, 3
-  %365 = add i64 %364, %764
-  %366 = inttoptr i64 %365 to ptr
-  %367 = load i64, ptr %366, align 8
-  %368 = add i64 %364, %285
-  %369 = inttoptr i64 %368 to ptr
-  %370 = load i64, ptr %369, align 8
-  %371 = icmp ne i64 %367, %370
-  %372 = zext i1 %371 to i64
-  %373 = or i64 %361, %372
-  br label %406
-374:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %375 = load i64, ptr %75, align 8
-  tail call fastcc void @1(ptr null)
-  %376 = sub nsw i64 0, %288
-  %377 = shl i64 %254, 3
-  %378 = add i64 %375, %377
-  %379 = inttoptr i64 %378 to ptr
-  store i64 %376, ptr %379, align 8
-  br label %513
-380:
-  %381 = load i64, ptr %76, align 8
-  tail call fastcc void @1(ptr null)
-  %382 = mul nsw i64 %282, %254
-  %383 = add nsw i64 %381, %382
-  %384 = load i64, ptr %44, align 8
-  %385 = load i64, ptr %77, align 8
-  %386 = inttoptr i64 %384 to ptr
-  %387 = tail call i64 %386(i64 %764, i64 %383, i64 %385)
-  %388 = load i64, ptr %77, align 8
-  tail call fastcc void @1(ptr null)
-  %389 = add i64 %388, 80
-  %390 = inttoptr i64 %389 to ptr
-  %391 = load i64, ptr %390, align 8
-  %392 = load i64, ptr %78, align 8
-  store i64 0, ptr %29, align 8
-  call fastcc void @3(ptr %29, i64 %391, i64 %23, ptr %21, i64 %22, i64 %23, ptr %24, i64 %25, i64 %392)
-  %393 = load i64, ptr %29, align 8
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %394 = icmp slt i64 %393, 0
-  br i1 %394, label %395, label %396
-395:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %444
-396:
-  %397 = load i64, ptr %78, align 8
-  %398 = add nuw nsw i64 %393, 1
-  %399 = tail call i64 @llvm.smax.i64(i64 %398, i64 %397)
-  store i64 %399, ptr %78, align 8
-  tail call fastcc void @1(ptr null)
-  %400 = icmp slt i64 %762, 0
-  %401 = select i1 %400, i64 %13, i64 0
-  %402 = getelementptr i32, ptr %12, i64 %762
-  %403 = getelementptr i32, ptr %402, i64 %401
-  %404 = trunc i64 %393 to i32
-  store i32 %404, ptr %403, align 4
-  tail call fastcc void @1(ptr null)
-  %405 = icmp sgt i64 %255, 3
-  br i1 %405, label %409, label %420
-406:
-  %407 = phi i64 [ %373, %363 ], [ %361, %360 ]
-  %408 = icmp eq i64 %407, 0
-  br i1 %408, label %374, label %380
-409:
-  %410 = phi i64 [ %417, %409 ], [ 0, %396 ]
-  %411 = shl nsw i64 %410, 3
-  %412 = add nsw i64 %411, %764
-  %413 = add nsw i64 %411, %285
-  %414 = inttoptr i64 %413 to ptr
-  %415 = inttoptr i64 %412 to ptr
-  %416 = load <4 x i64>, ptr %415, align 8
-  store <4 x i64> %416, ptr %414, align 8
-  %417 = add nuw nsw i64 %410, 4
-  %418 = add nuw nsw i64 %410, 8
-  %419 = icmp sgt i64 %418, %255
-  br i1 %419, label %420, label %409
-420:
-  %421 = phi i64 [ 0, %396 ], [ %417, %409 ]
-  %422 = and i64 %255, 2
-  %423 = icmp eq i64 %422, 0
-  br i1 %423, label %432, label %424
-424:
-  %425 = shl nsw i64 %421, 3
-  %426 = add nsw i64 %425, %764
-  %427 = add nsw i64 %425, %285
-  %428 = inttoptr i64 %427 to ptr
-  %429 = inttoptr i64 %426 to ptr
-  %430 = load <2 x i64>, ptr %429, align 8
-  store <2 x i64> %430, ptr %428, align 8
-  %431 = add nsw i64 %421, 2
-  br label %432
-432:
-  %433 = phi i64 [ %431, %424 ], [ %421, %420 ]
-  br i1 %262, label %441, label %434
-434:
-  %435 = shl i64 %433, 3
-  %436 = add i64 %435, %764
-  %437 = inttoptr i64 %436 to ptr
-  %438 = load i64, ptr %437, align 8
-  %439 = add i64 %435, %285
-  %440 = inttoptr i64 %439 to ptr
-  store i64 %438, ptr %440, align 8
-  br label %441
-441:
-  %442 = add nsw i64 %762, 1
-  store i64 %442, ptr %287, align 8
-  %443 = icmp slt i64 %383, 0
-  br i1 %443, label %444, label %445
-444:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %107
-445:
-  %446 = phi i64 [ %383, %441 ], [ %764, %251 ]
-  %447 = icmp eq i64 %446, 0
-  br i1 %447, label %513, label %448
-448:
-  br i1 %89, label %449, label %489
-449:
-  %450 = phi i64 [ -7046029254386353131, %448 ], [ %511, %491 ]
-  br i1 %68, label %456, label %451
-451:
-  %452 = add i64 %446, %86
-  %453 = inttoptr i64 %452 to ptr
-  %454 = load i64, ptr %453, align 8
-  %455 = xor i64 %454, %450
-  br label %456
-456:
-  %457 = phi i64 [ %455, %451 ], [ %450, %449 ]
-  %458 = lshr i64 %457, 32
-  %459 = xor i64 %458, %457
-  %460 = mul i64 %459, -2960836687051489901
-  %461 = lshr i64 %460, 32
-  %462 = xor i64 %461, %460
-  %463 = mul i64 %462, -2960836687051489901
-  %464 = lshr i64 %463, 32
-  %465 = xor i64 %464, %463
-  %466 = or i64 %465, 4294967296
-  %467 = load i64, ptr %87, align 8
-  %468 = sub nsw i64 %762, %96
-  %469 = shl i64 %468, 3
-  %470 = add i64 %467, %469
-  %471 = inttoptr i64 %470 to ptr
-  store i64 %466, ptr %471, align 8
-  %472 = load i64, ptr %75, align 8
-  %473 = add i64 %472, %469
-  %474 = inttoptr i64 %473 to ptr
-  store i64 %446, ptr %474, align 8
-  %475 = and i64 %465, 4294967295
-  %476 = mul i64 %475, %1
-  %477 = lshr i64 %476, 32
-  %478 = mul i64 %477, %2
-  %479 = getelementptr i64, ptr %0, i64 %478
-  %480 = getelementptr i8, ptr %479, i64 112
-  %481 = load i64, ptr %480, align 8
-  %482 = sub nsw i64 64, %481
-  %483 = lshr i64 %466, %482
-  %484 = shl nsw i64 %483, 6
-  %485 = getelementptr i8, ptr %479, i64 104
-  %486 = load i64, ptr %485, align 8
-  %487 = add nsw i64 %484, %486
-  %488 = inttoptr i64 %487 to ptr
-  tail call void @llvm.prefetch.p0(ptr %488, i32 0, i32 3, i32 1)
-  br label %513
-489:
-  %490 = add i64 %446, 8
-  br label %491
-491:
-  %492 = phi i64 [ -7046029254386353131, %489 ], [ %511, %491 ]
-  %493 = phi i64 [ 0, %489 ], [ %496, %491 ]
-  %494 = phi i64 [ %85, %489 ], [ %495, %491 ]
-  %495 = add nsw i64 %494, -1
-  %496 = add nuw i64 %493, 2
-  %497 = shl i64 %493, 3
-  %498 = add i64 %497, %446
-  %499 = inttoptr i64 %498 to ptr
-  %500 = load i64, ptr %499, align 8
-  %501 = xor i64 %500, -2960836687051489901
-  %502 = add i64 %490, %497
-  %503 = inttoptr i64 %502 to ptr
-  %504 = load i64, ptr %503, align 8
-  %505 = xor i64 %504, %492
-  %506 = zext i64 %501 to i128
-  %507 = zext i64 %505 to i128
-  %508 = mul nuw i128 %507, %506
-  %509 = lshr i128 %508, 64
-  %510 = xor i128 %509, %508
-  %511 = trunc i128 %510 to i64
-  %512 = icmp sgt i64 %494, 1
-  br i1 %512, label %491, label %449
-513:
-  %514 = add nsw i64 %762, 1
-  br label %745
-515:
-  %516 = zext i1 %747 to i8
-  br label %517
-517:
-  %518 = phi i64 [ %101, %751 ], [ %746, %515 ], [ %101, %749 ]
-  %519 = phi i8 [ 1, %751 ], [ %516, %515 ], [ 1, %749 ]
-  %520 = icmp slt i64 %100, 0
-  %521 = select i1 %520, i64 %15, i64 0
-  %522 = getelementptr i8, ptr %14, i64 %100
-  %523 = getelementptr i8, ptr %522, i64 %521
-  store i8 %519, ptr %523, align 1
-  %524 = add nsw i64 %100, 1
-  %525 = icmp slt i64 %100, -1
-  %526 = select i1 %525, i64 %9, i64 0
-  %527 = getelementptr i64, ptr %8, i64 %524
-  %528 = getelementptr i64, ptr %527, i64 %526
-  store i64 %518, ptr %528, align 8
-  %529 = load i64, ptr %51, align 8
-  %530 = icmp slt i64 %524, %529
-  %531 = icmp slt i64 %181, 512
-  %532 = select i1 %530, i1 %531, i1 false
-  br i1 %532, label %99, label %533
-533:
-  %534 = phi i64 [ %91, %90 ], [ %100, %173 ], [ %524, %517 ]
-  %535 = phi i64 [ %96, %90 ], [ %101, %173 ], [ %518, %517 ]
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %536 = load i64, ptr %0, align 8
-  %537 = sub nsw i64 %535, %96
-  %538 = icmp slt i64 %537, 1
-  br i1 %538, label %740, label %539
-539:
-  %540 = load i64, ptr %87, align 8
-  br label %685
-541:
-  %542 = shl nsw i64 %536, 3
-  %543 = icmp sgt i64 %536, 3
-  %544 = and i64 %536, 2
-  %545 = icmp eq i64 %544, 0
-  %546 = and i64 %536, 1
-  %547 = icmp eq i64 %546, 0
-  br label %730
-548:
-  %549 = xor i64 %738, -1
-  %550 = getelementptr i32, ptr %10, i64 %549
-  %551 = load i32, ptr %550, align 4
-  %552 = getelementptr i32, ptr %12, i64 %549
-  %553 = load i32, ptr %552, align 4
-  %554 = icmp slt i64 %733, 0
-  %555 = select i1 %554, i64 %11, i64 0
-  %556 = getelementptr i32, ptr %10, i64 %733
-  %557 = getelementptr i32, ptr %556, i64 %555
-  store i32 %551, ptr %557, align 4
-  %558 = select i1 %554, i64 %13, i64 0
-  br label %678
-559:
-  %560 = load i64, ptr %87, align 8
-  %561 = add i64 %560, %735
-  %562 = inttoptr i64 %561 to ptr
-  %563 = load i64, ptr %562, align 8
-  %564 = and i64 %563, 4294967295
-  %565 = mul i64 %564, %1
-  %566 = lshr i64 %565, 32
-  %567 = mul i64 %566, %2
-  %568 = getelementptr i64, ptr %0, i64 %567
-  %569 = getelementptr i8, ptr %568, i64 104
-  %570 = load i64, ptr %569, align 8
-  %571 = getelementptr i8, ptr %568, i64 112
-  %572 = load i64, ptr %571, align 8
-  %573 = getelementptr i8, ptr %568, i64 80
-  %574 = load i64, ptr %573, align 8
-  %575 = shl i64 64, %572
-  %576 = add nsw i64 %575, -1
-  %577 = sub nsw i64 64, %572
-  %578 = lshr i64 %563, %577
-  %579 = shl nsw i64 %578, 6
-  %580 = lshr i64 %563, 32
-  %581 = trunc nuw i64 %580 to i32
-  %582 = insertelement <8 x i32> poison, i32 %581, i64 0
-  %583 = shufflevector <8 x i32> %582, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %584
-584:
-  %585 = phi i64 [ %579, %559 ], [ %663, %661 ]
-  %586 = add nsw i64 %585, %570
-  %587 = inttoptr i64 %586 to ptr
-  %588 = load <16 x i32>, ptr %587, align 64
-  %589 = shufflevector <16 x i32> %588, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %590 = icmp eq <8 x i32> %589, %583
-  %591 = bitcast <8 x i1> %590 to i8
-  %592 = icmp eq i8 %591, 0
-  br i1 %592, label %657, label %593
-593:
-  %594 = zext i8 %591 to i64
-  br label %595
-595:
-  %596 = phi i64 [ %655, %653 ], [ %594, %593 ]
-  %597 = tail call i64 @llvm.cttz.i64(i64 %596, i1 false)
-  %598 = shl nuw nsw i64 %597, 3
-  %599 = add i64 %598, %586
-  %600 = inttoptr i64 %599 to ptr
-  %601 = load i64, ptr %600, align 8
-  %602 = and i64 %601, 4294967295
-  %603 = add nsw i64 %602, -1
-  %604 = mul nsw i64 %542, %603
-  %605 = add nsw i64 %604, %574
-  br i1 %543, label %606, label %623
-606:
-  %607 = phi i64 [ %620, %606 ], [ 0, %595 ]
-  %608 = phi i64 [ %619, %606 ], [ 0, %595 ]
-  %609 = shl nsw i64 %607, 3
-  %610 = add nsw i64 %609, %605
-  %611 = add nuw nsw i64 %609, %738
-  %612 = inttoptr i64 %610 to ptr
-  %613 = load <4 x i64>, ptr %612, align 8
-  %614 = inttoptr i64 %611 to ptr
-  %615 = load <4 x i64>, ptr %614, align 8
-  %616 = icmp ne <4 x i64> %613, %615
-  %617 = bitcast <4 x i1> %616 to i4
-  %618 = zext i4 %617 to i64
-  %619 = or i64 %608, %618
-  %620 = add nuw nsw i64 %607, 4
-  %621 = add nuw nsw i64 %607, 8
-  %622 = icmp sgt i64 %621, %536
-  br i1 %622, label %623, label %606
-623:
-  %624 = phi i64 [ 0, %595 ], [ %620, %606 ]
-  %625 = phi i64 [ 0, %595 ], [ %619, %606 ]
-  br i1 %545, label %639, label %626
-626:
-  %627 = shl nsw i64 %624, 3
-  %628 = add nsw i64 %627, %605
-  %629 = add nsw i64 %627, %738
-  %630 = inttoptr i64 %628 to ptr
-  %631 = load <2 x i64>, ptr %630, align 8
-  %632 = inttoptr i64 %629 to ptr
-  %633 = load <2 x i64>, ptr %632, align 8
-  %634 = icmp ne <2 x i64> %631, %633
-  %635 = bitcast <2 x i1> %634 to i2
-  %636 = zext i2 %635 to i64
-  %637 = or i64 %625, %636
-  %638 = add nsw i64 %624, 2
-  br label %639
-639:
-  %640 = phi i64 [ %638, %626 ], [ %624, %623 ]
-  %641 = phi i64 [ %637, %626 ], [ %625, %623 ]
-  br i1 %547, label %664, label %642
-642:
-  %643 = shl i64 %640, 3
-  %644 = add i64 %643, %605
-  %645 = inttoptr i64 %644 to ptr
-  %646 = load i64, ptr %645, align 8
-  %647 = add i64 %643, %738
-  %648 = inttoptr i64 %647 to ptr
-  %649 = load i64, ptr %648, align 8
-  %650 = icmp ne i64 %646, %649
-  %651 = zext i1 %650 to i64
-  %652 = or i64 %641, %651
-  br label %664
-653:
-  %654 = add nsw i64 %596, -1
-  %655 = and i64 %654, %596
-  %656 = icmp eq i64 %655, 0
-  br i1 %656, label %657, label %595
-657:
-  %658 = icmp eq <8 x i32> %589, zeroinitializer
-  %659 = bitcast <8 x i1> %658 to i8
-  %660 = icmp eq i8 %659, 0
-  br i1 %660, label %661, label %674
-661:
-  %662 = add nsw i64 %585, 64
-  %663 = and i64 %662, %576
-  br label %584
-664:
-  %665 = phi i64 [ %652, %642 ], [ %641, %639 ]
-  %666 = icmp eq i64 %665, 0
-  br i1 %666, label %667, label %653
-667:
-  %668 = icmp eq i64 %602, 0
-  br i1 %668, label %674, label %669
-669:
-  %670 = getelementptr i64, ptr %3, i64 %566
-  %671 = load i64, ptr %670, align 8
-  %672 = add nsw i64 %671, %603
-  %673 = trunc i64 %672 to i32
-  br label %674
-674:
-  %675 = phi i32 [ %673, %669 ], [ -1, %667 ], [ -1, %657 ]
-  %676 = icmp slt i64 %733, 0
-  %677 = select i1 %676, i64 %11, i64 0
-  br label %678
-678:
-  %679 = phi ptr [ %10, %674 ], [ %12, %548 ]
-  %680 = phi i64 [ %677, %674 ], [ %558, %548 ]
-  %681 = phi i32 [ %675, %674 ], [ %553, %548 ]
-  %682 = getelementptr i32, ptr %679, i64 %733
-  %683 = getelementptr i32, ptr %682, i64 %680
-  store i32 %681, ptr %683, align 4
-  %684 = icmp eq i64 %537, %732
-  br i1 %684, label %740, label %730
-685:
-  %686 = phi i64 [ 0, %539 ], [ %687, %685 ]
-  %687 = add nuw nsw i64 %686, 1
-  %688 = shl i64 %686, 3
-  %689 = add i64 %688, %540
-  %690 = inttoptr i64 %689 to ptr
-  %691 = load i64, ptr %690, align 8
-  %692 = and i64 %691, 4294967295
-  %693 = mul i64 %692, %1
-  %694 = lshr i64 %693, 32
-  %695 = mul i64 %694, %2
-  %696 = getelementptr i64, ptr %0, i64 %695
-  %697 = getelementptr i8, ptr %696, i64 112
-  %698 = load i64, ptr %697, align 8
-  %699 = sub nsw i64 64, %698
-  %700 = lshr i64 %691, %699
-  %701 = shl nsw i64 %700, 6
-  %702 = getelementptr i8, ptr %696, i64 104
-  %703 = load i64, ptr %702, align 8
-  %704 = add nsw i64 %701, %703
-  %705 = inttoptr i64 %704 to ptr
-  %706 = load <16 x i32>, ptr %705, align 64
-  %707 = shufflevector <16 x i32> %706, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %708 = lshr i64 %691, 32
-  %709 = trunc nuw i64 %708 to i32
-  %710 = insertelement <8 x i32> poison, i32 %709, i64 0
-  %711 = shufflevector <8 x i32> %710, <8 x i32> poison, <8 x i32> zeroinitializer
-  %712 = icmp eq <8 x i32> %707, %711
-  %713 = bitcast <8 x i1> %712 to i8
-  %714 = zext i8 %713 to i64
-  %715 = tail call i64 @llvm.cttz.i64(i64 %714, i1 false)
-  %716 = shl nuw nsw i64 %715, 3
-  %717 = and i64 %716, 56
-  %718 = add i64 %717, %704
-  %719 = inttoptr i64 %718 to ptr
-  %720 = load i64, ptr %719, align 8
-  %721 = getelementptr i8, ptr %696, i64 80
-  %722 = load i64, ptr %721, align 8
-  %723 = shl i64 %720, 3
-  %724 = and i64 %723, 34359738360
-  %725 = add nsw i64 %724, -8
-  %726 = mul nsw i64 %725, %536
-  %727 = add nsw i64 %726, %722
-  %728 = inttoptr i64 %727 to ptr
-  tail call void @llvm.prefetch.p0(ptr %728, i32 0, i32 3, i32 1)
-  %729 = icmp eq i64 %537, %687
-  br i1 %729, label %541, label %685
-730:
-  %731 = phi i64 [ 0, %541 ], [ %732, %678 ]
-  %732 = add nuw nsw i64 %731, 1
-  %733 = add nsw i64 %731, %96
-  %734 = load i64, ptr %75, align 8
-  %735 = shl i64 %731, 3
-  %736 = add i64 %734, %735
-  %737 = inttoptr i64 %736 to ptr
-  %738 = load i64, ptr %737, align 8
-  %739 = icmp slt i64 %738, 0
-  br i1 %739, label %548, label %559
-740:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %741 = load i64, ptr %51, align 8
-  %742 = icmp slt i64 %534, %741
-  br i1 %742, label %90, label %743
-743:
-  %744 = phi i64 [ %47, %28 ], [ %534, %740 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  store i64 %744, ptr %26, align 8
-  br label %107
-745:
-  %746 = phi i64 [ %514, %513 ], [ %762, %768 ]
-  %747 = phi i1 [ %252, %513 ], [ %761, %768 ]
-  %748 = icmp samesign ugt i64 %763, 1
-  br i1 %748, label %760, label %515
-749:
-  %750 = xor i1 %63, %183
-  br i1 %750, label %517, label %751
-751:
-  %752 = srem i64 %182, %43
-  %753 = sub nsw i64 0, %752
-  %754 = select i1 %183, i64 %752, i64 %753
-  %755 = icmp sgt i64 %754, 0
-  %756 = sdiv i64 %182, %43
-  %757 = zext i1 %755 to i64
-  %758 = add i64 %756, %757
-  %759 = icmp sgt i64 %758, 0
-  br i1 %759, label %760, label %517
-760:
-  %761 = phi i1 [ %747, %745 ], [ true, %751 ]
-  %762 = phi i64 [ %746, %745 ], [ %101, %751 ]
-  %763 = phi i64 [ %765, %745 ], [ %758, %751 ]
-  %764 = phi i64 [ %766, %745 ], [ %180, %751 ]
-  %765 = add nsw i64 %763, -1
-  %766 = add i64 %764, %43
-  %767 = load i64, ptr %57, align 8
-  br i1 %64, label %184, label %201
-768:
-  %769 = phi i64 [ %230, %220 ], [ %218, %217 ]
-  %770 = icmp eq i64 %769, 0
-  br i1 %770, label %745, label %231
-771:
-  %772 = phi i64 [ %108, %107 ], [ undef, %177 ]
-  ret i64 %772
-}
-define i64 @components(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr readonly %9, i64 %10, i64 %11, ptr readonly %12, i64 %13, ptr %14, i64 %15, ptr %16, i64 %17, ptr %18, i64 %19, ptr writeonly %20, i64 %21, ptr %22, i64 %23, ptr %24, i64 %25, ptr %26, i64 %27) nounwind {
-  %29 = trunc i64 %11 to i32
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %30 = icmp sgt i64 %13, 0
-  br i1 %30, label %307, label %294
-31:
-  store i64 0, ptr %20, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %32 = icmp eq i64 %8, 0
-  %33 = icmp eq i64 %8, 1
-  %34 = icmp eq i64 %5, 0
-  br label %319
-35:
-  br i1 %32, label %349, label %337
-36:
-  %37 = phi i64 [ %297, %295 ], [ %358, %357 ]
-  %38 = phi i64 [ %298, %295 ], [ %359, %357 ]
-  %39 = phi i64 [ %296, %295 ], [ %362, %357 ]
-  %40 = add nsw i64 %37, -1
-  %41 = icmp slt i64 %37, 1
-  %42 = select i1 %41, i64 %23, i64 0
-  %43 = getelementptr i32, ptr %22, i64 %40
-  %44 = getelementptr i32, ptr %43, i64 %42
-  %45 = load i32, ptr %44, align 4
-  %46 = sext i32 %45 to i64
-  %47 = select i1 %41, i64 %27, i64 0
-  %48 = getelementptr i64, ptr %26, i64 %40
+  %29 = icmp slt i64 %7, 0
+  %30 = select i1 %29, i64 %1, i64 0
+  %31 = add i64 %30, %7
+  %32 = mul i64 %31, %2
+  %33 = getelementptr i64, ptr %0, i64 %32
+  %34 = select i1 %29, i64 %4, i64 0
+  %35 = getelementptr i64, ptr %3, i64 %7
+  %36 = getelementptr i64, ptr %35, i64 %34
+  %37 = load i64, ptr %36, align 8
+  %38 = load i64, ptr %33, align 8
+  %39 = getelementptr i8, ptr %5, i64 48
+  %40 = load i64, ptr %39, align 8
+  %41 = shl nsw i64 %40, 3
+  %42 = getelementptr i8, ptr %33, i64 32
+  %43 = load i64, ptr %42, align 8
+  %44 = icmp eq i64 %43, 0
+  %45 = load i64, ptr %26, align 8
+  %46 = icmp slt i64 %7, -1
+  %47 = select i1 %46, i64 %4, i64 0
+  %48 = getelementptr i8, ptr %35, i64 8
   %49 = getelementptr i64, ptr %48, i64 %47
   %50 = load i64, ptr %49, align 8
-  br i1 %33, label %52, label %51
-51:
-  br i1 %32, label %58, label %364
+  %51 = icmp slt i64 %45, %50
+  br i1 %51, label %52, label %922
 52:
-  %53 = phi i64 [ 0, %36 ], [ %374, %364 ]
-  %54 = phi i64 [ %46, %36 ], [ %372, %364 ]
-  %55 = freeze i64 %54
-  %56 = icmp slt i64 %55, -1
-  %57 = select i1 %56, i64 %1, i64 0
-  br label %58
-58:
-  %59 = phi i64 [ 0, %51 ], [ %55, %52 ]
-  %60 = phi i64 [ 0, %51 ], [ %53, %52 ]
-  %61 = phi i64 [ 0, %51 ], [ %57, %52 ]
-  %62 = getelementptr i64, ptr %0, i64 %59
-  %63 = getelementptr i8, ptr %62, i64 8
-  %64 = getelementptr i64, ptr %63, i64 %61
-  %65 = load i64, ptr %64, align 8
-  %66 = icmp slt i64 %50, %65
-  br i1 %66, label %67, label %125
-67:
-  %68 = getelementptr i32, ptr %6, i64 %60
-  %69 = getelementptr i32, ptr %14, i64 %46
-  %70 = icmp slt i64 %60, 0
-  %71 = select i1 %70, i64 %8, i64 0
-  %72 = getelementptr i32, ptr %68, i64 %71
-  %73 = icmp slt i32 %45, 0
-  %74 = select i1 %73, i64 %15, i64 0
-  %75 = getelementptr i32, ptr %69, i64 %74
-  br label %76
-76:
-  %77 = phi i64 [ %122, %121 ], [ %50, %67 ]
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %78 = icmp slt i64 %77, 0
-  %79 = select i1 %78, i64 %3, i64 0
-  %80 = getelementptr i32, ptr %2, i64 %77
-  %81 = getelementptr i32, ptr %80, i64 %79
-  %82 = load i32, ptr %81, align 4
-  %83 = sext i32 %82 to i64
-  %84 = icmp slt i32 %82, 0
-  %85 = select i1 %33, i1 true, i1 %84
-  br i1 %85, label %86, label %87
-86:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %375
-87:
-  %88 = mul nsw i64 %8, %83
-  %89 = select i1 %78, i64 %5, i64 0
-  %90 = getelementptr i32, ptr %4, i64 %77
-  %91 = getelementptr i32, ptr %90, i64 %89
-  %92 = load i32, ptr %91, align 4
-  tail call fastcc void @1(ptr null)
-  %93 = sext i32 %92 to i64
-  %94 = icmp slt i32 %92, 0
-  %95 = select i1 %94, i64 %7, i64 0
-  %96 = add i64 %95, %93
-  %97 = mul i64 %96, %8
-  %98 = getelementptr i32, ptr %72, i64 %97
-  %99 = load i32, ptr %98, align 4
-  tail call fastcc void @1(ptr null)
-  %100 = sext i32 %99 to i64
-  %101 = add nsw i64 %88, %100
-  br label %375
-102:
-  %103 = getelementptr i32, ptr %9, i64 %376
-  %104 = load i32, ptr %103, align 4
-  %105 = icmp eq i32 %104, %29
-  br i1 %105, label %106, label %121
-106:
-  %107 = getelementptr i32, ptr %14, i64 %376
-  %108 = load i32, ptr %107, align 4
-  %109 = icmp eq i32 %108, 0
-  br i1 %109, label %110, label %117
-110:
-  %111 = getelementptr i32, ptr %14, i64 %376
-  %112 = icmp sgt i64 %37, 0
-  %113 = select i1 %112, i64 0, i64 %27
-  %114 = getelementptr i64, ptr %26, i64 %37
-  %115 = getelementptr i8, ptr %114, i64 -8
-  %116 = getelementptr i64, ptr %115, i64 %113
-  store i64 %77, ptr %116, align 8
-  br i1 %32, label %390, label %378
-117:
-  %118 = load i32, ptr %75, align 4
-  %119 = icmp slt i32 %108, %118
-  br i1 %119, label %120, label %121
-120:
-  store i32 %108, ptr %75, align 4
-  br label %121
-121:
-  %122 = add nsw i64 %77, 1
-  %123 = load i64, ptr %64, align 8
-  %124 = icmp slt i64 %122, %123
-  br i1 %124, label %76, label %125
-125:
-  %126 = icmp slt i32 %45, 0
-  %127 = select i1 %126, i64 %15, i64 0
-  %128 = getelementptr i32, ptr %14, i64 %127
-  %129 = getelementptr i32, ptr %128, i64 %46
-  %130 = load i32, ptr %129, align 4
-  %131 = icmp sgt i64 %37, 0
-  %132 = select i1 %131, i64 0, i64 %25
-  %133 = getelementptr i32, ptr %24, i64 %40
-  %134 = getelementptr i32, ptr %133, i64 %132
-  %135 = load i32, ptr %134, align 4
-  %136 = icmp eq i32 %130, %135
-  br i1 %136, label %143, label %137
-137:
-  %138 = icmp slt i64 %38, 0
-  %139 = select i1 %138, i64 %17, i64 0
-  %140 = getelementptr i32, ptr %16, i64 %38
-  %141 = getelementptr i32, ptr %140, i64 %139
-  store i32 %45, ptr %141, align 4
-  %142 = add nsw i64 %38, 1
-  br label %295
-143:
-  %144 = icmp slt i64 %361, 0
-  %145 = select i1 %144, i64 %19, i64 0
-  %146 = getelementptr i32, ptr %18, i64 %361
-  %147 = getelementptr i32, ptr %146, i64 %145
-  store i32 %45, ptr %147, align 4
-  %148 = add nsw i64 %361, 1
-  %149 = icmp eq i64 %38, 0
-  br i1 %149, label %193, label %150
-150:
-  %151 = icmp sgt i64 %38, 0
-  %152 = select i1 %151, i64 0, i64 %17
-  %153 = getelementptr i32, ptr %16, i64 %38
-  %154 = getelementptr i8, ptr %153, i64 -4
-  %155 = getelementptr i32, ptr %154, i64 %152
-  %156 = load i32, ptr %155, align 4
-  %157 = sext i32 %156 to i64
-  %158 = icmp slt i32 %156, 0
-  %159 = select i1 %158, i64 %15, i64 0
-  %160 = getelementptr i32, ptr %14, i64 %159
-  %161 = getelementptr i32, ptr %160, i64 %157
-  %162 = load i32, ptr %161, align 4
-  %163 = icmp sgt i32 %130, %162
-  br i1 %163, label %193, label %164
-164:
-  %165 = phi i64 [ %167, %179 ], [ %38, %150 ]
-  %166 = phi i64 [ %177, %179 ], [ %148, %150 ]
-  %167 = add nsw i64 %165, -1
-  %168 = icmp sgt i64 %165, 0
-  %169 = select i1 %168, i64 0, i64 %17
-  %170 = getelementptr i32, ptr %16, i64 %167
-  %171 = getelementptr i32, ptr %170, i64 %169
-  %172 = load i32, ptr %171, align 4
-  %173 = icmp slt i64 %166, 0
-  %174 = select i1 %173, i64 %19, i64 0
-  %175 = getelementptr i32, ptr %18, i64 %166
-  %176 = getelementptr i32, ptr %175, i64 %174
-  store i32 %172, ptr %176, align 4
-  %177 = add nsw i64 %166, 1
-  %178 = icmp eq i64 %167, 0
-  br i1 %178, label %193, label %179
-179:
-  %180 = icmp slt i64 %165, 2
-  %181 = select i1 %180, i64 %17, i64 0
-  %182 = getelementptr i32, ptr %16, i64 %165
-  %183 = getelementptr i8, ptr %182, i64 -8
-  %184 = getelementptr i32, ptr %183, i64 %181
-  %185 = load i32, ptr %184, align 4
-  %186 = sext i32 %185 to i64
-  %187 = icmp slt i32 %185, 0
-  %188 = select i1 %187, i64 %15, i64 0
-  %189 = getelementptr i32, ptr %14, i64 %188
-  %190 = getelementptr i32, ptr %189, i64 %186
-  %191 = load i32, ptr %190, align 4
-  %192 = icmp sgt i32 %130, %191
-  br i1 %192, label %193, label %164
-193:
-  %194 = phi i64 [ %38, %150 ], [ 0, %143 ], [ %167, %179 ], [ 0, %164 ]
-  %195 = phi i64 [ %148, %150 ], [ %148, %143 ], [ %177, %164 ], [ %177, %179 ]
-  %196 = sub i64 %195, %361
-  %197 = icmp slt i64 %196, 1
-  br i1 %197, label %198, label %201
-198:
-  %199 = sub nsw i64 %39, %196
-  %200 = add nsw i64 %363, -1
-  br label %279
-201:
-  %202 = trunc i64 %363 to i32
-  br label %409
-203:
-  %204 = sub nsw i64 %39, %196
-  %205 = add nsw i64 %363, -1
-  %206 = icmp eq i64 %196, 1
-  br i1 %206, label %207, label %279
-207:
-  br i1 %34, label %288, label %208
-208:
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  br i1 %32, label %244, label %226
-209:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %274
-210:
-  %211 = mul nsw i64 %8, %271
-  %212 = select i1 %266, i64 %5, i64 0
-  %213 = getelementptr i32, ptr %4, i64 %263
-  %214 = getelementptr i32, ptr %213, i64 %212
-  %215 = load i32, ptr %214, align 4
-  tail call fastcc void @1(ptr null)
-  %216 = sext i32 %215 to i64
-  %217 = icmp slt i32 %215, 0
-  %218 = select i1 %217, i64 %7, i64 0
-  %219 = add i64 %218, %216
-  %220 = mul i64 %219, %8
-  %221 = getelementptr i32, ptr %259, i64 %220
-  %222 = load i32, ptr %221, align 4
-  tail call fastcc void @1(ptr null)
-  %223 = sext i32 %222 to i64
-  %224 = add nsw i64 %211, %223
-  br label %274
-225:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br i1 %277, label %279, label %288
-226:
-  %227 = sdiv i64 %46, %8
-  %228 = srem i64 %46, %8
-  %229 = xor i64 %228, %8
-  %230 = icmp slt i64 %229, 0
-  %231 = icmp ne i64 %228, 0
-  %232 = and i1 %231, %230
-  %233 = sext i1 %232 to i64
-  %234 = add nsw i64 %227, %233
-  %235 = freeze i64 %234
-  %236 = select i1 %232, i64 %8, i64 0
-  %237 = add i64 %236, %228
-  %238 = icmp slt i64 %235, 0
-  %239 = select i1 %238, i64 %1, i64 0
-  %240 = getelementptr i64, ptr %0, i64 %235
-  %241 = getelementptr i64, ptr %240, i64 %239
-  %242 = icmp slt i64 %235, -1
-  %243 = select i1 %242, i64 %1, i64 0
-  br label %244
-244:
-  %245 = phi ptr [ %241, %226 ], [ %0, %208 ]
-  %246 = phi ptr [ %240, %226 ], [ %0, %208 ]
-  %247 = phi i64 [ %237, %226 ], [ 0, %208 ]
-  %248 = phi i64 [ %243, %226 ], [ 0, %208 ]
-  %249 = load i64, ptr %245, align 8
-  %250 = getelementptr i8, ptr %246, i64 8
-  %251 = getelementptr i64, ptr %250, i64 %248
-  %252 = load i64, ptr %251, align 8
-  tail call fastcc void @1(ptr null)
-  %253 = sub i64 %252, %249
-  %254 = icmp slt i64 %253, 1
-  br i1 %254, label %287, label %255
-255:
-  %256 = getelementptr i32, ptr %6, i64 %247
-  %257 = icmp slt i64 %247, 0
-  %258 = select i1 %257, i64 %8, i64 0
-  %259 = getelementptr i32, ptr %256, i64 %258
-  br label %260
-260:
-  %261 = phi i1 [ false, %255 ], [ %277, %274 ]
-  %262 = phi i64 [ %253, %255 ], [ %264, %274 ]
-  %263 = phi i64 [ %249, %255 ], [ %265, %274 ]
-  %264 = add nsw i64 %262, -1
-  %265 = add i64 %263, 1
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %266 = icmp slt i64 %263, 0
-  %267 = select i1 %266, i64 %3, i64 0
-  %268 = getelementptr i32, ptr %2, i64 %263
-  %269 = getelementptr i32, ptr %268, i64 %267
-  %270 = load i32, ptr %269, align 4
-  %271 = sext i32 %270 to i64
-  %272 = icmp slt i32 %270, 0
-  %273 = select i1 %33, i1 true, i1 %272
-  br i1 %273, label %209, label %210
-274:
-  %275 = phi i64 [ %271, %209 ], [ %224, %210 ]
-  %276 = icmp eq i64 %275, %46
-  %277 = or i1 %261, %276
-  %278 = icmp samesign ugt i64 %262, 1
-  br i1 %278, label %260, label %225
-279:
-  %280 = phi i64 [ %200, %198 ], [ %205, %225 ], [ %205, %203 ]
-  %281 = phi i64 [ %199, %198 ], [ %204, %225 ], [ %204, %203 ]
-  %282 = add nsw i64 %360, 1
-  %283 = icmp slt i64 %360, -1
-  %284 = select i1 %283, i64 %21, i64 0
-  %285 = getelementptr i64, ptr %20, i64 %282
-  %286 = getelementptr i64, ptr %285, i64 %284
-  store i64 %195, ptr %286, align 8
-  br label %288
-287:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %288
-288:
-  %289 = phi i64 [ %280, %279 ], [ %205, %225 ], [ %205, %207 ], [ %205, %287 ]
-  %290 = phi i64 [ %281, %279 ], [ %204, %225 ], [ %204, %207 ], [ %204, %287 ]
-  %291 = phi i64 [ %282, %279 ], [ %360, %225 ], [ %360, %207 ], [ %360, %287 ]
-  %292 = phi i64 [ %195, %279 ], [ %361, %225 ], [ %361, %207 ], [ %361, %287 ]
-  %293 = icmp eq i64 %40, 0
-  br i1 %293, label %300, label %357
-294:
-  store i64 0, ptr %20, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %425
-295:
-  %296 = phi i64 [ %39, %137 ], [ %407, %390 ]
-  %297 = phi i64 [ %40, %137 ], [ %408, %390 ]
-  %298 = phi i64 [ %142, %137 ], [ %38, %390 ]
-  %299 = icmp eq i64 %297, 0
-  br i1 %299, label %300, label %36
-300:
-  %301 = phi i64 [ %324, %319 ], [ %298, %295 ], [ %194, %288 ]
-  %302 = phi i64 [ %323, %319 ], [ %360, %295 ], [ %291, %288 ]
-  %303 = phi i64 [ %322, %319 ], [ %361, %295 ], [ %292, %288 ]
-  %304 = phi i64 [ %321, %319 ], [ %296, %295 ], [ %290, %288 ]
-  %305 = phi i64 [ %320, %319 ], [ %363, %295 ], [ %289, %288 ]
-  %306 = icmp eq i64 %329, %13
-  br i1 %306, label %425, label %319
-307:
-  %308 = phi i64 [ %312, %307 ], [ 0, %28 ]
-  %309 = shl i64 %308, 2
-  %310 = getelementptr i8, ptr %12, i64 %309
-  %311 = load i32, ptr %310, align 4
-  %312 = add nuw nsw i64 %308, 1
-  %313 = sext i32 %311 to i64
-  %314 = icmp slt i32 %311, 0
-  %315 = select i1 %314, i64 %15, i64 0
-  %316 = getelementptr i32, ptr %14, i64 %313
-  %317 = getelementptr i32, ptr %316, i64 %315
-  store i32 0, ptr %317, align 4
-  %318 = icmp eq i64 %312, %13
-  br i1 %318, label %31, label %307
-319:
-  %320 = phi i64 [ %10, %31 ], [ %305, %300 ]
-  %321 = phi i64 [ 1, %31 ], [ %304, %300 ]
-  %322 = phi i64 [ 0, %31 ], [ %303, %300 ]
-  %323 = phi i64 [ 0, %31 ], [ %302, %300 ]
-  %324 = phi i64 [ 0, %31 ], [ %301, %300 ]
-  %325 = phi i64 [ 0, %31 ], [ %329, %300 ]
-  %326 = shl i64 %325, 2
-  %327 = getelementptr i8, ptr %12, i64 %326
-  %328 = load i32, ptr %327, align 4
-  %329 = add nuw nsw i64 %325, 1
-  %330 = sext i32 %328 to i64
-  %331 = icmp slt i32 %328, 0
-  %332 = select i1 %331, i64 %15, i64 0
-  %333 = getelementptr i32, ptr %14, i64 %332
-  %334 = getelementptr i32, ptr %333, i64 %330
-  %335 = load i32, ptr %334, align 4
-  %336 = icmp eq i32 %335, 0
-  br i1 %336, label %35, label %300
-337:
-  %338 = sdiv i64 %330, %8
-  %339 = srem i64 %330, %8
-  %340 = xor i64 %339, %8
-  %341 = icmp slt i64 %340, 0
-  %342 = icmp ne i64 %339, 0
-  %343 = and i1 %342, %341
-  %344 = sext i1 %343 to i64
-  %345 = add nsw i64 %338, %344
-  %346 = freeze i64 %345
-  %347 = icmp slt i64 %346, 0
-  %348 = select i1 %347, i64 %1, i64 0
-  br label %349
-349:
-  %350 = phi i64 [ 0, %35 ], [ %346, %337 ]
-  %351 = phi i64 [ 0, %35 ], [ %348, %337 ]
-  %352 = getelementptr i64, ptr %0, i64 %350
-  %353 = getelementptr i64, ptr %352, i64 %351
-  %354 = load i64, ptr %353, align 8
-  store i32 %328, ptr %22, align 4
-  %355 = trunc i64 %321 to i32
-  store i32 %355, ptr %24, align 4
-  store i64 %354, ptr %26, align 8
-  store i32 %355, ptr %334, align 4
-  %356 = add nsw i64 %321, 1
-  br label %357
-357:
-  %358 = phi i64 [ 1, %349 ], [ %40, %288 ]
-  %359 = phi i64 [ %324, %349 ], [ %194, %288 ]
-  %360 = phi i64 [ %323, %349 ], [ %291, %288 ]
-  %361 = phi i64 [ %322, %349 ], [ %292, %288 ]
-  %362 = phi i64 [ %356, %349 ], [ %290, %288 ]
-  %363 = phi i64 [ %320, %349 ], [ %289, %288 ]
-  br label %36
-364:
-  %365 = sdiv i64 %46, %8
-  %366 = srem i64 %46, %8
-  %367 = xor i64 %366, %8
-  %368 = icmp slt i64 %367, 0
-  %369 = icmp ne i64 %366, 0
-  %370 = and i1 %369, %368
-  %371 = sext i1 %370 to i64
-  %372 = add nsw i64 %365, %371
-  %373 = select i1 %370, i64 %8, i64 0
-  %374 = add i64 %373, %366
-  br label %52
-375:
-  %376 = phi i64 [ %83, %86 ], [ %101, %87 ]
-  %377 = icmp sgt i64 %376, -1
-  br i1 %377, label %102, label %121
-378:
-  %379 = sdiv i64 %376, %8
-  %380 = srem i64 %376, %8
-  %381 = xor i64 %380, %8
-  %382 = icmp slt i64 %381, 0
-  %383 = icmp ne i64 %380, 0
-  %384 = and i1 %383, %382
-  %385 = sext i1 %384 to i64
-  %386 = add nsw i64 %379, %385
-  %387 = freeze i64 %386
-  %388 = icmp slt i64 %387, 0
-  %389 = select i1 %388, i64 %1, i64 0
-  br label %390
-390:
-  %391 = phi i64 [ 0, %110 ], [ %387, %378 ]
-  %392 = phi i64 [ 0, %110 ], [ %389, %378 ]
-  %393 = getelementptr i64, ptr %0, i64 %391
-  %394 = getelementptr i64, ptr %393, i64 %392
-  %395 = load i64, ptr %394, align 8
-  %396 = icmp slt i64 %37, 0
-  %397 = select i1 %396, i64 %23, i64 0
-  %398 = getelementptr i32, ptr %22, i64 %37
-  %399 = getelementptr i32, ptr %398, i64 %397
-  %400 = trunc i64 %376 to i32
-  store i32 %400, ptr %399, align 4
-  %401 = select i1 %396, i64 %25, i64 0
-  %402 = getelementptr i32, ptr %24, i64 %37
-  %403 = getelementptr i32, ptr %402, i64 %401
-  %404 = trunc i64 %39 to i32
-  store i32 %404, ptr %403, align 4
-  %405 = select i1 %396, i64 %27, i64 0
-  %406 = getelementptr i64, ptr %114, i64 %405
-  store i64 %395, ptr %406, align 8
-  store i32 %404, ptr %111, align 4
-  %407 = add nsw i64 %39, 1
-  %408 = add nsw i64 %37, 1
-  br label %295
-409:
-  %410 = phi i64 [ %196, %201 ], [ %412, %409 ]
-  %411 = phi i64 [ %361, %201 ], [ %413, %409 ]
-  %412 = add nsw i64 %410, -1
-  %413 = add i64 %411, 1
-  %414 = icmp slt i64 %411, 0
-  %415 = select i1 %414, i64 %19, i64 0
-  %416 = getelementptr i32, ptr %18, i64 %411
-  %417 = getelementptr i32, ptr %416, i64 %415
-  %418 = load i32, ptr %417, align 4
-  %419 = sext i32 %418 to i64
-  %420 = icmp slt i32 %418, 0
-  %421 = select i1 %420, i64 %15, i64 0
-  %422 = getelementptr i32, ptr %14, i64 %421
-  %423 = getelementptr i32, ptr %422, i64 %419
-  store i32 %202, ptr %423, align 4
-  %424 = icmp samesign ugt i64 %410, 1
-  br i1 %424, label %409, label %203
-425:
-  %426 = phi i64 [ 0, %294 ], [ %302, %300 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  ret i64 %426
-}
-define internal fastcc void @4(ptr noalias nonnull writeonly %0, ptr noalias nonnull writeonly %1, ptr readonly %2, i64 %3, ptr readonly %4, ptr readonly %5, ptr %6, i64 %7, ptr %8, i64 %9, ptr readonly %10, i64 %11, ptr readonly %12, i64 %13, ptr readonly %14, i64 %15, ptr readonly %16, i64 %17, ptr readonly %18, i64 %19, i64 %20, ptr readonly %21, i64 %22, i64 %23, ptr readonly %24, i64 %25, ptr readonly %26, i64 %27, i64 %28, i32 %29, ptr %30, i64 %31, i64 %32, ptr %33, i64 %34, i64 %35, i64 %36, ptr %37, i64 %38, i64 %39, ptr %40, i64 %41, ptr %42, i64 %43, i64 %44, ptr readonly %45, i64 %46, i64 %47, ptr %48, i64 %49, i64 %50, ptr %51, i64 %52, ptr writeonly %53, i64 %54, ptr %55) nounwind {
-  %57 = alloca i64, align 8
-  %58 = alloca i64, align 8
-  %59 = alloca i64, align 8
-  %60 = alloca i64, align 8
-  %61 = alloca i64, align 8
-  %62 = alloca i64, align 8
-  %63 = alloca i64, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %64 = load i64, ptr %55, align 8
-  %65 = sub i64 %28, %64
-  %66 = icmp slt i64 %65, 1
-  br i1 %66, label %1148, label %67
-67:
-  %68 = getelementptr i8, ptr %55, i64 40
-  %69 = icmp sgt i64 %39, 1
-  %70 = icmp slt i64 %52, 1
-  %71 = icmp slt i64 %23, 0
-  %72 = select i1 %71, i64 %52, i64 0
-  %73 = add i64 %72, %23
-  %74 = icmp slt i64 %73, 0
-  %75 = icmp slt i64 %73, %52
-  %76 = getelementptr i32, ptr %51, i64 %52
-  %77 = shl i64 %52, 3
-  %78 = getelementptr i8, ptr %51, i64 %77
-  %79 = icmp sgt i64 %43, 0
-  %80 = getelementptr i8, ptr %37, i64 %23
-  %81 = select i1 %71, i64 %39, i64 0
-  %82 = getelementptr i8, ptr %80, i64 %81
-  %83 = icmp slt i64 %23, 1
-  %84 = add i64 %81, %23
-  %85 = getelementptr i8, ptr %37, i64 %84
-  %86 = icmp eq i64 %20, 0
-  %87 = icmp eq i64 %20, 1
-  %88 = add nsw i64 %49, -1
-  %89 = icmp slt i64 %43, 1
-  %90 = getelementptr i8, ptr %55, i64 56
-  %91 = getelementptr i8, ptr %4, i64 8
-  %92 = getelementptr i8, ptr %5, i64 24
-  %93 = add nsw i64 %39, -1
-  %94 = getelementptr i8, ptr %5, i64 48
-  %95 = getelementptr i8, ptr %5, i64 16
-  %96 = getelementptr i8, ptr %5, i64 8
-  %97 = getelementptr i8, ptr %5, i64 56
-  %98 = getelementptr i8, ptr %5, i64 64
-  %99 = getelementptr i8, ptr %5, i64 72
-  %100 = icmp ne i64 %35, 0
-  %101 = getelementptr i8, ptr %55, i64 64
-  %102 = getelementptr i8, ptr %55, i64 48
-  %103 = getelementptr i8, ptr %55, i64 32
-  br label %1151
-104:
-  tail call fastcc void @1(ptr null)
-  br i1 %1207, label %106, label %1149
-105:
-  tail call fastcc void @1(ptr null)
-  br label %1149
-106:
-  %107 = load i64, ptr %68, align 8
-  %108 = add nsw i64 %107, 1
-  store i64 %108, ptr %68, align 8
-  br i1 %69, label %109, label %547
-109:
-  store i64 0, ptr %63, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  br i1 %70, label %365, label %366
-110:
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %382
-111:
-  tail call fastcc void @1(ptr null)
-  br i1 %83, label %112, label %395
-112:
-  %113 = load i32, ptr %1174, align 4
-  tail call fastcc void @1(ptr null)
-  %114 = sext i32 %113 to i64
-  %115 = icmp slt i32 %113, 0
-  %116 = select i1 %115, i64 %38, i64 0
-  %117 = add i64 %116, %114
-  %118 = mul i64 %117, %39
-  %119 = getelementptr i8, ptr %85, i64 %118
-  store i8 1, ptr %119, align 1
-  store i32 %113, ptr %40, align 4
-  %120 = icmp sgt i64 %362, 16
-  %121 = icmp slt i64 %362, 1
-  br label %122
-122:
-  %123 = phi i64 [ %43, %112 ], [ %317, %316 ]
-  %124 = phi i64 [ 0, %112 ], [ %129, %316 ]
-  %125 = phi i64 [ 1, %112 ], [ %318, %316 ]
-  %126 = getelementptr i32, ptr %40, i64 %124
-  %127 = load i32, ptr %126, align 4
-  %128 = sext i32 %127 to i64
-  %129 = add nuw nsw i64 %124, 1
-  br i1 %86, label %430, label %408
-130:
-  %131 = getelementptr i32, ptr %8, i64 %498
-  %132 = load i32, ptr %131, align 4
-  %133 = load i32, ptr %445, align 4
-  %134 = icmp eq i32 %132, %133
-  br i1 %134, label %135, label %356
-135:
-  %136 = getelementptr i32, ptr %10, i64 %498
-  %137 = load i32, ptr %136, align 4
-  %138 = load i32, ptr %447, align 4
-  %139 = icmp eq i32 %137, %138
-  br i1 %139, label %140, label %356
-140:
-  %141 = select i1 %461, i64 %17, i64 0
-  %142 = getelementptr i32, ptr %16, i64 %456
-  %143 = getelementptr i32, ptr %142, i64 %141
-  %144 = load i32, ptr %143, align 4
-  %145 = mul i64 %498, %39
-  %146 = getelementptr i8, ptr %37, i64 %145
-  %147 = getelementptr i8, ptr %146, i64 %84
-  %148 = load i8, ptr %147, align 1
-  %149 = icmp eq i8 %148, 0
-  br i1 %149, label %150, label %165
-150:
-  br i1 %83, label %158, label %151
-151:
-  %152 = sext i32 %144 to i64
-  %153 = icmp slt i32 %144, 0
-  %154 = select i1 %153, i64 %22, i64 0
-  %155 = add i64 %154, %152
-  %156 = mul i64 %155, %23
-  %157 = getelementptr i32, ptr %21, i64 %156
-  br label %500
-158:
-  store i8 1, ptr %147, align 1
-  %159 = icmp slt i64 %453, 0
-  %160 = select i1 %159, i64 %41, i64 0
-  %161 = getelementptr i32, ptr %40, i64 %453
-  %162 = getelementptr i32, ptr %161, i64 %160
-  %163 = trunc i64 %498 to i32
-  store i32 %163, ptr %162, align 4
-  %164 = add nsw i64 %453, 1
-  br label %356
-165:
-  %166 = icmp sgt i64 %454, %36
-  br i1 %166, label %167, label %356
-167:
-  br i1 %83, label %175, label %168
-168:
-  %169 = sext i32 %144 to i64
-  %170 = icmp slt i32 %144, 0
-  %171 = select i1 %170, i64 %22, i64 0
-  %172 = add i64 %171, %169
-  %173 = mul i64 %172, %23
-  %174 = getelementptr i32, ptr %21, i64 %173
-  br label %513
-175:
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  br i1 %120, label %176, label %177
-176:
-  tail call fastcc void @1(ptr null)
-  br label %204
-177:
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br i1 %121, label %178, label %191
-178:
-  %179 = phi i64 [ 0, %177 ], [ %200, %191 ]
-  tail call fastcc void @1(ptr null)
-  %180 = mul i64 %179, -7046029254386353131
-  %181 = lshr i64 %180, 40
-  %182 = and i64 %181, %88
-  %183 = mul i64 %182, %50
-  %184 = getelementptr i64, ptr %48, i64 %183
-  %185 = load i64, ptr %184, align 8
-  %186 = icmp eq i64 %185, %108
-  br i1 %186, label %187, label %202
-187:
-  %188 = getelementptr i8, ptr %184, i64 8
-  %189 = load i64, ptr %188, align 8
-  %190 = icmp eq i64 %189, %179
-  store i64 %179, ptr %188, align 8
-  tail call fastcc void @1(ptr null)
-  br i1 %190, label %356, label %205
-191:
-  %192 = phi i64 [ %200, %191 ], [ 0, %177 ]
-  %193 = phi i64 [ %197, %191 ], [ 0, %177 ]
-  %194 = shl i64 %193, 2
-  %195 = getelementptr i8, ptr %364, i64 %194
-  %196 = load i32, ptr %195, align 4
-  %197 = add nuw nsw i64 %193, 1
-  %198 = sext i32 %196 to i64
-  %199 = shl i64 %192, 4
-  %200 = or i64 %199, %198
-  %201 = icmp eq i64 %362, %197
-  br i1 %201, label %178, label %191
-202:
-  store i64 %108, ptr %184, align 8
-  %203 = getelementptr i8, ptr %184, i64 8
-  store i64 %179, ptr %203, align 8
-  br label %204
-204:
-  tail call fastcc void @1(ptr null)
-  br label %205
-205:
-  store i64 0, ptr %63, align 8
-  call fastcc void @6(ptr %63, ptr %364, i64 %363, ptr %76, i64 %52, ptr %78, i64 %52)
-  %206 = load i64, ptr %63, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  br i1 %79, label %207, label %313
-207:
-  %208 = icmp slt i64 %206, 1
-  br label %248
-209:
-  %210 = phi i64 [ %224, %209 ], [ %250, %248 ]
-  %211 = icmp slt i64 %210, 0
-  %212 = select i1 %211, i64 %43, i64 0
-  %213 = add i64 %212, %210
-  %214 = mul i64 %213, %44
-  %215 = getelementptr i64, ptr %42, i64 %214
-  %216 = getelementptr i8, ptr %215, i64 8
-  %217 = load i64, ptr %216, align 8
-  %218 = icmp slt i64 %217, 0
-  %219 = select i1 %218, i64 %43, i64 0
-  %220 = add i64 %219, %217
-  %221 = mul i64 %220, %44
-  %222 = getelementptr i64, ptr %42, i64 %221
-  %223 = getelementptr i8, ptr %222, i64 8
-  %224 = load i64, ptr %223, align 8
-  store i64 %224, ptr %216, align 8
-  %225 = icmp slt i64 %224, 0
-  %226 = select i1 %225, i64 %43, i64 0
-  %227 = add i64 %226, %224
-  %228 = mul i64 %227, %44
-  %229 = getelementptr i64, ptr %42, i64 %228
-  %230 = getelementptr i8, ptr %229, i64 8
-  %231 = load i64, ptr %230, align 8
-  %232 = icmp eq i64 %231, %224
-  br i1 %232, label %233, label %209
-233:
-  %234 = phi i64 [ %250, %248 ], [ %224, %209 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  br i1 %208, label %257, label %267
-235:
-  %236 = tail call i64 @llvm.smin.i64(i64 %311, i64 %234)
-  %237 = tail call i64 @llvm.smax.i64(i64 %311, i64 %234)
-  %238 = icmp slt i64 %237, 0
-  %239 = select i1 %238, i64 %43, i64 0
-  %240 = add i64 %239, %237
-  %241 = mul i64 %240, %44
-  %242 = getelementptr i64, ptr %42, i64 %241
-  %243 = getelementptr i8, ptr %242, i64 8
-  store i64 %236, ptr %243, align 8
-  %244 = add nsw i64 %249, 1
-  br label %245
-245:
-  %246 = phi i64 [ %244, %235 ], [ %249, %310 ]
-  %247 = icmp eq i64 %251, %43
-  br i1 %247, label %313, label %248
-248:
-  %249 = phi i64 [ 0, %207 ], [ %246, %245 ]
-  %250 = phi i64 [ 0, %207 ], [ %251, %245 ]
-  %251 = add nuw nsw i64 %250, 1
-  tail call fastcc void @0(ptr null)
-  %252 = mul i64 %250, %44
-  %253 = getelementptr i64, ptr %42, i64 %252
-  %254 = getelementptr i8, ptr %253, i64 8
-  %255 = load i64, ptr %254, align 8
-  %256 = icmp eq i64 %255, %250
-  br i1 %256, label %233, label %209
-257:
-  %258 = phi i64 [ %250, %233 ], [ %284, %267 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @0(ptr null)
-  %259 = icmp slt i64 %258, 0
-  %260 = select i1 %259, i64 %43, i64 0
-  %261 = add i64 %260, %258
-  %262 = mul i64 %261, %44
-  %263 = getelementptr i64, ptr %42, i64 %262
-  %264 = getelementptr i8, ptr %263, i64 8
-  %265 = load i64, ptr %264, align 8
-  %266 = icmp eq i64 %265, %258
-  br i1 %266, label %310, label %286
-267:
-  %268 = phi i64 [ %284, %267 ], [ %250, %233 ]
-  %269 = phi i64 [ %270, %267 ], [ 0, %233 ]
-  %270 = add nuw nsw i64 %269, 1
-  %271 = getelementptr i32, ptr %78, i64 %269
-  %272 = load i32, ptr %271, align 4
-  %273 = sext i32 %272 to i64
-  %274 = icmp slt i64 %268, 0
-  %275 = select i1 %274, i64 %46, i64 0
-  %276 = add i64 %275, %268
-  %277 = icmp slt i32 %272, 0
-  %278 = select i1 %277, i64 %47, i64 0
-  %279 = mul i64 %276, %47
-  %280 = getelementptr i32, ptr %45, i64 %279
-  %281 = getelementptr i32, ptr %280, i64 %278
-  %282 = getelementptr i32, ptr %281, i64 %273
-  %283 = load i32, ptr %282, align 4
-  %284 = sext i32 %283 to i64
-  %285 = icmp eq i64 %206, %270
-  br i1 %285, label %257, label %267
-286:
-  %287 = phi i64 [ %301, %286 ], [ %258, %257 ]
-  %288 = icmp slt i64 %287, 0
-  %289 = select i1 %288, i64 %43, i64 0
-  %290 = add i64 %289, %287
-  %291 = mul i64 %290, %44
-  %292 = getelementptr i64, ptr %42, i64 %291
-  %293 = getelementptr i8, ptr %292, i64 8
-  %294 = load i64, ptr %293, align 8
-  %295 = icmp slt i64 %294, 0
-  %296 = select i1 %295, i64 %43, i64 0
-  %297 = add i64 %296, %294
-  %298 = mul i64 %297, %44
-  %299 = getelementptr i64, ptr %42, i64 %298
-  %300 = getelementptr i8, ptr %299, i64 8
-  %301 = load i64, ptr %300, align 8
-  store i64 %301, ptr %293, align 8
-  %302 = icmp slt i64 %301, 0
-  %303 = select i1 %302, i64 %43, i64 0
-  %304 = add i64 %303, %301
-  %305 = mul i64 %304, %44
-  %306 = getelementptr i64, ptr %42, i64 %305
-  %307 = getelementptr i8, ptr %306, i64 8
-  %308 = load i64, ptr %307, align 8
-  %309 = icmp eq i64 %308, %301
-  br i1 %309, label %310, label %286
-310:
-  %311 = phi i64 [ %258, %257 ], [ %301, %286 ]
-  tail call fastcc void @1(ptr null)
-  %312 = icmp eq i64 %234, %311
-  br i1 %312, label %245, label %235
-313:
-  %314 = phi i64 [ 0, %205 ], [ %246, %245 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %315 = sub nsw i64 %454, %314
-  br label %356
-316:
-  %317 = phi i64 [ %123, %430 ], [ %357, %356 ]
-  %318 = phi i64 [ %125, %430 ], [ %358, %356 ]
-  %319 = icmp slt i64 %129, %318
-  br i1 %319, label %122, label %320
-320:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br i1 %89, label %545, label %530
-321:
-  %322 = phi i64 [ %336, %321 ], [ %538, %537 ]
-  %323 = icmp slt i64 %322, 0
-  %324 = select i1 %323, i64 %43, i64 0
-  %325 = add i64 %324, %322
-  %326 = mul i64 %325, %44
-  %327 = getelementptr i64, ptr %42, i64 %326
-  %328 = getelementptr i8, ptr %327, i64 8
-  %329 = load i64, ptr %328, align 8
-  %330 = icmp slt i64 %329, 0
-  %331 = select i1 %330, i64 %43, i64 0
-  %332 = add i64 %331, %329
-  %333 = mul i64 %332, %44
-  %334 = getelementptr i64, ptr %42, i64 %333
-  %335 = getelementptr i8, ptr %334, i64 8
-  %336 = load i64, ptr %335, align 8
-  store i64 %336, ptr %328, align 8
-  %337 = icmp slt i64 %336, 0
-  %338 = select i1 %337, i64 %43, i64 0
-  %339 = add i64 %338, %336
-  %340 = mul i64 %339, %44
-  %341 = getelementptr i64, ptr %42, i64 %340
-  %342 = getelementptr i8, ptr %341, i64 8
-  %343 = load i64, ptr %342, align 8
-  %344 = icmp eq i64 %343, %336
-  br i1 %344, label %345, label %321
-345:
-  %346 = phi i64 [ %538, %537 ], [ %336, %321 ]
-  tail call fastcc void @1(ptr null)
-  %347 = icmp slt i64 %346, 0
-  %348 = select i1 %347, i64 %43, i64 0
-  %349 = add i64 %348, %346
-  %350 = mul i64 %349, %44
-  %351 = getelementptr i64, ptr %42, i64 %350
-  %352 = getelementptr i8, ptr %351, i64 24
-  %353 = load i64, ptr %352, align 8
-  %354 = add nsw i64 %353, 1
-  store i64 %354, ptr %352, align 8
-  %355 = icmp eq i64 %43, %539
-  br i1 %355, label %545, label %537
-356:
-  %357 = phi i64 [ %454, %158 ], [ %454, %130 ], [ %454, %497 ], [ %454, %135 ], [ %454, %187 ], [ %315, %313 ], [ %454, %165 ]
-  %358 = phi i64 [ %164, %158 ], [ %453, %130 ], [ %453, %497 ], [ %453, %135 ], [ %453, %187 ], [ %453, %313 ], [ %453, %165 ]
-  %359 = icmp sgt i64 %455, 1
-  br i1 %359, label %452, label %316
-360:
-  %361 = phi i64 [ %52, %371 ], [ %370, %369 ]
-  %362 = sub i64 %361, %367
-  %363 = tail call i64 @llvm.smax.i64(i64 %362, i64 0)
-  %364 = getelementptr i32, ptr %51, i64 %367
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br i1 %79, label %372, label %110
-365:
-  br label %366
-366:
-  %367 = phi i64 [ %52, %365 ], [ 0, %109 ]
-  br i1 %74, label %368, label %369
-368:
-  br label %369
-369:
-  %370 = phi i64 [ 0, %368 ], [ %73, %366 ]
-  br i1 %75, label %360, label %371
-371:
-  br label %360
-372:
-  %373 = phi i64 [ %374, %372 ], [ 0, %360 ]
-  %374 = add nuw nsw i64 %373, 1
-  %375 = mul i64 %373, %44
-  %376 = getelementptr i64, ptr %42, i64 %375
-  store i64 %108, ptr %376, align 8
-  %377 = getelementptr i8, ptr %376, i64 8
-  store i64 %373, ptr %377, align 8
-  %378 = getelementptr i8, ptr %376, i64 16
-  store i64 -1, ptr %378, align 8
-  %379 = getelementptr i8, ptr %376, i64 24
-  store i64 1, ptr %379, align 8
-  %380 = getelementptr i8, ptr %376, i64 40
-  %381 = icmp eq i64 %43, %374
-  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(16) %380, i8 0, i64 16, i1 false)
-  br i1 %381, label %110, label %372
-382:
-  %383 = phi i64 [ %387, %382 ], [ 0, %110 ]
-  %384 = shl i64 %383, 2
-  %385 = getelementptr i8, ptr %1174, i64 %384
-  %386 = load i32, ptr %385, align 4
-  %387 = add nuw nsw i64 %383, 1
-  %388 = sext i32 %386 to i64
-  %389 = icmp slt i32 %386, 0
-  %390 = select i1 %389, i64 %38, i64 0
-  %391 = add i64 %390, %388
-  %392 = mul i64 %391, %39
-  %393 = getelementptr i8, ptr %82, i64 %392
-  store i8 0, ptr %393, align 1
-  %394 = icmp eq i64 %1172, %387
-  br i1 %394, label %111, label %382
-395:
-  %396 = phi i64 [ %397, %395 ], [ 0, %111 ]
-  %397 = add nuw nsw i64 %396, 1
-  %398 = load i32, ptr %1174, align 4
-  %399 = sext i32 %398 to i64
-  %400 = icmp slt i32 %398, 0
-  %401 = select i1 %400, i64 %38, i64 0
-  %402 = add i64 %401, %399
-  %403 = mul i64 %402, %39
-  %404 = getelementptr i8, ptr %37, i64 %403
-  %405 = getelementptr i8, ptr %404, i64 %396
-  %406 = trunc i64 %396 to i8
-  store i8 %406, ptr %405, align 1
-  %407 = icmp eq i64 %23, %397
-  br i1 %407, label %112, label %395
-408:
-  %409 = sdiv i64 %128, %20
-  %410 = srem i64 %128, %20
-  %411 = xor i64 %410, %20
-  %412 = icmp slt i64 %411, 0
-  %413 = icmp ne i64 %410, 0
-  %414 = and i1 %413, %412
-  %415 = sext i1 %414 to i64
-  %416 = add nsw i64 %409, %415
-  %417 = freeze i64 %416
-  %418 = icmp slt i64 %417, 0
-  %419 = select i1 %418, i64 %13, i64 0
-  %420 = getelementptr i64, ptr %12, i64 %417
-  %421 = getelementptr i64, ptr %420, i64 %419
-  %422 = icmp sgt i64 %411, -1
-  %423 = icmp eq i64 %410, 0
-  %424 = or i1 %423, %422
-  %425 = zext i1 %424 to i64
-  %426 = add nsw i64 %409, %425
-  %427 = freeze i64 %426
-  %428 = icmp slt i64 %427, 0
-  %429 = select i1 %428, i64 %13, i64 0
-  br label %430
-430:
-  %431 = phi i64 [ %427, %408 ], [ 1, %122 ]
-  %432 = phi ptr [ %421, %408 ], [ %12, %122 ]
-  %433 = phi i64 [ %429, %408 ], [ 0, %122 ]
-  %434 = load i64, ptr %432, align 8
-  %435 = getelementptr i64, ptr %12, i64 %431
-  %436 = getelementptr i64, ptr %435, i64 %433
-  %437 = load i64, ptr %436, align 8
-  %438 = sub i64 %437, %434
-  %439 = icmp slt i64 %438, 1
-  br i1 %439, label %316, label %440
-440:
-  %441 = getelementptr i32, ptr %10, i64 %128
-  %442 = getelementptr i32, ptr %8, i64 %128
-  %443 = icmp slt i32 %127, 0
-  %444 = select i1 %443, i64 %9, i64 0
-  %445 = getelementptr i32, ptr %442, i64 %444
-  %446 = select i1 %443, i64 %11, i64 0
-  %447 = getelementptr i32, ptr %441, i64 %446
-  %448 = select i1 %443, i64 %38, i64 0
-  %449 = add i64 %448, %128
-  %450 = mul i64 %449, %39
-  %451 = getelementptr i8, ptr %37, i64 %450
-  br label %452
-452:
-  %453 = phi i64 [ %125, %440 ], [ %358, %356 ]
-  %454 = phi i64 [ %123, %440 ], [ %357, %356 ]
-  %455 = phi i64 [ %438, %440 ], [ %457, %356 ]
-  %456 = phi i64 [ %434, %440 ], [ %458, %356 ]
-  %457 = add nsw i64 %455, -1
-  %458 = add i64 %456, 1
-  br i1 %86, label %459, label %489
-459:
-  %460 = phi i64 [ %496, %489 ], [ 0, %452 ]
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %461 = icmp slt i64 %456, 0
-  %462 = select i1 %461, i64 %15, i64 0
-  %463 = getelementptr i32, ptr %14, i64 %456
-  %464 = getelementptr i32, ptr %463, i64 %462
-  %465 = load i32, ptr %464, align 4
-  %466 = sext i32 %465 to i64
-  %467 = icmp slt i32 %465, 0
-  %468 = select i1 %87, i1 true, i1 %467
-  br i1 %468, label %469, label %470
-469:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %497
-470:
-  %471 = mul nsw i64 %20, %466
-  %472 = select i1 %461, i64 %17, i64 0
-  %473 = getelementptr i32, ptr %16, i64 %456
-  %474 = getelementptr i32, ptr %473, i64 %472
-  %475 = load i32, ptr %474, align 4
-  tail call fastcc void @1(ptr null)
-  %476 = sext i32 %475 to i64
-  %477 = icmp slt i32 %475, 0
-  %478 = select i1 %477, i64 %19, i64 0
-  %479 = add i64 %478, %476
-  %480 = icmp slt i64 %460, 0
-  %481 = select i1 %480, i64 %20, i64 0
-  %482 = mul i64 %479, %20
-  %483 = getelementptr i32, ptr %18, i64 %482
-  %484 = getelementptr i32, ptr %483, i64 %460
-  %485 = getelementptr i32, ptr %484, i64 %481
-  %486 = load i32, ptr %485, align 4
-  tail call fastcc void @1(ptr null)
-  %487 = sext i32 %486 to i64
-  %488 = add nsw i64 %471, %487
-  br label %497
-489:
-  %490 = srem i64 %128, %20
-  %491 = xor i64 %490, %20
-  %492 = icmp slt i64 %491, 0
-  %493 = icmp ne i64 %490, 0
-  %494 = and i1 %493, %492
-  %495 = select i1 %494, i64 %20, i64 0
-  %496 = add i64 %495, %490
-  br label %459
-497:
-  %498 = phi i64 [ %466, %469 ], [ %488, %470 ]
-  %499 = icmp slt i64 %498, 0
-  br i1 %499, label %356, label %130
-500:
-  %501 = phi i64 [ 0, %151 ], [ %502, %500 ]
-  %502 = add nuw nsw i64 %501, 1
-  %503 = getelementptr i8, ptr %451, i64 %501
-  %504 = load i8, ptr %503, align 1
-  %505 = getelementptr i32, ptr %157, i64 %501
-  %506 = load i32, ptr %505, align 4
-  %507 = sext i32 %506 to i64
-  %508 = icmp slt i32 %506, 0
-  %509 = select i1 %508, i64 %39, i64 0
-  %510 = getelementptr i8, ptr %146, i64 %509
-  %511 = getelementptr i8, ptr %510, i64 %507
-  store i8 %504, ptr %511, align 1
-  %512 = icmp eq i64 %23, %502
-  br i1 %512, label %158, label %500
-513:
-  %514 = phi i64 [ 0, %168 ], [ %515, %513 ]
-  %515 = add nuw nsw i64 %514, 1
-  %516 = getelementptr i32, ptr %174, i64 %514
-  %517 = load i32, ptr %516, align 4
-  %518 = sext i32 %517 to i64
-  %519 = icmp slt i32 %517, 0
-  %520 = select i1 %519, i64 %39, i64 0
-  %521 = getelementptr i8, ptr %146, i64 %520
-  %522 = getelementptr i8, ptr %521, i64 %518
-  %523 = load i8, ptr %522, align 1
-  %524 = getelementptr i8, ptr %451, i64 %514
-  %525 = load i8, ptr %524, align 1
-  %526 = zext i8 %525 to i64
-  %527 = getelementptr i32, ptr %364, i64 %526
-  %528 = zext i8 %523 to i32
-  store i32 %528, ptr %527, align 4
-  %529 = icmp eq i64 %23, %515
-  br i1 %529, label %175, label %513
-530:
-  %531 = phi i64 [ %532, %530 ], [ 0, %320 ]
-  %532 = add nuw nsw i64 %531, 1
-  %533 = mul i64 %531, %44
-  %534 = getelementptr i64, ptr %42, i64 %533
-  %535 = getelementptr i8, ptr %534, i64 24
-  store i64 0, ptr %535, align 8
-  %536 = icmp eq i64 %43, %532
-  br i1 %536, label %537, label %530
-537:
-  %538 = phi i64 [ %539, %345 ], [ 0, %530 ]
-  %539 = add nuw nsw i64 %538, 1
-  tail call fastcc void @0(ptr null)
-  %540 = mul i64 %538, %44
-  %541 = getelementptr i64, ptr %42, i64 %540
-  %542 = getelementptr i8, ptr %541, i64 8
-  %543 = load i64, ptr %542, align 8
-  %544 = icmp eq i64 %543, %538
-  br i1 %544, label %345, label %321
-545:
-  tail call fastcc void @1(ptr null)
-  %546 = load i64, ptr %68, align 8
-  br label %547
-547:
-  %548 = phi i64 [ %546, %545 ], [ %108, %106 ]
-  store i64 0, ptr %60, align 8
-  store i64 0, ptr %61, align 8
-  store i64 0, ptr %62, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %549 = load i64, ptr %2, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  store i64 0, ptr %90, align 8
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %550 = icmp sgt i64 %549, 3
-  %551 = and i64 %549, 2
-  %552 = icmp eq i64 %551, 0
-  %553 = and i64 %549, 1
-  %554 = icmp eq i64 %553, 0
-  br label %555
-555:
-  %556 = phi i64 [ 0, %547 ], [ %561, %797 ]
-  %557 = phi i64 [ 0, %547 ], [ %798, %797 ]
-  %558 = phi i64 [ 0, %547 ], [ %600, %797 ]
-  %559 = icmp eq i64 %556, %1173
-  br i1 %559, label %910, label %560
-560:
-  %561 = add nuw i64 %556, 1
-  %562 = getelementptr i32, ptr %1174, i64 %556
-  %563 = load i32, ptr %562, align 4
-  %564 = sext i32 %563 to i64
-  br i1 %86, label %805, label %810
-565:
-  %566 = phi i64 [ %567, %565 ], [ 0, %805 ]
-  %567 = add nuw nsw i64 %566, 1
-  %568 = getelementptr i64, ptr %4, i64 %566
-  %569 = getelementptr i8, ptr %568, i64 16
-  %570 = load i64, ptr %569, align 8
-  %571 = icmp slt i64 %806, %570
-  br i1 %571, label %572, label %565
-572:
-  %573 = phi i64 [ 0, %805 ], [ %567, %565 ]
-  %574 = mul i64 %573, %3
-  %575 = getelementptr i64, ptr %2, i64 %574
-  tail call fastcc void @0(ptr null)
-  %576 = getelementptr i8, ptr %575, i64 360
-  %577 = load i64, ptr %576, align 8
-  %578 = inttoptr i64 %577 to ptr
-  %579 = load i64, ptr %578, align 8
-  %580 = icmp eq i64 %579, 0
-  tail call fastcc void @1(ptr null)
-  br i1 %580, label %582, label %581
-581:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %908
-582:
-  %583 = getelementptr i64, ptr %4, i64 %573
-  %584 = load i64, ptr %583, align 8
-  %585 = sub nsw i64 %806, %584
-  store i64 0, ptr %60, align 8
-  call fastcc void @2(ptr %60, ptr readonly %575, ptr readonly %5, i64 %585)
-  %586 = load i64, ptr %60, align 8
-  tail call fastcc void @1(ptr null)
-  %587 = load i64, ptr %92, align 8
-  %588 = icmp sgt i64 %586, %587
-  br i1 %588, label %589, label %591
-589:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %590 = getelementptr i8, ptr %55, i64 24
-  store i64 %586, ptr %590, align 8
-  br label %908
-591:
-  br i1 %69, label %592, label %599
-592:
-  %593 = icmp slt i32 %563, 0
-  %594 = select i1 %593, i64 %38, i64 0
-  %595 = add i64 %594, %564
-  %596 = mul i64 %595, %39
-  %597 = getelementptr i8, ptr %37, i64 %596
-  tail call fastcc void @0(ptr null)
-  store i64 0, ptr %61, align 8
-  call fastcc void @5(ptr %61, ptr readonly %597, i64 %93, ptr %76, i64 %52, ptr %78, i64 %52)
-  %598 = load i64, ptr %61, align 8
-  tail call fastcc void @1(ptr null)
-  br label %599
-599:
-  %600 = phi i64 [ %598, %592 ], [ %558, %591 ]
-  %601 = load i64, ptr %94, align 8
-  %602 = shl nsw i64 %601, 3
-  %603 = icmp eq i64 %601, 0
-  br i1 %603, label %1209, label %821
-604:
-  %605 = phi i64 [ %618, %604 ], [ 0, %848 ]
-  %606 = phi i64 [ %617, %604 ], [ 0, %848 ]
-  %607 = shl nsw i64 %605, 3
-  %608 = add nsw i64 %607, %851
-  %609 = add nsw i64 %607, %854
-  %610 = inttoptr i64 %608 to ptr
-  %611 = load <4 x i64>, ptr %610, align 8
-  %612 = inttoptr i64 %609 to ptr
-  %613 = load <4 x i64>, ptr %612, align 8
-  %614 = icmp ne <4 x i64> %611, %613
-  %615 = bitcast <4 x i1> %614 to i4
-  %616 = zext i4 %615 to i64
-  %617 = or i64 %606, %616
-  %618 = add nuw nsw i64 %605, 4
-  %619 = add nuw nsw i64 %605, 8
-  %620 = icmp sgt i64 %619, %549
-  br i1 %620, label %621, label %604
-621:
-  %622 = phi i64 [ 0, %848 ], [ %618, %604 ]
-  %623 = phi i64 [ 0, %848 ], [ %617, %604 ]
-  br i1 %552, label %637, label %624
-624:
-  %625 = shl nsw i64 %622, 3
-  %626 = add nsw i64 %625, %851
-  %627 = add nsw i64 %625, %854
-  %628 = inttoptr i64 %626 to ptr
-  %629 = load <2 x i64>, ptr %628, align 8
-  %630 = inttoptr i64 %627 to ptr
-  %631 = load <2 x i64>, ptr %630, align 8
-  %632 = icmp ne <2 x i64> %629, %631
-  %633 = bitcast <2 x i1> %632 to i2
-  %634 = zext i2 %633 to i64
-  %635 = or i64 %623, %634
-  %636 = add nsw i64 %622, 2
-  br label %637
-637:
-  %638 = phi i64 [ %636, %624 ], [ %622, %621 ]
-  %639 = phi i64 [ %635, %624 ], [ %623, %621 ]
-  br i1 %554, label %855, label %640
-640:
-  %641 = shl i64 %638, 3
-  %642 = add i64 %641, %851
-  %643 = inttoptr i64 %642 to ptr
-  %644 = load i64, ptr %643, align 8
-  %645 = add i64 %641, %854
-  %646 = inttoptr i64 %645 to ptr
-  %647 = load i64, ptr %646, align 8
-  %648 = icmp ne i64 %644, %647
-  %649 = zext i1 %648 to i64
-  %650 = or i64 %639, %649
-  br label %855
-651:
-  %652 = add nsw i64 %849, 1
-  %653 = load i64, ptr %97, align 8
-  %654 = shl i64 %653, 3
-  %655 = add i64 %654, %851
-  %656 = inttoptr i64 %655 to ptr
-  %657 = load i64, ptr %656, align 8
-  %658 = icmp eq i64 %657, 0
-  br i1 %658, label %802, label %659
-659:
-  %660 = load i64, ptr %98, align 8
-  %661 = shl nsw i64 %660, 3
-  %662 = add nsw i64 %661, %851
-  %663 = load i64, ptr %99, align 8
-  store i64 0, ptr %62, align 8
-  call fastcc void @3(ptr %62, i64 %662, i64 %663, ptr %30, i64 %31, i64 %32, ptr %33, i64 %34, i64 %31)
-  %664 = load i64, ptr %62, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  br i1 %839, label %858, label %867
-665:
-  store i64 %548, ptr %864, align 8
-  %666 = getelementptr i8, ptr %864, i64 8
-  store i64 %859, ptr %666, align 8
-  %667 = getelementptr i8, ptr %864, i64 16
-  store i64 -1, ptr %667, align 8
-  %668 = getelementptr i8, ptr %864, i64 24
-  store i64 1, ptr %668, align 8
-  %669 = getelementptr i8, ptr %864, i64 40
-  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(16) %669, i8 0, i64 16, i1 false)
-  tail call fastcc void @0(ptr null)
-  br label %698
-670:
-  %671 = getelementptr i8, ptr %864, i64 8
-  %672 = load i64, ptr %671, align 8
-  %673 = icmp eq i64 %672, %859
-  tail call fastcc void @0(ptr null)
-  br i1 %673, label %698, label %674
-674:
-  %675 = phi i64 [ %689, %674 ], [ %859, %670 ]
-  %676 = icmp slt i64 %675, 0
-  %677 = select i1 %676, i64 %43, i64 0
-  %678 = add i64 %677, %675
-  %679 = mul i64 %678, %44
-  %680 = getelementptr i64, ptr %42, i64 %679
-  %681 = getelementptr i8, ptr %680, i64 8
-  %682 = load i64, ptr %681, align 8
-  %683 = icmp slt i64 %682, 0
-  %684 = select i1 %683, i64 %43, i64 0
-  %685 = add i64 %684, %682
-  %686 = mul i64 %685, %44
-  %687 = getelementptr i64, ptr %42, i64 %686
-  %688 = getelementptr i8, ptr %687, i64 8
-  %689 = load i64, ptr %688, align 8
-  store i64 %689, ptr %681, align 8
-  %690 = icmp slt i64 %689, 0
-  %691 = select i1 %690, i64 %43, i64 0
-  %692 = add i64 %691, %689
-  %693 = mul i64 %692, %44
-  %694 = getelementptr i64, ptr %42, i64 %693
-  %695 = getelementptr i8, ptr %694, i64 8
-  %696 = load i64, ptr %695, align 8
-  %697 = icmp eq i64 %696, %689
-  br i1 %697, label %698, label %674
-698:
-  %699 = phi i64 [ %863, %665 ], [ %863, %670 ], [ %693, %674 ]
-  %700 = phi i64 [ %859, %665 ], [ %859, %670 ], [ %689, %674 ]
-  tail call fastcc void @1(ptr null)
-  %701 = getelementptr i64, ptr %42, i64 %699
-  %702 = getelementptr i8, ptr %701, i64 48
-  %703 = load i64, ptr %702, align 8
-  %704 = icmp eq i64 %703, 0
-  br i1 %704, label %705, label %802
-705:
-  %706 = icmp eq i64 %657, 1
-  %707 = getelementptr i8, ptr %701, i64 40
-  %708 = load i64, ptr %707, align 8
-  br i1 %706, label %709, label %714
-709:
-  %710 = getelementptr i8, ptr %701, i64 24
-  %711 = load i64, ptr %710, align 8
-  %712 = mul nsw i64 %711, %556
-  %713 = icmp slt i64 %708, %712
-  br i1 %713, label %802, label %714
-714:
-  %715 = icmp eq i64 %708, 0
-  br i1 %715, label %716, label %727
-716:
-  %717 = getelementptr i8, ptr %701, i64 32
-  store i64 %657, ptr %717, align 8
-  %718 = load i64, ptr %90, align 8
-  %719 = icmp slt i64 %718, 0
-  %720 = select i1 %719, i64 %43, i64 0
-  %721 = add i64 %720, %718
-  %722 = mul i64 %721, %44
-  %723 = getelementptr i64, ptr %42, i64 %722
-  %724 = getelementptr i8, ptr %723, i64 56
-  store i64 %700, ptr %724, align 8
-  %725 = load i64, ptr %90, align 8
-  %726 = add nsw i64 %725, 1
-  store i64 %726, ptr %90, align 8
-  br label %727
-727:
-  %728 = getelementptr i8, ptr %864, i64 16
-  %729 = load i64, ptr %728, align 8
-  %730 = icmp eq i64 %729, %564
-  br i1 %730, label %734, label %731
-731:
-  store i64 %564, ptr %728, align 8
-  %732 = load i64, ptr %707, align 8
-  %733 = add nsw i64 %732, 1
-  store i64 %733, ptr %707, align 8
-  br label %734
-734:
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %735 = icmp slt i64 %849, -1
-  %736 = select i1 %735, i64 %15, i64 0
-  %737 = getelementptr i32, ptr %14, i64 %652
-  %738 = getelementptr i32, ptr %737, i64 %736
-  %739 = load i32, ptr %738, align 4
-  %740 = sext i32 %739 to i64
-  %741 = icmp slt i32 %739, 0
-  %742 = select i1 %87, i1 true, i1 %741
-  br i1 %742, label %743, label %744
-743:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %886
-744:
-  %745 = mul nsw i64 %20, %740
-  %746 = select i1 %735, i64 %17, i64 0
-  %747 = getelementptr i32, ptr %16, i64 %652
-  %748 = getelementptr i32, ptr %747, i64 %746
-  %749 = load i32, ptr %748, align 4
-  tail call fastcc void @1(ptr null)
-  %750 = sext i32 %749 to i64
-  %751 = icmp slt i32 %749, 0
-  %752 = select i1 %751, i64 %19, i64 0
-  %753 = add i64 %752, %750
-  %754 = mul i64 %753, %20
-  %755 = getelementptr i32, ptr %842, i64 %754
-  %756 = load i32, ptr %755, align 4
-  tail call fastcc void @1(ptr null)
-  %757 = sext i32 %756 to i64
-  %758 = add nsw i64 %745, %757
-  br label %886
-759:
-  %760 = getelementptr i32, ptr %8, i64 %887
-  %761 = load i32, ptr %760, align 4
-  %762 = load i32, ptr %845, align 4
-  %763 = icmp eq i32 %761, %762
-  br i1 %763, label %764, label %770
-764:
-  %765 = getelementptr i32, ptr %10, i64 %887
-  %766 = load i32, ptr %765, align 4
-  %767 = load i32, ptr %847, align 4
-  %768 = icmp eq i32 %766, %767
-  %769 = zext i1 %768 to i64
-  br label %770
-770:
-  %771 = phi i64 [ %769, %764 ], [ 0, %759 ], [ 0, %886 ]
-  store i64 %771, ptr %702, align 8
-  br label %802
-772:
-  %773 = icmp eq i64 %556, 0
-  br i1 %773, label %774, label %776
-774:
-  %775 = load i64, ptr %90, align 8
-  br label %776
-776:
-  %777 = phi i64 [ %775, %774 ], [ %557, %772 ]
-  %778 = icmp slt i64 %777, 1
-  br i1 %778, label %797, label %779
-779:
-  %780 = select i1 %773, i64 56, i64 64
-  %781 = getelementptr i8, ptr %42, i64 %780
-  br label %889
-782:
-  %783 = getelementptr i8, ptr %900, i64 48
-  %784 = load i64, ptr %783, align 8
-  %785 = icmp eq i64 %784, 0
-  br i1 %785, label %786, label %794
-786:
-  %787 = icmp slt i64 %890, 0
-  %788 = select i1 %787, i64 %43, i64 0
-  %789 = add i64 %788, %890
-  %790 = mul i64 %789, %44
-  %791 = getelementptr i64, ptr %42, i64 %790
-  %792 = getelementptr i8, ptr %791, i64 64
-  store i64 %895, ptr %792, align 8
-  %793 = add nsw i64 %890, 1
-  br label %794
-794:
-  %795 = phi i64 [ %890, %782 ], [ %793, %786 ], [ %890, %889 ]
-  %796 = icmp eq i64 %892, %777
-  br i1 %796, label %797, label %889
-797:
-  %798 = phi i64 [ 0, %776 ], [ %795, %794 ]
-  %799 = icmp ne i64 %798, 0
-  %800 = select i1 %799, i1 true, i1 %100
-  br i1 %800, label %555, label %801
-801:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %910
-802:
-  %803 = phi i64 [ %652, %651 ], [ %652, %770 ], [ %849, %855 ], [ %652, %698 ], [ %652, %709 ]
-  %804 = icmp samesign ugt i64 %850, 1
-  br i1 %804, label %848, label %772
-805:
-  %806 = phi i64 [ %818, %810 ], [ 0, %560 ]
-  %807 = phi i64 [ %820, %810 ], [ 0, %560 ]
-  %808 = load i64, ptr %91, align 8
-  %809 = icmp slt i64 %806, %808
-  br i1 %809, label %572, label %565
-810:
-  %811 = sdiv i64 %564, %20
-  %812 = srem i64 %564, %20
-  %813 = xor i64 %812, %20
-  %814 = icmp slt i64 %813, 0
-  %815 = icmp ne i64 %812, 0
-  %816 = and i1 %815, %814
-  %817 = sext i1 %816 to i64
-  %818 = add nsw i64 %811, %817
-  %819 = select i1 %816, i64 %20, i64 0
-  %820 = add i64 %819, %812
-  br label %805
-821:
-  %822 = mul nsw i64 %602, %586
-  %823 = icmp sgt i64 %601, 0
-  %824 = icmp sgt i64 %586, 0
-  %825 = icmp slt i64 %822, 1
-  %826 = xor i1 %823, %825
-  %827 = and i1 %824, %826
-  br i1 %827, label %828, label %772
-828:
-  %829 = getelementptr i32, ptr %10, i64 %564
-  %830 = getelementptr i32, ptr %8, i64 %564
-  %831 = getelementptr i32, ptr %18, i64 %807
-  %832 = getelementptr i64, ptr %12, i64 %806
-  %833 = icmp slt i64 %806, 0
-  %834 = select i1 %833, i64 %13, i64 0
-  %835 = getelementptr i64, ptr %832, i64 %834
-  %836 = load i64, ptr %835, align 8
-  %837 = add nsw i64 %836, -1
-  %838 = load i64, ptr %95, align 8
-  %839 = icmp slt i64 %600, 1
-  %840 = icmp slt i64 %807, 0
-  %841 = select i1 %840, i64 %20, i64 0
-  %842 = getelementptr i32, ptr %831, i64 %841
-  %843 = icmp slt i32 %563, 0
-  %844 = select i1 %843, i64 %9, i64 0
-  %845 = getelementptr i32, ptr %830, i64 %844
-  %846 = select i1 %843, i64 %11, i64 0
-  %847 = getelementptr i32, ptr %829, i64 %846
-  br label %848
-848:
-  %849 = phi i64 [ %837, %828 ], [ %803, %802 ]
-  %850 = phi i64 [ %586, %828 ], [ %852, %802 ]
-  %851 = phi i64 [ %838, %828 ], [ %853, %802 ]
-  %852 = add nsw i64 %850, -1
-  %853 = add i64 %851, %602
-  %854 = load i64, ptr %96, align 8
-  br i1 %550, label %604, label %621
-855:
-  %856 = phi i64 [ %650, %640 ], [ %639, %637 ]
-  %857 = icmp eq i64 %856, 0
-  br i1 %857, label %802, label %651
-858:
-  %859 = phi i64 [ %664, %659 ], [ %884, %867 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %860 = icmp slt i64 %859, 0
-  %861 = select i1 %860, i64 %43, i64 0
-  %862 = add i64 %861, %859
-  %863 = mul i64 %862, %44
-  %864 = getelementptr i64, ptr %42, i64 %863
-  %865 = load i64, ptr %864, align 8
-  %866 = icmp eq i64 %865, %548
-  br i1 %866, label %670, label %665
-867:
-  %868 = phi i64 [ %884, %867 ], [ %664, %659 ]
-  %869 = phi i64 [ %870, %867 ], [ 0, %659 ]
-  %870 = add nuw nsw i64 %869, 1
-  %871 = getelementptr i32, ptr %78, i64 %869
-  %872 = load i32, ptr %871, align 4
-  %873 = sext i32 %872 to i64
-  %874 = icmp slt i64 %868, 0
-  %875 = select i1 %874, i64 %46, i64 0
-  %876 = add i64 %875, %868
-  %877 = icmp slt i32 %872, 0
-  %878 = select i1 %877, i64 %47, i64 0
-  %879 = mul i64 %876, %47
-  %880 = getelementptr i32, ptr %45, i64 %879
-  %881 = getelementptr i32, ptr %880, i64 %878
-  %882 = getelementptr i32, ptr %881, i64 %873
-  %883 = load i32, ptr %882, align 4
-  %884 = sext i32 %883 to i64
-  %885 = icmp eq i64 %600, %870
-  br i1 %885, label %858, label %867
-886:
-  %887 = phi i64 [ %740, %743 ], [ %758, %744 ]
-  %888 = icmp sgt i64 %887, -1
-  br i1 %888, label %759, label %770
-889:
-  %890 = phi i64 [ %795, %794 ], [ 0, %779 ]
-  %891 = phi i64 [ %892, %794 ], [ 0, %779 ]
-  %892 = add nuw nsw i64 %891, 1
-  %893 = mul i64 %891, %44
-  %894 = getelementptr i64, ptr %781, i64 %893
-  %895 = load i64, ptr %894, align 8
-  %896 = icmp slt i64 %895, 0
-  %897 = select i1 %896, i64 %43, i64 0
-  %898 = add i64 %897, %895
-  %899 = mul i64 %898, %44
-  %900 = getelementptr i64, ptr %42, i64 %899
-  %901 = getelementptr i8, ptr %900, i64 40
-  %902 = load i64, ptr %901, align 8
-  %903 = getelementptr i8, ptr %900, i64 24
-  %904 = load i64, ptr %903, align 8
-  %905 = mul nsw i64 %904, %561
-  %906 = icmp eq i64 %902, %905
-  br i1 %906, label %782, label %794
-907:
-  ret void
-908:
-  %909 = phi i64 [ -1, %581 ], [ -2, %589 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  store i64 %909, ptr %0, align 8
-  br label %907
-910:
-  %911 = phi i64 [ 0, %801 ], [ %557, %555 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  store i64 %911, ptr %101, align 8
-  tail call fastcc void @1(ptr null)
-  %912 = load i64, ptr %101, align 8
-  %913 = icmp eq i64 %912, 0
-  br i1 %913, label %914, label %1149
-914:
-  %915 = load i64, ptr %90, align 8
-  %916 = icmp slt i64 %915, 1
-  br i1 %916, label %1144, label %1210
-917:
-  %918 = getelementptr i8, ptr %1222, i64 48
-  %919 = load i64, ptr %918, align 8
-  %920 = icmp eq i64 %919, 0
-  br label %921
-921:
-  %922 = phi i1 [ %920, %917 ], [ false, %1210 ]
-  %923 = or i1 %1211, %922
-  %924 = icmp eq i64 %915, %1213
-  br i1 %924, label %925, label %1210
-925:
-  br i1 %923, label %926, label %1144
-926:
-  store i64 0, ptr %57, align 8
-  store i64 0, ptr %58, align 8
-  store i64 0, ptr %59, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %927 = load i64, ptr %2, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %928 = icmp sgt i64 %927, 3
-  %929 = and i64 %927, 2
-  %930 = icmp eq i64 %929, 0
-  %931 = and i64 %927, 1
-  %932 = icmp eq i64 %931, 0
-  br label %1039
-933:
-  %934 = phi i64 [ %935, %933 ], [ 0, %1046 ]
-  %935 = add nuw nsw i64 %934, 1
-  %936 = getelementptr i64, ptr %4, i64 %934
-  %937 = getelementptr i8, ptr %936, i64 16
-  %938 = load i64, ptr %937, align 8
-  %939 = icmp slt i64 %1047, %938
-  br i1 %939, label %940, label %933
-940:
-  %941 = phi i64 [ 0, %1046 ], [ %935, %933 ]
-  %942 = mul i64 %941, %3
-  %943 = getelementptr i64, ptr %2, i64 %942
-  tail call fastcc void @0(ptr null)
-  %944 = getelementptr i64, ptr %4, i64 %941
-  %945 = load i64, ptr %944, align 8
-  %946 = sub nsw i64 %1047, %945
-  store i64 0, ptr %57, align 8
-  call fastcc void @2(ptr %57, ptr readonly %943, ptr readonly %5, i64 %946)
-  %947 = load i64, ptr %57, align 8
-  tail call fastcc void @1(ptr null)
-  br i1 %69, label %948, label %955
-948:
-  %949 = icmp slt i32 %1044, 0
-  %950 = select i1 %949, i64 %38, i64 0
-  %951 = add i64 %950, %1045
-  %952 = mul i64 %951, %39
-  %953 = getelementptr i8, ptr %37, i64 %952
-  tail call fastcc void @0(ptr null)
-  store i64 0, ptr %58, align 8
-  call fastcc void @5(ptr %58, ptr readonly %953, i64 %93, ptr %76, i64 %52, ptr %78, i64 %52)
-  %954 = load i64, ptr %58, align 8
-  tail call fastcc void @1(ptr null)
-  br label %955
-955:
-  %956 = phi i64 [ %954, %948 ], [ %1040, %940 ]
-  %957 = load i64, ptr %94, align 8
-  %958 = shl nsw i64 %957, 3
-  %959 = icmp eq i64 %957, 0
-  br i1 %959, label %1226, label %1059
-960:
-  %961 = load i64, ptr %96, align 8
-  br i1 %928, label %962, label %979
-962:
-  %963 = phi i64 [ %976, %962 ], [ 0, %960 ]
-  %964 = phi i64 [ %975, %962 ], [ 0, %960 ]
-  %965 = shl nsw i64 %963, 3
-  %966 = add nsw i64 %965, %1072
-  %967 = add nsw i64 %965, %961
-  %968 = inttoptr i64 %966 to ptr
-  %969 = load <4 x i64>, ptr %968, align 8
-  %970 = inttoptr i64 %967 to ptr
-  %971 = load <4 x i64>, ptr %970, align 8
-  %972 = icmp ne <4 x i64> %969, %971
-  %973 = bitcast <4 x i1> %972 to i4
-  %974 = zext i4 %973 to i64
-  %975 = or i64 %964, %974
-  %976 = add nuw nsw i64 %963, 4
-  %977 = add nuw nsw i64 %963, 8
-  %978 = icmp sgt i64 %977, %927
-  br i1 %978, label %979, label %962
-979:
-  %980 = phi i64 [ 0, %960 ], [ %976, %962 ]
-  %981 = phi i64 [ 0, %960 ], [ %975, %962 ]
-  br i1 %930, label %995, label %982
-982:
-  %983 = shl nsw i64 %980, 3
-  %984 = add nsw i64 %983, %1072
-  %985 = add nsw i64 %983, %961
-  %986 = inttoptr i64 %984 to ptr
-  %987 = load <2 x i64>, ptr %986, align 8
-  %988 = inttoptr i64 %985 to ptr
-  %989 = load <2 x i64>, ptr %988, align 8
-  %990 = icmp ne <2 x i64> %987, %989
-  %991 = bitcast <2 x i1> %990 to i2
-  %992 = zext i2 %991 to i64
-  %993 = or i64 %981, %992
-  %994 = add nsw i64 %980, 2
-  br label %995
-995:
-  %996 = phi i64 [ %994, %982 ], [ %980, %979 ]
-  %997 = phi i64 [ %993, %982 ], [ %981, %979 ]
-  br i1 %932, label %1081, label %998
-998:
-  %999 = shl i64 %996, 3
-  %1000 = add i64 %999, %1072
-  %1001 = inttoptr i64 %1000 to ptr
-  %1002 = load i64, ptr %1001, align 8
-  %1003 = add i64 %999, %961
-  %1004 = inttoptr i64 %1003 to ptr
-  %1005 = load i64, ptr %1004, align 8
-  %1006 = icmp ne i64 %1002, %1005
-  %1007 = zext i1 %1006 to i64
-  %1008 = or i64 %997, %1007
-  br label %1081
-1009:
-  %1010 = load i64, ptr %98, align 8
-  %1011 = shl nsw i64 %1010, 3
-  %1012 = add nsw i64 %1011, %1072
-  %1013 = load i64, ptr %99, align 8
-  store i64 0, ptr %59, align 8
-  call fastcc void @3(ptr %59, i64 %1012, i64 %1013, ptr %30, i64 %31, i64 %32, ptr %33, i64 %34, i64 %31)
-  %1014 = load i64, ptr %59, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  br i1 %1068, label %1084, label %1094
-1015:
-  %1016 = phi i1 [ %1143, %1137 ], [ %1070, %1081 ], [ %1070, %1069 ]
-  %1017 = icmp samesign ugt i64 %1071, 1
-  br i1 %1017, label %1069, label %1018
-1018:
-  %1019 = select i1 %1016, i32 -1, i32 %29
-  %1020 = icmp slt i32 %1044, 0
-  %1021 = select i1 %1020, i64 %9, i64 0
-  %1022 = getelementptr i32, ptr %8, i64 %1021
-  %1023 = getelementptr i32, ptr %1022, i64 %1045
-  store i32 %1019, ptr %1023, align 4
-  br i1 %1016, label %1037, label %1029
-1024:
-  %1025 = icmp slt i32 %1044, 0
-  %1026 = select i1 %1025, i64 %9, i64 0
-  %1027 = getelementptr i32, ptr %8, i64 %1026
-  %1028 = getelementptr i32, ptr %1027, i64 %1045
-  store i32 %29, ptr %1028, align 4
-  br label %1029
-1029:
-  %1030 = load i64, ptr %103, align 8
-  %1031 = icmp slt i64 %1030, 0
-  %1032 = select i1 %1031, i64 %54, i64 0
-  %1033 = getelementptr i32, ptr %53, i64 %1030
-  %1034 = getelementptr i32, ptr %1033, i64 %1032
-  store i32 %1044, ptr %1034, align 4
-  %1035 = load i64, ptr %103, align 8
-  %1036 = add nsw i64 %1035, 1
-  store i64 %1036, ptr %103, align 8
-  br label %1037
-1037:
-  %1038 = icmp eq i64 %1172, %1042
-  br i1 %1038, label %1227, label %1039
-1039:
-  %1040 = phi i64 [ 0, %926 ], [ %956, %1037 ]
-  %1041 = phi i64 [ 0, %926 ], [ %1042, %1037 ]
-  %1042 = add nuw nsw i64 %1041, 1
-  %1043 = getelementptr i32, ptr %1174, i64 %1041
-  %1044 = load i32, ptr %1043, align 4
-  %1045 = sext i32 %1044 to i64
-  br i1 %86, label %1046, label %1050
-1046:
-  %1047 = phi i64 [ %1058, %1050 ], [ 0, %1039 ]
-  %1048 = load i64, ptr %91, align 8
-  %1049 = icmp slt i64 %1047, %1048
-  br i1 %1049, label %940, label %933
-1050:
-  %1051 = sdiv i64 %1045, %20
-  %1052 = srem i64 %1045, %20
-  %1053 = xor i64 %1052, %20
-  %1054 = icmp slt i64 %1053, 0
-  %1055 = icmp ne i64 %1052, 0
-  %1056 = and i1 %1055, %1054
-  %1057 = sext i1 %1056 to i64
-  %1058 = add nsw i64 %1051, %1057
-  br label %1046
-1059:
-  %1060 = mul nsw i64 %958, %947
-  %1061 = icmp sgt i64 %957, 0
-  %1062 = icmp sgt i64 %947, 0
-  %1063 = icmp slt i64 %1060, 1
-  %1064 = xor i1 %1061, %1063
-  %1065 = select i1 %1064, i1 %1062, i1 false
-  br i1 %1065, label %1066, label %1024
-1066:
-  %1067 = load i64, ptr %95, align 8
-  %1068 = icmp slt i64 %956, 1
-  br label %1069
-1069:
-  %1070 = phi i1 [ false, %1066 ], [ %1016, %1015 ]
-  %1071 = phi i64 [ %947, %1066 ], [ %1073, %1015 ]
-  %1072 = phi i64 [ %1067, %1066 ], [ %1074, %1015 ]
-  %1073 = add nsw i64 %1071, -1
-  %1074 = add i64 %1072, %958
-  %1075 = load i64, ptr %97, align 8
-  %1076 = shl i64 %1075, 3
-  %1077 = add i64 %1076, %1072
-  %1078 = inttoptr i64 %1077 to ptr
-  %1079 = load i64, ptr %1078, align 8
-  %1080 = icmp eq i64 %1079, 2
-  br i1 %1080, label %960, label %1015
-1081:
-  %1082 = phi i64 [ %1008, %998 ], [ %997, %995 ]
-  %1083 = icmp eq i64 %1082, 0
-  br i1 %1083, label %1015, label %1009
-1084:
-  %1085 = phi i64 [ %1014, %1009 ], [ %1111, %1094 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @0(ptr null)
-  %1086 = icmp slt i64 %1085, 0
-  %1087 = select i1 %1086, i64 %43, i64 0
-  %1088 = add i64 %1087, %1085
-  %1089 = mul i64 %1088, %44
-  %1090 = getelementptr i64, ptr %42, i64 %1089
-  %1091 = getelementptr i8, ptr %1090, i64 8
-  %1092 = load i64, ptr %1091, align 8
-  %1093 = icmp eq i64 %1092, %1085
-  br i1 %1093, label %1137, label %1113
-1094:
-  %1095 = phi i64 [ %1111, %1094 ], [ %1014, %1009 ]
-  %1096 = phi i64 [ %1097, %1094 ], [ 0, %1009 ]
-  %1097 = add nuw nsw i64 %1096, 1
-  %1098 = getelementptr i32, ptr %78, i64 %1096
-  %1099 = load i32, ptr %1098, align 4
-  %1100 = sext i32 %1099 to i64
-  %1101 = icmp slt i64 %1095, 0
-  %1102 = select i1 %1101, i64 %46, i64 0
-  %1103 = add i64 %1102, %1095
-  %1104 = icmp slt i32 %1099, 0
-  %1105 = select i1 %1104, i64 %47, i64 0
-  %1106 = mul i64 %1103, %47
-  %1107 = getelementptr i32, ptr %45, i64 %1106
-  %1108 = getelementptr i32, ptr %1107, i64 %1105
-  %1109 = getelementptr i32, ptr %1108, i64 %1100
-  %1110 = load i32, ptr %1109, align 4
-  %1111 = sext i32 %1110 to i64
-  %1112 = icmp eq i64 %956, %1097
-  br i1 %1112, label %1084, label %1094
-1113:
-  %1114 = phi i64 [ %1128, %1113 ], [ %1085, %1084 ]
-  %1115 = icmp slt i64 %1114, 0
-  %1116 = select i1 %1115, i64 %43, i64 0
-  %1117 = add i64 %1116, %1114
-  %1118 = mul i64 %1117, %44
-  %1119 = getelementptr i64, ptr %42, i64 %1118
-  %1120 = getelementptr i8, ptr %1119, i64 8
-  %1121 = load i64, ptr %1120, align 8
-  %1122 = icmp slt i64 %1121, 0
-  %1123 = select i1 %1122, i64 %43, i64 0
-  %1124 = add i64 %1123, %1121
-  %1125 = mul i64 %1124, %44
-  %1126 = getelementptr i64, ptr %42, i64 %1125
-  %1127 = getelementptr i8, ptr %1126, i64 8
-  %1128 = load i64, ptr %1127, align 8
-  store i64 %1128, ptr %1120, align 8
-  %1129 = icmp slt i64 %1128, 0
-  %1130 = select i1 %1129, i64 %43, i64 0
-  %1131 = add i64 %1130, %1128
-  %1132 = mul i64 %1131, %44
-  %1133 = getelementptr i64, ptr %42, i64 %1132
-  %1134 = getelementptr i8, ptr %1133, i64 8
-  %1135 = load i64, ptr %1134, align 8
-  %1136 = icmp eq i64 %1135, %1128
-  br i1 %1136, label %1137, label %1113
-1137:
-  %1138 = phi i64 [ %1089, %1084 ], [ %1132, %1113 ]
-  tail call fastcc void @1(ptr null)
-  %1139 = getelementptr i64, ptr %42, i64 %1138
-  %1140 = getelementptr i8, ptr %1139, i64 48
-  %1141 = load i64, ptr %1140, align 8
-  %1142 = icmp eq i64 %1141, 0
-  %1143 = or i1 %1070, %1142
-  br label %1015
-1144:
-  %1145 = load i64, ptr %102, align 8
-  %1146 = add nsw i64 %1145, 1
-  store i64 %1146, ptr %102, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %1147 = tail call i64 @llvm.smax.i64(i64 %1172, i64 1)
-  br label %1228
-1148:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  store i64 0, ptr %0, align 8
-  br label %907
-1149:
-  tail call fastcc void @1(ptr null)
-  %1150 = icmp sgt i64 %1153, 1
-  br i1 %1150, label %1151, label %1148
-1151:
-  %1152 = phi i64 [ %64, %67 ], [ %1155, %1149 ]
-  %1153 = phi i64 [ %65, %67 ], [ %1154, %1149 ]
-  %1154 = add nsw i64 %1153, -1
-  %1155 = add i64 %1152, 1
-  store i64 %1152, ptr %55, align 8
-  %1156 = icmp slt i64 %1152, -1
-  %1157 = select i1 %1156, i64 %27, i64 0
-  %1158 = getelementptr i64, ptr %26, i64 %1152
-  %1159 = getelementptr i8, ptr %1158, i64 8
-  %1160 = getelementptr i64, ptr %1159, i64 %1157
-  %1161 = load i64, ptr %1160, align 8
-  %1162 = icmp slt i64 %1152, 0
-  %1163 = select i1 %1162, i64 %27, i64 0
-  %1164 = getelementptr i64, ptr %1158, i64 %1163
-  %1165 = load i64, ptr %1164, align 8
-  %1166 = icmp slt i64 %1165, 0
-  %1167 = select i1 %1166, i64 %25, i64 0
-  %1168 = add i64 %1167, %1165
-  %1169 = icmp slt i64 %1168, 0
-  br i1 %1169, label %1176, label %1177
-1170:
-  %1171 = phi i64 [ %25, %1191 ], [ %1189, %1188 ]
-  %1172 = sub i64 %1171, %1182
-  %1173 = tail call i64 @llvm.smax.i64(i64 %1172, i64 0)
-  %1174 = getelementptr i32, ptr %24, i64 %1182
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %1175 = icmp sgt i64 %1172, 0
-  br i1 %1175, label %1192, label %105
-1176:
-  br label %1177
-1177:
-  %1178 = phi i64 [ 0, %1176 ], [ %1168, %1151 ]
-  %1179 = icmp slt i64 %1168, %25
-  br i1 %1179, label %1181, label %1180
-1180:
-  br label %1181
-1181:
-  %1182 = phi i64 [ %25, %1180 ], [ %1178, %1177 ]
-  %1183 = icmp slt i64 %1161, 0
-  %1184 = select i1 %1183, i64 %25, i64 0
-  %1185 = add i64 %1184, %1161
-  %1186 = icmp slt i64 %1185, 0
-  br i1 %1186, label %1187, label %1188
-1187:
-  br label %1188
-1188:
-  %1189 = phi i64 [ 0, %1187 ], [ %1185, %1181 ]
-  %1190 = icmp slt i64 %1185, %25
-  br i1 %1190, label %1170, label %1191
-1191:
-  br label %1170
-1192:
-  %1193 = phi i1 [ %1207, %1192 ], [ false, %1170 ]
-  %1194 = phi i64 [ %1198, %1192 ], [ 0, %1170 ]
-  %1195 = shl i64 %1194, 2
-  %1196 = getelementptr i8, ptr %1174, i64 %1195
-  %1197 = load i32, ptr %1196, align 4
-  %1198 = add nuw nsw i64 %1194, 1
-  %1199 = sext i32 %1197 to i64
-  %1200 = icmp slt i32 %1197, 0
-  %1201 = select i1 %1200, i64 %7, i64 0
-  %1202 = getelementptr i8, ptr %6, i64 %1199
-  %1203 = getelementptr i8, ptr %1202, i64 %1201
-  %1204 = load i8, ptr %1203, align 1
-  %1205 = and i8 %1204, 4
-  %1206 = icmp ne i8 %1205, 0
-  %1207 = or i1 %1193, %1206
-  %1208 = icmp eq i64 %1198, %1172
-  br i1 %1208, label %104, label %1192
-1209:
-  store ptr null, ptr %1, align 8
-  br label %907
-1210:
-  %1211 = phi i1 [ %923, %921 ], [ false, %914 ]
-  %1212 = phi i64 [ %1213, %921 ], [ 0, %914 ]
-  %1213 = add nuw nsw i64 %1212, 1
-  %1214 = mul i64 %1212, %44
-  %1215 = getelementptr i64, ptr %42, i64 %1214
-  %1216 = getelementptr i8, ptr %1215, i64 56
-  %1217 = load i64, ptr %1216, align 8
-  %1218 = icmp slt i64 %1217, 0
-  %1219 = select i1 %1218, i64 %43, i64 0
-  %1220 = add i64 %1219, %1217
-  %1221 = mul i64 %1220, %44
-  %1222 = getelementptr i64, ptr %42, i64 %1221
-  %1223 = getelementptr i8, ptr %1222, i64 32
-  %1224 = load i64, ptr %1223, align 8
-  %1225 = icmp eq i64 %1224, 2
-  br i1 %1225, label %917, label %921
-1226:
-  store ptr null, ptr %1, align 8
-  br label %907
-1227:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %1149
-1228:
-  %1229 = phi i64 [ %1233, %1228 ], [ 0, %1144 ]
-  %1230 = shl i64 %1229, 2
-  %1231 = getelementptr i8, ptr %1174, i64 %1230
-  %1232 = load i32, ptr %1231, align 4
-  %1233 = add nuw nsw i64 %1229, 1
-  %1234 = sext i32 %1232 to i64
-  %1235 = icmp slt i32 %1232, 0
-  %1236 = select i1 %1235, i64 %7, i64 0
-  %1237 = getelementptr i8, ptr %6, i64 %1234
-  %1238 = getelementptr i8, ptr %1237, i64 %1236
-  %1239 = load i8, ptr %1238, align 1
-  %1240 = or i8 %1239, 16
-  store i8 %1240, ptr %1238, align 1
-  %1241 = load i64, ptr %102, align 8
-  %1242 = select i1 %1235, i64 %9, i64 0
-  %1243 = getelementptr i32, ptr %8, i64 %1234
-  %1244 = getelementptr i32, ptr %1243, i64 %1242
-  %1245 = trunc i64 %1241 to i32
-  %1246 = xor i32 %1245, -1
-  store i32 %1246, ptr %1244, align 4
-  %1247 = icmp eq i64 %1233, %1147
-  br i1 %1247, label %1149, label %1228
-}
-define internal fastcc void @5(ptr noalias nonnull writeonly %0, ptr readonly %1, i64 %2, ptr %3, i64 %4, ptr writeonly %5, i64 %6) nounwind {
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %8 = icmp slt i64 %2, 1
-  br i1 %8, label %9, label %55
-9:
-  tail call fastcc void @1(ptr null)
-  %10 = add i64 %2, -1
-  %11 = icmp slt i64 %10, 1
-  br i1 %11, label %53, label %12
-12:
-  %13 = phi i64 [ %51, %50 ], [ 0, %9 ]
-  %14 = phi i64 [ %15, %50 ], [ 1, %9 ]
-  %15 = add nuw i64 %14, 1
-  %16 = getelementptr i32, ptr %3, i64 %14
-  %17 = getelementptr i8, ptr %16, i64 -4
-  %18 = load i32, ptr %17, align 4
-  %19 = load i32, ptr %16, align 4
-  %20 = icmp sgt i32 %18, %19
-  br i1 %20, label %21, label %50
-21:
-  %22 = phi i64 [ %40, %42 ], [ %13, %12 ]
-  %23 = phi i64 [ %29, %42 ], [ %14, %12 ]
-  %24 = icmp slt i64 %23, 0
-  %25 = select i1 %24, i64 %4, i64 0
-  %26 = getelementptr i32, ptr %3, i64 %23
-  %27 = getelementptr i32, ptr %26, i64 %25
-  %28 = load i32, ptr %27, align 4
-  %29 = add nsw i64 %23, -1
-  %30 = icmp sgt i64 %23, 0
-  %31 = select i1 %30, i64 0, i64 %4
-  %32 = getelementptr i32, ptr %3, i64 %29
-  %33 = getelementptr i32, ptr %32, i64 %31
-  %34 = load i32, ptr %33, align 4
-  store i32 %28, ptr %33, align 4
-  store i32 %34, ptr %27, align 4
-  %35 = icmp slt i64 %22, 0
-  %36 = select i1 %35, i64 %6, i64 0
-  %37 = getelementptr i32, ptr %5, i64 %22
-  %38 = getelementptr i32, ptr %37, i64 %36
-  %39 = trunc i64 %29 to i32
-  store i32 %39, ptr %38, align 4
-  %40 = add nsw i64 %22, 1
-  %41 = icmp eq i64 %29, 0
-  br i1 %41, label %50, label %42
-42:
-  %43 = icmp slt i64 %23, 2
-  %44 = select i1 %43, i64 %4, i64 0
-  %45 = getelementptr i8, ptr %26, i64 -8
-  %46 = getelementptr i32, ptr %45, i64 %44
-  %47 = load i32, ptr %46, align 4
-  %48 = load i32, ptr %33, align 4
-  %49 = icmp sgt i32 %47, %48
-  br i1 %49, label %21, label %50
-50:
-  %51 = phi i64 [ %13, %12 ], [ %40, %21 ], [ %40, %42 ]
-  %52 = icmp eq i64 %15, %2
-  br i1 %52, label %53, label %12
-53:
-  %54 = phi i64 [ 0, %9 ], [ %51, %50 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  store i64 %54, ptr %0, align 8
-  ret void
-55:
-  %56 = phi i64 [ %57, %55 ], [ 0, %7 ]
-  %57 = add nuw nsw i64 %56, 1
-  %58 = getelementptr i8, ptr %1, i64 %56
-  %59 = load i8, ptr %58, align 1
-  %60 = getelementptr i32, ptr %3, i64 %56
-  %61 = zext i8 %59 to i32
-  store i32 %61, ptr %60, align 4
-  %62 = icmp eq i64 %2, %57
-  br i1 %62, label %9, label %55
-}
-define internal fastcc void @6(ptr noalias nonnull writeonly %0, ptr readonly %1, i64 %2, ptr %3, i64 %4, ptr writeonly %5, i64 %6) nounwind {
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %8 = icmp slt i64 %2, 1
-  br i1 %8, label %9, label %55
-9:
-  tail call fastcc void @1(ptr null)
-  %10 = add i64 %2, -1
-  %11 = icmp slt i64 %10, 1
-  br i1 %11, label %53, label %12
-12:
-  %13 = phi i64 [ %51, %50 ], [ 0, %9 ]
-  %14 = phi i64 [ %15, %50 ], [ 1, %9 ]
-  %15 = add nuw i64 %14, 1
-  %16 = getelementptr i32, ptr %3, i64 %14
-  %17 = getelementptr i8, ptr %16, i64 -4
-  %18 = load i32, ptr %17, align 4
-  %19 = load i32, ptr %16, align 4
-  %20 = icmp sgt i32 %18, %19
-  br i1 %20, label %21, label %50
-21:
-  %22 = phi i64 [ %40, %42 ], [ %13, %12 ]
-  %23 = phi i64 [ %29, %42 ], [ %14, %12 ]
-  %24 = icmp slt i64 %23, 0
-  %25 = select i1 %24, i64 %4, i64 0
-  %26 = getelementptr i32, ptr %3, i64 %23
-  %27 = getelementptr i32, ptr %26, i64 %25
-  %28 = load i32, ptr %27, align 4
-  %29 = add nsw i64 %23, -1
-  %30 = icmp sgt i64 %23, 0
-  %31 = select i1 %30, i64 0, i64 %4
-  %32 = getelementptr i32, ptr %3, i64 %29
-  %33 = getelementptr i32, ptr %32, i64 %31
-  %34 = load i32, ptr %33, align 4
-  store i32 %28, ptr %33, align 4
-  store i32 %34, ptr %27, align 4
-  %35 = icmp slt i64 %22, 0
-  %36 = select i1 %35, i64 %6, i64 0
-  %37 = getelementptr i32, ptr %5, i64 %22
-  %38 = getelementptr i32, ptr %37, i64 %36
-  %39 = trunc i64 %29 to i32
-  store i32 %39, ptr %38, align 4
-  %40 = add nsw i64 %22, 1
-  %41 = icmp eq i64 %29, 0
-  br i1 %41, label %50, label %42
-42:
-  %43 = icmp slt i64 %23, 2
-  %44 = select i1 %43, i64 %4, i64 0
-  %45 = getelementptr i8, ptr %26, i64 -8
-  %46 = getelementptr i32, ptr %45, i64 %44
-  %47 = load i32, ptr %46, align 4
-  %48 = load i32, ptr %33, align 4
-  %49 = icmp sgt i32 %47, %48
-  br i1 %49, label %21, label %50
-50:
-  %51 = phi i64 [ %13, %12 ], [ %40, %21 ], [ %40, %42 ]
-  %52 = icmp eq i64 %15, %2
-  br i1 %52, label %53, label %12
-53:
-  %54 = phi i64 [ 0, %9 ], [ %51, %50 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  store i64 %54, ptr %0, align 8
-  ret void
-55:
-  %56 = phi i64 [ %57, %55 ], [ 0, %7 ]
-  %57 = add nuw nsw i64 %56, 1
-  %58 = getelementptr i32, ptr %1, i64 %56
-  %59 = load i32, ptr %58, align 4
-  %60 = getelementptr i32, ptr %3, i64 %56
-  store i32 %59, ptr %60, align 4
-  %61 = icmp eq i64 %2, %57
-  br i1 %61, label %9, label %55
-}
-define i64 @sift(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr readonly %5, i64 %6, ptr %7, i64 %8, ptr %9, i64 %10, ptr readonly %11, i64 %12, ptr readonly %13, i64 %14, ptr readonly %15, i64 %16, ptr readonly %17, i64 %18, ptr readonly %19, i64 %20, i64 %21, ptr readonly %22, i64 %23, i64 %24, ptr readonly %25, i64 %26, ptr readonly %27, i64 %28, i64 %29, i64 %30, ptr %31, i64 %32, i64 %33, ptr %34, i64 %35, i64 %36, i64 %37, ptr %38, i64 %39, i64 %40, ptr %41, i64 %42, ptr %43, i64 %44, i64 %45, ptr readonly %46, i64 %47, i64 %48, ptr %49, i64 %50, i64 %51, ptr %52, i64 %53, i64 %54, ptr writeonly %55, i64 %56, ptr %57, i64 %58) nounwind {
-  %60 = alloca i64, align 8
-  %61 = alloca ptr, align 8
-  %62 = trunc i64 %30 to i32
-  call fastcc void @4(ptr %60, ptr %61, ptr %0, i64 %2, ptr %3, ptr %5, ptr %7, i64 %8, ptr %9, i64 %10, ptr %11, i64 %12, ptr %13, i64 %14, ptr %15, i64 %16, ptr %17, i64 %18, ptr %19, i64 %20, i64 %21, ptr %22, i64 %23, i64 %24, ptr %25, i64 %26, ptr %27, i64 %28, i64 %29, i32 %62, ptr %31, i64 %32, i64 %33, ptr %34, i64 %35, i64 %36, i64 %37, ptr %38, i64 %39, i64 %40, ptr %41, i64 %42, ptr %43, i64 %44, i64 %45, ptr %46, i64 %47, i64 %48, ptr %49, i64 %50, i64 %51, ptr %52, i64 %54, ptr %55, i64 %56, ptr %57)
-  %63 = load i64, ptr %60, align 8
-  ret i64 %63
-}
-define noundef i64 @rename_all(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, i64 %5, ptr %6, i64 %7, i64 %8, ptr writeonly %9, i64 %10, i64 %11) nounwind {
-  %13 = alloca i64, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %14 = icmp slt i64 %1, 1
-  br i1 %14, label %59, label %15
-15:
-  %16 = getelementptr i32, ptr %6, i64 %8
-  %17 = shl i64 %8, 3
-  %18 = getelementptr i8, ptr %6, i64 %17
-  %19 = icmp slt i64 %4, 1
-  br label %46
-20:
-  %21 = icmp eq i64 %48, %1
-  br i1 %21, label %59, label %46
-22:
-  %23 = phi i64 [ %57, %56 ], [ %44, %27 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %24 = getelementptr i32, ptr %55, i64 %57
-  %25 = trunc i64 %23 to i32
-  store i32 %25, ptr %24, align 4
-  %26 = icmp eq i64 %4, %58
-  br i1 %26, label %20, label %56
-27:
-  %28 = phi i64 [ %44, %27 ], [ %57, %56 ]
-  %29 = phi i64 [ %30, %27 ], [ 0, %56 ]
-  %30 = add nuw nsw i64 %29, 1
-  %31 = getelementptr i32, ptr %18, i64 %29
-  %32 = load i32, ptr %31, align 4
-  %33 = sext i32 %32 to i64
-  %34 = icmp slt i64 %28, 0
-  %35 = select i1 %34, i64 %4, i64 0
-  %36 = add i64 %35, %28
-  %37 = icmp slt i32 %32, 0
-  %38 = select i1 %37, i64 %5, i64 0
-  %39 = mul i64 %36, %5
-  %40 = getelementptr i32, ptr %3, i64 %39
-  %41 = getelementptr i32, ptr %40, i64 %38
-  %42 = getelementptr i32, ptr %41, i64 %33
-  %43 = load i32, ptr %42, align 4
-  %44 = sext i32 %43 to i64
-  %45 = icmp eq i64 %51, %30
-  br i1 %45, label %22, label %27
-46:
-  %47 = phi i64 [ 0, %15 ], [ %48, %20 ]
-  %48 = add nuw nsw i64 %47, 1
-  %49 = mul i64 %47, %2
-  %50 = getelementptr i32, ptr %0, i64 %49
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  store i64 0, ptr %13, align 8
-  call fastcc void @6(ptr %13, ptr readonly %50, i64 %2, ptr %16, i64 %8, ptr %18, i64 %8)
-  %51 = load i64, ptr %13, align 8
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br i1 %19, label %20, label %52
-52:
-  %53 = icmp slt i64 %51, 1
-  %54 = mul i64 %47, %11
-  %55 = getelementptr i32, ptr %9, i64 %54
-  br label %56
-56:
-  %57 = phi i64 [ 0, %52 ], [ %58, %22 ]
-  %58 = add nuw nsw i64 %57, 1
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  br i1 %53, label %22, label %27
-59:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  ret i64 0
-}
-define i64 @nearest(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr readonly %9, i64 %10, ptr readonly %11, i64 %12, ptr readonly %13, i64 %14, ptr %15, i64 %16, ptr %17, i64 %18, ptr writeonly %19, i64 %20) nounwind {
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %22 = icmp sgt i64 %14, 0
-  br i1 %22, label %23, label %242
-23:
-  %24 = icmp eq i64 %8, 0
-  %25 = icmp ne i64 %8, -1
-  %26 = icmp eq i64 %8, 1
-  br label %27
-27:
-  %28 = phi i64 [ %111, %110 ], [ 0, %23 ]
-  %29 = phi i64 [ %112, %110 ], [ 0, %23 ]
-  %30 = phi i64 [ %62, %110 ], [ 0, %23 ]
-  %31 = phi i64 [ %114, %110 ], [ 0, %23 ]
-  %32 = phi i64 [ %113, %110 ], [ 0, %23 ]
-  %33 = icmp slt i64 %31, %14
-  br i1 %33, label %34, label %60
-34:
-  %35 = getelementptr i64, ptr %13, i64 %31
-  %36 = load i64, ptr %35, align 8
-  %37 = sub i64 %36, %30
-  %38 = mul i64 %37, %8
-  %39 = icmp slt i64 %38, 1
-  br i1 %39, label %60, label %40
-40:
-  %41 = mul nsw i64 %30, %8
-  br label %118
-42:
-  %43 = select i1 %135, i64 %16, i64 0
-  %44 = getelementptr i32, ptr %15, i64 %134
-  %45 = getelementptr i32, ptr %44, i64 %43
-  %46 = load i32, ptr %45, align 4
-  %47 = icmp eq i32 %46, 0
-  br i1 %47, label %48, label %55
-48:
-  store i32 -1, ptr %45, align 4
-  %49 = icmp slt i64 %119, 0
-  %50 = select i1 %49, i64 %18, i64 0
-  %51 = getelementptr i32, ptr %17, i64 %119
-  %52 = getelementptr i32, ptr %51, i64 %50
-  %53 = trunc i64 %134 to i32
-  store i32 %53, ptr %52, align 4
-  %54 = add nsw i64 %119, 1
-  br label %55
-55:
-  %56 = phi i64 [ %119, %42 ], [ %54, %48 ], [ %119, %131 ]
-  %57 = icmp samesign ugt i64 %120, 1
-  br i1 %57, label %118, label %58
-58:
-  %59 = load i64, ptr %35, align 8
-  br label %60
-60:
-  %61 = phi i64 [ %29, %27 ], [ %29, %34 ], [ %56, %58 ]
-  %62 = phi i64 [ %30, %27 ], [ %36, %34 ], [ %59, %58 ]
-  %63 = icmp slt i64 %28, %61
-  br i1 %63, label %64, label %110
-64:
-  %65 = phi i64 [ %74, %107 ], [ %28, %60 ]
-  %66 = phi i64 [ %108, %107 ], [ %61, %60 ]
-  %67 = phi i64 [ %90, %107 ], [ %32, %60 ]
-  %68 = icmp slt i64 %65, 0
-  %69 = select i1 %68, i64 %18, i64 0
-  %70 = getelementptr i32, ptr %17, i64 %65
-  %71 = getelementptr i32, ptr %70, i64 %69
-  %72 = load i32, ptr %71, align 4
-  %73 = sext i32 %72 to i64
-  %74 = add i64 %65, 1
-  %75 = icmp slt i32 %72, 0
-  %76 = select i1 %75, i64 %10, i64 0
-  %77 = getelementptr i8, ptr %9, i64 %76
-  %78 = getelementptr i8, ptr %77, i64 %73
-  %79 = load i8, ptr %78, align 1
-  %80 = and i8 %79, 24
-  %81 = icmp eq i8 %80, 0
-  br i1 %81, label %89, label %82
-82:
-  %83 = icmp slt i64 %67, 0
-  %84 = select i1 %83, i64 %20, i64 0
-  %85 = getelementptr i64, ptr %19, i64 %67
-  %86 = getelementptr i64, ptr %85, i64 %84
-  store i64 %73, ptr %86, align 8
-  %87 = add nsw i64 %67, 1
-  %88 = icmp eq i64 %87, %20
-  br i1 %88, label %242, label %89
-89:
-  %90 = phi i64 [ %87, %82 ], [ %67, %64 ]
-  br i1 %24, label %183, label %161
+  %53 = getelementptr i8, ptr %33, i64 360
+  %54 = getelementptr i8, ptr %33, i64 80
+  %55 = getelementptr i8, ptr %5, i64 8
+  %56 = getelementptr i8, ptr %5, i64 40
+  %57 = getelementptr i8, ptr %5, i64 16
+  %58 = getelementptr i8, ptr %5, i64 24
+  %59 = getelementptr i8, ptr %5, i64 32
+  %60 = icmp eq i64 %40, 0
+  %61 = icmp sgt i64 %40, 0
+  %62 = icmp sgt i64 %38, 3
+  %63 = and i64 %38, 2
+  %64 = icmp eq i64 %63, 0
+  %65 = and i64 %38, 1
+  %66 = icmp eq i64 %65, 0
+  %67 = getelementptr i8, ptr %5, i64 56
+  %68 = getelementptr i8, ptr %5, i64 64
+  %69 = getelementptr i8, ptr %5, i64 72
+  %70 = getelementptr i8, ptr %26, i64 8
+  %71 = add nsw i64 %20, -1
+  %72 = getelementptr i8, ptr %5, i64 104
+  %73 = getelementptr i8, ptr %5, i64 112
+  %74 = getelementptr i8, ptr %5, i64 88
+  %75 = getelementptr i8, ptr %5, i64 96
+  %76 = getelementptr i8, ptr %33, i64 40
+  %77 = getelementptr i8, ptr %26, i64 16
+  %78 = icmp slt i64 %23, 1
+  %79 = add nsw i64 %25, -1
+  %80 = add nsw i64 %38, -1
+  %81 = icmp slt i64 %38, 2
+  %82 = and i64 %80, -9223372036854775807
+  %83 = icmp eq i64 %82, 1
+  %84 = lshr i64 %80, 1
+  %85 = zext i1 %83 to i64
+  %86 = add nuw nsw i64 %84, %85
+  %87 = shl i64 %80, 3
+  %88 = getelementptr i8, ptr %5, i64 80
+  %89 = icmp eq i64 %86, 0
+  %90 = select i1 %81, i1 true, i1 %89
+  br label %91
 91:
-  %92 = getelementptr i8, ptr %9, i64 %240
-  %93 = load i8, ptr %92, align 1
-  %94 = and i8 %93, 1
-  %95 = icmp eq i8 %94, 0
-  br i1 %95, label %104, label %96
-96:
-  %97 = getelementptr i32, ptr %15, i64 %240
-  %98 = load i32, ptr %97, align 4
-  %99 = icmp eq i32 %98, 0
-  br i1 %99, label %100, label %104
+  %92 = phi i64 [ %713, %919 ], [ %45, %52 ]
+  %93 = icmp slt i64 %92, 0
+  %94 = select i1 %93, i64 %9, i64 0
+  %95 = getelementptr i64, ptr %8, i64 %92
+  %96 = getelementptr i64, ptr %95, i64 %94
+  %97 = load i64, ptr %96, align 8
+  store i64 %92, ptr %26, align 8
+  %98 = load i64, ptr %49, align 8
+  %99 = icmp slt i64 %92, %98
+  br i1 %99, label %100, label %712
 100:
-  store i32 %194, ptr %97, align 4
-  %101 = getelementptr i32, ptr %17, i64 %196
-  %102 = trunc i64 %240 to i32
-  store i32 %102, ptr %101, align 4
-  %103 = add nuw nsw i64 %196, 1
-  br label %104
-104:
-  %105 = phi i64 [ %196, %96 ], [ %103, %100 ], [ %196, %91 ], [ %196, %239 ]
-  %106 = icmp samesign ugt i64 %197, 1
-  br i1 %106, label %195, label %107
-107:
-  %108 = phi i64 [ %66, %183 ], [ %105, %104 ]
-  %109 = icmp eq i64 %74, %61
-  br i1 %109, label %110, label %64
-110:
-  %111 = phi i64 [ %28, %60 ], [ %61, %107 ]
-  %112 = phi i64 [ %61, %60 ], [ %108, %107 ]
-  %113 = phi i64 [ %32, %60 ], [ %90, %107 ]
-  %114 = add nuw nsw i64 %31, 1
-  %115 = icmp slt i64 %114, %14
-  %116 = icmp slt i64 %111, %112
-  %117 = select i1 %115, i1 true, i1 %116
-  br i1 %117, label %27, label %242
-118:
-  %119 = phi i64 [ %56, %55 ], [ %29, %40 ]
-  %120 = phi i64 [ %122, %55 ], [ %38, %40 ]
-  %121 = phi i64 [ %123, %55 ], [ %41, %40 ]
-  %122 = add nsw i64 %120, -1
-  %123 = add i64 %121, 1
-  br i1 %24, label %131, label %124
-124:
-  %125 = icmp ne i64 %121, -9223372036854775808
-  %126 = or i1 %25, %125
-  br i1 %126, label %142, label %127
-127:
-  %128 = load i32, ptr %11, align 4
-  %129 = sext i32 %128 to i64
-  %130 = sub nsw i64 0, %129
-  br label %131
-131:
-  %132 = phi i64 [ %130, %127 ], [ %158, %142 ], [ 0, %118 ]
-  %133 = phi i64 [ 0, %127 ], [ %160, %142 ], [ 0, %118 ]
-  %134 = add nsw i64 %133, %132
-  %135 = icmp slt i64 %134, 0
-  %136 = select i1 %135, i64 %10, i64 0
-  %137 = getelementptr i8, ptr %9, i64 %134
-  %138 = getelementptr i8, ptr %137, i64 %136
-  %139 = load i8, ptr %138, align 1
-  %140 = and i8 %139, 3
-  %141 = icmp eq i8 %140, 3
-  br i1 %141, label %42, label %55
-142:
-  %143 = sdiv i64 %121, %8
-  %144 = srem i64 %121, %8
-  %145 = xor i64 %144, %8
-  %146 = icmp slt i64 %145, 0
-  %147 = icmp ne i64 %144, 0
-  %148 = and i1 %147, %146
-  %149 = sext i1 %148 to i64
-  %150 = add i64 %143, %149
-  %151 = freeze i64 %150
-  %152 = icmp slt i64 %151, 0
-  %153 = select i1 %152, i64 %12, i64 0
-  %154 = getelementptr i32, ptr %11, i64 %151
-  %155 = getelementptr i32, ptr %154, i64 %153
-  %156 = load i32, ptr %155, align 4
-  %157 = sext i32 %156 to i64
-  %158 = mul nsw i64 %8, %157
-  %159 = select i1 %148, i64 %8, i64 0
-  %160 = add i64 %159, %144
-  br label %131
-161:
-  %162 = sdiv i64 %73, %8
-  %163 = srem i64 %73, %8
-  %164 = xor i64 %163, %8
-  %165 = icmp slt i64 %164, 0
-  %166 = icmp ne i64 %163, 0
-  %167 = and i1 %166, %165
-  %168 = sext i1 %167 to i64
-  %169 = add nsw i64 %162, %168
-  %170 = freeze i64 %169
-  %171 = icmp slt i64 %170, 0
-  %172 = select i1 %171, i64 %1, i64 0
-  %173 = getelementptr i64, ptr %0, i64 %170
-  %174 = getelementptr i64, ptr %173, i64 %172
-  %175 = icmp sgt i64 %164, -1
-  %176 = icmp eq i64 %163, 0
-  %177 = or i1 %176, %175
-  %178 = zext i1 %177 to i64
-  %179 = add nsw i64 %162, %178
-  %180 = freeze i64 %179
-  %181 = icmp slt i64 %180, 0
-  %182 = select i1 %181, i64 %1, i64 0
-  br label %183
-183:
-  %184 = phi i64 [ %180, %161 ], [ 1, %89 ]
-  %185 = phi ptr [ %174, %161 ], [ %0, %89 ]
-  %186 = phi i64 [ %182, %161 ], [ 0, %89 ]
-  %187 = load i64, ptr %185, align 8
-  %188 = getelementptr i64, ptr %0, i64 %184
-  %189 = getelementptr i64, ptr %188, i64 %186
-  %190 = load i64, ptr %189, align 8
-  %191 = sub i64 %190, %187
-  %192 = icmp slt i64 %191, 1
-  br i1 %192, label %107, label %193
-193:
-  %194 = add i32 %72, 1
-  br label %195
-195:
-  %196 = phi i64 [ %66, %193 ], [ %105, %104 ]
-  %197 = phi i64 [ %191, %193 ], [ %199, %104 ]
-  %198 = phi i64 [ %187, %193 ], [ %200, %104 ]
-  %199 = add nsw i64 %197, -1
-  %200 = add i64 %198, 1
-  br i1 %24, label %201, label %231
-201:
-  %202 = phi i64 [ %238, %231 ], [ 0, %195 ]
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %203 = icmp slt i64 %198, 0
-  %204 = select i1 %203, i64 %3, i64 0
-  %205 = getelementptr i32, ptr %2, i64 %198
-  %206 = getelementptr i32, ptr %205, i64 %204
-  %207 = load i32, ptr %206, align 4
-  %208 = sext i32 %207 to i64
-  %209 = icmp slt i32 %207, 0
-  %210 = select i1 %26, i1 true, i1 %209
-  br i1 %210, label %211, label %212
-211:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %239
-212:
-  %213 = mul nsw i64 %8, %208
-  %214 = select i1 %203, i64 %5, i64 0
-  %215 = getelementptr i32, ptr %4, i64 %198
-  %216 = getelementptr i32, ptr %215, i64 %214
-  %217 = load i32, ptr %216, align 4
-  tail call fastcc void @1(ptr null)
-  %218 = sext i32 %217 to i64
-  %219 = icmp slt i32 %217, 0
-  %220 = select i1 %219, i64 %7, i64 0
-  %221 = add i64 %220, %218
-  %222 = icmp slt i64 %202, 0
-  %223 = select i1 %222, i64 %8, i64 0
-  %224 = mul i64 %221, %8
-  %225 = getelementptr i32, ptr %6, i64 %224
-  %226 = getelementptr i32, ptr %225, i64 %202
-  %227 = getelementptr i32, ptr %226, i64 %223
-  %228 = load i32, ptr %227, align 4
-  tail call fastcc void @1(ptr null)
-  %229 = sext i32 %228 to i64
-  %230 = add nsw i64 %213, %229
-  br label %239
-231:
-  %232 = srem i64 %73, %8
-  %233 = xor i64 %232, %8
-  %234 = icmp slt i64 %233, 0
-  %235 = icmp ne i64 %232, 0
-  %236 = and i1 %235, %234
-  %237 = select i1 %236, i64 %8, i64 0
-  %238 = add i64 %237, %232
-  br label %201
-239:
-  %240 = phi i64 [ %208, %211 ], [ %230, %212 ]
-  %241 = icmp sgt i64 %240, -1
-  br i1 %241, label %91, label %104
-242:
-  %243 = phi i64 [ %20, %82 ], [ 0, %21 ], [ %113, %110 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  ret i64 %243
+  %101 = phi i64 [ %703, %696 ], [ %92, %91 ]
+  %102 = phi i64 [ %697, %696 ], [ %97, %91 ]
+  %103 = phi i64 [ %179, %696 ], [ 0, %91 ]
+  %104 = load i64, ptr %53, align 8
+  %105 = inttoptr i64 %104 to ptr
+  %106 = load i64, ptr %105, align 8
+  %107 = icmp eq i64 %106, 0
+  br i1 %107, label %108, label %950
+108:
+  %109 = sub nsw i64 %101, %37
+  %110 = load i64, ptr %54, align 8
+  %111 = load i64, ptr %33, align 8
+  %112 = shl i64 %109, 3
+  %113 = mul i64 %112, %111
+  %114 = add nsw i64 %113, %110
+  %115 = load i64, ptr %55, align 8
+  %116 = icmp sgt i64 %111, 3
+  br i1 %116, label %117, label %128
+117:
+  %118 = phi i64 [ %125, %117 ], [ 0, %108 ]
+  %119 = shl nsw i64 %118, 3
+  %120 = add nsw i64 %119, %114
+  %121 = add nsw i64 %119, %115
+  %122 = inttoptr i64 %121 to ptr
+  %123 = inttoptr i64 %120 to ptr
+  %124 = load <4 x i64>, ptr %123, align 8
+  store <4 x i64> %124, ptr %122, align 8
+  %125 = add nuw nsw i64 %118, 4
+  %126 = add nuw nsw i64 %118, 8
+  %127 = icmp sgt i64 %126, %111
+  br i1 %127, label %128, label %117
+128:
+  %129 = phi i64 [ 0, %108 ], [ %125, %117 ]
+  %130 = and i64 %111, 2
+  %131 = icmp eq i64 %130, 0
+  br i1 %131, label %140, label %132
+132:
+  %133 = shl nsw i64 %129, 3
+  %134 = add nsw i64 %133, %114
+  %135 = add nsw i64 %133, %115
+  %136 = inttoptr i64 %135 to ptr
+  %137 = inttoptr i64 %134 to ptr
+  %138 = load <2 x i64>, ptr %137, align 8
+  store <2 x i64> %138, ptr %136, align 8
+  %139 = add nsw i64 %129, 2
+  br label %140
+140:
+  %141 = phi i64 [ %139, %132 ], [ %129, %128 ]
+  %142 = and i64 %111, 1
+  %143 = icmp eq i64 %142, 0
+  br i1 %143, label %151, label %144
+144:
+  %145 = shl i64 %141, 3
+  %146 = add i64 %145, %114
+  %147 = inttoptr i64 %146 to ptr
+  %148 = load i64, ptr %147, align 8
+  %149 = add i64 %145, %115
+  %150 = inttoptr i64 %149 to ptr
+  store i64 %148, ptr %150, align 8
+  br label %151
+151:
+  %152 = load i64, ptr %56, align 8
+  %153 = add i64 %152, 8
+  %154 = inttoptr i64 %153 to ptr
+  store i64 0, ptr %154, align 8
+  %155 = load i64, ptr %5, align 8
+  %156 = load i64, ptr %55, align 8
+  %157 = load i64, ptr %57, align 8
+  %158 = load i64, ptr %39, align 8
+  %159 = shl i64 %103, 3
+  %160 = mul i64 %159, %158
+  %161 = add nsw i64 %160, %157
+  %162 = load i64, ptr %58, align 8
+  %163 = sub nsw i64 %162, %103
+  %164 = load i64, ptr %59, align 8
+  %165 = load i64, ptr %56, align 8
+  %166 = inttoptr i64 %155 to ptr
+  %167 = tail call i64 %166(i64 %156, i64 %161, i64 %163, i64 %164, i64 %165)
+  %168 = load i64, ptr %58, align 8
+  %169 = sub nsw i64 %168, %103
+  %170 = icmp sgt i64 %167, %169
+  br i1 %170, label %171, label %175
+171:
+  %172 = icmp eq i64 %103, 0
+  br i1 %172, label %173, label %712
+173:
+  %174 = getelementptr i8, ptr %26, i64 24
+  store i64 %167, ptr %174, align 8
+  br label %950
+175:
+  %176 = load i64, ptr %57, align 8
+  %177 = mul nsw i64 %103, %41
+  %178 = add nsw i64 %176, %177
+  %179 = add nsw i64 %167, %103
+  %180 = mul i64 %167, %41
+  %181 = icmp sgt i64 %180, 0
+  br i1 %60, label %950, label %928
+182:
+  %183 = phi i64 [ %195, %182 ], [ 0, %939 ]
+  %184 = phi i64 [ %196, %182 ], [ 0, %939 ]
+  %185 = shl nsw i64 %184, 3
+  %186 = add nsw i64 %185, %942
+  %187 = add nsw i64 %185, %946
+  %188 = inttoptr i64 %186 to ptr
+  %189 = load <4 x i64>, ptr %188, align 8
+  %190 = inttoptr i64 %187 to ptr
+  %191 = load <4 x i64>, ptr %190, align 8
+  %192 = icmp ne <4 x i64> %189, %191
+  %193 = bitcast <4 x i1> %192 to i4
+  %194 = zext i4 %193 to i64
+  %195 = or i64 %183, %194
+  %196 = add nuw nsw i64 %184, 4
+  %197 = add nuw nsw i64 %184, 8
+  %198 = icmp sgt i64 %197, %38
+  br i1 %198, label %199, label %182
+199:
+  %200 = phi i64 [ 0, %939 ], [ %195, %182 ]
+  %201 = phi i64 [ 0, %939 ], [ %196, %182 ]
+  br i1 %64, label %215, label %202
+202:
+  %203 = shl nsw i64 %201, 3
+  %204 = add nsw i64 %203, %942
+  %205 = add nsw i64 %203, %946
+  %206 = inttoptr i64 %204 to ptr
+  %207 = load <2 x i64>, ptr %206, align 8
+  %208 = inttoptr i64 %205 to ptr
+  %209 = load <2 x i64>, ptr %208, align 8
+  %210 = icmp ne <2 x i64> %207, %209
+  %211 = bitcast <2 x i1> %210 to i2
+  %212 = zext i2 %211 to i64
+  %213 = or i64 %200, %212
+  %214 = add nsw i64 %201, 2
+  br label %215
+215:
+  %216 = phi i64 [ %213, %202 ], [ %200, %199 ]
+  %217 = phi i64 [ %214, %202 ], [ %201, %199 ]
+  br i1 %66, label %947, label %218
+218:
+  %219 = shl i64 %217, 3
+  %220 = add i64 %219, %942
+  %221 = inttoptr i64 %220 to ptr
+  %222 = load i64, ptr %221, align 8
+  %223 = add i64 %219, %946
+  %224 = inttoptr i64 %223 to ptr
+  %225 = load i64, ptr %224, align 8
+  %226 = icmp ne i64 %222, %225
+  %227 = zext i1 %226 to i64
+  %228 = or i64 %216, %227
+  br label %947
+229:
+  %230 = load i64, ptr %67, align 8
+  %231 = shl i64 %230, 3
+  %232 = add i64 %231, %942
+  %233 = inttoptr i64 %232 to ptr
+  %234 = load i64, ptr %233, align 8
+  %235 = icmp eq i64 %234, 0
+  br i1 %235, label %341, label %236
+236:
+  %237 = load i64, ptr %68, align 8
+  %238 = load i64, ptr %69, align 8
+  %239 = load i64, ptr %70, align 8
+  %240 = icmp slt i64 %238, 1
+  br i1 %240, label %246, label %296
+241:
+  %242 = and i64 %308, %71
+  %243 = freeze i64 %242
+  %244 = icmp slt i64 %243, 0
+  %245 = select i1 %244, i64 %20, i64 0
+  br label %246
+246:
+  %247 = phi i64 [ 0, %236 ], [ %243, %241 ]
+  %248 = phi i64 [ 0, %236 ], [ %245, %241 ]
+  %249 = getelementptr i64, ptr %19, i64 %247
+  %250 = getelementptr i64, ptr %249, i64 %248
+  %251 = load i64, ptr %250, align 8
+  %252 = icmp eq i64 %251, 0
+  br i1 %252, label %277, label %253
+253:
+  %254 = phi i64 [ %270, %268 ], [ %247, %246 ]
+  %255 = icmp slt i64 %254, 0
+  %256 = select i1 %255, i64 %20, i64 0
+  %257 = getelementptr i64, ptr %19, i64 %254
+  %258 = getelementptr i64, ptr %257, i64 %256
+  %259 = load i64, ptr %258, align 8
+  %260 = add nsw i64 %259, -1
+  br i1 %240, label %334, label %261
+261:
+  %262 = icmp sgt i64 %259, 0
+  %263 = select i1 %262, i64 0, i64 %17
+  %264 = add i64 %263, %260
+  %265 = mul i64 %264, %18
+  %266 = getelementptr i64, ptr %16, i64 %265
+  br label %310
+267:
+  br i1 %322, label %334, label %268
+268:
+  %269 = add nsw i64 %254, 1
+  %270 = and i64 %269, %71
+  %271 = icmp slt i64 %270, 0
+  %272 = select i1 %271, i64 %20, i64 0
+  %273 = getelementptr i64, ptr %19, i64 %270
+  %274 = getelementptr i64, ptr %273, i64 %272
+  %275 = load i64, ptr %274, align 8
+  %276 = icmp eq i64 %275, 0
+  br i1 %276, label %279, label %253
+277:
+  %278 = icmp eq i64 %239, %17
+  br i1 %278, label %950, label %281
+279:
+  %280 = icmp eq i64 %239, %17
+  br i1 %280, label %950, label %282
+281:
+  br i1 %240, label %289, label %282
+282:
+  %283 = phi i64 [ %247, %281 ], [ %270, %279 ]
+  %284 = icmp slt i64 %239, 0
+  %285 = select i1 %284, i64 %17, i64 0
+  %286 = add i64 %285, %239
+  %287 = mul i64 %286, %18
+  %288 = getelementptr i64, ptr %16, i64 %287
+  br label %324
+289:
+  %290 = phi i64 [ %247, %281 ], [ %283, %324 ]
+  %291 = add nsw i64 %239, 1
+  %292 = icmp slt i64 %290, 0
+  %293 = select i1 %292, i64 %20, i64 0
+  %294 = getelementptr i64, ptr %19, i64 %290
+  %295 = getelementptr i64, ptr %294, i64 %293
+  store i64 %291, ptr %295, align 8
+  br label %334
+296:
+  %297 = phi i64 [ %308, %296 ], [ 0, %236 ]
+  %298 = phi i64 [ %299, %296 ], [ 0, %236 ]
+  %299 = add nuw nsw i64 %298, 1
+  %300 = add i64 %298, %237
+  %301 = shl i64 %300, 3
+  %302 = add i64 %301, %942
+  %303 = inttoptr i64 %302 to ptr
+  %304 = load i64, ptr %303, align 8
+  %305 = xor i64 %304, %297
+  %306 = mul i64 %305, -7046029254386353131
+  %307 = lshr i64 %306, 29
+  %308 = xor i64 %307, %306
+  %309 = icmp eq i64 %238, %299
+  br i1 %309, label %241, label %296
+310:
+  %311 = phi i1 [ true, %261 ], [ %322, %310 ]
+  %312 = phi i64 [ 0, %261 ], [ %313, %310 ]
+  %313 = add nuw nsw i64 %312, 1
+  %314 = getelementptr i64, ptr %266, i64 %312
+  %315 = load i64, ptr %314, align 8
+  %316 = add i64 %312, %237
+  %317 = shl i64 %316, 3
+  %318 = add i64 %317, %942
+  %319 = inttoptr i64 %318 to ptr
+  %320 = load i64, ptr %319, align 8
+  %321 = icmp eq i64 %315, %320
+  %322 = and i1 %311, %321
+  %323 = icmp eq i64 %238, %313
+  br i1 %323, label %267, label %310
+324:
+  %325 = phi i64 [ 0, %282 ], [ %326, %324 ]
+  %326 = add nuw nsw i64 %325, 1
+  %327 = add i64 %325, %237
+  %328 = shl i64 %327, 3
+  %329 = add i64 %328, %942
+  %330 = inttoptr i64 %329 to ptr
+  %331 = load i64, ptr %330, align 8
+  %332 = getelementptr i64, ptr %288, i64 %325
+  store i64 %331, ptr %332, align 8
+  %333 = icmp eq i64 %238, %326
+  br i1 %333, label %289, label %324
+334:
+  %335 = phi i64 [ %239, %289 ], [ %260, %253 ], [ %260, %267 ]
+  %336 = icmp slt i64 %335, 0
+  br i1 %336, label %950, label %337
+337:
+  %338 = load i64, ptr %70, align 8
+  %339 = add nuw nsw i64 %335, 1
+  %340 = tail call i64 @llvm.smax.i64(i64 %339, i64 %338)
+  store i64 %340, ptr %70, align 8
+  br label %341
+341:
+  %342 = phi i1 [ false, %337 ], [ %940, %229 ]
+  br i1 %44, label %624, label %343
+343:
+  %344 = sub nsw i64 %941, %97
+  %345 = load i64, ptr %33, align 8
+  %346 = load i64, ptr %72, align 8
+  %347 = add nsw i64 %345, -1
+  %348 = icmp slt i64 %345, 2
+  br i1 %348, label %349, label %382
+349:
+  %350 = phi i64 [ -7046029254386353131, %382 ], [ -7046029254386353131, %343 ], [ %411, %391 ]
+  %351 = and i64 %345, 1
+  %352 = icmp eq i64 %351, 0
+  br i1 %352, label %359, label %353
+353:
+  %354 = shl i64 %347, 3
+  %355 = add i64 %354, %942
+  %356 = inttoptr i64 %355 to ptr
+  %357 = load i64, ptr %356, align 8
+  %358 = xor i64 %357, %350
+  br label %359
+359:
+  %360 = phi i64 [ %358, %353 ], [ %350, %349 ]
+  %361 = lshr i64 %360, 32
+  %362 = xor i64 %361, %360
+  %363 = mul i64 %362, -2960836687051489901
+  %364 = lshr i64 %363, 32
+  %365 = xor i64 %364, %363
+  %366 = mul i64 %365, -2960836687051489901
+  %367 = lshr i64 %366, 32
+  %368 = xor i64 %367, %366
+  %369 = or i64 %368, 4294967296
+  %370 = load i64, ptr %73, align 8
+  %371 = and i64 %369, %370
+  %372 = shl i64 %345, 3
+  %373 = add i64 %372, 8
+  %374 = mul i64 %371, %373
+  %375 = add nsw i64 %374, %346
+  %376 = add i64 %375, %372
+  %377 = inttoptr i64 %376 to ptr
+  %378 = load i64, ptr %377, align 8
+  %379 = icmp slt i64 %378, 1
+  %380 = icmp sgt i64 %378, %941
+  %381 = select i1 %379, i1 true, i1 %380
+  br i1 %381, label %470, label %413
+382:
+  %383 = and i64 %347, -9223372036854775807
+  %384 = icmp eq i64 %383, 1
+  %385 = lshr i64 %347, 1
+  %386 = zext i1 %384 to i64
+  %387 = add nuw nsw i64 %385, %386
+  %388 = icmp eq i64 %387, 0
+  br i1 %388, label %349, label %389
+389:
+  %390 = add i64 %942, 8
+  br label %391
+391:
+  %392 = phi i64 [ -7046029254386353131, %389 ], [ %411, %391 ]
+  %393 = phi i64 [ 0, %389 ], [ %396, %391 ]
+  %394 = phi i64 [ %387, %389 ], [ %395, %391 ]
+  %395 = add nsw i64 %394, -1
+  %396 = add nuw i64 %393, 2
+  %397 = shl i64 %393, 3
+  %398 = add i64 %397, %942
+  %399 = inttoptr i64 %398 to ptr
+  %400 = load i64, ptr %399, align 8
+  %401 = xor i64 %400, -2960836687051489901
+  %402 = add i64 %390, %397
+  %403 = inttoptr i64 %402 to ptr
+  %404 = load i64, ptr %403, align 8
+  %405 = xor i64 %404, %392
+  %406 = zext i64 %401 to i128
+  %407 = zext i64 %405 to i128
+  %408 = mul nuw i128 %407, %406
+  %409 = lshr i128 %408, 64
+  %410 = xor i128 %409, %408
+  %411 = trunc i128 %410 to i64
+  %412 = icmp samesign ugt i64 %394, 1
+  br i1 %412, label %391, label %349
+413:
+  %414 = icmp sgt i64 %345, 3
+  br i1 %414, label %415, label %432
+415:
+  %416 = phi i64 [ %428, %415 ], [ 0, %413 ]
+  %417 = phi i64 [ %429, %415 ], [ 0, %413 ]
+  %418 = shl nsw i64 %417, 3
+  %419 = add nsw i64 %418, %942
+  %420 = add nsw i64 %418, %375
+  %421 = inttoptr i64 %419 to ptr
+  %422 = load <4 x i64>, ptr %421, align 8
+  %423 = inttoptr i64 %420 to ptr
+  %424 = load <4 x i64>, ptr %423, align 8
+  %425 = icmp ne <4 x i64> %422, %424
+  %426 = bitcast <4 x i1> %425 to i4
+  %427 = zext i4 %426 to i64
+  %428 = or i64 %416, %427
+  %429 = add nuw nsw i64 %417, 4
+  %430 = add nuw nsw i64 %417, 8
+  %431 = icmp sgt i64 %430, %345
+  br i1 %431, label %432, label %415
+432:
+  %433 = phi i64 [ 0, %413 ], [ %428, %415 ]
+  %434 = phi i64 [ 0, %413 ], [ %429, %415 ]
+  %435 = and i64 %345, 2
+  %436 = icmp eq i64 %435, 0
+  br i1 %436, label %450, label %437
+437:
+  %438 = shl nsw i64 %434, 3
+  %439 = add nsw i64 %438, %942
+  %440 = add nsw i64 %438, %375
+  %441 = inttoptr i64 %439 to ptr
+  %442 = load <2 x i64>, ptr %441, align 8
+  %443 = inttoptr i64 %440 to ptr
+  %444 = load <2 x i64>, ptr %443, align 8
+  %445 = icmp ne <2 x i64> %442, %444
+  %446 = bitcast <2 x i1> %445 to i2
+  %447 = zext i2 %446 to i64
+  %448 = or i64 %433, %447
+  %449 = add nsw i64 %434, 2
+  br label %450
+450:
+  %451 = phi i64 [ %448, %437 ], [ %433, %432 ]
+  %452 = phi i64 [ %449, %437 ], [ %434, %432 ]
+  br i1 %352, label %586, label %453
+453:
+  %454 = shl i64 %452, 3
+  %455 = add i64 %454, %942
+  %456 = inttoptr i64 %455 to ptr
+  %457 = load i64, ptr %456, align 8
+  %458 = add i64 %454, %375
+  %459 = inttoptr i64 %458 to ptr
+  %460 = load i64, ptr %459, align 8
+  %461 = icmp ne i64 %457, %460
+  %462 = zext i1 %461 to i64
+  %463 = or i64 %451, %462
+  br label %586
+464:
+  %465 = load i64, ptr %74, align 8
+  %466 = sub nsw i64 0, %378
+  %467 = shl i64 %344, 3
+  %468 = add i64 %465, %467
+  %469 = inttoptr i64 %468 to ptr
+  store i64 %466, ptr %469, align 8
+  br label %692
+470:
+  %471 = load i64, ptr %75, align 8
+  %472 = mul nsw i64 %372, %344
+  %473 = add nsw i64 %471, %472
+  %474 = load i64, ptr %42, align 8
+  %475 = load i64, ptr %76, align 8
+  %476 = inttoptr i64 %474 to ptr
+  %477 = tail call i64 %476(i64 %942, i64 %473, i64 %475)
+  %478 = load i64, ptr %76, align 8
+  %479 = add i64 %478, 80
+  %480 = inttoptr i64 %479 to ptr
+  %481 = load i64, ptr %480, align 8
+  %482 = load i64, ptr %77, align 8
+  br i1 %78, label %488, label %538
+483:
+  %484 = and i64 %549, %79
+  %485 = freeze i64 %484
+  %486 = icmp slt i64 %485, 0
+  %487 = select i1 %486, i64 %25, i64 0
+  br label %488
+488:
+  %489 = phi i64 [ 0, %470 ], [ %485, %483 ]
+  %490 = phi i64 [ 0, %470 ], [ %487, %483 ]
+  %491 = getelementptr i64, ptr %24, i64 %489
+  %492 = getelementptr i64, ptr %491, i64 %490
+  %493 = load i64, ptr %492, align 8
+  %494 = icmp eq i64 %493, 0
+  br i1 %494, label %519, label %495
+495:
+  %496 = phi i64 [ %512, %510 ], [ %489, %488 ]
+  %497 = icmp slt i64 %496, 0
+  %498 = select i1 %497, i64 %25, i64 0
+  %499 = getelementptr i64, ptr %24, i64 %496
+  %500 = getelementptr i64, ptr %499, i64 %498
+  %501 = load i64, ptr %500, align 8
+  %502 = add nsw i64 %501, -1
+  br i1 %78, label %573, label %503
+503:
+  %504 = icmp sgt i64 %501, 0
+  %505 = select i1 %504, i64 0, i64 %22
+  %506 = add i64 %505, %502
+  %507 = mul i64 %506, %23
+  %508 = getelementptr i64, ptr %21, i64 %507
+  br label %551
+509:
+  br i1 %562, label %573, label %510
+510:
+  %511 = add nsw i64 %496, 1
+  %512 = and i64 %511, %79
+  %513 = icmp slt i64 %512, 0
+  %514 = select i1 %513, i64 %25, i64 0
+  %515 = getelementptr i64, ptr %24, i64 %512
+  %516 = getelementptr i64, ptr %515, i64 %514
+  %517 = load i64, ptr %516, align 8
+  %518 = icmp eq i64 %517, 0
+  br i1 %518, label %521, label %495
+519:
+  %520 = icmp eq i64 %482, %22
+  br i1 %520, label %950, label %523
+521:
+  %522 = icmp eq i64 %482, %22
+  br i1 %522, label %950, label %524
+523:
+  br i1 %78, label %531, label %524
+524:
+  %525 = phi i64 [ %489, %523 ], [ %512, %521 ]
+  %526 = icmp slt i64 %482, 0
+  %527 = select i1 %526, i64 %22, i64 0
+  %528 = add i64 %527, %482
+  %529 = mul i64 %528, %23
+  %530 = getelementptr i64, ptr %21, i64 %529
+  br label %564
+531:
+  %532 = phi i64 [ %489, %523 ], [ %525, %564 ]
+  %533 = add nsw i64 %482, 1
+  %534 = icmp slt i64 %532, 0
+  %535 = select i1 %534, i64 %25, i64 0
+  %536 = getelementptr i64, ptr %24, i64 %532
+  %537 = getelementptr i64, ptr %536, i64 %535
+  store i64 %533, ptr %537, align 8
+  br label %573
+538:
+  %539 = phi i64 [ %549, %538 ], [ 0, %470 ]
+  %540 = phi i64 [ %541, %538 ], [ 0, %470 ]
+  %541 = add nuw nsw i64 %540, 1
+  %542 = shl i64 %540, 3
+  %543 = add i64 %542, %481
+  %544 = inttoptr i64 %543 to ptr
+  %545 = load i64, ptr %544, align 8
+  %546 = xor i64 %545, %539
+  %547 = mul i64 %546, -7046029254386353131
+  %548 = lshr i64 %547, 29
+  %549 = xor i64 %548, %547
+  %550 = icmp eq i64 %23, %541
+  br i1 %550, label %483, label %538
+551:
+  %552 = phi i1 [ true, %503 ], [ %562, %551 ]
+  %553 = phi i64 [ 0, %503 ], [ %554, %551 ]
+  %554 = add nuw nsw i64 %553, 1
+  %555 = getelementptr i64, ptr %508, i64 %553
+  %556 = load i64, ptr %555, align 8
+  %557 = shl i64 %553, 3
+  %558 = add i64 %557, %481
+  %559 = inttoptr i64 %558 to ptr
+  %560 = load i64, ptr %559, align 8
+  %561 = icmp eq i64 %556, %560
+  %562 = and i1 %552, %561
+  %563 = icmp eq i64 %23, %554
+  br i1 %563, label %509, label %551
+564:
+  %565 = phi i64 [ 0, %524 ], [ %566, %564 ]
+  %566 = add nuw nsw i64 %565, 1
+  %567 = shl i64 %565, 3
+  %568 = add i64 %567, %481
+  %569 = inttoptr i64 %568 to ptr
+  %570 = load i64, ptr %569, align 8
+  %571 = getelementptr i64, ptr %530, i64 %565
+  store i64 %570, ptr %571, align 8
+  %572 = icmp eq i64 %23, %566
+  br i1 %572, label %531, label %564
+573:
+  %574 = phi i64 [ %482, %531 ], [ %502, %495 ], [ %502, %509 ]
+  %575 = icmp slt i64 %574, 0
+  br i1 %575, label %950, label %576
+576:
+  %577 = load i64, ptr %77, align 8
+  %578 = add nuw nsw i64 %574, 1
+  %579 = tail call i64 @llvm.smax.i64(i64 %578, i64 %577)
+  store i64 %579, ptr %77, align 8
+  %580 = icmp slt i64 %941, 0
+  %581 = select i1 %580, i64 %13, i64 0
+  %582 = getelementptr i32, ptr %12, i64 %941
+  %583 = getelementptr i32, ptr %582, i64 %581
+  %584 = trunc i64 %574 to i32
+  store i32 %584, ptr %583, align 4
+  %585 = icmp sgt i64 %345, 3
+  br i1 %585, label %589, label %600
+586:
+  %587 = phi i64 [ %463, %453 ], [ %451, %450 ]
+  %588 = icmp eq i64 %587, 0
+  br i1 %588, label %464, label %470
+589:
+  %590 = phi i64 [ %597, %589 ], [ 0, %576 ]
+  %591 = shl nsw i64 %590, 3
+  %592 = add nsw i64 %591, %942
+  %593 = add nsw i64 %591, %375
+  %594 = inttoptr i64 %593 to ptr
+  %595 = inttoptr i64 %592 to ptr
+  %596 = load <4 x i64>, ptr %595, align 8
+  store <4 x i64> %596, ptr %594, align 8
+  %597 = add nuw nsw i64 %590, 4
+  %598 = add nuw nsw i64 %590, 8
+  %599 = icmp sgt i64 %598, %345
+  br i1 %599, label %600, label %589
+600:
+  %601 = phi i64 [ 0, %576 ], [ %597, %589 ]
+  %602 = and i64 %345, 2
+  %603 = icmp eq i64 %602, 0
+  br i1 %603, label %612, label %604
+604:
+  %605 = shl nsw i64 %601, 3
+  %606 = add nsw i64 %605, %942
+  %607 = add nsw i64 %605, %375
+  %608 = inttoptr i64 %607 to ptr
+  %609 = inttoptr i64 %606 to ptr
+  %610 = load <2 x i64>, ptr %609, align 8
+  store <2 x i64> %610, ptr %608, align 8
+  %611 = add nsw i64 %601, 2
+  br label %612
+612:
+  %613 = phi i64 [ %611, %604 ], [ %601, %600 ]
+  br i1 %352, label %621, label %614
+614:
+  %615 = shl i64 %613, 3
+  %616 = add i64 %615, %942
+  %617 = inttoptr i64 %616 to ptr
+  %618 = load i64, ptr %617, align 8
+  %619 = add i64 %615, %375
+  %620 = inttoptr i64 %619 to ptr
+  store i64 %618, ptr %620, align 8
+  br label %621
+621:
+  %622 = add nsw i64 %941, 1
+  store i64 %622, ptr %377, align 8
+  %623 = icmp slt i64 %473, 0
+  br i1 %623, label %950, label %624
+624:
+  %625 = phi i64 [ %473, %621 ], [ %942, %341 ]
+  %626 = icmp eq i64 %625, 0
+  br i1 %626, label %692, label %627
+627:
+  br i1 %90, label %628, label %668
+628:
+  %629 = phi i64 [ -7046029254386353131, %627 ], [ %690, %670 ]
+  br i1 %66, label %635, label %630
+630:
+  %631 = add i64 %625, %87
+  %632 = inttoptr i64 %631 to ptr
+  %633 = load i64, ptr %632, align 8
+  %634 = xor i64 %633, %629
+  br label %635
+635:
+  %636 = phi i64 [ %634, %630 ], [ %629, %628 ]
+  %637 = lshr i64 %636, 32
+  %638 = xor i64 %637, %636
+  %639 = mul i64 %638, -2960836687051489901
+  %640 = lshr i64 %639, 32
+  %641 = xor i64 %640, %639
+  %642 = mul i64 %641, -2960836687051489901
+  %643 = lshr i64 %642, 32
+  %644 = xor i64 %643, %642
+  %645 = or i64 %644, 4294967296
+  %646 = load i64, ptr %88, align 8
+  %647 = sub nsw i64 %941, %97
+  %648 = shl i64 %647, 3
+  %649 = add i64 %646, %648
+  %650 = inttoptr i64 %649 to ptr
+  store i64 %645, ptr %650, align 8
+  %651 = load i64, ptr %74, align 8
+  %652 = add i64 %651, %648
+  %653 = inttoptr i64 %652 to ptr
+  store i64 %625, ptr %653, align 8
+  %654 = and i64 %644, 4294967295
+  %655 = mul i64 %654, %1
+  %656 = lshr i64 %655, 32
+  %657 = mul i64 %656, %2
+  %658 = getelementptr i64, ptr %0, i64 %657
+  %659 = getelementptr i8, ptr %658, i64 112
+  %660 = load i64, ptr %659, align 8
+  %661 = sub nsw i64 64, %660
+  %662 = lshr i64 %645, %661
+  %663 = shl nsw i64 %662, 6
+  %664 = getelementptr i8, ptr %658, i64 104
+  %665 = load i64, ptr %664, align 8
+  %666 = add nsw i64 %663, %665
+  %667 = inttoptr i64 %666 to ptr
+  tail call void @llvm.prefetch.p0(ptr %667, i32 0, i32 3, i32 1)
+  br label %692
+668:
+  %669 = add i64 %625, 8
+  br label %670
+670:
+  %671 = phi i64 [ -7046029254386353131, %668 ], [ %690, %670 ]
+  %672 = phi i64 [ 0, %668 ], [ %675, %670 ]
+  %673 = phi i64 [ %86, %668 ], [ %674, %670 ]
+  %674 = add nsw i64 %673, -1
+  %675 = add nuw i64 %672, 2
+  %676 = shl i64 %672, 3
+  %677 = add i64 %676, %625
+  %678 = inttoptr i64 %677 to ptr
+  %679 = load i64, ptr %678, align 8
+  %680 = xor i64 %679, -2960836687051489901
+  %681 = add i64 %669, %676
+  %682 = inttoptr i64 %681 to ptr
+  %683 = load i64, ptr %682, align 8
+  %684 = xor i64 %683, %671
+  %685 = zext i64 %680 to i128
+  %686 = zext i64 %684 to i128
+  %687 = mul nuw i128 %686, %685
+  %688 = lshr i128 %687, 64
+  %689 = xor i128 %688, %687
+  %690 = trunc i128 %689 to i64
+  %691 = icmp sgt i64 %673, 1
+  br i1 %691, label %670, label %628
+692:
+  %693 = add nsw i64 %941, 1
+  br label %924
+694:
+  %695 = zext i1 %926 to i8
+  br label %696
+696:
+  %697 = phi i64 [ %102, %930 ], [ %925, %694 ], [ %102, %928 ]
+  %698 = phi i8 [ 1, %930 ], [ %695, %694 ], [ 1, %928 ]
+  %699 = icmp slt i64 %101, 0
+  %700 = select i1 %699, i64 %15, i64 0
+  %701 = getelementptr i8, ptr %14, i64 %101
+  %702 = getelementptr i8, ptr %701, i64 %700
+  store i8 %698, ptr %702, align 1
+  %703 = add nsw i64 %101, 1
+  %704 = icmp slt i64 %101, -1
+  %705 = select i1 %704, i64 %9, i64 0
+  %706 = getelementptr i64, ptr %8, i64 %703
+  %707 = getelementptr i64, ptr %706, i64 %705
+  store i64 %697, ptr %707, align 8
+  %708 = load i64, ptr %49, align 8
+  %709 = icmp slt i64 %703, %708
+  %710 = icmp slt i64 %179, 512
+  %711 = select i1 %709, i1 %710, i1 false
+  br i1 %711, label %100, label %712
+712:
+  %713 = phi i64 [ %92, %91 ], [ %101, %171 ], [ %703, %696 ]
+  %714 = phi i64 [ %97, %91 ], [ %102, %171 ], [ %697, %696 ]
+  %715 = load i64, ptr %0, align 8
+  %716 = sub nsw i64 %714, %97
+  %717 = icmp slt i64 %716, 1
+  br i1 %717, label %919, label %718
+718:
+  %719 = load i64, ptr %88, align 8
+  br label %864
+720:
+  %721 = shl nsw i64 %715, 3
+  %722 = icmp sgt i64 %715, 3
+  %723 = and i64 %715, 2
+  %724 = icmp eq i64 %723, 0
+  %725 = and i64 %715, 1
+  %726 = icmp eq i64 %725, 0
+  br label %909
+727:
+  %728 = xor i64 %917, -1
+  %729 = getelementptr i32, ptr %10, i64 %728
+  %730 = load i32, ptr %729, align 4
+  %731 = getelementptr i32, ptr %12, i64 %728
+  %732 = load i32, ptr %731, align 4
+  %733 = icmp slt i64 %912, 0
+  %734 = select i1 %733, i64 %11, i64 0
+  %735 = getelementptr i32, ptr %10, i64 %912
+  %736 = getelementptr i32, ptr %735, i64 %734
+  store i32 %730, ptr %736, align 4
+  %737 = select i1 %733, i64 %13, i64 0
+  br label %857
+738:
+  %739 = load i64, ptr %88, align 8
+  %740 = add i64 %739, %914
+  %741 = inttoptr i64 %740 to ptr
+  %742 = load i64, ptr %741, align 8
+  %743 = and i64 %742, 4294967295
+  %744 = mul i64 %743, %1
+  %745 = lshr i64 %744, 32
+  %746 = mul i64 %745, %2
+  %747 = getelementptr i64, ptr %0, i64 %746
+  %748 = getelementptr i8, ptr %747, i64 104
+  %749 = load i64, ptr %748, align 8
+  %750 = getelementptr i8, ptr %747, i64 112
+  %751 = load i64, ptr %750, align 8
+  %752 = getelementptr i8, ptr %747, i64 80
+  %753 = load i64, ptr %752, align 8
+  %754 = shl i64 64, %751
+  %755 = add nsw i64 %754, -1
+  %756 = sub nsw i64 64, %751
+  %757 = lshr i64 %742, %756
+  %758 = shl nsw i64 %757, 6
+  %759 = lshr i64 %742, 32
+  %760 = trunc nuw i64 %759 to i32
+  %761 = insertelement <8 x i32> poison, i32 %760, i64 0
+  %762 = shufflevector <8 x i32> %761, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %763
+763:
+  %764 = phi i64 [ %758, %738 ], [ %842, %840 ]
+  %765 = add nsw i64 %764, %749
+  %766 = inttoptr i64 %765 to ptr
+  %767 = load <16 x i32>, ptr %766, align 64
+  %768 = shufflevector <16 x i32> %767, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %769 = icmp eq <8 x i32> %768, %762
+  %770 = bitcast <8 x i1> %769 to i8
+  %771 = icmp eq i8 %770, 0
+  br i1 %771, label %836, label %772
+772:
+  %773 = zext i8 %770 to i64
+  br label %774
+774:
+  %775 = phi i64 [ %834, %832 ], [ %773, %772 ]
+  %776 = tail call i64 @llvm.cttz.i64(i64 %775, i1 false)
+  %777 = shl nuw nsw i64 %776, 3
+  %778 = add i64 %777, %765
+  %779 = inttoptr i64 %778 to ptr
+  %780 = load i64, ptr %779, align 8
+  %781 = and i64 %780, 4294967295
+  %782 = add nsw i64 %781, -1
+  %783 = mul nsw i64 %721, %782
+  %784 = add nsw i64 %783, %753
+  br i1 %722, label %785, label %802
+785:
+  %786 = phi i64 [ %799, %785 ], [ 0, %774 ]
+  %787 = phi i64 [ %798, %785 ], [ 0, %774 ]
+  %788 = shl nsw i64 %786, 3
+  %789 = add nsw i64 %788, %784
+  %790 = add nuw nsw i64 %788, %917
+  %791 = inttoptr i64 %789 to ptr
+  %792 = load <4 x i64>, ptr %791, align 8
+  %793 = inttoptr i64 %790 to ptr
+  %794 = load <4 x i64>, ptr %793, align 8
+  %795 = icmp ne <4 x i64> %792, %794
+  %796 = bitcast <4 x i1> %795 to i4
+  %797 = zext i4 %796 to i64
+  %798 = or i64 %787, %797
+  %799 = add nuw nsw i64 %786, 4
+  %800 = add nuw nsw i64 %786, 8
+  %801 = icmp sgt i64 %800, %715
+  br i1 %801, label %802, label %785
+802:
+  %803 = phi i64 [ 0, %774 ], [ %799, %785 ]
+  %804 = phi i64 [ 0, %774 ], [ %798, %785 ]
+  br i1 %724, label %818, label %805
+805:
+  %806 = shl nsw i64 %803, 3
+  %807 = add nsw i64 %806, %784
+  %808 = add nsw i64 %806, %917
+  %809 = inttoptr i64 %807 to ptr
+  %810 = load <2 x i64>, ptr %809, align 8
+  %811 = inttoptr i64 %808 to ptr
+  %812 = load <2 x i64>, ptr %811, align 8
+  %813 = icmp ne <2 x i64> %810, %812
+  %814 = bitcast <2 x i1> %813 to i2
+  %815 = zext i2 %814 to i64
+  %816 = or i64 %804, %815
+  %817 = add nsw i64 %803, 2
+  br label %818
+818:
+  %819 = phi i64 [ %817, %805 ], [ %803, %802 ]
+  %820 = phi i64 [ %816, %805 ], [ %804, %802 ]
+  br i1 %726, label %843, label %821
+821:
+  %822 = shl i64 %819, 3
+  %823 = add i64 %822, %784
+  %824 = inttoptr i64 %823 to ptr
+  %825 = load i64, ptr %824, align 8
+  %826 = add i64 %822, %917
+  %827 = inttoptr i64 %826 to ptr
+  %828 = load i64, ptr %827, align 8
+  %829 = icmp ne i64 %825, %828
+  %830 = zext i1 %829 to i64
+  %831 = or i64 %820, %830
+  br label %843
+832:
+  %833 = add nsw i64 %775, -1
+  %834 = and i64 %833, %775
+  %835 = icmp eq i64 %834, 0
+  br i1 %835, label %836, label %774
+836:
+  %837 = icmp eq <8 x i32> %768, zeroinitializer
+  %838 = bitcast <8 x i1> %837 to i8
+  %839 = icmp eq i8 %838, 0
+  br i1 %839, label %840, label %853
+840:
+  %841 = add nsw i64 %764, 64
+  %842 = and i64 %841, %755
+  br label %763
+843:
+  %844 = phi i64 [ %831, %821 ], [ %820, %818 ]
+  %845 = icmp eq i64 %844, 0
+  br i1 %845, label %846, label %832
+846:
+  %847 = icmp eq i64 %781, 0
+  br i1 %847, label %853, label %848
+848:
+  %849 = getelementptr i64, ptr %3, i64 %745
+  %850 = load i64, ptr %849, align 8
+  %851 = add nsw i64 %850, %782
+  %852 = trunc i64 %851 to i32
+  br label %853
+853:
+  %854 = phi i32 [ %852, %848 ], [ -1, %846 ], [ -1, %836 ]
+  %855 = icmp slt i64 %912, 0
+  %856 = select i1 %855, i64 %11, i64 0
+  br label %857
+857:
+  %858 = phi ptr [ %10, %853 ], [ %12, %727 ]
+  %859 = phi i64 [ %856, %853 ], [ %737, %727 ]
+  %860 = phi i32 [ %854, %853 ], [ %732, %727 ]
+  %861 = getelementptr i32, ptr %858, i64 %912
+  %862 = getelementptr i32, ptr %861, i64 %859
+  store i32 %860, ptr %862, align 4
+  %863 = icmp eq i64 %716, %911
+  br i1 %863, label %919, label %909
+864:
+  %865 = phi i64 [ 0, %718 ], [ %866, %864 ]
+  %866 = add nuw nsw i64 %865, 1
+  %867 = shl i64 %865, 3
+  %868 = add i64 %867, %719
+  %869 = inttoptr i64 %868 to ptr
+  %870 = load i64, ptr %869, align 8
+  %871 = and i64 %870, 4294967295
+  %872 = mul i64 %871, %1
+  %873 = lshr i64 %872, 32
+  %874 = mul i64 %873, %2
+  %875 = getelementptr i64, ptr %0, i64 %874
+  %876 = getelementptr i8, ptr %875, i64 112
+  %877 = load i64, ptr %876, align 8
+  %878 = sub nsw i64 64, %877
+  %879 = lshr i64 %870, %878
+  %880 = shl nsw i64 %879, 6
+  %881 = getelementptr i8, ptr %875, i64 104
+  %882 = load i64, ptr %881, align 8
+  %883 = add nsw i64 %880, %882
+  %884 = inttoptr i64 %883 to ptr
+  %885 = load <16 x i32>, ptr %884, align 64
+  %886 = shufflevector <16 x i32> %885, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %887 = lshr i64 %870, 32
+  %888 = trunc nuw i64 %887 to i32
+  %889 = insertelement <8 x i32> poison, i32 %888, i64 0
+  %890 = shufflevector <8 x i32> %889, <8 x i32> poison, <8 x i32> zeroinitializer
+  %891 = icmp eq <8 x i32> %886, %890
+  %892 = bitcast <8 x i1> %891 to i8
+  %893 = zext i8 %892 to i64
+  %894 = tail call i64 @llvm.cttz.i64(i64 %893, i1 false)
+  %895 = shl nuw nsw i64 %894, 3
+  %896 = and i64 %895, 56
+  %897 = add i64 %896, %883
+  %898 = inttoptr i64 %897 to ptr
+  %899 = load i64, ptr %898, align 8
+  %900 = getelementptr i8, ptr %875, i64 80
+  %901 = load i64, ptr %900, align 8
+  %902 = shl i64 %899, 3
+  %903 = and i64 %902, 34359738360
+  %904 = add nsw i64 %903, -8
+  %905 = mul nsw i64 %904, %715
+  %906 = add nsw i64 %905, %901
+  %907 = inttoptr i64 %906 to ptr
+  tail call void @llvm.prefetch.p0(ptr %907, i32 0, i32 3, i32 1)
+  %908 = icmp eq i64 %716, %866
+  br i1 %908, label %720, label %864
+909:
+  %910 = phi i64 [ 0, %720 ], [ %911, %857 ]
+  %911 = add nuw nsw i64 %910, 1
+  %912 = add nsw i64 %910, %97
+  %913 = load i64, ptr %74, align 8
+  %914 = shl i64 %910, 3
+  %915 = add i64 %913, %914
+  %916 = inttoptr i64 %915 to ptr
+  %917 = load i64, ptr %916, align 8
+  %918 = icmp slt i64 %917, 0
+  br i1 %918, label %727, label %738
+919:
+  %920 = load i64, ptr %49, align 8
+  %921 = icmp slt i64 %713, %920
+  br i1 %921, label %91, label %922
+922:
+  %923 = phi i64 [ %45, %28 ], [ %713, %919 ]
+  store i64 %923, ptr %26, align 8
+  br label %950
+924:
+  %925 = phi i64 [ %693, %692 ], [ %941, %947 ]
+  %926 = phi i1 [ %342, %692 ], [ %940, %947 ]
+  %927 = icmp sgt i64 %943, 1
+  br i1 %927, label %939, label %694
+928:
+  %929 = xor i1 %61, %181
+  br i1 %929, label %696, label %930
+930:
+  %931 = srem i64 %180, %41
+  %932 = sub nsw i64 0, %931
+  %933 = select i1 %181, i64 %931, i64 %932
+  %934 = icmp sgt i64 %933, 0
+  %935 = sdiv i64 %180, %41
+  %936 = zext i1 %934 to i64
+  %937 = add i64 %935, %936
+  %938 = icmp sgt i64 %937, 0
+  br i1 %938, label %939, label %696
+939:
+  %940 = phi i1 [ %926, %924 ], [ true, %930 ]
+  %941 = phi i64 [ %925, %924 ], [ %102, %930 ]
+  %942 = phi i64 [ %945, %924 ], [ %178, %930 ]
+  %943 = phi i64 [ %944, %924 ], [ %937, %930 ]
+  %944 = add nsw i64 %943, -1
+  %945 = add i64 %942, %41
+  %946 = load i64, ptr %55, align 8
+  br i1 %62, label %182, label %199
+947:
+  %948 = phi i64 [ %228, %218 ], [ %216, %215 ]
+  %949 = icmp eq i64 %948, 0
+  br i1 %949, label %924, label %229
+950:
+  %951 = phi i64 [ -3, %334 ], [ 0, %922 ], [ -2, %173 ], [ -4, %621 ], [ -4, %519 ], [ -4, %521 ], [ -4, %573 ], [ -3, %279 ], [ -3, %277 ], [ -1, %175 ], [ -1, %100 ]
+  ret i64 %951
 }
 define noundef i64 @distances(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5, ptr %6, i64 %7) nounwind {
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
   %9 = icmp eq i64 %7, 0
   br i1 %9, label %72, label %10
 10:
@@ -4391,28 +1549,18 @@ define noundef i64 @distances(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, 
   %71 = icmp slt i64 %67, %70
   br i1 %71, label %15, label %56
 72:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
   ret i64 0
 }
 define i64 @returning(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5, ptr %6, i64 %7, ptr %8, i64 %9, ptr %10, i64 %11) nounwind {
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
   %13 = icmp slt i64 %5, 0
   %14 = select i1 %13, i64 %1, i64 0
   %15 = getelementptr i64, ptr %0, i64 %5
   %16 = getelementptr i64, ptr %15, i64 %14
   %17 = load i64, ptr %16, align 8
   %18 = icmp slt i64 %17, 1
-  br i1 %18, label %27, label %93
+  br i1 %18, label %27, label %91
 19:
-  %20 = zext nneg i32 %97 to i64
+  %20 = zext nneg i32 %95 to i64
   %21 = getelementptr i64, ptr %6, i64 %20
   %22 = getelementptr i8, ptr %21, i64 8
   %23 = load i64, ptr %22, align 8
@@ -4420,196 +1568,185 @@ define i64 @returning(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, 
   store i64 %24, ptr %22, align 8
   br label %25
 25:
-  %26 = icmp eq i64 %17, %95
-  br i1 %26, label %27, label %93
+  %26 = icmp eq i64 %17, %93
+  br i1 %26, label %27, label %91
 27:
   %28 = tail call i64 @llvm.smax.i64(i64 %5, i64 0)
   %29 = icmp slt i64 %5, 1
   br i1 %29, label %46, label %30
 30:
   %31 = load i64, ptr %6, align 8
-  br label %99
+  br label %97
 32:
-  %33 = icmp sgt i64 %109, 1
-  br i1 %33, label %108, label %46
+  %33 = icmp sgt i64 %107, 1
+  br i1 %33, label %106, label %136
 34:
-  %35 = zext nneg i32 %136 to i64
+  %35 = zext nneg i32 %134 to i64
   %36 = getelementptr i64, ptr %6, i64 %35
   %37 = load i64, ptr %36, align 8
   %38 = icmp slt i64 %37, 0
   %39 = select i1 %38, i64 %9, i64 0
   %40 = getelementptr i32, ptr %8, i64 %37
   %41 = getelementptr i32, ptr %40, i64 %39
-  store i32 %126, ptr %41, align 4
+  store i32 %124, ptr %41, align 4
   %42 = load i64, ptr %36, align 8
   %43 = add nsw i64 %42, 1
   store i64 %43, ptr %36, align 8
   br label %44
 44:
-  %45 = icmp samesign ugt i64 %128, 1
-  br i1 %45, label %127, label %32
+  %45 = icmp samesign ugt i64 %126, 1
+  br i1 %45, label %125, label %32
 46:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %47 = icmp sgt i64 %5, 0
-  br i1 %47, label %138, label %48
+  store i64 0, ptr %6, align 8
+  br label %170
+47:
+  store i64 0, ptr %6, align 8
+  br label %143
 48:
-  store i64 0, ptr %6, align 8
-  br label %172
-49:
-  store i64 0, ptr %6, align 8
-  br label %145
-50:
-  %51 = or i8 %150, 16
-  store i8 %51, ptr %149, align 1
-  %52 = icmp slt i64 %146, 0
-  %53 = select i1 %52, i64 %11, i64 0
-  %54 = getelementptr i32, ptr %10, i64 %146
-  %55 = getelementptr i32, ptr %54, i64 %53
-  %56 = trunc i64 %147 to i32
-  store i32 %56, ptr %55, align 4
-  %57 = add nsw i64 %146, 1
-  br label %58
-58:
-  %59 = phi i64 [ %57, %50 ], [ %146, %145 ]
-  %60 = icmp eq i64 %5, %148
-  br i1 %60, label %61, label %145
+  %49 = or i8 %148, 16
+  store i8 %49, ptr %147, align 1
+  %50 = icmp slt i64 %144, 0
+  %51 = select i1 %50, i64 %11, i64 0
+  %52 = getelementptr i32, ptr %10, i64 %144
+  %53 = getelementptr i32, ptr %52, i64 %51
+  %54 = trunc i64 %145 to i32
+  store i32 %54, ptr %53, align 4
+  %55 = add nsw i64 %144, 1
+  br label %56
+56:
+  %57 = phi i64 [ %55, %48 ], [ %144, %143 ]
+  %58 = icmp eq i64 %5, %146
+  br i1 %58, label %59, label %143
+59:
+  %60 = icmp sgt i64 %57, 0
+  br i1 %60, label %61, label %170
 61:
-  %62 = icmp sgt i64 %59, 0
-  br i1 %62, label %63, label %172
-63:
-  %64 = phi i64 [ %68, %90 ], [ 0, %61 ]
-  %65 = phi i64 [ %91, %90 ], [ %59, %61 ]
-  %66 = getelementptr i32, ptr %10, i64 %64
-  %67 = load i32, ptr %66, align 4
-  %68 = add nuw nsw i64 %64, 1
-  %69 = sext i32 %67 to i64
-  %70 = icmp slt i32 %67, 0
-  %71 = select i1 %70, i64 %7, i64 0
-  %72 = getelementptr i64, ptr %6, i64 %71
-  %73 = getelementptr i64, ptr %72, i64 %69
-  %74 = load i64, ptr %73, align 8
-  %75 = icmp slt i32 %67, -1
-  %76 = select i1 %75, i64 %7, i64 0
-  %77 = getelementptr i64, ptr %6, i64 %69
-  %78 = getelementptr i8, ptr %77, i64 8
-  %79 = getelementptr i64, ptr %78, i64 %76
-  %80 = load i64, ptr %79, align 8
-  %81 = sub i64 %80, %74
-  %82 = icmp slt i64 %81, 1
-  br i1 %82, label %90, label %153
-83:
-  %84 = or disjoint i8 %169, 16
-  store i8 %84, ptr %168, align 1
-  %85 = getelementptr i32, ptr %10, i64 %154
-  store i32 %163, ptr %85, align 4
-  %86 = add nuw nsw i64 %154, 1
-  br label %87
-87:
-  %88 = phi i64 [ %154, %153 ], [ %86, %83 ]
-  %89 = icmp samesign ugt i64 %155, 1
-  br i1 %89, label %153, label %90
-90:
-  %91 = phi i64 [ %65, %63 ], [ %88, %87 ]
-  %92 = icmp slt i64 %68, %91
-  br i1 %92, label %63, label %172
-93:
-  %94 = phi i64 [ %95, %25 ], [ 0, %12 ]
-  %95 = add nuw nsw i64 %94, 1
-  %96 = getelementptr i32, ptr %2, i64 %94
-  %97 = load i32, ptr %96, align 4
-  %98 = icmp sgt i32 %97, -1
-  br i1 %98, label %19, label %25
-99:
-  %100 = phi i64 [ %31, %30 ], [ %106, %99 ]
-  %101 = phi i64 [ 0, %30 ], [ %102, %99 ]
-  %102 = add nuw nsw i64 %101, 1
-  %103 = getelementptr i64, ptr %6, i64 %101
-  %104 = getelementptr i8, ptr %103, i64 8
-  %105 = load i64, ptr %104, align 8
-  %106 = add nsw i64 %100, %105
-  store i64 %106, ptr %104, align 8
-  %107 = icmp eq i64 %5, %102
-  br i1 %107, label %108, label %99
-108:
-  %109 = phi i64 [ %112, %32 ], [ %28, %99 ]
-  %110 = phi i64 [ %111, %32 ], [ %5, %99 ]
-  %111 = add i64 %110, -1
-  %112 = add nsw i64 %109, -1
-  %113 = icmp slt i64 %111, 0
-  %114 = select i1 %113, i64 %1, i64 0
-  %115 = getelementptr i64, ptr %0, i64 %111
-  %116 = getelementptr i64, ptr %115, i64 %114
-  %117 = load i64, ptr %116, align 8
-  %118 = icmp ugt i64 %110, -9223372036854775808
-  %119 = select i1 %118, i64 %1, i64 0
-  %120 = getelementptr i8, ptr %115, i64 8
-  %121 = getelementptr i64, ptr %120, i64 %119
-  %122 = load i64, ptr %121, align 8
-  %123 = sub i64 %122, %117
-  %124 = icmp slt i64 %123, 1
-  br i1 %124, label %32, label %125
+  %62 = phi i64 [ %66, %88 ], [ 0, %59 ]
+  %63 = phi i64 [ %89, %88 ], [ %57, %59 ]
+  %64 = getelementptr i32, ptr %10, i64 %62
+  %65 = load i32, ptr %64, align 4
+  %66 = add nuw nsw i64 %62, 1
+  %67 = sext i32 %65 to i64
+  %68 = icmp slt i32 %65, 0
+  %69 = select i1 %68, i64 %7, i64 0
+  %70 = getelementptr i64, ptr %6, i64 %69
+  %71 = getelementptr i64, ptr %70, i64 %67
+  %72 = load i64, ptr %71, align 8
+  %73 = icmp slt i32 %65, -1
+  %74 = select i1 %73, i64 %7, i64 0
+  %75 = getelementptr i64, ptr %6, i64 %67
+  %76 = getelementptr i8, ptr %75, i64 8
+  %77 = getelementptr i64, ptr %76, i64 %74
+  %78 = load i64, ptr %77, align 8
+  %79 = sub i64 %78, %72
+  %80 = icmp slt i64 %79, 1
+  br i1 %80, label %88, label %151
+81:
+  %82 = or disjoint i8 %167, 16
+  store i8 %82, ptr %166, align 1
+  %83 = getelementptr i32, ptr %10, i64 %152
+  store i32 %161, ptr %83, align 4
+  %84 = add nuw nsw i64 %152, 1
+  br label %85
+85:
+  %86 = phi i64 [ %152, %151 ], [ %84, %81 ]
+  %87 = icmp samesign ugt i64 %153, 1
+  br i1 %87, label %151, label %88
+88:
+  %89 = phi i64 [ %63, %61 ], [ %86, %85 ]
+  %90 = icmp slt i64 %66, %89
+  br i1 %90, label %61, label %170
+91:
+  %92 = phi i64 [ %93, %25 ], [ 0, %12 ]
+  %93 = add nuw nsw i64 %92, 1
+  %94 = getelementptr i32, ptr %2, i64 %92
+  %95 = load i32, ptr %94, align 4
+  %96 = icmp sgt i32 %95, -1
+  br i1 %96, label %19, label %25
+97:
+  %98 = phi i64 [ %31, %30 ], [ %104, %97 ]
+  %99 = phi i64 [ 0, %30 ], [ %100, %97 ]
+  %100 = add nuw nsw i64 %99, 1
+  %101 = getelementptr i64, ptr %6, i64 %99
+  %102 = getelementptr i8, ptr %101, i64 8
+  %103 = load i64, ptr %102, align 8
+  %104 = add nsw i64 %98, %103
+  store i64 %104, ptr %102, align 8
+  %105 = icmp eq i64 %5, %100
+  br i1 %105, label %106, label %97
+106:
+  %107 = phi i64 [ %110, %32 ], [ %28, %97 ]
+  %108 = phi i64 [ %109, %32 ], [ %5, %97 ]
+  %109 = add i64 %108, -1
+  %110 = add nsw i64 %107, -1
+  %111 = icmp slt i64 %109, 0
+  %112 = select i1 %111, i64 %1, i64 0
+  %113 = getelementptr i64, ptr %0, i64 %109
+  %114 = getelementptr i64, ptr %113, i64 %112
+  %115 = load i64, ptr %114, align 8
+  %116 = icmp ugt i64 %108, -9223372036854775808
+  %117 = select i1 %116, i64 %1, i64 0
+  %118 = getelementptr i8, ptr %113, i64 8
+  %119 = getelementptr i64, ptr %118, i64 %117
+  %120 = load i64, ptr %119, align 8
+  %121 = sub i64 %120, %115
+  %122 = icmp slt i64 %121, 1
+  br i1 %122, label %32, label %123
+123:
+  %124 = trunc i64 %109 to i32
+  br label %125
 125:
-  %126 = trunc i64 %111 to i32
-  br label %127
-127:
-  %128 = phi i64 [ %123, %125 ], [ %130, %44 ]
-  %129 = phi i64 [ %117, %125 ], [ %131, %44 ]
-  %130 = add nsw i64 %128, -1
-  %131 = add i64 %129, 1
-  %132 = icmp slt i64 %129, 0
-  %133 = select i1 %132, i64 %3, i64 0
-  %134 = getelementptr i32, ptr %2, i64 %129
-  %135 = getelementptr i32, ptr %134, i64 %133
-  %136 = load i32, ptr %135, align 4
-  %137 = icmp sgt i32 %136, -1
-  br i1 %137, label %34, label %44
-138:
-  %139 = phi i64 [ %140, %138 ], [ %5, %46 ]
-  %140 = add i64 %139, -1
-  %141 = getelementptr i64, ptr %6, i64 %139
-  %142 = getelementptr i8, ptr %141, i64 -8
-  %143 = load i64, ptr %142, align 8
-  store i64 %143, ptr %141, align 8
-  %144 = icmp samesign ugt i64 %139, 1
-  br i1 %144, label %138, label %49
-145:
-  %146 = phi i64 [ %59, %58 ], [ 0, %49 ]
-  %147 = phi i64 [ %148, %58 ], [ 0, %49 ]
-  %148 = add nuw nsw i64 %147, 1
-  %149 = getelementptr i8, ptr %4, i64 %147
-  %150 = load i8, ptr %149, align 1
-  %151 = and i8 %150, 4
-  %152 = icmp eq i8 %151, 0
-  br i1 %152, label %58, label %50
-153:
-  %154 = phi i64 [ %88, %87 ], [ %65, %63 ]
-  %155 = phi i64 [ %157, %87 ], [ %81, %63 ]
-  %156 = phi i64 [ %158, %87 ], [ %74, %63 ]
-  %157 = add nsw i64 %155, -1
-  %158 = add i64 %156, 1
-  %159 = icmp slt i64 %156, 0
-  %160 = select i1 %159, i64 %9, i64 0
-  %161 = getelementptr i32, ptr %8, i64 %156
-  %162 = getelementptr i32, ptr %161, i64 %160
-  %163 = load i32, ptr %162, align 4
-  %164 = sext i32 %163 to i64
-  %165 = icmp slt i32 %163, 0
-  %166 = select i1 %165, i64 %5, i64 0
-  %167 = getelementptr i8, ptr %4, i64 %166
-  %168 = getelementptr i8, ptr %167, i64 %164
-  %169 = load i8, ptr %168, align 1
-  %170 = and i8 %169, 16
-  %171 = icmp eq i8 %170, 0
-  br i1 %171, label %83, label %87
-172:
-  %173 = phi i64 [ %59, %61 ], [ 0, %48 ], [ %91, %90 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  ret i64 %173
+  %126 = phi i64 [ %121, %123 ], [ %128, %44 ]
+  %127 = phi i64 [ %115, %123 ], [ %129, %44 ]
+  %128 = add nsw i64 %126, -1
+  %129 = add i64 %127, 1
+  %130 = icmp slt i64 %127, 0
+  %131 = select i1 %130, i64 %3, i64 0
+  %132 = getelementptr i32, ptr %2, i64 %127
+  %133 = getelementptr i32, ptr %132, i64 %131
+  %134 = load i32, ptr %133, align 4
+  %135 = icmp sgt i32 %134, -1
+  br i1 %135, label %34, label %44
+136:
+  %137 = phi i64 [ %138, %136 ], [ %5, %32 ]
+  %138 = add i64 %137, -1
+  %139 = getelementptr i64, ptr %6, i64 %137
+  %140 = getelementptr i8, ptr %139, i64 -8
+  %141 = load i64, ptr %140, align 8
+  store i64 %141, ptr %139, align 8
+  %142 = icmp samesign ugt i64 %137, 1
+  br i1 %142, label %136, label %47
+143:
+  %144 = phi i64 [ %57, %56 ], [ 0, %47 ]
+  %145 = phi i64 [ %146, %56 ], [ 0, %47 ]
+  %146 = add nuw nsw i64 %145, 1
+  %147 = getelementptr i8, ptr %4, i64 %145
+  %148 = load i8, ptr %147, align 1
+  %149 = and i8 %148, 4
+  %150 = icmp eq i8 %149, 0
+  br i1 %150, label %56, label %48
+151:
+  %152 = phi i64 [ %86, %85 ], [ %63, %61 ]
+  %153 = phi i64 [ %155, %85 ], [ %79, %61 ]
+  %154 = phi i64 [ %156, %85 ], [ %72, %61 ]
+  %155 = add nsw i64 %153, -1
+  %156 = add i64 %154, 1
+  %157 = icmp slt i64 %154, 0
+  %158 = select i1 %157, i64 %9, i64 0
+  %159 = getelementptr i32, ptr %8, i64 %154
+  %160 = getelementptr i32, ptr %159, i64 %158
+  %161 = load i32, ptr %160, align 4
+  %162 = sext i32 %161 to i64
+  %163 = icmp slt i32 %161, 0
+  %164 = select i1 %163, i64 %5, i64 0
+  %165 = getelementptr i8, ptr %4, i64 %164
+  %166 = getelementptr i8, ptr %165, i64 %162
+  %167 = load i8, ptr %166, align 1
+  %168 = and i8 %167, 16
+  %169 = icmp eq i8 %168, 0
+  br i1 %169, label %81, label %85
+170:
+  %171 = phi i64 [ %57, %59 ], [ 0, %46 ], [ %89, %88 ]
+  ret i64 %171
 }
 declare i64 @llvm.smax.i64(i64, i64)
-declare i64 @llvm.smin.i64(i64, i64)
-declare void @llvm.memset.p0.i64(ptr writeonly, i8, i64, i1 immarg)

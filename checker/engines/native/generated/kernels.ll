@@ -1,4 +1,4 @@
-; made from b019eaa4ab15b96a78b77d7d2ca9100d268ac8c3d097aba426808dcc7a3d309a
+; made from 4f3f7fa343585b12a9ccd798a72bd4c4f05ddf1ec1e2c53dde157f776e51b174
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4

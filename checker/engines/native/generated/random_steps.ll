@@ -1,4 +1,4 @@
-; made from bf3dada71ddb93212fa0c197fedd057d9e09ffefe6b48b4de21c94ea57be6e14
+; made from 9584763be20c5e02316664f4c5f74f9f2da9a7c3018b249858febfaf17f71c85
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @wander(ptr %0, i64 %1, i64 %2) nounwind {

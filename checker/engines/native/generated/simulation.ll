@@ -1,4 +1,4 @@
-; made from dd491c73e00e00aae30a77859e189f7935986bc4cf0900148e2dc9e6c61dee5a
+; made from 42cd6730bf60504c0fde5f5712da4e38b0c744be2e4127ce2d269d35d5a27655
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, i64 %6) nounwind {
   %8 = getelementptr i8, ptr %2, i64 72

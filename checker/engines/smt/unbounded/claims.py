@@ -16,7 +16,7 @@ from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import Bool, Int
 from spectrace.checker.engines.smt.unbounded import names
 
-LIMIT = 1000  # milliseconds
+TIMEOUT_MS = 1000  # milliseconds
 NUMBERS = {"add": "__add__", "sub": "__sub__", "mul": "__mul__"}
 ORDERS = {"lt": "__lt__", "le": "__le__", "gt": "__gt__", "ge": "__ge__", "eq": "__eq__", "ne": "__ne__"}
 
@@ -93,7 +93,7 @@ def _misses(model: Model, params: dict[str, Any], one: str, other: str) -> dict[
     """Small sizes at which two quorums are disjoint; False if there are none; None if unknown."""
     i, j, n = z3.Int("one"), z3.Int("other"), z3.Int(names.size(model.quorums[one].sort))
     solver = z3.Optimize()
-    solver.set("timeout", LIMIT)
+    solver.set("timeout", TIMEOUT_MS)
     try:
         asked = [*_members(model, params, one, i), *_members(model, params, other, j), i + j <= n]
     except _Unclear:
@@ -119,7 +119,7 @@ def never_empty(model: Model, params: dict[str, Any], name: str) -> bool:
     except _Unclear:
         return False
     solver = z3.Solver()
-    solver.set("timeout", LIMIT)
+    solver.set("timeout", TIMEOUT_MS)
     solver.add(*_assumed(model, params), no_set)
     return bool(solver.check() == z3.unsat)
 

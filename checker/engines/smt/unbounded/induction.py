@@ -46,7 +46,7 @@ from spectrace.checker.engines.smt.unbounded.shapes import NeedsNumbers, Refused
 from spectrace.checker.engines.smt.unbounded.small import Small
 from spectrace.checker.engines.smt.unbounded.state import Symbols, empty, of
 from spectrace.checker.engines.smt.unbounded.steps import Runner
-from spectrace.checker.engines.smt.unbounded.ways import Step, Way, steps
+from spectrace.checker.engines.smt.unbounded.ways import ActionPath, Step, steps
 
 FIRST_TIMEOUT, SEEDS = 0.3, 4  # seconds for the first attempt; the number of random seeds to try
 TIMEOUT = 2.0  # seconds for a query that is exported
@@ -103,7 +103,7 @@ class Unbounded:
                 raise
         return state
 
-    def _ways(self, step: Step) -> tuple[list[Way], list[Way]]:
+    def _ways(self, step: Step) -> tuple[list[ActionPath], list[ActionPath]]:
         try:
             return Runner(self.w, self.model, self.decl, self.state, self.net).ways(step)
         except Refused as why:
@@ -219,7 +219,7 @@ class Unbounded:
                 for way in self.ways[q.action or 0][0]:
                     yield [*good, *way.guards]
 
-    def _afterwards(self, name: str, way: Way) -> F:
+    def _afterwards(self, name: str, way: ActionPath) -> F:
         """A property in the state after a step, or a step property of that step.  Memoised."""
         found = self._then.get((name, id(way)))
         if found is None:

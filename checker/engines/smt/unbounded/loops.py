@@ -25,7 +25,7 @@ from spectrace.checker.engines.smt.unbounded.formula import (
 )
 from spectrace.checker.engines.smt.unbounded.shapes import Members, Refused, Table, Value
 from spectrace.checker.engines.smt.unbounded.state import Pattern, empty
-from spectrace.checker.engines.smt.unbounded.ways import Way
+from spectrace.checker.engines.smt.unbounded.ways import ActionPath
 from spectrace.checker.engines.smt.unbounded.writing import Writer, type_at
 
 
@@ -45,7 +45,7 @@ class Each:
 class Loops(Writer):
     """Runs `for` statements."""
 
-    def _for_all(self, s: ir.ForAll, way: Way) -> Way:
+    def _for_all(self, s: ir.ForAll, way: ActionPath) -> ActionPath:
         """Runs the statements of the body in order, each for all elements at once."""
         way = self._safe(way, s.domain)
         self._commute(s)
@@ -61,7 +61,7 @@ class Loops(Writer):
             if isinstance(x, ir.Sent) and x.message in sent:
                 raise Refused("a `for` that asks for what it sends", "ask before the `for`, and name the answer with `let`", x)
 
-    def _each(self, body: tuple[ir.Stmt, ...], each: Each, way: Way) -> Way:
+    def _each(self, body: tuple[ir.Stmt, ...], each: Each, way: ActionPath) -> ActionPath:
         for b in body:
             try:
                 way, each = self._for_each(b, each, way)
@@ -70,7 +70,7 @@ class Loops(Writer):
                 raise
         return way
 
-    def _for_each(self, b: ir.Stmt, each: Each, way: Way) -> tuple[Way, Each]:
+    def _for_each(self, b: ir.Stmt, each: Each, way: ActionPath) -> tuple[ActionPath, Each]:
         """Runs one statement for all elements.  Returns the new path and bindings."""
         here, env = self._here(way), each.env
         match b:
@@ -91,10 +91,10 @@ class Loops(Writer):
                 return way, replace(each, env=lambda k: {**env(k), b.name: here.value(b.value, env(k))})
         raise Refused("this statement in a `for`", "a `for` may send, add to sets, and assign to the cell of its element", b)
 
-    def _safe_all(self, each: Each, way: Way, fine: Callable[[Value], F]) -> Way:
+    def _safe_all(self, each: Each, way: ActionPath, fine: Callable[[Value], F]) -> ActionPath:
         return self._unless_fault(way, self.w.for_all(each.type, lambda k: implies(each.when(k), fine(k))))
 
-    def _assign_all(self, each: Each, b: ir.Assign, way: Way) -> Way:
+    def _assign_all(self, each: Each, b: ir.Assign, way: ActionPath) -> ActionPath:
         here, old, t = self._here(way), way.state[b.var], self.model.vars[b.var].type
         assert isinstance(t, MapOf)
         at = type_at(t, b.path)
@@ -114,7 +114,7 @@ class Loops(Writer):
 
         return replace(way, state={**way.state, b.var: Table(t.key, cell)})
 
-    def _gather(self, each: Each, b: ir.Assign, way: Way) -> Way:
+    def _gather(self, each: Each, b: ir.Assign, way: ActionPath) -> ActionPath:
         """Adds to a set, or removes from it, the elements of all iterations at once."""
         here, old, t = self._here(way), way.state[b.var], self.model.vars[b.var].type
         assert isinstance(b.value, ir.Apply) and isinstance(t, Set) and isinstance(old, Members)
@@ -130,7 +130,7 @@ class Loops(Writer):
         way = self._unless_fault(way, here.stored(t, Members(t.elem, now)))
         return replace(way, state={**way.state, b.var: Members(t.elem, now)})
 
-    def _send_all(self, each: Each, b: ir.Send, way: Way) -> Way:
+    def _send_all(self, each: Each, b: ir.Send, way: ActionPath) -> ActionPath:
         here = self._here(way)
 
         def fine(k: Value) -> F:

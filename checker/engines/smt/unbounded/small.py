@@ -23,7 +23,7 @@ from spectrace.checker.engines.smt.plan import Query
 from spectrace.checker.engines.smt.terms import TooLarge
 from spectrace.checker.errors import BindError
 
-SORTS, NUMBERS = 3, 2  # largest sizes of sorts and of other parameters
+MAX_SORT_SIZE, MAX_PARAMETER = 3, 2  # largest sizes of sorts and of other parameters
 SECONDS = 2.0  # for a query
 
 
@@ -40,8 +40,8 @@ class Small:
     def induction(self) -> Induction | None:
         """The queries of the small instance; None if there is no such instance, or it is too large."""
         model, sizes = self.instance.model, self.instance.sizes
-        sorts = {s: min(SORTS, sizes[s]) for s in model.sorts}
-        numbers = {n: NUMBERS for n, d in model.params.items() if isinstance(d.type, Int)}
+        sorts = {s: min(MAX_SORT_SIZE, sizes[s]) for s in model.sorts}
+        numbers = {n: MAX_PARAMETER for n, d in model.params.items() if isinstance(d.type, Int)}
         for more in (numbers, {}):
             try:
                 return Induction(bind(model, self.instance.name, {**sizes, **sorts, **more}), deadlock=False, full=False)

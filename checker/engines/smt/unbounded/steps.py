@@ -23,7 +23,7 @@ from spectrace.checker.engines.smt.unbounded.formula import (
 from spectrace.checker.engines.smt.unbounded.loops import Loops
 from spectrace.checker.engines.smt.unbounded.removal import Discarded, Kind
 from spectrace.checker.engines.smt.unbounded.shapes import Refused, Table, Value
-from spectrace.checker.engines.smt.unbounded.ways import Step, Way, add
+from spectrace.checker.engines.smt.unbounded.ways import ActionPath, Step, add
 
 
 class Runner(Loops):
@@ -33,9 +33,9 @@ class Runner(Loops):
         super().__post_init__()
         self.discarded = Discarded(self.model)
 
-    def ways(self, step: Step) -> tuple[list[Way], list[Way]]:
+    def ways(self, step: Step) -> tuple[list[ActionPath], list[ActionPath]]:
         """(the paths of a step, those that end in a spec fault)"""
-        self.faults: list[Way] = []
+        self.faults: list[ActionPath] = []
         ends = (
             self._crash(step)
             if step.kind == "crash"
@@ -45,16 +45,16 @@ class Runner(Loops):
         )
         return [self._discard(step, w) for w in ends], self.faults
 
-    def _discard(self, step: Step, way: Way) -> Way:
+    def _discard(self, step: Step, way: ActionPath) -> ActionPath:
         """The path with useless messages removed.  An undefined `discard` condition is a spec fault."""
         for useless in self.discarded.useless(self._here(way), step):
             way = self._unless_fault(way, negation(useless.exists(way.net, useless.unclear)))
             way = replace(way, net=useless.without(way.net, useless.so))
         return way
 
-    def _action(self, a: Action) -> Iterator[Way]:
+    def _action(self, a: Action) -> Iterator[ActionPath]:
         params = [*self._self(a.process), *a.params]
-        for way in self._with(Way((), self.state, self.net, {}), params):
+        for way in self._with(ActionPath((), self.state, self.net, {}), params):
             if a.receive is None:
                 yield from self.run(a.body, way)
                 continue
@@ -65,7 +65,7 @@ class Runner(Loops):
         ident = self.model.processes[process].ident if process else None
         return [("self", ident)] if ident is not None else []
 
-    def _with(self, way: Way, params: list[tuple[str, Type]]) -> Iterator[Way]:
+    def _with(self, way: ActionPath, params: list[tuple[str, Type]]) -> Iterator[ActionPath]:
         """Adds a new constant for every parameter."""
         if not params:
             yield way
@@ -77,7 +77,7 @@ class Runner(Loops):
             grown = replace(way, env={**way.env, name: v}, guards=add(way.guards, self.w.fits(t, v)), chosen=(*way.chosen, *xs))
             yield from self._with(grown, rest)
 
-    def _received(self, a: Action, way: Way) -> Iterator[Way]:
+    def _received(self, a: Action, way: ActionPath) -> Iterator[ActionPath]:
         """The paths on which the handler receives a message from the network."""
         r = a.receive
         assert r is not None
@@ -93,18 +93,18 @@ class Runner(Loops):
             if self.model.network.kind != "set":
                 yield self._without(r.message, vs, got)
 
-    def _without(self, message: str, vs: list[Value], way: Way) -> Way:
+    def _without(self, message: str, vs: list[Value], way: ActionPath) -> ActionPath:
         """The path on which the last copy of this message leaves the network."""
         kind = Kind(self.w, message)
         return replace(way, net=kind.without(way.net, kind.is_one(vs)))
 
-    def _befalls(self, step: Step) -> Iterator[Way]:
+    def _befalls(self, step: Step) -> Iterator[ActionPath]:
         """A message is lost or duplicated, or a process stops."""
         if step.kind == "stop":
-            yield Way((), self.state, self.net, {})
+            yield ActionPath((), self.state, self.net, {})
         for m in step.messages:
             asked = [(f"{n}#fault", t) for n, t in self.w.relations.fields(m)]
-            for got in self._with(Way((), self.state, self.net, {}), asked):
+            for got in self._with(ActionPath((), self.state, self.net, {}), asked):
                 vs = [got.env[n] for n, _ in asked]
                 got = replace(got, guards=add(got.guards, self._in(m, vs)))
                 yield got
@@ -127,7 +127,7 @@ class Runner(Loops):
         found: F = self.w.within_all(xs, lambda ts: self.net(message, tuple(tags), ts))
         return both(all_of(conds), found)
 
-    def run(self, body: tuple[ir.Stmt, ...], way: Way) -> Iterator[Way]:
+    def run(self, body: tuple[ir.Stmt, ...], way: ActionPath) -> Iterator[ActionPath]:
         """Every path through a block."""
         if any(is_false(g) for g in way.guards):
             return
@@ -137,14 +137,14 @@ class Runner(Loops):
         for following in self._step(body[0], way):
             yield from self.run(body[1:], following)
 
-    def _step(self, s: ir.Stmt, way: Way) -> Iterator[Way]:
+    def _step(self, s: ir.Stmt, way: ActionPath) -> Iterator[ActionPath]:
         try:
             yield from self._stepped(s, way)
         except Refused as why:
             why.node = why.node or s
             raise
 
-    def _stepped(self, s: ir.Stmt, way: Way) -> Iterator[Way]:
+    def _stepped(self, s: ir.Stmt, way: ActionPath) -> Iterator[ActionPath]:
         match s:
             case ir.Require():
                 way = self._safe(way, s.cond)
@@ -170,7 +170,7 @@ class Runner(Loops):
             case _:
                 raise AssertionError(s)
 
-    def _choose(self, s: ir.Choose, way: Way) -> Iterator[Way]:
+    def _choose(self, s: ir.Choose, way: ActionPath) -> Iterator[ActionPath]:
         if isinstance(s.domain, ir.Call) and s.domain.name in self.model.quorums:
             yield from self._chosen_quorum(s, s.domain.name, way)
             return
@@ -180,17 +180,17 @@ class Runner(Loops):
             got = self._safe(replace(got, guards=add(got.guards, inside)), s.where)
             yield replace(got, guards=add(got.guards, self._here(got).formula(s.where, got.env)))
 
-    def _chosen_quorum(self, s: ir.Choose, family: str, way: Way) -> Iterator[Way]:
+    def _chosen_quorum(self, s: ir.Choose, family: str, way: ActionPath) -> Iterator[ActionPath]:
         q = unknown(self.w.quorum(family)[0], s.name.split("#")[0])
         guards = add(way.guards, self.w.some_quorum(family))
         env = {**way.env, s.name: self.w.members(family, q)}
         got = self._safe(replace(way, env=env, guards=guards, chosen=(*way.chosen, q)), s.where)
         yield replace(got, guards=add(got.guards, self._here(got).formula(s.where, got.env)))
 
-    def _crash(self, step: Step) -> Iterator[Way]:
+    def _crash(self, step: Step) -> Iterator[ActionPath]:
         """Resets volatile variables, then restarts the process."""
         assert step.process
-        ways = list(self._with(Way((), self.state, self.net, {}), self._self(step.process)))
+        ways = list(self._with(ActionPath((), self.state, self.net, {}), self._self(step.process)))
         for v in self.model.beginning:
             if v.process == step.process and not self.durable(v):
                 ways = [after for way in ways for after in self._reset(v, way)]
@@ -201,7 +201,7 @@ class Runner(Loops):
         d = self.decl
         return v.process is None or v.ghost or (v.durable and v.name not in d.volatile) or v.name in d.durable
 
-    def _reset(self, v: VarDecl, way: Way) -> Iterator[Way]:
+    def _reset(self, v: VarDecl, way: ActionPath) -> Iterator[ActionPath]:
         """Resets a variable; one path for each kind of initial value."""
         if not v.choice:
             here = self._here(way)
@@ -212,7 +212,7 @@ class Runner(Loops):
             inside = self._here(drawn)._inside(v.init, drawn.env)(value)
             yield self._begun(v, replace(drawn, guards=add(drawn.guards, inside)), value)
 
-    def _begun(self, v: VarDecl, way: Way, value: Value) -> Way:
+    def _begun(self, v: VarDecl, way: ActionPath, value: Value) -> ActionPath:
         me = way.env.get("self")
         if me is None:
             return replace(way, state={**way.state, v.name: value})

@@ -17,7 +17,7 @@ from spectrace.checker.engines.smt.unbounded.state import Net
 
 
 @dataclass(frozen=True)
-class Way:
+class ActionPath:
     """One path through an action.  guards: its conditions.  chosen: its parameters and choices."""
 
     guards: tuple[F, ...]

@@ -26,7 +26,7 @@ from spectrace.checker.engines.smt.unbounded.formula import (
 )
 from spectrace.checker.engines.smt.unbounded.shapes import Parts, Sequence, Table, Term, Value
 from spectrace.checker.engines.smt.unbounded.state import Net, Pattern
-from spectrace.checker.engines.smt.unbounded.ways import Way, add
+from spectrace.checker.engines.smt.unbounded.ways import ActionPath, add
 
 
 @dataclass
@@ -40,23 +40,23 @@ class Writer:
     net: Net
 
     def __post_init__(self) -> None:
-        self.faults: list[Way] = []
+        self.faults: list[ActionPath] = []
 
-    def _here(self, way: Way) -> Expressions:
+    def _here(self, way: ActionPath) -> Expressions:
         return Expressions(self.w, way.state, way.net)
 
-    def _safe(self, way: Way, *es: ir.Expr) -> Way:
+    def _safe(self, way: ActionPath, *es: ir.Expr) -> ActionPath:
         """The path on which these expressions are defined.  The opposite case is recorded as a fault."""
         here = self._here(way)
         return self._unless_fault(way, all_of(here.defined(e, way.env) for e in es))
 
-    def _unless_fault(self, way: Way, fine: F) -> Way:
+    def _unless_fault(self, way: ActionPath, fine: F) -> ActionPath:
         if is_true(fine):
             return way
         self.faults.append(replace(way, guards=add(way.guards, negation(fine))))
         return replace(way, guards=add(way.guards, fine))
 
-    def _assign(self, s: ir.Assign, way: Way) -> Way:
+    def _assign(self, s: ir.Assign, way: ActionPath) -> ActionPath:
         way = self._safe(way, s.value, *(p for p in s.path if isinstance(p, ir.Expr)))
         here, t = self._here(way), type_at(self.model.vars[s.var].type, s.path)
         value = here.value(s.value, way.env)
@@ -102,7 +102,7 @@ class Writer:
         assert isinstance(t, MapOf)
         return self._reached(old.at(here.fit(t.key, v)), t.val, path[1:], here, env)
 
-    def _sent(self, s: ir.Send, way: Way, env: Env, old: Net) -> Net:
+    def _sent(self, s: ir.Send, way: ActionPath, env: Env, old: Net) -> Net:
         """The network with this message."""
         here, d = self._here(way), self.model.messages[s.message]
         fields = self.w.relations.fields(s.message)
@@ -115,7 +115,7 @@ class Writer:
 
         return net
 
-    def _sendable(self, s: ir.Send, way: Way, env: Env) -> F:
+    def _sendable(self, s: ir.Send, way: ActionPath, env: Env) -> F:
         """The values fit the fields of the message."""
         here, fields = self._here(way), self.model.messages[s.message].payload.fields
         return all_of(here.given(t, a, env) for a, (_, t) in zip(s.args, fields, strict=True))
