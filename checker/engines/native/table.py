@@ -78,11 +78,14 @@ def owner(mixed, parts):
 def unlike(a, b, words):
     """0 if two rows are equal."""
     different, i = np.int64(0), 0
-    while i + 4 <= words:
-        different |= unlike4(a + 8 * i, b + 8 * i)
-        i += 4
+    if words >= 4:  # the last four words may overlap those before
+        different = unlike4(a + 8 * words - 32, b + 8 * words - 32)
+        while i + 4 < words:
+            different |= unlike4(a + 8 * i, b + 8 * i)
+            i += 4
+        return different
     if words & 2:
-        different |= unlike2(a + 8 * i, b + 8 * i)
+        different |= unlike2(a, b)
         i += 2
     if words & 1:
         different |= np.int64(get(a, i) != get(b, i))

@@ -1,4 +1,4 @@
-; made from 8e281e740116b98d618035bf764e0dd8464b8232241bd44855b1b2c530e96db1
+; made from ae9149ff2e49042b358d835272bd09c07972afa5f65257e93ef7e75173624b40
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = shl nsw i64 %3, 3
@@ -1278,7 +1278,7 @@ define noundef i64 @mark_known(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i
   %11 = alloca ptr, align 8
   %12 = shl nsw i64 %4, 3
   %13 = icmp slt i64 %3, 1
-  br i1 %13, label %296, label %14
+  br i1 %13, label %300, label %14
 14:
   %15 = shl nsw i64 %4, 4
   %16 = sub i64 %0, %1
@@ -1290,331 +1290,336 @@ define noundef i64 @mark_known(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i
   %22 = icmp eq i64 %21, 0
   %23 = and i64 %4, 1
   %24 = icmp eq i64 %23, 0
-  %25 = add nsw i64 %15, 24
-  br label %26
-26:
-  %27 = phi i64 [ %2, %14 ], [ %294, %293 ]
-  %28 = phi i64 [ %3, %14 ], [ %29, %293 ]
-  %29 = add nsw i64 %28, -1
-  %30 = add nsw i64 %27, %15
-  %31 = add i64 %30, 16
-  %32 = inttoptr i64 %31 to ptr
-  %33 = load i64, ptr %32, align 8
-  %34 = inttoptr i64 %30 to ptr
+  %25 = add i64 %12, -32
+  %26 = icmp eq i64 %4, 4
+  %27 = add nsw i64 %15, 24
+  br label %28
+28:
+  %29 = phi i64 [ %2, %14 ], [ %298, %297 ]
+  %30 = phi i64 [ %3, %14 ], [ %31, %297 ]
+  %31 = add nsw i64 %30, -1
+  %32 = add nsw i64 %29, %15
+  %33 = add i64 %32, 16
+  %34 = inttoptr i64 %33 to ptr
   %35 = load i64, ptr %34, align 8
-  %36 = add i64 %16, %35
-  call fastcc void @2(ptr %11, i64 %36, i64 %33, i64 %4, i64 %9)
-  br i1 %17, label %37, label %99
-37:
-  %38 = phi i64 [ %65, %63 ], [ 0, %26 ]
-  %39 = phi i64 [ %64, %63 ], [ %6, %26 ]
-  %40 = add nuw nsw i64 %39, %38
-  %41 = lshr i64 %40, 1
-  %42 = mul nsw i64 %41, %12
-  %43 = add nsw i64 %42, %5
-  br label %44
-44:
-  %45 = phi i64 [ 0, %37 ], [ %48, %47 ]
-  %46 = icmp eq i64 %45, %18
-  br i1 %46, label %63, label %47
-47:
-  %48 = add nuw i64 %45, 1
-  %49 = shl i64 %45, 3
-  %50 = add i64 %43, %49
-  %51 = inttoptr i64 %50 to ptr
-  %52 = load i64, ptr %51, align 8
-  %53 = add i64 %49, %27
-  %54 = inttoptr i64 %53 to ptr
-  %55 = load i64, ptr %54, align 8
-  %56 = icmp eq i64 %52, %55
-  br i1 %56, label %44, label %57
-57:
-  %58 = icmp uge i64 %52, %55
-  %59 = freeze i1 %58
-  %60 = add nuw nsw i64 %41, 1
-  %61 = select i1 %59, i64 %41, i64 %39
-  %62 = select i1 %59, i64 %38, i64 %60
-  br label %63
-63:
-  %64 = phi i64 [ %61, %57 ], [ %41, %44 ]
-  %65 = phi i64 [ %62, %57 ], [ %38, %44 ]
-  %66 = icmp slt i64 %65, %64
-  br i1 %66, label %37, label %67
-67:
-  %68 = add nsw i64 %27, %12
-  br label %69
+  %36 = inttoptr i64 %32 to ptr
+  %37 = load i64, ptr %36, align 8
+  %38 = add i64 %16, %37
+  call fastcc void @2(ptr %11, i64 %38, i64 %35, i64 %4, i64 %9)
+  br i1 %17, label %39, label %101
+39:
+  %40 = phi i64 [ %67, %65 ], [ 0, %28 ]
+  %41 = phi i64 [ %66, %65 ], [ %6, %28 ]
+  %42 = add nuw nsw i64 %41, %40
+  %43 = lshr i64 %42, 1
+  %44 = mul nsw i64 %43, %12
+  %45 = add nsw i64 %44, %5
+  br label %46
+46:
+  %47 = phi i64 [ 0, %39 ], [ %50, %49 ]
+  %48 = icmp eq i64 %47, %18
+  br i1 %48, label %65, label %49
+49:
+  %50 = add nuw i64 %47, 1
+  %51 = shl i64 %47, 3
+  %52 = add i64 %45, %51
+  %53 = inttoptr i64 %52 to ptr
+  %54 = load i64, ptr %53, align 8
+  %55 = add i64 %51, %29
+  %56 = inttoptr i64 %55 to ptr
+  %57 = load i64, ptr %56, align 8
+  %58 = icmp eq i64 %54, %57
+  br i1 %58, label %46, label %59
+59:
+  %60 = icmp uge i64 %54, %57
+  %61 = freeze i1 %60
+  %62 = add nuw nsw i64 %43, 1
+  %63 = select i1 %61, i64 %43, i64 %41
+  %64 = select i1 %61, i64 %40, i64 %62
+  br label %65
+65:
+  %66 = phi i64 [ %63, %59 ], [ %43, %46 ]
+  %67 = phi i64 [ %64, %59 ], [ %40, %46 ]
+  %68 = icmp slt i64 %67, %66
+  br i1 %68, label %39, label %69
 69:
-  %70 = phi i64 [ %97, %95 ], [ 0, %67 ]
-  %71 = phi i64 [ %96, %95 ], [ %6, %67 ]
-  %72 = add nuw nsw i64 %71, %70
-  %73 = lshr i64 %72, 1
-  %74 = mul nsw i64 %73, %12
-  %75 = add nsw i64 %74, %5
-  br label %76
-76:
-  %77 = phi i64 [ 0, %69 ], [ %80, %79 ]
-  %78 = icmp eq i64 %77, %18
-  br i1 %78, label %95, label %79
-79:
-  %80 = add nuw i64 %77, 1
-  %81 = shl i64 %77, 3
-  %82 = add i64 %75, %81
-  %83 = inttoptr i64 %82 to ptr
-  %84 = load i64, ptr %83, align 8
-  %85 = add i64 %68, %81
-  %86 = inttoptr i64 %85 to ptr
-  %87 = load i64, ptr %86, align 8
-  %88 = icmp eq i64 %84, %87
-  br i1 %88, label %76, label %89
-89:
-  %90 = icmp uge i64 %84, %87
-  %91 = freeze i1 %90
-  %92 = add nuw nsw i64 %73, 1
-  %93 = select i1 %91, i64 %73, i64 %71
-  %94 = select i1 %91, i64 %70, i64 %92
-  br label %95
-95:
-  %96 = phi i64 [ %93, %89 ], [ %73, %76 ]
-  %97 = phi i64 [ %94, %89 ], [ %70, %76 ]
-  %98 = icmp slt i64 %97, %96
-  br i1 %98, label %69, label %99
-99:
-  %100 = phi i64 [ 0, %26 ], [ %65, %95 ]
-  %101 = phi i64 [ 0, %26 ], [ %97, %95 ]
-  %102 = icmp slt i64 %101, %6
-  %103 = add nuw nsw i64 %101, 1
-  %104 = select i1 %102, i64 %103, i64 %6
-  %105 = sub nsw i64 %104, %100
-  %106 = shl nsw i64 %33, 4
-  %107 = icmp sgt i64 %105, %106
-  br i1 %107, label %108, label %164
-108:
-  %109 = icmp slt i64 %33, 1
-  br i1 %109, label %293, label %250
+  %70 = add nsw i64 %29, %12
+  br label %71
+71:
+  %72 = phi i64 [ %99, %97 ], [ 0, %69 ]
+  %73 = phi i64 [ %98, %97 ], [ %6, %69 ]
+  %74 = add nuw nsw i64 %73, %72
+  %75 = lshr i64 %74, 1
+  %76 = mul nsw i64 %75, %12
+  %77 = add nsw i64 %76, %5
+  br label %78
+78:
+  %79 = phi i64 [ 0, %71 ], [ %82, %81 ]
+  %80 = icmp eq i64 %79, %18
+  br i1 %80, label %97, label %81
+81:
+  %82 = add nuw i64 %79, 1
+  %83 = shl i64 %79, 3
+  %84 = add i64 %77, %83
+  %85 = inttoptr i64 %84 to ptr
+  %86 = load i64, ptr %85, align 8
+  %87 = add i64 %70, %83
+  %88 = inttoptr i64 %87 to ptr
+  %89 = load i64, ptr %88, align 8
+  %90 = icmp eq i64 %86, %89
+  br i1 %90, label %78, label %91
+91:
+  %92 = icmp uge i64 %86, %89
+  %93 = freeze i1 %92
+  %94 = add nuw nsw i64 %75, 1
+  %95 = select i1 %93, i64 %75, i64 %73
+  %96 = select i1 %93, i64 %72, i64 %94
+  br label %97
+97:
+  %98 = phi i64 [ %95, %91 ], [ %75, %78 ]
+  %99 = phi i64 [ %96, %91 ], [ %72, %78 ]
+  %100 = icmp slt i64 %99, %98
+  br i1 %100, label %71, label %101
+101:
+  %102 = phi i64 [ 0, %28 ], [ %67, %97 ]
+  %103 = phi i64 [ 0, %28 ], [ %99, %97 ]
+  %104 = icmp slt i64 %103, %6
+  %105 = add nuw nsw i64 %103, 1
+  %106 = select i1 %104, i64 %105, i64 %6
+  %107 = sub nsw i64 %106, %102
+  %108 = shl nsw i64 %35, 4
+  %109 = icmp sgt i64 %107, %108
+  br i1 %109, label %110, label %168
 110:
-  %111 = mul nsw i64 %288, %12
-  %112 = add nsw i64 %111, %5
-  br i1 %20, label %113, label %130
-113:
-  %114 = phi i64 [ %127, %113 ], [ 0, %110 ]
-  %115 = phi i64 [ %126, %113 ], [ 0, %110 ]
-  %116 = shl nsw i64 %114, 3
-  %117 = add nsw i64 %116, %112
-  %118 = add nsw i64 %116, %255
-  %119 = inttoptr i64 %117 to ptr
-  %120 = load <4 x i64>, ptr %119, align 8
-  %121 = inttoptr i64 %118 to ptr
-  %122 = load <4 x i64>, ptr %121, align 8
-  %123 = icmp ne <4 x i64> %120, %122
-  %124 = bitcast <4 x i1> %123 to i4
-  %125 = zext i4 %124 to i64
-  %126 = or i64 %115, %125
-  %127 = add nuw nsw i64 %114, 4
-  %128 = add nuw nsw i64 %114, 8
-  %129 = icmp sgt i64 %128, %4
-  br i1 %129, label %130, label %113
-130:
-  %131 = phi i64 [ 0, %110 ], [ %127, %113 ]
-  %132 = phi i64 [ 0, %110 ], [ %126, %113 ]
-  br i1 %22, label %146, label %133
-133:
-  %134 = shl nsw i64 %131, 3
-  %135 = add nsw i64 %134, %112
-  %136 = add nsw i64 %134, %255
-  %137 = inttoptr i64 %135 to ptr
-  %138 = load <2 x i64>, ptr %137, align 8
-  %139 = inttoptr i64 %136 to ptr
-  %140 = load <2 x i64>, ptr %139, align 8
-  %141 = icmp ne <2 x i64> %138, %140
-  %142 = bitcast <2 x i1> %141 to i2
-  %143 = zext i2 %142 to i64
-  %144 = or i64 %132, %143
-  %145 = add nsw i64 %131, 2
-  br label %146
-146:
-  %147 = phi i64 [ %145, %133 ], [ %131, %130 ]
-  %148 = phi i64 [ %144, %133 ], [ %132, %130 ]
-  br i1 %24, label %290, label %149
-149:
-  %150 = shl i64 %147, 3
-  %151 = add i64 %150, %112
-  %152 = inttoptr i64 %151 to ptr
-  %153 = load i64, ptr %152, align 8
-  %154 = add i64 %150, %255
-  %155 = inttoptr i64 %154 to ptr
-  %156 = load i64, ptr %155, align 8
-  %157 = icmp ne i64 %153, %156
-  %158 = zext i1 %157 to i64
-  %159 = or i64 %148, %158
-  br label %290
-160:
-  %161 = getelementptr i8, ptr %7, i64 %288
-  store i8 1, ptr %161, align 1
-  br label %162
-162:
-  %163 = icmp eq i64 %253, %33
-  br i1 %163, label %293, label %250
+  %111 = icmp slt i64 %35, 1
+  br i1 %111, label %297, label %254
+112:
+  %113 = mul nsw i64 %292, %12
+  %114 = add nsw i64 %113, %5
+  br i1 %20, label %115, label %142
+115:
+  %116 = add i64 %114, %25
+  %117 = add i64 %259, %25
+  %118 = inttoptr i64 %116 to ptr
+  %119 = load <4 x i64>, ptr %118, align 8
+  %120 = inttoptr i64 %117 to ptr
+  %121 = load <4 x i64>, ptr %120, align 8
+  %122 = icmp ne <4 x i64> %119, %121
+  %123 = bitcast <4 x i1> %122 to i4
+  %124 = zext i4 %123 to i64
+  br i1 %26, label %294, label %125
+125:
+  %126 = phi i64 [ %139, %125 ], [ 0, %115 ]
+  %127 = phi i64 [ %138, %125 ], [ %124, %115 ]
+  %128 = shl nsw i64 %126, 3
+  %129 = add nsw i64 %128, %114
+  %130 = add nsw i64 %128, %259
+  %131 = inttoptr i64 %129 to ptr
+  %132 = load <4 x i64>, ptr %131, align 8
+  %133 = inttoptr i64 %130 to ptr
+  %134 = load <4 x i64>, ptr %133, align 8
+  %135 = icmp ne <4 x i64> %132, %134
+  %136 = bitcast <4 x i1> %135 to i4
+  %137 = zext i4 %136 to i64
+  %138 = or i64 %127, %137
+  %139 = add nuw nsw i64 %126, 4
+  %140 = add nuw nsw i64 %126, 8
+  %141 = icmp slt i64 %140, %4
+  br i1 %141, label %125, label %294
+142:
+  br i1 %22, label %151, label %143
+143:
+  %144 = inttoptr i64 %114 to ptr
+  %145 = load <2 x i64>, ptr %144, align 8
+  %146 = inttoptr i64 %259 to ptr
+  %147 = load <2 x i64>, ptr %146, align 8
+  %148 = icmp ne <2 x i64> %145, %147
+  %149 = bitcast <2 x i1> %148 to i2
+  %150 = zext i2 %149 to i64
+  br label %151
+151:
+  %152 = phi i64 [ 16, %143 ], [ 0, %142 ]
+  %153 = phi i64 [ %150, %143 ], [ 0, %142 ]
+  br i1 %24, label %294, label %154
+154:
+  %155 = add i64 %152, %114
+  %156 = inttoptr i64 %155 to ptr
+  %157 = load i64, ptr %156, align 8
+  %158 = add i64 %152, %259
+  %159 = inttoptr i64 %158 to ptr
+  %160 = load i64, ptr %159, align 8
+  %161 = icmp ne i64 %157, %160
+  %162 = zext i1 %161 to i64
+  %163 = or i64 %153, %162
+  br label %294
 164:
-  %165 = icmp slt i64 %100, %104
-  br i1 %19, label %166, label %195
+  %165 = getelementptr i8, ptr %7, i64 %292
+  store i8 1, ptr %165, align 1
+  br label %166
 166:
-  br i1 %165, label %167, label %293
-167:
-  %168 = phi i64 [ %188, %190 ], [ %100, %166 ]
-  %169 = phi i64 [ %193, %190 ], [ 0, %166 ]
-  %170 = shl i64 %168, 3
-  %171 = add i64 %170, %5
-  %172 = inttoptr i64 %171 to ptr
-  %173 = load i64, ptr %172, align 8
-  %174 = shl i64 %169, 3
-  %175 = add i64 %174, %9
+  %167 = icmp eq i64 %257, %35
+  br i1 %167, label %297, label %254
+168:
+  %169 = icmp slt i64 %102, %106
+  br i1 %19, label %170, label %199
+170:
+  br i1 %169, label %171, label %297
+171:
+  %172 = phi i64 [ %192, %194 ], [ %102, %170 ]
+  %173 = phi i64 [ %197, %194 ], [ 0, %170 ]
+  %174 = shl i64 %172, 3
+  %175 = add i64 %174, %5
   %176 = inttoptr i64 %175 to ptr
   %177 = load i64, ptr %176, align 8
-  %178 = icmp slt i64 %168, 0
-  %179 = select i1 %178, i64 %8, i64 0
-  %180 = getelementptr i8, ptr %7, i64 %168
-  %181 = getelementptr i8, ptr %180, i64 %179
-  %182 = load i8, ptr %181, align 1
-  %183 = icmp eq i64 %173, %177
-  %184 = zext i1 %183 to i8
-  %185 = or i8 %182, %184
-  store i8 %185, ptr %181, align 1
-  %186 = icmp ule i64 %173, %177
-  %187 = zext i1 %186 to i64
-  %188 = add nsw i64 %168, %187
-  %189 = icmp slt i64 %188, %104
-  br i1 %189, label %190, label %293
-190:
-  %191 = icmp ule i64 %177, %173
-  %192 = zext i1 %191 to i64
-  %193 = add nuw nsw i64 %169, %192
-  %194 = icmp slt i64 %193, %33
-  br i1 %194, label %167, label %293
-195:
-  br i1 %165, label %196, label %293
-196:
-  %197 = phi i64 [ %247, %246 ], [ %100, %195 ]
-  %198 = phi i64 [ %248, %246 ], [ 0, %195 ]
-  %199 = mul nsw i64 %197, %12
-  %200 = add nsw i64 %199, %5
-  %201 = mul nsw i64 %198, %12
-  %202 = add nsw i64 %201, %9
-  br label %203
-203:
-  %204 = phi i64 [ 0, %196 ], [ %210, %209 ]
-  %205 = icmp eq i64 %204, %18
-  br i1 %205, label %208, label %209
-206:
-  %207 = icmp ult i64 %214, %217
-  br i1 %207, label %242, label %208
-208:
-  br label %219
-209:
-  %210 = add nuw i64 %204, 1
-  %211 = shl i64 %204, 3
-  %212 = add i64 %211, %200
-  %213 = inttoptr i64 %212 to ptr
-  %214 = load i64, ptr %213, align 8
-  %215 = add i64 %211, %202
-  %216 = inttoptr i64 %215 to ptr
-  %217 = load i64, ptr %216, align 8
-  %218 = icmp eq i64 %214, %217
-  br i1 %218, label %203, label %206
-219:
-  %220 = phi i64 [ %225, %224 ], [ 0, %208 ]
-  %221 = icmp eq i64 %220, %18
-  br i1 %221, label %236, label %224
-222:
-  %223 = icmp ult i64 %229, %232
-  br i1 %223, label %234, label %236
-224:
-  %225 = add nuw i64 %220, 1
-  %226 = shl i64 %220, 3
-  %227 = add i64 %226, %202
-  %228 = inttoptr i64 %227 to ptr
-  %229 = load i64, ptr %228, align 8
-  %230 = add i64 %226, %200
-  %231 = inttoptr i64 %230 to ptr
-  %232 = load i64, ptr %231, align 8
-  %233 = icmp eq i64 %229, %232
-  br i1 %233, label %219, label %222
-234:
-  %235 = add nsw i64 %198, 1
+  %178 = shl i64 %173, 3
+  %179 = add i64 %178, %9
+  %180 = inttoptr i64 %179 to ptr
+  %181 = load i64, ptr %180, align 8
+  %182 = icmp slt i64 %172, 0
+  %183 = select i1 %182, i64 %8, i64 0
+  %184 = getelementptr i8, ptr %7, i64 %172
+  %185 = getelementptr i8, ptr %184, i64 %183
+  %186 = load i8, ptr %185, align 1
+  %187 = icmp eq i64 %177, %181
+  %188 = zext i1 %187 to i8
+  %189 = or i8 %186, %188
+  store i8 %189, ptr %185, align 1
+  %190 = icmp ule i64 %177, %181
+  %191 = zext i1 %190 to i64
+  %192 = add nsw i64 %172, %191
+  %193 = icmp slt i64 %192, %106
+  br i1 %193, label %194, label %297
+194:
+  %195 = icmp ule i64 %181, %177
+  %196 = zext i1 %195 to i64
+  %197 = add nuw nsw i64 %173, %196
+  %198 = icmp slt i64 %197, %35
+  br i1 %198, label %171, label %297
+199:
+  br i1 %169, label %200, label %297
+200:
+  %201 = phi i64 [ %251, %250 ], [ %102, %199 ]
+  %202 = phi i64 [ %252, %250 ], [ 0, %199 ]
+  %203 = mul nsw i64 %201, %12
+  %204 = add nsw i64 %203, %5
+  %205 = mul nsw i64 %202, %12
+  %206 = add nsw i64 %205, %9
+  br label %207
+207:
+  %208 = phi i64 [ 0, %200 ], [ %214, %213 ]
+  %209 = icmp eq i64 %208, %18
+  br i1 %209, label %212, label %213
+210:
+  %211 = icmp ult i64 %218, %221
+  br i1 %211, label %246, label %212
+212:
+  br label %223
+213:
+  %214 = add nuw i64 %208, 1
+  %215 = shl i64 %208, 3
+  %216 = add i64 %215, %204
+  %217 = inttoptr i64 %216 to ptr
+  %218 = load i64, ptr %217, align 8
+  %219 = add i64 %215, %206
+  %220 = inttoptr i64 %219 to ptr
+  %221 = load i64, ptr %220, align 8
+  %222 = icmp eq i64 %218, %221
+  br i1 %222, label %207, label %210
+223:
+  %224 = phi i64 [ %229, %228 ], [ 0, %212 ]
+  %225 = icmp eq i64 %224, %18
+  br i1 %225, label %240, label %228
+226:
+  %227 = icmp ult i64 %233, %236
+  br i1 %227, label %238, label %240
+228:
+  %229 = add nuw i64 %224, 1
+  %230 = shl i64 %224, 3
+  %231 = add i64 %230, %206
+  %232 = inttoptr i64 %231 to ptr
+  %233 = load i64, ptr %232, align 8
+  %234 = add i64 %230, %204
+  %235 = inttoptr i64 %234 to ptr
+  %236 = load i64, ptr %235, align 8
+  %237 = icmp eq i64 %233, %236
+  br i1 %237, label %223, label %226
+238:
+  %239 = add nsw i64 %202, 1
+  br label %250
+240:
+  %241 = icmp slt i64 %201, 0
+  %242 = select i1 %241, i64 %8, i64 0
+  %243 = getelementptr i8, ptr %7, i64 %201
+  %244 = getelementptr i8, ptr %243, i64 %242
+  store i8 1, ptr %244, align 1
+  %245 = add nsw i64 %202, 1
   br label %246
-236:
-  %237 = icmp slt i64 %197, 0
-  %238 = select i1 %237, i64 %8, i64 0
-  %239 = getelementptr i8, ptr %7, i64 %197
-  %240 = getelementptr i8, ptr %239, i64 %238
-  store i8 1, ptr %240, align 1
-  %241 = add nsw i64 %198, 1
-  br label %242
-242:
-  %243 = phi i64 [ %241, %236 ], [ %198, %206 ]
-  %244 = add nsw i64 %197, 1
-  %245 = icmp slt i64 %244, %104
-  br i1 %245, label %246, label %293
 246:
-  %247 = phi i64 [ %197, %234 ], [ %244, %242 ]
-  %248 = phi i64 [ %235, %234 ], [ %243, %242 ]
-  %249 = icmp slt i64 %248, %33
-  br i1 %249, label %196, label %293
+  %247 = phi i64 [ %245, %240 ], [ %202, %210 ]
+  %248 = add nsw i64 %201, 1
+  %249 = icmp slt i64 %248, %106
+  br i1 %249, label %250, label %297
 250:
-  %251 = phi i64 [ %288, %162 ], [ %100, %108 ]
-  %252 = phi i64 [ %253, %162 ], [ 0, %108 ]
-  %253 = add nuw nsw i64 %252, 1
-  %254 = mul nsw i64 %252, %12
-  %255 = add nsw i64 %254, %9
-  %256 = icmp slt i64 %251, %104
-  br i1 %256, label %257, label %287
-257:
-  %258 = phi i64 [ %285, %283 ], [ %251, %250 ]
-  %259 = phi i64 [ %284, %283 ], [ %104, %250 ]
-  %260 = add nuw nsw i64 %259, %258
-  %261 = lshr i64 %260, 1
-  %262 = mul nsw i64 %261, %12
-  %263 = add nsw i64 %262, %5
-  br label %264
-264:
-  %265 = phi i64 [ 0, %257 ], [ %268, %267 ]
-  %266 = icmp eq i64 %265, %18
-  br i1 %266, label %283, label %267
-267:
-  %268 = add nuw i64 %265, 1
-  %269 = shl i64 %265, 3
-  %270 = add i64 %263, %269
-  %271 = inttoptr i64 %270 to ptr
-  %272 = load i64, ptr %271, align 8
-  %273 = add i64 %269, %255
-  %274 = inttoptr i64 %273 to ptr
-  %275 = load i64, ptr %274, align 8
-  %276 = icmp eq i64 %272, %275
-  br i1 %276, label %264, label %277
-277:
-  %278 = icmp uge i64 %272, %275
-  %279 = freeze i1 %278
-  %280 = add nuw nsw i64 %261, 1
-  %281 = select i1 %279, i64 %261, i64 %259
-  %282 = select i1 %279, i64 %258, i64 %280
-  br label %283
-283:
-  %284 = phi i64 [ %281, %277 ], [ %261, %264 ]
-  %285 = phi i64 [ %282, %277 ], [ %258, %264 ]
-  %286 = icmp slt i64 %285, %284
-  br i1 %286, label %257, label %287
+  %251 = phi i64 [ %201, %238 ], [ %248, %246 ]
+  %252 = phi i64 [ %239, %238 ], [ %247, %246 ]
+  %253 = icmp slt i64 %252, %35
+  br i1 %253, label %200, label %297
+254:
+  %255 = phi i64 [ %292, %166 ], [ %102, %110 ]
+  %256 = phi i64 [ %257, %166 ], [ 0, %110 ]
+  %257 = add nuw nsw i64 %256, 1
+  %258 = mul nsw i64 %256, %12
+  %259 = add nsw i64 %258, %9
+  %260 = icmp slt i64 %255, %106
+  br i1 %260, label %261, label %291
+261:
+  %262 = phi i64 [ %289, %287 ], [ %255, %254 ]
+  %263 = phi i64 [ %288, %287 ], [ %106, %254 ]
+  %264 = add nuw nsw i64 %263, %262
+  %265 = lshr i64 %264, 1
+  %266 = mul nsw i64 %265, %12
+  %267 = add nsw i64 %266, %5
+  br label %268
+268:
+  %269 = phi i64 [ 0, %261 ], [ %272, %271 ]
+  %270 = icmp eq i64 %269, %18
+  br i1 %270, label %287, label %271
+271:
+  %272 = add nuw i64 %269, 1
+  %273 = shl i64 %269, 3
+  %274 = add i64 %267, %273
+  %275 = inttoptr i64 %274 to ptr
+  %276 = load i64, ptr %275, align 8
+  %277 = add i64 %273, %259
+  %278 = inttoptr i64 %277 to ptr
+  %279 = load i64, ptr %278, align 8
+  %280 = icmp eq i64 %276, %279
+  br i1 %280, label %268, label %281
+281:
+  %282 = icmp uge i64 %276, %279
+  %283 = freeze i1 %282
+  %284 = add nuw nsw i64 %265, 1
+  %285 = select i1 %283, i64 %265, i64 %263
+  %286 = select i1 %283, i64 %262, i64 %284
+  br label %287
 287:
-  %288 = phi i64 [ %251, %250 ], [ %285, %283 ]
-  %289 = icmp slt i64 %288, %104
-  br i1 %289, label %110, label %162
-290:
-  %291 = phi i64 [ %159, %149 ], [ %148, %146 ]
-  %292 = icmp eq i64 %291, 0
-  br i1 %292, label %160, label %162
-293:
-  %294 = add nsw i64 %25, %27
-  %295 = icmp sgt i64 %28, 1
-  br i1 %295, label %26, label %296
-296:
+  %288 = phi i64 [ %285, %281 ], [ %265, %268 ]
+  %289 = phi i64 [ %286, %281 ], [ %262, %268 ]
+  %290 = icmp slt i64 %289, %288
+  br i1 %290, label %261, label %291
+291:
+  %292 = phi i64 [ %255, %254 ], [ %289, %287 ]
+  %293 = icmp slt i64 %292, %106
+  br i1 %293, label %112, label %166
+294:
+  %295 = phi i64 [ %124, %115 ], [ %153, %151 ], [ %163, %154 ], [ %138, %125 ]
+  %296 = icmp eq i64 %295, 0
+  br i1 %296, label %164, label %166
+297:
+  %298 = add nsw i64 %27, %29
+  %299 = icmp sgt i64 %30, 1
+  br i1 %299, label %28, label %300
+300:
   ret i64 0
 }
 define i64 @drop(i64 %0, i64 %1, i64 %2, ptr readonly %3, i64 %4) nounwind {

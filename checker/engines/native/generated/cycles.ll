@@ -1,4 +1,4 @@
-; made from 5f8b52ff0bab7cf286e11c031a7a658c018f0b9d74465c862b4c14a5d2c8df89
+; made from 8b7cd25f0fc49ab04a670220bb14880f071ba40ca0172c6bab2b3b26472b9486
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null
@@ -594,7 +594,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   %64 = load i64, ptr %55, align 8
   %65 = sub i64 %28, %64
   %66 = icmp slt i64 %65, 1
-  br i1 %66, label %1148, label %67
+  br i1 %66, label %1158, label %67
 67:
   %68 = getelementptr i8, ptr %55, i64 40
   %69 = icmp sgt i64 %39, 1
@@ -632,13 +632,13 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   %101 = getelementptr i8, ptr %55, i64 64
   %102 = getelementptr i8, ptr %55, i64 48
   %103 = getelementptr i8, ptr %55, i64 32
-  br label %1151
+  br label %1161
 104:
   tail call fastcc void @1(ptr null)
-  br i1 %1207, label %106, label %1149
+  br i1 %1217, label %106, label %1159
 105:
   tail call fastcc void @1(ptr null)
-  br label %1149
+  br label %1159
 106:
   %107 = load i64, ptr %68, align 8
   %108 = add nsw i64 %107, 1
@@ -671,7 +671,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   br i1 %83, label %112, label %395
 112:
-  %113 = load i32, ptr %1174, align 4
+  %113 = load i32, ptr %1184, align 4
   tail call fastcc void @1(ptr null)
   %114 = sext i32 %113 to i64
   %115 = icmp slt i32 %113, 0
@@ -1057,7 +1057,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
 382:
   %383 = phi i64 [ %387, %382 ], [ 0, %110 ]
   %384 = shl i64 %383, 2
-  %385 = getelementptr i8, ptr %1174, i64 %384
+  %385 = getelementptr i8, ptr %1184, i64 %384
   %386 = load i32, ptr %385, align 4
   %387 = add nuw nsw i64 %383, 1
   %388 = sext i32 %386 to i64
@@ -1067,12 +1067,12 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   %392 = mul i64 %391, %39
   %393 = getelementptr i8, ptr %82, i64 %392
   store i8 0, ptr %393, align 1
-  %394 = icmp eq i64 %1172, %387
+  %394 = icmp eq i64 %1182, %387
   br i1 %394, label %111, label %382
 395:
   %396 = phi i64 [ %397, %395 ], [ 0, %111 ]
   %397 = add nuw nsw i64 %396, 1
-  %398 = load i32, ptr %1174, align 4
+  %398 = load i32, ptr %1184, align 4
   %399 = sext i32 %398 to i64
   %400 = icmp slt i32 %398, 0
   %401 = select i1 %400, i64 %38, i64 0
@@ -1298,42 +1298,43 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   %552 = icmp eq i64 %551, 0
   %553 = and i64 %549, 1
   %554 = icmp eq i64 %553, 0
-  br label %555
-555:
-  %556 = phi i64 [ 0, %547 ], [ %561, %797 ]
-  %557 = phi i64 [ 0, %547 ], [ %798, %797 ]
-  %558 = phi i64 [ 0, %547 ], [ %600, %797 ]
-  %559 = icmp eq i64 %556, %1173
-  br i1 %559, label %910, label %560
-560:
-  %561 = add nuw i64 %556, 1
-  %562 = getelementptr i32, ptr %1174, i64 %556
-  %563 = load i32, ptr %562, align 4
-  %564 = sext i32 %563 to i64
-  br i1 %86, label %805, label %810
-565:
-  %566 = phi i64 [ %567, %565 ], [ 0, %805 ]
-  %567 = add nuw nsw i64 %566, 1
-  %568 = getelementptr i64, ptr %4, i64 %566
-  %569 = getelementptr i8, ptr %568, i64 16
-  %570 = load i64, ptr %569, align 8
-  %571 = icmp slt i64 %806, %570
-  br i1 %571, label %572, label %565
-572:
-  %573 = phi i64 [ 0, %805 ], [ %567, %565 ]
-  %574 = mul i64 %573, %3
-  %575 = getelementptr i64, ptr %2, i64 %574
+  %555 = shl nsw i64 %549, 3
+  %556 = add i64 %555, -32
+  %557 = icmp eq i64 %549, 4
+  br label %558
+558:
+  %559 = phi i64 [ 0, %547 ], [ %564, %802 ]
+  %560 = phi i64 [ 0, %547 ], [ %803, %802 ]
+  %561 = phi i64 [ 0, %547 ], [ %603, %802 ]
+  %562 = icmp eq i64 %559, %1183
+  br i1 %562, label %915, label %563
+563:
+  %564 = add nuw i64 %559, 1
+  %565 = getelementptr i32, ptr %1184, i64 %559
+  %566 = load i32, ptr %565, align 4
+  %567 = sext i32 %566 to i64
+  br i1 %86, label %810, label %815
+568:
+  %569 = phi i64 [ %570, %568 ], [ 0, %810 ]
+  %570 = add nuw nsw i64 %569, 1
+  %571 = getelementptr i64, ptr %4, i64 %569
+  %572 = getelementptr i8, ptr %571, i64 16
+  %573 = load i64, ptr %572, align 8
+  %574 = icmp slt i64 %811, %573
+  br i1 %574, label %575, label %568
+575:
+  %576 = phi i64 [ 0, %810 ], [ %570, %568 ]
+  %577 = mul i64 %576, %3
+  %578 = getelementptr i64, ptr %2, i64 %577
   tail call fastcc void @0(ptr null)
-  %576 = getelementptr i8, ptr %575, i64 360
-  %577 = load i64, ptr %576, align 8
-  %578 = inttoptr i64 %577 to ptr
-  %579 = load i64, ptr %578, align 8
-  %580 = icmp eq i64 %579, 0
+  %579 = getelementptr i8, ptr %578, i64 360
+  %580 = load i64, ptr %579, align 8
+  %581 = inttoptr i64 %580 to ptr
+  %582 = load i64, ptr %581, align 8
+  %583 = icmp eq i64 %582, 0
   tail call fastcc void @1(ptr null)
-  br i1 %580, label %582, label %581
-581:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
+  br i1 %583, label %585, label %584
+584:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -1350,65 +1351,64 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br label %908
-582:
-  %583 = getelementptr i64, ptr %4, i64 %573
-  %584 = load i64, ptr %583, align 8
-  %585 = sub nsw i64 %806, %584
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  br label %913
+585:
+  %586 = getelementptr i64, ptr %4, i64 %576
+  %587 = load i64, ptr %586, align 8
+  %588 = sub nsw i64 %811, %587
   store i64 0, ptr %60, align 8
-  call fastcc void @3(ptr %60, ptr readonly %575, ptr readonly %5, i64 %585)
-  %586 = load i64, ptr %60, align 8
+  call fastcc void @3(ptr %60, ptr readonly %578, ptr readonly %5, i64 %588)
+  %589 = load i64, ptr %60, align 8
   tail call fastcc void @1(ptr null)
-  %587 = load i64, ptr %92, align 8
-  %588 = icmp sgt i64 %586, %587
-  br i1 %588, label %589, label %591
-589:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %590 = getelementptr i8, ptr %55, i64 24
-  store i64 %586, ptr %590, align 8
-  br label %908
-591:
-  br i1 %69, label %592, label %599
+  %590 = load i64, ptr %92, align 8
+  %591 = icmp sgt i64 %589, %590
+  br i1 %591, label %592, label %594
 592:
-  %593 = icmp slt i32 %563, 0
-  %594 = select i1 %593, i64 %38, i64 0
-  %595 = add i64 %594, %564
-  %596 = mul i64 %595, %39
-  %597 = getelementptr i8, ptr %37, i64 %596
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  %593 = getelementptr i8, ptr %55, i64 24
+  store i64 %589, ptr %593, align 8
+  br label %913
+594:
+  br i1 %69, label %595, label %602
+595:
+  %596 = icmp slt i32 %566, 0
+  %597 = select i1 %596, i64 %38, i64 0
+  %598 = add i64 %597, %567
+  %599 = mul i64 %598, %39
+  %600 = getelementptr i8, ptr %37, i64 %599
   tail call fastcc void @0(ptr null)
   store i64 0, ptr %61, align 8
-  call fastcc void @5(ptr %61, ptr readonly %597, i64 %93, ptr %76, i64 %52, ptr %78, i64 %52)
-  %598 = load i64, ptr %61, align 8
+  call fastcc void @5(ptr %61, ptr readonly %600, i64 %93, ptr %76, i64 %52, ptr %78, i64 %52)
+  %601 = load i64, ptr %61, align 8
   tail call fastcc void @1(ptr null)
-  br label %599
-599:
-  %600 = phi i64 [ %598, %592 ], [ %558, %591 ]
-  %601 = load i64, ptr %94, align 8
-  %602 = shl nsw i64 %601, 3
-  %603 = icmp eq i64 %601, 0
-  br i1 %603, label %1209, label %821
-604:
-  %605 = phi i64 [ %618, %604 ], [ 0, %848 ]
-  %606 = phi i64 [ %617, %604 ], [ 0, %848 ]
-  %607 = shl nsw i64 %605, 3
-  %608 = add nsw i64 %607, %851
-  %609 = add nsw i64 %607, %854
+  br label %602
+602:
+  %603 = phi i64 [ %601, %595 ], [ %561, %594 ]
+  %604 = load i64, ptr %94, align 8
+  %605 = shl nsw i64 %604, 3
+  %606 = icmp eq i64 %604, 0
+  br i1 %606, label %1219, label %826
+607:
+  %608 = add i64 %856, %556
+  %609 = add i64 %859, %556
   %610 = inttoptr i64 %608 to ptr
   %611 = load <4 x i64>, ptr %610, align 8
   %612 = inttoptr i64 %609 to ptr
@@ -1416,388 +1416,394 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   %614 = icmp ne <4 x i64> %611, %613
   %615 = bitcast <4 x i1> %614 to i4
   %616 = zext i4 %615 to i64
-  %617 = or i64 %606, %616
-  %618 = add nuw nsw i64 %605, 4
-  %619 = add nuw nsw i64 %605, 8
-  %620 = icmp sgt i64 %619, %549
-  br i1 %620, label %621, label %604
-621:
-  %622 = phi i64 [ 0, %848 ], [ %618, %604 ]
-  %623 = phi i64 [ 0, %848 ], [ %617, %604 ]
-  br i1 %552, label %637, label %624
-624:
-  %625 = shl nsw i64 %622, 3
-  %626 = add nsw i64 %625, %851
-  %627 = add nsw i64 %625, %854
-  %628 = inttoptr i64 %626 to ptr
-  %629 = load <2 x i64>, ptr %628, align 8
-  %630 = inttoptr i64 %627 to ptr
-  %631 = load <2 x i64>, ptr %630, align 8
-  %632 = icmp ne <2 x i64> %629, %631
-  %633 = bitcast <2 x i1> %632 to i2
-  %634 = zext i2 %633 to i64
-  %635 = or i64 %623, %634
-  %636 = add nsw i64 %622, 2
-  br label %637
-637:
-  %638 = phi i64 [ %636, %624 ], [ %622, %621 ]
-  %639 = phi i64 [ %635, %624 ], [ %623, %621 ]
-  br i1 %554, label %855, label %640
-640:
-  %641 = shl i64 %638, 3
-  %642 = add i64 %641, %851
-  %643 = inttoptr i64 %642 to ptr
-  %644 = load i64, ptr %643, align 8
-  %645 = add i64 %641, %854
-  %646 = inttoptr i64 %645 to ptr
-  %647 = load i64, ptr %646, align 8
-  %648 = icmp ne i64 %644, %647
-  %649 = zext i1 %648 to i64
-  %650 = or i64 %639, %649
-  br label %855
-651:
-  %652 = add nsw i64 %849, 1
-  %653 = load i64, ptr %97, align 8
-  %654 = shl i64 %653, 3
-  %655 = add i64 %654, %851
-  %656 = inttoptr i64 %655 to ptr
-  %657 = load i64, ptr %656, align 8
-  %658 = icmp eq i64 %657, 0
-  br i1 %658, label %802, label %659
-659:
-  %660 = load i64, ptr %98, align 8
-  %661 = shl nsw i64 %660, 3
-  %662 = add nsw i64 %661, %851
-  %663 = load i64, ptr %99, align 8
+  br i1 %557, label %860, label %617
+617:
+  %618 = phi i64 [ %631, %617 ], [ 0, %607 ]
+  %619 = phi i64 [ %630, %617 ], [ %616, %607 ]
+  %620 = shl nsw i64 %618, 3
+  %621 = add nsw i64 %620, %856
+  %622 = add nsw i64 %620, %859
+  %623 = inttoptr i64 %621 to ptr
+  %624 = load <4 x i64>, ptr %623, align 8
+  %625 = inttoptr i64 %622 to ptr
+  %626 = load <4 x i64>, ptr %625, align 8
+  %627 = icmp ne <4 x i64> %624, %626
+  %628 = bitcast <4 x i1> %627 to i4
+  %629 = zext i4 %628 to i64
+  %630 = or i64 %619, %629
+  %631 = add nuw nsw i64 %618, 4
+  %632 = add nuw nsw i64 %618, 8
+  %633 = icmp slt i64 %632, %549
+  br i1 %633, label %617, label %860
+634:
+  br i1 %552, label %643, label %635
+635:
+  %636 = inttoptr i64 %856 to ptr
+  %637 = load <2 x i64>, ptr %636, align 8
+  %638 = inttoptr i64 %859 to ptr
+  %639 = load <2 x i64>, ptr %638, align 8
+  %640 = icmp ne <2 x i64> %637, %639
+  %641 = bitcast <2 x i1> %640 to i2
+  %642 = zext i2 %641 to i64
+  br label %643
+643:
+  %644 = phi i64 [ 16, %635 ], [ 0, %634 ]
+  %645 = phi i64 [ %642, %635 ], [ 0, %634 ]
+  br i1 %554, label %860, label %646
+646:
+  %647 = add i64 %644, %856
+  %648 = inttoptr i64 %647 to ptr
+  %649 = load i64, ptr %648, align 8
+  %650 = add i64 %644, %859
+  %651 = inttoptr i64 %650 to ptr
+  %652 = load i64, ptr %651, align 8
+  %653 = icmp ne i64 %649, %652
+  %654 = zext i1 %653 to i64
+  %655 = or i64 %645, %654
+  br label %860
+656:
+  %657 = add nsw i64 %854, 1
+  %658 = load i64, ptr %97, align 8
+  %659 = shl i64 %658, 3
+  %660 = add i64 %659, %856
+  %661 = inttoptr i64 %660 to ptr
+  %662 = load i64, ptr %661, align 8
+  %663 = icmp eq i64 %662, 0
+  br i1 %663, label %807, label %664
+664:
+  %665 = load i64, ptr %98, align 8
+  %666 = shl nsw i64 %665, 3
+  %667 = add nsw i64 %666, %856
+  %668 = load i64, ptr %99, align 8
   store i64 0, ptr %62, align 8
-  call fastcc void @4(ptr %62, i64 %662, i64 %663, ptr %30, i64 %31, i64 %32, ptr %33, i64 %34, i64 %31)
-  %664 = load i64, ptr %62, align 8
+  call fastcc void @4(ptr %62, i64 %667, i64 %668, ptr %30, i64 %31, i64 %32, ptr %33, i64 %34, i64 %31)
+  %669 = load i64, ptr %62, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  br i1 %839, label %858, label %867
-665:
-  store i64 %548, ptr %864, align 8
-  %666 = getelementptr i8, ptr %864, i64 8
-  store i64 %859, ptr %666, align 8
-  %667 = getelementptr i8, ptr %864, i64 16
-  store i64 -1, ptr %667, align 8
-  %668 = getelementptr i8, ptr %864, i64 24
-  store i64 1, ptr %668, align 8
-  %669 = getelementptr i8, ptr %864, i64 40
-  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(16) %669, i8 0, i64 16, i1 false)
-  tail call fastcc void @0(ptr null)
-  br label %698
+  br i1 %844, label %863, label %872
 670:
-  %671 = getelementptr i8, ptr %864, i64 8
-  %672 = load i64, ptr %671, align 8
-  %673 = icmp eq i64 %672, %859
+  store i64 %548, ptr %869, align 8
+  %671 = getelementptr i8, ptr %869, i64 8
+  store i64 %864, ptr %671, align 8
+  %672 = getelementptr i8, ptr %869, i64 16
+  store i64 -1, ptr %672, align 8
+  %673 = getelementptr i8, ptr %869, i64 24
+  store i64 1, ptr %673, align 8
+  %674 = getelementptr i8, ptr %869, i64 40
+  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(16) %674, i8 0, i64 16, i1 false)
   tail call fastcc void @0(ptr null)
-  br i1 %673, label %698, label %674
-674:
-  %675 = phi i64 [ %689, %674 ], [ %859, %670 ]
-  %676 = icmp slt i64 %675, 0
-  %677 = select i1 %676, i64 %43, i64 0
-  %678 = add i64 %677, %675
-  %679 = mul i64 %678, %44
-  %680 = getelementptr i64, ptr %42, i64 %679
-  %681 = getelementptr i8, ptr %680, i64 8
-  %682 = load i64, ptr %681, align 8
-  %683 = icmp slt i64 %682, 0
-  %684 = select i1 %683, i64 %43, i64 0
-  %685 = add i64 %684, %682
-  %686 = mul i64 %685, %44
-  %687 = getelementptr i64, ptr %42, i64 %686
-  %688 = getelementptr i8, ptr %687, i64 8
-  %689 = load i64, ptr %688, align 8
-  store i64 %689, ptr %681, align 8
-  %690 = icmp slt i64 %689, 0
-  %691 = select i1 %690, i64 %43, i64 0
-  %692 = add i64 %691, %689
-  %693 = mul i64 %692, %44
-  %694 = getelementptr i64, ptr %42, i64 %693
-  %695 = getelementptr i8, ptr %694, i64 8
-  %696 = load i64, ptr %695, align 8
-  %697 = icmp eq i64 %696, %689
-  br i1 %697, label %698, label %674
-698:
-  %699 = phi i64 [ %863, %665 ], [ %863, %670 ], [ %693, %674 ]
-  %700 = phi i64 [ %859, %665 ], [ %859, %670 ], [ %689, %674 ]
+  br label %703
+675:
+  %676 = getelementptr i8, ptr %869, i64 8
+  %677 = load i64, ptr %676, align 8
+  %678 = icmp eq i64 %677, %864
+  tail call fastcc void @0(ptr null)
+  br i1 %678, label %703, label %679
+679:
+  %680 = phi i64 [ %694, %679 ], [ %864, %675 ]
+  %681 = icmp slt i64 %680, 0
+  %682 = select i1 %681, i64 %43, i64 0
+  %683 = add i64 %682, %680
+  %684 = mul i64 %683, %44
+  %685 = getelementptr i64, ptr %42, i64 %684
+  %686 = getelementptr i8, ptr %685, i64 8
+  %687 = load i64, ptr %686, align 8
+  %688 = icmp slt i64 %687, 0
+  %689 = select i1 %688, i64 %43, i64 0
+  %690 = add i64 %689, %687
+  %691 = mul i64 %690, %44
+  %692 = getelementptr i64, ptr %42, i64 %691
+  %693 = getelementptr i8, ptr %692, i64 8
+  %694 = load i64, ptr %693, align 8
+  store i64 %694, ptr %686, align 8
+  %695 = icmp slt i64 %694, 0
+  %696 = select i1 %695, i64 %43, i64 0
+  %697 = add i64 %696, %694
+  %698 = mul i64 %697, %44
+  %699 = getelementptr i64, ptr %42, i64 %698
+  %700 = getelementptr i8, ptr %699, i64 8
+  %701 = load i64, ptr %700, align 8
+  %702 = icmp eq i64 %701, %694
+  br i1 %702, label %703, label %679
+703:
+  %704 = phi i64 [ %868, %670 ], [ %868, %675 ], [ %698, %679 ]
+  %705 = phi i64 [ %864, %670 ], [ %864, %675 ], [ %694, %679 ]
   tail call fastcc void @1(ptr null)
-  %701 = getelementptr i64, ptr %42, i64 %699
-  %702 = getelementptr i8, ptr %701, i64 48
-  %703 = load i64, ptr %702, align 8
-  %704 = icmp eq i64 %703, 0
-  br i1 %704, label %705, label %802
-705:
-  %706 = icmp eq i64 %657, 1
-  %707 = getelementptr i8, ptr %701, i64 40
+  %706 = getelementptr i64, ptr %42, i64 %704
+  %707 = getelementptr i8, ptr %706, i64 48
   %708 = load i64, ptr %707, align 8
-  br i1 %706, label %709, label %714
-709:
-  %710 = getelementptr i8, ptr %701, i64 24
-  %711 = load i64, ptr %710, align 8
-  %712 = mul nsw i64 %711, %556
-  %713 = icmp slt i64 %708, %712
-  br i1 %713, label %802, label %714
+  %709 = icmp eq i64 %708, 0
+  br i1 %709, label %710, label %807
+710:
+  %711 = icmp eq i64 %662, 1
+  %712 = getelementptr i8, ptr %706, i64 40
+  %713 = load i64, ptr %712, align 8
+  br i1 %711, label %714, label %719
 714:
-  %715 = icmp eq i64 %708, 0
-  br i1 %715, label %716, label %727
-716:
-  %717 = getelementptr i8, ptr %701, i64 32
-  store i64 %657, ptr %717, align 8
-  %718 = load i64, ptr %90, align 8
-  %719 = icmp slt i64 %718, 0
-  %720 = select i1 %719, i64 %43, i64 0
-  %721 = add i64 %720, %718
-  %722 = mul i64 %721, %44
-  %723 = getelementptr i64, ptr %42, i64 %722
-  %724 = getelementptr i8, ptr %723, i64 56
-  store i64 %700, ptr %724, align 8
-  %725 = load i64, ptr %90, align 8
-  %726 = add nsw i64 %725, 1
-  store i64 %726, ptr %90, align 8
-  br label %727
-727:
-  %728 = getelementptr i8, ptr %864, i64 16
-  %729 = load i64, ptr %728, align 8
-  %730 = icmp eq i64 %729, %564
-  br i1 %730, label %734, label %731
-731:
-  store i64 %564, ptr %728, align 8
-  %732 = load i64, ptr %707, align 8
-  %733 = add nsw i64 %732, 1
-  store i64 %733, ptr %707, align 8
-  br label %734
-734:
+  %715 = getelementptr i8, ptr %706, i64 24
+  %716 = load i64, ptr %715, align 8
+  %717 = mul nsw i64 %716, %559
+  %718 = icmp slt i64 %713, %717
+  br i1 %718, label %807, label %719
+719:
+  %720 = icmp eq i64 %713, 0
+  br i1 %720, label %721, label %732
+721:
+  %722 = getelementptr i8, ptr %706, i64 32
+  store i64 %662, ptr %722, align 8
+  %723 = load i64, ptr %90, align 8
+  %724 = icmp slt i64 %723, 0
+  %725 = select i1 %724, i64 %43, i64 0
+  %726 = add i64 %725, %723
+  %727 = mul i64 %726, %44
+  %728 = getelementptr i64, ptr %42, i64 %727
+  %729 = getelementptr i8, ptr %728, i64 56
+  store i64 %705, ptr %729, align 8
+  %730 = load i64, ptr %90, align 8
+  %731 = add nsw i64 %730, 1
+  store i64 %731, ptr %90, align 8
+  br label %732
+732:
+  %733 = getelementptr i8, ptr %869, i64 16
+  %734 = load i64, ptr %733, align 8
+  %735 = icmp eq i64 %734, %567
+  br i1 %735, label %739, label %736
+736:
+  store i64 %567, ptr %733, align 8
+  %737 = load i64, ptr %712, align 8
+  %738 = add nsw i64 %737, 1
+  store i64 %738, ptr %712, align 8
+  br label %739
+739:
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  %735 = icmp slt i64 %849, -1
-  %736 = select i1 %735, i64 %15, i64 0
-  %737 = getelementptr i32, ptr %14, i64 %652
-  %738 = getelementptr i32, ptr %737, i64 %736
-  %739 = load i32, ptr %738, align 4
-  %740 = sext i32 %739 to i64
-  %741 = icmp slt i32 %739, 0
-  %742 = select i1 %87, i1 true, i1 %741
-  br i1 %742, label %743, label %744
-743:
+  %740 = icmp slt i64 %854, -1
+  %741 = select i1 %740, i64 %15, i64 0
+  %742 = getelementptr i32, ptr %14, i64 %657
+  %743 = getelementptr i32, ptr %742, i64 %741
+  %744 = load i32, ptr %743, align 4
+  %745 = sext i32 %744 to i64
+  %746 = icmp slt i32 %744, 0
+  %747 = select i1 %87, i1 true, i1 %746
+  br i1 %747, label %748, label %749
+748:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br label %886
-744:
-  %745 = mul nsw i64 %20, %740
-  %746 = select i1 %735, i64 %17, i64 0
-  %747 = getelementptr i32, ptr %16, i64 %652
-  %748 = getelementptr i32, ptr %747, i64 %746
-  %749 = load i32, ptr %748, align 4
+  br label %891
+749:
+  %750 = mul nsw i64 %20, %745
+  %751 = select i1 %740, i64 %17, i64 0
+  %752 = getelementptr i32, ptr %16, i64 %657
+  %753 = getelementptr i32, ptr %752, i64 %751
+  %754 = load i32, ptr %753, align 4
   tail call fastcc void @1(ptr null)
-  %750 = sext i32 %749 to i64
-  %751 = icmp slt i32 %749, 0
-  %752 = select i1 %751, i64 %19, i64 0
-  %753 = add i64 %752, %750
-  %754 = mul i64 %753, %20
-  %755 = getelementptr i32, ptr %842, i64 %754
-  %756 = load i32, ptr %755, align 4
-  tail call fastcc void @1(ptr null)
-  %757 = sext i32 %756 to i64
-  %758 = add nsw i64 %745, %757
-  br label %886
-759:
-  %760 = getelementptr i32, ptr %8, i64 %887
+  %755 = sext i32 %754 to i64
+  %756 = icmp slt i32 %754, 0
+  %757 = select i1 %756, i64 %19, i64 0
+  %758 = add i64 %757, %755
+  %759 = mul i64 %758, %20
+  %760 = getelementptr i32, ptr %847, i64 %759
   %761 = load i32, ptr %760, align 4
-  %762 = load i32, ptr %845, align 4
-  %763 = icmp eq i32 %761, %762
-  br i1 %763, label %764, label %770
+  tail call fastcc void @1(ptr null)
+  %762 = sext i32 %761 to i64
+  %763 = add nsw i64 %750, %762
+  br label %891
 764:
-  %765 = getelementptr i32, ptr %10, i64 %887
+  %765 = getelementptr i32, ptr %8, i64 %892
   %766 = load i32, ptr %765, align 4
-  %767 = load i32, ptr %847, align 4
+  %767 = load i32, ptr %850, align 4
   %768 = icmp eq i32 %766, %767
-  %769 = zext i1 %768 to i64
-  br label %770
-770:
-  %771 = phi i64 [ %769, %764 ], [ 0, %759 ], [ 0, %886 ]
-  store i64 %771, ptr %702, align 8
-  br label %802
-772:
-  %773 = icmp eq i64 %556, 0
-  br i1 %773, label %774, label %776
-774:
-  %775 = load i64, ptr %90, align 8
-  br label %776
-776:
-  %777 = phi i64 [ %775, %774 ], [ %557, %772 ]
-  %778 = icmp slt i64 %777, 1
-  br i1 %778, label %797, label %779
+  br i1 %768, label %769, label %775
+769:
+  %770 = getelementptr i32, ptr %10, i64 %892
+  %771 = load i32, ptr %770, align 4
+  %772 = load i32, ptr %852, align 4
+  %773 = icmp eq i32 %771, %772
+  %774 = zext i1 %773 to i64
+  br label %775
+775:
+  %776 = phi i64 [ %774, %769 ], [ 0, %764 ], [ 0, %891 ]
+  store i64 %776, ptr %707, align 8
+  br label %807
+777:
+  %778 = icmp eq i64 %559, 0
+  br i1 %778, label %779, label %781
 779:
-  %780 = select i1 %773, i64 56, i64 64
-  %781 = getelementptr i8, ptr %42, i64 %780
-  br label %889
-782:
-  %783 = getelementptr i8, ptr %900, i64 48
-  %784 = load i64, ptr %783, align 8
-  %785 = icmp eq i64 %784, 0
-  br i1 %785, label %786, label %794
-786:
-  %787 = icmp slt i64 %890, 0
-  %788 = select i1 %787, i64 %43, i64 0
-  %789 = add i64 %788, %890
-  %790 = mul i64 %789, %44
-  %791 = getelementptr i64, ptr %42, i64 %790
-  %792 = getelementptr i8, ptr %791, i64 64
-  store i64 %895, ptr %792, align 8
-  %793 = add nsw i64 %890, 1
-  br label %794
-794:
-  %795 = phi i64 [ %890, %782 ], [ %793, %786 ], [ %890, %889 ]
-  %796 = icmp eq i64 %892, %777
-  br i1 %796, label %797, label %889
-797:
-  %798 = phi i64 [ 0, %776 ], [ %795, %794 ]
-  %799 = icmp ne i64 %798, 0
-  %800 = select i1 %799, i1 true, i1 %100
-  br i1 %800, label %555, label %801
-801:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %910
+  %780 = load i64, ptr %90, align 8
+  br label %781
+781:
+  %782 = phi i64 [ %780, %779 ], [ %560, %777 ]
+  %783 = icmp slt i64 %782, 1
+  br i1 %783, label %802, label %784
+784:
+  %785 = select i1 %778, i64 56, i64 64
+  %786 = getelementptr i8, ptr %42, i64 %785
+  br label %894
+787:
+  %788 = getelementptr i8, ptr %905, i64 48
+  %789 = load i64, ptr %788, align 8
+  %790 = icmp eq i64 %789, 0
+  br i1 %790, label %791, label %799
+791:
+  %792 = icmp slt i64 %895, 0
+  %793 = select i1 %792, i64 %43, i64 0
+  %794 = add i64 %793, %895
+  %795 = mul i64 %794, %44
+  %796 = getelementptr i64, ptr %42, i64 %795
+  %797 = getelementptr i8, ptr %796, i64 64
+  store i64 %900, ptr %797, align 8
+  %798 = add nsw i64 %895, 1
+  br label %799
+799:
+  %800 = phi i64 [ %895, %787 ], [ %798, %791 ], [ %895, %894 ]
+  %801 = icmp eq i64 %897, %782
+  br i1 %801, label %802, label %894
 802:
-  %803 = phi i64 [ %652, %651 ], [ %652, %770 ], [ %849, %855 ], [ %652, %698 ], [ %652, %709 ]
-  %804 = icmp samesign ugt i64 %850, 1
-  br i1 %804, label %848, label %772
-805:
-  %806 = phi i64 [ %818, %810 ], [ 0, %560 ]
-  %807 = phi i64 [ %820, %810 ], [ 0, %560 ]
-  %808 = load i64, ptr %91, align 8
-  %809 = icmp slt i64 %806, %808
-  br i1 %809, label %572, label %565
+  %803 = phi i64 [ 0, %781 ], [ %800, %799 ]
+  %804 = icmp ne i64 %803, 0
+  %805 = select i1 %804, i1 true, i1 %100
+  br i1 %805, label %558, label %806
+806:
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  br label %915
+807:
+  %808 = phi i64 [ %657, %656 ], [ %657, %775 ], [ %854, %860 ], [ %657, %703 ], [ %657, %714 ]
+  %809 = icmp samesign ugt i64 %855, 1
+  br i1 %809, label %853, label %777
 810:
-  %811 = sdiv i64 %564, %20
-  %812 = srem i64 %564, %20
-  %813 = xor i64 %812, %20
-  %814 = icmp slt i64 %813, 0
-  %815 = icmp ne i64 %812, 0
-  %816 = and i1 %815, %814
-  %817 = sext i1 %816 to i64
-  %818 = add nsw i64 %811, %817
-  %819 = select i1 %816, i64 %20, i64 0
-  %820 = add i64 %819, %812
-  br label %805
-821:
-  %822 = mul nsw i64 %602, %586
-  %823 = icmp sgt i64 %601, 0
-  %824 = icmp sgt i64 %586, 0
-  %825 = icmp slt i64 %822, 1
-  %826 = xor i1 %823, %825
-  %827 = and i1 %824, %826
-  br i1 %827, label %828, label %772
-828:
-  %829 = getelementptr i32, ptr %10, i64 %564
-  %830 = getelementptr i32, ptr %8, i64 %564
-  %831 = getelementptr i32, ptr %18, i64 %807
-  %832 = getelementptr i64, ptr %12, i64 %806
-  %833 = icmp slt i64 %806, 0
-  %834 = select i1 %833, i64 %13, i64 0
-  %835 = getelementptr i64, ptr %832, i64 %834
-  %836 = load i64, ptr %835, align 8
-  %837 = add nsw i64 %836, -1
-  %838 = load i64, ptr %95, align 8
-  %839 = icmp slt i64 %600, 1
-  %840 = icmp slt i64 %807, 0
-  %841 = select i1 %840, i64 %20, i64 0
-  %842 = getelementptr i32, ptr %831, i64 %841
-  %843 = icmp slt i32 %563, 0
-  %844 = select i1 %843, i64 %9, i64 0
-  %845 = getelementptr i32, ptr %830, i64 %844
-  %846 = select i1 %843, i64 %11, i64 0
-  %847 = getelementptr i32, ptr %829, i64 %846
-  br label %848
-848:
-  %849 = phi i64 [ %837, %828 ], [ %803, %802 ]
-  %850 = phi i64 [ %586, %828 ], [ %852, %802 ]
-  %851 = phi i64 [ %838, %828 ], [ %853, %802 ]
-  %852 = add nsw i64 %850, -1
-  %853 = add i64 %851, %602
-  %854 = load i64, ptr %96, align 8
-  br i1 %550, label %604, label %621
-855:
-  %856 = phi i64 [ %650, %640 ], [ %639, %637 ]
-  %857 = icmp eq i64 %856, 0
-  br i1 %857, label %802, label %651
-858:
-  %859 = phi i64 [ %664, %659 ], [ %884, %867 ]
+  %811 = phi i64 [ %823, %815 ], [ 0, %563 ]
+  %812 = phi i64 [ %825, %815 ], [ 0, %563 ]
+  %813 = load i64, ptr %91, align 8
+  %814 = icmp slt i64 %811, %813
+  br i1 %814, label %575, label %568
+815:
+  %816 = sdiv i64 %567, %20
+  %817 = srem i64 %567, %20
+  %818 = xor i64 %817, %20
+  %819 = icmp slt i64 %818, 0
+  %820 = icmp ne i64 %817, 0
+  %821 = and i1 %820, %819
+  %822 = sext i1 %821 to i64
+  %823 = add nsw i64 %816, %822
+  %824 = select i1 %821, i64 %20, i64 0
+  %825 = add i64 %824, %817
+  br label %810
+826:
+  %827 = mul nsw i64 %605, %589
+  %828 = icmp sgt i64 %604, 0
+  %829 = icmp sgt i64 %589, 0
+  %830 = icmp slt i64 %827, 1
+  %831 = xor i1 %828, %830
+  %832 = and i1 %829, %831
+  br i1 %832, label %833, label %777
+833:
+  %834 = getelementptr i32, ptr %10, i64 %567
+  %835 = getelementptr i32, ptr %8, i64 %567
+  %836 = getelementptr i32, ptr %18, i64 %812
+  %837 = getelementptr i64, ptr %12, i64 %811
+  %838 = icmp slt i64 %811, 0
+  %839 = select i1 %838, i64 %13, i64 0
+  %840 = getelementptr i64, ptr %837, i64 %839
+  %841 = load i64, ptr %840, align 8
+  %842 = add nsw i64 %841, -1
+  %843 = load i64, ptr %95, align 8
+  %844 = icmp slt i64 %603, 1
+  %845 = icmp slt i64 %812, 0
+  %846 = select i1 %845, i64 %20, i64 0
+  %847 = getelementptr i32, ptr %836, i64 %846
+  %848 = icmp slt i32 %566, 0
+  %849 = select i1 %848, i64 %9, i64 0
+  %850 = getelementptr i32, ptr %835, i64 %849
+  %851 = select i1 %848, i64 %11, i64 0
+  %852 = getelementptr i32, ptr %834, i64 %851
+  br label %853
+853:
+  %854 = phi i64 [ %842, %833 ], [ %808, %807 ]
+  %855 = phi i64 [ %589, %833 ], [ %857, %807 ]
+  %856 = phi i64 [ %843, %833 ], [ %858, %807 ]
+  %857 = add nsw i64 %855, -1
+  %858 = add i64 %856, %605
+  %859 = load i64, ptr %96, align 8
+  br i1 %550, label %607, label %634
+860:
+  %861 = phi i64 [ %616, %607 ], [ %645, %643 ], [ %655, %646 ], [ %630, %617 ]
+  %862 = icmp eq i64 %861, 0
+  br i1 %862, label %807, label %656
+863:
+  %864 = phi i64 [ %669, %664 ], [ %889, %872 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  %860 = icmp slt i64 %859, 0
-  %861 = select i1 %860, i64 %43, i64 0
-  %862 = add i64 %861, %859
-  %863 = mul i64 %862, %44
-  %864 = getelementptr i64, ptr %42, i64 %863
-  %865 = load i64, ptr %864, align 8
-  %866 = icmp eq i64 %865, %548
-  br i1 %866, label %670, label %665
-867:
-  %868 = phi i64 [ %884, %867 ], [ %664, %659 ]
-  %869 = phi i64 [ %870, %867 ], [ 0, %659 ]
-  %870 = add nuw nsw i64 %869, 1
-  %871 = getelementptr i32, ptr %78, i64 %869
-  %872 = load i32, ptr %871, align 4
-  %873 = sext i32 %872 to i64
-  %874 = icmp slt i64 %868, 0
-  %875 = select i1 %874, i64 %46, i64 0
-  %876 = add i64 %875, %868
-  %877 = icmp slt i32 %872, 0
-  %878 = select i1 %877, i64 %47, i64 0
-  %879 = mul i64 %876, %47
-  %880 = getelementptr i32, ptr %45, i64 %879
-  %881 = getelementptr i32, ptr %880, i64 %878
-  %882 = getelementptr i32, ptr %881, i64 %873
-  %883 = load i32, ptr %882, align 4
-  %884 = sext i32 %883 to i64
-  %885 = icmp eq i64 %600, %870
-  br i1 %885, label %858, label %867
-886:
-  %887 = phi i64 [ %740, %743 ], [ %758, %744 ]
-  %888 = icmp sgt i64 %887, -1
-  br i1 %888, label %759, label %770
-889:
-  %890 = phi i64 [ %795, %794 ], [ 0, %779 ]
-  %891 = phi i64 [ %892, %794 ], [ 0, %779 ]
-  %892 = add nuw nsw i64 %891, 1
-  %893 = mul i64 %891, %44
-  %894 = getelementptr i64, ptr %781, i64 %893
-  %895 = load i64, ptr %894, align 8
-  %896 = icmp slt i64 %895, 0
-  %897 = select i1 %896, i64 %43, i64 0
-  %898 = add i64 %897, %895
-  %899 = mul i64 %898, %44
-  %900 = getelementptr i64, ptr %42, i64 %899
-  %901 = getelementptr i8, ptr %900, i64 40
-  %902 = load i64, ptr %901, align 8
-  %903 = getelementptr i8, ptr %900, i64 24
-  %904 = load i64, ptr %903, align 8
-  %905 = mul nsw i64 %904, %561
-  %906 = icmp eq i64 %902, %905
-  br i1 %906, label %782, label %794
-907:
+  %865 = icmp slt i64 %864, 0
+  %866 = select i1 %865, i64 %43, i64 0
+  %867 = add i64 %866, %864
+  %868 = mul i64 %867, %44
+  %869 = getelementptr i64, ptr %42, i64 %868
+  %870 = load i64, ptr %869, align 8
+  %871 = icmp eq i64 %870, %548
+  br i1 %871, label %675, label %670
+872:
+  %873 = phi i64 [ %889, %872 ], [ %669, %664 ]
+  %874 = phi i64 [ %875, %872 ], [ 0, %664 ]
+  %875 = add nuw nsw i64 %874, 1
+  %876 = getelementptr i32, ptr %78, i64 %874
+  %877 = load i32, ptr %876, align 4
+  %878 = sext i32 %877 to i64
+  %879 = icmp slt i64 %873, 0
+  %880 = select i1 %879, i64 %46, i64 0
+  %881 = add i64 %880, %873
+  %882 = icmp slt i32 %877, 0
+  %883 = select i1 %882, i64 %47, i64 0
+  %884 = mul i64 %881, %47
+  %885 = getelementptr i32, ptr %45, i64 %884
+  %886 = getelementptr i32, ptr %885, i64 %883
+  %887 = getelementptr i32, ptr %886, i64 %878
+  %888 = load i32, ptr %887, align 4
+  %889 = sext i32 %888 to i64
+  %890 = icmp eq i64 %603, %875
+  br i1 %890, label %863, label %872
+891:
+  %892 = phi i64 [ %745, %748 ], [ %763, %749 ]
+  %893 = icmp sgt i64 %892, -1
+  br i1 %893, label %764, label %775
+894:
+  %895 = phi i64 [ %800, %799 ], [ 0, %784 ]
+  %896 = phi i64 [ %897, %799 ], [ 0, %784 ]
+  %897 = add nuw nsw i64 %896, 1
+  %898 = mul i64 %896, %44
+  %899 = getelementptr i64, ptr %786, i64 %898
+  %900 = load i64, ptr %899, align 8
+  %901 = icmp slt i64 %900, 0
+  %902 = select i1 %901, i64 %43, i64 0
+  %903 = add i64 %902, %900
+  %904 = mul i64 %903, %44
+  %905 = getelementptr i64, ptr %42, i64 %904
+  %906 = getelementptr i8, ptr %905, i64 40
+  %907 = load i64, ptr %906, align 8
+  %908 = getelementptr i8, ptr %905, i64 24
+  %909 = load i64, ptr %908, align 8
+  %910 = mul nsw i64 %909, %564
+  %911 = icmp eq i64 %907, %910
+  br i1 %911, label %787, label %799
+912:
   ret void
-908:
-  %909 = phi i64 [ -1, %581 ], [ -2, %589 ]
+913:
+  %914 = phi i64 [ -1, %584 ], [ -2, %592 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -1823,10 +1829,10 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  store i64 %909, ptr %0, align 8
-  br label %907
-910:
-  %911 = phi i64 [ 0, %801 ], [ %557, %555 ]
+  store i64 %914, ptr %0, align 8
+  br label %912
+915:
+  %916 = phi i64 [ 0, %806 ], [ %560, %558 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -1844,28 +1850,28 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  store i64 %911, ptr %101, align 8
+  store i64 %916, ptr %101, align 8
   tail call fastcc void @1(ptr null)
-  %912 = load i64, ptr %101, align 8
-  %913 = icmp eq i64 %912, 0
-  br i1 %913, label %914, label %1149
-914:
-  %915 = load i64, ptr %90, align 8
-  %916 = icmp slt i64 %915, 1
-  br i1 %916, label %1144, label %1210
-917:
-  %918 = getelementptr i8, ptr %1222, i64 48
-  %919 = load i64, ptr %918, align 8
-  %920 = icmp eq i64 %919, 0
-  br label %921
-921:
-  %922 = phi i1 [ %920, %917 ], [ false, %1210 ]
-  %923 = or i1 %1211, %922
-  %924 = icmp eq i64 %915, %1213
-  br i1 %924, label %925, label %1210
-925:
-  br i1 %923, label %926, label %1144
+  %917 = load i64, ptr %101, align 8
+  %918 = icmp eq i64 %917, 0
+  br i1 %918, label %919, label %1159
+919:
+  %920 = load i64, ptr %90, align 8
+  %921 = icmp slt i64 %920, 1
+  br i1 %921, label %1154, label %1220
+922:
+  %923 = getelementptr i8, ptr %1232, i64 48
+  %924 = load i64, ptr %923, align 8
+  %925 = icmp eq i64 %924, 0
+  br label %926
 926:
+  %927 = phi i1 [ %925, %922 ], [ false, %1220 ]
+  %928 = or i1 %1221, %927
+  %929 = icmp eq i64 %920, %1223
+  br i1 %929, label %930, label %1220
+930:
+  br i1 %928, label %931, label %1154
+931:
   store i64 0, ptr %57, align 8
   store i64 0, ptr %58, align 8
   store i64 0, ptr %59, align 8
@@ -1883,7 +1889,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  %927 = load i64, ptr %2, align 8
+  %932 = load i64, ptr %2, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
@@ -1906,283 +1912,289 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  %928 = icmp sgt i64 %927, 3
-  %929 = and i64 %927, 2
-  %930 = icmp eq i64 %929, 0
-  %931 = and i64 %927, 1
-  %932 = icmp eq i64 %931, 0
-  br label %1039
-933:
-  %934 = phi i64 [ %935, %933 ], [ 0, %1046 ]
-  %935 = add nuw nsw i64 %934, 1
-  %936 = getelementptr i64, ptr %4, i64 %934
-  %937 = getelementptr i8, ptr %936, i64 16
-  %938 = load i64, ptr %937, align 8
-  %939 = icmp slt i64 %1047, %938
-  br i1 %939, label %940, label %933
-940:
-  %941 = phi i64 [ 0, %1046 ], [ %935, %933 ]
-  %942 = mul i64 %941, %3
-  %943 = getelementptr i64, ptr %2, i64 %942
-  tail call fastcc void @0(ptr null)
-  %944 = getelementptr i64, ptr %4, i64 %941
-  %945 = load i64, ptr %944, align 8
-  %946 = sub nsw i64 %1047, %945
-  store i64 0, ptr %57, align 8
-  call fastcc void @3(ptr %57, ptr readonly %943, ptr readonly %5, i64 %946)
-  %947 = load i64, ptr %57, align 8
-  tail call fastcc void @1(ptr null)
-  br i1 %69, label %948, label %955
+  %933 = icmp sgt i64 %932, 3
+  %934 = and i64 %932, 2
+  %935 = icmp eq i64 %934, 0
+  %936 = and i64 %932, 1
+  %937 = icmp eq i64 %936, 0
+  %938 = shl nsw i64 %932, 3
+  %939 = add i64 %938, -32
+  %940 = icmp eq i64 %932, 4
+  br label %1049
+941:
+  %942 = phi i64 [ %943, %941 ], [ 0, %1056 ]
+  %943 = add nuw nsw i64 %942, 1
+  %944 = getelementptr i64, ptr %4, i64 %942
+  %945 = getelementptr i8, ptr %944, i64 16
+  %946 = load i64, ptr %945, align 8
+  %947 = icmp slt i64 %1057, %946
+  br i1 %947, label %948, label %941
 948:
-  %949 = icmp slt i32 %1044, 0
-  %950 = select i1 %949, i64 %38, i64 0
-  %951 = add i64 %950, %1045
-  %952 = mul i64 %951, %39
-  %953 = getelementptr i8, ptr %37, i64 %952
+  %949 = phi i64 [ 0, %1056 ], [ %943, %941 ]
+  %950 = mul i64 %949, %3
+  %951 = getelementptr i64, ptr %2, i64 %950
+  tail call fastcc void @0(ptr null)
+  %952 = getelementptr i64, ptr %4, i64 %949
+  %953 = load i64, ptr %952, align 8
+  %954 = sub nsw i64 %1057, %953
+  store i64 0, ptr %57, align 8
+  call fastcc void @3(ptr %57, ptr readonly %951, ptr readonly %5, i64 %954)
+  %955 = load i64, ptr %57, align 8
+  tail call fastcc void @1(ptr null)
+  br i1 %69, label %956, label %963
+956:
+  %957 = icmp slt i32 %1054, 0
+  %958 = select i1 %957, i64 %38, i64 0
+  %959 = add i64 %958, %1055
+  %960 = mul i64 %959, %39
+  %961 = getelementptr i8, ptr %37, i64 %960
   tail call fastcc void @0(ptr null)
   store i64 0, ptr %58, align 8
-  call fastcc void @5(ptr %58, ptr readonly %953, i64 %93, ptr %76, i64 %52, ptr %78, i64 %52)
-  %954 = load i64, ptr %58, align 8
+  call fastcc void @5(ptr %58, ptr readonly %961, i64 %93, ptr %76, i64 %52, ptr %78, i64 %52)
+  %962 = load i64, ptr %58, align 8
   tail call fastcc void @1(ptr null)
-  br label %955
-955:
-  %956 = phi i64 [ %954, %948 ], [ %1040, %940 ]
-  %957 = load i64, ptr %94, align 8
-  %958 = shl nsw i64 %957, 3
-  %959 = icmp eq i64 %957, 0
-  br i1 %959, label %1226, label %1059
-960:
-  %961 = load i64, ptr %96, align 8
-  br i1 %928, label %962, label %979
-962:
-  %963 = phi i64 [ %976, %962 ], [ 0, %960 ]
-  %964 = phi i64 [ %975, %962 ], [ 0, %960 ]
-  %965 = shl nsw i64 %963, 3
-  %966 = add nsw i64 %965, %1072
-  %967 = add nsw i64 %965, %961
-  %968 = inttoptr i64 %966 to ptr
-  %969 = load <4 x i64>, ptr %968, align 8
-  %970 = inttoptr i64 %967 to ptr
-  %971 = load <4 x i64>, ptr %970, align 8
-  %972 = icmp ne <4 x i64> %969, %971
-  %973 = bitcast <4 x i1> %972 to i4
-  %974 = zext i4 %973 to i64
-  %975 = or i64 %964, %974
-  %976 = add nuw nsw i64 %963, 4
-  %977 = add nuw nsw i64 %963, 8
-  %978 = icmp sgt i64 %977, %927
-  br i1 %978, label %979, label %962
-979:
-  %980 = phi i64 [ 0, %960 ], [ %976, %962 ]
-  %981 = phi i64 [ 0, %960 ], [ %975, %962 ]
-  br i1 %930, label %995, label %982
-982:
-  %983 = shl nsw i64 %980, 3
-  %984 = add nsw i64 %983, %1072
-  %985 = add nsw i64 %983, %961
+  br label %963
+963:
+  %964 = phi i64 [ %962, %956 ], [ %1050, %948 ]
+  %965 = load i64, ptr %94, align 8
+  %966 = shl nsw i64 %965, 3
+  %967 = icmp eq i64 %965, 0
+  br i1 %967, label %1236, label %1069
+968:
+  %969 = load i64, ptr %96, align 8
+  br i1 %933, label %970, label %997
+970:
+  %971 = add i64 %1082, %939
+  %972 = add i64 %969, %939
+  %973 = inttoptr i64 %971 to ptr
+  %974 = load <4 x i64>, ptr %973, align 8
+  %975 = inttoptr i64 %972 to ptr
+  %976 = load <4 x i64>, ptr %975, align 8
+  %977 = icmp ne <4 x i64> %974, %976
+  %978 = bitcast <4 x i1> %977 to i4
+  %979 = zext i4 %978 to i64
+  br i1 %940, label %1091, label %980
+980:
+  %981 = phi i64 [ %994, %980 ], [ 0, %970 ]
+  %982 = phi i64 [ %993, %980 ], [ %979, %970 ]
+  %983 = shl nsw i64 %981, 3
+  %984 = add nsw i64 %983, %1082
+  %985 = add nsw i64 %983, %969
   %986 = inttoptr i64 %984 to ptr
-  %987 = load <2 x i64>, ptr %986, align 8
+  %987 = load <4 x i64>, ptr %986, align 8
   %988 = inttoptr i64 %985 to ptr
-  %989 = load <2 x i64>, ptr %988, align 8
-  %990 = icmp ne <2 x i64> %987, %989
-  %991 = bitcast <2 x i1> %990 to i2
-  %992 = zext i2 %991 to i64
-  %993 = or i64 %981, %992
-  %994 = add nsw i64 %980, 2
-  br label %995
-995:
-  %996 = phi i64 [ %994, %982 ], [ %980, %979 ]
-  %997 = phi i64 [ %993, %982 ], [ %981, %979 ]
-  br i1 %932, label %1081, label %998
+  %989 = load <4 x i64>, ptr %988, align 8
+  %990 = icmp ne <4 x i64> %987, %989
+  %991 = bitcast <4 x i1> %990 to i4
+  %992 = zext i4 %991 to i64
+  %993 = or i64 %982, %992
+  %994 = add nuw nsw i64 %981, 4
+  %995 = add nuw nsw i64 %981, 8
+  %996 = icmp slt i64 %995, %932
+  br i1 %996, label %980, label %1091
+997:
+  br i1 %935, label %1006, label %998
 998:
-  %999 = shl i64 %996, 3
-  %1000 = add i64 %999, %1072
-  %1001 = inttoptr i64 %1000 to ptr
-  %1002 = load i64, ptr %1001, align 8
-  %1003 = add i64 %999, %961
-  %1004 = inttoptr i64 %1003 to ptr
-  %1005 = load i64, ptr %1004, align 8
-  %1006 = icmp ne i64 %1002, %1005
-  %1007 = zext i1 %1006 to i64
-  %1008 = or i64 %997, %1007
-  br label %1081
+  %999 = inttoptr i64 %1082 to ptr
+  %1000 = load <2 x i64>, ptr %999, align 8
+  %1001 = inttoptr i64 %969 to ptr
+  %1002 = load <2 x i64>, ptr %1001, align 8
+  %1003 = icmp ne <2 x i64> %1000, %1002
+  %1004 = bitcast <2 x i1> %1003 to i2
+  %1005 = zext i2 %1004 to i64
+  br label %1006
+1006:
+  %1007 = phi i64 [ 16, %998 ], [ 0, %997 ]
+  %1008 = phi i64 [ %1005, %998 ], [ 0, %997 ]
+  br i1 %937, label %1091, label %1009
 1009:
-  %1010 = load i64, ptr %98, align 8
-  %1011 = shl nsw i64 %1010, 3
-  %1012 = add nsw i64 %1011, %1072
-  %1013 = load i64, ptr %99, align 8
+  %1010 = add i64 %1007, %1082
+  %1011 = inttoptr i64 %1010 to ptr
+  %1012 = load i64, ptr %1011, align 8
+  %1013 = add i64 %1007, %969
+  %1014 = inttoptr i64 %1013 to ptr
+  %1015 = load i64, ptr %1014, align 8
+  %1016 = icmp ne i64 %1012, %1015
+  %1017 = zext i1 %1016 to i64
+  %1018 = or i64 %1008, %1017
+  br label %1091
+1019:
+  %1020 = load i64, ptr %98, align 8
+  %1021 = shl nsw i64 %1020, 3
+  %1022 = add nsw i64 %1021, %1082
+  %1023 = load i64, ptr %99, align 8
   store i64 0, ptr %59, align 8
-  call fastcc void @4(ptr %59, i64 %1012, i64 %1013, ptr %30, i64 %31, i64 %32, ptr %33, i64 %34, i64 %31)
-  %1014 = load i64, ptr %59, align 8
+  call fastcc void @4(ptr %59, i64 %1022, i64 %1023, ptr %30, i64 %31, i64 %32, ptr %33, i64 %34, i64 %31)
+  %1024 = load i64, ptr %59, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  br i1 %1068, label %1084, label %1094
-1015:
-  %1016 = phi i1 [ %1143, %1137 ], [ %1070, %1081 ], [ %1070, %1069 ]
-  %1017 = icmp samesign ugt i64 %1071, 1
-  br i1 %1017, label %1069, label %1018
-1018:
-  %1019 = select i1 %1016, i32 -1, i32 %29
-  %1020 = icmp slt i32 %1044, 0
-  %1021 = select i1 %1020, i64 %9, i64 0
-  %1022 = getelementptr i32, ptr %8, i64 %1021
-  %1023 = getelementptr i32, ptr %1022, i64 %1045
-  store i32 %1019, ptr %1023, align 4
-  br i1 %1016, label %1037, label %1029
-1024:
-  %1025 = icmp slt i32 %1044, 0
-  %1026 = select i1 %1025, i64 %9, i64 0
-  %1027 = getelementptr i32, ptr %8, i64 %1026
-  %1028 = getelementptr i32, ptr %1027, i64 %1045
-  store i32 %29, ptr %1028, align 4
-  br label %1029
-1029:
-  %1030 = load i64, ptr %103, align 8
-  %1031 = icmp slt i64 %1030, 0
-  %1032 = select i1 %1031, i64 %54, i64 0
-  %1033 = getelementptr i32, ptr %53, i64 %1030
-  %1034 = getelementptr i32, ptr %1033, i64 %1032
-  store i32 %1044, ptr %1034, align 4
-  %1035 = load i64, ptr %103, align 8
-  %1036 = add nsw i64 %1035, 1
-  store i64 %1036, ptr %103, align 8
-  br label %1037
-1037:
-  %1038 = icmp eq i64 %1172, %1042
-  br i1 %1038, label %1227, label %1039
+  br i1 %1078, label %1094, label %1104
+1025:
+  %1026 = phi i1 [ %1153, %1147 ], [ %1080, %1091 ], [ %1080, %1079 ]
+  %1027 = icmp samesign ugt i64 %1081, 1
+  br i1 %1027, label %1079, label %1028
+1028:
+  %1029 = select i1 %1026, i32 -1, i32 %29
+  %1030 = icmp slt i32 %1054, 0
+  %1031 = select i1 %1030, i64 %9, i64 0
+  %1032 = getelementptr i32, ptr %8, i64 %1031
+  %1033 = getelementptr i32, ptr %1032, i64 %1055
+  store i32 %1029, ptr %1033, align 4
+  br i1 %1026, label %1047, label %1039
+1034:
+  %1035 = icmp slt i32 %1054, 0
+  %1036 = select i1 %1035, i64 %9, i64 0
+  %1037 = getelementptr i32, ptr %8, i64 %1036
+  %1038 = getelementptr i32, ptr %1037, i64 %1055
+  store i32 %29, ptr %1038, align 4
+  br label %1039
 1039:
-  %1040 = phi i64 [ 0, %926 ], [ %956, %1037 ]
-  %1041 = phi i64 [ 0, %926 ], [ %1042, %1037 ]
-  %1042 = add nuw nsw i64 %1041, 1
-  %1043 = getelementptr i32, ptr %1174, i64 %1041
-  %1044 = load i32, ptr %1043, align 4
-  %1045 = sext i32 %1044 to i64
-  br i1 %86, label %1046, label %1050
-1046:
-  %1047 = phi i64 [ %1058, %1050 ], [ 0, %1039 ]
-  %1048 = load i64, ptr %91, align 8
-  %1049 = icmp slt i64 %1047, %1048
-  br i1 %1049, label %940, label %933
-1050:
-  %1051 = sdiv i64 %1045, %20
-  %1052 = srem i64 %1045, %20
-  %1053 = xor i64 %1052, %20
-  %1054 = icmp slt i64 %1053, 0
-  %1055 = icmp ne i64 %1052, 0
-  %1056 = and i1 %1055, %1054
-  %1057 = sext i1 %1056 to i64
-  %1058 = add nsw i64 %1051, %1057
-  br label %1046
-1059:
-  %1060 = mul nsw i64 %958, %947
-  %1061 = icmp sgt i64 %957, 0
-  %1062 = icmp sgt i64 %947, 0
-  %1063 = icmp slt i64 %1060, 1
-  %1064 = xor i1 %1061, %1063
-  %1065 = select i1 %1064, i1 %1062, i1 false
-  br i1 %1065, label %1066, label %1024
-1066:
-  %1067 = load i64, ptr %95, align 8
-  %1068 = icmp slt i64 %956, 1
-  br label %1069
+  %1040 = load i64, ptr %103, align 8
+  %1041 = icmp slt i64 %1040, 0
+  %1042 = select i1 %1041, i64 %54, i64 0
+  %1043 = getelementptr i32, ptr %53, i64 %1040
+  %1044 = getelementptr i32, ptr %1043, i64 %1042
+  store i32 %1054, ptr %1044, align 4
+  %1045 = load i64, ptr %103, align 8
+  %1046 = add nsw i64 %1045, 1
+  store i64 %1046, ptr %103, align 8
+  br label %1047
+1047:
+  %1048 = icmp eq i64 %1182, %1052
+  br i1 %1048, label %1237, label %1049
+1049:
+  %1050 = phi i64 [ 0, %931 ], [ %964, %1047 ]
+  %1051 = phi i64 [ 0, %931 ], [ %1052, %1047 ]
+  %1052 = add nuw nsw i64 %1051, 1
+  %1053 = getelementptr i32, ptr %1184, i64 %1051
+  %1054 = load i32, ptr %1053, align 4
+  %1055 = sext i32 %1054 to i64
+  br i1 %86, label %1056, label %1060
+1056:
+  %1057 = phi i64 [ %1068, %1060 ], [ 0, %1049 ]
+  %1058 = load i64, ptr %91, align 8
+  %1059 = icmp slt i64 %1057, %1058
+  br i1 %1059, label %948, label %941
+1060:
+  %1061 = sdiv i64 %1055, %20
+  %1062 = srem i64 %1055, %20
+  %1063 = xor i64 %1062, %20
+  %1064 = icmp slt i64 %1063, 0
+  %1065 = icmp ne i64 %1062, 0
+  %1066 = and i1 %1065, %1064
+  %1067 = sext i1 %1066 to i64
+  %1068 = add nsw i64 %1061, %1067
+  br label %1056
 1069:
-  %1070 = phi i1 [ false, %1066 ], [ %1016, %1015 ]
-  %1071 = phi i64 [ %947, %1066 ], [ %1073, %1015 ]
-  %1072 = phi i64 [ %1067, %1066 ], [ %1074, %1015 ]
-  %1073 = add nsw i64 %1071, -1
-  %1074 = add i64 %1072, %958
-  %1075 = load i64, ptr %97, align 8
-  %1076 = shl i64 %1075, 3
-  %1077 = add i64 %1076, %1072
-  %1078 = inttoptr i64 %1077 to ptr
-  %1079 = load i64, ptr %1078, align 8
-  %1080 = icmp eq i64 %1079, 2
-  br i1 %1080, label %960, label %1015
-1081:
-  %1082 = phi i64 [ %1008, %998 ], [ %997, %995 ]
-  %1083 = icmp eq i64 %1082, 0
-  br i1 %1083, label %1015, label %1009
-1084:
-  %1085 = phi i64 [ %1014, %1009 ], [ %1111, %1094 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @0(ptr null)
-  %1086 = icmp slt i64 %1085, 0
-  %1087 = select i1 %1086, i64 %43, i64 0
-  %1088 = add i64 %1087, %1085
-  %1089 = mul i64 %1088, %44
-  %1090 = getelementptr i64, ptr %42, i64 %1089
-  %1091 = getelementptr i8, ptr %1090, i64 8
-  %1092 = load i64, ptr %1091, align 8
-  %1093 = icmp eq i64 %1092, %1085
-  br i1 %1093, label %1137, label %1113
+  %1070 = mul nsw i64 %966, %955
+  %1071 = icmp sgt i64 %965, 0
+  %1072 = icmp sgt i64 %955, 0
+  %1073 = icmp slt i64 %1070, 1
+  %1074 = xor i1 %1071, %1073
+  %1075 = select i1 %1074, i1 %1072, i1 false
+  br i1 %1075, label %1076, label %1034
+1076:
+  %1077 = load i64, ptr %95, align 8
+  %1078 = icmp slt i64 %964, 1
+  br label %1079
+1079:
+  %1080 = phi i1 [ false, %1076 ], [ %1026, %1025 ]
+  %1081 = phi i64 [ %955, %1076 ], [ %1083, %1025 ]
+  %1082 = phi i64 [ %1077, %1076 ], [ %1084, %1025 ]
+  %1083 = add nsw i64 %1081, -1
+  %1084 = add i64 %1082, %966
+  %1085 = load i64, ptr %97, align 8
+  %1086 = shl i64 %1085, 3
+  %1087 = add i64 %1086, %1082
+  %1088 = inttoptr i64 %1087 to ptr
+  %1089 = load i64, ptr %1088, align 8
+  %1090 = icmp eq i64 %1089, 2
+  br i1 %1090, label %968, label %1025
+1091:
+  %1092 = phi i64 [ %979, %970 ], [ %1008, %1006 ], [ %1018, %1009 ], [ %993, %980 ]
+  %1093 = icmp eq i64 %1092, 0
+  br i1 %1093, label %1025, label %1019
 1094:
-  %1095 = phi i64 [ %1111, %1094 ], [ %1014, %1009 ]
-  %1096 = phi i64 [ %1097, %1094 ], [ 0, %1009 ]
-  %1097 = add nuw nsw i64 %1096, 1
-  %1098 = getelementptr i32, ptr %78, i64 %1096
-  %1099 = load i32, ptr %1098, align 4
-  %1100 = sext i32 %1099 to i64
-  %1101 = icmp slt i64 %1095, 0
-  %1102 = select i1 %1101, i64 %46, i64 0
-  %1103 = add i64 %1102, %1095
-  %1104 = icmp slt i32 %1099, 0
-  %1105 = select i1 %1104, i64 %47, i64 0
-  %1106 = mul i64 %1103, %47
-  %1107 = getelementptr i32, ptr %45, i64 %1106
-  %1108 = getelementptr i32, ptr %1107, i64 %1105
-  %1109 = getelementptr i32, ptr %1108, i64 %1100
-  %1110 = load i32, ptr %1109, align 4
-  %1111 = sext i32 %1110 to i64
-  %1112 = icmp eq i64 %956, %1097
-  br i1 %1112, label %1084, label %1094
-1113:
-  %1114 = phi i64 [ %1128, %1113 ], [ %1085, %1084 ]
-  %1115 = icmp slt i64 %1114, 0
-  %1116 = select i1 %1115, i64 %43, i64 0
-  %1117 = add i64 %1116, %1114
-  %1118 = mul i64 %1117, %44
-  %1119 = getelementptr i64, ptr %42, i64 %1118
-  %1120 = getelementptr i8, ptr %1119, i64 8
-  %1121 = load i64, ptr %1120, align 8
-  %1122 = icmp slt i64 %1121, 0
-  %1123 = select i1 %1122, i64 %43, i64 0
-  %1124 = add i64 %1123, %1121
-  %1125 = mul i64 %1124, %44
-  %1126 = getelementptr i64, ptr %42, i64 %1125
-  %1127 = getelementptr i8, ptr %1126, i64 8
-  %1128 = load i64, ptr %1127, align 8
-  store i64 %1128, ptr %1120, align 8
-  %1129 = icmp slt i64 %1128, 0
-  %1130 = select i1 %1129, i64 %43, i64 0
-  %1131 = add i64 %1130, %1128
-  %1132 = mul i64 %1131, %44
-  %1133 = getelementptr i64, ptr %42, i64 %1132
-  %1134 = getelementptr i8, ptr %1133, i64 8
-  %1135 = load i64, ptr %1134, align 8
-  %1136 = icmp eq i64 %1135, %1128
-  br i1 %1136, label %1137, label %1113
-1137:
-  %1138 = phi i64 [ %1089, %1084 ], [ %1132, %1113 ]
+  %1095 = phi i64 [ %1024, %1019 ], [ %1121, %1104 ]
   tail call fastcc void @1(ptr null)
-  %1139 = getelementptr i64, ptr %42, i64 %1138
-  %1140 = getelementptr i8, ptr %1139, i64 48
-  %1141 = load i64, ptr %1140, align 8
-  %1142 = icmp eq i64 %1141, 0
-  %1143 = or i1 %1070, %1142
-  br label %1015
-1144:
-  %1145 = load i64, ptr %102, align 8
-  %1146 = add nsw i64 %1145, 1
-  store i64 %1146, ptr %102, align 8
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @0(ptr null)
+  %1096 = icmp slt i64 %1095, 0
+  %1097 = select i1 %1096, i64 %43, i64 0
+  %1098 = add i64 %1097, %1095
+  %1099 = mul i64 %1098, %44
+  %1100 = getelementptr i64, ptr %42, i64 %1099
+  %1101 = getelementptr i8, ptr %1100, i64 8
+  %1102 = load i64, ptr %1101, align 8
+  %1103 = icmp eq i64 %1102, %1095
+  br i1 %1103, label %1147, label %1123
+1104:
+  %1105 = phi i64 [ %1121, %1104 ], [ %1024, %1019 ]
+  %1106 = phi i64 [ %1107, %1104 ], [ 0, %1019 ]
+  %1107 = add nuw nsw i64 %1106, 1
+  %1108 = getelementptr i32, ptr %78, i64 %1106
+  %1109 = load i32, ptr %1108, align 4
+  %1110 = sext i32 %1109 to i64
+  %1111 = icmp slt i64 %1105, 0
+  %1112 = select i1 %1111, i64 %46, i64 0
+  %1113 = add i64 %1112, %1105
+  %1114 = icmp slt i32 %1109, 0
+  %1115 = select i1 %1114, i64 %47, i64 0
+  %1116 = mul i64 %1113, %47
+  %1117 = getelementptr i32, ptr %45, i64 %1116
+  %1118 = getelementptr i32, ptr %1117, i64 %1115
+  %1119 = getelementptr i32, ptr %1118, i64 %1110
+  %1120 = load i32, ptr %1119, align 4
+  %1121 = sext i32 %1120 to i64
+  %1122 = icmp eq i64 %964, %1107
+  br i1 %1122, label %1094, label %1104
+1123:
+  %1124 = phi i64 [ %1138, %1123 ], [ %1095, %1094 ]
+  %1125 = icmp slt i64 %1124, 0
+  %1126 = select i1 %1125, i64 %43, i64 0
+  %1127 = add i64 %1126, %1124
+  %1128 = mul i64 %1127, %44
+  %1129 = getelementptr i64, ptr %42, i64 %1128
+  %1130 = getelementptr i8, ptr %1129, i64 8
+  %1131 = load i64, ptr %1130, align 8
+  %1132 = icmp slt i64 %1131, 0
+  %1133 = select i1 %1132, i64 %43, i64 0
+  %1134 = add i64 %1133, %1131
+  %1135 = mul i64 %1134, %44
+  %1136 = getelementptr i64, ptr %42, i64 %1135
+  %1137 = getelementptr i8, ptr %1136, i64 8
+  %1138 = load i64, ptr %1137, align 8
+  store i64 %1138, ptr %1130, align 8
+  %1139 = icmp slt i64 %1138, 0
+  %1140 = select i1 %1139, i64 %43, i64 0
+  %1141 = add i64 %1140, %1138
+  %1142 = mul i64 %1141, %44
+  %1143 = getelementptr i64, ptr %42, i64 %1142
+  %1144 = getelementptr i8, ptr %1143, i64 8
+  %1145 = load i64, ptr %1144, align 8
+  %1146 = icmp eq i64 %1145, %1138
+  br i1 %1146, label %1147, label %1123
+1147:
+  %1148 = phi i64 [ %1099, %1094 ], [ %1142, %1123 ]
+  tail call fastcc void @1(ptr null)
+  %1149 = getelementptr i64, ptr %42, i64 %1148
+  %1150 = getelementptr i8, ptr %1149, i64 48
+  %1151 = load i64, ptr %1150, align 8
+  %1152 = icmp eq i64 %1151, 0
+  %1153 = or i1 %1080, %1152
+  br label %1025
+1154:
+  %1155 = load i64, ptr %102, align 8
+  %1156 = add nsw i64 %1155, 1
+  store i64 %1156, ptr %102, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  %1147 = tail call i64 @llvm.smax.i64(i64 %1172, i64 1)
-  br label %1228
-1148:
+  %1157 = tail call i64 @llvm.smax.i64(i64 %1182, i64 1)
+  br label %1238
+1158:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -2207,112 +2219,112 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   store i64 0, ptr %0, align 8
-  br label %907
-1149:
+  br label %912
+1159:
   tail call fastcc void @1(ptr null)
-  %1150 = icmp sgt i64 %1153, 1
-  br i1 %1150, label %1151, label %1148
-1151:
-  %1152 = phi i64 [ %64, %67 ], [ %1155, %1149 ]
-  %1153 = phi i64 [ %65, %67 ], [ %1154, %1149 ]
-  %1154 = add nsw i64 %1153, -1
-  %1155 = add i64 %1152, 1
-  store i64 %1152, ptr %55, align 8
-  %1156 = icmp slt i64 %1152, -1
-  %1157 = select i1 %1156, i64 %27, i64 0
-  %1158 = getelementptr i64, ptr %26, i64 %1152
-  %1159 = getelementptr i8, ptr %1158, i64 8
-  %1160 = getelementptr i64, ptr %1159, i64 %1157
-  %1161 = load i64, ptr %1160, align 8
-  %1162 = icmp slt i64 %1152, 0
-  %1163 = select i1 %1162, i64 %27, i64 0
-  %1164 = getelementptr i64, ptr %1158, i64 %1163
-  %1165 = load i64, ptr %1164, align 8
-  %1166 = icmp slt i64 %1165, 0
-  %1167 = select i1 %1166, i64 %25, i64 0
-  %1168 = add i64 %1167, %1165
-  %1169 = icmp slt i64 %1168, 0
-  br i1 %1169, label %1176, label %1177
-1170:
-  %1171 = phi i64 [ %25, %1191 ], [ %1189, %1188 ]
-  %1172 = sub i64 %1171, %1182
-  %1173 = tail call i64 @llvm.smax.i64(i64 %1172, i64 0)
-  %1174 = getelementptr i32, ptr %24, i64 %1182
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %1175 = icmp sgt i64 %1172, 0
-  br i1 %1175, label %1192, label %105
-1176:
-  br label %1177
-1177:
-  %1178 = phi i64 [ 0, %1176 ], [ %1168, %1151 ]
-  %1179 = icmp slt i64 %1168, %25
-  br i1 %1179, label %1181, label %1180
+  %1160 = icmp sgt i64 %1163, 1
+  br i1 %1160, label %1161, label %1158
+1161:
+  %1162 = phi i64 [ %64, %67 ], [ %1165, %1159 ]
+  %1163 = phi i64 [ %65, %67 ], [ %1164, %1159 ]
+  %1164 = add nsw i64 %1163, -1
+  %1165 = add i64 %1162, 1
+  store i64 %1162, ptr %55, align 8
+  %1166 = icmp slt i64 %1162, -1
+  %1167 = select i1 %1166, i64 %27, i64 0
+  %1168 = getelementptr i64, ptr %26, i64 %1162
+  %1169 = getelementptr i8, ptr %1168, i64 8
+  %1170 = getelementptr i64, ptr %1169, i64 %1167
+  %1171 = load i64, ptr %1170, align 8
+  %1172 = icmp slt i64 %1162, 0
+  %1173 = select i1 %1172, i64 %27, i64 0
+  %1174 = getelementptr i64, ptr %1168, i64 %1173
+  %1175 = load i64, ptr %1174, align 8
+  %1176 = icmp slt i64 %1175, 0
+  %1177 = select i1 %1176, i64 %25, i64 0
+  %1178 = add i64 %1177, %1175
+  %1179 = icmp slt i64 %1178, 0
+  br i1 %1179, label %1186, label %1187
 1180:
-  br label %1181
-1181:
-  %1182 = phi i64 [ %25, %1180 ], [ %1178, %1177 ]
-  %1183 = icmp slt i64 %1161, 0
-  %1184 = select i1 %1183, i64 %25, i64 0
-  %1185 = add i64 %1184, %1161
-  %1186 = icmp slt i64 %1185, 0
-  br i1 %1186, label %1187, label %1188
+  %1181 = phi i64 [ %25, %1201 ], [ %1199, %1198 ]
+  %1182 = sub i64 %1181, %1192
+  %1183 = tail call i64 @llvm.smax.i64(i64 %1182, i64 0)
+  %1184 = getelementptr i32, ptr %24, i64 %1192
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  %1185 = icmp sgt i64 %1182, 0
+  br i1 %1185, label %1202, label %105
+1186:
+  br label %1187
 1187:
-  br label %1188
-1188:
-  %1189 = phi i64 [ 0, %1187 ], [ %1185, %1181 ]
-  %1190 = icmp slt i64 %1185, %25
-  br i1 %1190, label %1170, label %1191
+  %1188 = phi i64 [ 0, %1186 ], [ %1178, %1161 ]
+  %1189 = icmp slt i64 %1178, %25
+  br i1 %1189, label %1191, label %1190
+1190:
+  br label %1191
 1191:
-  br label %1170
-1192:
-  %1193 = phi i1 [ %1207, %1192 ], [ false, %1170 ]
-  %1194 = phi i64 [ %1198, %1192 ], [ 0, %1170 ]
-  %1195 = shl i64 %1194, 2
-  %1196 = getelementptr i8, ptr %1174, i64 %1195
-  %1197 = load i32, ptr %1196, align 4
-  %1198 = add nuw nsw i64 %1194, 1
-  %1199 = sext i32 %1197 to i64
-  %1200 = icmp slt i32 %1197, 0
-  %1201 = select i1 %1200, i64 %7, i64 0
-  %1202 = getelementptr i8, ptr %6, i64 %1199
-  %1203 = getelementptr i8, ptr %1202, i64 %1201
-  %1204 = load i8, ptr %1203, align 1
-  %1205 = and i8 %1204, 4
-  %1206 = icmp ne i8 %1205, 0
-  %1207 = or i1 %1193, %1206
-  %1208 = icmp eq i64 %1198, %1172
-  br i1 %1208, label %104, label %1192
-1209:
+  %1192 = phi i64 [ %25, %1190 ], [ %1188, %1187 ]
+  %1193 = icmp slt i64 %1171, 0
+  %1194 = select i1 %1193, i64 %25, i64 0
+  %1195 = add i64 %1194, %1171
+  %1196 = icmp slt i64 %1195, 0
+  br i1 %1196, label %1197, label %1198
+1197:
+  br label %1198
+1198:
+  %1199 = phi i64 [ 0, %1197 ], [ %1195, %1191 ]
+  %1200 = icmp slt i64 %1195, %25
+  br i1 %1200, label %1180, label %1201
+1201:
+  br label %1180
+1202:
+  %1203 = phi i1 [ %1217, %1202 ], [ false, %1180 ]
+  %1204 = phi i64 [ %1208, %1202 ], [ 0, %1180 ]
+  %1205 = shl i64 %1204, 2
+  %1206 = getelementptr i8, ptr %1184, i64 %1205
+  %1207 = load i32, ptr %1206, align 4
+  %1208 = add nuw nsw i64 %1204, 1
+  %1209 = sext i32 %1207 to i64
+  %1210 = icmp slt i32 %1207, 0
+  %1211 = select i1 %1210, i64 %7, i64 0
+  %1212 = getelementptr i8, ptr %6, i64 %1209
+  %1213 = getelementptr i8, ptr %1212, i64 %1211
+  %1214 = load i8, ptr %1213, align 1
+  %1215 = and i8 %1214, 4
+  %1216 = icmp ne i8 %1215, 0
+  %1217 = or i1 %1203, %1216
+  %1218 = icmp eq i64 %1208, %1182
+  br i1 %1218, label %104, label %1202
+1219:
   store ptr null, ptr %1, align 8
-  br label %907
-1210:
-  %1211 = phi i1 [ %923, %921 ], [ false, %914 ]
-  %1212 = phi i64 [ %1213, %921 ], [ 0, %914 ]
-  %1213 = add nuw nsw i64 %1212, 1
-  %1214 = mul i64 %1212, %44
-  %1215 = getelementptr i64, ptr %42, i64 %1214
-  %1216 = getelementptr i8, ptr %1215, i64 56
-  %1217 = load i64, ptr %1216, align 8
-  %1218 = icmp slt i64 %1217, 0
-  %1219 = select i1 %1218, i64 %43, i64 0
-  %1220 = add i64 %1219, %1217
-  %1221 = mul i64 %1220, %44
-  %1222 = getelementptr i64, ptr %42, i64 %1221
-  %1223 = getelementptr i8, ptr %1222, i64 32
-  %1224 = load i64, ptr %1223, align 8
-  %1225 = icmp eq i64 %1224, 2
-  br i1 %1225, label %917, label %921
-1226:
+  br label %912
+1220:
+  %1221 = phi i1 [ %928, %926 ], [ false, %919 ]
+  %1222 = phi i64 [ %1223, %926 ], [ 0, %919 ]
+  %1223 = add nuw nsw i64 %1222, 1
+  %1224 = mul i64 %1222, %44
+  %1225 = getelementptr i64, ptr %42, i64 %1224
+  %1226 = getelementptr i8, ptr %1225, i64 56
+  %1227 = load i64, ptr %1226, align 8
+  %1228 = icmp slt i64 %1227, 0
+  %1229 = select i1 %1228, i64 %43, i64 0
+  %1230 = add i64 %1229, %1227
+  %1231 = mul i64 %1230, %44
+  %1232 = getelementptr i64, ptr %42, i64 %1231
+  %1233 = getelementptr i8, ptr %1232, i64 32
+  %1234 = load i64, ptr %1233, align 8
+  %1235 = icmp eq i64 %1234, 2
+  br i1 %1235, label %922, label %926
+1236:
   store ptr null, ptr %1, align 8
-  br label %907
-1227:
+  br label %912
+1237:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -2327,30 +2339,30 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br label %1149
-1228:
-  %1229 = phi i64 [ %1233, %1228 ], [ 0, %1144 ]
-  %1230 = shl i64 %1229, 2
-  %1231 = getelementptr i8, ptr %1174, i64 %1230
-  %1232 = load i32, ptr %1231, align 4
-  %1233 = add nuw nsw i64 %1229, 1
-  %1234 = sext i32 %1232 to i64
-  %1235 = icmp slt i32 %1232, 0
-  %1236 = select i1 %1235, i64 %7, i64 0
-  %1237 = getelementptr i8, ptr %6, i64 %1234
-  %1238 = getelementptr i8, ptr %1237, i64 %1236
-  %1239 = load i8, ptr %1238, align 1
-  %1240 = or i8 %1239, 16
-  store i8 %1240, ptr %1238, align 1
-  %1241 = load i64, ptr %102, align 8
-  %1242 = select i1 %1235, i64 %9, i64 0
-  %1243 = getelementptr i32, ptr %8, i64 %1234
-  %1244 = getelementptr i32, ptr %1243, i64 %1242
-  %1245 = trunc i64 %1241 to i32
-  %1246 = xor i32 %1245, -1
-  store i32 %1246, ptr %1244, align 4
-  %1247 = icmp eq i64 %1233, %1147
-  br i1 %1247, label %1149, label %1228
+  br label %1159
+1238:
+  %1239 = phi i64 [ %1243, %1238 ], [ 0, %1154 ]
+  %1240 = shl i64 %1239, 2
+  %1241 = getelementptr i8, ptr %1184, i64 %1240
+  %1242 = load i32, ptr %1241, align 4
+  %1243 = add nuw nsw i64 %1239, 1
+  %1244 = sext i32 %1242 to i64
+  %1245 = icmp slt i32 %1242, 0
+  %1246 = select i1 %1245, i64 %7, i64 0
+  %1247 = getelementptr i8, ptr %6, i64 %1244
+  %1248 = getelementptr i8, ptr %1247, i64 %1246
+  %1249 = load i8, ptr %1248, align 1
+  %1250 = or i8 %1249, 16
+  store i8 %1250, ptr %1248, align 1
+  %1251 = load i64, ptr %102, align 8
+  %1252 = select i1 %1245, i64 %9, i64 0
+  %1253 = getelementptr i32, ptr %8, i64 %1244
+  %1254 = getelementptr i32, ptr %1253, i64 %1252
+  %1255 = trunc i64 %1251 to i32
+  %1256 = xor i32 %1255, -1
+  store i32 %1256, ptr %1254, align 4
+  %1257 = icmp eq i64 %1243, %1157
+  br i1 %1257, label %1159, label %1238
 }
 define internal fastcc void @3(ptr noalias nonnull writeonly %0, ptr readonly %1, ptr readonly %2, i64 %3) nounwind {
   tail call fastcc void @0(ptr null)

@@ -1,4 +1,4 @@
-; made from 0effc966d48b8093405e0a657e07e1dc75dd187267c5d7eedb4084f38d47641d
+; made from aa5734523768d7264cbad6bc5572b168b3d46034fd2133ce9a0fdc4559b71a9e
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr
@@ -565,7 +565,7 @@ define i64 @stuck(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %
   %15 = add nsw i64 %14, %10
   %16 = sub i64 %3, %2
   %17 = icmp slt i64 %16, 1
-  br i1 %17, label %121, label %18
+  br i1 %17, label %126, label %18
 18:
   %19 = getelementptr i8, ptr %0, i64 360
   %20 = getelementptr i8, ptr %0, i64 80
@@ -576,115 +576,122 @@ define i64 @stuck(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %
   %25 = icmp sgt i64 %8, 3
   %26 = and i64 %8, 2
   %27 = icmp eq i64 %26, 0
-  %28 = and i64 %8, 1
-  %29 = icmp eq i64 %28, 0
-  %30 = inttoptr i64 %4 to ptr
-  br label %104
-31:
-  %32 = load i64, ptr %20, align 8
-  %33 = mul nsw i64 %106, %11
-  %34 = add nsw i64 %32, %33
-  %35 = load i64, ptr %21, align 8
-  %36 = load i64, ptr %22, align 8
-  %37 = load i64, ptr %12, align 8
-  %38 = inttoptr i64 %36 to ptr
-  %39 = tail call i64 %38(i64 %34, i64 %10, i64 %37, i64 %5, i64 %6)
+  %28 = inttoptr i64 %15 to ptr
+  %29 = and i64 %8, 1
+  %30 = icmp eq i64 %29, 0
+  %31 = add i64 %11, -32
+  %32 = add i64 %15, %31
+  %33 = inttoptr i64 %32 to ptr
+  %34 = icmp eq i64 %8, 4
+  %35 = inttoptr i64 %4 to ptr
+  br label %109
+36:
+  %37 = load i64, ptr %20, align 8
+  %38 = mul nsw i64 %111, %11
+  %39 = add nsw i64 %37, %38
   %40 = load i64, ptr %21, align 8
-  %41 = icmp ne i64 %40, %35
-  %42 = icmp slt i64 %39, 1
-  br i1 %42, label %97, label %113
-43:
-  %44 = load i64, ptr %23, align 8
-  %45 = mul nsw i64 %115, %11
-  %46 = add nsw i64 %45, %10
-  %47 = load i64, ptr %24, align 8
-  %48 = inttoptr i64 %44 to ptr
-  %49 = tail call i64 %48(i64 %46, i64 %15, i64 %47)
-  br i1 %25, label %50, label %67
-50:
-  %51 = phi i64 [ %63, %50 ], [ 0, %43 ]
-  %52 = phi i64 [ %64, %50 ], [ 0, %43 ]
-  %53 = shl nsw i64 %52, 3
-  %54 = add nsw i64 %53, %15
-  %55 = add nsw i64 %53, %34
-  %56 = inttoptr i64 %54 to ptr
-  %57 = load <4 x i64>, ptr %56, align 8
-  %58 = inttoptr i64 %55 to ptr
-  %59 = load <4 x i64>, ptr %58, align 8
-  %60 = icmp ne <4 x i64> %57, %59
-  %61 = bitcast <4 x i1> %60 to i4
-  %62 = zext i4 %61 to i64
-  %63 = or i64 %51, %62
-  %64 = add nuw nsw i64 %52, 4
-  %65 = add nuw nsw i64 %52, 8
-  %66 = icmp sgt i64 %65, %8
-  br i1 %66, label %67, label %50
-67:
-  %68 = phi i64 [ 0, %43 ], [ %63, %50 ]
-  %69 = phi i64 [ 0, %43 ], [ %64, %50 ]
-  br i1 %27, label %83, label %70
-70:
-  %71 = shl nsw i64 %69, 3
-  %72 = add nsw i64 %71, %15
-  %73 = add nsw i64 %71, %34
-  %74 = inttoptr i64 %72 to ptr
-  %75 = load <2 x i64>, ptr %74, align 8
-  %76 = inttoptr i64 %73 to ptr
-  %77 = load <2 x i64>, ptr %76, align 8
-  %78 = icmp ne <2 x i64> %75, %77
-  %79 = bitcast <2 x i1> %78 to i2
-  %80 = zext i2 %79 to i64
-  %81 = or i64 %68, %80
-  %82 = add nsw i64 %69, 2
-  br label %83
+  %41 = load i64, ptr %22, align 8
+  %42 = load i64, ptr %12, align 8
+  %43 = inttoptr i64 %41 to ptr
+  %44 = tail call i64 %43(i64 %39, i64 %10, i64 %42, i64 %5, i64 %6)
+  %45 = load i64, ptr %21, align 8
+  %46 = icmp ne i64 %45, %40
+  %47 = icmp slt i64 %44, 1
+  br i1 %47, label %102, label %48
+48:
+  %49 = inttoptr i64 %39 to ptr
+  %50 = add i64 %39, %31
+  %51 = inttoptr i64 %50 to ptr
+  br label %118
+52:
+  %53 = load i64, ptr %23, align 8
+  %54 = mul nsw i64 %120, %11
+  %55 = add nsw i64 %54, %10
+  %56 = load i64, ptr %24, align 8
+  %57 = inttoptr i64 %53 to ptr
+  %58 = tail call i64 %57(i64 %55, i64 %15, i64 %56)
+  br i1 %25, label %59, label %82
+59:
+  %60 = load <4 x i64>, ptr %33, align 8
+  %61 = load <4 x i64>, ptr %51, align 8
+  %62 = icmp ne <4 x i64> %60, %61
+  %63 = bitcast <4 x i1> %62 to i4
+  %64 = zext i4 %63 to i64
+  br i1 %34, label %122, label %65
+65:
+  %66 = phi i64 [ %78, %65 ], [ %64, %59 ]
+  %67 = phi i64 [ %79, %65 ], [ 0, %59 ]
+  %68 = shl nsw i64 %67, 3
+  %69 = add nsw i64 %68, %15
+  %70 = add nsw i64 %68, %39
+  %71 = inttoptr i64 %69 to ptr
+  %72 = load <4 x i64>, ptr %71, align 8
+  %73 = inttoptr i64 %70 to ptr
+  %74 = load <4 x i64>, ptr %73, align 8
+  %75 = icmp ne <4 x i64> %72, %74
+  %76 = bitcast <4 x i1> %75 to i4
+  %77 = zext i4 %76 to i64
+  %78 = or i64 %66, %77
+  %79 = add nuw nsw i64 %67, 4
+  %80 = add nuw nsw i64 %67, 8
+  %81 = icmp slt i64 %80, %8
+  br i1 %81, label %65, label %122
+82:
+  br i1 %27, label %89, label %83
 83:
-  %84 = phi i64 [ %81, %70 ], [ %68, %67 ]
-  %85 = phi i64 [ %82, %70 ], [ %69, %67 ]
-  br i1 %29, label %117, label %86
-86:
-  %87 = shl i64 %85, 3
-  %88 = add i64 %87, %15
-  %89 = inttoptr i64 %88 to ptr
-  %90 = load i64, ptr %89, align 8
-  %91 = add i64 %87, %34
-  %92 = inttoptr i64 %91 to ptr
-  %93 = load i64, ptr %92, align 8
-  %94 = icmp ne i64 %90, %93
-  %95 = zext i1 %94 to i64
-  %96 = or i64 %84, %95
-  br label %117
-97:
-  %98 = phi i1 [ %41, %31 ], [ %119, %117 ]
-  br i1 %98, label %102, label %99
-99:
-  %100 = tail call i64 %30(i64 %34, i64 0, i64 1)
-  %101 = icmp eq i64 %100, 0
-  br i1 %101, label %121, label %102
+  %84 = load <2 x i64>, ptr %28, align 8
+  %85 = load <2 x i64>, ptr %49, align 8
+  %86 = icmp ne <2 x i64> %84, %85
+  %87 = bitcast <2 x i1> %86 to i2
+  %88 = zext i2 %87 to i64
+  br label %89
+89:
+  %90 = phi i64 [ %88, %83 ], [ 0, %82 ]
+  %91 = phi i64 [ 16, %83 ], [ 0, %82 ]
+  br i1 %30, label %122, label %92
+92:
+  %93 = add i64 %91, %15
+  %94 = inttoptr i64 %93 to ptr
+  %95 = load i64, ptr %94, align 8
+  %96 = add i64 %91, %39
+  %97 = inttoptr i64 %96 to ptr
+  %98 = load i64, ptr %97, align 8
+  %99 = icmp ne i64 %95, %98
+  %100 = zext i1 %99 to i64
+  %101 = or i64 %90, %100
+  br label %122
 102:
-  %103 = icmp sgt i64 %105, 1
-  br i1 %103, label %104, label %121
+  %103 = phi i1 [ %46, %36 ], [ %124, %122 ]
+  br i1 %103, label %107, label %104
 104:
-  %105 = phi i64 [ %16, %18 ], [ %107, %102 ]
-  %106 = phi i64 [ %2, %18 ], [ %108, %102 ]
-  %107 = add nsw i64 %105, -1
-  %108 = add i64 %106, 1
-  %109 = load i64, ptr %19, align 8
-  %110 = inttoptr i64 %109 to ptr
-  %111 = load i64, ptr %110, align 8
-  %112 = icmp eq i64 %111, 0
-  br i1 %112, label %31, label %121
-113:
-  %114 = phi i1 [ %119, %117 ], [ %41, %31 ]
-  %115 = phi i64 [ %116, %117 ], [ 0, %31 ]
-  %116 = add nuw nsw i64 %115, 1
-  br i1 %114, label %102, label %43
-117:
-  %118 = phi i64 [ %96, %86 ], [ %84, %83 ]
-  %119 = icmp ne i64 %118, 0
-  %120 = icmp eq i64 %39, %116
-  br i1 %120, label %97, label %113
-121:
-  %122 = phi i64 [ -1, %7 ], [ -1, %102 ], [ -2, %104 ], [ %106, %99 ]
-  ret i64 %122
+  %105 = tail call i64 %35(i64 %39, i64 0, i64 1)
+  %106 = icmp eq i64 %105, 0
+  br i1 %106, label %126, label %107
+107:
+  %108 = icmp sgt i64 %110, 1
+  br i1 %108, label %109, label %126
+109:
+  %110 = phi i64 [ %16, %18 ], [ %112, %107 ]
+  %111 = phi i64 [ %2, %18 ], [ %113, %107 ]
+  %112 = add nsw i64 %110, -1
+  %113 = add i64 %111, 1
+  %114 = load i64, ptr %19, align 8
+  %115 = inttoptr i64 %114 to ptr
+  %116 = load i64, ptr %115, align 8
+  %117 = icmp eq i64 %116, 0
+  br i1 %117, label %36, label %126
+118:
+  %119 = phi i1 [ %46, %48 ], [ %124, %122 ]
+  %120 = phi i64 [ 0, %48 ], [ %121, %122 ]
+  %121 = add nuw nsw i64 %120, 1
+  br i1 %119, label %107, label %52
+122:
+  %123 = phi i64 [ %64, %59 ], [ %90, %89 ], [ %101, %92 ], [ %78, %65 ]
+  %124 = icmp ne i64 %123, 0
+  %125 = icmp eq i64 %121, %44
+  br i1 %125, label %102, label %118
+126:
+  %127 = phi i64 [ -1, %7 ], [ -1, %107 ], [ -2, %109 ], [ %111, %104 ]
+  ret i64 %127
 }
 declare i64 @llvm.smin.i64(i64, i64)

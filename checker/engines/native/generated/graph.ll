@@ -1,4 +1,4 @@
-; made from ddd697f93877e3a983b93fb1617d58c35599c13c6a84efdbb9c44c98da2f7dae
+; made from f39483cbafeadeca5b507067fe07ef497b8d7f45d6940e0704464f558ec20307
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truths(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr writeonly %9, i64 %10, i64 %11) nounwind {
   %13 = icmp slt i64 %10, 1
@@ -425,7 +425,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %49 = getelementptr i64, ptr %48, i64 %47
   %50 = load i64, ptr %49, align 8
   %51 = icmp slt i64 %45, %50
-  br i1 %51, label %52, label %922
+  br i1 %51, label %52, label %935
 52:
   %53 = getelementptr i8, ptr %33, i64 360
   %54 = getelementptr i8, ptr %33, i64 80
@@ -441,146 +441,146 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %64 = icmp eq i64 %63, 0
   %65 = and i64 %38, 1
   %66 = icmp eq i64 %65, 0
-  %67 = getelementptr i8, ptr %5, i64 56
-  %68 = getelementptr i8, ptr %5, i64 64
-  %69 = getelementptr i8, ptr %5, i64 72
-  %70 = getelementptr i8, ptr %26, i64 8
-  %71 = add nsw i64 %20, -1
-  %72 = getelementptr i8, ptr %5, i64 104
-  %73 = getelementptr i8, ptr %5, i64 112
-  %74 = getelementptr i8, ptr %5, i64 88
-  %75 = getelementptr i8, ptr %5, i64 96
-  %76 = getelementptr i8, ptr %33, i64 40
-  %77 = getelementptr i8, ptr %26, i64 16
-  %78 = icmp slt i64 %23, 1
-  %79 = add nsw i64 %25, -1
-  %80 = add nsw i64 %38, -1
-  %81 = icmp slt i64 %38, 2
-  %82 = and i64 %80, -9223372036854775807
-  %83 = icmp eq i64 %82, 1
-  %84 = lshr i64 %80, 1
-  %85 = zext i1 %83 to i64
-  %86 = add nuw nsw i64 %84, %85
-  %87 = shl i64 %80, 3
-  %88 = getelementptr i8, ptr %5, i64 80
-  %89 = icmp eq i64 %86, 0
-  %90 = select i1 %81, i1 true, i1 %89
-  br label %91
-91:
-  %92 = phi i64 [ %713, %919 ], [ %45, %52 ]
-  %93 = icmp slt i64 %92, 0
-  %94 = select i1 %93, i64 %9, i64 0
-  %95 = getelementptr i64, ptr %8, i64 %92
-  %96 = getelementptr i64, ptr %95, i64 %94
-  %97 = load i64, ptr %96, align 8
-  store i64 %92, ptr %26, align 8
-  %98 = load i64, ptr %49, align 8
-  %99 = icmp slt i64 %92, %98
-  br i1 %99, label %100, label %712
-100:
-  %101 = phi i64 [ %703, %696 ], [ %92, %91 ]
-  %102 = phi i64 [ %697, %696 ], [ %97, %91 ]
-  %103 = phi i64 [ %179, %696 ], [ 0, %91 ]
-  %104 = load i64, ptr %53, align 8
-  %105 = inttoptr i64 %104 to ptr
-  %106 = load i64, ptr %105, align 8
-  %107 = icmp eq i64 %106, 0
-  br i1 %107, label %108, label %950
-108:
-  %109 = sub nsw i64 %101, %37
-  %110 = load i64, ptr %54, align 8
-  %111 = load i64, ptr %33, align 8
-  %112 = shl i64 %109, 3
-  %113 = mul i64 %112, %111
-  %114 = add nsw i64 %113, %110
-  %115 = load i64, ptr %55, align 8
-  %116 = icmp sgt i64 %111, 3
-  br i1 %116, label %117, label %128
-117:
-  %118 = phi i64 [ %125, %117 ], [ 0, %108 ]
-  %119 = shl nsw i64 %118, 3
-  %120 = add nsw i64 %119, %114
-  %121 = add nsw i64 %119, %115
-  %122 = inttoptr i64 %121 to ptr
-  %123 = inttoptr i64 %120 to ptr
-  %124 = load <4 x i64>, ptr %123, align 8
-  store <4 x i64> %124, ptr %122, align 8
-  %125 = add nuw nsw i64 %118, 4
-  %126 = add nuw nsw i64 %118, 8
-  %127 = icmp sgt i64 %126, %111
-  br i1 %127, label %128, label %117
-128:
-  %129 = phi i64 [ 0, %108 ], [ %125, %117 ]
-  %130 = and i64 %111, 2
-  %131 = icmp eq i64 %130, 0
-  br i1 %131, label %140, label %132
-132:
-  %133 = shl nsw i64 %129, 3
-  %134 = add nsw i64 %133, %114
-  %135 = add nsw i64 %133, %115
-  %136 = inttoptr i64 %135 to ptr
-  %137 = inttoptr i64 %134 to ptr
-  %138 = load <2 x i64>, ptr %137, align 8
-  store <2 x i64> %138, ptr %136, align 8
-  %139 = add nsw i64 %129, 2
-  br label %140
-140:
-  %141 = phi i64 [ %139, %132 ], [ %129, %128 ]
-  %142 = and i64 %111, 1
-  %143 = icmp eq i64 %142, 0
-  br i1 %143, label %151, label %144
-144:
-  %145 = shl i64 %141, 3
-  %146 = add i64 %145, %114
-  %147 = inttoptr i64 %146 to ptr
-  %148 = load i64, ptr %147, align 8
-  %149 = add i64 %145, %115
+  %67 = shl nsw i64 %38, 3
+  %68 = add i64 %67, -32
+  %69 = icmp eq i64 %38, 4
+  %70 = getelementptr i8, ptr %5, i64 56
+  %71 = getelementptr i8, ptr %5, i64 64
+  %72 = getelementptr i8, ptr %5, i64 72
+  %73 = getelementptr i8, ptr %26, i64 8
+  %74 = add nsw i64 %20, -1
+  %75 = getelementptr i8, ptr %5, i64 104
+  %76 = getelementptr i8, ptr %5, i64 112
+  %77 = getelementptr i8, ptr %5, i64 88
+  %78 = getelementptr i8, ptr %5, i64 96
+  %79 = getelementptr i8, ptr %33, i64 40
+  %80 = getelementptr i8, ptr %26, i64 16
+  %81 = icmp slt i64 %23, 1
+  %82 = add nsw i64 %25, -1
+  %83 = add nsw i64 %38, -1
+  %84 = icmp slt i64 %38, 2
+  %85 = and i64 %83, -9223372036854775807
+  %86 = icmp eq i64 %85, 1
+  %87 = lshr i64 %83, 1
+  %88 = zext i1 %86 to i64
+  %89 = add nuw nsw i64 %87, %88
+  %90 = shl i64 %83, 3
+  %91 = getelementptr i8, ptr %5, i64 80
+  %92 = icmp eq i64 %89, 0
+  %93 = select i1 %84, i1 true, i1 %92
+  br label %94
+94:
+  %95 = phi i64 [ %722, %932 ], [ %45, %52 ]
+  %96 = icmp slt i64 %95, 0
+  %97 = select i1 %96, i64 %9, i64 0
+  %98 = getelementptr i64, ptr %8, i64 %95
+  %99 = getelementptr i64, ptr %98, i64 %97
+  %100 = load i64, ptr %99, align 8
+  store i64 %95, ptr %26, align 8
+  %101 = load i64, ptr %49, align 8
+  %102 = icmp slt i64 %95, %101
+  br i1 %102, label %103, label %721
+103:
+  %104 = phi i64 [ %712, %705 ], [ %95, %94 ]
+  %105 = phi i64 [ %706, %705 ], [ %100, %94 ]
+  %106 = phi i64 [ %182, %705 ], [ 0, %94 ]
+  %107 = load i64, ptr %53, align 8
+  %108 = inttoptr i64 %107 to ptr
+  %109 = load i64, ptr %108, align 8
+  %110 = icmp eq i64 %109, 0
+  br i1 %110, label %111, label %963
+111:
+  %112 = sub nsw i64 %104, %37
+  %113 = load i64, ptr %54, align 8
+  %114 = load i64, ptr %33, align 8
+  %115 = shl i64 %112, 3
+  %116 = mul i64 %115, %114
+  %117 = add nsw i64 %116, %113
+  %118 = load i64, ptr %55, align 8
+  %119 = icmp sgt i64 %114, 3
+  br i1 %119, label %120, label %131
+120:
+  %121 = phi i64 [ %128, %120 ], [ 0, %111 ]
+  %122 = shl nsw i64 %121, 3
+  %123 = add nsw i64 %122, %117
+  %124 = add nsw i64 %122, %118
+  %125 = inttoptr i64 %124 to ptr
+  %126 = inttoptr i64 %123 to ptr
+  %127 = load <4 x i64>, ptr %126, align 8
+  store <4 x i64> %127, ptr %125, align 8
+  %128 = add nuw nsw i64 %121, 4
+  %129 = add nuw nsw i64 %121, 8
+  %130 = icmp sgt i64 %129, %114
+  br i1 %130, label %131, label %120
+131:
+  %132 = phi i64 [ 0, %111 ], [ %128, %120 ]
+  %133 = and i64 %114, 2
+  %134 = icmp eq i64 %133, 0
+  br i1 %134, label %143, label %135
+135:
+  %136 = shl nsw i64 %132, 3
+  %137 = add nsw i64 %136, %117
+  %138 = add nsw i64 %136, %118
+  %139 = inttoptr i64 %138 to ptr
+  %140 = inttoptr i64 %137 to ptr
+  %141 = load <2 x i64>, ptr %140, align 8
+  store <2 x i64> %141, ptr %139, align 8
+  %142 = add nsw i64 %132, 2
+  br label %143
+143:
+  %144 = phi i64 [ %142, %135 ], [ %132, %131 ]
+  %145 = and i64 %114, 1
+  %146 = icmp eq i64 %145, 0
+  br i1 %146, label %154, label %147
+147:
+  %148 = shl i64 %144, 3
+  %149 = add i64 %148, %117
   %150 = inttoptr i64 %149 to ptr
-  store i64 %148, ptr %150, align 8
-  br label %151
-151:
-  %152 = load i64, ptr %56, align 8
-  %153 = add i64 %152, 8
-  %154 = inttoptr i64 %153 to ptr
-  store i64 0, ptr %154, align 8
-  %155 = load i64, ptr %5, align 8
-  %156 = load i64, ptr %55, align 8
-  %157 = load i64, ptr %57, align 8
-  %158 = load i64, ptr %39, align 8
-  %159 = shl i64 %103, 3
-  %160 = mul i64 %159, %158
-  %161 = add nsw i64 %160, %157
-  %162 = load i64, ptr %58, align 8
-  %163 = sub nsw i64 %162, %103
-  %164 = load i64, ptr %59, align 8
-  %165 = load i64, ptr %56, align 8
-  %166 = inttoptr i64 %155 to ptr
-  %167 = tail call i64 %166(i64 %156, i64 %161, i64 %163, i64 %164, i64 %165)
-  %168 = load i64, ptr %58, align 8
-  %169 = sub nsw i64 %168, %103
-  %170 = icmp sgt i64 %167, %169
-  br i1 %170, label %171, label %175
-171:
-  %172 = icmp eq i64 %103, 0
-  br i1 %172, label %173, label %712
-173:
-  %174 = getelementptr i8, ptr %26, i64 24
-  store i64 %167, ptr %174, align 8
-  br label %950
-175:
-  %176 = load i64, ptr %57, align 8
-  %177 = mul nsw i64 %103, %41
-  %178 = add nsw i64 %176, %177
-  %179 = add nsw i64 %167, %103
-  %180 = mul i64 %167, %41
-  %181 = icmp sgt i64 %180, 0
-  br i1 %60, label %950, label %928
-182:
-  %183 = phi i64 [ %195, %182 ], [ 0, %939 ]
-  %184 = phi i64 [ %196, %182 ], [ 0, %939 ]
-  %185 = shl nsw i64 %184, 3
-  %186 = add nsw i64 %185, %942
-  %187 = add nsw i64 %185, %946
+  %151 = load i64, ptr %150, align 8
+  %152 = add i64 %148, %118
+  %153 = inttoptr i64 %152 to ptr
+  store i64 %151, ptr %153, align 8
+  br label %154
+154:
+  %155 = load i64, ptr %56, align 8
+  %156 = add i64 %155, 8
+  %157 = inttoptr i64 %156 to ptr
+  store i64 0, ptr %157, align 8
+  %158 = load i64, ptr %5, align 8
+  %159 = load i64, ptr %55, align 8
+  %160 = load i64, ptr %57, align 8
+  %161 = load i64, ptr %39, align 8
+  %162 = shl i64 %106, 3
+  %163 = mul i64 %162, %161
+  %164 = add nsw i64 %163, %160
+  %165 = load i64, ptr %58, align 8
+  %166 = sub nsw i64 %165, %106
+  %167 = load i64, ptr %59, align 8
+  %168 = load i64, ptr %56, align 8
+  %169 = inttoptr i64 %158 to ptr
+  %170 = tail call i64 %169(i64 %159, i64 %164, i64 %166, i64 %167, i64 %168)
+  %171 = load i64, ptr %58, align 8
+  %172 = sub nsw i64 %171, %106
+  %173 = icmp sgt i64 %170, %172
+  br i1 %173, label %174, label %178
+174:
+  %175 = icmp eq i64 %106, 0
+  br i1 %175, label %176, label %721
+176:
+  %177 = getelementptr i8, ptr %26, i64 24
+  store i64 %170, ptr %177, align 8
+  br label %963
+178:
+  %179 = load i64, ptr %57, align 8
+  %180 = mul nsw i64 %106, %41
+  %181 = add nsw i64 %179, %180
+  %182 = add nsw i64 %170, %106
+  %183 = mul i64 %170, %41
+  %184 = icmp sgt i64 %183, 0
+  br i1 %60, label %963, label %941
+185:
+  %186 = add i64 %955, %68
+  %187 = add i64 %959, %68
   %188 = inttoptr i64 %186 to ptr
   %189 = load <4 x i64>, ptr %188, align 8
   %190 = inttoptr i64 %187 to ptr
@@ -588,887 +588,903 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %192 = icmp ne <4 x i64> %189, %191
   %193 = bitcast <4 x i1> %192 to i4
   %194 = zext i4 %193 to i64
-  %195 = or i64 %183, %194
-  %196 = add nuw nsw i64 %184, 4
-  %197 = add nuw nsw i64 %184, 8
-  %198 = icmp sgt i64 %197, %38
-  br i1 %198, label %199, label %182
-199:
-  %200 = phi i64 [ 0, %939 ], [ %195, %182 ]
-  %201 = phi i64 [ 0, %939 ], [ %196, %182 ]
-  br i1 %64, label %215, label %202
-202:
-  %203 = shl nsw i64 %201, 3
-  %204 = add nsw i64 %203, %942
-  %205 = add nsw i64 %203, %946
-  %206 = inttoptr i64 %204 to ptr
-  %207 = load <2 x i64>, ptr %206, align 8
-  %208 = inttoptr i64 %205 to ptr
-  %209 = load <2 x i64>, ptr %208, align 8
-  %210 = icmp ne <2 x i64> %207, %209
-  %211 = bitcast <2 x i1> %210 to i2
-  %212 = zext i2 %211 to i64
-  %213 = or i64 %200, %212
-  %214 = add nsw i64 %201, 2
-  br label %215
-215:
-  %216 = phi i64 [ %213, %202 ], [ %200, %199 ]
-  %217 = phi i64 [ %214, %202 ], [ %201, %199 ]
-  br i1 %66, label %947, label %218
-218:
-  %219 = shl i64 %217, 3
-  %220 = add i64 %219, %942
-  %221 = inttoptr i64 %220 to ptr
-  %222 = load i64, ptr %221, align 8
-  %223 = add i64 %219, %946
-  %224 = inttoptr i64 %223 to ptr
-  %225 = load i64, ptr %224, align 8
-  %226 = icmp ne i64 %222, %225
-  %227 = zext i1 %226 to i64
-  %228 = or i64 %216, %227
-  br label %947
-229:
-  %230 = load i64, ptr %67, align 8
-  %231 = shl i64 %230, 3
-  %232 = add i64 %231, %942
-  %233 = inttoptr i64 %232 to ptr
-  %234 = load i64, ptr %233, align 8
-  %235 = icmp eq i64 %234, 0
-  br i1 %235, label %341, label %236
-236:
-  %237 = load i64, ptr %68, align 8
-  %238 = load i64, ptr %69, align 8
-  %239 = load i64, ptr %70, align 8
-  %240 = icmp slt i64 %238, 1
-  br i1 %240, label %246, label %296
+  br i1 %69, label %960, label %195
+195:
+  %196 = phi i64 [ %208, %195 ], [ %194, %185 ]
+  %197 = phi i64 [ %209, %195 ], [ 0, %185 ]
+  %198 = shl nsw i64 %197, 3
+  %199 = add nsw i64 %198, %955
+  %200 = add nsw i64 %198, %959
+  %201 = inttoptr i64 %199 to ptr
+  %202 = load <4 x i64>, ptr %201, align 8
+  %203 = inttoptr i64 %200 to ptr
+  %204 = load <4 x i64>, ptr %203, align 8
+  %205 = icmp ne <4 x i64> %202, %204
+  %206 = bitcast <4 x i1> %205 to i4
+  %207 = zext i4 %206 to i64
+  %208 = or i64 %196, %207
+  %209 = add nuw nsw i64 %197, 4
+  %210 = add nuw nsw i64 %197, 8
+  %211 = icmp slt i64 %210, %38
+  br i1 %211, label %195, label %960
+212:
+  br i1 %64, label %221, label %213
+213:
+  %214 = inttoptr i64 %955 to ptr
+  %215 = load <2 x i64>, ptr %214, align 8
+  %216 = inttoptr i64 %959 to ptr
+  %217 = load <2 x i64>, ptr %216, align 8
+  %218 = icmp ne <2 x i64> %215, %217
+  %219 = bitcast <2 x i1> %218 to i2
+  %220 = zext i2 %219 to i64
+  br label %221
+221:
+  %222 = phi i64 [ %220, %213 ], [ 0, %212 ]
+  %223 = phi i64 [ 16, %213 ], [ 0, %212 ]
+  br i1 %66, label %960, label %224
+224:
+  %225 = add i64 %223, %955
+  %226 = inttoptr i64 %225 to ptr
+  %227 = load i64, ptr %226, align 8
+  %228 = add i64 %223, %959
+  %229 = inttoptr i64 %228 to ptr
+  %230 = load i64, ptr %229, align 8
+  %231 = icmp ne i64 %227, %230
+  %232 = zext i1 %231 to i64
+  %233 = or i64 %222, %232
+  br label %960
+234:
+  %235 = load i64, ptr %70, align 8
+  %236 = shl i64 %235, 3
+  %237 = add i64 %236, %955
+  %238 = inttoptr i64 %237 to ptr
+  %239 = load i64, ptr %238, align 8
+  %240 = icmp eq i64 %239, 0
+  br i1 %240, label %346, label %241
 241:
-  %242 = and i64 %308, %71
-  %243 = freeze i64 %242
-  %244 = icmp slt i64 %243, 0
-  %245 = select i1 %244, i64 %20, i64 0
-  br label %246
+  %242 = load i64, ptr %71, align 8
+  %243 = load i64, ptr %72, align 8
+  %244 = load i64, ptr %73, align 8
+  %245 = icmp slt i64 %243, 1
+  br i1 %245, label %251, label %301
 246:
-  %247 = phi i64 [ 0, %236 ], [ %243, %241 ]
-  %248 = phi i64 [ 0, %236 ], [ %245, %241 ]
-  %249 = getelementptr i64, ptr %19, i64 %247
-  %250 = getelementptr i64, ptr %249, i64 %248
-  %251 = load i64, ptr %250, align 8
-  %252 = icmp eq i64 %251, 0
-  br i1 %252, label %277, label %253
-253:
-  %254 = phi i64 [ %270, %268 ], [ %247, %246 ]
-  %255 = icmp slt i64 %254, 0
-  %256 = select i1 %255, i64 %20, i64 0
-  %257 = getelementptr i64, ptr %19, i64 %254
-  %258 = getelementptr i64, ptr %257, i64 %256
-  %259 = load i64, ptr %258, align 8
-  %260 = add nsw i64 %259, -1
-  br i1 %240, label %334, label %261
-261:
-  %262 = icmp sgt i64 %259, 0
-  %263 = select i1 %262, i64 0, i64 %17
-  %264 = add i64 %263, %260
-  %265 = mul i64 %264, %18
-  %266 = getelementptr i64, ptr %16, i64 %265
-  br label %310
-267:
-  br i1 %322, label %334, label %268
-268:
-  %269 = add nsw i64 %254, 1
-  %270 = and i64 %269, %71
-  %271 = icmp slt i64 %270, 0
-  %272 = select i1 %271, i64 %20, i64 0
-  %273 = getelementptr i64, ptr %19, i64 %270
-  %274 = getelementptr i64, ptr %273, i64 %272
-  %275 = load i64, ptr %274, align 8
-  %276 = icmp eq i64 %275, 0
-  br i1 %276, label %279, label %253
-277:
-  %278 = icmp eq i64 %239, %17
-  br i1 %278, label %950, label %281
-279:
-  %280 = icmp eq i64 %239, %17
-  br i1 %280, label %950, label %282
-281:
-  br i1 %240, label %289, label %282
+  %247 = and i64 %313, %74
+  %248 = freeze i64 %247
+  %249 = icmp slt i64 %248, 0
+  %250 = select i1 %249, i64 %20, i64 0
+  br label %251
+251:
+  %252 = phi i64 [ 0, %241 ], [ %248, %246 ]
+  %253 = phi i64 [ 0, %241 ], [ %250, %246 ]
+  %254 = getelementptr i64, ptr %19, i64 %252
+  %255 = getelementptr i64, ptr %254, i64 %253
+  %256 = load i64, ptr %255, align 8
+  %257 = icmp eq i64 %256, 0
+  br i1 %257, label %282, label %258
+258:
+  %259 = phi i64 [ %275, %273 ], [ %252, %251 ]
+  %260 = icmp slt i64 %259, 0
+  %261 = select i1 %260, i64 %20, i64 0
+  %262 = getelementptr i64, ptr %19, i64 %259
+  %263 = getelementptr i64, ptr %262, i64 %261
+  %264 = load i64, ptr %263, align 8
+  %265 = add nsw i64 %264, -1
+  br i1 %245, label %339, label %266
+266:
+  %267 = icmp sgt i64 %264, 0
+  %268 = select i1 %267, i64 0, i64 %17
+  %269 = add i64 %268, %265
+  %270 = mul i64 %269, %18
+  %271 = getelementptr i64, ptr %16, i64 %270
+  br label %315
+272:
+  br i1 %327, label %339, label %273
+273:
+  %274 = add nsw i64 %259, 1
+  %275 = and i64 %274, %74
+  %276 = icmp slt i64 %275, 0
+  %277 = select i1 %276, i64 %20, i64 0
+  %278 = getelementptr i64, ptr %19, i64 %275
+  %279 = getelementptr i64, ptr %278, i64 %277
+  %280 = load i64, ptr %279, align 8
+  %281 = icmp eq i64 %280, 0
+  br i1 %281, label %284, label %258
 282:
-  %283 = phi i64 [ %247, %281 ], [ %270, %279 ]
-  %284 = icmp slt i64 %239, 0
-  %285 = select i1 %284, i64 %17, i64 0
-  %286 = add i64 %285, %239
-  %287 = mul i64 %286, %18
-  %288 = getelementptr i64, ptr %16, i64 %287
-  br label %324
-289:
-  %290 = phi i64 [ %247, %281 ], [ %283, %324 ]
-  %291 = add nsw i64 %239, 1
-  %292 = icmp slt i64 %290, 0
-  %293 = select i1 %292, i64 %20, i64 0
-  %294 = getelementptr i64, ptr %19, i64 %290
-  %295 = getelementptr i64, ptr %294, i64 %293
-  store i64 %291, ptr %295, align 8
-  br label %334
-296:
-  %297 = phi i64 [ %308, %296 ], [ 0, %236 ]
-  %298 = phi i64 [ %299, %296 ], [ 0, %236 ]
-  %299 = add nuw nsw i64 %298, 1
-  %300 = add i64 %298, %237
-  %301 = shl i64 %300, 3
-  %302 = add i64 %301, %942
-  %303 = inttoptr i64 %302 to ptr
-  %304 = load i64, ptr %303, align 8
-  %305 = xor i64 %304, %297
-  %306 = mul i64 %305, -7046029254386353131
-  %307 = lshr i64 %306, 29
-  %308 = xor i64 %307, %306
-  %309 = icmp eq i64 %238, %299
-  br i1 %309, label %241, label %296
-310:
-  %311 = phi i1 [ true, %261 ], [ %322, %310 ]
-  %312 = phi i64 [ 0, %261 ], [ %313, %310 ]
-  %313 = add nuw nsw i64 %312, 1
-  %314 = getelementptr i64, ptr %266, i64 %312
-  %315 = load i64, ptr %314, align 8
-  %316 = add i64 %312, %237
-  %317 = shl i64 %316, 3
-  %318 = add i64 %317, %942
-  %319 = inttoptr i64 %318 to ptr
+  %283 = icmp eq i64 %244, %17
+  br i1 %283, label %963, label %286
+284:
+  %285 = icmp eq i64 %244, %17
+  br i1 %285, label %963, label %287
+286:
+  br i1 %245, label %294, label %287
+287:
+  %288 = phi i64 [ %252, %286 ], [ %275, %284 ]
+  %289 = icmp slt i64 %244, 0
+  %290 = select i1 %289, i64 %17, i64 0
+  %291 = add i64 %290, %244
+  %292 = mul i64 %291, %18
+  %293 = getelementptr i64, ptr %16, i64 %292
+  br label %329
+294:
+  %295 = phi i64 [ %252, %286 ], [ %288, %329 ]
+  %296 = add nsw i64 %244, 1
+  %297 = icmp slt i64 %295, 0
+  %298 = select i1 %297, i64 %20, i64 0
+  %299 = getelementptr i64, ptr %19, i64 %295
+  %300 = getelementptr i64, ptr %299, i64 %298
+  store i64 %296, ptr %300, align 8
+  br label %339
+301:
+  %302 = phi i64 [ %313, %301 ], [ 0, %241 ]
+  %303 = phi i64 [ %304, %301 ], [ 0, %241 ]
+  %304 = add nuw nsw i64 %303, 1
+  %305 = add i64 %303, %242
+  %306 = shl i64 %305, 3
+  %307 = add i64 %306, %955
+  %308 = inttoptr i64 %307 to ptr
+  %309 = load i64, ptr %308, align 8
+  %310 = xor i64 %309, %302
+  %311 = mul i64 %310, -7046029254386353131
+  %312 = lshr i64 %311, 29
+  %313 = xor i64 %312, %311
+  %314 = icmp eq i64 %243, %304
+  br i1 %314, label %246, label %301
+315:
+  %316 = phi i1 [ true, %266 ], [ %327, %315 ]
+  %317 = phi i64 [ 0, %266 ], [ %318, %315 ]
+  %318 = add nuw nsw i64 %317, 1
+  %319 = getelementptr i64, ptr %271, i64 %317
   %320 = load i64, ptr %319, align 8
-  %321 = icmp eq i64 %315, %320
-  %322 = and i1 %311, %321
-  %323 = icmp eq i64 %238, %313
-  br i1 %323, label %267, label %310
-324:
-  %325 = phi i64 [ 0, %282 ], [ %326, %324 ]
-  %326 = add nuw nsw i64 %325, 1
-  %327 = add i64 %325, %237
-  %328 = shl i64 %327, 3
-  %329 = add i64 %328, %942
-  %330 = inttoptr i64 %329 to ptr
-  %331 = load i64, ptr %330, align 8
-  %332 = getelementptr i64, ptr %288, i64 %325
-  store i64 %331, ptr %332, align 8
-  %333 = icmp eq i64 %238, %326
-  br i1 %333, label %289, label %324
-334:
-  %335 = phi i64 [ %239, %289 ], [ %260, %253 ], [ %260, %267 ]
-  %336 = icmp slt i64 %335, 0
-  br i1 %336, label %950, label %337
-337:
-  %338 = load i64, ptr %70, align 8
-  %339 = add nuw nsw i64 %335, 1
-  %340 = tail call i64 @llvm.smax.i64(i64 %339, i64 %338)
-  store i64 %340, ptr %70, align 8
-  br label %341
-341:
-  %342 = phi i1 [ false, %337 ], [ %940, %229 ]
-  br i1 %44, label %624, label %343
-343:
-  %344 = sub nsw i64 %941, %97
-  %345 = load i64, ptr %33, align 8
-  %346 = load i64, ptr %72, align 8
-  %347 = add nsw i64 %345, -1
-  %348 = icmp slt i64 %345, 2
-  br i1 %348, label %349, label %382
-349:
-  %350 = phi i64 [ -7046029254386353131, %382 ], [ -7046029254386353131, %343 ], [ %411, %391 ]
-  %351 = and i64 %345, 1
-  %352 = icmp eq i64 %351, 0
-  br i1 %352, label %359, label %353
-353:
-  %354 = shl i64 %347, 3
-  %355 = add i64 %354, %942
-  %356 = inttoptr i64 %355 to ptr
-  %357 = load i64, ptr %356, align 8
-  %358 = xor i64 %357, %350
-  br label %359
-359:
-  %360 = phi i64 [ %358, %353 ], [ %350, %349 ]
-  %361 = lshr i64 %360, 32
-  %362 = xor i64 %361, %360
-  %363 = mul i64 %362, -2960836687051489901
-  %364 = lshr i64 %363, 32
-  %365 = xor i64 %364, %363
-  %366 = mul i64 %365, -2960836687051489901
-  %367 = lshr i64 %366, 32
-  %368 = xor i64 %367, %366
-  %369 = or i64 %368, 4294967296
-  %370 = load i64, ptr %73, align 8
-  %371 = and i64 %369, %370
-  %372 = shl i64 %345, 3
-  %373 = add i64 %372, 8
-  %374 = mul i64 %371, %373
-  %375 = add nsw i64 %374, %346
-  %376 = add i64 %375, %372
-  %377 = inttoptr i64 %376 to ptr
-  %378 = load i64, ptr %377, align 8
-  %379 = icmp slt i64 %378, 1
-  %380 = icmp sgt i64 %378, %941
-  %381 = select i1 %379, i1 true, i1 %380
-  br i1 %381, label %470, label %413
-382:
-  %383 = and i64 %347, -9223372036854775807
-  %384 = icmp eq i64 %383, 1
-  %385 = lshr i64 %347, 1
-  %386 = zext i1 %384 to i64
-  %387 = add nuw nsw i64 %385, %386
-  %388 = icmp eq i64 %387, 0
-  br i1 %388, label %349, label %389
-389:
-  %390 = add i64 %942, 8
-  br label %391
-391:
-  %392 = phi i64 [ -7046029254386353131, %389 ], [ %411, %391 ]
-  %393 = phi i64 [ 0, %389 ], [ %396, %391 ]
-  %394 = phi i64 [ %387, %389 ], [ %395, %391 ]
-  %395 = add nsw i64 %394, -1
-  %396 = add nuw i64 %393, 2
-  %397 = shl i64 %393, 3
-  %398 = add i64 %397, %942
-  %399 = inttoptr i64 %398 to ptr
-  %400 = load i64, ptr %399, align 8
-  %401 = xor i64 %400, -2960836687051489901
-  %402 = add i64 %390, %397
-  %403 = inttoptr i64 %402 to ptr
-  %404 = load i64, ptr %403, align 8
-  %405 = xor i64 %404, %392
-  %406 = zext i64 %401 to i128
-  %407 = zext i64 %405 to i128
-  %408 = mul nuw i128 %407, %406
-  %409 = lshr i128 %408, 64
-  %410 = xor i128 %409, %408
-  %411 = trunc i128 %410 to i64
-  %412 = icmp samesign ugt i64 %394, 1
-  br i1 %412, label %391, label %349
-413:
-  %414 = icmp sgt i64 %345, 3
-  br i1 %414, label %415, label %432
-415:
-  %416 = phi i64 [ %428, %415 ], [ 0, %413 ]
-  %417 = phi i64 [ %429, %415 ], [ 0, %413 ]
-  %418 = shl nsw i64 %417, 3
-  %419 = add nsw i64 %418, %942
-  %420 = add nsw i64 %418, %375
-  %421 = inttoptr i64 %419 to ptr
-  %422 = load <4 x i64>, ptr %421, align 8
-  %423 = inttoptr i64 %420 to ptr
-  %424 = load <4 x i64>, ptr %423, align 8
-  %425 = icmp ne <4 x i64> %422, %424
-  %426 = bitcast <4 x i1> %425 to i4
-  %427 = zext i4 %426 to i64
-  %428 = or i64 %416, %427
-  %429 = add nuw nsw i64 %417, 4
-  %430 = add nuw nsw i64 %417, 8
-  %431 = icmp sgt i64 %430, %345
-  br i1 %431, label %432, label %415
+  %321 = add i64 %317, %242
+  %322 = shl i64 %321, 3
+  %323 = add i64 %322, %955
+  %324 = inttoptr i64 %323 to ptr
+  %325 = load i64, ptr %324, align 8
+  %326 = icmp eq i64 %320, %325
+  %327 = and i1 %316, %326
+  %328 = icmp eq i64 %243, %318
+  br i1 %328, label %272, label %315
+329:
+  %330 = phi i64 [ 0, %287 ], [ %331, %329 ]
+  %331 = add nuw nsw i64 %330, 1
+  %332 = add i64 %330, %242
+  %333 = shl i64 %332, 3
+  %334 = add i64 %333, %955
+  %335 = inttoptr i64 %334 to ptr
+  %336 = load i64, ptr %335, align 8
+  %337 = getelementptr i64, ptr %293, i64 %330
+  store i64 %336, ptr %337, align 8
+  %338 = icmp eq i64 %243, %331
+  br i1 %338, label %294, label %329
+339:
+  %340 = phi i64 [ %244, %294 ], [ %265, %258 ], [ %265, %272 ]
+  %341 = icmp slt i64 %340, 0
+  br i1 %341, label %963, label %342
+342:
+  %343 = load i64, ptr %73, align 8
+  %344 = add nuw nsw i64 %340, 1
+  %345 = tail call i64 @llvm.smax.i64(i64 %344, i64 %343)
+  store i64 %345, ptr %73, align 8
+  br label %346
+346:
+  %347 = phi i1 [ false, %342 ], [ %953, %234 ]
+  br i1 %44, label %633, label %348
+348:
+  %349 = sub nsw i64 %954, %100
+  %350 = load i64, ptr %33, align 8
+  %351 = load i64, ptr %75, align 8
+  %352 = add nsw i64 %350, -1
+  %353 = icmp slt i64 %350, 2
+  br i1 %353, label %354, label %387
+354:
+  %355 = phi i64 [ -7046029254386353131, %387 ], [ -7046029254386353131, %348 ], [ %416, %396 ]
+  %356 = and i64 %350, 1
+  %357 = icmp eq i64 %356, 0
+  br i1 %357, label %364, label %358
+358:
+  %359 = shl i64 %352, 3
+  %360 = add i64 %359, %955
+  %361 = inttoptr i64 %360 to ptr
+  %362 = load i64, ptr %361, align 8
+  %363 = xor i64 %362, %355
+  br label %364
+364:
+  %365 = phi i64 [ %363, %358 ], [ %355, %354 ]
+  %366 = lshr i64 %365, 32
+  %367 = xor i64 %366, %365
+  %368 = mul i64 %367, -2960836687051489901
+  %369 = lshr i64 %368, 32
+  %370 = xor i64 %369, %368
+  %371 = mul i64 %370, -2960836687051489901
+  %372 = lshr i64 %371, 32
+  %373 = xor i64 %372, %371
+  %374 = or i64 %373, 4294967296
+  %375 = load i64, ptr %76, align 8
+  %376 = and i64 %374, %375
+  %377 = shl i64 %350, 3
+  %378 = add i64 %377, 8
+  %379 = mul i64 %376, %378
+  %380 = add nsw i64 %379, %351
+  %381 = add i64 %380, %377
+  %382 = inttoptr i64 %381 to ptr
+  %383 = load i64, ptr %382, align 8
+  %384 = icmp slt i64 %383, 1
+  %385 = icmp sgt i64 %383, %954
+  %386 = select i1 %384, i1 true, i1 %385
+  br i1 %386, label %479, label %418
+387:
+  %388 = and i64 %352, -9223372036854775807
+  %389 = icmp eq i64 %388, 1
+  %390 = lshr i64 %352, 1
+  %391 = zext i1 %389 to i64
+  %392 = add nuw nsw i64 %390, %391
+  %393 = icmp eq i64 %392, 0
+  br i1 %393, label %354, label %394
+394:
+  %395 = add i64 %955, 8
+  br label %396
+396:
+  %397 = phi i64 [ -7046029254386353131, %394 ], [ %416, %396 ]
+  %398 = phi i64 [ 0, %394 ], [ %401, %396 ]
+  %399 = phi i64 [ %392, %394 ], [ %400, %396 ]
+  %400 = add nsw i64 %399, -1
+  %401 = add nuw i64 %398, 2
+  %402 = shl i64 %398, 3
+  %403 = add i64 %402, %955
+  %404 = inttoptr i64 %403 to ptr
+  %405 = load i64, ptr %404, align 8
+  %406 = xor i64 %405, -2960836687051489901
+  %407 = add i64 %395, %402
+  %408 = inttoptr i64 %407 to ptr
+  %409 = load i64, ptr %408, align 8
+  %410 = xor i64 %409, %397
+  %411 = zext i64 %406 to i128
+  %412 = zext i64 %410 to i128
+  %413 = mul nuw i128 %412, %411
+  %414 = lshr i128 %413, 64
+  %415 = xor i128 %414, %413
+  %416 = trunc i128 %415 to i64
+  %417 = icmp samesign ugt i64 %399, 1
+  br i1 %417, label %396, label %354
+418:
+  %419 = icmp sgt i64 %350, 3
+  br i1 %419, label %420, label %449
+420:
+  %421 = add i64 %955, -32
+  %422 = add i64 %421, %377
+  %423 = add nsw i64 %381, -32
+  %424 = inttoptr i64 %422 to ptr
+  %425 = load <4 x i64>, ptr %424, align 8
+  %426 = inttoptr i64 %423 to ptr
+  %427 = load <4 x i64>, ptr %426, align 8
+  %428 = icmp ne <4 x i64> %425, %427
+  %429 = bitcast <4 x i1> %428 to i4
+  %430 = zext i4 %429 to i64
+  %431 = icmp eq i64 %350, 4
+  br i1 %431, label %595, label %432
 432:
-  %433 = phi i64 [ 0, %413 ], [ %428, %415 ]
-  %434 = phi i64 [ 0, %413 ], [ %429, %415 ]
-  %435 = and i64 %345, 2
-  %436 = icmp eq i64 %435, 0
-  br i1 %436, label %450, label %437
-437:
-  %438 = shl nsw i64 %434, 3
-  %439 = add nsw i64 %438, %942
-  %440 = add nsw i64 %438, %375
-  %441 = inttoptr i64 %439 to ptr
-  %442 = load <2 x i64>, ptr %441, align 8
-  %443 = inttoptr i64 %440 to ptr
-  %444 = load <2 x i64>, ptr %443, align 8
-  %445 = icmp ne <2 x i64> %442, %444
-  %446 = bitcast <2 x i1> %445 to i2
-  %447 = zext i2 %446 to i64
-  %448 = or i64 %433, %447
-  %449 = add nsw i64 %434, 2
-  br label %450
-450:
-  %451 = phi i64 [ %448, %437 ], [ %433, %432 ]
-  %452 = phi i64 [ %449, %437 ], [ %434, %432 ]
-  br i1 %352, label %586, label %453
-453:
-  %454 = shl i64 %452, 3
-  %455 = add i64 %454, %942
-  %456 = inttoptr i64 %455 to ptr
-  %457 = load i64, ptr %456, align 8
-  %458 = add i64 %454, %375
-  %459 = inttoptr i64 %458 to ptr
-  %460 = load i64, ptr %459, align 8
-  %461 = icmp ne i64 %457, %460
-  %462 = zext i1 %461 to i64
-  %463 = or i64 %451, %462
-  br label %586
-464:
-  %465 = load i64, ptr %74, align 8
-  %466 = sub nsw i64 0, %378
-  %467 = shl i64 %344, 3
-  %468 = add i64 %465, %467
-  %469 = inttoptr i64 %468 to ptr
-  store i64 %466, ptr %469, align 8
-  br label %692
-470:
-  %471 = load i64, ptr %75, align 8
-  %472 = mul nsw i64 %372, %344
-  %473 = add nsw i64 %471, %472
-  %474 = load i64, ptr %42, align 8
-  %475 = load i64, ptr %76, align 8
-  %476 = inttoptr i64 %474 to ptr
-  %477 = tail call i64 %476(i64 %942, i64 %473, i64 %475)
-  %478 = load i64, ptr %76, align 8
-  %479 = add i64 %478, 80
-  %480 = inttoptr i64 %479 to ptr
-  %481 = load i64, ptr %480, align 8
-  %482 = load i64, ptr %77, align 8
-  br i1 %78, label %488, label %538
-483:
-  %484 = and i64 %549, %79
-  %485 = freeze i64 %484
-  %486 = icmp slt i64 %485, 0
-  %487 = select i1 %486, i64 %25, i64 0
-  br label %488
-488:
-  %489 = phi i64 [ 0, %470 ], [ %485, %483 ]
-  %490 = phi i64 [ 0, %470 ], [ %487, %483 ]
-  %491 = getelementptr i64, ptr %24, i64 %489
-  %492 = getelementptr i64, ptr %491, i64 %490
-  %493 = load i64, ptr %492, align 8
-  %494 = icmp eq i64 %493, 0
-  br i1 %494, label %519, label %495
-495:
-  %496 = phi i64 [ %512, %510 ], [ %489, %488 ]
-  %497 = icmp slt i64 %496, 0
-  %498 = select i1 %497, i64 %25, i64 0
-  %499 = getelementptr i64, ptr %24, i64 %496
-  %500 = getelementptr i64, ptr %499, i64 %498
-  %501 = load i64, ptr %500, align 8
-  %502 = add nsw i64 %501, -1
-  br i1 %78, label %573, label %503
-503:
-  %504 = icmp sgt i64 %501, 0
-  %505 = select i1 %504, i64 0, i64 %22
-  %506 = add i64 %505, %502
-  %507 = mul i64 %506, %23
-  %508 = getelementptr i64, ptr %21, i64 %507
-  br label %551
-509:
-  br i1 %562, label %573, label %510
-510:
-  %511 = add nsw i64 %496, 1
-  %512 = and i64 %511, %79
-  %513 = icmp slt i64 %512, 0
-  %514 = select i1 %513, i64 %25, i64 0
-  %515 = getelementptr i64, ptr %24, i64 %512
-  %516 = getelementptr i64, ptr %515, i64 %514
-  %517 = load i64, ptr %516, align 8
-  %518 = icmp eq i64 %517, 0
-  br i1 %518, label %521, label %495
+  %433 = phi i64 [ %445, %432 ], [ %430, %420 ]
+  %434 = phi i64 [ %446, %432 ], [ 0, %420 ]
+  %435 = shl nsw i64 %434, 3
+  %436 = add nsw i64 %435, %955
+  %437 = add nsw i64 %435, %380
+  %438 = inttoptr i64 %436 to ptr
+  %439 = load <4 x i64>, ptr %438, align 8
+  %440 = inttoptr i64 %437 to ptr
+  %441 = load <4 x i64>, ptr %440, align 8
+  %442 = icmp ne <4 x i64> %439, %441
+  %443 = bitcast <4 x i1> %442 to i4
+  %444 = zext i4 %443 to i64
+  %445 = or i64 %433, %444
+  %446 = add nuw nsw i64 %434, 4
+  %447 = add nuw nsw i64 %434, 8
+  %448 = icmp slt i64 %447, %350
+  br i1 %448, label %432, label %595
+449:
+  %450 = and i64 %350, 2
+  %451 = icmp eq i64 %450, 0
+  br i1 %451, label %460, label %452
+452:
+  %453 = inttoptr i64 %955 to ptr
+  %454 = load <2 x i64>, ptr %453, align 8
+  %455 = inttoptr i64 %380 to ptr
+  %456 = load <2 x i64>, ptr %455, align 8
+  %457 = icmp ne <2 x i64> %454, %456
+  %458 = bitcast <2 x i1> %457 to i2
+  %459 = zext i2 %458 to i64
+  br label %460
+460:
+  %461 = phi i64 [ %459, %452 ], [ 0, %449 ]
+  %462 = phi i64 [ 16, %452 ], [ 0, %449 ]
+  br i1 %357, label %595, label %463
+463:
+  %464 = add i64 %462, %955
+  %465 = inttoptr i64 %464 to ptr
+  %466 = load i64, ptr %465, align 8
+  %467 = add i64 %462, %380
+  %468 = inttoptr i64 %467 to ptr
+  %469 = load i64, ptr %468, align 8
+  %470 = icmp ne i64 %466, %469
+  %471 = zext i1 %470 to i64
+  %472 = or i64 %461, %471
+  br label %595
+473:
+  %474 = load i64, ptr %77, align 8
+  %475 = sub nsw i64 0, %383
+  %476 = shl i64 %349, 3
+  %477 = add i64 %474, %476
+  %478 = inttoptr i64 %477 to ptr
+  store i64 %475, ptr %478, align 8
+  br label %701
+479:
+  %480 = load i64, ptr %78, align 8
+  %481 = mul nsw i64 %377, %349
+  %482 = add nsw i64 %480, %481
+  %483 = load i64, ptr %42, align 8
+  %484 = load i64, ptr %79, align 8
+  %485 = inttoptr i64 %483 to ptr
+  %486 = tail call i64 %485(i64 %955, i64 %482, i64 %484)
+  %487 = load i64, ptr %79, align 8
+  %488 = add i64 %487, 80
+  %489 = inttoptr i64 %488 to ptr
+  %490 = load i64, ptr %489, align 8
+  %491 = load i64, ptr %80, align 8
+  br i1 %81, label %497, label %547
+492:
+  %493 = and i64 %558, %82
+  %494 = freeze i64 %493
+  %495 = icmp slt i64 %494, 0
+  %496 = select i1 %495, i64 %25, i64 0
+  br label %497
+497:
+  %498 = phi i64 [ 0, %479 ], [ %494, %492 ]
+  %499 = phi i64 [ 0, %479 ], [ %496, %492 ]
+  %500 = getelementptr i64, ptr %24, i64 %498
+  %501 = getelementptr i64, ptr %500, i64 %499
+  %502 = load i64, ptr %501, align 8
+  %503 = icmp eq i64 %502, 0
+  br i1 %503, label %528, label %504
+504:
+  %505 = phi i64 [ %521, %519 ], [ %498, %497 ]
+  %506 = icmp slt i64 %505, 0
+  %507 = select i1 %506, i64 %25, i64 0
+  %508 = getelementptr i64, ptr %24, i64 %505
+  %509 = getelementptr i64, ptr %508, i64 %507
+  %510 = load i64, ptr %509, align 8
+  %511 = add nsw i64 %510, -1
+  br i1 %81, label %582, label %512
+512:
+  %513 = icmp sgt i64 %510, 0
+  %514 = select i1 %513, i64 0, i64 %22
+  %515 = add i64 %514, %511
+  %516 = mul i64 %515, %23
+  %517 = getelementptr i64, ptr %21, i64 %516
+  br label %560
+518:
+  br i1 %571, label %582, label %519
 519:
-  %520 = icmp eq i64 %482, %22
-  br i1 %520, label %950, label %523
-521:
-  %522 = icmp eq i64 %482, %22
-  br i1 %522, label %950, label %524
-523:
-  br i1 %78, label %531, label %524
-524:
-  %525 = phi i64 [ %489, %523 ], [ %512, %521 ]
-  %526 = icmp slt i64 %482, 0
-  %527 = select i1 %526, i64 %22, i64 0
-  %528 = add i64 %527, %482
-  %529 = mul i64 %528, %23
-  %530 = getelementptr i64, ptr %21, i64 %529
-  br label %564
-531:
-  %532 = phi i64 [ %489, %523 ], [ %525, %564 ]
-  %533 = add nsw i64 %482, 1
-  %534 = icmp slt i64 %532, 0
-  %535 = select i1 %534, i64 %25, i64 0
-  %536 = getelementptr i64, ptr %24, i64 %532
-  %537 = getelementptr i64, ptr %536, i64 %535
-  store i64 %533, ptr %537, align 8
+  %520 = add nsw i64 %505, 1
+  %521 = and i64 %520, %82
+  %522 = icmp slt i64 %521, 0
+  %523 = select i1 %522, i64 %25, i64 0
+  %524 = getelementptr i64, ptr %24, i64 %521
+  %525 = getelementptr i64, ptr %524, i64 %523
+  %526 = load i64, ptr %525, align 8
+  %527 = icmp eq i64 %526, 0
+  br i1 %527, label %530, label %504
+528:
+  %529 = icmp eq i64 %491, %22
+  br i1 %529, label %963, label %532
+530:
+  %531 = icmp eq i64 %491, %22
+  br i1 %531, label %963, label %533
+532:
+  br i1 %81, label %540, label %533
+533:
+  %534 = phi i64 [ %498, %532 ], [ %521, %530 ]
+  %535 = icmp slt i64 %491, 0
+  %536 = select i1 %535, i64 %22, i64 0
+  %537 = add i64 %536, %491
+  %538 = mul i64 %537, %23
+  %539 = getelementptr i64, ptr %21, i64 %538
   br label %573
-538:
-  %539 = phi i64 [ %549, %538 ], [ 0, %470 ]
-  %540 = phi i64 [ %541, %538 ], [ 0, %470 ]
-  %541 = add nuw nsw i64 %540, 1
-  %542 = shl i64 %540, 3
-  %543 = add i64 %542, %481
-  %544 = inttoptr i64 %543 to ptr
-  %545 = load i64, ptr %544, align 8
-  %546 = xor i64 %545, %539
-  %547 = mul i64 %546, -7046029254386353131
-  %548 = lshr i64 %547, 29
-  %549 = xor i64 %548, %547
-  %550 = icmp eq i64 %23, %541
-  br i1 %550, label %483, label %538
-551:
-  %552 = phi i1 [ true, %503 ], [ %562, %551 ]
-  %553 = phi i64 [ 0, %503 ], [ %554, %551 ]
-  %554 = add nuw nsw i64 %553, 1
-  %555 = getelementptr i64, ptr %508, i64 %553
-  %556 = load i64, ptr %555, align 8
-  %557 = shl i64 %553, 3
-  %558 = add i64 %557, %481
-  %559 = inttoptr i64 %558 to ptr
-  %560 = load i64, ptr %559, align 8
-  %561 = icmp eq i64 %556, %560
-  %562 = and i1 %552, %561
-  %563 = icmp eq i64 %23, %554
-  br i1 %563, label %509, label %551
-564:
-  %565 = phi i64 [ 0, %524 ], [ %566, %564 ]
-  %566 = add nuw nsw i64 %565, 1
-  %567 = shl i64 %565, 3
-  %568 = add i64 %567, %481
-  %569 = inttoptr i64 %568 to ptr
-  %570 = load i64, ptr %569, align 8
-  %571 = getelementptr i64, ptr %530, i64 %565
-  store i64 %570, ptr %571, align 8
-  %572 = icmp eq i64 %23, %566
-  br i1 %572, label %531, label %564
+540:
+  %541 = phi i64 [ %498, %532 ], [ %534, %573 ]
+  %542 = add nsw i64 %491, 1
+  %543 = icmp slt i64 %541, 0
+  %544 = select i1 %543, i64 %25, i64 0
+  %545 = getelementptr i64, ptr %24, i64 %541
+  %546 = getelementptr i64, ptr %545, i64 %544
+  store i64 %542, ptr %546, align 8
+  br label %582
+547:
+  %548 = phi i64 [ %558, %547 ], [ 0, %479 ]
+  %549 = phi i64 [ %550, %547 ], [ 0, %479 ]
+  %550 = add nuw nsw i64 %549, 1
+  %551 = shl i64 %549, 3
+  %552 = add i64 %551, %490
+  %553 = inttoptr i64 %552 to ptr
+  %554 = load i64, ptr %553, align 8
+  %555 = xor i64 %554, %548
+  %556 = mul i64 %555, -7046029254386353131
+  %557 = lshr i64 %556, 29
+  %558 = xor i64 %557, %556
+  %559 = icmp eq i64 %23, %550
+  br i1 %559, label %492, label %547
+560:
+  %561 = phi i1 [ true, %512 ], [ %571, %560 ]
+  %562 = phi i64 [ 0, %512 ], [ %563, %560 ]
+  %563 = add nuw nsw i64 %562, 1
+  %564 = getelementptr i64, ptr %517, i64 %562
+  %565 = load i64, ptr %564, align 8
+  %566 = shl i64 %562, 3
+  %567 = add i64 %566, %490
+  %568 = inttoptr i64 %567 to ptr
+  %569 = load i64, ptr %568, align 8
+  %570 = icmp eq i64 %565, %569
+  %571 = and i1 %561, %570
+  %572 = icmp eq i64 %23, %563
+  br i1 %572, label %518, label %560
 573:
-  %574 = phi i64 [ %482, %531 ], [ %502, %495 ], [ %502, %509 ]
-  %575 = icmp slt i64 %574, 0
-  br i1 %575, label %950, label %576
-576:
-  %577 = load i64, ptr %77, align 8
-  %578 = add nuw nsw i64 %574, 1
-  %579 = tail call i64 @llvm.smax.i64(i64 %578, i64 %577)
-  store i64 %579, ptr %77, align 8
-  %580 = icmp slt i64 %941, 0
-  %581 = select i1 %580, i64 %13, i64 0
-  %582 = getelementptr i32, ptr %12, i64 %941
-  %583 = getelementptr i32, ptr %582, i64 %581
-  %584 = trunc i64 %574 to i32
-  store i32 %584, ptr %583, align 4
-  %585 = icmp sgt i64 %345, 3
-  br i1 %585, label %589, label %600
-586:
-  %587 = phi i64 [ %463, %453 ], [ %451, %450 ]
-  %588 = icmp eq i64 %587, 0
-  br i1 %588, label %464, label %470
-589:
-  %590 = phi i64 [ %597, %589 ], [ 0, %576 ]
-  %591 = shl nsw i64 %590, 3
-  %592 = add nsw i64 %591, %942
-  %593 = add nsw i64 %591, %375
-  %594 = inttoptr i64 %593 to ptr
-  %595 = inttoptr i64 %592 to ptr
-  %596 = load <4 x i64>, ptr %595, align 8
-  store <4 x i64> %596, ptr %594, align 8
-  %597 = add nuw nsw i64 %590, 4
-  %598 = add nuw nsw i64 %590, 8
-  %599 = icmp sgt i64 %598, %345
-  br i1 %599, label %600, label %589
-600:
-  %601 = phi i64 [ 0, %576 ], [ %597, %589 ]
-  %602 = and i64 %345, 2
-  %603 = icmp eq i64 %602, 0
-  br i1 %603, label %612, label %604
-604:
-  %605 = shl nsw i64 %601, 3
-  %606 = add nsw i64 %605, %942
-  %607 = add nsw i64 %605, %375
-  %608 = inttoptr i64 %607 to ptr
-  %609 = inttoptr i64 %606 to ptr
-  %610 = load <2 x i64>, ptr %609, align 8
-  store <2 x i64> %610, ptr %608, align 8
-  %611 = add nsw i64 %601, 2
-  br label %612
-612:
-  %613 = phi i64 [ %611, %604 ], [ %601, %600 ]
-  br i1 %352, label %621, label %614
-614:
-  %615 = shl i64 %613, 3
-  %616 = add i64 %615, %942
+  %574 = phi i64 [ 0, %533 ], [ %575, %573 ]
+  %575 = add nuw nsw i64 %574, 1
+  %576 = shl i64 %574, 3
+  %577 = add i64 %576, %490
+  %578 = inttoptr i64 %577 to ptr
+  %579 = load i64, ptr %578, align 8
+  %580 = getelementptr i64, ptr %539, i64 %574
+  store i64 %579, ptr %580, align 8
+  %581 = icmp eq i64 %23, %575
+  br i1 %581, label %540, label %573
+582:
+  %583 = phi i64 [ %491, %540 ], [ %511, %504 ], [ %511, %518 ]
+  %584 = icmp slt i64 %583, 0
+  br i1 %584, label %963, label %585
+585:
+  %586 = load i64, ptr %80, align 8
+  %587 = add nuw nsw i64 %583, 1
+  %588 = tail call i64 @llvm.smax.i64(i64 %587, i64 %586)
+  store i64 %588, ptr %80, align 8
+  %589 = icmp slt i64 %954, 0
+  %590 = select i1 %589, i64 %13, i64 0
+  %591 = getelementptr i32, ptr %12, i64 %954
+  %592 = getelementptr i32, ptr %591, i64 %590
+  %593 = trunc i64 %583 to i32
+  store i32 %593, ptr %592, align 4
+  %594 = icmp sgt i64 %350, 3
+  br i1 %594, label %598, label %609
+595:
+  %596 = phi i64 [ %430, %420 ], [ %461, %460 ], [ %472, %463 ], [ %445, %432 ]
+  %597 = icmp eq i64 %596, 0
+  br i1 %597, label %473, label %479
+598:
+  %599 = phi i64 [ %606, %598 ], [ 0, %585 ]
+  %600 = shl nsw i64 %599, 3
+  %601 = add nsw i64 %600, %955
+  %602 = add nsw i64 %600, %380
+  %603 = inttoptr i64 %602 to ptr
+  %604 = inttoptr i64 %601 to ptr
+  %605 = load <4 x i64>, ptr %604, align 8
+  store <4 x i64> %605, ptr %603, align 8
+  %606 = add nuw nsw i64 %599, 4
+  %607 = add nuw nsw i64 %599, 8
+  %608 = icmp sgt i64 %607, %350
+  br i1 %608, label %609, label %598
+609:
+  %610 = phi i64 [ 0, %585 ], [ %606, %598 ]
+  %611 = and i64 %350, 2
+  %612 = icmp eq i64 %611, 0
+  br i1 %612, label %621, label %613
+613:
+  %614 = shl nsw i64 %610, 3
+  %615 = add nsw i64 %614, %955
+  %616 = add nsw i64 %614, %380
   %617 = inttoptr i64 %616 to ptr
-  %618 = load i64, ptr %617, align 8
-  %619 = add i64 %615, %375
-  %620 = inttoptr i64 %619 to ptr
-  store i64 %618, ptr %620, align 8
+  %618 = inttoptr i64 %615 to ptr
+  %619 = load <2 x i64>, ptr %618, align 8
+  store <2 x i64> %619, ptr %617, align 8
+  %620 = add nsw i64 %610, 2
   br label %621
 621:
-  %622 = add nsw i64 %941, 1
-  store i64 %622, ptr %377, align 8
-  %623 = icmp slt i64 %473, 0
-  br i1 %623, label %950, label %624
-624:
-  %625 = phi i64 [ %473, %621 ], [ %942, %341 ]
-  %626 = icmp eq i64 %625, 0
-  br i1 %626, label %692, label %627
-627:
-  br i1 %90, label %628, label %668
-628:
-  %629 = phi i64 [ -7046029254386353131, %627 ], [ %690, %670 ]
-  br i1 %66, label %635, label %630
+  %622 = phi i64 [ %620, %613 ], [ %610, %609 ]
+  br i1 %357, label %630, label %623
+623:
+  %624 = shl i64 %622, 3
+  %625 = add i64 %624, %955
+  %626 = inttoptr i64 %625 to ptr
+  %627 = load i64, ptr %626, align 8
+  %628 = add i64 %624, %380
+  %629 = inttoptr i64 %628 to ptr
+  store i64 %627, ptr %629, align 8
+  br label %630
 630:
-  %631 = add i64 %625, %87
-  %632 = inttoptr i64 %631 to ptr
-  %633 = load i64, ptr %632, align 8
-  %634 = xor i64 %633, %629
-  br label %635
-635:
-  %636 = phi i64 [ %634, %630 ], [ %629, %628 ]
-  %637 = lshr i64 %636, 32
-  %638 = xor i64 %637, %636
-  %639 = mul i64 %638, -2960836687051489901
-  %640 = lshr i64 %639, 32
-  %641 = xor i64 %640, %639
-  %642 = mul i64 %641, -2960836687051489901
-  %643 = lshr i64 %642, 32
-  %644 = xor i64 %643, %642
-  %645 = or i64 %644, 4294967296
-  %646 = load i64, ptr %88, align 8
-  %647 = sub nsw i64 %941, %97
-  %648 = shl i64 %647, 3
-  %649 = add i64 %646, %648
-  %650 = inttoptr i64 %649 to ptr
-  store i64 %645, ptr %650, align 8
-  %651 = load i64, ptr %74, align 8
-  %652 = add i64 %651, %648
-  %653 = inttoptr i64 %652 to ptr
-  store i64 %625, ptr %653, align 8
-  %654 = and i64 %644, 4294967295
-  %655 = mul i64 %654, %1
-  %656 = lshr i64 %655, 32
-  %657 = mul i64 %656, %2
-  %658 = getelementptr i64, ptr %0, i64 %657
-  %659 = getelementptr i8, ptr %658, i64 112
-  %660 = load i64, ptr %659, align 8
-  %661 = sub nsw i64 64, %660
-  %662 = lshr i64 %645, %661
-  %663 = shl nsw i64 %662, 6
-  %664 = getelementptr i8, ptr %658, i64 104
-  %665 = load i64, ptr %664, align 8
-  %666 = add nsw i64 %663, %665
-  %667 = inttoptr i64 %666 to ptr
-  tail call void @llvm.prefetch.p0(ptr %667, i32 0, i32 3, i32 1)
-  br label %692
-668:
-  %669 = add i64 %625, 8
-  br label %670
-670:
-  %671 = phi i64 [ -7046029254386353131, %668 ], [ %690, %670 ]
-  %672 = phi i64 [ 0, %668 ], [ %675, %670 ]
-  %673 = phi i64 [ %86, %668 ], [ %674, %670 ]
-  %674 = add nsw i64 %673, -1
-  %675 = add nuw i64 %672, 2
-  %676 = shl i64 %672, 3
-  %677 = add i64 %676, %625
-  %678 = inttoptr i64 %677 to ptr
-  %679 = load i64, ptr %678, align 8
-  %680 = xor i64 %679, -2960836687051489901
-  %681 = add i64 %669, %676
-  %682 = inttoptr i64 %681 to ptr
-  %683 = load i64, ptr %682, align 8
-  %684 = xor i64 %683, %671
-  %685 = zext i64 %680 to i128
-  %686 = zext i64 %684 to i128
-  %687 = mul nuw i128 %686, %685
-  %688 = lshr i128 %687, 64
-  %689 = xor i128 %688, %687
-  %690 = trunc i128 %689 to i64
-  %691 = icmp sgt i64 %673, 1
-  br i1 %691, label %670, label %628
-692:
-  %693 = add nsw i64 %941, 1
-  br label %924
-694:
-  %695 = zext i1 %926 to i8
-  br label %696
-696:
-  %697 = phi i64 [ %102, %930 ], [ %925, %694 ], [ %102, %928 ]
-  %698 = phi i8 [ 1, %930 ], [ %695, %694 ], [ 1, %928 ]
-  %699 = icmp slt i64 %101, 0
-  %700 = select i1 %699, i64 %15, i64 0
-  %701 = getelementptr i8, ptr %14, i64 %101
-  %702 = getelementptr i8, ptr %701, i64 %700
-  store i8 %698, ptr %702, align 1
-  %703 = add nsw i64 %101, 1
-  %704 = icmp slt i64 %101, -1
-  %705 = select i1 %704, i64 %9, i64 0
-  %706 = getelementptr i64, ptr %8, i64 %703
-  %707 = getelementptr i64, ptr %706, i64 %705
-  store i64 %697, ptr %707, align 8
-  %708 = load i64, ptr %49, align 8
-  %709 = icmp slt i64 %703, %708
-  %710 = icmp slt i64 %179, 512
-  %711 = select i1 %709, i1 %710, i1 false
-  br i1 %711, label %100, label %712
-712:
-  %713 = phi i64 [ %92, %91 ], [ %101, %171 ], [ %703, %696 ]
-  %714 = phi i64 [ %97, %91 ], [ %102, %171 ], [ %697, %696 ]
-  %715 = load i64, ptr %0, align 8
-  %716 = sub nsw i64 %714, %97
-  %717 = icmp slt i64 %716, 1
-  br i1 %717, label %919, label %718
-718:
-  %719 = load i64, ptr %88, align 8
-  br label %864
-720:
-  %721 = shl nsw i64 %715, 3
-  %722 = icmp sgt i64 %715, 3
-  %723 = and i64 %715, 2
-  %724 = icmp eq i64 %723, 0
-  %725 = and i64 %715, 1
-  %726 = icmp eq i64 %725, 0
-  br label %909
+  %631 = add nsw i64 %954, 1
+  store i64 %631, ptr %382, align 8
+  %632 = icmp slt i64 %482, 0
+  br i1 %632, label %963, label %633
+633:
+  %634 = phi i64 [ %482, %630 ], [ %955, %346 ]
+  %635 = icmp eq i64 %634, 0
+  br i1 %635, label %701, label %636
+636:
+  br i1 %93, label %637, label %677
+637:
+  %638 = phi i64 [ -7046029254386353131, %636 ], [ %699, %679 ]
+  br i1 %66, label %644, label %639
+639:
+  %640 = add i64 %634, %90
+  %641 = inttoptr i64 %640 to ptr
+  %642 = load i64, ptr %641, align 8
+  %643 = xor i64 %642, %638
+  br label %644
+644:
+  %645 = phi i64 [ %643, %639 ], [ %638, %637 ]
+  %646 = lshr i64 %645, 32
+  %647 = xor i64 %646, %645
+  %648 = mul i64 %647, -2960836687051489901
+  %649 = lshr i64 %648, 32
+  %650 = xor i64 %649, %648
+  %651 = mul i64 %650, -2960836687051489901
+  %652 = lshr i64 %651, 32
+  %653 = xor i64 %652, %651
+  %654 = or i64 %653, 4294967296
+  %655 = load i64, ptr %91, align 8
+  %656 = sub nsw i64 %954, %100
+  %657 = shl i64 %656, 3
+  %658 = add i64 %655, %657
+  %659 = inttoptr i64 %658 to ptr
+  store i64 %654, ptr %659, align 8
+  %660 = load i64, ptr %77, align 8
+  %661 = add i64 %660, %657
+  %662 = inttoptr i64 %661 to ptr
+  store i64 %634, ptr %662, align 8
+  %663 = and i64 %653, 4294967295
+  %664 = mul i64 %663, %1
+  %665 = lshr i64 %664, 32
+  %666 = mul i64 %665, %2
+  %667 = getelementptr i64, ptr %0, i64 %666
+  %668 = getelementptr i8, ptr %667, i64 112
+  %669 = load i64, ptr %668, align 8
+  %670 = sub nsw i64 64, %669
+  %671 = lshr i64 %654, %670
+  %672 = shl nsw i64 %671, 6
+  %673 = getelementptr i8, ptr %667, i64 104
+  %674 = load i64, ptr %673, align 8
+  %675 = add nsw i64 %672, %674
+  %676 = inttoptr i64 %675 to ptr
+  tail call void @llvm.prefetch.p0(ptr %676, i32 0, i32 3, i32 1)
+  br label %701
+677:
+  %678 = add i64 %634, 8
+  br label %679
+679:
+  %680 = phi i64 [ -7046029254386353131, %677 ], [ %699, %679 ]
+  %681 = phi i64 [ 0, %677 ], [ %684, %679 ]
+  %682 = phi i64 [ %89, %677 ], [ %683, %679 ]
+  %683 = add nsw i64 %682, -1
+  %684 = add nuw i64 %681, 2
+  %685 = shl i64 %681, 3
+  %686 = add i64 %685, %634
+  %687 = inttoptr i64 %686 to ptr
+  %688 = load i64, ptr %687, align 8
+  %689 = xor i64 %688, -2960836687051489901
+  %690 = add i64 %678, %685
+  %691 = inttoptr i64 %690 to ptr
+  %692 = load i64, ptr %691, align 8
+  %693 = xor i64 %692, %680
+  %694 = zext i64 %689 to i128
+  %695 = zext i64 %693 to i128
+  %696 = mul nuw i128 %695, %694
+  %697 = lshr i128 %696, 64
+  %698 = xor i128 %697, %696
+  %699 = trunc i128 %698 to i64
+  %700 = icmp sgt i64 %682, 1
+  br i1 %700, label %679, label %637
+701:
+  %702 = add nsw i64 %954, 1
+  br label %937
+703:
+  %704 = zext i1 %939 to i8
+  br label %705
+705:
+  %706 = phi i64 [ %105, %943 ], [ %938, %703 ], [ %105, %941 ]
+  %707 = phi i8 [ 1, %943 ], [ %704, %703 ], [ 1, %941 ]
+  %708 = icmp slt i64 %104, 0
+  %709 = select i1 %708, i64 %15, i64 0
+  %710 = getelementptr i8, ptr %14, i64 %104
+  %711 = getelementptr i8, ptr %710, i64 %709
+  store i8 %707, ptr %711, align 1
+  %712 = add nsw i64 %104, 1
+  %713 = icmp slt i64 %104, -1
+  %714 = select i1 %713, i64 %9, i64 0
+  %715 = getelementptr i64, ptr %8, i64 %712
+  %716 = getelementptr i64, ptr %715, i64 %714
+  store i64 %706, ptr %716, align 8
+  %717 = load i64, ptr %49, align 8
+  %718 = icmp slt i64 %712, %717
+  %719 = icmp slt i64 %182, 512
+  %720 = select i1 %718, i1 %719, i1 false
+  br i1 %720, label %103, label %721
+721:
+  %722 = phi i64 [ %95, %94 ], [ %104, %174 ], [ %712, %705 ]
+  %723 = phi i64 [ %100, %94 ], [ %105, %174 ], [ %706, %705 ]
+  %724 = load i64, ptr %0, align 8
+  %725 = sub nsw i64 %723, %100
+  %726 = icmp slt i64 %725, 1
+  br i1 %726, label %932, label %727
 727:
-  %728 = xor i64 %917, -1
-  %729 = getelementptr i32, ptr %10, i64 %728
-  %730 = load i32, ptr %729, align 4
-  %731 = getelementptr i32, ptr %12, i64 %728
-  %732 = load i32, ptr %731, align 4
-  %733 = icmp slt i64 %912, 0
-  %734 = select i1 %733, i64 %11, i64 0
-  %735 = getelementptr i32, ptr %10, i64 %912
-  %736 = getelementptr i32, ptr %735, i64 %734
-  store i32 %730, ptr %736, align 4
-  %737 = select i1 %733, i64 %13, i64 0
-  br label %857
+  %728 = load i64, ptr %91, align 8
+  br label %877
+729:
+  %730 = shl nsw i64 %724, 3
+  %731 = icmp sgt i64 %724, 3
+  %732 = and i64 %724, 2
+  %733 = icmp eq i64 %732, 0
+  %734 = and i64 %724, 1
+  %735 = icmp eq i64 %734, 0
+  %736 = add i64 %730, -32
+  %737 = icmp eq i64 %724, 4
+  br label %922
 738:
-  %739 = load i64, ptr %88, align 8
-  %740 = add i64 %739, %914
-  %741 = inttoptr i64 %740 to ptr
-  %742 = load i64, ptr %741, align 8
-  %743 = and i64 %742, 4294967295
-  %744 = mul i64 %743, %1
-  %745 = lshr i64 %744, 32
-  %746 = mul i64 %745, %2
-  %747 = getelementptr i64, ptr %0, i64 %746
-  %748 = getelementptr i8, ptr %747, i64 104
-  %749 = load i64, ptr %748, align 8
-  %750 = getelementptr i8, ptr %747, i64 112
-  %751 = load i64, ptr %750, align 8
-  %752 = getelementptr i8, ptr %747, i64 80
+  %739 = xor i64 %930, -1
+  %740 = getelementptr i32, ptr %10, i64 %739
+  %741 = load i32, ptr %740, align 4
+  %742 = getelementptr i32, ptr %12, i64 %739
+  %743 = load i32, ptr %742, align 4
+  %744 = icmp slt i64 %925, 0
+  %745 = select i1 %744, i64 %11, i64 0
+  %746 = getelementptr i32, ptr %10, i64 %925
+  %747 = getelementptr i32, ptr %746, i64 %745
+  store i32 %741, ptr %747, align 4
+  %748 = select i1 %744, i64 %13, i64 0
+  br label %870
+749:
+  %750 = load i64, ptr %91, align 8
+  %751 = add i64 %750, %927
+  %752 = inttoptr i64 %751 to ptr
   %753 = load i64, ptr %752, align 8
-  %754 = shl i64 64, %751
-  %755 = add nsw i64 %754, -1
-  %756 = sub nsw i64 64, %751
-  %757 = lshr i64 %742, %756
-  %758 = shl nsw i64 %757, 6
-  %759 = lshr i64 %742, 32
-  %760 = trunc nuw i64 %759 to i32
-  %761 = insertelement <8 x i32> poison, i32 %760, i64 0
-  %762 = shufflevector <8 x i32> %761, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %763
-763:
-  %764 = phi i64 [ %758, %738 ], [ %842, %840 ]
-  %765 = add nsw i64 %764, %749
-  %766 = inttoptr i64 %765 to ptr
-  %767 = load <16 x i32>, ptr %766, align 64
-  %768 = shufflevector <16 x i32> %767, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %769 = icmp eq <8 x i32> %768, %762
-  %770 = bitcast <8 x i1> %769 to i8
-  %771 = icmp eq i8 %770, 0
-  br i1 %771, label %836, label %772
-772:
-  %773 = zext i8 %770 to i64
-  br label %774
-774:
-  %775 = phi i64 [ %834, %832 ], [ %773, %772 ]
-  %776 = tail call i64 @llvm.cttz.i64(i64 %775, i1 false)
-  %777 = shl nuw nsw i64 %776, 3
-  %778 = add i64 %777, %765
-  %779 = inttoptr i64 %778 to ptr
-  %780 = load i64, ptr %779, align 8
-  %781 = and i64 %780, 4294967295
-  %782 = add nsw i64 %781, -1
-  %783 = mul nsw i64 %721, %782
-  %784 = add nsw i64 %783, %753
-  br i1 %722, label %785, label %802
-785:
-  %786 = phi i64 [ %799, %785 ], [ 0, %774 ]
-  %787 = phi i64 [ %798, %785 ], [ 0, %774 ]
-  %788 = shl nsw i64 %786, 3
-  %789 = add nsw i64 %788, %784
-  %790 = add nuw nsw i64 %788, %917
-  %791 = inttoptr i64 %789 to ptr
-  %792 = load <4 x i64>, ptr %791, align 8
-  %793 = inttoptr i64 %790 to ptr
-  %794 = load <4 x i64>, ptr %793, align 8
-  %795 = icmp ne <4 x i64> %792, %794
-  %796 = bitcast <4 x i1> %795 to i4
-  %797 = zext i4 %796 to i64
-  %798 = or i64 %787, %797
-  %799 = add nuw nsw i64 %786, 4
-  %800 = add nuw nsw i64 %786, 8
-  %801 = icmp sgt i64 %800, %715
-  br i1 %801, label %802, label %785
-802:
-  %803 = phi i64 [ 0, %774 ], [ %799, %785 ]
-  %804 = phi i64 [ 0, %774 ], [ %798, %785 ]
-  br i1 %724, label %818, label %805
-805:
-  %806 = shl nsw i64 %803, 3
-  %807 = add nsw i64 %806, %784
-  %808 = add nsw i64 %806, %917
-  %809 = inttoptr i64 %807 to ptr
-  %810 = load <2 x i64>, ptr %809, align 8
-  %811 = inttoptr i64 %808 to ptr
-  %812 = load <2 x i64>, ptr %811, align 8
-  %813 = icmp ne <2 x i64> %810, %812
-  %814 = bitcast <2 x i1> %813 to i2
-  %815 = zext i2 %814 to i64
-  %816 = or i64 %804, %815
-  %817 = add nsw i64 %803, 2
-  br label %818
-818:
-  %819 = phi i64 [ %817, %805 ], [ %803, %802 ]
-  %820 = phi i64 [ %816, %805 ], [ %804, %802 ]
-  br i1 %726, label %843, label %821
-821:
-  %822 = shl i64 %819, 3
-  %823 = add i64 %822, %784
-  %824 = inttoptr i64 %823 to ptr
-  %825 = load i64, ptr %824, align 8
-  %826 = add i64 %822, %917
-  %827 = inttoptr i64 %826 to ptr
-  %828 = load i64, ptr %827, align 8
-  %829 = icmp ne i64 %825, %828
-  %830 = zext i1 %829 to i64
-  %831 = or i64 %820, %830
-  br label %843
+  %754 = and i64 %753, 4294967295
+  %755 = mul i64 %754, %1
+  %756 = lshr i64 %755, 32
+  %757 = mul i64 %756, %2
+  %758 = getelementptr i64, ptr %0, i64 %757
+  %759 = getelementptr i8, ptr %758, i64 104
+  %760 = load i64, ptr %759, align 8
+  %761 = getelementptr i8, ptr %758, i64 112
+  %762 = load i64, ptr %761, align 8
+  %763 = getelementptr i8, ptr %758, i64 80
+  %764 = load i64, ptr %763, align 8
+  %765 = shl i64 64, %762
+  %766 = add nsw i64 %765, -1
+  %767 = sub nsw i64 64, %762
+  %768 = lshr i64 %753, %767
+  %769 = shl nsw i64 %768, 6
+  %770 = lshr i64 %753, 32
+  %771 = trunc nuw i64 %770 to i32
+  %772 = insertelement <8 x i32> poison, i32 %771, i64 0
+  %773 = shufflevector <8 x i32> %772, <8 x i32> poison, <8 x i32> zeroinitializer
+  %774 = inttoptr i64 %930 to ptr
+  %775 = add i64 %930, %736
+  %776 = inttoptr i64 %775 to ptr
+  br label %777
+777:
+  %778 = phi i64 [ %769, %749 ], [ %855, %853 ]
+  %779 = add nsw i64 %778, %760
+  %780 = inttoptr i64 %779 to ptr
+  %781 = load <16 x i32>, ptr %780, align 64
+  %782 = shufflevector <16 x i32> %781, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %783 = icmp eq <8 x i32> %782, %773
+  %784 = bitcast <8 x i1> %783 to i8
+  %785 = icmp eq i8 %784, 0
+  br i1 %785, label %849, label %786
+786:
+  %787 = zext i8 %784 to i64
+  br label %788
+788:
+  %789 = phi i64 [ %847, %845 ], [ %787, %786 ]
+  %790 = tail call i64 @llvm.cttz.i64(i64 %789, i1 false)
+  %791 = shl nuw nsw i64 %790, 3
+  %792 = add i64 %791, %779
+  %793 = inttoptr i64 %792 to ptr
+  %794 = load i64, ptr %793, align 8
+  %795 = and i64 %794, 4294967295
+  %796 = add nsw i64 %795, -1
+  %797 = mul nsw i64 %796, %730
+  %798 = add nsw i64 %797, %764
+  br i1 %731, label %799, label %824
+799:
+  %800 = add i64 %798, %736
+  %801 = inttoptr i64 %800 to ptr
+  %802 = load <4 x i64>, ptr %801, align 8
+  %803 = load <4 x i64>, ptr %776, align 8
+  %804 = icmp ne <4 x i64> %802, %803
+  %805 = bitcast <4 x i1> %804 to i4
+  %806 = zext i4 %805 to i64
+  br i1 %737, label %856, label %807
+807:
+  %808 = phi i64 [ %821, %807 ], [ 0, %799 ]
+  %809 = phi i64 [ %820, %807 ], [ %806, %799 ]
+  %810 = shl nsw i64 %808, 3
+  %811 = add nsw i64 %810, %798
+  %812 = add nuw nsw i64 %810, %930
+  %813 = inttoptr i64 %811 to ptr
+  %814 = load <4 x i64>, ptr %813, align 8
+  %815 = inttoptr i64 %812 to ptr
+  %816 = load <4 x i64>, ptr %815, align 8
+  %817 = icmp ne <4 x i64> %814, %816
+  %818 = bitcast <4 x i1> %817 to i4
+  %819 = zext i4 %818 to i64
+  %820 = or i64 %809, %819
+  %821 = add nuw nsw i64 %808, 4
+  %822 = add nuw nsw i64 %808, 8
+  %823 = icmp slt i64 %822, %724
+  br i1 %823, label %807, label %856
+824:
+  br i1 %733, label %832, label %825
+825:
+  %826 = inttoptr i64 %798 to ptr
+  %827 = load <2 x i64>, ptr %826, align 8
+  %828 = load <2 x i64>, ptr %774, align 8
+  %829 = icmp ne <2 x i64> %827, %828
+  %830 = bitcast <2 x i1> %829 to i2
+  %831 = zext i2 %830 to i64
+  br label %832
 832:
-  %833 = add nsw i64 %775, -1
-  %834 = and i64 %833, %775
-  %835 = icmp eq i64 %834, 0
-  br i1 %835, label %836, label %774
-836:
-  %837 = icmp eq <8 x i32> %768, zeroinitializer
-  %838 = bitcast <8 x i1> %837 to i8
-  %839 = icmp eq i8 %838, 0
-  br i1 %839, label %840, label %853
-840:
-  %841 = add nsw i64 %764, 64
-  %842 = and i64 %841, %755
-  br label %763
-843:
-  %844 = phi i64 [ %831, %821 ], [ %820, %818 ]
-  %845 = icmp eq i64 %844, 0
-  br i1 %845, label %846, label %832
-846:
-  %847 = icmp eq i64 %781, 0
-  br i1 %847, label %853, label %848
-848:
-  %849 = getelementptr i64, ptr %3, i64 %745
-  %850 = load i64, ptr %849, align 8
-  %851 = add nsw i64 %850, %782
-  %852 = trunc i64 %851 to i32
-  br label %853
+  %833 = phi i64 [ 16, %825 ], [ 0, %824 ]
+  %834 = phi i64 [ %831, %825 ], [ 0, %824 ]
+  br i1 %735, label %856, label %835
+835:
+  %836 = add i64 %833, %798
+  %837 = inttoptr i64 %836 to ptr
+  %838 = load i64, ptr %837, align 8
+  %839 = add nuw i64 %833, %930
+  %840 = inttoptr i64 %839 to ptr
+  %841 = load i64, ptr %840, align 8
+  %842 = icmp ne i64 %838, %841
+  %843 = zext i1 %842 to i64
+  %844 = or i64 %834, %843
+  br label %856
+845:
+  %846 = add nsw i64 %789, -1
+  %847 = and i64 %846, %789
+  %848 = icmp eq i64 %847, 0
+  br i1 %848, label %849, label %788
+849:
+  %850 = icmp eq <8 x i32> %782, zeroinitializer
+  %851 = bitcast <8 x i1> %850 to i8
+  %852 = icmp eq i8 %851, 0
+  br i1 %852, label %853, label %866
 853:
-  %854 = phi i32 [ %852, %848 ], [ -1, %846 ], [ -1, %836 ]
-  %855 = icmp slt i64 %912, 0
-  %856 = select i1 %855, i64 %11, i64 0
-  br label %857
-857:
-  %858 = phi ptr [ %10, %853 ], [ %12, %727 ]
-  %859 = phi i64 [ %856, %853 ], [ %737, %727 ]
-  %860 = phi i32 [ %854, %853 ], [ %732, %727 ]
-  %861 = getelementptr i32, ptr %858, i64 %912
-  %862 = getelementptr i32, ptr %861, i64 %859
-  store i32 %860, ptr %862, align 4
-  %863 = icmp eq i64 %716, %911
-  br i1 %863, label %919, label %909
-864:
-  %865 = phi i64 [ 0, %718 ], [ %866, %864 ]
-  %866 = add nuw nsw i64 %865, 1
-  %867 = shl i64 %865, 3
-  %868 = add i64 %867, %719
-  %869 = inttoptr i64 %868 to ptr
-  %870 = load i64, ptr %869, align 8
-  %871 = and i64 %870, 4294967295
-  %872 = mul i64 %871, %1
-  %873 = lshr i64 %872, 32
-  %874 = mul i64 %873, %2
-  %875 = getelementptr i64, ptr %0, i64 %874
-  %876 = getelementptr i8, ptr %875, i64 112
-  %877 = load i64, ptr %876, align 8
-  %878 = sub nsw i64 64, %877
-  %879 = lshr i64 %870, %878
-  %880 = shl nsw i64 %879, 6
-  %881 = getelementptr i8, ptr %875, i64 104
-  %882 = load i64, ptr %881, align 8
-  %883 = add nsw i64 %880, %882
-  %884 = inttoptr i64 %883 to ptr
-  %885 = load <16 x i32>, ptr %884, align 64
-  %886 = shufflevector <16 x i32> %885, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %887 = lshr i64 %870, 32
-  %888 = trunc nuw i64 %887 to i32
-  %889 = insertelement <8 x i32> poison, i32 %888, i64 0
-  %890 = shufflevector <8 x i32> %889, <8 x i32> poison, <8 x i32> zeroinitializer
-  %891 = icmp eq <8 x i32> %886, %890
-  %892 = bitcast <8 x i1> %891 to i8
-  %893 = zext i8 %892 to i64
-  %894 = tail call i64 @llvm.cttz.i64(i64 %893, i1 false)
-  %895 = shl nuw nsw i64 %894, 3
-  %896 = and i64 %895, 56
-  %897 = add i64 %896, %883
-  %898 = inttoptr i64 %897 to ptr
-  %899 = load i64, ptr %898, align 8
-  %900 = getelementptr i8, ptr %875, i64 80
-  %901 = load i64, ptr %900, align 8
-  %902 = shl i64 %899, 3
-  %903 = and i64 %902, 34359738360
-  %904 = add nsw i64 %903, -8
-  %905 = mul nsw i64 %904, %715
-  %906 = add nsw i64 %905, %901
-  %907 = inttoptr i64 %906 to ptr
-  tail call void @llvm.prefetch.p0(ptr %907, i32 0, i32 3, i32 1)
-  %908 = icmp eq i64 %716, %866
-  br i1 %908, label %720, label %864
-909:
-  %910 = phi i64 [ 0, %720 ], [ %911, %857 ]
-  %911 = add nuw nsw i64 %910, 1
-  %912 = add nsw i64 %910, %97
-  %913 = load i64, ptr %74, align 8
-  %914 = shl i64 %910, 3
-  %915 = add i64 %913, %914
-  %916 = inttoptr i64 %915 to ptr
-  %917 = load i64, ptr %916, align 8
-  %918 = icmp slt i64 %917, 0
-  br i1 %918, label %727, label %738
-919:
-  %920 = load i64, ptr %49, align 8
-  %921 = icmp slt i64 %713, %920
-  br i1 %921, label %91, label %922
+  %854 = add nsw i64 %778, 64
+  %855 = and i64 %854, %766
+  br label %777
+856:
+  %857 = phi i64 [ %806, %799 ], [ %834, %832 ], [ %844, %835 ], [ %820, %807 ]
+  %858 = icmp eq i64 %857, 0
+  br i1 %858, label %859, label %845
+859:
+  %860 = icmp eq i64 %795, 0
+  br i1 %860, label %866, label %861
+861:
+  %862 = getelementptr i64, ptr %3, i64 %756
+  %863 = load i64, ptr %862, align 8
+  %864 = add nsw i64 %863, %796
+  %865 = trunc i64 %864 to i32
+  br label %866
+866:
+  %867 = phi i32 [ %865, %861 ], [ -1, %859 ], [ -1, %849 ]
+  %868 = icmp slt i64 %925, 0
+  %869 = select i1 %868, i64 %11, i64 0
+  br label %870
+870:
+  %871 = phi ptr [ %10, %866 ], [ %12, %738 ]
+  %872 = phi i64 [ %869, %866 ], [ %748, %738 ]
+  %873 = phi i32 [ %867, %866 ], [ %743, %738 ]
+  %874 = getelementptr i32, ptr %871, i64 %925
+  %875 = getelementptr i32, ptr %874, i64 %872
+  store i32 %873, ptr %875, align 4
+  %876 = icmp eq i64 %725, %924
+  br i1 %876, label %932, label %922
+877:
+  %878 = phi i64 [ 0, %727 ], [ %879, %877 ]
+  %879 = add nuw nsw i64 %878, 1
+  %880 = shl i64 %878, 3
+  %881 = add i64 %880, %728
+  %882 = inttoptr i64 %881 to ptr
+  %883 = load i64, ptr %882, align 8
+  %884 = and i64 %883, 4294967295
+  %885 = mul i64 %884, %1
+  %886 = lshr i64 %885, 32
+  %887 = mul i64 %886, %2
+  %888 = getelementptr i64, ptr %0, i64 %887
+  %889 = getelementptr i8, ptr %888, i64 112
+  %890 = load i64, ptr %889, align 8
+  %891 = sub nsw i64 64, %890
+  %892 = lshr i64 %883, %891
+  %893 = shl nsw i64 %892, 6
+  %894 = getelementptr i8, ptr %888, i64 104
+  %895 = load i64, ptr %894, align 8
+  %896 = add nsw i64 %893, %895
+  %897 = inttoptr i64 %896 to ptr
+  %898 = load <16 x i32>, ptr %897, align 64
+  %899 = shufflevector <16 x i32> %898, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %900 = lshr i64 %883, 32
+  %901 = trunc nuw i64 %900 to i32
+  %902 = insertelement <8 x i32> poison, i32 %901, i64 0
+  %903 = shufflevector <8 x i32> %902, <8 x i32> poison, <8 x i32> zeroinitializer
+  %904 = icmp eq <8 x i32> %899, %903
+  %905 = bitcast <8 x i1> %904 to i8
+  %906 = zext i8 %905 to i64
+  %907 = tail call i64 @llvm.cttz.i64(i64 %906, i1 false)
+  %908 = shl nuw nsw i64 %907, 3
+  %909 = and i64 %908, 56
+  %910 = add i64 %909, %896
+  %911 = inttoptr i64 %910 to ptr
+  %912 = load i64, ptr %911, align 8
+  %913 = getelementptr i8, ptr %888, i64 80
+  %914 = load i64, ptr %913, align 8
+  %915 = shl i64 %912, 3
+  %916 = and i64 %915, 34359738360
+  %917 = add nsw i64 %916, -8
+  %918 = mul nsw i64 %917, %724
+  %919 = add nsw i64 %918, %914
+  %920 = inttoptr i64 %919 to ptr
+  tail call void @llvm.prefetch.p0(ptr %920, i32 0, i32 3, i32 1)
+  %921 = icmp eq i64 %725, %879
+  br i1 %921, label %729, label %877
 922:
-  %923 = phi i64 [ %45, %28 ], [ %713, %919 ]
-  store i64 %923, ptr %26, align 8
-  br label %950
-924:
-  %925 = phi i64 [ %693, %692 ], [ %941, %947 ]
-  %926 = phi i1 [ %342, %692 ], [ %940, %947 ]
-  %927 = icmp sgt i64 %943, 1
-  br i1 %927, label %939, label %694
-928:
-  %929 = xor i1 %61, %181
-  br i1 %929, label %696, label %930
-930:
-  %931 = srem i64 %180, %41
-  %932 = sub nsw i64 0, %931
-  %933 = select i1 %181, i64 %931, i64 %932
-  %934 = icmp sgt i64 %933, 0
-  %935 = sdiv i64 %180, %41
-  %936 = zext i1 %934 to i64
-  %937 = add i64 %935, %936
-  %938 = icmp sgt i64 %937, 0
-  br i1 %938, label %939, label %696
-939:
-  %940 = phi i1 [ %926, %924 ], [ true, %930 ]
-  %941 = phi i64 [ %925, %924 ], [ %102, %930 ]
-  %942 = phi i64 [ %945, %924 ], [ %178, %930 ]
-  %943 = phi i64 [ %944, %924 ], [ %937, %930 ]
-  %944 = add nsw i64 %943, -1
-  %945 = add i64 %942, %41
-  %946 = load i64, ptr %55, align 8
-  br i1 %62, label %182, label %199
-947:
-  %948 = phi i64 [ %228, %218 ], [ %216, %215 ]
-  %949 = icmp eq i64 %948, 0
-  br i1 %949, label %924, label %229
-950:
-  %951 = phi i64 [ -3, %334 ], [ 0, %922 ], [ -2, %173 ], [ -4, %621 ], [ -4, %519 ], [ -4, %521 ], [ -4, %573 ], [ -3, %279 ], [ -3, %277 ], [ -1, %175 ], [ -1, %100 ]
-  ret i64 %951
+  %923 = phi i64 [ 0, %729 ], [ %924, %870 ]
+  %924 = add nuw nsw i64 %923, 1
+  %925 = add nsw i64 %923, %100
+  %926 = load i64, ptr %77, align 8
+  %927 = shl i64 %923, 3
+  %928 = add i64 %926, %927
+  %929 = inttoptr i64 %928 to ptr
+  %930 = load i64, ptr %929, align 8
+  %931 = icmp slt i64 %930, 0
+  br i1 %931, label %738, label %749
+932:
+  %933 = load i64, ptr %49, align 8
+  %934 = icmp slt i64 %722, %933
+  br i1 %934, label %94, label %935
+935:
+  %936 = phi i64 [ %45, %28 ], [ %722, %932 ]
+  store i64 %936, ptr %26, align 8
+  br label %963
+937:
+  %938 = phi i64 [ %702, %701 ], [ %954, %960 ]
+  %939 = phi i1 [ %347, %701 ], [ %953, %960 ]
+  %940 = icmp sgt i64 %956, 1
+  br i1 %940, label %952, label %703
+941:
+  %942 = xor i1 %61, %184
+  br i1 %942, label %705, label %943
+943:
+  %944 = srem i64 %183, %41
+  %945 = sub nsw i64 0, %944
+  %946 = select i1 %184, i64 %944, i64 %945
+  %947 = icmp sgt i64 %946, 0
+  %948 = sdiv i64 %183, %41
+  %949 = zext i1 %947 to i64
+  %950 = add i64 %948, %949
+  %951 = icmp sgt i64 %950, 0
+  br i1 %951, label %952, label %705
+952:
+  %953 = phi i1 [ %939, %937 ], [ true, %943 ]
+  %954 = phi i64 [ %938, %937 ], [ %105, %943 ]
+  %955 = phi i64 [ %958, %937 ], [ %181, %943 ]
+  %956 = phi i64 [ %957, %937 ], [ %950, %943 ]
+  %957 = add nsw i64 %956, -1
+  %958 = add i64 %955, %41
+  %959 = load i64, ptr %55, align 8
+  br i1 %62, label %185, label %212
+960:
+  %961 = phi i64 [ %194, %185 ], [ %222, %221 ], [ %233, %224 ], [ %208, %195 ]
+  %962 = icmp eq i64 %961, 0
+  br i1 %962, label %937, label %234
+963:
+  %964 = phi i64 [ -3, %339 ], [ 0, %935 ], [ -2, %176 ], [ -4, %630 ], [ -4, %528 ], [ -4, %530 ], [ -4, %582 ], [ -3, %284 ], [ -3, %282 ], [ -1, %178 ], [ -1, %103 ]
+  ret i64 %964
 }
 define noundef i64 @distances(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5, ptr %6, i64 %7) nounwind {
   %9 = icmp eq i64 %7, 0

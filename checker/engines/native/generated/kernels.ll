@@ -1,4 +1,4 @@
-; made from 4f3f7fa343585b12a9ccd798a72bd4c4f05ddf1ec1e2c53dde157f776e51b174
+; made from 63ac2d557d17ae1e2acbcc1c517a7d0e8cf1c132c96e1562f6daa7ab86290f5e
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4
@@ -127,7 +127,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %80 = load i64, ptr %79, align 8
   %81 = icmp slt i64 %80, %77
   %82 = select i1 %78, i1 true, i1 %81
-  br i1 %82, label %83, label %386
+  br i1 %82, label %83, label %397
 83:
   %84 = getelementptr i8, ptr %1, i64 400
   %85 = load i64, ptr %8, align 8
@@ -140,1324 +140,1358 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %92 = load i64, ptr %18, align 8
   %93 = getelementptr i8, ptr %1, i64 96
   %94 = load i64, ptr %93, align 8
-  br i1 %20, label %1042, label %353
+  br i1 %20, label %1071, label %361
 95:
-  %96 = phi i64 [ %86, %360 ], [ %348, %347 ]
-  %97 = phi i64 [ %358, %360 ], [ %99, %347 ]
-  %98 = phi i64 [ 0, %360 ], [ %100, %347 ]
+  %96 = phi i64 [ %86, %368 ], [ %356, %355 ]
+  %97 = phi i64 [ %366, %368 ], [ %99, %355 ]
+  %98 = phi i64 [ 0, %368 ], [ %100, %355 ]
   %99 = add nsw i64 %97, -1
   %100 = add i64 %98, 60
   %101 = tail call i64 @llvm.smin.i64(i64 %100, i64 %4)
   %102 = sub i64 %101, %98
   %103 = icmp slt i64 %102, 1
-  br i1 %103, label %347, label %373
+  br i1 %103, label %355, label %384
 104:
-  %105 = icmp eq i64 %160, 0
-  br i1 %105, label %347, label %162
+  %105 = icmp eq i64 %162, 0
+  br i1 %105, label %355, label %164
 106:
-  %107 = phi i64 [ %120, %106 ], [ 0, %373 ]
-  %108 = phi i64 [ %119, %106 ], [ 0, %373 ]
-  %109 = shl nsw i64 %107, 3
-  %110 = add nsw i64 %109, %382
-  %111 = add nsw i64 %109, %385
-  %112 = inttoptr i64 %110 to ptr
-  %113 = load <4 x i64>, ptr %112, align 8
-  %114 = inttoptr i64 %111 to ptr
-  %115 = load <4 x i64>, ptr %114, align 8
-  %116 = icmp ne <4 x i64> %113, %115
-  %117 = bitcast <4 x i1> %116 to i4
-  %118 = zext i4 %117 to i64
-  %119 = or i64 %108, %118
-  %120 = add nuw nsw i64 %107, 4
-  %121 = add nuw nsw i64 %107, 8
-  %122 = icmp sgt i64 %121, %80
-  br i1 %122, label %123, label %106
-123:
-  %124 = phi i64 [ 0, %373 ], [ %120, %106 ]
-  %125 = phi i64 [ 0, %373 ], [ %119, %106 ]
-  br i1 %363, label %139, label %126
-126:
-  %127 = shl nsw i64 %124, 3
-  %128 = add nsw i64 %127, %382
-  %129 = add nsw i64 %127, %385
-  %130 = inttoptr i64 %128 to ptr
-  %131 = load <2 x i64>, ptr %130, align 8
-  %132 = inttoptr i64 %129 to ptr
-  %133 = load <2 x i64>, ptr %132, align 8
-  %134 = icmp ne <2 x i64> %131, %133
-  %135 = bitcast <2 x i1> %134 to i2
-  %136 = zext i2 %135 to i64
-  %137 = or i64 %125, %136
-  %138 = add nsw i64 %124, 2
-  br label %139
-139:
-  %140 = phi i64 [ %138, %126 ], [ %124, %123 ]
-  %141 = phi i64 [ %137, %126 ], [ %125, %123 ]
-  br i1 %365, label %153, label %142
+  %107 = add i64 %375, %393
+  %108 = add i64 %375, %396
+  %109 = inttoptr i64 %107 to ptr
+  %110 = load <4 x i64>, ptr %109, align 8
+  %111 = inttoptr i64 %108 to ptr
+  %112 = load <4 x i64>, ptr %111, align 8
+  %113 = icmp ne <4 x i64> %110, %112
+  %114 = bitcast <4 x i1> %113 to i4
+  %115 = zext i4 %114 to i64
+  br i1 %376, label %155, label %116
+116:
+  %117 = phi i64 [ %130, %116 ], [ 0, %106 ]
+  %118 = phi i64 [ %129, %116 ], [ %115, %106 ]
+  %119 = shl nsw i64 %117, 3
+  %120 = add nsw i64 %119, %393
+  %121 = add nsw i64 %119, %396
+  %122 = inttoptr i64 %120 to ptr
+  %123 = load <4 x i64>, ptr %122, align 8
+  %124 = inttoptr i64 %121 to ptr
+  %125 = load <4 x i64>, ptr %124, align 8
+  %126 = icmp ne <4 x i64> %123, %125
+  %127 = bitcast <4 x i1> %126 to i4
+  %128 = zext i4 %127 to i64
+  %129 = or i64 %118, %128
+  %130 = add nuw nsw i64 %117, 4
+  %131 = add nuw nsw i64 %117, 8
+  %132 = icmp slt i64 %131, %80
+  br i1 %132, label %116, label %155
+133:
+  br i1 %371, label %142, label %134
+134:
+  %135 = inttoptr i64 %393 to ptr
+  %136 = load <2 x i64>, ptr %135, align 8
+  %137 = inttoptr i64 %396 to ptr
+  %138 = load <2 x i64>, ptr %137, align 8
+  %139 = icmp ne <2 x i64> %136, %138
+  %140 = bitcast <2 x i1> %139 to i2
+  %141 = zext i2 %140 to i64
+  br label %142
 142:
-  %143 = shl i64 %140, 3
-  %144 = add i64 %143, %382
-  %145 = inttoptr i64 %144 to ptr
-  %146 = load i64, ptr %145, align 8
-  %147 = add i64 %143, %385
-  %148 = inttoptr i64 %147 to ptr
-  %149 = load i64, ptr %148, align 8
-  %150 = icmp ne i64 %146, %149
-  %151 = zext i1 %150 to i64
-  %152 = or i64 %141, %151
-  br label %153
-153:
-  %154 = phi i64 [ %152, %142 ], [ %141, %139 ]
-  %155 = icmp ne i64 %154, 0
-  %156 = or i1 %383, %155
-  %157 = zext i1 %156 to i64
-  %158 = sub nsw i64 %376, %98
-  %159 = shl nuw i64 %157, %158
-  %160 = or i64 %159, %374
-  %161 = icmp samesign ugt i64 %375, 1
-  br i1 %161, label %373, label %104
-162:
-  %163 = phi i64 [ %346, %345 ], [ %96, %104 ]
-  %164 = phi i64 [ %168, %345 ], [ %160, %104 ]
-  %165 = tail call i64 @llvm.cttz.i64(i64 %164, i1 true)
-  %166 = add nsw i64 %165, %98
-  %167 = add nsw i64 %164, -1
-  %168 = and i64 %167, %164
-  %169 = shl i64 %166, 3
-  %170 = add i64 %169, %90
-  %171 = inttoptr i64 %170 to ptr
-  %172 = load i64, ptr %171, align 8
-  %173 = mul nsw i64 %166, %89
-  %174 = add nsw i64 %173, %2
-  %175 = add i64 %169, %92
-  %176 = inttoptr i64 %175 to ptr
-  %177 = load i64, ptr %176, align 8
+  %143 = phi i64 [ 16, %134 ], [ 0, %133 ]
+  %144 = phi i64 [ %141, %134 ], [ 0, %133 ]
+  br i1 %373, label %155, label %145
+145:
+  %146 = add i64 %143, %393
+  %147 = inttoptr i64 %146 to ptr
+  %148 = load i64, ptr %147, align 8
+  %149 = add i64 %143, %396
+  %150 = inttoptr i64 %149 to ptr
+  %151 = load i64, ptr %150, align 8
+  %152 = icmp ne i64 %148, %151
+  %153 = zext i1 %152 to i64
+  %154 = or i64 %144, %153
+  br label %155
+155:
+  %156 = phi i64 [ %115, %106 ], [ %144, %142 ], [ %154, %145 ], [ %129, %116 ]
+  %157 = icmp ne i64 %156, 0
+  %158 = or i1 %394, %157
+  %159 = zext i1 %158 to i64
+  %160 = sub nsw i64 %387, %98
+  %161 = shl nuw i64 %159, %160
+  %162 = or i64 %161, %385
+  %163 = icmp samesign ugt i64 %386, 1
+  br i1 %163, label %384, label %104
+164:
+  %165 = phi i64 [ %354, %353 ], [ %96, %104 ]
+  %166 = phi i64 [ %170, %353 ], [ %162, %104 ]
+  %167 = tail call i64 @llvm.cttz.i64(i64 %166, i1 true)
+  %168 = add nsw i64 %167, %98
+  %169 = add nsw i64 %166, -1
+  %170 = and i64 %169, %166
+  %171 = shl i64 %168, 3
+  %172 = add i64 %171, %90
+  %173 = inttoptr i64 %172 to ptr
+  %174 = load i64, ptr %173, align 8
+  %175 = mul nsw i64 %168, %89
+  %176 = add nsw i64 %175, %2
+  %177 = add i64 %171, %92
   %178 = inttoptr i64 %177 to ptr
   %179 = load i64, ptr %178, align 8
-  %180 = icmp eq i64 %179, 0
-  br i1 %180, label %295, label %181
-181:
-  %182 = load i64, ptr %10, align 8
-  %183 = load i64, ptr %1, align 8
-  %184 = shl nsw i64 %183, 3
-  %185 = load i64, ptr %366, align 8
-  %186 = shl i64 64, %185
-  %187 = add nsw i64 %186, -1
-  %188 = sub nsw i64 64, %185
-  %189 = lshr i64 %172, %188
-  %190 = shl nsw i64 %189, 6
-  %191 = lshr i64 %172, 32
-  %192 = trunc nuw i64 %191 to i32
-  %193 = insertelement <8 x i32> poison, i32 %192, i64 0
-  %194 = shufflevector <8 x i32> %193, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %195
-195:
-  %196 = phi i64 [ 0, %181 ], [ %286, %283 ]
-  %197 = phi i64 [ %190, %181 ], [ %285, %283 ]
-  %198 = add nsw i64 %197, %182
-  %199 = inttoptr i64 %198 to ptr
-  %200 = load <16 x i32>, ptr %199, align 64
-  %201 = shufflevector <16 x i32> %200, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %202 = icmp eq <8 x i32> %201, %194
-  %203 = bitcast <8 x i1> %202 to i8
-  %204 = icmp eq i8 %203, 0
-  br i1 %204, label %279, label %205
-205:
-  %206 = zext i8 %203 to i64
-  %207 = load i64, ptr %8, align 8
-  %208 = load i64, ptr %84, align 8
-  %209 = icmp sgt i64 %208, 3
-  %210 = and i64 %208, 2
-  %211 = icmp eq i64 %210, 0
-  %212 = and i64 %208, 1
-  %213 = icmp eq i64 %212, 0
-  br label %214
-214:
-  %215 = phi i64 [ %277, %275 ], [ %206, %205 ]
-  %216 = tail call i64 @llvm.cttz.i64(i64 %215, i1 false)
-  %217 = shl nuw nsw i64 %216, 3
-  %218 = add i64 %217, %198
-  %219 = inttoptr i64 %218 to ptr
-  %220 = load i64, ptr %219, align 8
-  %221 = and i64 %220, 4294967295
-  %222 = add nsw i64 %221, -1
-  %223 = mul nsw i64 %184, %222
-  %224 = add nsw i64 %223, %207
-  br i1 %209, label %225, label %242
-225:
-  %226 = phi i64 [ %239, %225 ], [ 0, %214 ]
-  %227 = phi i64 [ %238, %225 ], [ 0, %214 ]
-  %228 = shl nsw i64 %226, 3
-  %229 = add nsw i64 %228, %224
-  %230 = add nsw i64 %228, %174
-  %231 = inttoptr i64 %229 to ptr
-  %232 = load <4 x i64>, ptr %231, align 8
-  %233 = inttoptr i64 %230 to ptr
-  %234 = load <4 x i64>, ptr %233, align 8
-  %235 = icmp ne <4 x i64> %232, %234
-  %236 = bitcast <4 x i1> %235 to i4
-  %237 = zext i4 %236 to i64
-  %238 = or i64 %227, %237
-  %239 = add nuw nsw i64 %226, 4
-  %240 = add nuw nsw i64 %226, 8
-  %241 = icmp sgt i64 %240, %208
-  br i1 %241, label %242, label %225
+  %180 = inttoptr i64 %179 to ptr
+  %181 = load i64, ptr %180, align 8
+  %182 = icmp eq i64 %181, 0
+  br i1 %182, label %303, label %183
+183:
+  %184 = load i64, ptr %10, align 8
+  %185 = load i64, ptr %1, align 8
+  %186 = shl nsw i64 %185, 3
+  %187 = load i64, ptr %377, align 8
+  %188 = shl i64 64, %187
+  %189 = add nsw i64 %188, -1
+  %190 = sub nsw i64 64, %187
+  %191 = lshr i64 %174, %190
+  %192 = shl nsw i64 %191, 6
+  %193 = lshr i64 %174, 32
+  %194 = trunc nuw i64 %193 to i32
+  %195 = insertelement <8 x i32> poison, i32 %194, i64 0
+  %196 = shufflevector <8 x i32> %195, <8 x i32> poison, <8 x i32> zeroinitializer
+  %197 = inttoptr i64 %176 to ptr
+  %198 = add i64 %176, -32
+  br label %199
+199:
+  %200 = phi i64 [ 0, %183 ], [ %294, %291 ]
+  %201 = phi i64 [ %192, %183 ], [ %293, %291 ]
+  %202 = add nsw i64 %201, %184
+  %203 = inttoptr i64 %202 to ptr
+  %204 = load <16 x i32>, ptr %203, align 64
+  %205 = shufflevector <16 x i32> %204, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %206 = icmp eq <8 x i32> %205, %196
+  %207 = bitcast <8 x i1> %206 to i8
+  %208 = icmp eq i8 %207, 0
+  br i1 %208, label %287, label %209
+209:
+  %210 = zext i8 %207 to i64
+  %211 = load i64, ptr %8, align 8
+  %212 = load i64, ptr %84, align 8
+  %213 = icmp sgt i64 %212, 3
+  %214 = and i64 %212, 2
+  %215 = icmp eq i64 %214, 0
+  %216 = and i64 %212, 1
+  %217 = icmp eq i64 %216, 0
+  %218 = shl nsw i64 %212, 3
+  %219 = add i64 %218, -32
+  %220 = add i64 %198, %218
+  %221 = inttoptr i64 %220 to ptr
+  %222 = icmp eq i64 %212, 4
+  br label %223
+223:
+  %224 = phi i64 [ %285, %283 ], [ %210, %209 ]
+  %225 = tail call i64 @llvm.cttz.i64(i64 %224, i1 false)
+  %226 = shl nuw nsw i64 %225, 3
+  %227 = add i64 %226, %202
+  %228 = inttoptr i64 %227 to ptr
+  %229 = load i64, ptr %228, align 8
+  %230 = and i64 %229, 4294967295
+  %231 = add nsw i64 %230, -1
+  %232 = mul nsw i64 %186, %231
+  %233 = add nsw i64 %232, %211
+  br i1 %213, label %234, label %259
+234:
+  %235 = add i64 %219, %233
+  %236 = inttoptr i64 %235 to ptr
+  %237 = load <4 x i64>, ptr %236, align 8
+  %238 = load <4 x i64>, ptr %221, align 8
+  %239 = icmp ne <4 x i64> %237, %238
+  %240 = bitcast <4 x i1> %239 to i4
+  %241 = zext i4 %240 to i64
+  br i1 %222, label %280, label %242
 242:
-  %243 = phi i64 [ 0, %214 ], [ %239, %225 ]
-  %244 = phi i64 [ 0, %214 ], [ %238, %225 ]
-  br i1 %211, label %258, label %245
-245:
-  %246 = shl nsw i64 %243, 3
-  %247 = add nsw i64 %246, %224
-  %248 = add nsw i64 %246, %174
-  %249 = inttoptr i64 %247 to ptr
-  %250 = load <2 x i64>, ptr %249, align 8
-  %251 = inttoptr i64 %248 to ptr
-  %252 = load <2 x i64>, ptr %251, align 8
-  %253 = icmp ne <2 x i64> %250, %252
-  %254 = bitcast <2 x i1> %253 to i2
-  %255 = zext i2 %254 to i64
-  %256 = or i64 %244, %255
-  %257 = add nsw i64 %243, 2
-  br label %258
-258:
-  %259 = phi i64 [ %257, %245 ], [ %243, %242 ]
-  %260 = phi i64 [ %256, %245 ], [ %244, %242 ]
-  br i1 %213, label %272, label %261
-261:
-  %262 = shl i64 %259, 3
-  %263 = add i64 %262, %224
-  %264 = inttoptr i64 %263 to ptr
-  %265 = load i64, ptr %264, align 8
-  %266 = add i64 %262, %174
-  %267 = inttoptr i64 %266 to ptr
-  %268 = load i64, ptr %267, align 8
-  %269 = icmp ne i64 %265, %268
-  %270 = zext i1 %269 to i64
-  %271 = or i64 %260, %270
-  br label %272
-272:
-  %273 = phi i64 [ %271, %261 ], [ %260, %258 ]
-  %274 = icmp eq i64 %273, 0
-  br i1 %274, label %350, label %275
-275:
-  %276 = add nsw i64 %215, -1
-  %277 = and i64 %276, %215
-  %278 = icmp eq i64 %277, 0
-  br i1 %278, label %279, label %214
-279:
-  %280 = icmp eq <8 x i32> %201, zeroinitializer
-  %281 = bitcast <8 x i1> %280 to i8
-  %282 = icmp eq i8 %281, 0
-  br i1 %282, label %283, label %287
+  %243 = phi i64 [ %256, %242 ], [ 0, %234 ]
+  %244 = phi i64 [ %255, %242 ], [ %241, %234 ]
+  %245 = shl nsw i64 %243, 3
+  %246 = add nsw i64 %245, %233
+  %247 = add nsw i64 %245, %176
+  %248 = inttoptr i64 %246 to ptr
+  %249 = load <4 x i64>, ptr %248, align 8
+  %250 = inttoptr i64 %247 to ptr
+  %251 = load <4 x i64>, ptr %250, align 8
+  %252 = icmp ne <4 x i64> %249, %251
+  %253 = bitcast <4 x i1> %252 to i4
+  %254 = zext i4 %253 to i64
+  %255 = or i64 %244, %254
+  %256 = add nuw nsw i64 %243, 4
+  %257 = add nuw nsw i64 %243, 8
+  %258 = icmp slt i64 %257, %212
+  br i1 %258, label %242, label %280
+259:
+  br i1 %215, label %267, label %260
+260:
+  %261 = inttoptr i64 %233 to ptr
+  %262 = load <2 x i64>, ptr %261, align 8
+  %263 = load <2 x i64>, ptr %197, align 8
+  %264 = icmp ne <2 x i64> %262, %263
+  %265 = bitcast <2 x i1> %264 to i2
+  %266 = zext i2 %265 to i64
+  br label %267
+267:
+  %268 = phi i64 [ 16, %260 ], [ 0, %259 ]
+  %269 = phi i64 [ %266, %260 ], [ 0, %259 ]
+  br i1 %217, label %280, label %270
+270:
+  %271 = add i64 %268, %233
+  %272 = inttoptr i64 %271 to ptr
+  %273 = load i64, ptr %272, align 8
+  %274 = add i64 %268, %176
+  %275 = inttoptr i64 %274 to ptr
+  %276 = load i64, ptr %275, align 8
+  %277 = icmp ne i64 %273, %276
+  %278 = zext i1 %277 to i64
+  %279 = or i64 %269, %278
+  br label %280
+280:
+  %281 = phi i64 [ %241, %234 ], [ %269, %267 ], [ %279, %270 ], [ %255, %242 ]
+  %282 = icmp eq i64 %281, 0
+  br i1 %282, label %358, label %283
 283:
-  %284 = add nsw i64 %197, 64
-  %285 = and i64 %284, %187
-  %286 = add nuw nsw i64 %196, 1
-  br label %195
+  %284 = add nsw i64 %224, -1
+  %285 = and i64 %284, %224
+  %286 = icmp eq i64 %285, 0
+  br i1 %286, label %287, label %223
 287:
-  %288 = load i64, ptr %367, align 8
-  %289 = tail call i64 @llvm.smax.i64(i64 %196, i64 %288)
-  store i64 %289, ptr %367, align 8
-  %290 = tail call i8 @llvm.cttz.i8(i8 %281, i1 true)
-  %291 = shl nuw nsw i8 %290, 3
-  %292 = zext nneg i8 %291 to i64
-  %293 = add nsw i64 %198, %292
-  %294 = icmp eq i64 %293, 0
-  br i1 %294, label %350, label %295
+  %288 = icmp eq <8 x i32> %205, zeroinitializer
+  %289 = bitcast <8 x i1> %288 to i8
+  %290 = icmp eq i8 %289, 0
+  br i1 %290, label %291, label %295
+291:
+  %292 = add nsw i64 %201, 64
+  %293 = and i64 %292, %189
+  %294 = add nuw nsw i64 %200, 1
+  br label %199
 295:
-  %296 = phi i64 [ %293, %287 ], [ %177, %162 ]
-  %297 = icmp eq i64 %163, %88
-  br i1 %297, label %298, label %299
-298:
-  store i64 1, ptr %372, align 8
-  br label %350
-299:
-  %300 = mul nsw i64 %163, %89
-  %301 = add nsw i64 %300, %85
-  br i1 %78, label %302, label %313
-302:
-  %303 = phi i64 [ %310, %302 ], [ 0, %299 ]
-  %304 = shl nsw i64 %303, 3
-  %305 = add nsw i64 %304, %174
-  %306 = add nsw i64 %304, %301
-  %307 = inttoptr i64 %306 to ptr
-  %308 = inttoptr i64 %305 to ptr
-  %309 = load <4 x i64>, ptr %308, align 8
-  store <4 x i64> %309, ptr %307, align 8
-  %310 = add nuw nsw i64 %303, 4
-  %311 = add nuw nsw i64 %303, 8
-  %312 = icmp sgt i64 %311, %77
-  br i1 %312, label %313, label %302
-313:
-  %314 = phi i64 [ 0, %299 ], [ %310, %302 ]
-  br i1 %369, label %323, label %315
-315:
-  %316 = shl nsw i64 %314, 3
-  %317 = add nsw i64 %316, %174
-  %318 = add nsw i64 %316, %301
-  %319 = inttoptr i64 %318 to ptr
-  %320 = inttoptr i64 %317 to ptr
-  %321 = load <2 x i64>, ptr %320, align 8
-  store <2 x i64> %321, ptr %319, align 8
-  %322 = add nsw i64 %314, 2
-  br label %323
+  %296 = load i64, ptr %378, align 8
+  %297 = tail call i64 @llvm.smax.i64(i64 %200, i64 %296)
+  store i64 %297, ptr %378, align 8
+  %298 = tail call i8 @llvm.cttz.i8(i8 %289, i1 true)
+  %299 = shl nuw nsw i8 %298, 3
+  %300 = zext nneg i8 %299 to i64
+  %301 = add nsw i64 %202, %300
+  %302 = icmp eq i64 %301, 0
+  br i1 %302, label %358, label %303
+303:
+  %304 = phi i64 [ %301, %295 ], [ %179, %164 ]
+  %305 = icmp eq i64 %165, %88
+  br i1 %305, label %306, label %307
+306:
+  store i64 1, ptr %383, align 8
+  br label %358
+307:
+  %308 = mul nsw i64 %165, %89
+  %309 = add nsw i64 %308, %85
+  br i1 %78, label %310, label %321
+310:
+  %311 = phi i64 [ %318, %310 ], [ 0, %307 ]
+  %312 = shl nsw i64 %311, 3
+  %313 = add nsw i64 %312, %176
+  %314 = add nsw i64 %312, %309
+  %315 = inttoptr i64 %314 to ptr
+  %316 = inttoptr i64 %313 to ptr
+  %317 = load <4 x i64>, ptr %316, align 8
+  store <4 x i64> %317, ptr %315, align 8
+  %318 = add nuw nsw i64 %311, 4
+  %319 = add nuw nsw i64 %311, 8
+  %320 = icmp sgt i64 %319, %77
+  br i1 %320, label %321, label %310
+321:
+  %322 = phi i64 [ 0, %307 ], [ %318, %310 ]
+  br i1 %380, label %331, label %323
 323:
-  %324 = phi i64 [ %322, %315 ], [ %314, %313 ]
-  br i1 %371, label %332, label %325
-325:
-  %326 = shl i64 %324, 3
-  %327 = add i64 %326, %174
-  %328 = inttoptr i64 %327 to ptr
-  %329 = load i64, ptr %328, align 8
-  %330 = add i64 %326, %301
-  %331 = inttoptr i64 %330 to ptr
-  store i64 %329, ptr %331, align 8
-  br label %332
-332:
-  %333 = shl i64 %166, 2
-  %334 = add i64 %333, %3
-  %335 = inttoptr i64 %334 to ptr
-  %336 = load i32, ptr %335, align 4
-  %337 = shl i64 %163, 2
-  %338 = add i64 %337, %94
+  %324 = shl nsw i64 %322, 3
+  %325 = add nsw i64 %324, %176
+  %326 = add nsw i64 %324, %309
+  %327 = inttoptr i64 %326 to ptr
+  %328 = inttoptr i64 %325 to ptr
+  %329 = load <2 x i64>, ptr %328, align 8
+  store <2 x i64> %329, ptr %327, align 8
+  %330 = add nsw i64 %322, 2
+  br label %331
+331:
+  %332 = phi i64 [ %330, %323 ], [ %322, %321 ]
+  br i1 %382, label %340, label %333
+333:
+  %334 = shl i64 %332, 3
+  %335 = add i64 %334, %176
+  %336 = inttoptr i64 %335 to ptr
+  %337 = load i64, ptr %336, align 8
+  %338 = add i64 %334, %309
   %339 = inttoptr i64 %338 to ptr
-  store i32 %336, ptr %339, align 4
-  %340 = add nsw i64 %163, 1
-  %341 = and i64 %172, -4294967296
-  %342 = or i64 %341, %340
-  %343 = inttoptr i64 %296 to ptr
-  store i64 %342, ptr %343, align 8
-  %344 = icmp eq i64 %168, 0
-  br i1 %344, label %347, label %345
-345:
-  %346 = phi i64 [ %340, %332 ], [ %351, %350 ]
-  br label %162
-347:
-  %348 = phi i64 [ %96, %95 ], [ %96, %104 ], [ %351, %350 ], [ %340, %332 ]
-  %349 = icmp sgt i64 %97, 1
-  br i1 %349, label %95, label %1042
-350:
-  %351 = phi i64 [ %163, %287 ], [ %88, %298 ], [ %163, %272 ]
-  %352 = icmp eq i64 %168, 0
-  br i1 %352, label %347, label %345
+  store i64 %337, ptr %339, align 8
+  br label %340
+340:
+  %341 = shl i64 %168, 2
+  %342 = add i64 %341, %3
+  %343 = inttoptr i64 %342 to ptr
+  %344 = load i32, ptr %343, align 4
+  %345 = shl i64 %165, 2
+  %346 = add i64 %345, %94
+  %347 = inttoptr i64 %346 to ptr
+  store i32 %344, ptr %347, align 4
+  %348 = add nsw i64 %165, 1
+  %349 = and i64 %174, -4294967296
+  %350 = or i64 %349, %348
+  %351 = inttoptr i64 %304 to ptr
+  store i64 %350, ptr %351, align 8
+  %352 = icmp eq i64 %170, 0
+  br i1 %352, label %355, label %353
 353:
-  %354 = urem i64 %4, 60
-  %355 = icmp ne i64 %354, 0
-  %356 = udiv i64 %4, 60
-  %357 = zext i1 %355 to i64
-  %358 = add nuw nsw i64 %356, %357
-  %359 = icmp eq i64 %358, 0
-  br i1 %359, label %1042, label %360
-360:
-  %361 = icmp sgt i64 %80, 3
-  %362 = and i64 %80, 2
-  %363 = icmp eq i64 %362, 0
-  %364 = and i64 %80, 1
-  %365 = icmp eq i64 %364, 0
-  %366 = getelementptr i8, ptr %1, i64 112
-  %367 = getelementptr i8, ptr %1, i64 120
-  %368 = and i64 %77, 2
-  %369 = icmp eq i64 %368, 0
-  %370 = and i64 %77, 1
+  %354 = phi i64 [ %348, %340 ], [ %359, %358 ]
+  br label %164
+355:
+  %356 = phi i64 [ %96, %95 ], [ %96, %104 ], [ %359, %358 ], [ %348, %340 ]
+  %357 = icmp sgt i64 %97, 1
+  br i1 %357, label %95, label %1071
+358:
+  %359 = phi i64 [ %165, %295 ], [ %88, %306 ], [ %165, %280 ]
+  %360 = icmp eq i64 %170, 0
+  br i1 %360, label %355, label %353
+361:
+  %362 = urem i64 %4, 60
+  %363 = icmp ne i64 %362, 0
+  %364 = udiv i64 %4, 60
+  %365 = zext i1 %363 to i64
+  %366 = add nuw nsw i64 %364, %365
+  %367 = icmp eq i64 %366, 0
+  br i1 %367, label %1071, label %368
+368:
+  %369 = icmp sgt i64 %80, 3
+  %370 = and i64 %80, 2
   %371 = icmp eq i64 %370, 0
-  %372 = getelementptr i8, ptr %1, i64 152
+  %372 = and i64 %80, 1
+  %373 = icmp eq i64 %372, 0
+  %374 = shl nsw i64 %80, 3
+  %375 = add i64 %374, -32
+  %376 = icmp eq i64 %80, 4
+  %377 = getelementptr i8, ptr %1, i64 112
+  %378 = getelementptr i8, ptr %1, i64 120
+  %379 = and i64 %77, 2
+  %380 = icmp eq i64 %379, 0
+  %381 = and i64 %77, 1
+  %382 = icmp eq i64 %381, 0
+  %383 = getelementptr i8, ptr %1, i64 152
   br label %95
-373:
-  %374 = phi i64 [ %160, %153 ], [ 0, %95 ]
-  %375 = phi i64 [ %377, %153 ], [ %102, %95 ]
-  %376 = phi i64 [ %378, %153 ], [ %98, %95 ]
-  %377 = add nsw i64 %375, -1
-  %378 = add i64 %376, 1
-  %379 = shl i64 %376, 3
-  %380 = add i64 %379, %91
-  %381 = inttoptr i64 %380 to ptr
-  %382 = load i64, ptr %381, align 8
-  %383 = icmp eq i64 %382, %85
-  %384 = mul nsw i64 %376, %89
-  %385 = add nsw i64 %384, %2
-  br i1 %361, label %106, label %123
-386:
-  %387 = load i64, ptr %8, align 8
-  %388 = load i64, ptr %6, align 8
-  %389 = getelementptr i8, ptr %1, i64 144
-  %390 = load i64, ptr %389, align 8
-  %391 = load i64, ptr %12, align 8
-  %392 = load i64, ptr %16, align 8
-  %393 = load i64, ptr %18, align 8
-  %394 = getelementptr i8, ptr %1, i64 96
-  %395 = load i64, ptr %394, align 8
-  switch i64 %77, label %816 [
-    i64 1, label %396
-    i64 2, label %604
-  ]
-396:
-  br i1 %20, label %1042, label %561
+384:
+  %385 = phi i64 [ %162, %155 ], [ 0, %95 ]
+  %386 = phi i64 [ %388, %155 ], [ %102, %95 ]
+  %387 = phi i64 [ %389, %155 ], [ %98, %95 ]
+  %388 = add nsw i64 %386, -1
+  %389 = add i64 %387, 1
+  %390 = shl i64 %387, 3
+  %391 = add i64 %390, %91
+  %392 = inttoptr i64 %391 to ptr
+  %393 = load i64, ptr %392, align 8
+  %394 = icmp eq i64 %393, %85
+  %395 = mul nsw i64 %387, %89
+  %396 = add nsw i64 %395, %2
+  br i1 %369, label %106, label %133
 397:
-  %398 = icmp eq i64 %602, 0
-  br i1 %398, label %555, label %399
-399:
-  %400 = phi i64 [ %554, %553 ], [ %573, %397 ]
-  %401 = phi i64 [ %405, %553 ], [ %602, %397 ]
-  %402 = tail call i64 @llvm.cttz.i64(i64 %401, i1 true)
-  %403 = add nsw i64 %402, %575
-  %404 = add nsw i64 %401, -1
-  %405 = and i64 %404, %401
-  %406 = shl i64 %403, 3
-  %407 = add i64 %406, %391
-  %408 = inttoptr i64 %407 to ptr
-  %409 = load i64, ptr %408, align 8
-  %410 = add nsw i64 %406, %2
-  %411 = add i64 %406, %393
-  %412 = inttoptr i64 %411 to ptr
-  %413 = load i64, ptr %412, align 8
-  %414 = inttoptr i64 %413 to ptr
-  %415 = load i64, ptr %414, align 8
-  %416 = icmp eq i64 %415, 0
-  br i1 %416, label %531, label %417
+  %398 = load i64, ptr %8, align 8
+  %399 = load i64, ptr %6, align 8
+  %400 = getelementptr i8, ptr %1, i64 144
+  %401 = load i64, ptr %400, align 8
+  %402 = load i64, ptr %12, align 8
+  %403 = load i64, ptr %16, align 8
+  %404 = load i64, ptr %18, align 8
+  %405 = getelementptr i8, ptr %1, i64 96
+  %406 = load i64, ptr %405, align 8
+  switch i64 %77, label %839 [
+    i64 1, label %407
+    i64 2, label %621
+  ]
+407:
+  br i1 %20, label %1071, label %587
+408:
+  %409 = phi i64 [ %399, %594 ], [ %582, %581 ]
+  %410 = phi i64 [ %592, %594 ], [ %412, %581 ]
+  %411 = phi i64 [ 0, %594 ], [ %413, %581 ]
+  %412 = add nsw i64 %410, -1
+  %413 = add i64 %411, 60
+  %414 = tail call i64 @llvm.smin.i64(i64 %413, i64 %4)
+  %415 = sub i64 %414, %411
+  %416 = icmp slt i64 %415, 1
+  br i1 %416, label %581, label %598
 417:
-  %418 = load i64, ptr %10, align 8
-  %419 = load i64, ptr %1, align 8
-  %420 = shl nsw i64 %419, 3
-  %421 = load i64, ptr %569, align 8
-  %422 = shl i64 64, %421
-  %423 = add nsw i64 %422, -1
-  %424 = sub nsw i64 64, %421
-  %425 = lshr i64 %409, %424
-  %426 = shl nsw i64 %425, 6
-  %427 = lshr i64 %409, 32
-  %428 = trunc nuw i64 %427 to i32
-  %429 = insertelement <8 x i32> poison, i32 %428, i64 0
-  %430 = shufflevector <8 x i32> %429, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %431
-431:
-  %432 = phi i64 [ 0, %417 ], [ %522, %519 ]
-  %433 = phi i64 [ %426, %417 ], [ %521, %519 ]
-  %434 = add nsw i64 %433, %418
-  %435 = inttoptr i64 %434 to ptr
-  %436 = load <16 x i32>, ptr %435, align 64
-  %437 = shufflevector <16 x i32> %436, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %438 = icmp eq <8 x i32> %437, %430
-  %439 = bitcast <8 x i1> %438 to i8
-  %440 = icmp eq i8 %439, 0
-  br i1 %440, label %515, label %441
-441:
-  %442 = zext i8 %439 to i64
-  %443 = load i64, ptr %8, align 8
-  %444 = load i64, ptr %79, align 8
-  %445 = icmp sgt i64 %444, 3
-  %446 = and i64 %444, 2
-  %447 = icmp eq i64 %446, 0
-  %448 = and i64 %444, 1
-  %449 = icmp eq i64 %448, 0
-  br label %450
-450:
-  %451 = phi i64 [ %513, %511 ], [ %442, %441 ]
-  %452 = tail call i64 @llvm.cttz.i64(i64 %451, i1 false)
-  %453 = shl nuw nsw i64 %452, 3
-  %454 = add i64 %453, %434
-  %455 = inttoptr i64 %454 to ptr
-  %456 = load i64, ptr %455, align 8
-  %457 = and i64 %456, 4294967295
-  %458 = add nsw i64 %457, -1
-  %459 = mul nsw i64 %420, %458
-  %460 = add nsw i64 %459, %443
-  br i1 %445, label %461, label %478
-461:
-  %462 = phi i64 [ %475, %461 ], [ 0, %450 ]
-  %463 = phi i64 [ %474, %461 ], [ 0, %450 ]
-  %464 = shl nsw i64 %462, 3
-  %465 = add nsw i64 %464, %460
-  %466 = add nsw i64 %464, %410
-  %467 = inttoptr i64 %465 to ptr
-  %468 = load <4 x i64>, ptr %467, align 8
-  %469 = inttoptr i64 %466 to ptr
-  %470 = load <4 x i64>, ptr %469, align 8
-  %471 = icmp ne <4 x i64> %468, %470
-  %472 = bitcast <4 x i1> %471 to i4
-  %473 = zext i4 %472 to i64
-  %474 = or i64 %463, %473
-  %475 = add nuw nsw i64 %462, 4
-  %476 = add nuw nsw i64 %462, 8
-  %477 = icmp sgt i64 %476, %444
-  br i1 %477, label %478, label %461
-478:
-  %479 = phi i64 [ 0, %450 ], [ %475, %461 ]
-  %480 = phi i64 [ 0, %450 ], [ %474, %461 ]
-  br i1 %447, label %494, label %481
-481:
-  %482 = shl nsw i64 %479, 3
-  %483 = add nsw i64 %482, %460
-  %484 = add nsw i64 %482, %410
-  %485 = inttoptr i64 %483 to ptr
-  %486 = load <2 x i64>, ptr %485, align 8
-  %487 = inttoptr i64 %484 to ptr
-  %488 = load <2 x i64>, ptr %487, align 8
-  %489 = icmp ne <2 x i64> %486, %488
-  %490 = bitcast <2 x i1> %489 to i2
-  %491 = zext i2 %490 to i64
-  %492 = or i64 %480, %491
-  %493 = add nsw i64 %479, 2
-  br label %494
-494:
-  %495 = phi i64 [ %493, %481 ], [ %479, %478 ]
-  %496 = phi i64 [ %492, %481 ], [ %480, %478 ]
-  br i1 %449, label %508, label %497
-497:
-  %498 = shl i64 %495, 3
-  %499 = add i64 %498, %460
-  %500 = inttoptr i64 %499 to ptr
-  %501 = load i64, ptr %500, align 8
-  %502 = add i64 %498, %410
-  %503 = inttoptr i64 %502 to ptr
-  %504 = load i64, ptr %503, align 8
-  %505 = icmp ne i64 %501, %504
-  %506 = zext i1 %505 to i64
-  %507 = or i64 %496, %506
-  br label %508
-508:
-  %509 = phi i64 [ %507, %497 ], [ %496, %494 ]
-  %510 = icmp eq i64 %509, 0
-  br i1 %510, label %558, label %511
-511:
-  %512 = add nsw i64 %451, -1
-  %513 = and i64 %512, %451
-  %514 = icmp eq i64 %513, 0
-  br i1 %514, label %515, label %450
-515:
-  %516 = icmp eq <8 x i32> %437, zeroinitializer
-  %517 = bitcast <8 x i1> %516 to i8
-  %518 = icmp eq i8 %517, 0
-  br i1 %518, label %519, label %523
-519:
-  %520 = add nsw i64 %433, 64
-  %521 = and i64 %520, %423
-  %522 = add nuw nsw i64 %432, 1
-  br label %431
-523:
-  %524 = load i64, ptr %570, align 8
-  %525 = tail call i64 @llvm.smax.i64(i64 %432, i64 %524)
-  store i64 %525, ptr %570, align 8
-  %526 = tail call i8 @llvm.cttz.i8(i8 %517, i1 true)
-  %527 = shl nuw nsw i8 %526, 3
-  %528 = zext nneg i8 %527 to i64
-  %529 = add nsw i64 %434, %528
-  %530 = icmp eq i64 %529, 0
-  br i1 %530, label %558, label %531
-531:
-  %532 = phi i64 [ %529, %523 ], [ %413, %399 ]
-  %533 = icmp eq i64 %400, %390
-  br i1 %533, label %534, label %535
+  %418 = icmp eq i64 %619, 0
+  br i1 %418, label %581, label %419
+419:
+  %420 = phi i64 [ %580, %579 ], [ %409, %417 ]
+  %421 = phi i64 [ %425, %579 ], [ %619, %417 ]
+  %422 = tail call i64 @llvm.cttz.i64(i64 %421, i1 true)
+  %423 = add nsw i64 %422, %411
+  %424 = add nsw i64 %421, -1
+  %425 = and i64 %424, %421
+  %426 = shl i64 %423, 3
+  %427 = add i64 %426, %402
+  %428 = inttoptr i64 %427 to ptr
+  %429 = load i64, ptr %428, align 8
+  %430 = add nsw i64 %426, %2
+  %431 = add i64 %426, %404
+  %432 = inttoptr i64 %431 to ptr
+  %433 = load i64, ptr %432, align 8
+  %434 = inttoptr i64 %433 to ptr
+  %435 = load i64, ptr %434, align 8
+  %436 = icmp eq i64 %435, 0
+  br i1 %436, label %557, label %437
+437:
+  %438 = load i64, ptr %10, align 8
+  %439 = load i64, ptr %1, align 8
+  %440 = shl nsw i64 %439, 3
+  %441 = load i64, ptr %595, align 8
+  %442 = shl i64 64, %441
+  %443 = add nsw i64 %442, -1
+  %444 = sub nsw i64 64, %441
+  %445 = lshr i64 %429, %444
+  %446 = shl nsw i64 %445, 6
+  %447 = lshr i64 %429, 32
+  %448 = trunc nuw i64 %447 to i32
+  %449 = insertelement <8 x i32> poison, i32 %448, i64 0
+  %450 = shufflevector <8 x i32> %449, <8 x i32> poison, <8 x i32> zeroinitializer
+  %451 = inttoptr i64 %430 to ptr
+  %452 = add i64 %430, -32
+  br label %453
+453:
+  %454 = phi i64 [ 0, %437 ], [ %548, %545 ]
+  %455 = phi i64 [ %446, %437 ], [ %547, %545 ]
+  %456 = add nsw i64 %455, %438
+  %457 = inttoptr i64 %456 to ptr
+  %458 = load <16 x i32>, ptr %457, align 64
+  %459 = shufflevector <16 x i32> %458, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %460 = icmp eq <8 x i32> %459, %450
+  %461 = bitcast <8 x i1> %460 to i8
+  %462 = icmp eq i8 %461, 0
+  br i1 %462, label %541, label %463
+463:
+  %464 = zext i8 %461 to i64
+  %465 = load i64, ptr %8, align 8
+  %466 = load i64, ptr %79, align 8
+  %467 = icmp sgt i64 %466, 3
+  %468 = and i64 %466, 2
+  %469 = icmp eq i64 %468, 0
+  %470 = and i64 %466, 1
+  %471 = icmp eq i64 %470, 0
+  %472 = shl nsw i64 %466, 3
+  %473 = add i64 %472, -32
+  %474 = add i64 %452, %472
+  %475 = inttoptr i64 %474 to ptr
+  %476 = icmp eq i64 %466, 4
+  br label %477
+477:
+  %478 = phi i64 [ %539, %537 ], [ %464, %463 ]
+  %479 = tail call i64 @llvm.cttz.i64(i64 %478, i1 false)
+  %480 = shl nuw nsw i64 %479, 3
+  %481 = add i64 %480, %456
+  %482 = inttoptr i64 %481 to ptr
+  %483 = load i64, ptr %482, align 8
+  %484 = and i64 %483, 4294967295
+  %485 = add nsw i64 %484, -1
+  %486 = mul nsw i64 %440, %485
+  %487 = add nsw i64 %486, %465
+  br i1 %467, label %488, label %513
+488:
+  %489 = add i64 %473, %487
+  %490 = inttoptr i64 %489 to ptr
+  %491 = load <4 x i64>, ptr %490, align 8
+  %492 = load <4 x i64>, ptr %475, align 8
+  %493 = icmp ne <4 x i64> %491, %492
+  %494 = bitcast <4 x i1> %493 to i4
+  %495 = zext i4 %494 to i64
+  br i1 %476, label %534, label %496
+496:
+  %497 = phi i64 [ %510, %496 ], [ 0, %488 ]
+  %498 = phi i64 [ %509, %496 ], [ %495, %488 ]
+  %499 = shl nsw i64 %497, 3
+  %500 = add nsw i64 %499, %487
+  %501 = add nsw i64 %499, %430
+  %502 = inttoptr i64 %500 to ptr
+  %503 = load <4 x i64>, ptr %502, align 8
+  %504 = inttoptr i64 %501 to ptr
+  %505 = load <4 x i64>, ptr %504, align 8
+  %506 = icmp ne <4 x i64> %503, %505
+  %507 = bitcast <4 x i1> %506 to i4
+  %508 = zext i4 %507 to i64
+  %509 = or i64 %498, %508
+  %510 = add nuw nsw i64 %497, 4
+  %511 = add nuw nsw i64 %497, 8
+  %512 = icmp slt i64 %511, %466
+  br i1 %512, label %496, label %534
+513:
+  br i1 %469, label %521, label %514
+514:
+  %515 = inttoptr i64 %487 to ptr
+  %516 = load <2 x i64>, ptr %515, align 8
+  %517 = load <2 x i64>, ptr %451, align 8
+  %518 = icmp ne <2 x i64> %516, %517
+  %519 = bitcast <2 x i1> %518 to i2
+  %520 = zext i2 %519 to i64
+  br label %521
+521:
+  %522 = phi i64 [ 16, %514 ], [ 0, %513 ]
+  %523 = phi i64 [ %520, %514 ], [ 0, %513 ]
+  br i1 %471, label %534, label %524
+524:
+  %525 = add i64 %522, %487
+  %526 = inttoptr i64 %525 to ptr
+  %527 = load i64, ptr %526, align 8
+  %528 = add i64 %522, %430
+  %529 = inttoptr i64 %528 to ptr
+  %530 = load i64, ptr %529, align 8
+  %531 = icmp ne i64 %527, %530
+  %532 = zext i1 %531 to i64
+  %533 = or i64 %523, %532
+  br label %534
 534:
-  store i64 1, ptr %571, align 8
-  br label %558
-535:
-  %536 = shl nsw i64 %400, 3
-  %537 = add nsw i64 %536, %387
-  %538 = inttoptr i64 %410 to ptr
-  %539 = load i64, ptr %538, align 8
-  %540 = inttoptr i64 %537 to ptr
-  store i64 %539, ptr %540, align 8
-  %541 = shl i64 %403, 2
-  %542 = add i64 %541, %3
-  %543 = inttoptr i64 %542 to ptr
-  %544 = load i32, ptr %543, align 4
-  %545 = shl i64 %400, 2
-  %546 = add i64 %545, %395
-  %547 = inttoptr i64 %546 to ptr
-  store i32 %544, ptr %547, align 4
-  %548 = add nsw i64 %400, 1
-  %549 = and i64 %409, -4294967296
-  %550 = or i64 %549, %548
-  %551 = inttoptr i64 %532 to ptr
-  store i64 %550, ptr %551, align 8
-  %552 = icmp eq i64 %405, 0
-  br i1 %552, label %555, label %553
-553:
-  %554 = phi i64 [ %548, %535 ], [ %559, %558 ]
-  br label %399
-555:
-  %556 = phi i64 [ %573, %572 ], [ %573, %397 ], [ %559, %558 ], [ %548, %535 ]
-  %557 = icmp sgt i64 %574, 1
-  br i1 %557, label %572, label %1042
-558:
-  %559 = phi i64 [ %400, %523 ], [ %390, %534 ], [ %400, %508 ]
-  %560 = icmp eq i64 %405, 0
-  br i1 %560, label %555, label %553
+  %535 = phi i64 [ %495, %488 ], [ %523, %521 ], [ %533, %524 ], [ %509, %496 ]
+  %536 = icmp eq i64 %535, 0
+  br i1 %536, label %584, label %537
+537:
+  %538 = add nsw i64 %478, -1
+  %539 = and i64 %538, %478
+  %540 = icmp eq i64 %539, 0
+  br i1 %540, label %541, label %477
+541:
+  %542 = icmp eq <8 x i32> %459, zeroinitializer
+  %543 = bitcast <8 x i1> %542 to i8
+  %544 = icmp eq i8 %543, 0
+  br i1 %544, label %545, label %549
+545:
+  %546 = add nsw i64 %455, 64
+  %547 = and i64 %546, %443
+  %548 = add nuw nsw i64 %454, 1
+  br label %453
+549:
+  %550 = load i64, ptr %596, align 8
+  %551 = tail call i64 @llvm.smax.i64(i64 %454, i64 %550)
+  store i64 %551, ptr %596, align 8
+  %552 = tail call i8 @llvm.cttz.i8(i8 %543, i1 true)
+  %553 = shl nuw nsw i8 %552, 3
+  %554 = zext nneg i8 %553 to i64
+  %555 = add nsw i64 %456, %554
+  %556 = icmp eq i64 %555, 0
+  br i1 %556, label %584, label %557
+557:
+  %558 = phi i64 [ %555, %549 ], [ %433, %419 ]
+  %559 = icmp eq i64 %420, %401
+  br i1 %559, label %560, label %561
+560:
+  store i64 1, ptr %597, align 8
+  br label %584
 561:
-  %562 = urem i64 %4, 60
-  %563 = icmp ne i64 %562, 0
-  %564 = udiv i64 %4, 60
-  %565 = zext i1 %563 to i64
-  %566 = add nuw nsw i64 %564, %565
-  %567 = icmp eq i64 %566, 0
-  br i1 %567, label %1042, label %568
-568:
-  %569 = getelementptr i8, ptr %1, i64 112
-  %570 = getelementptr i8, ptr %1, i64 120
-  %571 = getelementptr i8, ptr %1, i64 152
-  br label %572
-572:
-  %573 = phi i64 [ %388, %568 ], [ %556, %555 ]
-  %574 = phi i64 [ %566, %568 ], [ %576, %555 ]
-  %575 = phi i64 [ 0, %568 ], [ %577, %555 ]
-  %576 = add nsw i64 %574, -1
-  %577 = add i64 %575, 60
-  %578 = tail call i64 @llvm.smin.i64(i64 %577, i64 %4)
-  %579 = sub i64 %578, %575
-  %580 = icmp slt i64 %579, 1
-  br i1 %580, label %555, label %581
+  %562 = shl nsw i64 %420, 3
+  %563 = add nsw i64 %562, %398
+  %564 = inttoptr i64 %430 to ptr
+  %565 = load i64, ptr %564, align 8
+  %566 = inttoptr i64 %563 to ptr
+  store i64 %565, ptr %566, align 8
+  %567 = shl i64 %423, 2
+  %568 = add i64 %567, %3
+  %569 = inttoptr i64 %568 to ptr
+  %570 = load i32, ptr %569, align 4
+  %571 = shl i64 %420, 2
+  %572 = add i64 %571, %406
+  %573 = inttoptr i64 %572 to ptr
+  store i32 %570, ptr %573, align 4
+  %574 = add nsw i64 %420, 1
+  %575 = and i64 %429, -4294967296
+  %576 = or i64 %575, %574
+  %577 = inttoptr i64 %558 to ptr
+  store i64 %576, ptr %577, align 8
+  %578 = icmp eq i64 %425, 0
+  br i1 %578, label %581, label %579
+579:
+  %580 = phi i64 [ %574, %561 ], [ %585, %584 ]
+  br label %419
 581:
-  %582 = phi i64 [ %602, %581 ], [ 0, %572 ]
-  %583 = phi i64 [ %585, %581 ], [ %579, %572 ]
-  %584 = phi i64 [ %586, %581 ], [ %575, %572 ]
-  %585 = add nsw i64 %583, -1
-  %586 = add i64 %584, 1
-  %587 = shl i64 %584, 3
-  %588 = add i64 %587, %392
-  %589 = inttoptr i64 %588 to ptr
-  %590 = load i64, ptr %589, align 8
-  %591 = icmp eq i64 %590, %387
-  %592 = add nsw i64 %587, %2
-  %593 = inttoptr i64 %590 to ptr
-  %594 = load i64, ptr %593, align 8
-  %595 = inttoptr i64 %592 to ptr
-  %596 = load i64, ptr %595, align 8
-  %597 = icmp ne i64 %594, %596
-  %598 = or i1 %591, %597
-  %599 = zext i1 %598 to i64
-  %600 = sub nsw i64 %584, %575
-  %601 = shl nuw i64 %599, %600
-  %602 = or i64 %601, %582
-  %603 = icmp samesign ugt i64 %583, 1
-  br i1 %603, label %581, label %397
-604:
-  br i1 %20, label %1042, label %770
-605:
-  %606 = icmp eq i64 %814, 0
-  br i1 %606, label %764, label %607
-607:
-  %608 = phi i64 [ %763, %762 ], [ %782, %605 ]
-  %609 = phi i64 [ %613, %762 ], [ %814, %605 ]
-  %610 = tail call i64 @llvm.cttz.i64(i64 %609, i1 true)
-  %611 = add nsw i64 %610, %784
-  %612 = add nsw i64 %609, -1
-  %613 = and i64 %612, %609
-  %614 = shl i64 %611, 3
-  %615 = add i64 %614, %391
-  %616 = inttoptr i64 %615 to ptr
-  %617 = load i64, ptr %616, align 8
-  %618 = shl nsw i64 %611, 4
-  %619 = add nsw i64 %618, %2
-  %620 = add i64 %614, %393
-  %621 = inttoptr i64 %620 to ptr
-  %622 = load i64, ptr %621, align 8
-  %623 = inttoptr i64 %622 to ptr
-  %624 = load i64, ptr %623, align 8
-  %625 = icmp eq i64 %624, 0
-  br i1 %625, label %740, label %626
-626:
-  %627 = load i64, ptr %10, align 8
-  %628 = load i64, ptr %1, align 8
-  %629 = shl nsw i64 %628, 3
-  %630 = load i64, ptr %778, align 8
-  %631 = shl i64 64, %630
-  %632 = add nsw i64 %631, -1
-  %633 = sub nsw i64 64, %630
-  %634 = lshr i64 %617, %633
-  %635 = shl nsw i64 %634, 6
-  %636 = lshr i64 %617, 32
-  %637 = trunc nuw i64 %636 to i32
-  %638 = insertelement <8 x i32> poison, i32 %637, i64 0
-  %639 = shufflevector <8 x i32> %638, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %640
-640:
-  %641 = phi i64 [ 0, %626 ], [ %731, %728 ]
-  %642 = phi i64 [ %635, %626 ], [ %730, %728 ]
-  %643 = add nsw i64 %642, %627
-  %644 = inttoptr i64 %643 to ptr
-  %645 = load <16 x i32>, ptr %644, align 64
-  %646 = shufflevector <16 x i32> %645, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %647 = icmp eq <8 x i32> %646, %639
-  %648 = bitcast <8 x i1> %647 to i8
-  %649 = icmp eq i8 %648, 0
-  br i1 %649, label %724, label %650
-650:
-  %651 = zext i8 %648 to i64
-  %652 = load i64, ptr %8, align 8
-  %653 = load i64, ptr %79, align 8
-  %654 = icmp sgt i64 %653, 3
-  %655 = and i64 %653, 2
-  %656 = icmp eq i64 %655, 0
-  %657 = and i64 %653, 1
-  %658 = icmp eq i64 %657, 0
-  br label %659
-659:
-  %660 = phi i64 [ %722, %720 ], [ %651, %650 ]
-  %661 = tail call i64 @llvm.cttz.i64(i64 %660, i1 false)
-  %662 = shl nuw nsw i64 %661, 3
-  %663 = add i64 %662, %643
-  %664 = inttoptr i64 %663 to ptr
-  %665 = load i64, ptr %664, align 8
-  %666 = and i64 %665, 4294967295
-  %667 = add nsw i64 %666, -1
-  %668 = mul nsw i64 %629, %667
-  %669 = add nsw i64 %668, %652
-  br i1 %654, label %670, label %687
-670:
-  %671 = phi i64 [ %684, %670 ], [ 0, %659 ]
-  %672 = phi i64 [ %683, %670 ], [ 0, %659 ]
-  %673 = shl nsw i64 %671, 3
-  %674 = add nsw i64 %673, %669
-  %675 = add nsw i64 %673, %619
-  %676 = inttoptr i64 %674 to ptr
-  %677 = load <4 x i64>, ptr %676, align 8
-  %678 = inttoptr i64 %675 to ptr
-  %679 = load <4 x i64>, ptr %678, align 8
-  %680 = icmp ne <4 x i64> %677, %679
-  %681 = bitcast <4 x i1> %680 to i4
-  %682 = zext i4 %681 to i64
-  %683 = or i64 %672, %682
-  %684 = add nuw nsw i64 %671, 4
-  %685 = add nuw nsw i64 %671, 8
-  %686 = icmp sgt i64 %685, %653
-  br i1 %686, label %687, label %670
-687:
-  %688 = phi i64 [ 0, %659 ], [ %684, %670 ]
-  %689 = phi i64 [ 0, %659 ], [ %683, %670 ]
-  br i1 %656, label %703, label %690
-690:
-  %691 = shl nsw i64 %688, 3
-  %692 = add nsw i64 %691, %669
-  %693 = add nsw i64 %691, %619
-  %694 = inttoptr i64 %692 to ptr
-  %695 = load <2 x i64>, ptr %694, align 8
-  %696 = inttoptr i64 %693 to ptr
-  %697 = load <2 x i64>, ptr %696, align 8
-  %698 = icmp ne <2 x i64> %695, %697
-  %699 = bitcast <2 x i1> %698 to i2
-  %700 = zext i2 %699 to i64
-  %701 = or i64 %689, %700
-  %702 = add nsw i64 %688, 2
-  br label %703
+  %582 = phi i64 [ %409, %408 ], [ %409, %417 ], [ %585, %584 ], [ %574, %561 ]
+  %583 = icmp sgt i64 %410, 1
+  br i1 %583, label %408, label %1071
+584:
+  %585 = phi i64 [ %420, %549 ], [ %401, %560 ], [ %420, %534 ]
+  %586 = icmp eq i64 %425, 0
+  br i1 %586, label %581, label %579
+587:
+  %588 = urem i64 %4, 60
+  %589 = icmp ne i64 %588, 0
+  %590 = udiv i64 %4, 60
+  %591 = zext i1 %589 to i64
+  %592 = add nuw nsw i64 %590, %591
+  %593 = icmp eq i64 %592, 0
+  br i1 %593, label %1071, label %594
+594:
+  %595 = getelementptr i8, ptr %1, i64 112
+  %596 = getelementptr i8, ptr %1, i64 120
+  %597 = getelementptr i8, ptr %1, i64 152
+  br label %408
+598:
+  %599 = phi i64 [ %619, %598 ], [ 0, %408 ]
+  %600 = phi i64 [ %602, %598 ], [ %415, %408 ]
+  %601 = phi i64 [ %603, %598 ], [ %411, %408 ]
+  %602 = add nsw i64 %600, -1
+  %603 = add i64 %601, 1
+  %604 = shl i64 %601, 3
+  %605 = add i64 %604, %403
+  %606 = inttoptr i64 %605 to ptr
+  %607 = load i64, ptr %606, align 8
+  %608 = icmp eq i64 %607, %398
+  %609 = add nsw i64 %604, %2
+  %610 = inttoptr i64 %607 to ptr
+  %611 = load i64, ptr %610, align 8
+  %612 = inttoptr i64 %609 to ptr
+  %613 = load i64, ptr %612, align 8
+  %614 = icmp ne i64 %611, %613
+  %615 = or i1 %608, %614
+  %616 = zext i1 %615 to i64
+  %617 = sub nsw i64 %601, %411
+  %618 = shl nuw i64 %616, %617
+  %619 = or i64 %618, %599
+  %620 = icmp samesign ugt i64 %600, 1
+  br i1 %620, label %598, label %417
+621:
+  br i1 %20, label %1071, label %802
+622:
+  %623 = phi i64 [ %399, %809 ], [ %797, %796 ]
+  %624 = phi i64 [ %807, %809 ], [ %626, %796 ]
+  %625 = phi i64 [ 0, %809 ], [ %627, %796 ]
+  %626 = add nsw i64 %624, -1
+  %627 = add i64 %625, 60
+  %628 = tail call i64 @llvm.smin.i64(i64 %627, i64 %4)
+  %629 = sub i64 %628, %625
+  %630 = icmp slt i64 %629, 1
+  br i1 %630, label %796, label %813
+631:
+  %632 = icmp eq i64 %837, 0
+  br i1 %632, label %796, label %633
+633:
+  %634 = phi i64 [ %795, %794 ], [ %623, %631 ]
+  %635 = phi i64 [ %639, %794 ], [ %837, %631 ]
+  %636 = tail call i64 @llvm.cttz.i64(i64 %635, i1 true)
+  %637 = add nsw i64 %636, %625
+  %638 = add nsw i64 %635, -1
+  %639 = and i64 %638, %635
+  %640 = shl i64 %637, 3
+  %641 = add i64 %640, %402
+  %642 = inttoptr i64 %641 to ptr
+  %643 = load i64, ptr %642, align 8
+  %644 = shl nsw i64 %637, 4
+  %645 = add nsw i64 %644, %2
+  %646 = add i64 %640, %404
+  %647 = inttoptr i64 %646 to ptr
+  %648 = load i64, ptr %647, align 8
+  %649 = inttoptr i64 %648 to ptr
+  %650 = load i64, ptr %649, align 8
+  %651 = icmp eq i64 %650, 0
+  br i1 %651, label %772, label %652
+652:
+  %653 = load i64, ptr %10, align 8
+  %654 = load i64, ptr %1, align 8
+  %655 = shl nsw i64 %654, 3
+  %656 = load i64, ptr %810, align 8
+  %657 = shl i64 64, %656
+  %658 = add nsw i64 %657, -1
+  %659 = sub nsw i64 64, %656
+  %660 = lshr i64 %643, %659
+  %661 = shl nsw i64 %660, 6
+  %662 = lshr i64 %643, 32
+  %663 = trunc nuw i64 %662 to i32
+  %664 = insertelement <8 x i32> poison, i32 %663, i64 0
+  %665 = shufflevector <8 x i32> %664, <8 x i32> poison, <8 x i32> zeroinitializer
+  %666 = inttoptr i64 %645 to ptr
+  %667 = add i64 %645, -32
+  br label %668
+668:
+  %669 = phi i64 [ 0, %652 ], [ %763, %760 ]
+  %670 = phi i64 [ %661, %652 ], [ %762, %760 ]
+  %671 = add nsw i64 %670, %653
+  %672 = inttoptr i64 %671 to ptr
+  %673 = load <16 x i32>, ptr %672, align 64
+  %674 = shufflevector <16 x i32> %673, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %675 = icmp eq <8 x i32> %674, %665
+  %676 = bitcast <8 x i1> %675 to i8
+  %677 = icmp eq i8 %676, 0
+  br i1 %677, label %756, label %678
+678:
+  %679 = zext i8 %676 to i64
+  %680 = load i64, ptr %8, align 8
+  %681 = load i64, ptr %79, align 8
+  %682 = icmp sgt i64 %681, 3
+  %683 = and i64 %681, 2
+  %684 = icmp eq i64 %683, 0
+  %685 = and i64 %681, 1
+  %686 = icmp eq i64 %685, 0
+  %687 = shl nsw i64 %681, 3
+  %688 = add i64 %687, -32
+  %689 = add i64 %667, %687
+  %690 = inttoptr i64 %689 to ptr
+  %691 = icmp eq i64 %681, 4
+  br label %692
+692:
+  %693 = phi i64 [ %754, %752 ], [ %679, %678 ]
+  %694 = tail call i64 @llvm.cttz.i64(i64 %693, i1 false)
+  %695 = shl nuw nsw i64 %694, 3
+  %696 = add i64 %695, %671
+  %697 = inttoptr i64 %696 to ptr
+  %698 = load i64, ptr %697, align 8
+  %699 = and i64 %698, 4294967295
+  %700 = add nsw i64 %699, -1
+  %701 = mul nsw i64 %655, %700
+  %702 = add nsw i64 %701, %680
+  br i1 %682, label %703, label %728
 703:
-  %704 = phi i64 [ %702, %690 ], [ %688, %687 ]
-  %705 = phi i64 [ %701, %690 ], [ %689, %687 ]
-  br i1 %658, label %717, label %706
-706:
-  %707 = shl i64 %704, 3
-  %708 = add i64 %707, %669
-  %709 = inttoptr i64 %708 to ptr
-  %710 = load i64, ptr %709, align 8
-  %711 = add i64 %707, %619
-  %712 = inttoptr i64 %711 to ptr
-  %713 = load i64, ptr %712, align 8
-  %714 = icmp ne i64 %710, %713
-  %715 = zext i1 %714 to i64
-  %716 = or i64 %705, %715
-  br label %717
-717:
-  %718 = phi i64 [ %716, %706 ], [ %705, %703 ]
-  %719 = icmp eq i64 %718, 0
-  br i1 %719, label %767, label %720
-720:
-  %721 = add nsw i64 %660, -1
-  %722 = and i64 %721, %660
-  %723 = icmp eq i64 %722, 0
-  br i1 %723, label %724, label %659
-724:
-  %725 = icmp eq <8 x i32> %646, zeroinitializer
-  %726 = bitcast <8 x i1> %725 to i8
-  %727 = icmp eq i8 %726, 0
-  br i1 %727, label %728, label %732
+  %704 = add i64 %688, %702
+  %705 = inttoptr i64 %704 to ptr
+  %706 = load <4 x i64>, ptr %705, align 8
+  %707 = load <4 x i64>, ptr %690, align 8
+  %708 = icmp ne <4 x i64> %706, %707
+  %709 = bitcast <4 x i1> %708 to i4
+  %710 = zext i4 %709 to i64
+  br i1 %691, label %749, label %711
+711:
+  %712 = phi i64 [ %725, %711 ], [ 0, %703 ]
+  %713 = phi i64 [ %724, %711 ], [ %710, %703 ]
+  %714 = shl nsw i64 %712, 3
+  %715 = add nsw i64 %714, %702
+  %716 = add nsw i64 %714, %645
+  %717 = inttoptr i64 %715 to ptr
+  %718 = load <4 x i64>, ptr %717, align 8
+  %719 = inttoptr i64 %716 to ptr
+  %720 = load <4 x i64>, ptr %719, align 8
+  %721 = icmp ne <4 x i64> %718, %720
+  %722 = bitcast <4 x i1> %721 to i4
+  %723 = zext i4 %722 to i64
+  %724 = or i64 %713, %723
+  %725 = add nuw nsw i64 %712, 4
+  %726 = add nuw nsw i64 %712, 8
+  %727 = icmp slt i64 %726, %681
+  br i1 %727, label %711, label %749
 728:
-  %729 = add nsw i64 %642, 64
-  %730 = and i64 %729, %632
-  %731 = add nuw nsw i64 %641, 1
-  br label %640
-732:
-  %733 = load i64, ptr %779, align 8
-  %734 = tail call i64 @llvm.smax.i64(i64 %641, i64 %733)
-  store i64 %734, ptr %779, align 8
-  %735 = tail call i8 @llvm.cttz.i8(i8 %726, i1 true)
-  %736 = shl nuw nsw i8 %735, 3
-  %737 = zext nneg i8 %736 to i64
-  %738 = add nsw i64 %643, %737
-  %739 = icmp eq i64 %738, 0
-  br i1 %739, label %767, label %740
-740:
-  %741 = phi i64 [ %738, %732 ], [ %622, %607 ]
-  %742 = icmp eq i64 %608, %390
-  br i1 %742, label %743, label %744
-743:
-  store i64 1, ptr %780, align 8
-  br label %767
-744:
-  %745 = shl nsw i64 %608, 4
-  %746 = add nsw i64 %745, %387
-  %747 = inttoptr i64 %746 to ptr
-  %748 = inttoptr i64 %619 to ptr
-  %749 = load <2 x i64>, ptr %748, align 8
-  store <2 x i64> %749, ptr %747, align 8
-  %750 = shl i64 %611, 2
-  %751 = add i64 %750, %3
-  %752 = inttoptr i64 %751 to ptr
-  %753 = load i32, ptr %752, align 4
-  %754 = shl i64 %608, 2
-  %755 = add i64 %754, %395
-  %756 = inttoptr i64 %755 to ptr
-  store i32 %753, ptr %756, align 4
-  %757 = add nsw i64 %608, 1
-  %758 = and i64 %617, -4294967296
-  %759 = or i64 %758, %757
-  %760 = inttoptr i64 %741 to ptr
-  store i64 %759, ptr %760, align 8
-  %761 = icmp eq i64 %613, 0
-  br i1 %761, label %764, label %762
-762:
-  %763 = phi i64 [ %757, %744 ], [ %768, %767 ]
-  br label %607
+  br i1 %684, label %736, label %729
+729:
+  %730 = inttoptr i64 %702 to ptr
+  %731 = load <2 x i64>, ptr %730, align 8
+  %732 = load <2 x i64>, ptr %666, align 8
+  %733 = icmp ne <2 x i64> %731, %732
+  %734 = bitcast <2 x i1> %733 to i2
+  %735 = zext i2 %734 to i64
+  br label %736
+736:
+  %737 = phi i64 [ 16, %729 ], [ 0, %728 ]
+  %738 = phi i64 [ %735, %729 ], [ 0, %728 ]
+  br i1 %686, label %749, label %739
+739:
+  %740 = add i64 %737, %702
+  %741 = inttoptr i64 %740 to ptr
+  %742 = load i64, ptr %741, align 8
+  %743 = add i64 %737, %645
+  %744 = inttoptr i64 %743 to ptr
+  %745 = load i64, ptr %744, align 8
+  %746 = icmp ne i64 %742, %745
+  %747 = zext i1 %746 to i64
+  %748 = or i64 %738, %747
+  br label %749
+749:
+  %750 = phi i64 [ %710, %703 ], [ %738, %736 ], [ %748, %739 ], [ %724, %711 ]
+  %751 = icmp eq i64 %750, 0
+  br i1 %751, label %799, label %752
+752:
+  %753 = add nsw i64 %693, -1
+  %754 = and i64 %753, %693
+  %755 = icmp eq i64 %754, 0
+  br i1 %755, label %756, label %692
+756:
+  %757 = icmp eq <8 x i32> %674, zeroinitializer
+  %758 = bitcast <8 x i1> %757 to i8
+  %759 = icmp eq i8 %758, 0
+  br i1 %759, label %760, label %764
+760:
+  %761 = add nsw i64 %670, 64
+  %762 = and i64 %761, %658
+  %763 = add nuw nsw i64 %669, 1
+  br label %668
 764:
-  %765 = phi i64 [ %782, %781 ], [ %782, %605 ], [ %768, %767 ], [ %757, %744 ]
-  %766 = icmp sgt i64 %783, 1
-  br i1 %766, label %781, label %1042
-767:
-  %768 = phi i64 [ %608, %732 ], [ %390, %743 ], [ %608, %717 ]
-  %769 = icmp eq i64 %613, 0
-  br i1 %769, label %764, label %762
-770:
-  %771 = urem i64 %4, 60
-  %772 = icmp ne i64 %771, 0
-  %773 = udiv i64 %4, 60
-  %774 = zext i1 %772 to i64
-  %775 = add nuw nsw i64 %773, %774
-  %776 = icmp eq i64 %775, 0
-  br i1 %776, label %1042, label %777
-777:
-  %778 = getelementptr i8, ptr %1, i64 112
-  %779 = getelementptr i8, ptr %1, i64 120
-  %780 = getelementptr i8, ptr %1, i64 152
-  br label %781
-781:
-  %782 = phi i64 [ %388, %777 ], [ %765, %764 ]
-  %783 = phi i64 [ %775, %777 ], [ %785, %764 ]
-  %784 = phi i64 [ 0, %777 ], [ %786, %764 ]
-  %785 = add nsw i64 %783, -1
-  %786 = add i64 %784, 60
-  %787 = tail call i64 @llvm.smin.i64(i64 %786, i64 %4)
-  %788 = sub i64 %787, %784
-  %789 = icmp slt i64 %788, 1
-  br i1 %789, label %764, label %790
-790:
-  %791 = phi i64 [ %814, %790 ], [ 0, %781 ]
-  %792 = phi i64 [ %794, %790 ], [ %788, %781 ]
-  %793 = phi i64 [ %795, %790 ], [ %784, %781 ]
-  %794 = add nsw i64 %792, -1
-  %795 = add i64 %793, 1
-  %796 = shl i64 %793, 3
-  %797 = add i64 %796, %392
-  %798 = inttoptr i64 %797 to ptr
-  %799 = load i64, ptr %798, align 8
-  %800 = icmp eq i64 %799, %387
-  %801 = shl nsw i64 %793, 4
-  %802 = add nsw i64 %801, %2
-  %803 = inttoptr i64 %799 to ptr
-  %804 = load <2 x i64>, ptr %803, align 8
-  %805 = inttoptr i64 %802 to ptr
-  %806 = load <2 x i64>, ptr %805, align 8
-  %807 = icmp ne <2 x i64> %804, %806
-  %808 = bitcast <2 x i1> %807 to i2
-  %809 = icmp ne i2 %808, 0
-  %810 = or i1 %800, %809
-  %811 = zext i1 %810 to i64
-  %812 = sub nsw i64 %793, %784
-  %813 = shl nuw i64 %811, %812
-  %814 = or i64 %813, %791
-  %815 = icmp samesign ugt i64 %792, 1
-  br i1 %815, label %790, label %605
-816:
-  br i1 %20, label %1042, label %987
-817:
-  %818 = icmp eq i64 %1040, 0
-  br i1 %818, label %981, label %819
-819:
-  %820 = phi i64 [ %980, %979 ], [ %999, %817 ]
-  %821 = phi i64 [ %825, %979 ], [ %1040, %817 ]
-  %822 = tail call i64 @llvm.cttz.i64(i64 %821, i1 true)
-  %823 = add nsw i64 %822, %1001
-  %824 = add nsw i64 %821, -1
-  %825 = and i64 %824, %821
-  %826 = shl i64 %823, 3
-  %827 = add i64 %826, %391
-  %828 = inttoptr i64 %827 to ptr
-  %829 = load i64, ptr %828, align 8
-  %830 = mul nsw i64 %823, 24
-  %831 = add nsw i64 %830, %2
-  %832 = add i64 %826, %393
-  %833 = inttoptr i64 %832 to ptr
-  %834 = load i64, ptr %833, align 8
-  %835 = inttoptr i64 %834 to ptr
-  %836 = load i64, ptr %835, align 8
-  %837 = icmp eq i64 %836, 0
-  br i1 %837, label %952, label %838
-838:
-  %839 = load i64, ptr %10, align 8
-  %840 = load i64, ptr %1, align 8
-  %841 = shl nsw i64 %840, 3
-  %842 = load i64, ptr %995, align 8
-  %843 = shl i64 64, %842
-  %844 = add nsw i64 %843, -1
-  %845 = sub nsw i64 64, %842
-  %846 = lshr i64 %829, %845
-  %847 = shl nsw i64 %846, 6
-  %848 = lshr i64 %829, 32
-  %849 = trunc nuw i64 %848 to i32
-  %850 = insertelement <8 x i32> poison, i32 %849, i64 0
-  %851 = shufflevector <8 x i32> %850, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %852
-852:
-  %853 = phi i64 [ %847, %838 ], [ %942, %940 ]
-  %854 = phi i64 [ 0, %838 ], [ %943, %940 ]
-  %855 = add nsw i64 %853, %839
-  %856 = inttoptr i64 %855 to ptr
-  %857 = load <16 x i32>, ptr %856, align 64
-  %858 = shufflevector <16 x i32> %857, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %859 = icmp eq <8 x i32> %858, %851
-  %860 = bitcast <8 x i1> %859 to i8
-  %861 = icmp eq i8 %860, 0
-  br i1 %861, label %936, label %862
-862:
-  %863 = zext i8 %860 to i64
-  %864 = load i64, ptr %8, align 8
-  %865 = load i64, ptr %79, align 8
-  %866 = icmp sgt i64 %865, 3
-  %867 = and i64 %865, 2
-  %868 = icmp eq i64 %867, 0
-  %869 = and i64 %865, 1
-  %870 = icmp eq i64 %869, 0
-  br label %871
-871:
-  %872 = phi i64 [ %934, %932 ], [ %863, %862 ]
-  %873 = tail call i64 @llvm.cttz.i64(i64 %872, i1 false)
-  %874 = shl nuw nsw i64 %873, 3
-  %875 = add i64 %874, %855
-  %876 = inttoptr i64 %875 to ptr
-  %877 = load i64, ptr %876, align 8
-  %878 = and i64 %877, 4294967295
-  %879 = add nsw i64 %878, -1
-  %880 = mul nsw i64 %841, %879
-  %881 = add nsw i64 %880, %864
-  br i1 %866, label %882, label %899
-882:
-  %883 = phi i64 [ %895, %882 ], [ 0, %871 ]
-  %884 = phi i64 [ %896, %882 ], [ 0, %871 ]
-  %885 = shl nsw i64 %884, 3
-  %886 = add nsw i64 %885, %881
-  %887 = add nsw i64 %885, %831
-  %888 = inttoptr i64 %886 to ptr
-  %889 = load <4 x i64>, ptr %888, align 8
-  %890 = inttoptr i64 %887 to ptr
-  %891 = load <4 x i64>, ptr %890, align 8
-  %892 = icmp ne <4 x i64> %889, %891
-  %893 = bitcast <4 x i1> %892 to i4
-  %894 = zext i4 %893 to i64
-  %895 = or i64 %883, %894
-  %896 = add nuw nsw i64 %884, 4
-  %897 = add nuw nsw i64 %884, 8
-  %898 = icmp sgt i64 %897, %865
-  br i1 %898, label %899, label %882
-899:
-  %900 = phi i64 [ 0, %871 ], [ %895, %882 ]
-  %901 = phi i64 [ 0, %871 ], [ %896, %882 ]
-  br i1 %868, label %915, label %902
-902:
-  %903 = shl nsw i64 %901, 3
-  %904 = add nsw i64 %903, %881
-  %905 = add nsw i64 %903, %831
-  %906 = inttoptr i64 %904 to ptr
-  %907 = load <2 x i64>, ptr %906, align 8
-  %908 = inttoptr i64 %905 to ptr
-  %909 = load <2 x i64>, ptr %908, align 8
-  %910 = icmp ne <2 x i64> %907, %909
-  %911 = bitcast <2 x i1> %910 to i2
-  %912 = zext i2 %911 to i64
-  %913 = or i64 %900, %912
-  %914 = add nsw i64 %901, 2
-  br label %915
-915:
-  %916 = phi i64 [ %913, %902 ], [ %900, %899 ]
-  %917 = phi i64 [ %914, %902 ], [ %901, %899 ]
-  br i1 %870, label %929, label %918
-918:
-  %919 = shl i64 %917, 3
-  %920 = add i64 %919, %881
-  %921 = inttoptr i64 %920 to ptr
-  %922 = load i64, ptr %921, align 8
-  %923 = add i64 %919, %831
-  %924 = inttoptr i64 %923 to ptr
-  %925 = load i64, ptr %924, align 8
-  %926 = icmp ne i64 %922, %925
-  %927 = zext i1 %926 to i64
-  %928 = or i64 %916, %927
-  br label %929
+  %765 = load i64, ptr %811, align 8
+  %766 = tail call i64 @llvm.smax.i64(i64 %669, i64 %765)
+  store i64 %766, ptr %811, align 8
+  %767 = tail call i8 @llvm.cttz.i8(i8 %758, i1 true)
+  %768 = shl nuw nsw i8 %767, 3
+  %769 = zext nneg i8 %768 to i64
+  %770 = add nsw i64 %671, %769
+  %771 = icmp eq i64 %770, 0
+  br i1 %771, label %799, label %772
+772:
+  %773 = phi i64 [ %770, %764 ], [ %648, %633 ]
+  %774 = icmp eq i64 %634, %401
+  br i1 %774, label %775, label %776
+775:
+  store i64 1, ptr %812, align 8
+  br label %799
+776:
+  %777 = shl nsw i64 %634, 4
+  %778 = add nsw i64 %777, %398
+  %779 = inttoptr i64 %778 to ptr
+  %780 = inttoptr i64 %645 to ptr
+  %781 = load <2 x i64>, ptr %780, align 8
+  store <2 x i64> %781, ptr %779, align 8
+  %782 = shl i64 %637, 2
+  %783 = add i64 %782, %3
+  %784 = inttoptr i64 %783 to ptr
+  %785 = load i32, ptr %784, align 4
+  %786 = shl i64 %634, 2
+  %787 = add i64 %786, %406
+  %788 = inttoptr i64 %787 to ptr
+  store i32 %785, ptr %788, align 4
+  %789 = add nsw i64 %634, 1
+  %790 = and i64 %643, -4294967296
+  %791 = or i64 %790, %789
+  %792 = inttoptr i64 %773 to ptr
+  store i64 %791, ptr %792, align 8
+  %793 = icmp eq i64 %639, 0
+  br i1 %793, label %796, label %794
+794:
+  %795 = phi i64 [ %789, %776 ], [ %800, %799 ]
+  br label %633
+796:
+  %797 = phi i64 [ %623, %622 ], [ %623, %631 ], [ %800, %799 ], [ %789, %776 ]
+  %798 = icmp sgt i64 %624, 1
+  br i1 %798, label %622, label %1071
+799:
+  %800 = phi i64 [ %634, %764 ], [ %401, %775 ], [ %634, %749 ]
+  %801 = icmp eq i64 %639, 0
+  br i1 %801, label %796, label %794
+802:
+  %803 = urem i64 %4, 60
+  %804 = icmp ne i64 %803, 0
+  %805 = udiv i64 %4, 60
+  %806 = zext i1 %804 to i64
+  %807 = add nuw nsw i64 %805, %806
+  %808 = icmp eq i64 %807, 0
+  br i1 %808, label %1071, label %809
+809:
+  %810 = getelementptr i8, ptr %1, i64 112
+  %811 = getelementptr i8, ptr %1, i64 120
+  %812 = getelementptr i8, ptr %1, i64 152
+  br label %622
+813:
+  %814 = phi i64 [ %837, %813 ], [ 0, %622 ]
+  %815 = phi i64 [ %817, %813 ], [ %629, %622 ]
+  %816 = phi i64 [ %818, %813 ], [ %625, %622 ]
+  %817 = add nsw i64 %815, -1
+  %818 = add i64 %816, 1
+  %819 = shl i64 %816, 3
+  %820 = add i64 %819, %403
+  %821 = inttoptr i64 %820 to ptr
+  %822 = load i64, ptr %821, align 8
+  %823 = icmp eq i64 %822, %398
+  %824 = shl nsw i64 %816, 4
+  %825 = add nsw i64 %824, %2
+  %826 = inttoptr i64 %822 to ptr
+  %827 = load <2 x i64>, ptr %826, align 8
+  %828 = inttoptr i64 %825 to ptr
+  %829 = load <2 x i64>, ptr %828, align 8
+  %830 = icmp ne <2 x i64> %827, %829
+  %831 = bitcast <2 x i1> %830 to i2
+  %832 = icmp ne i2 %831, 0
+  %833 = or i1 %823, %832
+  %834 = zext i1 %833 to i64
+  %835 = sub nsw i64 %816, %625
+  %836 = shl nuw i64 %834, %835
+  %837 = or i64 %836, %814
+  %838 = icmp samesign ugt i64 %815, 1
+  br i1 %838, label %813, label %631
+839:
+  br i1 %20, label %1071, label %1025
+840:
+  %841 = phi i64 [ %399, %1032 ], [ %1020, %1019 ]
+  %842 = phi i64 [ %1030, %1032 ], [ %844, %1019 ]
+  %843 = phi i64 [ 0, %1032 ], [ %845, %1019 ]
+  %844 = add nsw i64 %842, -1
+  %845 = add i64 %843, 60
+  %846 = tail call i64 @llvm.smin.i64(i64 %845, i64 %4)
+  %847 = sub i64 %846, %843
+  %848 = icmp slt i64 %847, 1
+  br i1 %848, label %1019, label %1036
+849:
+  %850 = icmp eq i64 %1069, 0
+  br i1 %850, label %1019, label %851
+851:
+  %852 = phi i64 [ %1018, %1017 ], [ %841, %849 ]
+  %853 = phi i64 [ %857, %1017 ], [ %1069, %849 ]
+  %854 = tail call i64 @llvm.cttz.i64(i64 %853, i1 true)
+  %855 = add nsw i64 %854, %843
+  %856 = add nsw i64 %853, -1
+  %857 = and i64 %856, %853
+  %858 = shl i64 %855, 3
+  %859 = add i64 %858, %402
+  %860 = inttoptr i64 %859 to ptr
+  %861 = load i64, ptr %860, align 8
+  %862 = mul nsw i64 %855, 24
+  %863 = add nsw i64 %862, %2
+  %864 = add i64 %858, %404
+  %865 = inttoptr i64 %864 to ptr
+  %866 = load i64, ptr %865, align 8
+  %867 = inttoptr i64 %866 to ptr
+  %868 = load i64, ptr %867, align 8
+  %869 = icmp eq i64 %868, 0
+  br i1 %869, label %990, label %870
+870:
+  %871 = load i64, ptr %10, align 8
+  %872 = load i64, ptr %1, align 8
+  %873 = shl nsw i64 %872, 3
+  %874 = load i64, ptr %1033, align 8
+  %875 = shl i64 64, %874
+  %876 = add nsw i64 %875, -1
+  %877 = sub nsw i64 64, %874
+  %878 = lshr i64 %861, %877
+  %879 = shl nsw i64 %878, 6
+  %880 = lshr i64 %861, 32
+  %881 = trunc nuw i64 %880 to i32
+  %882 = insertelement <8 x i32> poison, i32 %881, i64 0
+  %883 = shufflevector <8 x i32> %882, <8 x i32> poison, <8 x i32> zeroinitializer
+  %884 = inttoptr i64 %863 to ptr
+  %885 = add i64 %863, -32
+  br label %886
+886:
+  %887 = phi i64 [ %879, %870 ], [ %980, %978 ]
+  %888 = phi i64 [ 0, %870 ], [ %981, %978 ]
+  %889 = add nsw i64 %887, %871
+  %890 = inttoptr i64 %889 to ptr
+  %891 = load <16 x i32>, ptr %890, align 64
+  %892 = shufflevector <16 x i32> %891, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %893 = icmp eq <8 x i32> %892, %883
+  %894 = bitcast <8 x i1> %893 to i8
+  %895 = icmp eq i8 %894, 0
+  br i1 %895, label %974, label %896
+896:
+  %897 = zext i8 %894 to i64
+  %898 = load i64, ptr %8, align 8
+  %899 = load i64, ptr %79, align 8
+  %900 = icmp sgt i64 %899, 3
+  %901 = and i64 %899, 2
+  %902 = icmp eq i64 %901, 0
+  %903 = and i64 %899, 1
+  %904 = icmp eq i64 %903, 0
+  %905 = shl nsw i64 %899, 3
+  %906 = add i64 %905, -32
+  %907 = add i64 %885, %905
+  %908 = inttoptr i64 %907 to ptr
+  %909 = icmp eq i64 %899, 4
+  br label %910
+910:
+  %911 = phi i64 [ %972, %970 ], [ %897, %896 ]
+  %912 = tail call i64 @llvm.cttz.i64(i64 %911, i1 false)
+  %913 = shl nuw nsw i64 %912, 3
+  %914 = add i64 %913, %889
+  %915 = inttoptr i64 %914 to ptr
+  %916 = load i64, ptr %915, align 8
+  %917 = and i64 %916, 4294967295
+  %918 = add nsw i64 %917, -1
+  %919 = mul nsw i64 %873, %918
+  %920 = add nsw i64 %919, %898
+  br i1 %900, label %921, label %946
+921:
+  %922 = add i64 %906, %920
+  %923 = inttoptr i64 %922 to ptr
+  %924 = load <4 x i64>, ptr %923, align 8
+  %925 = load <4 x i64>, ptr %908, align 8
+  %926 = icmp ne <4 x i64> %924, %925
+  %927 = bitcast <4 x i1> %926 to i4
+  %928 = zext i4 %927 to i64
+  br i1 %909, label %967, label %929
 929:
-  %930 = phi i64 [ %928, %918 ], [ %916, %915 ]
-  %931 = icmp eq i64 %930, 0
-  br i1 %931, label %984, label %932
-932:
-  %933 = add nsw i64 %872, -1
-  %934 = and i64 %933, %872
-  %935 = icmp eq i64 %934, 0
-  br i1 %935, label %936, label %871
-936:
-  %937 = icmp eq <8 x i32> %858, zeroinitializer
-  %938 = bitcast <8 x i1> %937 to i8
-  %939 = icmp eq i8 %938, 0
-  br i1 %939, label %940, label %944
-940:
-  %941 = add nsw i64 %853, 64
-  %942 = and i64 %941, %844
-  %943 = add nuw nsw i64 %854, 1
-  br label %852
-944:
-  %945 = load i64, ptr %996, align 8
-  %946 = tail call i64 @llvm.smax.i64(i64 %854, i64 %945)
-  store i64 %946, ptr %996, align 8
-  %947 = tail call i8 @llvm.cttz.i8(i8 %938, i1 true)
-  %948 = shl nuw nsw i8 %947, 3
-  %949 = zext nneg i8 %948 to i64
-  %950 = add nsw i64 %855, %949
-  %951 = icmp eq i64 %950, 0
-  br i1 %951, label %984, label %952
-952:
-  %953 = phi i64 [ %950, %944 ], [ %834, %819 ]
-  %954 = icmp eq i64 %820, %390
-  br i1 %954, label %955, label %956
-955:
-  store i64 1, ptr %997, align 8
-  br label %984
-956:
-  %957 = mul nsw i64 %820, 24
-  %958 = add nsw i64 %957, %387
+  %930 = phi i64 [ %942, %929 ], [ %928, %921 ]
+  %931 = phi i64 [ %943, %929 ], [ 0, %921 ]
+  %932 = shl nsw i64 %931, 3
+  %933 = add nsw i64 %932, %920
+  %934 = add nsw i64 %932, %863
+  %935 = inttoptr i64 %933 to ptr
+  %936 = load <4 x i64>, ptr %935, align 8
+  %937 = inttoptr i64 %934 to ptr
+  %938 = load <4 x i64>, ptr %937, align 8
+  %939 = icmp ne <4 x i64> %936, %938
+  %940 = bitcast <4 x i1> %939 to i4
+  %941 = zext i4 %940 to i64
+  %942 = or i64 %930, %941
+  %943 = add nuw nsw i64 %931, 4
+  %944 = add nuw nsw i64 %931, 8
+  %945 = icmp slt i64 %944, %899
+  br i1 %945, label %929, label %967
+946:
+  br i1 %902, label %954, label %947
+947:
+  %948 = inttoptr i64 %920 to ptr
+  %949 = load <2 x i64>, ptr %948, align 8
+  %950 = load <2 x i64>, ptr %884, align 8
+  %951 = icmp ne <2 x i64> %949, %950
+  %952 = bitcast <2 x i1> %951 to i2
+  %953 = zext i2 %952 to i64
+  br label %954
+954:
+  %955 = phi i64 [ %953, %947 ], [ 0, %946 ]
+  %956 = phi i64 [ 16, %947 ], [ 0, %946 ]
+  br i1 %904, label %967, label %957
+957:
+  %958 = add i64 %956, %920
   %959 = inttoptr i64 %958 to ptr
-  %960 = inttoptr i64 %831 to ptr
-  %961 = load <2 x i64>, ptr %960, align 8
-  store <2 x i64> %961, ptr %959, align 8
-  %962 = add i64 %831, 16
-  %963 = inttoptr i64 %962 to ptr
-  %964 = load i64, ptr %963, align 8
-  %965 = add i64 %958, 16
-  %966 = inttoptr i64 %965 to ptr
-  store i64 %964, ptr %966, align 8
-  %967 = shl i64 %823, 2
-  %968 = add i64 %967, %3
-  %969 = inttoptr i64 %968 to ptr
-  %970 = load i32, ptr %969, align 4
-  %971 = shl i64 %820, 2
-  %972 = add i64 %971, %395
-  %973 = inttoptr i64 %972 to ptr
-  store i32 %970, ptr %973, align 4
-  %974 = add nsw i64 %820, 1
-  %975 = and i64 %829, -4294967296
-  %976 = or i64 %975, %974
-  %977 = inttoptr i64 %953 to ptr
-  store i64 %976, ptr %977, align 8
-  %978 = icmp eq i64 %825, 0
-  br i1 %978, label %981, label %979
-979:
-  %980 = phi i64 [ %974, %956 ], [ %985, %984 ]
-  br label %819
-981:
-  %982 = phi i64 [ %999, %998 ], [ %999, %817 ], [ %985, %984 ], [ %974, %956 ]
-  %983 = icmp sgt i64 %1000, 1
-  br i1 %983, label %998, label %1042
-984:
-  %985 = phi i64 [ %820, %944 ], [ %390, %955 ], [ %820, %929 ]
-  %986 = icmp eq i64 %825, 0
-  br i1 %986, label %981, label %979
-987:
-  %988 = urem i64 %4, 60
-  %989 = icmp ne i64 %988, 0
-  %990 = udiv i64 %4, 60
-  %991 = zext i1 %989 to i64
-  %992 = add nuw nsw i64 %990, %991
-  %993 = icmp eq i64 %992, 0
-  br i1 %993, label %1042, label %994
+  %960 = load i64, ptr %959, align 8
+  %961 = add i64 %956, %863
+  %962 = inttoptr i64 %961 to ptr
+  %963 = load i64, ptr %962, align 8
+  %964 = icmp ne i64 %960, %963
+  %965 = zext i1 %964 to i64
+  %966 = or i64 %955, %965
+  br label %967
+967:
+  %968 = phi i64 [ %928, %921 ], [ %955, %954 ], [ %966, %957 ], [ %942, %929 ]
+  %969 = icmp eq i64 %968, 0
+  br i1 %969, label %1022, label %970
+970:
+  %971 = add nsw i64 %911, -1
+  %972 = and i64 %971, %911
+  %973 = icmp eq i64 %972, 0
+  br i1 %973, label %974, label %910
+974:
+  %975 = icmp eq <8 x i32> %892, zeroinitializer
+  %976 = bitcast <8 x i1> %975 to i8
+  %977 = icmp eq i8 %976, 0
+  br i1 %977, label %978, label %982
+978:
+  %979 = add nsw i64 %887, 64
+  %980 = and i64 %979, %876
+  %981 = add nuw nsw i64 %888, 1
+  br label %886
+982:
+  %983 = load i64, ptr %1034, align 8
+  %984 = tail call i64 @llvm.smax.i64(i64 %888, i64 %983)
+  store i64 %984, ptr %1034, align 8
+  %985 = tail call i8 @llvm.cttz.i8(i8 %976, i1 true)
+  %986 = shl nuw nsw i8 %985, 3
+  %987 = zext nneg i8 %986 to i64
+  %988 = add nsw i64 %889, %987
+  %989 = icmp eq i64 %988, 0
+  br i1 %989, label %1022, label %990
+990:
+  %991 = phi i64 [ %988, %982 ], [ %866, %851 ]
+  %992 = icmp eq i64 %852, %401
+  br i1 %992, label %993, label %994
+993:
+  store i64 1, ptr %1035, align 8
+  br label %1022
 994:
-  %995 = getelementptr i8, ptr %1, i64 112
-  %996 = getelementptr i8, ptr %1, i64 120
-  %997 = getelementptr i8, ptr %1, i64 152
-  br label %998
-998:
-  %999 = phi i64 [ %388, %994 ], [ %982, %981 ]
-  %1000 = phi i64 [ %992, %994 ], [ %1002, %981 ]
-  %1001 = phi i64 [ 0, %994 ], [ %1003, %981 ]
-  %1002 = add nsw i64 %1000, -1
-  %1003 = add i64 %1001, 60
-  %1004 = tail call i64 @llvm.smin.i64(i64 %1003, i64 %4)
-  %1005 = sub i64 %1004, %1001
-  %1006 = icmp slt i64 %1005, 1
-  br i1 %1006, label %981, label %1007
-1007:
-  %1008 = phi i64 [ %1040, %1007 ], [ 0, %998 ]
-  %1009 = phi i64 [ %1011, %1007 ], [ %1005, %998 ]
-  %1010 = phi i64 [ %1012, %1007 ], [ %1001, %998 ]
-  %1011 = add nsw i64 %1009, -1
-  %1012 = add i64 %1010, 1
-  %1013 = shl i64 %1010, 3
-  %1014 = add i64 %1013, %392
-  %1015 = inttoptr i64 %1014 to ptr
-  %1016 = load i64, ptr %1015, align 8
-  %1017 = icmp eq i64 %1016, %387
-  %1018 = mul nsw i64 %1010, 24
-  %1019 = add nsw i64 %1018, %2
-  %1020 = inttoptr i64 %1016 to ptr
-  %1021 = load <2 x i64>, ptr %1020, align 8
-  %1022 = inttoptr i64 %1019 to ptr
-  %1023 = load <2 x i64>, ptr %1022, align 8
-  %1024 = icmp ne <2 x i64> %1021, %1023
-  %1025 = bitcast <2 x i1> %1024 to i2
-  %1026 = add i64 %1016, 16
-  %1027 = inttoptr i64 %1026 to ptr
-  %1028 = load i64, ptr %1027, align 8
-  %1029 = add i64 %1019, 16
-  %1030 = inttoptr i64 %1029 to ptr
-  %1031 = load i64, ptr %1030, align 8
-  %1032 = icmp ne i64 %1028, %1031
-  %1033 = zext i1 %1032 to i2
-  %1034 = or i2 %1033, %1025
-  %1035 = icmp ne i2 %1034, 0
-  %1036 = or i1 %1017, %1035
-  %1037 = zext i1 %1036 to i64
-  %1038 = sub nsw i64 %1010, %1001
-  %1039 = shl nuw i64 %1037, %1038
-  %1040 = or i64 %1039, %1008
-  %1041 = icmp samesign ugt i64 %1009, 1
-  br i1 %1041, label %1007, label %817
-1042:
-  %1043 = phi i64 [ %556, %555 ], [ %982, %981 ], [ %348, %347 ], [ %86, %353 ], [ %86, %83 ], [ %388, %561 ], [ %388, %396 ], [ %388, %770 ], [ %388, %604 ], [ %388, %987 ], [ %388, %816 ], [ %765, %764 ]
-  store i64 %1043, ptr %6, align 8
-  %1044 = getelementptr i8, ptr %1, i64 48
+  %995 = mul nsw i64 %852, 24
+  %996 = add nsw i64 %995, %398
+  %997 = inttoptr i64 %996 to ptr
+  %998 = inttoptr i64 %863 to ptr
+  %999 = load <2 x i64>, ptr %998, align 8
+  store <2 x i64> %999, ptr %997, align 8
+  %1000 = add i64 %863, 16
+  %1001 = inttoptr i64 %1000 to ptr
+  %1002 = load i64, ptr %1001, align 8
+  %1003 = add i64 %996, 16
+  %1004 = inttoptr i64 %1003 to ptr
+  store i64 %1002, ptr %1004, align 8
+  %1005 = shl i64 %855, 2
+  %1006 = add i64 %1005, %3
+  %1007 = inttoptr i64 %1006 to ptr
+  %1008 = load i32, ptr %1007, align 4
+  %1009 = shl i64 %852, 2
+  %1010 = add i64 %1009, %406
+  %1011 = inttoptr i64 %1010 to ptr
+  store i32 %1008, ptr %1011, align 4
+  %1012 = add nsw i64 %852, 1
+  %1013 = and i64 %861, -4294967296
+  %1014 = or i64 %1013, %1012
+  %1015 = inttoptr i64 %991 to ptr
+  store i64 %1014, ptr %1015, align 8
+  %1016 = icmp eq i64 %857, 0
+  br i1 %1016, label %1019, label %1017
+1017:
+  %1018 = phi i64 [ %1012, %994 ], [ %1023, %1022 ]
+  br label %851
+1019:
+  %1020 = phi i64 [ %841, %840 ], [ %841, %849 ], [ %1023, %1022 ], [ %1012, %994 ]
+  %1021 = icmp sgt i64 %842, 1
+  br i1 %1021, label %840, label %1071
+1022:
+  %1023 = phi i64 [ %852, %982 ], [ %401, %993 ], [ %852, %967 ]
+  %1024 = icmp eq i64 %857, 0
+  br i1 %1024, label %1019, label %1017
+1025:
+  %1026 = urem i64 %4, 60
+  %1027 = icmp ne i64 %1026, 0
+  %1028 = udiv i64 %4, 60
+  %1029 = zext i1 %1027 to i64
+  %1030 = add nuw nsw i64 %1028, %1029
+  %1031 = icmp eq i64 %1030, 0
+  br i1 %1031, label %1071, label %1032
+1032:
+  %1033 = getelementptr i8, ptr %1, i64 112
+  %1034 = getelementptr i8, ptr %1, i64 120
+  %1035 = getelementptr i8, ptr %1, i64 152
+  br label %840
+1036:
+  %1037 = phi i64 [ %1069, %1036 ], [ 0, %840 ]
+  %1038 = phi i64 [ %1040, %1036 ], [ %847, %840 ]
+  %1039 = phi i64 [ %1041, %1036 ], [ %843, %840 ]
+  %1040 = add nsw i64 %1038, -1
+  %1041 = add i64 %1039, 1
+  %1042 = shl i64 %1039, 3
+  %1043 = add i64 %1042, %403
+  %1044 = inttoptr i64 %1043 to ptr
   %1045 = load i64, ptr %1044, align 8
-  %1046 = icmp eq i64 %1045, 0
-  br i1 %1046, label %1228, label %1047
-1047:
-  %1048 = load i64, ptr %1, align 8
-  %1049 = shl nsw i64 %1048, 3
-  %1050 = sub i64 %1043, %7
-  %1051 = icmp slt i64 %1050, 1
-  br i1 %1051, label %1228, label %1210
-1052:
-  %1053 = phi i64 [ %1215, %1217 ], [ %1055, %1208 ]
-  %1054 = phi i64 [ %7, %1217 ], [ %1056, %1208 ]
-  %1055 = add nsw i64 %1053, -1
-  %1056 = add i64 %1054, 60
-  %1057 = load i64, ptr %6, align 8
-  %1058 = icmp slt i64 %1056, %1057
-  %1059 = sub nsw i64 %1057, %1054
-  %1060 = select i1 %1058, i64 60, i64 %1059
-  %1061 = load i64, ptr %1218, align 8
-  %1062 = icmp eq i64 %1061, 0
-  br i1 %1062, label %1071, label %1063
-1063:
-  %1064 = load i64, ptr %8, align 8
-  %1065 = mul nsw i64 %1054, %1049
-  %1066 = add nsw i64 %1064, %1065
-  %1067 = load i64, ptr %1044, align 8
-  %1068 = load i64, ptr %1219, align 8
-  %1069 = inttoptr i64 %1061 to ptr
-  %1070 = tail call i64 %1069(i64 %1066, i64 %1060, i64 %1067, i64 %1068)
-  br label %1074
+  %1046 = icmp eq i64 %1045, %398
+  %1047 = mul nsw i64 %1039, 24
+  %1048 = add nsw i64 %1047, %2
+  %1049 = inttoptr i64 %1045 to ptr
+  %1050 = load <2 x i64>, ptr %1049, align 8
+  %1051 = inttoptr i64 %1048 to ptr
+  %1052 = load <2 x i64>, ptr %1051, align 8
+  %1053 = icmp ne <2 x i64> %1050, %1052
+  %1054 = bitcast <2 x i1> %1053 to i2
+  %1055 = add i64 %1045, 16
+  %1056 = inttoptr i64 %1055 to ptr
+  %1057 = load i64, ptr %1056, align 8
+  %1058 = add i64 %1048, 16
+  %1059 = inttoptr i64 %1058 to ptr
+  %1060 = load i64, ptr %1059, align 8
+  %1061 = icmp ne i64 %1057, %1060
+  %1062 = zext i1 %1061 to i2
+  %1063 = or i2 %1062, %1054
+  %1064 = icmp ne i2 %1063, 0
+  %1065 = or i1 %1046, %1064
+  %1066 = zext i1 %1065 to i64
+  %1067 = sub nsw i64 %1039, %843
+  %1068 = shl nuw i64 %1066, %1067
+  %1069 = or i64 %1068, %1037
+  %1070 = icmp samesign ugt i64 %1038, 1
+  br i1 %1070, label %1036, label %849
 1071:
-  %1072 = shl nsw i64 -1, %1060
-  %1073 = xor i64 %1072, -1
-  br label %1074
-1074:
-  %1075 = phi i64 [ %1070, %1063 ], [ %1073, %1071 ]
-  %1076 = icmp eq i64 %1075, 0
-  br i1 %1076, label %1208, label %1077
-1077:
-  %1078 = phi i64 [ %1082, %1206 ], [ %1075, %1074 ]
-  %1079 = tail call i64 @llvm.cttz.i64(i64 %1078, i1 true)
-  %1080 = add nsw i64 %1079, %1054
-  %1081 = add nsw i64 %1078, -1
-  %1082 = and i64 %1081, %1078
-  %1083 = load i64, ptr %8, align 8
-  %1084 = mul nsw i64 %1080, %1049
-  %1085 = add nsw i64 %1084, %1083
-  %1086 = load i64, ptr %1220, align 8
-  %1087 = shl i64 %1080, 2
-  %1088 = add i64 %1087, %1086
-  %1089 = inttoptr i64 %1088 to ptr
-  %1090 = load i32, ptr %1089, align 4
-  %1091 = zext i32 %1090 to i64
-  %1092 = load i64, ptr %1221, align 8
-  %1093 = icmp eq i64 %1092, 0
-  %1094 = icmp eq i32 %1090, -1
-  %1095 = select i1 %1093, i1 true, i1 %1094
-  br i1 %1095, label %1148, label %1096
-1096:
-  %1097 = load i64, ptr %1222, align 8
-  %1098 = icmp eq i64 %1097, 1
-  br i1 %1098, label %1099, label %1104
-1099:
-  %1100 = shl nuw nsw i64 %1091, 3
-  %1101 = load i64, ptr %1, align 8
-  %1102 = mul nsw i64 %1100, %1101
-  %1103 = add nsw i64 %1102, %1083
-  br label %1136
-1104:
-  %1105 = load i64, ptr %1223, align 8
-  %1106 = icmp eq i64 %1097, 0
-  br i1 %1106, label %1107, label %1111
-1107:
-  %1108 = inttoptr i64 %1105 to ptr
-  %1109 = load i64, ptr %1108, align 8
-  %1110 = icmp eq i64 %1109, 0
-  br i1 %1110, label %1148, label %1123
-1111:
-  %1112 = srem i64 %1091, %1097
-  %1113 = sdiv i64 %1091, %1097
-  %1114 = icmp eq i64 %1112, 0
-  %1115 = tail call i64 @llvm.smin.i64(i64 %1097, i64 0)
-  %1116 = select i1 %1114, i64 0, i64 %1115
-  %1117 = add nsw i64 %1116, %1112
-  %1118 = shl i64 %1117, 3
-  %1119 = add i64 %1118, %1105
-  %1120 = inttoptr i64 %1119 to ptr
-  %1121 = load i64, ptr %1120, align 8
+  %1072 = phi i64 [ %582, %581 ], [ %1020, %1019 ], [ %356, %355 ], [ %86, %361 ], [ %86, %83 ], [ %399, %587 ], [ %399, %407 ], [ %399, %802 ], [ %399, %621 ], [ %399, %1025 ], [ %399, %839 ], [ %797, %796 ]
+  store i64 %1072, ptr %6, align 8
+  %1073 = getelementptr i8, ptr %1, i64 48
+  %1074 = load i64, ptr %1073, align 8
+  %1075 = icmp eq i64 %1074, 0
+  br i1 %1075, label %1257, label %1076
+1076:
+  %1077 = load i64, ptr %1, align 8
+  %1078 = shl nsw i64 %1077, 3
+  %1079 = sub i64 %1072, %7
+  %1080 = icmp slt i64 %1079, 1
+  br i1 %1080, label %1257, label %1239
+1081:
+  %1082 = phi i64 [ %1244, %1246 ], [ %1084, %1237 ]
+  %1083 = phi i64 [ %7, %1246 ], [ %1085, %1237 ]
+  %1084 = add nsw i64 %1082, -1
+  %1085 = add i64 %1083, 60
+  %1086 = load i64, ptr %6, align 8
+  %1087 = icmp slt i64 %1085, %1086
+  %1088 = sub nsw i64 %1086, %1083
+  %1089 = select i1 %1087, i64 60, i64 %1088
+  %1090 = load i64, ptr %1247, align 8
+  %1091 = icmp eq i64 %1090, 0
+  br i1 %1091, label %1100, label %1092
+1092:
+  %1093 = load i64, ptr %8, align 8
+  %1094 = mul nsw i64 %1083, %1078
+  %1095 = add nsw i64 %1093, %1094
+  %1096 = load i64, ptr %1073, align 8
+  %1097 = load i64, ptr %1248, align 8
+  %1098 = inttoptr i64 %1090 to ptr
+  %1099 = tail call i64 %1098(i64 %1095, i64 %1089, i64 %1096, i64 %1097)
+  br label %1103
+1100:
+  %1101 = shl nsw i64 -1, %1089
+  %1102 = xor i64 %1101, -1
+  br label %1103
+1103:
+  %1104 = phi i64 [ %1099, %1092 ], [ %1102, %1100 ]
+  %1105 = icmp eq i64 %1104, 0
+  br i1 %1105, label %1237, label %1106
+1106:
+  %1107 = phi i64 [ %1111, %1235 ], [ %1104, %1103 ]
+  %1108 = tail call i64 @llvm.cttz.i64(i64 %1107, i1 true)
+  %1109 = add nsw i64 %1108, %1083
+  %1110 = add nsw i64 %1107, -1
+  %1111 = and i64 %1110, %1107
+  %1112 = load i64, ptr %8, align 8
+  %1113 = mul nsw i64 %1109, %1078
+  %1114 = add nsw i64 %1113, %1112
+  %1115 = load i64, ptr %1249, align 8
+  %1116 = shl i64 %1109, 2
+  %1117 = add i64 %1116, %1115
+  %1118 = inttoptr i64 %1117 to ptr
+  %1119 = load i32, ptr %1118, align 4
+  %1120 = zext i32 %1119 to i64
+  %1121 = load i64, ptr %1250, align 8
   %1122 = icmp eq i64 %1121, 0
-  br i1 %1122, label %1148, label %1129
-1123:
-  %1124 = phi i64 [ %1121, %1129 ], [ %1109, %1107 ]
-  %1125 = phi i64 [ %1135, %1129 ], [ 0, %1107 ]
-  %1126 = load i64, ptr %1, align 8
-  %1127 = mul nsw i64 %1126, %1125
-  %1128 = add nsw i64 %1127, %1124
-  br label %1136
-1129:
-  %1130 = icmp slt i64 %1097, 0
-  %1131 = icmp ne i64 %1112, 0
-  %1132 = and i1 %1130, %1131
-  %1133 = sext i1 %1132 to i64
-  %1134 = add nsw i64 %1113, %1133
-  %1135 = shl nsw i64 %1134, 3
-  br label %1123
+  %1123 = icmp eq i32 %1119, -1
+  %1124 = select i1 %1122, i1 true, i1 %1123
+  br i1 %1124, label %1177, label %1125
+1125:
+  %1126 = load i64, ptr %1251, align 8
+  %1127 = icmp eq i64 %1126, 1
+  br i1 %1127, label %1128, label %1133
+1128:
+  %1129 = shl nuw nsw i64 %1120, 3
+  %1130 = load i64, ptr %1, align 8
+  %1131 = mul nsw i64 %1129, %1130
+  %1132 = add nsw i64 %1131, %1112
+  br label %1165
+1133:
+  %1134 = load i64, ptr %1252, align 8
+  %1135 = icmp eq i64 %1126, 0
+  br i1 %1135, label %1136, label %1140
 1136:
-  %1137 = phi i64 [ %1128, %1123 ], [ %1103, %1099 ]
-  %1138 = icmp eq i64 %1137, 0
-  br i1 %1138, label %1148, label %1139
-1139:
-  %1140 = load i64, ptr %1224, align 8
-  %1141 = load i64, ptr %1225, align 8
-  %1142 = icmp eq i64 %1140, %1141
-  br i1 %1142, label %1143, label %1148
-1143:
-  %1144 = load i64, ptr %1044, align 8
-  %1145 = inttoptr i64 %1092 to ptr
-  %1146 = tail call i64 %1145(i64 %1085, i64 %1137)
-  %1147 = and i64 %1146, %1144
-  br label %1151
-1148:
-  %1149 = phi i64 [ 0, %1136 ], [ %1137, %1139 ], [ 0, %1077 ], [ 0, %1111 ], [ 0, %1107 ]
-  %1150 = load i64, ptr %1044, align 8
-  br label %1151
-1151:
-  %1152 = phi i64 [ %1137, %1143 ], [ %1149, %1148 ]
-  %1153 = phi i64 [ %1147, %1143 ], [ %1150, %1148 ]
-  %1154 = icmp eq i64 %1153, 0
-  br i1 %1154, label %1206, label %1155
-1155:
-  %1156 = load i64, ptr %1224, align 8
-  %1157 = load i64, ptr %1219, align 8
-  %1158 = inttoptr i64 %1156 to ptr
-  %1159 = tail call i64 %1158(i64 %1085, i64 %1152, i64 %1153, i64 %1157)
-  %1160 = icmp eq i64 %1159, 0
-  br i1 %1160, label %1206, label %1161
-1161:
-  %1162 = add nsw i64 %1080, 1
-  br label %1163
-1163:
-  %1164 = phi i64 [ %1203, %1202 ], [ %1159, %1161 ]
-  %1165 = phi i64 [ %1204, %1202 ], [ 0, %1161 ]
-  %1166 = and i64 %1164, 1
+  %1137 = inttoptr i64 %1134 to ptr
+  %1138 = load i64, ptr %1137, align 8
+  %1139 = icmp eq i64 %1138, 0
+  br i1 %1139, label %1177, label %1152
+1140:
+  %1141 = srem i64 %1120, %1126
+  %1142 = sdiv i64 %1120, %1126
+  %1143 = icmp eq i64 %1141, 0
+  %1144 = tail call i64 @llvm.smin.i64(i64 %1126, i64 0)
+  %1145 = select i1 %1143, i64 0, i64 %1144
+  %1146 = add nsw i64 %1145, %1141
+  %1147 = shl i64 %1146, 3
+  %1148 = add i64 %1147, %1134
+  %1149 = inttoptr i64 %1148 to ptr
+  %1150 = load i64, ptr %1149, align 8
+  %1151 = icmp eq i64 %1150, 0
+  br i1 %1151, label %1177, label %1158
+1152:
+  %1153 = phi i64 [ %1150, %1158 ], [ %1138, %1136 ]
+  %1154 = phi i64 [ %1164, %1158 ], [ 0, %1136 ]
+  %1155 = load i64, ptr %1, align 8
+  %1156 = mul nsw i64 %1155, %1154
+  %1157 = add nsw i64 %1156, %1153
+  br label %1165
+1158:
+  %1159 = icmp slt i64 %1126, 0
+  %1160 = icmp ne i64 %1141, 0
+  %1161 = and i1 %1159, %1160
+  %1162 = sext i1 %1161 to i64
+  %1163 = add nsw i64 %1142, %1162
+  %1164 = shl nsw i64 %1163, 3
+  br label %1152
+1165:
+  %1166 = phi i64 [ %1157, %1152 ], [ %1132, %1128 ]
   %1167 = icmp eq i64 %1166, 0
-  br i1 %1167, label %1202, label %1168
+  br i1 %1167, label %1177, label %1168
 1168:
-  %1169 = load i64, ptr %1226, align 8
-  %1170 = shl i64 %1165, 3
-  %1171 = add i64 %1169, %1170
-  %1172 = inttoptr i64 %1171 to ptr
-  %1173 = load i64, ptr %1172, align 8
-  %1174 = icmp slt i64 %1173, 1
-  br i1 %1174, label %1200, label %1175
-1175:
-  %1176 = add nsw i64 %1173, -1
-  %1177 = load i64, ptr %8, align 8
-  %1178 = load i64, ptr %1, align 8
-  %1179 = shl nsw i64 %1178, 3
-  %1180 = mul nsw i64 %1179, %1080
-  %1181 = add nsw i64 %1180, %1177
-  %1182 = mul nsw i64 %1179, %1176
-  %1183 = add nsw i64 %1182, %1177
-  %1184 = tail call i64 @llvm.smax.i64(i64 %1178, i64 0)
-  br label %1185
-1185:
-  %1186 = phi i64 [ 0, %1175 ], [ %1191, %1190 ]
-  %1187 = icmp eq i64 %1186, %1184
-  br i1 %1187, label %1201, label %1190
-1188:
-  %1189 = icmp ult i64 %1195, %1198
-  br i1 %1189, label %1200, label %1201
+  %1169 = load i64, ptr %1253, align 8
+  %1170 = load i64, ptr %1254, align 8
+  %1171 = icmp eq i64 %1169, %1170
+  br i1 %1171, label %1172, label %1177
+1172:
+  %1173 = load i64, ptr %1073, align 8
+  %1174 = inttoptr i64 %1121 to ptr
+  %1175 = tail call i64 %1174(i64 %1114, i64 %1166)
+  %1176 = and i64 %1175, %1173
+  br label %1180
+1177:
+  %1178 = phi i64 [ 0, %1165 ], [ %1166, %1168 ], [ 0, %1106 ], [ 0, %1140 ], [ 0, %1136 ]
+  %1179 = load i64, ptr %1073, align 8
+  br label %1180
+1180:
+  %1181 = phi i64 [ %1166, %1172 ], [ %1178, %1177 ]
+  %1182 = phi i64 [ %1176, %1172 ], [ %1179, %1177 ]
+  %1183 = icmp eq i64 %1182, 0
+  br i1 %1183, label %1235, label %1184
+1184:
+  %1185 = load i64, ptr %1253, align 8
+  %1186 = load i64, ptr %1248, align 8
+  %1187 = inttoptr i64 %1185 to ptr
+  %1188 = tail call i64 %1187(i64 %1114, i64 %1181, i64 %1182, i64 %1186)
+  %1189 = icmp eq i64 %1188, 0
+  br i1 %1189, label %1235, label %1190
 1190:
-  %1191 = add nuw i64 %1186, 1
-  %1192 = shl i64 %1186, 3
-  %1193 = add i64 %1181, %1192
-  %1194 = inttoptr i64 %1193 to ptr
-  %1195 = load i64, ptr %1194, align 8
-  %1196 = add i64 %1183, %1192
-  %1197 = inttoptr i64 %1196 to ptr
-  %1198 = load i64, ptr %1197, align 8
-  %1199 = icmp eq i64 %1195, %1198
-  br i1 %1199, label %1185, label %1188
-1200:
-  store i64 %1162, ptr %1172, align 8
-  br label %1201
-1201:
-  store i64 1, ptr %1227, align 8
-  br label %1202
-1202:
-  %1203 = ashr i64 %1164, 1
-  %1204 = add nuw nsw i64 %1165, 1
-  %1205 = icmp eq i64 %1203, 0
-  br i1 %1205, label %1206, label %1163
-1206:
-  %1207 = icmp eq i64 %1082, 0
-  br i1 %1207, label %1208, label %1077
-1208:
-  %1209 = icmp sgt i64 %1053, 1
-  br i1 %1209, label %1052, label %1228
-1210:
-  %1211 = urem i64 %1050, 60
-  %1212 = icmp ne i64 %1211, 0
-  %1213 = udiv i64 %1050, 60
-  %1214 = zext i1 %1212 to i64
-  %1215 = add nuw nsw i64 %1213, %1214
-  %1216 = icmp eq i64 %1215, 0
-  br i1 %1216, label %1228, label %1217
+  %1191 = add nsw i64 %1109, 1
+  br label %1192
+1192:
+  %1193 = phi i64 [ %1232, %1231 ], [ %1188, %1190 ]
+  %1194 = phi i64 [ %1233, %1231 ], [ 0, %1190 ]
+  %1195 = and i64 %1193, 1
+  %1196 = icmp eq i64 %1195, 0
+  br i1 %1196, label %1231, label %1197
+1197:
+  %1198 = load i64, ptr %1255, align 8
+  %1199 = shl i64 %1194, 3
+  %1200 = add i64 %1198, %1199
+  %1201 = inttoptr i64 %1200 to ptr
+  %1202 = load i64, ptr %1201, align 8
+  %1203 = icmp slt i64 %1202, 1
+  br i1 %1203, label %1229, label %1204
+1204:
+  %1205 = add nsw i64 %1202, -1
+  %1206 = load i64, ptr %8, align 8
+  %1207 = load i64, ptr %1, align 8
+  %1208 = shl nsw i64 %1207, 3
+  %1209 = mul nsw i64 %1208, %1109
+  %1210 = add nsw i64 %1209, %1206
+  %1211 = mul nsw i64 %1208, %1205
+  %1212 = add nsw i64 %1211, %1206
+  %1213 = tail call i64 @llvm.smax.i64(i64 %1207, i64 0)
+  br label %1214
+1214:
+  %1215 = phi i64 [ 0, %1204 ], [ %1220, %1219 ]
+  %1216 = icmp eq i64 %1215, %1213
+  br i1 %1216, label %1230, label %1219
 1217:
-  %1218 = getelementptr i8, ptr %1, i64 384
-  %1219 = getelementptr i8, ptr %1, i64 392
-  %1220 = getelementptr i8, ptr %1, i64 96
-  %1221 = getelementptr i8, ptr %1, i64 24
-  %1222 = getelementptr i8, ptr %1, i64 72
-  %1223 = getelementptr i8, ptr %1, i64 88
-  %1224 = getelementptr i8, ptr %1, i64 376
-  %1225 = getelementptr i8, ptr %1, i64 16
-  %1226 = getelementptr i8, ptr %1, i64 312
-  %1227 = getelementptr i8, ptr %1, i64 320
-  br label %1052
-1228:
+  %1218 = icmp ult i64 %1224, %1227
+  br i1 %1218, label %1229, label %1230
+1219:
+  %1220 = add nuw i64 %1215, 1
+  %1221 = shl i64 %1215, 3
+  %1222 = add i64 %1210, %1221
+  %1223 = inttoptr i64 %1222 to ptr
+  %1224 = load i64, ptr %1223, align 8
+  %1225 = add i64 %1212, %1221
+  %1226 = inttoptr i64 %1225 to ptr
+  %1227 = load i64, ptr %1226, align 8
+  %1228 = icmp eq i64 %1224, %1227
+  br i1 %1228, label %1214, label %1217
+1229:
+  store i64 %1191, ptr %1201, align 8
+  br label %1230
+1230:
+  store i64 1, ptr %1256, align 8
+  br label %1231
+1231:
+  %1232 = ashr i64 %1193, 1
+  %1233 = add nuw nsw i64 %1194, 1
+  %1234 = icmp eq i64 %1232, 0
+  br i1 %1234, label %1235, label %1192
+1235:
+  %1236 = icmp eq i64 %1111, 0
+  br i1 %1236, label %1237, label %1106
+1237:
+  %1238 = icmp sgt i64 %1082, 1
+  br i1 %1238, label %1081, label %1257
+1239:
+  %1240 = urem i64 %1079, 60
+  %1241 = icmp ne i64 %1240, 0
+  %1242 = udiv i64 %1079, 60
+  %1243 = zext i1 %1241 to i64
+  %1244 = add nuw nsw i64 %1242, %1243
+  %1245 = icmp eq i64 %1244, 0
+  br i1 %1245, label %1257, label %1246
+1246:
+  %1247 = getelementptr i8, ptr %1, i64 384
+  %1248 = getelementptr i8, ptr %1, i64 392
+  %1249 = getelementptr i8, ptr %1, i64 96
+  %1250 = getelementptr i8, ptr %1, i64 24
+  %1251 = getelementptr i8, ptr %1, i64 72
+  %1252 = getelementptr i8, ptr %1, i64 88
+  %1253 = getelementptr i8, ptr %1, i64 376
+  %1254 = getelementptr i8, ptr %1, i64 16
+  %1255 = getelementptr i8, ptr %1, i64 312
+  %1256 = getelementptr i8, ptr %1, i64 320
+  br label %1081
+1257:
   store ptr null, ptr %0, align 8
   ret void
 }
@@ -1466,7 +1500,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1
   %6 = getelementptr i8, ptr %1, i64 264
   %7 = load i64, ptr %6, align 8
   %8 = icmp slt i64 %3, 1
-  br i1 %8, label %84, label %9
+  br i1 %8, label %86, label %9
 9:
   %10 = getelementptr i8, ptr %1, i64 360
   %11 = shl i64 %5, 3
@@ -1484,182 +1518,188 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1
   %23 = icmp sgt i64 %5, 3
   %24 = and i64 %5, 2
   %25 = icmp eq i64 %24, 0
-  %26 = getelementptr i8, ptr %1, i64 32
-  %27 = getelementptr i8, ptr %1, i64 40
-  %28 = icmp eq i64 %22, 0
-  %29 = select i1 %16, i1 true, i1 %28
-  br label %86
-30:
-  %31 = mul i64 %11, %88
-  %32 = add nsw i64 %31, %2
-  %33 = load i64, ptr %12, align 8
-  br i1 %14, label %38, label %34
-34:
-  %35 = add i64 %15, %32
-  %36 = inttoptr i64 %35 to ptr
-  %37 = load i64, ptr %36, align 8
-  br label %38
-38:
-  %39 = phi i64 [ %37, %34 ], [ -7046029254386353131, %30 ]
-  br i1 %29, label %40, label %47
+  %26 = add i64 %11, -32
+  %27 = icmp eq i64 %5, 4
+  %28 = getelementptr i8, ptr %1, i64 32
+  %29 = getelementptr i8, ptr %1, i64 40
+  %30 = icmp eq i64 %22, 0
+  %31 = select i1 %16, i1 true, i1 %30
+  br label %88
+32:
+  %33 = mul i64 %11, %90
+  %34 = add nsw i64 %33, %2
+  %35 = load i64, ptr %12, align 8
+  br i1 %14, label %40, label %36
+36:
+  %37 = add i64 %15, %34
+  %38 = inttoptr i64 %37 to ptr
+  %39 = load i64, ptr %38, align 8
+  br label %40
 40:
-  %41 = phi i64 [ %39, %38 ], [ %71, %49 ]
-  %42 = mul i64 %41, -2960836687051489901
-  %43 = lshr i64 %42, 49
-  %44 = and i64 %43, %7
-  %45 = mul i64 %11, %44
-  %46 = add nsw i64 %45, %33
-  br i1 %23, label %94, label %111
-47:
-  %48 = add i64 %32, 8
-  br label %49
+  %41 = phi i64 [ %39, %36 ], [ -7046029254386353131, %32 ]
+  br i1 %31, label %42, label %49
+42:
+  %43 = phi i64 [ %41, %40 ], [ %73, %51 ]
+  %44 = mul i64 %43, -2960836687051489901
+  %45 = lshr i64 %44, 49
+  %46 = and i64 %45, %7
+  %47 = mul i64 %11, %46
+  %48 = add nsw i64 %47, %35
+  br i1 %23, label %96, label %123
 49:
-  %50 = phi i64 [ %39, %47 ], [ %71, %49 ]
-  %51 = phi i64 [ %22, %47 ], [ %53, %49 ]
-  %52 = phi i64 [ 0, %47 ], [ %54, %49 ]
-  %53 = add nsw i64 %51, -1
-  %54 = add nuw i64 %52, 2
-  %55 = shl i64 %52, 3
-  %56 = add i64 %55, %32
-  %57 = inttoptr i64 %56 to ptr
-  %58 = load i64, ptr %57, align 8
-  %59 = xor i64 %58, -2960836687051489901
-  %60 = add i64 %48, %55
-  %61 = inttoptr i64 %60 to ptr
-  %62 = load i64, ptr %61, align 8
-  %63 = add i64 %52, -7046029254386353131
-  %64 = xor i64 %62, %63
-  %65 = zext i64 %59 to i128
-  %66 = zext i64 %64 to i128
-  %67 = mul nuw i128 %66, %65
-  %68 = lshr i128 %67, 64
-  %69 = xor i128 %68, %67
-  %70 = trunc i128 %69 to i64
-  %71 = xor i64 %50, %70
-  %72 = icmp sgt i64 %51, 1
-  br i1 %72, label %49, label %40
-73:
-  %74 = load i64, ptr %26, align 8
-  %75 = mul i64 %11, %87
-  %76 = add nsw i64 %75, %2
-  %77 = load i64, ptr %27, align 8
-  %78 = inttoptr i64 %74 to ptr
-  %79 = tail call i64 %78(i64 %32, i64 %76, i64 %77)
-  %80 = add nsw i64 %87, 1
-  br label %81
-81:
-  %82 = phi i64 [ %80, %73 ], [ %87, %174 ]
-  %83 = icmp eq i64 %89, %3
-  br i1 %83, label %84, label %86
-84:
-  %85 = phi i64 [ 0, %4 ], [ %87, %86 ], [ %82, %81 ]
-  store i64 %85, ptr %0, align 8
-  ret void
+  %50 = add i64 %34, 8
+  br label %51
+51:
+  %52 = phi i64 [ %41, %49 ], [ %73, %51 ]
+  %53 = phi i64 [ %22, %49 ], [ %55, %51 ]
+  %54 = phi i64 [ 0, %49 ], [ %56, %51 ]
+  %55 = add nsw i64 %53, -1
+  %56 = add nuw i64 %54, 2
+  %57 = shl i64 %54, 3
+  %58 = add i64 %57, %34
+  %59 = inttoptr i64 %58 to ptr
+  %60 = load i64, ptr %59, align 8
+  %61 = xor i64 %60, -2960836687051489901
+  %62 = add i64 %50, %57
+  %63 = inttoptr i64 %62 to ptr
+  %64 = load i64, ptr %63, align 8
+  %65 = add i64 %54, -7046029254386353131
+  %66 = xor i64 %64, %65
+  %67 = zext i64 %61 to i128
+  %68 = zext i64 %66 to i128
+  %69 = mul nuw i128 %68, %67
+  %70 = lshr i128 %69, 64
+  %71 = xor i128 %70, %69
+  %72 = trunc i128 %71 to i64
+  %73 = xor i64 %52, %72
+  %74 = icmp sgt i64 %53, 1
+  br i1 %74, label %51, label %42
+75:
+  %76 = load i64, ptr %28, align 8
+  %77 = mul i64 %11, %89
+  %78 = add nsw i64 %77, %2
+  %79 = load i64, ptr %29, align 8
+  %80 = inttoptr i64 %76 to ptr
+  %81 = tail call i64 %80(i64 %34, i64 %78, i64 %79)
+  %82 = add nsw i64 %89, 1
+  br label %83
+83:
+  %84 = phi i64 [ %82, %75 ], [ %89, %179 ]
+  %85 = icmp eq i64 %91, %3
+  br i1 %85, label %86, label %88
 86:
-  %87 = phi i64 [ 0, %9 ], [ %82, %81 ]
-  %88 = phi i64 [ 0, %9 ], [ %89, %81 ]
-  %89 = add nuw nsw i64 %88, 1
-  %90 = load i64, ptr %10, align 8
-  %91 = inttoptr i64 %90 to ptr
-  %92 = load i64, ptr %91, align 8
-  %93 = icmp eq i64 %92, 0
-  br i1 %93, label %30, label %84
-94:
-  %95 = phi i64 [ %107, %94 ], [ 0, %40 ]
-  %96 = phi i64 [ %108, %94 ], [ 0, %40 ]
-  %97 = shl nsw i64 %96, 3
-  %98 = add nsw i64 %97, %32
-  %99 = add nsw i64 %97, %46
-  %100 = inttoptr i64 %98 to ptr
-  %101 = load <4 x i64>, ptr %100, align 8
-  %102 = inttoptr i64 %99 to ptr
-  %103 = load <4 x i64>, ptr %102, align 8
-  %104 = icmp ne <4 x i64> %101, %103
-  %105 = bitcast <4 x i1> %104 to i4
-  %106 = zext i4 %105 to i64
-  %107 = or i64 %95, %106
-  %108 = add nuw nsw i64 %96, 4
-  %109 = add nuw nsw i64 %96, 8
-  %110 = icmp sgt i64 %109, %5
-  br i1 %110, label %111, label %94
-111:
-  %112 = phi i64 [ 0, %40 ], [ %107, %94 ]
-  %113 = phi i64 [ 0, %40 ], [ %108, %94 ]
-  br i1 %25, label %127, label %114
-114:
-  %115 = shl nsw i64 %113, 3
-  %116 = add nsw i64 %115, %32
-  %117 = add nsw i64 %115, %46
-  %118 = inttoptr i64 %116 to ptr
-  %119 = load <2 x i64>, ptr %118, align 8
-  %120 = inttoptr i64 %117 to ptr
-  %121 = load <2 x i64>, ptr %120, align 8
-  %122 = icmp ne <2 x i64> %119, %121
-  %123 = bitcast <2 x i1> %122 to i2
-  %124 = zext i2 %123 to i64
-  %125 = or i64 %112, %124
-  %126 = add nsw i64 %113, 2
-  br label %127
-127:
-  %128 = phi i64 [ %125, %114 ], [ %112, %111 ]
-  %129 = phi i64 [ %126, %114 ], [ %113, %111 ]
-  br i1 %14, label %141, label %130
-130:
-  %131 = shl i64 %129, 3
-  %132 = add i64 %131, %32
-  %133 = inttoptr i64 %132 to ptr
-  %134 = load i64, ptr %133, align 8
-  %135 = add i64 %131, %46
-  %136 = inttoptr i64 %135 to ptr
-  %137 = load i64, ptr %136, align 8
-  %138 = icmp ne i64 %134, %137
-  %139 = zext i1 %138 to i64
-  %140 = or i64 %128, %139
-  br label %141
-141:
-  %142 = phi i64 [ %140, %130 ], [ %128, %127 ]
-  %143 = icmp eq i64 %142, 0
-  br i1 %23, label %144, label %155
-144:
-  %145 = phi i64 [ %152, %144 ], [ 0, %141 ]
-  %146 = shl nsw i64 %145, 3
-  %147 = add nsw i64 %146, %32
-  %148 = add nsw i64 %146, %46
-  %149 = inttoptr i64 %148 to ptr
-  %150 = inttoptr i64 %147 to ptr
-  %151 = load <4 x i64>, ptr %150, align 8
-  store <4 x i64> %151, ptr %149, align 8
-  %152 = add nuw nsw i64 %145, 4
-  %153 = add nuw nsw i64 %145, 8
-  %154 = icmp sgt i64 %153, %5
-  br i1 %154, label %155, label %144
-155:
-  %156 = phi i64 [ 0, %141 ], [ %152, %144 ]
-  br i1 %25, label %165, label %157
-157:
-  %158 = shl nsw i64 %156, 3
-  %159 = add nsw i64 %158, %32
-  %160 = add nsw i64 %158, %46
-  %161 = inttoptr i64 %160 to ptr
-  %162 = inttoptr i64 %159 to ptr
-  %163 = load <2 x i64>, ptr %162, align 8
-  store <2 x i64> %163, ptr %161, align 8
-  %164 = add nsw i64 %156, 2
-  br label %165
-165:
-  %166 = phi i64 [ %164, %157 ], [ %156, %155 ]
-  br i1 %14, label %174, label %167
-167:
-  %168 = shl i64 %166, 3
-  %169 = add i64 %168, %32
-  %170 = inttoptr i64 %169 to ptr
-  %171 = load i64, ptr %170, align 8
-  %172 = add i64 %168, %46
-  %173 = inttoptr i64 %172 to ptr
-  store i64 %171, ptr %173, align 8
-  br label %174
-174:
-  br i1 %143, label %81, label %73
+  %87 = phi i64 [ 0, %4 ], [ %89, %88 ], [ %84, %83 ]
+  store i64 %87, ptr %0, align 8
+  ret void
+88:
+  %89 = phi i64 [ 0, %9 ], [ %84, %83 ]
+  %90 = phi i64 [ 0, %9 ], [ %91, %83 ]
+  %91 = add nuw nsw i64 %90, 1
+  %92 = load i64, ptr %10, align 8
+  %93 = inttoptr i64 %92 to ptr
+  %94 = load i64, ptr %93, align 8
+  %95 = icmp eq i64 %94, 0
+  br i1 %95, label %32, label %86
+96:
+  %97 = add i64 %26, %34
+  %98 = add i64 %26, %48
+  %99 = inttoptr i64 %97 to ptr
+  %100 = load <4 x i64>, ptr %99, align 8
+  %101 = inttoptr i64 %98 to ptr
+  %102 = load <4 x i64>, ptr %101, align 8
+  %103 = icmp ne <4 x i64> %100, %102
+  %104 = bitcast <4 x i1> %103 to i4
+  %105 = zext i4 %104 to i64
+  br i1 %27, label %145, label %106
+106:
+  %107 = phi i64 [ %119, %106 ], [ %105, %96 ]
+  %108 = phi i64 [ %120, %106 ], [ 0, %96 ]
+  %109 = shl nsw i64 %108, 3
+  %110 = add nsw i64 %109, %34
+  %111 = add nsw i64 %109, %48
+  %112 = inttoptr i64 %110 to ptr
+  %113 = load <4 x i64>, ptr %112, align 8
+  %114 = inttoptr i64 %111 to ptr
+  %115 = load <4 x i64>, ptr %114, align 8
+  %116 = icmp ne <4 x i64> %113, %115
+  %117 = bitcast <4 x i1> %116 to i4
+  %118 = zext i4 %117 to i64
+  %119 = or i64 %107, %118
+  %120 = add nuw nsw i64 %108, 4
+  %121 = add nuw nsw i64 %108, 8
+  %122 = icmp slt i64 %121, %5
+  br i1 %122, label %106, label %145
+123:
+  br i1 %25, label %132, label %124
+124:
+  %125 = inttoptr i64 %34 to ptr
+  %126 = load <2 x i64>, ptr %125, align 8
+  %127 = inttoptr i64 %48 to ptr
+  %128 = load <2 x i64>, ptr %127, align 8
+  %129 = icmp ne <2 x i64> %126, %128
+  %130 = bitcast <2 x i1> %129 to i2
+  %131 = zext i2 %130 to i64
+  br label %132
+132:
+  %133 = phi i64 [ %131, %124 ], [ 0, %123 ]
+  %134 = phi i64 [ 16, %124 ], [ 0, %123 ]
+  br i1 %14, label %158, label %135
+135:
+  %136 = add i64 %134, %34
+  %137 = inttoptr i64 %136 to ptr
+  %138 = load i64, ptr %137, align 8
+  %139 = add i64 %134, %48
+  %140 = inttoptr i64 %139 to ptr
+  %141 = load i64, ptr %140, align 8
+  %142 = icmp ne i64 %138, %141
+  %143 = zext i1 %142 to i64
+  %144 = or i64 %133, %143
+  br label %158
+145:
+  %146 = phi i64 [ %105, %96 ], [ %119, %106 ]
+  br label %147
+147:
+  %148 = phi i64 [ 0, %145 ], [ %155, %147 ]
+  %149 = shl nsw i64 %148, 3
+  %150 = add nsw i64 %149, %34
+  %151 = add nsw i64 %149, %48
+  %152 = inttoptr i64 %151 to ptr
+  %153 = inttoptr i64 %150 to ptr
+  %154 = load <4 x i64>, ptr %153, align 8
+  store <4 x i64> %154, ptr %152, align 8
+  %155 = add nuw nsw i64 %148, 4
+  %156 = add nuw nsw i64 %148, 8
+  %157 = icmp sgt i64 %156, %5
+  br i1 %157, label %158, label %147
+158:
+  %159 = phi i64 [ %144, %135 ], [ %133, %132 ], [ %146, %147 ]
+  %160 = phi i64 [ 0, %135 ], [ 0, %132 ], [ %155, %147 ]
+  %161 = icmp eq i64 %159, 0
+  br i1 %25, label %170, label %162
+162:
+  %163 = shl nsw i64 %160, 3
+  %164 = add nsw i64 %163, %34
+  %165 = add nsw i64 %163, %48
+  %166 = inttoptr i64 %165 to ptr
+  %167 = inttoptr i64 %164 to ptr
+  %168 = load <2 x i64>, ptr %167, align 8
+  store <2 x i64> %168, ptr %166, align 8
+  %169 = add nsw i64 %160, 2
+  br label %170
+170:
+  %171 = phi i64 [ %169, %162 ], [ %160, %158 ]
+  br i1 %14, label %179, label %172
+172:
+  %173 = shl i64 %171, 3
+  %174 = add i64 %173, %34
+  %175 = inttoptr i64 %174 to ptr
+  %176 = load i64, ptr %175, align 8
+  %177 = add i64 %173, %48
+  %178 = inttoptr i64 %177 to ptr
+  store i64 %176, ptr %178, align 8
+  br label %179
+179:
+  br i1 %161, label %83, label %75
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @explore(ptr %0, i64 %1) nounwind {
@@ -1752,8 +1792,8 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %84 = getelementptr i8, ptr %0, i64 192
   br label %85
 85:
-  %86 = phi i64 [ %44, %30 ], [ %1748, %1746 ]
-  %87 = phi i64 [ %42, %30 ], [ %1640, %1746 ]
+  %86 = phi i64 [ %44, %30 ], [ %1750, %1748 ]
+  %87 = phi i64 [ %42, %30 ], [ %1642, %1748 ]
   br label %88
 88:
   %89 = load i64, ptr %45, align 8
@@ -1762,24 +1802,24 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
 91:
   %92 = load i64, ptr %13, align 8
   %93 = icmp sgt i64 %92, 1
-  br i1 %93, label %1802, label %94
+  br i1 %93, label %1804, label %94
 94:
   %95 = load i64, ptr %64, align 8
   %96 = icmp eq i64 %95, 0
-  br i1 %96, label %97, label %1802
+  br i1 %96, label %97, label %1804
 97:
   %98 = load i64, ptr %47, align 8
   %99 = icmp eq i64 %98, %87
-  br i1 %99, label %1802, label %100
+  br i1 %99, label %1804, label %100
 100:
   %101 = load i64, ptr %79, align 8
   %102 = load i64, ptr %80, align 8
   %103 = icmp eq i64 %101, %102
-  br i1 %103, label %1802, label %104
+  br i1 %103, label %1804, label %104
 104:
   %105 = load i64, ptr %81, align 8
   %106 = icmp eq i64 %105, 1024
-  br i1 %106, label %1802, label %107
+  br i1 %106, label %1804, label %107
 107:
   %108 = load i64, ptr %82, align 8
   %109 = load i64, ptr %77, align 8
@@ -1828,19 +1868,19 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   br label %88
 142:
   %143 = icmp slt i64 %86, 1
-  br i1 %143, label %1802, label %144
+  br i1 %143, label %1804, label %144
 144:
   %145 = load i64, ptr %46, align 8
   %146 = inttoptr i64 %145 to ptr
   %147 = load i64, ptr %146, align 8
   %148 = icmp eq i64 %147, 0
-  br i1 %148, label %149, label %1802
+  br i1 %148, label %149, label %1804
 149:
   %150 = load i64, ptr %47, align 8
   %151 = add i64 %48, %150
   %152 = load i64, ptr %49, align 8
   %153 = icmp sgt i64 %151, %152
-  br i1 %153, label %1802, label %154
+  br i1 %153, label %1804, label %154
 154:
   br i1 %50, label %155, label %182
 155:
@@ -1873,16 +1913,16 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %179 = add nsw i64 %177, %178
   %180 = load i64, ptr %51, align 8
   %181 = icmp sgt i64 %179, %180
-  br i1 %181, label %1802, label %182
+  br i1 %181, label %1804, label %182
 182:
   %183 = icmp slt i64 %87, %89
   %184 = select i1 %183, i1 %52, i1 false
   br i1 %184, label %185, label %453
 185:
-  %186 = phi i64 [ %1791, %1789 ], [ %87, %182 ]
-  %187 = phi i64 [ %1790, %1789 ], [ 0, %182 ]
-  %188 = phi i64 [ %208, %1789 ], [ 0, %182 ]
-  %189 = phi i64 [ %210, %1789 ], [ 0, %182 ]
+  %186 = phi i64 [ %1793, %1791 ], [ %87, %182 ]
+  %187 = phi i64 [ %1792, %1791 ], [ 0, %182 ]
+  %188 = phi i64 [ %208, %1791 ], [ 0, %182 ]
+  %189 = phi i64 [ %210, %1791 ], [ 0, %182 ]
   %190 = load i64, ptr %53, align 8
   %191 = mul nsw i64 %186, %6
   %192 = add nsw i64 %190, %191
@@ -2117,7 +2157,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %378 = mul i64 %377, %376
   %379 = add nsw i64 %378, %358
   %380 = icmp sgt i64 %360, 3
-  br i1 %380, label %1755, label %1766
+  br i1 %380, label %1757, label %1768
 381:
   %382 = add nsw i64 %360, -1
   %383 = and i64 %382, -9223372036854775807
@@ -2156,7 +2196,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %414 = icmp samesign ugt i64 %393, 1
   br i1 %414, label %391, label %372
 415:
-  %416 = phi i64 [ %1788, %1787 ], [ %196, %354 ]
+  %416 = phi i64 [ %1790, %1789 ], [ %196, %354 ]
   %417 = mul nsw i64 %186, %14
   %418 = add nsw i64 %417, %12
   %419 = trunc i64 %418 to i32
@@ -2168,7 +2208,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   store <24 x i32> %421, ptr %424, align 4
   %425 = add i64 %416, -24
   %426 = icmp slt i64 %425, 1
-  br i1 %426, label %1789, label %427
+  br i1 %426, label %1791, label %427
 427:
   %428 = urem i64 %425, 24
   %429 = icmp ne i64 %428, 0
@@ -2176,7 +2216,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %431 = zext i1 %429 to i64
   %432 = add nuw nsw i64 %430, %431
   %433 = icmp eq i64 %432, 0
-  br i1 %433, label %1789, label %434
+  br i1 %433, label %1791, label %434
 434:
   %435 = phi i64 [ %438, %434 ], [ 24, %427 ]
   %436 = phi i64 [ %437, %434 ], [ %432, %427 ]
@@ -2188,26 +2228,26 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %442 = inttoptr i64 %441 to ptr
   store <24 x i32> %421, ptr %442, align 4
   %443 = icmp samesign ugt i64 %436, 1
-  br i1 %443, label %434, label %1789
+  br i1 %443, label %434, label %1791
 444:
-  %445 = phi i64 [ %201, %198 ], [ %1794, %1789 ]
-  %446 = phi i64 [ 4, %198 ], [ 0, %1789 ]
-  %447 = phi i64 [ %186, %198 ], [ %1791, %1789 ]
-  %448 = phi i64 [ %187, %198 ], [ %1790, %1789 ]
-  %449 = phi i64 [ %188, %198 ], [ %208, %1789 ]
-  %450 = phi i64 [ %189, %198 ], [ %210, %1789 ]
+  %445 = phi i64 [ %201, %198 ], [ %1796, %1791 ]
+  %446 = phi i64 [ 4, %198 ], [ 0, %1791 ]
+  %447 = phi i64 [ %186, %198 ], [ %1793, %1791 ]
+  %448 = phi i64 [ %187, %198 ], [ %1792, %1791 ]
+  %449 = phi i64 [ %188, %198 ], [ %208, %1791 ]
+  %450 = phi i64 [ %189, %198 ], [ %210, %1791 ]
   %451 = icmp eq i64 %445, 0
-  br i1 %451, label %452, label %1802
+  br i1 %451, label %452, label %1804
 452:
   br i1 %31, label %454, label %530
 453:
-  br i1 %31, label %1638, label %530
+  br i1 %31, label %1640, label %530
 454:
   %455 = load i64, ptr %0, align 8
   %456 = load i64, ptr %71, align 8
   %457 = load i64, ptr %74, align 8
   %458 = icmp slt i64 %448, 1
-  br i1 %458, label %1638, label %459
+  br i1 %458, label %1640, label %459
 459:
   %460 = load i64, ptr %75, align 8
   %461 = load i64, ptr %76, align 8
@@ -2254,7 +2294,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %498 = inttoptr i64 %497 to ptr
   tail call void @llvm.prefetch.p0(ptr %498, i32 0, i32 3, i32 1)
   %499 = icmp eq i64 %526, %448
-  br i1 %499, label %1638, label %524
+  br i1 %499, label %1640, label %524
 500:
   %501 = add i64 %529, 8
   br label %502
@@ -2332,7 +2372,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   br i1 %560, label %561, label %608
 561:
   %562 = icmp sgt i64 %533, 0
-  br i1 %562, label %624, label %1638
+  br i1 %562, label %624, label %1640
 563:
   %564 = icmp eq i64 %674, 0
   br i1 %564, label %605, label %565
@@ -2384,7 +2424,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
 605:
   %606 = phi i64 [ %647, %563 ], [ %647, %646 ], [ %603, %565 ]
   %607 = icmp samesign ugt i64 %648, 1
-  br i1 %607, label %646, label %1638
+  br i1 %607, label %646, label %1640
 608:
   %609 = phi i64 [ %611, %608 ], [ %559, %557 ]
   %610 = phi i64 [ %612, %608 ], [ %543, %557 ]
@@ -2427,7 +2467,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %643 = zext i1 %641 to i64
   %644 = add nuw nsw i64 %642, %643
   %645 = icmp eq i64 %644, 0
-  br i1 %645, label %1638, label %646
+  br i1 %645, label %1640, label %646
 646:
   %647 = phi i64 [ %606, %605 ], [ 0, %639 ]
   %648 = phi i64 [ %650, %605 ], [ %644, %639 ]
@@ -2478,7 +2518,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   br i1 %687, label %688, label %746
 688:
   %689 = icmp sgt i64 %533, 0
-  br i1 %689, label %775, label %1638
+  br i1 %689, label %775, label %1640
 690:
   %691 = icmp eq i64 %841, 0
   br i1 %691, label %743, label %692
@@ -2541,7 +2581,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
 743:
   %744 = phi i64 [ %811, %690 ], [ %811, %810 ], [ %741, %692 ]
   %745 = icmp samesign ugt i64 %812, 1
-  br i1 %745, label %810, label %1638
+  br i1 %745, label %810, label %1640
 746:
   %747 = phi i64 [ %765, %746 ], [ %686, %684 ]
   %748 = phi i64 [ %766, %746 ], [ %543, %684 ]
@@ -2610,7 +2650,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %807 = zext i1 %805 to i64
   %808 = add nuw nsw i64 %806, %807
   %809 = icmp eq i64 %808, 0
-  br i1 %809, label %1638, label %810
+  br i1 %809, label %1640, label %810
 810:
   %811 = phi i64 [ %744, %743 ], [ 0, %803 ]
   %812 = phi i64 [ %814, %743 ], [ %808, %803 ]
@@ -2664,7 +2704,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   br i1 %854, label %855, label %920
 855:
   %856 = icmp sgt i64 %533, 0
-  br i1 %856, label %955, label %1638
+  br i1 %856, label %955, label %1640
 857:
   %858 = icmp eq i64 %1034, 0
   br i1 %858, label %917, label %859
@@ -2735,7 +2775,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
 917:
   %918 = phi i64 [ %994, %857 ], [ %994, %993 ], [ %915, %859 ]
   %919 = icmp samesign ugt i64 %995, 1
-  br i1 %919, label %993, label %1638
+  br i1 %919, label %993, label %1640
 920:
   %921 = phi i64 [ %942, %920 ], [ %853, %851 ]
   %922 = phi i64 [ %943, %920 ], [ %543, %851 ]
@@ -2814,7 +2854,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %990 = zext i1 %988 to i64
   %991 = add nuw nsw i64 %989, %990
   %992 = icmp eq i64 %991, 0
-  br i1 %992, label %1638, label %993
+  br i1 %992, label %1640, label %993
 993:
   %994 = phi i64 [ %918, %917 ], [ 0, %986 ]
   %995 = phi i64 [ %997, %917 ], [ %991, %986 ]
@@ -2918,7 +2958,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   br i1 %1083, label %1060, label %1048
 1084:
   %1085 = icmp sgt i64 %533, 0
-  br i1 %1085, label %1202, label %1638
+  br i1 %1085, label %1202, label %1640
 1086:
   %1087 = add nuw nsw i64 %1203, 1
   %1088 = mul i64 %1119, -2960836687051489901
@@ -2964,7 +3004,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %1125 = zext i1 %1123 to i64
   %1126 = add nuw nsw i64 %1124, %1125
   %1127 = icmp eq i64 %1126, 0
-  br i1 %1127, label %1638, label %1207
+  br i1 %1127, label %1640, label %1207
 1128:
   %1129 = icmp eq i64 %1238, 0
   br i1 %1129, label %1193, label %1130
@@ -3041,7 +3081,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
 1193:
   %1194 = phi i64 [ %1208, %1128 ], [ %1208, %1207 ], [ %1169, %1138 ]
   %1195 = icmp sgt i64 %1209, 1
-  br i1 %1195, label %1207, label %1638
+  br i1 %1195, label %1207, label %1640
 1196:
   %1197 = phi i64 [ %1049, %1048 ], [ %1046, %1044 ]
   %1198 = phi i64 [ %1050, %1048 ], [ %543, %1044 ]
@@ -3121,14 +3161,14 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %1264 = icmp sgt i64 %544, 3
   %1265 = and i64 %544, 2
   %1266 = icmp eq i64 %1265, 0
-  br label %1536
+  br label %1537
 1267:
-  %1268 = add i64 %1256, %1542
+  %1268 = add i64 %1256, %1543
   %1269 = inttoptr i64 %1268 to ptr
   %1270 = load i64, ptr %1269, align 8
   br label %1271
 1271:
-  %1272 = phi i64 [ %1270, %1267 ], [ -7046029254386353131, %1536 ]
+  %1272 = phi i64 [ %1270, %1267 ], [ -7046029254386353131, %1537 ]
   br i1 %1257, label %1273, label %1285
 1273:
   %1274 = mul i64 %1272, -2960836687051489901
@@ -3136,16 +3176,16 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %1276 = and i64 %1275, %548
   %1277 = mul i64 %1276, %1241
   %1278 = add nsw i64 %1277, %547
-  br label %1554
+  br label %1555
 1279:
   %1280 = mul i64 %1309, -2960836687051489901
   %1281 = lshr i64 %1280, 49
   %1282 = and i64 %1281, %548
   %1283 = mul i64 %1282, %1241
   %1284 = add nsw i64 %1283, %547
-  br i1 %1264, label %1543, label %1554
+  br i1 %1264, label %1544, label %1555
 1285:
-  %1286 = add i64 %1542, 8
+  %1286 = add i64 %1543, 8
   br label %1287
 1287:
   %1288 = phi i64 [ %1272, %1285 ], [ %1309, %1287 ]
@@ -3154,7 +3194,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %1291 = add nsw i64 %1289, -1
   %1292 = add nuw i64 %1290, 2
   %1293 = shl i64 %1290, 3
-  %1294 = add i64 %1293, %1542
+  %1294 = add i64 %1293, %1543
   %1295 = inttoptr i64 %1294 to ptr
   %1296 = load i64, ptr %1295, align 8
   %1297 = xor i64 %1296, -2960836687051489901
@@ -3174,7 +3214,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   br i1 %1310, label %1287, label %1279
 1311:
   %1312 = icmp sgt i64 %533, 0
-  br i1 %1312, label %1313, label %1638
+  br i1 %1312, label %1313, label %1640
 1313:
   %1314 = and i64 %544, 1
   %1315 = icmp eq i64 %1314, 0
@@ -3188,14 +3228,14 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %1323 = add nuw nsw i64 %1321, %1322
   %1324 = icmp eq i64 %1323, 0
   %1325 = select i1 %1317, i1 true, i1 %1324
-  br label %1576
+  br label %1577
 1326:
-  %1327 = add i64 %1316, %1580
+  %1327 = add i64 %1316, %1581
   %1328 = inttoptr i64 %1327 to ptr
   %1329 = load i64, ptr %1328, align 8
   br label %1330
 1330:
-  %1331 = phi i64 [ %1329, %1326 ], [ -7046029254386353131, %1576 ]
+  %1331 = phi i64 [ %1329, %1326 ], [ -7046029254386353131, %1577 ]
   br i1 %1325, label %1332, label %1343
 1332:
   %1333 = phi i64 [ %1331, %1330 ], [ %1367, %1345 ]
@@ -3204,14 +3244,14 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %1336 = and i64 %1335, %548
   %1337 = mul i64 %1336, %1241
   %1338 = add nsw i64 %1337, %547
-  %1339 = shl i64 %1577, 3
+  %1339 = shl i64 %1578, 3
   %1340 = add i64 %1339, %546
   %1341 = inttoptr i64 %1340 to ptr
   store i64 %1338, ptr %1341, align 8
-  %1342 = icmp eq i64 %1578, %533
-  br i1 %1342, label %1369, label %1576
+  %1342 = icmp eq i64 %1579, %533
+  br i1 %1342, label %1369, label %1577
 1343:
-  %1344 = add i64 %1580, 8
+  %1344 = add i64 %1581, 8
   br label %1345
 1345:
   %1346 = phi i64 [ %1331, %1343 ], [ %1367, %1345 ]
@@ -3220,7 +3260,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %1349 = add nsw i64 %1347, -1
   %1350 = add nuw i64 %1348, 2
   %1351 = shl i64 %1348, 3
-  %1352 = add i64 %1351, %1580
+  %1352 = add i64 %1351, %1581
   %1353 = inttoptr i64 %1352 to ptr
   %1354 = load i64, ptr %1353, align 8
   %1355 = xor i64 %1354, -2960836687051489901
@@ -3245,524 +3285,526 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %1373 = zext i1 %1371 to i64
   %1374 = add nuw nsw i64 %1372, %1373
   %1375 = icmp eq i64 %1374, 0
-  br i1 %1375, label %1638, label %1581
+  br i1 %1375, label %1640, label %1582
 1376:
-  %1377 = phi i64 [ 0, %1581 ], [ %1534, %1533 ]
-  %1378 = phi i64 [ %1374, %1581 ], [ %1380, %1533 ]
-  %1379 = phi i64 [ 0, %1581 ], [ %1381, %1533 ]
+  %1377 = phi i64 [ 0, %1582 ], [ %1535, %1534 ]
+  %1378 = phi i64 [ %1374, %1582 ], [ %1380, %1534 ]
+  %1379 = phi i64 [ 0, %1582 ], [ %1381, %1534 ]
   %1380 = add nsw i64 %1378, -1
   %1381 = add i64 %1379, 60
   %1382 = tail call i64 @llvm.smin.i64(i64 %1381, i64 %533)
   %1383 = sub i64 %1382, %1379
   %1384 = icmp slt i64 %1383, 1
-  br i1 %1384, label %1533, label %1586
+  br i1 %1384, label %1534, label %1588
 1385:
-  %1386 = phi i64 [ %1398, %1385 ], [ 0, %1586 ]
-  %1387 = phi i64 [ %1399, %1385 ], [ 0, %1586 ]
-  %1388 = shl nsw i64 %1387, 3
-  %1389 = add nsw i64 %1388, %1597
-  %1390 = add nsw i64 %1388, %1595
-  %1391 = inttoptr i64 %1389 to ptr
-  %1392 = load <4 x i64>, ptr %1391, align 8
-  %1393 = inttoptr i64 %1390 to ptr
-  %1394 = load <4 x i64>, ptr %1393, align 8
-  %1395 = icmp ne <4 x i64> %1392, %1394
-  %1396 = bitcast <4 x i1> %1395 to i4
-  %1397 = zext i4 %1396 to i64
-  %1398 = or i64 %1386, %1397
-  %1399 = add nuw nsw i64 %1387, 4
-  %1400 = add nuw nsw i64 %1387, 8
-  %1401 = icmp sgt i64 %1400, %544
-  br i1 %1401, label %1402, label %1385
-1402:
-  %1403 = phi i64 [ 0, %1586 ], [ %1398, %1385 ]
-  %1404 = phi i64 [ 0, %1586 ], [ %1399, %1385 ]
-  br i1 %1584, label %1418, label %1405
-1405:
-  %1406 = shl nsw i64 %1404, 3
-  %1407 = add nsw i64 %1406, %1597
-  %1408 = add nsw i64 %1406, %1595
-  %1409 = inttoptr i64 %1407 to ptr
-  %1410 = load <2 x i64>, ptr %1409, align 8
-  %1411 = inttoptr i64 %1408 to ptr
-  %1412 = load <2 x i64>, ptr %1411, align 8
-  %1413 = icmp ne <2 x i64> %1410, %1412
-  %1414 = bitcast <2 x i1> %1413 to i2
-  %1415 = zext i2 %1414 to i64
-  %1416 = or i64 %1403, %1415
-  %1417 = add nsw i64 %1404, 2
-  br label %1418
-1418:
-  %1419 = phi i64 [ %1416, %1405 ], [ %1403, %1402 ]
-  %1420 = phi i64 [ %1417, %1405 ], [ %1404, %1402 ]
-  br i1 %1315, label %1432, label %1421
+  %1386 = add i64 %1599, %1586
+  %1387 = add i64 %1597, %1586
+  %1388 = inttoptr i64 %1386 to ptr
+  %1389 = load <4 x i64>, ptr %1388, align 8
+  %1390 = inttoptr i64 %1387 to ptr
+  %1391 = load <4 x i64>, ptr %1390, align 8
+  %1392 = icmp ne <4 x i64> %1389, %1391
+  %1393 = bitcast <4 x i1> %1392 to i4
+  %1394 = zext i4 %1393 to i64
+  br label %1395
+1395:
+  %1396 = phi i64 [ %1394, %1385 ], [ %1408, %1395 ]
+  %1397 = phi i64 [ 0, %1385 ], [ %1409, %1395 ]
+  %1398 = shl nsw i64 %1397, 3
+  %1399 = add nsw i64 %1398, %1599
+  %1400 = add nsw i64 %1398, %1597
+  %1401 = inttoptr i64 %1399 to ptr
+  %1402 = load <4 x i64>, ptr %1401, align 8
+  %1403 = inttoptr i64 %1400 to ptr
+  %1404 = load <4 x i64>, ptr %1403, align 8
+  %1405 = icmp ne <4 x i64> %1402, %1404
+  %1406 = bitcast <4 x i1> %1405 to i4
+  %1407 = zext i4 %1406 to i64
+  %1408 = or i64 %1396, %1407
+  %1409 = add nuw nsw i64 %1397, 4
+  %1410 = add nuw nsw i64 %1397, 8
+  %1411 = icmp slt i64 %1410, %544
+  br i1 %1411, label %1395, label %1434
+1412:
+  br i1 %1585, label %1421, label %1413
+1413:
+  %1414 = inttoptr i64 %1599 to ptr
+  %1415 = load <2 x i64>, ptr %1414, align 8
+  %1416 = inttoptr i64 %1597 to ptr
+  %1417 = load <2 x i64>, ptr %1416, align 8
+  %1418 = icmp ne <2 x i64> %1415, %1417
+  %1419 = bitcast <2 x i1> %1418 to i2
+  %1420 = zext i2 %1419 to i64
+  br label %1421
 1421:
-  %1422 = shl i64 %1420, 3
-  %1423 = add i64 %1422, %1597
-  %1424 = inttoptr i64 %1423 to ptr
-  %1425 = load i64, ptr %1424, align 8
-  %1426 = add i64 %1422, %1595
-  %1427 = inttoptr i64 %1426 to ptr
-  %1428 = load i64, ptr %1427, align 8
-  %1429 = icmp ne i64 %1425, %1428
-  %1430 = zext i1 %1429 to i64
-  %1431 = or i64 %1419, %1430
-  br label %1432
-1432:
-  %1433 = phi i64 [ %1431, %1421 ], [ %1419, %1418 ]
-  %1434 = icmp ne i64 %1433, 0
-  %1435 = zext i1 %1434 to i64
-  br i1 %1582, label %1436, label %1447
-1436:
-  %1437 = phi i64 [ %1444, %1436 ], [ 0, %1432 ]
-  %1438 = shl nsw i64 %1437, 3
-  %1439 = add nsw i64 %1438, %1597
-  %1440 = add nsw i64 %1438, %1595
-  %1441 = inttoptr i64 %1440 to ptr
-  %1442 = inttoptr i64 %1439 to ptr
-  %1443 = load <4 x i64>, ptr %1442, align 8
-  store <4 x i64> %1443, ptr %1441, align 8
-  %1444 = add nuw nsw i64 %1437, 4
-  %1445 = add nuw nsw i64 %1437, 8
-  %1446 = icmp sgt i64 %1445, %544
-  br i1 %1446, label %1447, label %1436
-1447:
-  %1448 = phi i64 [ 0, %1432 ], [ %1444, %1436 ]
-  br i1 %1584, label %1457, label %1449
-1449:
-  %1450 = shl nsw i64 %1448, 3
-  %1451 = add nsw i64 %1450, %1597
-  %1452 = add nsw i64 %1450, %1595
-  %1453 = inttoptr i64 %1452 to ptr
-  %1454 = inttoptr i64 %1451 to ptr
-  %1455 = load <2 x i64>, ptr %1454, align 8
-  store <2 x i64> %1455, ptr %1453, align 8
-  %1456 = add nsw i64 %1448, 2
-  br label %1457
-1457:
-  %1458 = phi i64 [ %1456, %1449 ], [ %1448, %1447 ]
-  br i1 %1315, label %1466, label %1459
-1459:
-  %1460 = shl i64 %1458, 3
-  %1461 = add i64 %1460, %1597
-  %1462 = inttoptr i64 %1461 to ptr
-  %1463 = load i64, ptr %1462, align 8
-  %1464 = add i64 %1460, %1595
-  %1465 = inttoptr i64 %1464 to ptr
-  store i64 %1463, ptr %1465, align 8
-  br label %1466
-1466:
-  %1467 = sub nsw i64 %1589, %1379
-  %1468 = shl nuw i64 %1435, %1467
-  %1469 = or i64 %1468, %1587
-  %1470 = icmp samesign ugt i64 %1588, 1
-  br i1 %1470, label %1586, label %1471
-1471:
-  %1472 = icmp eq i64 %1469, 0
-  br i1 %1472, label %1533, label %1473
-1473:
-  %1474 = phi i64 [ %1479, %1628 ], [ %1469, %1471 ]
-  %1475 = phi i64 [ %1636, %1628 ], [ %1377, %1471 ]
-  %1476 = tail call i64 @llvm.cttz.i64(i64 %1474, i1 true)
-  %1477 = add nsw i64 %1476, %1379
-  %1478 = add nsw i64 %1474, -1
-  %1479 = and i64 %1478, %1474
-  %1480 = mul nsw i64 %1477, %1241
-  %1481 = add nsw i64 %1480, %37
-  br i1 %1325, label %1482, label %1509
-1482:
-  %1483 = phi i64 [ -7046029254386353131, %1473 ], [ %1531, %1511 ]
-  br i1 %1315, label %1489, label %1484
-1484:
-  %1485 = add i64 %1481, %1585
-  %1486 = inttoptr i64 %1485 to ptr
-  %1487 = load i64, ptr %1486, align 8
-  %1488 = xor i64 %1487, %1483
-  br label %1489
-1489:
-  %1490 = phi i64 [ %1488, %1484 ], [ %1483, %1482 ]
-  %1491 = lshr i64 %1490, 32
-  %1492 = xor i64 %1491, %1490
-  %1493 = mul i64 %1492, -2960836687051489901
-  %1494 = lshr i64 %1493, 32
-  %1495 = xor i64 %1494, %1493
-  %1496 = mul i64 %1495, -2960836687051489901
-  %1497 = lshr i64 %1496, 32
-  %1498 = xor i64 %1497, %1496
-  %1499 = or i64 %1498, 4294967296
-  %1500 = shl i64 %1475, 3
-  %1501 = add i64 %1500, %545
-  %1502 = inttoptr i64 %1501 to ptr
-  store i64 %1499, ptr %1502, align 8
-  %1503 = lshr i64 %1499, %1250
-  %1504 = shl nsw i64 %1503, 6
-  %1505 = add nsw i64 %1504, %1243
-  %1506 = inttoptr i64 %1505 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1506, i32 0, i32 3, i32 1)
-  %1507 = mul nsw i64 %1475, %1241
-  %1508 = add nsw i64 %1507, %37
-  br i1 %1582, label %1598, label %1609
-1509:
-  %1510 = add i64 %1481, 8
-  br label %1511
-1511:
-  %1512 = phi i64 [ -7046029254386353131, %1509 ], [ %1531, %1511 ]
-  %1513 = phi i64 [ %1323, %1509 ], [ %1515, %1511 ]
-  %1514 = phi i64 [ 0, %1509 ], [ %1516, %1511 ]
-  %1515 = add nsw i64 %1513, -1
-  %1516 = add nuw i64 %1514, 2
-  %1517 = shl i64 %1514, 3
-  %1518 = add i64 %1517, %1481
-  %1519 = inttoptr i64 %1518 to ptr
-  %1520 = load i64, ptr %1519, align 8
-  %1521 = xor i64 %1520, -2960836687051489901
-  %1522 = add i64 %1510, %1517
-  %1523 = inttoptr i64 %1522 to ptr
-  %1524 = load i64, ptr %1523, align 8
-  %1525 = xor i64 %1524, %1512
-  %1526 = zext i64 %1521 to i128
-  %1527 = zext i64 %1525 to i128
-  %1528 = mul nuw i128 %1527, %1526
-  %1529 = lshr i128 %1528, 64
-  %1530 = xor i128 %1529, %1528
-  %1531 = trunc i128 %1530 to i64
-  %1532 = icmp sgt i64 %1513, 1
-  br i1 %1532, label %1511, label %1482
-1533:
-  %1534 = phi i64 [ %1377, %1471 ], [ %1377, %1376 ], [ %1636, %1628 ]
-  %1535 = icmp sgt i64 %1378, 1
-  br i1 %1535, label %1376, label %1638
-1536:
-  %1537 = phi i64 [ %1251, %1253 ], [ %1539, %1574 ]
-  %1538 = phi i64 [ %543, %1253 ], [ %1540, %1574 ]
-  %1539 = add nsw i64 %1537, -1
-  %1540 = add i64 %1538, 1
-  %1541 = mul nsw i64 %1538, %1241
-  %1542 = add nsw i64 %1541, %1242
+  %1422 = phi i64 [ %1420, %1413 ], [ 0, %1412 ]
+  %1423 = phi i64 [ 16, %1413 ], [ 0, %1412 ]
+  br i1 %1315, label %1445, label %1424
+1424:
+  %1425 = add i64 %1423, %1599
+  %1426 = inttoptr i64 %1425 to ptr
+  %1427 = load i64, ptr %1426, align 8
+  %1428 = add i64 %1423, %1597
+  %1429 = inttoptr i64 %1428 to ptr
+  %1430 = load i64, ptr %1429, align 8
+  %1431 = icmp ne i64 %1427, %1430
+  %1432 = zext i1 %1431 to i64
+  %1433 = or i64 %1422, %1432
+  br label %1445
+1434:
+  %1435 = phi i64 [ %1442, %1434 ], [ 0, %1395 ]
+  %1436 = shl nsw i64 %1435, 3
+  %1437 = add nsw i64 %1436, %1599
+  %1438 = add nsw i64 %1436, %1597
+  %1439 = inttoptr i64 %1438 to ptr
+  %1440 = inttoptr i64 %1437 to ptr
+  %1441 = load <4 x i64>, ptr %1440, align 8
+  store <4 x i64> %1441, ptr %1439, align 8
+  %1442 = add nuw nsw i64 %1435, 4
+  %1443 = add nuw nsw i64 %1435, 8
+  %1444 = icmp sgt i64 %1443, %544
+  br i1 %1444, label %1445, label %1434
+1445:
+  %1446 = phi i64 [ %1433, %1424 ], [ %1422, %1421 ], [ %1408, %1434 ]
+  %1447 = phi i64 [ 0, %1424 ], [ 0, %1421 ], [ %1442, %1434 ]
+  %1448 = icmp ne i64 %1446, 0
+  %1449 = zext i1 %1448 to i64
+  br i1 %1585, label %1458, label %1450
+1450:
+  %1451 = shl nsw i64 %1447, 3
+  %1452 = add nsw i64 %1451, %1599
+  %1453 = add nsw i64 %1451, %1597
+  %1454 = inttoptr i64 %1453 to ptr
+  %1455 = inttoptr i64 %1452 to ptr
+  %1456 = load <2 x i64>, ptr %1455, align 8
+  store <2 x i64> %1456, ptr %1454, align 8
+  %1457 = add nsw i64 %1447, 2
+  br label %1458
+1458:
+  %1459 = phi i64 [ %1457, %1450 ], [ %1447, %1445 ]
+  br i1 %1315, label %1467, label %1460
+1460:
+  %1461 = shl i64 %1459, 3
+  %1462 = add i64 %1461, %1599
+  %1463 = inttoptr i64 %1462 to ptr
+  %1464 = load i64, ptr %1463, align 8
+  %1465 = add i64 %1461, %1597
+  %1466 = inttoptr i64 %1465 to ptr
+  store i64 %1464, ptr %1466, align 8
+  br label %1467
+1467:
+  %1468 = sub nsw i64 %1591, %1379
+  %1469 = shl nuw i64 %1449, %1468
+  %1470 = or i64 %1469, %1589
+  %1471 = icmp samesign ugt i64 %1590, 1
+  br i1 %1471, label %1588, label %1472
+1472:
+  %1473 = icmp eq i64 %1470, 0
+  br i1 %1473, label %1534, label %1474
+1474:
+  %1475 = phi i64 [ %1480, %1630 ], [ %1470, %1472 ]
+  %1476 = phi i64 [ %1638, %1630 ], [ %1377, %1472 ]
+  %1477 = tail call i64 @llvm.cttz.i64(i64 %1475, i1 true)
+  %1478 = add nsw i64 %1477, %1379
+  %1479 = add nsw i64 %1475, -1
+  %1480 = and i64 %1479, %1475
+  %1481 = mul nsw i64 %1478, %1241
+  %1482 = add nsw i64 %1481, %37
+  br i1 %1325, label %1483, label %1510
+1483:
+  %1484 = phi i64 [ -7046029254386353131, %1474 ], [ %1532, %1512 ]
+  br i1 %1315, label %1490, label %1485
+1485:
+  %1486 = add i64 %1482, %1587
+  %1487 = inttoptr i64 %1486 to ptr
+  %1488 = load i64, ptr %1487, align 8
+  %1489 = xor i64 %1488, %1484
+  br label %1490
+1490:
+  %1491 = phi i64 [ %1489, %1485 ], [ %1484, %1483 ]
+  %1492 = lshr i64 %1491, 32
+  %1493 = xor i64 %1492, %1491
+  %1494 = mul i64 %1493, -2960836687051489901
+  %1495 = lshr i64 %1494, 32
+  %1496 = xor i64 %1495, %1494
+  %1497 = mul i64 %1496, -2960836687051489901
+  %1498 = lshr i64 %1497, 32
+  %1499 = xor i64 %1498, %1497
+  %1500 = or i64 %1499, 4294967296
+  %1501 = shl i64 %1476, 3
+  %1502 = add i64 %1501, %545
+  %1503 = inttoptr i64 %1502 to ptr
+  store i64 %1500, ptr %1503, align 8
+  %1504 = lshr i64 %1500, %1250
+  %1505 = shl nsw i64 %1504, 6
+  %1506 = add nsw i64 %1505, %1243
+  %1507 = inttoptr i64 %1506 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1507, i32 0, i32 3, i32 1)
+  %1508 = mul nsw i64 %1476, %1241
+  %1509 = add nsw i64 %1508, %37
+  br i1 %1583, label %1600, label %1611
+1510:
+  %1511 = add i64 %1482, 8
+  br label %1512
+1512:
+  %1513 = phi i64 [ -7046029254386353131, %1510 ], [ %1532, %1512 ]
+  %1514 = phi i64 [ %1323, %1510 ], [ %1516, %1512 ]
+  %1515 = phi i64 [ 0, %1510 ], [ %1517, %1512 ]
+  %1516 = add nsw i64 %1514, -1
+  %1517 = add nuw i64 %1515, 2
+  %1518 = shl i64 %1515, 3
+  %1519 = add i64 %1518, %1482
+  %1520 = inttoptr i64 %1519 to ptr
+  %1521 = load i64, ptr %1520, align 8
+  %1522 = xor i64 %1521, -2960836687051489901
+  %1523 = add i64 %1511, %1518
+  %1524 = inttoptr i64 %1523 to ptr
+  %1525 = load i64, ptr %1524, align 8
+  %1526 = xor i64 %1525, %1513
+  %1527 = zext i64 %1522 to i128
+  %1528 = zext i64 %1526 to i128
+  %1529 = mul nuw i128 %1528, %1527
+  %1530 = lshr i128 %1529, 64
+  %1531 = xor i128 %1530, %1529
+  %1532 = trunc i128 %1531 to i64
+  %1533 = icmp sgt i64 %1514, 1
+  br i1 %1533, label %1512, label %1483
+1534:
+  %1535 = phi i64 [ %1377, %1472 ], [ %1377, %1376 ], [ %1638, %1630 ]
+  %1536 = icmp sgt i64 %1378, 1
+  br i1 %1536, label %1376, label %1640
+1537:
+  %1538 = phi i64 [ %1251, %1253 ], [ %1540, %1575 ]
+  %1539 = phi i64 [ %543, %1253 ], [ %1541, %1575 ]
+  %1540 = add nsw i64 %1538, -1
+  %1541 = add i64 %1539, 1
+  %1542 = mul nsw i64 %1539, %1241
+  %1543 = add nsw i64 %1542, %1242
   br i1 %1255, label %1271, label %1267
-1543:
-  %1544 = phi i64 [ %1551, %1543 ], [ 0, %1279 ]
-  %1545 = shl nsw i64 %1544, 3
-  %1546 = add nsw i64 %1545, %1542
-  %1547 = add nsw i64 %1545, %1284
-  %1548 = inttoptr i64 %1547 to ptr
-  %1549 = inttoptr i64 %1546 to ptr
-  %1550 = load <4 x i64>, ptr %1549, align 8
-  store <4 x i64> %1550, ptr %1548, align 8
-  %1551 = add nuw nsw i64 %1544, 4
-  %1552 = add nuw nsw i64 %1544, 8
-  %1553 = icmp sgt i64 %1552, %544
-  br i1 %1553, label %1554, label %1543
-1554:
-  %1555 = phi i64 [ %1284, %1279 ], [ %1278, %1273 ], [ %1284, %1543 ]
-  %1556 = phi i64 [ 0, %1279 ], [ 0, %1273 ], [ %1551, %1543 ]
-  br i1 %1266, label %1565, label %1557
-1557:
-  %1558 = shl nsw i64 %1556, 3
-  %1559 = add nsw i64 %1558, %1542
-  %1560 = add nsw i64 %1558, %1555
-  %1561 = inttoptr i64 %1560 to ptr
-  %1562 = inttoptr i64 %1559 to ptr
-  %1563 = load <2 x i64>, ptr %1562, align 8
-  store <2 x i64> %1563, ptr %1561, align 8
-  %1564 = add nsw i64 %1556, 2
-  br label %1565
-1565:
-  %1566 = phi i64 [ %1564, %1557 ], [ %1556, %1554 ]
-  br i1 %1255, label %1574, label %1567
-1567:
-  %1568 = shl i64 %1566, 3
-  %1569 = add i64 %1568, %1542
-  %1570 = inttoptr i64 %1569 to ptr
-  %1571 = load i64, ptr %1570, align 8
-  %1572 = add i64 %1568, %1555
-  %1573 = inttoptr i64 %1572 to ptr
-  store i64 %1571, ptr %1573, align 8
-  br label %1574
-1574:
-  %1575 = icmp samesign ugt i64 %1537, 1
-  br i1 %1575, label %1536, label %1311
-1576:
-  %1577 = phi i64 [ 0, %1313 ], [ %1578, %1332 ]
-  %1578 = add nuw nsw i64 %1577, 1
-  %1579 = mul nsw i64 %1577, %1241
-  %1580 = add nsw i64 %1579, %37
+1544:
+  %1545 = phi i64 [ %1552, %1544 ], [ 0, %1279 ]
+  %1546 = shl nsw i64 %1545, 3
+  %1547 = add nsw i64 %1546, %1543
+  %1548 = add nsw i64 %1546, %1284
+  %1549 = inttoptr i64 %1548 to ptr
+  %1550 = inttoptr i64 %1547 to ptr
+  %1551 = load <4 x i64>, ptr %1550, align 8
+  store <4 x i64> %1551, ptr %1549, align 8
+  %1552 = add nuw nsw i64 %1545, 4
+  %1553 = add nuw nsw i64 %1545, 8
+  %1554 = icmp sgt i64 %1553, %544
+  br i1 %1554, label %1555, label %1544
+1555:
+  %1556 = phi i64 [ %1284, %1279 ], [ %1278, %1273 ], [ %1284, %1544 ]
+  %1557 = phi i64 [ 0, %1279 ], [ 0, %1273 ], [ %1552, %1544 ]
+  br i1 %1266, label %1566, label %1558
+1558:
+  %1559 = shl nsw i64 %1557, 3
+  %1560 = add nsw i64 %1559, %1543
+  %1561 = add nsw i64 %1559, %1556
+  %1562 = inttoptr i64 %1561 to ptr
+  %1563 = inttoptr i64 %1560 to ptr
+  %1564 = load <2 x i64>, ptr %1563, align 8
+  store <2 x i64> %1564, ptr %1562, align 8
+  %1565 = add nsw i64 %1557, 2
+  br label %1566
+1566:
+  %1567 = phi i64 [ %1565, %1558 ], [ %1557, %1555 ]
+  br i1 %1255, label %1575, label %1568
+1568:
+  %1569 = shl i64 %1567, 3
+  %1570 = add i64 %1569, %1543
+  %1571 = inttoptr i64 %1570 to ptr
+  %1572 = load i64, ptr %1571, align 8
+  %1573 = add i64 %1569, %1556
+  %1574 = inttoptr i64 %1573 to ptr
+  store i64 %1572, ptr %1574, align 8
+  br label %1575
+1575:
+  %1576 = icmp samesign ugt i64 %1538, 1
+  br i1 %1576, label %1537, label %1311
+1577:
+  %1578 = phi i64 [ 0, %1313 ], [ %1579, %1332 ]
+  %1579 = add nuw nsw i64 %1578, 1
+  %1580 = mul nsw i64 %1578, %1241
+  %1581 = add nsw i64 %1580, %37
   br i1 %1315, label %1330, label %1326
-1581:
-  %1582 = icmp sgt i64 %544, 3
-  %1583 = and i64 %544, 2
-  %1584 = icmp eq i64 %1583, 0
-  %1585 = shl i64 %1318, 3
+1582:
+  %1583 = icmp sgt i64 %544, 3
+  %1584 = and i64 %544, 2
+  %1585 = icmp eq i64 %1584, 0
+  %1586 = add i64 %1241, -32
+  %1587 = shl i64 %1318, 3
   br label %1376
-1586:
-  %1587 = phi i64 [ %1469, %1466 ], [ 0, %1376 ]
-  %1588 = phi i64 [ %1590, %1466 ], [ %1383, %1376 ]
-  %1589 = phi i64 [ %1591, %1466 ], [ %1379, %1376 ]
-  %1590 = add nsw i64 %1588, -1
-  %1591 = add i64 %1589, 1
-  %1592 = shl i64 %1589, 3
-  %1593 = add i64 %1592, %546
-  %1594 = inttoptr i64 %1593 to ptr
-  %1595 = load i64, ptr %1594, align 8
-  %1596 = mul nsw i64 %1589, %1241
-  %1597 = add nsw i64 %1596, %37
-  br i1 %1582, label %1385, label %1402
-1598:
-  %1599 = phi i64 [ %1606, %1598 ], [ 0, %1489 ]
-  %1600 = shl nsw i64 %1599, 3
-  %1601 = add nsw i64 %1600, %1481
-  %1602 = add nsw i64 %1600, %1508
-  %1603 = inttoptr i64 %1602 to ptr
-  %1604 = inttoptr i64 %1601 to ptr
-  %1605 = load <4 x i64>, ptr %1604, align 8
-  store <4 x i64> %1605, ptr %1603, align 8
-  %1606 = add nuw nsw i64 %1599, 4
-  %1607 = add nuw nsw i64 %1599, 8
-  %1608 = icmp sgt i64 %1607, %544
-  br i1 %1608, label %1609, label %1598
-1609:
-  %1610 = phi i64 [ 0, %1489 ], [ %1606, %1598 ]
-  br i1 %1584, label %1619, label %1611
+1588:
+  %1589 = phi i64 [ %1470, %1467 ], [ 0, %1376 ]
+  %1590 = phi i64 [ %1592, %1467 ], [ %1383, %1376 ]
+  %1591 = phi i64 [ %1593, %1467 ], [ %1379, %1376 ]
+  %1592 = add nsw i64 %1590, -1
+  %1593 = add i64 %1591, 1
+  %1594 = shl i64 %1591, 3
+  %1595 = add i64 %1594, %546
+  %1596 = inttoptr i64 %1595 to ptr
+  %1597 = load i64, ptr %1596, align 8
+  %1598 = mul nsw i64 %1591, %1241
+  %1599 = add nsw i64 %1598, %37
+  br i1 %1583, label %1385, label %1412
+1600:
+  %1601 = phi i64 [ %1608, %1600 ], [ 0, %1490 ]
+  %1602 = shl nsw i64 %1601, 3
+  %1603 = add nsw i64 %1602, %1482
+  %1604 = add nsw i64 %1602, %1509
+  %1605 = inttoptr i64 %1604 to ptr
+  %1606 = inttoptr i64 %1603 to ptr
+  %1607 = load <4 x i64>, ptr %1606, align 8
+  store <4 x i64> %1607, ptr %1605, align 8
+  %1608 = add nuw nsw i64 %1601, 4
+  %1609 = add nuw nsw i64 %1601, 8
+  %1610 = icmp sgt i64 %1609, %544
+  br i1 %1610, label %1611, label %1600
 1611:
-  %1612 = shl nsw i64 %1610, 3
-  %1613 = add nsw i64 %1612, %1481
-  %1614 = add nsw i64 %1612, %1508
-  %1615 = inttoptr i64 %1614 to ptr
-  %1616 = inttoptr i64 %1613 to ptr
-  %1617 = load <2 x i64>, ptr %1616, align 8
-  store <2 x i64> %1617, ptr %1615, align 8
-  %1618 = add nsw i64 %1610, 2
-  br label %1619
-1619:
-  %1620 = phi i64 [ %1618, %1611 ], [ %1610, %1609 ]
-  br i1 %1315, label %1628, label %1621
+  %1612 = phi i64 [ 0, %1490 ], [ %1608, %1600 ]
+  br i1 %1585, label %1621, label %1613
+1613:
+  %1614 = shl nsw i64 %1612, 3
+  %1615 = add nsw i64 %1614, %1482
+  %1616 = add nsw i64 %1614, %1509
+  %1617 = inttoptr i64 %1616 to ptr
+  %1618 = inttoptr i64 %1615 to ptr
+  %1619 = load <2 x i64>, ptr %1618, align 8
+  store <2 x i64> %1619, ptr %1617, align 8
+  %1620 = add nsw i64 %1612, 2
+  br label %1621
 1621:
-  %1622 = shl i64 %1620, 3
-  %1623 = add i64 %1622, %1481
-  %1624 = inttoptr i64 %1623 to ptr
-  %1625 = load i64, ptr %1624, align 8
-  %1626 = add i64 %1622, %1508
-  %1627 = inttoptr i64 %1626 to ptr
-  store i64 %1625, ptr %1627, align 8
-  br label %1628
-1628:
-  %1629 = shl i64 %1477, 2
-  %1630 = add i64 %1629, %40
-  %1631 = inttoptr i64 %1630 to ptr
-  %1632 = load i32, ptr %1631, align 4
-  %1633 = shl i64 %1475, 2
-  %1634 = add i64 %1633, %40
-  %1635 = inttoptr i64 %1634 to ptr
-  store i32 %1632, ptr %1635, align 4
-  %1636 = add nsw i64 %1475, 1
-  %1637 = icmp eq i64 %1479, 0
-  br i1 %1637, label %1533, label %1473
-1638:
-  %1639 = phi i64 [ %531, %1311 ], [ %531, %917 ], [ 0, %453 ], [ %531, %743 ], [ %446, %454 ], [ %531, %639 ], [ %531, %561 ], [ %531, %803 ], [ %531, %688 ], [ %531, %986 ], [ %531, %855 ], [ %531, %1121 ], [ %531, %1084 ], [ %446, %482 ], [ %531, %1369 ], [ %531, %1533 ], [ %531, %605 ], [ %531, %1193 ]
-  %1640 = phi i64 [ %532, %1311 ], [ %532, %917 ], [ %87, %453 ], [ %532, %743 ], [ %447, %454 ], [ %532, %639 ], [ %532, %561 ], [ %532, %803 ], [ %532, %688 ], [ %532, %986 ], [ %532, %855 ], [ %532, %1121 ], [ %532, %1084 ], [ %447, %482 ], [ %532, %1369 ], [ %532, %1533 ], [ %532, %605 ], [ %532, %1193 ]
-  %1641 = phi i64 [ %534, %1311 ], [ %534, %917 ], [ 0, %453 ], [ %534, %743 ], [ %449, %454 ], [ %534, %639 ], [ %534, %561 ], [ %534, %803 ], [ %534, %688 ], [ %534, %986 ], [ %534, %855 ], [ %534, %1121 ], [ %534, %1084 ], [ %449, %482 ], [ %534, %1369 ], [ %534, %1533 ], [ %534, %605 ], [ %534, %1193 ]
-  %1642 = phi i64 [ %535, %1311 ], [ %535, %917 ], [ 0, %453 ], [ %535, %743 ], [ %450, %454 ], [ %535, %639 ], [ %535, %561 ], [ %535, %803 ], [ %535, %688 ], [ %535, %986 ], [ %535, %855 ], [ %535, %1121 ], [ %535, %1084 ], [ %450, %482 ], [ %535, %1369 ], [ %535, %1533 ], [ %535, %605 ], [ %535, %1193 ]
-  %1643 = phi i64 [ 0, %1311 ], [ %918, %917 ], [ 0, %453 ], [ %744, %743 ], [ %448, %454 ], [ 0, %639 ], [ 0, %561 ], [ 0, %803 ], [ 0, %688 ], [ 0, %986 ], [ 0, %855 ], [ 0, %1121 ], [ 0, %1084 ], [ %448, %482 ], [ 0, %1369 ], [ %1534, %1533 ], [ %606, %605 ], [ %1194, %1193 ]
-  br i1 %50, label %1644, label %1746
-1644:
-  %1645 = load i64, ptr %0, align 8
-  %1646 = load i64, ptr %71, align 8
-  %1647 = load i64, ptr %32, align 8
-  %1648 = load i64, ptr %13, align 8
-  %1649 = load i64, ptr %11, align 8
-  %1650 = mul nsw i64 %1649, 24
-  %1651 = add nsw i64 %1650, %1647
-  %1652 = inttoptr i64 %1651 to ptr
-  %1653 = load i64, ptr %1652, align 8
-  %1654 = add i64 %1651, 8
-  %1655 = inttoptr i64 %1654 to ptr
-  %1656 = load i64, ptr %1655, align 8
-  %1657 = icmp slt i64 %1643, 1
-  %1658 = add i64 %1651, 16
-  %1659 = inttoptr i64 %1658 to ptr
-  br i1 %1657, label %1744, label %1660
-1660:
-  %1661 = shl nsw i64 %1645, 3
-  %1662 = icmp sgt i64 %1645, 3
-  %1663 = and i64 %1645, 2
-  %1664 = icmp eq i64 %1663, 0
-  %1665 = and i64 %1645, 1
+  %1622 = phi i64 [ %1620, %1613 ], [ %1612, %1611 ]
+  br i1 %1315, label %1630, label %1623
+1623:
+  %1624 = shl i64 %1622, 3
+  %1625 = add i64 %1624, %1482
+  %1626 = inttoptr i64 %1625 to ptr
+  %1627 = load i64, ptr %1626, align 8
+  %1628 = add i64 %1624, %1509
+  %1629 = inttoptr i64 %1628 to ptr
+  store i64 %1627, ptr %1629, align 8
+  br label %1630
+1630:
+  %1631 = shl i64 %1478, 2
+  %1632 = add i64 %1631, %40
+  %1633 = inttoptr i64 %1632 to ptr
+  %1634 = load i32, ptr %1633, align 4
+  %1635 = shl i64 %1476, 2
+  %1636 = add i64 %1635, %40
+  %1637 = inttoptr i64 %1636 to ptr
+  store i32 %1634, ptr %1637, align 4
+  %1638 = add nsw i64 %1476, 1
+  %1639 = icmp eq i64 %1480, 0
+  br i1 %1639, label %1534, label %1474
+1640:
+  %1641 = phi i64 [ %531, %1311 ], [ %531, %917 ], [ 0, %453 ], [ %531, %743 ], [ %446, %454 ], [ %531, %639 ], [ %531, %561 ], [ %531, %803 ], [ %531, %688 ], [ %531, %986 ], [ %531, %855 ], [ %531, %1121 ], [ %531, %1084 ], [ %446, %482 ], [ %531, %1369 ], [ %531, %1534 ], [ %531, %605 ], [ %531, %1193 ]
+  %1642 = phi i64 [ %532, %1311 ], [ %532, %917 ], [ %87, %453 ], [ %532, %743 ], [ %447, %454 ], [ %532, %639 ], [ %532, %561 ], [ %532, %803 ], [ %532, %688 ], [ %532, %986 ], [ %532, %855 ], [ %532, %1121 ], [ %532, %1084 ], [ %447, %482 ], [ %532, %1369 ], [ %532, %1534 ], [ %532, %605 ], [ %532, %1193 ]
+  %1643 = phi i64 [ %534, %1311 ], [ %534, %917 ], [ 0, %453 ], [ %534, %743 ], [ %449, %454 ], [ %534, %639 ], [ %534, %561 ], [ %534, %803 ], [ %534, %688 ], [ %534, %986 ], [ %534, %855 ], [ %534, %1121 ], [ %534, %1084 ], [ %449, %482 ], [ %534, %1369 ], [ %534, %1534 ], [ %534, %605 ], [ %534, %1193 ]
+  %1644 = phi i64 [ %535, %1311 ], [ %535, %917 ], [ 0, %453 ], [ %535, %743 ], [ %450, %454 ], [ %535, %639 ], [ %535, %561 ], [ %535, %803 ], [ %535, %688 ], [ %535, %986 ], [ %535, %855 ], [ %535, %1121 ], [ %535, %1084 ], [ %450, %482 ], [ %535, %1369 ], [ %535, %1534 ], [ %535, %605 ], [ %535, %1193 ]
+  %1645 = phi i64 [ 0, %1311 ], [ %918, %917 ], [ 0, %453 ], [ %744, %743 ], [ %448, %454 ], [ 0, %639 ], [ 0, %561 ], [ 0, %803 ], [ 0, %688 ], [ 0, %986 ], [ 0, %855 ], [ 0, %1121 ], [ 0, %1084 ], [ %448, %482 ], [ 0, %1369 ], [ %1535, %1534 ], [ %606, %605 ], [ %1194, %1193 ]
+  br i1 %50, label %1646, label %1748
+1646:
+  %1647 = load i64, ptr %0, align 8
+  %1648 = load i64, ptr %71, align 8
+  %1649 = load i64, ptr %32, align 8
+  %1650 = load i64, ptr %13, align 8
+  %1651 = load i64, ptr %11, align 8
+  %1652 = mul nsw i64 %1651, 24
+  %1653 = add nsw i64 %1652, %1649
+  %1654 = inttoptr i64 %1653 to ptr
+  %1655 = load i64, ptr %1654, align 8
+  %1656 = add i64 %1653, 8
+  %1657 = inttoptr i64 %1656 to ptr
+  %1658 = load i64, ptr %1657, align 8
+  %1659 = icmp slt i64 %1645, 1
+  %1660 = add i64 %1653, 16
+  %1661 = inttoptr i64 %1660 to ptr
+  br i1 %1659, label %1746, label %1662
+1662:
+  %1663 = shl nsw i64 %1647, 3
+  %1664 = icmp sgt i64 %1647, 3
+  %1665 = and i64 %1647, 2
   %1666 = icmp eq i64 %1665, 0
-  br label %1667
-1667:
-  %1668 = phi i64 [ 0, %1660 ], [ %1669, %1731 ]
-  %1669 = add nuw nsw i64 %1668, 1
-  %1670 = shl i64 %1668, 3
-  %1671 = add i64 %1670, %1646
-  %1672 = inttoptr i64 %1671 to ptr
-  %1673 = load i64, ptr %1672, align 8
-  %1674 = and i64 %1673, 4294967295
-  %1675 = mul i64 %1674, %1648
-  %1676 = lshr i64 %1675, 32
-  %1677 = mul nuw nsw i64 %1676, 24
-  %1678 = add nsw i64 %1677, %1647
-  %1679 = add i64 %1678, 16
-  %1680 = inttoptr i64 %1679 to ptr
-  %1681 = load i64, ptr %1680, align 8
-  %1682 = load i64, ptr %1659, align 8
-  %1683 = shl i64 %1682, 3
-  %1684 = add i64 %1683, %1646
-  %1685 = inttoptr i64 %1684 to ptr
-  store i64 %1673, ptr %1685, align 8
-  %1686 = load i64, ptr %75, align 8
-  %1687 = sub nsw i64 64, %1686
-  %1688 = lshr i64 %1673, %1687
-  %1689 = shl nsw i64 %1688, 6
-  %1690 = load i64, ptr %74, align 8
-  %1691 = icmp eq i64 %1676, %1649
-  %1692 = select i1 %1691, i64 %1689, i64 0
-  %1693 = add nsw i64 %1692, %1690
-  %1694 = inttoptr i64 %1693 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1694, i32 0, i32 3, i32 1)
-  %1695 = mul nsw i64 %1670, %1645
-  %1696 = add nsw i64 %1695, %1653
-  %1697 = inttoptr i64 %1678 to ptr
-  %1698 = load i64, ptr %1697, align 8
-  %1699 = mul nsw i64 %1661, %1681
-  %1700 = add nsw i64 %1698, %1699
-  br i1 %1662, label %1701, label %1712
-1701:
-  %1702 = phi i64 [ %1709, %1701 ], [ 0, %1667 ]
-  %1703 = shl nsw i64 %1702, 3
-  %1704 = add nsw i64 %1703, %1696
-  %1705 = add nsw i64 %1703, %1700
-  %1706 = inttoptr i64 %1705 to ptr
-  %1707 = inttoptr i64 %1704 to ptr
-  %1708 = load <4 x i64>, ptr %1707, align 8
-  store <4 x i64> %1708, ptr %1706, align 8
-  %1709 = add nuw nsw i64 %1702, 4
-  %1710 = add nuw nsw i64 %1702, 8
-  %1711 = icmp sgt i64 %1710, %1645
-  br i1 %1711, label %1712, label %1701
-1712:
-  %1713 = phi i64 [ 0, %1667 ], [ %1709, %1701 ]
-  br i1 %1664, label %1722, label %1714
+  %1667 = and i64 %1647, 1
+  %1668 = icmp eq i64 %1667, 0
+  br label %1669
+1669:
+  %1670 = phi i64 [ 0, %1662 ], [ %1671, %1733 ]
+  %1671 = add nuw nsw i64 %1670, 1
+  %1672 = shl i64 %1670, 3
+  %1673 = add i64 %1672, %1648
+  %1674 = inttoptr i64 %1673 to ptr
+  %1675 = load i64, ptr %1674, align 8
+  %1676 = and i64 %1675, 4294967295
+  %1677 = mul i64 %1676, %1650
+  %1678 = lshr i64 %1677, 32
+  %1679 = mul nuw nsw i64 %1678, 24
+  %1680 = add nsw i64 %1679, %1649
+  %1681 = add i64 %1680, 16
+  %1682 = inttoptr i64 %1681 to ptr
+  %1683 = load i64, ptr %1682, align 8
+  %1684 = load i64, ptr %1661, align 8
+  %1685 = shl i64 %1684, 3
+  %1686 = add i64 %1685, %1648
+  %1687 = inttoptr i64 %1686 to ptr
+  store i64 %1675, ptr %1687, align 8
+  %1688 = load i64, ptr %75, align 8
+  %1689 = sub nsw i64 64, %1688
+  %1690 = lshr i64 %1675, %1689
+  %1691 = shl nsw i64 %1690, 6
+  %1692 = load i64, ptr %74, align 8
+  %1693 = icmp eq i64 %1678, %1651
+  %1694 = select i1 %1693, i64 %1691, i64 0
+  %1695 = add nsw i64 %1694, %1692
+  %1696 = inttoptr i64 %1695 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1696, i32 0, i32 3, i32 1)
+  %1697 = mul nsw i64 %1672, %1647
+  %1698 = add nsw i64 %1697, %1655
+  %1699 = inttoptr i64 %1680 to ptr
+  %1700 = load i64, ptr %1699, align 8
+  %1701 = mul nsw i64 %1663, %1683
+  %1702 = add nsw i64 %1700, %1701
+  br i1 %1664, label %1703, label %1714
+1703:
+  %1704 = phi i64 [ %1711, %1703 ], [ 0, %1669 ]
+  %1705 = shl nsw i64 %1704, 3
+  %1706 = add nsw i64 %1705, %1698
+  %1707 = add nsw i64 %1705, %1702
+  %1708 = inttoptr i64 %1707 to ptr
+  %1709 = inttoptr i64 %1706 to ptr
+  %1710 = load <4 x i64>, ptr %1709, align 8
+  store <4 x i64> %1710, ptr %1708, align 8
+  %1711 = add nuw nsw i64 %1704, 4
+  %1712 = add nuw nsw i64 %1704, 8
+  %1713 = icmp sgt i64 %1712, %1647
+  br i1 %1713, label %1714, label %1703
 1714:
-  %1715 = shl nsw i64 %1713, 3
-  %1716 = add nsw i64 %1715, %1696
-  %1717 = add nsw i64 %1715, %1700
-  %1718 = inttoptr i64 %1717 to ptr
-  %1719 = inttoptr i64 %1716 to ptr
-  %1720 = load <2 x i64>, ptr %1719, align 8
-  store <2 x i64> %1720, ptr %1718, align 8
-  %1721 = add nsw i64 %1713, 2
-  br label %1722
-1722:
-  %1723 = phi i64 [ %1721, %1714 ], [ %1713, %1712 ]
-  br i1 %1666, label %1731, label %1724
+  %1715 = phi i64 [ 0, %1669 ], [ %1711, %1703 ]
+  br i1 %1666, label %1724, label %1716
+1716:
+  %1717 = shl nsw i64 %1715, 3
+  %1718 = add nsw i64 %1717, %1698
+  %1719 = add nsw i64 %1717, %1702
+  %1720 = inttoptr i64 %1719 to ptr
+  %1721 = inttoptr i64 %1718 to ptr
+  %1722 = load <2 x i64>, ptr %1721, align 8
+  store <2 x i64> %1722, ptr %1720, align 8
+  %1723 = add nsw i64 %1715, 2
+  br label %1724
 1724:
-  %1725 = shl i64 %1723, 3
-  %1726 = add i64 %1725, %1696
-  %1727 = inttoptr i64 %1726 to ptr
-  %1728 = load i64, ptr %1727, align 8
-  %1729 = add i64 %1725, %1700
-  %1730 = inttoptr i64 %1729 to ptr
-  store i64 %1728, ptr %1730, align 8
-  br label %1731
-1731:
-  %1732 = add i64 %1678, 8
-  %1733 = inttoptr i64 %1732 to ptr
-  %1734 = load i64, ptr %1733, align 8
-  %1735 = shl i64 %1668, 2
-  %1736 = add i64 %1735, %1656
-  %1737 = inttoptr i64 %1736 to ptr
-  %1738 = load i32, ptr %1737, align 4
-  %1739 = shl i64 %1681, 2
-  %1740 = add i64 %1734, %1739
-  %1741 = inttoptr i64 %1740 to ptr
-  store i32 %1738, ptr %1741, align 4
-  %1742 = add nsw i64 %1681, 1
-  store i64 %1742, ptr %1680, align 8
-  %1743 = icmp eq i64 %1669, %1643
-  br i1 %1743, label %1744, label %1667
-1744:
-  %1745 = load i64, ptr %1659, align 8
-  store i64 0, ptr %1659, align 8
-  br label %1746
+  %1725 = phi i64 [ %1723, %1716 ], [ %1715, %1714 ]
+  br i1 %1668, label %1733, label %1726
+1726:
+  %1727 = shl i64 %1725, 3
+  %1728 = add i64 %1727, %1698
+  %1729 = inttoptr i64 %1728 to ptr
+  %1730 = load i64, ptr %1729, align 8
+  %1731 = add i64 %1727, %1702
+  %1732 = inttoptr i64 %1731 to ptr
+  store i64 %1730, ptr %1732, align 8
+  br label %1733
+1733:
+  %1734 = add i64 %1680, 8
+  %1735 = inttoptr i64 %1734 to ptr
+  %1736 = load i64, ptr %1735, align 8
+  %1737 = shl i64 %1670, 2
+  %1738 = add i64 %1737, %1658
+  %1739 = inttoptr i64 %1738 to ptr
+  %1740 = load i32, ptr %1739, align 4
+  %1741 = shl i64 %1683, 2
+  %1742 = add i64 %1736, %1741
+  %1743 = inttoptr i64 %1742 to ptr
+  store i32 %1740, ptr %1743, align 4
+  %1744 = add nsw i64 %1683, 1
+  store i64 %1744, ptr %1682, align 8
+  %1745 = icmp eq i64 %1671, %1645
+  br i1 %1745, label %1746, label %1669
 1746:
-  %1747 = phi i64 [ %1745, %1744 ], [ %1643, %1638 ]
+  %1747 = load i64, ptr %1661, align 8
+  store i64 0, ptr %1661, align 8
+  br label %1748
+1748:
+  %1749 = phi i64 [ %1747, %1746 ], [ %1645, %1640 ]
   store ptr null, ptr %4, align 8
-  call fastcc void @0(ptr %4, ptr %0, i64 %37, i64 %40, i64 %1747)
-  %1748 = sub nsw i64 %86, %1642
-  %1749 = load i64, ptr %77, align 8
-  %1750 = add nsw i64 %1749, %1641
-  store i64 %1750, ptr %77, align 8
-  %1751 = load i64, ptr %78, align 8
-  %1752 = icmp eq i64 %1751, 0
-  %1753 = select i1 %1752, i64 %1639, i64 6
+  call fastcc void @0(ptr %4, ptr %0, i64 %37, i64 %40, i64 %1749)
+  %1750 = sub nsw i64 %86, %1644
+  %1751 = load i64, ptr %77, align 8
+  %1752 = add nsw i64 %1751, %1643
+  store i64 %1752, ptr %77, align 8
+  %1753 = load i64, ptr %78, align 8
   %1754 = icmp eq i64 %1753, 0
-  br i1 %1754, label %85, label %1802
-1755:
-  %1756 = phi i64 [ %1763, %1755 ], [ 0, %372 ]
-  %1757 = shl nsw i64 %1756, 3
-  %1758 = add nsw i64 %1757, %192
-  %1759 = add nsw i64 %1757, %379
-  %1760 = inttoptr i64 %1759 to ptr
-  %1761 = inttoptr i64 %1758 to ptr
-  %1762 = load <4 x i64>, ptr %1761, align 8
-  store <4 x i64> %1762, ptr %1760, align 8
-  %1763 = add nuw nsw i64 %1756, 4
-  %1764 = add nuw nsw i64 %1756, 8
-  %1765 = icmp sgt i64 %1764, %360
-  br i1 %1765, label %1766, label %1755
-1766:
-  %1767 = phi i64 [ 0, %372 ], [ %1763, %1755 ]
-  %1768 = and i64 %360, 2
-  %1769 = icmp eq i64 %1768, 0
-  br i1 %1769, label %1778, label %1770
-1770:
-  %1771 = shl nsw i64 %1767, 3
-  %1772 = add nsw i64 %1771, %192
-  %1773 = add nsw i64 %1771, %379
-  %1774 = inttoptr i64 %1773 to ptr
-  %1775 = inttoptr i64 %1772 to ptr
-  %1776 = load <2 x i64>, ptr %1775, align 8
-  store <2 x i64> %1776, ptr %1774, align 8
-  %1777 = add nsw i64 %1767, 2
-  br label %1778
-1778:
-  %1779 = phi i64 [ %1777, %1770 ], [ %1767, %1766 ]
-  br i1 %362, label %1787, label %1780
+  %1755 = select i1 %1754, i64 %1641, i64 6
+  %1756 = icmp eq i64 %1755, 0
+  br i1 %1756, label %85, label %1804
+1757:
+  %1758 = phi i64 [ %1765, %1757 ], [ 0, %372 ]
+  %1759 = shl nsw i64 %1758, 3
+  %1760 = add nsw i64 %1759, %192
+  %1761 = add nsw i64 %1759, %379
+  %1762 = inttoptr i64 %1761 to ptr
+  %1763 = inttoptr i64 %1760 to ptr
+  %1764 = load <4 x i64>, ptr %1763, align 8
+  store <4 x i64> %1764, ptr %1762, align 8
+  %1765 = add nuw nsw i64 %1758, 4
+  %1766 = add nuw nsw i64 %1758, 8
+  %1767 = icmp sgt i64 %1766, %360
+  br i1 %1767, label %1768, label %1757
+1768:
+  %1769 = phi i64 [ 0, %372 ], [ %1765, %1757 ]
+  %1770 = and i64 %360, 2
+  %1771 = icmp eq i64 %1770, 0
+  br i1 %1771, label %1780, label %1772
+1772:
+  %1773 = shl nsw i64 %1769, 3
+  %1774 = add nsw i64 %1773, %192
+  %1775 = add nsw i64 %1773, %379
+  %1776 = inttoptr i64 %1775 to ptr
+  %1777 = inttoptr i64 %1774 to ptr
+  %1778 = load <2 x i64>, ptr %1777, align 8
+  store <2 x i64> %1778, ptr %1776, align 8
+  %1779 = add nsw i64 %1769, 2
+  br label %1780
 1780:
-  %1781 = shl i64 %1779, 3
-  %1782 = add i64 %1781, %192
-  %1783 = inttoptr i64 %1782 to ptr
-  %1784 = load i64, ptr %1783, align 8
-  %1785 = add i64 %1781, %379
-  %1786 = inttoptr i64 %1785 to ptr
-  store i64 %1784, ptr %1786, align 8
-  br label %1787
-1787:
+  %1781 = phi i64 [ %1779, %1772 ], [ %1769, %1768 ]
+  br i1 %362, label %1789, label %1782
+1782:
+  %1783 = shl i64 %1781, 3
+  %1784 = add i64 %1783, %192
+  %1785 = inttoptr i64 %1784 to ptr
+  %1786 = load i64, ptr %1785, align 8
+  %1787 = add i64 %1783, %379
+  %1788 = inttoptr i64 %1787 to ptr
+  store i64 %1786, ptr %1788, align 8
+  br label %1789
+1789:
   store i64 0, ptr %3, align 8
   call fastcc void @1(ptr %3, ptr nonnull %0, i64 %194, i64 %196)
-  %1788 = load i64, ptr %3, align 8
+  %1790 = load i64, ptr %3, align 8
   br label %415
-1789:
-  %1790 = add nsw i64 %416, %187
-  %1791 = add nsw i64 %186, 1
-  %1792 = load i64, ptr %46, align 8
-  %1793 = inttoptr i64 %1792 to ptr
-  %1794 = load i64, ptr %1793, align 8
-  %1795 = icmp eq i64 %1794, 0
-  %1796 = icmp slt i64 %1791, %89
-  %1797 = select i1 %1795, i1 %1796, i1 false
-  %1798 = icmp slt i64 %1790, %22
+1791:
+  %1792 = add nsw i64 %416, %187
+  %1793 = add nsw i64 %186, 1
+  %1794 = load i64, ptr %46, align 8
+  %1795 = inttoptr i64 %1794 to ptr
+  %1796 = load i64, ptr %1795, align 8
+  %1797 = icmp eq i64 %1796, 0
+  %1798 = icmp slt i64 %1793, %89
   %1799 = select i1 %1797, i1 %1798, i1 false
-  %1800 = icmp slt i64 %210, 4096
+  %1800 = icmp slt i64 %1792, %22
   %1801 = select i1 %1799, i1 %1800, i1 false
-  br i1 %1801, label %185, label %444
-1802:
-  %1803 = phi i64 [ 2, %91 ], [ 2, %104 ], [ 2, %100 ], [ 2, %97 ], [ 2, %94 ], [ %1753, %1746 ], [ 1, %444 ], [ 1, %144 ], [ 3, %149 ], [ 1, %142 ], [ 5, %174 ]
-  %1804 = phi i64 [ %86, %91 ], [ %86, %104 ], [ %86, %100 ], [ %86, %97 ], [ %86, %94 ], [ %1748, %1746 ], [ %86, %444 ], [ %86, %144 ], [ %86, %149 ], [ %86, %142 ], [ %86, %174 ]
-  %1805 = phi i64 [ %87, %91 ], [ %87, %104 ], [ %87, %100 ], [ %87, %97 ], [ %87, %94 ], [ %1640, %1746 ], [ %87, %444 ], [ %87, %144 ], [ %87, %149 ], [ %87, %142 ], [ %87, %174 ]
-  store i64 %1805, ptr %41, align 8
-  store i64 %1804, ptr %43, align 8
-  ret i64 %1803
+  %1802 = icmp slt i64 %210, 4096
+  %1803 = select i1 %1801, i1 %1802, i1 false
+  br i1 %1803, label %185, label %444
+1804:
+  %1805 = phi i64 [ 2, %91 ], [ 2, %104 ], [ 2, %100 ], [ 2, %97 ], [ 2, %94 ], [ %1755, %1748 ], [ 1, %444 ], [ 1, %144 ], [ 3, %149 ], [ 1, %142 ], [ 5, %174 ]
+  %1806 = phi i64 [ %86, %91 ], [ %86, %104 ], [ %86, %100 ], [ %86, %97 ], [ %86, %94 ], [ %1750, %1748 ], [ %86, %444 ], [ %86, %144 ], [ %86, %149 ], [ %86, %142 ], [ %86, %174 ]
+  %1807 = phi i64 [ %87, %91 ], [ %87, %104 ], [ %87, %100 ], [ %87, %97 ], [ %87, %94 ], [ %1642, %1748 ], [ %87, %444 ], [ %87, %144 ], [ %87, %149 ], [ %87, %142 ], [ %87, %174 ]
+  store i64 %1807, ptr %41, align 8
+  store i64 %1806, ptr %43, align 8
+  ret i64 %1805
 }
 define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -3772,7 +3814,7 @@ define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %9 = getelementptr i8, ptr %0, i64 216
   %10 = load i64, ptr %9, align 8
   %11 = icmp slt i64 %2, 1
-  br i1 %11, label %111, label %12
+  br i1 %11, label %116, label %12
 12:
   %13 = getelementptr i8, ptr %0, i64 360
   %14 = getelementptr i8, ptr %0, i64 8
@@ -3784,116 +3826,122 @@ define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %20 = icmp sgt i64 %6, 3
   %21 = and i64 %6, 2
   %22 = icmp eq i64 %21, 0
-  %23 = and i64 %6, 1
-  %24 = icmp eq i64 %23, 0
-  br label %97
-25:
-  %26 = icmp eq i64 %99, %2
-  br i1 %26, label %111, label %97
-27:
-  %28 = load i64, ptr %14, align 8
-  %29 = load i64, ptr %15, align 8
-  %30 = mul nsw i64 %98, %16
-  %31 = add nsw i64 %29, %30
-  %32 = load i64, ptr %17, align 8
-  %33 = load i64, ptr %18, align 8
-  %34 = inttoptr i64 %28 to ptr
-  %35 = tail call i64 %34(i64 %31, i64 %8, i64 %10, i64 %32, i64 %33)
-  %36 = icmp sgt i64 %35, %10
-  br i1 %36, label %37, label %39
-37:
-  %38 = getelementptr i8, ptr %0, i64 224
-  store i64 %35, ptr %38, align 8
-  br label %111
-39:
-  %40 = load i64, ptr %19, align 8
-  %41 = icmp eq i64 %40, 0
-  br i1 %41, label %44, label %42
-42:
+  %23 = inttoptr i64 %3 to ptr
+  %24 = and i64 %6, 1
+  %25 = icmp eq i64 %24, 0
+  %26 = add i64 %16, -32
+  %27 = add i64 %3, -32
+  %28 = add i64 %27, %16
+  %29 = inttoptr i64 %28 to ptr
+  %30 = icmp eq i64 %6, 4
+  br label %102
+31:
+  %32 = icmp eq i64 %104, %2
+  br i1 %32, label %116, label %102
+33:
+  %34 = load i64, ptr %14, align 8
+  %35 = load i64, ptr %15, align 8
+  %36 = mul nsw i64 %103, %16
+  %37 = add nsw i64 %35, %36
+  %38 = load i64, ptr %17, align 8
+  %39 = load i64, ptr %18, align 8
+  %40 = inttoptr i64 %34 to ptr
+  %41 = tail call i64 %40(i64 %37, i64 %8, i64 %10, i64 %38, i64 %39)
+  %42 = icmp sgt i64 %41, %10
+  br i1 %42, label %43, label %45
+43:
+  %44 = getelementptr i8, ptr %0, i64 224
+  store i64 %41, ptr %44, align 8
+  br label %116
+45:
+  %46 = load i64, ptr %19, align 8
+  %47 = icmp eq i64 %46, 0
+  br i1 %47, label %50, label %48
+48:
   store i64 0, ptr %5, align 8
-  call fastcc void @1(ptr %5, ptr nonnull %0, i64 %8, i64 %35)
-  %43 = load i64, ptr %5, align 8
-  br label %44
-44:
-  %45 = phi i64 [ %43, %42 ], [ %35, %39 ]
-  %46 = tail call i64 @llvm.smax.i64(i64 %45, i64 0)
-  br label %47
-47:
-  %48 = phi i64 [ 0, %44 ], [ %105, %108 ]
-  %49 = icmp eq i64 %48, %46
-  br i1 %49, label %25, label %104
+  call fastcc void @1(ptr %5, ptr nonnull %0, i64 %8, i64 %41)
+  %49 = load i64, ptr %5, align 8
+  br label %50
 50:
-  %51 = phi i64 [ %63, %50 ], [ 0, %104 ]
-  %52 = phi i64 [ %64, %50 ], [ 0, %104 ]
-  %53 = shl nsw i64 %52, 3
-  %54 = add nsw i64 %53, %107
-  %55 = add nsw i64 %53, %3
-  %56 = inttoptr i64 %54 to ptr
-  %57 = load <4 x i64>, ptr %56, align 8
-  %58 = inttoptr i64 %55 to ptr
+  %51 = phi i64 [ %49, %48 ], [ %41, %45 ]
+  %52 = tail call i64 @llvm.smax.i64(i64 %51, i64 0)
+  br label %53
+53:
+  %54 = phi i64 [ 0, %50 ], [ %110, %113 ]
+  %55 = icmp eq i64 %54, %52
+  br i1 %55, label %31, label %109
+56:
+  %57 = add i64 %26, %112
+  %58 = inttoptr i64 %57 to ptr
   %59 = load <4 x i64>, ptr %58, align 8
-  %60 = icmp ne <4 x i64> %57, %59
-  %61 = bitcast <4 x i1> %60 to i4
-  %62 = zext i4 %61 to i64
-  %63 = or i64 %51, %62
-  %64 = add nuw nsw i64 %52, 4
-  %65 = add nuw nsw i64 %52, 8
-  %66 = icmp sgt i64 %65, %6
-  br i1 %66, label %67, label %50
-67:
-  %68 = phi i64 [ 0, %104 ], [ %63, %50 ]
-  %69 = phi i64 [ 0, %104 ], [ %64, %50 ]
-  br i1 %22, label %83, label %70
-70:
-  %71 = shl nsw i64 %69, 3
-  %72 = add nsw i64 %71, %107
-  %73 = add nsw i64 %71, %3
-  %74 = inttoptr i64 %72 to ptr
-  %75 = load <2 x i64>, ptr %74, align 8
-  %76 = inttoptr i64 %73 to ptr
-  %77 = load <2 x i64>, ptr %76, align 8
-  %78 = icmp ne <2 x i64> %75, %77
-  %79 = bitcast <2 x i1> %78 to i2
-  %80 = zext i2 %79 to i64
-  %81 = or i64 %68, %80
-  %82 = add nsw i64 %69, 2
-  br label %83
-83:
-  %84 = phi i64 [ %81, %70 ], [ %68, %67 ]
-  %85 = phi i64 [ %82, %70 ], [ %69, %67 ]
-  br i1 %24, label %108, label %86
-86:
-  %87 = shl i64 %85, 3
-  %88 = add i64 %87, %107
-  %89 = inttoptr i64 %88 to ptr
-  %90 = load i64, ptr %89, align 8
-  %91 = add i64 %87, %3
-  %92 = inttoptr i64 %91 to ptr
-  %93 = load i64, ptr %92, align 8
-  %94 = icmp ne i64 %90, %93
-  %95 = zext i1 %94 to i64
-  %96 = or i64 %84, %95
-  br label %108
-97:
-  %98 = phi i64 [ 0, %12 ], [ %99, %25 ]
-  %99 = add nuw nsw i64 %98, 1
-  %100 = load i64, ptr %13, align 8
-  %101 = inttoptr i64 %100 to ptr
-  %102 = load i64, ptr %101, align 8
-  %103 = icmp eq i64 %102, 0
-  br i1 %103, label %27, label %111
-104:
-  %105 = add nuw i64 %48, 1
-  %106 = mul nsw i64 %48, %16
-  %107 = add nsw i64 %106, %8
-  br i1 %20, label %50, label %67
-108:
-  %109 = phi i64 [ %96, %86 ], [ %84, %83 ]
-  %110 = icmp eq i64 %109, 0
-  br i1 %110, label %111, label %47
-111:
-  %112 = phi i64 [ -1, %4 ], [ -2, %37 ], [ %98, %108 ], [ -1, %97 ], [ -1, %25 ]
-  ret i64 %112
+  %60 = load <4 x i64>, ptr %29, align 8
+  %61 = icmp ne <4 x i64> %59, %60
+  %62 = bitcast <4 x i1> %61 to i4
+  %63 = zext i4 %62 to i64
+  br i1 %30, label %113, label %64
+64:
+  %65 = phi i64 [ %77, %64 ], [ %63, %56 ]
+  %66 = phi i64 [ %78, %64 ], [ 0, %56 ]
+  %67 = shl nsw i64 %66, 3
+  %68 = add nsw i64 %67, %112
+  %69 = add nsw i64 %67, %3
+  %70 = inttoptr i64 %68 to ptr
+  %71 = load <4 x i64>, ptr %70, align 8
+  %72 = inttoptr i64 %69 to ptr
+  %73 = load <4 x i64>, ptr %72, align 8
+  %74 = icmp ne <4 x i64> %71, %73
+  %75 = bitcast <4 x i1> %74 to i4
+  %76 = zext i4 %75 to i64
+  %77 = or i64 %65, %76
+  %78 = add nuw nsw i64 %66, 4
+  %79 = add nuw nsw i64 %66, 8
+  %80 = icmp slt i64 %79, %6
+  br i1 %80, label %64, label %113
+81:
+  br i1 %22, label %89, label %82
+82:
+  %83 = inttoptr i64 %112 to ptr
+  %84 = load <2 x i64>, ptr %83, align 8
+  %85 = load <2 x i64>, ptr %23, align 8
+  %86 = icmp ne <2 x i64> %84, %85
+  %87 = bitcast <2 x i1> %86 to i2
+  %88 = zext i2 %87 to i64
+  br label %89
+89:
+  %90 = phi i64 [ %88, %82 ], [ 0, %81 ]
+  %91 = phi i64 [ 16, %82 ], [ 0, %81 ]
+  br i1 %25, label %113, label %92
+92:
+  %93 = add i64 %91, %112
+  %94 = inttoptr i64 %93 to ptr
+  %95 = load i64, ptr %94, align 8
+  %96 = add i64 %91, %3
+  %97 = inttoptr i64 %96 to ptr
+  %98 = load i64, ptr %97, align 8
+  %99 = icmp ne i64 %95, %98
+  %100 = zext i1 %99 to i64
+  %101 = or i64 %90, %100
+  br label %113
+102:
+  %103 = phi i64 [ 0, %12 ], [ %104, %31 ]
+  %104 = add nuw nsw i64 %103, 1
+  %105 = load i64, ptr %13, align 8
+  %106 = inttoptr i64 %105 to ptr
+  %107 = load i64, ptr %106, align 8
+  %108 = icmp eq i64 %107, 0
+  br i1 %108, label %33, label %116
+109:
+  %110 = add nuw i64 %54, 1
+  %111 = mul nsw i64 %54, %16
+  %112 = add nsw i64 %111, %8
+  br i1 %20, label %56, label %81
+113:
+  %114 = phi i64 [ %63, %56 ], [ %90, %89 ], [ %101, %92 ], [ %77, %64 ]
+  %115 = icmp eq i64 %114, 0
+  br i1 %115, label %116, label %53
+116:
+  %117 = phi i64 [ -1, %4 ], [ -2, %43 ], [ %103, %113 ], [ -1, %102 ], [ -1, %31 ]
+  ret i64 %117
 }
 define i64 @least_predecessor(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = load i64, ptr %0, align 8
@@ -3901,7 +3949,7 @@ define i64 @least_predecessor(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) no
   %9 = load i64, ptr %8, align 8
   %10 = sub i64 %3, %2
   %11 = icmp slt i64 %10, 1
-  br i1 %11, label %139, label %12
+  br i1 %11, label %144, label %12
 12:
   %13 = getelementptr i8, ptr %0, i64 80
   %14 = shl nsw i64 %7, 3
@@ -3916,143 +3964,149 @@ define i64 @least_predecessor(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) no
   %23 = icmp sgt i64 %7, 3
   %24 = and i64 %7, 2
   %25 = icmp eq i64 %24, 0
-  %26 = and i64 %7, 1
-  %27 = icmp eq i64 %26, 0
-  br label %120
-28:
-  %29 = phi i64 [ 0, %120 ], [ %34, %33 ]
-  %30 = icmp eq i64 %29, %15
-  br i1 %30, label %116, label %33
-31:
-  %32 = icmp ult i64 %38, %41
-  br i1 %32, label %43, label %116
-33:
-  %34 = add nuw i64 %29, 1
-  %35 = shl i64 %29, 3
-  %36 = add i64 %35, %129
-  %37 = inttoptr i64 %36 to ptr
-  %38 = load i64, ptr %37, align 8
-  %39 = add i64 %35, %122
-  %40 = inttoptr i64 %39 to ptr
-  %41 = load i64, ptr %40, align 8
-  %42 = icmp eq i64 %38, %41
-  br i1 %42, label %28, label %31
-43:
-  %44 = load i64, ptr %16, align 8
-  %45 = load i64, ptr %17, align 8
-  %46 = load i64, ptr %18, align 8
-  %47 = load i64, ptr %19, align 8
-  %48 = inttoptr i64 %44 to ptr
-  %49 = tail call i64 %48(i64 %129, i64 %9, i64 %45, i64 %46, i64 %47)
-  %50 = load i64, ptr %17, align 8
-  %51 = icmp sgt i64 %49, %50
-  br i1 %51, label %52, label %54
-52:
-  %53 = getelementptr i8, ptr %0, i64 224
-  store i64 %49, ptr %53, align 8
-  br label %139
-54:
-  %55 = tail call i64 @llvm.smax.i64(i64 %49, i64 0)
-  br label %56
-56:
-  %57 = phi i64 [ 0, %54 ], [ %131, %136 ]
-  %58 = icmp eq i64 %57, %55
-  br i1 %58, label %116, label %130
-59:
-  %60 = load i64, ptr %21, align 8
-  %61 = inttoptr i64 %134 to ptr
-  %62 = tail call i64 %61(i64 %133, i64 %133, i64 %60)
-  br label %63
-63:
-  %64 = load i64, ptr %22, align 8
-  %65 = inttoptr i64 %64 to ptr
-  %66 = load i64, ptr %65, align 8
-  %67 = icmp eq i64 %66, 0
-  br i1 %67, label %68, label %139
-68:
-  br i1 %23, label %69, label %86
+  %26 = inttoptr i64 %4 to ptr
+  %27 = and i64 %7, 1
+  %28 = icmp eq i64 %27, 0
+  %29 = add i64 %14, -32
+  %30 = add i64 %4, -32
+  %31 = add i64 %30, %14
+  %32 = inttoptr i64 %31 to ptr
+  %33 = icmp eq i64 %7, 4
+  br label %125
+34:
+  %35 = phi i64 [ 0, %125 ], [ %40, %39 ]
+  %36 = icmp eq i64 %35, %15
+  br i1 %36, label %121, label %39
+37:
+  %38 = icmp ult i64 %44, %47
+  br i1 %38, label %49, label %121
+39:
+  %40 = add nuw i64 %35, 1
+  %41 = shl i64 %35, 3
+  %42 = add i64 %41, %134
+  %43 = inttoptr i64 %42 to ptr
+  %44 = load i64, ptr %43, align 8
+  %45 = add i64 %41, %127
+  %46 = inttoptr i64 %45 to ptr
+  %47 = load i64, ptr %46, align 8
+  %48 = icmp eq i64 %44, %47
+  br i1 %48, label %34, label %37
+49:
+  %50 = load i64, ptr %16, align 8
+  %51 = load i64, ptr %17, align 8
+  %52 = load i64, ptr %18, align 8
+  %53 = load i64, ptr %19, align 8
+  %54 = inttoptr i64 %50 to ptr
+  %55 = tail call i64 %54(i64 %134, i64 %9, i64 %51, i64 %52, i64 %53)
+  %56 = load i64, ptr %17, align 8
+  %57 = icmp sgt i64 %55, %56
+  br i1 %57, label %58, label %60
+58:
+  %59 = getelementptr i8, ptr %0, i64 224
+  store i64 %55, ptr %59, align 8
+  br label %144
+60:
+  %61 = tail call i64 @llvm.smax.i64(i64 %55, i64 0)
+  br label %62
+62:
+  %63 = phi i64 [ 0, %60 ], [ %136, %141 ]
+  %64 = icmp eq i64 %63, %61
+  br i1 %64, label %121, label %135
+65:
+  %66 = load i64, ptr %21, align 8
+  %67 = inttoptr i64 %139 to ptr
+  %68 = tail call i64 %67(i64 %138, i64 %138, i64 %66)
+  br label %69
 69:
-  %70 = phi i64 [ %82, %69 ], [ 0, %68 ]
-  %71 = phi i64 [ %83, %69 ], [ 0, %68 ]
-  %72 = shl nsw i64 %71, 3
-  %73 = add nsw i64 %72, %133
-  %74 = add nsw i64 %72, %4
-  %75 = inttoptr i64 %73 to ptr
-  %76 = load <4 x i64>, ptr %75, align 8
-  %77 = inttoptr i64 %74 to ptr
+  %70 = load i64, ptr %22, align 8
+  %71 = inttoptr i64 %70 to ptr
+  %72 = load i64, ptr %71, align 8
+  %73 = icmp eq i64 %72, 0
+  br i1 %73, label %74, label %144
+74:
+  br i1 %23, label %75, label %100
+75:
+  %76 = add i64 %29, %138
+  %77 = inttoptr i64 %76 to ptr
   %78 = load <4 x i64>, ptr %77, align 8
-  %79 = icmp ne <4 x i64> %76, %78
-  %80 = bitcast <4 x i1> %79 to i4
-  %81 = zext i4 %80 to i64
-  %82 = or i64 %70, %81
-  %83 = add nuw nsw i64 %71, 4
-  %84 = add nuw nsw i64 %71, 8
-  %85 = icmp sgt i64 %84, %7
-  br i1 %85, label %86, label %69
-86:
-  %87 = phi i64 [ 0, %68 ], [ %82, %69 ]
-  %88 = phi i64 [ 0, %68 ], [ %83, %69 ]
-  br i1 %25, label %102, label %89
-89:
-  %90 = shl nsw i64 %88, 3
-  %91 = add nsw i64 %90, %133
-  %92 = add nsw i64 %90, %4
-  %93 = inttoptr i64 %91 to ptr
-  %94 = load <2 x i64>, ptr %93, align 8
-  %95 = inttoptr i64 %92 to ptr
-  %96 = load <2 x i64>, ptr %95, align 8
-  %97 = icmp ne <2 x i64> %94, %96
-  %98 = bitcast <2 x i1> %97 to i2
-  %99 = zext i2 %98 to i64
-  %100 = or i64 %87, %99
-  %101 = add nsw i64 %88, 2
-  br label %102
-102:
-  %103 = phi i64 [ %100, %89 ], [ %87, %86 ]
-  %104 = phi i64 [ %101, %89 ], [ %88, %86 ]
-  br i1 %27, label %136, label %105
-105:
-  %106 = shl i64 %104, 3
-  %107 = add i64 %106, %133
-  %108 = inttoptr i64 %107 to ptr
-  %109 = load i64, ptr %108, align 8
-  %110 = add i64 %106, %4
-  %111 = inttoptr i64 %110 to ptr
-  %112 = load i64, ptr %111, align 8
-  %113 = icmp ne i64 %109, %112
-  %114 = zext i1 %113 to i64
-  %115 = or i64 %103, %114
-  br label %136
-116:
-  %117 = phi i64 [ %122, %31 ], [ %129, %136 ], [ %122, %56 ], [ %122, %28 ]
-  %118 = phi i64 [ %121, %31 ], [ %124, %136 ], [ %121, %56 ], [ %121, %28 ]
-  %119 = icmp sgt i64 %123, 1
-  br i1 %119, label %120, label %139
-120:
-  %121 = phi i64 [ -1, %12 ], [ %118, %116 ]
-  %122 = phi i64 [ %5, %12 ], [ %117, %116 ]
-  %123 = phi i64 [ %10, %12 ], [ %125, %116 ]
-  %124 = phi i64 [ %2, %12 ], [ %126, %116 ]
-  %125 = add nsw i64 %123, -1
-  %126 = add i64 %124, 1
-  %127 = load i64, ptr %13, align 8
-  %128 = mul nsw i64 %124, %14
-  %129 = add nsw i64 %127, %128
-  br label %28
-130:
-  %131 = add nuw i64 %57, 1
-  %132 = mul nsw i64 %57, %14
-  %133 = add nsw i64 %132, %9
-  %134 = load i64, ptr %20, align 8
-  %135 = icmp eq i64 %134, 0
-  br i1 %135, label %63, label %59
-136:
-  %137 = phi i64 [ %115, %105 ], [ %103, %102 ]
-  %138 = icmp eq i64 %137, 0
-  br i1 %138, label %116, label %56
-139:
-  %140 = phi i64 [ -1, %63 ], [ -2, %52 ], [ -1, %6 ], [ %118, %116 ]
-  ret i64 %140
+  %79 = load <4 x i64>, ptr %32, align 8
+  %80 = icmp ne <4 x i64> %78, %79
+  %81 = bitcast <4 x i1> %80 to i4
+  %82 = zext i4 %81 to i64
+  br i1 %33, label %141, label %83
+83:
+  %84 = phi i64 [ %96, %83 ], [ %82, %75 ]
+  %85 = phi i64 [ %97, %83 ], [ 0, %75 ]
+  %86 = shl nsw i64 %85, 3
+  %87 = add nsw i64 %86, %138
+  %88 = add nsw i64 %86, %4
+  %89 = inttoptr i64 %87 to ptr
+  %90 = load <4 x i64>, ptr %89, align 8
+  %91 = inttoptr i64 %88 to ptr
+  %92 = load <4 x i64>, ptr %91, align 8
+  %93 = icmp ne <4 x i64> %90, %92
+  %94 = bitcast <4 x i1> %93 to i4
+  %95 = zext i4 %94 to i64
+  %96 = or i64 %84, %95
+  %97 = add nuw nsw i64 %85, 4
+  %98 = add nuw nsw i64 %85, 8
+  %99 = icmp slt i64 %98, %7
+  br i1 %99, label %83, label %141
+100:
+  br i1 %25, label %108, label %101
+101:
+  %102 = inttoptr i64 %138 to ptr
+  %103 = load <2 x i64>, ptr %102, align 8
+  %104 = load <2 x i64>, ptr %26, align 8
+  %105 = icmp ne <2 x i64> %103, %104
+  %106 = bitcast <2 x i1> %105 to i2
+  %107 = zext i2 %106 to i64
+  br label %108
+108:
+  %109 = phi i64 [ %107, %101 ], [ 0, %100 ]
+  %110 = phi i64 [ 16, %101 ], [ 0, %100 ]
+  br i1 %28, label %141, label %111
+111:
+  %112 = add i64 %110, %138
+  %113 = inttoptr i64 %112 to ptr
+  %114 = load i64, ptr %113, align 8
+  %115 = add i64 %110, %4
+  %116 = inttoptr i64 %115 to ptr
+  %117 = load i64, ptr %116, align 8
+  %118 = icmp ne i64 %114, %117
+  %119 = zext i1 %118 to i64
+  %120 = or i64 %109, %119
+  br label %141
+121:
+  %122 = phi i64 [ %127, %37 ], [ %134, %141 ], [ %127, %62 ], [ %127, %34 ]
+  %123 = phi i64 [ %126, %37 ], [ %129, %141 ], [ %126, %62 ], [ %126, %34 ]
+  %124 = icmp sgt i64 %128, 1
+  br i1 %124, label %125, label %144
+125:
+  %126 = phi i64 [ -1, %12 ], [ %123, %121 ]
+  %127 = phi i64 [ %5, %12 ], [ %122, %121 ]
+  %128 = phi i64 [ %10, %12 ], [ %130, %121 ]
+  %129 = phi i64 [ %2, %12 ], [ %131, %121 ]
+  %130 = add nsw i64 %128, -1
+  %131 = add i64 %129, 1
+  %132 = load i64, ptr %13, align 8
+  %133 = mul nsw i64 %129, %14
+  %134 = add nsw i64 %132, %133
+  br label %34
+135:
+  %136 = add nuw i64 %63, 1
+  %137 = mul nsw i64 %63, %14
+  %138 = add nsw i64 %137, %9
+  %139 = load i64, ptr %20, align 8
+  %140 = icmp eq i64 %139, 0
+  br i1 %140, label %69, label %65
+141:
+  %142 = phi i64 [ %82, %75 ], [ %109, %108 ], [ %120, %111 ], [ %96, %83 ]
+  %143 = icmp eq i64 %142, 0
+  br i1 %143, label %121, label %62
+144:
+  %145 = phi i64 [ -1, %69 ], [ -2, %58 ], [ -1, %6 ], [ %123, %121 ]
+  ret i64 %145
 }
 define i64 @absorb(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = alloca ptr, align 8

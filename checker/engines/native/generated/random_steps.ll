@@ -1,4 +1,4 @@
-; made from 9584763be20c5e02316664f4c5f74f9f2da9a7c3018b249858febfaf17f71c85
+; made from dfd30cc0452884b5ef218167f93d28e7166e03d61ac9359c4e8543813b8714aa
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @wander(ptr %0, i64 %1, i64 %2) nounwind {
@@ -16,7 +16,7 @@ define i64 @wander(ptr %0, i64 %1, i64 %2) nounwind {
   %15 = inttoptr i64 %14 to ptr
   %16 = load i64, ptr %15, align 8
   %17 = icmp eq i64 %16, 0
-  br i1 %17, label %18, label %633
+  br i1 %17, label %18, label %660
 18:
   %19 = getelementptr i8, ptr %0, i64 176
   %20 = getelementptr i8, ptr %0, i64 168
@@ -63,15 +63,15 @@ define i64 @wander(ptr %0, i64 %1, i64 %2) nounwind {
   %60 = phi i64 [ 5, %225 ], [ 4, %220 ], [ 3, %201 ], [ 2, %210 ]
   %61 = getelementptr i8, ptr %0, i64 %58
   store i64 %59, ptr %61, align 8
-  br label %633
+  br label %660
 62:
-  %63 = phi i64 [ %56, %18 ], [ %539, %538 ]
+  %63 = phi i64 [ %56, %18 ], [ %566, %565 ]
   %64 = icmp slt i64 %63, 0
   br i1 %64, label %65, label %87
 65:
   %66 = load i64, ptr %20, align 8
   %67 = icmp eq i64 %66, %2
-  br i1 %67, label %633, label %68
+  br i1 %67, label %660, label %68
 68:
   %69 = load i64, ptr %21, align 8
   %70 = mul i64 %66, -7046029254386353131
@@ -91,9 +91,9 @@ define i64 @wander(ptr %0, i64 %1, i64 %2) nounwind {
   %84 = load i64, ptr %24, align 8
   %85 = mul nsw i64 %83, %23
   %86 = add nsw i64 %85, %84
-  br i1 %25, label %547, label %558
+  br i1 %25, label %574, label %585
 87:
-  %88 = phi i64 [ 0, %577 ], [ %63, %62 ]
+  %88 = phi i64 [ 0, %604 ], [ %63, %62 ]
   %89 = load i64, ptr %31, align 8
   %90 = icmp eq i64 %89, 0
   br i1 %90, label %124, label %91
@@ -243,11 +243,11 @@ define i64 @wander(ptr %0, i64 %1, i64 %2) nounwind {
   %204 = load i64, ptr %19, align 8
   %205 = load i64, ptr %40, align 8
   %206 = icmp eq i64 %204, %205
-  br i1 %206, label %540, label %207
+  br i1 %206, label %567, label %207
 207:
   %208 = load i64, ptr %41, align 8
   %209 = icmp slt i64 %208, 1
-  br i1 %209, label %585, label %578
+  br i1 %209, label %612, label %605
 210:
   %211 = load i64, ptr %42, align 8
   %212 = load i64, ptr %43, align 8
@@ -276,498 +276,529 @@ define i64 @wander(ptr %0, i64 %1, i64 %2) nounwind {
 229:
   %230 = load i64, ptr %52, align 8
   %231 = icmp eq i64 %230, 0
-  br i1 %231, label %232, label %540
+  br i1 %231, label %232, label %567
 232:
   %233 = load i64, ptr %54, align 8
   %234 = icmp eq i64 %233, 0
-  br i1 %234, label %235, label %540
+  br i1 %234, label %235, label %567
 235:
   %236 = load i64, ptr %55, align 8
   %237 = icmp eq i64 %236, 0
-  br i1 %237, label %540, label %633
+  br i1 %237, label %567, label %660
 238:
   %239 = load i64, ptr %0, align 8
   %240 = shl nsw i64 %239, 3
   %241 = icmp sgt i64 %214, 0
   %242 = tail call i64 @llvm.smax.i64(i64 %214, i64 1)
   %243 = add nsw i64 %242, -1
-  br label %416
+  br label %431
 244:
   %245 = load i64, ptr %5, align 8
   %246 = load i64, ptr %7, align 8
-  %247 = mul nsw i64 %489, %240
+  %247 = mul nsw i64 %504, %240
   %248 = add nsw i64 %246, %247
   %249 = load i64, ptr %0, align 8
   %250 = icmp sgt i64 %249, 3
-  br i1 %250, label %251, label %268
+  br i1 %250, label %251, label %282
 251:
-  %252 = phi i64 [ %265, %251 ], [ 0, %244 ]
-  %253 = phi i64 [ %264, %251 ], [ 0, %244 ]
-  %254 = shl nsw i64 %252, 3
-  %255 = add nsw i64 %254, %245
-  %256 = add nsw i64 %254, %248
-  %257 = inttoptr i64 %255 to ptr
+  %252 = shl nsw i64 %249, 3
+  %253 = add i64 %245, -32
+  %254 = add i64 %253, %252
+  %255 = add i64 %248, -32
+  %256 = add i64 %255, %252
+  %257 = inttoptr i64 %254 to ptr
   %258 = load <4 x i64>, ptr %257, align 8
   %259 = inttoptr i64 %256 to ptr
   %260 = load <4 x i64>, ptr %259, align 8
   %261 = icmp ne <4 x i64> %258, %260
   %262 = bitcast <4 x i1> %261 to i4
   %263 = zext i4 %262 to i64
-  %264 = or i64 %253, %263
-  %265 = add nuw nsw i64 %252, 4
-  %266 = add nuw nsw i64 %252, 8
-  %267 = icmp sgt i64 %266, %249
-  br i1 %267, label %268, label %251
-268:
-  %269 = phi i64 [ 0, %244 ], [ %265, %251 ]
-  %270 = phi i64 [ 0, %244 ], [ %264, %251 ]
-  %271 = and i64 %249, 2
-  %272 = icmp eq i64 %271, 0
-  br i1 %272, label %286, label %273
-273:
-  %274 = shl nsw i64 %269, 3
-  %275 = add nsw i64 %274, %245
-  %276 = add nsw i64 %274, %248
-  %277 = inttoptr i64 %275 to ptr
-  %278 = load <2 x i64>, ptr %277, align 8
-  %279 = inttoptr i64 %276 to ptr
-  %280 = load <2 x i64>, ptr %279, align 8
-  %281 = icmp ne <2 x i64> %278, %280
-  %282 = bitcast <2 x i1> %281 to i2
-  %283 = zext i2 %282 to i64
-  %284 = or i64 %270, %283
-  %285 = add nsw i64 %269, 2
-  br label %286
-286:
-  %287 = phi i64 [ %285, %273 ], [ %269, %268 ]
-  %288 = phi i64 [ %284, %273 ], [ %270, %268 ]
-  %289 = and i64 %249, 1
-  %290 = icmp eq i64 %289, 0
-  br i1 %290, label %491, label %291
-291:
-  %292 = shl i64 %287, 3
-  %293 = add i64 %292, %245
-  %294 = inttoptr i64 %293 to ptr
-  %295 = load i64, ptr %294, align 8
-  %296 = add i64 %292, %248
-  %297 = inttoptr i64 %296 to ptr
-  %298 = load i64, ptr %297, align 8
-  %299 = icmp ne i64 %295, %298
-  %300 = zext i1 %299 to i64
-  %301 = or i64 %288, %300
-  br label %491
-302:
-  br i1 %421, label %303, label %413
-303:
-  br i1 %241, label %304, label %409
-304:
-  br i1 %250, label %305, label %322
-305:
-  %306 = phi i64 [ %319, %305 ], [ 0, %304 ]
-  %307 = phi i64 [ %318, %305 ], [ 0, %304 ]
-  %308 = shl nsw i64 %306, 3
-  %309 = add nsw i64 %308, %245
-  %310 = add nsw i64 %308, %246
-  %311 = inttoptr i64 %309 to ptr
-  %312 = load <4 x i64>, ptr %311, align 8
-  %313 = inttoptr i64 %310 to ptr
-  %314 = load <4 x i64>, ptr %313, align 8
-  %315 = icmp ne <4 x i64> %312, %314
-  %316 = bitcast <4 x i1> %315 to i4
-  %317 = zext i4 %316 to i64
-  %318 = or i64 %307, %317
-  %319 = add nuw nsw i64 %306, 4
-  %320 = add nuw nsw i64 %306, 8
-  %321 = icmp sgt i64 %320, %249
-  br i1 %321, label %322, label %305
-322:
-  %323 = phi i64 [ 0, %304 ], [ %319, %305 ]
-  %324 = phi i64 [ 0, %304 ], [ %318, %305 ]
-  br i1 %272, label %338, label %325
+  %264 = icmp eq i64 %249, 4
+  br i1 %264, label %506, label %265
+265:
+  %266 = phi i64 [ %279, %265 ], [ 0, %251 ]
+  %267 = phi i64 [ %278, %265 ], [ %263, %251 ]
+  %268 = shl nsw i64 %266, 3
+  %269 = add nsw i64 %268, %245
+  %270 = add nsw i64 %268, %248
+  %271 = inttoptr i64 %269 to ptr
+  %272 = load <4 x i64>, ptr %271, align 8
+  %273 = inttoptr i64 %270 to ptr
+  %274 = load <4 x i64>, ptr %273, align 8
+  %275 = icmp ne <4 x i64> %272, %274
+  %276 = bitcast <4 x i1> %275 to i4
+  %277 = zext i4 %276 to i64
+  %278 = or i64 %267, %277
+  %279 = add nuw nsw i64 %266, 4
+  %280 = add nuw nsw i64 %266, 8
+  %281 = icmp slt i64 %280, %249
+  br i1 %281, label %265, label %506
+282:
+  %283 = and i64 %249, 2
+  %284 = icmp eq i64 %283, 0
+  br i1 %284, label %293, label %285
+285:
+  %286 = inttoptr i64 %245 to ptr
+  %287 = load <2 x i64>, ptr %286, align 8
+  %288 = inttoptr i64 %248 to ptr
+  %289 = load <2 x i64>, ptr %288, align 8
+  %290 = icmp ne <2 x i64> %287, %289
+  %291 = bitcast <2 x i1> %290 to i2
+  %292 = zext i2 %291 to i64
+  br label %293
+293:
+  %294 = phi i64 [ 16, %285 ], [ 0, %282 ]
+  %295 = phi i64 [ %292, %285 ], [ 0, %282 ]
+  %296 = and i64 %249, 1
+  %297 = icmp eq i64 %296, 0
+  br i1 %297, label %506, label %298
+298:
+  %299 = add i64 %294, %245
+  %300 = inttoptr i64 %299 to ptr
+  %301 = load i64, ptr %300, align 8
+  %302 = add i64 %294, %248
+  %303 = inttoptr i64 %302 to ptr
+  %304 = load i64, ptr %303, align 8
+  %305 = icmp ne i64 %301, %304
+  %306 = zext i1 %305 to i64
+  %307 = or i64 %295, %306
+  br label %506
+308:
+  br i1 %436, label %309, label %428
+309:
+  br i1 %241, label %310, label %424
+310:
+  br i1 %250, label %311, label %342
+311:
+  %312 = shl nsw i64 %249, 3
+  %313 = add i64 %245, -32
+  %314 = add i64 %313, %312
+  %315 = add i64 %246, -32
+  %316 = add i64 %315, %312
+  %317 = inttoptr i64 %314 to ptr
+  %318 = load <4 x i64>, ptr %317, align 8
+  %319 = inttoptr i64 %316 to ptr
+  %320 = load <4 x i64>, ptr %319, align 8
+  %321 = icmp ne <4 x i64> %318, %320
+  %322 = bitcast <4 x i1> %321 to i4
+  %323 = zext i4 %322 to i64
+  %324 = icmp eq i64 %249, 4
+  br i1 %324, label %509, label %325
 325:
-  %326 = shl nsw i64 %323, 3
-  %327 = add nsw i64 %326, %245
-  %328 = add nsw i64 %326, %246
-  %329 = inttoptr i64 %327 to ptr
-  %330 = load <2 x i64>, ptr %329, align 8
-  %331 = inttoptr i64 %328 to ptr
-  %332 = load <2 x i64>, ptr %331, align 8
-  %333 = icmp ne <2 x i64> %330, %332
-  %334 = bitcast <2 x i1> %333 to i2
-  %335 = zext i2 %334 to i64
-  %336 = or i64 %324, %335
-  %337 = add nsw i64 %323, 2
-  br label %338
-338:
-  %339 = phi i64 [ %337, %325 ], [ %323, %322 ]
-  %340 = phi i64 [ %336, %325 ], [ %324, %322 ]
-  br i1 %290, label %494, label %341
-341:
-  %342 = shl i64 %339, 3
-  %343 = add i64 %342, %245
-  %344 = inttoptr i64 %343 to ptr
-  %345 = load i64, ptr %344, align 8
-  %346 = add i64 %342, %246
-  %347 = inttoptr i64 %346 to ptr
-  %348 = load i64, ptr %347, align 8
-  %349 = icmp ne i64 %345, %348
-  %350 = zext i1 %349 to i64
-  %351 = or i64 %340, %350
-  br label %494
-352:
-  %353 = phi i64 [ %354, %497 ], [ 0, %494 ]
-  %354 = add nuw nsw i64 %353, 1
-  %355 = icmp eq i64 %353, %243
-  br i1 %355, label %406, label %356
-356:
-  %357 = mul nsw i64 %354, %240
-  %358 = add nsw i64 %357, %246
-  br i1 %250, label %359, label %376
-359:
-  %360 = phi i64 [ %372, %359 ], [ 0, %356 ]
-  %361 = phi i64 [ %373, %359 ], [ 0, %356 ]
-  %362 = shl nsw i64 %361, 3
-  %363 = add nsw i64 %362, %245
-  %364 = add nsw i64 %362, %358
-  %365 = inttoptr i64 %363 to ptr
-  %366 = load <4 x i64>, ptr %365, align 8
-  %367 = inttoptr i64 %364 to ptr
-  %368 = load <4 x i64>, ptr %367, align 8
-  %369 = icmp ne <4 x i64> %366, %368
-  %370 = bitcast <4 x i1> %369 to i4
-  %371 = zext i4 %370 to i64
-  %372 = or i64 %360, %371
-  %373 = add nuw nsw i64 %361, 4
-  %374 = add nuw nsw i64 %361, 8
-  %375 = icmp sgt i64 %374, %249
-  br i1 %375, label %376, label %359
-376:
-  %377 = phi i64 [ 0, %356 ], [ %372, %359 ]
-  %378 = phi i64 [ 0, %356 ], [ %373, %359 ]
-  br i1 %272, label %392, label %379
-379:
-  %380 = shl nsw i64 %378, 3
-  %381 = add nsw i64 %380, %245
-  %382 = add nsw i64 %380, %358
-  %383 = inttoptr i64 %381 to ptr
-  %384 = load <2 x i64>, ptr %383, align 8
-  %385 = inttoptr i64 %382 to ptr
-  %386 = load <2 x i64>, ptr %385, align 8
-  %387 = icmp ne <2 x i64> %384, %386
-  %388 = bitcast <2 x i1> %387 to i2
-  %389 = zext i2 %388 to i64
-  %390 = or i64 %377, %389
-  %391 = add nsw i64 %378, 2
-  br label %392
-392:
-  %393 = phi i64 [ %390, %379 ], [ %377, %376 ]
-  %394 = phi i64 [ %391, %379 ], [ %378, %376 ]
-  br i1 %290, label %497, label %395
-395:
-  %396 = shl i64 %394, 3
-  %397 = add i64 %396, %245
-  %398 = inttoptr i64 %397 to ptr
-  %399 = load i64, ptr %398, align 8
-  %400 = add i64 %396, %358
-  %401 = inttoptr i64 %400 to ptr
-  %402 = load i64, ptr %401, align 8
-  %403 = icmp ne i64 %399, %402
-  %404 = zext i1 %403 to i64
-  %405 = or i64 %393, %404
-  br label %497
-406:
-  %407 = phi i64 [ %242, %352 ], [ %354, %497 ]
-  %408 = icmp ne i64 %407, %214
-  br label %409
-409:
-  %410 = phi i1 [ true, %494 ], [ true, %303 ], [ %408, %406 ]
-  %411 = icmp sgt i64 %418, 1
-  %412 = select i1 %410, i1 %411, i1 false
-  br i1 %412, label %415, label %540
-413:
-  %414 = icmp sgt i64 %418, 1
-  br i1 %414, label %415, label %540
-415:
-  br label %416
-416:
-  %417 = phi i64 [ 0, %238 ], [ %420, %415 ]
-  %418 = phi i64 [ 64, %238 ], [ %419, %415 ]
-  %419 = add nsw i64 %418, -1
-  %420 = add i64 %417, 1
-  %421 = icmp eq i64 %417, 0
-  %422 = load i64, ptr %30, align 8
-  %423 = add i64 %422, -7046029254386353131
-  %424 = lshr i64 %423, 32
-  %425 = xor i64 %424, %423
-  %426 = mul i64 %425, -2960836687051489901
-  %427 = lshr i64 %426, 32
-  %428 = xor i64 %427, %426
-  %429 = mul i64 %428, -2960836687051489901
-  %430 = lshr i64 %429, 32
-  %431 = xor i64 %430, %429
-  store i64 %431, ptr %30, align 8
-  %432 = load i64, ptr %11, align 8
-  %433 = load i64, ptr %48, align 8
-  %434 = load i64, ptr %41, align 8
-  %435 = icmp slt i64 %434, 1
-  br i1 %435, label %540, label %461
-436:
-  %437 = add i64 %465, %433
-  %438 = inttoptr i64 %437 to ptr
-  %439 = load i64, ptr %438, align 8
-  %440 = add nsw i64 %439, %462
-  br label %441
-441:
-  %442 = phi i64 [ %440, %436 ], [ %462, %461 ]
-  %443 = icmp eq i64 %434, %464
-  br i1 %443, label %444, label %461
-444:
-  %445 = icmp eq i64 %442, 0
-  br i1 %445, label %540, label %446
-446:
-  %447 = mul i64 %442, %430
-  %448 = lshr i64 %447, 32
-  br label %470
-449:
-  %450 = add i64 %475, %433
-  %451 = inttoptr i64 %450 to ptr
-  %452 = load i64, ptr %451, align 8
-  %453 = sub nsw i64 %471, %452
-  %454 = icmp slt i64 %453, 0
-  br i1 %454, label %480, label %455
-455:
-  %456 = add nsw i64 %478, %472
-  br label %457
-457:
-  %458 = phi i64 [ %456, %455 ], [ %472, %470 ]
-  %459 = phi i64 [ %453, %455 ], [ %471, %470 ]
-  %460 = icmp eq i64 %434, %474
-  br i1 %460, label %540, label %470
+  %326 = phi i64 [ %339, %325 ], [ 0, %311 ]
+  %327 = phi i64 [ %338, %325 ], [ %323, %311 ]
+  %328 = shl nsw i64 %326, 3
+  %329 = add nsw i64 %328, %245
+  %330 = add nsw i64 %328, %246
+  %331 = inttoptr i64 %329 to ptr
+  %332 = load <4 x i64>, ptr %331, align 8
+  %333 = inttoptr i64 %330 to ptr
+  %334 = load <4 x i64>, ptr %333, align 8
+  %335 = icmp ne <4 x i64> %332, %334
+  %336 = bitcast <4 x i1> %335 to i4
+  %337 = zext i4 %336 to i64
+  %338 = or i64 %327, %337
+  %339 = add nuw nsw i64 %326, 4
+  %340 = add nuw nsw i64 %326, 8
+  %341 = icmp slt i64 %340, %249
+  br i1 %341, label %325, label %509
+342:
+  %343 = and i64 %249, 2
+  %344 = icmp eq i64 %343, 0
+  br i1 %344, label %353, label %345
+345:
+  %346 = inttoptr i64 %245 to ptr
+  %347 = load <2 x i64>, ptr %346, align 8
+  %348 = inttoptr i64 %246 to ptr
+  %349 = load <2 x i64>, ptr %348, align 8
+  %350 = icmp ne <2 x i64> %347, %349
+  %351 = bitcast <2 x i1> %350 to i2
+  %352 = zext i2 %351 to i64
+  br label %353
+353:
+  %354 = phi i64 [ 16, %345 ], [ 0, %342 ]
+  %355 = phi i64 [ %352, %345 ], [ 0, %342 ]
+  %356 = and i64 %249, 1
+  %357 = icmp eq i64 %356, 0
+  br i1 %357, label %509, label %358
+358:
+  %359 = add i64 %354, %245
+  %360 = inttoptr i64 %359 to ptr
+  %361 = load i64, ptr %360, align 8
+  %362 = add i64 %354, %246
+  %363 = inttoptr i64 %362 to ptr
+  %364 = load i64, ptr %363, align 8
+  %365 = icmp ne i64 %361, %364
+  %366 = zext i1 %365 to i64
+  %367 = or i64 %355, %366
+  br label %509
+368:
+  %369 = phi i64 [ %370, %524 ], [ 0, %512 ]
+  %370 = add nuw nsw i64 %369, 1
+  %371 = icmp eq i64 %369, %243
+  br i1 %371, label %421, label %372
+372:
+  %373 = mul nsw i64 %370, %240
+  %374 = add nsw i64 %373, %246
+  br i1 %250, label %375, label %400
+375:
+  %376 = add i64 %521, %374
+  %377 = load <4 x i64>, ptr %522, align 8
+  %378 = inttoptr i64 %376 to ptr
+  %379 = load <4 x i64>, ptr %378, align 8
+  %380 = icmp ne <4 x i64> %377, %379
+  %381 = bitcast <4 x i1> %380 to i4
+  %382 = zext i4 %381 to i64
+  br i1 %523, label %524, label %383
+383:
+  %384 = phi i64 [ %396, %383 ], [ %382, %375 ]
+  %385 = phi i64 [ %397, %383 ], [ 0, %375 ]
+  %386 = shl nsw i64 %385, 3
+  %387 = add nsw i64 %386, %245
+  %388 = add nsw i64 %386, %374
+  %389 = inttoptr i64 %387 to ptr
+  %390 = load <4 x i64>, ptr %389, align 8
+  %391 = inttoptr i64 %388 to ptr
+  %392 = load <4 x i64>, ptr %391, align 8
+  %393 = icmp ne <4 x i64> %390, %392
+  %394 = bitcast <4 x i1> %393 to i4
+  %395 = zext i4 %394 to i64
+  %396 = or i64 %384, %395
+  %397 = add nuw nsw i64 %385, 4
+  %398 = add nuw nsw i64 %385, 8
+  %399 = icmp slt i64 %398, %249
+  br i1 %399, label %383, label %524
+400:
+  br i1 %514, label %408, label %401
+401:
+  %402 = load <2 x i64>, ptr %515, align 8
+  %403 = inttoptr i64 %374 to ptr
+  %404 = load <2 x i64>, ptr %403, align 8
+  %405 = icmp ne <2 x i64> %402, %404
+  %406 = bitcast <2 x i1> %405 to i2
+  %407 = zext i2 %406 to i64
+  br label %408
+408:
+  %409 = phi i64 [ %407, %401 ], [ 0, %400 ]
+  %410 = phi i64 [ 16, %401 ], [ 0, %400 ]
+  br i1 %517, label %524, label %411
+411:
+  %412 = add i64 %410, %245
+  %413 = inttoptr i64 %412 to ptr
+  %414 = load i64, ptr %413, align 8
+  %415 = add i64 %410, %374
+  %416 = inttoptr i64 %415 to ptr
+  %417 = load i64, ptr %416, align 8
+  %418 = icmp ne i64 %414, %417
+  %419 = zext i1 %418 to i64
+  %420 = or i64 %409, %419
+  br label %524
+421:
+  %422 = phi i64 [ %242, %368 ], [ %370, %524 ]
+  %423 = icmp ne i64 %422, %214
+  br label %424
+424:
+  %425 = phi i1 [ true, %509 ], [ true, %309 ], [ %423, %421 ]
+  %426 = icmp sgt i64 %433, 1
+  %427 = select i1 %425, i1 %426, i1 false
+  br i1 %427, label %430, label %567
+428:
+  %429 = icmp sgt i64 %433, 1
+  br i1 %429, label %430, label %567
+430:
+  br label %431
+431:
+  %432 = phi i64 [ 0, %238 ], [ %435, %430 ]
+  %433 = phi i64 [ 64, %238 ], [ %434, %430 ]
+  %434 = add nsw i64 %433, -1
+  %435 = add i64 %432, 1
+  %436 = icmp eq i64 %432, 0
+  %437 = load i64, ptr %30, align 8
+  %438 = add i64 %437, -7046029254386353131
+  %439 = lshr i64 %438, 32
+  %440 = xor i64 %439, %438
+  %441 = mul i64 %440, -2960836687051489901
+  %442 = lshr i64 %441, 32
+  %443 = xor i64 %442, %441
+  %444 = mul i64 %443, -2960836687051489901
+  %445 = lshr i64 %444, 32
+  %446 = xor i64 %445, %444
+  store i64 %446, ptr %30, align 8
+  %447 = load i64, ptr %11, align 8
+  %448 = load i64, ptr %48, align 8
+  %449 = load i64, ptr %41, align 8
+  %450 = icmp slt i64 %449, 1
+  br i1 %450, label %567, label %476
+451:
+  %452 = add i64 %480, %448
+  %453 = inttoptr i64 %452 to ptr
+  %454 = load i64, ptr %453, align 8
+  %455 = add nsw i64 %454, %477
+  br label %456
+456:
+  %457 = phi i64 [ %455, %451 ], [ %477, %476 ]
+  %458 = icmp eq i64 %449, %479
+  br i1 %458, label %459, label %476
+459:
+  %460 = icmp eq i64 %457, 0
+  br i1 %460, label %567, label %461
 461:
-  %462 = phi i64 [ %442, %441 ], [ 0, %416 ]
-  %463 = phi i64 [ %464, %441 ], [ 0, %416 ]
-  %464 = add nuw nsw i64 %463, 1
-  %465 = shl i64 %463, 3
-  %466 = add i64 %465, %432
-  %467 = inttoptr i64 %466 to ptr
-  %468 = load i64, ptr %467, align 8
-  %469 = icmp eq i64 %468, 0
-  br i1 %469, label %441, label %436
+  %462 = mul i64 %457, %445
+  %463 = lshr i64 %462, 32
+  br label %485
+464:
+  %465 = add i64 %490, %448
+  %466 = inttoptr i64 %465 to ptr
+  %467 = load i64, ptr %466, align 8
+  %468 = sub nsw i64 %486, %467
+  %469 = icmp slt i64 %468, 0
+  br i1 %469, label %495, label %470
 470:
-  %471 = phi i64 [ %459, %457 ], [ %448, %446 ]
-  %472 = phi i64 [ %458, %457 ], [ 0, %446 ]
-  %473 = phi i64 [ %474, %457 ], [ 0, %446 ]
-  %474 = add nuw nsw i64 %473, 1
-  %475 = shl i64 %473, 3
-  %476 = add i64 %475, %432
-  %477 = inttoptr i64 %476 to ptr
-  %478 = load i64, ptr %477, align 8
-  %479 = icmp eq i64 %478, 0
-  br i1 %479, label %457, label %449
-480:
-  %481 = load i64, ptr %49, align 8
-  %482 = add i64 %481, %475
-  %483 = inttoptr i64 %482 to ptr
-  %484 = load i64, ptr %483, align 8
-  %485 = add nsw i64 %484, 1
-  store i64 %485, ptr %483, align 8
-  %486 = and i64 %431, 4294967295
-  %487 = mul i64 %478, %486
-  %488 = lshr i64 %487, 32
-  %489 = add nsw i64 %488, %472
-  %490 = icmp slt i64 %489, 0
-  br i1 %490, label %540, label %244
-491:
-  %492 = phi i64 [ %301, %291 ], [ %288, %286 ]
-  %493 = icmp eq i64 %492, 0
-  br i1 %493, label %302, label %500
-494:
-  %495 = phi i64 [ %351, %341 ], [ %340, %338 ]
-  %496 = icmp eq i64 %495, 0
-  br i1 %496, label %352, label %409
-497:
-  %498 = phi i64 [ %405, %395 ], [ %393, %392 ]
-  %499 = icmp eq i64 %498, 0
-  br i1 %499, label %352, label %406
-500:
-  %501 = load i64, ptr %36, align 8
-  br i1 %25, label %502, label %513
-502:
-  %503 = phi i64 [ %510, %502 ], [ 0, %500 ]
-  %504 = shl nsw i64 %503, 3
-  %505 = add nsw i64 %504, %6
-  %506 = add nsw i64 %504, %501
-  %507 = inttoptr i64 %506 to ptr
-  %508 = inttoptr i64 %505 to ptr
-  %509 = load <4 x i64>, ptr %508, align 8
-  store <4 x i64> %509, ptr %507, align 8
-  %510 = add nuw nsw i64 %503, 4
-  %511 = add nuw nsw i64 %503, 8
-  %512 = icmp sgt i64 %511, %4
-  br i1 %512, label %513, label %502
-513:
-  %514 = phi i64 [ 0, %500 ], [ %510, %502 ]
-  br i1 %27, label %523, label %515
-515:
-  %516 = shl nsw i64 %514, 3
-  %517 = add nsw i64 %516, %6
-  %518 = add nsw i64 %516, %501
-  %519 = inttoptr i64 %518 to ptr
-  %520 = inttoptr i64 %517 to ptr
-  %521 = load <2 x i64>, ptr %520, align 8
-  store <2 x i64> %521, ptr %519, align 8
-  %522 = add nsw i64 %514, 2
-  br label %523
-523:
-  %524 = phi i64 [ %522, %515 ], [ %514, %513 ]
-  br i1 %29, label %593, label %525
-525:
-  %526 = shl i64 %524, 3
-  %527 = add i64 %526, %6
-  %528 = inttoptr i64 %527 to ptr
-  %529 = load i64, ptr %528, align 8
-  %530 = add i64 %526, %501
-  %531 = inttoptr i64 %530 to ptr
-  store i64 %529, ptr %531, align 8
-  br label %593
-532:
-  store i64 %628, ptr %51, align 8
-  br label %533
-533:
-  %534 = load i64, ptr %13, align 8
-  %535 = inttoptr i64 %534 to ptr
-  %536 = load i64, ptr %535, align 8
-  %537 = icmp eq i64 %536, 0
-  br i1 %537, label %538, label %633
-538:
-  %539 = phi i64 [ %628, %533 ], [ -1, %540 ]
-  br label %62
+  %471 = add nsw i64 %493, %487
+  br label %472
+472:
+  %473 = phi i64 [ %471, %470 ], [ %487, %485 ]
+  %474 = phi i64 [ %468, %470 ], [ %486, %485 ]
+  %475 = icmp eq i64 %449, %489
+  br i1 %475, label %567, label %485
+476:
+  %477 = phi i64 [ %457, %456 ], [ 0, %431 ]
+  %478 = phi i64 [ %479, %456 ], [ 0, %431 ]
+  %479 = add nuw nsw i64 %478, 1
+  %480 = shl i64 %478, 3
+  %481 = add i64 %480, %447
+  %482 = inttoptr i64 %481 to ptr
+  %483 = load i64, ptr %482, align 8
+  %484 = icmp eq i64 %483, 0
+  br i1 %484, label %456, label %451
+485:
+  %486 = phi i64 [ %474, %472 ], [ %463, %461 ]
+  %487 = phi i64 [ %473, %472 ], [ 0, %461 ]
+  %488 = phi i64 [ %489, %472 ], [ 0, %461 ]
+  %489 = add nuw nsw i64 %488, 1
+  %490 = shl i64 %488, 3
+  %491 = add i64 %490, %447
+  %492 = inttoptr i64 %491 to ptr
+  %493 = load i64, ptr %492, align 8
+  %494 = icmp eq i64 %493, 0
+  br i1 %494, label %472, label %464
+495:
+  %496 = load i64, ptr %49, align 8
+  %497 = add i64 %496, %490
+  %498 = inttoptr i64 %497 to ptr
+  %499 = load i64, ptr %498, align 8
+  %500 = add nsw i64 %499, 1
+  store i64 %500, ptr %498, align 8
+  %501 = and i64 %446, 4294967295
+  %502 = mul i64 %493, %501
+  %503 = lshr i64 %502, 32
+  %504 = add nsw i64 %503, %487
+  %505 = icmp slt i64 %504, 0
+  br i1 %505, label %567, label %244
+506:
+  %507 = phi i64 [ %263, %251 ], [ %295, %293 ], [ %307, %298 ], [ %278, %265 ]
+  %508 = icmp eq i64 %507, 0
+  br i1 %508, label %308, label %527
+509:
+  %510 = phi i64 [ %323, %311 ], [ %355, %353 ], [ %367, %358 ], [ %338, %325 ]
+  %511 = icmp eq i64 %510, 0
+  br i1 %511, label %512, label %424
+512:
+  %513 = and i64 %249, 2
+  %514 = icmp eq i64 %513, 0
+  %515 = inttoptr i64 %245 to ptr
+  %516 = and i64 %249, 1
+  %517 = icmp eq i64 %516, 0
+  %518 = shl nsw i64 %249, 3
+  %519 = add i64 %245, -32
+  %520 = add i64 %519, %518
+  %521 = add i64 %518, -32
+  %522 = inttoptr i64 %520 to ptr
+  %523 = icmp eq i64 %249, 4
+  br label %368
+524:
+  %525 = phi i64 [ %382, %375 ], [ %409, %408 ], [ %420, %411 ], [ %396, %383 ]
+  %526 = icmp eq i64 %525, 0
+  br i1 %526, label %368, label %421
+527:
+  %528 = load i64, ptr %36, align 8
+  br i1 %25, label %529, label %540
+529:
+  %530 = phi i64 [ %537, %529 ], [ 0, %527 ]
+  %531 = shl nsw i64 %530, 3
+  %532 = add nsw i64 %531, %6
+  %533 = add nsw i64 %531, %528
+  %534 = inttoptr i64 %533 to ptr
+  %535 = inttoptr i64 %532 to ptr
+  %536 = load <4 x i64>, ptr %535, align 8
+  store <4 x i64> %536, ptr %534, align 8
+  %537 = add nuw nsw i64 %530, 4
+  %538 = add nuw nsw i64 %530, 8
+  %539 = icmp sgt i64 %538, %4
+  br i1 %539, label %540, label %529
 540:
-  %541 = load i64, ptr %20, align 8
-  store i64 -1, ptr %19, align 8
-  %542 = add nsw i64 %541, 1
-  store i64 %542, ptr %20, align 8
-  %543 = load i64, ptr %13, align 8
-  %544 = inttoptr i64 %543 to ptr
-  %545 = load i64, ptr %544, align 8
-  %546 = icmp eq i64 %545, 0
-  br i1 %546, label %538, label %633
-547:
-  %548 = phi i64 [ %555, %547 ], [ 0, %68 ]
-  %549 = shl nsw i64 %548, 3
-  %550 = add nsw i64 %549, %86
-  %551 = add nsw i64 %549, %6
-  %552 = inttoptr i64 %551 to ptr
-  %553 = inttoptr i64 %550 to ptr
-  %554 = load <4 x i64>, ptr %553, align 8
-  store <4 x i64> %554, ptr %552, align 8
-  %555 = add nuw nsw i64 %548, 4
-  %556 = add nuw nsw i64 %548, 8
-  %557 = icmp sgt i64 %556, %4
-  br i1 %557, label %558, label %547
-558:
-  %559 = phi i64 [ 0, %68 ], [ %555, %547 ]
-  br i1 %27, label %568, label %560
+  %541 = phi i64 [ 0, %527 ], [ %537, %529 ]
+  br i1 %27, label %550, label %542
+542:
+  %543 = shl nsw i64 %541, 3
+  %544 = add nsw i64 %543, %6
+  %545 = add nsw i64 %543, %528
+  %546 = inttoptr i64 %545 to ptr
+  %547 = inttoptr i64 %544 to ptr
+  %548 = load <2 x i64>, ptr %547, align 8
+  store <2 x i64> %548, ptr %546, align 8
+  %549 = add nsw i64 %541, 2
+  br label %550
+550:
+  %551 = phi i64 [ %549, %542 ], [ %541, %540 ]
+  br i1 %29, label %620, label %552
+552:
+  %553 = shl i64 %551, 3
+  %554 = add i64 %553, %6
+  %555 = inttoptr i64 %554 to ptr
+  %556 = load i64, ptr %555, align 8
+  %557 = add i64 %553, %528
+  %558 = inttoptr i64 %557 to ptr
+  store i64 %556, ptr %558, align 8
+  br label %620
+559:
+  store i64 %655, ptr %51, align 8
+  br label %560
 560:
-  %561 = shl nsw i64 %559, 3
-  %562 = add nsw i64 %561, %86
-  %563 = add nsw i64 %561, %6
-  %564 = inttoptr i64 %563 to ptr
-  %565 = inttoptr i64 %562 to ptr
-  %566 = load <2 x i64>, ptr %565, align 8
-  store <2 x i64> %566, ptr %564, align 8
-  %567 = add nsw i64 %559, 2
-  br label %568
-568:
-  %569 = phi i64 [ %567, %560 ], [ %559, %558 ]
-  br i1 %29, label %577, label %570
-570:
-  %571 = shl i64 %569, 3
-  %572 = add i64 %571, %86
-  %573 = inttoptr i64 %572 to ptr
-  %574 = load i64, ptr %573, align 8
-  %575 = add i64 %571, %6
-  %576 = inttoptr i64 %575 to ptr
-  store i64 %574, ptr %576, align 8
-  br label %577
-577:
+  %561 = load i64, ptr %13, align 8
+  %562 = inttoptr i64 %561 to ptr
+  %563 = load i64, ptr %562, align 8
+  %564 = icmp eq i64 %563, 0
+  br i1 %564, label %565, label %660
+565:
+  %566 = phi i64 [ %655, %560 ], [ -1, %567 ]
+  br label %62
+567:
+  %568 = load i64, ptr %20, align 8
+  store i64 -1, ptr %19, align 8
+  %569 = add nsw i64 %568, 1
+  store i64 %569, ptr %20, align 8
+  %570 = load i64, ptr %13, align 8
+  %571 = inttoptr i64 %570 to ptr
+  %572 = load i64, ptr %571, align 8
+  %573 = icmp eq i64 %572, 0
+  br i1 %573, label %565, label %660
+574:
+  %575 = phi i64 [ %582, %574 ], [ 0, %68 ]
+  %576 = shl nsw i64 %575, 3
+  %577 = add nsw i64 %576, %86
+  %578 = add nsw i64 %576, %6
+  %579 = inttoptr i64 %578 to ptr
+  %580 = inttoptr i64 %577 to ptr
+  %581 = load <4 x i64>, ptr %580, align 8
+  store <4 x i64> %581, ptr %579, align 8
+  %582 = add nuw nsw i64 %575, 4
+  %583 = add nuw nsw i64 %575, 8
+  %584 = icmp sgt i64 %583, %4
+  br i1 %584, label %585, label %574
+585:
+  %586 = phi i64 [ 0, %68 ], [ %582, %574 ]
+  br i1 %27, label %595, label %587
+587:
+  %588 = shl nsw i64 %586, 3
+  %589 = add nsw i64 %588, %86
+  %590 = add nsw i64 %588, %6
+  %591 = inttoptr i64 %590 to ptr
+  %592 = inttoptr i64 %589 to ptr
+  %593 = load <2 x i64>, ptr %592, align 8
+  store <2 x i64> %593, ptr %591, align 8
+  %594 = add nsw i64 %586, 2
+  br label %595
+595:
+  %596 = phi i64 [ %594, %587 ], [ %586, %585 ]
+  br i1 %29, label %604, label %597
+597:
+  %598 = shl i64 %596, 3
+  %599 = add i64 %598, %86
+  %600 = inttoptr i64 %599 to ptr
+  %601 = load i64, ptr %600, align 8
+  %602 = add i64 %598, %6
+  %603 = inttoptr i64 %602 to ptr
+  store i64 %601, ptr %603, align 8
+  br label %604
+604:
   store i64 %80, ptr %30, align 8
   store i64 0, ptr %19, align 8
   br label %87
-578:
-  %579 = phi i64 [ %580, %578 ], [ 0, %207 ]
-  %580 = add nuw nsw i64 %579, 1
-  %581 = shl i64 %579, 3
-  %582 = add i64 %581, %12
-  %583 = inttoptr i64 %582 to ptr
-  store i64 0, ptr %583, align 8
-  %584 = icmp eq i64 %208, %580
-  br i1 %584, label %585, label %578
-585:
-  br label %586
-586:
-  %587 = phi i64 [ %588, %586 ], [ 0, %585 ]
-  %588 = add nuw nsw i64 %587, 1
-  %589 = shl i64 %587, 3
-  %590 = add i64 %589, %10
-  %591 = inttoptr i64 %590 to ptr
-  store i64 0, ptr %591, align 8
-  %592 = icmp eq i64 %588, 4
-  br i1 %592, label %210, label %586
-593:
-  %594 = mul nsw i64 %489, %23
-  %595 = add nsw i64 %594, %8
-  br i1 %25, label %596, label %607
-596:
-  %597 = phi i64 [ %604, %596 ], [ 0, %593 ]
-  %598 = shl nsw i64 %597, 3
-  %599 = add nsw i64 %598, %595
-  %600 = add nsw i64 %598, %6
-  %601 = inttoptr i64 %600 to ptr
-  %602 = inttoptr i64 %599 to ptr
-  %603 = load <4 x i64>, ptr %602, align 8
-  store <4 x i64> %603, ptr %601, align 8
-  %604 = add nuw nsw i64 %597, 4
-  %605 = add nuw nsw i64 %597, 8
-  %606 = icmp sgt i64 %605, %4
-  br i1 %606, label %607, label %596
-607:
-  %608 = phi i64 [ 0, %593 ], [ %604, %596 ]
-  br i1 %27, label %617, label %609
-609:
-  %610 = shl nsw i64 %608, 3
-  %611 = add nsw i64 %610, %595
-  %612 = add nsw i64 %610, %6
-  %613 = inttoptr i64 %612 to ptr
-  %614 = inttoptr i64 %611 to ptr
-  %615 = load <2 x i64>, ptr %614, align 8
-  store <2 x i64> %615, ptr %613, align 8
-  %616 = add nsw i64 %608, 2
-  br label %617
-617:
-  %618 = phi i64 [ %616, %609 ], [ %608, %607 ]
-  br i1 %29, label %626, label %619
-619:
-  %620 = shl i64 %618, 3
-  %621 = add i64 %620, %595
-  %622 = inttoptr i64 %621 to ptr
-  %623 = load i64, ptr %622, align 8
-  %624 = add i64 %620, %6
-  %625 = inttoptr i64 %624 to ptr
-  store i64 %623, ptr %625, align 8
-  br label %626
-626:
-  %627 = load i64, ptr %19, align 8
-  %628 = add nsw i64 %627, 1
-  store i64 %628, ptr %19, align 8
-  %629 = load i64, ptr %50, align 8
-  %630 = add nsw i64 %629, 1
-  store i64 %630, ptr %50, align 8
-  %631 = load i64, ptr %51, align 8
-  %632 = icmp slt i64 %627, %631
-  br i1 %632, label %533, label %532
-633:
-  %634 = phi i64 [ %60, %57 ], [ 1, %3 ], [ 1, %540 ], [ 6, %235 ], [ 1, %533 ], [ 0, %65 ]
-  ret i64 %634
+605:
+  %606 = phi i64 [ %607, %605 ], [ 0, %207 ]
+  %607 = add nuw nsw i64 %606, 1
+  %608 = shl i64 %606, 3
+  %609 = add i64 %608, %12
+  %610 = inttoptr i64 %609 to ptr
+  store i64 0, ptr %610, align 8
+  %611 = icmp eq i64 %208, %607
+  br i1 %611, label %612, label %605
+612:
+  br label %613
+613:
+  %614 = phi i64 [ %615, %613 ], [ 0, %612 ]
+  %615 = add nuw nsw i64 %614, 1
+  %616 = shl i64 %614, 3
+  %617 = add i64 %616, %10
+  %618 = inttoptr i64 %617 to ptr
+  store i64 0, ptr %618, align 8
+  %619 = icmp eq i64 %615, 4
+  br i1 %619, label %210, label %613
+620:
+  %621 = mul nsw i64 %504, %23
+  %622 = add nsw i64 %621, %8
+  br i1 %25, label %623, label %634
+623:
+  %624 = phi i64 [ %631, %623 ], [ 0, %620 ]
+  %625 = shl nsw i64 %624, 3
+  %626 = add nsw i64 %625, %622
+  %627 = add nsw i64 %625, %6
+  %628 = inttoptr i64 %627 to ptr
+  %629 = inttoptr i64 %626 to ptr
+  %630 = load <4 x i64>, ptr %629, align 8
+  store <4 x i64> %630, ptr %628, align 8
+  %631 = add nuw nsw i64 %624, 4
+  %632 = add nuw nsw i64 %624, 8
+  %633 = icmp sgt i64 %632, %4
+  br i1 %633, label %634, label %623
+634:
+  %635 = phi i64 [ 0, %620 ], [ %631, %623 ]
+  br i1 %27, label %644, label %636
+636:
+  %637 = shl nsw i64 %635, 3
+  %638 = add nsw i64 %637, %622
+  %639 = add nsw i64 %637, %6
+  %640 = inttoptr i64 %639 to ptr
+  %641 = inttoptr i64 %638 to ptr
+  %642 = load <2 x i64>, ptr %641, align 8
+  store <2 x i64> %642, ptr %640, align 8
+  %643 = add nsw i64 %635, 2
+  br label %644
+644:
+  %645 = phi i64 [ %643, %636 ], [ %635, %634 ]
+  br i1 %29, label %653, label %646
+646:
+  %647 = shl i64 %645, 3
+  %648 = add i64 %647, %622
+  %649 = inttoptr i64 %648 to ptr
+  %650 = load i64, ptr %649, align 8
+  %651 = add i64 %647, %6
+  %652 = inttoptr i64 %651 to ptr
+  store i64 %650, ptr %652, align 8
+  br label %653
+653:
+  %654 = load i64, ptr %19, align 8
+  %655 = add nsw i64 %654, 1
+  store i64 %655, ptr %19, align 8
+  %656 = load i64, ptr %50, align 8
+  %657 = add nsw i64 %656, 1
+  store i64 %657, ptr %50, align 8
+  %658 = load i64, ptr %51, align 8
+  %659 = icmp slt i64 %654, %658
+  br i1 %659, label %560, label %559
+660:
+  %661 = phi i64 [ %60, %57 ], [ 1, %3 ], [ 1, %567 ], [ 6, %235 ], [ 1, %560 ], [ 0, %65 ]
+  ret i64 %661
 }
 declare i64 @llvm.smax.i64(i64, i64)

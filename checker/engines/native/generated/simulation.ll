@@ -1,4 +1,4 @@
-; made from 42cd6730bf60504c0fde5f5712da4e38b0c744be2e4127ce2d269d35d5a27655
+; made from 9b24aac58af61197d2ddd0f44284333db729536e93cbe58aec99266998982134
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, i64 %6) nounwind {
   %8 = getelementptr i8, ptr %2, i64 72
@@ -170,7 +170,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %29 = xor i64 %28, %27
   %30 = or i64 %29, 4294967296
   %31 = mul i64 %30, -2960836687051489901
-  br i1 %9, label %181, label %215
+  br i1 %9, label %179, label %223
 32:
   %33 = and i64 %8, -9223372036854775807
   %34 = icmp eq i64 %33, 1
@@ -206,7 +206,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %62 = icmp samesign ugt i64 %43, 1
   br i1 %62, label %41, label %10
 63:
-  %64 = phi i64 [ %172, %170 ], [ %203, %207 ]
+  %64 = phi i64 [ %170, %168 ], [ %201, %205 ]
   %65 = icmp slt i64 %64, 0
   %66 = select i1 %65, i64 %3, i64 0
   %67 = getelementptr i32, ptr %2, i64 %64
@@ -214,210 +214,220 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %69 = load i32, ptr %68, align 4
   %70 = sext i32 %69 to i64
   %71 = add nsw i64 %70, -1
-  %72 = mul nsw i64 %210, %71
-  %73 = add nsw i64 %72, %209
-  br i1 %211, label %74, label %91
+  %72 = mul nsw i64 %208, %71
+  %73 = add nsw i64 %72, %207
+  br i1 %209, label %74, label %99
 74:
-  %75 = phi i64 [ %87, %74 ], [ 0, %63 ]
-  %76 = phi i64 [ %88, %74 ], [ 0, %63 ]
-  %77 = shl nsw i64 %76, 3
-  %78 = add nsw i64 %77, %73
-  %79 = add nsw i64 %77, %4
-  %80 = inttoptr i64 %78 to ptr
-  %81 = load <4 x i64>, ptr %80, align 8
-  %82 = inttoptr i64 %79 to ptr
-  %83 = load <4 x i64>, ptr %82, align 8
-  %84 = icmp ne <4 x i64> %81, %83
-  %85 = bitcast <4 x i1> %84 to i4
-  %86 = zext i4 %85 to i64
-  %87 = or i64 %75, %86
-  %88 = add nuw nsw i64 %76, 4
-  %89 = add nuw nsw i64 %76, 8
-  %90 = icmp sgt i64 %89, %6
-  br i1 %90, label %91, label %74
-91:
-  %92 = phi i64 [ 0, %63 ], [ %87, %74 ]
-  %93 = phi i64 [ 0, %63 ], [ %88, %74 ]
-  br i1 %213, label %107, label %94
-94:
-  %95 = shl nsw i64 %93, 3
-  %96 = add nsw i64 %95, %73
-  %97 = add nsw i64 %95, %4
-  %98 = inttoptr i64 %96 to ptr
-  %99 = load <2 x i64>, ptr %98, align 8
-  %100 = inttoptr i64 %97 to ptr
-  %101 = load <2 x i64>, ptr %100, align 8
-  %102 = icmp ne <2 x i64> %99, %101
-  %103 = bitcast <2 x i1> %102 to i2
-  %104 = zext i2 %103 to i64
-  %105 = or i64 %92, %104
-  %106 = add nsw i64 %93, 2
+  %75 = add i64 %214, %73
+  %76 = inttoptr i64 %75 to ptr
+  %77 = load <4 x i64>, ptr %76, align 8
+  %78 = load <4 x i64>, ptr %217, align 8
+  %79 = icmp ne <4 x i64> %77, %78
+  %80 = bitcast <4 x i1> %79 to i4
+  %81 = zext i4 %80 to i64
+  br i1 %218, label %254, label %82
+82:
+  %83 = phi i64 [ %95, %82 ], [ %81, %74 ]
+  %84 = phi i64 [ %96, %82 ], [ 0, %74 ]
+  %85 = shl nsw i64 %84, 3
+  %86 = add nsw i64 %85, %73
+  %87 = add nsw i64 %85, %4
+  %88 = inttoptr i64 %86 to ptr
+  %89 = load <4 x i64>, ptr %88, align 8
+  %90 = inttoptr i64 %87 to ptr
+  %91 = load <4 x i64>, ptr %90, align 8
+  %92 = icmp ne <4 x i64> %89, %91
+  %93 = bitcast <4 x i1> %92 to i4
+  %94 = zext i4 %93 to i64
+  %95 = or i64 %83, %94
+  %96 = add nuw nsw i64 %84, 4
+  %97 = add nuw nsw i64 %84, 8
+  %98 = icmp slt i64 %97, %6
+  br i1 %98, label %82, label %254
+99:
+  br i1 %211, label %107, label %100
+100:
+  %101 = inttoptr i64 %73 to ptr
+  %102 = load <2 x i64>, ptr %101, align 8
+  %103 = load <2 x i64>, ptr %212, align 8
+  %104 = icmp ne <2 x i64> %102, %103
+  %105 = bitcast <2 x i1> %104 to i2
+  %106 = zext i2 %105 to i64
   br label %107
 107:
-  %108 = phi i64 [ %105, %94 ], [ %92, %91 ]
-  %109 = phi i64 [ %106, %94 ], [ %93, %91 ]
-  br i1 %13, label %246, label %110
+  %108 = phi i64 [ 16, %100 ], [ 0, %99 ]
+  %109 = phi i64 [ %106, %100 ], [ 0, %99 ]
+  br i1 %13, label %254, label %110
 110:
-  %111 = shl i64 %109, 3
-  %112 = add i64 %111, %73
-  %113 = inttoptr i64 %112 to ptr
-  %114 = load i64, ptr %113, align 8
-  %115 = add i64 %111, %4
-  %116 = inttoptr i64 %115 to ptr
-  %117 = load i64, ptr %116, align 8
-  %118 = icmp ne i64 %114, %117
-  %119 = zext i1 %118 to i64
-  %120 = or i64 %108, %119
-  br label %246
-121:
-  %122 = add nsw i64 %73, %214
-  br i1 %211, label %123, label %140
-123:
-  %124 = phi i64 [ %136, %123 ], [ 0, %121 ]
-  %125 = phi i64 [ %137, %123 ], [ 0, %121 ]
-  %126 = shl nsw i64 %125, 3
-  %127 = add nsw i64 %126, %122
-  %128 = add nsw i64 %126, %5
-  %129 = inttoptr i64 %127 to ptr
-  %130 = load <4 x i64>, ptr %129, align 8
-  %131 = inttoptr i64 %128 to ptr
-  %132 = load <4 x i64>, ptr %131, align 8
-  %133 = icmp ne <4 x i64> %130, %132
-  %134 = bitcast <4 x i1> %133 to i4
-  %135 = zext i4 %134 to i64
-  %136 = or i64 %124, %135
-  %137 = add nuw nsw i64 %125, 4
-  %138 = add nuw nsw i64 %125, 8
-  %139 = icmp sgt i64 %138, %6
-  br i1 %139, label %140, label %123
-140:
-  %141 = phi i64 [ 0, %121 ], [ %136, %123 ]
-  %142 = phi i64 [ 0, %121 ], [ %137, %123 ]
-  br i1 %213, label %156, label %143
-143:
-  %144 = shl nsw i64 %142, 3
-  %145 = add nsw i64 %144, %122
-  %146 = add nsw i64 %144, %5
-  %147 = inttoptr i64 %145 to ptr
-  %148 = load <2 x i64>, ptr %147, align 8
-  %149 = inttoptr i64 %146 to ptr
+  %111 = add i64 %108, %73
+  %112 = inttoptr i64 %111 to ptr
+  %113 = load i64, ptr %112, align 8
+  %114 = add i64 %108, %4
+  %115 = inttoptr i64 %114 to ptr
+  %116 = load i64, ptr %115, align 8
+  %117 = icmp ne i64 %113, %116
+  %118 = zext i1 %117 to i64
+  %119 = or i64 %109, %118
+  br label %254
+120:
+  %121 = add nsw i64 %73, %213
+  br i1 %209, label %122, label %147
+122:
+  %123 = add i64 %214, %121
+  %124 = inttoptr i64 %123 to ptr
+  %125 = load <4 x i64>, ptr %124, align 8
+  %126 = load <4 x i64>, ptr %222, align 8
+  %127 = icmp ne <4 x i64> %125, %126
+  %128 = bitcast <4 x i1> %127 to i4
+  %129 = zext i4 %128 to i64
+  br i1 %218, label %257, label %130
+130:
+  %131 = phi i64 [ %143, %130 ], [ %129, %122 ]
+  %132 = phi i64 [ %144, %130 ], [ 0, %122 ]
+  %133 = shl nsw i64 %132, 3
+  %134 = add nsw i64 %133, %121
+  %135 = add nsw i64 %133, %5
+  %136 = inttoptr i64 %134 to ptr
+  %137 = load <4 x i64>, ptr %136, align 8
+  %138 = inttoptr i64 %135 to ptr
+  %139 = load <4 x i64>, ptr %138, align 8
+  %140 = icmp ne <4 x i64> %137, %139
+  %141 = bitcast <4 x i1> %140 to i4
+  %142 = zext i4 %141 to i64
+  %143 = or i64 %131, %142
+  %144 = add nuw nsw i64 %132, 4
+  %145 = add nuw nsw i64 %132, 8
+  %146 = icmp slt i64 %145, %6
+  br i1 %146, label %130, label %257
+147:
+  br i1 %211, label %155, label %148
+148:
+  %149 = inttoptr i64 %121 to ptr
   %150 = load <2 x i64>, ptr %149, align 8
-  %151 = icmp ne <2 x i64> %148, %150
-  %152 = bitcast <2 x i1> %151 to i2
-  %153 = zext i2 %152 to i64
-  %154 = or i64 %141, %153
-  %155 = add nsw i64 %142, 2
-  br label %156
-156:
-  %157 = phi i64 [ %154, %143 ], [ %141, %140 ]
-  %158 = phi i64 [ %155, %143 ], [ %142, %140 ]
-  br i1 %13, label %249, label %159
-159:
-  %160 = shl i64 %158, 3
-  %161 = add i64 %160, %122
-  %162 = inttoptr i64 %161 to ptr
-  %163 = load i64, ptr %162, align 8
-  %164 = add i64 %160, %5
-  %165 = inttoptr i64 %164 to ptr
-  %166 = load i64, ptr %165, align 8
-  %167 = icmp ne i64 %163, %166
-  %168 = zext i1 %167 to i64
-  %169 = or i64 %157, %168
-  br label %249
-170:
-  %171 = add nsw i64 %64, 1
-  %172 = and i64 %171, %202
-  %173 = icmp slt i64 %172, 0
-  %174 = select i1 %173, i64 %3, i64 0
-  %175 = getelementptr i32, ptr %2, i64 %172
-  %176 = getelementptr i32, ptr %175, i64 %174
-  %177 = load i32, ptr %176, align 4
-  %178 = icmp eq i32 %177, 0
-  br i1 %178, label %179, label %63
-179:
-  %180 = phi i64 [ %203, %189 ], [ %64, %249 ], [ %172, %170 ]
-  store i64 %180, ptr %0, align 8
+  %151 = load <2 x i64>, ptr %219, align 8
+  %152 = icmp ne <2 x i64> %150, %151
+  %153 = bitcast <2 x i1> %152 to i2
+  %154 = zext i2 %153 to i64
+  br label %155
+155:
+  %156 = phi i64 [ %154, %148 ], [ 0, %147 ]
+  %157 = phi i64 [ 16, %148 ], [ 0, %147 ]
+  br i1 %13, label %257, label %158
+158:
+  %159 = add i64 %157, %121
+  %160 = inttoptr i64 %159 to ptr
+  %161 = load i64, ptr %160, align 8
+  %162 = add i64 %157, %5
+  %163 = inttoptr i64 %162 to ptr
+  %164 = load i64, ptr %163, align 8
+  %165 = icmp ne i64 %161, %164
+  %166 = zext i1 %165 to i64
+  %167 = or i64 %156, %166
+  br label %257
+168:
+  %169 = add nsw i64 %64, 1
+  %170 = and i64 %169, %200
+  %171 = icmp slt i64 %170, 0
+  %172 = select i1 %171, i64 %3, i64 0
+  %173 = getelementptr i32, ptr %2, i64 %170
+  %174 = getelementptr i32, ptr %173, i64 %172
+  %175 = load i32, ptr %174, align 4
+  %176 = icmp eq i32 %175, 0
+  br i1 %176, label %177, label %63
+177:
+  %178 = phi i64 [ %201, %187 ], [ %64, %257 ], [ %170, %168 ]
+  store i64 %178, ptr %0, align 8
   ret void
+179:
+  %180 = phi i64 [ -7046029254386353131, %223 ], [ -7046029254386353131, %20 ], [ %252, %232 ]
+  br i1 %13, label %187, label %181
 181:
-  %182 = phi i64 [ -7046029254386353131, %215 ], [ -7046029254386353131, %20 ], [ %244, %224 ]
-  br i1 %13, label %189, label %183
-183:
-  %184 = shl i64 %8, 3
-  %185 = add i64 %184, %5
-  %186 = inttoptr i64 %185 to ptr
-  %187 = load i64, ptr %186, align 8
-  %188 = xor i64 %187, %182
-  br label %189
-189:
-  %190 = phi i64 [ %188, %183 ], [ %182, %181 ]
-  %191 = lshr i64 %190, 32
-  %192 = xor i64 %191, %190
-  %193 = mul i64 %192, -2960836687051489901
-  %194 = lshr i64 %193, 32
-  %195 = xor i64 %194, %193
-  %196 = mul i64 %195, -2960836687051489901
-  %197 = lshr i64 %196, 32
-  %198 = xor i64 %197, %196
-  %199 = or i64 %198, 4294967296
-  %200 = xor i64 %199, %31
-  %201 = lshr i64 %200, 20
-  %202 = add nsw i64 %3, -1
-  %203 = and i64 %201, %202
-  %204 = getelementptr i32, ptr %2, i64 %203
-  %205 = load i32, ptr %204, align 4
-  %206 = icmp eq i32 %205, 0
-  br i1 %206, label %179, label %207
-207:
-  %208 = getelementptr i8, ptr %1, i64 88
-  %209 = load i64, ptr %208, align 8
-  %210 = shl nsw i64 %6, 4
-  %211 = icmp sgt i64 %6, 3
-  %212 = and i64 %6, 2
-  %213 = icmp eq i64 %212, 0
-  %214 = shl nsw i64 %6, 3
+  %182 = shl i64 %8, 3
+  %183 = add i64 %182, %5
+  %184 = inttoptr i64 %183 to ptr
+  %185 = load i64, ptr %184, align 8
+  %186 = xor i64 %185, %180
+  br label %187
+187:
+  %188 = phi i64 [ %186, %181 ], [ %180, %179 ]
+  %189 = lshr i64 %188, 32
+  %190 = xor i64 %189, %188
+  %191 = mul i64 %190, -2960836687051489901
+  %192 = lshr i64 %191, 32
+  %193 = xor i64 %192, %191
+  %194 = mul i64 %193, -2960836687051489901
+  %195 = lshr i64 %194, 32
+  %196 = xor i64 %195, %194
+  %197 = or i64 %196, 4294967296
+  %198 = xor i64 %197, %31
+  %199 = lshr i64 %198, 20
+  %200 = add nsw i64 %3, -1
+  %201 = and i64 %199, %200
+  %202 = getelementptr i32, ptr %2, i64 %201
+  %203 = load i32, ptr %202, align 4
+  %204 = icmp eq i32 %203, 0
+  br i1 %204, label %177, label %205
+205:
+  %206 = getelementptr i8, ptr %1, i64 88
+  %207 = load i64, ptr %206, align 8
+  %208 = shl nsw i64 %6, 4
+  %209 = icmp sgt i64 %6, 3
+  %210 = and i64 %6, 2
+  %211 = icmp eq i64 %210, 0
+  %212 = inttoptr i64 %4 to ptr
+  %213 = shl nsw i64 %6, 3
+  %214 = add i64 %213, -32
+  %215 = add i64 %4, -32
+  %216 = add i64 %215, %213
+  %217 = inttoptr i64 %216 to ptr
+  %218 = icmp eq i64 %6, 4
+  %219 = inttoptr i64 %5 to ptr
+  %220 = add i64 %5, -32
+  %221 = add i64 %220, %213
+  %222 = inttoptr i64 %221 to ptr
   br label %63
-215:
-  %216 = and i64 %8, -9223372036854775807
-  %217 = icmp eq i64 %216, 1
-  %218 = lshr i64 %8, 1
-  %219 = zext i1 %217 to i64
-  %220 = add nuw nsw i64 %218, %219
-  %221 = icmp eq i64 %220, 0
-  br i1 %221, label %181, label %222
-222:
-  %223 = add i64 %5, 8
-  br label %224
-224:
-  %225 = phi i64 [ -7046029254386353131, %222 ], [ %244, %224 ]
-  %226 = phi i64 [ %220, %222 ], [ %228, %224 ]
-  %227 = phi i64 [ 0, %222 ], [ %229, %224 ]
-  %228 = add nsw i64 %226, -1
-  %229 = add nuw i64 %227, 2
-  %230 = shl i64 %227, 3
-  %231 = add i64 %230, %5
-  %232 = inttoptr i64 %231 to ptr
-  %233 = load i64, ptr %232, align 8
-  %234 = xor i64 %233, -2960836687051489901
-  %235 = add i64 %223, %230
-  %236 = inttoptr i64 %235 to ptr
-  %237 = load i64, ptr %236, align 8
-  %238 = xor i64 %237, %225
-  %239 = zext i64 %234 to i128
-  %240 = zext i64 %238 to i128
-  %241 = mul nuw i128 %240, %239
-  %242 = lshr i128 %241, 64
-  %243 = xor i128 %242, %241
-  %244 = trunc i128 %243 to i64
-  %245 = icmp samesign ugt i64 %226, 1
-  br i1 %245, label %224, label %181
-246:
-  %247 = phi i64 [ %120, %110 ], [ %108, %107 ]
-  %248 = icmp eq i64 %247, 0
-  br i1 %248, label %121, label %170
-249:
-  %250 = phi i64 [ %169, %159 ], [ %157, %156 ]
-  %251 = icmp eq i64 %250, 0
-  br i1 %251, label %179, label %170
+223:
+  %224 = and i64 %8, -9223372036854775807
+  %225 = icmp eq i64 %224, 1
+  %226 = lshr i64 %8, 1
+  %227 = zext i1 %225 to i64
+  %228 = add nuw nsw i64 %226, %227
+  %229 = icmp eq i64 %228, 0
+  br i1 %229, label %179, label %230
+230:
+  %231 = add i64 %5, 8
+  br label %232
+232:
+  %233 = phi i64 [ -7046029254386353131, %230 ], [ %252, %232 ]
+  %234 = phi i64 [ %228, %230 ], [ %236, %232 ]
+  %235 = phi i64 [ 0, %230 ], [ %237, %232 ]
+  %236 = add nsw i64 %234, -1
+  %237 = add nuw i64 %235, 2
+  %238 = shl i64 %235, 3
+  %239 = add i64 %238, %5
+  %240 = inttoptr i64 %239 to ptr
+  %241 = load i64, ptr %240, align 8
+  %242 = xor i64 %241, -2960836687051489901
+  %243 = add i64 %231, %238
+  %244 = inttoptr i64 %243 to ptr
+  %245 = load i64, ptr %244, align 8
+  %246 = xor i64 %245, %233
+  %247 = zext i64 %242 to i128
+  %248 = zext i64 %246 to i128
+  %249 = mul nuw i128 %248, %247
+  %250 = lshr i128 %249, 64
+  %251 = xor i128 %250, %249
+  %252 = trunc i128 %251 to i64
+  %253 = icmp samesign ugt i64 %234, 1
+  br i1 %253, label %232, label %179
+254:
+  %255 = phi i64 [ %81, %74 ], [ %109, %107 ], [ %119, %110 ], [ %95, %82 ]
+  %256 = icmp eq i64 %255, 0
+  br i1 %256, label %120, label %168
+257:
+  %258 = phi i64 [ %129, %122 ], [ %156, %155 ], [ %167, %158 ], [ %143, %130 ]
+  %259 = icmp eq i64 %258, 0
+  br i1 %259, label %177, label %168
 }
 define i64 @enter(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5, ptr readonly %6, i64 %7) nounwind {
   %9 = alloca i64, align 8
@@ -471,7 +481,7 @@ define i64 @follow(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64
   %16 = load i64, ptr %15, align 8
   %17 = sub i64 %16, %14
   %18 = icmp slt i64 %17, 1
-  br i1 %18, label %416, label %19
+  br i1 %18, label %422, label %19
 19:
   %20 = getelementptr i8, ptr %0, i64 360
   %21 = getelementptr i8, ptr %0, i64 80
@@ -490,462 +500,470 @@ define i64 @follow(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64
   %34 = icmp eq i64 %33, 0
   %35 = and i64 %13, 1
   %36 = icmp eq i64 %35, 0
-  %37 = getelementptr i8, ptr %6, i64 8
-  %38 = getelementptr i8, ptr %2, i64 24
-  %39 = getelementptr i8, ptr %2, i64 32
-  %40 = getelementptr i8, ptr %2, i64 40
-  %41 = shl nsw i64 %13, 3
-  %42 = getelementptr i8, ptr %2, i64 88
-  %43 = shl nsw i64 %13, 4
-  br label %283
-44:
-  %45 = icmp sgt i64 %285, 1
-  br i1 %45, label %283, label %416
+  %37 = shl nsw i64 %13, 3
+  %38 = add i64 %37, -32
+  %39 = icmp eq i64 %13, 4
+  %40 = getelementptr i8, ptr %6, i64 8
+  %41 = getelementptr i8, ptr %2, i64 24
+  %42 = getelementptr i8, ptr %2, i64 32
+  %43 = getelementptr i8, ptr %2, i64 40
+  %44 = getelementptr i8, ptr %2, i64 88
+  %45 = shl nsw i64 %13, 4
+  br label %287
 46:
-  %47 = phi i64 [ %190, %183 ], [ %60, %50 ]
-  %48 = phi i64 [ 3, %183 ], [ 2, %50 ]
-  %49 = getelementptr i8, ptr %6, i64 16
-  store i64 %47, ptr %49, align 8
-  br label %416
-50:
-  %51 = load i64, ptr %21, align 8
-  %52 = mul nsw i64 %284, %22
-  %53 = add nsw i64 %51, %52
-  %54 = load i64, ptr %2, align 8
-  %55 = load i64, ptr %23, align 8
-  %56 = load i64, ptr %24, align 8
-  %57 = load i64, ptr %25, align 8
-  %58 = load i64, ptr %26, align 8
-  %59 = inttoptr i64 %54 to ptr
-  %60 = tail call i64 %59(i64 %53, i64 %55, i64 %56, i64 %57, i64 %58)
-  %61 = load i64, ptr %24, align 8
-  %62 = icmp sgt i64 %60, %61
-  br i1 %62, label %46, label %63
-63:
-  %64 = icmp slt i64 %60, 1
-  br i1 %64, label %44, label %292
+  %47 = icmp sgt i64 %289, 1
+  br i1 %47, label %287, label %422
+48:
+  %49 = phi i64 [ %192, %185 ], [ %62, %52 ]
+  %50 = phi i64 [ 3, %185 ], [ 2, %52 ]
+  %51 = getelementptr i8, ptr %6, i64 16
+  store i64 %49, ptr %51, align 8
+  br label %422
+52:
+  %53 = load i64, ptr %21, align 8
+  %54 = mul nsw i64 %288, %22
+  %55 = add nsw i64 %53, %54
+  %56 = load i64, ptr %2, align 8
+  %57 = load i64, ptr %23, align 8
+  %58 = load i64, ptr %24, align 8
+  %59 = load i64, ptr %25, align 8
+  %60 = load i64, ptr %26, align 8
+  %61 = inttoptr i64 %56 to ptr
+  %62 = tail call i64 %61(i64 %55, i64 %57, i64 %58, i64 %59, i64 %60)
+  %63 = load i64, ptr %24, align 8
+  %64 = icmp sgt i64 %62, %63
+  br i1 %64, label %48, label %65
 65:
-  %66 = icmp eq i64 %317, 0
-  br i1 %66, label %280, label %67
+  %66 = icmp slt i64 %62, 1
+  br i1 %66, label %46, label %296
 67:
-  %68 = icmp eq i64 %293, 0
-  %69 = load i64, ptr %0, align 8
-  br i1 %68, label %70, label %118
-70:
-  %71 = load i64, ptr %29, align 8
-  %72 = load i64, ptr %30, align 8
-  %73 = icmp sgt i64 %69, 3
-  br i1 %73, label %74, label %85
-74:
-  %75 = phi i64 [ %82, %74 ], [ 0, %70 ]
-  %76 = shl nsw i64 %75, 3
-  %77 = add nsw i64 %76, %53
-  %78 = add nsw i64 %76, %72
-  %79 = inttoptr i64 %78 to ptr
-  %80 = inttoptr i64 %77 to ptr
-  %81 = load <4 x i64>, ptr %80, align 8
-  store <4 x i64> %81, ptr %79, align 8
-  %82 = add nuw nsw i64 %75, 4
-  %83 = add nuw nsw i64 %75, 8
-  %84 = icmp sgt i64 %83, %69
-  br i1 %84, label %85, label %74
-85:
-  %86 = phi i64 [ 0, %70 ], [ %82, %74 ]
-  %87 = and i64 %69, 2
-  %88 = icmp eq i64 %87, 0
-  br i1 %88, label %97, label %89
-89:
-  %90 = shl nsw i64 %86, 3
-  %91 = add nsw i64 %90, %53
-  %92 = add nsw i64 %90, %72
-  %93 = inttoptr i64 %92 to ptr
-  %94 = inttoptr i64 %91 to ptr
-  %95 = load <2 x i64>, ptr %94, align 8
-  store <2 x i64> %95, ptr %93, align 8
-  %96 = add nsw i64 %86, 2
-  br label %97
-97:
-  %98 = phi i64 [ %96, %89 ], [ %86, %85 ]
-  %99 = and i64 %69, 1
-  %100 = icmp eq i64 %99, 0
-  br i1 %100, label %108, label %101
-101:
-  %102 = shl i64 %98, 3
-  %103 = add i64 %102, %53
-  %104 = inttoptr i64 %103 to ptr
-  %105 = load i64, ptr %104, align 8
-  %106 = add i64 %102, %72
-  %107 = inttoptr i64 %106 to ptr
-  store i64 %105, ptr %107, align 8
-  br label %108
-108:
-  %109 = load i64, ptr %31, align 8
-  %110 = load i64, ptr %30, align 8
-  %111 = load i64, ptr %25, align 8
-  %112 = load i64, ptr %26, align 8
-  %113 = inttoptr i64 %109 to ptr
-  %114 = tail call i64 %113(i64 %110, i64 %71, i64 1, i64 %111, i64 %112)
-  %115 = load i64, ptr %0, align 8
-  %116 = shl nsw i64 %115, 3
-  %117 = add nsw i64 %116, %71
-  br label %118
-118:
-  %119 = phi i64 [ %115, %108 ], [ %69, %67 ]
-  %120 = phi i64 [ %117, %108 ], [ %293, %67 ]
-  %121 = load i64, ptr %29, align 8
-  %122 = load i64, ptr %11, align 8
-  %123 = load i64, ptr %30, align 8
-  %124 = icmp sgt i64 %119, 3
-  br i1 %124, label %125, label %136
-125:
-  %126 = phi i64 [ %133, %125 ], [ 0, %118 ]
-  %127 = shl nsw i64 %126, 3
-  %128 = add nsw i64 %127, %298
-  %129 = add nsw i64 %127, %123
-  %130 = inttoptr i64 %129 to ptr
-  %131 = inttoptr i64 %128 to ptr
-  %132 = load <4 x i64>, ptr %131, align 8
-  store <4 x i64> %132, ptr %130, align 8
-  %133 = add nuw nsw i64 %126, 4
-  %134 = add nuw nsw i64 %126, 8
-  %135 = icmp sgt i64 %134, %119
-  br i1 %135, label %136, label %125
-136:
-  %137 = phi i64 [ 0, %118 ], [ %133, %125 ]
-  %138 = and i64 %119, 2
-  %139 = icmp eq i64 %138, 0
-  br i1 %139, label %148, label %140
-140:
-  %141 = shl nsw i64 %137, 3
-  %142 = add nsw i64 %141, %298
-  %143 = add nsw i64 %141, %123
-  %144 = inttoptr i64 %143 to ptr
-  %145 = inttoptr i64 %142 to ptr
-  %146 = load <2 x i64>, ptr %145, align 8
-  store <2 x i64> %146, ptr %144, align 8
-  %147 = add nsw i64 %137, 2
-  br label %148
-148:
-  %149 = phi i64 [ %147, %140 ], [ %137, %136 ]
-  %150 = and i64 %119, 1
-  %151 = icmp eq i64 %150, 0
-  br i1 %151, label %159, label %152
-152:
-  %153 = shl i64 %149, 3
-  %154 = add i64 %153, %298
-  %155 = inttoptr i64 %154 to ptr
-  %156 = load i64, ptr %155, align 8
-  %157 = add i64 %153, %123
-  %158 = inttoptr i64 %157 to ptr
-  store i64 %156, ptr %158, align 8
-  br label %159
-159:
-  %160 = shl nsw i64 %122, 4
-  %161 = add nsw i64 %160, %121
-  %162 = load i64, ptr %31, align 8
-  %163 = load i64, ptr %30, align 8
-  %164 = load i64, ptr %25, align 8
-  %165 = load i64, ptr %26, align 8
-  %166 = inttoptr i64 %162 to ptr
-  %167 = tail call i64 %166(i64 %163, i64 %161, i64 1, i64 %164, i64 %165)
-  %168 = load i64, ptr %0, align 8
-  %169 = shl nsw i64 %168, 3
-  %170 = add nsw i64 %169, %161
-  br i1 %32, label %319, label %336
-171:
+  %68 = icmp eq i64 %321, 0
+  br i1 %68, label %284, label %69
+69:
+  %70 = icmp eq i64 %297, 0
+  %71 = load i64, ptr %0, align 8
+  br i1 %70, label %72, label %120
+72:
+  %73 = load i64, ptr %29, align 8
+  %74 = load i64, ptr %30, align 8
+  %75 = icmp sgt i64 %71, 3
+  br i1 %75, label %76, label %87
+76:
+  %77 = phi i64 [ %84, %76 ], [ 0, %72 ]
+  %78 = shl nsw i64 %77, 3
+  %79 = add nsw i64 %78, %55
+  %80 = add nsw i64 %78, %74
+  %81 = inttoptr i64 %80 to ptr
+  %82 = inttoptr i64 %79 to ptr
+  %83 = load <4 x i64>, ptr %82, align 8
+  store <4 x i64> %83, ptr %81, align 8
+  %84 = add nuw nsw i64 %77, 4
+  %85 = add nuw nsw i64 %77, 8
+  %86 = icmp sgt i64 %85, %71
+  br i1 %86, label %87, label %76
+87:
+  %88 = phi i64 [ 0, %72 ], [ %84, %76 ]
+  %89 = and i64 %71, 2
+  %90 = icmp eq i64 %89, 0
+  br i1 %90, label %99, label %91
+91:
+  %92 = shl nsw i64 %88, 3
+  %93 = add nsw i64 %92, %55
+  %94 = add nsw i64 %92, %74
+  %95 = inttoptr i64 %94 to ptr
+  %96 = inttoptr i64 %93 to ptr
+  %97 = load <2 x i64>, ptr %96, align 8
+  store <2 x i64> %97, ptr %95, align 8
+  %98 = add nsw i64 %88, 2
+  br label %99
+99:
+  %100 = phi i64 [ %98, %91 ], [ %88, %87 ]
+  %101 = and i64 %71, 1
+  %102 = icmp eq i64 %101, 0
+  br i1 %102, label %110, label %103
+103:
+  %104 = shl i64 %100, 3
+  %105 = add i64 %104, %55
+  %106 = inttoptr i64 %105 to ptr
+  %107 = load i64, ptr %106, align 8
+  %108 = add i64 %104, %74
+  %109 = inttoptr i64 %108 to ptr
+  store i64 %107, ptr %109, align 8
+  br label %110
+110:
+  %111 = load i64, ptr %31, align 8
+  %112 = load i64, ptr %30, align 8
+  %113 = load i64, ptr %25, align 8
+  %114 = load i64, ptr %26, align 8
+  %115 = inttoptr i64 %111 to ptr
+  %116 = tail call i64 %115(i64 %112, i64 %73, i64 1, i64 %113, i64 %114)
+  %117 = load i64, ptr %0, align 8
+  %118 = shl nsw i64 %117, 3
+  %119 = add nsw i64 %118, %73
+  br label %120
+120:
+  %121 = phi i64 [ %117, %110 ], [ %71, %69 ]
+  %122 = phi i64 [ %119, %110 ], [ %297, %69 ]
+  %123 = load i64, ptr %29, align 8
+  %124 = load i64, ptr %11, align 8
+  %125 = load i64, ptr %30, align 8
+  %126 = icmp sgt i64 %121, 3
+  br i1 %126, label %127, label %138
+127:
+  %128 = phi i64 [ %135, %127 ], [ 0, %120 ]
+  %129 = shl nsw i64 %128, 3
+  %130 = add nsw i64 %129, %302
+  %131 = add nsw i64 %129, %125
+  %132 = inttoptr i64 %131 to ptr
+  %133 = inttoptr i64 %130 to ptr
+  %134 = load <4 x i64>, ptr %133, align 8
+  store <4 x i64> %134, ptr %132, align 8
+  %135 = add nuw nsw i64 %128, 4
+  %136 = add nuw nsw i64 %128, 8
+  %137 = icmp sgt i64 %136, %121
+  br i1 %137, label %138, label %127
+138:
+  %139 = phi i64 [ 0, %120 ], [ %135, %127 ]
+  %140 = and i64 %121, 2
+  %141 = icmp eq i64 %140, 0
+  br i1 %141, label %150, label %142
+142:
+  %143 = shl nsw i64 %139, 3
+  %144 = add nsw i64 %143, %302
+  %145 = add nsw i64 %143, %125
+  %146 = inttoptr i64 %145 to ptr
+  %147 = inttoptr i64 %144 to ptr
+  %148 = load <2 x i64>, ptr %147, align 8
+  store <2 x i64> %148, ptr %146, align 8
+  %149 = add nsw i64 %139, 2
+  br label %150
+150:
+  %151 = phi i64 [ %149, %142 ], [ %139, %138 ]
+  %152 = and i64 %121, 1
+  %153 = icmp eq i64 %152, 0
+  br i1 %153, label %161, label %154
+154:
+  %155 = shl i64 %151, 3
+  %156 = add i64 %155, %302
+  %157 = inttoptr i64 %156 to ptr
+  %158 = load i64, ptr %157, align 8
+  %159 = add i64 %155, %125
+  %160 = inttoptr i64 %159 to ptr
+  store i64 %158, ptr %160, align 8
+  br label %161
+161:
+  %162 = shl nsw i64 %124, 4
+  %163 = add nsw i64 %162, %123
+  %164 = load i64, ptr %31, align 8
+  %165 = load i64, ptr %30, align 8
+  %166 = load i64, ptr %25, align 8
+  %167 = load i64, ptr %26, align 8
+  %168 = inttoptr i64 %164 to ptr
+  %169 = tail call i64 %168(i64 %165, i64 %163, i64 1, i64 %166, i64 %167)
+  %170 = load i64, ptr %0, align 8
+  %171 = shl nsw i64 %170, 3
+  %172 = add nsw i64 %171, %163
+  br i1 %32, label %323, label %350
+173:
   store i64 0, ptr %9, align 8
-  call fastcc void @0(ptr %9, ptr nonnull readonly %2, ptr %4, i64 %5, i64 %120, i64 %170, i64 %13)
-  %172 = load i64, ptr %9, align 8
-  %173 = icmp slt i64 %172, 0
-  %174 = select i1 %173, i64 %5, i64 0
-  %175 = getelementptr i32, ptr %4, i64 %172
-  %176 = getelementptr i32, ptr %175, i64 %174
-  %177 = load i32, ptr %176, align 4
-  %178 = icmp eq i32 %177, 0
-  br i1 %178, label %179, label %280
-179:
-  %180 = load i64, ptr %37, align 8
-  %181 = shl nsw i64 %180, 1
-  %182 = icmp slt i64 %181, %5
-  br i1 %182, label %183, label %416
-183:
-  %184 = load i64, ptr %38, align 8
-  %185 = load i64, ptr %39, align 8
-  %186 = load i64, ptr %40, align 8
-  %187 = load i64, ptr %25, align 8
-  %188 = load i64, ptr %26, align 8
-  %189 = inttoptr i64 %184 to ptr
-  %190 = tail call i64 %189(i64 %120, i64 %185, i64 %186, i64 %187, i64 %188)
-  %191 = load i64, ptr %40, align 8
-  %192 = icmp sgt i64 %190, %191
-  br i1 %192, label %46, label %193
-193:
-  %194 = icmp slt i64 %190, 1
-  br i1 %194, label %416, label %195
+  call fastcc void @0(ptr %9, ptr nonnull readonly %2, ptr %4, i64 %5, i64 %122, i64 %172, i64 %13)
+  %174 = load i64, ptr %9, align 8
+  %175 = icmp slt i64 %174, 0
+  %176 = select i1 %175, i64 %5, i64 0
+  %177 = getelementptr i32, ptr %4, i64 %174
+  %178 = getelementptr i32, ptr %177, i64 %176
+  %179 = load i32, ptr %178, align 4
+  %180 = icmp eq i32 %179, 0
+  br i1 %180, label %181, label %284
+181:
+  %182 = load i64, ptr %40, align 8
+  %183 = shl nsw i64 %182, 1
+  %184 = icmp slt i64 %183, %5
+  br i1 %184, label %185, label %422
+185:
+  %186 = load i64, ptr %41, align 8
+  %187 = load i64, ptr %42, align 8
+  %188 = load i64, ptr %43, align 8
+  %189 = load i64, ptr %25, align 8
+  %190 = load i64, ptr %26, align 8
+  %191 = inttoptr i64 %186 to ptr
+  %192 = tail call i64 %191(i64 %122, i64 %187, i64 %188, i64 %189, i64 %190)
+  %193 = load i64, ptr %43, align 8
+  %194 = icmp sgt i64 %192, %193
+  br i1 %194, label %48, label %195
 195:
-  %196 = load i64, ptr %39, align 8
-  br label %369
+  %196 = icmp slt i64 %192, 1
+  br i1 %196, label %422, label %197
 197:
-  %198 = phi i64 [ %210, %197 ], [ 0, %369 ]
-  %199 = phi i64 [ %211, %197 ], [ 0, %369 ]
-  %200 = shl nsw i64 %199, 3
-  %201 = add nsw i64 %200, %374
-  %202 = add nsw i64 %200, %170
-  %203 = inttoptr i64 %201 to ptr
-  %204 = load <4 x i64>, ptr %203, align 8
-  %205 = inttoptr i64 %202 to ptr
-  %206 = load <4 x i64>, ptr %205, align 8
-  %207 = icmp ne <4 x i64> %204, %206
+  %198 = load i64, ptr %42, align 8
+  %199 = inttoptr i64 %172 to ptr
+  %200 = add i64 %172, %38
+  %201 = inttoptr i64 %200 to ptr
+  br label %375
+202:
+  %203 = add i64 %380, %38
+  %204 = inttoptr i64 %203 to ptr
+  %205 = load <4 x i64>, ptr %204, align 8
+  %206 = load <4 x i64>, ptr %201, align 8
+  %207 = icmp ne <4 x i64> %205, %206
   %208 = bitcast <4 x i1> %207 to i4
   %209 = zext i4 %208 to i64
-  %210 = or i64 %198, %209
-  %211 = add nuw nsw i64 %199, 4
-  %212 = add nuw nsw i64 %199, 8
-  %213 = icmp sgt i64 %212, %13
-  br i1 %213, label %214, label %197
-214:
-  %215 = phi i64 [ 0, %369 ], [ %210, %197 ]
-  %216 = phi i64 [ 0, %369 ], [ %211, %197 ]
-  br i1 %34, label %230, label %217
-217:
-  %218 = shl nsw i64 %216, 3
-  %219 = add nsw i64 %218, %374
-  %220 = add nsw i64 %218, %170
-  %221 = inttoptr i64 %219 to ptr
-  %222 = load <2 x i64>, ptr %221, align 8
-  %223 = inttoptr i64 %220 to ptr
-  %224 = load <2 x i64>, ptr %223, align 8
-  %225 = icmp ne <2 x i64> %222, %224
-  %226 = bitcast <2 x i1> %225 to i2
-  %227 = zext i2 %226 to i64
-  %228 = or i64 %215, %227
-  %229 = add nsw i64 %216, 2
-  br label %230
-230:
-  %231 = phi i64 [ %228, %217 ], [ %215, %214 ]
-  %232 = phi i64 [ %229, %217 ], [ %216, %214 ]
-  br i1 %36, label %375, label %233
-233:
-  %234 = shl i64 %232, 3
-  %235 = add i64 %234, %374
-  %236 = inttoptr i64 %235 to ptr
-  %237 = load i64, ptr %236, align 8
-  %238 = add i64 %234, %170
-  %239 = inttoptr i64 %238 to ptr
-  %240 = load i64, ptr %239, align 8
-  %241 = icmp ne i64 %237, %240
-  %242 = zext i1 %241 to i64
-  %243 = or i64 %231, %242
-  br label %375
-244:
-  br i1 %378, label %245, label %416
-245:
-  %246 = load i64, ptr %42, align 8
-  %247 = load i64, ptr %37, align 8
-  %248 = mul nsw i64 %43, %247
-  %249 = add nsw i64 %248, %246
-  br i1 %32, label %250, label %261
-250:
-  %251 = phi i64 [ %258, %250 ], [ 0, %245 ]
-  %252 = shl nsw i64 %251, 3
-  %253 = add nsw i64 %252, %120
-  %254 = add nsw i64 %252, %249
-  %255 = inttoptr i64 %254 to ptr
-  %256 = inttoptr i64 %253 to ptr
-  %257 = load <4 x i64>, ptr %256, align 8
-  store <4 x i64> %257, ptr %255, align 8
-  %258 = add nuw nsw i64 %251, 4
-  %259 = add nuw nsw i64 %251, 8
-  %260 = icmp sgt i64 %259, %13
-  br i1 %260, label %261, label %250
-261:
-  %262 = phi i64 [ 0, %245 ], [ %258, %250 ]
-  br i1 %34, label %271, label %263
-263:
-  %264 = shl nsw i64 %262, 3
-  %265 = add nsw i64 %264, %120
-  %266 = add nsw i64 %264, %249
-  %267 = inttoptr i64 %266 to ptr
-  %268 = inttoptr i64 %265 to ptr
-  %269 = load <2 x i64>, ptr %268, align 8
-  store <2 x i64> %269, ptr %267, align 8
-  %270 = add nsw i64 %262, 2
-  br label %271
-271:
-  %272 = phi i64 [ %270, %263 ], [ %262, %261 ]
-  br i1 %36, label %380, label %273
-273:
-  %274 = shl i64 %272, 3
-  %275 = add i64 %274, %120
-  %276 = inttoptr i64 %275 to ptr
-  %277 = load i64, ptr %276, align 8
-  %278 = add i64 %274, %249
-  %279 = inttoptr i64 %278 to ptr
-  store i64 %277, ptr %279, align 8
-  br label %380
-280:
-  %281 = phi i64 [ %293, %65 ], [ %120, %366 ], [ %120, %412 ], [ %120, %171 ], [ %293, %292 ]
-  %282 = icmp eq i64 %60, %295
-  br i1 %282, label %44, label %292
-283:
-  %284 = phi i64 [ %14, %19 ], [ %287, %44 ]
-  %285 = phi i64 [ %17, %19 ], [ %286, %44 ]
-  %286 = add nsw i64 %285, -1
-  %287 = add i64 %284, 1
-  store i64 %284, ptr %6, align 8
-  %288 = load i64, ptr %20, align 8
-  %289 = inttoptr i64 %288 to ptr
-  %290 = load i64, ptr %289, align 8
-  %291 = icmp eq i64 %290, 0
-  br i1 %291, label %50, label %416
-292:
-  %293 = phi i64 [ %281, %280 ], [ 0, %63 ]
-  %294 = phi i64 [ %295, %280 ], [ 0, %63 ]
-  %295 = add nuw nsw i64 %294, 1
-  %296 = load i64, ptr %23, align 8
-  %297 = mul nsw i64 %294, %22
-  %298 = add nsw i64 %296, %297
-  br i1 %27, label %280, label %299
-299:
-  %300 = load i64, ptr %28, align 8
-  br label %301
-301:
-  %302 = phi i64 [ 0, %299 ], [ %317, %301 ]
-  %303 = phi i64 [ 0, %299 ], [ %304, %301 ]
-  %304 = add nuw nsw i64 %303, 1
-  %305 = shl i64 %303, 3
-  %306 = add i64 %305, %53
-  %307 = inttoptr i64 %306 to ptr
-  %308 = load i64, ptr %307, align 8
-  %309 = add i64 %305, %298
-  %310 = inttoptr i64 %309 to ptr
-  %311 = load i64, ptr %310, align 8
-  %312 = xor i64 %311, %308
-  %313 = add i64 %305, %300
+  br i1 %39, label %381, label %210
+210:
+  %211 = phi i64 [ %223, %210 ], [ %209, %202 ]
+  %212 = phi i64 [ %224, %210 ], [ 0, %202 ]
+  %213 = shl nsw i64 %212, 3
+  %214 = add nsw i64 %213, %380
+  %215 = add nsw i64 %213, %172
+  %216 = inttoptr i64 %214 to ptr
+  %217 = load <4 x i64>, ptr %216, align 8
+  %218 = inttoptr i64 %215 to ptr
+  %219 = load <4 x i64>, ptr %218, align 8
+  %220 = icmp ne <4 x i64> %217, %219
+  %221 = bitcast <4 x i1> %220 to i4
+  %222 = zext i4 %221 to i64
+  %223 = or i64 %211, %222
+  %224 = add nuw nsw i64 %212, 4
+  %225 = add nuw nsw i64 %212, 8
+  %226 = icmp slt i64 %225, %13
+  br i1 %226, label %210, label %381
+227:
+  br i1 %34, label %235, label %228
+228:
+  %229 = inttoptr i64 %380 to ptr
+  %230 = load <2 x i64>, ptr %229, align 8
+  %231 = load <2 x i64>, ptr %199, align 8
+  %232 = icmp ne <2 x i64> %230, %231
+  %233 = bitcast <2 x i1> %232 to i2
+  %234 = zext i2 %233 to i64
+  br label %235
+235:
+  %236 = phi i64 [ %234, %228 ], [ 0, %227 ]
+  %237 = phi i64 [ 16, %228 ], [ 0, %227 ]
+  br i1 %36, label %381, label %238
+238:
+  %239 = add i64 %237, %380
+  %240 = inttoptr i64 %239 to ptr
+  %241 = load i64, ptr %240, align 8
+  %242 = add i64 %237, %172
+  %243 = inttoptr i64 %242 to ptr
+  %244 = load i64, ptr %243, align 8
+  %245 = icmp ne i64 %241, %244
+  %246 = zext i1 %245 to i64
+  %247 = or i64 %236, %246
+  br label %381
+248:
+  br i1 %384, label %249, label %422
+249:
+  %250 = load i64, ptr %44, align 8
+  %251 = load i64, ptr %40, align 8
+  %252 = mul nsw i64 %45, %251
+  %253 = add nsw i64 %252, %250
+  br i1 %32, label %254, label %265
+254:
+  %255 = phi i64 [ %262, %254 ], [ 0, %249 ]
+  %256 = shl nsw i64 %255, 3
+  %257 = add nsw i64 %256, %122
+  %258 = add nsw i64 %256, %253
+  %259 = inttoptr i64 %258 to ptr
+  %260 = inttoptr i64 %257 to ptr
+  %261 = load <4 x i64>, ptr %260, align 8
+  store <4 x i64> %261, ptr %259, align 8
+  %262 = add nuw nsw i64 %255, 4
+  %263 = add nuw nsw i64 %255, 8
+  %264 = icmp sgt i64 %263, %13
+  br i1 %264, label %265, label %254
+265:
+  %266 = phi i64 [ 0, %249 ], [ %262, %254 ]
+  br i1 %34, label %275, label %267
+267:
+  %268 = shl nsw i64 %266, 3
+  %269 = add nsw i64 %268, %122
+  %270 = add nsw i64 %268, %253
+  %271 = inttoptr i64 %270 to ptr
+  %272 = inttoptr i64 %269 to ptr
+  %273 = load <2 x i64>, ptr %272, align 8
+  store <2 x i64> %273, ptr %271, align 8
+  %274 = add nsw i64 %266, 2
+  br label %275
+275:
+  %276 = phi i64 [ %274, %267 ], [ %266, %265 ]
+  br i1 %36, label %386, label %277
+277:
+  %278 = shl i64 %276, 3
+  %279 = add i64 %278, %122
+  %280 = inttoptr i64 %279 to ptr
+  %281 = load i64, ptr %280, align 8
+  %282 = add i64 %278, %253
+  %283 = inttoptr i64 %282 to ptr
+  store i64 %281, ptr %283, align 8
+  br label %386
+284:
+  %285 = phi i64 [ %297, %67 ], [ %122, %372 ], [ %122, %418 ], [ %122, %173 ], [ %297, %296 ]
+  %286 = icmp eq i64 %62, %299
+  br i1 %286, label %46, label %296
+287:
+  %288 = phi i64 [ %14, %19 ], [ %291, %46 ]
+  %289 = phi i64 [ %17, %19 ], [ %290, %46 ]
+  %290 = add nsw i64 %289, -1
+  %291 = add i64 %288, 1
+  store i64 %288, ptr %6, align 8
+  %292 = load i64, ptr %20, align 8
+  %293 = inttoptr i64 %292 to ptr
+  %294 = load i64, ptr %293, align 8
+  %295 = icmp eq i64 %294, 0
+  br i1 %295, label %52, label %422
+296:
+  %297 = phi i64 [ %285, %284 ], [ 0, %65 ]
+  %298 = phi i64 [ %299, %284 ], [ 0, %65 ]
+  %299 = add nuw nsw i64 %298, 1
+  %300 = load i64, ptr %23, align 8
+  %301 = mul nsw i64 %298, %22
+  %302 = add nsw i64 %300, %301
+  br i1 %27, label %284, label %303
+303:
+  %304 = load i64, ptr %28, align 8
+  br label %305
+305:
+  %306 = phi i64 [ 0, %303 ], [ %321, %305 ]
+  %307 = phi i64 [ 0, %303 ], [ %308, %305 ]
+  %308 = add nuw nsw i64 %307, 1
+  %309 = shl i64 %307, 3
+  %310 = add i64 %309, %55
+  %311 = inttoptr i64 %310 to ptr
+  %312 = load i64, ptr %311, align 8
+  %313 = add i64 %309, %302
   %314 = inttoptr i64 %313 to ptr
   %315 = load i64, ptr %314, align 8
-  %316 = and i64 %315, %312
-  %317 = or i64 %316, %302
-  %318 = icmp eq i64 %10, %304
-  br i1 %318, label %65, label %301
-319:
-  %320 = phi i64 [ %332, %319 ], [ 0, %159 ]
-  %321 = phi i64 [ %333, %319 ], [ 0, %159 ]
-  %322 = shl nsw i64 %321, 3
-  %323 = add nsw i64 %322, %120
-  %324 = add nsw i64 %322, %170
-  %325 = inttoptr i64 %323 to ptr
-  %326 = load <4 x i64>, ptr %325, align 8
-  %327 = inttoptr i64 %324 to ptr
-  %328 = load <4 x i64>, ptr %327, align 8
-  %329 = icmp ne <4 x i64> %326, %328
-  %330 = bitcast <4 x i1> %329 to i4
-  %331 = zext i4 %330 to i64
-  %332 = or i64 %320, %331
-  %333 = add nuw nsw i64 %321, 4
-  %334 = add nuw nsw i64 %321, 8
-  %335 = icmp sgt i64 %334, %13
-  br i1 %335, label %336, label %319
-336:
-  %337 = phi i64 [ 0, %159 ], [ %332, %319 ]
-  %338 = phi i64 [ 0, %159 ], [ %333, %319 ]
-  br i1 %34, label %352, label %339
-339:
-  %340 = shl nsw i64 %338, 3
-  %341 = add nsw i64 %340, %120
-  %342 = add nsw i64 %340, %170
-  %343 = inttoptr i64 %341 to ptr
-  %344 = load <2 x i64>, ptr %343, align 8
-  %345 = inttoptr i64 %342 to ptr
-  %346 = load <2 x i64>, ptr %345, align 8
-  %347 = icmp ne <2 x i64> %344, %346
-  %348 = bitcast <2 x i1> %347 to i2
-  %349 = zext i2 %348 to i64
-  %350 = or i64 %337, %349
-  %351 = add nsw i64 %338, 2
-  br label %352
-352:
-  %353 = phi i64 [ %350, %339 ], [ %337, %336 ]
-  %354 = phi i64 [ %351, %339 ], [ %338, %336 ]
-  br i1 %36, label %366, label %355
-355:
-  %356 = shl i64 %354, 3
-  %357 = add i64 %356, %120
-  %358 = inttoptr i64 %357 to ptr
-  %359 = load i64, ptr %358, align 8
-  %360 = add i64 %356, %170
-  %361 = inttoptr i64 %360 to ptr
-  %362 = load i64, ptr %361, align 8
-  %363 = icmp ne i64 %359, %362
-  %364 = zext i1 %363 to i64
-  %365 = or i64 %353, %364
-  br label %366
-366:
-  %367 = phi i64 [ %365, %355 ], [ %353, %352 ]
-  %368 = icmp eq i64 %367, 0
-  br i1 %368, label %280, label %171
-369:
-  %370 = phi i1 [ false, %195 ], [ %378, %375 ]
-  %371 = phi i64 [ 0, %195 ], [ %372, %375 ]
-  %372 = add nuw nsw i64 %371, 1
-  %373 = mul nsw i64 %371, %41
-  %374 = add nsw i64 %373, %196
-  br i1 %32, label %197, label %214
+  %316 = xor i64 %315, %312
+  %317 = add i64 %309, %304
+  %318 = inttoptr i64 %317 to ptr
+  %319 = load i64, ptr %318, align 8
+  %320 = and i64 %319, %316
+  %321 = or i64 %320, %306
+  %322 = icmp eq i64 %10, %308
+  br i1 %322, label %67, label %305
+323:
+  %324 = add i64 %122, %38
+  %325 = add i64 %172, %38
+  %326 = inttoptr i64 %324 to ptr
+  %327 = load <4 x i64>, ptr %326, align 8
+  %328 = inttoptr i64 %325 to ptr
+  %329 = load <4 x i64>, ptr %328, align 8
+  %330 = icmp ne <4 x i64> %327, %329
+  %331 = bitcast <4 x i1> %330 to i4
+  %332 = zext i4 %331 to i64
+  br i1 %39, label %372, label %333
+333:
+  %334 = phi i64 [ %346, %333 ], [ %332, %323 ]
+  %335 = phi i64 [ %347, %333 ], [ 0, %323 ]
+  %336 = shl nsw i64 %335, 3
+  %337 = add nsw i64 %336, %122
+  %338 = add nsw i64 %336, %172
+  %339 = inttoptr i64 %337 to ptr
+  %340 = load <4 x i64>, ptr %339, align 8
+  %341 = inttoptr i64 %338 to ptr
+  %342 = load <4 x i64>, ptr %341, align 8
+  %343 = icmp ne <4 x i64> %340, %342
+  %344 = bitcast <4 x i1> %343 to i4
+  %345 = zext i4 %344 to i64
+  %346 = or i64 %334, %345
+  %347 = add nuw nsw i64 %335, 4
+  %348 = add nuw nsw i64 %335, 8
+  %349 = icmp slt i64 %348, %13
+  br i1 %349, label %333, label %372
+350:
+  br i1 %34, label %359, label %351
+351:
+  %352 = inttoptr i64 %122 to ptr
+  %353 = load <2 x i64>, ptr %352, align 8
+  %354 = inttoptr i64 %172 to ptr
+  %355 = load <2 x i64>, ptr %354, align 8
+  %356 = icmp ne <2 x i64> %353, %355
+  %357 = bitcast <2 x i1> %356 to i2
+  %358 = zext i2 %357 to i64
+  br label %359
+359:
+  %360 = phi i64 [ %358, %351 ], [ 0, %350 ]
+  %361 = phi i64 [ 16, %351 ], [ 0, %350 ]
+  br i1 %36, label %372, label %362
+362:
+  %363 = add i64 %361, %122
+  %364 = inttoptr i64 %363 to ptr
+  %365 = load i64, ptr %364, align 8
+  %366 = add i64 %361, %172
+  %367 = inttoptr i64 %366 to ptr
+  %368 = load i64, ptr %367, align 8
+  %369 = icmp ne i64 %365, %368
+  %370 = zext i1 %369 to i64
+  %371 = or i64 %360, %370
+  br label %372
+372:
+  %373 = phi i64 [ %332, %323 ], [ %360, %359 ], [ %371, %362 ], [ %346, %333 ]
+  %374 = icmp eq i64 %373, 0
+  br i1 %374, label %284, label %173
 375:
-  %376 = phi i64 [ %243, %233 ], [ %231, %230 ]
-  %377 = icmp eq i64 %376, 0
-  %378 = or i1 %370, %377
-  %379 = icmp eq i64 %372, %190
-  br i1 %379, label %244, label %369
-380:
-  %381 = add nsw i64 %249, %41
-  br i1 %32, label %382, label %393
-382:
-  %383 = phi i64 [ %390, %382 ], [ 0, %380 ]
-  %384 = shl nsw i64 %383, 3
-  %385 = add nsw i64 %384, %170
-  %386 = add nsw i64 %384, %381
-  %387 = inttoptr i64 %386 to ptr
-  %388 = inttoptr i64 %385 to ptr
-  %389 = load <4 x i64>, ptr %388, align 8
-  store <4 x i64> %389, ptr %387, align 8
-  %390 = add nuw nsw i64 %383, 4
-  %391 = add nuw nsw i64 %383, 8
-  %392 = icmp sgt i64 %391, %13
-  br i1 %392, label %393, label %382
-393:
-  %394 = phi i64 [ 0, %380 ], [ %390, %382 ]
-  br i1 %34, label %403, label %395
-395:
-  %396 = shl nsw i64 %394, 3
-  %397 = add nsw i64 %396, %170
-  %398 = add nsw i64 %396, %381
-  %399 = inttoptr i64 %398 to ptr
-  %400 = inttoptr i64 %397 to ptr
-  %401 = load <2 x i64>, ptr %400, align 8
-  store <2 x i64> %401, ptr %399, align 8
-  %402 = add nsw i64 %394, 2
-  br label %403
-403:
-  %404 = phi i64 [ %402, %395 ], [ %394, %393 ]
-  br i1 %36, label %412, label %405
-405:
-  %406 = shl i64 %404, 3
-  %407 = add i64 %406, %170
-  %408 = inttoptr i64 %407 to ptr
-  %409 = load i64, ptr %408, align 8
-  %410 = add i64 %406, %381
-  %411 = inttoptr i64 %410 to ptr
-  store i64 %409, ptr %411, align 8
-  br label %412
-412:
-  %413 = load i64, ptr %37, align 8
-  %414 = add nsw i64 %413, 1
-  store i64 %414, ptr %37, align 8
-  %415 = trunc i64 %414 to i32
-  store i32 %415, ptr %176, align 4
-  br label %280
-416:
-  %417 = phi i64 [ 0, %8 ], [ %48, %46 ], [ 5, %244 ], [ 5, %193 ], [ 4, %179 ], [ 1, %283 ], [ 0, %44 ]
-  ret i64 %417
+  %376 = phi i1 [ false, %197 ], [ %384, %381 ]
+  %377 = phi i64 [ 0, %197 ], [ %378, %381 ]
+  %378 = add nuw nsw i64 %377, 1
+  %379 = mul nsw i64 %377, %37
+  %380 = add nsw i64 %379, %198
+  br i1 %32, label %202, label %227
+381:
+  %382 = phi i64 [ %209, %202 ], [ %236, %235 ], [ %247, %238 ], [ %223, %210 ]
+  %383 = icmp eq i64 %382, 0
+  %384 = or i1 %376, %383
+  %385 = icmp eq i64 %378, %192
+  br i1 %385, label %248, label %375
+386:
+  %387 = add nsw i64 %253, %37
+  br i1 %32, label %388, label %399
+388:
+  %389 = phi i64 [ %396, %388 ], [ 0, %386 ]
+  %390 = shl nsw i64 %389, 3
+  %391 = add nsw i64 %390, %172
+  %392 = add nsw i64 %390, %387
+  %393 = inttoptr i64 %392 to ptr
+  %394 = inttoptr i64 %391 to ptr
+  %395 = load <4 x i64>, ptr %394, align 8
+  store <4 x i64> %395, ptr %393, align 8
+  %396 = add nuw nsw i64 %389, 4
+  %397 = add nuw nsw i64 %389, 8
+  %398 = icmp sgt i64 %397, %13
+  br i1 %398, label %399, label %388
+399:
+  %400 = phi i64 [ 0, %386 ], [ %396, %388 ]
+  br i1 %34, label %409, label %401
+401:
+  %402 = shl nsw i64 %400, 3
+  %403 = add nsw i64 %402, %172
+  %404 = add nsw i64 %402, %387
+  %405 = inttoptr i64 %404 to ptr
+  %406 = inttoptr i64 %403 to ptr
+  %407 = load <2 x i64>, ptr %406, align 8
+  store <2 x i64> %407, ptr %405, align 8
+  %408 = add nsw i64 %400, 2
+  br label %409
+409:
+  %410 = phi i64 [ %408, %401 ], [ %400, %399 ]
+  br i1 %36, label %418, label %411
+411:
+  %412 = shl i64 %410, 3
+  %413 = add i64 %412, %172
+  %414 = inttoptr i64 %413 to ptr
+  %415 = load i64, ptr %414, align 8
+  %416 = add i64 %412, %387
+  %417 = inttoptr i64 %416 to ptr
+  store i64 %415, ptr %417, align 8
+  br label %418
+418:
+  %419 = load i64, ptr %40, align 8
+  %420 = add nsw i64 %419, 1
+  store i64 %420, ptr %40, align 8
+  %421 = trunc i64 %420 to i32
+  store i32 %421, ptr %178, align 4
+  br label %284
+422:
+  %423 = phi i64 [ 0, %8 ], [ %50, %48 ], [ 5, %248 ], [ 5, %195 ], [ 4, %181 ], [ 1, %287 ], [ 0, %46 ]
+  ret i64 %423
 }

@@ -1,4 +1,4 @@
-; made from 399cd409df91b658eb3de6ad1b65791dcd239cc4ed61e66013587bfdcb6d2717
+; made from c68f11750f1530205963cf86f6df16b2d662bf7055e1604409df08e0ffba50a4
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @widen(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
@@ -251,9 +251,9 @@ define i64 @lookup(ptr readonly %0, i64 %1, i64 %2) nounwind {
   %12 = load i64, ptr %11, align 8
   %13 = add nsw i64 %12, -1
   %14 = icmp slt i64 %12, 2
-  br i1 %14, label %15, label %132
+  br i1 %14, label %15, label %138
 15:
-  %16 = phi i64 [ -7046029254386353131, %132 ], [ -7046029254386353131, %3 ], [ %161, %141 ]
+  %16 = phi i64 [ -7046029254386353131, %138 ], [ -7046029254386353131, %3 ], [ %167, %147 ]
   %17 = and i64 %12, 1
   %18 = icmp eq i64 %17, 0
   br i1 %18, label %25, label %19
@@ -286,141 +286,148 @@ define i64 @lookup(ptr readonly %0, i64 %1, i64 %2) nounwind {
   %44 = shufflevector <8 x i32> %43, <8 x i32> poison, <8 x i32> zeroinitializer
   %45 = shl nsw i64 %10, 3
   %46 = icmp sgt i64 %12, 3
-  %47 = and i64 %12, 2
-  %48 = icmp eq i64 %47, 0
-  br label %49
-49:
-  %50 = phi i64 [ %40, %25 ], [ %128, %126 ]
-  %51 = add nsw i64 %50, %5
-  %52 = inttoptr i64 %51 to ptr
-  %53 = load <16 x i32>, ptr %52, align 64
-  %54 = shufflevector <16 x i32> %53, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %55 = icmp eq <8 x i32> %54, %44
-  %56 = bitcast <8 x i1> %55 to i8
-  %57 = icmp eq i8 %56, 0
-  br i1 %57, label %122, label %58
-58:
-  %59 = zext i8 %56 to i64
-  br label %60
-60:
-  %61 = phi i64 [ %120, %118 ], [ %59, %58 ]
-  %62 = tail call i64 @llvm.cttz.i64(i64 %61, i1 false)
-  %63 = shl nuw nsw i64 %62, 3
-  %64 = add i64 %63, %51
-  %65 = inttoptr i64 %64 to ptr
-  %66 = load i64, ptr %65, align 8
-  %67 = and i64 %66, 4294967295
-  %68 = add nsw i64 %67, -1
-  %69 = mul nsw i64 %45, %68
-  %70 = add nsw i64 %69, %9
-  br i1 %46, label %71, label %88
-71:
-  %72 = phi i64 [ %85, %71 ], [ 0, %60 ]
-  %73 = phi i64 [ %84, %71 ], [ 0, %60 ]
-  %74 = shl nsw i64 %72, 3
-  %75 = add nsw i64 %74, %70
-  %76 = add nsw i64 %74, %2
-  %77 = inttoptr i64 %75 to ptr
-  %78 = load <4 x i64>, ptr %77, align 8
-  %79 = inttoptr i64 %76 to ptr
-  %80 = load <4 x i64>, ptr %79, align 8
-  %81 = icmp ne <4 x i64> %78, %80
-  %82 = bitcast <4 x i1> %81 to i4
-  %83 = zext i4 %82 to i64
-  %84 = or i64 %73, %83
-  %85 = add nuw nsw i64 %72, 4
-  %86 = add nuw nsw i64 %72, 8
-  %87 = icmp sgt i64 %86, %12
-  br i1 %87, label %88, label %71
-88:
-  %89 = phi i64 [ 0, %60 ], [ %85, %71 ]
-  %90 = phi i64 [ 0, %60 ], [ %84, %71 ]
-  br i1 %48, label %104, label %91
-91:
-  %92 = shl nsw i64 %89, 3
-  %93 = add nsw i64 %92, %70
-  %94 = add nsw i64 %92, %2
-  %95 = inttoptr i64 %93 to ptr
-  %96 = load <2 x i64>, ptr %95, align 8
-  %97 = inttoptr i64 %94 to ptr
-  %98 = load <2 x i64>, ptr %97, align 8
-  %99 = icmp ne <2 x i64> %96, %98
-  %100 = bitcast <2 x i1> %99 to i2
-  %101 = zext i2 %100 to i64
-  %102 = or i64 %90, %101
-  %103 = add nsw i64 %89, 2
-  br label %104
+  %47 = add i64 %2, -32
+  %48 = and i64 %12, 2
+  %49 = icmp eq i64 %48, 0
+  %50 = inttoptr i64 %2 to ptr
+  %51 = shl nsw i64 %12, 3
+  %52 = add i64 %51, -32
+  %53 = add i64 %47, %51
+  %54 = inttoptr i64 %53 to ptr
+  %55 = icmp eq i64 %12, 4
+  br label %56
+56:
+  %57 = phi i64 [ %40, %25 ], [ %134, %132 ]
+  %58 = add nsw i64 %57, %5
+  %59 = inttoptr i64 %58 to ptr
+  %60 = load <16 x i32>, ptr %59, align 64
+  %61 = shufflevector <16 x i32> %60, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %62 = icmp eq <8 x i32> %61, %44
+  %63 = bitcast <8 x i1> %62 to i8
+  %64 = icmp eq i8 %63, 0
+  br i1 %64, label %128, label %65
+65:
+  %66 = zext i8 %63 to i64
+  br label %67
+67:
+  %68 = phi i64 [ %126, %124 ], [ %66, %65 ]
+  %69 = tail call i64 @llvm.cttz.i64(i64 %68, i1 false)
+  %70 = shl nuw nsw i64 %69, 3
+  %71 = add i64 %70, %58
+  %72 = inttoptr i64 %71 to ptr
+  %73 = load i64, ptr %72, align 8
+  %74 = and i64 %73, 4294967295
+  %75 = add nsw i64 %74, -1
+  %76 = mul nsw i64 %45, %75
+  %77 = add nsw i64 %76, %9
+  br i1 %46, label %78, label %103
+78:
+  %79 = add i64 %52, %77
+  %80 = inttoptr i64 %79 to ptr
+  %81 = load <4 x i64>, ptr %80, align 8
+  %82 = load <4 x i64>, ptr %54, align 8
+  %83 = icmp ne <4 x i64> %81, %82
+  %84 = bitcast <4 x i1> %83 to i4
+  %85 = zext i4 %84 to i64
+  br i1 %55, label %135, label %86
+86:
+  %87 = phi i64 [ %100, %86 ], [ 0, %78 ]
+  %88 = phi i64 [ %99, %86 ], [ %85, %78 ]
+  %89 = shl nsw i64 %87, 3
+  %90 = add nsw i64 %89, %77
+  %91 = add nsw i64 %89, %2
+  %92 = inttoptr i64 %90 to ptr
+  %93 = load <4 x i64>, ptr %92, align 8
+  %94 = inttoptr i64 %91 to ptr
+  %95 = load <4 x i64>, ptr %94, align 8
+  %96 = icmp ne <4 x i64> %93, %95
+  %97 = bitcast <4 x i1> %96 to i4
+  %98 = zext i4 %97 to i64
+  %99 = or i64 %88, %98
+  %100 = add nuw nsw i64 %87, 4
+  %101 = add nuw nsw i64 %87, 8
+  %102 = icmp slt i64 %101, %12
+  br i1 %102, label %86, label %135
+103:
+  br i1 %49, label %111, label %104
 104:
-  %105 = phi i64 [ %103, %91 ], [ %89, %88 ]
-  %106 = phi i64 [ %102, %91 ], [ %90, %88 ]
-  br i1 %18, label %129, label %107
-107:
-  %108 = shl i64 %105, 3
-  %109 = add i64 %108, %70
-  %110 = inttoptr i64 %109 to ptr
-  %111 = load i64, ptr %110, align 8
-  %112 = add i64 %108, %2
-  %113 = inttoptr i64 %112 to ptr
-  %114 = load i64, ptr %113, align 8
-  %115 = icmp ne i64 %111, %114
-  %116 = zext i1 %115 to i64
-  %117 = or i64 %106, %116
-  br label %129
-118:
-  %119 = add nsw i64 %61, -1
-  %120 = and i64 %119, %61
-  %121 = icmp eq i64 %120, 0
-  br i1 %121, label %122, label %60
-122:
-  %123 = icmp eq <8 x i32> %54, zeroinitializer
-  %124 = bitcast <8 x i1> %123 to i8
-  %125 = icmp eq i8 %124, 0
-  br i1 %125, label %126, label %163
-126:
-  %127 = add nsw i64 %50, 64
-  %128 = and i64 %127, %37
-  br label %49
-129:
-  %130 = phi i64 [ %117, %107 ], [ %106, %104 ]
-  %131 = icmp eq i64 %130, 0
-  br i1 %131, label %163, label %118
+  %105 = inttoptr i64 %77 to ptr
+  %106 = load <2 x i64>, ptr %105, align 8
+  %107 = load <2 x i64>, ptr %50, align 8
+  %108 = icmp ne <2 x i64> %106, %107
+  %109 = bitcast <2 x i1> %108 to i2
+  %110 = zext i2 %109 to i64
+  br label %111
+111:
+  %112 = phi i64 [ 16, %104 ], [ 0, %103 ]
+  %113 = phi i64 [ %110, %104 ], [ 0, %103 ]
+  br i1 %18, label %135, label %114
+114:
+  %115 = add i64 %112, %77
+  %116 = inttoptr i64 %115 to ptr
+  %117 = load i64, ptr %116, align 8
+  %118 = add i64 %112, %2
+  %119 = inttoptr i64 %118 to ptr
+  %120 = load i64, ptr %119, align 8
+  %121 = icmp ne i64 %117, %120
+  %122 = zext i1 %121 to i64
+  %123 = or i64 %113, %122
+  br label %135
+124:
+  %125 = add nsw i64 %68, -1
+  %126 = and i64 %125, %68
+  %127 = icmp eq i64 %126, 0
+  br i1 %127, label %128, label %67
+128:
+  %129 = icmp eq <8 x i32> %61, zeroinitializer
+  %130 = bitcast <8 x i1> %129 to i8
+  %131 = icmp eq i8 %130, 0
+  br i1 %131, label %132, label %169
 132:
-  %133 = and i64 %13, -9223372036854775807
-  %134 = icmp eq i64 %133, 1
-  %135 = lshr i64 %13, 1
-  %136 = zext i1 %134 to i64
-  %137 = add nuw nsw i64 %135, %136
-  %138 = icmp eq i64 %137, 0
-  br i1 %138, label %15, label %139
-139:
-  %140 = add i64 %2, 8
-  br label %141
-141:
-  %142 = phi i64 [ -7046029254386353131, %139 ], [ %161, %141 ]
-  %143 = phi i64 [ 0, %139 ], [ %146, %141 ]
-  %144 = phi i64 [ %137, %139 ], [ %145, %141 ]
-  %145 = add nsw i64 %144, -1
-  %146 = add nuw i64 %143, 2
-  %147 = shl i64 %143, 3
-  %148 = add i64 %147, %2
-  %149 = inttoptr i64 %148 to ptr
-  %150 = load i64, ptr %149, align 8
-  %151 = xor i64 %150, -2960836687051489901
-  %152 = add i64 %140, %147
-  %153 = inttoptr i64 %152 to ptr
-  %154 = load i64, ptr %153, align 8
-  %155 = xor i64 %154, %142
-  %156 = zext i64 %151 to i128
-  %157 = zext i64 %155 to i128
-  %158 = mul nuw i128 %157, %156
-  %159 = lshr i128 %158, 64
-  %160 = xor i128 %159, %158
-  %161 = trunc i128 %160 to i64
-  %162 = icmp samesign ugt i64 %144, 1
-  br i1 %162, label %141, label %15
-163:
-  %164 = phi i64 [ %68, %129 ], [ -1, %122 ]
-  ret i64 %164
+  %133 = add nsw i64 %57, 64
+  %134 = and i64 %133, %37
+  br label %56
+135:
+  %136 = phi i64 [ %85, %78 ], [ %113, %111 ], [ %123, %114 ], [ %99, %86 ]
+  %137 = icmp eq i64 %136, 0
+  br i1 %137, label %169, label %124
+138:
+  %139 = and i64 %13, -9223372036854775807
+  %140 = icmp eq i64 %139, 1
+  %141 = lshr i64 %13, 1
+  %142 = zext i1 %140 to i64
+  %143 = add nuw nsw i64 %141, %142
+  %144 = icmp eq i64 %143, 0
+  br i1 %144, label %15, label %145
+145:
+  %146 = add i64 %2, 8
+  br label %147
+147:
+  %148 = phi i64 [ -7046029254386353131, %145 ], [ %167, %147 ]
+  %149 = phi i64 [ 0, %145 ], [ %152, %147 ]
+  %150 = phi i64 [ %143, %145 ], [ %151, %147 ]
+  %151 = add nsw i64 %150, -1
+  %152 = add nuw i64 %149, 2
+  %153 = shl i64 %149, 3
+  %154 = add i64 %153, %2
+  %155 = inttoptr i64 %154 to ptr
+  %156 = load i64, ptr %155, align 8
+  %157 = xor i64 %156, -2960836687051489901
+  %158 = add i64 %146, %153
+  %159 = inttoptr i64 %158 to ptr
+  %160 = load i64, ptr %159, align 8
+  %161 = xor i64 %160, %148
+  %162 = zext i64 %157 to i128
+  %163 = zext i64 %161 to i128
+  %164 = mul nuw i128 %163, %162
+  %165 = lshr i128 %164, 64
+  %166 = xor i128 %165, %164
+  %167 = trunc i128 %166 to i64
+  %168 = icmp samesign ugt i64 %150, 1
+  br i1 %168, label %147, label %15
+169:
+  %170 = phi i64 [ %75, %135 ], [ -1, %128 ]
+  ret i64 %170
 }
 declare i8 @llvm.cttz.i8(i8, i1 immarg)
 declare i64 @llvm.smax.i64(i64, i64)
