@@ -169,12 +169,12 @@ def before(p, parent):
 
 @njit(**HELPER)
 def hash_all(p, rows, n, words, compared):
-    """Put the hashes of `n` rows into HASHES, and request their groups from memory, which answers while the others are hashed."""
+    """Put the hashes of `n` rows into HASHES, and request their groups from memory."""
     hashes, table, bits = p[HASHES], p[TABLE], p[BITS]
     for j in range(n):
-        mixed = digest(rows + j * 8 * words, compared)
-        put(hashes, j, mixed)
-        prefetch(table + group_of(mixed, bits))
+        put(hashes, j, digest(rows + j * 8 * words, compared))
+    for j in range(n):
+        prefetch(table + group_of(get(hashes, j), bits))
 
 
 @njit(**PART)
@@ -182,8 +182,8 @@ def fetch(p, n):
     """For each of the `n` hashes in HASHES, put into SLOTS the first slot of its group that has its tag or is vacant, and into
     PLACES the row of that slot, or the address of the arena.
 
-    The groups were requested with the hashes; this requests the rows.  Each kind of request has a short loop of its own: amid
-    longer work, each would wait alone for the translation of its address.
+    The caller has prefetched the groups; this prefetches the rows.  Prefetches belong in short loops: each waits for the
+    translation of its address, and the processor translates several at once only if they follow each other closely.
     """
     arena, table, hashes, bits, width = p[ARENA], p[TABLE], p[HASHES], p[BITS], 8 * p[WORDS]
     places, slots = p[PLACES], p[SLOTS]

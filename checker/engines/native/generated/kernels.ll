@@ -1,4 +1,4 @@
-; made from 63ac2d557d17ae1e2acbcc1c517a7d0e8cf1c132c96e1562f6daa7ab86290f5e
+; made from 1a05840e5f26e357d013589264ba4eebacc42ed33cff57243612501566ac834f
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4
@@ -1792,8 +1792,8 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %84 = getelementptr i8, ptr %0, i64 192
   br label %85
 85:
-  %86 = phi i64 [ %44, %30 ], [ %1750, %1748 ]
-  %87 = phi i64 [ %42, %30 ], [ %1642, %1748 ]
+  %86 = phi i64 [ %44, %30 ], [ %1759, %1757 ]
+  %87 = phi i64 [ %42, %30 ], [ %1651, %1757 ]
   br label %88
 88:
   %89 = load i64, ptr %45, align 8
@@ -1802,24 +1802,24 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
 91:
   %92 = load i64, ptr %13, align 8
   %93 = icmp sgt i64 %92, 1
-  br i1 %93, label %1804, label %94
+  br i1 %93, label %1813, label %94
 94:
   %95 = load i64, ptr %64, align 8
   %96 = icmp eq i64 %95, 0
-  br i1 %96, label %97, label %1804
+  br i1 %96, label %97, label %1813
 97:
   %98 = load i64, ptr %47, align 8
   %99 = icmp eq i64 %98, %87
-  br i1 %99, label %1804, label %100
+  br i1 %99, label %1813, label %100
 100:
   %101 = load i64, ptr %79, align 8
   %102 = load i64, ptr %80, align 8
   %103 = icmp eq i64 %101, %102
-  br i1 %103, label %1804, label %104
+  br i1 %103, label %1813, label %104
 104:
   %105 = load i64, ptr %81, align 8
   %106 = icmp eq i64 %105, 1024
-  br i1 %106, label %1804, label %107
+  br i1 %106, label %1813, label %107
 107:
   %108 = load i64, ptr %82, align 8
   %109 = load i64, ptr %77, align 8
@@ -1868,19 +1868,19 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   br label %88
 142:
   %143 = icmp slt i64 %86, 1
-  br i1 %143, label %1804, label %144
+  br i1 %143, label %1813, label %144
 144:
   %145 = load i64, ptr %46, align 8
   %146 = inttoptr i64 %145 to ptr
   %147 = load i64, ptr %146, align 8
   %148 = icmp eq i64 %147, 0
-  br i1 %148, label %149, label %1804
+  br i1 %148, label %149, label %1813
 149:
   %150 = load i64, ptr %47, align 8
   %151 = add i64 %48, %150
   %152 = load i64, ptr %49, align 8
   %153 = icmp sgt i64 %151, %152
-  br i1 %153, label %1804, label %154
+  br i1 %153, label %1813, label %154
 154:
   br i1 %50, label %155, label %182
 155:
@@ -1913,16 +1913,16 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %179 = add nsw i64 %177, %178
   %180 = load i64, ptr %51, align 8
   %181 = icmp sgt i64 %179, %180
-  br i1 %181, label %1804, label %182
+  br i1 %181, label %1813, label %182
 182:
   %183 = icmp slt i64 %87, %89
   %184 = select i1 %183, i1 %52, i1 false
   br i1 %184, label %185, label %453
 185:
-  %186 = phi i64 [ %1793, %1791 ], [ %87, %182 ]
-  %187 = phi i64 [ %1792, %1791 ], [ 0, %182 ]
-  %188 = phi i64 [ %208, %1791 ], [ 0, %182 ]
-  %189 = phi i64 [ %210, %1791 ], [ 0, %182 ]
+  %186 = phi i64 [ %1802, %1800 ], [ %87, %182 ]
+  %187 = phi i64 [ %1801, %1800 ], [ 0, %182 ]
+  %188 = phi i64 [ %208, %1800 ], [ 0, %182 ]
+  %189 = phi i64 [ %210, %1800 ], [ 0, %182 ]
   %190 = load i64, ptr %53, align 8
   %191 = mul nsw i64 %186, %6
   %192 = add nsw i64 %190, %191
@@ -2157,7 +2157,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %378 = mul i64 %377, %376
   %379 = add nsw i64 %378, %358
   %380 = icmp sgt i64 %360, 3
-  br i1 %380, label %1757, label %1768
+  br i1 %380, label %1766, label %1777
 381:
   %382 = add nsw i64 %360, -1
   %383 = and i64 %382, -9223372036854775807
@@ -2196,7 +2196,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %414 = icmp samesign ugt i64 %393, 1
   br i1 %414, label %391, label %372
 415:
-  %416 = phi i64 [ %1790, %1789 ], [ %196, %354 ]
+  %416 = phi i64 [ %1799, %1798 ], [ %196, %354 ]
   %417 = mul nsw i64 %186, %14
   %418 = add nsw i64 %417, %12
   %419 = trunc i64 %418 to i32
@@ -2208,7 +2208,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   store <24 x i32> %421, ptr %424, align 4
   %425 = add i64 %416, -24
   %426 = icmp slt i64 %425, 1
-  br i1 %426, label %1791, label %427
+  br i1 %426, label %1800, label %427
 427:
   %428 = urem i64 %425, 24
   %429 = icmp ne i64 %428, 0
@@ -2216,40 +2216,40 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %431 = zext i1 %429 to i64
   %432 = add nuw nsw i64 %430, %431
   %433 = icmp eq i64 %432, 0
-  br i1 %433, label %1791, label %434
+  br i1 %433, label %1800, label %434
 434:
-  %435 = phi i64 [ %438, %434 ], [ 24, %427 ]
-  %436 = phi i64 [ %437, %434 ], [ %432, %427 ]
-  %437 = add nsw i64 %436, -1
-  %438 = add i64 %435, 24
-  %439 = add nsw i64 %435, %187
+  %435 = phi i64 [ %437, %434 ], [ %432, %427 ]
+  %436 = phi i64 [ %438, %434 ], [ 24, %427 ]
+  %437 = add nsw i64 %435, -1
+  %438 = add i64 %436, 24
+  %439 = add nsw i64 %436, %187
   %440 = shl i64 %439, 2
   %441 = add i64 %440, %40
   %442 = inttoptr i64 %441 to ptr
   store <24 x i32> %421, ptr %442, align 4
-  %443 = icmp samesign ugt i64 %436, 1
-  br i1 %443, label %434, label %1791
+  %443 = icmp samesign ugt i64 %435, 1
+  br i1 %443, label %434, label %1800
 444:
-  %445 = phi i64 [ %201, %198 ], [ %1796, %1791 ]
-  %446 = phi i64 [ 4, %198 ], [ 0, %1791 ]
-  %447 = phi i64 [ %186, %198 ], [ %1793, %1791 ]
-  %448 = phi i64 [ %187, %198 ], [ %1792, %1791 ]
-  %449 = phi i64 [ %188, %198 ], [ %208, %1791 ]
-  %450 = phi i64 [ %189, %198 ], [ %210, %1791 ]
+  %445 = phi i64 [ %201, %198 ], [ %1805, %1800 ]
+  %446 = phi i64 [ 4, %198 ], [ 0, %1800 ]
+  %447 = phi i64 [ %186, %198 ], [ %1802, %1800 ]
+  %448 = phi i64 [ %187, %198 ], [ %1801, %1800 ]
+  %449 = phi i64 [ %188, %198 ], [ %208, %1800 ]
+  %450 = phi i64 [ %189, %198 ], [ %210, %1800 ]
   %451 = icmp eq i64 %445, 0
-  br i1 %451, label %452, label %1804
+  br i1 %451, label %452, label %1813
 452:
-  br i1 %31, label %454, label %530
+  br i1 %31, label %454, label %539
 453:
-  br i1 %31, label %1640, label %530
+  br i1 %31, label %1649, label %539
 454:
   %455 = load i64, ptr %0, align 8
   %456 = load i64, ptr %71, align 8
   %457 = load i64, ptr %74, align 8
-  %458 = icmp slt i64 %448, 1
-  br i1 %458, label %1640, label %459
-459:
-  %460 = load i64, ptr %75, align 8
+  %458 = load i64, ptr %75, align 8
+  %459 = icmp slt i64 %448, 1
+  br i1 %459, label %1649, label %460
+460:
   %461 = load i64, ptr %76, align 8
   %462 = add nsw i64 %461, -1
   %463 = icmp slt i64 %461, 2
@@ -2261,1550 +2261,1561 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %469 = and i64 %461, 1
   %470 = icmp eq i64 %469, 0
   %471 = shl i64 %462, 3
-  %472 = sub nsw i64 64, %460
-  %473 = icmp eq i64 %468, 0
-  %474 = select i1 %463, i1 true, i1 %473
-  br label %524
-475:
-  %476 = phi i64 [ -7046029254386353131, %524 ], [ %522, %502 ]
-  br i1 %470, label %482, label %477
-477:
-  %478 = add i64 %529, %471
-  %479 = inttoptr i64 %478 to ptr
-  %480 = load i64, ptr %479, align 8
-  %481 = xor i64 %480, %476
-  br label %482
-482:
-  %483 = phi i64 [ %481, %477 ], [ %476, %475 ]
-  %484 = lshr i64 %483, 32
-  %485 = xor i64 %484, %483
-  %486 = mul i64 %485, -2960836687051489901
-  %487 = lshr i64 %486, 32
-  %488 = xor i64 %487, %486
-  %489 = mul i64 %488, -2960836687051489901
-  %490 = lshr i64 %489, 32
-  %491 = xor i64 %490, %489
-  %492 = or i64 %491, 4294967296
-  %493 = add i64 %527, %456
-  %494 = inttoptr i64 %493 to ptr
-  store i64 %492, ptr %494, align 8
-  %495 = lshr i64 %492, %472
-  %496 = shl nsw i64 %495, 6
-  %497 = add nsw i64 %496, %457
-  %498 = inttoptr i64 %497 to ptr
-  tail call void @llvm.prefetch.p0(ptr %498, i32 0, i32 3, i32 1)
-  %499 = icmp eq i64 %526, %448
-  br i1 %499, label %1640, label %524
-500:
-  %501 = add i64 %529, 8
-  br label %502
-502:
-  %503 = phi i64 [ -7046029254386353131, %500 ], [ %522, %502 ]
-  %504 = phi i64 [ 0, %500 ], [ %507, %502 ]
-  %505 = phi i64 [ %468, %500 ], [ %506, %502 ]
-  %506 = add nsw i64 %505, -1
-  %507 = add nuw i64 %504, 2
-  %508 = shl i64 %504, 3
-  %509 = add i64 %508, %529
-  %510 = inttoptr i64 %509 to ptr
-  %511 = load i64, ptr %510, align 8
-  %512 = xor i64 %511, -2960836687051489901
-  %513 = add i64 %501, %508
-  %514 = inttoptr i64 %513 to ptr
-  %515 = load i64, ptr %514, align 8
-  %516 = xor i64 %515, %503
-  %517 = zext i64 %512 to i128
-  %518 = zext i64 %516 to i128
-  %519 = mul nuw i128 %518, %517
-  %520 = lshr i128 %519, 64
-  %521 = xor i128 %520, %519
-  %522 = trunc i128 %521 to i64
-  %523 = icmp sgt i64 %505, 1
-  br i1 %523, label %502, label %475
-524:
-  %525 = phi i64 [ 0, %459 ], [ %526, %482 ]
-  %526 = add nuw nsw i64 %525, 1
-  %527 = shl i64 %525, 3
-  %528 = mul nsw i64 %527, %455
-  %529 = add nsw i64 %528, %37
-  br i1 %474, label %475, label %500
-530:
-  %531 = phi i64 [ 0, %453 ], [ %446, %452 ]
-  %532 = phi i64 [ %87, %453 ], [ %447, %452 ]
-  %533 = phi i64 [ 0, %453 ], [ %448, %452 ]
-  %534 = phi i64 [ 0, %453 ], [ %449, %452 ]
-  %535 = phi i64 [ 0, %453 ], [ %450, %452 ]
-  %536 = load i64, ptr %70, align 8
-  %537 = icmp eq i64 %16, %536
-  br i1 %537, label %542, label %538
-538:
-  %539 = load i64, ptr %66, align 8
-  %540 = icmp eq i64 %539, 0
-  %541 = select i1 %540, i64 %532, i64 %87
-  br label %542
-542:
-  %543 = phi i64 [ %87, %530 ], [ %541, %538 ]
-  %544 = load i64, ptr %0, align 8
-  %545 = load i64, ptr %71, align 8
-  %546 = load i64, ptr %72, align 8
-  %547 = load i64, ptr %73, align 8
-  %548 = load i64, ptr %68, align 8
-  switch i64 %544, label %1240 [
-    i64 1, label %549
-    i64 2, label %676
-    i64 3, label %843
-    i64 4, label %1036
+  %472 = icmp eq i64 %468, 0
+  %473 = select i1 %463, i1 true, i1 %472
+  br label %521
+474:
+  %475 = sub nsw i64 64, %458
+  br label %527
+476:
+  %477 = phi i64 [ -7046029254386353131, %521 ], [ %519, %499 ]
+  br i1 %470, label %483, label %478
+478:
+  %479 = add i64 %526, %471
+  %480 = inttoptr i64 %479 to ptr
+  %481 = load i64, ptr %480, align 8
+  %482 = xor i64 %481, %477
+  br label %483
+483:
+  %484 = phi i64 [ %482, %478 ], [ %477, %476 ]
+  %485 = lshr i64 %484, 32
+  %486 = xor i64 %485, %484
+  %487 = mul i64 %486, -2960836687051489901
+  %488 = lshr i64 %487, 32
+  %489 = xor i64 %488, %487
+  %490 = mul i64 %489, -2960836687051489901
+  %491 = lshr i64 %490, 32
+  %492 = xor i64 %491, %490
+  %493 = or i64 %492, 4294967296
+  %494 = add i64 %524, %456
+  %495 = inttoptr i64 %494 to ptr
+  store i64 %493, ptr %495, align 8
+  %496 = icmp eq i64 %448, %523
+  br i1 %496, label %474, label %521
+497:
+  %498 = add i64 %526, 8
+  br label %499
+499:
+  %500 = phi i64 [ -7046029254386353131, %497 ], [ %519, %499 ]
+  %501 = phi i64 [ 0, %497 ], [ %504, %499 ]
+  %502 = phi i64 [ %468, %497 ], [ %503, %499 ]
+  %503 = add nsw i64 %502, -1
+  %504 = add nuw i64 %501, 2
+  %505 = shl i64 %501, 3
+  %506 = add i64 %505, %526
+  %507 = inttoptr i64 %506 to ptr
+  %508 = load i64, ptr %507, align 8
+  %509 = xor i64 %508, -2960836687051489901
+  %510 = add i64 %498, %505
+  %511 = inttoptr i64 %510 to ptr
+  %512 = load i64, ptr %511, align 8
+  %513 = xor i64 %512, %500
+  %514 = zext i64 %509 to i128
+  %515 = zext i64 %513 to i128
+  %516 = mul nuw i128 %515, %514
+  %517 = lshr i128 %516, 64
+  %518 = xor i128 %517, %516
+  %519 = trunc i128 %518 to i64
+  %520 = icmp sgt i64 %502, 1
+  br i1 %520, label %499, label %476
+521:
+  %522 = phi i64 [ 0, %460 ], [ %523, %483 ]
+  %523 = add nuw nsw i64 %522, 1
+  %524 = shl i64 %522, 3
+  %525 = mul nsw i64 %524, %455
+  %526 = add nsw i64 %525, %37
+  br i1 %473, label %476, label %497
+527:
+  %528 = phi i64 [ 0, %474 ], [ %529, %527 ]
+  %529 = add nuw nsw i64 %528, 1
+  %530 = shl i64 %528, 3
+  %531 = add i64 %530, %456
+  %532 = inttoptr i64 %531 to ptr
+  %533 = load i64, ptr %532, align 8
+  %534 = lshr i64 %533, %475
+  %535 = shl nsw i64 %534, 6
+  %536 = add nsw i64 %535, %457
+  %537 = inttoptr i64 %536 to ptr
+  tail call void @llvm.prefetch.p0(ptr %537, i32 0, i32 3, i32 1)
+  %538 = icmp eq i64 %448, %529
+  br i1 %538, label %1649, label %527
+539:
+  %540 = phi i64 [ 0, %453 ], [ %446, %452 ]
+  %541 = phi i64 [ %87, %453 ], [ %447, %452 ]
+  %542 = phi i64 [ 0, %453 ], [ %448, %452 ]
+  %543 = phi i64 [ 0, %453 ], [ %449, %452 ]
+  %544 = phi i64 [ 0, %453 ], [ %450, %452 ]
+  %545 = load i64, ptr %70, align 8
+  %546 = icmp eq i64 %16, %545
+  br i1 %546, label %551, label %547
+547:
+  %548 = load i64, ptr %66, align 8
+  %549 = icmp eq i64 %548, 0
+  %550 = select i1 %549, i64 %541, i64 %87
+  br label %551
+551:
+  %552 = phi i64 [ %87, %539 ], [ %550, %547 ]
+  %553 = load i64, ptr %0, align 8
+  %554 = load i64, ptr %71, align 8
+  %555 = load i64, ptr %72, align 8
+  %556 = load i64, ptr %73, align 8
+  %557 = load i64, ptr %68, align 8
+  switch i64 %553, label %1249 [
+    i64 1, label %558
+    i64 2, label %685
+    i64 3, label %852
+    i64 4, label %1045
   ]
-549:
-  %550 = load i64, ptr %53, align 8
-  %551 = load i64, ptr %74, align 8
-  %552 = load i64, ptr %13, align 8
-  %553 = icmp eq i64 %552, 1
-  br i1 %553, label %554, label %557
-554:
-  %555 = load i64, ptr %75, align 8
-  %556 = sub nsw i64 64, %555
-  br label %557
-557:
-  %558 = phi i64 [ %556, %554 ], [ 63, %549 ]
-  %559 = sub i64 %532, %543
-  %560 = icmp slt i64 %559, 1
-  br i1 %560, label %561, label %608
-561:
-  %562 = icmp sgt i64 %533, 0
-  br i1 %562, label %624, label %1640
+558:
+  %559 = load i64, ptr %53, align 8
+  %560 = load i64, ptr %74, align 8
+  %561 = load i64, ptr %13, align 8
+  %562 = icmp eq i64 %561, 1
+  br i1 %562, label %563, label %566
 563:
-  %564 = icmp eq i64 %674, 0
-  br i1 %564, label %605, label %565
-565:
-  %566 = phi i64 [ %603, %565 ], [ %647, %563 ]
-  %567 = phi i64 [ %571, %565 ], [ %674, %563 ]
-  %568 = tail call i64 @llvm.cttz.i64(i64 %567, i1 true)
-  %569 = add nsw i64 %568, %649
-  %570 = add nsw i64 %567, -1
-  %571 = and i64 %570, %567
-  %572 = shl nsw i64 %569, 3
-  %573 = add nsw i64 %572, %37
-  %574 = inttoptr i64 %573 to ptr
-  %575 = load i64, ptr %574, align 8
-  %576 = xor i64 %575, -7046029254386353131
-  %577 = lshr i64 %576, 32
-  %578 = xor i64 %577, %576
-  %579 = mul i64 %578, -2960836687051489901
-  %580 = lshr i64 %579, 32
-  %581 = xor i64 %580, %579
-  %582 = mul i64 %581, -2960836687051489901
-  %583 = lshr i64 %582, 32
-  %584 = xor i64 %583, %582
-  %585 = or i64 %584, 4294967296
-  %586 = shl i64 %566, 3
-  %587 = add i64 %586, %545
-  %588 = inttoptr i64 %587 to ptr
-  store i64 %585, ptr %588, align 8
-  %589 = lshr i64 %585, %558
-  %590 = shl nsw i64 %589, 6
-  %591 = add nsw i64 %590, %551
-  %592 = inttoptr i64 %591 to ptr
-  tail call void @llvm.prefetch.p0(ptr %592, i32 0, i32 3, i32 1)
-  %593 = add nsw i64 %586, %37
-  %594 = load i64, ptr %574, align 8
-  %595 = inttoptr i64 %593 to ptr
-  store i64 %594, ptr %595, align 8
-  %596 = shl i64 %569, 2
-  %597 = add i64 %596, %40
-  %598 = inttoptr i64 %597 to ptr
-  %599 = load i32, ptr %598, align 4
-  %600 = shl i64 %566, 2
-  %601 = add i64 %600, %40
-  %602 = inttoptr i64 %601 to ptr
-  store i32 %599, ptr %602, align 4
-  %603 = add nsw i64 %566, 1
-  %604 = icmp eq i64 %571, 0
-  br i1 %604, label %605, label %565
-605:
-  %606 = phi i64 [ %647, %563 ], [ %647, %646 ], [ %603, %565 ]
-  %607 = icmp samesign ugt i64 %648, 1
-  br i1 %607, label %646, label %1640
-608:
-  %609 = phi i64 [ %611, %608 ], [ %559, %557 ]
-  %610 = phi i64 [ %612, %608 ], [ %543, %557 ]
-  %611 = add nsw i64 %609, -1
-  %612 = add i64 %610, 1
-  %613 = shl nsw i64 %610, 3
-  %614 = add nsw i64 %613, %550
-  %615 = inttoptr i64 %614 to ptr
-  %616 = load i64, ptr %615, align 8
-  %617 = mul i64 %616, -2960836687051489901
-  %618 = lshr i64 %617, 49
-  %619 = and i64 %618, %548
-  %620 = shl nuw nsw i64 %619, 3
-  %621 = add nsw i64 %620, %547
-  %622 = inttoptr i64 %621 to ptr
-  store i64 %616, ptr %622, align 8
-  %623 = icmp samesign ugt i64 %609, 1
-  br i1 %623, label %608, label %561
-624:
-  %625 = phi i64 [ %626, %624 ], [ 0, %561 ]
-  %626 = add nuw nsw i64 %625, 1
-  %627 = shl i64 %625, 3
-  %628 = add nsw i64 %627, %37
-  %629 = inttoptr i64 %628 to ptr
-  %630 = load i64, ptr %629, align 8
-  %631 = mul i64 %630, -2960836687051489901
-  %632 = lshr i64 %631, 49
-  %633 = and i64 %632, %548
-  %634 = shl nuw nsw i64 %633, 3
-  %635 = add nsw i64 %634, %547
-  %636 = add i64 %627, %546
-  %637 = inttoptr i64 %636 to ptr
-  store i64 %635, ptr %637, align 8
-  %638 = icmp eq i64 %533, %626
-  br i1 %638, label %639, label %624
-639:
-  %640 = urem i64 %533, 60
-  %641 = icmp ne i64 %640, 0
-  %642 = udiv i64 %533, 60
-  %643 = zext i1 %641 to i64
-  %644 = add nuw nsw i64 %642, %643
-  %645 = icmp eq i64 %644, 0
-  br i1 %645, label %1640, label %646
-646:
-  %647 = phi i64 [ %606, %605 ], [ 0, %639 ]
-  %648 = phi i64 [ %650, %605 ], [ %644, %639 ]
-  %649 = phi i64 [ %651, %605 ], [ 0, %639 ]
-  %650 = add nsw i64 %648, -1
-  %651 = add i64 %649, 60
-  %652 = tail call i64 @llvm.smin.i64(i64 %651, i64 %533)
-  %653 = sub i64 %652, %649
-  %654 = icmp slt i64 %653, 1
-  br i1 %654, label %605, label %655
+  %564 = load i64, ptr %75, align 8
+  %565 = sub nsw i64 64, %564
+  br label %566
+566:
+  %567 = phi i64 [ %565, %563 ], [ 63, %558 ]
+  %568 = sub i64 %541, %552
+  %569 = icmp slt i64 %568, 1
+  br i1 %569, label %570, label %617
+570:
+  %571 = icmp sgt i64 %542, 0
+  br i1 %571, label %633, label %1649
+572:
+  %573 = icmp eq i64 %683, 0
+  br i1 %573, label %614, label %574
+574:
+  %575 = phi i64 [ %612, %574 ], [ %656, %572 ]
+  %576 = phi i64 [ %580, %574 ], [ %683, %572 ]
+  %577 = tail call i64 @llvm.cttz.i64(i64 %576, i1 true)
+  %578 = add nsw i64 %577, %658
+  %579 = add nsw i64 %576, -1
+  %580 = and i64 %579, %576
+  %581 = shl nsw i64 %578, 3
+  %582 = add nsw i64 %581, %37
+  %583 = inttoptr i64 %582 to ptr
+  %584 = load i64, ptr %583, align 8
+  %585 = xor i64 %584, -7046029254386353131
+  %586 = lshr i64 %585, 32
+  %587 = xor i64 %586, %585
+  %588 = mul i64 %587, -2960836687051489901
+  %589 = lshr i64 %588, 32
+  %590 = xor i64 %589, %588
+  %591 = mul i64 %590, -2960836687051489901
+  %592 = lshr i64 %591, 32
+  %593 = xor i64 %592, %591
+  %594 = or i64 %593, 4294967296
+  %595 = shl i64 %575, 3
+  %596 = add i64 %595, %554
+  %597 = inttoptr i64 %596 to ptr
+  store i64 %594, ptr %597, align 8
+  %598 = lshr i64 %594, %567
+  %599 = shl nsw i64 %598, 6
+  %600 = add nsw i64 %599, %560
+  %601 = inttoptr i64 %600 to ptr
+  tail call void @llvm.prefetch.p0(ptr %601, i32 0, i32 3, i32 1)
+  %602 = add nsw i64 %595, %37
+  %603 = load i64, ptr %583, align 8
+  %604 = inttoptr i64 %602 to ptr
+  store i64 %603, ptr %604, align 8
+  %605 = shl i64 %578, 2
+  %606 = add i64 %605, %40
+  %607 = inttoptr i64 %606 to ptr
+  %608 = load i32, ptr %607, align 4
+  %609 = shl i64 %575, 2
+  %610 = add i64 %609, %40
+  %611 = inttoptr i64 %610 to ptr
+  store i32 %608, ptr %611, align 4
+  %612 = add nsw i64 %575, 1
+  %613 = icmp eq i64 %580, 0
+  br i1 %613, label %614, label %574
+614:
+  %615 = phi i64 [ %656, %572 ], [ %656, %655 ], [ %612, %574 ]
+  %616 = icmp samesign ugt i64 %657, 1
+  br i1 %616, label %655, label %1649
+617:
+  %618 = phi i64 [ %620, %617 ], [ %568, %566 ]
+  %619 = phi i64 [ %621, %617 ], [ %552, %566 ]
+  %620 = add nsw i64 %618, -1
+  %621 = add i64 %619, 1
+  %622 = shl nsw i64 %619, 3
+  %623 = add nsw i64 %622, %559
+  %624 = inttoptr i64 %623 to ptr
+  %625 = load i64, ptr %624, align 8
+  %626 = mul i64 %625, -2960836687051489901
+  %627 = lshr i64 %626, 49
+  %628 = and i64 %627, %557
+  %629 = shl nuw nsw i64 %628, 3
+  %630 = add nsw i64 %629, %556
+  %631 = inttoptr i64 %630 to ptr
+  store i64 %625, ptr %631, align 8
+  %632 = icmp samesign ugt i64 %618, 1
+  br i1 %632, label %617, label %570
+633:
+  %634 = phi i64 [ %635, %633 ], [ 0, %570 ]
+  %635 = add nuw nsw i64 %634, 1
+  %636 = shl i64 %634, 3
+  %637 = add nsw i64 %636, %37
+  %638 = inttoptr i64 %637 to ptr
+  %639 = load i64, ptr %638, align 8
+  %640 = mul i64 %639, -2960836687051489901
+  %641 = lshr i64 %640, 49
+  %642 = and i64 %641, %557
+  %643 = shl nuw nsw i64 %642, 3
+  %644 = add nsw i64 %643, %556
+  %645 = add i64 %636, %555
+  %646 = inttoptr i64 %645 to ptr
+  store i64 %644, ptr %646, align 8
+  %647 = icmp eq i64 %542, %635
+  br i1 %647, label %648, label %633
+648:
+  %649 = urem i64 %542, 60
+  %650 = icmp ne i64 %649, 0
+  %651 = udiv i64 %542, 60
+  %652 = zext i1 %650 to i64
+  %653 = add nuw nsw i64 %651, %652
+  %654 = icmp eq i64 %653, 0
+  br i1 %654, label %1649, label %655
 655:
-  %656 = phi i64 [ %674, %655 ], [ 0, %646 ]
-  %657 = phi i64 [ %659, %655 ], [ %653, %646 ]
-  %658 = phi i64 [ %660, %655 ], [ %649, %646 ]
+  %656 = phi i64 [ %615, %614 ], [ 0, %648 ]
+  %657 = phi i64 [ %659, %614 ], [ %653, %648 ]
+  %658 = phi i64 [ %660, %614 ], [ 0, %648 ]
   %659 = add nsw i64 %657, -1
-  %660 = add i64 %658, 1
-  %661 = shl i64 %658, 3
-  %662 = add i64 %661, %546
-  %663 = inttoptr i64 %662 to ptr
-  %664 = load i64, ptr %663, align 8
-  %665 = add nsw i64 %661, %37
-  %666 = inttoptr i64 %665 to ptr
-  %667 = load i64, ptr %666, align 8
-  %668 = inttoptr i64 %664 to ptr
-  %669 = load i64, ptr %668, align 8
-  %670 = icmp ne i64 %667, %669
-  %671 = zext i1 %670 to i64
-  store i64 %667, ptr %668, align 8
-  %672 = sub nsw i64 %658, %649
-  %673 = shl nuw i64 %671, %672
-  %674 = or i64 %673, %656
-  %675 = icmp samesign ugt i64 %657, 1
-  br i1 %675, label %655, label %563
-676:
-  %677 = load i64, ptr %53, align 8
-  %678 = load i64, ptr %74, align 8
-  %679 = load i64, ptr %13, align 8
-  %680 = icmp eq i64 %679, 1
-  br i1 %680, label %681, label %684
-681:
-  %682 = load i64, ptr %75, align 8
-  %683 = sub nsw i64 64, %682
-  br label %684
-684:
-  %685 = phi i64 [ %683, %681 ], [ 63, %676 ]
-  %686 = sub i64 %532, %543
-  %687 = icmp slt i64 %686, 1
-  br i1 %687, label %688, label %746
-688:
-  %689 = icmp sgt i64 %533, 0
-  br i1 %689, label %775, label %1640
+  %660 = add i64 %658, 60
+  %661 = tail call i64 @llvm.smin.i64(i64 %660, i64 %542)
+  %662 = sub i64 %661, %658
+  %663 = icmp slt i64 %662, 1
+  br i1 %663, label %614, label %664
+664:
+  %665 = phi i64 [ %683, %664 ], [ 0, %655 ]
+  %666 = phi i64 [ %668, %664 ], [ %662, %655 ]
+  %667 = phi i64 [ %669, %664 ], [ %658, %655 ]
+  %668 = add nsw i64 %666, -1
+  %669 = add i64 %667, 1
+  %670 = shl i64 %667, 3
+  %671 = add i64 %670, %555
+  %672 = inttoptr i64 %671 to ptr
+  %673 = load i64, ptr %672, align 8
+  %674 = add nsw i64 %670, %37
+  %675 = inttoptr i64 %674 to ptr
+  %676 = load i64, ptr %675, align 8
+  %677 = inttoptr i64 %673 to ptr
+  %678 = load i64, ptr %677, align 8
+  %679 = icmp ne i64 %676, %678
+  %680 = zext i1 %679 to i64
+  store i64 %676, ptr %677, align 8
+  %681 = sub nsw i64 %667, %658
+  %682 = shl nuw i64 %680, %681
+  %683 = or i64 %682, %665
+  %684 = icmp samesign ugt i64 %666, 1
+  br i1 %684, label %664, label %572
+685:
+  %686 = load i64, ptr %53, align 8
+  %687 = load i64, ptr %74, align 8
+  %688 = load i64, ptr %13, align 8
+  %689 = icmp eq i64 %688, 1
+  br i1 %689, label %690, label %693
 690:
-  %691 = icmp eq i64 %841, 0
-  br i1 %691, label %743, label %692
-692:
-  %693 = phi i64 [ %741, %692 ], [ %811, %690 ]
-  %694 = phi i64 [ %713, %692 ], [ %841, %690 ]
-  %695 = tail call i64 @llvm.cttz.i64(i64 %694, i1 true)
-  %696 = add nsw i64 %695, %813
-  %697 = shl nsw i64 %696, 4
-  %698 = add nsw i64 %697, %37
-  %699 = add i64 %698, 8
-  %700 = inttoptr i64 %698 to ptr
-  %701 = load i64, ptr %700, align 8
-  %702 = xor i64 %701, -2960836687051489901
-  %703 = inttoptr i64 %699 to ptr
-  %704 = load i64, ptr %703, align 8
-  %705 = xor i64 %704, -7046029254386353131
-  %706 = zext i64 %702 to i128
-  %707 = zext i64 %705 to i128
-  %708 = mul nuw i128 %707, %706
-  %709 = lshr i128 %708, 64
-  %710 = xor i128 %709, %708
-  %711 = trunc i128 %710 to i64
-  %712 = add nsw i64 %694, -1
-  %713 = and i64 %712, %694
-  %714 = lshr i64 %711, 32
-  %715 = xor i64 %714, %711
-  %716 = mul i64 %715, -2960836687051489901
-  %717 = lshr i64 %716, 32
-  %718 = xor i64 %717, %716
-  %719 = mul i64 %718, -2960836687051489901
-  %720 = lshr i64 %719, 32
-  %721 = xor i64 %720, %719
-  %722 = or i64 %721, 4294967296
-  %723 = shl i64 %693, 3
-  %724 = add i64 %723, %545
-  %725 = inttoptr i64 %724 to ptr
-  store i64 %722, ptr %725, align 8
-  %726 = lshr i64 %722, %685
-  %727 = shl nsw i64 %726, 6
-  %728 = add nsw i64 %727, %678
-  %729 = inttoptr i64 %728 to ptr
-  tail call void @llvm.prefetch.p0(ptr %729, i32 0, i32 3, i32 1)
-  %730 = shl nsw i64 %693, 4
-  %731 = add nsw i64 %730, %37
-  %732 = inttoptr i64 %731 to ptr
-  %733 = load <2 x i64>, ptr %700, align 8
-  store <2 x i64> %733, ptr %732, align 8
-  %734 = shl i64 %696, 2
-  %735 = add i64 %734, %40
-  %736 = inttoptr i64 %735 to ptr
-  %737 = load i32, ptr %736, align 4
-  %738 = shl i64 %693, 2
-  %739 = add i64 %738, %40
-  %740 = inttoptr i64 %739 to ptr
-  store i32 %737, ptr %740, align 4
-  %741 = add nsw i64 %693, 1
-  %742 = icmp eq i64 %713, 0
-  br i1 %742, label %743, label %692
-743:
-  %744 = phi i64 [ %811, %690 ], [ %811, %810 ], [ %741, %692 ]
-  %745 = icmp samesign ugt i64 %812, 1
-  br i1 %745, label %810, label %1640
-746:
-  %747 = phi i64 [ %765, %746 ], [ %686, %684 ]
-  %748 = phi i64 [ %766, %746 ], [ %543, %684 ]
-  %749 = shl nsw i64 %748, 4
-  %750 = add nsw i64 %749, %677
-  %751 = add i64 %750, 8
-  %752 = inttoptr i64 %750 to ptr
-  %753 = load i64, ptr %752, align 8
-  %754 = xor i64 %753, -2960836687051489901
-  %755 = inttoptr i64 %751 to ptr
-  %756 = load i64, ptr %755, align 8
-  %757 = xor i64 %756, -7046029254386353131
-  %758 = zext i64 %754 to i128
-  %759 = zext i64 %757 to i128
-  %760 = mul nuw i128 %759, %758
-  %761 = lshr i128 %760, 64
-  %762 = xor i128 %761, %760
-  %763 = trunc i128 %762 to i64
-  %764 = xor i64 %763, -7046029254386353131
-  %765 = add nsw i64 %747, -1
-  %766 = add i64 %748, 1
-  %767 = mul i64 %764, -2960836687051489901
-  %768 = lshr i64 %767, 49
-  %769 = and i64 %768, %548
-  %770 = shl nuw nsw i64 %769, 4
-  %771 = add nsw i64 %770, %547
-  %772 = inttoptr i64 %771 to ptr
-  %773 = load <2 x i64>, ptr %752, align 8
-  store <2 x i64> %773, ptr %772, align 8
-  %774 = icmp samesign ugt i64 %747, 1
-  br i1 %774, label %746, label %688
-775:
-  %776 = phi i64 [ %793, %775 ], [ 0, %688 ]
-  %777 = shl nsw i64 %776, 4
-  %778 = add nsw i64 %777, %37
-  %779 = add i64 %778, 8
-  %780 = inttoptr i64 %778 to ptr
-  %781 = load i64, ptr %780, align 8
-  %782 = xor i64 %781, -2960836687051489901
-  %783 = inttoptr i64 %779 to ptr
-  %784 = load i64, ptr %783, align 8
-  %785 = xor i64 %784, -7046029254386353131
-  %786 = zext i64 %782 to i128
-  %787 = zext i64 %785 to i128
-  %788 = mul nuw i128 %787, %786
-  %789 = lshr i128 %788, 64
-  %790 = xor i128 %789, %788
-  %791 = trunc i128 %790 to i64
-  %792 = xor i64 %791, -7046029254386353131
-  %793 = add nuw nsw i64 %776, 1
-  %794 = mul i64 %792, -2960836687051489901
-  %795 = lshr i64 %794, 49
-  %796 = and i64 %795, %548
-  %797 = shl nuw nsw i64 %796, 4
-  %798 = add nsw i64 %797, %547
-  %799 = shl i64 %776, 3
-  %800 = add i64 %799, %546
-  %801 = inttoptr i64 %800 to ptr
-  store i64 %798, ptr %801, align 8
-  %802 = icmp eq i64 %533, %793
-  br i1 %802, label %803, label %775
-803:
-  %804 = urem i64 %533, 60
-  %805 = icmp ne i64 %804, 0
-  %806 = udiv i64 %533, 60
-  %807 = zext i1 %805 to i64
-  %808 = add nuw nsw i64 %806, %807
-  %809 = icmp eq i64 %808, 0
-  br i1 %809, label %1640, label %810
-810:
-  %811 = phi i64 [ %744, %743 ], [ 0, %803 ]
-  %812 = phi i64 [ %814, %743 ], [ %808, %803 ]
-  %813 = phi i64 [ %815, %743 ], [ 0, %803 ]
-  %814 = add nsw i64 %812, -1
-  %815 = add i64 %813, 60
-  %816 = tail call i64 @llvm.smin.i64(i64 %815, i64 %533)
-  %817 = sub i64 %816, %813
-  %818 = icmp slt i64 %817, 1
-  br i1 %818, label %743, label %819
+  %691 = load i64, ptr %75, align 8
+  %692 = sub nsw i64 64, %691
+  br label %693
+693:
+  %694 = phi i64 [ %692, %690 ], [ 63, %685 ]
+  %695 = sub i64 %541, %552
+  %696 = icmp slt i64 %695, 1
+  br i1 %696, label %697, label %755
+697:
+  %698 = icmp sgt i64 %542, 0
+  br i1 %698, label %784, label %1649
+699:
+  %700 = icmp eq i64 %850, 0
+  br i1 %700, label %752, label %701
+701:
+  %702 = phi i64 [ %750, %701 ], [ %820, %699 ]
+  %703 = phi i64 [ %722, %701 ], [ %850, %699 ]
+  %704 = tail call i64 @llvm.cttz.i64(i64 %703, i1 true)
+  %705 = add nsw i64 %704, %822
+  %706 = shl nsw i64 %705, 4
+  %707 = add nsw i64 %706, %37
+  %708 = add i64 %707, 8
+  %709 = inttoptr i64 %707 to ptr
+  %710 = load i64, ptr %709, align 8
+  %711 = xor i64 %710, -2960836687051489901
+  %712 = inttoptr i64 %708 to ptr
+  %713 = load i64, ptr %712, align 8
+  %714 = xor i64 %713, -7046029254386353131
+  %715 = zext i64 %711 to i128
+  %716 = zext i64 %714 to i128
+  %717 = mul nuw i128 %716, %715
+  %718 = lshr i128 %717, 64
+  %719 = xor i128 %718, %717
+  %720 = trunc i128 %719 to i64
+  %721 = add nsw i64 %703, -1
+  %722 = and i64 %721, %703
+  %723 = lshr i64 %720, 32
+  %724 = xor i64 %723, %720
+  %725 = mul i64 %724, -2960836687051489901
+  %726 = lshr i64 %725, 32
+  %727 = xor i64 %726, %725
+  %728 = mul i64 %727, -2960836687051489901
+  %729 = lshr i64 %728, 32
+  %730 = xor i64 %729, %728
+  %731 = or i64 %730, 4294967296
+  %732 = shl i64 %702, 3
+  %733 = add i64 %732, %554
+  %734 = inttoptr i64 %733 to ptr
+  store i64 %731, ptr %734, align 8
+  %735 = lshr i64 %731, %694
+  %736 = shl nsw i64 %735, 6
+  %737 = add nsw i64 %736, %687
+  %738 = inttoptr i64 %737 to ptr
+  tail call void @llvm.prefetch.p0(ptr %738, i32 0, i32 3, i32 1)
+  %739 = shl nsw i64 %702, 4
+  %740 = add nsw i64 %739, %37
+  %741 = inttoptr i64 %740 to ptr
+  %742 = load <2 x i64>, ptr %709, align 8
+  store <2 x i64> %742, ptr %741, align 8
+  %743 = shl i64 %705, 2
+  %744 = add i64 %743, %40
+  %745 = inttoptr i64 %744 to ptr
+  %746 = load i32, ptr %745, align 4
+  %747 = shl i64 %702, 2
+  %748 = add i64 %747, %40
+  %749 = inttoptr i64 %748 to ptr
+  store i32 %746, ptr %749, align 4
+  %750 = add nsw i64 %702, 1
+  %751 = icmp eq i64 %722, 0
+  br i1 %751, label %752, label %701
+752:
+  %753 = phi i64 [ %820, %699 ], [ %820, %819 ], [ %750, %701 ]
+  %754 = icmp samesign ugt i64 %821, 1
+  br i1 %754, label %819, label %1649
+755:
+  %756 = phi i64 [ %774, %755 ], [ %695, %693 ]
+  %757 = phi i64 [ %775, %755 ], [ %552, %693 ]
+  %758 = shl nsw i64 %757, 4
+  %759 = add nsw i64 %758, %686
+  %760 = add i64 %759, 8
+  %761 = inttoptr i64 %759 to ptr
+  %762 = load i64, ptr %761, align 8
+  %763 = xor i64 %762, -2960836687051489901
+  %764 = inttoptr i64 %760 to ptr
+  %765 = load i64, ptr %764, align 8
+  %766 = xor i64 %765, -7046029254386353131
+  %767 = zext i64 %763 to i128
+  %768 = zext i64 %766 to i128
+  %769 = mul nuw i128 %768, %767
+  %770 = lshr i128 %769, 64
+  %771 = xor i128 %770, %769
+  %772 = trunc i128 %771 to i64
+  %773 = xor i64 %772, -7046029254386353131
+  %774 = add nsw i64 %756, -1
+  %775 = add i64 %757, 1
+  %776 = mul i64 %773, -2960836687051489901
+  %777 = lshr i64 %776, 49
+  %778 = and i64 %777, %557
+  %779 = shl nuw nsw i64 %778, 4
+  %780 = add nsw i64 %779, %556
+  %781 = inttoptr i64 %780 to ptr
+  %782 = load <2 x i64>, ptr %761, align 8
+  store <2 x i64> %782, ptr %781, align 8
+  %783 = icmp samesign ugt i64 %756, 1
+  br i1 %783, label %755, label %697
+784:
+  %785 = phi i64 [ %802, %784 ], [ 0, %697 ]
+  %786 = shl nsw i64 %785, 4
+  %787 = add nsw i64 %786, %37
+  %788 = add i64 %787, 8
+  %789 = inttoptr i64 %787 to ptr
+  %790 = load i64, ptr %789, align 8
+  %791 = xor i64 %790, -2960836687051489901
+  %792 = inttoptr i64 %788 to ptr
+  %793 = load i64, ptr %792, align 8
+  %794 = xor i64 %793, -7046029254386353131
+  %795 = zext i64 %791 to i128
+  %796 = zext i64 %794 to i128
+  %797 = mul nuw i128 %796, %795
+  %798 = lshr i128 %797, 64
+  %799 = xor i128 %798, %797
+  %800 = trunc i128 %799 to i64
+  %801 = xor i64 %800, -7046029254386353131
+  %802 = add nuw nsw i64 %785, 1
+  %803 = mul i64 %801, -2960836687051489901
+  %804 = lshr i64 %803, 49
+  %805 = and i64 %804, %557
+  %806 = shl nuw nsw i64 %805, 4
+  %807 = add nsw i64 %806, %556
+  %808 = shl i64 %785, 3
+  %809 = add i64 %808, %555
+  %810 = inttoptr i64 %809 to ptr
+  store i64 %807, ptr %810, align 8
+  %811 = icmp eq i64 %542, %802
+  br i1 %811, label %812, label %784
+812:
+  %813 = urem i64 %542, 60
+  %814 = icmp ne i64 %813, 0
+  %815 = udiv i64 %542, 60
+  %816 = zext i1 %814 to i64
+  %817 = add nuw nsw i64 %815, %816
+  %818 = icmp eq i64 %817, 0
+  br i1 %818, label %1649, label %819
 819:
-  %820 = phi i64 [ %841, %819 ], [ 0, %810 ]
-  %821 = phi i64 [ %823, %819 ], [ %817, %810 ]
-  %822 = phi i64 [ %824, %819 ], [ %813, %810 ]
+  %820 = phi i64 [ %753, %752 ], [ 0, %812 ]
+  %821 = phi i64 [ %823, %752 ], [ %817, %812 ]
+  %822 = phi i64 [ %824, %752 ], [ 0, %812 ]
   %823 = add nsw i64 %821, -1
-  %824 = add i64 %822, 1
-  %825 = shl i64 %822, 3
-  %826 = add i64 %825, %546
-  %827 = inttoptr i64 %826 to ptr
-  %828 = load i64, ptr %827, align 8
-  %829 = shl nsw i64 %822, 4
-  %830 = add nsw i64 %829, %37
-  %831 = inttoptr i64 %830 to ptr
-  %832 = load <2 x i64>, ptr %831, align 8
-  %833 = inttoptr i64 %828 to ptr
-  %834 = load <2 x i64>, ptr %833, align 8
-  %835 = icmp ne <2 x i64> %832, %834
-  %836 = bitcast <2 x i1> %835 to i2
-  %837 = icmp ne i2 %836, 0
-  %838 = zext i1 %837 to i64
-  store <2 x i64> %832, ptr %833, align 8
-  %839 = sub nsw i64 %822, %813
-  %840 = shl nuw i64 %838, %839
-  %841 = or i64 %840, %820
-  %842 = icmp samesign ugt i64 %821, 1
-  br i1 %842, label %819, label %690
-843:
-  %844 = load i64, ptr %53, align 8
-  %845 = load i64, ptr %74, align 8
-  %846 = load i64, ptr %13, align 8
-  %847 = icmp eq i64 %846, 1
-  br i1 %847, label %848, label %851
-848:
-  %849 = load i64, ptr %75, align 8
-  %850 = sub nsw i64 64, %849
-  br label %851
-851:
-  %852 = phi i64 [ %850, %848 ], [ 63, %843 ]
-  %853 = sub i64 %532, %543
-  %854 = icmp slt i64 %853, 1
-  br i1 %854, label %855, label %920
-855:
-  %856 = icmp sgt i64 %533, 0
-  br i1 %856, label %955, label %1640
+  %824 = add i64 %822, 60
+  %825 = tail call i64 @llvm.smin.i64(i64 %824, i64 %542)
+  %826 = sub i64 %825, %822
+  %827 = icmp slt i64 %826, 1
+  br i1 %827, label %752, label %828
+828:
+  %829 = phi i64 [ %850, %828 ], [ 0, %819 ]
+  %830 = phi i64 [ %832, %828 ], [ %826, %819 ]
+  %831 = phi i64 [ %833, %828 ], [ %822, %819 ]
+  %832 = add nsw i64 %830, -1
+  %833 = add i64 %831, 1
+  %834 = shl i64 %831, 3
+  %835 = add i64 %834, %555
+  %836 = inttoptr i64 %835 to ptr
+  %837 = load i64, ptr %836, align 8
+  %838 = shl nsw i64 %831, 4
+  %839 = add nsw i64 %838, %37
+  %840 = inttoptr i64 %839 to ptr
+  %841 = load <2 x i64>, ptr %840, align 8
+  %842 = inttoptr i64 %837 to ptr
+  %843 = load <2 x i64>, ptr %842, align 8
+  %844 = icmp ne <2 x i64> %841, %843
+  %845 = bitcast <2 x i1> %844 to i2
+  %846 = icmp ne i2 %845, 0
+  %847 = zext i1 %846 to i64
+  store <2 x i64> %841, ptr %842, align 8
+  %848 = sub nsw i64 %831, %822
+  %849 = shl nuw i64 %847, %848
+  %850 = or i64 %849, %829
+  %851 = icmp samesign ugt i64 %830, 1
+  br i1 %851, label %828, label %699
+852:
+  %853 = load i64, ptr %53, align 8
+  %854 = load i64, ptr %74, align 8
+  %855 = load i64, ptr %13, align 8
+  %856 = icmp eq i64 %855, 1
+  br i1 %856, label %857, label %860
 857:
-  %858 = icmp eq i64 %1034, 0
-  br i1 %858, label %917, label %859
-859:
-  %860 = phi i64 [ %915, %859 ], [ %994, %857 ]
-  %861 = phi i64 [ %880, %859 ], [ %1034, %857 ]
-  %862 = tail call i64 @llvm.cttz.i64(i64 %861, i1 true)
-  %863 = add nsw i64 %862, %996
-  %864 = mul nsw i64 %863, 24
-  %865 = add nsw i64 %864, %37
-  %866 = add i64 %865, 8
-  %867 = inttoptr i64 %865 to ptr
-  %868 = load i64, ptr %867, align 8
-  %869 = xor i64 %868, -2960836687051489901
-  %870 = inttoptr i64 %866 to ptr
-  %871 = load i64, ptr %870, align 8
-  %872 = xor i64 %871, -7046029254386353131
-  %873 = zext i64 %869 to i128
-  %874 = zext i64 %872 to i128
-  %875 = mul nuw i128 %874, %873
-  %876 = lshr i128 %875, 64
-  %877 = xor i128 %876, %875
-  %878 = trunc i128 %877 to i64
-  %879 = add nsw i64 %861, -1
-  %880 = and i64 %879, %861
-  %881 = add i64 %865, 16
-  %882 = inttoptr i64 %881 to ptr
-  %883 = load i64, ptr %882, align 8
-  %884 = xor i64 %883, %878
-  %885 = lshr i64 %884, 32
-  %886 = xor i64 %885, %884
-  %887 = mul i64 %886, -2960836687051489901
-  %888 = lshr i64 %887, 32
-  %889 = xor i64 %888, %887
-  %890 = mul i64 %889, -2960836687051489901
-  %891 = lshr i64 %890, 32
-  %892 = xor i64 %891, %890
-  %893 = or i64 %892, 4294967296
-  %894 = shl i64 %860, 3
-  %895 = add i64 %894, %545
-  %896 = inttoptr i64 %895 to ptr
-  store i64 %893, ptr %896, align 8
-  %897 = lshr i64 %893, %852
-  %898 = shl nsw i64 %897, 6
-  %899 = add nsw i64 %898, %845
-  %900 = inttoptr i64 %899 to ptr
-  tail call void @llvm.prefetch.p0(ptr %900, i32 0, i32 3, i32 1)
-  %901 = mul nsw i64 %860, 24
-  %902 = add nsw i64 %901, %37
-  %903 = inttoptr i64 %902 to ptr
-  %904 = load <2 x i64>, ptr %867, align 8
-  store <2 x i64> %904, ptr %903, align 8
-  %905 = load i64, ptr %882, align 8
-  %906 = add i64 %902, 16
-  %907 = inttoptr i64 %906 to ptr
-  store i64 %905, ptr %907, align 8
-  %908 = shl i64 %863, 2
-  %909 = add i64 %908, %40
-  %910 = inttoptr i64 %909 to ptr
-  %911 = load i32, ptr %910, align 4
-  %912 = shl i64 %860, 2
-  %913 = add i64 %912, %40
-  %914 = inttoptr i64 %913 to ptr
-  store i32 %911, ptr %914, align 4
-  %915 = add nsw i64 %860, 1
-  %916 = icmp eq i64 %880, 0
-  br i1 %916, label %917, label %859
-917:
-  %918 = phi i64 [ %994, %857 ], [ %994, %993 ], [ %915, %859 ]
-  %919 = icmp samesign ugt i64 %995, 1
-  br i1 %919, label %993, label %1640
-920:
-  %921 = phi i64 [ %942, %920 ], [ %853, %851 ]
-  %922 = phi i64 [ %943, %920 ], [ %543, %851 ]
-  %923 = mul nsw i64 %922, 24
-  %924 = add nsw i64 %923, %844
-  %925 = add i64 %924, 16
-  %926 = inttoptr i64 %925 to ptr
-  %927 = load i64, ptr %926, align 8
-  %928 = add i64 %924, 8
-  %929 = inttoptr i64 %924 to ptr
-  %930 = load i64, ptr %929, align 8
-  %931 = xor i64 %930, -2960836687051489901
-  %932 = inttoptr i64 %928 to ptr
-  %933 = load i64, ptr %932, align 8
-  %934 = xor i64 %933, -7046029254386353131
-  %935 = zext i64 %931 to i128
-  %936 = zext i64 %934 to i128
-  %937 = mul nuw i128 %936, %935
-  %938 = lshr i128 %937, 64
-  %939 = xor i128 %938, %937
-  %940 = trunc i128 %939 to i64
-  %941 = xor i64 %927, %940
-  %942 = add nsw i64 %921, -1
-  %943 = add i64 %922, 1
-  %944 = mul i64 %941, -2960836687051489901
-  %945 = lshr i64 %944, 49
-  %946 = and i64 %945, %548
-  %947 = mul nuw nsw i64 %946, 24
-  %948 = add nsw i64 %947, %547
-  %949 = inttoptr i64 %948 to ptr
-  %950 = load <2 x i64>, ptr %929, align 8
-  store <2 x i64> %950, ptr %949, align 8
-  %951 = load i64, ptr %926, align 8
-  %952 = add i64 %948, 16
-  %953 = inttoptr i64 %952 to ptr
-  store i64 %951, ptr %953, align 8
-  %954 = icmp samesign ugt i64 %921, 1
-  br i1 %954, label %920, label %855
-955:
-  %956 = phi i64 [ %976, %955 ], [ 0, %855 ]
-  %957 = mul nuw nsw i64 %956, 24
-  %958 = add nsw i64 %957, %37
-  %959 = add i64 %958, 16
-  %960 = inttoptr i64 %959 to ptr
-  %961 = load i64, ptr %960, align 8
-  %962 = add i64 %958, 8
-  %963 = inttoptr i64 %958 to ptr
-  %964 = load i64, ptr %963, align 8
-  %965 = xor i64 %964, -2960836687051489901
-  %966 = inttoptr i64 %962 to ptr
-  %967 = load i64, ptr %966, align 8
-  %968 = xor i64 %967, -7046029254386353131
-  %969 = zext i64 %965 to i128
-  %970 = zext i64 %968 to i128
-  %971 = mul nuw i128 %970, %969
-  %972 = lshr i128 %971, 64
-  %973 = xor i128 %972, %971
-  %974 = trunc i128 %973 to i64
-  %975 = xor i64 %961, %974
-  %976 = add nuw nsw i64 %956, 1
-  %977 = mul i64 %975, -2960836687051489901
-  %978 = lshr i64 %977, 49
-  %979 = and i64 %978, %548
-  %980 = mul nuw nsw i64 %979, 24
-  %981 = add nsw i64 %980, %547
-  %982 = shl i64 %956, 3
-  %983 = add i64 %982, %546
-  %984 = inttoptr i64 %983 to ptr
-  store i64 %981, ptr %984, align 8
-  %985 = icmp eq i64 %533, %976
-  br i1 %985, label %986, label %955
-986:
-  %987 = urem i64 %533, 60
-  %988 = icmp ne i64 %987, 0
-  %989 = udiv i64 %533, 60
-  %990 = zext i1 %988 to i64
-  %991 = add nuw nsw i64 %989, %990
-  %992 = icmp eq i64 %991, 0
-  br i1 %992, label %1640, label %993
-993:
-  %994 = phi i64 [ %918, %917 ], [ 0, %986 ]
-  %995 = phi i64 [ %997, %917 ], [ %991, %986 ]
-  %996 = phi i64 [ %998, %917 ], [ 0, %986 ]
-  %997 = add nsw i64 %995, -1
-  %998 = add i64 %996, 60
-  %999 = tail call i64 @llvm.smin.i64(i64 %998, i64 %533)
-  %1000 = sub i64 %999, %996
-  %1001 = icmp slt i64 %1000, 1
-  br i1 %1001, label %917, label %1002
+  %858 = load i64, ptr %75, align 8
+  %859 = sub nsw i64 64, %858
+  br label %860
+860:
+  %861 = phi i64 [ %859, %857 ], [ 63, %852 ]
+  %862 = sub i64 %541, %552
+  %863 = icmp slt i64 %862, 1
+  br i1 %863, label %864, label %929
+864:
+  %865 = icmp sgt i64 %542, 0
+  br i1 %865, label %964, label %1649
+866:
+  %867 = icmp eq i64 %1043, 0
+  br i1 %867, label %926, label %868
+868:
+  %869 = phi i64 [ %924, %868 ], [ %1003, %866 ]
+  %870 = phi i64 [ %889, %868 ], [ %1043, %866 ]
+  %871 = tail call i64 @llvm.cttz.i64(i64 %870, i1 true)
+  %872 = add nsw i64 %871, %1005
+  %873 = mul nsw i64 %872, 24
+  %874 = add nsw i64 %873, %37
+  %875 = add i64 %874, 8
+  %876 = inttoptr i64 %874 to ptr
+  %877 = load i64, ptr %876, align 8
+  %878 = xor i64 %877, -2960836687051489901
+  %879 = inttoptr i64 %875 to ptr
+  %880 = load i64, ptr %879, align 8
+  %881 = xor i64 %880, -7046029254386353131
+  %882 = zext i64 %878 to i128
+  %883 = zext i64 %881 to i128
+  %884 = mul nuw i128 %883, %882
+  %885 = lshr i128 %884, 64
+  %886 = xor i128 %885, %884
+  %887 = trunc i128 %886 to i64
+  %888 = add nsw i64 %870, -1
+  %889 = and i64 %888, %870
+  %890 = add i64 %874, 16
+  %891 = inttoptr i64 %890 to ptr
+  %892 = load i64, ptr %891, align 8
+  %893 = xor i64 %892, %887
+  %894 = lshr i64 %893, 32
+  %895 = xor i64 %894, %893
+  %896 = mul i64 %895, -2960836687051489901
+  %897 = lshr i64 %896, 32
+  %898 = xor i64 %897, %896
+  %899 = mul i64 %898, -2960836687051489901
+  %900 = lshr i64 %899, 32
+  %901 = xor i64 %900, %899
+  %902 = or i64 %901, 4294967296
+  %903 = shl i64 %869, 3
+  %904 = add i64 %903, %554
+  %905 = inttoptr i64 %904 to ptr
+  store i64 %902, ptr %905, align 8
+  %906 = lshr i64 %902, %861
+  %907 = shl nsw i64 %906, 6
+  %908 = add nsw i64 %907, %854
+  %909 = inttoptr i64 %908 to ptr
+  tail call void @llvm.prefetch.p0(ptr %909, i32 0, i32 3, i32 1)
+  %910 = mul nsw i64 %869, 24
+  %911 = add nsw i64 %910, %37
+  %912 = inttoptr i64 %911 to ptr
+  %913 = load <2 x i64>, ptr %876, align 8
+  store <2 x i64> %913, ptr %912, align 8
+  %914 = load i64, ptr %891, align 8
+  %915 = add i64 %911, 16
+  %916 = inttoptr i64 %915 to ptr
+  store i64 %914, ptr %916, align 8
+  %917 = shl i64 %872, 2
+  %918 = add i64 %917, %40
+  %919 = inttoptr i64 %918 to ptr
+  %920 = load i32, ptr %919, align 4
+  %921 = shl i64 %869, 2
+  %922 = add i64 %921, %40
+  %923 = inttoptr i64 %922 to ptr
+  store i32 %920, ptr %923, align 4
+  %924 = add nsw i64 %869, 1
+  %925 = icmp eq i64 %889, 0
+  br i1 %925, label %926, label %868
+926:
+  %927 = phi i64 [ %1003, %866 ], [ %1003, %1002 ], [ %924, %868 ]
+  %928 = icmp samesign ugt i64 %1004, 1
+  br i1 %928, label %1002, label %1649
+929:
+  %930 = phi i64 [ %951, %929 ], [ %862, %860 ]
+  %931 = phi i64 [ %952, %929 ], [ %552, %860 ]
+  %932 = mul nsw i64 %931, 24
+  %933 = add nsw i64 %932, %853
+  %934 = add i64 %933, 16
+  %935 = inttoptr i64 %934 to ptr
+  %936 = load i64, ptr %935, align 8
+  %937 = add i64 %933, 8
+  %938 = inttoptr i64 %933 to ptr
+  %939 = load i64, ptr %938, align 8
+  %940 = xor i64 %939, -2960836687051489901
+  %941 = inttoptr i64 %937 to ptr
+  %942 = load i64, ptr %941, align 8
+  %943 = xor i64 %942, -7046029254386353131
+  %944 = zext i64 %940 to i128
+  %945 = zext i64 %943 to i128
+  %946 = mul nuw i128 %945, %944
+  %947 = lshr i128 %946, 64
+  %948 = xor i128 %947, %946
+  %949 = trunc i128 %948 to i64
+  %950 = xor i64 %936, %949
+  %951 = add nsw i64 %930, -1
+  %952 = add i64 %931, 1
+  %953 = mul i64 %950, -2960836687051489901
+  %954 = lshr i64 %953, 49
+  %955 = and i64 %954, %557
+  %956 = mul nuw nsw i64 %955, 24
+  %957 = add nsw i64 %956, %556
+  %958 = inttoptr i64 %957 to ptr
+  %959 = load <2 x i64>, ptr %938, align 8
+  store <2 x i64> %959, ptr %958, align 8
+  %960 = load i64, ptr %935, align 8
+  %961 = add i64 %957, 16
+  %962 = inttoptr i64 %961 to ptr
+  store i64 %960, ptr %962, align 8
+  %963 = icmp samesign ugt i64 %930, 1
+  br i1 %963, label %929, label %864
+964:
+  %965 = phi i64 [ %985, %964 ], [ 0, %864 ]
+  %966 = mul nuw nsw i64 %965, 24
+  %967 = add nsw i64 %966, %37
+  %968 = add i64 %967, 16
+  %969 = inttoptr i64 %968 to ptr
+  %970 = load i64, ptr %969, align 8
+  %971 = add i64 %967, 8
+  %972 = inttoptr i64 %967 to ptr
+  %973 = load i64, ptr %972, align 8
+  %974 = xor i64 %973, -2960836687051489901
+  %975 = inttoptr i64 %971 to ptr
+  %976 = load i64, ptr %975, align 8
+  %977 = xor i64 %976, -7046029254386353131
+  %978 = zext i64 %974 to i128
+  %979 = zext i64 %977 to i128
+  %980 = mul nuw i128 %979, %978
+  %981 = lshr i128 %980, 64
+  %982 = xor i128 %981, %980
+  %983 = trunc i128 %982 to i64
+  %984 = xor i64 %970, %983
+  %985 = add nuw nsw i64 %965, 1
+  %986 = mul i64 %984, -2960836687051489901
+  %987 = lshr i64 %986, 49
+  %988 = and i64 %987, %557
+  %989 = mul nuw nsw i64 %988, 24
+  %990 = add nsw i64 %989, %556
+  %991 = shl i64 %965, 3
+  %992 = add i64 %991, %555
+  %993 = inttoptr i64 %992 to ptr
+  store i64 %990, ptr %993, align 8
+  %994 = icmp eq i64 %542, %985
+  br i1 %994, label %995, label %964
+995:
+  %996 = urem i64 %542, 60
+  %997 = icmp ne i64 %996, 0
+  %998 = udiv i64 %542, 60
+  %999 = zext i1 %997 to i64
+  %1000 = add nuw nsw i64 %998, %999
+  %1001 = icmp eq i64 %1000, 0
+  br i1 %1001, label %1649, label %1002
 1002:
-  %1003 = phi i64 [ %1034, %1002 ], [ 0, %993 ]
-  %1004 = phi i64 [ %1006, %1002 ], [ %1000, %993 ]
-  %1005 = phi i64 [ %1007, %1002 ], [ %996, %993 ]
+  %1003 = phi i64 [ %927, %926 ], [ 0, %995 ]
+  %1004 = phi i64 [ %1006, %926 ], [ %1000, %995 ]
+  %1005 = phi i64 [ %1007, %926 ], [ 0, %995 ]
   %1006 = add nsw i64 %1004, -1
-  %1007 = add i64 %1005, 1
-  %1008 = shl i64 %1005, 3
-  %1009 = add i64 %1008, %546
-  %1010 = inttoptr i64 %1009 to ptr
-  %1011 = load i64, ptr %1010, align 8
-  %1012 = mul nsw i64 %1005, 24
-  %1013 = add nsw i64 %1012, %37
-  %1014 = inttoptr i64 %1013 to ptr
-  %1015 = load <2 x i64>, ptr %1014, align 8
-  %1016 = inttoptr i64 %1011 to ptr
-  %1017 = load <2 x i64>, ptr %1016, align 8
-  %1018 = icmp ne <2 x i64> %1015, %1017
-  %1019 = bitcast <2 x i1> %1018 to i2
-  %1020 = add i64 %1013, 16
-  %1021 = inttoptr i64 %1020 to ptr
-  %1022 = load i64, ptr %1021, align 8
-  %1023 = add i64 %1011, 16
-  %1024 = inttoptr i64 %1023 to ptr
-  %1025 = load i64, ptr %1024, align 8
-  %1026 = icmp ne i64 %1022, %1025
-  %1027 = zext i1 %1026 to i2
-  %1028 = or i2 %1027, %1019
-  %1029 = icmp ne i2 %1028, 0
-  %1030 = zext i1 %1029 to i64
-  store <2 x i64> %1015, ptr %1016, align 8
-  %1031 = load i64, ptr %1021, align 8
-  store i64 %1031, ptr %1024, align 8
-  %1032 = sub nsw i64 %1005, %996
-  %1033 = shl nuw i64 %1030, %1032
-  %1034 = or i64 %1033, %1003
-  %1035 = icmp samesign ugt i64 %1004, 1
-  br i1 %1035, label %1002, label %857
-1036:
-  %1037 = load i64, ptr %53, align 8
-  %1038 = load i64, ptr %74, align 8
-  %1039 = load i64, ptr %13, align 8
-  %1040 = icmp eq i64 %1039, 1
-  br i1 %1040, label %1041, label %1044
-1041:
-  %1042 = load i64, ptr %75, align 8
-  %1043 = sub nsw i64 64, %1042
-  br label %1044
-1044:
-  %1045 = phi i64 [ %1043, %1041 ], [ 63, %1036 ]
-  %1046 = sub i64 %532, %543
-  %1047 = icmp slt i64 %1046, 1
-  br i1 %1047, label %1084, label %1196
-1048:
-  %1049 = add nsw i64 %1197, -1
-  %1050 = add i64 %1198, 1
-  %1051 = mul i64 %1082, -2960836687051489901
-  %1052 = lshr i64 %1051, 49
-  %1053 = and i64 %1052, %548
-  %1054 = shl nuw nsw i64 %1053, 5
-  %1055 = add nsw i64 %1054, %547
-  %1056 = inttoptr i64 %1055 to ptr
-  %1057 = inttoptr i64 %1200 to ptr
-  %1058 = load <4 x i64>, ptr %1057, align 8
-  store <4 x i64> %1058, ptr %1056, align 8
-  %1059 = icmp sgt i64 %1197, 1
-  br i1 %1059, label %1196, label %1084
-1060:
-  %1061 = phi i64 [ -7046029254386353131, %1196 ], [ %1082, %1060 ]
-  %1062 = phi i64 [ 2, %1196 ], [ %1064, %1060 ]
-  %1063 = phi i64 [ 0, %1196 ], [ %1065, %1060 ]
-  %1064 = add nsw i64 %1062, -1
-  %1065 = add nuw nsw i64 %1063, 2
-  %1066 = shl i64 %1063, 3
-  %1067 = add i64 %1066, %1200
-  %1068 = inttoptr i64 %1067 to ptr
-  %1069 = load i64, ptr %1068, align 8
-  %1070 = xor i64 %1069, -2960836687051489901
-  %1071 = add i64 %1201, %1066
-  %1072 = inttoptr i64 %1071 to ptr
-  %1073 = load i64, ptr %1072, align 8
-  %1074 = add nuw nsw i64 %1063, -7046029254386353131
-  %1075 = xor i64 %1073, %1074
-  %1076 = zext i64 %1070 to i128
-  %1077 = zext i64 %1075 to i128
-  %1078 = mul nuw i128 %1077, %1076
-  %1079 = lshr i128 %1078, 64
-  %1080 = xor i128 %1079, %1078
-  %1081 = trunc i128 %1080 to i64
-  %1082 = xor i64 %1061, %1081
-  %1083 = icmp samesign ugt i64 %1062, 1
-  br i1 %1083, label %1060, label %1048
-1084:
-  %1085 = icmp sgt i64 %533, 0
-  br i1 %1085, label %1202, label %1640
-1086:
-  %1087 = add nuw nsw i64 %1203, 1
-  %1088 = mul i64 %1119, -2960836687051489901
-  %1089 = lshr i64 %1088, 49
-  %1090 = and i64 %1089, %548
-  %1091 = shl nuw nsw i64 %1090, 5
-  %1092 = add nsw i64 %1091, %547
-  %1093 = shl i64 %1203, 3
-  %1094 = add i64 %1093, %546
-  %1095 = inttoptr i64 %1094 to ptr
-  store i64 %1092, ptr %1095, align 8
-  %1096 = icmp eq i64 %533, %1087
-  br i1 %1096, label %1121, label %1202
-1097:
-  %1098 = phi i64 [ -7046029254386353131, %1202 ], [ %1119, %1097 ]
-  %1099 = phi i64 [ 2, %1202 ], [ %1101, %1097 ]
-  %1100 = phi i64 [ 0, %1202 ], [ %1102, %1097 ]
-  %1101 = add nsw i64 %1099, -1
-  %1102 = add nuw nsw i64 %1100, 2
-  %1103 = shl i64 %1100, 3
-  %1104 = add i64 %1103, %1205
-  %1105 = inttoptr i64 %1104 to ptr
-  %1106 = load i64, ptr %1105, align 8
-  %1107 = xor i64 %1106, -2960836687051489901
-  %1108 = add i64 %1206, %1103
-  %1109 = inttoptr i64 %1108 to ptr
-  %1110 = load i64, ptr %1109, align 8
-  %1111 = add nuw nsw i64 %1100, -7046029254386353131
-  %1112 = xor i64 %1110, %1111
-  %1113 = zext i64 %1107 to i128
-  %1114 = zext i64 %1112 to i128
-  %1115 = mul nuw i128 %1114, %1113
-  %1116 = lshr i128 %1115, 64
-  %1117 = xor i128 %1116, %1115
-  %1118 = trunc i128 %1117 to i64
-  %1119 = xor i64 %1098, %1118
-  %1120 = icmp samesign ugt i64 %1099, 1
-  br i1 %1120, label %1097, label %1086
-1121:
-  %1122 = urem i64 %533, 60
-  %1123 = icmp ne i64 %1122, 0
-  %1124 = udiv i64 %533, 60
-  %1125 = zext i1 %1123 to i64
-  %1126 = add nuw nsw i64 %1124, %1125
-  %1127 = icmp eq i64 %1126, 0
-  br i1 %1127, label %1640, label %1207
-1128:
-  %1129 = icmp eq i64 %1238, 0
-  br i1 %1129, label %1193, label %1130
+  %1007 = add i64 %1005, 60
+  %1008 = tail call i64 @llvm.smin.i64(i64 %1007, i64 %542)
+  %1009 = sub i64 %1008, %1005
+  %1010 = icmp slt i64 %1009, 1
+  br i1 %1010, label %926, label %1011
+1011:
+  %1012 = phi i64 [ %1043, %1011 ], [ 0, %1002 ]
+  %1013 = phi i64 [ %1015, %1011 ], [ %1009, %1002 ]
+  %1014 = phi i64 [ %1016, %1011 ], [ %1005, %1002 ]
+  %1015 = add nsw i64 %1013, -1
+  %1016 = add i64 %1014, 1
+  %1017 = shl i64 %1014, 3
+  %1018 = add i64 %1017, %555
+  %1019 = inttoptr i64 %1018 to ptr
+  %1020 = load i64, ptr %1019, align 8
+  %1021 = mul nsw i64 %1014, 24
+  %1022 = add nsw i64 %1021, %37
+  %1023 = inttoptr i64 %1022 to ptr
+  %1024 = load <2 x i64>, ptr %1023, align 8
+  %1025 = inttoptr i64 %1020 to ptr
+  %1026 = load <2 x i64>, ptr %1025, align 8
+  %1027 = icmp ne <2 x i64> %1024, %1026
+  %1028 = bitcast <2 x i1> %1027 to i2
+  %1029 = add i64 %1022, 16
+  %1030 = inttoptr i64 %1029 to ptr
+  %1031 = load i64, ptr %1030, align 8
+  %1032 = add i64 %1020, 16
+  %1033 = inttoptr i64 %1032 to ptr
+  %1034 = load i64, ptr %1033, align 8
+  %1035 = icmp ne i64 %1031, %1034
+  %1036 = zext i1 %1035 to i2
+  %1037 = or i2 %1036, %1028
+  %1038 = icmp ne i2 %1037, 0
+  %1039 = zext i1 %1038 to i64
+  store <2 x i64> %1024, ptr %1025, align 8
+  %1040 = load i64, ptr %1030, align 8
+  store i64 %1040, ptr %1033, align 8
+  %1041 = sub nsw i64 %1014, %1005
+  %1042 = shl nuw i64 %1039, %1041
+  %1043 = or i64 %1042, %1012
+  %1044 = icmp samesign ugt i64 %1013, 1
+  br i1 %1044, label %1011, label %866
+1045:
+  %1046 = load i64, ptr %53, align 8
+  %1047 = load i64, ptr %74, align 8
+  %1048 = load i64, ptr %13, align 8
+  %1049 = icmp eq i64 %1048, 1
+  br i1 %1049, label %1050, label %1053
+1050:
+  %1051 = load i64, ptr %75, align 8
+  %1052 = sub nsw i64 64, %1051
+  br label %1053
+1053:
+  %1054 = phi i64 [ %1052, %1050 ], [ 63, %1045 ]
+  %1055 = sub i64 %541, %552
+  %1056 = icmp slt i64 %1055, 1
+  br i1 %1056, label %1093, label %1205
+1057:
+  %1058 = add nsw i64 %1206, -1
+  %1059 = add i64 %1207, 1
+  %1060 = mul i64 %1091, -2960836687051489901
+  %1061 = lshr i64 %1060, 49
+  %1062 = and i64 %1061, %557
+  %1063 = shl nuw nsw i64 %1062, 5
+  %1064 = add nsw i64 %1063, %556
+  %1065 = inttoptr i64 %1064 to ptr
+  %1066 = inttoptr i64 %1209 to ptr
+  %1067 = load <4 x i64>, ptr %1066, align 8
+  store <4 x i64> %1067, ptr %1065, align 8
+  %1068 = icmp sgt i64 %1206, 1
+  br i1 %1068, label %1205, label %1093
+1069:
+  %1070 = phi i64 [ -7046029254386353131, %1205 ], [ %1091, %1069 ]
+  %1071 = phi i64 [ 2, %1205 ], [ %1073, %1069 ]
+  %1072 = phi i64 [ 0, %1205 ], [ %1074, %1069 ]
+  %1073 = add nsw i64 %1071, -1
+  %1074 = add nuw nsw i64 %1072, 2
+  %1075 = shl i64 %1072, 3
+  %1076 = add i64 %1075, %1209
+  %1077 = inttoptr i64 %1076 to ptr
+  %1078 = load i64, ptr %1077, align 8
+  %1079 = xor i64 %1078, -2960836687051489901
+  %1080 = add i64 %1210, %1075
+  %1081 = inttoptr i64 %1080 to ptr
+  %1082 = load i64, ptr %1081, align 8
+  %1083 = add nuw nsw i64 %1072, -7046029254386353131
+  %1084 = xor i64 %1082, %1083
+  %1085 = zext i64 %1079 to i128
+  %1086 = zext i64 %1084 to i128
+  %1087 = mul nuw i128 %1086, %1085
+  %1088 = lshr i128 %1087, 64
+  %1089 = xor i128 %1088, %1087
+  %1090 = trunc i128 %1089 to i64
+  %1091 = xor i64 %1070, %1090
+  %1092 = icmp samesign ugt i64 %1071, 1
+  br i1 %1092, label %1069, label %1057
+1093:
+  %1094 = icmp sgt i64 %542, 0
+  br i1 %1094, label %1211, label %1649
+1095:
+  %1096 = add nuw nsw i64 %1212, 1
+  %1097 = mul i64 %1128, -2960836687051489901
+  %1098 = lshr i64 %1097, 49
+  %1099 = and i64 %1098, %557
+  %1100 = shl nuw nsw i64 %1099, 5
+  %1101 = add nsw i64 %1100, %556
+  %1102 = shl i64 %1212, 3
+  %1103 = add i64 %1102, %555
+  %1104 = inttoptr i64 %1103 to ptr
+  store i64 %1101, ptr %1104, align 8
+  %1105 = icmp eq i64 %542, %1096
+  br i1 %1105, label %1130, label %1211
+1106:
+  %1107 = phi i64 [ -7046029254386353131, %1211 ], [ %1128, %1106 ]
+  %1108 = phi i64 [ 2, %1211 ], [ %1110, %1106 ]
+  %1109 = phi i64 [ 0, %1211 ], [ %1111, %1106 ]
+  %1110 = add nsw i64 %1108, -1
+  %1111 = add nuw nsw i64 %1109, 2
+  %1112 = shl i64 %1109, 3
+  %1113 = add i64 %1112, %1214
+  %1114 = inttoptr i64 %1113 to ptr
+  %1115 = load i64, ptr %1114, align 8
+  %1116 = xor i64 %1115, -2960836687051489901
+  %1117 = add i64 %1215, %1112
+  %1118 = inttoptr i64 %1117 to ptr
+  %1119 = load i64, ptr %1118, align 8
+  %1120 = add nuw nsw i64 %1109, -7046029254386353131
+  %1121 = xor i64 %1119, %1120
+  %1122 = zext i64 %1116 to i128
+  %1123 = zext i64 %1121 to i128
+  %1124 = mul nuw i128 %1123, %1122
+  %1125 = lshr i128 %1124, 64
+  %1126 = xor i128 %1125, %1124
+  %1127 = trunc i128 %1126 to i64
+  %1128 = xor i64 %1107, %1127
+  %1129 = icmp samesign ugt i64 %1108, 1
+  br i1 %1129, label %1106, label %1095
 1130:
-  %1131 = phi i64 [ %1169, %1138 ], [ %1208, %1128 ]
-  %1132 = phi i64 [ %1140, %1138 ], [ %1238, %1128 ]
-  %1133 = tail call i64 @llvm.cttz.i64(i64 %1132, i1 true)
-  %1134 = add nsw i64 %1133, %1210
-  %1135 = shl nsw i64 %1134, 5
-  %1136 = add nsw i64 %1135, %37
-  %1137 = add i64 %1136, 8
-  br label %1171
-1138:
-  %1139 = add nsw i64 %1132, -1
-  %1140 = and i64 %1139, %1132
-  %1141 = lshr i64 %1191, 32
-  %1142 = xor i64 %1141, %1191
-  %1143 = mul i64 %1142, -2960836687051489901
-  %1144 = lshr i64 %1143, 32
-  %1145 = xor i64 %1144, %1143
-  %1146 = mul i64 %1145, -2960836687051489901
-  %1147 = lshr i64 %1146, 32
-  %1148 = xor i64 %1147, %1146
-  %1149 = or i64 %1148, 4294967296
-  %1150 = shl i64 %1131, 3
-  %1151 = add i64 %1150, %545
-  %1152 = inttoptr i64 %1151 to ptr
-  store i64 %1149, ptr %1152, align 8
-  %1153 = lshr i64 %1149, %1045
-  %1154 = shl nsw i64 %1153, 6
-  %1155 = add nsw i64 %1154, %1038
-  %1156 = inttoptr i64 %1155 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1156, i32 0, i32 3, i32 1)
-  %1157 = shl nsw i64 %1131, 5
-  %1158 = add nsw i64 %1157, %37
-  %1159 = inttoptr i64 %1158 to ptr
-  %1160 = inttoptr i64 %1136 to ptr
-  %1161 = load <4 x i64>, ptr %1160, align 8
-  store <4 x i64> %1161, ptr %1159, align 8
-  %1162 = shl i64 %1134, 2
-  %1163 = add i64 %1162, %40
-  %1164 = inttoptr i64 %1163 to ptr
-  %1165 = load i32, ptr %1164, align 4
-  %1166 = shl i64 %1131, 2
-  %1167 = add i64 %1166, %40
+  %1131 = urem i64 %542, 60
+  %1132 = icmp ne i64 %1131, 0
+  %1133 = udiv i64 %542, 60
+  %1134 = zext i1 %1132 to i64
+  %1135 = add nuw nsw i64 %1133, %1134
+  %1136 = icmp eq i64 %1135, 0
+  br i1 %1136, label %1649, label %1216
+1137:
+  %1138 = icmp eq i64 %1247, 0
+  br i1 %1138, label %1202, label %1139
+1139:
+  %1140 = phi i64 [ %1178, %1147 ], [ %1217, %1137 ]
+  %1141 = phi i64 [ %1149, %1147 ], [ %1247, %1137 ]
+  %1142 = tail call i64 @llvm.cttz.i64(i64 %1141, i1 true)
+  %1143 = add nsw i64 %1142, %1219
+  %1144 = shl nsw i64 %1143, 5
+  %1145 = add nsw i64 %1144, %37
+  %1146 = add i64 %1145, 8
+  br label %1180
+1147:
+  %1148 = add nsw i64 %1141, -1
+  %1149 = and i64 %1148, %1141
+  %1150 = lshr i64 %1200, 32
+  %1151 = xor i64 %1150, %1200
+  %1152 = mul i64 %1151, -2960836687051489901
+  %1153 = lshr i64 %1152, 32
+  %1154 = xor i64 %1153, %1152
+  %1155 = mul i64 %1154, -2960836687051489901
+  %1156 = lshr i64 %1155, 32
+  %1157 = xor i64 %1156, %1155
+  %1158 = or i64 %1157, 4294967296
+  %1159 = shl i64 %1140, 3
+  %1160 = add i64 %1159, %554
+  %1161 = inttoptr i64 %1160 to ptr
+  store i64 %1158, ptr %1161, align 8
+  %1162 = lshr i64 %1158, %1054
+  %1163 = shl nsw i64 %1162, 6
+  %1164 = add nsw i64 %1163, %1047
+  %1165 = inttoptr i64 %1164 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1165, i32 0, i32 3, i32 1)
+  %1166 = shl nsw i64 %1140, 5
+  %1167 = add nsw i64 %1166, %37
   %1168 = inttoptr i64 %1167 to ptr
-  store i32 %1165, ptr %1168, align 4
-  %1169 = add nsw i64 %1131, 1
-  %1170 = icmp eq i64 %1140, 0
-  br i1 %1170, label %1193, label %1130
-1171:
-  %1172 = phi i64 [ -7046029254386353131, %1130 ], [ %1191, %1171 ]
-  %1173 = phi i64 [ 2, %1130 ], [ %1175, %1171 ]
-  %1174 = phi i64 [ 0, %1130 ], [ %1176, %1171 ]
-  %1175 = add nsw i64 %1173, -1
-  %1176 = add nuw nsw i64 %1174, 2
-  %1177 = shl i64 %1174, 3
-  %1178 = add i64 %1177, %1136
-  %1179 = inttoptr i64 %1178 to ptr
-  %1180 = load i64, ptr %1179, align 8
-  %1181 = xor i64 %1180, -2960836687051489901
-  %1182 = add i64 %1137, %1177
-  %1183 = inttoptr i64 %1182 to ptr
-  %1184 = load i64, ptr %1183, align 8
-  %1185 = xor i64 %1184, %1172
-  %1186 = zext i64 %1181 to i128
-  %1187 = zext i64 %1185 to i128
-  %1188 = mul nuw i128 %1187, %1186
-  %1189 = lshr i128 %1188, 64
-  %1190 = xor i128 %1189, %1188
-  %1191 = trunc i128 %1190 to i64
-  %1192 = icmp samesign ugt i64 %1173, 1
-  br i1 %1192, label %1171, label %1138
-1193:
-  %1194 = phi i64 [ %1208, %1128 ], [ %1208, %1207 ], [ %1169, %1138 ]
-  %1195 = icmp sgt i64 %1209, 1
-  br i1 %1195, label %1207, label %1640
-1196:
-  %1197 = phi i64 [ %1049, %1048 ], [ %1046, %1044 ]
-  %1198 = phi i64 [ %1050, %1048 ], [ %543, %1044 ]
-  %1199 = shl nsw i64 %1198, 5
-  %1200 = add nsw i64 %1199, %1037
-  %1201 = add i64 %1200, 8
-  br label %1060
+  %1169 = inttoptr i64 %1145 to ptr
+  %1170 = load <4 x i64>, ptr %1169, align 8
+  store <4 x i64> %1170, ptr %1168, align 8
+  %1171 = shl i64 %1143, 2
+  %1172 = add i64 %1171, %40
+  %1173 = inttoptr i64 %1172 to ptr
+  %1174 = load i32, ptr %1173, align 4
+  %1175 = shl i64 %1140, 2
+  %1176 = add i64 %1175, %40
+  %1177 = inttoptr i64 %1176 to ptr
+  store i32 %1174, ptr %1177, align 4
+  %1178 = add nsw i64 %1140, 1
+  %1179 = icmp eq i64 %1149, 0
+  br i1 %1179, label %1202, label %1139
+1180:
+  %1181 = phi i64 [ -7046029254386353131, %1139 ], [ %1200, %1180 ]
+  %1182 = phi i64 [ 2, %1139 ], [ %1184, %1180 ]
+  %1183 = phi i64 [ 0, %1139 ], [ %1185, %1180 ]
+  %1184 = add nsw i64 %1182, -1
+  %1185 = add nuw nsw i64 %1183, 2
+  %1186 = shl i64 %1183, 3
+  %1187 = add i64 %1186, %1145
+  %1188 = inttoptr i64 %1187 to ptr
+  %1189 = load i64, ptr %1188, align 8
+  %1190 = xor i64 %1189, -2960836687051489901
+  %1191 = add i64 %1146, %1186
+  %1192 = inttoptr i64 %1191 to ptr
+  %1193 = load i64, ptr %1192, align 8
+  %1194 = xor i64 %1193, %1181
+  %1195 = zext i64 %1190 to i128
+  %1196 = zext i64 %1194 to i128
+  %1197 = mul nuw i128 %1196, %1195
+  %1198 = lshr i128 %1197, 64
+  %1199 = xor i128 %1198, %1197
+  %1200 = trunc i128 %1199 to i64
+  %1201 = icmp samesign ugt i64 %1182, 1
+  br i1 %1201, label %1180, label %1147
 1202:
-  %1203 = phi i64 [ %1087, %1086 ], [ 0, %1084 ]
-  %1204 = shl nsw i64 %1203, 5
-  %1205 = add nsw i64 %1204, %37
-  %1206 = add i64 %1205, 8
-  br label %1097
-1207:
-  %1208 = phi i64 [ %1194, %1193 ], [ 0, %1121 ]
-  %1209 = phi i64 [ %1211, %1193 ], [ %1126, %1121 ]
-  %1210 = phi i64 [ %1212, %1193 ], [ 0, %1121 ]
-  %1211 = add nsw i64 %1209, -1
-  %1212 = add i64 %1210, 60
-  %1213 = tail call i64 @llvm.smin.i64(i64 %1212, i64 %533)
-  %1214 = sub i64 %1213, %1210
-  %1215 = icmp slt i64 %1214, 1
-  br i1 %1215, label %1193, label %1216
+  %1203 = phi i64 [ %1217, %1137 ], [ %1217, %1216 ], [ %1178, %1147 ]
+  %1204 = icmp sgt i64 %1218, 1
+  br i1 %1204, label %1216, label %1649
+1205:
+  %1206 = phi i64 [ %1058, %1057 ], [ %1055, %1053 ]
+  %1207 = phi i64 [ %1059, %1057 ], [ %552, %1053 ]
+  %1208 = shl nsw i64 %1207, 5
+  %1209 = add nsw i64 %1208, %1046
+  %1210 = add i64 %1209, 8
+  br label %1069
+1211:
+  %1212 = phi i64 [ %1096, %1095 ], [ 0, %1093 ]
+  %1213 = shl nsw i64 %1212, 5
+  %1214 = add nsw i64 %1213, %37
+  %1215 = add i64 %1214, 8
+  br label %1106
 1216:
-  %1217 = phi i64 [ %1238, %1216 ], [ 0, %1207 ]
-  %1218 = phi i64 [ %1220, %1216 ], [ %1214, %1207 ]
-  %1219 = phi i64 [ %1221, %1216 ], [ %1210, %1207 ]
+  %1217 = phi i64 [ %1203, %1202 ], [ 0, %1130 ]
+  %1218 = phi i64 [ %1220, %1202 ], [ %1135, %1130 ]
+  %1219 = phi i64 [ %1221, %1202 ], [ 0, %1130 ]
   %1220 = add nsw i64 %1218, -1
-  %1221 = add i64 %1219, 1
-  %1222 = shl i64 %1219, 3
-  %1223 = add i64 %1222, %546
-  %1224 = inttoptr i64 %1223 to ptr
-  %1225 = load i64, ptr %1224, align 8
-  %1226 = shl nsw i64 %1219, 5
-  %1227 = add nsw i64 %1226, %37
-  %1228 = inttoptr i64 %1227 to ptr
-  %1229 = load <4 x i64>, ptr %1228, align 8
-  %1230 = inttoptr i64 %1225 to ptr
-  %1231 = load <4 x i64>, ptr %1230, align 8
-  %1232 = icmp ne <4 x i64> %1229, %1231
-  %1233 = bitcast <4 x i1> %1232 to i4
-  %1234 = icmp ne i4 %1233, 0
-  %1235 = zext i1 %1234 to i64
-  store <4 x i64> %1229, ptr %1230, align 8
-  %1236 = sub nsw i64 %1219, %1210
-  %1237 = shl nuw i64 %1235, %1236
-  %1238 = or i64 %1237, %1217
-  %1239 = icmp samesign ugt i64 %1218, 1
-  br i1 %1239, label %1216, label %1128
-1240:
-  %1241 = shl i64 %544, 3
-  %1242 = load i64, ptr %53, align 8
-  %1243 = load i64, ptr %74, align 8
-  %1244 = load i64, ptr %13, align 8
-  %1245 = icmp eq i64 %1244, 1
-  br i1 %1245, label %1246, label %1249
-1246:
-  %1247 = load i64, ptr %75, align 8
-  %1248 = sub nsw i64 64, %1247
-  br label %1249
+  %1221 = add i64 %1219, 60
+  %1222 = tail call i64 @llvm.smin.i64(i64 %1221, i64 %542)
+  %1223 = sub i64 %1222, %1219
+  %1224 = icmp slt i64 %1223, 1
+  br i1 %1224, label %1202, label %1225
+1225:
+  %1226 = phi i64 [ %1247, %1225 ], [ 0, %1216 ]
+  %1227 = phi i64 [ %1229, %1225 ], [ %1223, %1216 ]
+  %1228 = phi i64 [ %1230, %1225 ], [ %1219, %1216 ]
+  %1229 = add nsw i64 %1227, -1
+  %1230 = add i64 %1228, 1
+  %1231 = shl i64 %1228, 3
+  %1232 = add i64 %1231, %555
+  %1233 = inttoptr i64 %1232 to ptr
+  %1234 = load i64, ptr %1233, align 8
+  %1235 = shl nsw i64 %1228, 5
+  %1236 = add nsw i64 %1235, %37
+  %1237 = inttoptr i64 %1236 to ptr
+  %1238 = load <4 x i64>, ptr %1237, align 8
+  %1239 = inttoptr i64 %1234 to ptr
+  %1240 = load <4 x i64>, ptr %1239, align 8
+  %1241 = icmp ne <4 x i64> %1238, %1240
+  %1242 = bitcast <4 x i1> %1241 to i4
+  %1243 = icmp ne i4 %1242, 0
+  %1244 = zext i1 %1243 to i64
+  store <4 x i64> %1238, ptr %1239, align 8
+  %1245 = sub nsw i64 %1228, %1219
+  %1246 = shl nuw i64 %1244, %1245
+  %1247 = or i64 %1246, %1226
+  %1248 = icmp samesign ugt i64 %1227, 1
+  br i1 %1248, label %1225, label %1137
 1249:
-  %1250 = phi i64 [ %1248, %1246 ], [ 63, %1240 ]
-  %1251 = sub i64 %532, %543
-  %1252 = icmp slt i64 %1251, 1
-  br i1 %1252, label %1311, label %1253
-1253:
-  %1254 = and i64 %544, 1
-  %1255 = icmp eq i64 %1254, 0
-  %1256 = add nsw i64 %1241, -8
-  %1257 = icmp slt i64 %544, 2
-  %1258 = add nsw i64 %544, -1
-  %1259 = and i64 %1258, -9223372036854775807
-  %1260 = icmp eq i64 %1259, 1
-  %1261 = lshr i64 %1258, 1
-  %1262 = zext i1 %1260 to i64
-  %1263 = add nuw nsw i64 %1261, %1262
-  %1264 = icmp sgt i64 %544, 3
-  %1265 = and i64 %544, 2
-  %1266 = icmp eq i64 %1265, 0
-  br label %1537
-1267:
-  %1268 = add i64 %1256, %1543
-  %1269 = inttoptr i64 %1268 to ptr
-  %1270 = load i64, ptr %1269, align 8
-  br label %1271
-1271:
-  %1272 = phi i64 [ %1270, %1267 ], [ -7046029254386353131, %1537 ]
-  br i1 %1257, label %1273, label %1285
-1273:
-  %1274 = mul i64 %1272, -2960836687051489901
-  %1275 = lshr i64 %1274, 49
-  %1276 = and i64 %1275, %548
-  %1277 = mul i64 %1276, %1241
-  %1278 = add nsw i64 %1277, %547
-  br label %1555
-1279:
-  %1280 = mul i64 %1309, -2960836687051489901
-  %1281 = lshr i64 %1280, 49
-  %1282 = and i64 %1281, %548
-  %1283 = mul i64 %1282, %1241
-  %1284 = add nsw i64 %1283, %547
-  br i1 %1264, label %1544, label %1555
-1285:
-  %1286 = add i64 %1543, 8
-  br label %1287
-1287:
-  %1288 = phi i64 [ %1272, %1285 ], [ %1309, %1287 ]
-  %1289 = phi i64 [ %1263, %1285 ], [ %1291, %1287 ]
-  %1290 = phi i64 [ 0, %1285 ], [ %1292, %1287 ]
-  %1291 = add nsw i64 %1289, -1
-  %1292 = add nuw i64 %1290, 2
-  %1293 = shl i64 %1290, 3
-  %1294 = add i64 %1293, %1543
-  %1295 = inttoptr i64 %1294 to ptr
-  %1296 = load i64, ptr %1295, align 8
-  %1297 = xor i64 %1296, -2960836687051489901
-  %1298 = add i64 %1286, %1293
-  %1299 = inttoptr i64 %1298 to ptr
-  %1300 = load i64, ptr %1299, align 8
-  %1301 = add i64 %1290, -7046029254386353131
-  %1302 = xor i64 %1300, %1301
-  %1303 = zext i64 %1297 to i128
-  %1304 = zext i64 %1302 to i128
-  %1305 = mul nuw i128 %1304, %1303
-  %1306 = lshr i128 %1305, 64
-  %1307 = xor i128 %1306, %1305
-  %1308 = trunc i128 %1307 to i64
-  %1309 = xor i64 %1288, %1308
-  %1310 = icmp sgt i64 %1289, 1
-  br i1 %1310, label %1287, label %1279
-1311:
-  %1312 = icmp sgt i64 %533, 0
-  br i1 %1312, label %1313, label %1640
-1313:
-  %1314 = and i64 %544, 1
-  %1315 = icmp eq i64 %1314, 0
-  %1316 = add nsw i64 %1241, -8
-  %1317 = icmp slt i64 %544, 2
-  %1318 = add nsw i64 %544, -1
-  %1319 = and i64 %1318, -9223372036854775807
-  %1320 = icmp eq i64 %1319, 1
-  %1321 = lshr i64 %1318, 1
-  %1322 = zext i1 %1320 to i64
-  %1323 = add nuw nsw i64 %1321, %1322
+  %1250 = shl i64 %553, 3
+  %1251 = load i64, ptr %53, align 8
+  %1252 = load i64, ptr %74, align 8
+  %1253 = load i64, ptr %13, align 8
+  %1254 = icmp eq i64 %1253, 1
+  br i1 %1254, label %1255, label %1258
+1255:
+  %1256 = load i64, ptr %75, align 8
+  %1257 = sub nsw i64 64, %1256
+  br label %1258
+1258:
+  %1259 = phi i64 [ %1257, %1255 ], [ 63, %1249 ]
+  %1260 = sub i64 %541, %552
+  %1261 = icmp slt i64 %1260, 1
+  br i1 %1261, label %1320, label %1262
+1262:
+  %1263 = and i64 %553, 1
+  %1264 = icmp eq i64 %1263, 0
+  %1265 = add nsw i64 %1250, -8
+  %1266 = icmp slt i64 %553, 2
+  %1267 = add nsw i64 %553, -1
+  %1268 = and i64 %1267, -9223372036854775807
+  %1269 = icmp eq i64 %1268, 1
+  %1270 = lshr i64 %1267, 1
+  %1271 = zext i1 %1269 to i64
+  %1272 = add nuw nsw i64 %1270, %1271
+  %1273 = icmp sgt i64 %553, 3
+  %1274 = and i64 %553, 2
+  %1275 = icmp eq i64 %1274, 0
+  br label %1546
+1276:
+  %1277 = add i64 %1265, %1552
+  %1278 = inttoptr i64 %1277 to ptr
+  %1279 = load i64, ptr %1278, align 8
+  br label %1280
+1280:
+  %1281 = phi i64 [ %1279, %1276 ], [ -7046029254386353131, %1546 ]
+  br i1 %1266, label %1282, label %1294
+1282:
+  %1283 = mul i64 %1281, -2960836687051489901
+  %1284 = lshr i64 %1283, 49
+  %1285 = and i64 %1284, %557
+  %1286 = mul i64 %1285, %1250
+  %1287 = add nsw i64 %1286, %556
+  br label %1564
+1288:
+  %1289 = mul i64 %1318, -2960836687051489901
+  %1290 = lshr i64 %1289, 49
+  %1291 = and i64 %1290, %557
+  %1292 = mul i64 %1291, %1250
+  %1293 = add nsw i64 %1292, %556
+  br i1 %1273, label %1553, label %1564
+1294:
+  %1295 = add i64 %1552, 8
+  br label %1296
+1296:
+  %1297 = phi i64 [ %1281, %1294 ], [ %1318, %1296 ]
+  %1298 = phi i64 [ %1272, %1294 ], [ %1300, %1296 ]
+  %1299 = phi i64 [ 0, %1294 ], [ %1301, %1296 ]
+  %1300 = add nsw i64 %1298, -1
+  %1301 = add nuw i64 %1299, 2
+  %1302 = shl i64 %1299, 3
+  %1303 = add i64 %1302, %1552
+  %1304 = inttoptr i64 %1303 to ptr
+  %1305 = load i64, ptr %1304, align 8
+  %1306 = xor i64 %1305, -2960836687051489901
+  %1307 = add i64 %1295, %1302
+  %1308 = inttoptr i64 %1307 to ptr
+  %1309 = load i64, ptr %1308, align 8
+  %1310 = add i64 %1299, -7046029254386353131
+  %1311 = xor i64 %1309, %1310
+  %1312 = zext i64 %1306 to i128
+  %1313 = zext i64 %1311 to i128
+  %1314 = mul nuw i128 %1313, %1312
+  %1315 = lshr i128 %1314, 64
+  %1316 = xor i128 %1315, %1314
+  %1317 = trunc i128 %1316 to i64
+  %1318 = xor i64 %1297, %1317
+  %1319 = icmp sgt i64 %1298, 1
+  br i1 %1319, label %1296, label %1288
+1320:
+  %1321 = icmp sgt i64 %542, 0
+  br i1 %1321, label %1322, label %1649
+1322:
+  %1323 = and i64 %553, 1
   %1324 = icmp eq i64 %1323, 0
-  %1325 = select i1 %1317, i1 true, i1 %1324
-  br label %1577
-1326:
-  %1327 = add i64 %1316, %1581
-  %1328 = inttoptr i64 %1327 to ptr
-  %1329 = load i64, ptr %1328, align 8
-  br label %1330
-1330:
-  %1331 = phi i64 [ %1329, %1326 ], [ -7046029254386353131, %1577 ]
-  br i1 %1325, label %1332, label %1343
-1332:
-  %1333 = phi i64 [ %1331, %1330 ], [ %1367, %1345 ]
-  %1334 = mul i64 %1333, -2960836687051489901
-  %1335 = lshr i64 %1334, 49
-  %1336 = and i64 %1335, %548
-  %1337 = mul i64 %1336, %1241
-  %1338 = add nsw i64 %1337, %547
-  %1339 = shl i64 %1578, 3
-  %1340 = add i64 %1339, %546
-  %1341 = inttoptr i64 %1340 to ptr
-  store i64 %1338, ptr %1341, align 8
-  %1342 = icmp eq i64 %1579, %533
-  br i1 %1342, label %1369, label %1577
-1343:
-  %1344 = add i64 %1581, 8
-  br label %1345
-1345:
-  %1346 = phi i64 [ %1331, %1343 ], [ %1367, %1345 ]
-  %1347 = phi i64 [ %1323, %1343 ], [ %1349, %1345 ]
-  %1348 = phi i64 [ 0, %1343 ], [ %1350, %1345 ]
-  %1349 = add nsw i64 %1347, -1
-  %1350 = add nuw i64 %1348, 2
-  %1351 = shl i64 %1348, 3
-  %1352 = add i64 %1351, %1581
-  %1353 = inttoptr i64 %1352 to ptr
-  %1354 = load i64, ptr %1353, align 8
-  %1355 = xor i64 %1354, -2960836687051489901
-  %1356 = add i64 %1344, %1351
-  %1357 = inttoptr i64 %1356 to ptr
-  %1358 = load i64, ptr %1357, align 8
-  %1359 = add i64 %1348, -7046029254386353131
-  %1360 = xor i64 %1358, %1359
-  %1361 = zext i64 %1355 to i128
-  %1362 = zext i64 %1360 to i128
-  %1363 = mul nuw i128 %1362, %1361
-  %1364 = lshr i128 %1363, 64
-  %1365 = xor i128 %1364, %1363
-  %1366 = trunc i128 %1365 to i64
-  %1367 = xor i64 %1346, %1366
-  %1368 = icmp sgt i64 %1347, 1
-  br i1 %1368, label %1345, label %1332
-1369:
-  %1370 = urem i64 %533, 60
-  %1371 = icmp ne i64 %1370, 0
-  %1372 = udiv i64 %533, 60
-  %1373 = zext i1 %1371 to i64
-  %1374 = add nuw nsw i64 %1372, %1373
-  %1375 = icmp eq i64 %1374, 0
-  br i1 %1375, label %1640, label %1582
-1376:
-  %1377 = phi i64 [ 0, %1582 ], [ %1535, %1534 ]
-  %1378 = phi i64 [ %1374, %1582 ], [ %1380, %1534 ]
-  %1379 = phi i64 [ 0, %1582 ], [ %1381, %1534 ]
-  %1380 = add nsw i64 %1378, -1
-  %1381 = add i64 %1379, 60
-  %1382 = tail call i64 @llvm.smin.i64(i64 %1381, i64 %533)
-  %1383 = sub i64 %1382, %1379
-  %1384 = icmp slt i64 %1383, 1
-  br i1 %1384, label %1534, label %1588
+  %1325 = add nsw i64 %1250, -8
+  %1326 = icmp slt i64 %553, 2
+  %1327 = add nsw i64 %553, -1
+  %1328 = and i64 %1327, -9223372036854775807
+  %1329 = icmp eq i64 %1328, 1
+  %1330 = lshr i64 %1327, 1
+  %1331 = zext i1 %1329 to i64
+  %1332 = add nuw nsw i64 %1330, %1331
+  %1333 = icmp eq i64 %1332, 0
+  %1334 = select i1 %1326, i1 true, i1 %1333
+  br label %1586
+1335:
+  %1336 = add i64 %1325, %1590
+  %1337 = inttoptr i64 %1336 to ptr
+  %1338 = load i64, ptr %1337, align 8
+  br label %1339
+1339:
+  %1340 = phi i64 [ %1338, %1335 ], [ -7046029254386353131, %1586 ]
+  br i1 %1334, label %1341, label %1352
+1341:
+  %1342 = phi i64 [ %1340, %1339 ], [ %1376, %1354 ]
+  %1343 = mul i64 %1342, -2960836687051489901
+  %1344 = lshr i64 %1343, 49
+  %1345 = and i64 %1344, %557
+  %1346 = mul i64 %1345, %1250
+  %1347 = add nsw i64 %1346, %556
+  %1348 = shl i64 %1587, 3
+  %1349 = add i64 %1348, %555
+  %1350 = inttoptr i64 %1349 to ptr
+  store i64 %1347, ptr %1350, align 8
+  %1351 = icmp eq i64 %1588, %542
+  br i1 %1351, label %1378, label %1586
+1352:
+  %1353 = add i64 %1590, 8
+  br label %1354
+1354:
+  %1355 = phi i64 [ %1340, %1352 ], [ %1376, %1354 ]
+  %1356 = phi i64 [ %1332, %1352 ], [ %1358, %1354 ]
+  %1357 = phi i64 [ 0, %1352 ], [ %1359, %1354 ]
+  %1358 = add nsw i64 %1356, -1
+  %1359 = add nuw i64 %1357, 2
+  %1360 = shl i64 %1357, 3
+  %1361 = add i64 %1360, %1590
+  %1362 = inttoptr i64 %1361 to ptr
+  %1363 = load i64, ptr %1362, align 8
+  %1364 = xor i64 %1363, -2960836687051489901
+  %1365 = add i64 %1353, %1360
+  %1366 = inttoptr i64 %1365 to ptr
+  %1367 = load i64, ptr %1366, align 8
+  %1368 = add i64 %1357, -7046029254386353131
+  %1369 = xor i64 %1367, %1368
+  %1370 = zext i64 %1364 to i128
+  %1371 = zext i64 %1369 to i128
+  %1372 = mul nuw i128 %1371, %1370
+  %1373 = lshr i128 %1372, 64
+  %1374 = xor i128 %1373, %1372
+  %1375 = trunc i128 %1374 to i64
+  %1376 = xor i64 %1355, %1375
+  %1377 = icmp sgt i64 %1356, 1
+  br i1 %1377, label %1354, label %1341
+1378:
+  %1379 = urem i64 %542, 60
+  %1380 = icmp ne i64 %1379, 0
+  %1381 = udiv i64 %542, 60
+  %1382 = zext i1 %1380 to i64
+  %1383 = add nuw nsw i64 %1381, %1382
+  %1384 = icmp eq i64 %1383, 0
+  br i1 %1384, label %1649, label %1591
 1385:
-  %1386 = add i64 %1599, %1586
-  %1387 = add i64 %1597, %1586
-  %1388 = inttoptr i64 %1386 to ptr
-  %1389 = load <4 x i64>, ptr %1388, align 8
-  %1390 = inttoptr i64 %1387 to ptr
-  %1391 = load <4 x i64>, ptr %1390, align 8
-  %1392 = icmp ne <4 x i64> %1389, %1391
-  %1393 = bitcast <4 x i1> %1392 to i4
-  %1394 = zext i4 %1393 to i64
-  br label %1395
-1395:
-  %1396 = phi i64 [ %1394, %1385 ], [ %1408, %1395 ]
-  %1397 = phi i64 [ 0, %1385 ], [ %1409, %1395 ]
-  %1398 = shl nsw i64 %1397, 3
-  %1399 = add nsw i64 %1398, %1599
-  %1400 = add nsw i64 %1398, %1597
-  %1401 = inttoptr i64 %1399 to ptr
-  %1402 = load <4 x i64>, ptr %1401, align 8
-  %1403 = inttoptr i64 %1400 to ptr
-  %1404 = load <4 x i64>, ptr %1403, align 8
-  %1405 = icmp ne <4 x i64> %1402, %1404
-  %1406 = bitcast <4 x i1> %1405 to i4
-  %1407 = zext i4 %1406 to i64
-  %1408 = or i64 %1396, %1407
-  %1409 = add nuw nsw i64 %1397, 4
-  %1410 = add nuw nsw i64 %1397, 8
-  %1411 = icmp slt i64 %1410, %544
-  br i1 %1411, label %1395, label %1434
-1412:
-  br i1 %1585, label %1421, label %1413
-1413:
-  %1414 = inttoptr i64 %1599 to ptr
-  %1415 = load <2 x i64>, ptr %1414, align 8
-  %1416 = inttoptr i64 %1597 to ptr
-  %1417 = load <2 x i64>, ptr %1416, align 8
-  %1418 = icmp ne <2 x i64> %1415, %1417
-  %1419 = bitcast <2 x i1> %1418 to i2
-  %1420 = zext i2 %1419 to i64
-  br label %1421
+  %1386 = phi i64 [ 0, %1591 ], [ %1544, %1543 ]
+  %1387 = phi i64 [ %1383, %1591 ], [ %1389, %1543 ]
+  %1388 = phi i64 [ 0, %1591 ], [ %1390, %1543 ]
+  %1389 = add nsw i64 %1387, -1
+  %1390 = add i64 %1388, 60
+  %1391 = tail call i64 @llvm.smin.i64(i64 %1390, i64 %542)
+  %1392 = sub i64 %1391, %1388
+  %1393 = icmp slt i64 %1392, 1
+  br i1 %1393, label %1543, label %1597
+1394:
+  %1395 = add i64 %1608, %1595
+  %1396 = add i64 %1606, %1595
+  %1397 = inttoptr i64 %1395 to ptr
+  %1398 = load <4 x i64>, ptr %1397, align 8
+  %1399 = inttoptr i64 %1396 to ptr
+  %1400 = load <4 x i64>, ptr %1399, align 8
+  %1401 = icmp ne <4 x i64> %1398, %1400
+  %1402 = bitcast <4 x i1> %1401 to i4
+  %1403 = zext i4 %1402 to i64
+  br label %1404
+1404:
+  %1405 = phi i64 [ %1403, %1394 ], [ %1417, %1404 ]
+  %1406 = phi i64 [ 0, %1394 ], [ %1418, %1404 ]
+  %1407 = shl nsw i64 %1406, 3
+  %1408 = add nsw i64 %1407, %1608
+  %1409 = add nsw i64 %1407, %1606
+  %1410 = inttoptr i64 %1408 to ptr
+  %1411 = load <4 x i64>, ptr %1410, align 8
+  %1412 = inttoptr i64 %1409 to ptr
+  %1413 = load <4 x i64>, ptr %1412, align 8
+  %1414 = icmp ne <4 x i64> %1411, %1413
+  %1415 = bitcast <4 x i1> %1414 to i4
+  %1416 = zext i4 %1415 to i64
+  %1417 = or i64 %1405, %1416
+  %1418 = add nuw nsw i64 %1406, 4
+  %1419 = add nuw nsw i64 %1406, 8
+  %1420 = icmp slt i64 %1419, %553
+  br i1 %1420, label %1404, label %1443
 1421:
-  %1422 = phi i64 [ %1420, %1413 ], [ 0, %1412 ]
-  %1423 = phi i64 [ 16, %1413 ], [ 0, %1412 ]
-  br i1 %1315, label %1445, label %1424
-1424:
-  %1425 = add i64 %1423, %1599
-  %1426 = inttoptr i64 %1425 to ptr
-  %1427 = load i64, ptr %1426, align 8
-  %1428 = add i64 %1423, %1597
-  %1429 = inttoptr i64 %1428 to ptr
-  %1430 = load i64, ptr %1429, align 8
-  %1431 = icmp ne i64 %1427, %1430
-  %1432 = zext i1 %1431 to i64
-  %1433 = or i64 %1422, %1432
-  br label %1445
-1434:
-  %1435 = phi i64 [ %1442, %1434 ], [ 0, %1395 ]
-  %1436 = shl nsw i64 %1435, 3
-  %1437 = add nsw i64 %1436, %1599
-  %1438 = add nsw i64 %1436, %1597
-  %1439 = inttoptr i64 %1438 to ptr
-  %1440 = inttoptr i64 %1437 to ptr
-  %1441 = load <4 x i64>, ptr %1440, align 8
-  store <4 x i64> %1441, ptr %1439, align 8
-  %1442 = add nuw nsw i64 %1435, 4
-  %1443 = add nuw nsw i64 %1435, 8
-  %1444 = icmp sgt i64 %1443, %544
-  br i1 %1444, label %1445, label %1434
-1445:
-  %1446 = phi i64 [ %1433, %1424 ], [ %1422, %1421 ], [ %1408, %1434 ]
-  %1447 = phi i64 [ 0, %1424 ], [ 0, %1421 ], [ %1442, %1434 ]
-  %1448 = icmp ne i64 %1446, 0
-  %1449 = zext i1 %1448 to i64
-  br i1 %1585, label %1458, label %1450
-1450:
-  %1451 = shl nsw i64 %1447, 3
-  %1452 = add nsw i64 %1451, %1599
-  %1453 = add nsw i64 %1451, %1597
-  %1454 = inttoptr i64 %1453 to ptr
-  %1455 = inttoptr i64 %1452 to ptr
-  %1456 = load <2 x i64>, ptr %1455, align 8
-  store <2 x i64> %1456, ptr %1454, align 8
-  %1457 = add nsw i64 %1447, 2
-  br label %1458
-1458:
-  %1459 = phi i64 [ %1457, %1450 ], [ %1447, %1445 ]
-  br i1 %1315, label %1467, label %1460
-1460:
-  %1461 = shl i64 %1459, 3
-  %1462 = add i64 %1461, %1599
+  br i1 %1594, label %1430, label %1422
+1422:
+  %1423 = inttoptr i64 %1608 to ptr
+  %1424 = load <2 x i64>, ptr %1423, align 8
+  %1425 = inttoptr i64 %1606 to ptr
+  %1426 = load <2 x i64>, ptr %1425, align 8
+  %1427 = icmp ne <2 x i64> %1424, %1426
+  %1428 = bitcast <2 x i1> %1427 to i2
+  %1429 = zext i2 %1428 to i64
+  br label %1430
+1430:
+  %1431 = phi i64 [ %1429, %1422 ], [ 0, %1421 ]
+  %1432 = phi i64 [ 16, %1422 ], [ 0, %1421 ]
+  br i1 %1324, label %1454, label %1433
+1433:
+  %1434 = add i64 %1432, %1608
+  %1435 = inttoptr i64 %1434 to ptr
+  %1436 = load i64, ptr %1435, align 8
+  %1437 = add i64 %1432, %1606
+  %1438 = inttoptr i64 %1437 to ptr
+  %1439 = load i64, ptr %1438, align 8
+  %1440 = icmp ne i64 %1436, %1439
+  %1441 = zext i1 %1440 to i64
+  %1442 = or i64 %1431, %1441
+  br label %1454
+1443:
+  %1444 = phi i64 [ %1451, %1443 ], [ 0, %1404 ]
+  %1445 = shl nsw i64 %1444, 3
+  %1446 = add nsw i64 %1445, %1608
+  %1447 = add nsw i64 %1445, %1606
+  %1448 = inttoptr i64 %1447 to ptr
+  %1449 = inttoptr i64 %1446 to ptr
+  %1450 = load <4 x i64>, ptr %1449, align 8
+  store <4 x i64> %1450, ptr %1448, align 8
+  %1451 = add nuw nsw i64 %1444, 4
+  %1452 = add nuw nsw i64 %1444, 8
+  %1453 = icmp sgt i64 %1452, %553
+  br i1 %1453, label %1454, label %1443
+1454:
+  %1455 = phi i64 [ %1442, %1433 ], [ %1431, %1430 ], [ %1417, %1443 ]
+  %1456 = phi i64 [ 0, %1433 ], [ 0, %1430 ], [ %1451, %1443 ]
+  %1457 = icmp ne i64 %1455, 0
+  %1458 = zext i1 %1457 to i64
+  br i1 %1594, label %1467, label %1459
+1459:
+  %1460 = shl nsw i64 %1456, 3
+  %1461 = add nsw i64 %1460, %1608
+  %1462 = add nsw i64 %1460, %1606
   %1463 = inttoptr i64 %1462 to ptr
-  %1464 = load i64, ptr %1463, align 8
-  %1465 = add i64 %1461, %1597
-  %1466 = inttoptr i64 %1465 to ptr
-  store i64 %1464, ptr %1466, align 8
+  %1464 = inttoptr i64 %1461 to ptr
+  %1465 = load <2 x i64>, ptr %1464, align 8
+  store <2 x i64> %1465, ptr %1463, align 8
+  %1466 = add nsw i64 %1456, 2
   br label %1467
 1467:
-  %1468 = sub nsw i64 %1591, %1379
-  %1469 = shl nuw i64 %1449, %1468
-  %1470 = or i64 %1469, %1589
-  %1471 = icmp samesign ugt i64 %1590, 1
-  br i1 %1471, label %1588, label %1472
-1472:
-  %1473 = icmp eq i64 %1470, 0
-  br i1 %1473, label %1534, label %1474
-1474:
-  %1475 = phi i64 [ %1480, %1630 ], [ %1470, %1472 ]
-  %1476 = phi i64 [ %1638, %1630 ], [ %1377, %1472 ]
-  %1477 = tail call i64 @llvm.cttz.i64(i64 %1475, i1 true)
-  %1478 = add nsw i64 %1477, %1379
-  %1479 = add nsw i64 %1475, -1
-  %1480 = and i64 %1479, %1475
-  %1481 = mul nsw i64 %1478, %1241
-  %1482 = add nsw i64 %1481, %37
-  br i1 %1325, label %1483, label %1510
+  %1468 = phi i64 [ %1466, %1459 ], [ %1456, %1454 ]
+  br i1 %1324, label %1476, label %1469
+1469:
+  %1470 = shl i64 %1468, 3
+  %1471 = add i64 %1470, %1608
+  %1472 = inttoptr i64 %1471 to ptr
+  %1473 = load i64, ptr %1472, align 8
+  %1474 = add i64 %1470, %1606
+  %1475 = inttoptr i64 %1474 to ptr
+  store i64 %1473, ptr %1475, align 8
+  br label %1476
+1476:
+  %1477 = sub nsw i64 %1600, %1388
+  %1478 = shl nuw i64 %1458, %1477
+  %1479 = or i64 %1478, %1598
+  %1480 = icmp samesign ugt i64 %1599, 1
+  br i1 %1480, label %1597, label %1481
+1481:
+  %1482 = icmp eq i64 %1479, 0
+  br i1 %1482, label %1543, label %1483
 1483:
-  %1484 = phi i64 [ -7046029254386353131, %1474 ], [ %1532, %1512 ]
-  br i1 %1315, label %1490, label %1485
-1485:
-  %1486 = add i64 %1482, %1587
-  %1487 = inttoptr i64 %1486 to ptr
-  %1488 = load i64, ptr %1487, align 8
-  %1489 = xor i64 %1488, %1484
-  br label %1490
-1490:
-  %1491 = phi i64 [ %1489, %1485 ], [ %1484, %1483 ]
-  %1492 = lshr i64 %1491, 32
-  %1493 = xor i64 %1492, %1491
-  %1494 = mul i64 %1493, -2960836687051489901
-  %1495 = lshr i64 %1494, 32
-  %1496 = xor i64 %1495, %1494
-  %1497 = mul i64 %1496, -2960836687051489901
-  %1498 = lshr i64 %1497, 32
-  %1499 = xor i64 %1498, %1497
-  %1500 = or i64 %1499, 4294967296
-  %1501 = shl i64 %1476, 3
-  %1502 = add i64 %1501, %545
-  %1503 = inttoptr i64 %1502 to ptr
-  store i64 %1500, ptr %1503, align 8
-  %1504 = lshr i64 %1500, %1250
-  %1505 = shl nsw i64 %1504, 6
-  %1506 = add nsw i64 %1505, %1243
-  %1507 = inttoptr i64 %1506 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1507, i32 0, i32 3, i32 1)
-  %1508 = mul nsw i64 %1476, %1241
-  %1509 = add nsw i64 %1508, %37
-  br i1 %1583, label %1600, label %1611
-1510:
-  %1511 = add i64 %1482, 8
-  br label %1512
-1512:
-  %1513 = phi i64 [ -7046029254386353131, %1510 ], [ %1532, %1512 ]
-  %1514 = phi i64 [ %1323, %1510 ], [ %1516, %1512 ]
-  %1515 = phi i64 [ 0, %1510 ], [ %1517, %1512 ]
-  %1516 = add nsw i64 %1514, -1
-  %1517 = add nuw i64 %1515, 2
-  %1518 = shl i64 %1515, 3
-  %1519 = add i64 %1518, %1482
-  %1520 = inttoptr i64 %1519 to ptr
-  %1521 = load i64, ptr %1520, align 8
-  %1522 = xor i64 %1521, -2960836687051489901
-  %1523 = add i64 %1511, %1518
-  %1524 = inttoptr i64 %1523 to ptr
-  %1525 = load i64, ptr %1524, align 8
-  %1526 = xor i64 %1525, %1513
-  %1527 = zext i64 %1522 to i128
-  %1528 = zext i64 %1526 to i128
-  %1529 = mul nuw i128 %1528, %1527
-  %1530 = lshr i128 %1529, 64
-  %1531 = xor i128 %1530, %1529
-  %1532 = trunc i128 %1531 to i64
-  %1533 = icmp sgt i64 %1514, 1
-  br i1 %1533, label %1512, label %1483
-1534:
-  %1535 = phi i64 [ %1377, %1472 ], [ %1377, %1376 ], [ %1638, %1630 ]
-  %1536 = icmp sgt i64 %1378, 1
-  br i1 %1536, label %1376, label %1640
-1537:
-  %1538 = phi i64 [ %1251, %1253 ], [ %1540, %1575 ]
-  %1539 = phi i64 [ %543, %1253 ], [ %1541, %1575 ]
-  %1540 = add nsw i64 %1538, -1
-  %1541 = add i64 %1539, 1
-  %1542 = mul nsw i64 %1539, %1241
-  %1543 = add nsw i64 %1542, %1242
-  br i1 %1255, label %1271, label %1267
-1544:
-  %1545 = phi i64 [ %1552, %1544 ], [ 0, %1279 ]
-  %1546 = shl nsw i64 %1545, 3
-  %1547 = add nsw i64 %1546, %1543
-  %1548 = add nsw i64 %1546, %1284
-  %1549 = inttoptr i64 %1548 to ptr
-  %1550 = inttoptr i64 %1547 to ptr
-  %1551 = load <4 x i64>, ptr %1550, align 8
-  store <4 x i64> %1551, ptr %1549, align 8
-  %1552 = add nuw nsw i64 %1545, 4
-  %1553 = add nuw nsw i64 %1545, 8
-  %1554 = icmp sgt i64 %1553, %544
-  br i1 %1554, label %1555, label %1544
-1555:
-  %1556 = phi i64 [ %1284, %1279 ], [ %1278, %1273 ], [ %1284, %1544 ]
-  %1557 = phi i64 [ 0, %1279 ], [ 0, %1273 ], [ %1552, %1544 ]
-  br i1 %1266, label %1566, label %1558
-1558:
-  %1559 = shl nsw i64 %1557, 3
-  %1560 = add nsw i64 %1559, %1543
-  %1561 = add nsw i64 %1559, %1556
-  %1562 = inttoptr i64 %1561 to ptr
-  %1563 = inttoptr i64 %1560 to ptr
-  %1564 = load <2 x i64>, ptr %1563, align 8
-  store <2 x i64> %1564, ptr %1562, align 8
-  %1565 = add nsw i64 %1557, 2
-  br label %1566
-1566:
-  %1567 = phi i64 [ %1565, %1558 ], [ %1557, %1555 ]
-  br i1 %1255, label %1575, label %1568
-1568:
-  %1569 = shl i64 %1567, 3
-  %1570 = add i64 %1569, %1543
+  %1484 = phi i64 [ %1489, %1639 ], [ %1479, %1481 ]
+  %1485 = phi i64 [ %1647, %1639 ], [ %1386, %1481 ]
+  %1486 = tail call i64 @llvm.cttz.i64(i64 %1484, i1 true)
+  %1487 = add nsw i64 %1486, %1388
+  %1488 = add nsw i64 %1484, -1
+  %1489 = and i64 %1488, %1484
+  %1490 = mul nsw i64 %1487, %1250
+  %1491 = add nsw i64 %1490, %37
+  br i1 %1334, label %1492, label %1519
+1492:
+  %1493 = phi i64 [ -7046029254386353131, %1483 ], [ %1541, %1521 ]
+  br i1 %1324, label %1499, label %1494
+1494:
+  %1495 = add i64 %1491, %1596
+  %1496 = inttoptr i64 %1495 to ptr
+  %1497 = load i64, ptr %1496, align 8
+  %1498 = xor i64 %1497, %1493
+  br label %1499
+1499:
+  %1500 = phi i64 [ %1498, %1494 ], [ %1493, %1492 ]
+  %1501 = lshr i64 %1500, 32
+  %1502 = xor i64 %1501, %1500
+  %1503 = mul i64 %1502, -2960836687051489901
+  %1504 = lshr i64 %1503, 32
+  %1505 = xor i64 %1504, %1503
+  %1506 = mul i64 %1505, -2960836687051489901
+  %1507 = lshr i64 %1506, 32
+  %1508 = xor i64 %1507, %1506
+  %1509 = or i64 %1508, 4294967296
+  %1510 = shl i64 %1485, 3
+  %1511 = add i64 %1510, %554
+  %1512 = inttoptr i64 %1511 to ptr
+  store i64 %1509, ptr %1512, align 8
+  %1513 = lshr i64 %1509, %1259
+  %1514 = shl nsw i64 %1513, 6
+  %1515 = add nsw i64 %1514, %1252
+  %1516 = inttoptr i64 %1515 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1516, i32 0, i32 3, i32 1)
+  %1517 = mul nsw i64 %1485, %1250
+  %1518 = add nsw i64 %1517, %37
+  br i1 %1592, label %1609, label %1620
+1519:
+  %1520 = add i64 %1491, 8
+  br label %1521
+1521:
+  %1522 = phi i64 [ -7046029254386353131, %1519 ], [ %1541, %1521 ]
+  %1523 = phi i64 [ %1332, %1519 ], [ %1525, %1521 ]
+  %1524 = phi i64 [ 0, %1519 ], [ %1526, %1521 ]
+  %1525 = add nsw i64 %1523, -1
+  %1526 = add nuw i64 %1524, 2
+  %1527 = shl i64 %1524, 3
+  %1528 = add i64 %1527, %1491
+  %1529 = inttoptr i64 %1528 to ptr
+  %1530 = load i64, ptr %1529, align 8
+  %1531 = xor i64 %1530, -2960836687051489901
+  %1532 = add i64 %1520, %1527
+  %1533 = inttoptr i64 %1532 to ptr
+  %1534 = load i64, ptr %1533, align 8
+  %1535 = xor i64 %1534, %1522
+  %1536 = zext i64 %1531 to i128
+  %1537 = zext i64 %1535 to i128
+  %1538 = mul nuw i128 %1537, %1536
+  %1539 = lshr i128 %1538, 64
+  %1540 = xor i128 %1539, %1538
+  %1541 = trunc i128 %1540 to i64
+  %1542 = icmp sgt i64 %1523, 1
+  br i1 %1542, label %1521, label %1492
+1543:
+  %1544 = phi i64 [ %1386, %1481 ], [ %1386, %1385 ], [ %1647, %1639 ]
+  %1545 = icmp sgt i64 %1387, 1
+  br i1 %1545, label %1385, label %1649
+1546:
+  %1547 = phi i64 [ %1260, %1262 ], [ %1549, %1584 ]
+  %1548 = phi i64 [ %552, %1262 ], [ %1550, %1584 ]
+  %1549 = add nsw i64 %1547, -1
+  %1550 = add i64 %1548, 1
+  %1551 = mul nsw i64 %1548, %1250
+  %1552 = add nsw i64 %1551, %1251
+  br i1 %1264, label %1280, label %1276
+1553:
+  %1554 = phi i64 [ %1561, %1553 ], [ 0, %1288 ]
+  %1555 = shl nsw i64 %1554, 3
+  %1556 = add nsw i64 %1555, %1552
+  %1557 = add nsw i64 %1555, %1293
+  %1558 = inttoptr i64 %1557 to ptr
+  %1559 = inttoptr i64 %1556 to ptr
+  %1560 = load <4 x i64>, ptr %1559, align 8
+  store <4 x i64> %1560, ptr %1558, align 8
+  %1561 = add nuw nsw i64 %1554, 4
+  %1562 = add nuw nsw i64 %1554, 8
+  %1563 = icmp sgt i64 %1562, %553
+  br i1 %1563, label %1564, label %1553
+1564:
+  %1565 = phi i64 [ %1293, %1288 ], [ %1287, %1282 ], [ %1293, %1553 ]
+  %1566 = phi i64 [ 0, %1288 ], [ 0, %1282 ], [ %1561, %1553 ]
+  br i1 %1275, label %1575, label %1567
+1567:
+  %1568 = shl nsw i64 %1566, 3
+  %1569 = add nsw i64 %1568, %1552
+  %1570 = add nsw i64 %1568, %1565
   %1571 = inttoptr i64 %1570 to ptr
-  %1572 = load i64, ptr %1571, align 8
-  %1573 = add i64 %1569, %1556
-  %1574 = inttoptr i64 %1573 to ptr
-  store i64 %1572, ptr %1574, align 8
+  %1572 = inttoptr i64 %1569 to ptr
+  %1573 = load <2 x i64>, ptr %1572, align 8
+  store <2 x i64> %1573, ptr %1571, align 8
+  %1574 = add nsw i64 %1566, 2
   br label %1575
 1575:
-  %1576 = icmp samesign ugt i64 %1538, 1
-  br i1 %1576, label %1537, label %1311
+  %1576 = phi i64 [ %1574, %1567 ], [ %1566, %1564 ]
+  br i1 %1264, label %1584, label %1577
 1577:
-  %1578 = phi i64 [ 0, %1313 ], [ %1579, %1332 ]
-  %1579 = add nuw nsw i64 %1578, 1
-  %1580 = mul nsw i64 %1578, %1241
-  %1581 = add nsw i64 %1580, %37
-  br i1 %1315, label %1330, label %1326
-1582:
-  %1583 = icmp sgt i64 %544, 3
-  %1584 = and i64 %544, 2
-  %1585 = icmp eq i64 %1584, 0
-  %1586 = add i64 %1241, -32
-  %1587 = shl i64 %1318, 3
-  br label %1376
-1588:
-  %1589 = phi i64 [ %1470, %1467 ], [ 0, %1376 ]
-  %1590 = phi i64 [ %1592, %1467 ], [ %1383, %1376 ]
-  %1591 = phi i64 [ %1593, %1467 ], [ %1379, %1376 ]
-  %1592 = add nsw i64 %1590, -1
-  %1593 = add i64 %1591, 1
-  %1594 = shl i64 %1591, 3
-  %1595 = add i64 %1594, %546
-  %1596 = inttoptr i64 %1595 to ptr
-  %1597 = load i64, ptr %1596, align 8
-  %1598 = mul nsw i64 %1591, %1241
-  %1599 = add nsw i64 %1598, %37
-  br i1 %1583, label %1385, label %1412
-1600:
-  %1601 = phi i64 [ %1608, %1600 ], [ 0, %1490 ]
-  %1602 = shl nsw i64 %1601, 3
-  %1603 = add nsw i64 %1602, %1482
-  %1604 = add nsw i64 %1602, %1509
+  %1578 = shl i64 %1576, 3
+  %1579 = add i64 %1578, %1552
+  %1580 = inttoptr i64 %1579 to ptr
+  %1581 = load i64, ptr %1580, align 8
+  %1582 = add i64 %1578, %1565
+  %1583 = inttoptr i64 %1582 to ptr
+  store i64 %1581, ptr %1583, align 8
+  br label %1584
+1584:
+  %1585 = icmp samesign ugt i64 %1547, 1
+  br i1 %1585, label %1546, label %1320
+1586:
+  %1587 = phi i64 [ 0, %1322 ], [ %1588, %1341 ]
+  %1588 = add nuw nsw i64 %1587, 1
+  %1589 = mul nsw i64 %1587, %1250
+  %1590 = add nsw i64 %1589, %37
+  br i1 %1324, label %1339, label %1335
+1591:
+  %1592 = icmp sgt i64 %553, 3
+  %1593 = and i64 %553, 2
+  %1594 = icmp eq i64 %1593, 0
+  %1595 = add i64 %1250, -32
+  %1596 = shl i64 %1327, 3
+  br label %1385
+1597:
+  %1598 = phi i64 [ %1479, %1476 ], [ 0, %1385 ]
+  %1599 = phi i64 [ %1601, %1476 ], [ %1392, %1385 ]
+  %1600 = phi i64 [ %1602, %1476 ], [ %1388, %1385 ]
+  %1601 = add nsw i64 %1599, -1
+  %1602 = add i64 %1600, 1
+  %1603 = shl i64 %1600, 3
+  %1604 = add i64 %1603, %555
   %1605 = inttoptr i64 %1604 to ptr
-  %1606 = inttoptr i64 %1603 to ptr
-  %1607 = load <4 x i64>, ptr %1606, align 8
-  store <4 x i64> %1607, ptr %1605, align 8
-  %1608 = add nuw nsw i64 %1601, 4
-  %1609 = add nuw nsw i64 %1601, 8
-  %1610 = icmp sgt i64 %1609, %544
-  br i1 %1610, label %1611, label %1600
-1611:
-  %1612 = phi i64 [ 0, %1490 ], [ %1608, %1600 ]
-  br i1 %1585, label %1621, label %1613
-1613:
-  %1614 = shl nsw i64 %1612, 3
-  %1615 = add nsw i64 %1614, %1482
-  %1616 = add nsw i64 %1614, %1509
-  %1617 = inttoptr i64 %1616 to ptr
-  %1618 = inttoptr i64 %1615 to ptr
-  %1619 = load <2 x i64>, ptr %1618, align 8
-  store <2 x i64> %1619, ptr %1617, align 8
-  %1620 = add nsw i64 %1612, 2
-  br label %1621
-1621:
-  %1622 = phi i64 [ %1620, %1613 ], [ %1612, %1611 ]
-  br i1 %1315, label %1630, label %1623
-1623:
-  %1624 = shl i64 %1622, 3
-  %1625 = add i64 %1624, %1482
+  %1606 = load i64, ptr %1605, align 8
+  %1607 = mul nsw i64 %1600, %1250
+  %1608 = add nsw i64 %1607, %37
+  br i1 %1592, label %1394, label %1421
+1609:
+  %1610 = phi i64 [ %1617, %1609 ], [ 0, %1499 ]
+  %1611 = shl nsw i64 %1610, 3
+  %1612 = add nsw i64 %1611, %1491
+  %1613 = add nsw i64 %1611, %1518
+  %1614 = inttoptr i64 %1613 to ptr
+  %1615 = inttoptr i64 %1612 to ptr
+  %1616 = load <4 x i64>, ptr %1615, align 8
+  store <4 x i64> %1616, ptr %1614, align 8
+  %1617 = add nuw nsw i64 %1610, 4
+  %1618 = add nuw nsw i64 %1610, 8
+  %1619 = icmp sgt i64 %1618, %553
+  br i1 %1619, label %1620, label %1609
+1620:
+  %1621 = phi i64 [ 0, %1499 ], [ %1617, %1609 ]
+  br i1 %1594, label %1630, label %1622
+1622:
+  %1623 = shl nsw i64 %1621, 3
+  %1624 = add nsw i64 %1623, %1491
+  %1625 = add nsw i64 %1623, %1518
   %1626 = inttoptr i64 %1625 to ptr
-  %1627 = load i64, ptr %1626, align 8
-  %1628 = add i64 %1624, %1509
-  %1629 = inttoptr i64 %1628 to ptr
-  store i64 %1627, ptr %1629, align 8
+  %1627 = inttoptr i64 %1624 to ptr
+  %1628 = load <2 x i64>, ptr %1627, align 8
+  store <2 x i64> %1628, ptr %1626, align 8
+  %1629 = add nsw i64 %1621, 2
   br label %1630
 1630:
-  %1631 = shl i64 %1478, 2
-  %1632 = add i64 %1631, %40
-  %1633 = inttoptr i64 %1632 to ptr
-  %1634 = load i32, ptr %1633, align 4
-  %1635 = shl i64 %1476, 2
-  %1636 = add i64 %1635, %40
-  %1637 = inttoptr i64 %1636 to ptr
-  store i32 %1634, ptr %1637, align 4
-  %1638 = add nsw i64 %1476, 1
-  %1639 = icmp eq i64 %1480, 0
-  br i1 %1639, label %1534, label %1474
-1640:
-  %1641 = phi i64 [ %531, %1311 ], [ %531, %917 ], [ 0, %453 ], [ %531, %743 ], [ %446, %454 ], [ %531, %639 ], [ %531, %561 ], [ %531, %803 ], [ %531, %688 ], [ %531, %986 ], [ %531, %855 ], [ %531, %1121 ], [ %531, %1084 ], [ %446, %482 ], [ %531, %1369 ], [ %531, %1534 ], [ %531, %605 ], [ %531, %1193 ]
-  %1642 = phi i64 [ %532, %1311 ], [ %532, %917 ], [ %87, %453 ], [ %532, %743 ], [ %447, %454 ], [ %532, %639 ], [ %532, %561 ], [ %532, %803 ], [ %532, %688 ], [ %532, %986 ], [ %532, %855 ], [ %532, %1121 ], [ %532, %1084 ], [ %447, %482 ], [ %532, %1369 ], [ %532, %1534 ], [ %532, %605 ], [ %532, %1193 ]
-  %1643 = phi i64 [ %534, %1311 ], [ %534, %917 ], [ 0, %453 ], [ %534, %743 ], [ %449, %454 ], [ %534, %639 ], [ %534, %561 ], [ %534, %803 ], [ %534, %688 ], [ %534, %986 ], [ %534, %855 ], [ %534, %1121 ], [ %534, %1084 ], [ %449, %482 ], [ %534, %1369 ], [ %534, %1534 ], [ %534, %605 ], [ %534, %1193 ]
-  %1644 = phi i64 [ %535, %1311 ], [ %535, %917 ], [ 0, %453 ], [ %535, %743 ], [ %450, %454 ], [ %535, %639 ], [ %535, %561 ], [ %535, %803 ], [ %535, %688 ], [ %535, %986 ], [ %535, %855 ], [ %535, %1121 ], [ %535, %1084 ], [ %450, %482 ], [ %535, %1369 ], [ %535, %1534 ], [ %535, %605 ], [ %535, %1193 ]
-  %1645 = phi i64 [ 0, %1311 ], [ %918, %917 ], [ 0, %453 ], [ %744, %743 ], [ %448, %454 ], [ 0, %639 ], [ 0, %561 ], [ 0, %803 ], [ 0, %688 ], [ 0, %986 ], [ 0, %855 ], [ 0, %1121 ], [ 0, %1084 ], [ %448, %482 ], [ 0, %1369 ], [ %1535, %1534 ], [ %606, %605 ], [ %1194, %1193 ]
-  br i1 %50, label %1646, label %1748
-1646:
-  %1647 = load i64, ptr %0, align 8
-  %1648 = load i64, ptr %71, align 8
-  %1649 = load i64, ptr %32, align 8
-  %1650 = load i64, ptr %13, align 8
-  %1651 = load i64, ptr %11, align 8
-  %1652 = mul nsw i64 %1651, 24
-  %1653 = add nsw i64 %1652, %1649
-  %1654 = inttoptr i64 %1653 to ptr
-  %1655 = load i64, ptr %1654, align 8
-  %1656 = add i64 %1653, 8
-  %1657 = inttoptr i64 %1656 to ptr
-  %1658 = load i64, ptr %1657, align 8
-  %1659 = icmp slt i64 %1645, 1
-  %1660 = add i64 %1653, 16
-  %1661 = inttoptr i64 %1660 to ptr
-  br i1 %1659, label %1746, label %1662
-1662:
-  %1663 = shl nsw i64 %1647, 3
-  %1664 = icmp sgt i64 %1647, 3
-  %1665 = and i64 %1647, 2
-  %1666 = icmp eq i64 %1665, 0
-  %1667 = and i64 %1647, 1
-  %1668 = icmp eq i64 %1667, 0
-  br label %1669
-1669:
-  %1670 = phi i64 [ 0, %1662 ], [ %1671, %1733 ]
-  %1671 = add nuw nsw i64 %1670, 1
-  %1672 = shl i64 %1670, 3
-  %1673 = add i64 %1672, %1648
-  %1674 = inttoptr i64 %1673 to ptr
-  %1675 = load i64, ptr %1674, align 8
-  %1676 = and i64 %1675, 4294967295
-  %1677 = mul i64 %1676, %1650
-  %1678 = lshr i64 %1677, 32
-  %1679 = mul nuw nsw i64 %1678, 24
-  %1680 = add nsw i64 %1679, %1649
-  %1681 = add i64 %1680, 16
-  %1682 = inttoptr i64 %1681 to ptr
-  %1683 = load i64, ptr %1682, align 8
-  %1684 = load i64, ptr %1661, align 8
-  %1685 = shl i64 %1684, 3
-  %1686 = add i64 %1685, %1648
-  %1687 = inttoptr i64 %1686 to ptr
-  store i64 %1675, ptr %1687, align 8
-  %1688 = load i64, ptr %75, align 8
-  %1689 = sub nsw i64 64, %1688
-  %1690 = lshr i64 %1675, %1689
-  %1691 = shl nsw i64 %1690, 6
-  %1692 = load i64, ptr %74, align 8
-  %1693 = icmp eq i64 %1678, %1651
-  %1694 = select i1 %1693, i64 %1691, i64 0
-  %1695 = add nsw i64 %1694, %1692
+  %1631 = phi i64 [ %1629, %1622 ], [ %1621, %1620 ]
+  br i1 %1324, label %1639, label %1632
+1632:
+  %1633 = shl i64 %1631, 3
+  %1634 = add i64 %1633, %1491
+  %1635 = inttoptr i64 %1634 to ptr
+  %1636 = load i64, ptr %1635, align 8
+  %1637 = add i64 %1633, %1518
+  %1638 = inttoptr i64 %1637 to ptr
+  store i64 %1636, ptr %1638, align 8
+  br label %1639
+1639:
+  %1640 = shl i64 %1487, 2
+  %1641 = add i64 %1640, %40
+  %1642 = inttoptr i64 %1641 to ptr
+  %1643 = load i32, ptr %1642, align 4
+  %1644 = shl i64 %1485, 2
+  %1645 = add i64 %1644, %40
+  %1646 = inttoptr i64 %1645 to ptr
+  store i32 %1643, ptr %1646, align 4
+  %1647 = add nsw i64 %1485, 1
+  %1648 = icmp eq i64 %1489, 0
+  br i1 %1648, label %1543, label %1483
+1649:
+  %1650 = phi i64 [ %540, %1320 ], [ %540, %926 ], [ 0, %453 ], [ %540, %752 ], [ %446, %527 ], [ %540, %648 ], [ %540, %570 ], [ %540, %812 ], [ %540, %697 ], [ %540, %995 ], [ %540, %864 ], [ %540, %1130 ], [ %540, %1093 ], [ %446, %454 ], [ %540, %1378 ], [ %540, %1543 ], [ %540, %614 ], [ %540, %1202 ]
+  %1651 = phi i64 [ %541, %1320 ], [ %541, %926 ], [ %87, %453 ], [ %541, %752 ], [ %447, %527 ], [ %541, %648 ], [ %541, %570 ], [ %541, %812 ], [ %541, %697 ], [ %541, %995 ], [ %541, %864 ], [ %541, %1130 ], [ %541, %1093 ], [ %447, %454 ], [ %541, %1378 ], [ %541, %1543 ], [ %541, %614 ], [ %541, %1202 ]
+  %1652 = phi i64 [ %543, %1320 ], [ %543, %926 ], [ 0, %453 ], [ %543, %752 ], [ %449, %527 ], [ %543, %648 ], [ %543, %570 ], [ %543, %812 ], [ %543, %697 ], [ %543, %995 ], [ %543, %864 ], [ %543, %1130 ], [ %543, %1093 ], [ %449, %454 ], [ %543, %1378 ], [ %543, %1543 ], [ %543, %614 ], [ %543, %1202 ]
+  %1653 = phi i64 [ %544, %1320 ], [ %544, %926 ], [ 0, %453 ], [ %544, %752 ], [ %450, %527 ], [ %544, %648 ], [ %544, %570 ], [ %544, %812 ], [ %544, %697 ], [ %544, %995 ], [ %544, %864 ], [ %544, %1130 ], [ %544, %1093 ], [ %450, %454 ], [ %544, %1378 ], [ %544, %1543 ], [ %544, %614 ], [ %544, %1202 ]
+  %1654 = phi i64 [ 0, %1320 ], [ %927, %926 ], [ 0, %453 ], [ %753, %752 ], [ %448, %527 ], [ 0, %648 ], [ 0, %570 ], [ 0, %812 ], [ 0, %697 ], [ 0, %995 ], [ 0, %864 ], [ 0, %1130 ], [ 0, %1093 ], [ %448, %454 ], [ 0, %1378 ], [ %1544, %1543 ], [ %615, %614 ], [ %1203, %1202 ]
+  br i1 %50, label %1655, label %1757
+1655:
+  %1656 = load i64, ptr %0, align 8
+  %1657 = load i64, ptr %71, align 8
+  %1658 = load i64, ptr %32, align 8
+  %1659 = load i64, ptr %13, align 8
+  %1660 = load i64, ptr %11, align 8
+  %1661 = mul nsw i64 %1660, 24
+  %1662 = add nsw i64 %1661, %1658
+  %1663 = inttoptr i64 %1662 to ptr
+  %1664 = load i64, ptr %1663, align 8
+  %1665 = add i64 %1662, 8
+  %1666 = inttoptr i64 %1665 to ptr
+  %1667 = load i64, ptr %1666, align 8
+  %1668 = icmp slt i64 %1654, 1
+  %1669 = add i64 %1662, 16
+  %1670 = inttoptr i64 %1669 to ptr
+  br i1 %1668, label %1755, label %1671
+1671:
+  %1672 = shl nsw i64 %1656, 3
+  %1673 = icmp sgt i64 %1656, 3
+  %1674 = and i64 %1656, 2
+  %1675 = icmp eq i64 %1674, 0
+  %1676 = and i64 %1656, 1
+  %1677 = icmp eq i64 %1676, 0
+  br label %1678
+1678:
+  %1679 = phi i64 [ 0, %1671 ], [ %1680, %1742 ]
+  %1680 = add nuw nsw i64 %1679, 1
+  %1681 = shl i64 %1679, 3
+  %1682 = add i64 %1681, %1657
+  %1683 = inttoptr i64 %1682 to ptr
+  %1684 = load i64, ptr %1683, align 8
+  %1685 = and i64 %1684, 4294967295
+  %1686 = mul i64 %1685, %1659
+  %1687 = lshr i64 %1686, 32
+  %1688 = mul nuw nsw i64 %1687, 24
+  %1689 = add nsw i64 %1688, %1658
+  %1690 = add i64 %1689, 16
+  %1691 = inttoptr i64 %1690 to ptr
+  %1692 = load i64, ptr %1691, align 8
+  %1693 = load i64, ptr %1670, align 8
+  %1694 = shl i64 %1693, 3
+  %1695 = add i64 %1694, %1657
   %1696 = inttoptr i64 %1695 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1696, i32 0, i32 3, i32 1)
-  %1697 = mul nsw i64 %1672, %1647
-  %1698 = add nsw i64 %1697, %1655
-  %1699 = inttoptr i64 %1680 to ptr
-  %1700 = load i64, ptr %1699, align 8
-  %1701 = mul nsw i64 %1663, %1683
-  %1702 = add nsw i64 %1700, %1701
-  br i1 %1664, label %1703, label %1714
-1703:
-  %1704 = phi i64 [ %1711, %1703 ], [ 0, %1669 ]
-  %1705 = shl nsw i64 %1704, 3
-  %1706 = add nsw i64 %1705, %1698
-  %1707 = add nsw i64 %1705, %1702
-  %1708 = inttoptr i64 %1707 to ptr
-  %1709 = inttoptr i64 %1706 to ptr
-  %1710 = load <4 x i64>, ptr %1709, align 8
-  store <4 x i64> %1710, ptr %1708, align 8
-  %1711 = add nuw nsw i64 %1704, 4
-  %1712 = add nuw nsw i64 %1704, 8
-  %1713 = icmp sgt i64 %1712, %1647
-  br i1 %1713, label %1714, label %1703
-1714:
-  %1715 = phi i64 [ 0, %1669 ], [ %1711, %1703 ]
-  br i1 %1666, label %1724, label %1716
-1716:
-  %1717 = shl nsw i64 %1715, 3
-  %1718 = add nsw i64 %1717, %1698
-  %1719 = add nsw i64 %1717, %1702
-  %1720 = inttoptr i64 %1719 to ptr
-  %1721 = inttoptr i64 %1718 to ptr
-  %1722 = load <2 x i64>, ptr %1721, align 8
-  store <2 x i64> %1722, ptr %1720, align 8
-  %1723 = add nsw i64 %1715, 2
-  br label %1724
-1724:
-  %1725 = phi i64 [ %1723, %1716 ], [ %1715, %1714 ]
-  br i1 %1668, label %1733, label %1726
-1726:
-  %1727 = shl i64 %1725, 3
-  %1728 = add i64 %1727, %1698
+  store i64 %1684, ptr %1696, align 8
+  %1697 = load i64, ptr %75, align 8
+  %1698 = sub nsw i64 64, %1697
+  %1699 = lshr i64 %1684, %1698
+  %1700 = shl nsw i64 %1699, 6
+  %1701 = load i64, ptr %74, align 8
+  %1702 = icmp eq i64 %1687, %1660
+  %1703 = select i1 %1702, i64 %1700, i64 0
+  %1704 = add nsw i64 %1703, %1701
+  %1705 = inttoptr i64 %1704 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1705, i32 0, i32 3, i32 1)
+  %1706 = mul nsw i64 %1681, %1656
+  %1707 = add nsw i64 %1706, %1664
+  %1708 = inttoptr i64 %1689 to ptr
+  %1709 = load i64, ptr %1708, align 8
+  %1710 = mul nsw i64 %1672, %1692
+  %1711 = add nsw i64 %1709, %1710
+  br i1 %1673, label %1712, label %1723
+1712:
+  %1713 = phi i64 [ %1720, %1712 ], [ 0, %1678 ]
+  %1714 = shl nsw i64 %1713, 3
+  %1715 = add nsw i64 %1714, %1707
+  %1716 = add nsw i64 %1714, %1711
+  %1717 = inttoptr i64 %1716 to ptr
+  %1718 = inttoptr i64 %1715 to ptr
+  %1719 = load <4 x i64>, ptr %1718, align 8
+  store <4 x i64> %1719, ptr %1717, align 8
+  %1720 = add nuw nsw i64 %1713, 4
+  %1721 = add nuw nsw i64 %1713, 8
+  %1722 = icmp sgt i64 %1721, %1656
+  br i1 %1722, label %1723, label %1712
+1723:
+  %1724 = phi i64 [ 0, %1678 ], [ %1720, %1712 ]
+  br i1 %1675, label %1733, label %1725
+1725:
+  %1726 = shl nsw i64 %1724, 3
+  %1727 = add nsw i64 %1726, %1707
+  %1728 = add nsw i64 %1726, %1711
   %1729 = inttoptr i64 %1728 to ptr
-  %1730 = load i64, ptr %1729, align 8
-  %1731 = add i64 %1727, %1702
-  %1732 = inttoptr i64 %1731 to ptr
-  store i64 %1730, ptr %1732, align 8
+  %1730 = inttoptr i64 %1727 to ptr
+  %1731 = load <2 x i64>, ptr %1730, align 8
+  store <2 x i64> %1731, ptr %1729, align 8
+  %1732 = add nsw i64 %1724, 2
   br label %1733
 1733:
-  %1734 = add i64 %1680, 8
-  %1735 = inttoptr i64 %1734 to ptr
-  %1736 = load i64, ptr %1735, align 8
-  %1737 = shl i64 %1670, 2
-  %1738 = add i64 %1737, %1658
-  %1739 = inttoptr i64 %1738 to ptr
-  %1740 = load i32, ptr %1739, align 4
-  %1741 = shl i64 %1683, 2
-  %1742 = add i64 %1736, %1741
-  %1743 = inttoptr i64 %1742 to ptr
-  store i32 %1740, ptr %1743, align 4
-  %1744 = add nsw i64 %1683, 1
-  store i64 %1744, ptr %1682, align 8
-  %1745 = icmp eq i64 %1671, %1645
-  br i1 %1745, label %1746, label %1669
-1746:
-  %1747 = load i64, ptr %1661, align 8
-  store i64 0, ptr %1661, align 8
-  br label %1748
-1748:
-  %1749 = phi i64 [ %1747, %1746 ], [ %1645, %1640 ]
-  store ptr null, ptr %4, align 8
-  call fastcc void @0(ptr %4, ptr %0, i64 %37, i64 %40, i64 %1749)
-  %1750 = sub nsw i64 %86, %1644
-  %1751 = load i64, ptr %77, align 8
-  %1752 = add nsw i64 %1751, %1643
-  store i64 %1752, ptr %77, align 8
-  %1753 = load i64, ptr %78, align 8
-  %1754 = icmp eq i64 %1753, 0
-  %1755 = select i1 %1754, i64 %1641, i64 6
-  %1756 = icmp eq i64 %1755, 0
-  br i1 %1756, label %85, label %1804
+  %1734 = phi i64 [ %1732, %1725 ], [ %1724, %1723 ]
+  br i1 %1677, label %1742, label %1735
+1735:
+  %1736 = shl i64 %1734, 3
+  %1737 = add i64 %1736, %1707
+  %1738 = inttoptr i64 %1737 to ptr
+  %1739 = load i64, ptr %1738, align 8
+  %1740 = add i64 %1736, %1711
+  %1741 = inttoptr i64 %1740 to ptr
+  store i64 %1739, ptr %1741, align 8
+  br label %1742
+1742:
+  %1743 = add i64 %1689, 8
+  %1744 = inttoptr i64 %1743 to ptr
+  %1745 = load i64, ptr %1744, align 8
+  %1746 = shl i64 %1679, 2
+  %1747 = add i64 %1746, %1667
+  %1748 = inttoptr i64 %1747 to ptr
+  %1749 = load i32, ptr %1748, align 4
+  %1750 = shl i64 %1692, 2
+  %1751 = add i64 %1745, %1750
+  %1752 = inttoptr i64 %1751 to ptr
+  store i32 %1749, ptr %1752, align 4
+  %1753 = add nsw i64 %1692, 1
+  store i64 %1753, ptr %1691, align 8
+  %1754 = icmp eq i64 %1680, %1654
+  br i1 %1754, label %1755, label %1678
+1755:
+  %1756 = load i64, ptr %1670, align 8
+  store i64 0, ptr %1670, align 8
+  br label %1757
 1757:
-  %1758 = phi i64 [ %1765, %1757 ], [ 0, %372 ]
-  %1759 = shl nsw i64 %1758, 3
-  %1760 = add nsw i64 %1759, %192
-  %1761 = add nsw i64 %1759, %379
-  %1762 = inttoptr i64 %1761 to ptr
-  %1763 = inttoptr i64 %1760 to ptr
-  %1764 = load <4 x i64>, ptr %1763, align 8
-  store <4 x i64> %1764, ptr %1762, align 8
-  %1765 = add nuw nsw i64 %1758, 4
-  %1766 = add nuw nsw i64 %1758, 8
-  %1767 = icmp sgt i64 %1766, %360
-  br i1 %1767, label %1768, label %1757
-1768:
-  %1769 = phi i64 [ 0, %372 ], [ %1765, %1757 ]
-  %1770 = and i64 %360, 2
-  %1771 = icmp eq i64 %1770, 0
-  br i1 %1771, label %1780, label %1772
-1772:
-  %1773 = shl nsw i64 %1769, 3
-  %1774 = add nsw i64 %1773, %192
-  %1775 = add nsw i64 %1773, %379
-  %1776 = inttoptr i64 %1775 to ptr
-  %1777 = inttoptr i64 %1774 to ptr
-  %1778 = load <2 x i64>, ptr %1777, align 8
-  store <2 x i64> %1778, ptr %1776, align 8
-  %1779 = add nsw i64 %1769, 2
-  br label %1780
-1780:
-  %1781 = phi i64 [ %1779, %1772 ], [ %1769, %1768 ]
-  br i1 %362, label %1789, label %1782
-1782:
-  %1783 = shl i64 %1781, 3
-  %1784 = add i64 %1783, %192
+  %1758 = phi i64 [ %1756, %1755 ], [ %1654, %1649 ]
+  store ptr null, ptr %4, align 8
+  call fastcc void @0(ptr %4, ptr %0, i64 %37, i64 %40, i64 %1758)
+  %1759 = sub nsw i64 %86, %1653
+  %1760 = load i64, ptr %77, align 8
+  %1761 = add nsw i64 %1760, %1652
+  store i64 %1761, ptr %77, align 8
+  %1762 = load i64, ptr %78, align 8
+  %1763 = icmp eq i64 %1762, 0
+  %1764 = select i1 %1763, i64 %1650, i64 6
+  %1765 = icmp eq i64 %1764, 0
+  br i1 %1765, label %85, label %1813
+1766:
+  %1767 = phi i64 [ %1774, %1766 ], [ 0, %372 ]
+  %1768 = shl nsw i64 %1767, 3
+  %1769 = add nsw i64 %1768, %192
+  %1770 = add nsw i64 %1768, %379
+  %1771 = inttoptr i64 %1770 to ptr
+  %1772 = inttoptr i64 %1769 to ptr
+  %1773 = load <4 x i64>, ptr %1772, align 8
+  store <4 x i64> %1773, ptr %1771, align 8
+  %1774 = add nuw nsw i64 %1767, 4
+  %1775 = add nuw nsw i64 %1767, 8
+  %1776 = icmp sgt i64 %1775, %360
+  br i1 %1776, label %1777, label %1766
+1777:
+  %1778 = phi i64 [ 0, %372 ], [ %1774, %1766 ]
+  %1779 = and i64 %360, 2
+  %1780 = icmp eq i64 %1779, 0
+  br i1 %1780, label %1789, label %1781
+1781:
+  %1782 = shl nsw i64 %1778, 3
+  %1783 = add nsw i64 %1782, %192
+  %1784 = add nsw i64 %1782, %379
   %1785 = inttoptr i64 %1784 to ptr
-  %1786 = load i64, ptr %1785, align 8
-  %1787 = add i64 %1783, %379
-  %1788 = inttoptr i64 %1787 to ptr
-  store i64 %1786, ptr %1788, align 8
+  %1786 = inttoptr i64 %1783 to ptr
+  %1787 = load <2 x i64>, ptr %1786, align 8
+  store <2 x i64> %1787, ptr %1785, align 8
+  %1788 = add nsw i64 %1778, 2
   br label %1789
 1789:
+  %1790 = phi i64 [ %1788, %1781 ], [ %1778, %1777 ]
+  br i1 %362, label %1798, label %1791
+1791:
+  %1792 = shl i64 %1790, 3
+  %1793 = add i64 %1792, %192
+  %1794 = inttoptr i64 %1793 to ptr
+  %1795 = load i64, ptr %1794, align 8
+  %1796 = add i64 %1792, %379
+  %1797 = inttoptr i64 %1796 to ptr
+  store i64 %1795, ptr %1797, align 8
+  br label %1798
+1798:
   store i64 0, ptr %3, align 8
   call fastcc void @1(ptr %3, ptr nonnull %0, i64 %194, i64 %196)
-  %1790 = load i64, ptr %3, align 8
+  %1799 = load i64, ptr %3, align 8
   br label %415
-1791:
-  %1792 = add nsw i64 %416, %187
-  %1793 = add nsw i64 %186, 1
-  %1794 = load i64, ptr %46, align 8
-  %1795 = inttoptr i64 %1794 to ptr
-  %1796 = load i64, ptr %1795, align 8
-  %1797 = icmp eq i64 %1796, 0
-  %1798 = icmp slt i64 %1793, %89
-  %1799 = select i1 %1797, i1 %1798, i1 false
-  %1800 = icmp slt i64 %1792, %22
-  %1801 = select i1 %1799, i1 %1800, i1 false
-  %1802 = icmp slt i64 %210, 4096
-  %1803 = select i1 %1801, i1 %1802, i1 false
-  br i1 %1803, label %185, label %444
-1804:
-  %1805 = phi i64 [ 2, %91 ], [ 2, %104 ], [ 2, %100 ], [ 2, %97 ], [ 2, %94 ], [ %1755, %1748 ], [ 1, %444 ], [ 1, %144 ], [ 3, %149 ], [ 1, %142 ], [ 5, %174 ]
-  %1806 = phi i64 [ %86, %91 ], [ %86, %104 ], [ %86, %100 ], [ %86, %97 ], [ %86, %94 ], [ %1750, %1748 ], [ %86, %444 ], [ %86, %144 ], [ %86, %149 ], [ %86, %142 ], [ %86, %174 ]
-  %1807 = phi i64 [ %87, %91 ], [ %87, %104 ], [ %87, %100 ], [ %87, %97 ], [ %87, %94 ], [ %1642, %1748 ], [ %87, %444 ], [ %87, %144 ], [ %87, %149 ], [ %87, %142 ], [ %87, %174 ]
-  store i64 %1807, ptr %41, align 8
-  store i64 %1806, ptr %43, align 8
-  ret i64 %1805
+1800:
+  %1801 = add nsw i64 %416, %187
+  %1802 = add nsw i64 %186, 1
+  %1803 = load i64, ptr %46, align 8
+  %1804 = inttoptr i64 %1803 to ptr
+  %1805 = load i64, ptr %1804, align 8
+  %1806 = icmp eq i64 %1805, 0
+  %1807 = icmp slt i64 %1802, %89
+  %1808 = select i1 %1806, i1 %1807, i1 false
+  %1809 = icmp slt i64 %1801, %22
+  %1810 = select i1 %1808, i1 %1809, i1 false
+  %1811 = icmp slt i64 %210, 4096
+  %1812 = select i1 %1810, i1 %1811, i1 false
+  br i1 %1812, label %185, label %444
+1813:
+  %1814 = phi i64 [ 2, %91 ], [ 2, %104 ], [ 2, %100 ], [ 2, %97 ], [ 2, %94 ], [ %1764, %1757 ], [ 1, %444 ], [ 1, %144 ], [ 3, %149 ], [ 1, %142 ], [ 5, %174 ]
+  %1815 = phi i64 [ %86, %91 ], [ %86, %104 ], [ %86, %100 ], [ %86, %97 ], [ %86, %94 ], [ %1759, %1757 ], [ %86, %444 ], [ %86, %144 ], [ %86, %149 ], [ %86, %142 ], [ %86, %174 ]
+  %1816 = phi i64 [ %87, %91 ], [ %87, %104 ], [ %87, %100 ], [ %87, %97 ], [ %87, %94 ], [ %1651, %1757 ], [ %87, %444 ], [ %87, %144 ], [ %87, %149 ], [ %87, %142 ], [ %87, %174 ]
+  store i64 %1816, ptr %41, align 8
+  store i64 %1815, ptr %43, align 8
+  ret i64 %1814
 }
 define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -4120,7 +4131,7 @@ define i64 @absorb(ptr %0, i64 %1, i64 %2) nounwind {
   %12 = getelementptr i8, ptr %0, i64 288
   %13 = load i64, ptr %12, align 8
   %14 = icmp slt i64 %13, %9
-  br i1 %14, label %15, label %121
+  br i1 %14, label %15, label %130
 15:
   %16 = getelementptr i8, ptr %0, i64 360
   %17 = getelementptr i8, ptr %0, i64 128
@@ -4135,18 +4146,18 @@ define i64 @absorb(ptr %0, i64 %1, i64 %2) nounwind {
   %26 = getelementptr i8, ptr %0, i64 152
   br label %27
 27:
-  %28 = phi i64 [ %13, %15 ], [ %130, %119 ]
+  %28 = phi i64 [ %13, %15 ], [ %139, %128 ]
   %29 = load i64, ptr %16, align 8
   %30 = inttoptr i64 %29 to ptr
   %31 = load i64, ptr %30, align 8
   %32 = icmp eq i64 %31, 0
-  br i1 %32, label %33, label %133
+  br i1 %32, label %33, label %142
 33:
   %34 = load i64, ptr %17, align 8
   %35 = add nsw i64 %34, %11
   %36 = load i64, ptr %18, align 8
   %37 = icmp sgt i64 %35, %36
-  br i1 %37, label %133, label %38
+  br i1 %37, label %142, label %38
 38:
   %39 = sub nsw i64 %9, %28
   %40 = tail call i64 @llvm.smin.i64(i64 %39, i64 %11)
@@ -4156,10 +4167,10 @@ define i64 @absorb(ptr %0, i64 %1, i64 %2) nounwind {
   %44 = load i64, ptr %0, align 8
   %45 = load i64, ptr %21, align 8
   %46 = load i64, ptr %22, align 8
-  %47 = icmp slt i64 %40, 1
-  br i1 %47, label %124, label %48
-48:
-  %49 = load i64, ptr %23, align 8
+  %47 = load i64, ptr %23, align 8
+  %48 = icmp slt i64 %40, 1
+  br i1 %48, label %133, label %49
+49:
   %50 = load i64, ptr %20, align 8
   %51 = add nsw i64 %50, -1
   %52 = icmp slt i64 %50, 2
@@ -4171,98 +4182,109 @@ define i64 @absorb(ptr %0, i64 %1, i64 %2) nounwind {
   %58 = and i64 %50, 1
   %59 = icmp eq i64 %58, 0
   %60 = shl i64 %51, 3
-  %61 = sub nsw i64 64, %49
-  %62 = icmp eq i64 %57, 0
-  %63 = select i1 %52, i1 true, i1 %62
-  br label %113
-64:
-  %65 = phi i64 [ -7046029254386353131, %113 ], [ %111, %91 ]
-  br i1 %59, label %71, label %66
-66:
-  %67 = add i64 %118, %60
-  %68 = inttoptr i64 %67 to ptr
-  %69 = load i64, ptr %68, align 8
-  %70 = xor i64 %69, %65
-  br label %71
-71:
-  %72 = phi i64 [ %70, %66 ], [ %65, %64 ]
-  %73 = lshr i64 %72, 32
-  %74 = xor i64 %73, %72
-  %75 = mul i64 %74, -2960836687051489901
-  %76 = lshr i64 %75, 32
-  %77 = xor i64 %76, %75
-  %78 = mul i64 %77, -2960836687051489901
-  %79 = lshr i64 %78, 32
-  %80 = xor i64 %79, %78
-  %81 = or i64 %80, 4294967296
-  %82 = add i64 %116, %45
-  %83 = inttoptr i64 %82 to ptr
-  store i64 %81, ptr %83, align 8
-  %84 = lshr i64 %81, %61
-  %85 = shl nsw i64 %84, 6
-  %86 = add nsw i64 %85, %46
-  %87 = inttoptr i64 %86 to ptr
-  tail call void @llvm.prefetch.p0(ptr %87, i32 0, i32 3, i32 1)
-  %88 = icmp eq i64 %115, %40
-  br i1 %88, label %122, label %113
-89:
-  %90 = add i64 %118, 8
-  br label %91
-91:
-  %92 = phi i64 [ -7046029254386353131, %89 ], [ %111, %91 ]
-  %93 = phi i64 [ %57, %89 ], [ %95, %91 ]
-  %94 = phi i64 [ 0, %89 ], [ %96, %91 ]
-  %95 = add nsw i64 %93, -1
-  %96 = add nuw i64 %94, 2
-  %97 = shl i64 %94, 3
-  %98 = add i64 %97, %118
-  %99 = inttoptr i64 %98 to ptr
-  %100 = load i64, ptr %99, align 8
-  %101 = xor i64 %100, -2960836687051489901
-  %102 = add i64 %90, %97
-  %103 = inttoptr i64 %102 to ptr
-  %104 = load i64, ptr %103, align 8
-  %105 = xor i64 %104, %92
-  %106 = zext i64 %101 to i128
-  %107 = zext i64 %105 to i128
-  %108 = mul nuw i128 %107, %106
-  %109 = lshr i128 %108, 64
-  %110 = xor i128 %109, %108
-  %111 = trunc i128 %110 to i64
-  %112 = icmp sgt i64 %93, 1
-  br i1 %112, label %91, label %64
-113:
-  %114 = phi i64 [ 0, %48 ], [ %115, %71 ]
-  %115 = add nuw nsw i64 %114, 1
-  %116 = shl i64 %114, 3
-  %117 = mul nsw i64 %116, %44
-  %118 = add nsw i64 %117, %43
-  br i1 %63, label %64, label %89
-119:
-  %120 = icmp slt i64 %130, %9
-  br i1 %120, label %27, label %121
-121:
+  %61 = icmp eq i64 %57, 0
+  %62 = select i1 %52, i1 true, i1 %61
+  br label %110
+63:
+  %64 = sub nsw i64 64, %47
+  br label %116
+65:
+  %66 = phi i64 [ -7046029254386353131, %110 ], [ %108, %88 ]
+  br i1 %59, label %72, label %67
+67:
+  %68 = add i64 %115, %60
+  %69 = inttoptr i64 %68 to ptr
+  %70 = load i64, ptr %69, align 8
+  %71 = xor i64 %70, %66
+  br label %72
+72:
+  %73 = phi i64 [ %71, %67 ], [ %66, %65 ]
+  %74 = lshr i64 %73, 32
+  %75 = xor i64 %74, %73
+  %76 = mul i64 %75, -2960836687051489901
+  %77 = lshr i64 %76, 32
+  %78 = xor i64 %77, %76
+  %79 = mul i64 %78, -2960836687051489901
+  %80 = lshr i64 %79, 32
+  %81 = xor i64 %80, %79
+  %82 = or i64 %81, 4294967296
+  %83 = add i64 %113, %45
+  %84 = inttoptr i64 %83 to ptr
+  store i64 %82, ptr %84, align 8
+  %85 = icmp eq i64 %40, %112
+  br i1 %85, label %63, label %110
+86:
+  %87 = add i64 %115, 8
+  br label %88
+88:
+  %89 = phi i64 [ -7046029254386353131, %86 ], [ %108, %88 ]
+  %90 = phi i64 [ %57, %86 ], [ %92, %88 ]
+  %91 = phi i64 [ 0, %86 ], [ %93, %88 ]
+  %92 = add nsw i64 %90, -1
+  %93 = add nuw i64 %91, 2
+  %94 = shl i64 %91, 3
+  %95 = add i64 %94, %115
+  %96 = inttoptr i64 %95 to ptr
+  %97 = load i64, ptr %96, align 8
+  %98 = xor i64 %97, -2960836687051489901
+  %99 = add i64 %87, %94
+  %100 = inttoptr i64 %99 to ptr
+  %101 = load i64, ptr %100, align 8
+  %102 = xor i64 %101, %89
+  %103 = zext i64 %98 to i128
+  %104 = zext i64 %102 to i128
+  %105 = mul nuw i128 %104, %103
+  %106 = lshr i128 %105, 64
+  %107 = xor i128 %106, %105
+  %108 = trunc i128 %107 to i64
+  %109 = icmp sgt i64 %90, 1
+  br i1 %109, label %88, label %65
+110:
+  %111 = phi i64 [ 0, %49 ], [ %112, %72 ]
+  %112 = add nuw nsw i64 %111, 1
+  %113 = shl i64 %111, 3
+  %114 = mul nsw i64 %113, %44
+  %115 = add nsw i64 %114, %43
+  br i1 %62, label %65, label %86
+116:
+  %117 = phi i64 [ 0, %63 ], [ %118, %116 ]
+  %118 = add nuw nsw i64 %117, 1
+  %119 = shl i64 %117, 3
+  %120 = add i64 %119, %45
+  %121 = inttoptr i64 %120 to ptr
+  %122 = load i64, ptr %121, align 8
+  %123 = lshr i64 %122, %64
+  %124 = shl nsw i64 %123, 6
+  %125 = add nsw i64 %124, %46
+  %126 = inttoptr i64 %125 to ptr
+  tail call void @llvm.prefetch.p0(ptr %126, i32 0, i32 3, i32 1)
+  %127 = icmp eq i64 %40, %118
+  br i1 %127, label %131, label %116
+128:
+  %129 = icmp slt i64 %139, %9
+  br i1 %129, label %27, label %130
+130:
   store i64 0, ptr %8, align 8
   store i64 0, ptr %12, align 8
+  br label %142
+131:
+  %132 = load i64, ptr %12, align 8
   br label %133
-122:
-  %123 = load i64, ptr %12, align 8
-  br label %124
-124:
-  %125 = phi i64 [ %123, %122 ], [ %28, %38 ]
-  %126 = load i64, ptr %25, align 8
-  %127 = shl nsw i64 %125, 2
-  %128 = add nsw i64 %127, %126
-  call fastcc void @0(ptr %4, ptr nonnull %0, i64 %43, i64 %128, i64 %40)
-  %129 = load i64, ptr %12, align 8
-  %130 = add nsw i64 %129, %40
-  store i64 %130, ptr %12, align 8
-  %131 = load i64, ptr %26, align 8
-  %132 = icmp eq i64 %131, 0
-  br i1 %132, label %119, label %133
 133:
-  %134 = phi i64 [ 0, %121 ], [ 6, %124 ], [ 1, %27 ], [ 3, %33 ]
-  ret i64 %134
+  %134 = phi i64 [ %132, %131 ], [ %28, %38 ]
+  %135 = load i64, ptr %25, align 8
+  %136 = shl nsw i64 %134, 2
+  %137 = add nsw i64 %136, %135
+  call fastcc void @0(ptr %4, ptr nonnull %0, i64 %43, i64 %137, i64 %40)
+  %138 = load i64, ptr %12, align 8
+  %139 = add nsw i64 %138, %40
+  store i64 %139, ptr %12, align 8
+  %140 = load i64, ptr %26, align 8
+  %141 = icmp eq i64 %140, 0
+  br i1 %141, label %128, label %142
+142:
+  %143 = phi i64 [ 0, %130 ], [ 6, %133 ], [ 1, %27 ], [ 3, %33 ]
+  ret i64 %143
 }
 define i64 @deal(ptr readonly %0, i64 %1, i64 %2, i64 %3, ptr %4, i64 %5, i64 %6) nounwind {
   %8 = load i64, ptr %0, align 8
