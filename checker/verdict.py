@@ -57,9 +57,9 @@ class Step:
 class Trace:
     """A behaviour from an initial state.
 
-    `fault`: what the step after the last one ran into (spec faults).  `loop`: the behaviour is endless and goes on from the state
-    after so many steps again and again; where that is the last one, nothing more happens.  `fair`: for each promise of fairness
-    why the behaviour keeps it: "taken" in this step, or "impossible" in the state after so many."""
+    `fault`: what the step after the last one ran into (spec faults).  `loop`: the behaviour is endless, and repeats from the
+    state after this many steps; if that is the last state, nothing more happens.  `fair`: why each fairness condition is met: its
+    action is "taken" in the given step, or "impossible" in the state after that many steps."""
 
     initial: State
     steps: tuple[Step, ...] = ()
@@ -138,8 +138,8 @@ class Result(Reported):
     trace: the counterexample.  witnesses: the steps to each `reachable` property.
     reduced: states that differ only in what can no longer matter were merged; obstacles: what kept more from being merged.
     advice: how the same search would be shorter.  switched_off: actions that the parameters of the instance exclude, with these
-    parameters.  others: what else is wrong, if `check(every=True)` asked for it.  levels: how many states are so many steps
-    away, of the finished levels."""
+    parameters.  others: what else is wrong, if `check(every=True)` asked for it.  levels: the number of states at each
+    finished depth."""
 
     verdict: Verdict
     property: str | None = None

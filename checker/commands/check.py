@@ -23,10 +23,10 @@ def command(
     ] = False,
     no_deadlock: options.NoDeadlock = False,
     threads: options.Threads = 1,
-    max_states: Annotated[int | None, Option("--max-states", metavar="N", help="Stop at so many states.", min=1)] = None,
-    max_depth: Annotated[int | None, Option("--max-depth", metavar="N", help="Stop after so many steps.", min=0)] = None,
+    max_states: Annotated[int | None, Option("--max-states", metavar="N", help="Stop at N states.", min=1)] = None,
+    max_depth: Annotated[int | None, Option("--max-depth", metavar="N", help="Stop after N steps.", min=0)] = None,
     max_memory: Annotated[
-        str | None, Option("--max-memory", metavar="SIZE", help="Use so much memory, then go on from disk: 500M, 4G.")
+        str | None, Option("--max-memory", metavar="SIZE", help="Use this much memory, then go on from disk: 500M, 4G.")
     ] = None,
     time_limit: options.TimeLimit = None,
     engine: Annotated[

@@ -48,7 +48,7 @@ def explorer(
         run.reach("tm == done_commit")
 
     start: a counterexample, or an ITF file, whose steps are taken; or a log, whose lines `binding` explains.  step: go on after
-    so many steps, or after the line of this number (default: the last).  Raises what `bind` does, and Mistake."""
+    this many steps, or after the line of this number (default: the last).  Raises what `bind` does, and Mistake."""
     if step is not None and (start is None or isinstance(step, bool) or not isinstance(step, int) or step < 0):
         raise Mistake(f"step={step!r}: it is the number of a step or line of `start`")
     if isinstance(spec, Instance):

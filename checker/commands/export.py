@@ -182,7 +182,7 @@ def command(
         Option(
             "--time-limit",
             metavar="TIME",
-            help="smt2: encode and ask our own solver for so long, then write (default: ask for 1m).",
+            help="smt2: encode and ask our own solver for this time, then write (default: ask for 1m).",
         ),
     ] = None,
     output: options.Output = None,

@@ -517,14 +517,14 @@ def command(
     ] = None,
     instance: options.Instance = None,
     whole: Annotated[bool, Option("--whole", help="One object, not one for each key.")] = False,
-    max_states: Annotated[int, Option("--max-states", metavar="N", help="Stop at so many configurations.", min=1)] = MAX_STATES,
+    max_states: Annotated[int, Option("--max-states", metavar="N", help="Stop at N configurations.", min=1)] = MAX_STATES,
     time_limit: options.TimeLimit = None,
     initial: Annotated[
         list[str] | None, Option("--initial", metavar="[KEY=]VALUE", help="What there is at first, in JSON (default: nothing).")
     ] = None,
     any_initial: Annotated[bool, Option("--any-initial", help="Keys may hold anything at first.")] = False,
     uncertainty: Annotated[
-        str, Option("--uncertainty", metavar="TIME", help="The clocks of two clients may differ by so much, as 5ms.")
+        str, Option("--uncertainty", metavar="TIME", help="The clocks of two clients may differ by this much, as 5ms.")
     ] = "0",
     html: options.Html = None,
     brief: options.Brief = False,

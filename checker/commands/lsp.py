@@ -11,7 +11,9 @@ from spectrace.checker.settings import duration
 
 
 def command(
-    time_limit: Annotated[str, Option("--time-limit", metavar="TIME", help="Stop a check of an instance after so long.")] = "60s",
+    time_limit: Annotated[
+        str, Option("--time-limit", metavar="TIME", help="Stop a check of an instance after this time.")
+    ] = "60s",
     stdio: Annotated[bool, Option("--stdio", help="Speak on standard input and output; the only way there is.")] = False,
 ) -> int:
     """Answer an editor in the Language Server Protocol, on stdin and stdout."""

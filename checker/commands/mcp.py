@@ -122,7 +122,7 @@ def server(seconds: str = "60s") -> MCPServer[Any]:
 
 
 def command(
-    time_limit: Annotated[str, Option("--time-limit", metavar="TIME", help="Stop each answer after so long.")] = "60s",
+    time_limit: Annotated[str, Option("--time-limit", metavar="TIME", help="Stop each answer after this time.")] = "60s",
 ) -> int:
     """Offer tools to language models by the Model Context Protocol, on stdin and stdout.
 

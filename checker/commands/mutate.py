@@ -152,7 +152,7 @@ def mutate(
         print(scores.data()["all"]["rejected"])
 
     kinds: of "field" (another value), "drop", "duplicate" and "swap"; at most `limit` changes of each.  horizon: a change counts
-    as accepted if so many events after it are explained.  Raises what `validate` does, and Mistake if the log is rejected."""
+    as accepted if `horizon` events after it are explained.  Raises what `validate` does, and Mistake if the log is rejected."""
     wanted = [kinds] if isinstance(kinds, str) else list(kinds)
     for k in wanted:
         if k not in KINDS:
@@ -217,11 +217,11 @@ def command(
     ] = None,
     instance: options.Instance = None,
     kinds: Annotated[str, Option("--kinds", metavar="LIST", help="Which changes.")] = "field,drop,duplicate,swap",
-    limit: Annotated[int, Option("--limit", metavar="N", help="At most so many of each kind.", min=1)] = 400,
+    limit: Annotated[int, Option("--limit", metavar="N", help="At most N of each kind.", min=1)] = 400,
     seed: Annotated[int, Option("--seed", metavar="S", help="The same seed, the same mutants.", min=0)] = 0,
     horizon: Annotated[
         int,
-        Option("--horizon", metavar="N", help="Accepted: so many events after the change are explained.", min=1),
+        Option("--horizon", metavar="N", help="Accepted: N events after the change are explained.", min=1),
     ] = 500,
     jobs: Annotated[int, Option("--jobs", metavar="N", help="How many processes.", min=1, max=64)] = 2,
     json: options.Json = False,

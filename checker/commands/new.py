@@ -22,7 +22,7 @@ sort Client
 
 enum Phase = idle, waiting, holding
 
-# Each copy sent is received once, in any order; at most so many are on their way.
+# Each copy sent is received once, in any order; at most this many are on their way.
 network bag capacity 2 * len(Client)
 message Ask
 message Grant

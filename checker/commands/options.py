@@ -37,8 +37,8 @@ Html = Annotated[
 ]
 Threads = Annotated[int, Option("--threads", metavar="N", help="How many threads.", min=1, max=MAX_THREADS)]
 Witness = Annotated[str | None, Option("--witness", metavar="NAME", help="Show how a `reachable` property is reached.")]
-MaxMemory = Annotated[str | None, Option("--max-memory", metavar="SIZE", help="Stop at so much memory: 500M, 4G.")]
-TimeLimit = Annotated[str | None, Option("--time-limit", metavar="TIME", help="Stop after so long: 30s, 2m, 1h.")]
+MaxMemory = Annotated[str | None, Option("--max-memory", metavar="SIZE", help="Stop at this much memory: 500M, 4G.")]
+TimeLimit = Annotated[str | None, Option("--time-limit", metavar="TIME", help="Stop after this time: 30s, 2m, 1h.")]
 NoDeadlock = Annotated[bool, Option("--no-deadlock", help="A state without successors is fine.")]
 
 Ray = Annotated[

@@ -431,7 +431,7 @@ def command(
     find_lemmas: Annotated[bool, Option("--find-lemmas", help="Look for the lemmas that the proof needs.")] = False,
     max_memory: options.MaxMemory = None,
     time_limit: Annotated[
-        str | None, Option("--time-limit", metavar="TIME", help="Stop after so long (with --find-lemmas: default 2m).")
+        str | None, Option("--time-limit", metavar="TIME", help="Stop after this time (with --find-lemmas: default 2m).")
     ] = None,
     show: Annotated[
         str | None,

@@ -172,7 +172,7 @@ def simulate(
     weights: Mapping[str, float] | None = None,
     engine: Literal["native", "python"] = "native",
 ) -> Simulation:
-    """Walks through an instance at random: so many traces, of at most `depth` steps.
+    """Walks through an instance at random: `traces` walks of at most `depth` steps.
 
         walks = spectrace.simulate("two_phase_commit", traces=5, seed=1)
         assert walks.verdict == "nothing_found" and len(walks.traces) == 5

@@ -215,7 +215,7 @@ def command(
     kinds: Annotated[str, Option("--kinds", metavar="LIST", help="Which changes.")] = ",".join(KINDS),
     no_deadlock: options.NoDeadlock = False,
     max_states: Annotated[
-        int, Option("--max-states", metavar="N", help="Of each changed instance: stop at so many states.", min=1)
+        int, Option("--max-states", metavar="N", help="Of each changed instance: stop at N states.", min=1)
     ] = MAX_STATES,
     max_memory: options.MaxMemory = None,
     time_limit: options.TimeLimit = None,

@@ -156,7 +156,7 @@ def most(t: types.Type) -> Any:
         return 0 if isinstance(t.elem, types.Unknown) else None
 
 
-MAX_UNCAPPED_SET = 4096  # sets of so few possible elements need no capacity
+MAX_UNCAPPED_SET = 4096  # sets of up to this many possible elements need no capacity
 
 
 def loose(elem: types.Type, cap: Any) -> types.Set:

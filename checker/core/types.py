@@ -18,7 +18,7 @@ from spectrace.checker.core.tree import Tree, kept
 from spectrace.checker.core.values import Bag, Id, Map, Rec, Sparse, Value
 
 MAX_DENSE_KEYS = 1 << 20  # maps from a larger range of integers are Sparse
-MAX_CACHED_VALUES = 64  # scalar types keep a list of so many values
+MAX_CACHED_VALUES = 64  # scalar types with up to this many values keep a list of them
 Bound = int | Tree | None  # a Tree: an expression over parameters (ir.Expr), which has a value in an instance
 
 
@@ -122,7 +122,7 @@ class MapOf(Type):
 
 
 def is_vast(t: MapOf) -> bool:
-    """Does it have so many keys that its values are `Sparse`?"""
+    """Are the values of this map type `Sparse`, because it has too many keys?"""
     return (
         isinstance(t.key, Int)
         and isinstance(t.key.lo, int)

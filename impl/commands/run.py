@@ -138,12 +138,13 @@ def command(
     ] = None,
     no_record: Annotated[bool, Option("--no-record", help="With --data: the nodes keep no records.")] = False,
     record_size: Annotated[
-        str, Option("--record-size", metavar="SIZE", help="Of real nodes: each keeps a record of at most so much, the last part.")
+        str,
+        Option("--record-size", metavar="SIZE", help="Of real nodes: each keeps a record of at most this size, the last part."),
     ] = "100M",
     whole_state: Annotated[bool, Option("--whole-state", help="Record every variable of a node after each step.")] = False,
     no_check: Annotated[bool, Option("--no-check", help="Do not check the spec's properties along the run.")] = False,
     data: Annotated[Path | None, Option("--data", metavar="DIR", help="Where real nodes keep their variables.")] = None,
-    clients: Annotated[int, Option("--clients", metavar="N", help="So many use the key-value store (simulated).", min=0)] = 0,
+    clients: Annotated[int, Option("--clients", metavar="N", help="N clients use the key-value store (simulated).", min=0)] = 0,
     workload: Annotated[str, Option("--workload", metavar="NAME", help="What they do: store, lock.")] = "store",
     bug: Annotated[
         str | None, Option("--bug", metavar="NAME", help="Put a known mistake into the runtime, to see it found (simulated).")

@@ -60,7 +60,7 @@ class Expressions(Values):
         self.state, self.costs = state, costs
         self.cur = "%src"
         self.after = "%src"
-        self.foreseen = False  # is so much of the state known that LLVM can remove most branches?
+        self.foreseen = False  # LLVM knows enough of the state to remove most branches
 
     # values
 

@@ -25,7 +25,7 @@ FIELDS = (
     "HALT",
     # the spec's functions that take a memo, and its address
     "SUCCESSORS", "SCREEN", "SUSPECTS", "MEMO",
-    # rows are the same state if so many of their first words are equal
+    # the number of leading words that decide whether two rows are the same state
     "COMPARED",
     # two buffers with an address for each row of a batch: of a row, and of a slot of the table
     "PLACES", "SLOTS",

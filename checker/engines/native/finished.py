@@ -58,7 +58,7 @@ class Finished:
         return place + self._offsets(bisect_right(self.shares, place, key=itemgetter(me)))[me]
 
     def pieces(self, most: int) -> Iterator[tuple[Rows, Ids]]:
-        """All rows in the order of their numbers, with the numbers of their parents; at most so many at once."""
+        """All rows in the order of their numbers, with the numbers of their parents; in chunks of limited size."""
         n = len(self.rows)
         spans = self.shares if n > 1 else self.shares[-1:]  # in one partition, ids are numbers
         for level, (firsts, lasts) in enumerate(pairwise([[0] * n, *spans])):

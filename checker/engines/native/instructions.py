@@ -99,7 +99,7 @@ def fill32(_context: Any, base: Any, index: Any, value: Any) -> Any:
 
 
 def _wide(builder: Any, base: Any, words: int) -> Any:
-    """So many words at `base` as one vector (not aligned)."""
+    """The words at `base` as one vector (not aligned)."""
     vector = ir.VectorType(_I64, words)
     return builder.load(builder.inttoptr(base, vector.as_pointer()), typ=vector, align=8)
 

@@ -45,7 +45,7 @@ class Kernel:
     sorts: the sizes of the symmetric sorts; empty: no symmetry.  faults: the number of fault sites.
     forget: the address of the tables that say what may be forgotten of a row (forget_tables.py).
     halts: addresses of cells that make the functions return at once (see halt.py).
-    compared: of rows that agree in so many first words, only the first is kept; this needs a single partition.  0: all words.
+    compared: rows with the same first `compared` words are one state; this needs a single partition.  0: all words.
     """
 
     words: int

@@ -135,7 +135,7 @@ class Search(States):
         checkpoint: Checkpoint | None = None,
         carried: Carried | None = None,
     ) -> None:
-        """better: (seconds, function): after so much time of the processor the function returns the same spec with faster
+        """better: (seconds, function): after this CPU time the function returns the same spec with faster
         functions.  checkpoint: where finished levels are saved; if it has some already, the search goes on from there.  carried:
         levels to go on with, if the memory allows it."""
         if threads < 1:

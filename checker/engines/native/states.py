@@ -112,7 +112,7 @@ class States:
         return found
 
     def _improve(self) -> None:
-        """Takes faster functions of the spec, once the search has taken so long that making them pays."""
+        """Takes faster functions of the spec, once the search has run long enough to pay for making them."""
         if self.better and time.process_time() - self._cpu > self.better[0] * self.threads:
             try:
                 with until(self._end):

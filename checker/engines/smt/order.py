@@ -18,7 +18,7 @@ from spectrace.checker.engines.smt.template import Renaming, Template, term
 
 def demand(xs: list[Id]) -> tuple[int, int]:
     """Returns (need, used) for a step that chooses the identities xs of one sort.  need: how many must be in use before the step,
-    so that xs skips none.  used: at least so many are in use after it."""
+    so that xs skips none.  used: the least number in use after it."""
     need = used = 0
     for x in xs:
         if x.index > used:

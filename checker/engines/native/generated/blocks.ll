@@ -1,4 +1,4 @@
-; made from ae9149ff2e49042b358d835272bd09c07972afa5f65257e93ef7e75173624b40
+; made from 9acd2e7ecbd76a73198997e92eb463e7ca920669204c34c047a5cbbed4056f27
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = shl nsw i64 %3, 3

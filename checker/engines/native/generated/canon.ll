@@ -1,4 +1,4 @@
-; made from 7d4fea85ede5a5743f3f596b4d1d562b4bbc9d0408696756fc782a98ab6049ba
+; made from cc9e411f0e94a32e9e3e4ef5f401f6efffa36e44e3480dcef99b4ed7a936e597
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 8

@@ -1,4 +1,4 @@
-; made from 8b7cd25f0fc49ab04a670220bb14880f071ba40ca0172c6bab2b3b26472b9486
+; made from bbc4cc786ac026b7c0c00e6dd170e08c82a9a273ad05d3a0cdf74af5758dd53b
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null

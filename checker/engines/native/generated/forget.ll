@@ -1,4 +1,4 @@
-; made from aa5734523768d7264cbad6bc5572b168b3d46034fd2133ce9a0fdc4559b71a9e
+; made from febed46787295a18087a513962ba1d8859dd314e2389b5e6641c0ca0c6aef9d9
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr

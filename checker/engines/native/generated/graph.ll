@@ -1,4 +1,4 @@
-; made from f39483cbafeadeca5b507067fe07ef497b8d7f45d6940e0704464f558ec20307
+; made from 8035bc0e14fc8dfe130b54ec029e6207cef96e9df53cafe26bceb6e1f018d536
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truths(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr writeonly %9, i64 %10, i64 %11) nounwind {
   %13 = icmp slt i64 %10, 1

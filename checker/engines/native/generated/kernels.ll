@@ -1,4 +1,4 @@
-; made from 1a05840e5f26e357d013589264ba4eebacc42ed33cff57243612501566ac834f
+; made from d67a71a636144c38591a79a9d9d6f6c31e2091144dd0af52aefadc6e82963568
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4

@@ -1,4 +1,4 @@
-; made from dfd30cc0452884b5ef218167f93d28e7166e03d61ac9359c4e8543813b8714aa
+; made from 067bde8069c995f7345c0f3dde9021963995e1e79d509a2ba433f1605d9d214e
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @wander(ptr %0, i64 %1, i64 %2) nounwind {

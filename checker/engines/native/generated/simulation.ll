@@ -1,4 +1,4 @@
-; made from 9b24aac58af61197d2ddd0f44284333db729536e93cbe58aec99266998982134
+; made from e85a1357714b2049464381e3880606d9f6e7f9f3452f0d0e138230912573abc6
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, i64 %6) nounwind {
   %8 = getelementptr i8, ptr %2, i64 72

@@ -1,4 +1,4 @@
-; made from c68f11750f1530205963cf86f6df16b2d662bf7055e1604409df08e0ffba50a4
+; made from f0a8ec8ef9517d4580c9656a448f5d7bdae36c699723145e3f385b364fae0513
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @widen(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
