@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from spectrace.checker.core.model import Model
     from spectrace.checker.source import Source
 
-MODELS_IN_MEMORY = 16  # models that are also kept in memory
+MODELS_IN_MEMORY = 64  # models that are also kept in memory
 
 
 def model_of(source: Source, refined: bool = True) -> Model:

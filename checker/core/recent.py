@@ -9,7 +9,7 @@ from typing import Generic, TypeVar
 from spectrace.checker.core.model import Model
 
 T = TypeVar("T")
-CACHE_SIZE = 8
+CACHE_SIZE = 16
 
 
 class Recent(Generic[T]):

@@ -31,6 +31,7 @@ LANE_BYTES = 1 << 20
 HELD_ENTRIES = 1 << 10  # entries set aside while the table is doubled: usually enough
 MAX_IDS = k.NO_PARENT - 1
 NO_LIMIT = (1 << 62) - 1
+INDICES = {name.lower(): index for index, name in enumerate(k.FIELDS)}
 
 
 @dataclass(frozen=True)
@@ -145,8 +146,8 @@ class Partition:
 
     def __getattr__(self, name: str) -> int:
         """The fields, in lower case."""
-        if name.upper() in k.FIELDS:
-            return int(self.p[getattr(k, name.upper())])
+        if name in INDICES:
+            return int(self.p[INDICES[name]])
         raise AttributeError(name)
 
     # -- memory

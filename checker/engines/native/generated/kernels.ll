@@ -1,4 +1,4 @@
-; made from d67a71a636144c38591a79a9d9d6f6c31e2091144dd0af52aefadc6e82963568
+; made from 9299f0242b2e178bd68ea55a61fbb0f4a14ba5afb076ac5b1b62c02d6c44d844
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4
