@@ -41,11 +41,8 @@ MAX_STATES = 2_000_000  # configurations for each key
 FIRST_TRY, GROWTH = 5_000, 10  # configurations in the first search of each key, and the factor for each retry
 PREFIX_ROWS, CONCURRENT_ROWS, VALUE_ROWS = 8, 6, 6  # rows shown in a witness: of the prefix, concurrent operations, values
 MAX_DRAWN = 40  # linearized operations that a picture shows
-RESPONSES_BEFORE, RESPONSES_AFTER, MAX_REMOVALS = (
-    40,
-    100,
-    10,
-)  # for `Witness.without`: responses searched before and after the operation, and removals tried
+RESPONSES_BEFORE, RESPONSES_AFTER = 40, 100  # for `Witness.without`: how far around the operation it searches
+MAX_REMOVALS = 10  # for `Witness.without`: removals that are tried
 
 
 Json = bool | int | float | str | Sequence[object] | Mapping[object, object]

@@ -17,7 +17,7 @@ MAX_STEMS = 300  # the most stems for which a cycle is searched
 MAX_SEARCH_STEPS = 50_000  # stop looking for a shorter lasso after this many steps
 
 Steps = Callable[[int], Iterable[tuple[int | None, frozenset[FairnessCondition]]]]
-Way = list[tuple[int, frozenset[FairnessCondition]]]  # the states of a path, each with the promises that the step to it keeps
+Walk = list[tuple[int, frozenset[FairnessCondition]]]  # the states of a path, each with the conditions that the step to it meets
 
 
 @dataclass
@@ -27,7 +27,7 @@ class Lasso:
     in which no such step is enabled."""
 
     stem: list[int]
-    cycle: Way
+    cycle: Walk
     fair: dict[FairnessCondition, tuple[str, int]]
 
 
@@ -153,7 +153,7 @@ class Cycle:
         self.way.append((target, promises))
 
     def _walk(self, before: dict[int, tuple[int, frozenset[FairnessCondition]] | None], to: int) -> None:
-        way: Way = []
+        way: Walk = []
         while (last := before[to]) is not None:
             way.append((to, last[1]))
             to = last[0]

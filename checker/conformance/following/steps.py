@@ -101,9 +101,7 @@ class Machine(Valuations):
         self.discard_guards = {id(a): _guard(a) for a in instance.actions if a.receive and a.receive.discard is not None}
         nets = {instance.messages[a.receive.message].var for a in instance.actions if a.receive and id(a) in self.discard_guards}
         self.discarding = () if network_outside else tuple(nets)  # the network variables from which messages are discarded
-        self.has_large_maps = any(
-            n >= MIN_LAYERED_KEYS for n in instance.sizes.values() if isinstance(n, int)
-        )  # there may be large maps
+        self.has_large_maps = any(n >= MIN_LAYERED_KEYS for n in instance.sizes.values() if isinstance(n, int))
         self.refusals: Counter[int] = Counter()  # `require` or `choose` → how often it refused a step
 
     def outcomes(self, action: Transition, given: Env, message: Rec | None, state: State) -> Iterator[Outcome]:

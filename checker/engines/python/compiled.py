@@ -190,9 +190,8 @@ class Compiled:
         self.terminal, self.bound = found.get("terminal"), found.get("bound")
         self._listed: dict[Type, list[Value]] = {}
         self._few: dict[int, list[Assignment]] = {}  # by the id of the action
-        self._rendered = lru_cache(maxsize=MAX_COMBINATIONS)(
-            render
-        )  # of one instance: elsewhere an equal message may have true for 1
+        # Not shared between instances: True == 1, so equal messages of two specs may be written differently.
+        self._rendered = lru_cache(maxsize=MAX_COMBINATIONS)(render)
 
     def _written(self, name: str, p: Property) -> Writer | None:
         """Adds the function of a property.  With a log: None if the property lists all values of a huge type."""
