@@ -56,7 +56,7 @@ record Conn(
     commits: Index,                                 # and committed
     due: Index,                                     # what must be sent, and what committed, before NEWLEADER
     due_commits: Index,
-    promised: bool,                                 # the follower has NEWLEADER,
+    promised: bool,                                 # the follower has acknowledged NEWLEADER,
     counted_in: bool,                               # its ACK of that is received as such
     thanks: 0..2,                                   # how many ACKs with the counter 0 came later: one, for UPTODATE
     written: Index,                                 # so much has it given to its disk, and may acknowledge,
@@ -123,6 +123,11 @@ var heard: map Server -> set[Note] = {_s: {} for _s in Server}
 var owes: map Server -> Server? = {_s: none for _s in Server}            # to whom it will say who leads
 var said: set[Note] = {}
 
+# Only with one_by_one.  WorkerReceiver logs a notification first, and reads the server's role and vote at any time after that.
+var handling: map Server -> Note? = {_s: none for _s in Server}          # the notification that it logged last
+var overtaken: map Server -> bool = {_s: false for _s in Server}         # the server has given up a role since then
+var former: map Server -> set[Note] = {_s: {} for _s in Server}          # the answers in that role, kept until the next one
+
 # of a leader
 var epoch: map Server -> Epoch = {_s: 0 for _s in Server}                # the one that it proposes; 0: none yet
 var summary: map Server -> Vote = {s: none_yet(s) for s in Server}       # leaderStateSummary
@@ -136,6 +141,8 @@ var calls: map Server -> Server? = {_s: none for _s in Server}           # FOLLO
 var at: map Server -> Server? = {_s: none for _s in Server}              # whose follower its connection leads to
 var down: map Server -> seq[Packet] = {_s: [] for _s in Server}  # sent on that connection
 var mode: map Server -> Kind? = {_s: none for _s in Server}
+var synced: map Server -> bool = {_s: false for _s in Server}            # it has NEWLEADER, whatever has become of the leader
+var offer: map Server -> Epoch = {_s: 0 for _s in Server}                # only with one_by_one: the epoch of its LEADERINFO
 var told: map Server -> Index = {_s: 0 for _s in Server}                 # how many commits it knows of
 var saved: map Server -> History? = {_s: none for _s in Server}          # what is on disk while a snapshot is only in memory
 
@@ -173,12 +180,17 @@ action Load(s: Server)
     kept_from[s] := max(min(snapped[s], n), n - committed_log)
     conn := {l: conn[l] with [s] = (conn[l][s] with written = min(conn[l][s].written, n)) for l in Server}
 
+def waits(l: Server, f: Server) = conn[l][f].stage == joined and conn[l][f].live and epoch[l] > 0
+
 def disconnect(s: Server)                           # from its leader, and as a leader from all others
+    if one_by_one                                   # no line says that LEADERINFO is sent, so it may be on its way
+        offer := {f: 0 if f == s else epoch[s] if waits(s, f) else offer[f] for f in Server}
     epoch[s] := 0
     finished[s] := false
     at[s] := none
     down[s] := []
     mode[s] := none
+    synced[s] := false
     conn := {
             l: {f: nobody(f) for f in Server} if l == s else conn[l] with [s] = (conn[l][s] with live = false)
             for l in Server
@@ -195,6 +207,9 @@ action Crash(s: Server)
     vote[s] := none_yet(s)
     heard[s] := {}
     owes[s] := none
+    handling[s] := none
+    overtaken[s] := false
+    former[s] := {}
     disconnect(s)
     if saved[s] != none
         history[s] := the(saved[s])
@@ -235,37 +250,66 @@ action Notify(s: Server, to: set[Server])
     round[s] := m.round
     said := said | {Note(s, t, looking, round[s], vote[s]) for t in to}
 
+def next_rounds(s: Server): set[Round] =
+    {m.round for m in heard[s]} | {round[s] if voting[s] else min(round[s] + 1, max_round)}
+def next_votes(s: Server): set[Vote] = {m.vote for m in heard[s] if m.state == looking} | {vote[s], own(s)}
+
 # WorkerReceiver: it answers whoever is behind.
 action Hear(s: Server, listening: bool)
     require role[s] != off
     choose m in said where m.to == s
     require listening == (role[s] == looking) or one_by_one
     require one_by_one or m not in heard[s]
-    if listening and role[s] == looking
+    if role[s] == looking
         heard[s] := heard[s] | {m}
         if m.state == looking and m.round < round[s]
             said := said | {Note(s, m.src, looking, round[s], vote[s])}
+        if m.state == looking and one_by_one        # the election may go on before the round and the vote are read
+            said := said
+                | {
+                    Note(s, m.src, looking, r, v)
+                    for r in next_rounds(s)
+                    for v in next_votes(s)
+                    if r > m.round
+                }
     if m.state == looking
         owes[s] := m.src
+    if one_by_one
+        handling[s] := m
+        overtaken[s] := false
 
-action Reply(s: Server)                             # also while it takes over the new epoch into its vote
-    require role[s] == following or role[s] == leading
+# What a leader or follower says to a server that is looking; also while it takes over the new epoch into its vote.
+def votes(s: Server, to: Server): set[Note] =
+    {
+        Note(s, to, role[s], round[s], (vote[s] with epoch = e))
+        for e in ({vote[s].epoch, current[s]} if phase[s] >= synchronization else {vote[s].epoch})
+    }
+
+# The role changes before the vote does, so an answer may still have the vote from before the election.
+def answers(s: Server, to: Server): set[Note] =
+    ({} if role[s] == looking else votes(s, to))
+    | (
+        {Note(s, to, role[s], 0, own(s))} if one_by_one and phase[s] == election and role[s] != looking
+        else {}
+    )
+    | {n with to = to, state = role[s] for n in former[s] if phase[s] == election or overtaken[s]}
+
+action Reply(s: Server)
+    require role[s] == following or role[s] == leading or overtaken[s]
     require owes[s] != none
-    let to = the(owes[s])
+    said := said | answers(s, the(owes[s]))
     owes[s] := none
-    said := said
-        | {
-            Note(s, to, role[s], round[s], (vote[s] with epoch = e))
-            for e in ({vote[s].epoch, current[s]} if phase[s] >= synchronization else {vote[s].epoch})
-        }
-        | ({Note(s, to, role[s], 0, own(s))} if one_by_one and phase[s] == election else {})  # its vote is not yet taken over
+    if overtaken[s]                                 # what is answered was not queued
+        heard[s] := {}
 
 def backers(s: Server) =
     {m.src for m in heard[s] if m.round == round[s] and m.vote == vote[s] and m.state == looking}
 
 action Elect(s: Server)                             # a quorum votes as it does
     require voting[s] and majority(backers(s))
-    require not exists m in heard[s]. m.state == looking and m.round == round[s] and m.vote > vote[s]
+    # In a log, better votes may be queued between the last look at the queue and the change of role.
+    require one_by_one
+        or not exists m in heard[s]. m.state == looking and m.round == round[s] and m.vote > vote[s]
     voting[s] := false
     heard[s] := {}
     if not one_by_one                               # the thread that receives may have heard one just before, and answer it
@@ -281,7 +325,7 @@ action Join(s: Server)                              # a quorum follows a leader,
             for x in heard[s]
             if (x.state == following or x.state == leading)
             and x.vote.leader == m.vote.leader
-            and x.vote.epoch == m.vote.epoch
+            and (x.vote.epoch == m.vote.epoch or m.round == round[s] and x.round == round[s])
             or x.state == looking and m.round == round[s] and x.round == round[s] and x.vote == m.vote
         }
     require majority(with_it)
@@ -289,7 +333,8 @@ action Join(s: Server)                              # a quorum follows a leader,
         else exists x in heard[s]. x.src == m.vote.leader and x.state == leading
     voting[s] := false
     heard[s] := {}
-    owes[s] := none
+    if not one_by_one
+        owes[s] := none
     round[s] := m.round
     vote[s] := m.vote
     leader[s] := m.vote.leader
@@ -318,6 +363,15 @@ action Quit(s: Server)
     require role[s] == following or role[s] == leading
     if leader[s] != none
         floor[s] := caught_up(s)
+    if one_by_one and not oracle
+        former[s] := votes(s, s)
+    if handling[s] != none                          # the receiving thread may find the server looking by now
+        let m = the(handling[s])
+        overtaken[s] := true
+        if m.state == looking
+            said := said | {n with state = looking for n in votes(s, m.src)}
+        if m.state != looking or owes[s] != none
+            heard[s] := {m}
     role[s] := looking
     phase[s] := election
     leader[s] := none
@@ -365,12 +419,16 @@ action ProposeEpoch(l: Server)
 action LeaderInfo(f: Server)
     require role[f] == following and phase[f] == discovery and at[f] != none
     let l = the(at[f])
-    require conn[l][f].stage == joined and conn[l][f].live and epoch[l] > 0
-    if epoch[l] >= accepted[f]
-        conn[l][f] := conn[l][f] with stage = acked,
-                counted = epoch[l] > accepted[f] or next_epoch == 0,
-                summary = own(f)
-        accepted[f] := epoch[l]
+    require waits(l, f) or offer[f] > 0
+    let e = epoch[l] if waits(l, f) else offer[f]
+    if one_by_one
+        offer[f] := e
+    if e >= accepted[f]
+        if waits(l, f)
+            conn[l][f] := conn[l][f] with stage = acked,
+                    counted = e > accepted[f] or next_epoch == 0,
+                    summary = own(f)
+        accepted[f] := e
         phase[f] := synchronization
     else
         phase[f] := election
@@ -517,12 +575,13 @@ action Receive(f: Server)
     elif p.kind == COMMIT
         if told[f] == 0 or p.zxid > history[f][told[f] - 1]
             require told[f] < len(history[f]) and history[f][told[f]] == p.zxid
-            if mode[f] != DIFF and not conn[l][f].promised or not one_by_one and phase[f] == broadcast
+            if mode[f] != DIFF and not synced[f] or not one_by_one and phase[f] == broadcast
                 delivered[f] := told[f] + 1
                 applied[f] := told[f] + 1
             told[f] += 1
     elif p.kind == NEWLEADER
         require mode[f] != none
+        synced[f] := true
         current[f] := p.zxid.epoch
         written[f] := len(history[f])
         if mode[f] == DIFF and logs_first
@@ -535,7 +594,7 @@ action Receive(f: Server)
                 written = len(history[f]),
                 acks = (conn[l][f].acks if mode[f] == DIFF else told[f])
     else
-        require conn[l][f].promised
+        require synced[f]
         phase[f] := broadcast
         if not one_by_one
             delivered[f] := told[f]
@@ -636,13 +695,13 @@ instance once: servers = 2, oracle = true, max_epoch = 1, max_log = 1
 
 instance pair: servers = 2, oracle = true, max_round = 2
     expect holds
-    states 47143 by "TLC"
+    states 49507 by "TLC"
     slow
 
 instance crash: servers = 2, oracle = true, max_round = 2, max_crashes = 1, logs_first = true
     bound round[1] + round[2] <= 3 and leader[1] != 1
     expect holds
-    states 72832 by "TLC"
+    states 76290 by "TLC"
     slow
 
 instance zk4646: servers = 2, oracle = true, max_round = 2, max_epoch = 2, max_log = 1

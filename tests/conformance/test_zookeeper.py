@@ -39,6 +39,11 @@ def recorded(recorder: ModuleType, tmp_path_factory: pytest.TempPathFactory) -> 
     return list(extract(read_rules(FOLDER / "extract.toml"), logs))
 
 
+def shipped(name: str) -> list[dict[str, Any]]:
+    with gzip.open(FOLDER / "accepted" / f"{name}.ndjson.gz") as file:
+        return [json.loads(line) for line in file]
+
+
 def answer(events: list[dict[str, Any]], tmp_path: Path) -> Answer:
     log = tmp_path / "run.ndjson"
     log.write_bytes(packed(events, log.name))
@@ -64,8 +69,7 @@ def test_a_line_less_is_rejected(recorded: list[dict[str, Any]], tmp_path: Path,
 
 def test_a_follower_that_does_not_run_yet_forgets_what_it_has_acknowledged(tmp_path: Path) -> None:
     """Its leader is lost between NEWLEADER and UPTODATE: nothing is shut down, so the database is not brought up to the log."""
-    with gzip.open(FOLDER / "accepted" / "truncated.ndjson.gz") as file:
-        events = [json.loads(line) for line in file]
+    events = shipped("truncated")
     known = next(i for i, e in enumerate(events) if e.get("phase") == "following - synchronization - snap") + 1
     follower, leader, at = 1, 3, events[known - 1]["ts"]
     proposal, begins = {"type": "PROPOSAL", "zxid": [1, 3]}, {"type": "NEWLEADER", "zxid": [1, 0]}
@@ -85,6 +89,61 @@ def test_a_follower_that_does_not_run_yet_forgets_what_it_has_acknowledged(tmp_p
     assert answer([*events[:known], *then], tmp_path).result.verdict == "accept"
     then[-1]["last"] = [1, 1]  # what the snapshot had it has
     assert answer([*events[:known], *then], tmp_path).result.verdict == "reject"
+
+
+def test_phases_may_name_the_mode_of_a_synchronization_that_was_cut_short(tmp_path: Path) -> None:
+    events = shipped("failover")
+    chosen = next(i for i, e in enumerate(events) if e.get("phase") == "following - synchronization - diff")
+    stale = [{**e, "phase": e["phase"] + " - snap"} if "phase" in e else e for e in events[:chosen]]
+    assert answer([*stale, events[chosen]], tmp_path).result.verdict == "accept"
+    assert (
+        answer([*stale, {**events[chosen], "phase": "following - synchronization - snap"}], tmp_path).result.verdict == "reject"
+    )
+
+
+def note(src: int, to: int, state: str, vote: int, zxid: list[int], round: int, mine: str = "LOOKING") -> dict[str, Any]:
+    fields = {"src": src, "mystate": mine, "srcstate": state, "vote": vote, "zxid": zxid, "round": round, "epoch": 1}
+    return {"node": to, "ev": "FLE.Recv", **fields}
+
+
+def notify(src: int, to: int, vote: int) -> dict[str, Any]:
+    return {"node": src, "ev": "FLE.Send", "to": to, "vote": vote, "zxid": [1, 9], "round": 2, "epoch": 1}
+
+
+# Leader 3 is killed.  Server 1 has begun an election and asks 2, which still follows 3.
+ASKED = note(1, 2, "LOOKING", 1, [1, 9], 2, mine="FOLLOWING")
+ANSWERS = {"node": 2, "ev": "FLE.Reply", "to": 1, "vote": 3, "zxid": [0, 0]}
+LOOKS = [{"node": 2, "ev": "Looking"}, {"node": 2, "ev": "FLE.New", "last": [1, 9]}, notify(2, 1, 2), notify(2, 2, 2)]
+AGREE = [
+    note(2, 1, "LOOKING", 2, [1, 9], 2),
+    notify(1, 2, 2),
+    note(2, 2, "LOOKING", 2, [1, 9], 2),
+    note(1, 2, "LOOKING", 2, [1, 9], 2),
+]
+LEADS = {"node": 2, "ev": "Phase", "phase": "leading"}
+
+
+@pytest.mark.parametrize(
+    ("lines", "verdict"),
+    [
+        pytest.param([ASKED, *LOOKS, ANSWERS, note(2, 1, "FOLLOWING", 3, [0, 0], 1)], "reject", id="the role is read last"),
+        pytest.param([ASKED, *LOOKS, ANSWERS, note(2, 1, "LOOKING", 3, [0, 0], 1)], "accept", id="answers late"),
+        pytest.param([ASKED, ANSWERS, *LOOKS, note(2, 1, "LOOKING", 3, [0, 0], 1)], "accept", id="sends late"),
+        pytest.param([ASKED, *LOOKS, *AGREE, LEADS, ANSWERS], "accept", id="answers with the vote of the last election"),
+        pytest.param([ASKED, *LOOKS, {**ANSWERS, "vote": 1}], "reject", id="answers with a vote that it never had"),
+        pytest.param([*LOOKS, ASKED, ANSWERS], "reject", id="answers though it has been looking all along"),
+    ],
+)
+def test_the_thread_that_receives_notifications_races_with_the_election(
+    tmp_path: Path, lines: list[dict[str, Any]], verdict: str
+) -> None:
+    events = shipped("failover")
+    known = next(i for i, e in enumerate(events) if e.get("mystate") == "FOLLOWING" and e["round"] == 2)
+    then = [{**e, "ts": events[known]["ts"] + i / 100} for i, e in enumerate(lines)]
+    said = answer([*events[:known], *then], tmp_path)
+    assert said.result.verdict == verdict, "\n".join(said.lines(False))
+    if verdict == "reject":
+        assert answer([*events[:known], *then[:-1]], tmp_path).result.verdict == "accept"
 
 
 @pytest.mark.parametrize(

@@ -14,6 +14,7 @@ Needs Java and the jar of ZooKeeper 3.8 (Debian: `zookeeper`, `libslf4j-java`, `
 from __future__ import annotations
 
 import argparse
+import random
 import re
 import shutil
 import signal
@@ -29,6 +30,8 @@ JARS = [Path("/usr/share/java") / name for name in ("zookeeper.jar", "slf4j-log4
 MAIN = "org.apache.zookeeper.server.quorum.QuorumPeerMain"
 OPTIONS = ("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
 PLAY = "write 20; kill leader; write 20; start; write 5"
+# Below the ports that the system hands out: a server binds one of its ports only when it leads, and all again after a restart.
+PORTS = range(20_000, 32_000)
 LOGGING = """log4j.rootLogger=WARN, TRACEFILE
 log4j.logger.org.apache.zookeeper.server.quorum=TRACE
 log4j.logger.org.apache.zookeeper.server.persistence=INFO
@@ -58,11 +61,13 @@ def missing() -> str:
 
 def free_ports(n: int) -> list[int]:
     """Ports of loopback that nobody uses now."""
-    held = [socket.create_server(("127.0.0.1", 0)) for _ in range(n)]
-    ports = [s.getsockname()[1] for s in held]
-    for s in held:
-        s.close()
-    return ports
+    ports: list[int] = []
+    for port in random.sample(PORTS, len(PORTS)):
+        with suppress(OSError), socket.create_server(("127.0.0.1", port)):
+            ports.append(port)
+        if len(ports) == n:
+            return ports
+    raise OSError(f"fewer than {n} ports from {PORTS[0]} to {PORTS[-1]} are free")
 
 
 class Client:
