@@ -23,9 +23,9 @@ DEPTH = 50
 
 
 def ours(spec: str, walks: int) -> tuple[int, float]:
-    """Steps and CPU seconds, without start-up and compilation."""
+    """Steps and CPU seconds, without start-up and compilation: a first run fills the cache with optimised code."""
     instance = library.bind(spec)
-    library.simulate(instance, traces=10, depth=DEPTH, seed=1)
+    library.simulate(instance, traces=walks, depth=DEPTH, seed=1)
     started = time.process_time()
     found = library.simulate(instance, traces=walks, depth=DEPTH, seed=2)
     return found.steps, time.process_time() - started

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import os
+from itertools import pairwise
+from pathlib import Path
 
 import pytest
 from agreement import instance_of
@@ -10,6 +12,8 @@ from hypothesis import HealthCheck, Phase, given, reject, seed, settings
 from models import specs
 
 import spectrace
+from spectrace.checker.core.meaning import successors
+from spectrace.checker.engines.native import compiled
 from spectrace.checker.engines.python.explore import Explorer, key
 from spectrace.checker.errors import BindError
 from spectrace.checker.verdict import Limits, Verdict
@@ -35,6 +39,10 @@ def compare(text: str) -> None:
         )
         for trace in found.traces[:3]:
             assert all(key(state) in explorer.states for state in trace.states), text
+            assert all(key(a) != key(b) for a, b in pairwise(trace.states)), text
+            if len(trace) < 8 and instance.bound is None:  # it ends only where nothing can change
+                last = trace.states[-1]
+                assert all(o.state == last for a in instance.actions for o in successors(instance, a, last)), text
     elif found.verdict != "nothing_found" and whole.trace is not None and found.result.trace is not None:
         assert len(found.result.trace) >= len(whole.trace), text  # that one is as short as can be
 
@@ -78,6 +86,61 @@ def test_weights(engine: str) -> None:
     assert 35 < fired["Few"] < 90
     alone = spectrace.simulate(instance, traces=1, depth=100, seed=3, engine=engine, weights={"Few": 0}).result.fired
     assert alone == {"Many": 100, "Few": 0, "Never": 0}
+
+
+IDLE = """type Choice = 0..199
+var rare: 0..100 = 0
+var plain: 0..100 = 0
+var wide: map 0..LAST -> 0..65535 = {_k: 0 for _k in 0..LAST}
+action Rare(c: Choice)
+    rare := min(100, rare + 1) if c == 7 else rare
+action Plain
+    require plain < 100
+    plain += 1
+    wide[LAST] := plain
+action Idle
+    wide := {k: wide[k] for k in 0..LAST}
+instance main:
+"""
+
+
+@pytest.mark.parametrize(("engine", "last"), [("native", 0), ("native", 199), ("python", 0)])
+def test_steps_that_change_nothing_are_left_out(engine: str, last: int) -> None:
+    """They do not make their action rarer, do not end a walk, are no deadlock, and are not counted."""
+    instance = instance_of(IDLE.replace("LAST", str(last)))
+    fired = spectrace.simulate(instance, traces=1, depth=100, seed=3, engine=engine).result.fired
+    assert fired["Rare"] + fired["Plain"] == 100 and 30 < fired["Rare"] < 70 and fired["Idle"] == 1
+    if engine == "native":
+        found = spectrace.simulate(instance, traces=3, depth=300, seed=3)
+        assert (found.verdict, found.steps) == ("nothing_found", 600)
+
+
+def test_a_state_that_only_stutters_is_no_shorter_counterexample() -> None:
+    text = """var x: 0..9 = 0
+        action Park
+            require x == 0 or x == 9
+            x := 9
+        action Go
+            require x < 5
+            x += 1
+        invariant Low: x != 5
+        instance main:"""
+    found = spectrace.simulate(instance_of(text.replace("\n        ", "\n")), seed=1)
+    assert found.verdict == "violated" and len(found.result.trace) == 5
+
+
+def test_the_code_is_optimised_if_many_walks_are_left(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    """And the walks are the same."""
+    monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
+    instance, improved = instance_of(LOPSIDED.replace("1000", "999")), []
+    improve = compiled.Compiled.improve
+    monkeypatch.setattr(compiled.Compiled, "improve", lambda self: improved.append(improve(self)))
+    monkeypatch.setattr(compiled, "SECONDS_PER_LINE", 1e3)
+    draft = spectrace.simulate(instance, traces=100, depth=100, seed=3)
+    assert not improved
+    monkeypatch.setattr(compiled, "SECONDS_PER_LINE", 0.0)
+    assert spectrace.simulate(instance, traces=100, depth=100, seed=3).result.fired == draft.result.fired
+    assert len(improved) == 1
 
 
 def test_a_small_share_is_a_chance() -> None:

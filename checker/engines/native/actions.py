@@ -17,6 +17,7 @@ from spectrace.checker.core.program import Site, StepCheck
 from spectrace.checker.core.traversal import assigned, reads, statements
 from spectrace.checker.engines.native import memos
 from spectrace.checker.engines.native.costs import ACTION_BUDGET, STEP_BUDGET, Costs, judging
+from spectrace.checker.engines.native.differences import Differences
 from spectrace.checker.engines.native.emit import UNROLLED_WORDS, Bit, Fn, Num, signed
 from spectrace.checker.engines.native.expressions import Env, Expressions
 from spectrace.checker.engines.native.fields import NARROW
@@ -43,12 +44,13 @@ class Actions(Expressions):
         settled: frozenset[ir.Assign] = frozenset(),
         starts: bool = False,
         memo: bool = False,
+        walking: bool = False,
     ) -> None:
         """settled: filters that remove nothing from the source state.  starts: the statements build the initial states.  memo:
-        the function has the parameter `%memo`."""
+        the function has the parameter `%memo`.  walking: successors that equal their source are dropped."""
         super().__init__(fn, module, state, costs)
         self.sites, self.steps, self.bound, self.starts = sites, steps, bound, starts
-        self.settled, self.memo = settled, memo
+        self.settled, self.memo, self.walking = settled, memo, walking
         self.body: tuple[ir.Stmt, ...] = ()
         self.written: dict[str, set[str]] = {}  # see _written_beside
         self.dirty = False
@@ -310,7 +312,7 @@ class Actions(Expressions):
             self.fn.jump(done)
             self.fn.label(keep)
         new = self.fn.fresh("new")
-        kept = self._is_kept(new) if self.memo else True
+        kept = self._differs() if self.walking else self._is_kept(new) if self.memo else True
         if self.state.words > NARROW and kept is not True:  # with a branch, the next successor has no data dependency on this one
             self.fn.branch(kept, new, done)
             self.fn.label(new)
@@ -318,6 +320,12 @@ class Actions(Expressions):
             kept = True
         self.fn.store(self.fn.bin("add", self.fn.load(self.counter), self.fn.zext(kept)), self.counter)
         self.fn.label(done)
+
+    def _differs(self) -> Bit:
+        """Does the successor differ from its source?  `%event` counts it either way."""
+        fn, masks = self.fn, self.state.mask(assigned(self.body))
+        fn.store(fn.bin("add", fn.load("%event", 3), 1), "%event", 3)
+        return fn.icmp("ne", Differences(fn, self.cur, "%src", self.state.words).among(masks), 0)
 
     def _is_kept(self, new: str) -> Bit:
         """Is the successor kept?  A search with a memo drops self-loops, though `%event` still counts them.  In a wide state,

@@ -68,7 +68,7 @@ class Compiler:
         self.settled = settled(program)
         self.sorts = program.instance.sorts if symmetry else {}
         self.functions: list[Fn] = []
-        self.counts_cut = True
+        self.walking = False  # see `prepare`
 
     def build(self) -> list[str]:
         """The modules as LLVM IR."""
@@ -78,7 +78,7 @@ class Compiler:
         if judging(p.steps, self.costs) > STEP_BUDGET:
             self._judge()
         lines = self._check("check", [q.expr for q in p.predicates])
-        if memo := not self.draft:
+        if memo := not (self.draft or self.walking):
             self._screen([q.expr for q in p.predicates], lines)
             self._without_memo()
         for i, a in enumerate(p.actions):
@@ -134,6 +134,7 @@ class Compiler:
             settled=self.settled if is_step else frozenset(),
             starts=not is_step,
             memo=memo,
+            walking=self.walking and is_step,
         )
         if not is_step:
             gen.cur = fn.alloca(self.layout.words)
@@ -146,31 +147,35 @@ class Compiler:
     def _expand(self, name: str, acts: list[str], memo: bool = False) -> None:
         """Runs all actions; adds to the statistics only if the buffer was large enough."""
         fn = Fn(name, EXPAND + [MEMO] * memo, "i64", "nounwind")
+        walking = self.walking and name != "initial"
         event = fn.alloca(4)
         fn.zero(event, 4)
         rows: Any = 0
         counts: list[Any] = [0]
+        kept: list[Any] = [0]
         cut: list[Any] = [0]
         for a in acts:
             args = f"ptr %src, ptr %out, i64 %cap, i64 {fn.num(rows)}, ptr {event}" + ", ptr %memo" * memo
             rows = fn.new(f"call i64 @{a}({args})")
-            counts.append(fn.load(event, 3) if memo else rows)
+            counts.append(fn.load(event, 3) if memo or walking else rows)
+            kept.append(rows)
             cut.append(fn.load(event, 0) if self.program.bound is not None else 0)
         full, fits, done = fn.fresh("full"), fn.fresh("fits"), fn.fresh("done")
         fn.branch(fn.icmp("ule", rows, "%cap"), fits, full)
         fn.label(fits)
-        if counts[-1] != rows:
+        if memo and acts:
             idle, counted = fn.fresh("idle"), fn.fresh("counted")
             fn.branch(fn.new("icmp ne ptr %memo, null"), idle, counted)
             fn.label(idle)
             fn.store(fn.bin("sub", counts[-1], rows), "%memo")
             fn.label(counted)
-        if name != "initial":
-            for i, ((before, after), (was, now)) in enumerate(zip(pairwise(counts), pairwise(cut), strict=True)):
-                taken = fn.bin("sub", after, before)
-                if self.counts_cut:
-                    taken = fn.bin("add", taken, fn.bin("sub", now, was))
-                fn.store(fn.bin("add", fn.load("%stats", i), taken), "%stats", i)
+        if walking:
+            fn.store(fn.zext(fn.icmp("ne", counts[-1], 0)), "%result", 3)  # a step that changes nothing is no deadlock
+            for i, (steps, changes) in enumerate(zip(_increments(fn, counts), _increments(fn, kept), strict=True)):
+                fn.store(fn.bin("or", changes, fn.bin("shl", fn.bin("sub", steps, changes), 32)), "%stats", i)
+        elif name != "initial":
+            for i, (steps, outside) in enumerate(zip(_increments(fn, counts), _increments(fn, cut), strict=True)):
+                fn.store(fn.bin("add", fn.load("%stats", i), fn.bin("add", steps, outside)), "%stats", i)
         self._report(fn, event, counts[-1] if name != "initial" else None)
         fn.jump(done)
         fn.label(full)
@@ -261,6 +266,10 @@ class Compiler:
             self.functions.append(fn)
 
 
+def _increments(fn: Fn, totals: list[Any]) -> list[Any]:
+    return [fn.bin("sub", after, before) for before, after in pairwise(totals)]
+
+
 def _sites(p: Program) -> Iterator[Site]:
     """The places where a step or an initial value can fault."""
     for body in (p.initial, *(a.body for a in p.actions), *(s.checks for s in p.steps)):
@@ -298,14 +307,16 @@ def prepare(
     extra: dict[str, list[Expr]] | None = None,
     shortcuts: Shortcuts = ALL,
     places: StateLayout | None = None,
-    counts_cut: bool = True,
+    walking: bool = False,
     draft: bool = False,
 ) -> tuple[Recipe, list[str]]:
     """The modules of a program as LLVM IR.  `extra`: more functions like `check`, by name; `places`: a state layout to use
-    instead of the default; `counts_cut`: the statistics of actions include steps that the bound excludes; `draft`: the modules
-    will not be optimised.  Raises TooWide, Unsupported."""
+    instead of the default; `draft`: the modules will not be optimised.  Raises TooWide, Unsupported.
+
+    `walking`: for random walks.  `expand` leaves out successors that equal their source, and sets the statistics of each action
+    instead of adding to them: the lower 32 bits count its successors, the upper ones those that were left out."""
     compiler = Compiler(program, symmetry, shortcuts, places, draft)
-    compiler.counts_cut = counts_cut
+    compiler.walking = walking
     for name, exprs in (extra or {}).items():
         compiler.add_predicates(name, exprs)
     modules = compiler.build()

@@ -7,18 +7,20 @@ FIELDS = (
     "WORDS", "EXPAND", "CHECK", "TOUCHED", "ACTIONS", "STOP", "WATCH", "DEADLOCK",
     # the initial states, and how many they are; most steps of a walk; the seed; a weight for each action; the halt flag
     "INITIAL", "INITIALS", "DEPTH", "SEED", "WEIGHTS", "HALT",
-    # buffers: the state, the one before, its successors, how many fit, how many there were, statistics and event of one call
-    "ROW", "BEFORE", "OUT", "CAP", "NEED", "STATS", "EVENT",
+    # buffers: the state, the one before, its successors, how many fit, how many there were, statistics and event of one call;
+    # for each action, the sums of the weights and of the successors before it
+    "ROW", "BEFORE", "OUT", "CAP", "NEED", "STATS", "EVENT", "SUMS",
     # the current walk: its number, its steps (-1: it has not begun), the random number, the recorded predicates that it has not
     # reached; where its states are stored (0: nowhere)
     "WALK", "AT", "DRAWN", "UNREACHED", "RECORD",
-    # results: steps of each action, of all walks, and of the longest; least steps to each predicate, and the greatest of these
-    # numbers; what has ended the walk
-    "TAKEN", "STEPS", "LONGEST", "BEST", "WORST", "WHICH",
+    # results: for each action its steps, and the bitwise or of its statistics; steps of all walks, and of the longest;
+    # least steps to each predicate, and the greatest of these numbers; what has ended the walk
+    "TAKEN", "EVER", "STEPS", "LONGEST", "BEST", "WORST", "WHICH",
 )
 (
     WORDS, EXPAND, CHECK, TOUCHED, ACTIONS, STOP, WATCH, DEADLOCK, INITIAL, INITIALS, DEPTH, SEED, WEIGHTS, HALT,
-    ROW, BEFORE, OUT, CAP, NEED, STATS, EVENT, WALK, AT, DRAWN, UNREACHED, RECORD, TAKEN, STEPS, LONGEST, BEST, WORST, WHICH,
+    ROW, BEFORE, OUT, CAP, NEED, STATS, EVENT, SUMS, WALK, AT, DRAWN, UNREACHED, RECORD,
+    TAKEN, EVER, STEPS, LONGEST, BEST, WORST, WHICH,
 ) = range(len(FIELDS))
 # fmt: on
 

@@ -1,13 +1,13 @@
 """The hot loop of `simulate`: random walks by the compiled functions of a spec.
 
-First an action is chosen among those that are possible, by weight, then one of its steps.  So an action with many parameters is
-not more frequent.  Steps that change nothing are left out.  The walk with number n depends on the seed and n alone.
+First an action is chosen among those that can change the state, by weight, then one of its steps that do.  So an action with many
+parameters is not more frequent.  The walk with number n depends on the seed and n alone.
 """
 
 import numpy as np
 from numba import njit
 
-from .instructions import call2, call3, call5, load, lowest, store
+from .instructions import call2, call3, call5, get, load, lowest, put, store
 from .kernel_code import kernel
 from .random_fields import (
     ACTIONS,
@@ -21,6 +21,7 @@ from .random_fields import (
     DONE,
     DRAWN,
     EVENT,
+    EVER,
     EXPAND,
     FAULT,
     HALT,
@@ -40,6 +41,7 @@ from .random_fields import (
     STEPS,
     STOP,
     STUCK,
+    SUMS,
     TAKEN,
     TOUCHED,
     UNREACHED,
@@ -50,10 +52,8 @@ from .random_fields import (
     WORDS,
     WORST,
 )
-from .table import HALF, HELPER, LOW, PART, copy, scatter, unlike
+from .table import HALF, HELPER, LOW, PART, copy, scatter
 from .table import SEED as GOLDEN
-
-ATTEMPTS = 64  # to find a step that changes something
 
 
 @njit(**HELPER)
@@ -80,45 +80,27 @@ def note_reached(q, seen):
     q[WORST] = worst
 
 
-@njit(**PART)
-def successor(q, drawn):
-    """The index of a random successor; -1 if the bound has cut all steps.  Counts the step for its action."""
-    stats, weights = q[STATS], q[WEIGHTS]
-    total = np.int64(0)
-    for i in range(q[ACTIONS]):
-        if load(stats, i):
-            total += load(weights, i)
-    if total == 0:
+@njit(**HELPER)
+def choose(q):
+    """The index of a random successor; -1 if there is none, or all have the weight 0.  Counts the step for its action.
+
+    No branch depends on which actions are possible: in a random walk the processor could not predict it."""
+    actions, stats, weights, sums, ever = q[ACTIONS], q[STATS], q[WEIGHTS], q[SUMS], q[EVER]
+    total = np.uint64(0)  # the sum of the weights in the upper half, of the successors in the lower one
+    for i in range(actions):
+        put(sums, i, total)
+        put(ever, i, get(ever, i) | get(stats, i))
+        steps = get(stats, i) & LOW
+        total += steps | (get(weights, i) & ((np.uint64(0) - steps) >> HALF)) << HALF
+    if total >> HALF == 0:
         return np.int64(-1)
-    left, first = below(drawn >> HALF, total), np.int64(0)
-    for i in range(q[ACTIONS]):
-        steps = load(stats, i)
-        if steps:
-            left -= load(weights, i)
-            if left < 0:
-                store(q[TAKEN], i, load(q[TAKEN], i) + 1)
-                return first + below(drawn & LOW, steps)
-            first += steps
-    return np.int64(-1)
-
-
-@njit(**PART)
-def change(q, n):
-    """The index of a random successor that differs from the state; -1 if none was found."""
-    width = 8 * q[WORDS]
-    for attempt in range(ATTEMPTS if n else 0):
-        drawn = scatter(np.uint64(q[DRAWN]) + GOLDEN)
-        q[DRAWN] = np.int64(drawn)
-        chosen = successor(q, drawn)
-        if chosen < 0 or unlike(q[ROW], q[OUT] + width * chosen, q[WORDS]):
-            return chosen
-        if attempt == 0:
-            other = np.int64(0)
-            while other < n and not unlike(q[ROW], q[OUT] + width * other, q[WORDS]):
-                other += 1
-            if other == n:
-                break
-    return np.int64(-1)
+    drawn = scatter(np.uint64(q[DRAWN]) + GOLDEN)
+    q[DRAWN] = np.int64(drawn)
+    point, action = np.uint64(below(drawn >> HALF, total >> HALF)) << HALF | LOW, np.int64(-1)
+    for i in range(actions):
+        action += np.int64(get(sums, i) <= point)
+    store(q[TAKEN], action, load(q[TAKEN], action) + 1)
+    return np.int64(get(sums, action) & LOW) + below(drawn & LOW, get(stats, action) & LOW)
 
 
 @kernel("int64(int64[::1], int64)")
@@ -151,10 +133,7 @@ def wander(q, last):
         if q[AT] == q[DEPTH]:
             q[AT], q[WALK] = -1, q[WALK] + 1
             continue
-        for i in range(q[ACTIONS]):
-            store(stats, i, 0)
-        for i in range(4):
-            store(event, i, 0)
+        store(event, 0, 0)  # words 1 and 2 are 0 until something is found; word 3 is always written
         n = call5(q[EXPAND], row, out, q[CAP], stats, event)
         if n > q[CAP]:
             q[NEED] = n
@@ -167,7 +146,7 @@ def wander(q, last):
             return STEP
         if n == 0 and load(event, 0) == 0 and load(event, 3) == 0 and q[DEADLOCK]:
             return STUCK
-        chosen = change(q, n)
+        chosen = choose(q)
         if chosen < 0:
             q[AT], q[WALK] = -1, q[WALK] + 1
             continue

@@ -6,6 +6,7 @@ Only a walk's number is kept.  To show a walk, it is run again and replayed by t
 from __future__ import annotations
 
 import ctypes
+import math
 import time
 from collections.abc import Callable, Mapping
 from contextlib import suppress
@@ -29,8 +30,10 @@ from spectrace.checker.verdict import Limits, Result, Trace, Verdict
 
 LOOPS = kernels("random_steps")
 EVENTS = {k.PREDICATE: "predicate", k.FAULT: "fault", k.STEP: "step", k.STUCK: "deadlock"}
+COUNTED = (k.TAKEN, k.EVER, k.BEST)  # the buffers with results
 FIRST_CAP = 1 << 8  # initial capacity for the successors of one state
-CHUNK = 1 << 14  # walks per call of the kernel
+CHUNK = 1 << 14  # most walks per call of the kernel; the first calls take fewer, since walks may be long
+HEAD_START = 0.1  # the draft runs for this share of `Compiled.worthwhile` first: most violations are found at once
 TOTAL_WEIGHT = 1 << 20  # the weights of all actions are scaled to this sum
 SHORTENING_STATES = 100_000  # states that are searched for a shorter counterexample
 
@@ -45,7 +48,7 @@ class Walker(Exploration):
 
     drawn: samples initial states if there are too many to list.  weights: relative weights of actions by name (default 1)."""
 
-    counts_cut = False
+    walking = True
 
     def __init__(
         self,
@@ -85,13 +88,15 @@ class Walker(Exploration):
         began = time.perf_counter()
         with halt(end):
             while status == k.DONE and loop.q[k.WALK] < number:
-                if time.perf_counter() - began > self.compiled.worthwhile:
+                walked, now = int(loop.q[k.WALK]), time.perf_counter()
+                left = min((now - began) * (number - walked) / max(1, walked), math.inf if end is None else end - now)
+                if left > self.compiled.worthwhile and now - began > self.compiled.worthwhile * HEAD_START:
                     with suppress(Late, KeyboardInterrupt), until(end):  # the halt flag reports these in the next walk
                         self.compiled.improve()
                         loop.use(self.compiled)
                         halt.others |= set(self.compiled.halts)
                 kept = loop.results()
-                status = loop.run(min(number, int(loop.q[k.WALK]) + CHUNK))
+                status = loop.run(min(number, walked + min(walked + 1, CHUNK)))
                 if halt.cell[0] and self.compiled.halts:  # the last results of the spec's functions are invalid
                     loop.restore(kept)
                 if halt.cell[0]:
@@ -100,6 +105,8 @@ class Walker(Exploration):
             result.stopped_by = "interrupt" if halt.interrupted else "time"
         for a, n in zip(self.program.actions, loop.buffers[k.TAKEN], strict=False):
             result.fired[a.name] += int(n)
+        for a, ever in zip(self.program.actions, loop.buffers[k.EVER], strict=False):
+            result.fired[a.name] = result.fired[a.name] or int(ever >> 32 != 0)  # a step that changes nothing counts as fired
         least = zip(self.program.predicates, loop.buffers[k.BEST], strict=False)
         result.witnesses = {p.name: int(n) for p, n in least if n < NEVER}
         result.transitions, result.depth = int(loop.q[k.STEPS]), int(loop.q[k.LONGEST])
@@ -173,9 +180,9 @@ class Loop:
         self._keep(k.HALT, np.zeros(1, np.int64))
         self._keep(k.ROW, np.zeros(self.words, np.uint64))
         self._keep(k.BEFORE, np.zeros(self.words, np.uint64))
-        self._keep(k.STATS, np.zeros(max(1, actions), np.int64))
         self._keep(k.EVENT, np.zeros(4, np.int64))
-        self._keep(k.TAKEN, np.zeros(max(1, actions), np.int64))
+        for field in (k.STATS, k.SUMS, k.TAKEN, k.EVER):
+            self._keep(field, np.zeros(max(1, actions), np.int64))
         self._keep(k.BEST, np.full(64, NEVER, np.int64))
         self._room(FIRST_CAP)
         given = {
@@ -224,10 +231,11 @@ class Loop:
 
     def results(self) -> tuple[NDArray[Any], ...]:
         """What was counted so far."""
-        return self.q.copy(), self.buffers[k.TAKEN].copy(), self.buffers[k.BEST].copy()
+        return self.q.copy(), *(self.buffers[field].copy() for field in COUNTED)
 
     def restore(self, kept: tuple[NDArray[Any], ...]) -> None:
-        self.q[:], self.buffers[k.TAKEN][:], self.buffers[k.BEST][:] = kept
+        for array, before in zip((self.q, *(self.buffers[field] for field in COUNTED)), kept, strict=True):
+            array[:] = before
 
 
 __all__ = ["Walker"]

@@ -64,7 +64,7 @@ MAX_INITIAL = 10_000  # initial states that are searched for the first state of 
 class Exploration:
     """One native exploration of an instance.  It keeps the states until closed."""
 
-    counts_cut = True  # see compile_program
+    walking = False  # see compile.prepare
     in_memory = True  # can properties of all states at once be judged?
 
     def __init__(
@@ -98,7 +98,7 @@ class Exploration:
 
     @property
     def _settings(self) -> object:
-        return self.symmetry, self.shortcuts, self.counts_cut
+        return self.symmetry, self.shortcuts, self.walking
 
     @cached_property
     def program(self) -> Program:
@@ -136,7 +136,7 @@ class Exploration:
         if self.forgetting and not self.forgetting.exact and self.program.steps:
             extra["idle"] = [_false_of_no_change(p) for p in self.program.steps]
         try:
-            return prepare(self.program, symmetry, extra, self.shortcuts, self._places_of_variables(), self.counts_cut, draft)
+            return prepare(self.program, symmetry, extra, self.shortcuts, self._places_of_variables(), self.walking, draft)
         except TooWide as why:
             raise TooWide(f"{why} ({self._place(why.span)})" if why.span else str(why)) from None
 

@@ -32,6 +32,7 @@ class Walker:
         if self.initial is None and not any(self._inside(s) for s in initial_states(instance)):
             self.initial = []  # drawing states at random would never find one
         self.fired = {a.name: 0 for a in instance.actions}
+        self._taken = dict(self.fired)  # without stuttering steps
         self.witnesses: dict[str, int] = {}
 
     def walk(self, depth: int) -> tuple[Trace, Result | None]:
@@ -46,7 +47,8 @@ class Walker:
                 break
             action, outcome = self._chosen(moves)
             assert outcome.state is not None
-            self.fired[action.name] += 1
+            self._taken[action.name] += 1
+            self.fired[action.name] = self._taken[action.name]
             steps.append(as_step(action, outcome))
             found = self._look_at_step(state, outcome.state) or self._look(outcome.state, len(steps))
             state = outcome.state
