@@ -1,10 +1,13 @@
 """Tests, and the processes that they start, run the checkout and not an installed copy."""
 
+import fcntl
 import gc
 import importlib
 import os
 import sys
 import zlib
+from collections.abc import Generator
+from contextlib import suppress
 from functools import partial
 from pathlib import Path
 
@@ -47,8 +50,18 @@ def pytest_runtest_call(item: pytest.Item) -> None:
     item.runtest = partial(with_room, item.runtest)
 
 
-@pytest.fixture(autouse=True, scope="module")
-def settled_objects() -> None:
+def pytest_runtest_logstart() -> None:
     """Collected tests and cached specs stay.  To search them for garbage again and again would take a twelfth of the time."""
     gc.collect()
     gc.freeze()
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_make_collect_report(collector: pytest.Collector) -> Generator[None, object, object]:
+    """Workers import a test file one after the other: the first compiles it and parses its specs, the others find them cached."""
+    if not isinstance(collector, pytest.Module):
+        return (yield)
+    with collector.path.open() as file:
+        with suppress(OSError):  # a file system without locks
+            fcntl.flock(file, fcntl.LOCK_EX)
+        return (yield)
