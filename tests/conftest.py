@@ -27,7 +27,7 @@ if sys.dont_write_bytecode:  # each of the many processes would compile all modu
     os.environ["PYTHONPYCACHEPREFIX"] = sys.pycache_prefix
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 
-gc.set_threshold(100_000, 20, 100)  # as in the command line: most objects stay
+gc.set_threshold(1_000_000, 20, 100)  # garbage is collected before each test
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 
 # Hypothesis would parse every loaded module for constants to try: slow, and the examples would depend on the other tests.

@@ -128,14 +128,15 @@ def _trusted(path: Path) -> bytes:
 
 def _safe(folder: Path) -> None:
     """Raises PermissionError if another user could write to a folder or replace it."""
-    real = Path(os.path.realpath(folder))
-    for place in (real, *real.parents[:-1]):
-        status = place.stat()
+    place = os.path.realpath(folder)
+    while place != os.path.dirname(place):  # not pathlib: this runs for every file that is read
+        status = os.stat(place)
         others = status.st_mode & WRITABLE_BY_OTHERS
         if status.st_mode & stat.S_ISVTX or (others == stat.S_IWGRP and _alone(status.st_gid)):
             others = 0  # in a sticky folder users can only replace their own files
         if others or not _ours(status):
             raise PermissionError(f"others can write {place}")
+        place = os.path.dirname(place)
 
 
 def _ours(status: os.stat_result) -> bool:

@@ -214,7 +214,8 @@ def test_a_behaviour_that_was_found_on_disk(tmp_path: Path, whole: spectrace.Res
     assert len(disk) == len(memory) == 22 and disk.states == memory.states
 
 
-def test_one_search_uses_a_folder(tmp_path: Path) -> None:
+def test_one_search_uses_a_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("spectrace.checker.engines.native.search.PROGRESS_SECONDS", 0.0)
     seen = []
 
     def progress(_: object) -> None:
@@ -222,7 +223,7 @@ def test_one_search_uses_a_folder(tmp_path: Path) -> None:
             spectrace.check("two_phase_commit", resume=tmp_path)
         seen.append(error)
 
-    spectrace.check(**{**LARGE, "sizes": {"RM": 8}}, save=tmp_path, progress=progress)
+    spectrace.check(**LARGE, save=tmp_path, progress=progress)
     assert seen
 
 

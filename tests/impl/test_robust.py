@@ -137,6 +137,7 @@ def test_foreign_modules_are_not_imported(tmp_path: Path) -> None:
     for name in ("types.py", "checker.py", "msgspec.py", "impl/host.py"):
         (tmp_path / name).write_text("raise SystemExit('not this one')")
     command = [sys.executable, "-P", "-c", "from spectrace.start import main; main()", "run", "paxos", "--duration", "500ms"]
+    command += ["--nodes", "1"]
     path = os.pathsep.join([str(tmp_path), str(ROOT)])
     done = subprocess.run(command, cwd=tmp_path, env={**os.environ, "PYTHONPATH": path}, capture_output=True, text=True)
     assert done.returncode == 0 and "Acceptor1 is up" in done.stdout, done.stderr
@@ -189,6 +190,6 @@ def test_the_record_is_valid_whichever_node_is_killed(name: str, size: str, tmp_
 
 
 def test_records_can_be_switched_off(tmp_path: Path) -> None:
-    plan = make_plan(load("paxos"), None, None)
-    launch(plan, "paxos", None, (), None, 0.3, tmp_path, None, False, most=None)
+    plan = make_plan(load("paxos"), None, 1)
+    launch(plan, "paxos", None, (), 1, 0.3, tmp_path, None, False, most=None)
     assert not list(tmp_path.glob("*.ndjson")) and re.search('"record":false', (tmp_path / "cluster.json").read_text())

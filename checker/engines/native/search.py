@@ -38,13 +38,13 @@ from .states import States
 
 __all__ = ["Event", "Kernel", "Limits", "Outcome", "Progress", "Search"]
 
-PARALLEL_LEVEL = 1 << 14  # states of a level from which on several threads are faster
-MEMORY_SHARE = 0.85  # of what is available, if no limit is given
+PARALLEL_LEVEL = 1 << 14  # least states of a level for which several threads are faster
+MEMORY_SHARE = 0.85  # of the available memory, if no limit is given
 SLICE_SECONDS = 0.04  # about how long a kernel runs before it returns
 PROGRESS_SECONDS = 0.2
-REPORTED_LEVELS = 8  # levels whose sizes are told
+REPORTED_LEVELS = 8  # levels whose sizes a progress report has
 RESTORE_CHUNK = 1 << 20  # states that are read at once
-MAX_RETRACED = 1 << 20  # states that are found again, at most, for a path through levels that were carried over
+MAX_RETRACED = 1 << 20  # most states that are searched again to find a path through carried levels
 ROUND = 1 << 19  # transitions per thread and round
 
 _LIMITS = {k.GROW: "memory", k.STATES: "states"}
@@ -141,7 +141,7 @@ class Search(States):
         if threads < 1:
             raise ValueError("a search needs a thread")
         self.memory = memory_of(limits)
-        if carried and limits.max_memory is None:  # these will be given back
+        if carried and limits.max_memory is None:  # their memory will be freed
             self.memory += int(carried.levels.used_bytes * MEMORY_SHARE)
         self._carried = carried if carried and carried.fit(kernel.words, self.memory) else None
         if carried and not self._carried:
@@ -228,7 +228,7 @@ class Search(States):
         lane = np.array([address_of(rows), address_of(parents), len(rows)], np.int64)
         if (status := part.absorb(address_of(lane))) != k.GOING:
             return _LIMITS.get(status) or self._halted()
-        part.recent[:] = rows[0] if len(rows) else 0  # any known state: zeros may be a new one
+        part.recent[:] = rows[0] if len(rows) else 0  # a known state; a row of zeros might be a new state
         return self._end_level(-1)
 
     def _restore(self, checkpoint: Checkpoint, saved: Saved) -> str | None:
@@ -245,7 +245,10 @@ class Search(States):
     def _carry(self, carried: Carried) -> str | None:
         """Puts the states of a search with less room into memory, at once in several partitions if they will be needed."""
         saved, old = carried.saved, self._parts[0]
-        self._began, self._cpu = self._began - carried.levels.took[0], self._cpu - carried.levels.took[1]  # it is one search
+        self._began, self._cpu = (
+            self._began - carried.levels.took[0],
+            self._cpu - carried.levels.took[1],
+        )  # the time of the earlier search counts
         self._improve()
         shared = self.threads > 1 and any(b - a >= PARALLEL_LEVEL for a, b in pairwise([0, *saved.ends]))
         parts = self._new_parts() if shared else self._parts
@@ -501,7 +504,7 @@ class Search(States):
 
         with ThreadPoolExecutor(len(parts)) as pool:
             for rows, parents in pieces:
-                p, last = old.p.copy(), first + len(rows)  # of a partition that has this piece at its place
+                p, last = old.p.copy(), first + len(rows)  # the fields of a partition whose arena is this piece
                 p[k.ARENA], p[k.PARENTS] = address_of(rows) - first * rows.strides[0], address_of(parents) - 4 * first
                 while first < last:
                     first = KERNELS.deal(p, first, last, dealt, address_of(names))
@@ -546,7 +549,8 @@ class Search(States):
                 path.append(rows[state_id % n][state_id // n])
         self._halt.clear()  # a replay needs canonical rows, also after a limit
         first = min(depth, narrow)
-        if self.carried_states and sum(ends[min(first, len(ends) - 1)]) <= MAX_RETRACED:  # other rows had given these parents
+        if self.carried_states and sum(ends[min(first, len(ends) - 1)]) <= MAX_RETRACED:
+            # These parents come from the earlier search, which had another layout and so another order of states.
             again = _first_path(self.kernel, self.memory - self.used_bytes, path[depth - first], first)
             path[depth - first :] = path[depth - first :] if again is None else again[::-1]
         return np.array(path[::-1], np.uint64).reshape(-1, self.kernel.words)
@@ -579,12 +583,12 @@ class Search(States):
             self._keep_rows()
             yield from self._levels_in_memory()
             return self.close()
-        assert self._checkpoint and self._checkpoint.saved  # which do not fit into the memory that there is now
+        assert self._checkpoint and self._checkpoint.saved  # saved levels that do not fit into memory
         self.close()
         yield from self._checkpoint.levels()
 
     def _keep_rows(self) -> None:
-        """Makes room for whoever takes the states."""
+        """Frees all memory but the rows, for the caller that takes over the states."""
         for part in self._parts:
             part.keep_rows()
 
