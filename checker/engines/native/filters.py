@@ -2,8 +2,8 @@
 
 Actions of specs that discard messages end with such filters, so they run in nearly every transition.  A filter runs only if the
 step changed a variable that it reads (`settled`), and then handles a word of slots at a time.  If its condition reads a few
-fields of an element, it is evaluated for all their values at once (filter_tables.py).  Otherwise the result for each word is
-memoised.  Invariant: the slots stay sorted, and those beyond the length are zero.
+fields of an element, it is evaluated for all their values at once (filter_tables.py), otherwise for each element.
+Invariant: the slots stay sorted, and those beyond the length are zero.
 """
 
 from __future__ import annotations
@@ -25,7 +25,6 @@ from spectrace.checker.engines.native.operands import Val
 STRAIGHT_LINES = 80  # most code for a condition that is evaluated without jumps
 MAX_SCALAR_SLOTS = 2  # up to this many slots per word, vector code does not pay off
 MASK_WORDS = 3  # most words of a bit set whose filtering is memoised
-KEY_BITS = 56  # most state bits in the memo key of a word of slots, beside the length
 
 Sieve = Callable[[Num, Num], tuple[Num, Num]]  # (word of slots, number used) → the same after filtering
 
@@ -122,7 +121,6 @@ def _masked(gen: Expressions, e: SetOf, place: Val, key: list[Num]) -> None:
 def _sieve(gen: Expressions, e: SetOf, array: Array, memo: bool) -> Sieve:
     """The quickest way to filter a word of slots."""
     fn, table = gen.fn, table_of(gen, e, memo)
-    key = memos.state_key(gen, e.where, KEY_BITS) if memo and not table else None
 
     def extracted(slots: Num, n: Num) -> tuple[Num, Num]:
         assert table
@@ -133,16 +131,9 @@ def _sieve(gen: Expressions, e: SetOf, array: Array, memo: bool) -> Sieve:
     def one_by_one(slots: Num, n: Num) -> tuple[Num, Num]:
         return _one_by_one(gen, e, array, table, slots, n)
 
-    def remembered(slots: Num, n: Num) -> tuple[Num, Num]:
-        assert key
-        *first, last = key
-        own = [fn.bin("or", fn.bin("shl", last, 63 - KEY_BITS), n)] if gen.module.extracts else [last, n]
-        left, count = memos.remembered_all(gen, [*first, *own, slots], 2, lambda: one_by_one(slots, n))
-        return left, count
-
     if table and memo and gen.module.extracts and array.per > MAX_SCALAR_SLOTS:
         return extracted
-    return remembered if key else one_by_one
+    return one_by_one
 
 
 def _one_by_one(gen: Expressions, e: SetOf, array: Array, table: Table | None, slots: Num, n: Num) -> tuple[Num, Num]:

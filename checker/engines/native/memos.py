@@ -94,30 +94,23 @@ def key_of(fn: Fn, module: Module, row: str, where: Footprint) -> list[Num]:
 
 def remembered(gen: Expressions, key: list[Num], compute: Callable[[], Num]) -> Num:
     """The memoised result of `compute` for this key.  `%memo` may be null."""
-    return remembered_all(gen, key, 1, lambda: [compute()])[0]
-
-
-def remembered_all(gen: Expressions, key: list[Num], results: int, compute: Callable[[], Sequence[Num]]) -> list[Num]:
-    """Like `remembered`, for `results` words."""
     fn = gen.fn
-    cells, found = [fn.alloca() for _ in range(results)], entry(fn, gen.module, key, results)
+    cell, found = fn.alloca(), entry(fn, gen.module, key, 1)
     look, hit, miss, keep, done = (fn.fresh(x) for x in ("look", "hit", "miss", "keep", "done"))
     there = fn.new("icmp ne ptr %memo, null")
     fn.branch(fn.likely(there), look, miss)
     fn.label(look)
     fn.branch(fn.likely(found.hit()), hit, miss)
     fn.label(hit)
-    for i, cell in enumerate(cells):
-        fn.store(fn.load(found.at, len(key) + i), cell)
+    fn.store(fn.load(found.at, len(key)), cell)
     fn.jump(done)
     fn.label(miss)
-    for cell, value in zip(cells, compute(), strict=True):
-        fn.store(value, cell)
+    fn.store(compute(), cell)
     fn.branch(there, keep, done)
     fn.label(keep)
-    found.fill(*map(fn.load, cells))
+    found.fill(fn.load(cell))
     fn.label(done)
-    return [fn.load(cell) for cell in cells]
+    return fn.load(cell)
 
 
 def growing(gen: Expressions, key: list[Num], words: int) -> str:
@@ -136,10 +129,10 @@ def growing(gen: Expressions, key: list[Num], words: int) -> str:
     return fn.word(found.at, len(key))
 
 
-def state_key(gen: Expressions, cond: ir.Expr, most: int = FILTER_KEY_BITS) -> list[Num] | None:
-    """The bits of the state that a condition reads, as a key; None if they are more than `most`, or if the memo is full."""
+def state_key(gen: Expressions, cond: ir.Expr) -> list[Num] | None:
+    """The bits of the state that a condition reads, as a key; None if they are too many, or if the memo is full."""
     where = footprint(gen.state, cond)
-    few = _bits(where) <= most and sum(map(bool, where)) <= KEY_WORDS
+    few = _bits(where) <= FILTER_KEY_BITS and sum(map(bool, where)) <= KEY_WORDS
     return key_of(gen.fn, gen.module, gen.cur, where) if few and has_room(gen.module) else None
 
 
