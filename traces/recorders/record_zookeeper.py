@@ -62,7 +62,7 @@ def missing() -> str:
 def free_ports(n: int) -> list[int]:
     """Ports of loopback that nobody uses now."""
     ports: list[int] = []
-    for port in random.sample(PORTS, len(PORTS)):
+    for port in random.SystemRandom().sample(PORTS, len(PORTS)):
         with suppress(OSError), socket.create_server(("127.0.0.1", port)):
             ports.append(port)
         if len(ports) == n:

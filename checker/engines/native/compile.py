@@ -145,7 +145,7 @@ class Compiler:
         self.functions.append(fn)
 
     def _expand(self, name: str, acts: list[str], memo: bool = False) -> None:
-        """Runs all actions; adds to the statistics only if the buffer was large enough."""
+        """Runs all actions; writes the statistics only if the buffer was large enough."""
         fn = Fn(name, EXPAND + [MEMO] * memo, "i64", "nounwind")
         walking = self.walking and name != "initial"
         event = fn.alloca(4)

@@ -245,10 +245,8 @@ class Search(States):
     def _carry(self, carried: Carried) -> str | None:
         """Puts the states of a search with less room into memory, at once in several partitions if they will be needed."""
         saved, old = carried.saved, self._parts[0]
-        self._began, self._cpu = (
-            self._began - carried.levels.took[0],
-            self._cpu - carried.levels.took[1],
-        )  # the time of the earlier search counts
+        self._began -= carried.levels.took[0]  # the time of the earlier search counts
+        self._cpu -= carried.levels.took[1]
         self._improve()
         shared = self.threads > 1 and any(b - a >= PARALLEL_LEVEL for a, b in pairwise([0, *saved.ends]))
         parts = self._new_parts() if shared else self._parts
