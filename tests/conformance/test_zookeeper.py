@@ -67,6 +67,12 @@ def test_a_line_less_is_rejected(recorded: list[dict[str, Any]], tmp_path: Path,
     assert said.result.verdict == "reject"
 
 
+def test_the_system_does_not_hand_out_the_ports_of_the_servers(recorder: ModuleType) -> None:
+    """Another socket could get one before its server binds it.  Linux hands out ports from 32768 on, macOS from 49152."""
+    ports = recorder.free_ports(15)
+    assert len(set(ports)) == 15 and max(ports) < 32768
+
+
 def test_a_follower_that_does_not_run_yet_forgets_what_it_has_acknowledged(tmp_path: Path) -> None:
     """Its leader is lost between NEWLEADER and UPTODATE: nothing is shut down, so the database is not brought up to the log."""
     events = shipped("truncated")
