@@ -2,10 +2,11 @@
 
 import random
 from contextlib import suppress
+from itertools import product
 
 import pytest
 import shipped
-from agreement import TooLarge, agree
+from agreement import TooLarge, agree, instance_of, numbers
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from machine import compile_search
@@ -13,12 +14,12 @@ from models import Dice, Impossible, write
 from test_filters import COMMON, discards, in_a_row, specs
 
 from spectrace.checker.core.bind import bind
-from spectrace.checker.engines.native import actions, compile, memos, objects
+from spectrace.checker.engines.native import actions, compile, filter_memos, filter_tables, memos, objects, receivers
 from spectrace.checker.engines.native.machine import can_extract
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.errors import BindError
 
-EAGER = {"MIN_COST": 0, "MIN_LINES": 0, "SCREEN_LINES": 0, "TABLE_WORDS": 32, "SCREEN_WORDS": 128, "MAX_KEY_SHARE": 1}
+EAGER = {"MIN_COST": 0, "SCREEN_LINES": 0, "TABLE_WORDS": 32, "SCREEN_WORDS": 128, "MAX_KEY_SHARE": 1}
 
 VOTES = """
 sort Node
@@ -37,11 +38,17 @@ instance i: Node = 2
 
 
 @pytest.fixture
-def eager(tmp_path, monkeypatch):
+def small_tables(tmp_path, monkeypatch):
     compile_search()
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
     for name, value in EAGER.items():
         monkeypatch.setattr(memos, name, value)
+    monkeypatch.setattr(filter_tables, "MIN_LINES", 0)
+    monkeypatch.setattr(receivers, "UNDIVIDED_BITS", 0)
+
+
+@pytest.fixture
+def eager(small_tables, monkeypatch):
     kernel = Exploration._kernel
 
     def optimised(self):
@@ -123,7 +130,85 @@ def test_optimised_code_of_another_version_is_not_used(tmp_path, monkeypatch):
     assert not objects.kept("its draft", draft=True)
 
 
-@pytest.mark.parametrize("examples", [2, pytest.param(25, marks=pytest.mark.slow)])
+MESSAGES = """# deadlock: off
+sort A
+network set
+message M(n: 0..{most}, b: bool, pad: {pad}){capacity}
+process A
+    var m: 0..3 = 0
+    var seen: set[A] = {{}}
+    var done: bool = false
+    action Add(n: 0..2, a: A)
+        require not done and (n + m) % 2 == 0
+        done := true
+        send M(n + {most} - 2, m > 0, {filling}){to}
+    on M(n, b, pad) from a
+        discard n < m + {most} - 2 or {useless}
+        m := n - {most} + 3
+        seen += {{a}}
+instance main: A = 3
+"""
+BY_FIELDS = {"useless": "n == m + 1 and a in seen", "most": 3, "filling": "999", "capacity": " capacity 3"}
+BY_ELEMENTS = {**BY_FIELDS, "useless": "b and a in seen or n == m + 30", "most": 31}
+BITS = {**BY_ELEMENTS, "useless": "b and a in seen or a == self", "pad": "0..0", "filling": "0", "capacity": " capacity 30"}
+SHAPES = {  # of the sets that filter_memos.py knows; a long one has two messages in a word
+    "bits": {**BITS, "most": 2},
+    "words of bits": {**BITS, "most": 9},
+    "fields": {**BY_FIELDS, "pad": "0..1000"},
+    "fields, long": {**BY_FIELDS, "pad": "0..1000000"},
+    "elements": {**BY_ELEMENTS, "pad": "0..1000"},
+    "elements, long": {**BY_ELEMENTS, "pad": "0..1000000"},
+}
+QUICK = {("words of bits", True, True), ("fields, long", False, True), ("elements, long", True, True)}
+
+
+def as_the_draft(shape, addressed):
+    """Optimised code finds what a draft finds, which has no memo."""
+    instance = instance_of(MESSAGES.format(**SHAPES[shape], to=" to a" * addressed) + "reachable Last: forall a: A. m[a] == 3")
+    exploration = Exploration(instance, symmetry=False, deadlock=False)
+    found = []
+    for _ in range(2):
+        result = exploration.run()
+        found.append((numbers(result), {row.tobytes() for rows in exploration.search.states() for row in rows}))
+        assert found[0] == found[-1]
+        assert len(exploration.witness("Last")) == result.witnesses["Last"]
+        exploration.close()
+        if not exploration.compiled.addresses["successors"]:
+            exploration.compiled.improve()
+
+
+@pytest.mark.parametrize(
+    ("shape", "addressed", "extracts"),
+    [pytest.param(*case, marks=() if case in QUICK else pytest.mark.slow) for case in product(SHAPES, *[(True, False)] * 2)],
+)
+def test_each_receiver_has_its_own_table(small_tables, shape, addressed, extracts, monkeypatch):
+    monkeypatch.setattr(compile, "extracts", lambda: extracts and can_extract())
+    made, reserved = [], filter_memos.reserved
+    monkeypatch.setattr(filter_memos, "reserved", lambda *args: made.append(reserved(*args)) or made[-1])
+    as_the_draft(shape, addressed)
+    (tables,) = made
+    by_elements = shape.startswith("elements")
+    assert (tables.size > 6, len(tables.starts)) == (by_elements, 1 if by_elements and not addressed else 3)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("shape", SHAPES)
+@pytest.mark.parametrize("addressed", [True, False])
+def test_a_table_for_too_few_bits_is_noticed(small_tables, shape, addressed, monkeypatch):
+    footprint = receivers.footprint
+    monkeypatch.setattr(receivers, "footprint", lambda *a: tuple(mask & 0x5555555555555555 for mask in footprint(*a)))
+    with pytest.raises(AssertionError):
+        as_the_draft(shape, addressed)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("shape", SHAPES)
+def test_filters_whose_tables_do_not_fit(small_tables, shape, monkeypatch):
+    monkeypatch.setattr(filter_memos, "MAX_TABLE_BYTES", 0)
+    as_the_draft(shape, True)
+
+
+@pytest.mark.parametrize("examples", [2, pytest.param(40, marks=pytest.mark.slow)])
 def test_random_filters(eager, examples):
     @settings(COMMON, max_examples=examples)
     @given(st.one_of(specs(), discards(), in_a_row()))
@@ -142,7 +227,10 @@ def test_random_specs(eager, seed):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("spec", "name"), [("lamport_paxos", "small"), ("raft", "four_terms"), ("paxos", "small")])
+@pytest.mark.parametrize(
+    ("spec", "name"),
+    [("lamport_paxos", "small"), ("raft", "four_terms"), ("raft", "values"), ("raft_membership", "three"), ("paxos", "small")],
+)
 def test_shipped_counts(eager, spec, name):
     instance = bind(shipped.load(spec), name)
     exploration = Exploration(instance, symmetry=False)

@@ -5,7 +5,7 @@ Each spec has a single behaviour that puts elements in at scattered places until
 
 import pytest
 from agreement import agree
-from test_memos import eager  # noqa: F401
+from test_memos import eager, small_tables  # noqa: F401
 
 from spectrace.checker.engines.native import compile
 from spectrace.checker.engines.native.machine import can_extract

@@ -15,7 +15,7 @@ from spectrace.checker.core.operators.table import apply
 from spectrace.checker.core.packing import StateLayout
 from spectrace.checker.core.program import Site, StepCheck
 from spectrace.checker.core.traversal import assigned, reads, statements
-from spectrace.checker.engines.native import memos
+from spectrace.checker.engines.native import filter_memos, memos
 from spectrace.checker.engines.native.costs import ACTION_BUDGET, STEP_BUDGET, Costs, judging
 from spectrace.checker.engines.native.differences import Differences
 from spectrace.checker.engines.native.emit import UNROLLED_WORDS, Bit, Fn, Num, signed
@@ -25,8 +25,6 @@ from spectrace.checker.engines.native.filters import is_filter, write_filter
 from spectrace.checker.engines.native.module import Module
 from spectrace.checker.engines.native.operands import Mem, Val
 from spectrace.checker.engines.native.unaffected import unaffected
-
-FILTER = [("ptr noalias", "row"), ("ptr noalias", "memo")]
 
 
 class Actions(Expressions):
@@ -262,7 +260,7 @@ class Actions(Expressions):
         """Calls the function of a filter, unless it cannot remove anything."""
         key = ("filter", s)
         if key not in self.module.filters:
-            fn = Fn(f"filter{len(self.module.filters)}", FILTER, "void", "nounwind", "internal")
+            fn = Fn(f"filter{len(self.module.filters)}", filter_memos.PARAMETERS, "void", "nounwind", "internal")
             self.module.filters[key] = fn
             inner = Expressions(fn, self.module, self.state, self.costs)
             inner.cur = "%row"

@@ -6,11 +6,14 @@ from spectrace.checker.core import ir, types
 from spectrace.checker.core.layout import Array, layout
 from spectrace.checker.core.packing import pack
 from spectrace.checker.core.records import dataclass
-from spectrace.checker.core.traversal import free, rewrite
-from spectrace.checker.engines.native import memos
+from spectrace.checker.core.traversal import binds, free, rewrite
+from spectrace.checker.engines.native import filter_memos
 from spectrace.checker.engines.native.emit import Num, ones
 from spectrace.checker.engines.native.expressions import Expressions
 from spectrace.checker.engines.native.lanes import LANES, Rows, Stuck
+from spectrace.checker.engines.native.receivers import Receivers, divisions, field_read, over_receivers
+
+MIN_LINES = 30  # least lines of code for a mask that are worth a look-up
 
 
 @dataclass(frozen=True)
@@ -31,13 +34,11 @@ class Table:
 def table_of(gen: Expressions, e: ir.SetOf, memo: bool) -> Table | None:
     """None if the condition reads too much of an element, or takes too much code."""
     t = e.body.type
-    if not isinstance(t, types.Record):
+    if not isinstance(t, types.Record) or binds(e.where, e.name):
         return None
 
     def named(x: ir.Expr) -> ir.Expr:
-        if isinstance(x, ir.Apply) and x.op == "field" and x.args[0] == e.body:
-            return ir.Local(x.type, f"{e.name} {x.attr}")
-        return x
+        return ir.Local(x.type, f"{e.name} {name}") if (name := field_read(e, x)) else x
 
     cond, places = rewrite(e.where, named), zip(t.fields, layout(t).parts, strict=True)
     fields = {name: Field(of, at.shift, layout(of).bits) for (f, of), at in places if (name := f"{e.name} {f}") in free(cond)}
@@ -49,26 +50,37 @@ def table_of(gen: Expressions, e: ir.SetOf, memo: bool) -> Table | None:
         packed = {pack(f.type, v)[0]: v for v in types.values(f.type)}
         rows[name] = [packed.get(i >> at & ones(f.bits), packed[0]) for i in range(lanes)]  # other bit patterns never occur
         at += f.bits
-    mask = _mask(gen, cond, rows, memo)
+    mask = _mask(gen, e, cond, rows, memo)
     return None if mask is None else Table(list(fields.values()), mask)
 
 
-def _mask(gen: Expressions, cond: ir.Expr, rows: Rows, memo: bool) -> Num | None:
+def _mask(gen: Expressions, e: ir.SetOf, cond: ir.Expr, rows: Rows, memo: bool) -> Num | None:
+    """cond: the condition of `e`, with a name in `rows` for each field."""
     fn, mark = gen.fn, len(gen.fn.body)
     try:
         found = gen.lanes(rows).mask(cond, rows)
     except Stuck:
         del fn.body[mark:]
         return None
-    if not memo or len(fn.body) - mark < memos.MIN_LINES:
+    if not memo or len(fn.body) - mark < MIN_LINES:
         return found
-    del fn.body[mark:]
+    receivers = divisions(gen.state, e)[0]  # if it is memoised, LLVM removes the code above
+    memoised = filter_memos.united(gen, receivers, lambda inner: _masks(inner, e, cond, rows, receivers))
+    return found if memoised is None else memoised
 
-    def computed() -> Num:
-        return gen.lanes(rows).mask(cond, rows)
 
-    key = memos.state_key(gen, cond)
-    return memos.remembered(gen, key, computed) if key else computed()
+def _masks(gen: Expressions, e: ir.SetOf, cond: ir.Expr, rows: Rows, receivers: Receivers) -> list[Num]:
+    """For each receiver, the lanes that it keeps."""
+    if receivers.broadcast:
+        q = over_receivers(cond)
+        assert q
+        lanes, everyone = gen.lanes(rows), types.values(q.domain.attr)  # type: ignore[attr-defined]
+        return [lanes.flip(lanes.mask(q.body, {**rows, q.name: [v] * lanes.n})) for v in everyone]
+    kept = gen.lanes(rows).mask(cond, rows)
+    if receivers.field is None:
+        return [kept]
+    column, t = rows[f"{e.name} {receivers.field}"], dict(e.body.type.fields)[receivers.field]  # type: ignore[attr-defined]
+    return [gen.fn.bin("and", kept, sum(1 << i for i, to in enumerate(column) if to == v)) for v in types.values(t)]
 
 
 def looked_up(gen: Expressions, table: Table, slots: Num, array: Array) -> Num:

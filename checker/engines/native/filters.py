@@ -2,21 +2,22 @@
 
 Actions of specs that discard messages end with such filters, so they run in nearly every transition.  A filter runs only if the
 step changed a variable that it reads (`settled`), and then handles a word of slots at a time.  If its condition reads a few
-fields of an element, it is evaluated for all their values at once (filter_tables.py), otherwise for each element.
+fields of an element, it is evaluated for all their values at once (filter_tables.py), otherwise for each element.  Optimised code
+memoises the results (filter_memos.py).
 Invariant: the slots stay sorted, and those beyond the length are zero.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from typing import TypeGuard
 
 from spectrace.checker.core.ir import Assign, Const, Expr, Local, Read, SetOf, Stmt
 from spectrace.checker.core.layout import WORD, Array, is_mask, layout
 from spectrace.checker.core.program import Program
+from spectrace.checker.core.records import dataclass, replace
 from spectrace.checker.core.traversal import assigned, free, reads
 from spectrace.checker.core.types import Set
-from spectrace.checker.engines.native import memos
+from spectrace.checker.engines.native import filter_memos
 from spectrace.checker.engines.native.emit import Num, ones
 from spectrace.checker.engines.native.expressions import Expressions
 from spectrace.checker.engines.native.filter_tables import Table, bit_of, looked_up, table_of
@@ -24,9 +25,6 @@ from spectrace.checker.engines.native.operands import Val
 
 STRAIGHT_LINES = 80  # most code for a condition that is evaluated without jumps
 MAX_SCALAR_SLOTS = 2  # up to this many slots per word, vector code does not pay off
-MASK_WORDS = 3  # most words of a bit set whose filtering is memoised
-
-Sieve = Callable[[Num, Num], tuple[Num, Num]]  # (word of slots, number used) → the same after filtering
 
 
 # which assignments are filters
@@ -63,9 +61,9 @@ def write_filter(gen: Expressions, e: Expr, place: Val, memo: bool) -> None:
     assert isinstance(e, SetOf) and isinstance(e.type, Set) and place.mem
     how = layout(e.type)
     if is_mask(e.type):
-        if memo and how.words <= MASK_WORDS and (key := memos.state_key(gen, e.where)):
-            _masked(gen, e, place, key)
-        elif how.wide:
+        if memo and filter_memos.filter_bit_set(gen, e, place):
+            return
+        if how.wide:
             _cleared(gen, e, place)
         else:
             gen.store(place.mem, gen.value(e, {}))
@@ -73,12 +71,17 @@ def write_filter(gen: Expressions, e: Expr, place: Val, memo: bool) -> None:
     assert how.array
     if not (how.array.per and how.array.bits):
         _moved(gen, e, place)
-    elif how.wide:
-        _by_words(gen, place, how.array, _sieve(gen, e, how.array, memo))
-    else:
+        return
+    table = table_of(gen, e, memo)
+    sieve = _Sieve(e, how.array, table, filter_memos.by_element(gen, e, how.array) if memo and not table else None, memo)
+    if not how.wide:
         shift = how.array.slot.shift
-        slots, left = _sieve(gen, e, how.array, memo)(gen.fn.bin("lshr", gen.num(place), shift), gen.length(place))
+        slots, left = sieve(gen, gen.fn.bin("lshr", gen.num(place), shift), gen.length(place))
         gen.store(place.mem, Val(e.type, gen.join([(left, how.parts[0].shift), (slots, shift)])))
+    elif sieve.is_straight(gen):
+        _mostly_one_word(gen, place, sieve)
+    else:
+        _by_words(gen, place, sieve)
 
 
 def _cleared(gen: Expressions, e: SetOf, place: Val) -> None:
@@ -90,68 +93,53 @@ def _cleared(gen: Expressions, e: SetOf, place: Val) -> None:
         gen.set_bit(place, i, on=False)  # safe: the loop has already read this word
 
 
-def _masked(gen: Expressions, e: SetOf, place: Val, key: list[Num]) -> None:
-    """Filters a bit set with a memoised mask.  A memo entry records which elements were evaluated, and which of them stay."""
-    fn, how = gen.fn, layout(e.type)
-    assert place.mem
-    old = [fn.load(gen.address(place), w) for w in range(how.words)] if how.wide else [gen.num(place)]
-    known = memos.growing(gen, key, 2 * how.words)
-    staying, unknown = fn.word(known, how.words), fn.alloca(how.words)
-    for w, word in enumerate(old):
-        fn.store(fn.bin("and", word, fn.bin("xor", fn.load(known, w), -1)), unknown, w)
-    learn, ready = fn.fresh("learn"), fn.fresh("ready")
-    fn.branch(fn.likely(fn.icmp("eq", fn.total("or", how.words, lambda w: fn.load(unknown, w)), 0)), ready, learn)
-    fn.label(learn)
-    for w, word in enumerate(old):
-        fn.store(fn.bin("or", word, fn.load(known, w)), known, w)
-    with fn.bits(fn.load(unknown), how.words, unknown) as (i, more, _):
-        gen.branch(e.where, stay := fn.fresh("stay"), more, {e.name: gen.of_rank(i, e.body.type)})
-        fn.label(stay)
-        at, bit = fn.bin("lshr", i, 6), fn.bin("shl", 1, fn.bin("and", i, 63))
-        fn.store(fn.bin("or", fn.load(staying, at), bit), staying, at)
-    fn.label(ready)
-    left = [fn.bin("and", word, fn.load(staying, w)) for w, word in enumerate(old)]
-    if not how.wide:
-        gen.store(place.mem, Val(e.type, left[0]))
-        return
-    for w, word in enumerate(left):
-        fn.store(word, gen.address(place), w)
+@dataclass(frozen=True)
+class _Sieve:
+    """Filters a word of slots: by a table of the condition, by memoised verdicts on its elements, or by evaluating it."""
 
+    e: SetOf
+    array: Array
+    table: Table | None
+    verdicts: filter_memos.Verdicts | None
+    memo: bool
 
-def _sieve(gen: Expressions, e: SetOf, array: Array, memo: bool) -> Sieve:
-    """The quickest way to filter a word of slots."""
-    fn, table = gen.fn, table_of(gen, e, memo)
+    def is_straight(self, gen: Expressions) -> bool:
+        """Is its code free of loops?"""
+        return self.memo and gen.module.extracts and bool(self.verdicts or (self.table and self.array.per > MAX_SCALAR_SLOTS))
 
-    def extracted(slots: Num, n: Num) -> tuple[Num, Num]:
-        assert table
-        kept = fn.bin("and", looked_up(gen, table, slots, array), fn.bin("lshr", -1, fn.bin("sub", WORD, n)))
-        bits = fn.bin("mul", fn.deposit(kept, sum(1 << i * array.bits for i in range(array.per))), ones(array.bits))
-        return fn.extract(slots, bits), fn.popcount(kept)
+    def __call__(self, gen: Expressions, slots: Num, n: Num) -> tuple[Num, Num]:
+        """The slots that stay of the first n, moved together, and their number."""
+        fn, array = gen.fn, self.array
+        kept = self.verdicts.staying(gen, slots, n) if self.verdicts else None
+        if not self.is_straight(gen):
+            return self._one_by_one(gen, slots, n, kept)
+        if kept is None:
+            assert self.table
+            bits = fn.bin("and", looked_up(gen, self.table, slots, array), fn.bin("lshr", -1, fn.bin("sub", WORD, n)))
+            kept = fn.deposit(bits, filter_memos.lowest_bits(array))
+        return fn.extract(slots, fn.bin("mul", kept, ones(array.bits))), fn.popcount(kept)
 
-    def one_by_one(slots: Num, n: Num) -> tuple[Num, Num]:
-        return _one_by_one(gen, e, array, table, slots, n)
-
-    if table and memo and gen.module.extracts and array.per > MAX_SCALAR_SLOTS:
-        return extracted
-    return one_by_one
-
-
-def _one_by_one(gen: Expressions, e: SetOf, array: Array, table: Table | None, slots: Num, n: Num) -> tuple[Num, Num]:
-    fn, out, left = gen.fn, gen.fn.alloca(), gen.fn.alloca()
-    fn.store(0, out)
-    fn.store(0, left)
-    with fn.loop(n) as (i, more, _):
-        raw = fn.bin("and", fn.bin("lshr", slots, fn.bin("mul", i, array.bits)), ones(array.bits))
-        env = {e.name: gen.decode(raw, array.elem)}
-        bit = bit_of(gen, table, raw) if table else _straight(gen, e.where, env)
-        if bit is None:
-            stay, bit = fn.fresh("stay"), 1
-            gen.branch(e.where, stay, more, env)
-            fn.label(stay)
-        moved = fn.bin("shl", fn.bin("mul", raw, bit), fn.bin("mul", fn.load(left), array.bits))
-        fn.store(fn.bin("or", fn.load(out), moved), out)
-        fn.store(fn.bin("add", fn.load(left), bit), left)
-    return fn.load(out), fn.load(left)
+    def _one_by_one(self, gen: Expressions, slots: Num, n: Num, kept: Num | None) -> tuple[Num, Num]:
+        """kept: the lowest bit of each slot that stays, if that is known already."""
+        fn, array, out, left = gen.fn, self.array, gen.fn.alloca(), gen.fn.alloca()
+        fn.store(0, out)
+        fn.store(0, left)
+        with fn.loop(n) as (i, more, _):
+            shift = fn.bin("mul", i, array.bits)
+            raw = fn.bin("and", fn.bin("lshr", slots, shift), ones(array.bits))
+            env = {self.e.name: gen.decode(raw, array.elem)}
+            if kept is not None:
+                bit: Num | None = fn.bin("and", fn.bin("lshr", kept, shift), 1)
+            else:
+                bit = bit_of(gen, self.table, raw) if self.table else _straight(gen, self.e.where, env)
+            if bit is None:
+                stay, bit = fn.fresh("stay"), 1
+                gen.branch(self.e.where, stay, more, env)
+                fn.label(stay)
+            moved = fn.bin("shl", fn.bin("mul", raw, bit), fn.bin("mul", fn.load(left), array.bits))
+            fn.store(fn.bin("or", fn.load(out), moved), out)
+            fn.store(fn.bin("add", fn.load(left), bit), left)
+        return fn.load(out), fn.load(left)
 
 
 def _straight(gen: Expressions, cond: Expr, env: dict[str, Val]) -> Num | None:
@@ -164,9 +152,28 @@ def _straight(gen: Expressions, cond: Expr, env: dict[str, Val]) -> Num | None:
     return gen.fn.zext(bit)
 
 
-def _by_words(gen: Expressions, place: Val, array: Array, sieve: Sieve) -> None:
-    """Filters the used words one by one, and compacts the surviving slots."""
+def _mostly_one_word(gen: Expressions, place: Val, sieve: _Sieve) -> None:
+    """Filters a set that fills only its first word, as most do.  Longer ones go to a function of their own, which needs more
+    registers."""
     fn, words, n = gen.fn, gen.address(place), gen.length(place)
+    inner = filter_memos.beside(gen, "long", "void", "mask")
+    _by_words(inner, place, replace(sieve, table=sieve.table and replace(sieve.table, mask="%mask")))
+    inner.fn.ret("void")
+    one, several, done = (fn.fresh(x) for x in ("one", "several", "done"))
+    fn.branch(fn.likely(fn.icmp("ule", n, sieve.array.per)), one, several)
+    fn.label(one)
+    slots, left = sieve(gen, fn.load(words), n)
+    fn.store(slots, words)
+    gen.set_length(place, left)
+    fn.jump(done)
+    fn.label(several)
+    fn.line(f"call void @{inner.fn.name}(ptr %row, ptr %memo, i64 {fn.num(sieve.table.mask if sieve.table else 0)})")
+    fn.label(done)
+
+
+def _by_words(gen: Expressions, place: Val, sieve: _Sieve) -> None:
+    """Filters the used words one by one, and compacts the surviving slots."""
+    fn, array, words, n = gen.fn, sieve.array, gen.address(place), gen.length(place)
     w, rest, left, to, filled = cells = [fn.alloca() for _ in range(5)]  # `filled` slots of word `to` are written
     for cell in cells:
         fn.store(n if cell == rest else 0, cell)
@@ -176,7 +183,7 @@ def _by_words(gen: Expressions, place: Val, array: Array, sieve: Sieve) -> None:
     fn.branch(fn.icmp("slt", 0, fn.load(rest)), body, done)
     fn.label(body)
     used = fn.select(fn.icmp("slt", fn.load(rest), array.per), fn.load(rest), array.per)
-    slots, count = sieve(fn.load(words, fn.load(w)), used)
+    slots, count = sieve(gen, fn.load(words, fn.load(w)), used)
     fn.store(fn.bin("add", fn.load(left), count), left)
     fn.branch(fn.icmp("eq", fn.load(w), 0), first, append)
     fn.label(first)

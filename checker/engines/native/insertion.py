@@ -23,6 +23,7 @@ from .fields import (
     HASHES,
     MAX_FAULTS,
     MEMO,
+    NARROW,
     NO_PARENT,
     NOTED,
     PARENTS,
@@ -40,6 +41,7 @@ from .fields import (
     WORDS,
 )
 from .instructions import (
+    BLOCK_WORDS,
     call2,
     call4,
     get,
@@ -52,6 +54,7 @@ from .instructions import (
     store,
     tagged,
     tagged_or_vacant,
+    unlike_block,
     vacant,
 )
 from .table import HELPER, HIGH, LOW, PART, copy, digest, group_of, less, unlike
@@ -115,8 +118,12 @@ def before(p, parent):
 def hash_all(p, rows, n, words, compared):
     """Put the hashes of `n` rows into HASHES, and request their groups from memory."""
     hashes, table, bits = p[HASHES], p[TABLE], p[BITS]
-    for j in range(n):
-        put(hashes, j, digest(rows + j * 8 * words, compared))
+    if NARROW < compared <= BLOCK_WORDS:  # here LLVM removes the branches and loops of `digest`
+        for j in range(n):
+            put(hashes, j, digest(rows + j * 8 * words, compared))
+    else:
+        for j in range(n):
+            put(hashes, j, digest(rows + j * 8 * words, compared))
     for j in range(n):
         prefetch(table + group_of(get(hashes, j), bits))
 
@@ -175,10 +182,14 @@ def insert(p, rows, parents, n, words, compared):
     arena, count, quota, width = p[ARENA], p[COUNT], p[QUOTA], 8 * words
     hashes, places, slots, stored = p[HASHES], p[PLACES], p[SLOTS], p[PARENTS]
     for start in range(0, n, MASK_ROWS):
-        new = 0
-        for j in range(start, start + MASK_ROWS if start + MASK_ROWS < n else n):
-            likely = load(places, j)
-            new |= np.int64((likely == arena) | (unlike(likely, rows + j * width, compared) != 0)) << (j - start)
+        new, last = 0, (start + MASK_ROWS if start + MASK_ROWS < n else n) - 1
+        if NARROW < compared <= BLOCK_WORDS:  # the same, without the branches of `unlike`
+            for j in range(last, start - 1, -1):
+                new += new + (np.int64(load(places, j) == arena) | unlike_block(load(places, j), rows + j * width, compared))
+        else:
+            for j in range(start, last + 1):
+                likely = load(places, j)
+                new |= np.int64((likely == arena) | (unlike(likely, rows + j * width, compared) != 0)) << (j - start)
         while new:
             j = start + lowest(new)
             new &= new - 1

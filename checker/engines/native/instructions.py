@@ -3,6 +3,9 @@ words at once, a 128-bit multiplication, and calls of C functions by their addre
 
 from __future__ import annotations
 
+import struct
+from functools import reduce
+from hashlib import shake_128
 from typing import Any
 
 from llvmlite import ir
@@ -12,6 +15,8 @@ from numba.extending import intrinsic
 from .fields import AT_ONCE
 
 _I8, _I32, _I64, _I128 = (ir.IntType(bits) for bits in (8, 32, 64, 128))
+BLOCK_WORDS = 12  # that are compared or hashed without a loop
+_NH_KEY = list(struct.unpack("<24i", shake_128(b"spectrace").digest(8 * BLOCK_WORDS)))  # the same on every machine
 
 
 def _pointer(builder: Any, base: Any, index: Any, kind: Any) -> Any:
@@ -113,14 +118,6 @@ def _copy(words: int) -> Any:
     return types.void(types.int64, types.int64), emit
 
 
-def _unlike(words: int) -> Any:
-    def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
-        different = builder.icmp_unsigned("!=", _wide(builder, args[0], words), _wide(builder, args[1], words))
-        return builder.zext(builder.bitcast(different, ir.IntType(words)), _I64)
-
-    return types.int64(types.int64, types.int64), emit
-
-
 @intrinsic
 def copy2(_context: Any, source: Any, target: Any) -> Any:
     """Copy 2 words."""
@@ -136,13 +133,50 @@ def copy4(_context: Any, source: Any, target: Any) -> Any:
 @intrinsic
 def unlike2(_context: Any, a: Any, b: Any) -> Any:
     """0 if the 2 words at these addresses are equal."""
-    return _unlike(2)
+
+    def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
+        different = builder.icmp_unsigned("!=", _wide(builder, args[0], 2), _wide(builder, args[1], 2))
+        return builder.zext(builder.bitcast(different, ir.IntType(2)), _I64)
+
+    return types.int64(types.int64, types.int64), emit
+
+
+def _covering(builder: Any, base: Any, words: Any) -> list[Any]:
+    """Three vectors of four words that cover 4 to BLOCK_WORDS words at `base`; they may overlap."""
+    last = builder.sub(words, _I64(4))
+    starts = (_I64(0), builder.lshr(last, _I64(1)), last)
+    return [_wide(builder, builder.add(base, builder.shl(start, _I64(3))), 4) for start in starts]
 
 
 @intrinsic
-def unlike4(_context: Any, a: Any, b: Any) -> Any:
-    """0 if the 4 words at these addresses are equal."""
-    return _unlike(4)
+def unlike_block(_context: Any, a: Any, b: Any, words: Any) -> Any:
+    """0 if the 4 to BLOCK_WORDS words at these addresses are equal, else 1."""
+
+    def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
+        different = reduce(builder.or_, map(builder.xor, _covering(builder, args[0], args[2]), _covering(builder, *args[1:])))
+        some = builder.bitcast(builder.icmp_unsigned("!=", different, ir.Constant(different.type, None)), ir.IntType(4))
+        return builder.zext(builder.icmp_unsigned("!=", some, some.type(0)), _I64)
+
+    return types.int64(types.int64, types.int64, types.int64), emit
+
+
+@intrinsic
+def hash_block(_context: Any, base: Any, words: Any) -> Any:
+    """The NH hash of 4 to BLOCK_WORDS words (Black et al., UMAC, 1999): a key is added to each half of a word, and the products
+    of the halves are summed."""
+
+    def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
+        halves, whole = ir.VectorType(_I32, 8), ir.VectorType(_I64, 4)
+        low, half = ir.Constant(whole, [0xFFFFFFFF] * 4), ir.Constant(whole, [32] * 4)
+        products = []
+        for i, vector in enumerate(_covering(builder, *args)):
+            keyed = builder.add(builder.bitcast(vector, halves), ir.Constant(halves, _NH_KEY[8 * i : 8 * i + 8]))
+            keyed = builder.bitcast(keyed, whole)
+            products.append(builder.mul(builder.and_(keyed, low), builder.lshr(keyed, half)))
+        total = builder.module.declare_intrinsic("llvm.vector.reduce.add.v4i64", (), ir.FunctionType(_I64, [whole]))
+        return builder.call(total, [reduce(builder.add, products)])
+
+    return types.uint64(types.int64, types.int64), emit
 
 
 @intrinsic

@@ -1,4 +1,4 @@
-"""Memoises results that depend on a small part of the state: guards, filters, and the fact that properties hold.
+"""Memoises results that depend on a small part of the state: guards, and the fact that properties hold.
 
 Each thread of a search has a memo, with a direct-mapped cache for each such place in the code, and a larger one for properties.
 A key has all the bits that the result depends on, so a hit is exact.  Word 0 is not part of a table (see `partition.Kernel`).
@@ -27,8 +27,7 @@ TABLE_WORDS = 1 << 12
 SCREEN_WORDS = 1 << 17  # of the table for properties, at the end of the memo
 KEY_WORDS, KEY_BITS = 6, 63  # most words and bits of a state in a key
 MAX_KEY_SHARE = 0.5  # largest fraction of a state's bits in a key
-FILTER_KEY_BITS = 30  # most bits in the key of a filter
-MIN_COST, MIN_LINES = 150, 30  # least cost of an expression, and least lines of branch-free code, worth a look-up
+MIN_COST = 150  # least cost of a guard that is worth a look-up
 SCREEN_LINES = 100  # least lines of code for properties that are worth one more look-up in every state
 MAX_GROUPS = 100  # of footprints in a screen
 MAX_CASES = 64  # combinations of the parameters of a guard
@@ -111,29 +110,6 @@ def remembered(gen: Expressions, key: list[Num], compute: Callable[[], Num]) -> 
     found.fill(fn.load(cell))
     fn.label(done)
     return fn.load(cell)
-
-
-def growing(gen: Expressions, key: list[Num], words: int) -> str:
-    """The address of this key's result words, which the caller updates in place.  They are 0 after a miss."""
-    fn = gen.fn
-    own, found = fn.alloca(len(key) + words), entry(fn, gen.module, key, words)
-    look, miss, done = (fn.fresh(x) for x in ("look", "miss", "done"))
-    there = fn.new("icmp ne ptr %memo, null")
-    found = Entry(fn, fn.new(f"select i1 {there}, ptr {found.at}, ptr {own}"), key)
-    fn.branch(fn.likely(there), look, miss)
-    fn.label(look)
-    fn.branch(fn.likely(found.hit()), done, miss)
-    fn.label(miss)
-    found.fill(*[0] * words)
-    fn.label(done)
-    return fn.word(found.at, len(key))
-
-
-def state_key(gen: Expressions, cond: ir.Expr) -> list[Num] | None:
-    """The bits of the state that a condition reads, as a key; None if they are too many, or if the memo is full."""
-    where = footprint(gen.state, cond)
-    few = _bits(where) <= FILTER_KEY_BITS and sum(map(bool, where)) <= KEY_WORDS
-    return key_of(gen.fn, gen.module, gen.cur, where) if few and has_room(gen.module) else None
 
 
 def _bits(where: Footprint) -> int:

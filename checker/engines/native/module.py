@@ -15,7 +15,8 @@ from spectrace.checker.engines.native.shortcuts import ALL, Shortcuts
 class Module:
     """globals: constants too large for a register.  helpers, filters: functions made on demand.  extracts: the processor has fast
     BMI2.  stuck: names of quantifiers that cannot be evaluated without jumps.  halts: some loop checks whether it should stop.
-    tables: the number of tables in the memo.  draft: the code will not be optimised."""
+    tables: the number of tables in the memo.  filter_bytes: the size of the tables of filters.  draft: the code will not be
+    optimised."""
 
     globals: dict[str, str] = field(default_factory=dict)
     helpers: dict[tuple[str, Any], Fn] = field(default_factory=dict)
@@ -25,6 +26,7 @@ class Module:
     rounds: Rounds = field(default_factory=Rounds)
     halts: bool = False
     tables: int = 0
+    filter_bytes: int = 0
     shortcuts: Shortcuts = ALL
     draft: bool = False
 

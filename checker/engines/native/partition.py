@@ -141,7 +141,8 @@ class Partition:
         self._new_memo()
 
     def _new_memo(self) -> None:
-        self.tables = Region(8 * k.MEMO_WORDS, 8 * k.MEMO_WORDS)
+        size = 8 * k.MEMO_WORDS + k.FILTER_MEMO_BYTES
+        self.tables = Region(size, size)
         self.put(MEMO=self.tables.address)
 
     def __getattr__(self, name: str) -> int:

@@ -16,19 +16,22 @@ from .fields import (
     FAR,
     GROUP,
     GROUP_BYTES,
+    NARROW,
     TABLE,
     WORDS,
 )
 from .instructions import (
+    BLOCK_WORDS,
     copy2,
     copy4,
     fold,
     get,
+    hash_block,
     lowest,
     put,
     tagged,
     unlike2,
-    unlike4,
+    unlike_block,
     vacant,
 )
 from .kernel_code import kernel
@@ -61,6 +64,13 @@ def scatter(word):
 def digest(row, words):
     """The hash of a row; its upper half, the tag, is never 0."""
     mixed = SEED
+    if words > NARROW:
+        last = words - BLOCK_WORDS if words > BLOCK_WORDS else 0  # the last block may overlap the one before
+        i = 0
+        while i < last:
+            mixed = fold(mixed ^ hash_block(row + 8 * i, BLOCK_WORDS), MULTIPLIER)
+            i += BLOCK_WORDS
+        return fold(mixed ^ hash_block(row + 8 * last, words - last), MULTIPLIER) | TAGGED
     for i in range(0, words - 1, 2):
         mixed = fold(get(row, i) ^ MULTIPLIER, get(row, i + 1) ^ mixed)
     if words & 1:
@@ -78,12 +88,12 @@ def owner(mixed, parts):
 def unlike(a, b, words):
     """0 if two rows are equal."""
     different, i = np.int64(0), 0
-    if words >= 4:  # the last four words may overlap those before
-        different = unlike4(a + 8 * words - 32, b + 8 * words - 32)
-        while i + 4 < words:
-            different |= unlike4(a + 8 * i, b + 8 * i)
-            i += 4
-        return different
+    if words >= 4:
+        last = words - BLOCK_WORDS if words > BLOCK_WORDS else 0  # the last block may overlap the one before
+        while i < last:
+            different |= unlike_block(a + 8 * i, b + 8 * i, BLOCK_WORDS)
+            i += BLOCK_WORDS
+        return different | unlike_block(a + 8 * last, b + 8 * last, words - last)
     if words & 2:
         different |= unlike2(a, b)
         i += 2

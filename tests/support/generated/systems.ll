@@ -1,4 +1,4 @@
-; made from bca8f1707ff5834948145a18848d3e784f58aab5da3c9f2315af80009187f017
+; made from 095cd94944bb04f8c1623e559b33800538f827fa3c34e3eb907696344e229cc9
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @memory = common global [32 x i64] zeroinitializer
 define i64 @two_phase_expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {

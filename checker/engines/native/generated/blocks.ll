@@ -1,4 +1,4 @@
-; made from 9acd2e7ecbd76a73198997e92eb463e7ca920669204c34c047a5cbbed4056f27
+; made from b290991bf2fd20a261d16b06a29d02bfbebabe3169aebf420ed31ed0d77b2bdf
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = shl nsw i64 %3, 3
@@ -1278,7 +1278,7 @@ define noundef i64 @mark_known(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i
   %11 = alloca ptr, align 8
   %12 = shl nsw i64 %4, 3
   %13 = icmp slt i64 %3, 1
-  br i1 %13, label %300, label %14
+  br i1 %13, label %342, label %14
 14:
   %15 = shl nsw i64 %4, 4
   %16 = sub i64 %0, %1
@@ -1290,336 +1290,379 @@ define noundef i64 @mark_known(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i
   %22 = icmp eq i64 %21, 0
   %23 = and i64 %4, 1
   %24 = icmp eq i64 %23, 0
-  %25 = add i64 %12, -32
-  %26 = icmp eq i64 %4, 4
-  %27 = add nsw i64 %15, 24
-  br label %28
-28:
-  %29 = phi i64 [ %2, %14 ], [ %298, %297 ]
-  %30 = phi i64 [ %3, %14 ], [ %31, %297 ]
-  %31 = add nsw i64 %30, -1
-  %32 = add nsw i64 %29, %15
-  %33 = add i64 %32, 16
-  %34 = inttoptr i64 %33 to ptr
-  %35 = load i64, ptr %34, align 8
-  %36 = inttoptr i64 %32 to ptr
-  %37 = load i64, ptr %36, align 8
-  %38 = add i64 %16, %37
-  call fastcc void @2(ptr %11, i64 %38, i64 %35, i64 %4, i64 %9)
-  br i1 %17, label %39, label %101
-39:
-  %40 = phi i64 [ %67, %65 ], [ 0, %28 ]
-  %41 = phi i64 [ %66, %65 ], [ %6, %28 ]
-  %42 = add nuw nsw i64 %41, %40
-  %43 = lshr i64 %42, 1
-  %44 = mul nsw i64 %43, %12
-  %45 = add nsw i64 %44, %5
-  br label %46
-46:
-  %47 = phi i64 [ 0, %39 ], [ %50, %49 ]
-  %48 = icmp eq i64 %47, %18
-  br i1 %48, label %65, label %49
-49:
-  %50 = add nuw i64 %47, 1
-  %51 = shl i64 %47, 3
-  %52 = add i64 %45, %51
-  %53 = inttoptr i64 %52 to ptr
-  %54 = load i64, ptr %53, align 8
-  %55 = add i64 %51, %29
-  %56 = inttoptr i64 %55 to ptr
-  %57 = load i64, ptr %56, align 8
-  %58 = icmp eq i64 %54, %57
-  br i1 %58, label %46, label %59
-59:
-  %60 = icmp uge i64 %54, %57
-  %61 = freeze i1 %60
-  %62 = add nuw nsw i64 %43, 1
-  %63 = select i1 %61, i64 %43, i64 %41
-  %64 = select i1 %61, i64 %40, i64 %62
-  br label %65
+  %25 = tail call i64 @llvm.usub.sat.i64(i64 %4, i64 12)
+  %26 = icmp sgt i64 %25, 0
+  %27 = shl nsw i64 %25, 3
+  %28 = sub nsw i64 %4, %25
+  %29 = add nsw i64 %28, -4
+  %30 = shl i64 %29, 2
+  %31 = and i64 %30, -8
+  %32 = shl i64 %29, 3
+  %33 = add nsw i64 %15, 24
+  br label %34
+34:
+  %35 = phi i64 [ %2, %14 ], [ %340, %339 ]
+  %36 = phi i64 [ %3, %14 ], [ %37, %339 ]
+  %37 = add nsw i64 %36, -1
+  %38 = add nsw i64 %35, %15
+  %39 = add i64 %38, 16
+  %40 = inttoptr i64 %39 to ptr
+  %41 = load i64, ptr %40, align 8
+  %42 = inttoptr i64 %38 to ptr
+  %43 = load i64, ptr %42, align 8
+  %44 = add i64 %16, %43
+  call fastcc void @2(ptr %11, i64 %44, i64 %41, i64 %4, i64 %9)
+  br i1 %17, label %45, label %107
+45:
+  %46 = phi i64 [ %73, %71 ], [ 0, %34 ]
+  %47 = phi i64 [ %72, %71 ], [ %6, %34 ]
+  %48 = add nuw nsw i64 %47, %46
+  %49 = lshr i64 %48, 1
+  %50 = mul nsw i64 %49, %12
+  %51 = add nsw i64 %50, %5
+  br label %52
+52:
+  %53 = phi i64 [ 0, %45 ], [ %56, %55 ]
+  %54 = icmp eq i64 %53, %18
+  br i1 %54, label %71, label %55
+55:
+  %56 = add nuw i64 %53, 1
+  %57 = shl i64 %53, 3
+  %58 = add i64 %51, %57
+  %59 = inttoptr i64 %58 to ptr
+  %60 = load i64, ptr %59, align 8
+  %61 = add i64 %57, %35
+  %62 = inttoptr i64 %61 to ptr
+  %63 = load i64, ptr %62, align 8
+  %64 = icmp eq i64 %60, %63
+  br i1 %64, label %52, label %65
 65:
-  %66 = phi i64 [ %63, %59 ], [ %43, %46 ]
-  %67 = phi i64 [ %64, %59 ], [ %40, %46 ]
-  %68 = icmp slt i64 %67, %66
-  br i1 %68, label %39, label %69
-69:
-  %70 = add nsw i64 %29, %12
+  %66 = icmp uge i64 %60, %63
+  %67 = freeze i1 %66
+  %68 = add nuw nsw i64 %49, 1
+  %69 = select i1 %67, i64 %49, i64 %47
+  %70 = select i1 %67, i64 %46, i64 %68
   br label %71
 71:
-  %72 = phi i64 [ %99, %97 ], [ 0, %69 ]
-  %73 = phi i64 [ %98, %97 ], [ %6, %69 ]
-  %74 = add nuw nsw i64 %73, %72
-  %75 = lshr i64 %74, 1
-  %76 = mul nsw i64 %75, %12
-  %77 = add nsw i64 %76, %5
-  br label %78
-78:
-  %79 = phi i64 [ 0, %71 ], [ %82, %81 ]
-  %80 = icmp eq i64 %79, %18
-  br i1 %80, label %97, label %81
-81:
-  %82 = add nuw i64 %79, 1
-  %83 = shl i64 %79, 3
-  %84 = add i64 %77, %83
-  %85 = inttoptr i64 %84 to ptr
-  %86 = load i64, ptr %85, align 8
-  %87 = add i64 %70, %83
-  %88 = inttoptr i64 %87 to ptr
-  %89 = load i64, ptr %88, align 8
-  %90 = icmp eq i64 %86, %89
-  br i1 %90, label %78, label %91
-91:
-  %92 = icmp uge i64 %86, %89
-  %93 = freeze i1 %92
-  %94 = add nuw nsw i64 %75, 1
-  %95 = select i1 %93, i64 %75, i64 %73
-  %96 = select i1 %93, i64 %72, i64 %94
-  br label %97
+  %72 = phi i64 [ %69, %65 ], [ %49, %52 ]
+  %73 = phi i64 [ %70, %65 ], [ %46, %52 ]
+  %74 = icmp slt i64 %73, %72
+  br i1 %74, label %45, label %75
+75:
+  %76 = add nsw i64 %35, %12
+  br label %77
+77:
+  %78 = phi i64 [ %105, %103 ], [ 0, %75 ]
+  %79 = phi i64 [ %104, %103 ], [ %6, %75 ]
+  %80 = add nuw nsw i64 %79, %78
+  %81 = lshr i64 %80, 1
+  %82 = mul nsw i64 %81, %12
+  %83 = add nsw i64 %82, %5
+  br label %84
+84:
+  %85 = phi i64 [ 0, %77 ], [ %88, %87 ]
+  %86 = icmp eq i64 %85, %18
+  br i1 %86, label %103, label %87
+87:
+  %88 = add nuw i64 %85, 1
+  %89 = shl i64 %85, 3
+  %90 = add i64 %83, %89
+  %91 = inttoptr i64 %90 to ptr
+  %92 = load i64, ptr %91, align 8
+  %93 = add i64 %76, %89
+  %94 = inttoptr i64 %93 to ptr
+  %95 = load i64, ptr %94, align 8
+  %96 = icmp eq i64 %92, %95
+  br i1 %96, label %84, label %97
 97:
-  %98 = phi i64 [ %95, %91 ], [ %75, %78 ]
-  %99 = phi i64 [ %96, %91 ], [ %72, %78 ]
-  %100 = icmp slt i64 %99, %98
-  br i1 %100, label %71, label %101
-101:
-  %102 = phi i64 [ 0, %28 ], [ %67, %97 ]
-  %103 = phi i64 [ 0, %28 ], [ %99, %97 ]
-  %104 = icmp slt i64 %103, %6
-  %105 = add nuw nsw i64 %103, 1
-  %106 = select i1 %104, i64 %105, i64 %6
-  %107 = sub nsw i64 %106, %102
-  %108 = shl nsw i64 %35, 4
-  %109 = icmp sgt i64 %107, %108
-  br i1 %109, label %110, label %168
-110:
-  %111 = icmp slt i64 %35, 1
-  br i1 %111, label %297, label %254
-112:
-  %113 = mul nsw i64 %292, %12
-  %114 = add nsw i64 %113, %5
-  br i1 %20, label %115, label %142
-115:
-  %116 = add i64 %114, %25
-  %117 = add i64 %259, %25
-  %118 = inttoptr i64 %116 to ptr
-  %119 = load <4 x i64>, ptr %118, align 8
-  %120 = inttoptr i64 %117 to ptr
-  %121 = load <4 x i64>, ptr %120, align 8
-  %122 = icmp ne <4 x i64> %119, %121
-  %123 = bitcast <4 x i1> %122 to i4
-  %124 = zext i4 %123 to i64
-  br i1 %26, label %294, label %125
-125:
-  %126 = phi i64 [ %139, %125 ], [ 0, %115 ]
-  %127 = phi i64 [ %138, %125 ], [ %124, %115 ]
-  %128 = shl nsw i64 %126, 3
-  %129 = add nsw i64 %128, %114
-  %130 = add nsw i64 %128, %259
-  %131 = inttoptr i64 %129 to ptr
+  %98 = icmp uge i64 %92, %95
+  %99 = freeze i1 %98
+  %100 = add nuw nsw i64 %81, 1
+  %101 = select i1 %99, i64 %81, i64 %79
+  %102 = select i1 %99, i64 %78, i64 %100
+  br label %103
+103:
+  %104 = phi i64 [ %101, %97 ], [ %81, %84 ]
+  %105 = phi i64 [ %102, %97 ], [ %78, %84 ]
+  %106 = icmp slt i64 %105, %104
+  br i1 %106, label %77, label %107
+107:
+  %108 = phi i64 [ 0, %34 ], [ %73, %103 ]
+  %109 = phi i64 [ 0, %34 ], [ %105, %103 ]
+  %110 = icmp slt i64 %109, %6
+  %111 = add nuw nsw i64 %109, 1
+  %112 = select i1 %110, i64 %111, i64 %6
+  %113 = sub nsw i64 %112, %108
+  %114 = shl nsw i64 %41, 4
+  %115 = icmp sgt i64 %113, %114
+  br i1 %115, label %116, label %210
+116:
+  %117 = icmp slt i64 %41, 1
+  br i1 %117, label %339, label %296
+118:
+  %119 = mul nsw i64 %334, %12
+  %120 = add nsw i64 %119, %5
+  br i1 %20, label %121, label %184
+121:
+  br i1 %26, label %122, label %155
+122:
+  %123 = phi i64 [ %153, %122 ], [ 0, %121 ]
+  %124 = phi i64 [ %152, %122 ], [ 0, %121 ]
+  %125 = shl nsw i64 %123, 3
+  %126 = add nsw i64 %125, %120
+  %127 = add nsw i64 %125, %301
+  %128 = inttoptr i64 %126 to ptr
+  %129 = load <4 x i64>, ptr %128, align 8
+  %130 = add i64 %126, 32
+  %131 = inttoptr i64 %130 to ptr
   %132 = load <4 x i64>, ptr %131, align 8
-  %133 = inttoptr i64 %130 to ptr
-  %134 = load <4 x i64>, ptr %133, align 8
-  %135 = icmp ne <4 x i64> %132, %134
-  %136 = bitcast <4 x i1> %135 to i4
-  %137 = zext i4 %136 to i64
-  %138 = or i64 %127, %137
-  %139 = add nuw nsw i64 %126, 4
-  %140 = add nuw nsw i64 %126, 8
-  %141 = icmp slt i64 %140, %4
-  br i1 %141, label %125, label %294
-142:
-  br i1 %22, label %151, label %143
-143:
-  %144 = inttoptr i64 %114 to ptr
-  %145 = load <2 x i64>, ptr %144, align 8
-  %146 = inttoptr i64 %259 to ptr
-  %147 = load <2 x i64>, ptr %146, align 8
-  %148 = icmp ne <2 x i64> %145, %147
-  %149 = bitcast <2 x i1> %148 to i2
-  %150 = zext i2 %149 to i64
-  br label %151
-151:
-  %152 = phi i64 [ 16, %143 ], [ 0, %142 ]
-  %153 = phi i64 [ %150, %143 ], [ 0, %142 ]
-  br i1 %24, label %294, label %154
-154:
-  %155 = add i64 %152, %114
-  %156 = inttoptr i64 %155 to ptr
-  %157 = load i64, ptr %156, align 8
-  %158 = add i64 %152, %259
-  %159 = inttoptr i64 %158 to ptr
-  %160 = load i64, ptr %159, align 8
-  %161 = icmp ne i64 %157, %160
-  %162 = zext i1 %161 to i64
-  %163 = or i64 %153, %162
-  br label %294
-164:
-  %165 = getelementptr i8, ptr %7, i64 %292
-  store i8 1, ptr %165, align 1
-  br label %166
-166:
-  %167 = icmp eq i64 %257, %35
-  br i1 %167, label %297, label %254
-168:
-  %169 = icmp slt i64 %102, %106
-  br i1 %19, label %170, label %199
-170:
-  br i1 %169, label %171, label %297
-171:
-  %172 = phi i64 [ %192, %194 ], [ %102, %170 ]
-  %173 = phi i64 [ %197, %194 ], [ 0, %170 ]
-  %174 = shl i64 %172, 3
-  %175 = add i64 %174, %5
-  %176 = inttoptr i64 %175 to ptr
-  %177 = load i64, ptr %176, align 8
-  %178 = shl i64 %173, 3
-  %179 = add i64 %178, %9
-  %180 = inttoptr i64 %179 to ptr
-  %181 = load i64, ptr %180, align 8
-  %182 = icmp slt i64 %172, 0
-  %183 = select i1 %182, i64 %8, i64 0
-  %184 = getelementptr i8, ptr %7, i64 %172
-  %185 = getelementptr i8, ptr %184, i64 %183
-  %186 = load i8, ptr %185, align 1
-  %187 = icmp eq i64 %177, %181
-  %188 = zext i1 %187 to i8
-  %189 = or i8 %186, %188
-  store i8 %189, ptr %185, align 1
-  %190 = icmp ule i64 %177, %181
-  %191 = zext i1 %190 to i64
-  %192 = add nsw i64 %172, %191
-  %193 = icmp slt i64 %192, %106
-  br i1 %193, label %194, label %297
-194:
-  %195 = icmp ule i64 %181, %177
-  %196 = zext i1 %195 to i64
-  %197 = add nuw nsw i64 %173, %196
-  %198 = icmp slt i64 %197, %35
-  br i1 %198, label %171, label %297
-199:
-  br i1 %169, label %200, label %297
-200:
-  %201 = phi i64 [ %251, %250 ], [ %102, %199 ]
-  %202 = phi i64 [ %252, %250 ], [ 0, %199 ]
-  %203 = mul nsw i64 %201, %12
-  %204 = add nsw i64 %203, %5
-  %205 = mul nsw i64 %202, %12
-  %206 = add nsw i64 %205, %9
-  br label %207
-207:
-  %208 = phi i64 [ 0, %200 ], [ %214, %213 ]
-  %209 = icmp eq i64 %208, %18
-  br i1 %209, label %212, label %213
+  %133 = add i64 %126, 64
+  %134 = inttoptr i64 %133 to ptr
+  %135 = load <4 x i64>, ptr %134, align 8
+  %136 = inttoptr i64 %127 to ptr
+  %137 = load <4 x i64>, ptr %136, align 8
+  %138 = add i64 %127, 32
+  %139 = inttoptr i64 %138 to ptr
+  %140 = load <4 x i64>, ptr %139, align 8
+  %141 = add i64 %127, 64
+  %142 = inttoptr i64 %141 to ptr
+  %143 = load <4 x i64>, ptr %142, align 8
+  %144 = icmp ne <4 x i64> %129, %137
+  %145 = icmp ne <4 x i64> %132, %140
+  %146 = or <4 x i1> %144, %145
+  %147 = icmp ne <4 x i64> %135, %143
+  %148 = or <4 x i1> %146, %147
+  %149 = bitcast <4 x i1> %148 to i4
+  %150 = icmp ne i4 %149, 0
+  %151 = zext i1 %150 to i64
+  %152 = or i64 %124, %151
+  %153 = add nuw nsw i64 %123, 12
+  %154 = icmp slt i64 %153, %25
+  br i1 %154, label %122, label %155
+155:
+  %156 = phi i64 [ 0, %121 ], [ %152, %122 ]
+  %157 = add nsw i64 %120, %27
+  %158 = add nsw i64 %301, %27
+  %159 = inttoptr i64 %157 to ptr
+  %160 = load <4 x i64>, ptr %159, align 8
+  %161 = add i64 %157, %31
+  %162 = inttoptr i64 %161 to ptr
+  %163 = load <4 x i64>, ptr %162, align 8
+  %164 = add i64 %157, %32
+  %165 = inttoptr i64 %164 to ptr
+  %166 = load <4 x i64>, ptr %165, align 8
+  %167 = inttoptr i64 %158 to ptr
+  %168 = load <4 x i64>, ptr %167, align 8
+  %169 = add i64 %158, %31
+  %170 = inttoptr i64 %169 to ptr
+  %171 = load <4 x i64>, ptr %170, align 8
+  %172 = add i64 %158, %32
+  %173 = inttoptr i64 %172 to ptr
+  %174 = load <4 x i64>, ptr %173, align 8
+  %175 = icmp ne <4 x i64> %160, %168
+  %176 = icmp ne <4 x i64> %163, %171
+  %177 = or <4 x i1> %175, %176
+  %178 = icmp ne <4 x i64> %166, %174
+  %179 = or <4 x i1> %177, %178
+  %180 = bitcast <4 x i1> %179 to i4
+  %181 = icmp ne i4 %180, 0
+  %182 = zext i1 %181 to i64
+  %183 = or i64 %156, %182
+  br label %336
+184:
+  br i1 %22, label %193, label %185
+185:
+  %186 = inttoptr i64 %120 to ptr
+  %187 = load <2 x i64>, ptr %186, align 8
+  %188 = inttoptr i64 %301 to ptr
+  %189 = load <2 x i64>, ptr %188, align 8
+  %190 = icmp ne <2 x i64> %187, %189
+  %191 = bitcast <2 x i1> %190 to i2
+  %192 = zext i2 %191 to i64
+  br label %193
+193:
+  %194 = phi i64 [ 16, %185 ], [ 0, %184 ]
+  %195 = phi i64 [ %192, %185 ], [ 0, %184 ]
+  br i1 %24, label %336, label %196
+196:
+  %197 = add i64 %194, %120
+  %198 = inttoptr i64 %197 to ptr
+  %199 = load i64, ptr %198, align 8
+  %200 = add i64 %194, %301
+  %201 = inttoptr i64 %200 to ptr
+  %202 = load i64, ptr %201, align 8
+  %203 = icmp ne i64 %199, %202
+  %204 = zext i1 %203 to i64
+  %205 = or i64 %195, %204
+  br label %336
+206:
+  %207 = getelementptr i8, ptr %7, i64 %334
+  store i8 1, ptr %207, align 1
+  br label %208
+208:
+  %209 = icmp eq i64 %299, %41
+  br i1 %209, label %339, label %296
 210:
-  %211 = icmp ult i64 %218, %221
-  br i1 %211, label %246, label %212
+  %211 = icmp slt i64 %108, %112
+  br i1 %19, label %212, label %241
 212:
-  br label %223
+  br i1 %211, label %213, label %339
 213:
-  %214 = add nuw i64 %208, 1
-  %215 = shl i64 %208, 3
-  %216 = add i64 %215, %204
-  %217 = inttoptr i64 %216 to ptr
-  %218 = load i64, ptr %217, align 8
-  %219 = add i64 %215, %206
-  %220 = inttoptr i64 %219 to ptr
-  %221 = load i64, ptr %220, align 8
-  %222 = icmp eq i64 %218, %221
-  br i1 %222, label %207, label %210
-223:
-  %224 = phi i64 [ %229, %228 ], [ 0, %212 ]
-  %225 = icmp eq i64 %224, %18
-  br i1 %225, label %240, label %228
-226:
-  %227 = icmp ult i64 %233, %236
-  br i1 %227, label %238, label %240
-228:
-  %229 = add nuw i64 %224, 1
-  %230 = shl i64 %224, 3
-  %231 = add i64 %230, %206
-  %232 = inttoptr i64 %231 to ptr
-  %233 = load i64, ptr %232, align 8
-  %234 = add i64 %230, %204
-  %235 = inttoptr i64 %234 to ptr
-  %236 = load i64, ptr %235, align 8
-  %237 = icmp eq i64 %233, %236
-  br i1 %237, label %223, label %226
-238:
-  %239 = add nsw i64 %202, 1
-  br label %250
-240:
-  %241 = icmp slt i64 %201, 0
-  %242 = select i1 %241, i64 %8, i64 0
-  %243 = getelementptr i8, ptr %7, i64 %201
-  %244 = getelementptr i8, ptr %243, i64 %242
-  store i8 1, ptr %244, align 1
-  %245 = add nsw i64 %202, 1
-  br label %246
-246:
-  %247 = phi i64 [ %245, %240 ], [ %202, %210 ]
-  %248 = add nsw i64 %201, 1
-  %249 = icmp slt i64 %248, %106
-  br i1 %249, label %250, label %297
-250:
-  %251 = phi i64 [ %201, %238 ], [ %248, %246 ]
-  %252 = phi i64 [ %239, %238 ], [ %247, %246 ]
-  %253 = icmp slt i64 %252, %35
-  br i1 %253, label %200, label %297
+  %214 = phi i64 [ %234, %236 ], [ %108, %212 ]
+  %215 = phi i64 [ %239, %236 ], [ 0, %212 ]
+  %216 = shl i64 %214, 3
+  %217 = add i64 %216, %5
+  %218 = inttoptr i64 %217 to ptr
+  %219 = load i64, ptr %218, align 8
+  %220 = shl i64 %215, 3
+  %221 = add i64 %220, %9
+  %222 = inttoptr i64 %221 to ptr
+  %223 = load i64, ptr %222, align 8
+  %224 = icmp slt i64 %214, 0
+  %225 = select i1 %224, i64 %8, i64 0
+  %226 = getelementptr i8, ptr %7, i64 %214
+  %227 = getelementptr i8, ptr %226, i64 %225
+  %228 = load i8, ptr %227, align 1
+  %229 = icmp eq i64 %219, %223
+  %230 = zext i1 %229 to i8
+  %231 = or i8 %228, %230
+  store i8 %231, ptr %227, align 1
+  %232 = icmp ule i64 %219, %223
+  %233 = zext i1 %232 to i64
+  %234 = add nsw i64 %214, %233
+  %235 = icmp slt i64 %234, %112
+  br i1 %235, label %236, label %339
+236:
+  %237 = icmp ule i64 %223, %219
+  %238 = zext i1 %237 to i64
+  %239 = add nuw nsw i64 %215, %238
+  %240 = icmp slt i64 %239, %41
+  br i1 %240, label %213, label %339
+241:
+  br i1 %211, label %242, label %339
+242:
+  %243 = phi i64 [ %293, %292 ], [ %108, %241 ]
+  %244 = phi i64 [ %294, %292 ], [ 0, %241 ]
+  %245 = mul nsw i64 %243, %12
+  %246 = add nsw i64 %245, %5
+  %247 = mul nsw i64 %244, %12
+  %248 = add nsw i64 %247, %9
+  br label %249
+249:
+  %250 = phi i64 [ 0, %242 ], [ %256, %255 ]
+  %251 = icmp eq i64 %250, %18
+  br i1 %251, label %254, label %255
+252:
+  %253 = icmp ult i64 %260, %263
+  br i1 %253, label %288, label %254
 254:
-  %255 = phi i64 [ %292, %166 ], [ %102, %110 ]
-  %256 = phi i64 [ %257, %166 ], [ 0, %110 ]
-  %257 = add nuw nsw i64 %256, 1
-  %258 = mul nsw i64 %256, %12
-  %259 = add nsw i64 %258, %9
-  %260 = icmp slt i64 %255, %106
-  br i1 %260, label %261, label %291
-261:
-  %262 = phi i64 [ %289, %287 ], [ %255, %254 ]
-  %263 = phi i64 [ %288, %287 ], [ %106, %254 ]
-  %264 = add nuw nsw i64 %263, %262
-  %265 = lshr i64 %264, 1
-  %266 = mul nsw i64 %265, %12
-  %267 = add nsw i64 %266, %5
-  br label %268
+  br label %265
+255:
+  %256 = add nuw i64 %250, 1
+  %257 = shl i64 %250, 3
+  %258 = add i64 %257, %246
+  %259 = inttoptr i64 %258 to ptr
+  %260 = load i64, ptr %259, align 8
+  %261 = add i64 %257, %248
+  %262 = inttoptr i64 %261 to ptr
+  %263 = load i64, ptr %262, align 8
+  %264 = icmp eq i64 %260, %263
+  br i1 %264, label %249, label %252
+265:
+  %266 = phi i64 [ %271, %270 ], [ 0, %254 ]
+  %267 = icmp eq i64 %266, %18
+  br i1 %267, label %282, label %270
 268:
-  %269 = phi i64 [ 0, %261 ], [ %272, %271 ]
-  %270 = icmp eq i64 %269, %18
-  br i1 %270, label %287, label %271
-271:
-  %272 = add nuw i64 %269, 1
-  %273 = shl i64 %269, 3
-  %274 = add i64 %267, %273
-  %275 = inttoptr i64 %274 to ptr
-  %276 = load i64, ptr %275, align 8
-  %277 = add i64 %273, %259
-  %278 = inttoptr i64 %277 to ptr
-  %279 = load i64, ptr %278, align 8
-  %280 = icmp eq i64 %276, %279
-  br i1 %280, label %268, label %281
-281:
-  %282 = icmp uge i64 %276, %279
-  %283 = freeze i1 %282
-  %284 = add nuw nsw i64 %265, 1
-  %285 = select i1 %283, i64 %265, i64 %263
-  %286 = select i1 %283, i64 %262, i64 %284
-  br label %287
-287:
-  %288 = phi i64 [ %285, %281 ], [ %265, %268 ]
-  %289 = phi i64 [ %286, %281 ], [ %262, %268 ]
-  %290 = icmp slt i64 %289, %288
-  br i1 %290, label %261, label %291
-291:
-  %292 = phi i64 [ %255, %254 ], [ %289, %287 ]
-  %293 = icmp slt i64 %292, %106
-  br i1 %293, label %112, label %166
-294:
-  %295 = phi i64 [ %124, %115 ], [ %153, %151 ], [ %163, %154 ], [ %138, %125 ]
-  %296 = icmp eq i64 %295, 0
-  br i1 %296, label %164, label %166
-297:
-  %298 = add nsw i64 %27, %29
-  %299 = icmp sgt i64 %30, 1
-  br i1 %299, label %28, label %300
-300:
+  %269 = icmp ult i64 %275, %278
+  br i1 %269, label %280, label %282
+270:
+  %271 = add nuw i64 %266, 1
+  %272 = shl i64 %266, 3
+  %273 = add i64 %272, %248
+  %274 = inttoptr i64 %273 to ptr
+  %275 = load i64, ptr %274, align 8
+  %276 = add i64 %272, %246
+  %277 = inttoptr i64 %276 to ptr
+  %278 = load i64, ptr %277, align 8
+  %279 = icmp eq i64 %275, %278
+  br i1 %279, label %265, label %268
+280:
+  %281 = add nsw i64 %244, 1
+  br label %292
+282:
+  %283 = icmp slt i64 %243, 0
+  %284 = select i1 %283, i64 %8, i64 0
+  %285 = getelementptr i8, ptr %7, i64 %243
+  %286 = getelementptr i8, ptr %285, i64 %284
+  store i8 1, ptr %286, align 1
+  %287 = add nsw i64 %244, 1
+  br label %288
+288:
+  %289 = phi i64 [ %287, %282 ], [ %244, %252 ]
+  %290 = add nsw i64 %243, 1
+  %291 = icmp slt i64 %290, %112
+  br i1 %291, label %292, label %339
+292:
+  %293 = phi i64 [ %243, %280 ], [ %290, %288 ]
+  %294 = phi i64 [ %281, %280 ], [ %289, %288 ]
+  %295 = icmp slt i64 %294, %41
+  br i1 %295, label %242, label %339
+296:
+  %297 = phi i64 [ %334, %208 ], [ %108, %116 ]
+  %298 = phi i64 [ %299, %208 ], [ 0, %116 ]
+  %299 = add nuw nsw i64 %298, 1
+  %300 = mul nsw i64 %298, %12
+  %301 = add nsw i64 %300, %9
+  %302 = icmp slt i64 %297, %112
+  br i1 %302, label %303, label %333
+303:
+  %304 = phi i64 [ %331, %329 ], [ %297, %296 ]
+  %305 = phi i64 [ %330, %329 ], [ %112, %296 ]
+  %306 = add nuw nsw i64 %305, %304
+  %307 = lshr i64 %306, 1
+  %308 = mul nsw i64 %307, %12
+  %309 = add nsw i64 %308, %5
+  br label %310
+310:
+  %311 = phi i64 [ 0, %303 ], [ %314, %313 ]
+  %312 = icmp eq i64 %311, %18
+  br i1 %312, label %329, label %313
+313:
+  %314 = add nuw i64 %311, 1
+  %315 = shl i64 %311, 3
+  %316 = add i64 %309, %315
+  %317 = inttoptr i64 %316 to ptr
+  %318 = load i64, ptr %317, align 8
+  %319 = add i64 %315, %301
+  %320 = inttoptr i64 %319 to ptr
+  %321 = load i64, ptr %320, align 8
+  %322 = icmp eq i64 %318, %321
+  br i1 %322, label %310, label %323
+323:
+  %324 = icmp uge i64 %318, %321
+  %325 = freeze i1 %324
+  %326 = add nuw nsw i64 %307, 1
+  %327 = select i1 %325, i64 %307, i64 %305
+  %328 = select i1 %325, i64 %304, i64 %326
+  br label %329
+329:
+  %330 = phi i64 [ %327, %323 ], [ %307, %310 ]
+  %331 = phi i64 [ %328, %323 ], [ %304, %310 ]
+  %332 = icmp slt i64 %331, %330
+  br i1 %332, label %303, label %333
+333:
+  %334 = phi i64 [ %297, %296 ], [ %331, %329 ]
+  %335 = icmp slt i64 %334, %112
+  br i1 %335, label %118, label %208
+336:
+  %337 = phi i64 [ %183, %155 ], [ %205, %196 ], [ %195, %193 ]
+  %338 = icmp eq i64 %337, 0
+  br i1 %338, label %206, label %208
+339:
+  %340 = add nsw i64 %33, %35
+  %341 = icmp sgt i64 %36, 1
+  br i1 %341, label %34, label %342
+342:
   ret i64 0
 }
 define i64 @drop(i64 %0, i64 %1, i64 %2, ptr readonly %3, i64 %4) nounwind {
@@ -1695,3 +1738,4 @@ define i64 @drop(i64 %0, i64 %1, i64 %2, ptr readonly %3, i64 %4) nounwind {
 declare i64 @llvm.smax.i64(i64, i64)
 declare i64 @llvm.umin.i64(i64, i64)
 declare i64 @llvm.smin.i64(i64, i64)
+declare i64 @llvm.usub.sat.i64(i64, i64)

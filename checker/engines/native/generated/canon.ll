@@ -1,4 +1,4 @@
-; made from cc9e411f0e94a32e9e3e4ef5f401f6efffa36e44e3480dcef99b4ed7a936e597
+; made from 5f5c441c10a267ecd9753ffb1f0f6aead3f77f74d8a44fa2f02aca7fe27d4891
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 8

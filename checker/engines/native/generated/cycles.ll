@@ -1,4 +1,4 @@
-; made from bbc4cc786ac026b7c0c00e6dd170e08c82a9a273ad05d3a0cdf74af5758dd53b
+; made from 0d734c12cd44220e2d2e05e088c0481341e2309c150a4824c32c66035cd118cb
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null
@@ -594,7 +594,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   %64 = load i64, ptr %55, align 8
   %65 = sub i64 %28, %64
   %66 = icmp slt i64 %65, 1
-  br i1 %66, label %1158, label %67
+  br i1 %66, label %1240, label %67
 67:
   %68 = getelementptr i8, ptr %55, i64 40
   %69 = icmp sgt i64 %39, 1
@@ -632,13 +632,13 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   %101 = getelementptr i8, ptr %55, i64 64
   %102 = getelementptr i8, ptr %55, i64 48
   %103 = getelementptr i8, ptr %55, i64 32
-  br label %1161
+  br label %1243
 104:
   tail call fastcc void @1(ptr null)
-  br i1 %1217, label %106, label %1159
+  br i1 %1299, label %106, label %1241
 105:
   tail call fastcc void @1(ptr null)
-  br label %1159
+  br label %1241
 106:
   %107 = load i64, ptr %68, align 8
   %108 = add nsw i64 %107, 1
@@ -671,7 +671,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   br i1 %83, label %112, label %395
 112:
-  %113 = load i32, ptr %1184, align 4
+  %113 = load i32, ptr %1266, align 4
   tail call fastcc void @1(ptr null)
   %114 = sext i32 %113 to i64
   %115 = icmp slt i32 %113, 0
@@ -1057,7 +1057,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
 382:
   %383 = phi i64 [ %387, %382 ], [ 0, %110 ]
   %384 = shl i64 %383, 2
-  %385 = getelementptr i8, ptr %1184, i64 %384
+  %385 = getelementptr i8, ptr %1266, i64 %384
   %386 = load i32, ptr %385, align 4
   %387 = add nuw nsw i64 %383, 1
   %388 = sext i32 %386 to i64
@@ -1067,12 +1067,12 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   %392 = mul i64 %391, %39
   %393 = getelementptr i8, ptr %82, i64 %392
   store i8 0, ptr %393, align 1
-  %394 = icmp eq i64 %1182, %387
+  %394 = icmp eq i64 %1264, %387
   br i1 %394, label %111, label %382
 395:
   %396 = phi i64 [ %397, %395 ], [ 0, %111 ]
   %397 = add nuw nsw i64 %396, 1
-  %398 = load i32, ptr %1184, align 4
+  %398 = load i32, ptr %1266, align 4
   %399 = sext i32 %398 to i64
   %400 = icmp slt i32 %398, 0
   %401 = select i1 %400, i64 %38, i64 0
@@ -1298,76 +1298,79 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   %552 = icmp eq i64 %551, 0
   %553 = and i64 %549, 1
   %554 = icmp eq i64 %553, 0
-  %555 = shl nsw i64 %549, 3
-  %556 = add i64 %555, -32
-  %557 = icmp eq i64 %549, 4
-  br label %558
-558:
-  %559 = phi i64 [ 0, %547 ], [ %564, %802 ]
-  %560 = phi i64 [ 0, %547 ], [ %803, %802 ]
-  %561 = phi i64 [ 0, %547 ], [ %603, %802 ]
-  %562 = icmp eq i64 %559, %1183
-  br i1 %562, label %915, label %563
+  %555 = tail call i64 @llvm.usub.sat.i64(i64 %549, i64 12)
+  %556 = icmp sgt i64 %555, 0
+  %557 = shl nsw i64 %555, 3
+  %558 = sub nsw i64 %549, %555
+  %559 = add nsw i64 %558, -4
+  %560 = shl i64 %559, 2
+  %561 = and i64 %560, -8
+  %562 = shl i64 %559, 3
+  br label %563
 563:
-  %564 = add nuw i64 %559, 1
-  %565 = getelementptr i32, ptr %1184, i64 %559
-  %566 = load i32, ptr %565, align 4
-  %567 = sext i32 %566 to i64
-  br i1 %86, label %810, label %815
+  %564 = phi i64 [ 0, %547 ], [ %569, %843 ]
+  %565 = phi i64 [ 0, %547 ], [ %844, %843 ]
+  %566 = phi i64 [ 0, %547 ], [ %608, %843 ]
+  %567 = icmp eq i64 %564, %1265
+  br i1 %567, label %956, label %568
 568:
-  %569 = phi i64 [ %570, %568 ], [ 0, %810 ]
-  %570 = add nuw nsw i64 %569, 1
-  %571 = getelementptr i64, ptr %4, i64 %569
-  %572 = getelementptr i8, ptr %571, i64 16
-  %573 = load i64, ptr %572, align 8
-  %574 = icmp slt i64 %811, %573
-  br i1 %574, label %575, label %568
-575:
-  %576 = phi i64 [ 0, %810 ], [ %570, %568 ]
-  %577 = mul i64 %576, %3
-  %578 = getelementptr i64, ptr %2, i64 %577
+  %569 = add nuw i64 %564, 1
+  %570 = getelementptr i32, ptr %1266, i64 %564
+  %571 = load i32, ptr %570, align 4
+  %572 = sext i32 %571 to i64
+  br i1 %86, label %851, label %856
+573:
+  %574 = phi i64 [ %575, %573 ], [ 0, %851 ]
+  %575 = add nuw nsw i64 %574, 1
+  %576 = getelementptr i64, ptr %4, i64 %574
+  %577 = getelementptr i8, ptr %576, i64 16
+  %578 = load i64, ptr %577, align 8
+  %579 = icmp slt i64 %852, %578
+  br i1 %579, label %580, label %573
+580:
+  %581 = phi i64 [ 0, %851 ], [ %575, %573 ]
+  %582 = mul i64 %581, %3
+  %583 = getelementptr i64, ptr %2, i64 %582
   tail call fastcc void @0(ptr null)
-  %579 = getelementptr i8, ptr %578, i64 360
-  %580 = load i64, ptr %579, align 8
-  %581 = inttoptr i64 %580 to ptr
-  %582 = load i64, ptr %581, align 8
-  %583 = icmp eq i64 %582, 0
-  tail call fastcc void @1(ptr null)
-  br i1 %583, label %585, label %584
-584:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %913
-585:
-  %586 = getelementptr i64, ptr %4, i64 %576
+  %584 = getelementptr i8, ptr %583, i64 360
+  %585 = load i64, ptr %584, align 8
+  %586 = inttoptr i64 %585 to ptr
   %587 = load i64, ptr %586, align 8
-  %588 = sub nsw i64 %811, %587
+  %588 = icmp eq i64 %587, 0
+  tail call fastcc void @1(ptr null)
+  br i1 %588, label %590, label %589
+589:
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  br label %954
+590:
+  %591 = getelementptr i64, ptr %4, i64 %581
+  %592 = load i64, ptr %591, align 8
+  %593 = sub nsw i64 %852, %592
   store i64 0, ptr %60, align 8
-  call fastcc void @3(ptr %60, ptr readonly %578, ptr readonly %5, i64 %588)
-  %589 = load i64, ptr %60, align 8
+  call fastcc void @3(ptr %60, ptr readonly %583, ptr readonly %5, i64 %593)
+  %594 = load i64, ptr %60, align 8
   tail call fastcc void @1(ptr null)
-  %590 = load i64, ptr %92, align 8
-  %591 = icmp sgt i64 %589, %590
-  br i1 %591, label %592, label %594
-592:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
+  %595 = load i64, ptr %92, align 8
+  %596 = icmp sgt i64 %594, %595
+  br i1 %596, label %597, label %599
+597:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -1383,427 +1386,466 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  %593 = getelementptr i8, ptr %55, i64 24
-  store i64 %589, ptr %593, align 8
-  br label %913
-594:
-  br i1 %69, label %595, label %602
-595:
-  %596 = icmp slt i32 %566, 0
-  %597 = select i1 %596, i64 %38, i64 0
-  %598 = add i64 %597, %567
-  %599 = mul i64 %598, %39
-  %600 = getelementptr i8, ptr %37, i64 %599
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  %598 = getelementptr i8, ptr %55, i64 24
+  store i64 %594, ptr %598, align 8
+  br label %954
+599:
+  br i1 %69, label %600, label %607
+600:
+  %601 = icmp slt i32 %571, 0
+  %602 = select i1 %601, i64 %38, i64 0
+  %603 = add i64 %602, %572
+  %604 = mul i64 %603, %39
+  %605 = getelementptr i8, ptr %37, i64 %604
   tail call fastcc void @0(ptr null)
   store i64 0, ptr %61, align 8
-  call fastcc void @5(ptr %61, ptr readonly %600, i64 %93, ptr %76, i64 %52, ptr %78, i64 %52)
-  %601 = load i64, ptr %61, align 8
+  call fastcc void @5(ptr %61, ptr readonly %605, i64 %93, ptr %76, i64 %52, ptr %78, i64 %52)
+  %606 = load i64, ptr %61, align 8
   tail call fastcc void @1(ptr null)
-  br label %602
-602:
-  %603 = phi i64 [ %601, %595 ], [ %561, %594 ]
-  %604 = load i64, ptr %94, align 8
-  %605 = shl nsw i64 %604, 3
-  %606 = icmp eq i64 %604, 0
-  br i1 %606, label %1219, label %826
+  br label %607
 607:
-  %608 = add i64 %856, %556
-  %609 = add i64 %859, %556
-  %610 = inttoptr i64 %608 to ptr
-  %611 = load <4 x i64>, ptr %610, align 8
-  %612 = inttoptr i64 %609 to ptr
-  %613 = load <4 x i64>, ptr %612, align 8
-  %614 = icmp ne <4 x i64> %611, %613
-  %615 = bitcast <4 x i1> %614 to i4
-  %616 = zext i4 %615 to i64
-  br i1 %557, label %860, label %617
-617:
-  %618 = phi i64 [ %631, %617 ], [ 0, %607 ]
-  %619 = phi i64 [ %630, %617 ], [ %616, %607 ]
-  %620 = shl nsw i64 %618, 3
-  %621 = add nsw i64 %620, %856
-  %622 = add nsw i64 %620, %859
-  %623 = inttoptr i64 %621 to ptr
-  %624 = load <4 x i64>, ptr %623, align 8
-  %625 = inttoptr i64 %622 to ptr
+  %608 = phi i64 [ %606, %600 ], [ %566, %599 ]
+  %609 = load i64, ptr %94, align 8
+  %610 = shl nsw i64 %609, 3
+  %611 = icmp eq i64 %609, 0
+  br i1 %611, label %1301, label %867
+612:
+  br i1 %556, label %613, label %646
+613:
+  %614 = phi i64 [ %644, %613 ], [ 0, %612 ]
+  %615 = phi i64 [ %643, %613 ], [ 0, %612 ]
+  %616 = shl nsw i64 %614, 3
+  %617 = add nsw i64 %616, %897
+  %618 = add nsw i64 %616, %900
+  %619 = inttoptr i64 %617 to ptr
+  %620 = load <4 x i64>, ptr %619, align 8
+  %621 = add i64 %617, 32
+  %622 = inttoptr i64 %621 to ptr
+  %623 = load <4 x i64>, ptr %622, align 8
+  %624 = add i64 %617, 64
+  %625 = inttoptr i64 %624 to ptr
   %626 = load <4 x i64>, ptr %625, align 8
-  %627 = icmp ne <4 x i64> %624, %626
-  %628 = bitcast <4 x i1> %627 to i4
-  %629 = zext i4 %628 to i64
-  %630 = or i64 %619, %629
-  %631 = add nuw nsw i64 %618, 4
-  %632 = add nuw nsw i64 %618, 8
-  %633 = icmp slt i64 %632, %549
-  br i1 %633, label %617, label %860
-634:
-  br i1 %552, label %643, label %635
-635:
-  %636 = inttoptr i64 %856 to ptr
-  %637 = load <2 x i64>, ptr %636, align 8
-  %638 = inttoptr i64 %859 to ptr
-  %639 = load <2 x i64>, ptr %638, align 8
-  %640 = icmp ne <2 x i64> %637, %639
-  %641 = bitcast <2 x i1> %640 to i2
-  %642 = zext i2 %641 to i64
-  br label %643
-643:
-  %644 = phi i64 [ 16, %635 ], [ 0, %634 ]
-  %645 = phi i64 [ %642, %635 ], [ 0, %634 ]
-  br i1 %554, label %860, label %646
+  %627 = inttoptr i64 %618 to ptr
+  %628 = load <4 x i64>, ptr %627, align 8
+  %629 = add i64 %618, 32
+  %630 = inttoptr i64 %629 to ptr
+  %631 = load <4 x i64>, ptr %630, align 8
+  %632 = add i64 %618, 64
+  %633 = inttoptr i64 %632 to ptr
+  %634 = load <4 x i64>, ptr %633, align 8
+  %635 = icmp ne <4 x i64> %620, %628
+  %636 = icmp ne <4 x i64> %623, %631
+  %637 = or <4 x i1> %635, %636
+  %638 = icmp ne <4 x i64> %626, %634
+  %639 = or <4 x i1> %637, %638
+  %640 = bitcast <4 x i1> %639 to i4
+  %641 = icmp ne i4 %640, 0
+  %642 = zext i1 %641 to i64
+  %643 = or i64 %615, %642
+  %644 = add nuw nsw i64 %614, 12
+  %645 = icmp slt i64 %644, %555
+  br i1 %645, label %613, label %646
 646:
-  %647 = add i64 %644, %856
-  %648 = inttoptr i64 %647 to ptr
-  %649 = load i64, ptr %648, align 8
-  %650 = add i64 %644, %859
-  %651 = inttoptr i64 %650 to ptr
-  %652 = load i64, ptr %651, align 8
-  %653 = icmp ne i64 %649, %652
-  %654 = zext i1 %653 to i64
-  %655 = or i64 %645, %654
-  br label %860
-656:
-  %657 = add nsw i64 %854, 1
-  %658 = load i64, ptr %97, align 8
-  %659 = shl i64 %658, 3
-  %660 = add i64 %659, %856
+  %647 = phi i64 [ 0, %612 ], [ %643, %613 ]
+  %648 = add nsw i64 %897, %557
+  %649 = add nsw i64 %900, %557
+  %650 = inttoptr i64 %648 to ptr
+  %651 = load <4 x i64>, ptr %650, align 8
+  %652 = add i64 %648, %561
+  %653 = inttoptr i64 %652 to ptr
+  %654 = load <4 x i64>, ptr %653, align 8
+  %655 = add i64 %648, %562
+  %656 = inttoptr i64 %655 to ptr
+  %657 = load <4 x i64>, ptr %656, align 8
+  %658 = inttoptr i64 %649 to ptr
+  %659 = load <4 x i64>, ptr %658, align 8
+  %660 = add i64 %649, %561
   %661 = inttoptr i64 %660 to ptr
-  %662 = load i64, ptr %661, align 8
-  %663 = icmp eq i64 %662, 0
-  br i1 %663, label %807, label %664
-664:
-  %665 = load i64, ptr %98, align 8
-  %666 = shl nsw i64 %665, 3
-  %667 = add nsw i64 %666, %856
-  %668 = load i64, ptr %99, align 8
-  store i64 0, ptr %62, align 8
-  call fastcc void @4(ptr %62, i64 %667, i64 %668, ptr %30, i64 %31, i64 %32, ptr %33, i64 %34, i64 %31)
-  %669 = load i64, ptr %62, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  br i1 %844, label %863, label %872
-670:
-  store i64 %548, ptr %869, align 8
-  %671 = getelementptr i8, ptr %869, i64 8
-  store i64 %864, ptr %671, align 8
-  %672 = getelementptr i8, ptr %869, i64 16
-  store i64 -1, ptr %672, align 8
-  %673 = getelementptr i8, ptr %869, i64 24
-  store i64 1, ptr %673, align 8
-  %674 = getelementptr i8, ptr %869, i64 40
-  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(16) %674, i8 0, i64 16, i1 false)
-  tail call fastcc void @0(ptr null)
-  br label %703
+  %662 = load <4 x i64>, ptr %661, align 8
+  %663 = add i64 %649, %562
+  %664 = inttoptr i64 %663 to ptr
+  %665 = load <4 x i64>, ptr %664, align 8
+  %666 = icmp ne <4 x i64> %651, %659
+  %667 = icmp ne <4 x i64> %654, %662
+  %668 = or <4 x i1> %666, %667
+  %669 = icmp ne <4 x i64> %657, %665
+  %670 = or <4 x i1> %668, %669
+  %671 = bitcast <4 x i1> %670 to i4
+  %672 = icmp ne i4 %671, 0
+  %673 = zext i1 %672 to i64
+  %674 = or i64 %647, %673
+  br label %901
 675:
-  %676 = getelementptr i8, ptr %869, i64 8
-  %677 = load i64, ptr %676, align 8
-  %678 = icmp eq i64 %677, %864
-  tail call fastcc void @0(ptr null)
-  br i1 %678, label %703, label %679
-679:
-  %680 = phi i64 [ %694, %679 ], [ %864, %675 ]
-  %681 = icmp slt i64 %680, 0
-  %682 = select i1 %681, i64 %43, i64 0
-  %683 = add i64 %682, %680
-  %684 = mul i64 %683, %44
-  %685 = getelementptr i64, ptr %42, i64 %684
-  %686 = getelementptr i8, ptr %685, i64 8
-  %687 = load i64, ptr %686, align 8
-  %688 = icmp slt i64 %687, 0
-  %689 = select i1 %688, i64 %43, i64 0
-  %690 = add i64 %689, %687
-  %691 = mul i64 %690, %44
-  %692 = getelementptr i64, ptr %42, i64 %691
-  %693 = getelementptr i8, ptr %692, i64 8
-  %694 = load i64, ptr %693, align 8
-  store i64 %694, ptr %686, align 8
-  %695 = icmp slt i64 %694, 0
-  %696 = select i1 %695, i64 %43, i64 0
-  %697 = add i64 %696, %694
-  %698 = mul i64 %697, %44
-  %699 = getelementptr i64, ptr %42, i64 %698
-  %700 = getelementptr i8, ptr %699, i64 8
-  %701 = load i64, ptr %700, align 8
-  %702 = icmp eq i64 %701, %694
-  br i1 %702, label %703, label %679
-703:
-  %704 = phi i64 [ %868, %670 ], [ %868, %675 ], [ %698, %679 ]
-  %705 = phi i64 [ %864, %670 ], [ %864, %675 ], [ %694, %679 ]
-  tail call fastcc void @1(ptr null)
-  %706 = getelementptr i64, ptr %42, i64 %704
-  %707 = getelementptr i8, ptr %706, i64 48
-  %708 = load i64, ptr %707, align 8
-  %709 = icmp eq i64 %708, 0
-  br i1 %709, label %710, label %807
-710:
-  %711 = icmp eq i64 %662, 1
-  %712 = getelementptr i8, ptr %706, i64 40
-  %713 = load i64, ptr %712, align 8
-  br i1 %711, label %714, label %719
-714:
-  %715 = getelementptr i8, ptr %706, i64 24
-  %716 = load i64, ptr %715, align 8
-  %717 = mul nsw i64 %716, %559
-  %718 = icmp slt i64 %713, %717
-  br i1 %718, label %807, label %719
-719:
-  %720 = icmp eq i64 %713, 0
-  br i1 %720, label %721, label %732
-721:
-  %722 = getelementptr i8, ptr %706, i64 32
-  store i64 %662, ptr %722, align 8
-  %723 = load i64, ptr %90, align 8
-  %724 = icmp slt i64 %723, 0
-  %725 = select i1 %724, i64 %43, i64 0
-  %726 = add i64 %725, %723
-  %727 = mul i64 %726, %44
-  %728 = getelementptr i64, ptr %42, i64 %727
-  %729 = getelementptr i8, ptr %728, i64 56
-  store i64 %705, ptr %729, align 8
-  %730 = load i64, ptr %90, align 8
-  %731 = add nsw i64 %730, 1
-  store i64 %731, ptr %90, align 8
-  br label %732
-732:
-  %733 = getelementptr i8, ptr %869, i64 16
-  %734 = load i64, ptr %733, align 8
-  %735 = icmp eq i64 %734, %567
-  br i1 %735, label %739, label %736
-736:
-  store i64 %567, ptr %733, align 8
-  %737 = load i64, ptr %712, align 8
-  %738 = add nsw i64 %737, 1
-  store i64 %738, ptr %712, align 8
-  br label %739
-739:
+  br i1 %552, label %684, label %676
+676:
+  %677 = inttoptr i64 %897 to ptr
+  %678 = load <2 x i64>, ptr %677, align 8
+  %679 = inttoptr i64 %900 to ptr
+  %680 = load <2 x i64>, ptr %679, align 8
+  %681 = icmp ne <2 x i64> %678, %680
+  %682 = bitcast <2 x i1> %681 to i2
+  %683 = zext i2 %682 to i64
+  br label %684
+684:
+  %685 = phi i64 [ 16, %676 ], [ 0, %675 ]
+  %686 = phi i64 [ %683, %676 ], [ 0, %675 ]
+  br i1 %554, label %901, label %687
+687:
+  %688 = add i64 %685, %897
+  %689 = inttoptr i64 %688 to ptr
+  %690 = load i64, ptr %689, align 8
+  %691 = add i64 %685, %900
+  %692 = inttoptr i64 %691 to ptr
+  %693 = load i64, ptr %692, align 8
+  %694 = icmp ne i64 %690, %693
+  %695 = zext i1 %694 to i64
+  %696 = or i64 %686, %695
+  br label %901
+697:
+  %698 = add nsw i64 %895, 1
+  %699 = load i64, ptr %97, align 8
+  %700 = shl i64 %699, 3
+  %701 = add i64 %700, %897
+  %702 = inttoptr i64 %701 to ptr
+  %703 = load i64, ptr %702, align 8
+  %704 = icmp eq i64 %703, 0
+  br i1 %704, label %848, label %705
+705:
+  %706 = load i64, ptr %98, align 8
+  %707 = shl nsw i64 %706, 3
+  %708 = add nsw i64 %707, %897
+  %709 = load i64, ptr %99, align 8
+  store i64 0, ptr %62, align 8
+  call fastcc void @4(ptr %62, i64 %708, i64 %709, ptr %30, i64 %31, i64 %32, ptr %33, i64 %34, i64 %31)
+  %710 = load i64, ptr %62, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  %740 = icmp slt i64 %854, -1
-  %741 = select i1 %740, i64 %15, i64 0
-  %742 = getelementptr i32, ptr %14, i64 %657
-  %743 = getelementptr i32, ptr %742, i64 %741
-  %744 = load i32, ptr %743, align 4
-  %745 = sext i32 %744 to i64
-  %746 = icmp slt i32 %744, 0
-  %747 = select i1 %87, i1 true, i1 %746
-  br i1 %747, label %748, label %749
-748:
+  br i1 %885, label %904, label %913
+711:
+  store i64 %548, ptr %910, align 8
+  %712 = getelementptr i8, ptr %910, i64 8
+  store i64 %905, ptr %712, align 8
+  %713 = getelementptr i8, ptr %910, i64 16
+  store i64 -1, ptr %713, align 8
+  %714 = getelementptr i8, ptr %910, i64 24
+  store i64 1, ptr %714, align 8
+  %715 = getelementptr i8, ptr %910, i64 40
+  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(16) %715, i8 0, i64 16, i1 false)
+  tail call fastcc void @0(ptr null)
+  br label %744
+716:
+  %717 = getelementptr i8, ptr %910, i64 8
+  %718 = load i64, ptr %717, align 8
+  %719 = icmp eq i64 %718, %905
+  tail call fastcc void @0(ptr null)
+  br i1 %719, label %744, label %720
+720:
+  %721 = phi i64 [ %735, %720 ], [ %905, %716 ]
+  %722 = icmp slt i64 %721, 0
+  %723 = select i1 %722, i64 %43, i64 0
+  %724 = add i64 %723, %721
+  %725 = mul i64 %724, %44
+  %726 = getelementptr i64, ptr %42, i64 %725
+  %727 = getelementptr i8, ptr %726, i64 8
+  %728 = load i64, ptr %727, align 8
+  %729 = icmp slt i64 %728, 0
+  %730 = select i1 %729, i64 %43, i64 0
+  %731 = add i64 %730, %728
+  %732 = mul i64 %731, %44
+  %733 = getelementptr i64, ptr %42, i64 %732
+  %734 = getelementptr i8, ptr %733, i64 8
+  %735 = load i64, ptr %734, align 8
+  store i64 %735, ptr %727, align 8
+  %736 = icmp slt i64 %735, 0
+  %737 = select i1 %736, i64 %43, i64 0
+  %738 = add i64 %737, %735
+  %739 = mul i64 %738, %44
+  %740 = getelementptr i64, ptr %42, i64 %739
+  %741 = getelementptr i8, ptr %740, i64 8
+  %742 = load i64, ptr %741, align 8
+  %743 = icmp eq i64 %742, %735
+  br i1 %743, label %744, label %720
+744:
+  %745 = phi i64 [ %909, %711 ], [ %909, %716 ], [ %739, %720 ]
+  %746 = phi i64 [ %905, %711 ], [ %905, %716 ], [ %735, %720 ]
   tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %891
-749:
-  %750 = mul nsw i64 %20, %745
-  %751 = select i1 %740, i64 %17, i64 0
-  %752 = getelementptr i32, ptr %16, i64 %657
-  %753 = getelementptr i32, ptr %752, i64 %751
-  %754 = load i32, ptr %753, align 4
-  tail call fastcc void @1(ptr null)
-  %755 = sext i32 %754 to i64
-  %756 = icmp slt i32 %754, 0
-  %757 = select i1 %756, i64 %19, i64 0
-  %758 = add i64 %757, %755
-  %759 = mul i64 %758, %20
-  %760 = getelementptr i32, ptr %847, i64 %759
-  %761 = load i32, ptr %760, align 4
-  tail call fastcc void @1(ptr null)
-  %762 = sext i32 %761 to i64
-  %763 = add nsw i64 %750, %762
-  br label %891
-764:
-  %765 = getelementptr i32, ptr %8, i64 %892
-  %766 = load i32, ptr %765, align 4
-  %767 = load i32, ptr %850, align 4
-  %768 = icmp eq i32 %766, %767
-  br i1 %768, label %769, label %775
-769:
-  %770 = getelementptr i32, ptr %10, i64 %892
-  %771 = load i32, ptr %770, align 4
-  %772 = load i32, ptr %852, align 4
-  %773 = icmp eq i32 %771, %772
-  %774 = zext i1 %773 to i64
-  br label %775
-775:
-  %776 = phi i64 [ %774, %769 ], [ 0, %764 ], [ 0, %891 ]
-  store i64 %776, ptr %707, align 8
-  br label %807
+  %747 = getelementptr i64, ptr %42, i64 %745
+  %748 = getelementptr i8, ptr %747, i64 48
+  %749 = load i64, ptr %748, align 8
+  %750 = icmp eq i64 %749, 0
+  br i1 %750, label %751, label %848
+751:
+  %752 = icmp eq i64 %703, 1
+  %753 = getelementptr i8, ptr %747, i64 40
+  %754 = load i64, ptr %753, align 8
+  br i1 %752, label %755, label %760
+755:
+  %756 = getelementptr i8, ptr %747, i64 24
+  %757 = load i64, ptr %756, align 8
+  %758 = mul nsw i64 %757, %564
+  %759 = icmp slt i64 %754, %758
+  br i1 %759, label %848, label %760
+760:
+  %761 = icmp eq i64 %754, 0
+  br i1 %761, label %762, label %773
+762:
+  %763 = getelementptr i8, ptr %747, i64 32
+  store i64 %703, ptr %763, align 8
+  %764 = load i64, ptr %90, align 8
+  %765 = icmp slt i64 %764, 0
+  %766 = select i1 %765, i64 %43, i64 0
+  %767 = add i64 %766, %764
+  %768 = mul i64 %767, %44
+  %769 = getelementptr i64, ptr %42, i64 %768
+  %770 = getelementptr i8, ptr %769, i64 56
+  store i64 %746, ptr %770, align 8
+  %771 = load i64, ptr %90, align 8
+  %772 = add nsw i64 %771, 1
+  store i64 %772, ptr %90, align 8
+  br label %773
+773:
+  %774 = getelementptr i8, ptr %910, i64 16
+  %775 = load i64, ptr %774, align 8
+  %776 = icmp eq i64 %775, %572
+  br i1 %776, label %780, label %777
 777:
-  %778 = icmp eq i64 %559, 0
-  br i1 %778, label %779, label %781
-779:
-  %780 = load i64, ptr %90, align 8
-  br label %781
-781:
-  %782 = phi i64 [ %780, %779 ], [ %560, %777 ]
-  %783 = icmp slt i64 %782, 1
-  br i1 %783, label %802, label %784
-784:
-  %785 = select i1 %778, i64 56, i64 64
-  %786 = getelementptr i8, ptr %42, i64 %785
-  br label %894
-787:
-  %788 = getelementptr i8, ptr %905, i64 48
-  %789 = load i64, ptr %788, align 8
-  %790 = icmp eq i64 %789, 0
-  br i1 %790, label %791, label %799
-791:
-  %792 = icmp slt i64 %895, 0
-  %793 = select i1 %792, i64 %43, i64 0
-  %794 = add i64 %793, %895
-  %795 = mul i64 %794, %44
-  %796 = getelementptr i64, ptr %42, i64 %795
-  %797 = getelementptr i8, ptr %796, i64 64
-  store i64 %900, ptr %797, align 8
-  %798 = add nsw i64 %895, 1
-  br label %799
-799:
-  %800 = phi i64 [ %895, %787 ], [ %798, %791 ], [ %895, %894 ]
-  %801 = icmp eq i64 %897, %782
-  br i1 %801, label %802, label %894
-802:
-  %803 = phi i64 [ 0, %781 ], [ %800, %799 ]
-  %804 = icmp ne i64 %803, 0
-  %805 = select i1 %804, i1 true, i1 %100
-  br i1 %805, label %558, label %806
-806:
+  store i64 %572, ptr %774, align 8
+  %778 = load i64, ptr %753, align 8
+  %779 = add nsw i64 %778, 1
+  store i64 %779, ptr %753, align 8
+  br label %780
+780:
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  %781 = icmp slt i64 %895, -1
+  %782 = select i1 %781, i64 %15, i64 0
+  %783 = getelementptr i32, ptr %14, i64 %698
+  %784 = getelementptr i32, ptr %783, i64 %782
+  %785 = load i32, ptr %784, align 4
+  %786 = sext i32 %785 to i64
+  %787 = icmp slt i32 %785, 0
+  %788 = select i1 %87, i1 true, i1 %787
+  br i1 %788, label %789, label %790
+789:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
+  br label %932
+790:
+  %791 = mul nsw i64 %20, %786
+  %792 = select i1 %781, i64 %17, i64 0
+  %793 = getelementptr i32, ptr %16, i64 %698
+  %794 = getelementptr i32, ptr %793, i64 %792
+  %795 = load i32, ptr %794, align 4
   tail call fastcc void @1(ptr null)
+  %796 = sext i32 %795 to i64
+  %797 = icmp slt i32 %795, 0
+  %798 = select i1 %797, i64 %19, i64 0
+  %799 = add i64 %798, %796
+  %800 = mul i64 %799, %20
+  %801 = getelementptr i32, ptr %888, i64 %800
+  %802 = load i32, ptr %801, align 4
   tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %915
-807:
-  %808 = phi i64 [ %657, %656 ], [ %657, %775 ], [ %854, %860 ], [ %657, %703 ], [ %657, %714 ]
-  %809 = icmp samesign ugt i64 %855, 1
-  br i1 %809, label %853, label %777
+  %803 = sext i32 %802 to i64
+  %804 = add nsw i64 %791, %803
+  br label %932
+805:
+  %806 = getelementptr i32, ptr %8, i64 %933
+  %807 = load i32, ptr %806, align 4
+  %808 = load i32, ptr %891, align 4
+  %809 = icmp eq i32 %807, %808
+  br i1 %809, label %810, label %816
 810:
-  %811 = phi i64 [ %823, %815 ], [ 0, %563 ]
-  %812 = phi i64 [ %825, %815 ], [ 0, %563 ]
-  %813 = load i64, ptr %91, align 8
-  %814 = icmp slt i64 %811, %813
-  br i1 %814, label %575, label %568
-815:
-  %816 = sdiv i64 %567, %20
-  %817 = srem i64 %567, %20
-  %818 = xor i64 %817, %20
-  %819 = icmp slt i64 %818, 0
-  %820 = icmp ne i64 %817, 0
-  %821 = and i1 %820, %819
-  %822 = sext i1 %821 to i64
-  %823 = add nsw i64 %816, %822
-  %824 = select i1 %821, i64 %20, i64 0
-  %825 = add i64 %824, %817
-  br label %810
-826:
-  %827 = mul nsw i64 %605, %589
-  %828 = icmp sgt i64 %604, 0
-  %829 = icmp sgt i64 %589, 0
-  %830 = icmp slt i64 %827, 1
-  %831 = xor i1 %828, %830
-  %832 = and i1 %829, %831
-  br i1 %832, label %833, label %777
-833:
-  %834 = getelementptr i32, ptr %10, i64 %567
-  %835 = getelementptr i32, ptr %8, i64 %567
-  %836 = getelementptr i32, ptr %18, i64 %812
-  %837 = getelementptr i64, ptr %12, i64 %811
-  %838 = icmp slt i64 %811, 0
-  %839 = select i1 %838, i64 %13, i64 0
-  %840 = getelementptr i64, ptr %837, i64 %839
-  %841 = load i64, ptr %840, align 8
-  %842 = add nsw i64 %841, -1
-  %843 = load i64, ptr %95, align 8
-  %844 = icmp slt i64 %603, 1
-  %845 = icmp slt i64 %812, 0
-  %846 = select i1 %845, i64 %20, i64 0
-  %847 = getelementptr i32, ptr %836, i64 %846
-  %848 = icmp slt i32 %566, 0
-  %849 = select i1 %848, i64 %9, i64 0
-  %850 = getelementptr i32, ptr %835, i64 %849
-  %851 = select i1 %848, i64 %11, i64 0
-  %852 = getelementptr i32, ptr %834, i64 %851
-  br label %853
-853:
-  %854 = phi i64 [ %842, %833 ], [ %808, %807 ]
-  %855 = phi i64 [ %589, %833 ], [ %857, %807 ]
-  %856 = phi i64 [ %843, %833 ], [ %858, %807 ]
-  %857 = add nsw i64 %855, -1
-  %858 = add i64 %856, %605
-  %859 = load i64, ptr %96, align 8
-  br i1 %550, label %607, label %634
-860:
-  %861 = phi i64 [ %616, %607 ], [ %645, %643 ], [ %655, %646 ], [ %630, %617 ]
-  %862 = icmp eq i64 %861, 0
-  br i1 %862, label %807, label %656
-863:
-  %864 = phi i64 [ %669, %664 ], [ %889, %872 ]
+  %811 = getelementptr i32, ptr %10, i64 %933
+  %812 = load i32, ptr %811, align 4
+  %813 = load i32, ptr %893, align 4
+  %814 = icmp eq i32 %812, %813
+  %815 = zext i1 %814 to i64
+  br label %816
+816:
+  %817 = phi i64 [ %815, %810 ], [ 0, %805 ], [ 0, %932 ]
+  store i64 %817, ptr %748, align 8
+  br label %848
+818:
+  %819 = icmp eq i64 %564, 0
+  br i1 %819, label %820, label %822
+820:
+  %821 = load i64, ptr %90, align 8
+  br label %822
+822:
+  %823 = phi i64 [ %821, %820 ], [ %565, %818 ]
+  %824 = icmp slt i64 %823, 1
+  br i1 %824, label %843, label %825
+825:
+  %826 = select i1 %819, i64 56, i64 64
+  %827 = getelementptr i8, ptr %42, i64 %826
+  br label %935
+828:
+  %829 = getelementptr i8, ptr %946, i64 48
+  %830 = load i64, ptr %829, align 8
+  %831 = icmp eq i64 %830, 0
+  br i1 %831, label %832, label %840
+832:
+  %833 = icmp slt i64 %936, 0
+  %834 = select i1 %833, i64 %43, i64 0
+  %835 = add i64 %834, %936
+  %836 = mul i64 %835, %44
+  %837 = getelementptr i64, ptr %42, i64 %836
+  %838 = getelementptr i8, ptr %837, i64 64
+  store i64 %941, ptr %838, align 8
+  %839 = add nsw i64 %936, 1
+  br label %840
+840:
+  %841 = phi i64 [ %936, %828 ], [ %839, %832 ], [ %936, %935 ]
+  %842 = icmp eq i64 %938, %823
+  br i1 %842, label %843, label %935
+843:
+  %844 = phi i64 [ 0, %822 ], [ %841, %840 ]
+  %845 = icmp ne i64 %844, 0
+  %846 = select i1 %845, i1 true, i1 %100
+  br i1 %846, label %563, label %847
+847:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  %865 = icmp slt i64 %864, 0
-  %866 = select i1 %865, i64 %43, i64 0
-  %867 = add i64 %866, %864
-  %868 = mul i64 %867, %44
-  %869 = getelementptr i64, ptr %42, i64 %868
-  %870 = load i64, ptr %869, align 8
-  %871 = icmp eq i64 %870, %548
-  br i1 %871, label %675, label %670
-872:
-  %873 = phi i64 [ %889, %872 ], [ %669, %664 ]
-  %874 = phi i64 [ %875, %872 ], [ 0, %664 ]
-  %875 = add nuw nsw i64 %874, 1
-  %876 = getelementptr i32, ptr %78, i64 %874
-  %877 = load i32, ptr %876, align 4
-  %878 = sext i32 %877 to i64
-  %879 = icmp slt i64 %873, 0
-  %880 = select i1 %879, i64 %46, i64 0
-  %881 = add i64 %880, %873
-  %882 = icmp slt i32 %877, 0
-  %883 = select i1 %882, i64 %47, i64 0
-  %884 = mul i64 %881, %47
-  %885 = getelementptr i32, ptr %45, i64 %884
-  %886 = getelementptr i32, ptr %885, i64 %883
-  %887 = getelementptr i32, ptr %886, i64 %878
-  %888 = load i32, ptr %887, align 4
-  %889 = sext i32 %888 to i64
-  %890 = icmp eq i64 %603, %875
-  br i1 %890, label %863, label %872
-891:
-  %892 = phi i64 [ %745, %748 ], [ %763, %749 ]
-  %893 = icmp sgt i64 %892, -1
-  br i1 %893, label %764, label %775
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  br label %956
+848:
+  %849 = phi i64 [ %698, %697 ], [ %698, %816 ], [ %895, %901 ], [ %698, %744 ], [ %698, %755 ]
+  %850 = icmp samesign ugt i64 %896, 1
+  br i1 %850, label %894, label %818
+851:
+  %852 = phi i64 [ %864, %856 ], [ 0, %568 ]
+  %853 = phi i64 [ %866, %856 ], [ 0, %568 ]
+  %854 = load i64, ptr %91, align 8
+  %855 = icmp slt i64 %852, %854
+  br i1 %855, label %580, label %573
+856:
+  %857 = sdiv i64 %572, %20
+  %858 = srem i64 %572, %20
+  %859 = xor i64 %858, %20
+  %860 = icmp slt i64 %859, 0
+  %861 = icmp ne i64 %858, 0
+  %862 = and i1 %861, %860
+  %863 = sext i1 %862 to i64
+  %864 = add nsw i64 %857, %863
+  %865 = select i1 %862, i64 %20, i64 0
+  %866 = add i64 %865, %858
+  br label %851
+867:
+  %868 = mul nsw i64 %610, %594
+  %869 = icmp sgt i64 %609, 0
+  %870 = icmp sgt i64 %594, 0
+  %871 = icmp slt i64 %868, 1
+  %872 = xor i1 %869, %871
+  %873 = and i1 %870, %872
+  br i1 %873, label %874, label %818
+874:
+  %875 = getelementptr i32, ptr %10, i64 %572
+  %876 = getelementptr i32, ptr %8, i64 %572
+  %877 = getelementptr i32, ptr %18, i64 %853
+  %878 = getelementptr i64, ptr %12, i64 %852
+  %879 = icmp slt i64 %852, 0
+  %880 = select i1 %879, i64 %13, i64 0
+  %881 = getelementptr i64, ptr %878, i64 %880
+  %882 = load i64, ptr %881, align 8
+  %883 = add nsw i64 %882, -1
+  %884 = load i64, ptr %95, align 8
+  %885 = icmp slt i64 %608, 1
+  %886 = icmp slt i64 %853, 0
+  %887 = select i1 %886, i64 %20, i64 0
+  %888 = getelementptr i32, ptr %877, i64 %887
+  %889 = icmp slt i32 %571, 0
+  %890 = select i1 %889, i64 %9, i64 0
+  %891 = getelementptr i32, ptr %876, i64 %890
+  %892 = select i1 %889, i64 %11, i64 0
+  %893 = getelementptr i32, ptr %875, i64 %892
+  br label %894
 894:
-  %895 = phi i64 [ %800, %799 ], [ 0, %784 ]
-  %896 = phi i64 [ %897, %799 ], [ 0, %784 ]
-  %897 = add nuw nsw i64 %896, 1
-  %898 = mul i64 %896, %44
-  %899 = getelementptr i64, ptr %786, i64 %898
-  %900 = load i64, ptr %899, align 8
-  %901 = icmp slt i64 %900, 0
-  %902 = select i1 %901, i64 %43, i64 0
-  %903 = add i64 %902, %900
-  %904 = mul i64 %903, %44
-  %905 = getelementptr i64, ptr %42, i64 %904
-  %906 = getelementptr i8, ptr %905, i64 40
-  %907 = load i64, ptr %906, align 8
-  %908 = getelementptr i8, ptr %905, i64 24
-  %909 = load i64, ptr %908, align 8
-  %910 = mul nsw i64 %909, %564
-  %911 = icmp eq i64 %907, %910
-  br i1 %911, label %787, label %799
-912:
-  ret void
+  %895 = phi i64 [ %883, %874 ], [ %849, %848 ]
+  %896 = phi i64 [ %594, %874 ], [ %898, %848 ]
+  %897 = phi i64 [ %884, %874 ], [ %899, %848 ]
+  %898 = add nsw i64 %896, -1
+  %899 = add i64 %897, %610
+  %900 = load i64, ptr %96, align 8
+  br i1 %550, label %612, label %675
+901:
+  %902 = phi i64 [ %674, %646 ], [ %696, %687 ], [ %686, %684 ]
+  %903 = icmp eq i64 %902, 0
+  br i1 %903, label %848, label %697
+904:
+  %905 = phi i64 [ %710, %705 ], [ %930, %913 ]
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  %906 = icmp slt i64 %905, 0
+  %907 = select i1 %906, i64 %43, i64 0
+  %908 = add i64 %907, %905
+  %909 = mul i64 %908, %44
+  %910 = getelementptr i64, ptr %42, i64 %909
+  %911 = load i64, ptr %910, align 8
+  %912 = icmp eq i64 %911, %548
+  br i1 %912, label %716, label %711
 913:
-  %914 = phi i64 [ -1, %584 ], [ -2, %592 ]
+  %914 = phi i64 [ %930, %913 ], [ %710, %705 ]
+  %915 = phi i64 [ %916, %913 ], [ 0, %705 ]
+  %916 = add nuw nsw i64 %915, 1
+  %917 = getelementptr i32, ptr %78, i64 %915
+  %918 = load i32, ptr %917, align 4
+  %919 = sext i32 %918 to i64
+  %920 = icmp slt i64 %914, 0
+  %921 = select i1 %920, i64 %46, i64 0
+  %922 = add i64 %921, %914
+  %923 = icmp slt i32 %918, 0
+  %924 = select i1 %923, i64 %47, i64 0
+  %925 = mul i64 %922, %47
+  %926 = getelementptr i32, ptr %45, i64 %925
+  %927 = getelementptr i32, ptr %926, i64 %924
+  %928 = getelementptr i32, ptr %927, i64 %919
+  %929 = load i32, ptr %928, align 4
+  %930 = sext i32 %929 to i64
+  %931 = icmp eq i64 %608, %916
+  br i1 %931, label %904, label %913
+932:
+  %933 = phi i64 [ %786, %789 ], [ %804, %790 ]
+  %934 = icmp sgt i64 %933, -1
+  br i1 %934, label %805, label %816
+935:
+  %936 = phi i64 [ %841, %840 ], [ 0, %825 ]
+  %937 = phi i64 [ %938, %840 ], [ 0, %825 ]
+  %938 = add nuw nsw i64 %937, 1
+  %939 = mul i64 %937, %44
+  %940 = getelementptr i64, ptr %827, i64 %939
+  %941 = load i64, ptr %940, align 8
+  %942 = icmp slt i64 %941, 0
+  %943 = select i1 %942, i64 %43, i64 0
+  %944 = add i64 %943, %941
+  %945 = mul i64 %944, %44
+  %946 = getelementptr i64, ptr %42, i64 %945
+  %947 = getelementptr i8, ptr %946, i64 40
+  %948 = load i64, ptr %947, align 8
+  %949 = getelementptr i8, ptr %946, i64 24
+  %950 = load i64, ptr %949, align 8
+  %951 = mul nsw i64 %950, %569
+  %952 = icmp eq i64 %948, %951
+  br i1 %952, label %828, label %840
+953:
+  ret void
+954:
+  %955 = phi i64 [ -1, %589 ], [ -2, %597 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -1829,372 +1871,414 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  store i64 %914, ptr %0, align 8
-  br label %912
-915:
-  %916 = phi i64 [ 0, %806 ], [ %560, %558 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  store i64 %916, ptr %101, align 8
-  tail call fastcc void @1(ptr null)
-  %917 = load i64, ptr %101, align 8
-  %918 = icmp eq i64 %917, 0
-  br i1 %918, label %919, label %1159
-919:
-  %920 = load i64, ptr %90, align 8
-  %921 = icmp slt i64 %920, 1
-  br i1 %921, label %1154, label %1220
-922:
-  %923 = getelementptr i8, ptr %1232, i64 48
-  %924 = load i64, ptr %923, align 8
-  %925 = icmp eq i64 %924, 0
-  br label %926
-926:
-  %927 = phi i1 [ %925, %922 ], [ false, %1220 ]
-  %928 = or i1 %1221, %927
-  %929 = icmp eq i64 %920, %1223
-  br i1 %929, label %930, label %1220
-930:
-  br i1 %928, label %931, label %1154
-931:
-  store i64 0, ptr %57, align 8
-  store i64 0, ptr %58, align 8
-  store i64 0, ptr %59, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %932 = load i64, ptr %2, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %933 = icmp sgt i64 %932, 3
-  %934 = and i64 %932, 2
-  %935 = icmp eq i64 %934, 0
-  %936 = and i64 %932, 1
-  %937 = icmp eq i64 %936, 0
-  %938 = shl nsw i64 %932, 3
-  %939 = add i64 %938, -32
-  %940 = icmp eq i64 %932, 4
-  br label %1049
-941:
-  %942 = phi i64 [ %943, %941 ], [ 0, %1056 ]
-  %943 = add nuw nsw i64 %942, 1
-  %944 = getelementptr i64, ptr %4, i64 %942
-  %945 = getelementptr i8, ptr %944, i64 16
-  %946 = load i64, ptr %945, align 8
-  %947 = icmp slt i64 %1057, %946
-  br i1 %947, label %948, label %941
-948:
-  %949 = phi i64 [ 0, %1056 ], [ %943, %941 ]
-  %950 = mul i64 %949, %3
-  %951 = getelementptr i64, ptr %2, i64 %950
-  tail call fastcc void @0(ptr null)
-  %952 = getelementptr i64, ptr %4, i64 %949
-  %953 = load i64, ptr %952, align 8
-  %954 = sub nsw i64 %1057, %953
-  store i64 0, ptr %57, align 8
-  call fastcc void @3(ptr %57, ptr readonly %951, ptr readonly %5, i64 %954)
-  %955 = load i64, ptr %57, align 8
-  tail call fastcc void @1(ptr null)
-  br i1 %69, label %956, label %963
+  store i64 %955, ptr %0, align 8
+  br label %953
 956:
-  %957 = icmp slt i32 %1054, 0
-  %958 = select i1 %957, i64 %38, i64 0
-  %959 = add i64 %958, %1055
-  %960 = mul i64 %959, %39
-  %961 = getelementptr i8, ptr %37, i64 %960
+  %957 = phi i64 [ 0, %847 ], [ %565, %563 ]
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  store i64 %957, ptr %101, align 8
+  tail call fastcc void @1(ptr null)
+  %958 = load i64, ptr %101, align 8
+  %959 = icmp eq i64 %958, 0
+  br i1 %959, label %960, label %1241
+960:
+  %961 = load i64, ptr %90, align 8
+  %962 = icmp slt i64 %961, 1
+  br i1 %962, label %1236, label %1302
+963:
+  %964 = getelementptr i8, ptr %1314, i64 48
+  %965 = load i64, ptr %964, align 8
+  %966 = icmp eq i64 %965, 0
+  br label %967
+967:
+  %968 = phi i1 [ %966, %963 ], [ false, %1302 ]
+  %969 = or i1 %1303, %968
+  %970 = icmp eq i64 %961, %1305
+  br i1 %970, label %971, label %1302
+971:
+  br i1 %969, label %972, label %1236
+972:
+  store i64 0, ptr %57, align 8
+  store i64 0, ptr %58, align 8
+  store i64 0, ptr %59, align 8
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  %973 = load i64, ptr %2, align 8
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  %974 = icmp sgt i64 %973, 3
+  %975 = and i64 %973, 2
+  %976 = icmp eq i64 %975, 0
+  %977 = and i64 %973, 1
+  %978 = icmp eq i64 %977, 0
+  %979 = tail call i64 @llvm.usub.sat.i64(i64 %973, i64 12)
+  %980 = icmp sgt i64 %979, 0
+  %981 = shl nsw i64 %979, 3
+  %982 = sub nsw i64 %973, %979
+  %983 = add nsw i64 %982, -4
+  %984 = shl i64 %983, 2
+  %985 = and i64 %984, -8
+  %986 = shl i64 %983, 3
+  br label %1131
+987:
+  %988 = phi i64 [ %989, %987 ], [ 0, %1138 ]
+  %989 = add nuw nsw i64 %988, 1
+  %990 = getelementptr i64, ptr %4, i64 %988
+  %991 = getelementptr i8, ptr %990, i64 16
+  %992 = load i64, ptr %991, align 8
+  %993 = icmp slt i64 %1139, %992
+  br i1 %993, label %994, label %987
+994:
+  %995 = phi i64 [ 0, %1138 ], [ %989, %987 ]
+  %996 = mul i64 %995, %3
+  %997 = getelementptr i64, ptr %2, i64 %996
+  tail call fastcc void @0(ptr null)
+  %998 = getelementptr i64, ptr %4, i64 %995
+  %999 = load i64, ptr %998, align 8
+  %1000 = sub nsw i64 %1139, %999
+  store i64 0, ptr %57, align 8
+  call fastcc void @3(ptr %57, ptr readonly %997, ptr readonly %5, i64 %1000)
+  %1001 = load i64, ptr %57, align 8
+  tail call fastcc void @1(ptr null)
+  br i1 %69, label %1002, label %1009
+1002:
+  %1003 = icmp slt i32 %1136, 0
+  %1004 = select i1 %1003, i64 %38, i64 0
+  %1005 = add i64 %1004, %1137
+  %1006 = mul i64 %1005, %39
+  %1007 = getelementptr i8, ptr %37, i64 %1006
   tail call fastcc void @0(ptr null)
   store i64 0, ptr %58, align 8
-  call fastcc void @5(ptr %58, ptr readonly %961, i64 %93, ptr %76, i64 %52, ptr %78, i64 %52)
-  %962 = load i64, ptr %58, align 8
+  call fastcc void @5(ptr %58, ptr readonly %1007, i64 %93, ptr %76, i64 %52, ptr %78, i64 %52)
+  %1008 = load i64, ptr %58, align 8
   tail call fastcc void @1(ptr null)
-  br label %963
-963:
-  %964 = phi i64 [ %962, %956 ], [ %1050, %948 ]
-  %965 = load i64, ptr %94, align 8
-  %966 = shl nsw i64 %965, 3
-  %967 = icmp eq i64 %965, 0
-  br i1 %967, label %1236, label %1069
-968:
-  %969 = load i64, ptr %96, align 8
-  br i1 %933, label %970, label %997
-970:
-  %971 = add i64 %1082, %939
-  %972 = add i64 %969, %939
-  %973 = inttoptr i64 %971 to ptr
-  %974 = load <4 x i64>, ptr %973, align 8
-  %975 = inttoptr i64 %972 to ptr
-  %976 = load <4 x i64>, ptr %975, align 8
-  %977 = icmp ne <4 x i64> %974, %976
-  %978 = bitcast <4 x i1> %977 to i4
-  %979 = zext i4 %978 to i64
-  br i1 %940, label %1091, label %980
-980:
-  %981 = phi i64 [ %994, %980 ], [ 0, %970 ]
-  %982 = phi i64 [ %993, %980 ], [ %979, %970 ]
-  %983 = shl nsw i64 %981, 3
-  %984 = add nsw i64 %983, %1082
-  %985 = add nsw i64 %983, %969
-  %986 = inttoptr i64 %984 to ptr
-  %987 = load <4 x i64>, ptr %986, align 8
-  %988 = inttoptr i64 %985 to ptr
-  %989 = load <4 x i64>, ptr %988, align 8
-  %990 = icmp ne <4 x i64> %987, %989
-  %991 = bitcast <4 x i1> %990 to i4
-  %992 = zext i4 %991 to i64
-  %993 = or i64 %982, %992
-  %994 = add nuw nsw i64 %981, 4
-  %995 = add nuw nsw i64 %981, 8
-  %996 = icmp slt i64 %995, %932
-  br i1 %996, label %980, label %1091
-997:
-  br i1 %935, label %1006, label %998
-998:
-  %999 = inttoptr i64 %1082 to ptr
-  %1000 = load <2 x i64>, ptr %999, align 8
-  %1001 = inttoptr i64 %969 to ptr
-  %1002 = load <2 x i64>, ptr %1001, align 8
-  %1003 = icmp ne <2 x i64> %1000, %1002
-  %1004 = bitcast <2 x i1> %1003 to i2
-  %1005 = zext i2 %1004 to i64
-  br label %1006
-1006:
-  %1007 = phi i64 [ 16, %998 ], [ 0, %997 ]
-  %1008 = phi i64 [ %1005, %998 ], [ 0, %997 ]
-  br i1 %937, label %1091, label %1009
+  br label %1009
 1009:
-  %1010 = add i64 %1007, %1082
-  %1011 = inttoptr i64 %1010 to ptr
-  %1012 = load i64, ptr %1011, align 8
-  %1013 = add i64 %1007, %969
-  %1014 = inttoptr i64 %1013 to ptr
-  %1015 = load i64, ptr %1014, align 8
-  %1016 = icmp ne i64 %1012, %1015
-  %1017 = zext i1 %1016 to i64
-  %1018 = or i64 %1008, %1017
-  br label %1091
-1019:
-  %1020 = load i64, ptr %98, align 8
-  %1021 = shl nsw i64 %1020, 3
-  %1022 = add nsw i64 %1021, %1082
-  %1023 = load i64, ptr %99, align 8
-  store i64 0, ptr %59, align 8
-  call fastcc void @4(ptr %59, i64 %1022, i64 %1023, ptr %30, i64 %31, i64 %32, ptr %33, i64 %34, i64 %31)
-  %1024 = load i64, ptr %59, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  br i1 %1078, label %1094, label %1104
-1025:
-  %1026 = phi i1 [ %1153, %1147 ], [ %1080, %1091 ], [ %1080, %1079 ]
-  %1027 = icmp samesign ugt i64 %1081, 1
-  br i1 %1027, label %1079, label %1028
-1028:
-  %1029 = select i1 %1026, i32 -1, i32 %29
-  %1030 = icmp slt i32 %1054, 0
-  %1031 = select i1 %1030, i64 %9, i64 0
-  %1032 = getelementptr i32, ptr %8, i64 %1031
-  %1033 = getelementptr i32, ptr %1032, i64 %1055
-  store i32 %1029, ptr %1033, align 4
-  br i1 %1026, label %1047, label %1039
-1034:
-  %1035 = icmp slt i32 %1054, 0
-  %1036 = select i1 %1035, i64 %9, i64 0
-  %1037 = getelementptr i32, ptr %8, i64 %1036
-  %1038 = getelementptr i32, ptr %1037, i64 %1055
-  store i32 %29, ptr %1038, align 4
-  br label %1039
-1039:
-  %1040 = load i64, ptr %103, align 8
-  %1041 = icmp slt i64 %1040, 0
-  %1042 = select i1 %1041, i64 %54, i64 0
-  %1043 = getelementptr i32, ptr %53, i64 %1040
-  %1044 = getelementptr i32, ptr %1043, i64 %1042
-  store i32 %1054, ptr %1044, align 4
-  %1045 = load i64, ptr %103, align 8
-  %1046 = add nsw i64 %1045, 1
-  store i64 %1046, ptr %103, align 8
-  br label %1047
-1047:
-  %1048 = icmp eq i64 %1182, %1052
-  br i1 %1048, label %1237, label %1049
-1049:
-  %1050 = phi i64 [ 0, %931 ], [ %964, %1047 ]
-  %1051 = phi i64 [ 0, %931 ], [ %1052, %1047 ]
-  %1052 = add nuw nsw i64 %1051, 1
-  %1053 = getelementptr i32, ptr %1184, i64 %1051
-  %1054 = load i32, ptr %1053, align 4
-  %1055 = sext i32 %1054 to i64
-  br i1 %86, label %1056, label %1060
-1056:
-  %1057 = phi i64 [ %1068, %1060 ], [ 0, %1049 ]
-  %1058 = load i64, ptr %91, align 8
-  %1059 = icmp slt i64 %1057, %1058
-  br i1 %1059, label %948, label %941
-1060:
-  %1061 = sdiv i64 %1055, %20
-  %1062 = srem i64 %1055, %20
-  %1063 = xor i64 %1062, %20
-  %1064 = icmp slt i64 %1063, 0
-  %1065 = icmp ne i64 %1062, 0
-  %1066 = and i1 %1065, %1064
-  %1067 = sext i1 %1066 to i64
-  %1068 = add nsw i64 %1061, %1067
-  br label %1056
-1069:
-  %1070 = mul nsw i64 %966, %955
-  %1071 = icmp sgt i64 %965, 0
-  %1072 = icmp sgt i64 %955, 0
-  %1073 = icmp slt i64 %1070, 1
-  %1074 = xor i1 %1071, %1073
-  %1075 = select i1 %1074, i1 %1072, i1 false
-  br i1 %1075, label %1076, label %1034
-1076:
-  %1077 = load i64, ptr %95, align 8
-  %1078 = icmp slt i64 %964, 1
-  br label %1079
+  %1010 = phi i64 [ %1008, %1002 ], [ %1132, %994 ]
+  %1011 = load i64, ptr %94, align 8
+  %1012 = shl nsw i64 %1011, 3
+  %1013 = icmp eq i64 %1011, 0
+  br i1 %1013, label %1318, label %1151
+1014:
+  %1015 = load i64, ptr %96, align 8
+  br i1 %974, label %1016, label %1079
+1016:
+  br i1 %980, label %1017, label %1050
+1017:
+  %1018 = phi i64 [ %1048, %1017 ], [ 0, %1016 ]
+  %1019 = phi i64 [ %1047, %1017 ], [ 0, %1016 ]
+  %1020 = shl nsw i64 %1018, 3
+  %1021 = add nsw i64 %1020, %1164
+  %1022 = add nsw i64 %1020, %1015
+  %1023 = inttoptr i64 %1021 to ptr
+  %1024 = load <4 x i64>, ptr %1023, align 8
+  %1025 = add i64 %1021, 32
+  %1026 = inttoptr i64 %1025 to ptr
+  %1027 = load <4 x i64>, ptr %1026, align 8
+  %1028 = add i64 %1021, 64
+  %1029 = inttoptr i64 %1028 to ptr
+  %1030 = load <4 x i64>, ptr %1029, align 8
+  %1031 = inttoptr i64 %1022 to ptr
+  %1032 = load <4 x i64>, ptr %1031, align 8
+  %1033 = add i64 %1022, 32
+  %1034 = inttoptr i64 %1033 to ptr
+  %1035 = load <4 x i64>, ptr %1034, align 8
+  %1036 = add i64 %1022, 64
+  %1037 = inttoptr i64 %1036 to ptr
+  %1038 = load <4 x i64>, ptr %1037, align 8
+  %1039 = icmp ne <4 x i64> %1024, %1032
+  %1040 = icmp ne <4 x i64> %1027, %1035
+  %1041 = or <4 x i1> %1039, %1040
+  %1042 = icmp ne <4 x i64> %1030, %1038
+  %1043 = or <4 x i1> %1041, %1042
+  %1044 = bitcast <4 x i1> %1043 to i4
+  %1045 = icmp ne i4 %1044, 0
+  %1046 = zext i1 %1045 to i64
+  %1047 = or i64 %1019, %1046
+  %1048 = add nuw nsw i64 %1018, 12
+  %1049 = icmp slt i64 %1048, %979
+  br i1 %1049, label %1017, label %1050
+1050:
+  %1051 = phi i64 [ 0, %1016 ], [ %1047, %1017 ]
+  %1052 = add nsw i64 %1164, %981
+  %1053 = add nsw i64 %1015, %981
+  %1054 = inttoptr i64 %1052 to ptr
+  %1055 = load <4 x i64>, ptr %1054, align 8
+  %1056 = add i64 %1052, %985
+  %1057 = inttoptr i64 %1056 to ptr
+  %1058 = load <4 x i64>, ptr %1057, align 8
+  %1059 = add i64 %1052, %986
+  %1060 = inttoptr i64 %1059 to ptr
+  %1061 = load <4 x i64>, ptr %1060, align 8
+  %1062 = inttoptr i64 %1053 to ptr
+  %1063 = load <4 x i64>, ptr %1062, align 8
+  %1064 = add i64 %1053, %985
+  %1065 = inttoptr i64 %1064 to ptr
+  %1066 = load <4 x i64>, ptr %1065, align 8
+  %1067 = add i64 %1053, %986
+  %1068 = inttoptr i64 %1067 to ptr
+  %1069 = load <4 x i64>, ptr %1068, align 8
+  %1070 = icmp ne <4 x i64> %1055, %1063
+  %1071 = icmp ne <4 x i64> %1058, %1066
+  %1072 = or <4 x i1> %1070, %1071
+  %1073 = icmp ne <4 x i64> %1061, %1069
+  %1074 = or <4 x i1> %1072, %1073
+  %1075 = bitcast <4 x i1> %1074 to i4
+  %1076 = icmp ne i4 %1075, 0
+  %1077 = zext i1 %1076 to i64
+  %1078 = or i64 %1051, %1077
+  br label %1173
 1079:
-  %1080 = phi i1 [ false, %1076 ], [ %1026, %1025 ]
-  %1081 = phi i64 [ %955, %1076 ], [ %1083, %1025 ]
-  %1082 = phi i64 [ %1077, %1076 ], [ %1084, %1025 ]
-  %1083 = add nsw i64 %1081, -1
-  %1084 = add i64 %1082, %966
-  %1085 = load i64, ptr %97, align 8
-  %1086 = shl i64 %1085, 3
-  %1087 = add i64 %1086, %1082
-  %1088 = inttoptr i64 %1087 to ptr
-  %1089 = load i64, ptr %1088, align 8
-  %1090 = icmp eq i64 %1089, 2
-  br i1 %1090, label %968, label %1025
+  br i1 %976, label %1088, label %1080
+1080:
+  %1081 = inttoptr i64 %1164 to ptr
+  %1082 = load <2 x i64>, ptr %1081, align 8
+  %1083 = inttoptr i64 %1015 to ptr
+  %1084 = load <2 x i64>, ptr %1083, align 8
+  %1085 = icmp ne <2 x i64> %1082, %1084
+  %1086 = bitcast <2 x i1> %1085 to i2
+  %1087 = zext i2 %1086 to i64
+  br label %1088
+1088:
+  %1089 = phi i64 [ 16, %1080 ], [ 0, %1079 ]
+  %1090 = phi i64 [ %1087, %1080 ], [ 0, %1079 ]
+  br i1 %978, label %1173, label %1091
 1091:
-  %1092 = phi i64 [ %979, %970 ], [ %1008, %1006 ], [ %1018, %1009 ], [ %993, %980 ]
-  %1093 = icmp eq i64 %1092, 0
-  br i1 %1093, label %1025, label %1019
-1094:
-  %1095 = phi i64 [ %1024, %1019 ], [ %1121, %1104 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @0(ptr null)
-  %1096 = icmp slt i64 %1095, 0
-  %1097 = select i1 %1096, i64 %43, i64 0
-  %1098 = add i64 %1097, %1095
-  %1099 = mul i64 %1098, %44
-  %1100 = getelementptr i64, ptr %42, i64 %1099
-  %1101 = getelementptr i8, ptr %1100, i64 8
-  %1102 = load i64, ptr %1101, align 8
-  %1103 = icmp eq i64 %1102, %1095
-  br i1 %1103, label %1147, label %1123
-1104:
-  %1105 = phi i64 [ %1121, %1104 ], [ %1024, %1019 ]
-  %1106 = phi i64 [ %1107, %1104 ], [ 0, %1019 ]
-  %1107 = add nuw nsw i64 %1106, 1
-  %1108 = getelementptr i32, ptr %78, i64 %1106
-  %1109 = load i32, ptr %1108, align 4
-  %1110 = sext i32 %1109 to i64
-  %1111 = icmp slt i64 %1105, 0
-  %1112 = select i1 %1111, i64 %46, i64 0
-  %1113 = add i64 %1112, %1105
-  %1114 = icmp slt i32 %1109, 0
-  %1115 = select i1 %1114, i64 %47, i64 0
-  %1116 = mul i64 %1113, %47
-  %1117 = getelementptr i32, ptr %45, i64 %1116
-  %1118 = getelementptr i32, ptr %1117, i64 %1115
-  %1119 = getelementptr i32, ptr %1118, i64 %1110
-  %1120 = load i32, ptr %1119, align 4
-  %1121 = sext i32 %1120 to i64
-  %1122 = icmp eq i64 %964, %1107
-  br i1 %1122, label %1094, label %1104
-1123:
-  %1124 = phi i64 [ %1138, %1123 ], [ %1095, %1094 ]
-  %1125 = icmp slt i64 %1124, 0
-  %1126 = select i1 %1125, i64 %43, i64 0
-  %1127 = add i64 %1126, %1124
-  %1128 = mul i64 %1127, %44
-  %1129 = getelementptr i64, ptr %42, i64 %1128
-  %1130 = getelementptr i8, ptr %1129, i64 8
-  %1131 = load i64, ptr %1130, align 8
-  %1132 = icmp slt i64 %1131, 0
-  %1133 = select i1 %1132, i64 %43, i64 0
-  %1134 = add i64 %1133, %1131
-  %1135 = mul i64 %1134, %44
-  %1136 = getelementptr i64, ptr %42, i64 %1135
-  %1137 = getelementptr i8, ptr %1136, i64 8
-  %1138 = load i64, ptr %1137, align 8
-  store i64 %1138, ptr %1130, align 8
-  %1139 = icmp slt i64 %1138, 0
-  %1140 = select i1 %1139, i64 %43, i64 0
-  %1141 = add i64 %1140, %1138
-  %1142 = mul i64 %1141, %44
-  %1143 = getelementptr i64, ptr %42, i64 %1142
-  %1144 = getelementptr i8, ptr %1143, i64 8
-  %1145 = load i64, ptr %1144, align 8
-  %1146 = icmp eq i64 %1145, %1138
-  br i1 %1146, label %1147, label %1123
-1147:
-  %1148 = phi i64 [ %1099, %1094 ], [ %1142, %1123 ]
-  tail call fastcc void @1(ptr null)
-  %1149 = getelementptr i64, ptr %42, i64 %1148
-  %1150 = getelementptr i8, ptr %1149, i64 48
-  %1151 = load i64, ptr %1150, align 8
-  %1152 = icmp eq i64 %1151, 0
-  %1153 = or i1 %1080, %1152
-  br label %1025
-1154:
-  %1155 = load i64, ptr %102, align 8
-  %1156 = add nsw i64 %1155, 1
-  store i64 %1156, ptr %102, align 8
+  %1092 = add i64 %1089, %1164
+  %1093 = inttoptr i64 %1092 to ptr
+  %1094 = load i64, ptr %1093, align 8
+  %1095 = add i64 %1089, %1015
+  %1096 = inttoptr i64 %1095 to ptr
+  %1097 = load i64, ptr %1096, align 8
+  %1098 = icmp ne i64 %1094, %1097
+  %1099 = zext i1 %1098 to i64
+  %1100 = or i64 %1090, %1099
+  br label %1173
+1101:
+  %1102 = load i64, ptr %98, align 8
+  %1103 = shl nsw i64 %1102, 3
+  %1104 = add nsw i64 %1103, %1164
+  %1105 = load i64, ptr %99, align 8
+  store i64 0, ptr %59, align 8
+  call fastcc void @4(ptr %59, i64 %1104, i64 %1105, ptr %30, i64 %31, i64 %32, ptr %33, i64 %34, i64 %31)
+  %1106 = load i64, ptr %59, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %1157 = tail call i64 @llvm.smax.i64(i64 %1182, i64 1)
-  br label %1238
+  br i1 %1160, label %1176, label %1186
+1107:
+  %1108 = phi i1 [ %1235, %1229 ], [ %1162, %1173 ], [ %1162, %1161 ]
+  %1109 = icmp samesign ugt i64 %1163, 1
+  br i1 %1109, label %1161, label %1110
+1110:
+  %1111 = select i1 %1108, i32 -1, i32 %29
+  %1112 = icmp slt i32 %1136, 0
+  %1113 = select i1 %1112, i64 %9, i64 0
+  %1114 = getelementptr i32, ptr %8, i64 %1113
+  %1115 = getelementptr i32, ptr %1114, i64 %1137
+  store i32 %1111, ptr %1115, align 4
+  br i1 %1108, label %1129, label %1121
+1116:
+  %1117 = icmp slt i32 %1136, 0
+  %1118 = select i1 %1117, i64 %9, i64 0
+  %1119 = getelementptr i32, ptr %8, i64 %1118
+  %1120 = getelementptr i32, ptr %1119, i64 %1137
+  store i32 %29, ptr %1120, align 4
+  br label %1121
+1121:
+  %1122 = load i64, ptr %103, align 8
+  %1123 = icmp slt i64 %1122, 0
+  %1124 = select i1 %1123, i64 %54, i64 0
+  %1125 = getelementptr i32, ptr %53, i64 %1122
+  %1126 = getelementptr i32, ptr %1125, i64 %1124
+  store i32 %1136, ptr %1126, align 4
+  %1127 = load i64, ptr %103, align 8
+  %1128 = add nsw i64 %1127, 1
+  store i64 %1128, ptr %103, align 8
+  br label %1129
+1129:
+  %1130 = icmp eq i64 %1264, %1134
+  br i1 %1130, label %1319, label %1131
+1131:
+  %1132 = phi i64 [ 0, %972 ], [ %1010, %1129 ]
+  %1133 = phi i64 [ 0, %972 ], [ %1134, %1129 ]
+  %1134 = add nuw nsw i64 %1133, 1
+  %1135 = getelementptr i32, ptr %1266, i64 %1133
+  %1136 = load i32, ptr %1135, align 4
+  %1137 = sext i32 %1136 to i64
+  br i1 %86, label %1138, label %1142
+1138:
+  %1139 = phi i64 [ %1150, %1142 ], [ 0, %1131 ]
+  %1140 = load i64, ptr %91, align 8
+  %1141 = icmp slt i64 %1139, %1140
+  br i1 %1141, label %994, label %987
+1142:
+  %1143 = sdiv i64 %1137, %20
+  %1144 = srem i64 %1137, %20
+  %1145 = xor i64 %1144, %20
+  %1146 = icmp slt i64 %1145, 0
+  %1147 = icmp ne i64 %1144, 0
+  %1148 = and i1 %1147, %1146
+  %1149 = sext i1 %1148 to i64
+  %1150 = add nsw i64 %1143, %1149
+  br label %1138
+1151:
+  %1152 = mul nsw i64 %1012, %1001
+  %1153 = icmp sgt i64 %1011, 0
+  %1154 = icmp sgt i64 %1001, 0
+  %1155 = icmp slt i64 %1152, 1
+  %1156 = xor i1 %1153, %1155
+  %1157 = select i1 %1156, i1 %1154, i1 false
+  br i1 %1157, label %1158, label %1116
 1158:
+  %1159 = load i64, ptr %95, align 8
+  %1160 = icmp slt i64 %1010, 1
+  br label %1161
+1161:
+  %1162 = phi i1 [ false, %1158 ], [ %1108, %1107 ]
+  %1163 = phi i64 [ %1001, %1158 ], [ %1165, %1107 ]
+  %1164 = phi i64 [ %1159, %1158 ], [ %1166, %1107 ]
+  %1165 = add nsw i64 %1163, -1
+  %1166 = add i64 %1164, %1012
+  %1167 = load i64, ptr %97, align 8
+  %1168 = shl i64 %1167, 3
+  %1169 = add i64 %1168, %1164
+  %1170 = inttoptr i64 %1169 to ptr
+  %1171 = load i64, ptr %1170, align 8
+  %1172 = icmp eq i64 %1171, 2
+  br i1 %1172, label %1014, label %1107
+1173:
+  %1174 = phi i64 [ %1078, %1050 ], [ %1100, %1091 ], [ %1090, %1088 ]
+  %1175 = icmp eq i64 %1174, 0
+  br i1 %1175, label %1107, label %1101
+1176:
+  %1177 = phi i64 [ %1106, %1101 ], [ %1203, %1186 ]
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @0(ptr null)
+  %1178 = icmp slt i64 %1177, 0
+  %1179 = select i1 %1178, i64 %43, i64 0
+  %1180 = add i64 %1179, %1177
+  %1181 = mul i64 %1180, %44
+  %1182 = getelementptr i64, ptr %42, i64 %1181
+  %1183 = getelementptr i8, ptr %1182, i64 8
+  %1184 = load i64, ptr %1183, align 8
+  %1185 = icmp eq i64 %1184, %1177
+  br i1 %1185, label %1229, label %1205
+1186:
+  %1187 = phi i64 [ %1203, %1186 ], [ %1106, %1101 ]
+  %1188 = phi i64 [ %1189, %1186 ], [ 0, %1101 ]
+  %1189 = add nuw nsw i64 %1188, 1
+  %1190 = getelementptr i32, ptr %78, i64 %1188
+  %1191 = load i32, ptr %1190, align 4
+  %1192 = sext i32 %1191 to i64
+  %1193 = icmp slt i64 %1187, 0
+  %1194 = select i1 %1193, i64 %46, i64 0
+  %1195 = add i64 %1194, %1187
+  %1196 = icmp slt i32 %1191, 0
+  %1197 = select i1 %1196, i64 %47, i64 0
+  %1198 = mul i64 %1195, %47
+  %1199 = getelementptr i32, ptr %45, i64 %1198
+  %1200 = getelementptr i32, ptr %1199, i64 %1197
+  %1201 = getelementptr i32, ptr %1200, i64 %1192
+  %1202 = load i32, ptr %1201, align 4
+  %1203 = sext i32 %1202 to i64
+  %1204 = icmp eq i64 %1010, %1189
+  br i1 %1204, label %1176, label %1186
+1205:
+  %1206 = phi i64 [ %1220, %1205 ], [ %1177, %1176 ]
+  %1207 = icmp slt i64 %1206, 0
+  %1208 = select i1 %1207, i64 %43, i64 0
+  %1209 = add i64 %1208, %1206
+  %1210 = mul i64 %1209, %44
+  %1211 = getelementptr i64, ptr %42, i64 %1210
+  %1212 = getelementptr i8, ptr %1211, i64 8
+  %1213 = load i64, ptr %1212, align 8
+  %1214 = icmp slt i64 %1213, 0
+  %1215 = select i1 %1214, i64 %43, i64 0
+  %1216 = add i64 %1215, %1213
+  %1217 = mul i64 %1216, %44
+  %1218 = getelementptr i64, ptr %42, i64 %1217
+  %1219 = getelementptr i8, ptr %1218, i64 8
+  %1220 = load i64, ptr %1219, align 8
+  store i64 %1220, ptr %1212, align 8
+  %1221 = icmp slt i64 %1220, 0
+  %1222 = select i1 %1221, i64 %43, i64 0
+  %1223 = add i64 %1222, %1220
+  %1224 = mul i64 %1223, %44
+  %1225 = getelementptr i64, ptr %42, i64 %1224
+  %1226 = getelementptr i8, ptr %1225, i64 8
+  %1227 = load i64, ptr %1226, align 8
+  %1228 = icmp eq i64 %1227, %1220
+  br i1 %1228, label %1229, label %1205
+1229:
+  %1230 = phi i64 [ %1181, %1176 ], [ %1224, %1205 ]
+  tail call fastcc void @1(ptr null)
+  %1231 = getelementptr i64, ptr %42, i64 %1230
+  %1232 = getelementptr i8, ptr %1231, i64 48
+  %1233 = load i64, ptr %1232, align 8
+  %1234 = icmp eq i64 %1233, 0
+  %1235 = or i1 %1162, %1234
+  br label %1107
+1236:
+  %1237 = load i64, ptr %102, align 8
+  %1238 = add nsw i64 %1237, 1
+  store i64 %1238, ptr %102, align 8
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  %1239 = tail call i64 @llvm.smax.i64(i64 %1264, i64 1)
+  br label %1320
+1240:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -2219,37 +2303,37 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   store i64 0, ptr %0, align 8
-  br label %912
-1159:
+  br label %953
+1241:
   tail call fastcc void @1(ptr null)
-  %1160 = icmp sgt i64 %1163, 1
-  br i1 %1160, label %1161, label %1158
-1161:
-  %1162 = phi i64 [ %64, %67 ], [ %1165, %1159 ]
-  %1163 = phi i64 [ %65, %67 ], [ %1164, %1159 ]
-  %1164 = add nsw i64 %1163, -1
-  %1165 = add i64 %1162, 1
-  store i64 %1162, ptr %55, align 8
-  %1166 = icmp slt i64 %1162, -1
-  %1167 = select i1 %1166, i64 %27, i64 0
-  %1168 = getelementptr i64, ptr %26, i64 %1162
-  %1169 = getelementptr i8, ptr %1168, i64 8
-  %1170 = getelementptr i64, ptr %1169, i64 %1167
-  %1171 = load i64, ptr %1170, align 8
-  %1172 = icmp slt i64 %1162, 0
-  %1173 = select i1 %1172, i64 %27, i64 0
-  %1174 = getelementptr i64, ptr %1168, i64 %1173
-  %1175 = load i64, ptr %1174, align 8
-  %1176 = icmp slt i64 %1175, 0
-  %1177 = select i1 %1176, i64 %25, i64 0
-  %1178 = add i64 %1177, %1175
-  %1179 = icmp slt i64 %1178, 0
-  br i1 %1179, label %1186, label %1187
-1180:
-  %1181 = phi i64 [ %25, %1201 ], [ %1199, %1198 ]
-  %1182 = sub i64 %1181, %1192
-  %1183 = tail call i64 @llvm.smax.i64(i64 %1182, i64 0)
-  %1184 = getelementptr i32, ptr %24, i64 %1192
+  %1242 = icmp sgt i64 %1245, 1
+  br i1 %1242, label %1243, label %1240
+1243:
+  %1244 = phi i64 [ %64, %67 ], [ %1247, %1241 ]
+  %1245 = phi i64 [ %65, %67 ], [ %1246, %1241 ]
+  %1246 = add nsw i64 %1245, -1
+  %1247 = add i64 %1244, 1
+  store i64 %1244, ptr %55, align 8
+  %1248 = icmp slt i64 %1244, -1
+  %1249 = select i1 %1248, i64 %27, i64 0
+  %1250 = getelementptr i64, ptr %26, i64 %1244
+  %1251 = getelementptr i8, ptr %1250, i64 8
+  %1252 = getelementptr i64, ptr %1251, i64 %1249
+  %1253 = load i64, ptr %1252, align 8
+  %1254 = icmp slt i64 %1244, 0
+  %1255 = select i1 %1254, i64 %27, i64 0
+  %1256 = getelementptr i64, ptr %1250, i64 %1255
+  %1257 = load i64, ptr %1256, align 8
+  %1258 = icmp slt i64 %1257, 0
+  %1259 = select i1 %1258, i64 %25, i64 0
+  %1260 = add i64 %1259, %1257
+  %1261 = icmp slt i64 %1260, 0
+  br i1 %1261, label %1268, label %1269
+1262:
+  %1263 = phi i64 [ %25, %1283 ], [ %1281, %1280 ]
+  %1264 = sub i64 %1263, %1274
+  %1265 = tail call i64 @llvm.smax.i64(i64 %1264, i64 0)
+  %1266 = getelementptr i32, ptr %24, i64 %1274
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
@@ -2258,73 +2342,73 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  %1185 = icmp sgt i64 %1182, 0
-  br i1 %1185, label %1202, label %105
-1186:
-  br label %1187
-1187:
-  %1188 = phi i64 [ 0, %1186 ], [ %1178, %1161 ]
-  %1189 = icmp slt i64 %1178, %25
-  br i1 %1189, label %1191, label %1190
-1190:
-  br label %1191
-1191:
-  %1192 = phi i64 [ %25, %1190 ], [ %1188, %1187 ]
-  %1193 = icmp slt i64 %1171, 0
-  %1194 = select i1 %1193, i64 %25, i64 0
-  %1195 = add i64 %1194, %1171
-  %1196 = icmp slt i64 %1195, 0
-  br i1 %1196, label %1197, label %1198
-1197:
-  br label %1198
-1198:
-  %1199 = phi i64 [ 0, %1197 ], [ %1195, %1191 ]
-  %1200 = icmp slt i64 %1195, %25
-  br i1 %1200, label %1180, label %1201
-1201:
-  br label %1180
-1202:
-  %1203 = phi i1 [ %1217, %1202 ], [ false, %1180 ]
-  %1204 = phi i64 [ %1208, %1202 ], [ 0, %1180 ]
-  %1205 = shl i64 %1204, 2
-  %1206 = getelementptr i8, ptr %1184, i64 %1205
-  %1207 = load i32, ptr %1206, align 4
-  %1208 = add nuw nsw i64 %1204, 1
-  %1209 = sext i32 %1207 to i64
-  %1210 = icmp slt i32 %1207, 0
-  %1211 = select i1 %1210, i64 %7, i64 0
-  %1212 = getelementptr i8, ptr %6, i64 %1209
-  %1213 = getelementptr i8, ptr %1212, i64 %1211
-  %1214 = load i8, ptr %1213, align 1
-  %1215 = and i8 %1214, 4
-  %1216 = icmp ne i8 %1215, 0
-  %1217 = or i1 %1203, %1216
-  %1218 = icmp eq i64 %1208, %1182
-  br i1 %1218, label %104, label %1202
-1219:
+  %1267 = icmp sgt i64 %1264, 0
+  br i1 %1267, label %1284, label %105
+1268:
+  br label %1269
+1269:
+  %1270 = phi i64 [ 0, %1268 ], [ %1260, %1243 ]
+  %1271 = icmp slt i64 %1260, %25
+  br i1 %1271, label %1273, label %1272
+1272:
+  br label %1273
+1273:
+  %1274 = phi i64 [ %25, %1272 ], [ %1270, %1269 ]
+  %1275 = icmp slt i64 %1253, 0
+  %1276 = select i1 %1275, i64 %25, i64 0
+  %1277 = add i64 %1276, %1253
+  %1278 = icmp slt i64 %1277, 0
+  br i1 %1278, label %1279, label %1280
+1279:
+  br label %1280
+1280:
+  %1281 = phi i64 [ 0, %1279 ], [ %1277, %1273 ]
+  %1282 = icmp slt i64 %1277, %25
+  br i1 %1282, label %1262, label %1283
+1283:
+  br label %1262
+1284:
+  %1285 = phi i1 [ %1299, %1284 ], [ false, %1262 ]
+  %1286 = phi i64 [ %1290, %1284 ], [ 0, %1262 ]
+  %1287 = shl i64 %1286, 2
+  %1288 = getelementptr i8, ptr %1266, i64 %1287
+  %1289 = load i32, ptr %1288, align 4
+  %1290 = add nuw nsw i64 %1286, 1
+  %1291 = sext i32 %1289 to i64
+  %1292 = icmp slt i32 %1289, 0
+  %1293 = select i1 %1292, i64 %7, i64 0
+  %1294 = getelementptr i8, ptr %6, i64 %1291
+  %1295 = getelementptr i8, ptr %1294, i64 %1293
+  %1296 = load i8, ptr %1295, align 1
+  %1297 = and i8 %1296, 4
+  %1298 = icmp ne i8 %1297, 0
+  %1299 = or i1 %1285, %1298
+  %1300 = icmp eq i64 %1290, %1264
+  br i1 %1300, label %104, label %1284
+1301:
   store ptr null, ptr %1, align 8
-  br label %912
-1220:
-  %1221 = phi i1 [ %928, %926 ], [ false, %919 ]
-  %1222 = phi i64 [ %1223, %926 ], [ 0, %919 ]
-  %1223 = add nuw nsw i64 %1222, 1
-  %1224 = mul i64 %1222, %44
-  %1225 = getelementptr i64, ptr %42, i64 %1224
-  %1226 = getelementptr i8, ptr %1225, i64 56
-  %1227 = load i64, ptr %1226, align 8
-  %1228 = icmp slt i64 %1227, 0
-  %1229 = select i1 %1228, i64 %43, i64 0
-  %1230 = add i64 %1229, %1227
-  %1231 = mul i64 %1230, %44
-  %1232 = getelementptr i64, ptr %42, i64 %1231
-  %1233 = getelementptr i8, ptr %1232, i64 32
-  %1234 = load i64, ptr %1233, align 8
-  %1235 = icmp eq i64 %1234, 2
-  br i1 %1235, label %922, label %926
-1236:
+  br label %953
+1302:
+  %1303 = phi i1 [ %969, %967 ], [ false, %960 ]
+  %1304 = phi i64 [ %1305, %967 ], [ 0, %960 ]
+  %1305 = add nuw nsw i64 %1304, 1
+  %1306 = mul i64 %1304, %44
+  %1307 = getelementptr i64, ptr %42, i64 %1306
+  %1308 = getelementptr i8, ptr %1307, i64 56
+  %1309 = load i64, ptr %1308, align 8
+  %1310 = icmp slt i64 %1309, 0
+  %1311 = select i1 %1310, i64 %43, i64 0
+  %1312 = add i64 %1311, %1309
+  %1313 = mul i64 %1312, %44
+  %1314 = getelementptr i64, ptr %42, i64 %1313
+  %1315 = getelementptr i8, ptr %1314, i64 32
+  %1316 = load i64, ptr %1315, align 8
+  %1317 = icmp eq i64 %1316, 2
+  br i1 %1317, label %963, label %967
+1318:
   store ptr null, ptr %1, align 8
-  br label %912
-1237:
+  br label %953
+1319:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -2339,30 +2423,30 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br label %1159
-1238:
-  %1239 = phi i64 [ %1243, %1238 ], [ 0, %1154 ]
-  %1240 = shl i64 %1239, 2
-  %1241 = getelementptr i8, ptr %1184, i64 %1240
-  %1242 = load i32, ptr %1241, align 4
-  %1243 = add nuw nsw i64 %1239, 1
-  %1244 = sext i32 %1242 to i64
-  %1245 = icmp slt i32 %1242, 0
-  %1246 = select i1 %1245, i64 %7, i64 0
-  %1247 = getelementptr i8, ptr %6, i64 %1244
-  %1248 = getelementptr i8, ptr %1247, i64 %1246
-  %1249 = load i8, ptr %1248, align 1
-  %1250 = or i8 %1249, 16
-  store i8 %1250, ptr %1248, align 1
-  %1251 = load i64, ptr %102, align 8
-  %1252 = select i1 %1245, i64 %9, i64 0
-  %1253 = getelementptr i32, ptr %8, i64 %1244
-  %1254 = getelementptr i32, ptr %1253, i64 %1252
-  %1255 = trunc i64 %1251 to i32
-  %1256 = xor i32 %1255, -1
-  store i32 %1256, ptr %1254, align 4
-  %1257 = icmp eq i64 %1243, %1157
-  br i1 %1257, label %1159, label %1238
+  br label %1241
+1320:
+  %1321 = phi i64 [ %1325, %1320 ], [ 0, %1236 ]
+  %1322 = shl i64 %1321, 2
+  %1323 = getelementptr i8, ptr %1266, i64 %1322
+  %1324 = load i32, ptr %1323, align 4
+  %1325 = add nuw nsw i64 %1321, 1
+  %1326 = sext i32 %1324 to i64
+  %1327 = icmp slt i32 %1324, 0
+  %1328 = select i1 %1327, i64 %7, i64 0
+  %1329 = getelementptr i8, ptr %6, i64 %1326
+  %1330 = getelementptr i8, ptr %1329, i64 %1328
+  %1331 = load i8, ptr %1330, align 1
+  %1332 = or i8 %1331, 16
+  store i8 %1332, ptr %1330, align 1
+  %1333 = load i64, ptr %102, align 8
+  %1334 = select i1 %1327, i64 %9, i64 0
+  %1335 = getelementptr i32, ptr %8, i64 %1326
+  %1336 = getelementptr i32, ptr %1335, i64 %1334
+  %1337 = trunc i64 %1333 to i32
+  %1338 = xor i32 %1337, -1
+  store i32 %1338, ptr %1336, align 4
+  %1339 = icmp eq i64 %1325, %1239
+  br i1 %1339, label %1241, label %1320
 }
 define internal fastcc void @3(ptr noalias nonnull writeonly %0, ptr readonly %1, ptr readonly %2, i64 %3) nounwind {
   tail call fastcc void @0(ptr null)
@@ -3094,3 +3178,4 @@ define i64 @nearest(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
 declare i64 @llvm.smax.i64(i64, i64)
 declare i64 @llvm.smin.i64(i64, i64)
 declare void @llvm.memset.p0.i64(ptr writeonly, i8, i64, i1 immarg)
+declare i64 @llvm.usub.sat.i64(i64, i64)

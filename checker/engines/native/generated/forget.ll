@@ -1,4 +1,4 @@
-; made from febed46787295a18087a513962ba1d8859dd314e2389b5e6641c0ca0c6aef9d9
+; made from 0183d65429beecfa144f19724ff97f1be44c120b0f9bec689cc750bba66d9098
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr
@@ -565,7 +565,7 @@ define i64 @stuck(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %
   %15 = add nsw i64 %14, %10
   %16 = sub i64 %3, %2
   %17 = icmp slt i64 %16, 1
-  br i1 %17, label %126, label %18
+  br i1 %17, label %168, label %18
 18:
   %19 = getelementptr i8, ptr %0, i64 360
   %20 = getelementptr i8, ptr %0, i64 80
@@ -579,119 +579,163 @@ define i64 @stuck(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %
   %28 = inttoptr i64 %15 to ptr
   %29 = and i64 %8, 1
   %30 = icmp eq i64 %29, 0
-  %31 = add i64 %11, -32
-  %32 = add i64 %15, %31
-  %33 = inttoptr i64 %32 to ptr
-  %34 = icmp eq i64 %8, 4
-  %35 = inttoptr i64 %4 to ptr
-  br label %109
-36:
-  %37 = load i64, ptr %20, align 8
-  %38 = mul nsw i64 %111, %11
-  %39 = add nsw i64 %37, %38
-  %40 = load i64, ptr %21, align 8
-  %41 = load i64, ptr %22, align 8
-  %42 = load i64, ptr %12, align 8
-  %43 = inttoptr i64 %41 to ptr
-  %44 = tail call i64 %43(i64 %39, i64 %10, i64 %42, i64 %5, i64 %6)
-  %45 = load i64, ptr %21, align 8
-  %46 = icmp ne i64 %45, %40
-  %47 = icmp slt i64 %44, 1
-  br i1 %47, label %102, label %48
-48:
-  %49 = inttoptr i64 %39 to ptr
-  %50 = add i64 %39, %31
-  %51 = inttoptr i64 %50 to ptr
-  br label %118
-52:
-  %53 = load i64, ptr %23, align 8
-  %54 = mul nsw i64 %120, %11
-  %55 = add nsw i64 %54, %10
-  %56 = load i64, ptr %24, align 8
-  %57 = inttoptr i64 %53 to ptr
-  %58 = tail call i64 %57(i64 %55, i64 %15, i64 %56)
-  br i1 %25, label %59, label %82
-59:
-  %60 = load <4 x i64>, ptr %33, align 8
-  %61 = load <4 x i64>, ptr %51, align 8
-  %62 = icmp ne <4 x i64> %60, %61
-  %63 = bitcast <4 x i1> %62 to i4
-  %64 = zext i4 %63 to i64
-  br i1 %34, label %122, label %65
-65:
-  %66 = phi i64 [ %78, %65 ], [ %64, %59 ]
-  %67 = phi i64 [ %79, %65 ], [ 0, %59 ]
-  %68 = shl nsw i64 %67, 3
-  %69 = add nsw i64 %68, %15
-  %70 = add nsw i64 %68, %39
-  %71 = inttoptr i64 %69 to ptr
-  %72 = load <4 x i64>, ptr %71, align 8
-  %73 = inttoptr i64 %70 to ptr
-  %74 = load <4 x i64>, ptr %73, align 8
-  %75 = icmp ne <4 x i64> %72, %74
-  %76 = bitcast <4 x i1> %75 to i4
-  %77 = zext i4 %76 to i64
-  %78 = or i64 %66, %77
-  %79 = add nuw nsw i64 %67, 4
-  %80 = add nuw nsw i64 %67, 8
-  %81 = icmp slt i64 %80, %8
-  br i1 %81, label %65, label %122
-82:
-  br i1 %27, label %89, label %83
-83:
-  %84 = load <2 x i64>, ptr %28, align 8
-  %85 = load <2 x i64>, ptr %49, align 8
-  %86 = icmp ne <2 x i64> %84, %85
-  %87 = bitcast <2 x i1> %86 to i2
-  %88 = zext i2 %87 to i64
-  br label %89
-89:
-  %90 = phi i64 [ %88, %83 ], [ 0, %82 ]
-  %91 = phi i64 [ 16, %83 ], [ 0, %82 ]
-  br i1 %30, label %122, label %92
-92:
-  %93 = add i64 %91, %15
+  %31 = tail call i64 @llvm.usub.sat.i64(i64 %8, i64 12)
+  %32 = icmp sgt i64 %31, 0
+  %33 = shl nsw i64 %31, 3
+  %34 = add nsw i64 %15, %33
+  %35 = sub nsw i64 %8, %31
+  %36 = add nsw i64 %35, -4
+  %37 = inttoptr i64 %34 to ptr
+  %38 = shl i64 %36, 2
+  %39 = and i64 %38, -8
+  %40 = add i64 %34, %39
+  %41 = inttoptr i64 %40 to ptr
+  %42 = shl i64 %36, 3
+  %43 = add i64 %34, %42
+  %44 = inttoptr i64 %43 to ptr
+  %45 = inttoptr i64 %4 to ptr
+  br label %151
+46:
+  %47 = load i64, ptr %20, align 8
+  %48 = mul nsw i64 %153, %11
+  %49 = add nsw i64 %47, %48
+  %50 = load i64, ptr %21, align 8
+  %51 = load i64, ptr %22, align 8
+  %52 = load i64, ptr %12, align 8
+  %53 = inttoptr i64 %51 to ptr
+  %54 = tail call i64 %53(i64 %49, i64 %10, i64 %52, i64 %5, i64 %6)
+  %55 = load i64, ptr %21, align 8
+  %56 = icmp ne i64 %55, %50
+  %57 = icmp slt i64 %54, 1
+  br i1 %57, label %144, label %58
+58:
+  %59 = inttoptr i64 %49 to ptr
+  %60 = add nsw i64 %49, %33
+  %61 = inttoptr i64 %60 to ptr
+  %62 = add i64 %60, %39
+  %63 = inttoptr i64 %62 to ptr
+  %64 = add i64 %60, %42
+  %65 = inttoptr i64 %64 to ptr
+  br label %160
+66:
+  %67 = load i64, ptr %23, align 8
+  %68 = mul nsw i64 %162, %11
+  %69 = add nsw i64 %68, %10
+  %70 = load i64, ptr %24, align 8
+  %71 = inttoptr i64 %67 to ptr
+  %72 = tail call i64 %71(i64 %69, i64 %15, i64 %70)
+  br i1 %25, label %73, label %124
+73:
+  br i1 %32, label %74, label %107
+74:
+  %75 = phi i64 [ %104, %74 ], [ 0, %73 ]
+  %76 = phi i64 [ %105, %74 ], [ 0, %73 ]
+  %77 = shl nsw i64 %76, 3
+  %78 = add nsw i64 %77, %15
+  %79 = add nsw i64 %77, %49
+  %80 = inttoptr i64 %78 to ptr
+  %81 = load <4 x i64>, ptr %80, align 8
+  %82 = add i64 %78, 32
+  %83 = inttoptr i64 %82 to ptr
+  %84 = load <4 x i64>, ptr %83, align 8
+  %85 = add i64 %78, 64
+  %86 = inttoptr i64 %85 to ptr
+  %87 = load <4 x i64>, ptr %86, align 8
+  %88 = inttoptr i64 %79 to ptr
+  %89 = load <4 x i64>, ptr %88, align 8
+  %90 = add i64 %79, 32
+  %91 = inttoptr i64 %90 to ptr
+  %92 = load <4 x i64>, ptr %91, align 8
+  %93 = add i64 %79, 64
   %94 = inttoptr i64 %93 to ptr
-  %95 = load i64, ptr %94, align 8
-  %96 = add i64 %91, %39
-  %97 = inttoptr i64 %96 to ptr
-  %98 = load i64, ptr %97, align 8
-  %99 = icmp ne i64 %95, %98
-  %100 = zext i1 %99 to i64
-  %101 = or i64 %90, %100
-  br label %122
-102:
-  %103 = phi i1 [ %46, %36 ], [ %124, %122 ]
-  br i1 %103, label %107, label %104
-104:
-  %105 = tail call i64 %35(i64 %39, i64 0, i64 1)
-  %106 = icmp eq i64 %105, 0
-  br i1 %106, label %126, label %107
+  %95 = load <4 x i64>, ptr %94, align 8
+  %96 = icmp ne <4 x i64> %81, %89
+  %97 = icmp ne <4 x i64> %84, %92
+  %98 = or <4 x i1> %96, %97
+  %99 = icmp ne <4 x i64> %87, %95
+  %100 = or <4 x i1> %98, %99
+  %101 = bitcast <4 x i1> %100 to i4
+  %102 = icmp ne i4 %101, 0
+  %103 = zext i1 %102 to i64
+  %104 = or i64 %75, %103
+  %105 = add nuw nsw i64 %76, 12
+  %106 = icmp slt i64 %105, %31
+  br i1 %106, label %74, label %107
 107:
-  %108 = icmp sgt i64 %110, 1
-  br i1 %108, label %109, label %126
-109:
-  %110 = phi i64 [ %16, %18 ], [ %112, %107 ]
-  %111 = phi i64 [ %2, %18 ], [ %113, %107 ]
-  %112 = add nsw i64 %110, -1
-  %113 = add i64 %111, 1
-  %114 = load i64, ptr %19, align 8
-  %115 = inttoptr i64 %114 to ptr
-  %116 = load i64, ptr %115, align 8
-  %117 = icmp eq i64 %116, 0
-  br i1 %117, label %36, label %126
-118:
-  %119 = phi i1 [ %46, %48 ], [ %124, %122 ]
-  %120 = phi i64 [ 0, %48 ], [ %121, %122 ]
-  %121 = add nuw nsw i64 %120, 1
-  br i1 %119, label %107, label %52
-122:
-  %123 = phi i64 [ %64, %59 ], [ %90, %89 ], [ %101, %92 ], [ %78, %65 ]
-  %124 = icmp ne i64 %123, 0
-  %125 = icmp eq i64 %121, %44
-  br i1 %125, label %102, label %118
-126:
-  %127 = phi i64 [ -1, %7 ], [ -1, %107 ], [ -2, %109 ], [ %111, %104 ]
-  ret i64 %127
+  %108 = phi i64 [ 0, %73 ], [ %104, %74 ]
+  %109 = load <4 x i64>, ptr %37, align 8
+  %110 = load <4 x i64>, ptr %41, align 8
+  %111 = load <4 x i64>, ptr %44, align 8
+  %112 = load <4 x i64>, ptr %61, align 8
+  %113 = load <4 x i64>, ptr %63, align 8
+  %114 = load <4 x i64>, ptr %65, align 8
+  %115 = icmp ne <4 x i64> %109, %112
+  %116 = icmp ne <4 x i64> %110, %113
+  %117 = or <4 x i1> %115, %116
+  %118 = icmp ne <4 x i64> %111, %114
+  %119 = or <4 x i1> %117, %118
+  %120 = bitcast <4 x i1> %119 to i4
+  %121 = icmp ne i4 %120, 0
+  %122 = zext i1 %121 to i64
+  %123 = or i64 %108, %122
+  br label %164
+124:
+  br i1 %27, label %131, label %125
+125:
+  %126 = load <2 x i64>, ptr %28, align 8
+  %127 = load <2 x i64>, ptr %59, align 8
+  %128 = icmp ne <2 x i64> %126, %127
+  %129 = bitcast <2 x i1> %128 to i2
+  %130 = zext i2 %129 to i64
+  br label %131
+131:
+  %132 = phi i64 [ %130, %125 ], [ 0, %124 ]
+  %133 = phi i64 [ 16, %125 ], [ 0, %124 ]
+  br i1 %30, label %164, label %134
+134:
+  %135 = add i64 %133, %15
+  %136 = inttoptr i64 %135 to ptr
+  %137 = load i64, ptr %136, align 8
+  %138 = add i64 %133, %49
+  %139 = inttoptr i64 %138 to ptr
+  %140 = load i64, ptr %139, align 8
+  %141 = icmp ne i64 %137, %140
+  %142 = zext i1 %141 to i64
+  %143 = or i64 %132, %142
+  br label %164
+144:
+  %145 = phi i1 [ %56, %46 ], [ %166, %164 ]
+  br i1 %145, label %149, label %146
+146:
+  %147 = tail call i64 %45(i64 %49, i64 0, i64 1)
+  %148 = icmp eq i64 %147, 0
+  br i1 %148, label %168, label %149
+149:
+  %150 = icmp sgt i64 %152, 1
+  br i1 %150, label %151, label %168
+151:
+  %152 = phi i64 [ %16, %18 ], [ %154, %149 ]
+  %153 = phi i64 [ %2, %18 ], [ %155, %149 ]
+  %154 = add nsw i64 %152, -1
+  %155 = add i64 %153, 1
+  %156 = load i64, ptr %19, align 8
+  %157 = inttoptr i64 %156 to ptr
+  %158 = load i64, ptr %157, align 8
+  %159 = icmp eq i64 %158, 0
+  br i1 %159, label %46, label %168
+160:
+  %161 = phi i1 [ %56, %58 ], [ %166, %164 ]
+  %162 = phi i64 [ 0, %58 ], [ %163, %164 ]
+  %163 = add nuw nsw i64 %162, 1
+  br i1 %161, label %149, label %66
+164:
+  %165 = phi i64 [ %123, %107 ], [ %143, %134 ], [ %132, %131 ]
+  %166 = icmp ne i64 %165, 0
+  %167 = icmp eq i64 %163, %54
+  br i1 %167, label %144, label %160
+168:
+  %169 = phi i64 [ -1, %7 ], [ -1, %149 ], [ -2, %151 ], [ %153, %146 ]
+  ret i64 %169
 }
 declare i64 @llvm.smin.i64(i64, i64)
+declare i64 @llvm.usub.sat.i64(i64, i64)

@@ -1,4 +1,4 @@
-; made from 8035bc0e14fc8dfe130b54ec029e6207cef96e9df53cafe26bceb6e1f018d536
+; made from 742f84364cad243b75bce3ac62492e67dbd15472a0fa59cfd75936b6a2f5e253
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truths(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr writeonly %9, i64 %10, i64 %11) nounwind {
   %13 = icmp slt i64 %10, 1
@@ -411,22 +411,22 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %35 = getelementptr i64, ptr %3, i64 %7
   %36 = getelementptr i64, ptr %35, i64 %34
   %37 = load i64, ptr %36, align 8
-  %38 = load i64, ptr %33, align 8
-  %39 = getelementptr i8, ptr %5, i64 48
-  %40 = load i64, ptr %39, align 8
-  %41 = shl nsw i64 %40, 3
-  %42 = getelementptr i8, ptr %33, i64 32
-  %43 = load i64, ptr %42, align 8
-  %44 = icmp eq i64 %43, 0
-  %45 = load i64, ptr %26, align 8
-  %46 = icmp slt i64 %7, -1
-  %47 = select i1 %46, i64 %4, i64 0
-  %48 = getelementptr i8, ptr %35, i64 8
-  %49 = getelementptr i64, ptr %48, i64 %47
-  %50 = load i64, ptr %49, align 8
-  %51 = icmp slt i64 %45, %50
-  br i1 %51, label %52, label %935
-52:
+  %38 = getelementptr i8, ptr %5, i64 48
+  %39 = load i64, ptr %38, align 8
+  %40 = shl nsw i64 %39, 3
+  %41 = getelementptr i8, ptr %33, i64 32
+  %42 = load i64, ptr %41, align 8
+  %43 = icmp eq i64 %42, 0
+  %44 = load i64, ptr %26, align 8
+  %45 = icmp slt i64 %7, -1
+  %46 = select i1 %45, i64 %4, i64 0
+  %47 = getelementptr i8, ptr %35, i64 8
+  %48 = getelementptr i64, ptr %47, i64 %46
+  %49 = load i64, ptr %48, align 8
+  %50 = icmp slt i64 %44, %49
+  br i1 %50, label %51, label %1251
+51:
+  %52 = load i64, ptr %33, align 8
   %53 = getelementptr i8, ptr %33, i64 360
   %54 = getelementptr i8, ptr %33, i64 80
   %55 = getelementptr i8, ptr %5, i64 8
@@ -434,1057 +434,1386 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %57 = getelementptr i8, ptr %5, i64 16
   %58 = getelementptr i8, ptr %5, i64 24
   %59 = getelementptr i8, ptr %5, i64 32
-  %60 = icmp eq i64 %40, 0
-  %61 = icmp sgt i64 %40, 0
-  %62 = icmp sgt i64 %38, 3
-  %63 = and i64 %38, 2
+  %60 = icmp eq i64 %39, 0
+  %61 = icmp sgt i64 %39, 0
+  %62 = icmp sgt i64 %52, 3
+  %63 = and i64 %52, 2
   %64 = icmp eq i64 %63, 0
-  %65 = and i64 %38, 1
+  %65 = and i64 %52, 1
   %66 = icmp eq i64 %65, 0
-  %67 = shl nsw i64 %38, 3
-  %68 = add i64 %67, -32
-  %69 = icmp eq i64 %38, 4
-  %70 = getelementptr i8, ptr %5, i64 56
-  %71 = getelementptr i8, ptr %5, i64 64
-  %72 = getelementptr i8, ptr %5, i64 72
-  %73 = getelementptr i8, ptr %26, i64 8
-  %74 = add nsw i64 %20, -1
-  %75 = getelementptr i8, ptr %5, i64 104
-  %76 = getelementptr i8, ptr %5, i64 112
-  %77 = getelementptr i8, ptr %5, i64 88
-  %78 = getelementptr i8, ptr %5, i64 96
-  %79 = getelementptr i8, ptr %33, i64 40
-  %80 = getelementptr i8, ptr %26, i64 16
-  %81 = icmp slt i64 %23, 1
-  %82 = add nsw i64 %25, -1
-  %83 = add nsw i64 %38, -1
-  %84 = icmp slt i64 %38, 2
-  %85 = and i64 %83, -9223372036854775807
-  %86 = icmp eq i64 %85, 1
-  %87 = lshr i64 %83, 1
-  %88 = zext i1 %86 to i64
-  %89 = add nuw nsw i64 %87, %88
-  %90 = shl i64 %83, 3
-  %91 = getelementptr i8, ptr %5, i64 80
-  %92 = icmp eq i64 %89, 0
-  %93 = select i1 %84, i1 true, i1 %92
-  br label %94
-94:
-  %95 = phi i64 [ %722, %932 ], [ %45, %52 ]
-  %96 = icmp slt i64 %95, 0
-  %97 = select i1 %96, i64 %9, i64 0
-  %98 = getelementptr i64, ptr %8, i64 %95
-  %99 = getelementptr i64, ptr %98, i64 %97
-  %100 = load i64, ptr %99, align 8
-  store i64 %95, ptr %26, align 8
-  %101 = load i64, ptr %49, align 8
-  %102 = icmp slt i64 %95, %101
-  br i1 %102, label %103, label %721
-103:
-  %104 = phi i64 [ %712, %705 ], [ %95, %94 ]
-  %105 = phi i64 [ %706, %705 ], [ %100, %94 ]
-  %106 = phi i64 [ %182, %705 ], [ 0, %94 ]
-  %107 = load i64, ptr %53, align 8
-  %108 = inttoptr i64 %107 to ptr
-  %109 = load i64, ptr %108, align 8
-  %110 = icmp eq i64 %109, 0
-  br i1 %110, label %111, label %963
-111:
-  %112 = sub nsw i64 %104, %37
-  %113 = load i64, ptr %54, align 8
-  %114 = load i64, ptr %33, align 8
-  %115 = shl i64 %112, 3
-  %116 = mul i64 %115, %114
-  %117 = add nsw i64 %116, %113
-  %118 = load i64, ptr %55, align 8
-  %119 = icmp sgt i64 %114, 3
-  br i1 %119, label %120, label %131
-120:
-  %121 = phi i64 [ %128, %120 ], [ 0, %111 ]
-  %122 = shl nsw i64 %121, 3
-  %123 = add nsw i64 %122, %117
-  %124 = add nsw i64 %122, %118
-  %125 = inttoptr i64 %124 to ptr
-  %126 = inttoptr i64 %123 to ptr
-  %127 = load <4 x i64>, ptr %126, align 8
-  store <4 x i64> %127, ptr %125, align 8
-  %128 = add nuw nsw i64 %121, 4
-  %129 = add nuw nsw i64 %121, 8
-  %130 = icmp sgt i64 %129, %114
-  br i1 %130, label %131, label %120
-131:
-  %132 = phi i64 [ 0, %111 ], [ %128, %120 ]
-  %133 = and i64 %114, 2
-  %134 = icmp eq i64 %133, 0
-  br i1 %134, label %143, label %135
-135:
-  %136 = shl nsw i64 %132, 3
-  %137 = add nsw i64 %136, %117
-  %138 = add nsw i64 %136, %118
-  %139 = inttoptr i64 %138 to ptr
-  %140 = inttoptr i64 %137 to ptr
-  %141 = load <2 x i64>, ptr %140, align 8
-  store <2 x i64> %141, ptr %139, align 8
-  %142 = add nsw i64 %132, 2
-  br label %143
+  %67 = tail call i64 @llvm.usub.sat.i64(i64 %52, i64 12)
+  %68 = icmp sgt i64 %67, 0
+  %69 = shl nsw i64 %67, 3
+  %70 = sub nsw i64 %52, %67
+  %71 = add nsw i64 %70, -4
+  %72 = shl i64 %71, 2
+  %73 = and i64 %72, -8
+  %74 = shl i64 %71, 3
+  %75 = getelementptr i8, ptr %5, i64 56
+  %76 = getelementptr i8, ptr %5, i64 64
+  %77 = getelementptr i8, ptr %5, i64 72
+  %78 = getelementptr i8, ptr %26, i64 8
+  %79 = add nsw i64 %20, -1
+  %80 = getelementptr i8, ptr %5, i64 104
+  %81 = getelementptr i8, ptr %5, i64 112
+  %82 = getelementptr i8, ptr %5, i64 88
+  %83 = getelementptr i8, ptr %5, i64 96
+  %84 = getelementptr i8, ptr %33, i64 40
+  %85 = getelementptr i8, ptr %26, i64 16
+  %86 = icmp slt i64 %23, 1
+  %87 = add nsw i64 %25, -1
+  %88 = icmp sgt i64 %52, 4
+  %89 = add nsw i64 %52, -1
+  %90 = icmp slt i64 %52, 2
+  %91 = and i64 %89, -9223372036854775807
+  %92 = icmp eq i64 %91, 1
+  %93 = icmp ugt i64 %89, 1
+  %94 = zext i1 %93 to i64
+  %95 = zext i1 %92 to i64
+  %96 = add nuw nsw i64 %95, %94
+  %97 = shl i64 %89, 3
+  %98 = shl i64 %70, 2
+  %99 = and i64 %98, -8
+  %100 = add i64 %99, -16
+  %101 = shl i64 %52, 3
+  %102 = add i64 %101, -32
+  %103 = getelementptr i8, ptr %5, i64 80
+  %104 = icmp eq i64 %96, 0
+  %105 = select i1 %90, i1 true, i1 %104
+  br label %106
+106:
+  %107 = phi i64 [ %996, %1248 ], [ %44, %51 ]
+  %108 = icmp slt i64 %107, 0
+  %109 = select i1 %108, i64 %9, i64 0
+  %110 = getelementptr i64, ptr %8, i64 %107
+  %111 = getelementptr i64, ptr %110, i64 %109
+  %112 = load i64, ptr %111, align 8
+  store i64 %107, ptr %26, align 8
+  %113 = load i64, ptr %48, align 8
+  %114 = icmp slt i64 %107, %113
+  br i1 %114, label %115, label %995
+115:
+  %116 = phi i64 [ %986, %979 ], [ %107, %106 ]
+  %117 = phi i64 [ %980, %979 ], [ %112, %106 ]
+  %118 = phi i64 [ %194, %979 ], [ 0, %106 ]
+  %119 = load i64, ptr %53, align 8
+  %120 = inttoptr i64 %119 to ptr
+  %121 = load i64, ptr %120, align 8
+  %122 = icmp eq i64 %121, 0
+  br i1 %122, label %123, label %1279
+123:
+  %124 = sub nsw i64 %116, %37
+  %125 = load i64, ptr %54, align 8
+  %126 = load i64, ptr %33, align 8
+  %127 = shl i64 %124, 3
+  %128 = mul i64 %127, %126
+  %129 = add nsw i64 %128, %125
+  %130 = load i64, ptr %55, align 8
+  %131 = icmp sgt i64 %126, 3
+  br i1 %131, label %132, label %143
+132:
+  %133 = phi i64 [ %140, %132 ], [ 0, %123 ]
+  %134 = shl nsw i64 %133, 3
+  %135 = add nsw i64 %134, %129
+  %136 = add nsw i64 %134, %130
+  %137 = inttoptr i64 %136 to ptr
+  %138 = inttoptr i64 %135 to ptr
+  %139 = load <4 x i64>, ptr %138, align 8
+  store <4 x i64> %139, ptr %137, align 8
+  %140 = add nuw nsw i64 %133, 4
+  %141 = add nuw nsw i64 %133, 8
+  %142 = icmp sgt i64 %141, %126
+  br i1 %142, label %143, label %132
 143:
-  %144 = phi i64 [ %142, %135 ], [ %132, %131 ]
-  %145 = and i64 %114, 1
+  %144 = phi i64 [ 0, %123 ], [ %140, %132 ]
+  %145 = and i64 %126, 2
   %146 = icmp eq i64 %145, 0
-  br i1 %146, label %154, label %147
+  br i1 %146, label %155, label %147
 147:
-  %148 = shl i64 %144, 3
-  %149 = add i64 %148, %117
-  %150 = inttoptr i64 %149 to ptr
-  %151 = load i64, ptr %150, align 8
-  %152 = add i64 %148, %118
-  %153 = inttoptr i64 %152 to ptr
-  store i64 %151, ptr %153, align 8
-  br label %154
-154:
-  %155 = load i64, ptr %56, align 8
-  %156 = add i64 %155, 8
-  %157 = inttoptr i64 %156 to ptr
-  store i64 0, ptr %157, align 8
-  %158 = load i64, ptr %5, align 8
-  %159 = load i64, ptr %55, align 8
-  %160 = load i64, ptr %57, align 8
-  %161 = load i64, ptr %39, align 8
-  %162 = shl i64 %106, 3
-  %163 = mul i64 %162, %161
-  %164 = add nsw i64 %163, %160
-  %165 = load i64, ptr %58, align 8
-  %166 = sub nsw i64 %165, %106
-  %167 = load i64, ptr %59, align 8
-  %168 = load i64, ptr %56, align 8
-  %169 = inttoptr i64 %158 to ptr
-  %170 = tail call i64 %169(i64 %159, i64 %164, i64 %166, i64 %167, i64 %168)
-  %171 = load i64, ptr %58, align 8
-  %172 = sub nsw i64 %171, %106
-  %173 = icmp sgt i64 %170, %172
-  br i1 %173, label %174, label %178
-174:
-  %175 = icmp eq i64 %106, 0
-  br i1 %175, label %176, label %721
-176:
-  %177 = getelementptr i8, ptr %26, i64 24
-  store i64 %170, ptr %177, align 8
-  br label %963
-178:
-  %179 = load i64, ptr %57, align 8
-  %180 = mul nsw i64 %106, %41
-  %181 = add nsw i64 %179, %180
-  %182 = add nsw i64 %170, %106
-  %183 = mul i64 %170, %41
-  %184 = icmp sgt i64 %183, 0
-  br i1 %60, label %963, label %941
-185:
-  %186 = add i64 %955, %68
-  %187 = add i64 %959, %68
-  %188 = inttoptr i64 %186 to ptr
-  %189 = load <4 x i64>, ptr %188, align 8
-  %190 = inttoptr i64 %187 to ptr
-  %191 = load <4 x i64>, ptr %190, align 8
-  %192 = icmp ne <4 x i64> %189, %191
-  %193 = bitcast <4 x i1> %192 to i4
-  %194 = zext i4 %193 to i64
-  br i1 %69, label %960, label %195
-195:
-  %196 = phi i64 [ %208, %195 ], [ %194, %185 ]
-  %197 = phi i64 [ %209, %195 ], [ 0, %185 ]
-  %198 = shl nsw i64 %197, 3
-  %199 = add nsw i64 %198, %955
-  %200 = add nsw i64 %198, %959
-  %201 = inttoptr i64 %199 to ptr
-  %202 = load <4 x i64>, ptr %201, align 8
-  %203 = inttoptr i64 %200 to ptr
-  %204 = load <4 x i64>, ptr %203, align 8
-  %205 = icmp ne <4 x i64> %202, %204
-  %206 = bitcast <4 x i1> %205 to i4
-  %207 = zext i4 %206 to i64
-  %208 = or i64 %196, %207
-  %209 = add nuw nsw i64 %197, 4
-  %210 = add nuw nsw i64 %197, 8
-  %211 = icmp slt i64 %210, %38
-  br i1 %211, label %195, label %960
-212:
-  br i1 %64, label %221, label %213
-213:
-  %214 = inttoptr i64 %955 to ptr
-  %215 = load <2 x i64>, ptr %214, align 8
-  %216 = inttoptr i64 %959 to ptr
-  %217 = load <2 x i64>, ptr %216, align 8
-  %218 = icmp ne <2 x i64> %215, %217
-  %219 = bitcast <2 x i1> %218 to i2
-  %220 = zext i2 %219 to i64
-  br label %221
-221:
-  %222 = phi i64 [ %220, %213 ], [ 0, %212 ]
-  %223 = phi i64 [ 16, %213 ], [ 0, %212 ]
-  br i1 %66, label %960, label %224
-224:
-  %225 = add i64 %223, %955
-  %226 = inttoptr i64 %225 to ptr
-  %227 = load i64, ptr %226, align 8
-  %228 = add i64 %223, %959
-  %229 = inttoptr i64 %228 to ptr
-  %230 = load i64, ptr %229, align 8
-  %231 = icmp ne i64 %227, %230
-  %232 = zext i1 %231 to i64
-  %233 = or i64 %222, %232
-  br label %960
-234:
-  %235 = load i64, ptr %70, align 8
-  %236 = shl i64 %235, 3
-  %237 = add i64 %236, %955
+  %148 = shl nsw i64 %144, 3
+  %149 = add nsw i64 %148, %129
+  %150 = add nsw i64 %148, %130
+  %151 = inttoptr i64 %150 to ptr
+  %152 = inttoptr i64 %149 to ptr
+  %153 = load <2 x i64>, ptr %152, align 8
+  store <2 x i64> %153, ptr %151, align 8
+  %154 = add nsw i64 %144, 2
+  br label %155
+155:
+  %156 = phi i64 [ %154, %147 ], [ %144, %143 ]
+  %157 = and i64 %126, 1
+  %158 = icmp eq i64 %157, 0
+  br i1 %158, label %166, label %159
+159:
+  %160 = shl i64 %156, 3
+  %161 = add i64 %160, %129
+  %162 = inttoptr i64 %161 to ptr
+  %163 = load i64, ptr %162, align 8
+  %164 = add i64 %160, %130
+  %165 = inttoptr i64 %164 to ptr
+  store i64 %163, ptr %165, align 8
+  br label %166
+166:
+  %167 = load i64, ptr %56, align 8
+  %168 = add i64 %167, 8
+  %169 = inttoptr i64 %168 to ptr
+  store i64 0, ptr %169, align 8
+  %170 = load i64, ptr %5, align 8
+  %171 = load i64, ptr %55, align 8
+  %172 = load i64, ptr %57, align 8
+  %173 = load i64, ptr %38, align 8
+  %174 = shl i64 %118, 3
+  %175 = mul i64 %174, %173
+  %176 = add nsw i64 %175, %172
+  %177 = load i64, ptr %58, align 8
+  %178 = sub nsw i64 %177, %118
+  %179 = load i64, ptr %59, align 8
+  %180 = load i64, ptr %56, align 8
+  %181 = inttoptr i64 %170 to ptr
+  %182 = tail call i64 %181(i64 %171, i64 %176, i64 %178, i64 %179, i64 %180)
+  %183 = load i64, ptr %58, align 8
+  %184 = sub nsw i64 %183, %118
+  %185 = icmp sgt i64 %182, %184
+  br i1 %185, label %186, label %190
+186:
+  %187 = icmp eq i64 %118, 0
+  br i1 %187, label %188, label %995
+188:
+  %189 = getelementptr i8, ptr %26, i64 24
+  store i64 %182, ptr %189, align 8
+  br label %1279
+190:
+  %191 = load i64, ptr %57, align 8
+  %192 = mul nsw i64 %118, %40
+  %193 = add nsw i64 %191, %192
+  %194 = add nsw i64 %182, %118
+  %195 = mul i64 %182, %40
+  %196 = icmp sgt i64 %195, 0
+  br i1 %60, label %1279, label %1257
+197:
+  br i1 %68, label %198, label %231
+198:
+  %199 = phi i64 [ %228, %198 ], [ 0, %197 ]
+  %200 = phi i64 [ %229, %198 ], [ 0, %197 ]
+  %201 = shl nsw i64 %200, 3
+  %202 = add nsw i64 %201, %1271
+  %203 = add nsw i64 %201, %1275
+  %204 = inttoptr i64 %202 to ptr
+  %205 = load <4 x i64>, ptr %204, align 8
+  %206 = add i64 %202, 32
+  %207 = inttoptr i64 %206 to ptr
+  %208 = load <4 x i64>, ptr %207, align 8
+  %209 = add i64 %202, 64
+  %210 = inttoptr i64 %209 to ptr
+  %211 = load <4 x i64>, ptr %210, align 8
+  %212 = inttoptr i64 %203 to ptr
+  %213 = load <4 x i64>, ptr %212, align 8
+  %214 = add i64 %203, 32
+  %215 = inttoptr i64 %214 to ptr
+  %216 = load <4 x i64>, ptr %215, align 8
+  %217 = add i64 %203, 64
+  %218 = inttoptr i64 %217 to ptr
+  %219 = load <4 x i64>, ptr %218, align 8
+  %220 = icmp ne <4 x i64> %205, %213
+  %221 = icmp ne <4 x i64> %208, %216
+  %222 = or <4 x i1> %220, %221
+  %223 = icmp ne <4 x i64> %211, %219
+  %224 = or <4 x i1> %222, %223
+  %225 = bitcast <4 x i1> %224 to i4
+  %226 = icmp ne i4 %225, 0
+  %227 = zext i1 %226 to i64
+  %228 = or i64 %199, %227
+  %229 = add nuw nsw i64 %200, 12
+  %230 = icmp slt i64 %229, %67
+  br i1 %230, label %198, label %231
+231:
+  %232 = phi i64 [ 0, %197 ], [ %228, %198 ]
+  %233 = add nsw i64 %1271, %69
+  %234 = add nsw i64 %1275, %69
+  %235 = inttoptr i64 %233 to ptr
+  %236 = load <4 x i64>, ptr %235, align 8
+  %237 = add i64 %233, %73
   %238 = inttoptr i64 %237 to ptr
-  %239 = load i64, ptr %238, align 8
-  %240 = icmp eq i64 %239, 0
-  br i1 %240, label %346, label %241
-241:
-  %242 = load i64, ptr %71, align 8
-  %243 = load i64, ptr %72, align 8
-  %244 = load i64, ptr %73, align 8
-  %245 = icmp slt i64 %243, 1
-  br i1 %245, label %251, label %301
-246:
-  %247 = and i64 %313, %74
-  %248 = freeze i64 %247
-  %249 = icmp slt i64 %248, 0
-  %250 = select i1 %249, i64 %20, i64 0
-  br label %251
-251:
-  %252 = phi i64 [ 0, %241 ], [ %248, %246 ]
-  %253 = phi i64 [ 0, %241 ], [ %250, %246 ]
-  %254 = getelementptr i64, ptr %19, i64 %252
-  %255 = getelementptr i64, ptr %254, i64 %253
-  %256 = load i64, ptr %255, align 8
-  %257 = icmp eq i64 %256, 0
-  br i1 %257, label %282, label %258
-258:
-  %259 = phi i64 [ %275, %273 ], [ %252, %251 ]
-  %260 = icmp slt i64 %259, 0
-  %261 = select i1 %260, i64 %20, i64 0
-  %262 = getelementptr i64, ptr %19, i64 %259
-  %263 = getelementptr i64, ptr %262, i64 %261
-  %264 = load i64, ptr %263, align 8
-  %265 = add nsw i64 %264, -1
-  br i1 %245, label %339, label %266
-266:
-  %267 = icmp sgt i64 %264, 0
-  %268 = select i1 %267, i64 0, i64 %17
-  %269 = add i64 %268, %265
-  %270 = mul i64 %269, %18
-  %271 = getelementptr i64, ptr %16, i64 %270
-  br label %315
+  %239 = load <4 x i64>, ptr %238, align 8
+  %240 = add i64 %233, %74
+  %241 = inttoptr i64 %240 to ptr
+  %242 = load <4 x i64>, ptr %241, align 8
+  %243 = inttoptr i64 %234 to ptr
+  %244 = load <4 x i64>, ptr %243, align 8
+  %245 = add i64 %234, %73
+  %246 = inttoptr i64 %245 to ptr
+  %247 = load <4 x i64>, ptr %246, align 8
+  %248 = add i64 %234, %74
+  %249 = inttoptr i64 %248 to ptr
+  %250 = load <4 x i64>, ptr %249, align 8
+  %251 = icmp ne <4 x i64> %236, %244
+  %252 = icmp ne <4 x i64> %239, %247
+  %253 = or <4 x i1> %251, %252
+  %254 = icmp ne <4 x i64> %242, %250
+  %255 = or <4 x i1> %253, %254
+  %256 = bitcast <4 x i1> %255 to i4
+  %257 = icmp ne i4 %256, 0
+  %258 = zext i1 %257 to i64
+  %259 = or i64 %232, %258
+  br label %1276
+260:
+  br i1 %64, label %269, label %261
+261:
+  %262 = inttoptr i64 %1271 to ptr
+  %263 = load <2 x i64>, ptr %262, align 8
+  %264 = inttoptr i64 %1275 to ptr
+  %265 = load <2 x i64>, ptr %264, align 8
+  %266 = icmp ne <2 x i64> %263, %265
+  %267 = bitcast <2 x i1> %266 to i2
+  %268 = zext i2 %267 to i64
+  br label %269
+269:
+  %270 = phi i64 [ %268, %261 ], [ 0, %260 ]
+  %271 = phi i64 [ 16, %261 ], [ 0, %260 ]
+  br i1 %66, label %1276, label %272
 272:
-  br i1 %327, label %339, label %273
-273:
-  %274 = add nsw i64 %259, 1
-  %275 = and i64 %274, %74
-  %276 = icmp slt i64 %275, 0
-  %277 = select i1 %276, i64 %20, i64 0
-  %278 = getelementptr i64, ptr %19, i64 %275
-  %279 = getelementptr i64, ptr %278, i64 %277
-  %280 = load i64, ptr %279, align 8
-  %281 = icmp eq i64 %280, 0
-  br i1 %281, label %284, label %258
+  %273 = add i64 %271, %1271
+  %274 = inttoptr i64 %273 to ptr
+  %275 = load i64, ptr %274, align 8
+  %276 = add i64 %271, %1275
+  %277 = inttoptr i64 %276 to ptr
+  %278 = load i64, ptr %277, align 8
+  %279 = icmp ne i64 %275, %278
+  %280 = zext i1 %279 to i64
+  %281 = or i64 %270, %280
+  br label %1276
 282:
-  %283 = icmp eq i64 %244, %17
-  br i1 %283, label %963, label %286
-284:
-  %285 = icmp eq i64 %244, %17
-  br i1 %285, label %963, label %287
-286:
-  br i1 %245, label %294, label %287
-287:
-  %288 = phi i64 [ %252, %286 ], [ %275, %284 ]
-  %289 = icmp slt i64 %244, 0
-  %290 = select i1 %289, i64 %17, i64 0
-  %291 = add i64 %290, %244
-  %292 = mul i64 %291, %18
-  %293 = getelementptr i64, ptr %16, i64 %292
-  br label %329
+  %283 = load i64, ptr %75, align 8
+  %284 = shl i64 %283, 3
+  %285 = add i64 %284, %1271
+  %286 = inttoptr i64 %285 to ptr
+  %287 = load i64, ptr %286, align 8
+  %288 = icmp eq i64 %287, 0
+  br i1 %288, label %394, label %289
+289:
+  %290 = load i64, ptr %76, align 8
+  %291 = load i64, ptr %77, align 8
+  %292 = load i64, ptr %78, align 8
+  %293 = icmp slt i64 %291, 1
+  br i1 %293, label %299, label %349
 294:
-  %295 = phi i64 [ %252, %286 ], [ %288, %329 ]
-  %296 = add nsw i64 %244, 1
-  %297 = icmp slt i64 %295, 0
+  %295 = and i64 %361, %79
+  %296 = freeze i64 %295
+  %297 = icmp slt i64 %296, 0
   %298 = select i1 %297, i64 %20, i64 0
-  %299 = getelementptr i64, ptr %19, i64 %295
-  %300 = getelementptr i64, ptr %299, i64 %298
-  store i64 %296, ptr %300, align 8
-  br label %339
-301:
-  %302 = phi i64 [ %313, %301 ], [ 0, %241 ]
-  %303 = phi i64 [ %304, %301 ], [ 0, %241 ]
-  %304 = add nuw nsw i64 %303, 1
-  %305 = add i64 %303, %242
-  %306 = shl i64 %305, 3
-  %307 = add i64 %306, %955
-  %308 = inttoptr i64 %307 to ptr
-  %309 = load i64, ptr %308, align 8
-  %310 = xor i64 %309, %302
-  %311 = mul i64 %310, -7046029254386353131
-  %312 = lshr i64 %311, 29
-  %313 = xor i64 %312, %311
-  %314 = icmp eq i64 %243, %304
-  br i1 %314, label %246, label %301
-315:
-  %316 = phi i1 [ true, %266 ], [ %327, %315 ]
-  %317 = phi i64 [ 0, %266 ], [ %318, %315 ]
-  %318 = add nuw nsw i64 %317, 1
-  %319 = getelementptr i64, ptr %271, i64 %317
-  %320 = load i64, ptr %319, align 8
-  %321 = add i64 %317, %242
-  %322 = shl i64 %321, 3
-  %323 = add i64 %322, %955
-  %324 = inttoptr i64 %323 to ptr
-  %325 = load i64, ptr %324, align 8
-  %326 = icmp eq i64 %320, %325
-  %327 = and i1 %316, %326
-  %328 = icmp eq i64 %243, %318
-  br i1 %328, label %272, label %315
-329:
-  %330 = phi i64 [ 0, %287 ], [ %331, %329 ]
-  %331 = add nuw nsw i64 %330, 1
-  %332 = add i64 %330, %242
-  %333 = shl i64 %332, 3
-  %334 = add i64 %333, %955
-  %335 = inttoptr i64 %334 to ptr
-  %336 = load i64, ptr %335, align 8
-  %337 = getelementptr i64, ptr %293, i64 %330
-  store i64 %336, ptr %337, align 8
-  %338 = icmp eq i64 %243, %331
-  br i1 %338, label %294, label %329
-339:
-  %340 = phi i64 [ %244, %294 ], [ %265, %258 ], [ %265, %272 ]
-  %341 = icmp slt i64 %340, 0
-  br i1 %341, label %963, label %342
+  br label %299
+299:
+  %300 = phi i64 [ 0, %289 ], [ %296, %294 ]
+  %301 = phi i64 [ 0, %289 ], [ %298, %294 ]
+  %302 = getelementptr i64, ptr %19, i64 %300
+  %303 = getelementptr i64, ptr %302, i64 %301
+  %304 = load i64, ptr %303, align 8
+  %305 = icmp eq i64 %304, 0
+  br i1 %305, label %330, label %306
+306:
+  %307 = phi i64 [ %323, %321 ], [ %300, %299 ]
+  %308 = icmp slt i64 %307, 0
+  %309 = select i1 %308, i64 %20, i64 0
+  %310 = getelementptr i64, ptr %19, i64 %307
+  %311 = getelementptr i64, ptr %310, i64 %309
+  %312 = load i64, ptr %311, align 8
+  %313 = add nsw i64 %312, -1
+  br i1 %293, label %387, label %314
+314:
+  %315 = icmp sgt i64 %312, 0
+  %316 = select i1 %315, i64 0, i64 %17
+  %317 = add i64 %316, %313
+  %318 = mul i64 %317, %18
+  %319 = getelementptr i64, ptr %16, i64 %318
+  br label %363
+320:
+  br i1 %375, label %387, label %321
+321:
+  %322 = add nsw i64 %307, 1
+  %323 = and i64 %322, %79
+  %324 = icmp slt i64 %323, 0
+  %325 = select i1 %324, i64 %20, i64 0
+  %326 = getelementptr i64, ptr %19, i64 %323
+  %327 = getelementptr i64, ptr %326, i64 %325
+  %328 = load i64, ptr %327, align 8
+  %329 = icmp eq i64 %328, 0
+  br i1 %329, label %332, label %306
+330:
+  %331 = icmp eq i64 %292, %17
+  br i1 %331, label %1279, label %334
+332:
+  %333 = icmp eq i64 %292, %17
+  br i1 %333, label %1279, label %335
+334:
+  br i1 %293, label %342, label %335
+335:
+  %336 = phi i64 [ %300, %334 ], [ %323, %332 ]
+  %337 = icmp slt i64 %292, 0
+  %338 = select i1 %337, i64 %17, i64 0
+  %339 = add i64 %338, %292
+  %340 = mul i64 %339, %18
+  %341 = getelementptr i64, ptr %16, i64 %340
+  br label %377
 342:
-  %343 = load i64, ptr %73, align 8
-  %344 = add nuw nsw i64 %340, 1
-  %345 = tail call i64 @llvm.smax.i64(i64 %344, i64 %343)
-  store i64 %345, ptr %73, align 8
-  br label %346
-346:
-  %347 = phi i1 [ false, %342 ], [ %953, %234 ]
-  br i1 %44, label %633, label %348
-348:
-  %349 = sub nsw i64 %954, %100
-  %350 = load i64, ptr %33, align 8
-  %351 = load i64, ptr %75, align 8
-  %352 = add nsw i64 %350, -1
-  %353 = icmp slt i64 %350, 2
-  br i1 %353, label %354, label %387
-354:
-  %355 = phi i64 [ -7046029254386353131, %387 ], [ -7046029254386353131, %348 ], [ %416, %396 ]
-  %356 = and i64 %350, 1
-  %357 = icmp eq i64 %356, 0
-  br i1 %357, label %364, label %358
-358:
-  %359 = shl i64 %352, 3
-  %360 = add i64 %359, %955
-  %361 = inttoptr i64 %360 to ptr
-  %362 = load i64, ptr %361, align 8
-  %363 = xor i64 %362, %355
-  br label %364
-364:
-  %365 = phi i64 [ %363, %358 ], [ %355, %354 ]
-  %366 = lshr i64 %365, 32
-  %367 = xor i64 %366, %365
-  %368 = mul i64 %367, -2960836687051489901
-  %369 = lshr i64 %368, 32
-  %370 = xor i64 %369, %368
-  %371 = mul i64 %370, -2960836687051489901
-  %372 = lshr i64 %371, 32
-  %373 = xor i64 %372, %371
-  %374 = or i64 %373, 4294967296
-  %375 = load i64, ptr %76, align 8
-  %376 = and i64 %374, %375
-  %377 = shl i64 %350, 3
-  %378 = add i64 %377, 8
-  %379 = mul i64 %376, %378
-  %380 = add nsw i64 %379, %351
-  %381 = add i64 %380, %377
-  %382 = inttoptr i64 %381 to ptr
-  %383 = load i64, ptr %382, align 8
-  %384 = icmp slt i64 %383, 1
-  %385 = icmp sgt i64 %383, %954
-  %386 = select i1 %384, i1 true, i1 %385
-  br i1 %386, label %479, label %418
+  %343 = phi i64 [ %300, %334 ], [ %336, %377 ]
+  %344 = add nsw i64 %292, 1
+  %345 = icmp slt i64 %343, 0
+  %346 = select i1 %345, i64 %20, i64 0
+  %347 = getelementptr i64, ptr %19, i64 %343
+  %348 = getelementptr i64, ptr %347, i64 %346
+  store i64 %344, ptr %348, align 8
+  br label %387
+349:
+  %350 = phi i64 [ %361, %349 ], [ 0, %289 ]
+  %351 = phi i64 [ %352, %349 ], [ 0, %289 ]
+  %352 = add nuw nsw i64 %351, 1
+  %353 = add i64 %351, %290
+  %354 = shl i64 %353, 3
+  %355 = add i64 %354, %1271
+  %356 = inttoptr i64 %355 to ptr
+  %357 = load i64, ptr %356, align 8
+  %358 = xor i64 %357, %350
+  %359 = mul i64 %358, -7046029254386353131
+  %360 = lshr i64 %359, 29
+  %361 = xor i64 %360, %359
+  %362 = icmp eq i64 %291, %352
+  br i1 %362, label %294, label %349
+363:
+  %364 = phi i1 [ true, %314 ], [ %375, %363 ]
+  %365 = phi i64 [ 0, %314 ], [ %366, %363 ]
+  %366 = add nuw nsw i64 %365, 1
+  %367 = getelementptr i64, ptr %319, i64 %365
+  %368 = load i64, ptr %367, align 8
+  %369 = add i64 %365, %290
+  %370 = shl i64 %369, 3
+  %371 = add i64 %370, %1271
+  %372 = inttoptr i64 %371 to ptr
+  %373 = load i64, ptr %372, align 8
+  %374 = icmp eq i64 %368, %373
+  %375 = and i1 %364, %374
+  %376 = icmp eq i64 %291, %366
+  br i1 %376, label %320, label %363
+377:
+  %378 = phi i64 [ 0, %335 ], [ %379, %377 ]
+  %379 = add nuw nsw i64 %378, 1
+  %380 = add i64 %378, %290
+  %381 = shl i64 %380, 3
+  %382 = add i64 %381, %1271
+  %383 = inttoptr i64 %382 to ptr
+  %384 = load i64, ptr %383, align 8
+  %385 = getelementptr i64, ptr %341, i64 %378
+  store i64 %384, ptr %385, align 8
+  %386 = icmp eq i64 %291, %379
+  br i1 %386, label %342, label %377
 387:
-  %388 = and i64 %352, -9223372036854775807
-  %389 = icmp eq i64 %388, 1
-  %390 = lshr i64 %352, 1
-  %391 = zext i1 %389 to i64
-  %392 = add nuw nsw i64 %390, %391
-  %393 = icmp eq i64 %392, 0
-  br i1 %393, label %354, label %394
+  %388 = phi i64 [ %292, %342 ], [ %313, %306 ], [ %313, %320 ]
+  %389 = icmp slt i64 %388, 0
+  br i1 %389, label %1279, label %390
+390:
+  %391 = load i64, ptr %78, align 8
+  %392 = add nuw nsw i64 %388, 1
+  %393 = tail call i64 @llvm.smax.i64(i64 %392, i64 %391)
+  store i64 %393, ptr %78, align 8
+  br label %394
 394:
-  %395 = add i64 %955, 8
-  br label %396
+  %395 = phi i1 [ false, %390 ], [ %1269, %282 ]
+  br i1 %43, label %823, label %396
 396:
-  %397 = phi i64 [ -7046029254386353131, %394 ], [ %416, %396 ]
-  %398 = phi i64 [ 0, %394 ], [ %401, %396 ]
-  %399 = phi i64 [ %392, %394 ], [ %400, %396 ]
-  %400 = add nsw i64 %399, -1
-  %401 = add nuw i64 %398, 2
-  %402 = shl i64 %398, 3
-  %403 = add i64 %402, %955
-  %404 = inttoptr i64 %403 to ptr
-  %405 = load i64, ptr %404, align 8
-  %406 = xor i64 %405, -2960836687051489901
-  %407 = add i64 %395, %402
-  %408 = inttoptr i64 %407 to ptr
-  %409 = load i64, ptr %408, align 8
-  %410 = xor i64 %409, %397
-  %411 = zext i64 %406 to i128
-  %412 = zext i64 %410 to i128
-  %413 = mul nuw i128 %412, %411
-  %414 = lshr i128 %413, 64
-  %415 = xor i128 %414, %413
-  %416 = trunc i128 %415 to i64
-  %417 = icmp samesign ugt i64 %399, 1
-  br i1 %417, label %396, label %354
-418:
-  %419 = icmp sgt i64 %350, 3
-  br i1 %419, label %420, label %449
-420:
-  %421 = add i64 %955, -32
-  %422 = add i64 %421, %377
-  %423 = add nsw i64 %381, -32
-  %424 = inttoptr i64 %422 to ptr
-  %425 = load <4 x i64>, ptr %424, align 8
-  %426 = inttoptr i64 %423 to ptr
-  %427 = load <4 x i64>, ptr %426, align 8
-  %428 = icmp ne <4 x i64> %425, %427
-  %429 = bitcast <4 x i1> %428 to i4
-  %430 = zext i4 %429 to i64
-  %431 = icmp eq i64 %350, 4
-  br i1 %431, label %595, label %432
-432:
-  %433 = phi i64 [ %445, %432 ], [ %430, %420 ]
-  %434 = phi i64 [ %446, %432 ], [ 0, %420 ]
-  %435 = shl nsw i64 %434, 3
-  %436 = add nsw i64 %435, %955
-  %437 = add nsw i64 %435, %380
-  %438 = inttoptr i64 %436 to ptr
-  %439 = load <4 x i64>, ptr %438, align 8
-  %440 = inttoptr i64 %437 to ptr
-  %441 = load <4 x i64>, ptr %440, align 8
-  %442 = icmp ne <4 x i64> %439, %441
-  %443 = bitcast <4 x i1> %442 to i4
-  %444 = zext i4 %443 to i64
-  %445 = or i64 %433, %444
-  %446 = add nuw nsw i64 %434, 4
-  %447 = add nuw nsw i64 %434, 8
-  %448 = icmp slt i64 %447, %350
-  br i1 %448, label %432, label %595
-449:
-  %450 = and i64 %350, 2
-  %451 = icmp eq i64 %450, 0
-  br i1 %451, label %460, label %452
-452:
-  %453 = inttoptr i64 %955 to ptr
-  %454 = load <2 x i64>, ptr %453, align 8
-  %455 = inttoptr i64 %380 to ptr
-  %456 = load <2 x i64>, ptr %455, align 8
-  %457 = icmp ne <2 x i64> %454, %456
-  %458 = bitcast <2 x i1> %457 to i2
-  %459 = zext i2 %458 to i64
-  br label %460
-460:
-  %461 = phi i64 [ %459, %452 ], [ 0, %449 ]
-  %462 = phi i64 [ 16, %452 ], [ 0, %449 ]
-  br i1 %357, label %595, label %463
-463:
-  %464 = add i64 %462, %955
-  %465 = inttoptr i64 %464 to ptr
-  %466 = load i64, ptr %465, align 8
-  %467 = add i64 %462, %380
-  %468 = inttoptr i64 %467 to ptr
-  %469 = load i64, ptr %468, align 8
-  %470 = icmp ne i64 %466, %469
-  %471 = zext i1 %470 to i64
-  %472 = or i64 %461, %471
-  br label %595
-473:
-  %474 = load i64, ptr %77, align 8
-  %475 = sub nsw i64 0, %383
-  %476 = shl i64 %349, 3
-  %477 = add i64 %474, %476
-  %478 = inttoptr i64 %477 to ptr
-  store i64 %475, ptr %478, align 8
-  br label %701
-479:
-  %480 = load i64, ptr %78, align 8
-  %481 = mul nsw i64 %377, %349
-  %482 = add nsw i64 %480, %481
-  %483 = load i64, ptr %42, align 8
-  %484 = load i64, ptr %79, align 8
-  %485 = inttoptr i64 %483 to ptr
-  %486 = tail call i64 %485(i64 %955, i64 %482, i64 %484)
-  %487 = load i64, ptr %79, align 8
-  %488 = add i64 %487, 80
-  %489 = inttoptr i64 %488 to ptr
-  %490 = load i64, ptr %489, align 8
-  %491 = load i64, ptr %80, align 8
-  br i1 %81, label %497, label %547
-492:
-  %493 = and i64 %558, %82
-  %494 = freeze i64 %493
-  %495 = icmp slt i64 %494, 0
-  %496 = select i1 %495, i64 %25, i64 0
-  br label %497
-497:
-  %498 = phi i64 [ 0, %479 ], [ %494, %492 ]
-  %499 = phi i64 [ 0, %479 ], [ %496, %492 ]
-  %500 = getelementptr i64, ptr %24, i64 %498
-  %501 = getelementptr i64, ptr %500, i64 %499
+  %397 = sub nsw i64 %1270, %112
+  %398 = load i64, ptr %33, align 8
+  %399 = load i64, ptr %80, align 8
+  %400 = icmp sgt i64 %398, 4
+  br i1 %400, label %401, label %491
+401:
+  %402 = tail call i64 @llvm.usub.sat.i64(i64 %398, i64 12)
+  %403 = icmp samesign ult i64 %398, 13
+  br i1 %403, label %446, label %404
+404:
+  %405 = phi i64 [ %443, %404 ], [ -7046029254386353131, %401 ]
+  %406 = phi i64 [ %444, %404 ], [ 0, %401 ]
+  %407 = shl nsw i64 %406, 3
+  %408 = add nsw i64 %407, %1271
+  %409 = inttoptr i64 %408 to ptr
+  %410 = load <8 x i32>, ptr %409, align 8
+  %411 = add i64 %408, 32
+  %412 = inttoptr i64 %411 to ptr
+  %413 = load <8 x i32>, ptr %412, align 8
+  %414 = add i64 %408, 64
+  %415 = inttoptr i64 %414 to ptr
+  %416 = load <8 x i32>, ptr %415, align 8
+  %417 = add <8 x i32> %410, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %418 = bitcast <8 x i32> %417 to <4 x i64>
+  %419 = bitcast <8 x i32> %417 to <4 x i64>
+  %420 = and <4 x i64> %419, splat (i64 4294967295)
+  %421 = lshr <4 x i64> %418, splat (i64 32)
+  %422 = mul nuw <4 x i64> %420, %421
+  %423 = add <8 x i32> %413, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %424 = bitcast <8 x i32> %423 to <4 x i64>
+  %425 = bitcast <8 x i32> %423 to <4 x i64>
+  %426 = and <4 x i64> %425, splat (i64 4294967295)
+  %427 = lshr <4 x i64> %424, splat (i64 32)
+  %428 = mul nuw <4 x i64> %426, %427
+  %429 = add <8 x i32> %416, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %430 = bitcast <8 x i32> %429 to <4 x i64>
+  %431 = bitcast <8 x i32> %429 to <4 x i64>
+  %432 = and <4 x i64> %431, splat (i64 4294967295)
+  %433 = lshr <4 x i64> %430, splat (i64 32)
+  %434 = mul nuw <4 x i64> %432, %433
+  %435 = add <4 x i64> %428, %422
+  %436 = add <4 x i64> %435, %434
+  %437 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %436)
+  %438 = xor i64 %437, %405
+  %439 = zext i64 %438 to i128
+  %440 = mul nuw i128 %439, 15485907386658061715
+  %441 = lshr i128 %440, 64
+  %442 = xor i128 %441, %440
+  %443 = trunc i128 %442 to i64
+  %444 = add nuw nsw i64 %406, 12
+  %445 = icmp slt i64 %444, %402
+  br i1 %445, label %404, label %446
+446:
+  %447 = phi i64 [ -7046029254386353131, %401 ], [ %443, %404 ]
+  %448 = shl nsw i64 %402, 3
+  %449 = add nsw i64 %448, %1271
+  %450 = sub nsw i64 %398, %402
+  %451 = inttoptr i64 %449 to ptr
+  %452 = load <8 x i32>, ptr %451, align 8
+  %453 = shl i64 %450, 2
+  %454 = and i64 %453, -8
+  %455 = add i64 %449, -16
+  %456 = add i64 %455, %454
+  %457 = inttoptr i64 %456 to ptr
+  %458 = load <8 x i32>, ptr %457, align 8
+  %459 = shl i64 %398, 3
+  %460 = add i64 %1271, -32
+  %461 = add i64 %460, %459
+  %462 = inttoptr i64 %461 to ptr
+  %463 = load <8 x i32>, ptr %462, align 8
+  %464 = add <8 x i32> %452, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %465 = bitcast <8 x i32> %464 to <4 x i64>
+  %466 = bitcast <8 x i32> %464 to <4 x i64>
+  %467 = and <4 x i64> %466, splat (i64 4294967295)
+  %468 = lshr <4 x i64> %465, splat (i64 32)
+  %469 = mul nuw <4 x i64> %467, %468
+  %470 = add <8 x i32> %458, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %471 = bitcast <8 x i32> %470 to <4 x i64>
+  %472 = bitcast <8 x i32> %470 to <4 x i64>
+  %473 = and <4 x i64> %472, splat (i64 4294967295)
+  %474 = lshr <4 x i64> %471, splat (i64 32)
+  %475 = mul nuw <4 x i64> %473, %474
+  %476 = add <8 x i32> %463, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %477 = bitcast <8 x i32> %476 to <4 x i64>
+  %478 = bitcast <8 x i32> %476 to <4 x i64>
+  %479 = and <4 x i64> %478, splat (i64 4294967295)
+  %480 = lshr <4 x i64> %477, splat (i64 32)
+  %481 = mul nuw <4 x i64> %479, %480
+  %482 = add <4 x i64> %475, %469
+  %483 = add <4 x i64> %482, %481
+  %484 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %483)
+  %485 = xor i64 %484, %447
+  %486 = zext i64 %485 to i128
+  %487 = mul nuw i128 %486, 15485907386658061715
+  %488 = lshr i128 %487, 64
+  %489 = xor i128 %488, %487
+  %490 = trunc i128 %489 to i64
+  br label %768
+491:
+  %492 = add nsw i64 %398, -1
+  %493 = icmp slt i64 %398, 2
+  br i1 %493, label %494, label %515
+494:
+  %495 = phi i64 [ -7046029254386353131, %515 ], [ -7046029254386353131, %491 ], [ %545, %525 ]
+  %496 = and i64 %398, 1
+  %497 = icmp eq i64 %496, 0
+  br i1 %497, label %504, label %498
+498:
+  %499 = shl i64 %492, 3
+  %500 = add i64 %499, %1271
+  %501 = inttoptr i64 %500 to ptr
   %502 = load i64, ptr %501, align 8
-  %503 = icmp eq i64 %502, 0
-  br i1 %503, label %528, label %504
+  %503 = xor i64 %502, %495
+  br label %504
 504:
-  %505 = phi i64 [ %521, %519 ], [ %498, %497 ]
-  %506 = icmp slt i64 %505, 0
-  %507 = select i1 %506, i64 %25, i64 0
-  %508 = getelementptr i64, ptr %24, i64 %505
-  %509 = getelementptr i64, ptr %508, i64 %507
-  %510 = load i64, ptr %509, align 8
-  %511 = add nsw i64 %510, -1
-  br i1 %81, label %582, label %512
-512:
-  %513 = icmp sgt i64 %510, 0
-  %514 = select i1 %513, i64 0, i64 %22
-  %515 = add i64 %514, %511
-  %516 = mul i64 %515, %23
-  %517 = getelementptr i64, ptr %21, i64 %516
-  br label %560
-518:
-  br i1 %571, label %582, label %519
-519:
-  %520 = add nsw i64 %505, 1
-  %521 = and i64 %520, %82
-  %522 = icmp slt i64 %521, 0
-  %523 = select i1 %522, i64 %25, i64 0
-  %524 = getelementptr i64, ptr %24, i64 %521
-  %525 = getelementptr i64, ptr %524, i64 %523
-  %526 = load i64, ptr %525, align 8
-  %527 = icmp eq i64 %526, 0
-  br i1 %527, label %530, label %504
-528:
-  %529 = icmp eq i64 %491, %22
-  br i1 %529, label %963, label %532
-530:
-  %531 = icmp eq i64 %491, %22
-  br i1 %531, label %963, label %533
-532:
-  br i1 %81, label %540, label %533
-533:
-  %534 = phi i64 [ %498, %532 ], [ %521, %530 ]
-  %535 = icmp slt i64 %491, 0
-  %536 = select i1 %535, i64 %22, i64 0
-  %537 = add i64 %536, %491
-  %538 = mul i64 %537, %23
-  %539 = getelementptr i64, ptr %21, i64 %538
-  br label %573
-540:
-  %541 = phi i64 [ %498, %532 ], [ %534, %573 ]
-  %542 = add nsw i64 %491, 1
-  %543 = icmp slt i64 %541, 0
-  %544 = select i1 %543, i64 %25, i64 0
-  %545 = getelementptr i64, ptr %24, i64 %541
-  %546 = getelementptr i64, ptr %545, i64 %544
-  store i64 %542, ptr %546, align 8
-  br label %582
+  %505 = phi i64 [ %503, %498 ], [ %495, %494 ]
+  %506 = lshr i64 %505, 32
+  %507 = xor i64 %506, %505
+  %508 = mul i64 %507, -2960836687051489901
+  %509 = lshr i64 %508, 32
+  %510 = xor i64 %509, %508
+  %511 = mul i64 %510, -2960836687051489901
+  %512 = lshr i64 %511, 32
+  %513 = xor i64 %512, %511
+  %514 = shl i64 %398, 3
+  br label %768
+515:
+  %516 = and i64 %492, -9223372036854775807
+  %517 = icmp eq i64 %516, 1
+  %518 = icmp ne i64 %398, 2
+  %519 = zext i1 %518 to i64
+  %520 = zext i1 %517 to i64
+  %521 = add nuw nsw i64 %520, %519
+  %522 = icmp eq i64 %521, 0
+  br i1 %522, label %494, label %523
+523:
+  %524 = add i64 %1271, 8
+  br label %525
+525:
+  %526 = phi i64 [ -7046029254386353131, %523 ], [ %545, %525 ]
+  %527 = phi i64 [ 0, %523 ], [ %530, %525 ]
+  %528 = phi i64 [ %521, %523 ], [ %529, %525 ]
+  %529 = add nsw i64 %528, -1
+  %530 = add nuw nsw i64 %527, 2
+  %531 = shl i64 %527, 3
+  %532 = add i64 %531, %1271
+  %533 = inttoptr i64 %532 to ptr
+  %534 = load i64, ptr %533, align 8
+  %535 = xor i64 %534, -2960836687051489901
+  %536 = add i64 %524, %531
+  %537 = inttoptr i64 %536 to ptr
+  %538 = load i64, ptr %537, align 8
+  %539 = xor i64 %538, %526
+  %540 = zext i64 %535 to i128
+  %541 = zext i64 %539 to i128
+  %542 = mul nuw i128 %541, %540
+  %543 = lshr i128 %542, 64
+  %544 = xor i128 %543, %542
+  %545 = trunc i128 %544 to i64
+  %546 = icmp samesign ugt i64 %528, 1
+  br i1 %546, label %525, label %494
 547:
-  %548 = phi i64 [ %558, %547 ], [ 0, %479 ]
-  %549 = phi i64 [ %550, %547 ], [ 0, %479 ]
-  %550 = add nuw nsw i64 %549, 1
-  %551 = shl i64 %549, 3
-  %552 = add i64 %551, %490
-  %553 = inttoptr i64 %552 to ptr
-  %554 = load i64, ptr %553, align 8
-  %555 = xor i64 %554, %548
-  %556 = mul i64 %555, -7046029254386353131
-  %557 = lshr i64 %556, 29
-  %558 = xor i64 %557, %556
-  %559 = icmp eq i64 %23, %550
-  br i1 %559, label %492, label %547
-560:
-  %561 = phi i1 [ true, %512 ], [ %571, %560 ]
-  %562 = phi i64 [ 0, %512 ], [ %563, %560 ]
-  %563 = add nuw nsw i64 %562, 1
-  %564 = getelementptr i64, ptr %517, i64 %562
-  %565 = load i64, ptr %564, align 8
-  %566 = shl i64 %562, 3
-  %567 = add i64 %566, %490
-  %568 = inttoptr i64 %567 to ptr
-  %569 = load i64, ptr %568, align 8
-  %570 = icmp eq i64 %565, %569
-  %571 = and i1 %561, %570
-  %572 = icmp eq i64 %23, %563
-  br i1 %572, label %518, label %560
-573:
-  %574 = phi i64 [ 0, %533 ], [ %575, %573 ]
-  %575 = add nuw nsw i64 %574, 1
-  %576 = shl i64 %574, 3
-  %577 = add i64 %576, %490
-  %578 = inttoptr i64 %577 to ptr
-  %579 = load i64, ptr %578, align 8
-  %580 = getelementptr i64, ptr %539, i64 %574
-  store i64 %579, ptr %580, align 8
-  %581 = icmp eq i64 %23, %575
-  br i1 %581, label %540, label %573
-582:
-  %583 = phi i64 [ %491, %540 ], [ %511, %504 ], [ %511, %518 ]
-  %584 = icmp slt i64 %583, 0
-  br i1 %584, label %963, label %585
+  %548 = icmp sgt i64 %398, 3
+  br i1 %548, label %549, label %620
+549:
+  %550 = tail call i64 @llvm.usub.sat.i64(i64 %398, i64 12)
+  %551 = icmp samesign ult i64 %398, 13
+  br i1 %551, label %585, label %552
+552:
+  %553 = phi i64 [ %582, %552 ], [ 0, %549 ]
+  %554 = phi i64 [ %583, %552 ], [ 0, %549 ]
+  %555 = shl nsw i64 %554, 3
+  %556 = add nsw i64 %555, %1271
+  %557 = add nsw i64 %555, %776
+  %558 = inttoptr i64 %556 to ptr
+  %559 = load <4 x i64>, ptr %558, align 8
+  %560 = add i64 %556, 32
+  %561 = inttoptr i64 %560 to ptr
+  %562 = load <4 x i64>, ptr %561, align 8
+  %563 = add i64 %556, 64
+  %564 = inttoptr i64 %563 to ptr
+  %565 = load <4 x i64>, ptr %564, align 8
+  %566 = inttoptr i64 %557 to ptr
+  %567 = load <4 x i64>, ptr %566, align 8
+  %568 = add i64 %557, 32
+  %569 = inttoptr i64 %568 to ptr
+  %570 = load <4 x i64>, ptr %569, align 8
+  %571 = add i64 %557, 64
+  %572 = inttoptr i64 %571 to ptr
+  %573 = load <4 x i64>, ptr %572, align 8
+  %574 = icmp ne <4 x i64> %559, %567
+  %575 = icmp ne <4 x i64> %562, %570
+  %576 = or <4 x i1> %574, %575
+  %577 = icmp ne <4 x i64> %565, %573
+  %578 = or <4 x i1> %576, %577
+  %579 = bitcast <4 x i1> %578 to i4
+  %580 = icmp ne i4 %579, 0
+  %581 = zext i1 %580 to i64
+  %582 = or i64 %553, %581
+  %583 = add nuw nsw i64 %554, 12
+  %584 = icmp slt i64 %583, %550
+  br i1 %584, label %552, label %585
 585:
-  %586 = load i64, ptr %80, align 8
-  %587 = add nuw nsw i64 %583, 1
-  %588 = tail call i64 @llvm.smax.i64(i64 %587, i64 %586)
-  store i64 %588, ptr %80, align 8
-  %589 = icmp slt i64 %954, 0
-  %590 = select i1 %589, i64 %13, i64 0
-  %591 = getelementptr i32, ptr %12, i64 %954
-  %592 = getelementptr i32, ptr %591, i64 %590
-  %593 = trunc i64 %583 to i32
-  store i32 %593, ptr %592, align 4
-  %594 = icmp sgt i64 %350, 3
-  br i1 %594, label %598, label %609
-595:
-  %596 = phi i64 [ %430, %420 ], [ %461, %460 ], [ %472, %463 ], [ %445, %432 ]
-  %597 = icmp eq i64 %596, 0
-  br i1 %597, label %473, label %479
-598:
-  %599 = phi i64 [ %606, %598 ], [ 0, %585 ]
-  %600 = shl nsw i64 %599, 3
-  %601 = add nsw i64 %600, %955
-  %602 = add nsw i64 %600, %380
-  %603 = inttoptr i64 %602 to ptr
-  %604 = inttoptr i64 %601 to ptr
-  %605 = load <4 x i64>, ptr %604, align 8
-  store <4 x i64> %605, ptr %603, align 8
-  %606 = add nuw nsw i64 %599, 4
-  %607 = add nuw nsw i64 %599, 8
-  %608 = icmp sgt i64 %607, %350
-  br i1 %608, label %609, label %598
-609:
-  %610 = phi i64 [ 0, %585 ], [ %606, %598 ]
-  %611 = and i64 %350, 2
-  %612 = icmp eq i64 %611, 0
-  br i1 %612, label %621, label %613
-613:
-  %614 = shl nsw i64 %610, 3
-  %615 = add nsw i64 %614, %955
-  %616 = add nsw i64 %614, %380
-  %617 = inttoptr i64 %616 to ptr
-  %618 = inttoptr i64 %615 to ptr
-  %619 = load <2 x i64>, ptr %618, align 8
-  store <2 x i64> %619, ptr %617, align 8
-  %620 = add nsw i64 %610, 2
-  br label %621
-621:
-  %622 = phi i64 [ %620, %613 ], [ %610, %609 ]
-  br i1 %357, label %630, label %623
+  %586 = phi i64 [ 0, %549 ], [ %582, %552 ]
+  %587 = shl nsw i64 %550, 3
+  %588 = add nsw i64 %587, %1271
+  %589 = add nsw i64 %776, %587
+  %590 = sub nsw i64 %398, %550
+  %591 = add nsw i64 %590, -4
+  %592 = inttoptr i64 %588 to ptr
+  %593 = load <4 x i64>, ptr %592, align 8
+  %594 = shl i64 %591, 2
+  %595 = and i64 %594, -8
+  %596 = add i64 %595, %588
+  %597 = inttoptr i64 %596 to ptr
+  %598 = load <4 x i64>, ptr %597, align 8
+  %599 = shl i64 %591, 3
+  %600 = add i64 %599, %588
+  %601 = inttoptr i64 %600 to ptr
+  %602 = load <4 x i64>, ptr %601, align 8
+  %603 = inttoptr i64 %589 to ptr
+  %604 = load <4 x i64>, ptr %603, align 8
+  %605 = add i64 %589, %595
+  %606 = inttoptr i64 %605 to ptr
+  %607 = load <4 x i64>, ptr %606, align 8
+  %608 = add i64 %589, %599
+  %609 = inttoptr i64 %608 to ptr
+  %610 = load <4 x i64>, ptr %609, align 8
+  %611 = icmp ne <4 x i64> %593, %604
+  %612 = icmp ne <4 x i64> %598, %607
+  %613 = or <4 x i1> %611, %612
+  %614 = icmp ne <4 x i64> %602, %610
+  %615 = or <4 x i1> %613, %614
+  %616 = bitcast <4 x i1> %615 to i4
+  %617 = icmp ne i4 %616, 0
+  %618 = zext i1 %617 to i64
+  %619 = or i64 %586, %618
+  br label %783
+620:
+  %621 = and i64 %398, 2
+  %622 = icmp eq i64 %621, 0
+  br i1 %622, label %631, label %623
 623:
-  %624 = shl i64 %622, 3
-  %625 = add i64 %624, %955
-  %626 = inttoptr i64 %625 to ptr
-  %627 = load i64, ptr %626, align 8
-  %628 = add i64 %624, %380
-  %629 = inttoptr i64 %628 to ptr
-  store i64 %627, ptr %629, align 8
-  br label %630
-630:
-  %631 = add nsw i64 %954, 1
-  store i64 %631, ptr %382, align 8
-  %632 = icmp slt i64 %482, 0
-  br i1 %632, label %963, label %633
-633:
-  %634 = phi i64 [ %482, %630 ], [ %955, %346 ]
+  %624 = inttoptr i64 %1271 to ptr
+  %625 = load <2 x i64>, ptr %624, align 8
+  %626 = inttoptr i64 %776 to ptr
+  %627 = load <2 x i64>, ptr %626, align 8
+  %628 = icmp ne <2 x i64> %625, %627
+  %629 = bitcast <2 x i1> %628 to i2
+  %630 = zext i2 %629 to i64
+  br label %631
+631:
+  %632 = phi i64 [ %630, %623 ], [ 0, %620 ]
+  %633 = phi i64 [ 16, %623 ], [ 0, %620 ]
+  %634 = and i64 %398, 1
   %635 = icmp eq i64 %634, 0
-  br i1 %635, label %701, label %636
+  br i1 %635, label %783, label %636
 636:
-  br i1 %93, label %637, label %677
-637:
-  %638 = phi i64 [ -7046029254386353131, %636 ], [ %699, %679 ]
-  br i1 %66, label %644, label %639
-639:
-  %640 = add i64 %634, %90
+  %637 = add i64 %633, %1271
+  %638 = inttoptr i64 %637 to ptr
+  %639 = load i64, ptr %638, align 8
+  %640 = add i64 %633, %776
   %641 = inttoptr i64 %640 to ptr
   %642 = load i64, ptr %641, align 8
-  %643 = xor i64 %642, %638
-  br label %644
-644:
-  %645 = phi i64 [ %643, %639 ], [ %638, %637 ]
-  %646 = lshr i64 %645, 32
-  %647 = xor i64 %646, %645
-  %648 = mul i64 %647, -2960836687051489901
-  %649 = lshr i64 %648, 32
-  %650 = xor i64 %649, %648
-  %651 = mul i64 %650, -2960836687051489901
-  %652 = lshr i64 %651, 32
-  %653 = xor i64 %652, %651
-  %654 = or i64 %653, 4294967296
-  %655 = load i64, ptr %91, align 8
-  %656 = sub nsw i64 %954, %100
-  %657 = shl i64 %656, 3
-  %658 = add i64 %655, %657
-  %659 = inttoptr i64 %658 to ptr
-  store i64 %654, ptr %659, align 8
-  %660 = load i64, ptr %77, align 8
-  %661 = add i64 %660, %657
+  %643 = icmp ne i64 %639, %642
+  %644 = zext i1 %643 to i64
+  %645 = or i64 %632, %644
+  br label %783
+646:
+  %647 = load i64, ptr %82, align 8
+  %648 = sub nsw i64 0, %779
+  %649 = shl i64 %397, 3
+  %650 = add i64 %647, %649
+  %651 = inttoptr i64 %650 to ptr
+  store i64 %648, ptr %651, align 8
+  br label %975
+652:
+  %653 = load i64, ptr %83, align 8
+  %654 = mul nsw i64 %769, %397
+  %655 = add nsw i64 %653, %654
+  %656 = load i64, ptr %41, align 8
+  %657 = load i64, ptr %84, align 8
+  %658 = inttoptr i64 %656 to ptr
+  %659 = tail call i64 %658(i64 %1271, i64 %655, i64 %657)
+  %660 = load i64, ptr %84, align 8
+  %661 = add i64 %660, 80
   %662 = inttoptr i64 %661 to ptr
-  store i64 %634, ptr %662, align 8
-  %663 = and i64 %653, 4294967295
-  %664 = mul i64 %663, %1
-  %665 = lshr i64 %664, 32
-  %666 = mul i64 %665, %2
-  %667 = getelementptr i64, ptr %0, i64 %666
-  %668 = getelementptr i8, ptr %667, i64 112
-  %669 = load i64, ptr %668, align 8
-  %670 = sub nsw i64 64, %669
-  %671 = lshr i64 %654, %670
-  %672 = shl nsw i64 %671, 6
-  %673 = getelementptr i8, ptr %667, i64 104
-  %674 = load i64, ptr %673, align 8
-  %675 = add nsw i64 %672, %674
-  %676 = inttoptr i64 %675 to ptr
-  tail call void @llvm.prefetch.p0(ptr %676, i32 0, i32 3, i32 1)
-  br label %701
+  %663 = load i64, ptr %662, align 8
+  %664 = load i64, ptr %85, align 8
+  br i1 %86, label %670, label %720
+665:
+  %666 = and i64 %731, %87
+  %667 = freeze i64 %666
+  %668 = icmp slt i64 %667, 0
+  %669 = select i1 %668, i64 %25, i64 0
+  br label %670
+670:
+  %671 = phi i64 [ 0, %652 ], [ %667, %665 ]
+  %672 = phi i64 [ 0, %652 ], [ %669, %665 ]
+  %673 = getelementptr i64, ptr %24, i64 %671
+  %674 = getelementptr i64, ptr %673, i64 %672
+  %675 = load i64, ptr %674, align 8
+  %676 = icmp eq i64 %675, 0
+  br i1 %676, label %701, label %677
 677:
-  %678 = add i64 %634, 8
-  br label %679
-679:
-  %680 = phi i64 [ -7046029254386353131, %677 ], [ %699, %679 ]
-  %681 = phi i64 [ 0, %677 ], [ %684, %679 ]
-  %682 = phi i64 [ %89, %677 ], [ %683, %679 ]
-  %683 = add nsw i64 %682, -1
-  %684 = add nuw i64 %681, 2
-  %685 = shl i64 %681, 3
-  %686 = add i64 %685, %634
-  %687 = inttoptr i64 %686 to ptr
-  %688 = load i64, ptr %687, align 8
-  %689 = xor i64 %688, -2960836687051489901
-  %690 = add i64 %678, %685
-  %691 = inttoptr i64 %690 to ptr
-  %692 = load i64, ptr %691, align 8
-  %693 = xor i64 %692, %680
-  %694 = zext i64 %689 to i128
-  %695 = zext i64 %693 to i128
-  %696 = mul nuw i128 %695, %694
-  %697 = lshr i128 %696, 64
-  %698 = xor i128 %697, %696
-  %699 = trunc i128 %698 to i64
-  %700 = icmp sgt i64 %682, 1
-  br i1 %700, label %679, label %637
+  %678 = phi i64 [ %694, %692 ], [ %671, %670 ]
+  %679 = icmp slt i64 %678, 0
+  %680 = select i1 %679, i64 %25, i64 0
+  %681 = getelementptr i64, ptr %24, i64 %678
+  %682 = getelementptr i64, ptr %681, i64 %680
+  %683 = load i64, ptr %682, align 8
+  %684 = add nsw i64 %683, -1
+  br i1 %86, label %755, label %685
+685:
+  %686 = icmp sgt i64 %683, 0
+  %687 = select i1 %686, i64 0, i64 %22
+  %688 = add i64 %687, %684
+  %689 = mul i64 %688, %23
+  %690 = getelementptr i64, ptr %21, i64 %689
+  br label %733
+691:
+  br i1 %744, label %755, label %692
+692:
+  %693 = add nsw i64 %678, 1
+  %694 = and i64 %693, %87
+  %695 = icmp slt i64 %694, 0
+  %696 = select i1 %695, i64 %25, i64 0
+  %697 = getelementptr i64, ptr %24, i64 %694
+  %698 = getelementptr i64, ptr %697, i64 %696
+  %699 = load i64, ptr %698, align 8
+  %700 = icmp eq i64 %699, 0
+  br i1 %700, label %703, label %677
 701:
-  %702 = add nsw i64 %954, 1
-  br label %937
+  %702 = icmp eq i64 %664, %22
+  br i1 %702, label %1279, label %705
 703:
-  %704 = zext i1 %939 to i8
-  br label %705
+  %704 = icmp eq i64 %664, %22
+  br i1 %704, label %1279, label %706
 705:
-  %706 = phi i64 [ %105, %943 ], [ %938, %703 ], [ %105, %941 ]
-  %707 = phi i8 [ 1, %943 ], [ %704, %703 ], [ 1, %941 ]
-  %708 = icmp slt i64 %104, 0
-  %709 = select i1 %708, i64 %15, i64 0
-  %710 = getelementptr i8, ptr %14, i64 %104
-  %711 = getelementptr i8, ptr %710, i64 %709
-  store i8 %707, ptr %711, align 1
-  %712 = add nsw i64 %104, 1
-  %713 = icmp slt i64 %104, -1
-  %714 = select i1 %713, i64 %9, i64 0
-  %715 = getelementptr i64, ptr %8, i64 %712
-  %716 = getelementptr i64, ptr %715, i64 %714
-  store i64 %706, ptr %716, align 8
-  %717 = load i64, ptr %49, align 8
-  %718 = icmp slt i64 %712, %717
-  %719 = icmp slt i64 %182, 512
-  %720 = select i1 %718, i1 %719, i1 false
-  br i1 %720, label %103, label %721
-721:
-  %722 = phi i64 [ %95, %94 ], [ %104, %174 ], [ %712, %705 ]
-  %723 = phi i64 [ %100, %94 ], [ %105, %174 ], [ %706, %705 ]
-  %724 = load i64, ptr %0, align 8
-  %725 = sub nsw i64 %723, %100
-  %726 = icmp slt i64 %725, 1
-  br i1 %726, label %932, label %727
-727:
-  %728 = load i64, ptr %91, align 8
-  br label %877
-729:
-  %730 = shl nsw i64 %724, 3
-  %731 = icmp sgt i64 %724, 3
-  %732 = and i64 %724, 2
-  %733 = icmp eq i64 %732, 0
-  %734 = and i64 %724, 1
-  %735 = icmp eq i64 %734, 0
-  %736 = add i64 %730, -32
-  %737 = icmp eq i64 %724, 4
-  br label %922
-738:
-  %739 = xor i64 %930, -1
-  %740 = getelementptr i32, ptr %10, i64 %739
-  %741 = load i32, ptr %740, align 4
-  %742 = getelementptr i32, ptr %12, i64 %739
-  %743 = load i32, ptr %742, align 4
-  %744 = icmp slt i64 %925, 0
-  %745 = select i1 %744, i64 %11, i64 0
-  %746 = getelementptr i32, ptr %10, i64 %925
-  %747 = getelementptr i32, ptr %746, i64 %745
-  store i32 %741, ptr %747, align 4
-  %748 = select i1 %744, i64 %13, i64 0
-  br label %870
-749:
-  %750 = load i64, ptr %91, align 8
-  %751 = add i64 %750, %927
-  %752 = inttoptr i64 %751 to ptr
-  %753 = load i64, ptr %752, align 8
-  %754 = and i64 %753, 4294967295
-  %755 = mul i64 %754, %1
-  %756 = lshr i64 %755, 32
-  %757 = mul i64 %756, %2
-  %758 = getelementptr i64, ptr %0, i64 %757
-  %759 = getelementptr i8, ptr %758, i64 104
-  %760 = load i64, ptr %759, align 8
-  %761 = getelementptr i8, ptr %758, i64 112
-  %762 = load i64, ptr %761, align 8
-  %763 = getelementptr i8, ptr %758, i64 80
-  %764 = load i64, ptr %763, align 8
-  %765 = shl i64 64, %762
-  %766 = add nsw i64 %765, -1
-  %767 = sub nsw i64 64, %762
-  %768 = lshr i64 %753, %767
-  %769 = shl nsw i64 %768, 6
-  %770 = lshr i64 %753, 32
-  %771 = trunc nuw i64 %770 to i32
-  %772 = insertelement <8 x i32> poison, i32 %771, i64 0
-  %773 = shufflevector <8 x i32> %772, <8 x i32> poison, <8 x i32> zeroinitializer
-  %774 = inttoptr i64 %930 to ptr
-  %775 = add i64 %930, %736
-  %776 = inttoptr i64 %775 to ptr
-  br label %777
-777:
-  %778 = phi i64 [ %769, %749 ], [ %855, %853 ]
-  %779 = add nsw i64 %778, %760
-  %780 = inttoptr i64 %779 to ptr
-  %781 = load <16 x i32>, ptr %780, align 64
-  %782 = shufflevector <16 x i32> %781, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %783 = icmp eq <8 x i32> %782, %773
-  %784 = bitcast <8 x i1> %783 to i8
-  %785 = icmp eq i8 %784, 0
-  br i1 %785, label %849, label %786
+  br i1 %86, label %713, label %706
+706:
+  %707 = phi i64 [ %671, %705 ], [ %694, %703 ]
+  %708 = icmp slt i64 %664, 0
+  %709 = select i1 %708, i64 %22, i64 0
+  %710 = add i64 %709, %664
+  %711 = mul i64 %710, %23
+  %712 = getelementptr i64, ptr %21, i64 %711
+  br label %746
+713:
+  %714 = phi i64 [ %671, %705 ], [ %707, %746 ]
+  %715 = add nsw i64 %664, 1
+  %716 = icmp slt i64 %714, 0
+  %717 = select i1 %716, i64 %25, i64 0
+  %718 = getelementptr i64, ptr %24, i64 %714
+  %719 = getelementptr i64, ptr %718, i64 %717
+  store i64 %715, ptr %719, align 8
+  br label %755
+720:
+  %721 = phi i64 [ %731, %720 ], [ 0, %652 ]
+  %722 = phi i64 [ %723, %720 ], [ 0, %652 ]
+  %723 = add nuw nsw i64 %722, 1
+  %724 = shl i64 %722, 3
+  %725 = add i64 %724, %663
+  %726 = inttoptr i64 %725 to ptr
+  %727 = load i64, ptr %726, align 8
+  %728 = xor i64 %727, %721
+  %729 = mul i64 %728, -7046029254386353131
+  %730 = lshr i64 %729, 29
+  %731 = xor i64 %730, %729
+  %732 = icmp eq i64 %23, %723
+  br i1 %732, label %665, label %720
+733:
+  %734 = phi i1 [ true, %685 ], [ %744, %733 ]
+  %735 = phi i64 [ 0, %685 ], [ %736, %733 ]
+  %736 = add nuw nsw i64 %735, 1
+  %737 = getelementptr i64, ptr %690, i64 %735
+  %738 = load i64, ptr %737, align 8
+  %739 = shl i64 %735, 3
+  %740 = add i64 %739, %663
+  %741 = inttoptr i64 %740 to ptr
+  %742 = load i64, ptr %741, align 8
+  %743 = icmp eq i64 %738, %742
+  %744 = and i1 %734, %743
+  %745 = icmp eq i64 %23, %736
+  br i1 %745, label %691, label %733
+746:
+  %747 = phi i64 [ 0, %706 ], [ %748, %746 ]
+  %748 = add nuw nsw i64 %747, 1
+  %749 = shl i64 %747, 3
+  %750 = add i64 %749, %663
+  %751 = inttoptr i64 %750 to ptr
+  %752 = load i64, ptr %751, align 8
+  %753 = getelementptr i64, ptr %712, i64 %747
+  store i64 %752, ptr %753, align 8
+  %754 = icmp eq i64 %23, %748
+  br i1 %754, label %713, label %746
+755:
+  %756 = phi i64 [ %664, %713 ], [ %684, %677 ], [ %684, %691 ]
+  %757 = icmp slt i64 %756, 0
+  br i1 %757, label %1279, label %758
+758:
+  %759 = load i64, ptr %85, align 8
+  %760 = add nuw nsw i64 %756, 1
+  %761 = tail call i64 @llvm.smax.i64(i64 %760, i64 %759)
+  store i64 %761, ptr %85, align 8
+  %762 = icmp slt i64 %1270, 0
+  %763 = select i1 %762, i64 %13, i64 0
+  %764 = getelementptr i32, ptr %12, i64 %1270
+  %765 = getelementptr i32, ptr %764, i64 %763
+  %766 = trunc i64 %756 to i32
+  store i32 %766, ptr %765, align 4
+  %767 = icmp sgt i64 %398, 3
+  br i1 %767, label %786, label %797
+768:
+  %769 = phi i64 [ %459, %446 ], [ %514, %504 ]
+  %770 = phi i64 [ %490, %446 ], [ %513, %504 ]
+  %771 = or i64 %770, 4294967296
+  %772 = load i64, ptr %81, align 8
+  %773 = and i64 %771, %772
+  %774 = add i64 %769, 8
+  %775 = mul i64 %773, %774
+  %776 = add nsw i64 %775, %399
+  %777 = add i64 %776, %769
+  %778 = inttoptr i64 %777 to ptr
+  %779 = load i64, ptr %778, align 8
+  %780 = icmp slt i64 %779, 1
+  %781 = icmp sgt i64 %779, %1270
+  %782 = select i1 %780, i1 true, i1 %781
+  br i1 %782, label %652, label %547
+783:
+  %784 = phi i64 [ %619, %585 ], [ %645, %636 ], [ %632, %631 ]
+  %785 = icmp eq i64 %784, 0
+  br i1 %785, label %646, label %652
 786:
-  %787 = zext i8 %784 to i64
-  br label %788
-788:
-  %789 = phi i64 [ %847, %845 ], [ %787, %786 ]
-  %790 = tail call i64 @llvm.cttz.i64(i64 %789, i1 false)
-  %791 = shl nuw nsw i64 %790, 3
-  %792 = add i64 %791, %779
-  %793 = inttoptr i64 %792 to ptr
-  %794 = load i64, ptr %793, align 8
-  %795 = and i64 %794, 4294967295
-  %796 = add nsw i64 %795, -1
-  %797 = mul nsw i64 %796, %730
-  %798 = add nsw i64 %797, %764
-  br i1 %731, label %799, label %824
-799:
-  %800 = add i64 %798, %736
-  %801 = inttoptr i64 %800 to ptr
-  %802 = load <4 x i64>, ptr %801, align 8
-  %803 = load <4 x i64>, ptr %776, align 8
-  %804 = icmp ne <4 x i64> %802, %803
-  %805 = bitcast <4 x i1> %804 to i4
-  %806 = zext i4 %805 to i64
-  br i1 %737, label %856, label %807
-807:
-  %808 = phi i64 [ %821, %807 ], [ 0, %799 ]
-  %809 = phi i64 [ %820, %807 ], [ %806, %799 ]
-  %810 = shl nsw i64 %808, 3
-  %811 = add nsw i64 %810, %798
-  %812 = add nuw nsw i64 %810, %930
-  %813 = inttoptr i64 %811 to ptr
-  %814 = load <4 x i64>, ptr %813, align 8
-  %815 = inttoptr i64 %812 to ptr
-  %816 = load <4 x i64>, ptr %815, align 8
-  %817 = icmp ne <4 x i64> %814, %816
-  %818 = bitcast <4 x i1> %817 to i4
-  %819 = zext i4 %818 to i64
-  %820 = or i64 %809, %819
-  %821 = add nuw nsw i64 %808, 4
-  %822 = add nuw nsw i64 %808, 8
-  %823 = icmp slt i64 %822, %724
-  br i1 %823, label %807, label %856
-824:
-  br i1 %733, label %832, label %825
-825:
-  %826 = inttoptr i64 %798 to ptr
-  %827 = load <2 x i64>, ptr %826, align 8
-  %828 = load <2 x i64>, ptr %774, align 8
-  %829 = icmp ne <2 x i64> %827, %828
-  %830 = bitcast <2 x i1> %829 to i2
-  %831 = zext i2 %830 to i64
-  br label %832
-832:
-  %833 = phi i64 [ 16, %825 ], [ 0, %824 ]
-  %834 = phi i64 [ %831, %825 ], [ 0, %824 ]
-  br i1 %735, label %856, label %835
-835:
-  %836 = add i64 %833, %798
-  %837 = inttoptr i64 %836 to ptr
-  %838 = load i64, ptr %837, align 8
-  %839 = add nuw i64 %833, %930
-  %840 = inttoptr i64 %839 to ptr
-  %841 = load i64, ptr %840, align 8
-  %842 = icmp ne i64 %838, %841
-  %843 = zext i1 %842 to i64
-  %844 = or i64 %834, %843
-  br label %856
-845:
-  %846 = add nsw i64 %789, -1
-  %847 = and i64 %846, %789
-  %848 = icmp eq i64 %847, 0
-  br i1 %848, label %849, label %788
-849:
-  %850 = icmp eq <8 x i32> %782, zeroinitializer
-  %851 = bitcast <8 x i1> %850 to i8
-  %852 = icmp eq i8 %851, 0
-  br i1 %852, label %853, label %866
-853:
-  %854 = add nsw i64 %778, 64
-  %855 = and i64 %854, %766
-  br label %777
-856:
-  %857 = phi i64 [ %806, %799 ], [ %834, %832 ], [ %844, %835 ], [ %820, %807 ]
-  %858 = icmp eq i64 %857, 0
-  br i1 %858, label %859, label %845
-859:
-  %860 = icmp eq i64 %795, 0
-  br i1 %860, label %866, label %861
-861:
-  %862 = getelementptr i64, ptr %3, i64 %756
-  %863 = load i64, ptr %862, align 8
-  %864 = add nsw i64 %863, %796
-  %865 = trunc i64 %864 to i32
-  br label %866
-866:
-  %867 = phi i32 [ %865, %861 ], [ -1, %859 ], [ -1, %849 ]
-  %868 = icmp slt i64 %925, 0
-  %869 = select i1 %868, i64 %11, i64 0
-  br label %870
+  %787 = phi i64 [ %794, %786 ], [ 0, %758 ]
+  %788 = shl nsw i64 %787, 3
+  %789 = add nsw i64 %788, %1271
+  %790 = add nsw i64 %788, %776
+  %791 = inttoptr i64 %790 to ptr
+  %792 = inttoptr i64 %789 to ptr
+  %793 = load <4 x i64>, ptr %792, align 8
+  store <4 x i64> %793, ptr %791, align 8
+  %794 = add nuw nsw i64 %787, 4
+  %795 = add nuw nsw i64 %787, 8
+  %796 = icmp sgt i64 %795, %398
+  br i1 %796, label %797, label %786
+797:
+  %798 = phi i64 [ 0, %758 ], [ %794, %786 ]
+  %799 = and i64 %398, 2
+  %800 = icmp eq i64 %799, 0
+  br i1 %800, label %809, label %801
+801:
+  %802 = shl nsw i64 %798, 3
+  %803 = add nsw i64 %802, %1271
+  %804 = add nsw i64 %802, %776
+  %805 = inttoptr i64 %804 to ptr
+  %806 = inttoptr i64 %803 to ptr
+  %807 = load <2 x i64>, ptr %806, align 8
+  store <2 x i64> %807, ptr %805, align 8
+  %808 = add nsw i64 %798, 2
+  br label %809
+809:
+  %810 = phi i64 [ %808, %801 ], [ %798, %797 ]
+  %811 = and i64 %398, 1
+  %812 = icmp eq i64 %811, 0
+  br i1 %812, label %820, label %813
+813:
+  %814 = shl i64 %810, 3
+  %815 = add i64 %814, %1271
+  %816 = inttoptr i64 %815 to ptr
+  %817 = load i64, ptr %816, align 8
+  %818 = add i64 %814, %776
+  %819 = inttoptr i64 %818 to ptr
+  store i64 %817, ptr %819, align 8
+  br label %820
+820:
+  %821 = add nsw i64 %1270, 1
+  store i64 %821, ptr %778, align 8
+  %822 = icmp slt i64 %655, 0
+  br i1 %822, label %1279, label %823
+823:
+  %824 = phi i64 [ %655, %820 ], [ %1271, %394 ]
+  %825 = icmp eq i64 %824, 0
+  br i1 %825, label %975, label %826
+826:
+  br i1 %88, label %827, label %908
+827:
+  br i1 %68, label %828, label %870
+828:
+  %829 = phi i64 [ %868, %828 ], [ 0, %827 ]
+  %830 = phi i64 [ %867, %828 ], [ -7046029254386353131, %827 ]
+  %831 = shl nsw i64 %829, 3
+  %832 = add nsw i64 %831, %824
+  %833 = inttoptr i64 %832 to ptr
+  %834 = load <8 x i32>, ptr %833, align 8
+  %835 = add i64 %832, 32
+  %836 = inttoptr i64 %835 to ptr
+  %837 = load <8 x i32>, ptr %836, align 8
+  %838 = add i64 %832, 64
+  %839 = inttoptr i64 %838 to ptr
+  %840 = load <8 x i32>, ptr %839, align 8
+  %841 = add <8 x i32> %834, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %842 = bitcast <8 x i32> %841 to <4 x i64>
+  %843 = bitcast <8 x i32> %841 to <4 x i64>
+  %844 = and <4 x i64> %843, splat (i64 4294967295)
+  %845 = lshr <4 x i64> %842, splat (i64 32)
+  %846 = mul nuw <4 x i64> %844, %845
+  %847 = add <8 x i32> %837, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %848 = bitcast <8 x i32> %847 to <4 x i64>
+  %849 = bitcast <8 x i32> %847 to <4 x i64>
+  %850 = and <4 x i64> %849, splat (i64 4294967295)
+  %851 = lshr <4 x i64> %848, splat (i64 32)
+  %852 = mul nuw <4 x i64> %850, %851
+  %853 = add <8 x i32> %840, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %854 = bitcast <8 x i32> %853 to <4 x i64>
+  %855 = bitcast <8 x i32> %853 to <4 x i64>
+  %856 = and <4 x i64> %855, splat (i64 4294967295)
+  %857 = lshr <4 x i64> %854, splat (i64 32)
+  %858 = mul nuw <4 x i64> %856, %857
+  %859 = add <4 x i64> %852, %846
+  %860 = add <4 x i64> %859, %858
+  %861 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %860)
+  %862 = xor i64 %861, %830
+  %863 = zext i64 %862 to i128
+  %864 = mul nuw i128 %863, 15485907386658061715
+  %865 = lshr i128 %864, 64
+  %866 = xor i128 %865, %864
+  %867 = trunc i128 %866 to i64
+  %868 = add nuw nsw i64 %829, 12
+  %869 = icmp slt i64 %868, %67
+  br i1 %869, label %828, label %870
 870:
-  %871 = phi ptr [ %10, %866 ], [ %12, %738 ]
-  %872 = phi i64 [ %869, %866 ], [ %748, %738 ]
-  %873 = phi i32 [ %867, %866 ], [ %743, %738 ]
-  %874 = getelementptr i32, ptr %871, i64 %925
-  %875 = getelementptr i32, ptr %874, i64 %872
-  store i32 %873, ptr %875, align 4
-  %876 = icmp eq i64 %725, %924
-  br i1 %876, label %932, label %922
-877:
-  %878 = phi i64 [ 0, %727 ], [ %879, %877 ]
-  %879 = add nuw nsw i64 %878, 1
-  %880 = shl i64 %878, 3
-  %881 = add i64 %880, %728
-  %882 = inttoptr i64 %881 to ptr
-  %883 = load i64, ptr %882, align 8
-  %884 = and i64 %883, 4294967295
-  %885 = mul i64 %884, %1
-  %886 = lshr i64 %885, 32
-  %887 = mul i64 %886, %2
-  %888 = getelementptr i64, ptr %0, i64 %887
-  %889 = getelementptr i8, ptr %888, i64 112
-  %890 = load i64, ptr %889, align 8
-  %891 = sub nsw i64 64, %890
-  %892 = lshr i64 %883, %891
-  %893 = shl nsw i64 %892, 6
-  %894 = getelementptr i8, ptr %888, i64 104
-  %895 = load i64, ptr %894, align 8
-  %896 = add nsw i64 %893, %895
-  %897 = inttoptr i64 %896 to ptr
-  %898 = load <16 x i32>, ptr %897, align 64
-  %899 = shufflevector <16 x i32> %898, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %900 = lshr i64 %883, 32
-  %901 = trunc nuw i64 %900 to i32
-  %902 = insertelement <8 x i32> poison, i32 %901, i64 0
-  %903 = shufflevector <8 x i32> %902, <8 x i32> poison, <8 x i32> zeroinitializer
-  %904 = icmp eq <8 x i32> %899, %903
-  %905 = bitcast <8 x i1> %904 to i8
-  %906 = zext i8 %905 to i64
-  %907 = tail call i64 @llvm.cttz.i64(i64 %906, i1 false)
-  %908 = shl nuw nsw i64 %907, 3
-  %909 = and i64 %908, 56
-  %910 = add i64 %909, %896
-  %911 = inttoptr i64 %910 to ptr
-  %912 = load i64, ptr %911, align 8
-  %913 = getelementptr i8, ptr %888, i64 80
+  %871 = phi i64 [ -7046029254386353131, %827 ], [ %867, %828 ]
+  %872 = add nsw i64 %824, %69
+  %873 = inttoptr i64 %872 to ptr
+  %874 = load <8 x i32>, ptr %873, align 8
+  %875 = add i64 %100, %872
+  %876 = inttoptr i64 %875 to ptr
+  %877 = load <8 x i32>, ptr %876, align 8
+  %878 = add i64 %102, %824
+  %879 = inttoptr i64 %878 to ptr
+  %880 = load <8 x i32>, ptr %879, align 8
+  %881 = add <8 x i32> %874, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %882 = bitcast <8 x i32> %881 to <4 x i64>
+  %883 = bitcast <8 x i32> %881 to <4 x i64>
+  %884 = and <4 x i64> %883, splat (i64 4294967295)
+  %885 = lshr <4 x i64> %882, splat (i64 32)
+  %886 = mul nuw <4 x i64> %884, %885
+  %887 = add <8 x i32> %877, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %888 = bitcast <8 x i32> %887 to <4 x i64>
+  %889 = bitcast <8 x i32> %887 to <4 x i64>
+  %890 = and <4 x i64> %889, splat (i64 4294967295)
+  %891 = lshr <4 x i64> %888, splat (i64 32)
+  %892 = mul nuw <4 x i64> %890, %891
+  %893 = add <8 x i32> %880, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %894 = bitcast <8 x i32> %893 to <4 x i64>
+  %895 = bitcast <8 x i32> %893 to <4 x i64>
+  %896 = and <4 x i64> %895, splat (i64 4294967295)
+  %897 = lshr <4 x i64> %894, splat (i64 32)
+  %898 = mul nuw <4 x i64> %896, %897
+  %899 = add <4 x i64> %892, %886
+  %900 = add <4 x i64> %899, %898
+  %901 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %900)
+  %902 = xor i64 %901, %871
+  %903 = zext i64 %902 to i128
+  %904 = mul nuw i128 %903, 15485907386658061715
+  %905 = lshr i128 %904, 64
+  %906 = xor i128 %905, %904
+  %907 = trunc i128 %906 to i64
+  br label %950
+908:
+  br i1 %105, label %909, label %926
+909:
+  %910 = phi i64 [ -7046029254386353131, %908 ], [ %948, %928 ]
+  br i1 %66, label %916, label %911
+911:
+  %912 = add i64 %824, %97
+  %913 = inttoptr i64 %912 to ptr
   %914 = load i64, ptr %913, align 8
-  %915 = shl i64 %912, 3
-  %916 = and i64 %915, 34359738360
-  %917 = add nsw i64 %916, -8
-  %918 = mul nsw i64 %917, %724
-  %919 = add nsw i64 %918, %914
-  %920 = inttoptr i64 %919 to ptr
-  tail call void @llvm.prefetch.p0(ptr %920, i32 0, i32 3, i32 1)
-  %921 = icmp eq i64 %725, %879
-  br i1 %921, label %729, label %877
-922:
-  %923 = phi i64 [ 0, %729 ], [ %924, %870 ]
-  %924 = add nuw nsw i64 %923, 1
-  %925 = add nsw i64 %923, %100
-  %926 = load i64, ptr %77, align 8
-  %927 = shl i64 %923, 3
-  %928 = add i64 %926, %927
-  %929 = inttoptr i64 %928 to ptr
-  %930 = load i64, ptr %929, align 8
-  %931 = icmp slt i64 %930, 0
-  br i1 %931, label %738, label %749
-932:
-  %933 = load i64, ptr %49, align 8
-  %934 = icmp slt i64 %722, %933
-  br i1 %934, label %94, label %935
-935:
-  %936 = phi i64 [ %45, %28 ], [ %722, %932 ]
-  store i64 %936, ptr %26, align 8
-  br label %963
-937:
-  %938 = phi i64 [ %702, %701 ], [ %954, %960 ]
-  %939 = phi i1 [ %347, %701 ], [ %953, %960 ]
-  %940 = icmp sgt i64 %956, 1
-  br i1 %940, label %952, label %703
-941:
-  %942 = xor i1 %61, %184
-  br i1 %942, label %705, label %943
-943:
-  %944 = srem i64 %183, %41
-  %945 = sub nsw i64 0, %944
-  %946 = select i1 %184, i64 %944, i64 %945
-  %947 = icmp sgt i64 %946, 0
-  %948 = sdiv i64 %183, %41
-  %949 = zext i1 %947 to i64
-  %950 = add i64 %948, %949
-  %951 = icmp sgt i64 %950, 0
-  br i1 %951, label %952, label %705
-952:
-  %953 = phi i1 [ %939, %937 ], [ true, %943 ]
-  %954 = phi i64 [ %938, %937 ], [ %105, %943 ]
-  %955 = phi i64 [ %958, %937 ], [ %181, %943 ]
-  %956 = phi i64 [ %957, %937 ], [ %950, %943 ]
-  %957 = add nsw i64 %956, -1
-  %958 = add i64 %955, %41
-  %959 = load i64, ptr %55, align 8
-  br i1 %62, label %185, label %212
-960:
-  %961 = phi i64 [ %194, %185 ], [ %222, %221 ], [ %233, %224 ], [ %208, %195 ]
-  %962 = icmp eq i64 %961, 0
-  br i1 %962, label %937, label %234
-963:
-  %964 = phi i64 [ -3, %339 ], [ 0, %935 ], [ -2, %176 ], [ -4, %630 ], [ -4, %528 ], [ -4, %530 ], [ -4, %582 ], [ -3, %284 ], [ -3, %282 ], [ -1, %178 ], [ -1, %103 ]
-  ret i64 %964
+  %915 = xor i64 %914, %910
+  br label %916
+916:
+  %917 = phi i64 [ %915, %911 ], [ %910, %909 ]
+  %918 = lshr i64 %917, 32
+  %919 = xor i64 %918, %917
+  %920 = mul i64 %919, -2960836687051489901
+  %921 = lshr i64 %920, 32
+  %922 = xor i64 %921, %920
+  %923 = mul i64 %922, -2960836687051489901
+  %924 = lshr i64 %923, 32
+  %925 = xor i64 %924, %923
+  br label %950
+926:
+  %927 = add i64 %824, 8
+  br label %928
+928:
+  %929 = phi i64 [ -7046029254386353131, %926 ], [ %948, %928 ]
+  %930 = phi i64 [ 0, %926 ], [ %933, %928 ]
+  %931 = phi i64 [ %96, %926 ], [ %932, %928 ]
+  %932 = add nsw i64 %931, -1
+  %933 = add nuw nsw i64 %930, 2
+  %934 = shl i64 %930, 3
+  %935 = add i64 %934, %824
+  %936 = inttoptr i64 %935 to ptr
+  %937 = load i64, ptr %936, align 8
+  %938 = xor i64 %937, -2960836687051489901
+  %939 = add i64 %927, %934
+  %940 = inttoptr i64 %939 to ptr
+  %941 = load i64, ptr %940, align 8
+  %942 = xor i64 %941, %929
+  %943 = zext i64 %938 to i128
+  %944 = zext i64 %942 to i128
+  %945 = mul nuw i128 %944, %943
+  %946 = lshr i128 %945, 64
+  %947 = xor i128 %946, %945
+  %948 = trunc i128 %947 to i64
+  %949 = icmp sgt i64 %931, 1
+  br i1 %949, label %928, label %909
+950:
+  %951 = phi i64 [ %907, %870 ], [ %925, %916 ]
+  %952 = or i64 %951, 4294967296
+  %953 = load i64, ptr %103, align 8
+  %954 = sub nsw i64 %1270, %112
+  %955 = shl i64 %954, 3
+  %956 = add i64 %953, %955
+  %957 = inttoptr i64 %956 to ptr
+  store i64 %952, ptr %957, align 8
+  %958 = load i64, ptr %82, align 8
+  %959 = add i64 %958, %955
+  %960 = inttoptr i64 %959 to ptr
+  store i64 %824, ptr %960, align 8
+  %961 = and i64 %951, 4294967295
+  %962 = mul i64 %961, %1
+  %963 = lshr i64 %962, 32
+  %964 = mul i64 %963, %2
+  %965 = getelementptr i64, ptr %0, i64 %964
+  %966 = getelementptr i8, ptr %965, i64 112
+  %967 = load i64, ptr %966, align 8
+  %968 = sub nsw i64 64, %967
+  %969 = lshr i64 %952, %968
+  %970 = shl nsw i64 %969, 6
+  %971 = getelementptr i8, ptr %965, i64 104
+  %972 = load i64, ptr %971, align 8
+  %973 = add nsw i64 %970, %972
+  %974 = inttoptr i64 %973 to ptr
+  tail call void @llvm.prefetch.p0(ptr %974, i32 0, i32 3, i32 1)
+  br label %975
+975:
+  %976 = add nsw i64 %1270, 1
+  br label %1253
+977:
+  %978 = zext i1 %1255 to i8
+  br label %979
+979:
+  %980 = phi i64 [ %117, %1259 ], [ %1254, %977 ], [ %117, %1257 ]
+  %981 = phi i8 [ 1, %1259 ], [ %978, %977 ], [ 1, %1257 ]
+  %982 = icmp slt i64 %116, 0
+  %983 = select i1 %982, i64 %15, i64 0
+  %984 = getelementptr i8, ptr %14, i64 %116
+  %985 = getelementptr i8, ptr %984, i64 %983
+  store i8 %981, ptr %985, align 1
+  %986 = add nsw i64 %116, 1
+  %987 = icmp slt i64 %116, -1
+  %988 = select i1 %987, i64 %9, i64 0
+  %989 = getelementptr i64, ptr %8, i64 %986
+  %990 = getelementptr i64, ptr %989, i64 %988
+  store i64 %980, ptr %990, align 8
+  %991 = load i64, ptr %48, align 8
+  %992 = icmp slt i64 %986, %991
+  %993 = icmp slt i64 %194, 512
+  %994 = select i1 %992, i1 %993, i1 false
+  br i1 %994, label %115, label %995
+995:
+  %996 = phi i64 [ %107, %106 ], [ %116, %186 ], [ %986, %979 ]
+  %997 = phi i64 [ %112, %106 ], [ %117, %186 ], [ %980, %979 ]
+  %998 = load i64, ptr %0, align 8
+  %999 = sub nsw i64 %997, %112
+  %1000 = icmp slt i64 %999, 1
+  br i1 %1000, label %1248, label %1001
+1001:
+  %1002 = load i64, ptr %103, align 8
+  br label %1193
+1003:
+  %1004 = shl nsw i64 %998, 3
+  %1005 = icmp sgt i64 %998, 3
+  %1006 = and i64 %998, 2
+  %1007 = icmp eq i64 %1006, 0
+  %1008 = and i64 %998, 1
+  %1009 = icmp eq i64 %1008, 0
+  %1010 = tail call i64 @llvm.usub.sat.i64(i64 %998, i64 12)
+  %1011 = icmp sgt i64 %1010, 0
+  %1012 = shl nsw i64 %1010, 3
+  %1013 = sub nsw i64 %998, %1010
+  %1014 = add nsw i64 %1013, -4
+  %1015 = shl i64 %1014, 2
+  %1016 = and i64 %1015, -8
+  %1017 = shl i64 %1014, 3
+  br label %1238
+1018:
+  %1019 = xor i64 %1246, -1
+  %1020 = getelementptr i32, ptr %10, i64 %1019
+  %1021 = load i32, ptr %1020, align 4
+  %1022 = getelementptr i32, ptr %12, i64 %1019
+  %1023 = load i32, ptr %1022, align 4
+  %1024 = icmp slt i64 %1241, 0
+  %1025 = select i1 %1024, i64 %11, i64 0
+  %1026 = getelementptr i32, ptr %10, i64 %1241
+  %1027 = getelementptr i32, ptr %1026, i64 %1025
+  store i32 %1021, ptr %1027, align 4
+  %1028 = select i1 %1024, i64 %13, i64 0
+  br label %1186
+1029:
+  %1030 = load i64, ptr %103, align 8
+  %1031 = add i64 %1030, %1243
+  %1032 = inttoptr i64 %1031 to ptr
+  %1033 = load i64, ptr %1032, align 8
+  %1034 = and i64 %1033, 4294967295
+  %1035 = mul i64 %1034, %1
+  %1036 = lshr i64 %1035, 32
+  %1037 = mul i64 %1036, %2
+  %1038 = getelementptr i64, ptr %0, i64 %1037
+  %1039 = getelementptr i8, ptr %1038, i64 104
+  %1040 = load i64, ptr %1039, align 8
+  %1041 = getelementptr i8, ptr %1038, i64 112
+  %1042 = load i64, ptr %1041, align 8
+  %1043 = getelementptr i8, ptr %1038, i64 80
+  %1044 = load i64, ptr %1043, align 8
+  %1045 = shl i64 64, %1042
+  %1046 = add nsw i64 %1045, -1
+  %1047 = sub nsw i64 64, %1042
+  %1048 = lshr i64 %1033, %1047
+  %1049 = shl nsw i64 %1048, 6
+  %1050 = lshr i64 %1033, 32
+  %1051 = trunc nuw i64 %1050 to i32
+  %1052 = insertelement <8 x i32> poison, i32 %1051, i64 0
+  %1053 = shufflevector <8 x i32> %1052, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1054 = inttoptr i64 %1246 to ptr
+  %1055 = add nuw nsw i64 %1246, %1012
+  %1056 = inttoptr i64 %1055 to ptr
+  %1057 = add i64 %1055, %1016
+  %1058 = inttoptr i64 %1057 to ptr
+  %1059 = add i64 %1055, %1017
+  %1060 = inttoptr i64 %1059 to ptr
+  br label %1061
+1061:
+  %1062 = phi i64 [ %1049, %1029 ], [ %1171, %1169 ]
+  %1063 = add nsw i64 %1062, %1040
+  %1064 = inttoptr i64 %1063 to ptr
+  %1065 = load <16 x i32>, ptr %1064, align 64
+  %1066 = shufflevector <16 x i32> %1065, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %1067 = icmp eq <8 x i32> %1066, %1053
+  %1068 = bitcast <8 x i1> %1067 to i8
+  %1069 = icmp eq i8 %1068, 0
+  br i1 %1069, label %1165, label %1070
+1070:
+  %1071 = zext i8 %1068 to i64
+  br label %1072
+1072:
+  %1073 = phi i64 [ %1163, %1161 ], [ %1071, %1070 ]
+  %1074 = tail call i64 @llvm.cttz.i64(i64 %1073, i1 false)
+  %1075 = shl nuw nsw i64 %1074, 3
+  %1076 = add i64 %1075, %1063
+  %1077 = inttoptr i64 %1076 to ptr
+  %1078 = load i64, ptr %1077, align 8
+  %1079 = and i64 %1078, 4294967295
+  %1080 = add nsw i64 %1079, -1
+  %1081 = mul nsw i64 %1004, %1080
+  %1082 = add nsw i64 %1081, %1044
+  br i1 %1005, label %1083, label %1140
+1083:
+  br i1 %1011, label %1084, label %1117
+1084:
+  %1085 = phi i64 [ %1115, %1084 ], [ 0, %1083 ]
+  %1086 = phi i64 [ %1114, %1084 ], [ 0, %1083 ]
+  %1087 = shl nsw i64 %1085, 3
+  %1088 = add nsw i64 %1087, %1082
+  %1089 = add nuw nsw i64 %1087, %1246
+  %1090 = inttoptr i64 %1088 to ptr
+  %1091 = load <4 x i64>, ptr %1090, align 8
+  %1092 = add i64 %1088, 32
+  %1093 = inttoptr i64 %1092 to ptr
+  %1094 = load <4 x i64>, ptr %1093, align 8
+  %1095 = add i64 %1088, 64
+  %1096 = inttoptr i64 %1095 to ptr
+  %1097 = load <4 x i64>, ptr %1096, align 8
+  %1098 = inttoptr i64 %1089 to ptr
+  %1099 = load <4 x i64>, ptr %1098, align 8
+  %1100 = add nuw i64 %1089, 32
+  %1101 = inttoptr i64 %1100 to ptr
+  %1102 = load <4 x i64>, ptr %1101, align 8
+  %1103 = add nuw i64 %1089, 64
+  %1104 = inttoptr i64 %1103 to ptr
+  %1105 = load <4 x i64>, ptr %1104, align 8
+  %1106 = icmp ne <4 x i64> %1091, %1099
+  %1107 = icmp ne <4 x i64> %1094, %1102
+  %1108 = or <4 x i1> %1106, %1107
+  %1109 = icmp ne <4 x i64> %1097, %1105
+  %1110 = or <4 x i1> %1108, %1109
+  %1111 = bitcast <4 x i1> %1110 to i4
+  %1112 = icmp ne i4 %1111, 0
+  %1113 = zext i1 %1112 to i64
+  %1114 = or i64 %1086, %1113
+  %1115 = add nuw nsw i64 %1085, 12
+  %1116 = icmp slt i64 %1115, %1010
+  br i1 %1116, label %1084, label %1117
+1117:
+  %1118 = phi i64 [ 0, %1083 ], [ %1114, %1084 ]
+  %1119 = add nsw i64 %1082, %1012
+  %1120 = inttoptr i64 %1119 to ptr
+  %1121 = load <4 x i64>, ptr %1120, align 8
+  %1122 = add i64 %1119, %1016
+  %1123 = inttoptr i64 %1122 to ptr
+  %1124 = load <4 x i64>, ptr %1123, align 8
+  %1125 = add i64 %1119, %1017
+  %1126 = inttoptr i64 %1125 to ptr
+  %1127 = load <4 x i64>, ptr %1126, align 8
+  %1128 = load <4 x i64>, ptr %1056, align 8
+  %1129 = load <4 x i64>, ptr %1058, align 8
+  %1130 = load <4 x i64>, ptr %1060, align 8
+  %1131 = icmp ne <4 x i64> %1121, %1128
+  %1132 = icmp ne <4 x i64> %1124, %1129
+  %1133 = or <4 x i1> %1131, %1132
+  %1134 = icmp ne <4 x i64> %1127, %1130
+  %1135 = or <4 x i1> %1133, %1134
+  %1136 = bitcast <4 x i1> %1135 to i4
+  %1137 = icmp ne i4 %1136, 0
+  %1138 = zext i1 %1137 to i64
+  %1139 = or i64 %1118, %1138
+  br label %1172
+1140:
+  br i1 %1007, label %1148, label %1141
+1141:
+  %1142 = inttoptr i64 %1082 to ptr
+  %1143 = load <2 x i64>, ptr %1142, align 8
+  %1144 = load <2 x i64>, ptr %1054, align 8
+  %1145 = icmp ne <2 x i64> %1143, %1144
+  %1146 = bitcast <2 x i1> %1145 to i2
+  %1147 = zext i2 %1146 to i64
+  br label %1148
+1148:
+  %1149 = phi i64 [ 16, %1141 ], [ 0, %1140 ]
+  %1150 = phi i64 [ %1147, %1141 ], [ 0, %1140 ]
+  br i1 %1009, label %1172, label %1151
+1151:
+  %1152 = add i64 %1149, %1082
+  %1153 = inttoptr i64 %1152 to ptr
+  %1154 = load i64, ptr %1153, align 8
+  %1155 = add nuw i64 %1149, %1246
+  %1156 = inttoptr i64 %1155 to ptr
+  %1157 = load i64, ptr %1156, align 8
+  %1158 = icmp ne i64 %1154, %1157
+  %1159 = zext i1 %1158 to i64
+  %1160 = or i64 %1150, %1159
+  br label %1172
+1161:
+  %1162 = add nsw i64 %1073, -1
+  %1163 = and i64 %1162, %1073
+  %1164 = icmp eq i64 %1163, 0
+  br i1 %1164, label %1165, label %1072
+1165:
+  %1166 = icmp eq <8 x i32> %1066, zeroinitializer
+  %1167 = bitcast <8 x i1> %1166 to i8
+  %1168 = icmp eq i8 %1167, 0
+  br i1 %1168, label %1169, label %1182
+1169:
+  %1170 = add nsw i64 %1062, 64
+  %1171 = and i64 %1170, %1046
+  br label %1061
+1172:
+  %1173 = phi i64 [ %1139, %1117 ], [ %1160, %1151 ], [ %1150, %1148 ]
+  %1174 = icmp eq i64 %1173, 0
+  br i1 %1174, label %1175, label %1161
+1175:
+  %1176 = icmp eq i64 %1079, 0
+  br i1 %1176, label %1182, label %1177
+1177:
+  %1178 = getelementptr i64, ptr %3, i64 %1036
+  %1179 = load i64, ptr %1178, align 8
+  %1180 = add nsw i64 %1179, %1080
+  %1181 = trunc i64 %1180 to i32
+  br label %1182
+1182:
+  %1183 = phi i32 [ %1181, %1177 ], [ -1, %1175 ], [ -1, %1165 ]
+  %1184 = icmp slt i64 %1241, 0
+  %1185 = select i1 %1184, i64 %11, i64 0
+  br label %1186
+1186:
+  %1187 = phi ptr [ %10, %1182 ], [ %12, %1018 ]
+  %1188 = phi i64 [ %1185, %1182 ], [ %1028, %1018 ]
+  %1189 = phi i32 [ %1183, %1182 ], [ %1023, %1018 ]
+  %1190 = getelementptr i32, ptr %1187, i64 %1241
+  %1191 = getelementptr i32, ptr %1190, i64 %1188
+  store i32 %1189, ptr %1191, align 4
+  %1192 = icmp eq i64 %999, %1240
+  br i1 %1192, label %1248, label %1238
+1193:
+  %1194 = phi i64 [ 0, %1001 ], [ %1195, %1193 ]
+  %1195 = add nuw nsw i64 %1194, 1
+  %1196 = shl i64 %1194, 3
+  %1197 = add i64 %1196, %1002
+  %1198 = inttoptr i64 %1197 to ptr
+  %1199 = load i64, ptr %1198, align 8
+  %1200 = and i64 %1199, 4294967295
+  %1201 = mul i64 %1200, %1
+  %1202 = lshr i64 %1201, 32
+  %1203 = mul i64 %1202, %2
+  %1204 = getelementptr i64, ptr %0, i64 %1203
+  %1205 = getelementptr i8, ptr %1204, i64 112
+  %1206 = load i64, ptr %1205, align 8
+  %1207 = sub nsw i64 64, %1206
+  %1208 = lshr i64 %1199, %1207
+  %1209 = shl nsw i64 %1208, 6
+  %1210 = getelementptr i8, ptr %1204, i64 104
+  %1211 = load i64, ptr %1210, align 8
+  %1212 = add nsw i64 %1209, %1211
+  %1213 = inttoptr i64 %1212 to ptr
+  %1214 = load <16 x i32>, ptr %1213, align 64
+  %1215 = shufflevector <16 x i32> %1214, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %1216 = lshr i64 %1199, 32
+  %1217 = trunc nuw i64 %1216 to i32
+  %1218 = insertelement <8 x i32> poison, i32 %1217, i64 0
+  %1219 = shufflevector <8 x i32> %1218, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1220 = icmp eq <8 x i32> %1215, %1219
+  %1221 = bitcast <8 x i1> %1220 to i8
+  %1222 = zext i8 %1221 to i64
+  %1223 = tail call i64 @llvm.cttz.i64(i64 %1222, i1 false)
+  %1224 = shl nuw nsw i64 %1223, 3
+  %1225 = and i64 %1224, 56
+  %1226 = add i64 %1225, %1212
+  %1227 = inttoptr i64 %1226 to ptr
+  %1228 = load i64, ptr %1227, align 8
+  %1229 = getelementptr i8, ptr %1204, i64 80
+  %1230 = load i64, ptr %1229, align 8
+  %1231 = shl i64 %1228, 3
+  %1232 = and i64 %1231, 34359738360
+  %1233 = add nsw i64 %1232, -8
+  %1234 = mul nsw i64 %1233, %998
+  %1235 = add nsw i64 %1234, %1230
+  %1236 = inttoptr i64 %1235 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1236, i32 0, i32 3, i32 1)
+  %1237 = icmp eq i64 %999, %1195
+  br i1 %1237, label %1003, label %1193
+1238:
+  %1239 = phi i64 [ 0, %1003 ], [ %1240, %1186 ]
+  %1240 = add nuw nsw i64 %1239, 1
+  %1241 = add nsw i64 %1239, %112
+  %1242 = load i64, ptr %82, align 8
+  %1243 = shl i64 %1239, 3
+  %1244 = add i64 %1242, %1243
+  %1245 = inttoptr i64 %1244 to ptr
+  %1246 = load i64, ptr %1245, align 8
+  %1247 = icmp slt i64 %1246, 0
+  br i1 %1247, label %1018, label %1029
+1248:
+  %1249 = load i64, ptr %48, align 8
+  %1250 = icmp slt i64 %996, %1249
+  br i1 %1250, label %106, label %1251
+1251:
+  %1252 = phi i64 [ %44, %28 ], [ %996, %1248 ]
+  store i64 %1252, ptr %26, align 8
+  br label %1279
+1253:
+  %1254 = phi i64 [ %976, %975 ], [ %1270, %1276 ]
+  %1255 = phi i1 [ %395, %975 ], [ %1269, %1276 ]
+  %1256 = icmp sgt i64 %1272, 1
+  br i1 %1256, label %1268, label %977
+1257:
+  %1258 = xor i1 %61, %196
+  br i1 %1258, label %979, label %1259
+1259:
+  %1260 = srem i64 %195, %40
+  %1261 = sub nsw i64 0, %1260
+  %1262 = select i1 %196, i64 %1260, i64 %1261
+  %1263 = icmp sgt i64 %1262, 0
+  %1264 = sdiv i64 %195, %40
+  %1265 = zext i1 %1263 to i64
+  %1266 = add i64 %1264, %1265
+  %1267 = icmp sgt i64 %1266, 0
+  br i1 %1267, label %1268, label %979
+1268:
+  %1269 = phi i1 [ %1255, %1253 ], [ true, %1259 ]
+  %1270 = phi i64 [ %1254, %1253 ], [ %117, %1259 ]
+  %1271 = phi i64 [ %1274, %1253 ], [ %193, %1259 ]
+  %1272 = phi i64 [ %1273, %1253 ], [ %1266, %1259 ]
+  %1273 = add nsw i64 %1272, -1
+  %1274 = add i64 %1271, %40
+  %1275 = load i64, ptr %55, align 8
+  br i1 %62, label %197, label %260
+1276:
+  %1277 = phi i64 [ %259, %231 ], [ %281, %272 ], [ %270, %269 ]
+  %1278 = icmp eq i64 %1277, 0
+  br i1 %1278, label %1253, label %282
+1279:
+  %1280 = phi i64 [ -3, %387 ], [ 0, %1251 ], [ -2, %188 ], [ -4, %820 ], [ -4, %701 ], [ -4, %703 ], [ -4, %755 ], [ -3, %332 ], [ -3, %330 ], [ -1, %190 ], [ -1, %115 ]
+  ret i64 %1280
 }
 define noundef i64 @distances(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5, ptr %6, i64 %7) nounwind {
   %9 = icmp eq i64 %7, 0
@@ -1766,3 +2095,5 @@ define i64 @returning(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, 
   ret i64 %171
 }
 declare i64 @llvm.smax.i64(i64, i64)
+declare i64 @llvm.usub.sat.i64(i64, i64)
+declare i64 @llvm.vector.reduce.add.v4i64(<4 x i64>)

@@ -1,4 +1,4 @@
-; made from 9299f0242b2e178bd68ea55a61fbb0f4a14ba5afb076ac5b1b62c02d6c44d844
+; made from e9c2adbd1b01abac4b342a34dddab5d410164e4fabcf1d8f3440f44a1d04767d
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4
@@ -127,7 +127,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %80 = load i64, ptr %79, align 8
   %81 = icmp slt i64 %80, %77
   %82 = select i1 %78, i1 true, i1 %81
-  br i1 %82, label %83, label %397
+  br i1 %82, label %83, label %532
 83:
   %84 = getelementptr i8, ptr %1, i64 400
   %85 = load i64, ptr %8, align 8
@@ -140,1358 +140,1622 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %92 = load i64, ptr %18, align 8
   %93 = getelementptr i8, ptr %1, i64 96
   %94 = load i64, ptr %93, align 8
-  br i1 %20, label %1071, label %361
+  br i1 %20, label %1326, label %444
 95:
-  %96 = phi i64 [ %86, %368 ], [ %356, %355 ]
-  %97 = phi i64 [ %366, %368 ], [ %99, %355 ]
-  %98 = phi i64 [ 0, %368 ], [ %100, %355 ]
+  %96 = phi i64 [ %86, %451 ], [ %439, %438 ]
+  %97 = phi i64 [ %449, %451 ], [ %99, %438 ]
+  %98 = phi i64 [ 0, %451 ], [ %100, %438 ]
   %99 = add nsw i64 %97, -1
   %100 = add i64 %98, 60
   %101 = tail call i64 @llvm.smin.i64(i64 %100, i64 %4)
-  %102 = sub i64 %101, %98
-  %103 = icmp slt i64 %102, 1
-  br i1 %103, label %355, label %384
-104:
-  %105 = icmp eq i64 %162, 0
-  br i1 %105, label %355, label %164
-106:
-  %107 = add i64 %375, %393
-  %108 = add i64 %375, %396
-  %109 = inttoptr i64 %107 to ptr
-  %110 = load <4 x i64>, ptr %109, align 8
-  %111 = inttoptr i64 %108 to ptr
-  %112 = load <4 x i64>, ptr %111, align 8
-  %113 = icmp ne <4 x i64> %110, %112
-  %114 = bitcast <4 x i1> %113 to i4
-  %115 = zext i4 %114 to i64
-  br i1 %376, label %155, label %116
-116:
-  %117 = phi i64 [ %130, %116 ], [ 0, %106 ]
-  %118 = phi i64 [ %129, %116 ], [ %115, %106 ]
-  %119 = shl nsw i64 %117, 3
-  %120 = add nsw i64 %119, %393
-  %121 = add nsw i64 %119, %396
-  %122 = inttoptr i64 %120 to ptr
-  %123 = load <4 x i64>, ptr %122, align 8
-  %124 = inttoptr i64 %121 to ptr
-  %125 = load <4 x i64>, ptr %124, align 8
-  %126 = icmp ne <4 x i64> %123, %125
-  %127 = bitcast <4 x i1> %126 to i4
-  %128 = zext i4 %127 to i64
-  %129 = or i64 %118, %128
-  %130 = add nuw nsw i64 %117, 4
-  %131 = add nuw nsw i64 %117, 8
-  %132 = icmp slt i64 %131, %80
-  br i1 %132, label %116, label %155
-133:
-  br i1 %371, label %142, label %134
-134:
-  %135 = inttoptr i64 %393 to ptr
-  %136 = load <2 x i64>, ptr %135, align 8
-  %137 = inttoptr i64 %396 to ptr
-  %138 = load <2 x i64>, ptr %137, align 8
-  %139 = icmp ne <2 x i64> %136, %138
-  %140 = bitcast <2 x i1> %139 to i2
-  %141 = zext i2 %140 to i64
-  br label %142
-142:
-  %143 = phi i64 [ 16, %134 ], [ 0, %133 ]
-  %144 = phi i64 [ %141, %134 ], [ 0, %133 ]
-  br i1 %373, label %155, label %145
-145:
-  %146 = add i64 %143, %393
-  %147 = inttoptr i64 %146 to ptr
-  %148 = load i64, ptr %147, align 8
-  %149 = add i64 %143, %396
-  %150 = inttoptr i64 %149 to ptr
-  %151 = load i64, ptr %150, align 8
-  %152 = icmp ne i64 %148, %151
-  %153 = zext i1 %152 to i64
-  %154 = or i64 %144, %153
-  br label %155
-155:
-  %156 = phi i64 [ %115, %106 ], [ %144, %142 ], [ %154, %145 ], [ %129, %116 ]
-  %157 = icmp ne i64 %156, 0
-  %158 = or i1 %394, %157
-  %159 = zext i1 %158 to i64
-  %160 = sub nsw i64 %387, %98
-  %161 = shl nuw i64 %159, %160
-  %162 = or i64 %161, %385
-  %163 = icmp samesign ugt i64 %386, 1
-  br i1 %163, label %384, label %104
-164:
-  %165 = phi i64 [ %354, %353 ], [ %96, %104 ]
-  %166 = phi i64 [ %170, %353 ], [ %162, %104 ]
-  %167 = tail call i64 @llvm.cttz.i64(i64 %166, i1 true)
-  %168 = add nsw i64 %167, %98
-  %169 = add nsw i64 %166, -1
-  %170 = and i64 %169, %166
-  %171 = shl i64 %168, 3
-  %172 = add i64 %171, %90
-  %173 = inttoptr i64 %172 to ptr
-  %174 = load i64, ptr %173, align 8
-  %175 = mul nsw i64 %168, %89
-  %176 = add nsw i64 %175, %2
-  %177 = add i64 %171, %92
-  %178 = inttoptr i64 %177 to ptr
-  %179 = load i64, ptr %178, align 8
-  %180 = inttoptr i64 %179 to ptr
-  %181 = load i64, ptr %180, align 8
-  %182 = icmp eq i64 %181, 0
-  br i1 %182, label %303, label %183
-183:
-  %184 = load i64, ptr %10, align 8
-  %185 = load i64, ptr %1, align 8
-  %186 = shl nsw i64 %185, 3
-  %187 = load i64, ptr %377, align 8
-  %188 = shl i64 64, %187
-  %189 = add nsw i64 %188, -1
-  %190 = sub nsw i64 64, %187
-  %191 = lshr i64 %174, %190
-  %192 = shl nsw i64 %191, 6
-  %193 = lshr i64 %174, 32
-  %194 = trunc nuw i64 %193 to i32
-  %195 = insertelement <8 x i32> poison, i32 %194, i64 0
-  %196 = shufflevector <8 x i32> %195, <8 x i32> poison, <8 x i32> zeroinitializer
-  %197 = inttoptr i64 %176 to ptr
-  %198 = add i64 %176, -32
-  br label %199
-199:
-  %200 = phi i64 [ 0, %183 ], [ %294, %291 ]
-  %201 = phi i64 [ %192, %183 ], [ %293, %291 ]
-  %202 = add nsw i64 %201, %184
-  %203 = inttoptr i64 %202 to ptr
-  %204 = load <16 x i32>, ptr %203, align 64
-  %205 = shufflevector <16 x i32> %204, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %206 = icmp eq <8 x i32> %205, %196
-  %207 = bitcast <8 x i1> %206 to i8
-  %208 = icmp eq i8 %207, 0
-  br i1 %208, label %287, label %209
-209:
-  %210 = zext i8 %207 to i64
-  %211 = load i64, ptr %8, align 8
-  %212 = load i64, ptr %84, align 8
-  %213 = icmp sgt i64 %212, 3
-  %214 = and i64 %212, 2
-  %215 = icmp eq i64 %214, 0
-  %216 = and i64 %212, 1
-  %217 = icmp eq i64 %216, 0
-  %218 = shl nsw i64 %212, 3
-  %219 = add i64 %218, -32
-  %220 = add i64 %198, %218
+  br i1 %453, label %102, label %107
+102:
+  %103 = sub i64 %98, %101
+  %104 = icmp slt i64 %103, 0
+  br i1 %104, label %105, label %438
+105:
+  %106 = sub nsw i64 0, %103
+  br label %478
+107:
+  %108 = sub i64 %101, %98
+  %109 = icmp slt i64 %108, 1
+  br i1 %109, label %438, label %519
+110:
+  %111 = phi i64 [ %517, %478 ], [ %205, %198 ]
+  %112 = icmp eq i64 %111, 0
+  br i1 %112, label %438, label %207
+113:
+  br i1 %460, label %114, label %147
+114:
+  %115 = phi i64 [ %145, %114 ], [ 0, %113 ]
+  %116 = phi i64 [ %144, %114 ], [ 0, %113 ]
+  %117 = shl nsw i64 %115, 3
+  %118 = add nsw i64 %117, %528
+  %119 = add nsw i64 %117, %531
+  %120 = inttoptr i64 %118 to ptr
+  %121 = load <4 x i64>, ptr %120, align 8
+  %122 = add i64 %118, 32
+  %123 = inttoptr i64 %122 to ptr
+  %124 = load <4 x i64>, ptr %123, align 8
+  %125 = add i64 %118, 64
+  %126 = inttoptr i64 %125 to ptr
+  %127 = load <4 x i64>, ptr %126, align 8
+  %128 = inttoptr i64 %119 to ptr
+  %129 = load <4 x i64>, ptr %128, align 8
+  %130 = add i64 %119, 32
+  %131 = inttoptr i64 %130 to ptr
+  %132 = load <4 x i64>, ptr %131, align 8
+  %133 = add i64 %119, 64
+  %134 = inttoptr i64 %133 to ptr
+  %135 = load <4 x i64>, ptr %134, align 8
+  %136 = icmp ne <4 x i64> %121, %129
+  %137 = icmp ne <4 x i64> %124, %132
+  %138 = or <4 x i1> %136, %137
+  %139 = icmp ne <4 x i64> %127, %135
+  %140 = or <4 x i1> %138, %139
+  %141 = bitcast <4 x i1> %140 to i4
+  %142 = icmp ne i4 %141, 0
+  %143 = zext i1 %142 to i64
+  %144 = or i64 %116, %143
+  %145 = add nuw nsw i64 %115, 12
+  %146 = icmp slt i64 %145, %459
+  br i1 %146, label %114, label %147
+147:
+  %148 = phi i64 [ 0, %113 ], [ %144, %114 ]
+  %149 = add nsw i64 %528, %461
+  %150 = add nsw i64 %531, %461
+  %151 = inttoptr i64 %149 to ptr
+  %152 = load <4 x i64>, ptr %151, align 8
+  %153 = add i64 %149, %465
+  %154 = inttoptr i64 %153 to ptr
+  %155 = load <4 x i64>, ptr %154, align 8
+  %156 = add i64 %149, %466
+  %157 = inttoptr i64 %156 to ptr
+  %158 = load <4 x i64>, ptr %157, align 8
+  %159 = inttoptr i64 %150 to ptr
+  %160 = load <4 x i64>, ptr %159, align 8
+  %161 = add i64 %150, %465
+  %162 = inttoptr i64 %161 to ptr
+  %163 = load <4 x i64>, ptr %162, align 8
+  %164 = add i64 %150, %466
+  %165 = inttoptr i64 %164 to ptr
+  %166 = load <4 x i64>, ptr %165, align 8
+  %167 = icmp ne <4 x i64> %152, %160
+  %168 = icmp ne <4 x i64> %155, %163
+  %169 = or <4 x i1> %167, %168
+  %170 = icmp ne <4 x i64> %158, %166
+  %171 = or <4 x i1> %169, %170
+  %172 = bitcast <4 x i1> %171 to i4
+  %173 = icmp ne i4 %172, 0
+  %174 = zext i1 %173 to i64
+  %175 = or i64 %148, %174
+  br label %198
+176:
+  br i1 %456, label %185, label %177
+177:
+  %178 = inttoptr i64 %528 to ptr
+  %179 = load <2 x i64>, ptr %178, align 8
+  %180 = inttoptr i64 %531 to ptr
+  %181 = load <2 x i64>, ptr %180, align 8
+  %182 = icmp ne <2 x i64> %179, %181
+  %183 = bitcast <2 x i1> %182 to i2
+  %184 = zext i2 %183 to i64
+  br label %185
+185:
+  %186 = phi i64 [ 16, %177 ], [ 0, %176 ]
+  %187 = phi i64 [ %184, %177 ], [ 0, %176 ]
+  br i1 %458, label %198, label %188
+188:
+  %189 = add i64 %186, %528
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load i64, ptr %190, align 8
+  %192 = add i64 %186, %531
+  %193 = inttoptr i64 %192 to ptr
+  %194 = load i64, ptr %193, align 8
+  %195 = icmp ne i64 %191, %194
+  %196 = zext i1 %195 to i64
+  %197 = or i64 %187, %196
+  br label %198
+198:
+  %199 = phi i64 [ %175, %147 ], [ %197, %188 ], [ %187, %185 ]
+  %200 = icmp ne i64 %199, 0
+  %201 = or i1 %529, %200
+  %202 = zext i1 %201 to i64
+  %203 = sub nsw i64 %522, %98
+  %204 = shl nuw i64 %202, %203
+  %205 = or i64 %204, %520
+  %206 = icmp samesign ugt i64 %521, 1
+  br i1 %206, label %519, label %110
+207:
+  %208 = phi i64 [ %437, %436 ], [ %96, %110 ]
+  %209 = phi i64 [ %213, %436 ], [ %111, %110 ]
+  %210 = tail call i64 @llvm.cttz.i64(i64 %209, i1 true)
+  %211 = add nsw i64 %210, %98
+  %212 = add nsw i64 %209, -1
+  %213 = and i64 %212, %209
+  %214 = shl i64 %211, 3
+  %215 = add i64 %214, %90
+  %216 = inttoptr i64 %215 to ptr
+  %217 = load i64, ptr %216, align 8
+  %218 = mul nsw i64 %211, %89
+  %219 = add nsw i64 %218, %2
+  %220 = add i64 %214, %92
   %221 = inttoptr i64 %220 to ptr
-  %222 = icmp eq i64 %212, 4
-  br label %223
-223:
-  %224 = phi i64 [ %285, %283 ], [ %210, %209 ]
-  %225 = tail call i64 @llvm.cttz.i64(i64 %224, i1 false)
-  %226 = shl nuw nsw i64 %225, 3
-  %227 = add i64 %226, %202
-  %228 = inttoptr i64 %227 to ptr
-  %229 = load i64, ptr %228, align 8
-  %230 = and i64 %229, 4294967295
-  %231 = add nsw i64 %230, -1
-  %232 = mul nsw i64 %186, %231
-  %233 = add nsw i64 %232, %211
-  br i1 %213, label %234, label %259
-234:
-  %235 = add i64 %219, %233
-  %236 = inttoptr i64 %235 to ptr
-  %237 = load <4 x i64>, ptr %236, align 8
-  %238 = load <4 x i64>, ptr %221, align 8
-  %239 = icmp ne <4 x i64> %237, %238
-  %240 = bitcast <4 x i1> %239 to i4
-  %241 = zext i4 %240 to i64
-  br i1 %222, label %280, label %242
-242:
-  %243 = phi i64 [ %256, %242 ], [ 0, %234 ]
-  %244 = phi i64 [ %255, %242 ], [ %241, %234 ]
-  %245 = shl nsw i64 %243, 3
-  %246 = add nsw i64 %245, %233
-  %247 = add nsw i64 %245, %176
-  %248 = inttoptr i64 %246 to ptr
-  %249 = load <4 x i64>, ptr %248, align 8
-  %250 = inttoptr i64 %247 to ptr
-  %251 = load <4 x i64>, ptr %250, align 8
-  %252 = icmp ne <4 x i64> %249, %251
-  %253 = bitcast <4 x i1> %252 to i4
-  %254 = zext i4 %253 to i64
-  %255 = or i64 %244, %254
-  %256 = add nuw nsw i64 %243, 4
-  %257 = add nuw nsw i64 %243, 8
-  %258 = icmp slt i64 %257, %212
-  br i1 %258, label %242, label %280
-259:
-  br i1 %215, label %267, label %260
-260:
-  %261 = inttoptr i64 %233 to ptr
-  %262 = load <2 x i64>, ptr %261, align 8
-  %263 = load <2 x i64>, ptr %197, align 8
-  %264 = icmp ne <2 x i64> %262, %263
-  %265 = bitcast <2 x i1> %264 to i2
-  %266 = zext i2 %265 to i64
-  br label %267
-267:
-  %268 = phi i64 [ 16, %260 ], [ 0, %259 ]
-  %269 = phi i64 [ %266, %260 ], [ 0, %259 ]
-  br i1 %217, label %280, label %270
-270:
-  %271 = add i64 %268, %233
-  %272 = inttoptr i64 %271 to ptr
-  %273 = load i64, ptr %272, align 8
-  %274 = add i64 %268, %176
-  %275 = inttoptr i64 %274 to ptr
-  %276 = load i64, ptr %275, align 8
-  %277 = icmp ne i64 %273, %276
-  %278 = zext i1 %277 to i64
-  %279 = or i64 %269, %278
-  br label %280
-280:
-  %281 = phi i64 [ %241, %234 ], [ %269, %267 ], [ %279, %270 ], [ %255, %242 ]
-  %282 = icmp eq i64 %281, 0
-  br i1 %282, label %358, label %283
-283:
-  %284 = add nsw i64 %224, -1
-  %285 = and i64 %284, %224
-  %286 = icmp eq i64 %285, 0
-  br i1 %286, label %287, label %223
-287:
-  %288 = icmp eq <8 x i32> %205, zeroinitializer
-  %289 = bitcast <8 x i1> %288 to i8
-  %290 = icmp eq i8 %289, 0
-  br i1 %290, label %291, label %295
-291:
-  %292 = add nsw i64 %201, 64
-  %293 = and i64 %292, %189
-  %294 = add nuw nsw i64 %200, 1
-  br label %199
-295:
-  %296 = load i64, ptr %378, align 8
-  %297 = tail call i64 @llvm.smax.i64(i64 %200, i64 %296)
-  store i64 %297, ptr %378, align 8
-  %298 = tail call i8 @llvm.cttz.i8(i8 %289, i1 true)
-  %299 = shl nuw nsw i8 %298, 3
-  %300 = zext nneg i8 %299 to i64
-  %301 = add nsw i64 %202, %300
-  %302 = icmp eq i64 %301, 0
-  br i1 %302, label %358, label %303
-303:
-  %304 = phi i64 [ %301, %295 ], [ %179, %164 ]
-  %305 = icmp eq i64 %165, %88
-  br i1 %305, label %306, label %307
-306:
-  store i64 1, ptr %383, align 8
-  br label %358
-307:
-  %308 = mul nsw i64 %165, %89
-  %309 = add nsw i64 %308, %85
-  br i1 %78, label %310, label %321
-310:
-  %311 = phi i64 [ %318, %310 ], [ 0, %307 ]
-  %312 = shl nsw i64 %311, 3
-  %313 = add nsw i64 %312, %176
-  %314 = add nsw i64 %312, %309
-  %315 = inttoptr i64 %314 to ptr
-  %316 = inttoptr i64 %313 to ptr
-  %317 = load <4 x i64>, ptr %316, align 8
-  store <4 x i64> %317, ptr %315, align 8
-  %318 = add nuw nsw i64 %311, 4
-  %319 = add nuw nsw i64 %311, 8
-  %320 = icmp sgt i64 %319, %77
-  br i1 %320, label %321, label %310
-321:
-  %322 = phi i64 [ 0, %307 ], [ %318, %310 ]
-  br i1 %380, label %331, label %323
-323:
-  %324 = shl nsw i64 %322, 3
-  %325 = add nsw i64 %324, %176
-  %326 = add nsw i64 %324, %309
-  %327 = inttoptr i64 %326 to ptr
-  %328 = inttoptr i64 %325 to ptr
-  %329 = load <2 x i64>, ptr %328, align 8
-  store <2 x i64> %329, ptr %327, align 8
-  %330 = add nsw i64 %322, 2
-  br label %331
-331:
-  %332 = phi i64 [ %330, %323 ], [ %322, %321 ]
-  br i1 %382, label %340, label %333
-333:
-  %334 = shl i64 %332, 3
-  %335 = add i64 %334, %176
-  %336 = inttoptr i64 %335 to ptr
-  %337 = load i64, ptr %336, align 8
-  %338 = add i64 %334, %309
-  %339 = inttoptr i64 %338 to ptr
-  store i64 %337, ptr %339, align 8
-  br label %340
-340:
-  %341 = shl i64 %168, 2
-  %342 = add i64 %341, %3
-  %343 = inttoptr i64 %342 to ptr
-  %344 = load i32, ptr %343, align 4
-  %345 = shl i64 %165, 2
-  %346 = add i64 %345, %94
-  %347 = inttoptr i64 %346 to ptr
-  store i32 %344, ptr %347, align 4
-  %348 = add nsw i64 %165, 1
-  %349 = and i64 %174, -4294967296
-  %350 = or i64 %349, %348
-  %351 = inttoptr i64 %304 to ptr
-  store i64 %350, ptr %351, align 8
-  %352 = icmp eq i64 %170, 0
-  br i1 %352, label %355, label %353
+  %222 = load i64, ptr %221, align 8
+  %223 = inttoptr i64 %222 to ptr
+  %224 = load i64, ptr %223, align 8
+  %225 = icmp eq i64 %224, 0
+  br i1 %225, label %386, label %226
+226:
+  %227 = load i64, ptr %10, align 8
+  %228 = load i64, ptr %1, align 8
+  %229 = shl nsw i64 %228, 3
+  %230 = load i64, ptr %471, align 8
+  %231 = shl i64 64, %230
+  %232 = add nsw i64 %231, -1
+  %233 = sub nsw i64 64, %230
+  %234 = lshr i64 %217, %233
+  %235 = shl nsw i64 %234, 6
+  %236 = lshr i64 %217, 32
+  %237 = trunc nuw i64 %236 to i32
+  %238 = insertelement <8 x i32> poison, i32 %237, i64 0
+  %239 = shufflevector <8 x i32> %238, <8 x i32> poison, <8 x i32> zeroinitializer
+  %240 = inttoptr i64 %219 to ptr
+  br label %241
+241:
+  %242 = phi i64 [ 0, %226 ], [ %377, %374 ]
+  %243 = phi i64 [ %235, %226 ], [ %376, %374 ]
+  %244 = add nsw i64 %243, %227
+  %245 = inttoptr i64 %244 to ptr
+  %246 = load <16 x i32>, ptr %245, align 64
+  %247 = shufflevector <16 x i32> %246, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %248 = icmp eq <8 x i32> %247, %239
+  %249 = bitcast <8 x i1> %248 to i8
+  %250 = icmp eq i8 %249, 0
+  br i1 %250, label %370, label %251
+251:
+  %252 = zext i8 %249 to i64
+  %253 = load i64, ptr %8, align 8
+  %254 = load i64, ptr %84, align 8
+  %255 = icmp sgt i64 %254, 3
+  %256 = and i64 %254, 2
+  %257 = icmp eq i64 %256, 0
+  %258 = and i64 %254, 1
+  %259 = icmp eq i64 %258, 0
+  %260 = tail call i64 @llvm.usub.sat.i64(i64 %254, i64 12)
+  %261 = icmp sgt i64 %260, 0
+  %262 = shl nsw i64 %260, 3
+  %263 = add nsw i64 %262, %219
+  %264 = sub nsw i64 %254, %260
+  %265 = add nsw i64 %264, -4
+  %266 = shl i64 %265, 2
+  %267 = and i64 %266, -8
+  %268 = shl i64 %265, 3
+  %269 = inttoptr i64 %263 to ptr
+  %270 = add i64 %267, %263
+  %271 = inttoptr i64 %270 to ptr
+  %272 = add i64 %268, %263
+  %273 = inttoptr i64 %272 to ptr
+  br label %274
+274:
+  %275 = phi i64 [ %368, %366 ], [ %252, %251 ]
+  %276 = tail call i64 @llvm.cttz.i64(i64 %275, i1 false)
+  %277 = shl nuw nsw i64 %276, 3
+  %278 = add i64 %277, %244
+  %279 = inttoptr i64 %278 to ptr
+  %280 = load i64, ptr %279, align 8
+  %281 = and i64 %280, 4294967295
+  %282 = add nsw i64 %281, -1
+  %283 = mul nsw i64 %229, %282
+  %284 = add nsw i64 %283, %253
+  br i1 %255, label %285, label %342
+285:
+  br i1 %261, label %286, label %319
+286:
+  %287 = phi i64 [ %317, %286 ], [ 0, %285 ]
+  %288 = phi i64 [ %316, %286 ], [ 0, %285 ]
+  %289 = shl nsw i64 %287, 3
+  %290 = add nsw i64 %289, %284
+  %291 = add nsw i64 %289, %219
+  %292 = inttoptr i64 %290 to ptr
+  %293 = load <4 x i64>, ptr %292, align 8
+  %294 = add i64 %290, 32
+  %295 = inttoptr i64 %294 to ptr
+  %296 = load <4 x i64>, ptr %295, align 8
+  %297 = add i64 %290, 64
+  %298 = inttoptr i64 %297 to ptr
+  %299 = load <4 x i64>, ptr %298, align 8
+  %300 = inttoptr i64 %291 to ptr
+  %301 = load <4 x i64>, ptr %300, align 8
+  %302 = add i64 %291, 32
+  %303 = inttoptr i64 %302 to ptr
+  %304 = load <4 x i64>, ptr %303, align 8
+  %305 = add i64 %291, 64
+  %306 = inttoptr i64 %305 to ptr
+  %307 = load <4 x i64>, ptr %306, align 8
+  %308 = icmp ne <4 x i64> %293, %301
+  %309 = icmp ne <4 x i64> %296, %304
+  %310 = or <4 x i1> %308, %309
+  %311 = icmp ne <4 x i64> %299, %307
+  %312 = or <4 x i1> %310, %311
+  %313 = bitcast <4 x i1> %312 to i4
+  %314 = icmp ne i4 %313, 0
+  %315 = zext i1 %314 to i64
+  %316 = or i64 %288, %315
+  %317 = add nuw nsw i64 %287, 12
+  %318 = icmp slt i64 %317, %260
+  br i1 %318, label %286, label %319
+319:
+  %320 = phi i64 [ 0, %285 ], [ %316, %286 ]
+  %321 = add nsw i64 %284, %262
+  %322 = inttoptr i64 %321 to ptr
+  %323 = load <4 x i64>, ptr %322, align 8
+  %324 = add i64 %267, %321
+  %325 = inttoptr i64 %324 to ptr
+  %326 = load <4 x i64>, ptr %325, align 8
+  %327 = add i64 %321, %268
+  %328 = inttoptr i64 %327 to ptr
+  %329 = load <4 x i64>, ptr %328, align 8
+  %330 = load <4 x i64>, ptr %269, align 8
+  %331 = load <4 x i64>, ptr %271, align 8
+  %332 = load <4 x i64>, ptr %273, align 8
+  %333 = icmp ne <4 x i64> %323, %330
+  %334 = icmp ne <4 x i64> %326, %331
+  %335 = or <4 x i1> %333, %334
+  %336 = icmp ne <4 x i64> %329, %332
+  %337 = or <4 x i1> %335, %336
+  %338 = bitcast <4 x i1> %337 to i4
+  %339 = icmp ne i4 %338, 0
+  %340 = zext i1 %339 to i64
+  %341 = or i64 %320, %340
+  br label %363
+342:
+  br i1 %257, label %350, label %343
+343:
+  %344 = inttoptr i64 %284 to ptr
+  %345 = load <2 x i64>, ptr %344, align 8
+  %346 = load <2 x i64>, ptr %240, align 8
+  %347 = icmp ne <2 x i64> %345, %346
+  %348 = bitcast <2 x i1> %347 to i2
+  %349 = zext i2 %348 to i64
+  br label %350
+350:
+  %351 = phi i64 [ 16, %343 ], [ 0, %342 ]
+  %352 = phi i64 [ %349, %343 ], [ 0, %342 ]
+  br i1 %259, label %363, label %353
 353:
-  %354 = phi i64 [ %348, %340 ], [ %359, %358 ]
-  br label %164
-355:
-  %356 = phi i64 [ %96, %95 ], [ %96, %104 ], [ %359, %358 ], [ %348, %340 ]
-  %357 = icmp sgt i64 %97, 1
-  br i1 %357, label %95, label %1071
-358:
-  %359 = phi i64 [ %165, %295 ], [ %88, %306 ], [ %165, %280 ]
-  %360 = icmp eq i64 %170, 0
-  br i1 %360, label %355, label %353
-361:
-  %362 = urem i64 %4, 60
-  %363 = icmp ne i64 %362, 0
-  %364 = udiv i64 %4, 60
-  %365 = zext i1 %363 to i64
-  %366 = add nuw nsw i64 %364, %365
-  %367 = icmp eq i64 %366, 0
-  br i1 %367, label %1071, label %368
-368:
-  %369 = icmp sgt i64 %80, 3
-  %370 = and i64 %80, 2
-  %371 = icmp eq i64 %370, 0
-  %372 = and i64 %80, 1
-  %373 = icmp eq i64 %372, 0
-  %374 = shl nsw i64 %80, 3
-  %375 = add i64 %374, -32
-  %376 = icmp eq i64 %80, 4
-  %377 = getelementptr i8, ptr %1, i64 112
-  %378 = getelementptr i8, ptr %1, i64 120
-  %379 = and i64 %77, 2
-  %380 = icmp eq i64 %379, 0
-  %381 = and i64 %77, 1
-  %382 = icmp eq i64 %381, 0
-  %383 = getelementptr i8, ptr %1, i64 152
+  %354 = add i64 %351, %284
+  %355 = inttoptr i64 %354 to ptr
+  %356 = load i64, ptr %355, align 8
+  %357 = add i64 %351, %219
+  %358 = inttoptr i64 %357 to ptr
+  %359 = load i64, ptr %358, align 8
+  %360 = icmp ne i64 %356, %359
+  %361 = zext i1 %360 to i64
+  %362 = or i64 %352, %361
+  br label %363
+363:
+  %364 = phi i64 [ %341, %319 ], [ %362, %353 ], [ %352, %350 ]
+  %365 = icmp eq i64 %364, 0
+  br i1 %365, label %441, label %366
+366:
+  %367 = add nsw i64 %275, -1
+  %368 = and i64 %367, %275
+  %369 = icmp eq i64 %368, 0
+  br i1 %369, label %370, label %274
+370:
+  %371 = icmp eq <8 x i32> %247, zeroinitializer
+  %372 = bitcast <8 x i1> %371 to i8
+  %373 = icmp eq i8 %372, 0
+  br i1 %373, label %374, label %378
+374:
+  %375 = add nsw i64 %243, 64
+  %376 = and i64 %375, %232
+  %377 = add nuw nsw i64 %242, 1
+  br label %241
+378:
+  %379 = load i64, ptr %472, align 8
+  %380 = tail call i64 @llvm.smax.i64(i64 %242, i64 %379)
+  store i64 %380, ptr %472, align 8
+  %381 = tail call i8 @llvm.cttz.i8(i8 %372, i1 true)
+  %382 = shl nuw nsw i8 %381, 3
+  %383 = zext nneg i8 %382 to i64
+  %384 = add nsw i64 %244, %383
+  %385 = icmp eq i64 %384, 0
+  br i1 %385, label %441, label %386
+386:
+  %387 = phi i64 [ %384, %378 ], [ %222, %207 ]
+  %388 = icmp eq i64 %208, %88
+  br i1 %388, label %389, label %390
+389:
+  store i64 1, ptr %477, align 8
+  br label %441
+390:
+  %391 = mul nsw i64 %208, %89
+  %392 = add nsw i64 %391, %85
+  br i1 %78, label %393, label %404
+393:
+  %394 = phi i64 [ %401, %393 ], [ 0, %390 ]
+  %395 = shl nsw i64 %394, 3
+  %396 = add nsw i64 %395, %219
+  %397 = add nsw i64 %395, %392
+  %398 = inttoptr i64 %397 to ptr
+  %399 = inttoptr i64 %396 to ptr
+  %400 = load <4 x i64>, ptr %399, align 8
+  store <4 x i64> %400, ptr %398, align 8
+  %401 = add nuw nsw i64 %394, 4
+  %402 = add nuw nsw i64 %394, 8
+  %403 = icmp sgt i64 %402, %77
+  br i1 %403, label %404, label %393
+404:
+  %405 = phi i64 [ 0, %390 ], [ %401, %393 ]
+  br i1 %474, label %414, label %406
+406:
+  %407 = shl nsw i64 %405, 3
+  %408 = add nsw i64 %407, %219
+  %409 = add nsw i64 %407, %392
+  %410 = inttoptr i64 %409 to ptr
+  %411 = inttoptr i64 %408 to ptr
+  %412 = load <2 x i64>, ptr %411, align 8
+  store <2 x i64> %412, ptr %410, align 8
+  %413 = add nsw i64 %405, 2
+  br label %414
+414:
+  %415 = phi i64 [ %413, %406 ], [ %405, %404 ]
+  br i1 %476, label %423, label %416
+416:
+  %417 = shl i64 %415, 3
+  %418 = add i64 %417, %219
+  %419 = inttoptr i64 %418 to ptr
+  %420 = load i64, ptr %419, align 8
+  %421 = add i64 %417, %392
+  %422 = inttoptr i64 %421 to ptr
+  store i64 %420, ptr %422, align 8
+  br label %423
+423:
+  %424 = shl i64 %211, 2
+  %425 = add i64 %424, %3
+  %426 = inttoptr i64 %425 to ptr
+  %427 = load i32, ptr %426, align 4
+  %428 = shl i64 %208, 2
+  %429 = add i64 %428, %94
+  %430 = inttoptr i64 %429 to ptr
+  store i32 %427, ptr %430, align 4
+  %431 = add nsw i64 %208, 1
+  %432 = and i64 %217, -4294967296
+  %433 = or i64 %432, %431
+  %434 = inttoptr i64 %387 to ptr
+  store i64 %433, ptr %434, align 8
+  %435 = icmp eq i64 %213, 0
+  br i1 %435, label %438, label %436
+436:
+  %437 = phi i64 [ %431, %423 ], [ %442, %441 ]
+  br label %207
+438:
+  %439 = phi i64 [ %96, %102 ], [ %96, %110 ], [ %96, %107 ], [ %442, %441 ], [ %431, %423 ]
+  %440 = icmp sgt i64 %97, 1
+  br i1 %440, label %95, label %1326
+441:
+  %442 = phi i64 [ %208, %378 ], [ %88, %389 ], [ %208, %363 ]
+  %443 = icmp eq i64 %213, 0
+  br i1 %443, label %438, label %436
+444:
+  %445 = urem i64 %4, 60
+  %446 = icmp ne i64 %445, 0
+  %447 = udiv i64 %4, 60
+  %448 = zext i1 %446 to i64
+  %449 = add nuw nsw i64 %447, %448
+  %450 = icmp eq i64 %449, 0
+  br i1 %450, label %1326, label %451
+451:
+  %452 = add i64 %80, -5
+  %453 = icmp ult i64 %452, 8
+  %454 = icmp sgt i64 %80, 3
+  %455 = and i64 %80, 2
+  %456 = icmp eq i64 %455, 0
+  %457 = and i64 %80, 1
+  %458 = icmp eq i64 %457, 0
+  %459 = tail call i64 @llvm.usub.sat.i64(i64 %80, i64 12)
+  %460 = icmp sgt i64 %459, 0
+  %461 = shl nsw i64 %459, 3
+  %462 = sub nsw i64 %80, %459
+  %463 = add nsw i64 %462, -4
+  %464 = shl i64 %463, 2
+  %465 = and i64 %464, -8
+  %466 = shl i64 %463, 3
+  %467 = add nsw i64 %80, -4
+  %468 = shl nuw nsw i64 %467, 2
+  %469 = and i64 %468, 9223372036854775800
+  %470 = shl nuw nsw i64 %467, 3
+  %471 = getelementptr i8, ptr %1, i64 112
+  %472 = getelementptr i8, ptr %1, i64 120
+  %473 = and i64 %77, 2
+  %474 = icmp eq i64 %473, 0
+  %475 = and i64 %77, 1
+  %476 = icmp eq i64 %475, 0
+  %477 = getelementptr i8, ptr %1, i64 152
   br label %95
-384:
-  %385 = phi i64 [ %162, %155 ], [ 0, %95 ]
-  %386 = phi i64 [ %388, %155 ], [ %102, %95 ]
-  %387 = phi i64 [ %389, %155 ], [ %98, %95 ]
-  %388 = add nsw i64 %386, -1
-  %389 = add i64 %387, 1
-  %390 = shl i64 %387, 3
-  %391 = add i64 %390, %91
-  %392 = inttoptr i64 %391 to ptr
-  %393 = load i64, ptr %392, align 8
-  %394 = icmp eq i64 %393, %85
-  %395 = mul nsw i64 %387, %89
-  %396 = add nsw i64 %395, %2
-  br i1 %369, label %106, label %133
-397:
-  %398 = load i64, ptr %8, align 8
-  %399 = load i64, ptr %6, align 8
-  %400 = getelementptr i8, ptr %1, i64 144
-  %401 = load i64, ptr %400, align 8
-  %402 = load i64, ptr %12, align 8
-  %403 = load i64, ptr %16, align 8
-  %404 = load i64, ptr %18, align 8
-  %405 = getelementptr i8, ptr %1, i64 96
-  %406 = load i64, ptr %405, align 8
-  switch i64 %77, label %839 [
-    i64 1, label %407
-    i64 2, label %621
-  ]
-407:
-  br i1 %20, label %1071, label %587
-408:
-  %409 = phi i64 [ %399, %594 ], [ %582, %581 ]
-  %410 = phi i64 [ %592, %594 ], [ %412, %581 ]
-  %411 = phi i64 [ 0, %594 ], [ %413, %581 ]
-  %412 = add nsw i64 %410, -1
-  %413 = add i64 %411, 60
-  %414 = tail call i64 @llvm.smin.i64(i64 %413, i64 %4)
-  %415 = sub i64 %414, %411
-  %416 = icmp slt i64 %415, 1
-  br i1 %416, label %581, label %598
-417:
-  %418 = icmp eq i64 %619, 0
-  br i1 %418, label %581, label %419
-419:
-  %420 = phi i64 [ %580, %579 ], [ %409, %417 ]
-  %421 = phi i64 [ %425, %579 ], [ %619, %417 ]
-  %422 = tail call i64 @llvm.cttz.i64(i64 %421, i1 true)
-  %423 = add nsw i64 %422, %411
-  %424 = add nsw i64 %421, -1
-  %425 = and i64 %424, %421
-  %426 = shl i64 %423, 3
-  %427 = add i64 %426, %402
-  %428 = inttoptr i64 %427 to ptr
-  %429 = load i64, ptr %428, align 8
-  %430 = add nsw i64 %426, %2
-  %431 = add i64 %426, %404
-  %432 = inttoptr i64 %431 to ptr
-  %433 = load i64, ptr %432, align 8
-  %434 = inttoptr i64 %433 to ptr
-  %435 = load i64, ptr %434, align 8
-  %436 = icmp eq i64 %435, 0
-  br i1 %436, label %557, label %437
-437:
-  %438 = load i64, ptr %10, align 8
-  %439 = load i64, ptr %1, align 8
-  %440 = shl nsw i64 %439, 3
-  %441 = load i64, ptr %595, align 8
-  %442 = shl i64 64, %441
-  %443 = add nsw i64 %442, -1
-  %444 = sub nsw i64 64, %441
-  %445 = lshr i64 %429, %444
-  %446 = shl nsw i64 %445, 6
-  %447 = lshr i64 %429, 32
-  %448 = trunc nuw i64 %447 to i32
-  %449 = insertelement <8 x i32> poison, i32 %448, i64 0
-  %450 = shufflevector <8 x i32> %449, <8 x i32> poison, <8 x i32> zeroinitializer
-  %451 = inttoptr i64 %430 to ptr
-  %452 = add i64 %430, -32
-  br label %453
-453:
-  %454 = phi i64 [ 0, %437 ], [ %548, %545 ]
-  %455 = phi i64 [ %446, %437 ], [ %547, %545 ]
-  %456 = add nsw i64 %455, %438
-  %457 = inttoptr i64 %456 to ptr
-  %458 = load <16 x i32>, ptr %457, align 64
-  %459 = shufflevector <16 x i32> %458, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %460 = icmp eq <8 x i32> %459, %450
-  %461 = bitcast <8 x i1> %460 to i8
-  %462 = icmp eq i8 %461, 0
-  br i1 %462, label %541, label %463
-463:
-  %464 = zext i8 %461 to i64
-  %465 = load i64, ptr %8, align 8
-  %466 = load i64, ptr %79, align 8
-  %467 = icmp sgt i64 %466, 3
-  %468 = and i64 %466, 2
-  %469 = icmp eq i64 %468, 0
-  %470 = and i64 %466, 1
-  %471 = icmp eq i64 %470, 0
-  %472 = shl nsw i64 %466, 3
-  %473 = add i64 %472, -32
-  %474 = add i64 %452, %472
-  %475 = inttoptr i64 %474 to ptr
-  %476 = icmp eq i64 %466, 4
-  br label %477
-477:
-  %478 = phi i64 [ %539, %537 ], [ %464, %463 ]
-  %479 = tail call i64 @llvm.cttz.i64(i64 %478, i1 false)
-  %480 = shl nuw nsw i64 %479, 3
-  %481 = add i64 %480, %456
-  %482 = inttoptr i64 %481 to ptr
-  %483 = load i64, ptr %482, align 8
-  %484 = and i64 %483, 4294967295
-  %485 = add nsw i64 %484, -1
-  %486 = mul nsw i64 %440, %485
-  %487 = add nsw i64 %486, %465
-  br i1 %467, label %488, label %513
-488:
-  %489 = add i64 %473, %487
-  %490 = inttoptr i64 %489 to ptr
-  %491 = load <4 x i64>, ptr %490, align 8
-  %492 = load <4 x i64>, ptr %475, align 8
-  %493 = icmp ne <4 x i64> %491, %492
-  %494 = bitcast <4 x i1> %493 to i4
-  %495 = zext i4 %494 to i64
-  br i1 %476, label %534, label %496
-496:
-  %497 = phi i64 [ %510, %496 ], [ 0, %488 ]
-  %498 = phi i64 [ %509, %496 ], [ %495, %488 ]
-  %499 = shl nsw i64 %497, 3
-  %500 = add nsw i64 %499, %487
-  %501 = add nsw i64 %499, %430
-  %502 = inttoptr i64 %500 to ptr
+478:
+  %479 = phi i64 [ %517, %478 ], [ 0, %105 ]
+  %480 = phi i64 [ %483, %478 ], [ %106, %105 ]
+  %481 = phi i64 [ %482, %478 ], [ %101, %105 ]
+  %482 = add i64 %481, -1
+  %483 = add nsw i64 %480, -1
+  %484 = shl i64 %482, 3
+  %485 = add i64 %484, %91
+  %486 = inttoptr i64 %485 to ptr
+  %487 = load i64, ptr %486, align 8
+  %488 = icmp eq i64 %487, %85
+  %489 = mul nsw i64 %482, %89
+  %490 = add nsw i64 %489, %2
+  %491 = inttoptr i64 %487 to ptr
+  %492 = load <4 x i64>, ptr %491, align 8
+  %493 = add i64 %487, %469
+  %494 = inttoptr i64 %493 to ptr
+  %495 = load <4 x i64>, ptr %494, align 8
+  %496 = add i64 %487, %470
+  %497 = inttoptr i64 %496 to ptr
+  %498 = load <4 x i64>, ptr %497, align 8
+  %499 = inttoptr i64 %490 to ptr
+  %500 = load <4 x i64>, ptr %499, align 8
+  %501 = add i64 %490, %469
+  %502 = inttoptr i64 %501 to ptr
   %503 = load <4 x i64>, ptr %502, align 8
-  %504 = inttoptr i64 %501 to ptr
-  %505 = load <4 x i64>, ptr %504, align 8
-  %506 = icmp ne <4 x i64> %503, %505
-  %507 = bitcast <4 x i1> %506 to i4
-  %508 = zext i4 %507 to i64
-  %509 = or i64 %498, %508
-  %510 = add nuw nsw i64 %497, 4
-  %511 = add nuw nsw i64 %497, 8
-  %512 = icmp slt i64 %511, %466
-  br i1 %512, label %496, label %534
-513:
-  br i1 %469, label %521, label %514
-514:
-  %515 = inttoptr i64 %487 to ptr
-  %516 = load <2 x i64>, ptr %515, align 8
-  %517 = load <2 x i64>, ptr %451, align 8
-  %518 = icmp ne <2 x i64> %516, %517
-  %519 = bitcast <2 x i1> %518 to i2
-  %520 = zext i2 %519 to i64
-  br label %521
-521:
-  %522 = phi i64 [ 16, %514 ], [ 0, %513 ]
-  %523 = phi i64 [ %520, %514 ], [ 0, %513 ]
-  br i1 %471, label %534, label %524
-524:
-  %525 = add i64 %522, %487
-  %526 = inttoptr i64 %525 to ptr
-  %527 = load i64, ptr %526, align 8
-  %528 = add i64 %522, %430
-  %529 = inttoptr i64 %528 to ptr
-  %530 = load i64, ptr %529, align 8
-  %531 = icmp ne i64 %527, %530
-  %532 = zext i1 %531 to i64
-  %533 = or i64 %523, %532
-  br label %534
-534:
-  %535 = phi i64 [ %495, %488 ], [ %523, %521 ], [ %533, %524 ], [ %509, %496 ]
-  %536 = icmp eq i64 %535, 0
-  br i1 %536, label %584, label %537
-537:
-  %538 = add nsw i64 %478, -1
-  %539 = and i64 %538, %478
-  %540 = icmp eq i64 %539, 0
-  br i1 %540, label %541, label %477
-541:
-  %542 = icmp eq <8 x i32> %459, zeroinitializer
-  %543 = bitcast <8 x i1> %542 to i8
-  %544 = icmp eq i8 %543, 0
-  br i1 %544, label %545, label %549
-545:
-  %546 = add nsw i64 %455, 64
-  %547 = and i64 %546, %443
-  %548 = add nuw nsw i64 %454, 1
-  br label %453
-549:
-  %550 = load i64, ptr %596, align 8
-  %551 = tail call i64 @llvm.smax.i64(i64 %454, i64 %550)
-  store i64 %551, ptr %596, align 8
-  %552 = tail call i8 @llvm.cttz.i8(i8 %543, i1 true)
-  %553 = shl nuw nsw i8 %552, 3
-  %554 = zext nneg i8 %553 to i64
-  %555 = add nsw i64 %456, %554
-  %556 = icmp eq i64 %555, 0
-  br i1 %556, label %584, label %557
-557:
-  %558 = phi i64 [ %555, %549 ], [ %433, %419 ]
-  %559 = icmp eq i64 %420, %401
-  br i1 %559, label %560, label %561
-560:
-  store i64 1, ptr %597, align 8
-  br label %584
-561:
-  %562 = shl nsw i64 %420, 3
-  %563 = add nsw i64 %562, %398
-  %564 = inttoptr i64 %430 to ptr
-  %565 = load i64, ptr %564, align 8
-  %566 = inttoptr i64 %563 to ptr
-  store i64 %565, ptr %566, align 8
-  %567 = shl i64 %423, 2
-  %568 = add i64 %567, %3
+  %504 = add i64 %490, %470
+  %505 = inttoptr i64 %504 to ptr
+  %506 = load <4 x i64>, ptr %505, align 8
+  %507 = icmp ne <4 x i64> %492, %500
+  %508 = icmp ne <4 x i64> %495, %503
+  %509 = or <4 x i1> %507, %508
+  %510 = icmp ne <4 x i64> %498, %506
+  %511 = or <4 x i1> %509, %510
+  %512 = bitcast <4 x i1> %511 to i4
+  %513 = icmp ne i4 %512, 0
+  %514 = or i1 %488, %513
+  %515 = zext i1 %514 to i64
+  %516 = shl i64 %479, 1
+  %517 = or disjoint i64 %516, %515
+  %518 = icmp samesign ugt i64 %480, 1
+  br i1 %518, label %478, label %110
+519:
+  %520 = phi i64 [ %205, %198 ], [ 0, %107 ]
+  %521 = phi i64 [ %523, %198 ], [ %108, %107 ]
+  %522 = phi i64 [ %524, %198 ], [ %98, %107 ]
+  %523 = add nsw i64 %521, -1
+  %524 = add i64 %522, 1
+  %525 = shl i64 %522, 3
+  %526 = add i64 %525, %91
+  %527 = inttoptr i64 %526 to ptr
+  %528 = load i64, ptr %527, align 8
+  %529 = icmp eq i64 %528, %85
+  %530 = mul nsw i64 %522, %89
+  %531 = add nsw i64 %530, %2
+  br i1 %454, label %113, label %176
+532:
+  %533 = load i64, ptr %8, align 8
+  %534 = load i64, ptr %6, align 8
+  %535 = getelementptr i8, ptr %1, i64 144
+  %536 = load i64, ptr %535, align 8
+  %537 = load i64, ptr %12, align 8
+  %538 = load i64, ptr %16, align 8
+  %539 = load i64, ptr %18, align 8
+  %540 = getelementptr i8, ptr %1, i64 96
+  %541 = load i64, ptr %540, align 8
+  switch i64 %77, label %1054 [
+    i64 1, label %542
+    i64 2, label %796
+  ]
+542:
+  br i1 %20, label %1326, label %762
+543:
+  %544 = phi i64 [ %534, %769 ], [ %757, %756 ]
+  %545 = phi i64 [ %767, %769 ], [ %547, %756 ]
+  %546 = phi i64 [ 0, %769 ], [ %548, %756 ]
+  %547 = add nsw i64 %545, -1
+  %548 = add i64 %546, 60
+  %549 = tail call i64 @llvm.smin.i64(i64 %548, i64 %4)
+  %550 = sub i64 %549, %546
+  %551 = icmp slt i64 %550, 1
+  br i1 %551, label %756, label %773
+552:
+  %553 = icmp eq i64 %794, 0
+  br i1 %553, label %756, label %554
+554:
+  %555 = phi i64 [ %755, %754 ], [ %544, %552 ]
+  %556 = phi i64 [ %560, %754 ], [ %794, %552 ]
+  %557 = tail call i64 @llvm.cttz.i64(i64 %556, i1 true)
+  %558 = add nsw i64 %557, %546
+  %559 = add nsw i64 %556, -1
+  %560 = and i64 %559, %556
+  %561 = shl i64 %558, 3
+  %562 = add i64 %561, %537
+  %563 = inttoptr i64 %562 to ptr
+  %564 = load i64, ptr %563, align 8
+  %565 = add nsw i64 %561, %2
+  %566 = add i64 %561, %539
+  %567 = inttoptr i64 %566 to ptr
+  %568 = load i64, ptr %567, align 8
   %569 = inttoptr i64 %568 to ptr
-  %570 = load i32, ptr %569, align 4
-  %571 = shl i64 %420, 2
-  %572 = add i64 %571, %406
-  %573 = inttoptr i64 %572 to ptr
-  store i32 %570, ptr %573, align 4
-  %574 = add nsw i64 %420, 1
-  %575 = and i64 %429, -4294967296
-  %576 = or i64 %575, %574
-  %577 = inttoptr i64 %558 to ptr
-  store i64 %576, ptr %577, align 8
-  %578 = icmp eq i64 %425, 0
-  br i1 %578, label %581, label %579
-579:
-  %580 = phi i64 [ %574, %561 ], [ %585, %584 ]
-  br label %419
-581:
-  %582 = phi i64 [ %409, %408 ], [ %409, %417 ], [ %585, %584 ], [ %574, %561 ]
-  %583 = icmp sgt i64 %410, 1
-  br i1 %583, label %408, label %1071
-584:
-  %585 = phi i64 [ %420, %549 ], [ %401, %560 ], [ %420, %534 ]
-  %586 = icmp eq i64 %425, 0
-  br i1 %586, label %581, label %579
+  %570 = load i64, ptr %569, align 8
+  %571 = icmp eq i64 %570, 0
+  br i1 %571, label %732, label %572
+572:
+  %573 = load i64, ptr %10, align 8
+  %574 = load i64, ptr %1, align 8
+  %575 = shl nsw i64 %574, 3
+  %576 = load i64, ptr %770, align 8
+  %577 = shl i64 64, %576
+  %578 = add nsw i64 %577, -1
+  %579 = sub nsw i64 64, %576
+  %580 = lshr i64 %564, %579
+  %581 = shl nsw i64 %580, 6
+  %582 = lshr i64 %564, 32
+  %583 = trunc nuw i64 %582 to i32
+  %584 = insertelement <8 x i32> poison, i32 %583, i64 0
+  %585 = shufflevector <8 x i32> %584, <8 x i32> poison, <8 x i32> zeroinitializer
+  %586 = inttoptr i64 %565 to ptr
+  br label %587
 587:
-  %588 = urem i64 %4, 60
-  %589 = icmp ne i64 %588, 0
-  %590 = udiv i64 %4, 60
-  %591 = zext i1 %589 to i64
-  %592 = add nuw nsw i64 %590, %591
-  %593 = icmp eq i64 %592, 0
-  br i1 %593, label %1071, label %594
-594:
-  %595 = getelementptr i8, ptr %1, i64 112
-  %596 = getelementptr i8, ptr %1, i64 120
-  %597 = getelementptr i8, ptr %1, i64 152
-  br label %408
-598:
-  %599 = phi i64 [ %619, %598 ], [ 0, %408 ]
-  %600 = phi i64 [ %602, %598 ], [ %415, %408 ]
-  %601 = phi i64 [ %603, %598 ], [ %411, %408 ]
-  %602 = add nsw i64 %600, -1
-  %603 = add i64 %601, 1
-  %604 = shl i64 %601, 3
-  %605 = add i64 %604, %403
-  %606 = inttoptr i64 %605 to ptr
-  %607 = load i64, ptr %606, align 8
-  %608 = icmp eq i64 %607, %398
-  %609 = add nsw i64 %604, %2
-  %610 = inttoptr i64 %607 to ptr
-  %611 = load i64, ptr %610, align 8
-  %612 = inttoptr i64 %609 to ptr
-  %613 = load i64, ptr %612, align 8
-  %614 = icmp ne i64 %611, %613
-  %615 = or i1 %608, %614
-  %616 = zext i1 %615 to i64
-  %617 = sub nsw i64 %601, %411
-  %618 = shl nuw i64 %616, %617
-  %619 = or i64 %618, %599
-  %620 = icmp samesign ugt i64 %600, 1
-  br i1 %620, label %598, label %417
-621:
-  br i1 %20, label %1071, label %802
-622:
-  %623 = phi i64 [ %399, %809 ], [ %797, %796 ]
-  %624 = phi i64 [ %807, %809 ], [ %626, %796 ]
-  %625 = phi i64 [ 0, %809 ], [ %627, %796 ]
-  %626 = add nsw i64 %624, -1
-  %627 = add i64 %625, 60
-  %628 = tail call i64 @llvm.smin.i64(i64 %627, i64 %4)
-  %629 = sub i64 %628, %625
-  %630 = icmp slt i64 %629, 1
-  br i1 %630, label %796, label %813
+  %588 = phi i64 [ 0, %572 ], [ %723, %720 ]
+  %589 = phi i64 [ %581, %572 ], [ %722, %720 ]
+  %590 = add nsw i64 %589, %573
+  %591 = inttoptr i64 %590 to ptr
+  %592 = load <16 x i32>, ptr %591, align 64
+  %593 = shufflevector <16 x i32> %592, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %594 = icmp eq <8 x i32> %593, %585
+  %595 = bitcast <8 x i1> %594 to i8
+  %596 = icmp eq i8 %595, 0
+  br i1 %596, label %716, label %597
+597:
+  %598 = zext i8 %595 to i64
+  %599 = load i64, ptr %8, align 8
+  %600 = load i64, ptr %79, align 8
+  %601 = icmp sgt i64 %600, 3
+  %602 = and i64 %600, 2
+  %603 = icmp eq i64 %602, 0
+  %604 = and i64 %600, 1
+  %605 = icmp eq i64 %604, 0
+  %606 = tail call i64 @llvm.usub.sat.i64(i64 %600, i64 12)
+  %607 = icmp sgt i64 %606, 0
+  %608 = shl nsw i64 %606, 3
+  %609 = add nsw i64 %608, %565
+  %610 = sub nsw i64 %600, %606
+  %611 = add nsw i64 %610, -4
+  %612 = shl i64 %611, 2
+  %613 = and i64 %612, -8
+  %614 = shl i64 %611, 3
+  %615 = inttoptr i64 %609 to ptr
+  %616 = add i64 %613, %609
+  %617 = inttoptr i64 %616 to ptr
+  %618 = add i64 %614, %609
+  %619 = inttoptr i64 %618 to ptr
+  br label %620
+620:
+  %621 = phi i64 [ %714, %712 ], [ %598, %597 ]
+  %622 = tail call i64 @llvm.cttz.i64(i64 %621, i1 false)
+  %623 = shl nuw nsw i64 %622, 3
+  %624 = add i64 %623, %590
+  %625 = inttoptr i64 %624 to ptr
+  %626 = load i64, ptr %625, align 8
+  %627 = and i64 %626, 4294967295
+  %628 = add nsw i64 %627, -1
+  %629 = mul nsw i64 %575, %628
+  %630 = add nsw i64 %629, %599
+  br i1 %601, label %631, label %688
 631:
-  %632 = icmp eq i64 %837, 0
-  br i1 %632, label %796, label %633
-633:
-  %634 = phi i64 [ %795, %794 ], [ %623, %631 ]
-  %635 = phi i64 [ %639, %794 ], [ %837, %631 ]
-  %636 = tail call i64 @llvm.cttz.i64(i64 %635, i1 true)
-  %637 = add nsw i64 %636, %625
-  %638 = add nsw i64 %635, -1
-  %639 = and i64 %638, %635
-  %640 = shl i64 %637, 3
-  %641 = add i64 %640, %402
-  %642 = inttoptr i64 %641 to ptr
-  %643 = load i64, ptr %642, align 8
-  %644 = shl nsw i64 %637, 4
-  %645 = add nsw i64 %644, %2
-  %646 = add i64 %640, %404
-  %647 = inttoptr i64 %646 to ptr
-  %648 = load i64, ptr %647, align 8
+  br i1 %607, label %632, label %665
+632:
+  %633 = phi i64 [ %663, %632 ], [ 0, %631 ]
+  %634 = phi i64 [ %662, %632 ], [ 0, %631 ]
+  %635 = shl nsw i64 %633, 3
+  %636 = add nsw i64 %635, %630
+  %637 = add nsw i64 %635, %565
+  %638 = inttoptr i64 %636 to ptr
+  %639 = load <4 x i64>, ptr %638, align 8
+  %640 = add i64 %636, 32
+  %641 = inttoptr i64 %640 to ptr
+  %642 = load <4 x i64>, ptr %641, align 8
+  %643 = add i64 %636, 64
+  %644 = inttoptr i64 %643 to ptr
+  %645 = load <4 x i64>, ptr %644, align 8
+  %646 = inttoptr i64 %637 to ptr
+  %647 = load <4 x i64>, ptr %646, align 8
+  %648 = add i64 %637, 32
   %649 = inttoptr i64 %648 to ptr
-  %650 = load i64, ptr %649, align 8
-  %651 = icmp eq i64 %650, 0
-  br i1 %651, label %772, label %652
-652:
-  %653 = load i64, ptr %10, align 8
-  %654 = load i64, ptr %1, align 8
-  %655 = shl nsw i64 %654, 3
-  %656 = load i64, ptr %810, align 8
-  %657 = shl i64 64, %656
-  %658 = add nsw i64 %657, -1
-  %659 = sub nsw i64 64, %656
-  %660 = lshr i64 %643, %659
-  %661 = shl nsw i64 %660, 6
-  %662 = lshr i64 %643, 32
-  %663 = trunc nuw i64 %662 to i32
-  %664 = insertelement <8 x i32> poison, i32 %663, i64 0
-  %665 = shufflevector <8 x i32> %664, <8 x i32> poison, <8 x i32> zeroinitializer
-  %666 = inttoptr i64 %645 to ptr
-  %667 = add i64 %645, -32
-  br label %668
-668:
-  %669 = phi i64 [ 0, %652 ], [ %763, %760 ]
-  %670 = phi i64 [ %661, %652 ], [ %762, %760 ]
-  %671 = add nsw i64 %670, %653
-  %672 = inttoptr i64 %671 to ptr
-  %673 = load <16 x i32>, ptr %672, align 64
-  %674 = shufflevector <16 x i32> %673, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %675 = icmp eq <8 x i32> %674, %665
-  %676 = bitcast <8 x i1> %675 to i8
-  %677 = icmp eq i8 %676, 0
-  br i1 %677, label %756, label %678
-678:
-  %679 = zext i8 %676 to i64
-  %680 = load i64, ptr %8, align 8
-  %681 = load i64, ptr %79, align 8
-  %682 = icmp sgt i64 %681, 3
-  %683 = and i64 %681, 2
-  %684 = icmp eq i64 %683, 0
-  %685 = and i64 %681, 1
-  %686 = icmp eq i64 %685, 0
-  %687 = shl nsw i64 %681, 3
-  %688 = add i64 %687, -32
-  %689 = add i64 %667, %687
-  %690 = inttoptr i64 %689 to ptr
-  %691 = icmp eq i64 %681, 4
-  br label %692
-692:
-  %693 = phi i64 [ %754, %752 ], [ %679, %678 ]
-  %694 = tail call i64 @llvm.cttz.i64(i64 %693, i1 false)
-  %695 = shl nuw nsw i64 %694, 3
-  %696 = add i64 %695, %671
-  %697 = inttoptr i64 %696 to ptr
-  %698 = load i64, ptr %697, align 8
-  %699 = and i64 %698, 4294967295
-  %700 = add nsw i64 %699, -1
-  %701 = mul nsw i64 %655, %700
-  %702 = add nsw i64 %701, %680
-  br i1 %682, label %703, label %728
-703:
-  %704 = add i64 %688, %702
-  %705 = inttoptr i64 %704 to ptr
-  %706 = load <4 x i64>, ptr %705, align 8
-  %707 = load <4 x i64>, ptr %690, align 8
-  %708 = icmp ne <4 x i64> %706, %707
-  %709 = bitcast <4 x i1> %708 to i4
-  %710 = zext i4 %709 to i64
-  br i1 %691, label %749, label %711
-711:
-  %712 = phi i64 [ %725, %711 ], [ 0, %703 ]
-  %713 = phi i64 [ %724, %711 ], [ %710, %703 ]
-  %714 = shl nsw i64 %712, 3
-  %715 = add nsw i64 %714, %702
-  %716 = add nsw i64 %714, %645
-  %717 = inttoptr i64 %715 to ptr
-  %718 = load <4 x i64>, ptr %717, align 8
-  %719 = inttoptr i64 %716 to ptr
-  %720 = load <4 x i64>, ptr %719, align 8
-  %721 = icmp ne <4 x i64> %718, %720
-  %722 = bitcast <4 x i1> %721 to i4
-  %723 = zext i4 %722 to i64
-  %724 = or i64 %713, %723
-  %725 = add nuw nsw i64 %712, 4
-  %726 = add nuw nsw i64 %712, 8
-  %727 = icmp slt i64 %726, %681
-  br i1 %727, label %711, label %749
-728:
-  br i1 %684, label %736, label %729
-729:
-  %730 = inttoptr i64 %702 to ptr
-  %731 = load <2 x i64>, ptr %730, align 8
-  %732 = load <2 x i64>, ptr %666, align 8
-  %733 = icmp ne <2 x i64> %731, %732
-  %734 = bitcast <2 x i1> %733 to i2
-  %735 = zext i2 %734 to i64
-  br label %736
+  %650 = load <4 x i64>, ptr %649, align 8
+  %651 = add i64 %637, 64
+  %652 = inttoptr i64 %651 to ptr
+  %653 = load <4 x i64>, ptr %652, align 8
+  %654 = icmp ne <4 x i64> %639, %647
+  %655 = icmp ne <4 x i64> %642, %650
+  %656 = or <4 x i1> %654, %655
+  %657 = icmp ne <4 x i64> %645, %653
+  %658 = or <4 x i1> %656, %657
+  %659 = bitcast <4 x i1> %658 to i4
+  %660 = icmp ne i4 %659, 0
+  %661 = zext i1 %660 to i64
+  %662 = or i64 %634, %661
+  %663 = add nuw nsw i64 %633, 12
+  %664 = icmp slt i64 %663, %606
+  br i1 %664, label %632, label %665
+665:
+  %666 = phi i64 [ 0, %631 ], [ %662, %632 ]
+  %667 = add nsw i64 %630, %608
+  %668 = inttoptr i64 %667 to ptr
+  %669 = load <4 x i64>, ptr %668, align 8
+  %670 = add i64 %613, %667
+  %671 = inttoptr i64 %670 to ptr
+  %672 = load <4 x i64>, ptr %671, align 8
+  %673 = add i64 %667, %614
+  %674 = inttoptr i64 %673 to ptr
+  %675 = load <4 x i64>, ptr %674, align 8
+  %676 = load <4 x i64>, ptr %615, align 8
+  %677 = load <4 x i64>, ptr %617, align 8
+  %678 = load <4 x i64>, ptr %619, align 8
+  %679 = icmp ne <4 x i64> %669, %676
+  %680 = icmp ne <4 x i64> %672, %677
+  %681 = or <4 x i1> %679, %680
+  %682 = icmp ne <4 x i64> %675, %678
+  %683 = or <4 x i1> %681, %682
+  %684 = bitcast <4 x i1> %683 to i4
+  %685 = icmp ne i4 %684, 0
+  %686 = zext i1 %685 to i64
+  %687 = or i64 %666, %686
+  br label %709
+688:
+  br i1 %603, label %696, label %689
+689:
+  %690 = inttoptr i64 %630 to ptr
+  %691 = load <2 x i64>, ptr %690, align 8
+  %692 = load <2 x i64>, ptr %586, align 8
+  %693 = icmp ne <2 x i64> %691, %692
+  %694 = bitcast <2 x i1> %693 to i2
+  %695 = zext i2 %694 to i64
+  br label %696
+696:
+  %697 = phi i64 [ 16, %689 ], [ 0, %688 ]
+  %698 = phi i64 [ %695, %689 ], [ 0, %688 ]
+  br i1 %605, label %709, label %699
+699:
+  %700 = add i64 %697, %630
+  %701 = inttoptr i64 %700 to ptr
+  %702 = load i64, ptr %701, align 8
+  %703 = add i64 %697, %565
+  %704 = inttoptr i64 %703 to ptr
+  %705 = load i64, ptr %704, align 8
+  %706 = icmp ne i64 %702, %705
+  %707 = zext i1 %706 to i64
+  %708 = or i64 %698, %707
+  br label %709
+709:
+  %710 = phi i64 [ %687, %665 ], [ %708, %699 ], [ %698, %696 ]
+  %711 = icmp eq i64 %710, 0
+  br i1 %711, label %759, label %712
+712:
+  %713 = add nsw i64 %621, -1
+  %714 = and i64 %713, %621
+  %715 = icmp eq i64 %714, 0
+  br i1 %715, label %716, label %620
+716:
+  %717 = icmp eq <8 x i32> %593, zeroinitializer
+  %718 = bitcast <8 x i1> %717 to i8
+  %719 = icmp eq i8 %718, 0
+  br i1 %719, label %720, label %724
+720:
+  %721 = add nsw i64 %589, 64
+  %722 = and i64 %721, %578
+  %723 = add nuw nsw i64 %588, 1
+  br label %587
+724:
+  %725 = load i64, ptr %771, align 8
+  %726 = tail call i64 @llvm.smax.i64(i64 %588, i64 %725)
+  store i64 %726, ptr %771, align 8
+  %727 = tail call i8 @llvm.cttz.i8(i8 %718, i1 true)
+  %728 = shl nuw nsw i8 %727, 3
+  %729 = zext nneg i8 %728 to i64
+  %730 = add nsw i64 %590, %729
+  %731 = icmp eq i64 %730, 0
+  br i1 %731, label %759, label %732
+732:
+  %733 = phi i64 [ %730, %724 ], [ %568, %554 ]
+  %734 = icmp eq i64 %555, %536
+  br i1 %734, label %735, label %736
+735:
+  store i64 1, ptr %772, align 8
+  br label %759
 736:
-  %737 = phi i64 [ 16, %729 ], [ 0, %728 ]
-  %738 = phi i64 [ %735, %729 ], [ 0, %728 ]
-  br i1 %686, label %749, label %739
-739:
-  %740 = add i64 %737, %702
-  %741 = inttoptr i64 %740 to ptr
-  %742 = load i64, ptr %741, align 8
-  %743 = add i64 %737, %645
+  %737 = shl nsw i64 %555, 3
+  %738 = add nsw i64 %737, %533
+  %739 = inttoptr i64 %565 to ptr
+  %740 = load i64, ptr %739, align 8
+  %741 = inttoptr i64 %738 to ptr
+  store i64 %740, ptr %741, align 8
+  %742 = shl i64 %558, 2
+  %743 = add i64 %742, %3
   %744 = inttoptr i64 %743 to ptr
-  %745 = load i64, ptr %744, align 8
-  %746 = icmp ne i64 %742, %745
-  %747 = zext i1 %746 to i64
-  %748 = or i64 %738, %747
-  br label %749
-749:
-  %750 = phi i64 [ %710, %703 ], [ %738, %736 ], [ %748, %739 ], [ %724, %711 ]
-  %751 = icmp eq i64 %750, 0
-  br i1 %751, label %799, label %752
-752:
-  %753 = add nsw i64 %693, -1
-  %754 = and i64 %753, %693
-  %755 = icmp eq i64 %754, 0
-  br i1 %755, label %756, label %692
+  %745 = load i32, ptr %744, align 4
+  %746 = shl i64 %555, 2
+  %747 = add i64 %746, %541
+  %748 = inttoptr i64 %747 to ptr
+  store i32 %745, ptr %748, align 4
+  %749 = add nsw i64 %555, 1
+  %750 = and i64 %564, -4294967296
+  %751 = or i64 %750, %749
+  %752 = inttoptr i64 %733 to ptr
+  store i64 %751, ptr %752, align 8
+  %753 = icmp eq i64 %560, 0
+  br i1 %753, label %756, label %754
+754:
+  %755 = phi i64 [ %749, %736 ], [ %760, %759 ]
+  br label %554
 756:
-  %757 = icmp eq <8 x i32> %674, zeroinitializer
-  %758 = bitcast <8 x i1> %757 to i8
-  %759 = icmp eq i8 %758, 0
-  br i1 %759, label %760, label %764
-760:
-  %761 = add nsw i64 %670, 64
-  %762 = and i64 %761, %658
-  %763 = add nuw nsw i64 %669, 1
-  br label %668
-764:
-  %765 = load i64, ptr %811, align 8
-  %766 = tail call i64 @llvm.smax.i64(i64 %669, i64 %765)
-  store i64 %766, ptr %811, align 8
-  %767 = tail call i8 @llvm.cttz.i8(i8 %758, i1 true)
-  %768 = shl nuw nsw i8 %767, 3
-  %769 = zext nneg i8 %768 to i64
-  %770 = add nsw i64 %671, %769
-  %771 = icmp eq i64 %770, 0
-  br i1 %771, label %799, label %772
-772:
-  %773 = phi i64 [ %770, %764 ], [ %648, %633 ]
-  %774 = icmp eq i64 %634, %401
-  br i1 %774, label %775, label %776
-775:
-  store i64 1, ptr %812, align 8
-  br label %799
-776:
-  %777 = shl nsw i64 %634, 4
-  %778 = add nsw i64 %777, %398
-  %779 = inttoptr i64 %778 to ptr
-  %780 = inttoptr i64 %645 to ptr
-  %781 = load <2 x i64>, ptr %780, align 8
-  store <2 x i64> %781, ptr %779, align 8
-  %782 = shl i64 %637, 2
-  %783 = add i64 %782, %3
-  %784 = inttoptr i64 %783 to ptr
-  %785 = load i32, ptr %784, align 4
-  %786 = shl i64 %634, 2
-  %787 = add i64 %786, %406
-  %788 = inttoptr i64 %787 to ptr
-  store i32 %785, ptr %788, align 4
-  %789 = add nsw i64 %634, 1
-  %790 = and i64 %643, -4294967296
-  %791 = or i64 %790, %789
-  %792 = inttoptr i64 %773 to ptr
-  store i64 %791, ptr %792, align 8
-  %793 = icmp eq i64 %639, 0
-  br i1 %793, label %796, label %794
-794:
-  %795 = phi i64 [ %789, %776 ], [ %800, %799 ]
-  br label %633
+  %757 = phi i64 [ %544, %543 ], [ %544, %552 ], [ %760, %759 ], [ %749, %736 ]
+  %758 = icmp sgt i64 %545, 1
+  br i1 %758, label %543, label %1326
+759:
+  %760 = phi i64 [ %555, %724 ], [ %536, %735 ], [ %555, %709 ]
+  %761 = icmp eq i64 %560, 0
+  br i1 %761, label %756, label %754
+762:
+  %763 = urem i64 %4, 60
+  %764 = icmp ne i64 %763, 0
+  %765 = udiv i64 %4, 60
+  %766 = zext i1 %764 to i64
+  %767 = add nuw nsw i64 %765, %766
+  %768 = icmp eq i64 %767, 0
+  br i1 %768, label %1326, label %769
+769:
+  %770 = getelementptr i8, ptr %1, i64 112
+  %771 = getelementptr i8, ptr %1, i64 120
+  %772 = getelementptr i8, ptr %1, i64 152
+  br label %543
+773:
+  %774 = phi i64 [ %794, %773 ], [ 0, %543 ]
+  %775 = phi i64 [ %777, %773 ], [ %550, %543 ]
+  %776 = phi i64 [ %778, %773 ], [ %546, %543 ]
+  %777 = add nsw i64 %775, -1
+  %778 = add i64 %776, 1
+  %779 = shl i64 %776, 3
+  %780 = add i64 %779, %538
+  %781 = inttoptr i64 %780 to ptr
+  %782 = load i64, ptr %781, align 8
+  %783 = icmp eq i64 %782, %533
+  %784 = add nsw i64 %779, %2
+  %785 = inttoptr i64 %782 to ptr
+  %786 = load i64, ptr %785, align 8
+  %787 = inttoptr i64 %784 to ptr
+  %788 = load i64, ptr %787, align 8
+  %789 = icmp ne i64 %786, %788
+  %790 = or i1 %783, %789
+  %791 = zext i1 %790 to i64
+  %792 = sub nsw i64 %776, %546
+  %793 = shl nuw i64 %791, %792
+  %794 = or i64 %793, %774
+  %795 = icmp samesign ugt i64 %775, 1
+  br i1 %795, label %773, label %552
 796:
-  %797 = phi i64 [ %623, %622 ], [ %623, %631 ], [ %800, %799 ], [ %789, %776 ]
-  %798 = icmp sgt i64 %624, 1
-  br i1 %798, label %622, label %1071
-799:
-  %800 = phi i64 [ %634, %764 ], [ %401, %775 ], [ %634, %749 ]
-  %801 = icmp eq i64 %639, 0
-  br i1 %801, label %796, label %794
-802:
-  %803 = urem i64 %4, 60
-  %804 = icmp ne i64 %803, 0
-  %805 = udiv i64 %4, 60
-  %806 = zext i1 %804 to i64
-  %807 = add nuw nsw i64 %805, %806
-  %808 = icmp eq i64 %807, 0
-  br i1 %808, label %1071, label %809
-809:
-  %810 = getelementptr i8, ptr %1, i64 112
-  %811 = getelementptr i8, ptr %1, i64 120
-  %812 = getelementptr i8, ptr %1, i64 152
-  br label %622
-813:
-  %814 = phi i64 [ %837, %813 ], [ 0, %622 ]
-  %815 = phi i64 [ %817, %813 ], [ %629, %622 ]
-  %816 = phi i64 [ %818, %813 ], [ %625, %622 ]
-  %817 = add nsw i64 %815, -1
-  %818 = add i64 %816, 1
-  %819 = shl i64 %816, 3
-  %820 = add i64 %819, %403
-  %821 = inttoptr i64 %820 to ptr
-  %822 = load i64, ptr %821, align 8
-  %823 = icmp eq i64 %822, %398
-  %824 = shl nsw i64 %816, 4
-  %825 = add nsw i64 %824, %2
-  %826 = inttoptr i64 %822 to ptr
-  %827 = load <2 x i64>, ptr %826, align 8
-  %828 = inttoptr i64 %825 to ptr
-  %829 = load <2 x i64>, ptr %828, align 8
-  %830 = icmp ne <2 x i64> %827, %829
-  %831 = bitcast <2 x i1> %830 to i2
-  %832 = icmp ne i2 %831, 0
-  %833 = or i1 %823, %832
-  %834 = zext i1 %833 to i64
-  %835 = sub nsw i64 %816, %625
-  %836 = shl nuw i64 %834, %835
-  %837 = or i64 %836, %814
-  %838 = icmp samesign ugt i64 %815, 1
-  br i1 %838, label %813, label %631
-839:
-  br i1 %20, label %1071, label %1025
-840:
-  %841 = phi i64 [ %399, %1032 ], [ %1020, %1019 ]
-  %842 = phi i64 [ %1030, %1032 ], [ %844, %1019 ]
-  %843 = phi i64 [ 0, %1032 ], [ %845, %1019 ]
-  %844 = add nsw i64 %842, -1
-  %845 = add i64 %843, 60
-  %846 = tail call i64 @llvm.smin.i64(i64 %845, i64 %4)
-  %847 = sub i64 %846, %843
-  %848 = icmp slt i64 %847, 1
-  br i1 %848, label %1019, label %1036
-849:
-  %850 = icmp eq i64 %1069, 0
-  br i1 %850, label %1019, label %851
-851:
-  %852 = phi i64 [ %1018, %1017 ], [ %841, %849 ]
-  %853 = phi i64 [ %857, %1017 ], [ %1069, %849 ]
-  %854 = tail call i64 @llvm.cttz.i64(i64 %853, i1 true)
-  %855 = add nsw i64 %854, %843
-  %856 = add nsw i64 %853, -1
-  %857 = and i64 %856, %853
-  %858 = shl i64 %855, 3
-  %859 = add i64 %858, %402
-  %860 = inttoptr i64 %859 to ptr
-  %861 = load i64, ptr %860, align 8
-  %862 = mul nsw i64 %855, 24
-  %863 = add nsw i64 %862, %2
-  %864 = add i64 %858, %404
-  %865 = inttoptr i64 %864 to ptr
-  %866 = load i64, ptr %865, align 8
-  %867 = inttoptr i64 %866 to ptr
-  %868 = load i64, ptr %867, align 8
-  %869 = icmp eq i64 %868, 0
-  br i1 %869, label %990, label %870
-870:
-  %871 = load i64, ptr %10, align 8
-  %872 = load i64, ptr %1, align 8
-  %873 = shl nsw i64 %872, 3
-  %874 = load i64, ptr %1033, align 8
-  %875 = shl i64 64, %874
-  %876 = add nsw i64 %875, -1
-  %877 = sub nsw i64 64, %874
-  %878 = lshr i64 %861, %877
-  %879 = shl nsw i64 %878, 6
-  %880 = lshr i64 %861, 32
-  %881 = trunc nuw i64 %880 to i32
-  %882 = insertelement <8 x i32> poison, i32 %881, i64 0
-  %883 = shufflevector <8 x i32> %882, <8 x i32> poison, <8 x i32> zeroinitializer
-  %884 = inttoptr i64 %863 to ptr
-  %885 = add i64 %863, -32
-  br label %886
+  br i1 %20, label %1326, label %1017
+797:
+  %798 = phi i64 [ %534, %1024 ], [ %1012, %1011 ]
+  %799 = phi i64 [ %1022, %1024 ], [ %801, %1011 ]
+  %800 = phi i64 [ 0, %1024 ], [ %802, %1011 ]
+  %801 = add nsw i64 %799, -1
+  %802 = add i64 %800, 60
+  %803 = tail call i64 @llvm.smin.i64(i64 %802, i64 %4)
+  %804 = sub i64 %803, %800
+  %805 = icmp slt i64 %804, 1
+  br i1 %805, label %1011, label %1028
+806:
+  %807 = icmp eq i64 %1052, 0
+  br i1 %807, label %1011, label %808
+808:
+  %809 = phi i64 [ %1010, %1009 ], [ %798, %806 ]
+  %810 = phi i64 [ %814, %1009 ], [ %1052, %806 ]
+  %811 = tail call i64 @llvm.cttz.i64(i64 %810, i1 true)
+  %812 = add nsw i64 %811, %800
+  %813 = add nsw i64 %810, -1
+  %814 = and i64 %813, %810
+  %815 = shl i64 %812, 3
+  %816 = add i64 %815, %537
+  %817 = inttoptr i64 %816 to ptr
+  %818 = load i64, ptr %817, align 8
+  %819 = shl nsw i64 %812, 4
+  %820 = add nsw i64 %819, %2
+  %821 = add i64 %815, %539
+  %822 = inttoptr i64 %821 to ptr
+  %823 = load i64, ptr %822, align 8
+  %824 = inttoptr i64 %823 to ptr
+  %825 = load i64, ptr %824, align 8
+  %826 = icmp eq i64 %825, 0
+  br i1 %826, label %987, label %827
+827:
+  %828 = load i64, ptr %10, align 8
+  %829 = load i64, ptr %1, align 8
+  %830 = shl nsw i64 %829, 3
+  %831 = load i64, ptr %1025, align 8
+  %832 = shl i64 64, %831
+  %833 = add nsw i64 %832, -1
+  %834 = sub nsw i64 64, %831
+  %835 = lshr i64 %818, %834
+  %836 = shl nsw i64 %835, 6
+  %837 = lshr i64 %818, 32
+  %838 = trunc nuw i64 %837 to i32
+  %839 = insertelement <8 x i32> poison, i32 %838, i64 0
+  %840 = shufflevector <8 x i32> %839, <8 x i32> poison, <8 x i32> zeroinitializer
+  %841 = inttoptr i64 %820 to ptr
+  br label %842
+842:
+  %843 = phi i64 [ 0, %827 ], [ %978, %975 ]
+  %844 = phi i64 [ %836, %827 ], [ %977, %975 ]
+  %845 = add nsw i64 %844, %828
+  %846 = inttoptr i64 %845 to ptr
+  %847 = load <16 x i32>, ptr %846, align 64
+  %848 = shufflevector <16 x i32> %847, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %849 = icmp eq <8 x i32> %848, %840
+  %850 = bitcast <8 x i1> %849 to i8
+  %851 = icmp eq i8 %850, 0
+  br i1 %851, label %971, label %852
+852:
+  %853 = zext i8 %850 to i64
+  %854 = load i64, ptr %8, align 8
+  %855 = load i64, ptr %79, align 8
+  %856 = icmp sgt i64 %855, 3
+  %857 = and i64 %855, 2
+  %858 = icmp eq i64 %857, 0
+  %859 = and i64 %855, 1
+  %860 = icmp eq i64 %859, 0
+  %861 = tail call i64 @llvm.usub.sat.i64(i64 %855, i64 12)
+  %862 = icmp sgt i64 %861, 0
+  %863 = shl nsw i64 %861, 3
+  %864 = add nsw i64 %863, %820
+  %865 = sub nsw i64 %855, %861
+  %866 = add nsw i64 %865, -4
+  %867 = shl i64 %866, 2
+  %868 = and i64 %867, -8
+  %869 = shl i64 %866, 3
+  %870 = inttoptr i64 %864 to ptr
+  %871 = add i64 %868, %864
+  %872 = inttoptr i64 %871 to ptr
+  %873 = add i64 %869, %864
+  %874 = inttoptr i64 %873 to ptr
+  br label %875
+875:
+  %876 = phi i64 [ %969, %967 ], [ %853, %852 ]
+  %877 = tail call i64 @llvm.cttz.i64(i64 %876, i1 false)
+  %878 = shl nuw nsw i64 %877, 3
+  %879 = add i64 %878, %845
+  %880 = inttoptr i64 %879 to ptr
+  %881 = load i64, ptr %880, align 8
+  %882 = and i64 %881, 4294967295
+  %883 = add nsw i64 %882, -1
+  %884 = mul nsw i64 %830, %883
+  %885 = add nsw i64 %884, %854
+  br i1 %856, label %886, label %943
 886:
-  %887 = phi i64 [ %879, %870 ], [ %980, %978 ]
-  %888 = phi i64 [ 0, %870 ], [ %981, %978 ]
-  %889 = add nsw i64 %887, %871
-  %890 = inttoptr i64 %889 to ptr
-  %891 = load <16 x i32>, ptr %890, align 64
-  %892 = shufflevector <16 x i32> %891, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %893 = icmp eq <8 x i32> %892, %883
-  %894 = bitcast <8 x i1> %893 to i8
-  %895 = icmp eq i8 %894, 0
-  br i1 %895, label %974, label %896
-896:
-  %897 = zext i8 %894 to i64
-  %898 = load i64, ptr %8, align 8
-  %899 = load i64, ptr %79, align 8
-  %900 = icmp sgt i64 %899, 3
-  %901 = and i64 %899, 2
-  %902 = icmp eq i64 %901, 0
-  %903 = and i64 %899, 1
-  %904 = icmp eq i64 %903, 0
-  %905 = shl nsw i64 %899, 3
-  %906 = add i64 %905, -32
-  %907 = add i64 %885, %905
-  %908 = inttoptr i64 %907 to ptr
-  %909 = icmp eq i64 %899, 4
-  br label %910
-910:
-  %911 = phi i64 [ %972, %970 ], [ %897, %896 ]
-  %912 = tail call i64 @llvm.cttz.i64(i64 %911, i1 false)
-  %913 = shl nuw nsw i64 %912, 3
-  %914 = add i64 %913, %889
-  %915 = inttoptr i64 %914 to ptr
-  %916 = load i64, ptr %915, align 8
-  %917 = and i64 %916, 4294967295
-  %918 = add nsw i64 %917, -1
-  %919 = mul nsw i64 %873, %918
-  %920 = add nsw i64 %919, %898
-  br i1 %900, label %921, label %946
-921:
-  %922 = add i64 %906, %920
+  br i1 %862, label %887, label %920
+887:
+  %888 = phi i64 [ %918, %887 ], [ 0, %886 ]
+  %889 = phi i64 [ %917, %887 ], [ 0, %886 ]
+  %890 = shl nsw i64 %888, 3
+  %891 = add nsw i64 %890, %885
+  %892 = add nsw i64 %890, %820
+  %893 = inttoptr i64 %891 to ptr
+  %894 = load <4 x i64>, ptr %893, align 8
+  %895 = add i64 %891, 32
+  %896 = inttoptr i64 %895 to ptr
+  %897 = load <4 x i64>, ptr %896, align 8
+  %898 = add i64 %891, 64
+  %899 = inttoptr i64 %898 to ptr
+  %900 = load <4 x i64>, ptr %899, align 8
+  %901 = inttoptr i64 %892 to ptr
+  %902 = load <4 x i64>, ptr %901, align 8
+  %903 = add i64 %892, 32
+  %904 = inttoptr i64 %903 to ptr
+  %905 = load <4 x i64>, ptr %904, align 8
+  %906 = add i64 %892, 64
+  %907 = inttoptr i64 %906 to ptr
+  %908 = load <4 x i64>, ptr %907, align 8
+  %909 = icmp ne <4 x i64> %894, %902
+  %910 = icmp ne <4 x i64> %897, %905
+  %911 = or <4 x i1> %909, %910
+  %912 = icmp ne <4 x i64> %900, %908
+  %913 = or <4 x i1> %911, %912
+  %914 = bitcast <4 x i1> %913 to i4
+  %915 = icmp ne i4 %914, 0
+  %916 = zext i1 %915 to i64
+  %917 = or i64 %889, %916
+  %918 = add nuw nsw i64 %888, 12
+  %919 = icmp slt i64 %918, %861
+  br i1 %919, label %887, label %920
+920:
+  %921 = phi i64 [ 0, %886 ], [ %917, %887 ]
+  %922 = add nsw i64 %885, %863
   %923 = inttoptr i64 %922 to ptr
   %924 = load <4 x i64>, ptr %923, align 8
-  %925 = load <4 x i64>, ptr %908, align 8
-  %926 = icmp ne <4 x i64> %924, %925
-  %927 = bitcast <4 x i1> %926 to i4
-  %928 = zext i4 %927 to i64
-  br i1 %909, label %967, label %929
-929:
-  %930 = phi i64 [ %942, %929 ], [ %928, %921 ]
-  %931 = phi i64 [ %943, %929 ], [ 0, %921 ]
-  %932 = shl nsw i64 %931, 3
-  %933 = add nsw i64 %932, %920
-  %934 = add nsw i64 %932, %863
-  %935 = inttoptr i64 %933 to ptr
-  %936 = load <4 x i64>, ptr %935, align 8
-  %937 = inttoptr i64 %934 to ptr
-  %938 = load <4 x i64>, ptr %937, align 8
-  %939 = icmp ne <4 x i64> %936, %938
-  %940 = bitcast <4 x i1> %939 to i4
-  %941 = zext i4 %940 to i64
-  %942 = or i64 %930, %941
-  %943 = add nuw nsw i64 %931, 4
-  %944 = add nuw nsw i64 %931, 8
-  %945 = icmp slt i64 %944, %899
-  br i1 %945, label %929, label %967
-946:
-  br i1 %902, label %954, label %947
-947:
-  %948 = inttoptr i64 %920 to ptr
-  %949 = load <2 x i64>, ptr %948, align 8
-  %950 = load <2 x i64>, ptr %884, align 8
-  %951 = icmp ne <2 x i64> %949, %950
-  %952 = bitcast <2 x i1> %951 to i2
-  %953 = zext i2 %952 to i64
-  br label %954
+  %925 = add i64 %868, %922
+  %926 = inttoptr i64 %925 to ptr
+  %927 = load <4 x i64>, ptr %926, align 8
+  %928 = add i64 %922, %869
+  %929 = inttoptr i64 %928 to ptr
+  %930 = load <4 x i64>, ptr %929, align 8
+  %931 = load <4 x i64>, ptr %870, align 8
+  %932 = load <4 x i64>, ptr %872, align 8
+  %933 = load <4 x i64>, ptr %874, align 8
+  %934 = icmp ne <4 x i64> %924, %931
+  %935 = icmp ne <4 x i64> %927, %932
+  %936 = or <4 x i1> %934, %935
+  %937 = icmp ne <4 x i64> %930, %933
+  %938 = or <4 x i1> %936, %937
+  %939 = bitcast <4 x i1> %938 to i4
+  %940 = icmp ne i4 %939, 0
+  %941 = zext i1 %940 to i64
+  %942 = or i64 %921, %941
+  br label %964
+943:
+  br i1 %858, label %951, label %944
+944:
+  %945 = inttoptr i64 %885 to ptr
+  %946 = load <2 x i64>, ptr %945, align 8
+  %947 = load <2 x i64>, ptr %841, align 8
+  %948 = icmp ne <2 x i64> %946, %947
+  %949 = bitcast <2 x i1> %948 to i2
+  %950 = zext i2 %949 to i64
+  br label %951
+951:
+  %952 = phi i64 [ 16, %944 ], [ 0, %943 ]
+  %953 = phi i64 [ %950, %944 ], [ 0, %943 ]
+  br i1 %860, label %964, label %954
 954:
-  %955 = phi i64 [ %953, %947 ], [ 0, %946 ]
-  %956 = phi i64 [ 16, %947 ], [ 0, %946 ]
-  br i1 %904, label %967, label %957
-957:
-  %958 = add i64 %956, %920
+  %955 = add i64 %952, %885
+  %956 = inttoptr i64 %955 to ptr
+  %957 = load i64, ptr %956, align 8
+  %958 = add i64 %952, %820
   %959 = inttoptr i64 %958 to ptr
   %960 = load i64, ptr %959, align 8
-  %961 = add i64 %956, %863
-  %962 = inttoptr i64 %961 to ptr
-  %963 = load i64, ptr %962, align 8
-  %964 = icmp ne i64 %960, %963
-  %965 = zext i1 %964 to i64
-  %966 = or i64 %955, %965
-  br label %967
+  %961 = icmp ne i64 %957, %960
+  %962 = zext i1 %961 to i64
+  %963 = or i64 %953, %962
+  br label %964
+964:
+  %965 = phi i64 [ %942, %920 ], [ %963, %954 ], [ %953, %951 ]
+  %966 = icmp eq i64 %965, 0
+  br i1 %966, label %1014, label %967
 967:
-  %968 = phi i64 [ %928, %921 ], [ %955, %954 ], [ %966, %957 ], [ %942, %929 ]
-  %969 = icmp eq i64 %968, 0
-  br i1 %969, label %1022, label %970
-970:
-  %971 = add nsw i64 %911, -1
-  %972 = and i64 %971, %911
-  %973 = icmp eq i64 %972, 0
-  br i1 %973, label %974, label %910
-974:
-  %975 = icmp eq <8 x i32> %892, zeroinitializer
-  %976 = bitcast <8 x i1> %975 to i8
-  %977 = icmp eq i8 %976, 0
-  br i1 %977, label %978, label %982
-978:
-  %979 = add nsw i64 %887, 64
-  %980 = and i64 %979, %876
-  %981 = add nuw nsw i64 %888, 1
-  br label %886
-982:
-  %983 = load i64, ptr %1034, align 8
-  %984 = tail call i64 @llvm.smax.i64(i64 %888, i64 %983)
-  store i64 %984, ptr %1034, align 8
-  %985 = tail call i8 @llvm.cttz.i8(i8 %976, i1 true)
-  %986 = shl nuw nsw i8 %985, 3
-  %987 = zext nneg i8 %986 to i64
-  %988 = add nsw i64 %889, %987
-  %989 = icmp eq i64 %988, 0
-  br i1 %989, label %1022, label %990
+  %968 = add nsw i64 %876, -1
+  %969 = and i64 %968, %876
+  %970 = icmp eq i64 %969, 0
+  br i1 %970, label %971, label %875
+971:
+  %972 = icmp eq <8 x i32> %848, zeroinitializer
+  %973 = bitcast <8 x i1> %972 to i8
+  %974 = icmp eq i8 %973, 0
+  br i1 %974, label %975, label %979
+975:
+  %976 = add nsw i64 %844, 64
+  %977 = and i64 %976, %833
+  %978 = add nuw nsw i64 %843, 1
+  br label %842
+979:
+  %980 = load i64, ptr %1026, align 8
+  %981 = tail call i64 @llvm.smax.i64(i64 %843, i64 %980)
+  store i64 %981, ptr %1026, align 8
+  %982 = tail call i8 @llvm.cttz.i8(i8 %973, i1 true)
+  %983 = shl nuw nsw i8 %982, 3
+  %984 = zext nneg i8 %983 to i64
+  %985 = add nsw i64 %845, %984
+  %986 = icmp eq i64 %985, 0
+  br i1 %986, label %1014, label %987
+987:
+  %988 = phi i64 [ %985, %979 ], [ %823, %808 ]
+  %989 = icmp eq i64 %809, %536
+  br i1 %989, label %990, label %991
 990:
-  %991 = phi i64 [ %988, %982 ], [ %866, %851 ]
-  %992 = icmp eq i64 %852, %401
-  br i1 %992, label %993, label %994
-993:
-  store i64 1, ptr %1035, align 8
-  br label %1022
-994:
-  %995 = mul nsw i64 %852, 24
-  %996 = add nsw i64 %995, %398
-  %997 = inttoptr i64 %996 to ptr
-  %998 = inttoptr i64 %863 to ptr
-  %999 = load <2 x i64>, ptr %998, align 8
-  store <2 x i64> %999, ptr %997, align 8
-  %1000 = add i64 %863, 16
-  %1001 = inttoptr i64 %1000 to ptr
-  %1002 = load i64, ptr %1001, align 8
-  %1003 = add i64 %996, 16
-  %1004 = inttoptr i64 %1003 to ptr
-  store i64 %1002, ptr %1004, align 8
-  %1005 = shl i64 %855, 2
-  %1006 = add i64 %1005, %3
-  %1007 = inttoptr i64 %1006 to ptr
-  %1008 = load i32, ptr %1007, align 4
-  %1009 = shl i64 %852, 2
-  %1010 = add i64 %1009, %406
-  %1011 = inttoptr i64 %1010 to ptr
-  store i32 %1008, ptr %1011, align 4
-  %1012 = add nsw i64 %852, 1
-  %1013 = and i64 %861, -4294967296
-  %1014 = or i64 %1013, %1012
-  %1015 = inttoptr i64 %991 to ptr
-  store i64 %1014, ptr %1015, align 8
-  %1016 = icmp eq i64 %857, 0
-  br i1 %1016, label %1019, label %1017
+  store i64 1, ptr %1027, align 8
+  br label %1014
+991:
+  %992 = shl nsw i64 %809, 4
+  %993 = add nsw i64 %992, %533
+  %994 = inttoptr i64 %993 to ptr
+  %995 = inttoptr i64 %820 to ptr
+  %996 = load <2 x i64>, ptr %995, align 8
+  store <2 x i64> %996, ptr %994, align 8
+  %997 = shl i64 %812, 2
+  %998 = add i64 %997, %3
+  %999 = inttoptr i64 %998 to ptr
+  %1000 = load i32, ptr %999, align 4
+  %1001 = shl i64 %809, 2
+  %1002 = add i64 %1001, %541
+  %1003 = inttoptr i64 %1002 to ptr
+  store i32 %1000, ptr %1003, align 4
+  %1004 = add nsw i64 %809, 1
+  %1005 = and i64 %818, -4294967296
+  %1006 = or i64 %1005, %1004
+  %1007 = inttoptr i64 %988 to ptr
+  store i64 %1006, ptr %1007, align 8
+  %1008 = icmp eq i64 %814, 0
+  br i1 %1008, label %1011, label %1009
+1009:
+  %1010 = phi i64 [ %1004, %991 ], [ %1015, %1014 ]
+  br label %808
+1011:
+  %1012 = phi i64 [ %798, %797 ], [ %798, %806 ], [ %1015, %1014 ], [ %1004, %991 ]
+  %1013 = icmp sgt i64 %799, 1
+  br i1 %1013, label %797, label %1326
+1014:
+  %1015 = phi i64 [ %809, %979 ], [ %536, %990 ], [ %809, %964 ]
+  %1016 = icmp eq i64 %814, 0
+  br i1 %1016, label %1011, label %1009
 1017:
-  %1018 = phi i64 [ %1012, %994 ], [ %1023, %1022 ]
-  br label %851
-1019:
-  %1020 = phi i64 [ %841, %840 ], [ %841, %849 ], [ %1023, %1022 ], [ %1012, %994 ]
-  %1021 = icmp sgt i64 %842, 1
-  br i1 %1021, label %840, label %1071
-1022:
-  %1023 = phi i64 [ %852, %982 ], [ %401, %993 ], [ %852, %967 ]
-  %1024 = icmp eq i64 %857, 0
-  br i1 %1024, label %1019, label %1017
-1025:
-  %1026 = urem i64 %4, 60
-  %1027 = icmp ne i64 %1026, 0
-  %1028 = udiv i64 %4, 60
-  %1029 = zext i1 %1027 to i64
-  %1030 = add nuw nsw i64 %1028, %1029
-  %1031 = icmp eq i64 %1030, 0
-  br i1 %1031, label %1071, label %1032
-1032:
-  %1033 = getelementptr i8, ptr %1, i64 112
-  %1034 = getelementptr i8, ptr %1, i64 120
-  %1035 = getelementptr i8, ptr %1, i64 152
-  br label %840
-1036:
-  %1037 = phi i64 [ %1069, %1036 ], [ 0, %840 ]
-  %1038 = phi i64 [ %1040, %1036 ], [ %847, %840 ]
-  %1039 = phi i64 [ %1041, %1036 ], [ %843, %840 ]
-  %1040 = add nsw i64 %1038, -1
-  %1041 = add i64 %1039, 1
-  %1042 = shl i64 %1039, 3
-  %1043 = add i64 %1042, %403
-  %1044 = inttoptr i64 %1043 to ptr
-  %1045 = load i64, ptr %1044, align 8
-  %1046 = icmp eq i64 %1045, %398
-  %1047 = mul nsw i64 %1039, 24
-  %1048 = add nsw i64 %1047, %2
-  %1049 = inttoptr i64 %1045 to ptr
-  %1050 = load <2 x i64>, ptr %1049, align 8
-  %1051 = inttoptr i64 %1048 to ptr
-  %1052 = load <2 x i64>, ptr %1051, align 8
-  %1053 = icmp ne <2 x i64> %1050, %1052
-  %1054 = bitcast <2 x i1> %1053 to i2
-  %1055 = add i64 %1045, 16
-  %1056 = inttoptr i64 %1055 to ptr
-  %1057 = load i64, ptr %1056, align 8
-  %1058 = add i64 %1048, 16
-  %1059 = inttoptr i64 %1058 to ptr
-  %1060 = load i64, ptr %1059, align 8
-  %1061 = icmp ne i64 %1057, %1060
-  %1062 = zext i1 %1061 to i2
-  %1063 = or i2 %1062, %1054
-  %1064 = icmp ne i2 %1063, 0
-  %1065 = or i1 %1046, %1064
-  %1066 = zext i1 %1065 to i64
-  %1067 = sub nsw i64 %1039, %843
-  %1068 = shl nuw i64 %1066, %1067
-  %1069 = or i64 %1068, %1037
-  %1070 = icmp samesign ugt i64 %1038, 1
-  br i1 %1070, label %1036, label %849
-1071:
-  %1072 = phi i64 [ %582, %581 ], [ %1020, %1019 ], [ %356, %355 ], [ %86, %361 ], [ %86, %83 ], [ %399, %587 ], [ %399, %407 ], [ %399, %802 ], [ %399, %621 ], [ %399, %1025 ], [ %399, %839 ], [ %797, %796 ]
-  store i64 %1072, ptr %6, align 8
-  %1073 = getelementptr i8, ptr %1, i64 48
-  %1074 = load i64, ptr %1073, align 8
-  %1075 = icmp eq i64 %1074, 0
-  br i1 %1075, label %1257, label %1076
-1076:
-  %1077 = load i64, ptr %1, align 8
-  %1078 = shl nsw i64 %1077, 3
-  %1079 = sub i64 %1072, %7
-  %1080 = icmp slt i64 %1079, 1
-  br i1 %1080, label %1257, label %1239
-1081:
-  %1082 = phi i64 [ %1244, %1246 ], [ %1084, %1237 ]
-  %1083 = phi i64 [ %7, %1246 ], [ %1085, %1237 ]
-  %1084 = add nsw i64 %1082, -1
-  %1085 = add i64 %1083, 60
-  %1086 = load i64, ptr %6, align 8
-  %1087 = icmp slt i64 %1085, %1086
-  %1088 = sub nsw i64 %1086, %1083
-  %1089 = select i1 %1087, i64 60, i64 %1088
-  %1090 = load i64, ptr %1247, align 8
-  %1091 = icmp eq i64 %1090, 0
-  br i1 %1091, label %1100, label %1092
-1092:
-  %1093 = load i64, ptr %8, align 8
-  %1094 = mul nsw i64 %1083, %1078
-  %1095 = add nsw i64 %1093, %1094
-  %1096 = load i64, ptr %1073, align 8
-  %1097 = load i64, ptr %1248, align 8
-  %1098 = inttoptr i64 %1090 to ptr
-  %1099 = tail call i64 %1098(i64 %1095, i64 %1089, i64 %1096, i64 %1097)
-  br label %1103
+  %1018 = urem i64 %4, 60
+  %1019 = icmp ne i64 %1018, 0
+  %1020 = udiv i64 %4, 60
+  %1021 = zext i1 %1019 to i64
+  %1022 = add nuw nsw i64 %1020, %1021
+  %1023 = icmp eq i64 %1022, 0
+  br i1 %1023, label %1326, label %1024
+1024:
+  %1025 = getelementptr i8, ptr %1, i64 112
+  %1026 = getelementptr i8, ptr %1, i64 120
+  %1027 = getelementptr i8, ptr %1, i64 152
+  br label %797
+1028:
+  %1029 = phi i64 [ %1052, %1028 ], [ 0, %797 ]
+  %1030 = phi i64 [ %1032, %1028 ], [ %804, %797 ]
+  %1031 = phi i64 [ %1033, %1028 ], [ %800, %797 ]
+  %1032 = add nsw i64 %1030, -1
+  %1033 = add i64 %1031, 1
+  %1034 = shl i64 %1031, 3
+  %1035 = add i64 %1034, %538
+  %1036 = inttoptr i64 %1035 to ptr
+  %1037 = load i64, ptr %1036, align 8
+  %1038 = icmp eq i64 %1037, %533
+  %1039 = shl nsw i64 %1031, 4
+  %1040 = add nsw i64 %1039, %2
+  %1041 = inttoptr i64 %1037 to ptr
+  %1042 = load <2 x i64>, ptr %1041, align 8
+  %1043 = inttoptr i64 %1040 to ptr
+  %1044 = load <2 x i64>, ptr %1043, align 8
+  %1045 = icmp ne <2 x i64> %1042, %1044
+  %1046 = bitcast <2 x i1> %1045 to i2
+  %1047 = icmp ne i2 %1046, 0
+  %1048 = or i1 %1038, %1047
+  %1049 = zext i1 %1048 to i64
+  %1050 = sub nsw i64 %1031, %800
+  %1051 = shl nuw i64 %1049, %1050
+  %1052 = or i64 %1051, %1029
+  %1053 = icmp samesign ugt i64 %1030, 1
+  br i1 %1053, label %1028, label %806
+1054:
+  br i1 %20, label %1326, label %1280
+1055:
+  %1056 = phi i64 [ %534, %1287 ], [ %1275, %1274 ]
+  %1057 = phi i64 [ %1285, %1287 ], [ %1059, %1274 ]
+  %1058 = phi i64 [ 0, %1287 ], [ %1060, %1274 ]
+  %1059 = add nsw i64 %1057, -1
+  %1060 = add i64 %1058, 60
+  %1061 = tail call i64 @llvm.smin.i64(i64 %1060, i64 %4)
+  %1062 = sub i64 %1061, %1058
+  %1063 = icmp slt i64 %1062, 1
+  br i1 %1063, label %1274, label %1291
+1064:
+  %1065 = icmp eq i64 %1324, 0
+  br i1 %1065, label %1274, label %1066
+1066:
+  %1067 = phi i64 [ %1273, %1272 ], [ %1056, %1064 ]
+  %1068 = phi i64 [ %1072, %1272 ], [ %1324, %1064 ]
+  %1069 = tail call i64 @llvm.cttz.i64(i64 %1068, i1 true)
+  %1070 = add nsw i64 %1069, %1058
+  %1071 = add nsw i64 %1068, -1
+  %1072 = and i64 %1071, %1068
+  %1073 = shl i64 %1070, 3
+  %1074 = add i64 %1073, %537
+  %1075 = inttoptr i64 %1074 to ptr
+  %1076 = load i64, ptr %1075, align 8
+  %1077 = mul nsw i64 %1070, 24
+  %1078 = add nsw i64 %1077, %2
+  %1079 = add i64 %1073, %539
+  %1080 = inttoptr i64 %1079 to ptr
+  %1081 = load i64, ptr %1080, align 8
+  %1082 = inttoptr i64 %1081 to ptr
+  %1083 = load i64, ptr %1082, align 8
+  %1084 = icmp eq i64 %1083, 0
+  br i1 %1084, label %1245, label %1085
+1085:
+  %1086 = load i64, ptr %10, align 8
+  %1087 = load i64, ptr %1, align 8
+  %1088 = shl nsw i64 %1087, 3
+  %1089 = load i64, ptr %1288, align 8
+  %1090 = shl i64 64, %1089
+  %1091 = add nsw i64 %1090, -1
+  %1092 = sub nsw i64 64, %1089
+  %1093 = lshr i64 %1076, %1092
+  %1094 = shl nsw i64 %1093, 6
+  %1095 = lshr i64 %1076, 32
+  %1096 = trunc nuw i64 %1095 to i32
+  %1097 = insertelement <8 x i32> poison, i32 %1096, i64 0
+  %1098 = shufflevector <8 x i32> %1097, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1099 = inttoptr i64 %1078 to ptr
+  br label %1100
 1100:
-  %1101 = shl nsw i64 -1, %1089
-  %1102 = xor i64 %1101, -1
-  br label %1103
-1103:
-  %1104 = phi i64 [ %1099, %1092 ], [ %1102, %1100 ]
-  %1105 = icmp eq i64 %1104, 0
-  br i1 %1105, label %1237, label %1106
-1106:
-  %1107 = phi i64 [ %1111, %1235 ], [ %1104, %1103 ]
-  %1108 = tail call i64 @llvm.cttz.i64(i64 %1107, i1 true)
-  %1109 = add nsw i64 %1108, %1083
-  %1110 = add nsw i64 %1107, -1
-  %1111 = and i64 %1110, %1107
+  %1101 = phi i64 [ %1094, %1085 ], [ %1235, %1233 ]
+  %1102 = phi i64 [ 0, %1085 ], [ %1236, %1233 ]
+  %1103 = add nsw i64 %1101, %1086
+  %1104 = inttoptr i64 %1103 to ptr
+  %1105 = load <16 x i32>, ptr %1104, align 64
+  %1106 = shufflevector <16 x i32> %1105, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %1107 = icmp eq <8 x i32> %1106, %1098
+  %1108 = bitcast <8 x i1> %1107 to i8
+  %1109 = icmp eq i8 %1108, 0
+  br i1 %1109, label %1229, label %1110
+1110:
+  %1111 = zext i8 %1108 to i64
   %1112 = load i64, ptr %8, align 8
-  %1113 = mul nsw i64 %1109, %1078
-  %1114 = add nsw i64 %1113, %1112
-  %1115 = load i64, ptr %1249, align 8
-  %1116 = shl i64 %1109, 2
-  %1117 = add i64 %1116, %1115
-  %1118 = inttoptr i64 %1117 to ptr
-  %1119 = load i32, ptr %1118, align 4
-  %1120 = zext i32 %1119 to i64
-  %1121 = load i64, ptr %1250, align 8
-  %1122 = icmp eq i64 %1121, 0
-  %1123 = icmp eq i32 %1119, -1
-  %1124 = select i1 %1122, i1 true, i1 %1123
-  br i1 %1124, label %1177, label %1125
-1125:
-  %1126 = load i64, ptr %1251, align 8
-  %1127 = icmp eq i64 %1126, 1
-  br i1 %1127, label %1128, label %1133
-1128:
-  %1129 = shl nuw nsw i64 %1120, 3
-  %1130 = load i64, ptr %1, align 8
-  %1131 = mul nsw i64 %1129, %1130
-  %1132 = add nsw i64 %1131, %1112
-  br label %1165
+  %1113 = load i64, ptr %79, align 8
+  %1114 = icmp sgt i64 %1113, 3
+  %1115 = and i64 %1113, 2
+  %1116 = icmp eq i64 %1115, 0
+  %1117 = and i64 %1113, 1
+  %1118 = icmp eq i64 %1117, 0
+  %1119 = tail call i64 @llvm.usub.sat.i64(i64 %1113, i64 12)
+  %1120 = icmp sgt i64 %1119, 0
+  %1121 = shl nsw i64 %1119, 3
+  %1122 = add nsw i64 %1121, %1078
+  %1123 = sub nsw i64 %1113, %1119
+  %1124 = add nsw i64 %1123, -4
+  %1125 = shl i64 %1124, 2
+  %1126 = and i64 %1125, -8
+  %1127 = shl i64 %1124, 3
+  %1128 = inttoptr i64 %1122 to ptr
+  %1129 = add i64 %1126, %1122
+  %1130 = inttoptr i64 %1129 to ptr
+  %1131 = add i64 %1127, %1122
+  %1132 = inttoptr i64 %1131 to ptr
+  br label %1133
 1133:
-  %1134 = load i64, ptr %1252, align 8
-  %1135 = icmp eq i64 %1126, 0
-  br i1 %1135, label %1136, label %1140
-1136:
-  %1137 = inttoptr i64 %1134 to ptr
-  %1138 = load i64, ptr %1137, align 8
-  %1139 = icmp eq i64 %1138, 0
-  br i1 %1139, label %1177, label %1152
-1140:
-  %1141 = srem i64 %1120, %1126
-  %1142 = sdiv i64 %1120, %1126
-  %1143 = icmp eq i64 %1141, 0
-  %1144 = tail call i64 @llvm.smin.i64(i64 %1126, i64 0)
-  %1145 = select i1 %1143, i64 0, i64 %1144
-  %1146 = add nsw i64 %1145, %1141
-  %1147 = shl i64 %1146, 3
-  %1148 = add i64 %1147, %1134
-  %1149 = inttoptr i64 %1148 to ptr
-  %1150 = load i64, ptr %1149, align 8
-  %1151 = icmp eq i64 %1150, 0
-  br i1 %1151, label %1177, label %1158
-1152:
-  %1153 = phi i64 [ %1150, %1158 ], [ %1138, %1136 ]
-  %1154 = phi i64 [ %1164, %1158 ], [ 0, %1136 ]
-  %1155 = load i64, ptr %1, align 8
-  %1156 = mul nsw i64 %1155, %1154
-  %1157 = add nsw i64 %1156, %1153
-  br label %1165
-1158:
-  %1159 = icmp slt i64 %1126, 0
-  %1160 = icmp ne i64 %1141, 0
-  %1161 = and i1 %1159, %1160
-  %1162 = sext i1 %1161 to i64
-  %1163 = add nsw i64 %1142, %1162
-  %1164 = shl nsw i64 %1163, 3
-  br label %1152
-1165:
-  %1166 = phi i64 [ %1157, %1152 ], [ %1132, %1128 ]
-  %1167 = icmp eq i64 %1166, 0
-  br i1 %1167, label %1177, label %1168
-1168:
-  %1169 = load i64, ptr %1253, align 8
-  %1170 = load i64, ptr %1254, align 8
-  %1171 = icmp eq i64 %1169, %1170
-  br i1 %1171, label %1172, label %1177
-1172:
-  %1173 = load i64, ptr %1073, align 8
-  %1174 = inttoptr i64 %1121 to ptr
-  %1175 = tail call i64 %1174(i64 %1114, i64 %1166)
-  %1176 = and i64 %1175, %1173
-  br label %1180
-1177:
-  %1178 = phi i64 [ 0, %1165 ], [ %1166, %1168 ], [ 0, %1106 ], [ 0, %1140 ], [ 0, %1136 ]
-  %1179 = load i64, ptr %1073, align 8
-  br label %1180
-1180:
-  %1181 = phi i64 [ %1166, %1172 ], [ %1178, %1177 ]
-  %1182 = phi i64 [ %1176, %1172 ], [ %1179, %1177 ]
-  %1183 = icmp eq i64 %1182, 0
-  br i1 %1183, label %1235, label %1184
-1184:
-  %1185 = load i64, ptr %1253, align 8
-  %1186 = load i64, ptr %1248, align 8
-  %1187 = inttoptr i64 %1185 to ptr
-  %1188 = tail call i64 %1187(i64 %1114, i64 %1181, i64 %1182, i64 %1186)
-  %1189 = icmp eq i64 %1188, 0
-  br i1 %1189, label %1235, label %1190
-1190:
-  %1191 = add nsw i64 %1109, 1
-  br label %1192
-1192:
-  %1193 = phi i64 [ %1232, %1231 ], [ %1188, %1190 ]
-  %1194 = phi i64 [ %1233, %1231 ], [ 0, %1190 ]
-  %1195 = and i64 %1193, 1
-  %1196 = icmp eq i64 %1195, 0
-  br i1 %1196, label %1231, label %1197
-1197:
-  %1198 = load i64, ptr %1255, align 8
-  %1199 = shl i64 %1194, 3
-  %1200 = add i64 %1198, %1199
-  %1201 = inttoptr i64 %1200 to ptr
-  %1202 = load i64, ptr %1201, align 8
-  %1203 = icmp slt i64 %1202, 1
-  br i1 %1203, label %1229, label %1204
-1204:
-  %1205 = add nsw i64 %1202, -1
-  %1206 = load i64, ptr %8, align 8
-  %1207 = load i64, ptr %1, align 8
-  %1208 = shl nsw i64 %1207, 3
-  %1209 = mul nsw i64 %1208, %1109
-  %1210 = add nsw i64 %1209, %1206
-  %1211 = mul nsw i64 %1208, %1205
-  %1212 = add nsw i64 %1211, %1206
-  %1213 = tail call i64 @llvm.smax.i64(i64 %1207, i64 0)
-  br label %1214
-1214:
-  %1215 = phi i64 [ 0, %1204 ], [ %1220, %1219 ]
-  %1216 = icmp eq i64 %1215, %1213
-  br i1 %1216, label %1230, label %1219
-1217:
-  %1218 = icmp ult i64 %1224, %1227
-  br i1 %1218, label %1229, label %1230
-1219:
-  %1220 = add nuw i64 %1215, 1
-  %1221 = shl i64 %1215, 3
-  %1222 = add i64 %1210, %1221
-  %1223 = inttoptr i64 %1222 to ptr
-  %1224 = load i64, ptr %1223, align 8
-  %1225 = add i64 %1212, %1221
-  %1226 = inttoptr i64 %1225 to ptr
-  %1227 = load i64, ptr %1226, align 8
-  %1228 = icmp eq i64 %1224, %1227
-  br i1 %1228, label %1214, label %1217
+  %1134 = phi i64 [ %1227, %1225 ], [ %1111, %1110 ]
+  %1135 = tail call i64 @llvm.cttz.i64(i64 %1134, i1 false)
+  %1136 = shl nuw nsw i64 %1135, 3
+  %1137 = add i64 %1136, %1103
+  %1138 = inttoptr i64 %1137 to ptr
+  %1139 = load i64, ptr %1138, align 8
+  %1140 = and i64 %1139, 4294967295
+  %1141 = add nsw i64 %1140, -1
+  %1142 = mul nsw i64 %1088, %1141
+  %1143 = add nsw i64 %1142, %1112
+  br i1 %1114, label %1144, label %1201
+1144:
+  br i1 %1120, label %1145, label %1178
+1145:
+  %1146 = phi i64 [ %1175, %1145 ], [ 0, %1144 ]
+  %1147 = phi i64 [ %1176, %1145 ], [ 0, %1144 ]
+  %1148 = shl nsw i64 %1147, 3
+  %1149 = add nsw i64 %1148, %1143
+  %1150 = add nsw i64 %1148, %1078
+  %1151 = inttoptr i64 %1149 to ptr
+  %1152 = load <4 x i64>, ptr %1151, align 8
+  %1153 = add i64 %1149, 32
+  %1154 = inttoptr i64 %1153 to ptr
+  %1155 = load <4 x i64>, ptr %1154, align 8
+  %1156 = add i64 %1149, 64
+  %1157 = inttoptr i64 %1156 to ptr
+  %1158 = load <4 x i64>, ptr %1157, align 8
+  %1159 = inttoptr i64 %1150 to ptr
+  %1160 = load <4 x i64>, ptr %1159, align 8
+  %1161 = add i64 %1150, 32
+  %1162 = inttoptr i64 %1161 to ptr
+  %1163 = load <4 x i64>, ptr %1162, align 8
+  %1164 = add i64 %1150, 64
+  %1165 = inttoptr i64 %1164 to ptr
+  %1166 = load <4 x i64>, ptr %1165, align 8
+  %1167 = icmp ne <4 x i64> %1152, %1160
+  %1168 = icmp ne <4 x i64> %1155, %1163
+  %1169 = or <4 x i1> %1167, %1168
+  %1170 = icmp ne <4 x i64> %1158, %1166
+  %1171 = or <4 x i1> %1169, %1170
+  %1172 = bitcast <4 x i1> %1171 to i4
+  %1173 = icmp ne i4 %1172, 0
+  %1174 = zext i1 %1173 to i64
+  %1175 = or i64 %1146, %1174
+  %1176 = add nuw nsw i64 %1147, 12
+  %1177 = icmp slt i64 %1176, %1119
+  br i1 %1177, label %1145, label %1178
+1178:
+  %1179 = phi i64 [ 0, %1144 ], [ %1175, %1145 ]
+  %1180 = add nsw i64 %1143, %1121
+  %1181 = inttoptr i64 %1180 to ptr
+  %1182 = load <4 x i64>, ptr %1181, align 8
+  %1183 = add i64 %1126, %1180
+  %1184 = inttoptr i64 %1183 to ptr
+  %1185 = load <4 x i64>, ptr %1184, align 8
+  %1186 = add i64 %1180, %1127
+  %1187 = inttoptr i64 %1186 to ptr
+  %1188 = load <4 x i64>, ptr %1187, align 8
+  %1189 = load <4 x i64>, ptr %1128, align 8
+  %1190 = load <4 x i64>, ptr %1130, align 8
+  %1191 = load <4 x i64>, ptr %1132, align 8
+  %1192 = icmp ne <4 x i64> %1182, %1189
+  %1193 = icmp ne <4 x i64> %1185, %1190
+  %1194 = or <4 x i1> %1192, %1193
+  %1195 = icmp ne <4 x i64> %1188, %1191
+  %1196 = or <4 x i1> %1194, %1195
+  %1197 = bitcast <4 x i1> %1196 to i4
+  %1198 = icmp ne i4 %1197, 0
+  %1199 = zext i1 %1198 to i64
+  %1200 = or i64 %1179, %1199
+  br label %1222
+1201:
+  br i1 %1116, label %1209, label %1202
+1202:
+  %1203 = inttoptr i64 %1143 to ptr
+  %1204 = load <2 x i64>, ptr %1203, align 8
+  %1205 = load <2 x i64>, ptr %1099, align 8
+  %1206 = icmp ne <2 x i64> %1204, %1205
+  %1207 = bitcast <2 x i1> %1206 to i2
+  %1208 = zext i2 %1207 to i64
+  br label %1209
+1209:
+  %1210 = phi i64 [ %1208, %1202 ], [ 0, %1201 ]
+  %1211 = phi i64 [ 16, %1202 ], [ 0, %1201 ]
+  br i1 %1118, label %1222, label %1212
+1212:
+  %1213 = add i64 %1211, %1143
+  %1214 = inttoptr i64 %1213 to ptr
+  %1215 = load i64, ptr %1214, align 8
+  %1216 = add i64 %1211, %1078
+  %1217 = inttoptr i64 %1216 to ptr
+  %1218 = load i64, ptr %1217, align 8
+  %1219 = icmp ne i64 %1215, %1218
+  %1220 = zext i1 %1219 to i64
+  %1221 = or i64 %1210, %1220
+  br label %1222
+1222:
+  %1223 = phi i64 [ %1200, %1178 ], [ %1221, %1212 ], [ %1210, %1209 ]
+  %1224 = icmp eq i64 %1223, 0
+  br i1 %1224, label %1277, label %1225
+1225:
+  %1226 = add nsw i64 %1134, -1
+  %1227 = and i64 %1226, %1134
+  %1228 = icmp eq i64 %1227, 0
+  br i1 %1228, label %1229, label %1133
 1229:
-  store i64 %1191, ptr %1201, align 8
-  br label %1230
-1230:
-  store i64 1, ptr %1256, align 8
-  br label %1231
-1231:
-  %1232 = ashr i64 %1193, 1
-  %1233 = add nuw nsw i64 %1194, 1
-  %1234 = icmp eq i64 %1232, 0
-  br i1 %1234, label %1235, label %1192
-1235:
-  %1236 = icmp eq i64 %1111, 0
-  br i1 %1236, label %1237, label %1106
+  %1230 = icmp eq <8 x i32> %1106, zeroinitializer
+  %1231 = bitcast <8 x i1> %1230 to i8
+  %1232 = icmp eq i8 %1231, 0
+  br i1 %1232, label %1233, label %1237
+1233:
+  %1234 = add nsw i64 %1101, 64
+  %1235 = and i64 %1234, %1091
+  %1236 = add nuw nsw i64 %1102, 1
+  br label %1100
 1237:
-  %1238 = icmp sgt i64 %1082, 1
-  br i1 %1238, label %1081, label %1257
-1239:
-  %1240 = urem i64 %1079, 60
-  %1241 = icmp ne i64 %1240, 0
-  %1242 = udiv i64 %1079, 60
-  %1243 = zext i1 %1241 to i64
-  %1244 = add nuw nsw i64 %1242, %1243
-  %1245 = icmp eq i64 %1244, 0
-  br i1 %1245, label %1257, label %1246
-1246:
-  %1247 = getelementptr i8, ptr %1, i64 384
-  %1248 = getelementptr i8, ptr %1, i64 392
-  %1249 = getelementptr i8, ptr %1, i64 96
-  %1250 = getelementptr i8, ptr %1, i64 24
-  %1251 = getelementptr i8, ptr %1, i64 72
-  %1252 = getelementptr i8, ptr %1, i64 88
-  %1253 = getelementptr i8, ptr %1, i64 376
-  %1254 = getelementptr i8, ptr %1, i64 16
-  %1255 = getelementptr i8, ptr %1, i64 312
-  %1256 = getelementptr i8, ptr %1, i64 320
-  br label %1081
-1257:
+  %1238 = load i64, ptr %1289, align 8
+  %1239 = tail call i64 @llvm.smax.i64(i64 %1102, i64 %1238)
+  store i64 %1239, ptr %1289, align 8
+  %1240 = tail call i8 @llvm.cttz.i8(i8 %1231, i1 true)
+  %1241 = shl nuw nsw i8 %1240, 3
+  %1242 = zext nneg i8 %1241 to i64
+  %1243 = add nsw i64 %1103, %1242
+  %1244 = icmp eq i64 %1243, 0
+  br i1 %1244, label %1277, label %1245
+1245:
+  %1246 = phi i64 [ %1243, %1237 ], [ %1081, %1066 ]
+  %1247 = icmp eq i64 %1067, %536
+  br i1 %1247, label %1248, label %1249
+1248:
+  store i64 1, ptr %1290, align 8
+  br label %1277
+1249:
+  %1250 = mul nsw i64 %1067, 24
+  %1251 = add nsw i64 %1250, %533
+  %1252 = inttoptr i64 %1251 to ptr
+  %1253 = inttoptr i64 %1078 to ptr
+  %1254 = load <2 x i64>, ptr %1253, align 8
+  store <2 x i64> %1254, ptr %1252, align 8
+  %1255 = add i64 %1078, 16
+  %1256 = inttoptr i64 %1255 to ptr
+  %1257 = load i64, ptr %1256, align 8
+  %1258 = add i64 %1251, 16
+  %1259 = inttoptr i64 %1258 to ptr
+  store i64 %1257, ptr %1259, align 8
+  %1260 = shl i64 %1070, 2
+  %1261 = add i64 %1260, %3
+  %1262 = inttoptr i64 %1261 to ptr
+  %1263 = load i32, ptr %1262, align 4
+  %1264 = shl i64 %1067, 2
+  %1265 = add i64 %1264, %541
+  %1266 = inttoptr i64 %1265 to ptr
+  store i32 %1263, ptr %1266, align 4
+  %1267 = add nsw i64 %1067, 1
+  %1268 = and i64 %1076, -4294967296
+  %1269 = or i64 %1268, %1267
+  %1270 = inttoptr i64 %1246 to ptr
+  store i64 %1269, ptr %1270, align 8
+  %1271 = icmp eq i64 %1072, 0
+  br i1 %1271, label %1274, label %1272
+1272:
+  %1273 = phi i64 [ %1267, %1249 ], [ %1278, %1277 ]
+  br label %1066
+1274:
+  %1275 = phi i64 [ %1056, %1055 ], [ %1056, %1064 ], [ %1278, %1277 ], [ %1267, %1249 ]
+  %1276 = icmp sgt i64 %1057, 1
+  br i1 %1276, label %1055, label %1326
+1277:
+  %1278 = phi i64 [ %1067, %1237 ], [ %536, %1248 ], [ %1067, %1222 ]
+  %1279 = icmp eq i64 %1072, 0
+  br i1 %1279, label %1274, label %1272
+1280:
+  %1281 = urem i64 %4, 60
+  %1282 = icmp ne i64 %1281, 0
+  %1283 = udiv i64 %4, 60
+  %1284 = zext i1 %1282 to i64
+  %1285 = add nuw nsw i64 %1283, %1284
+  %1286 = icmp eq i64 %1285, 0
+  br i1 %1286, label %1326, label %1287
+1287:
+  %1288 = getelementptr i8, ptr %1, i64 112
+  %1289 = getelementptr i8, ptr %1, i64 120
+  %1290 = getelementptr i8, ptr %1, i64 152
+  br label %1055
+1291:
+  %1292 = phi i64 [ %1324, %1291 ], [ 0, %1055 ]
+  %1293 = phi i64 [ %1295, %1291 ], [ %1062, %1055 ]
+  %1294 = phi i64 [ %1296, %1291 ], [ %1058, %1055 ]
+  %1295 = add nsw i64 %1293, -1
+  %1296 = add i64 %1294, 1
+  %1297 = shl i64 %1294, 3
+  %1298 = add i64 %1297, %538
+  %1299 = inttoptr i64 %1298 to ptr
+  %1300 = load i64, ptr %1299, align 8
+  %1301 = icmp eq i64 %1300, %533
+  %1302 = mul nsw i64 %1294, 24
+  %1303 = add nsw i64 %1302, %2
+  %1304 = inttoptr i64 %1300 to ptr
+  %1305 = load <2 x i64>, ptr %1304, align 8
+  %1306 = inttoptr i64 %1303 to ptr
+  %1307 = load <2 x i64>, ptr %1306, align 8
+  %1308 = icmp ne <2 x i64> %1305, %1307
+  %1309 = bitcast <2 x i1> %1308 to i2
+  %1310 = add i64 %1300, 16
+  %1311 = inttoptr i64 %1310 to ptr
+  %1312 = load i64, ptr %1311, align 8
+  %1313 = add i64 %1303, 16
+  %1314 = inttoptr i64 %1313 to ptr
+  %1315 = load i64, ptr %1314, align 8
+  %1316 = icmp ne i64 %1312, %1315
+  %1317 = zext i1 %1316 to i2
+  %1318 = or i2 %1317, %1309
+  %1319 = icmp ne i2 %1318, 0
+  %1320 = or i1 %1301, %1319
+  %1321 = zext i1 %1320 to i64
+  %1322 = sub nsw i64 %1294, %1058
+  %1323 = shl nuw i64 %1321, %1322
+  %1324 = or i64 %1323, %1292
+  %1325 = icmp samesign ugt i64 %1293, 1
+  br i1 %1325, label %1291, label %1064
+1326:
+  %1327 = phi i64 [ %757, %756 ], [ %1275, %1274 ], [ %439, %438 ], [ %86, %444 ], [ %86, %83 ], [ %534, %762 ], [ %534, %542 ], [ %534, %1017 ], [ %534, %796 ], [ %534, %1280 ], [ %534, %1054 ], [ %1012, %1011 ]
+  store i64 %1327, ptr %6, align 8
+  %1328 = getelementptr i8, ptr %1, i64 48
+  %1329 = load i64, ptr %1328, align 8
+  %1330 = icmp eq i64 %1329, 0
+  br i1 %1330, label %1512, label %1331
+1331:
+  %1332 = load i64, ptr %1, align 8
+  %1333 = shl nsw i64 %1332, 3
+  %1334 = sub i64 %1327, %7
+  %1335 = icmp slt i64 %1334, 1
+  br i1 %1335, label %1512, label %1494
+1336:
+  %1337 = phi i64 [ %1499, %1501 ], [ %1339, %1492 ]
+  %1338 = phi i64 [ %7, %1501 ], [ %1340, %1492 ]
+  %1339 = add nsw i64 %1337, -1
+  %1340 = add i64 %1338, 60
+  %1341 = load i64, ptr %6, align 8
+  %1342 = icmp slt i64 %1340, %1341
+  %1343 = sub nsw i64 %1341, %1338
+  %1344 = select i1 %1342, i64 60, i64 %1343
+  %1345 = load i64, ptr %1502, align 8
+  %1346 = icmp eq i64 %1345, 0
+  br i1 %1346, label %1355, label %1347
+1347:
+  %1348 = load i64, ptr %8, align 8
+  %1349 = mul nsw i64 %1338, %1333
+  %1350 = add nsw i64 %1348, %1349
+  %1351 = load i64, ptr %1328, align 8
+  %1352 = load i64, ptr %1503, align 8
+  %1353 = inttoptr i64 %1345 to ptr
+  %1354 = tail call i64 %1353(i64 %1350, i64 %1344, i64 %1351, i64 %1352)
+  br label %1358
+1355:
+  %1356 = shl nsw i64 -1, %1344
+  %1357 = xor i64 %1356, -1
+  br label %1358
+1358:
+  %1359 = phi i64 [ %1354, %1347 ], [ %1357, %1355 ]
+  %1360 = icmp eq i64 %1359, 0
+  br i1 %1360, label %1492, label %1361
+1361:
+  %1362 = phi i64 [ %1366, %1490 ], [ %1359, %1358 ]
+  %1363 = tail call i64 @llvm.cttz.i64(i64 %1362, i1 true)
+  %1364 = add nsw i64 %1363, %1338
+  %1365 = add nsw i64 %1362, -1
+  %1366 = and i64 %1365, %1362
+  %1367 = load i64, ptr %8, align 8
+  %1368 = mul nsw i64 %1364, %1333
+  %1369 = add nsw i64 %1368, %1367
+  %1370 = load i64, ptr %1504, align 8
+  %1371 = shl i64 %1364, 2
+  %1372 = add i64 %1371, %1370
+  %1373 = inttoptr i64 %1372 to ptr
+  %1374 = load i32, ptr %1373, align 4
+  %1375 = zext i32 %1374 to i64
+  %1376 = load i64, ptr %1505, align 8
+  %1377 = icmp eq i64 %1376, 0
+  %1378 = icmp eq i32 %1374, -1
+  %1379 = select i1 %1377, i1 true, i1 %1378
+  br i1 %1379, label %1432, label %1380
+1380:
+  %1381 = load i64, ptr %1506, align 8
+  %1382 = icmp eq i64 %1381, 1
+  br i1 %1382, label %1383, label %1388
+1383:
+  %1384 = shl nuw nsw i64 %1375, 3
+  %1385 = load i64, ptr %1, align 8
+  %1386 = mul nsw i64 %1384, %1385
+  %1387 = add nsw i64 %1386, %1367
+  br label %1420
+1388:
+  %1389 = load i64, ptr %1507, align 8
+  %1390 = icmp eq i64 %1381, 0
+  br i1 %1390, label %1391, label %1395
+1391:
+  %1392 = inttoptr i64 %1389 to ptr
+  %1393 = load i64, ptr %1392, align 8
+  %1394 = icmp eq i64 %1393, 0
+  br i1 %1394, label %1432, label %1407
+1395:
+  %1396 = srem i64 %1375, %1381
+  %1397 = sdiv i64 %1375, %1381
+  %1398 = icmp eq i64 %1396, 0
+  %1399 = tail call i64 @llvm.smin.i64(i64 %1381, i64 0)
+  %1400 = select i1 %1398, i64 0, i64 %1399
+  %1401 = add nsw i64 %1400, %1396
+  %1402 = shl i64 %1401, 3
+  %1403 = add i64 %1402, %1389
+  %1404 = inttoptr i64 %1403 to ptr
+  %1405 = load i64, ptr %1404, align 8
+  %1406 = icmp eq i64 %1405, 0
+  br i1 %1406, label %1432, label %1413
+1407:
+  %1408 = phi i64 [ %1405, %1413 ], [ %1393, %1391 ]
+  %1409 = phi i64 [ %1419, %1413 ], [ 0, %1391 ]
+  %1410 = load i64, ptr %1, align 8
+  %1411 = mul nsw i64 %1410, %1409
+  %1412 = add nsw i64 %1411, %1408
+  br label %1420
+1413:
+  %1414 = icmp slt i64 %1381, 0
+  %1415 = icmp ne i64 %1396, 0
+  %1416 = and i1 %1414, %1415
+  %1417 = sext i1 %1416 to i64
+  %1418 = add nsw i64 %1397, %1417
+  %1419 = shl nsw i64 %1418, 3
+  br label %1407
+1420:
+  %1421 = phi i64 [ %1412, %1407 ], [ %1387, %1383 ]
+  %1422 = icmp eq i64 %1421, 0
+  br i1 %1422, label %1432, label %1423
+1423:
+  %1424 = load i64, ptr %1508, align 8
+  %1425 = load i64, ptr %1509, align 8
+  %1426 = icmp eq i64 %1424, %1425
+  br i1 %1426, label %1427, label %1432
+1427:
+  %1428 = load i64, ptr %1328, align 8
+  %1429 = inttoptr i64 %1376 to ptr
+  %1430 = tail call i64 %1429(i64 %1369, i64 %1421)
+  %1431 = and i64 %1430, %1428
+  br label %1435
+1432:
+  %1433 = phi i64 [ 0, %1420 ], [ %1421, %1423 ], [ 0, %1361 ], [ 0, %1395 ], [ 0, %1391 ]
+  %1434 = load i64, ptr %1328, align 8
+  br label %1435
+1435:
+  %1436 = phi i64 [ %1421, %1427 ], [ %1433, %1432 ]
+  %1437 = phi i64 [ %1431, %1427 ], [ %1434, %1432 ]
+  %1438 = icmp eq i64 %1437, 0
+  br i1 %1438, label %1490, label %1439
+1439:
+  %1440 = load i64, ptr %1508, align 8
+  %1441 = load i64, ptr %1503, align 8
+  %1442 = inttoptr i64 %1440 to ptr
+  %1443 = tail call i64 %1442(i64 %1369, i64 %1436, i64 %1437, i64 %1441)
+  %1444 = icmp eq i64 %1443, 0
+  br i1 %1444, label %1490, label %1445
+1445:
+  %1446 = add nsw i64 %1364, 1
+  br label %1447
+1447:
+  %1448 = phi i64 [ %1487, %1486 ], [ %1443, %1445 ]
+  %1449 = phi i64 [ %1488, %1486 ], [ 0, %1445 ]
+  %1450 = and i64 %1448, 1
+  %1451 = icmp eq i64 %1450, 0
+  br i1 %1451, label %1486, label %1452
+1452:
+  %1453 = load i64, ptr %1510, align 8
+  %1454 = shl i64 %1449, 3
+  %1455 = add i64 %1453, %1454
+  %1456 = inttoptr i64 %1455 to ptr
+  %1457 = load i64, ptr %1456, align 8
+  %1458 = icmp slt i64 %1457, 1
+  br i1 %1458, label %1484, label %1459
+1459:
+  %1460 = add nsw i64 %1457, -1
+  %1461 = load i64, ptr %8, align 8
+  %1462 = load i64, ptr %1, align 8
+  %1463 = shl nsw i64 %1462, 3
+  %1464 = mul nsw i64 %1463, %1364
+  %1465 = add nsw i64 %1464, %1461
+  %1466 = mul nsw i64 %1463, %1460
+  %1467 = add nsw i64 %1466, %1461
+  %1468 = tail call i64 @llvm.smax.i64(i64 %1462, i64 0)
+  br label %1469
+1469:
+  %1470 = phi i64 [ 0, %1459 ], [ %1475, %1474 ]
+  %1471 = icmp eq i64 %1470, %1468
+  br i1 %1471, label %1485, label %1474
+1472:
+  %1473 = icmp ult i64 %1479, %1482
+  br i1 %1473, label %1484, label %1485
+1474:
+  %1475 = add nuw i64 %1470, 1
+  %1476 = shl i64 %1470, 3
+  %1477 = add i64 %1465, %1476
+  %1478 = inttoptr i64 %1477 to ptr
+  %1479 = load i64, ptr %1478, align 8
+  %1480 = add i64 %1467, %1476
+  %1481 = inttoptr i64 %1480 to ptr
+  %1482 = load i64, ptr %1481, align 8
+  %1483 = icmp eq i64 %1479, %1482
+  br i1 %1483, label %1469, label %1472
+1484:
+  store i64 %1446, ptr %1456, align 8
+  br label %1485
+1485:
+  store i64 1, ptr %1511, align 8
+  br label %1486
+1486:
+  %1487 = ashr i64 %1448, 1
+  %1488 = add nuw nsw i64 %1449, 1
+  %1489 = icmp eq i64 %1487, 0
+  br i1 %1489, label %1490, label %1447
+1490:
+  %1491 = icmp eq i64 %1366, 0
+  br i1 %1491, label %1492, label %1361
+1492:
+  %1493 = icmp sgt i64 %1337, 1
+  br i1 %1493, label %1336, label %1512
+1494:
+  %1495 = urem i64 %1334, 60
+  %1496 = icmp ne i64 %1495, 0
+  %1497 = udiv i64 %1334, 60
+  %1498 = zext i1 %1496 to i64
+  %1499 = add nuw nsw i64 %1497, %1498
+  %1500 = icmp eq i64 %1499, 0
+  br i1 %1500, label %1512, label %1501
+1501:
+  %1502 = getelementptr i8, ptr %1, i64 384
+  %1503 = getelementptr i8, ptr %1, i64 392
+  %1504 = getelementptr i8, ptr %1, i64 96
+  %1505 = getelementptr i8, ptr %1, i64 24
+  %1506 = getelementptr i8, ptr %1, i64 72
+  %1507 = getelementptr i8, ptr %1, i64 88
+  %1508 = getelementptr i8, ptr %1, i64 376
+  %1509 = getelementptr i8, ptr %1, i64 16
+  %1510 = getelementptr i8, ptr %1, i64 312
+  %1511 = getelementptr i8, ptr %1, i64 320
+  br label %1336
+1512:
   store ptr null, ptr %0, align 8
   ret void
 }
@@ -1500,7 +1764,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1
   %6 = getelementptr i8, ptr %1, i64 264
   %7 = load i64, ptr %6, align 8
   %8 = icmp slt i64 %3, 1
-  br i1 %8, label %86, label %9
+  br i1 %8, label %92, label %9
 9:
   %10 = getelementptr i8, ptr %1, i64 360
   %11 = shl i64 %5, 3
@@ -1518,188 +1782,230 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1
   %23 = icmp sgt i64 %5, 3
   %24 = and i64 %5, 2
   %25 = icmp eq i64 %24, 0
-  %26 = add i64 %11, -32
-  %27 = icmp eq i64 %5, 4
-  %28 = getelementptr i8, ptr %1, i64 32
-  %29 = getelementptr i8, ptr %1, i64 40
-  %30 = icmp eq i64 %22, 0
-  %31 = select i1 %16, i1 true, i1 %30
-  br label %88
-32:
-  %33 = mul i64 %11, %90
-  %34 = add nsw i64 %33, %2
-  %35 = load i64, ptr %12, align 8
-  br i1 %14, label %40, label %36
-36:
-  %37 = add i64 %15, %34
-  %38 = inttoptr i64 %37 to ptr
-  %39 = load i64, ptr %38, align 8
-  br label %40
-40:
-  %41 = phi i64 [ %39, %36 ], [ -7046029254386353131, %32 ]
-  br i1 %31, label %42, label %49
+  %26 = tail call i64 @llvm.usub.sat.i64(i64 %5, i64 12)
+  %27 = icmp sgt i64 %26, 0
+  %28 = shl nsw i64 %26, 3
+  %29 = sub nsw i64 %5, %26
+  %30 = add nsw i64 %29, -4
+  %31 = shl i64 %30, 2
+  %32 = and i64 %31, -8
+  %33 = shl i64 %30, 3
+  %34 = getelementptr i8, ptr %1, i64 32
+  %35 = getelementptr i8, ptr %1, i64 40
+  %36 = icmp eq i64 %22, 0
+  %37 = select i1 %16, i1 true, i1 %36
+  br label %94
+38:
+  %39 = mul i64 %11, %96
+  %40 = add nsw i64 %39, %2
+  %41 = load i64, ptr %12, align 8
+  br i1 %14, label %46, label %42
 42:
-  %43 = phi i64 [ %41, %40 ], [ %73, %51 ]
-  %44 = mul i64 %43, -2960836687051489901
-  %45 = lshr i64 %44, 49
-  %46 = and i64 %45, %7
-  %47 = mul i64 %11, %46
-  %48 = add nsw i64 %47, %35
-  br i1 %23, label %96, label %123
-49:
-  %50 = add i64 %34, 8
-  br label %51
-51:
-  %52 = phi i64 [ %41, %49 ], [ %73, %51 ]
-  %53 = phi i64 [ %22, %49 ], [ %55, %51 ]
-  %54 = phi i64 [ 0, %49 ], [ %56, %51 ]
-  %55 = add nsw i64 %53, -1
-  %56 = add nuw i64 %54, 2
-  %57 = shl i64 %54, 3
-  %58 = add i64 %57, %34
-  %59 = inttoptr i64 %58 to ptr
-  %60 = load i64, ptr %59, align 8
-  %61 = xor i64 %60, -2960836687051489901
-  %62 = add i64 %50, %57
-  %63 = inttoptr i64 %62 to ptr
-  %64 = load i64, ptr %63, align 8
-  %65 = add i64 %54, -7046029254386353131
-  %66 = xor i64 %64, %65
-  %67 = zext i64 %61 to i128
-  %68 = zext i64 %66 to i128
-  %69 = mul nuw i128 %68, %67
-  %70 = lshr i128 %69, 64
-  %71 = xor i128 %70, %69
-  %72 = trunc i128 %71 to i64
-  %73 = xor i64 %52, %72
-  %74 = icmp sgt i64 %53, 1
-  br i1 %74, label %51, label %42
-75:
-  %76 = load i64, ptr %28, align 8
-  %77 = mul i64 %11, %89
-  %78 = add nsw i64 %77, %2
-  %79 = load i64, ptr %29, align 8
-  %80 = inttoptr i64 %76 to ptr
-  %81 = tail call i64 %80(i64 %34, i64 %78, i64 %79)
-  %82 = add nsw i64 %89, 1
-  br label %83
-83:
-  %84 = phi i64 [ %82, %75 ], [ %89, %179 ]
-  %85 = icmp eq i64 %91, %3
-  br i1 %85, label %86, label %88
-86:
-  %87 = phi i64 [ 0, %4 ], [ %89, %88 ], [ %84, %83 ]
-  store i64 %87, ptr %0, align 8
+  %43 = add i64 %15, %40
+  %44 = inttoptr i64 %43 to ptr
+  %45 = load i64, ptr %44, align 8
+  br label %46
+46:
+  %47 = phi i64 [ %45, %42 ], [ -7046029254386353131, %38 ]
+  br i1 %37, label %48, label %55
+48:
+  %49 = phi i64 [ %47, %46 ], [ %79, %57 ]
+  %50 = mul i64 %49, -2960836687051489901
+  %51 = lshr i64 %50, 49
+  %52 = and i64 %51, %7
+  %53 = mul i64 %11, %52
+  %54 = add nsw i64 %53, %41
+  br i1 %23, label %102, label %136
+55:
+  %56 = add i64 %40, 8
+  br label %57
+57:
+  %58 = phi i64 [ %47, %55 ], [ %79, %57 ]
+  %59 = phi i64 [ %22, %55 ], [ %61, %57 ]
+  %60 = phi i64 [ 0, %55 ], [ %62, %57 ]
+  %61 = add nsw i64 %59, -1
+  %62 = add nuw i64 %60, 2
+  %63 = shl i64 %60, 3
+  %64 = add i64 %63, %40
+  %65 = inttoptr i64 %64 to ptr
+  %66 = load i64, ptr %65, align 8
+  %67 = xor i64 %66, -2960836687051489901
+  %68 = add i64 %56, %63
+  %69 = inttoptr i64 %68 to ptr
+  %70 = load i64, ptr %69, align 8
+  %71 = add i64 %60, -7046029254386353131
+  %72 = xor i64 %70, %71
+  %73 = zext i64 %67 to i128
+  %74 = zext i64 %72 to i128
+  %75 = mul nuw i128 %74, %73
+  %76 = lshr i128 %75, 64
+  %77 = xor i128 %76, %75
+  %78 = trunc i128 %77 to i64
+  %79 = xor i64 %58, %78
+  %80 = icmp sgt i64 %59, 1
+  br i1 %80, label %57, label %48
+81:
+  %82 = load i64, ptr %34, align 8
+  %83 = mul i64 %11, %95
+  %84 = add nsw i64 %83, %2
+  %85 = load i64, ptr %35, align 8
+  %86 = inttoptr i64 %82 to ptr
+  %87 = tail call i64 %86(i64 %40, i64 %84, i64 %85)
+  %88 = add nsw i64 %95, 1
+  br label %89
+89:
+  %90 = phi i64 [ %88, %81 ], [ %95, %220 ]
+  %91 = icmp eq i64 %97, %3
+  br i1 %91, label %92, label %94
+92:
+  %93 = phi i64 [ 0, %4 ], [ %95, %94 ], [ %90, %89 ]
+  store i64 %93, ptr %0, align 8
   ret void
-88:
-  %89 = phi i64 [ 0, %9 ], [ %84, %83 ]
-  %90 = phi i64 [ 0, %9 ], [ %91, %83 ]
-  %91 = add nuw nsw i64 %90, 1
-  %92 = load i64, ptr %10, align 8
-  %93 = inttoptr i64 %92 to ptr
-  %94 = load i64, ptr %93, align 8
-  %95 = icmp eq i64 %94, 0
-  br i1 %95, label %32, label %86
-96:
-  %97 = add i64 %26, %34
-  %98 = add i64 %26, %48
-  %99 = inttoptr i64 %97 to ptr
-  %100 = load <4 x i64>, ptr %99, align 8
-  %101 = inttoptr i64 %98 to ptr
-  %102 = load <4 x i64>, ptr %101, align 8
-  %103 = icmp ne <4 x i64> %100, %102
-  %104 = bitcast <4 x i1> %103 to i4
-  %105 = zext i4 %104 to i64
-  br i1 %27, label %145, label %106
-106:
-  %107 = phi i64 [ %119, %106 ], [ %105, %96 ]
-  %108 = phi i64 [ %120, %106 ], [ 0, %96 ]
-  %109 = shl nsw i64 %108, 3
-  %110 = add nsw i64 %109, %34
-  %111 = add nsw i64 %109, %48
-  %112 = inttoptr i64 %110 to ptr
+94:
+  %95 = phi i64 [ 0, %9 ], [ %90, %89 ]
+  %96 = phi i64 [ 0, %9 ], [ %97, %89 ]
+  %97 = add nuw nsw i64 %96, 1
+  %98 = load i64, ptr %10, align 8
+  %99 = inttoptr i64 %98 to ptr
+  %100 = load i64, ptr %99, align 8
+  %101 = icmp eq i64 %100, 0
+  br i1 %101, label %38, label %92
+102:
+  br i1 %27, label %103, label %158
+103:
+  %104 = phi i64 [ %133, %103 ], [ 0, %102 ]
+  %105 = phi i64 [ %134, %103 ], [ 0, %102 ]
+  %106 = shl nsw i64 %105, 3
+  %107 = add nsw i64 %106, %40
+  %108 = add nsw i64 %106, %54
+  %109 = inttoptr i64 %107 to ptr
+  %110 = load <4 x i64>, ptr %109, align 8
+  %111 = add i64 %107, 32
+  %112 = inttoptr i64 %111 to ptr
   %113 = load <4 x i64>, ptr %112, align 8
-  %114 = inttoptr i64 %111 to ptr
-  %115 = load <4 x i64>, ptr %114, align 8
-  %116 = icmp ne <4 x i64> %113, %115
-  %117 = bitcast <4 x i1> %116 to i4
-  %118 = zext i4 %117 to i64
-  %119 = or i64 %107, %118
-  %120 = add nuw nsw i64 %108, 4
-  %121 = add nuw nsw i64 %108, 8
-  %122 = icmp slt i64 %121, %5
-  br i1 %122, label %106, label %145
-123:
-  br i1 %25, label %132, label %124
-124:
-  %125 = inttoptr i64 %34 to ptr
-  %126 = load <2 x i64>, ptr %125, align 8
-  %127 = inttoptr i64 %48 to ptr
-  %128 = load <2 x i64>, ptr %127, align 8
-  %129 = icmp ne <2 x i64> %126, %128
-  %130 = bitcast <2 x i1> %129 to i2
-  %131 = zext i2 %130 to i64
-  br label %132
-132:
-  %133 = phi i64 [ %131, %124 ], [ 0, %123 ]
-  %134 = phi i64 [ 16, %124 ], [ 0, %123 ]
-  br i1 %14, label %158, label %135
-135:
-  %136 = add i64 %134, %34
-  %137 = inttoptr i64 %136 to ptr
-  %138 = load i64, ptr %137, align 8
-  %139 = add i64 %134, %48
-  %140 = inttoptr i64 %139 to ptr
-  %141 = load i64, ptr %140, align 8
-  %142 = icmp ne i64 %138, %141
-  %143 = zext i1 %142 to i64
-  %144 = or i64 %133, %143
-  br label %158
+  %114 = add i64 %107, 64
+  %115 = inttoptr i64 %114 to ptr
+  %116 = load <4 x i64>, ptr %115, align 8
+  %117 = inttoptr i64 %108 to ptr
+  %118 = load <4 x i64>, ptr %117, align 8
+  %119 = add i64 %108, 32
+  %120 = inttoptr i64 %119 to ptr
+  %121 = load <4 x i64>, ptr %120, align 8
+  %122 = add i64 %108, 64
+  %123 = inttoptr i64 %122 to ptr
+  %124 = load <4 x i64>, ptr %123, align 8
+  %125 = icmp ne <4 x i64> %110, %118
+  %126 = icmp ne <4 x i64> %113, %121
+  %127 = or <4 x i1> %125, %126
+  %128 = icmp ne <4 x i64> %116, %124
+  %129 = or <4 x i1> %127, %128
+  %130 = bitcast <4 x i1> %129 to i4
+  %131 = icmp ne i4 %130, 0
+  %132 = zext i1 %131 to i64
+  %133 = or i64 %104, %132
+  %134 = add nuw nsw i64 %105, 12
+  %135 = icmp slt i64 %134, %26
+  br i1 %135, label %103, label %158
+136:
+  br i1 %25, label %145, label %137
+137:
+  %138 = inttoptr i64 %40 to ptr
+  %139 = load <2 x i64>, ptr %138, align 8
+  %140 = inttoptr i64 %54 to ptr
+  %141 = load <2 x i64>, ptr %140, align 8
+  %142 = icmp ne <2 x i64> %139, %141
+  %143 = bitcast <2 x i1> %142 to i2
+  %144 = zext i2 %143 to i64
+  br label %145
 145:
-  %146 = phi i64 [ %105, %96 ], [ %119, %106 ]
-  br label %147
-147:
-  %148 = phi i64 [ 0, %145 ], [ %155, %147 ]
-  %149 = shl nsw i64 %148, 3
-  %150 = add nsw i64 %149, %34
-  %151 = add nsw i64 %149, %48
-  %152 = inttoptr i64 %151 to ptr
-  %153 = inttoptr i64 %150 to ptr
-  %154 = load <4 x i64>, ptr %153, align 8
-  store <4 x i64> %154, ptr %152, align 8
-  %155 = add nuw nsw i64 %148, 4
-  %156 = add nuw nsw i64 %148, 8
-  %157 = icmp sgt i64 %156, %5
-  br i1 %157, label %158, label %147
+  %146 = phi i64 [ %144, %137 ], [ 0, %136 ]
+  %147 = phi i64 [ 16, %137 ], [ 0, %136 ]
+  br i1 %14, label %199, label %148
+148:
+  %149 = add i64 %147, %40
+  %150 = inttoptr i64 %149 to ptr
+  %151 = load i64, ptr %150, align 8
+  %152 = add i64 %147, %54
+  %153 = inttoptr i64 %152 to ptr
+  %154 = load i64, ptr %153, align 8
+  %155 = icmp ne i64 %151, %154
+  %156 = zext i1 %155 to i64
+  %157 = or i64 %146, %156
+  br label %199
 158:
-  %159 = phi i64 [ %144, %135 ], [ %133, %132 ], [ %146, %147 ]
-  %160 = phi i64 [ 0, %135 ], [ 0, %132 ], [ %155, %147 ]
-  %161 = icmp eq i64 %159, 0
-  br i1 %25, label %170, label %162
-162:
-  %163 = shl nsw i64 %160, 3
-  %164 = add nsw i64 %163, %34
-  %165 = add nsw i64 %163, %48
-  %166 = inttoptr i64 %165 to ptr
-  %167 = inttoptr i64 %164 to ptr
-  %168 = load <2 x i64>, ptr %167, align 8
-  store <2 x i64> %168, ptr %166, align 8
-  %169 = add nsw i64 %160, 2
-  br label %170
-170:
-  %171 = phi i64 [ %169, %162 ], [ %160, %158 ]
-  br i1 %14, label %179, label %172
-172:
-  %173 = shl i64 %171, 3
-  %174 = add i64 %173, %34
-  %175 = inttoptr i64 %174 to ptr
-  %176 = load i64, ptr %175, align 8
-  %177 = add i64 %173, %48
-  %178 = inttoptr i64 %177 to ptr
-  store i64 %176, ptr %178, align 8
-  br label %179
-179:
-  br i1 %161, label %83, label %75
+  %159 = phi i64 [ 0, %102 ], [ %133, %103 ]
+  %160 = add nsw i64 %40, %28
+  %161 = add nsw i64 %54, %28
+  %162 = inttoptr i64 %160 to ptr
+  %163 = load <4 x i64>, ptr %162, align 8
+  %164 = add i64 %160, %32
+  %165 = inttoptr i64 %164 to ptr
+  %166 = load <4 x i64>, ptr %165, align 8
+  %167 = add i64 %160, %33
+  %168 = inttoptr i64 %167 to ptr
+  %169 = load <4 x i64>, ptr %168, align 8
+  %170 = inttoptr i64 %161 to ptr
+  %171 = load <4 x i64>, ptr %170, align 8
+  %172 = add i64 %161, %32
+  %173 = inttoptr i64 %172 to ptr
+  %174 = load <4 x i64>, ptr %173, align 8
+  %175 = add i64 %161, %33
+  %176 = inttoptr i64 %175 to ptr
+  %177 = load <4 x i64>, ptr %176, align 8
+  br label %178
+178:
+  %179 = phi i64 [ 0, %158 ], [ %186, %178 ]
+  %180 = shl nsw i64 %179, 3
+  %181 = add nsw i64 %180, %40
+  %182 = add nsw i64 %180, %54
+  %183 = inttoptr i64 %182 to ptr
+  %184 = inttoptr i64 %181 to ptr
+  %185 = load <4 x i64>, ptr %184, align 8
+  store <4 x i64> %185, ptr %183, align 8
+  %186 = add nuw nsw i64 %179, 4
+  %187 = add nuw nsw i64 %179, 8
+  %188 = icmp sgt i64 %187, %5
+  br i1 %188, label %189, label %178
+189:
+  %190 = icmp ne <4 x i64> %163, %171
+  %191 = icmp ne <4 x i64> %166, %174
+  %192 = or <4 x i1> %190, %191
+  %193 = icmp ne <4 x i64> %169, %177
+  %194 = or <4 x i1> %192, %193
+  %195 = bitcast <4 x i1> %194 to i4
+  %196 = icmp ne i4 %195, 0
+  %197 = zext i1 %196 to i64
+  %198 = or i64 %159, %197
+  br label %199
+199:
+  %200 = phi i64 [ %157, %148 ], [ %146, %145 ], [ %198, %189 ]
+  %201 = phi i64 [ 0, %148 ], [ 0, %145 ], [ %186, %189 ]
+  %202 = icmp eq i64 %200, 0
+  br i1 %25, label %211, label %203
+203:
+  %204 = shl nsw i64 %201, 3
+  %205 = add nsw i64 %204, %40
+  %206 = add nsw i64 %204, %54
+  %207 = inttoptr i64 %206 to ptr
+  %208 = inttoptr i64 %205 to ptr
+  %209 = load <2 x i64>, ptr %208, align 8
+  store <2 x i64> %209, ptr %207, align 8
+  %210 = add nsw i64 %201, 2
+  br label %211
+211:
+  %212 = phi i64 [ %210, %203 ], [ %201, %199 ]
+  br i1 %14, label %220, label %213
+213:
+  %214 = shl i64 %212, 3
+  %215 = add i64 %214, %40
+  %216 = inttoptr i64 %215 to ptr
+  %217 = load i64, ptr %216, align 8
+  %218 = add i64 %214, %54
+  %219 = inttoptr i64 %218 to ptr
+  store i64 %217, ptr %219, align 8
+  br label %220
+220:
+  br i1 %202, label %89, label %81
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @explore(ptr %0, i64 %1) nounwind {
@@ -1792,8 +2098,8 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %84 = getelementptr i8, ptr %0, i64 192
   br label %85
 85:
-  %86 = phi i64 [ %44, %30 ], [ %1759, %1757 ]
-  %87 = phi i64 [ %42, %30 ], [ %1651, %1757 ]
+  %86 = phi i64 [ %44, %30 ], [ %2009, %2007 ]
+  %87 = phi i64 [ %42, %30 ], [ %456, %2007 ]
   br label %88
 88:
   %89 = load i64, ptr %45, align 8
@@ -1802,24 +2108,24 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
 91:
   %92 = load i64, ptr %13, align 8
   %93 = icmp sgt i64 %92, 1
-  br i1 %93, label %1813, label %94
+  br i1 %93, label %2063, label %94
 94:
   %95 = load i64, ptr %64, align 8
   %96 = icmp eq i64 %95, 0
-  br i1 %96, label %97, label %1813
+  br i1 %96, label %97, label %2063
 97:
   %98 = load i64, ptr %47, align 8
   %99 = icmp eq i64 %98, %87
-  br i1 %99, label %1813, label %100
+  br i1 %99, label %2063, label %100
 100:
   %101 = load i64, ptr %79, align 8
   %102 = load i64, ptr %80, align 8
   %103 = icmp eq i64 %101, %102
-  br i1 %103, label %1813, label %104
+  br i1 %103, label %2063, label %104
 104:
   %105 = load i64, ptr %81, align 8
   %106 = icmp eq i64 %105, 1024
-  br i1 %106, label %1813, label %107
+  br i1 %106, label %2063, label %107
 107:
   %108 = load i64, ptr %82, align 8
   %109 = load i64, ptr %77, align 8
@@ -1868,19 +2174,19 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   br label %88
 142:
   %143 = icmp slt i64 %86, 1
-  br i1 %143, label %1813, label %144
+  br i1 %143, label %2063, label %144
 144:
   %145 = load i64, ptr %46, align 8
   %146 = inttoptr i64 %145 to ptr
   %147 = load i64, ptr %146, align 8
   %148 = icmp eq i64 %147, 0
-  br i1 %148, label %149, label %1813
+  br i1 %148, label %149, label %2063
 149:
   %150 = load i64, ptr %47, align 8
   %151 = add i64 %48, %150
   %152 = load i64, ptr %49, align 8
   %153 = icmp sgt i64 %151, %152
-  br i1 %153, label %1813, label %154
+  br i1 %153, label %2063, label %154
 154:
   br i1 %50, label %155, label %182
 155:
@@ -1913,16 +2219,16 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %179 = add nsw i64 %177, %178
   %180 = load i64, ptr %51, align 8
   %181 = icmp sgt i64 %179, %180
-  br i1 %181, label %1813, label %182
+  br i1 %181, label %2063, label %182
 182:
   %183 = icmp slt i64 %87, %89
   %184 = select i1 %183, i1 %52, i1 false
-  br i1 %184, label %185, label %453
+  br i1 %184, label %185, label %452
 185:
-  %186 = phi i64 [ %1802, %1800 ], [ %87, %182 ]
-  %187 = phi i64 [ %1801, %1800 ], [ 0, %182 ]
-  %188 = phi i64 [ %208, %1800 ], [ 0, %182 ]
-  %189 = phi i64 [ %210, %1800 ], [ 0, %182 ]
+  %186 = phi i64 [ %2052, %2050 ], [ %87, %182 ]
+  %187 = phi i64 [ %2051, %2050 ], [ 0, %182 ]
+  %188 = phi i64 [ %208, %2050 ], [ 0, %182 ]
+  %189 = phi i64 [ %210, %2050 ], [ 0, %182 ]
   %190 = load i64, ptr %53, align 8
   %191 = mul nsw i64 %186, %6
   %192 = add nsw i64 %190, %191
@@ -2157,7 +2463,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %378 = mul i64 %377, %376
   %379 = add nsw i64 %378, %358
   %380 = icmp sgt i64 %360, 3
-  br i1 %380, label %1766, label %1777
+  br i1 %380, label %2016, label %2027
 381:
   %382 = add nsw i64 %360, -1
   %383 = and i64 %382, -9223372036854775807
@@ -2196,7 +2502,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %414 = icmp samesign ugt i64 %393, 1
   br i1 %414, label %391, label %372
 415:
-  %416 = phi i64 [ %1799, %1798 ], [ %196, %354 ]
+  %416 = phi i64 [ %2049, %2048 ], [ %196, %354 ]
   %417 = mul nsw i64 %186, %14
   %418 = add nsw i64 %417, %12
   %419 = trunc i64 %418 to i32
@@ -2208,7 +2514,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   store <24 x i32> %421, ptr %424, align 4
   %425 = add i64 %416, -24
   %426 = icmp slt i64 %425, 1
-  br i1 %426, label %1800, label %427
+  br i1 %426, label %2050, label %427
 427:
   %428 = urem i64 %425, 24
   %429 = icmp ne i64 %428, 0
@@ -2216,7 +2522,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %431 = zext i1 %429 to i64
   %432 = add nuw nsw i64 %430, %431
   %433 = icmp eq i64 %432, 0
-  br i1 %433, label %1800, label %434
+  br i1 %433, label %2050, label %434
 434:
   %435 = phi i64 [ %437, %434 ], [ %432, %427 ]
   %436 = phi i64 [ %438, %434 ], [ 24, %427 ]
@@ -2228,1743 +2534,2048 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %442 = inttoptr i64 %441 to ptr
   store <24 x i32> %421, ptr %442, align 4
   %443 = icmp samesign ugt i64 %435, 1
-  br i1 %443, label %434, label %1800
+  br i1 %443, label %434, label %2050
 444:
-  %445 = phi i64 [ %201, %198 ], [ %1805, %1800 ]
-  %446 = phi i64 [ 4, %198 ], [ 0, %1800 ]
-  %447 = phi i64 [ %186, %198 ], [ %1802, %1800 ]
-  %448 = phi i64 [ %187, %198 ], [ %1801, %1800 ]
-  %449 = phi i64 [ %188, %198 ], [ %208, %1800 ]
-  %450 = phi i64 [ %189, %198 ], [ %210, %1800 ]
+  %445 = phi i64 [ %201, %198 ], [ %2055, %2050 ]
+  %446 = phi i64 [ 4, %198 ], [ 0, %2050 ]
+  %447 = phi i64 [ %186, %198 ], [ %2052, %2050 ]
+  %448 = phi i64 [ %187, %198 ], [ %2051, %2050 ]
+  %449 = phi i64 [ %188, %198 ], [ %208, %2050 ]
+  %450 = phi i64 [ %189, %198 ], [ %210, %2050 ]
   %451 = icmp eq i64 %445, 0
-  br i1 %451, label %452, label %1813
+  br i1 %451, label %452, label %2063
 452:
-  br i1 %31, label %454, label %539
-453:
-  br i1 %31, label %1649, label %539
-454:
-  %455 = load i64, ptr %0, align 8
-  %456 = load i64, ptr %71, align 8
-  %457 = load i64, ptr %74, align 8
-  %458 = load i64, ptr %75, align 8
-  %459 = icmp slt i64 %448, 1
-  br i1 %459, label %1649, label %460
-460:
-  %461 = load i64, ptr %76, align 8
-  %462 = add nsw i64 %461, -1
-  %463 = icmp slt i64 %461, 2
-  %464 = and i64 %462, -9223372036854775807
-  %465 = icmp eq i64 %464, 1
-  %466 = lshr i64 %462, 1
-  %467 = zext i1 %465 to i64
-  %468 = add nuw nsw i64 %466, %467
-  %469 = and i64 %461, 1
-  %470 = icmp eq i64 %469, 0
-  %471 = shl i64 %462, 3
-  %472 = icmp eq i64 %468, 0
-  %473 = select i1 %463, i1 true, i1 %472
-  br label %521
+  %453 = phi i64 [ %450, %444 ], [ 0, %182 ]
+  %454 = phi i64 [ %449, %444 ], [ 0, %182 ]
+  %455 = phi i64 [ %448, %444 ], [ 0, %182 ]
+  %456 = phi i64 [ %447, %444 ], [ %87, %182 ]
+  %457 = phi i64 [ %446, %444 ], [ 0, %182 ]
+  br i1 %31, label %458, label %692
+458:
+  %459 = load i64, ptr %0, align 8
+  %460 = load i64, ptr %76, align 8
+  %461 = load i64, ptr %71, align 8
+  %462 = load i64, ptr %74, align 8
+  %463 = load i64, ptr %75, align 8
+  %464 = icmp sgt i64 %460, 4
+  %465 = add i64 %460, -5
+  %466 = icmp ult i64 %465, 8
+  %467 = icmp slt i64 %455, 1
+  br i1 %466, label %468, label %474
+468:
+  br i1 %467, label %1903, label %469
+469:
+  %470 = add nsw i64 %460, -4
+  %471 = shl nuw nsw i64 %470, 2
+  %472 = and i64 %471, 9223372036854775800
+  %473 = shl nuw nsw i64 %470, 3
+  br label %623
 474:
-  %475 = sub nsw i64 64, %458
-  br label %527
-476:
-  %477 = phi i64 [ -7046029254386353131, %521 ], [ %519, %499 ]
-  br i1 %470, label %483, label %478
-478:
-  %479 = add i64 %526, %471
-  %480 = inttoptr i64 %479 to ptr
-  %481 = load i64, ptr %480, align 8
-  %482 = xor i64 %481, %477
-  br label %483
-483:
-  %484 = phi i64 [ %482, %478 ], [ %477, %476 ]
-  %485 = lshr i64 %484, 32
-  %486 = xor i64 %485, %484
-  %487 = mul i64 %486, -2960836687051489901
-  %488 = lshr i64 %487, 32
-  %489 = xor i64 %488, %487
-  %490 = mul i64 %489, -2960836687051489901
-  %491 = lshr i64 %490, 32
-  %492 = xor i64 %491, %490
-  %493 = or i64 %492, 4294967296
-  %494 = add i64 %524, %456
-  %495 = inttoptr i64 %494 to ptr
-  store i64 %493, ptr %495, align 8
-  %496 = icmp eq i64 %448, %523
-  br i1 %496, label %474, label %521
-497:
-  %498 = add i64 %526, 8
-  br label %499
+  br i1 %467, label %1903, label %475
+475:
+  %476 = add nsw i64 %460, -1
+  %477 = icmp slt i64 %460, 2
+  %478 = and i64 %476, -9223372036854775807
+  %479 = icmp eq i64 %478, 1
+  %480 = icmp ugt i64 %476, 1
+  %481 = zext i1 %480 to i64
+  %482 = zext i1 %479 to i64
+  %483 = add nuw nsw i64 %482, %481
+  %484 = and i64 %460, 1
+  %485 = icmp eq i64 %484, 0
+  %486 = shl i64 %476, 3
+  %487 = tail call i64 @llvm.usub.sat.i64(i64 %460, i64 12)
+  %488 = icmp sgt i64 %487, 0
+  %489 = shl nsw i64 %487, 3
+  %490 = sub nsw i64 %460, %487
+  %491 = shl i64 %490, 2
+  %492 = and i64 %491, -8
+  %493 = add i64 %492, -16
+  %494 = shl i64 %460, 3
+  %495 = add i64 %494, -32
+  %496 = icmp eq i64 %483, 0
+  %497 = select i1 %477, i1 true, i1 %496
+  br label %668
+498:
+  br i1 %488, label %499, label %541
 499:
-  %500 = phi i64 [ -7046029254386353131, %497 ], [ %519, %499 ]
-  %501 = phi i64 [ 0, %497 ], [ %504, %499 ]
-  %502 = phi i64 [ %468, %497 ], [ %503, %499 ]
-  %503 = add nsw i64 %502, -1
-  %504 = add nuw i64 %501, 2
-  %505 = shl i64 %501, 3
-  %506 = add i64 %505, %526
+  %500 = phi i64 [ %539, %499 ], [ 0, %498 ]
+  %501 = phi i64 [ %538, %499 ], [ -7046029254386353131, %498 ]
+  %502 = shl nsw i64 %500, 3
+  %503 = add nsw i64 %502, %673
+  %504 = inttoptr i64 %503 to ptr
+  %505 = load <8 x i32>, ptr %504, align 8
+  %506 = add i64 %503, 32
   %507 = inttoptr i64 %506 to ptr
-  %508 = load i64, ptr %507, align 8
-  %509 = xor i64 %508, -2960836687051489901
-  %510 = add i64 %498, %505
-  %511 = inttoptr i64 %510 to ptr
-  %512 = load i64, ptr %511, align 8
-  %513 = xor i64 %512, %500
-  %514 = zext i64 %509 to i128
-  %515 = zext i64 %513 to i128
-  %516 = mul nuw i128 %515, %514
-  %517 = lshr i128 %516, 64
-  %518 = xor i128 %517, %516
-  %519 = trunc i128 %518 to i64
-  %520 = icmp sgt i64 %502, 1
-  br i1 %520, label %499, label %476
-521:
-  %522 = phi i64 [ 0, %460 ], [ %523, %483 ]
-  %523 = add nuw nsw i64 %522, 1
-  %524 = shl i64 %522, 3
-  %525 = mul nsw i64 %524, %455
-  %526 = add nsw i64 %525, %37
-  br i1 %473, label %476, label %497
-527:
-  %528 = phi i64 [ 0, %474 ], [ %529, %527 ]
-  %529 = add nuw nsw i64 %528, 1
-  %530 = shl i64 %528, 3
-  %531 = add i64 %530, %456
-  %532 = inttoptr i64 %531 to ptr
-  %533 = load i64, ptr %532, align 8
-  %534 = lshr i64 %533, %475
-  %535 = shl nsw i64 %534, 6
-  %536 = add nsw i64 %535, %457
-  %537 = inttoptr i64 %536 to ptr
-  tail call void @llvm.prefetch.p0(ptr %537, i32 0, i32 3, i32 1)
-  %538 = icmp eq i64 %448, %529
-  br i1 %538, label %1649, label %527
-539:
-  %540 = phi i64 [ 0, %453 ], [ %446, %452 ]
-  %541 = phi i64 [ %87, %453 ], [ %447, %452 ]
-  %542 = phi i64 [ 0, %453 ], [ %448, %452 ]
-  %543 = phi i64 [ 0, %453 ], [ %449, %452 ]
-  %544 = phi i64 [ 0, %453 ], [ %450, %452 ]
-  %545 = load i64, ptr %70, align 8
-  %546 = icmp eq i64 %16, %545
-  br i1 %546, label %551, label %547
-547:
-  %548 = load i64, ptr %66, align 8
-  %549 = icmp eq i64 %548, 0
-  %550 = select i1 %549, i64 %541, i64 %87
-  br label %551
-551:
-  %552 = phi i64 [ %87, %539 ], [ %550, %547 ]
-  %553 = load i64, ptr %0, align 8
-  %554 = load i64, ptr %71, align 8
-  %555 = load i64, ptr %72, align 8
-  %556 = load i64, ptr %73, align 8
-  %557 = load i64, ptr %68, align 8
-  switch i64 %553, label %1249 [
-    i64 1, label %558
-    i64 2, label %685
-    i64 3, label %852
-    i64 4, label %1045
-  ]
-558:
-  %559 = load i64, ptr %53, align 8
-  %560 = load i64, ptr %74, align 8
-  %561 = load i64, ptr %13, align 8
-  %562 = icmp eq i64 %561, 1
-  br i1 %562, label %563, label %566
-563:
-  %564 = load i64, ptr %75, align 8
-  %565 = sub nsw i64 64, %564
-  br label %566
-566:
-  %567 = phi i64 [ %565, %563 ], [ 63, %558 ]
-  %568 = sub i64 %541, %552
-  %569 = icmp slt i64 %568, 1
-  br i1 %569, label %570, label %617
-570:
-  %571 = icmp sgt i64 %542, 0
-  br i1 %571, label %633, label %1649
-572:
-  %573 = icmp eq i64 %683, 0
-  br i1 %573, label %614, label %574
-574:
-  %575 = phi i64 [ %612, %574 ], [ %656, %572 ]
-  %576 = phi i64 [ %580, %574 ], [ %683, %572 ]
-  %577 = tail call i64 @llvm.cttz.i64(i64 %576, i1 true)
-  %578 = add nsw i64 %577, %658
-  %579 = add nsw i64 %576, -1
-  %580 = and i64 %579, %576
-  %581 = shl nsw i64 %578, 3
-  %582 = add nsw i64 %581, %37
-  %583 = inttoptr i64 %582 to ptr
-  %584 = load i64, ptr %583, align 8
-  %585 = xor i64 %584, -7046029254386353131
-  %586 = lshr i64 %585, 32
-  %587 = xor i64 %586, %585
-  %588 = mul i64 %587, -2960836687051489901
+  %508 = load <8 x i32>, ptr %507, align 8
+  %509 = add i64 %503, 64
+  %510 = inttoptr i64 %509 to ptr
+  %511 = load <8 x i32>, ptr %510, align 8
+  %512 = add <8 x i32> %505, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %513 = bitcast <8 x i32> %512 to <4 x i64>
+  %514 = bitcast <8 x i32> %512 to <4 x i64>
+  %515 = and <4 x i64> %514, splat (i64 4294967295)
+  %516 = lshr <4 x i64> %513, splat (i64 32)
+  %517 = mul nuw <4 x i64> %515, %516
+  %518 = add <8 x i32> %508, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %519 = bitcast <8 x i32> %518 to <4 x i64>
+  %520 = bitcast <8 x i32> %518 to <4 x i64>
+  %521 = and <4 x i64> %520, splat (i64 4294967295)
+  %522 = lshr <4 x i64> %519, splat (i64 32)
+  %523 = mul nuw <4 x i64> %521, %522
+  %524 = add <8 x i32> %511, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %525 = bitcast <8 x i32> %524 to <4 x i64>
+  %526 = bitcast <8 x i32> %524 to <4 x i64>
+  %527 = and <4 x i64> %526, splat (i64 4294967295)
+  %528 = lshr <4 x i64> %525, splat (i64 32)
+  %529 = mul nuw <4 x i64> %527, %528
+  %530 = add <4 x i64> %523, %517
+  %531 = add <4 x i64> %530, %529
+  %532 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %531)
+  %533 = xor i64 %532, %501
+  %534 = zext i64 %533 to i128
+  %535 = mul nuw i128 %534, 15485907386658061715
+  %536 = lshr i128 %535, 64
+  %537 = xor i128 %536, %535
+  %538 = trunc i128 %537 to i64
+  %539 = add nuw nsw i64 %500, 12
+  %540 = icmp slt i64 %539, %487
+  br i1 %540, label %499, label %541
+541:
+  %542 = phi i64 [ -7046029254386353131, %498 ], [ %538, %499 ]
+  %543 = add nsw i64 %673, %489
+  %544 = inttoptr i64 %543 to ptr
+  %545 = load <8 x i32>, ptr %544, align 8
+  %546 = add i64 %493, %543
+  %547 = inttoptr i64 %546 to ptr
+  %548 = load <8 x i32>, ptr %547, align 8
+  %549 = add i64 %495, %673
+  %550 = inttoptr i64 %549 to ptr
+  %551 = load <8 x i32>, ptr %550, align 8
+  %552 = add <8 x i32> %545, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %553 = bitcast <8 x i32> %552 to <4 x i64>
+  %554 = bitcast <8 x i32> %552 to <4 x i64>
+  %555 = and <4 x i64> %554, splat (i64 4294967295)
+  %556 = lshr <4 x i64> %553, splat (i64 32)
+  %557 = mul nuw <4 x i64> %555, %556
+  %558 = add <8 x i32> %548, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %559 = bitcast <8 x i32> %558 to <4 x i64>
+  %560 = bitcast <8 x i32> %558 to <4 x i64>
+  %561 = and <4 x i64> %560, splat (i64 4294967295)
+  %562 = lshr <4 x i64> %559, splat (i64 32)
+  %563 = mul nuw <4 x i64> %561, %562
+  %564 = add <8 x i32> %551, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %565 = bitcast <8 x i32> %564 to <4 x i64>
+  %566 = bitcast <8 x i32> %564 to <4 x i64>
+  %567 = and <4 x i64> %566, splat (i64 4294967295)
+  %568 = lshr <4 x i64> %565, splat (i64 32)
+  %569 = mul nuw <4 x i64> %567, %568
+  %570 = add <4 x i64> %563, %557
+  %571 = add <4 x i64> %570, %569
+  %572 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %571)
+  %573 = xor i64 %572, %542
+  %574 = zext i64 %573 to i128
+  %575 = mul nuw i128 %574, 15485907386658061715
+  %576 = lshr i128 %575, 64
+  %577 = xor i128 %576, %575
+  %578 = trunc i128 %577 to i64
+  br label %674
+579:
+  br i1 %497, label %580, label %597
+580:
+  %581 = phi i64 [ -7046029254386353131, %579 ], [ %619, %599 ]
+  br i1 %485, label %587, label %582
+582:
+  %583 = add i64 %673, %486
+  %584 = inttoptr i64 %583 to ptr
+  %585 = load i64, ptr %584, align 8
+  %586 = xor i64 %585, %581
+  br label %587
+587:
+  %588 = phi i64 [ %586, %582 ], [ %581, %580 ]
   %589 = lshr i64 %588, 32
   %590 = xor i64 %589, %588
   %591 = mul i64 %590, -2960836687051489901
   %592 = lshr i64 %591, 32
   %593 = xor i64 %592, %591
-  %594 = or i64 %593, 4294967296
-  %595 = shl i64 %575, 3
-  %596 = add i64 %595, %554
-  %597 = inttoptr i64 %596 to ptr
-  store i64 %594, ptr %597, align 8
-  %598 = lshr i64 %594, %567
-  %599 = shl nsw i64 %598, 6
-  %600 = add nsw i64 %599, %560
-  %601 = inttoptr i64 %600 to ptr
-  tail call void @llvm.prefetch.p0(ptr %601, i32 0, i32 3, i32 1)
-  %602 = add nsw i64 %595, %37
-  %603 = load i64, ptr %583, align 8
-  %604 = inttoptr i64 %602 to ptr
-  store i64 %603, ptr %604, align 8
-  %605 = shl i64 %578, 2
-  %606 = add i64 %605, %40
+  %594 = mul i64 %593, -2960836687051489901
+  %595 = lshr i64 %594, 32
+  %596 = xor i64 %595, %594
+  br label %674
+597:
+  %598 = add i64 %673, 8
+  br label %599
+599:
+  %600 = phi i64 [ -7046029254386353131, %597 ], [ %619, %599 ]
+  %601 = phi i64 [ 0, %597 ], [ %604, %599 ]
+  %602 = phi i64 [ %483, %597 ], [ %603, %599 ]
+  %603 = add nsw i64 %602, -1
+  %604 = add nuw nsw i64 %601, 2
+  %605 = shl i64 %601, 3
+  %606 = add i64 %605, %673
   %607 = inttoptr i64 %606 to ptr
-  %608 = load i32, ptr %607, align 4
-  %609 = shl i64 %575, 2
-  %610 = add i64 %609, %40
+  %608 = load i64, ptr %607, align 8
+  %609 = xor i64 %608, -2960836687051489901
+  %610 = add i64 %598, %605
   %611 = inttoptr i64 %610 to ptr
-  store i32 %608, ptr %611, align 4
-  %612 = add nsw i64 %575, 1
-  %613 = icmp eq i64 %580, 0
-  br i1 %613, label %614, label %574
-614:
-  %615 = phi i64 [ %656, %572 ], [ %656, %655 ], [ %612, %574 ]
-  %616 = icmp samesign ugt i64 %657, 1
-  br i1 %616, label %655, label %1649
-617:
-  %618 = phi i64 [ %620, %617 ], [ %568, %566 ]
-  %619 = phi i64 [ %621, %617 ], [ %552, %566 ]
-  %620 = add nsw i64 %618, -1
-  %621 = add i64 %619, 1
-  %622 = shl nsw i64 %619, 3
-  %623 = add nsw i64 %622, %559
-  %624 = inttoptr i64 %623 to ptr
-  %625 = load i64, ptr %624, align 8
-  %626 = mul i64 %625, -2960836687051489901
-  %627 = lshr i64 %626, 49
-  %628 = and i64 %627, %557
-  %629 = shl nuw nsw i64 %628, 3
-  %630 = add nsw i64 %629, %556
-  %631 = inttoptr i64 %630 to ptr
-  store i64 %625, ptr %631, align 8
-  %632 = icmp samesign ugt i64 %618, 1
-  br i1 %632, label %617, label %570
-633:
-  %634 = phi i64 [ %635, %633 ], [ 0, %570 ]
-  %635 = add nuw nsw i64 %634, 1
-  %636 = shl i64 %634, 3
-  %637 = add nsw i64 %636, %37
-  %638 = inttoptr i64 %637 to ptr
-  %639 = load i64, ptr %638, align 8
-  %640 = mul i64 %639, -2960836687051489901
-  %641 = lshr i64 %640, 49
-  %642 = and i64 %641, %557
-  %643 = shl nuw nsw i64 %642, 3
-  %644 = add nsw i64 %643, %556
-  %645 = add i64 %636, %555
-  %646 = inttoptr i64 %645 to ptr
-  store i64 %644, ptr %646, align 8
-  %647 = icmp eq i64 %542, %635
-  br i1 %647, label %648, label %633
-648:
-  %649 = urem i64 %542, 60
-  %650 = icmp ne i64 %649, 0
-  %651 = udiv i64 %542, 60
-  %652 = zext i1 %650 to i64
-  %653 = add nuw nsw i64 %651, %652
-  %654 = icmp eq i64 %653, 0
-  br i1 %654, label %1649, label %655
-655:
-  %656 = phi i64 [ %615, %614 ], [ 0, %648 ]
-  %657 = phi i64 [ %659, %614 ], [ %653, %648 ]
-  %658 = phi i64 [ %660, %614 ], [ 0, %648 ]
-  %659 = add nsw i64 %657, -1
-  %660 = add i64 %658, 60
-  %661 = tail call i64 @llvm.smin.i64(i64 %660, i64 %542)
-  %662 = sub i64 %661, %658
-  %663 = icmp slt i64 %662, 1
-  br i1 %663, label %614, label %664
-664:
-  %665 = phi i64 [ %683, %664 ], [ 0, %655 ]
-  %666 = phi i64 [ %668, %664 ], [ %662, %655 ]
-  %667 = phi i64 [ %669, %664 ], [ %658, %655 ]
-  %668 = add nsw i64 %666, -1
-  %669 = add i64 %667, 1
-  %670 = shl i64 %667, 3
-  %671 = add i64 %670, %555
-  %672 = inttoptr i64 %671 to ptr
-  %673 = load i64, ptr %672, align 8
-  %674 = add nsw i64 %670, %37
-  %675 = inttoptr i64 %674 to ptr
-  %676 = load i64, ptr %675, align 8
-  %677 = inttoptr i64 %673 to ptr
-  %678 = load i64, ptr %677, align 8
-  %679 = icmp ne i64 %676, %678
-  %680 = zext i1 %679 to i64
-  store i64 %676, ptr %677, align 8
-  %681 = sub nsw i64 %667, %658
-  %682 = shl nuw i64 %680, %681
-  %683 = or i64 %682, %665
-  %684 = icmp samesign ugt i64 %666, 1
-  br i1 %684, label %664, label %572
-685:
-  %686 = load i64, ptr %53, align 8
-  %687 = load i64, ptr %74, align 8
-  %688 = load i64, ptr %13, align 8
-  %689 = icmp eq i64 %688, 1
-  br i1 %689, label %690, label %693
-690:
-  %691 = load i64, ptr %75, align 8
-  %692 = sub nsw i64 64, %691
-  br label %693
-693:
-  %694 = phi i64 [ %692, %690 ], [ 63, %685 ]
-  %695 = sub i64 %541, %552
-  %696 = icmp slt i64 %695, 1
-  br i1 %696, label %697, label %755
-697:
-  %698 = icmp sgt i64 %542, 0
-  br i1 %698, label %784, label %1649
+  %612 = load i64, ptr %611, align 8
+  %613 = xor i64 %612, %600
+  %614 = zext i64 %609 to i128
+  %615 = zext i64 %613 to i128
+  %616 = mul nuw i128 %615, %614
+  %617 = lshr i128 %616, 64
+  %618 = xor i128 %617, %616
+  %619 = trunc i128 %618 to i64
+  %620 = icmp sgt i64 %602, 1
+  br i1 %620, label %599, label %580
+621:
+  %622 = sub nsw i64 64, %463
+  br label %680
+623:
+  %624 = phi i64 [ 0, %469 ], [ %625, %623 ]
+  %625 = add nuw nsw i64 %624, 1
+  %626 = shl i64 %624, 3
+  %627 = mul nsw i64 %626, %459
+  %628 = add nsw i64 %627, %37
+  %629 = inttoptr i64 %628 to ptr
+  %630 = load <8 x i32>, ptr %629, align 8
+  %631 = add i64 %628, %472
+  %632 = inttoptr i64 %631 to ptr
+  %633 = load <8 x i32>, ptr %632, align 8
+  %634 = add i64 %628, %473
+  %635 = inttoptr i64 %634 to ptr
+  %636 = load <8 x i32>, ptr %635, align 8
+  %637 = add <8 x i32> %630, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %638 = bitcast <8 x i32> %637 to <4 x i64>
+  %639 = bitcast <8 x i32> %637 to <4 x i64>
+  %640 = and <4 x i64> %639, splat (i64 4294967295)
+  %641 = lshr <4 x i64> %638, splat (i64 32)
+  %642 = mul nuw <4 x i64> %640, %641
+  %643 = add <8 x i32> %633, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %644 = bitcast <8 x i32> %643 to <4 x i64>
+  %645 = bitcast <8 x i32> %643 to <4 x i64>
+  %646 = and <4 x i64> %645, splat (i64 4294967295)
+  %647 = lshr <4 x i64> %644, splat (i64 32)
+  %648 = mul nuw <4 x i64> %646, %647
+  %649 = add <8 x i32> %636, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %650 = bitcast <8 x i32> %649 to <4 x i64>
+  %651 = bitcast <8 x i32> %649 to <4 x i64>
+  %652 = and <4 x i64> %651, splat (i64 4294967295)
+  %653 = lshr <4 x i64> %650, splat (i64 32)
+  %654 = mul nuw <4 x i64> %652, %653
+  %655 = add <4 x i64> %648, %642
+  %656 = add <4 x i64> %655, %654
+  %657 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %656)
+  %658 = xor i64 %657, -7046029254386353131
+  %659 = zext i64 %658 to i128
+  %660 = mul nuw i128 %659, 15485907386658061715
+  %661 = lshr i128 %660, 64
+  %662 = xor i128 %661, %660
+  %663 = trunc i128 %662 to i64
+  %664 = or i64 %663, 4294967296
+  %665 = add i64 %626, %461
+  %666 = inttoptr i64 %665 to ptr
+  store i64 %664, ptr %666, align 8
+  %667 = icmp eq i64 %625, %455
+  br i1 %667, label %621, label %623
+668:
+  %669 = phi i64 [ 0, %475 ], [ %670, %674 ]
+  %670 = add nuw nsw i64 %669, 1
+  %671 = shl i64 %669, 3
+  %672 = mul nsw i64 %671, %459
+  %673 = add nsw i64 %672, %37
+  br i1 %464, label %498, label %579
+674:
+  %675 = phi i64 [ %578, %541 ], [ %596, %587 ]
+  %676 = or i64 %675, 4294967296
+  %677 = add i64 %671, %461
+  %678 = inttoptr i64 %677 to ptr
+  store i64 %676, ptr %678, align 8
+  %679 = icmp eq i64 %670, %455
+  br i1 %679, label %621, label %668
+680:
+  %681 = phi i64 [ 0, %621 ], [ %682, %680 ]
+  %682 = add nuw nsw i64 %681, 1
+  %683 = shl i64 %681, 3
+  %684 = add i64 %683, %461
+  %685 = inttoptr i64 %684 to ptr
+  %686 = load i64, ptr %685, align 8
+  %687 = lshr i64 %686, %622
+  %688 = shl nsw i64 %687, 6
+  %689 = add nsw i64 %688, %462
+  %690 = inttoptr i64 %689 to ptr
+  tail call void @llvm.prefetch.p0(ptr %690, i32 0, i32 3, i32 1)
+  %691 = icmp eq i64 %682, %455
+  br i1 %691, label %1903, label %680
+692:
+  %693 = load i64, ptr %70, align 8
+  %694 = icmp eq i64 %16, %693
+  br i1 %694, label %699, label %695
+695:
+  %696 = load i64, ptr %66, align 8
+  %697 = icmp eq i64 %696, 0
+  %698 = select i1 %697, i64 %456, i64 %87
+  br label %699
 699:
-  %700 = icmp eq i64 %850, 0
-  br i1 %700, label %752, label %701
-701:
-  %702 = phi i64 [ %750, %701 ], [ %820, %699 ]
-  %703 = phi i64 [ %722, %701 ], [ %850, %699 ]
-  %704 = tail call i64 @llvm.cttz.i64(i64 %703, i1 true)
-  %705 = add nsw i64 %704, %822
-  %706 = shl nsw i64 %705, 4
-  %707 = add nsw i64 %706, %37
-  %708 = add i64 %707, 8
-  %709 = inttoptr i64 %707 to ptr
-  %710 = load i64, ptr %709, align 8
-  %711 = xor i64 %710, -2960836687051489901
-  %712 = inttoptr i64 %708 to ptr
-  %713 = load i64, ptr %712, align 8
-  %714 = xor i64 %713, -7046029254386353131
-  %715 = zext i64 %711 to i128
-  %716 = zext i64 %714 to i128
-  %717 = mul nuw i128 %716, %715
-  %718 = lshr i128 %717, 64
-  %719 = xor i128 %718, %717
-  %720 = trunc i128 %719 to i64
-  %721 = add nsw i64 %703, -1
-  %722 = and i64 %721, %703
-  %723 = lshr i64 %720, 32
-  %724 = xor i64 %723, %720
-  %725 = mul i64 %724, -2960836687051489901
-  %726 = lshr i64 %725, 32
-  %727 = xor i64 %726, %725
-  %728 = mul i64 %727, -2960836687051489901
-  %729 = lshr i64 %728, 32
-  %730 = xor i64 %729, %728
-  %731 = or i64 %730, 4294967296
-  %732 = shl i64 %702, 3
-  %733 = add i64 %732, %554
-  %734 = inttoptr i64 %733 to ptr
-  store i64 %731, ptr %734, align 8
-  %735 = lshr i64 %731, %694
-  %736 = shl nsw i64 %735, 6
-  %737 = add nsw i64 %736, %687
-  %738 = inttoptr i64 %737 to ptr
-  tail call void @llvm.prefetch.p0(ptr %738, i32 0, i32 3, i32 1)
-  %739 = shl nsw i64 %702, 4
-  %740 = add nsw i64 %739, %37
-  %741 = inttoptr i64 %740 to ptr
-  %742 = load <2 x i64>, ptr %709, align 8
-  store <2 x i64> %742, ptr %741, align 8
-  %743 = shl i64 %705, 2
-  %744 = add i64 %743, %40
+  %700 = phi i64 [ %87, %692 ], [ %698, %695 ]
+  %701 = load i64, ptr %0, align 8
+  %702 = load i64, ptr %71, align 8
+  %703 = load i64, ptr %72, align 8
+  %704 = load i64, ptr %73, align 8
+  %705 = load i64, ptr %68, align 8
+  switch i64 %701, label %1397 [
+    i64 1, label %706
+    i64 2, label %833
+    i64 3, label %1000
+    i64 4, label %1193
+  ]
+706:
+  %707 = load i64, ptr %53, align 8
+  %708 = load i64, ptr %74, align 8
+  %709 = load i64, ptr %13, align 8
+  %710 = icmp eq i64 %709, 1
+  br i1 %710, label %711, label %714
+711:
+  %712 = load i64, ptr %75, align 8
+  %713 = sub nsw i64 64, %712
+  br label %714
+714:
+  %715 = phi i64 [ %713, %711 ], [ 63, %706 ]
+  %716 = sub i64 %456, %700
+  %717 = icmp slt i64 %716, 1
+  br i1 %717, label %718, label %765
+718:
+  %719 = icmp sgt i64 %455, 0
+  br i1 %719, label %781, label %1903
+720:
+  %721 = icmp eq i64 %831, 0
+  br i1 %721, label %762, label %722
+722:
+  %723 = phi i64 [ %760, %722 ], [ %804, %720 ]
+  %724 = phi i64 [ %728, %722 ], [ %831, %720 ]
+  %725 = tail call i64 @llvm.cttz.i64(i64 %724, i1 true)
+  %726 = add nsw i64 %725, %806
+  %727 = add nsw i64 %724, -1
+  %728 = and i64 %727, %724
+  %729 = shl nsw i64 %726, 3
+  %730 = add nsw i64 %729, %37
+  %731 = inttoptr i64 %730 to ptr
+  %732 = load i64, ptr %731, align 8
+  %733 = xor i64 %732, -7046029254386353131
+  %734 = lshr i64 %733, 32
+  %735 = xor i64 %734, %733
+  %736 = mul i64 %735, -2960836687051489901
+  %737 = lshr i64 %736, 32
+  %738 = xor i64 %737, %736
+  %739 = mul i64 %738, -2960836687051489901
+  %740 = lshr i64 %739, 32
+  %741 = xor i64 %740, %739
+  %742 = or i64 %741, 4294967296
+  %743 = shl i64 %723, 3
+  %744 = add i64 %743, %702
   %745 = inttoptr i64 %744 to ptr
-  %746 = load i32, ptr %745, align 4
-  %747 = shl i64 %702, 2
-  %748 = add i64 %747, %40
+  store i64 %742, ptr %745, align 8
+  %746 = lshr i64 %742, %715
+  %747 = shl nsw i64 %746, 6
+  %748 = add nsw i64 %747, %708
   %749 = inttoptr i64 %748 to ptr
-  store i32 %746, ptr %749, align 4
-  %750 = add nsw i64 %702, 1
-  %751 = icmp eq i64 %722, 0
-  br i1 %751, label %752, label %701
-752:
-  %753 = phi i64 [ %820, %699 ], [ %820, %819 ], [ %750, %701 ]
-  %754 = icmp samesign ugt i64 %821, 1
-  br i1 %754, label %819, label %1649
-755:
-  %756 = phi i64 [ %774, %755 ], [ %695, %693 ]
-  %757 = phi i64 [ %775, %755 ], [ %552, %693 ]
-  %758 = shl nsw i64 %757, 4
-  %759 = add nsw i64 %758, %686
-  %760 = add i64 %759, 8
-  %761 = inttoptr i64 %759 to ptr
-  %762 = load i64, ptr %761, align 8
-  %763 = xor i64 %762, -2960836687051489901
-  %764 = inttoptr i64 %760 to ptr
-  %765 = load i64, ptr %764, align 8
-  %766 = xor i64 %765, -7046029254386353131
-  %767 = zext i64 %763 to i128
-  %768 = zext i64 %766 to i128
-  %769 = mul nuw i128 %768, %767
-  %770 = lshr i128 %769, 64
-  %771 = xor i128 %770, %769
-  %772 = trunc i128 %771 to i64
-  %773 = xor i64 %772, -7046029254386353131
-  %774 = add nsw i64 %756, -1
-  %775 = add i64 %757, 1
-  %776 = mul i64 %773, -2960836687051489901
-  %777 = lshr i64 %776, 49
-  %778 = and i64 %777, %557
-  %779 = shl nuw nsw i64 %778, 4
-  %780 = add nsw i64 %779, %556
-  %781 = inttoptr i64 %780 to ptr
-  %782 = load <2 x i64>, ptr %761, align 8
-  store <2 x i64> %782, ptr %781, align 8
-  %783 = icmp samesign ugt i64 %756, 1
-  br i1 %783, label %755, label %697
-784:
-  %785 = phi i64 [ %802, %784 ], [ 0, %697 ]
-  %786 = shl nsw i64 %785, 4
-  %787 = add nsw i64 %786, %37
-  %788 = add i64 %787, 8
-  %789 = inttoptr i64 %787 to ptr
-  %790 = load i64, ptr %789, align 8
-  %791 = xor i64 %790, -2960836687051489901
-  %792 = inttoptr i64 %788 to ptr
-  %793 = load i64, ptr %792, align 8
-  %794 = xor i64 %793, -7046029254386353131
-  %795 = zext i64 %791 to i128
-  %796 = zext i64 %794 to i128
-  %797 = mul nuw i128 %796, %795
-  %798 = lshr i128 %797, 64
-  %799 = xor i128 %798, %797
-  %800 = trunc i128 %799 to i64
-  %801 = xor i64 %800, -7046029254386353131
-  %802 = add nuw nsw i64 %785, 1
-  %803 = mul i64 %801, -2960836687051489901
-  %804 = lshr i64 %803, 49
-  %805 = and i64 %804, %557
-  %806 = shl nuw nsw i64 %805, 4
-  %807 = add nsw i64 %806, %556
-  %808 = shl i64 %785, 3
-  %809 = add i64 %808, %555
-  %810 = inttoptr i64 %809 to ptr
-  store i64 %807, ptr %810, align 8
-  %811 = icmp eq i64 %542, %802
-  br i1 %811, label %812, label %784
+  tail call void @llvm.prefetch.p0(ptr %749, i32 0, i32 3, i32 1)
+  %750 = add nsw i64 %743, %37
+  %751 = load i64, ptr %731, align 8
+  %752 = inttoptr i64 %750 to ptr
+  store i64 %751, ptr %752, align 8
+  %753 = shl i64 %726, 2
+  %754 = add i64 %753, %40
+  %755 = inttoptr i64 %754 to ptr
+  %756 = load i32, ptr %755, align 4
+  %757 = shl i64 %723, 2
+  %758 = add i64 %757, %40
+  %759 = inttoptr i64 %758 to ptr
+  store i32 %756, ptr %759, align 4
+  %760 = add nsw i64 %723, 1
+  %761 = icmp eq i64 %728, 0
+  br i1 %761, label %762, label %722
+762:
+  %763 = phi i64 [ %804, %720 ], [ %804, %803 ], [ %760, %722 ]
+  %764 = icmp samesign ugt i64 %805, 1
+  br i1 %764, label %803, label %1903
+765:
+  %766 = phi i64 [ %768, %765 ], [ %716, %714 ]
+  %767 = phi i64 [ %769, %765 ], [ %700, %714 ]
+  %768 = add nsw i64 %766, -1
+  %769 = add i64 %767, 1
+  %770 = shl nsw i64 %767, 3
+  %771 = add nsw i64 %770, %707
+  %772 = inttoptr i64 %771 to ptr
+  %773 = load i64, ptr %772, align 8
+  %774 = mul i64 %773, -2960836687051489901
+  %775 = lshr i64 %774, 49
+  %776 = and i64 %775, %705
+  %777 = shl nuw nsw i64 %776, 3
+  %778 = add nsw i64 %777, %704
+  %779 = inttoptr i64 %778 to ptr
+  store i64 %773, ptr %779, align 8
+  %780 = icmp samesign ugt i64 %766, 1
+  br i1 %780, label %765, label %718
+781:
+  %782 = phi i64 [ %783, %781 ], [ 0, %718 ]
+  %783 = add nuw nsw i64 %782, 1
+  %784 = shl i64 %782, 3
+  %785 = add nsw i64 %784, %37
+  %786 = inttoptr i64 %785 to ptr
+  %787 = load i64, ptr %786, align 8
+  %788 = mul i64 %787, -2960836687051489901
+  %789 = lshr i64 %788, 49
+  %790 = and i64 %789, %705
+  %791 = shl nuw nsw i64 %790, 3
+  %792 = add nsw i64 %791, %704
+  %793 = add i64 %784, %703
+  %794 = inttoptr i64 %793 to ptr
+  store i64 %792, ptr %794, align 8
+  %795 = icmp eq i64 %455, %783
+  br i1 %795, label %796, label %781
+796:
+  %797 = urem i64 %455, 60
+  %798 = icmp ne i64 %797, 0
+  %799 = udiv i64 %455, 60
+  %800 = zext i1 %798 to i64
+  %801 = add nuw nsw i64 %799, %800
+  %802 = icmp eq i64 %801, 0
+  br i1 %802, label %1903, label %803
+803:
+  %804 = phi i64 [ %763, %762 ], [ 0, %796 ]
+  %805 = phi i64 [ %807, %762 ], [ %801, %796 ]
+  %806 = phi i64 [ %808, %762 ], [ 0, %796 ]
+  %807 = add nsw i64 %805, -1
+  %808 = add i64 %806, 60
+  %809 = tail call i64 @llvm.smin.i64(i64 %808, i64 %455)
+  %810 = sub i64 %809, %806
+  %811 = icmp slt i64 %810, 1
+  br i1 %811, label %762, label %812
 812:
-  %813 = urem i64 %542, 60
-  %814 = icmp ne i64 %813, 0
-  %815 = udiv i64 %542, 60
-  %816 = zext i1 %814 to i64
-  %817 = add nuw nsw i64 %815, %816
-  %818 = icmp eq i64 %817, 0
-  br i1 %818, label %1649, label %819
-819:
-  %820 = phi i64 [ %753, %752 ], [ 0, %812 ]
-  %821 = phi i64 [ %823, %752 ], [ %817, %812 ]
-  %822 = phi i64 [ %824, %752 ], [ 0, %812 ]
-  %823 = add nsw i64 %821, -1
-  %824 = add i64 %822, 60
-  %825 = tail call i64 @llvm.smin.i64(i64 %824, i64 %542)
-  %826 = sub i64 %825, %822
-  %827 = icmp slt i64 %826, 1
-  br i1 %827, label %752, label %828
-828:
-  %829 = phi i64 [ %850, %828 ], [ 0, %819 ]
-  %830 = phi i64 [ %832, %828 ], [ %826, %819 ]
-  %831 = phi i64 [ %833, %828 ], [ %822, %819 ]
-  %832 = add nsw i64 %830, -1
-  %833 = add i64 %831, 1
-  %834 = shl i64 %831, 3
-  %835 = add i64 %834, %555
-  %836 = inttoptr i64 %835 to ptr
-  %837 = load i64, ptr %836, align 8
-  %838 = shl nsw i64 %831, 4
-  %839 = add nsw i64 %838, %37
-  %840 = inttoptr i64 %839 to ptr
-  %841 = load <2 x i64>, ptr %840, align 8
-  %842 = inttoptr i64 %837 to ptr
-  %843 = load <2 x i64>, ptr %842, align 8
-  %844 = icmp ne <2 x i64> %841, %843
-  %845 = bitcast <2 x i1> %844 to i2
-  %846 = icmp ne i2 %845, 0
-  %847 = zext i1 %846 to i64
-  store <2 x i64> %841, ptr %842, align 8
-  %848 = sub nsw i64 %831, %822
-  %849 = shl nuw i64 %847, %848
-  %850 = or i64 %849, %829
-  %851 = icmp samesign ugt i64 %830, 1
-  br i1 %851, label %828, label %699
-852:
-  %853 = load i64, ptr %53, align 8
-  %854 = load i64, ptr %74, align 8
-  %855 = load i64, ptr %13, align 8
-  %856 = icmp eq i64 %855, 1
-  br i1 %856, label %857, label %860
-857:
-  %858 = load i64, ptr %75, align 8
-  %859 = sub nsw i64 64, %858
-  br label %860
-860:
-  %861 = phi i64 [ %859, %857 ], [ 63, %852 ]
-  %862 = sub i64 %541, %552
-  %863 = icmp slt i64 %862, 1
-  br i1 %863, label %864, label %929
-864:
-  %865 = icmp sgt i64 %542, 0
-  br i1 %865, label %964, label %1649
-866:
-  %867 = icmp eq i64 %1043, 0
-  br i1 %867, label %926, label %868
-868:
-  %869 = phi i64 [ %924, %868 ], [ %1003, %866 ]
-  %870 = phi i64 [ %889, %868 ], [ %1043, %866 ]
-  %871 = tail call i64 @llvm.cttz.i64(i64 %870, i1 true)
-  %872 = add nsw i64 %871, %1005
-  %873 = mul nsw i64 %872, 24
-  %874 = add nsw i64 %873, %37
-  %875 = add i64 %874, 8
-  %876 = inttoptr i64 %874 to ptr
-  %877 = load i64, ptr %876, align 8
-  %878 = xor i64 %877, -2960836687051489901
-  %879 = inttoptr i64 %875 to ptr
-  %880 = load i64, ptr %879, align 8
-  %881 = xor i64 %880, -7046029254386353131
-  %882 = zext i64 %878 to i128
-  %883 = zext i64 %881 to i128
-  %884 = mul nuw i128 %883, %882
-  %885 = lshr i128 %884, 64
-  %886 = xor i128 %885, %884
-  %887 = trunc i128 %886 to i64
-  %888 = add nsw i64 %870, -1
-  %889 = and i64 %888, %870
-  %890 = add i64 %874, 16
-  %891 = inttoptr i64 %890 to ptr
-  %892 = load i64, ptr %891, align 8
-  %893 = xor i64 %892, %887
-  %894 = lshr i64 %893, 32
-  %895 = xor i64 %894, %893
-  %896 = mul i64 %895, -2960836687051489901
-  %897 = lshr i64 %896, 32
-  %898 = xor i64 %897, %896
-  %899 = mul i64 %898, -2960836687051489901
-  %900 = lshr i64 %899, 32
-  %901 = xor i64 %900, %899
-  %902 = or i64 %901, 4294967296
-  %903 = shl i64 %869, 3
-  %904 = add i64 %903, %554
-  %905 = inttoptr i64 %904 to ptr
-  store i64 %902, ptr %905, align 8
-  %906 = lshr i64 %902, %861
-  %907 = shl nsw i64 %906, 6
-  %908 = add nsw i64 %907, %854
-  %909 = inttoptr i64 %908 to ptr
-  tail call void @llvm.prefetch.p0(ptr %909, i32 0, i32 3, i32 1)
-  %910 = mul nsw i64 %869, 24
-  %911 = add nsw i64 %910, %37
-  %912 = inttoptr i64 %911 to ptr
-  %913 = load <2 x i64>, ptr %876, align 8
-  store <2 x i64> %913, ptr %912, align 8
-  %914 = load i64, ptr %891, align 8
-  %915 = add i64 %911, 16
-  %916 = inttoptr i64 %915 to ptr
-  store i64 %914, ptr %916, align 8
-  %917 = shl i64 %872, 2
-  %918 = add i64 %917, %40
-  %919 = inttoptr i64 %918 to ptr
-  %920 = load i32, ptr %919, align 4
-  %921 = shl i64 %869, 2
-  %922 = add i64 %921, %40
-  %923 = inttoptr i64 %922 to ptr
-  store i32 %920, ptr %923, align 4
-  %924 = add nsw i64 %869, 1
-  %925 = icmp eq i64 %889, 0
-  br i1 %925, label %926, label %868
-926:
-  %927 = phi i64 [ %1003, %866 ], [ %1003, %1002 ], [ %924, %868 ]
-  %928 = icmp samesign ugt i64 %1004, 1
-  br i1 %928, label %1002, label %1649
-929:
-  %930 = phi i64 [ %951, %929 ], [ %862, %860 ]
-  %931 = phi i64 [ %952, %929 ], [ %552, %860 ]
-  %932 = mul nsw i64 %931, 24
-  %933 = add nsw i64 %932, %853
-  %934 = add i64 %933, 16
-  %935 = inttoptr i64 %934 to ptr
-  %936 = load i64, ptr %935, align 8
-  %937 = add i64 %933, 8
-  %938 = inttoptr i64 %933 to ptr
-  %939 = load i64, ptr %938, align 8
-  %940 = xor i64 %939, -2960836687051489901
-  %941 = inttoptr i64 %937 to ptr
-  %942 = load i64, ptr %941, align 8
-  %943 = xor i64 %942, -7046029254386353131
-  %944 = zext i64 %940 to i128
-  %945 = zext i64 %943 to i128
-  %946 = mul nuw i128 %945, %944
-  %947 = lshr i128 %946, 64
-  %948 = xor i128 %947, %946
-  %949 = trunc i128 %948 to i64
-  %950 = xor i64 %936, %949
-  %951 = add nsw i64 %930, -1
-  %952 = add i64 %931, 1
-  %953 = mul i64 %950, -2960836687051489901
-  %954 = lshr i64 %953, 49
-  %955 = and i64 %954, %557
-  %956 = mul nuw nsw i64 %955, 24
-  %957 = add nsw i64 %956, %556
+  %813 = phi i64 [ %831, %812 ], [ 0, %803 ]
+  %814 = phi i64 [ %816, %812 ], [ %810, %803 ]
+  %815 = phi i64 [ %817, %812 ], [ %806, %803 ]
+  %816 = add nsw i64 %814, -1
+  %817 = add i64 %815, 1
+  %818 = shl i64 %815, 3
+  %819 = add i64 %818, %703
+  %820 = inttoptr i64 %819 to ptr
+  %821 = load i64, ptr %820, align 8
+  %822 = add nsw i64 %818, %37
+  %823 = inttoptr i64 %822 to ptr
+  %824 = load i64, ptr %823, align 8
+  %825 = inttoptr i64 %821 to ptr
+  %826 = load i64, ptr %825, align 8
+  %827 = icmp ne i64 %824, %826
+  %828 = zext i1 %827 to i64
+  store i64 %824, ptr %825, align 8
+  %829 = sub nsw i64 %815, %806
+  %830 = shl nuw i64 %828, %829
+  %831 = or i64 %830, %813
+  %832 = icmp samesign ugt i64 %814, 1
+  br i1 %832, label %812, label %720
+833:
+  %834 = load i64, ptr %53, align 8
+  %835 = load i64, ptr %74, align 8
+  %836 = load i64, ptr %13, align 8
+  %837 = icmp eq i64 %836, 1
+  br i1 %837, label %838, label %841
+838:
+  %839 = load i64, ptr %75, align 8
+  %840 = sub nsw i64 64, %839
+  br label %841
+841:
+  %842 = phi i64 [ %840, %838 ], [ 63, %833 ]
+  %843 = sub i64 %456, %700
+  %844 = icmp slt i64 %843, 1
+  br i1 %844, label %845, label %903
+845:
+  %846 = icmp sgt i64 %455, 0
+  br i1 %846, label %932, label %1903
+847:
+  %848 = icmp eq i64 %998, 0
+  br i1 %848, label %900, label %849
+849:
+  %850 = phi i64 [ %898, %849 ], [ %968, %847 ]
+  %851 = phi i64 [ %870, %849 ], [ %998, %847 ]
+  %852 = tail call i64 @llvm.cttz.i64(i64 %851, i1 true)
+  %853 = add nsw i64 %852, %970
+  %854 = shl nsw i64 %853, 4
+  %855 = add nsw i64 %854, %37
+  %856 = add i64 %855, 8
+  %857 = inttoptr i64 %855 to ptr
+  %858 = load i64, ptr %857, align 8
+  %859 = xor i64 %858, -2960836687051489901
+  %860 = inttoptr i64 %856 to ptr
+  %861 = load i64, ptr %860, align 8
+  %862 = xor i64 %861, -7046029254386353131
+  %863 = zext i64 %859 to i128
+  %864 = zext i64 %862 to i128
+  %865 = mul nuw i128 %864, %863
+  %866 = lshr i128 %865, 64
+  %867 = xor i128 %866, %865
+  %868 = trunc i128 %867 to i64
+  %869 = add nsw i64 %851, -1
+  %870 = and i64 %869, %851
+  %871 = lshr i64 %868, 32
+  %872 = xor i64 %871, %868
+  %873 = mul i64 %872, -2960836687051489901
+  %874 = lshr i64 %873, 32
+  %875 = xor i64 %874, %873
+  %876 = mul i64 %875, -2960836687051489901
+  %877 = lshr i64 %876, 32
+  %878 = xor i64 %877, %876
+  %879 = or i64 %878, 4294967296
+  %880 = shl i64 %850, 3
+  %881 = add i64 %880, %702
+  %882 = inttoptr i64 %881 to ptr
+  store i64 %879, ptr %882, align 8
+  %883 = lshr i64 %879, %842
+  %884 = shl nsw i64 %883, 6
+  %885 = add nsw i64 %884, %835
+  %886 = inttoptr i64 %885 to ptr
+  tail call void @llvm.prefetch.p0(ptr %886, i32 0, i32 3, i32 1)
+  %887 = shl nsw i64 %850, 4
+  %888 = add nsw i64 %887, %37
+  %889 = inttoptr i64 %888 to ptr
+  %890 = load <2 x i64>, ptr %857, align 8
+  store <2 x i64> %890, ptr %889, align 8
+  %891 = shl i64 %853, 2
+  %892 = add i64 %891, %40
+  %893 = inttoptr i64 %892 to ptr
+  %894 = load i32, ptr %893, align 4
+  %895 = shl i64 %850, 2
+  %896 = add i64 %895, %40
+  %897 = inttoptr i64 %896 to ptr
+  store i32 %894, ptr %897, align 4
+  %898 = add nsw i64 %850, 1
+  %899 = icmp eq i64 %870, 0
+  br i1 %899, label %900, label %849
+900:
+  %901 = phi i64 [ %968, %847 ], [ %968, %967 ], [ %898, %849 ]
+  %902 = icmp samesign ugt i64 %969, 1
+  br i1 %902, label %967, label %1903
+903:
+  %904 = phi i64 [ %922, %903 ], [ %843, %841 ]
+  %905 = phi i64 [ %923, %903 ], [ %700, %841 ]
+  %906 = shl nsw i64 %905, 4
+  %907 = add nsw i64 %906, %834
+  %908 = add i64 %907, 8
+  %909 = inttoptr i64 %907 to ptr
+  %910 = load i64, ptr %909, align 8
+  %911 = xor i64 %910, -2960836687051489901
+  %912 = inttoptr i64 %908 to ptr
+  %913 = load i64, ptr %912, align 8
+  %914 = xor i64 %913, -7046029254386353131
+  %915 = zext i64 %911 to i128
+  %916 = zext i64 %914 to i128
+  %917 = mul nuw i128 %916, %915
+  %918 = lshr i128 %917, 64
+  %919 = xor i128 %918, %917
+  %920 = trunc i128 %919 to i64
+  %921 = xor i64 %920, -7046029254386353131
+  %922 = add nsw i64 %904, -1
+  %923 = add i64 %905, 1
+  %924 = mul i64 %921, -2960836687051489901
+  %925 = lshr i64 %924, 49
+  %926 = and i64 %925, %705
+  %927 = shl nuw nsw i64 %926, 4
+  %928 = add nsw i64 %927, %704
+  %929 = inttoptr i64 %928 to ptr
+  %930 = load <2 x i64>, ptr %909, align 8
+  store <2 x i64> %930, ptr %929, align 8
+  %931 = icmp samesign ugt i64 %904, 1
+  br i1 %931, label %903, label %845
+932:
+  %933 = phi i64 [ %950, %932 ], [ 0, %845 ]
+  %934 = shl nsw i64 %933, 4
+  %935 = add nsw i64 %934, %37
+  %936 = add i64 %935, 8
+  %937 = inttoptr i64 %935 to ptr
+  %938 = load i64, ptr %937, align 8
+  %939 = xor i64 %938, -2960836687051489901
+  %940 = inttoptr i64 %936 to ptr
+  %941 = load i64, ptr %940, align 8
+  %942 = xor i64 %941, -7046029254386353131
+  %943 = zext i64 %939 to i128
+  %944 = zext i64 %942 to i128
+  %945 = mul nuw i128 %944, %943
+  %946 = lshr i128 %945, 64
+  %947 = xor i128 %946, %945
+  %948 = trunc i128 %947 to i64
+  %949 = xor i64 %948, -7046029254386353131
+  %950 = add nuw nsw i64 %933, 1
+  %951 = mul i64 %949, -2960836687051489901
+  %952 = lshr i64 %951, 49
+  %953 = and i64 %952, %705
+  %954 = shl nuw nsw i64 %953, 4
+  %955 = add nsw i64 %954, %704
+  %956 = shl i64 %933, 3
+  %957 = add i64 %956, %703
   %958 = inttoptr i64 %957 to ptr
-  %959 = load <2 x i64>, ptr %938, align 8
-  store <2 x i64> %959, ptr %958, align 8
-  %960 = load i64, ptr %935, align 8
-  %961 = add i64 %957, 16
-  %962 = inttoptr i64 %961 to ptr
-  store i64 %960, ptr %962, align 8
-  %963 = icmp samesign ugt i64 %930, 1
-  br i1 %963, label %929, label %864
-964:
-  %965 = phi i64 [ %985, %964 ], [ 0, %864 ]
-  %966 = mul nuw nsw i64 %965, 24
-  %967 = add nsw i64 %966, %37
-  %968 = add i64 %967, 16
-  %969 = inttoptr i64 %968 to ptr
-  %970 = load i64, ptr %969, align 8
-  %971 = add i64 %967, 8
-  %972 = inttoptr i64 %967 to ptr
-  %973 = load i64, ptr %972, align 8
-  %974 = xor i64 %973, -2960836687051489901
-  %975 = inttoptr i64 %971 to ptr
-  %976 = load i64, ptr %975, align 8
-  %977 = xor i64 %976, -7046029254386353131
-  %978 = zext i64 %974 to i128
-  %979 = zext i64 %977 to i128
-  %980 = mul nuw i128 %979, %978
-  %981 = lshr i128 %980, 64
-  %982 = xor i128 %981, %980
-  %983 = trunc i128 %982 to i64
-  %984 = xor i64 %970, %983
-  %985 = add nuw nsw i64 %965, 1
-  %986 = mul i64 %984, -2960836687051489901
-  %987 = lshr i64 %986, 49
-  %988 = and i64 %987, %557
-  %989 = mul nuw nsw i64 %988, 24
-  %990 = add nsw i64 %989, %556
-  %991 = shl i64 %965, 3
-  %992 = add i64 %991, %555
-  %993 = inttoptr i64 %992 to ptr
-  store i64 %990, ptr %993, align 8
-  %994 = icmp eq i64 %542, %985
-  br i1 %994, label %995, label %964
-995:
-  %996 = urem i64 %542, 60
-  %997 = icmp ne i64 %996, 0
-  %998 = udiv i64 %542, 60
-  %999 = zext i1 %997 to i64
-  %1000 = add nuw nsw i64 %998, %999
-  %1001 = icmp eq i64 %1000, 0
-  br i1 %1001, label %1649, label %1002
-1002:
-  %1003 = phi i64 [ %927, %926 ], [ 0, %995 ]
-  %1004 = phi i64 [ %1006, %926 ], [ %1000, %995 ]
-  %1005 = phi i64 [ %1007, %926 ], [ 0, %995 ]
-  %1006 = add nsw i64 %1004, -1
-  %1007 = add i64 %1005, 60
-  %1008 = tail call i64 @llvm.smin.i64(i64 %1007, i64 %542)
-  %1009 = sub i64 %1008, %1005
-  %1010 = icmp slt i64 %1009, 1
-  br i1 %1010, label %926, label %1011
-1011:
-  %1012 = phi i64 [ %1043, %1011 ], [ 0, %1002 ]
-  %1013 = phi i64 [ %1015, %1011 ], [ %1009, %1002 ]
-  %1014 = phi i64 [ %1016, %1011 ], [ %1005, %1002 ]
-  %1015 = add nsw i64 %1013, -1
-  %1016 = add i64 %1014, 1
-  %1017 = shl i64 %1014, 3
-  %1018 = add i64 %1017, %555
-  %1019 = inttoptr i64 %1018 to ptr
-  %1020 = load i64, ptr %1019, align 8
-  %1021 = mul nsw i64 %1014, 24
+  store i64 %955, ptr %958, align 8
+  %959 = icmp eq i64 %455, %950
+  br i1 %959, label %960, label %932
+960:
+  %961 = urem i64 %455, 60
+  %962 = icmp ne i64 %961, 0
+  %963 = udiv i64 %455, 60
+  %964 = zext i1 %962 to i64
+  %965 = add nuw nsw i64 %963, %964
+  %966 = icmp eq i64 %965, 0
+  br i1 %966, label %1903, label %967
+967:
+  %968 = phi i64 [ %901, %900 ], [ 0, %960 ]
+  %969 = phi i64 [ %971, %900 ], [ %965, %960 ]
+  %970 = phi i64 [ %972, %900 ], [ 0, %960 ]
+  %971 = add nsw i64 %969, -1
+  %972 = add i64 %970, 60
+  %973 = tail call i64 @llvm.smin.i64(i64 %972, i64 %455)
+  %974 = sub i64 %973, %970
+  %975 = icmp slt i64 %974, 1
+  br i1 %975, label %900, label %976
+976:
+  %977 = phi i64 [ %998, %976 ], [ 0, %967 ]
+  %978 = phi i64 [ %980, %976 ], [ %974, %967 ]
+  %979 = phi i64 [ %981, %976 ], [ %970, %967 ]
+  %980 = add nsw i64 %978, -1
+  %981 = add i64 %979, 1
+  %982 = shl i64 %979, 3
+  %983 = add i64 %982, %703
+  %984 = inttoptr i64 %983 to ptr
+  %985 = load i64, ptr %984, align 8
+  %986 = shl nsw i64 %979, 4
+  %987 = add nsw i64 %986, %37
+  %988 = inttoptr i64 %987 to ptr
+  %989 = load <2 x i64>, ptr %988, align 8
+  %990 = inttoptr i64 %985 to ptr
+  %991 = load <2 x i64>, ptr %990, align 8
+  %992 = icmp ne <2 x i64> %989, %991
+  %993 = bitcast <2 x i1> %992 to i2
+  %994 = icmp ne i2 %993, 0
+  %995 = zext i1 %994 to i64
+  store <2 x i64> %989, ptr %990, align 8
+  %996 = sub nsw i64 %979, %970
+  %997 = shl nuw i64 %995, %996
+  %998 = or i64 %997, %977
+  %999 = icmp samesign ugt i64 %978, 1
+  br i1 %999, label %976, label %847
+1000:
+  %1001 = load i64, ptr %53, align 8
+  %1002 = load i64, ptr %74, align 8
+  %1003 = load i64, ptr %13, align 8
+  %1004 = icmp eq i64 %1003, 1
+  br i1 %1004, label %1005, label %1008
+1005:
+  %1006 = load i64, ptr %75, align 8
+  %1007 = sub nsw i64 64, %1006
+  br label %1008
+1008:
+  %1009 = phi i64 [ %1007, %1005 ], [ 63, %1000 ]
+  %1010 = sub i64 %456, %700
+  %1011 = icmp slt i64 %1010, 1
+  br i1 %1011, label %1012, label %1077
+1012:
+  %1013 = icmp sgt i64 %455, 0
+  br i1 %1013, label %1112, label %1903
+1014:
+  %1015 = icmp eq i64 %1191, 0
+  br i1 %1015, label %1074, label %1016
+1016:
+  %1017 = phi i64 [ %1072, %1016 ], [ %1151, %1014 ]
+  %1018 = phi i64 [ %1037, %1016 ], [ %1191, %1014 ]
+  %1019 = tail call i64 @llvm.cttz.i64(i64 %1018, i1 true)
+  %1020 = add nsw i64 %1019, %1153
+  %1021 = mul nsw i64 %1020, 24
   %1022 = add nsw i64 %1021, %37
-  %1023 = inttoptr i64 %1022 to ptr
-  %1024 = load <2 x i64>, ptr %1023, align 8
-  %1025 = inttoptr i64 %1020 to ptr
-  %1026 = load <2 x i64>, ptr %1025, align 8
-  %1027 = icmp ne <2 x i64> %1024, %1026
-  %1028 = bitcast <2 x i1> %1027 to i2
-  %1029 = add i64 %1022, 16
-  %1030 = inttoptr i64 %1029 to ptr
-  %1031 = load i64, ptr %1030, align 8
-  %1032 = add i64 %1020, 16
-  %1033 = inttoptr i64 %1032 to ptr
-  %1034 = load i64, ptr %1033, align 8
-  %1035 = icmp ne i64 %1031, %1034
-  %1036 = zext i1 %1035 to i2
-  %1037 = or i2 %1036, %1028
-  %1038 = icmp ne i2 %1037, 0
-  %1039 = zext i1 %1038 to i64
-  store <2 x i64> %1024, ptr %1025, align 8
-  %1040 = load i64, ptr %1030, align 8
-  store i64 %1040, ptr %1033, align 8
-  %1041 = sub nsw i64 %1014, %1005
-  %1042 = shl nuw i64 %1039, %1041
-  %1043 = or i64 %1042, %1012
-  %1044 = icmp samesign ugt i64 %1013, 1
-  br i1 %1044, label %1011, label %866
-1045:
-  %1046 = load i64, ptr %53, align 8
-  %1047 = load i64, ptr %74, align 8
-  %1048 = load i64, ptr %13, align 8
-  %1049 = icmp eq i64 %1048, 1
-  br i1 %1049, label %1050, label %1053
-1050:
-  %1051 = load i64, ptr %75, align 8
-  %1052 = sub nsw i64 64, %1051
-  br label %1053
-1053:
-  %1054 = phi i64 [ %1052, %1050 ], [ 63, %1045 ]
-  %1055 = sub i64 %541, %552
-  %1056 = icmp slt i64 %1055, 1
-  br i1 %1056, label %1093, label %1205
-1057:
-  %1058 = add nsw i64 %1206, -1
-  %1059 = add i64 %1207, 1
-  %1060 = mul i64 %1091, -2960836687051489901
-  %1061 = lshr i64 %1060, 49
-  %1062 = and i64 %1061, %557
-  %1063 = shl nuw nsw i64 %1062, 5
-  %1064 = add nsw i64 %1063, %556
-  %1065 = inttoptr i64 %1064 to ptr
-  %1066 = inttoptr i64 %1209 to ptr
-  %1067 = load <4 x i64>, ptr %1066, align 8
-  store <4 x i64> %1067, ptr %1065, align 8
-  %1068 = icmp sgt i64 %1206, 1
-  br i1 %1068, label %1205, label %1093
-1069:
-  %1070 = phi i64 [ -7046029254386353131, %1205 ], [ %1091, %1069 ]
-  %1071 = phi i64 [ 2, %1205 ], [ %1073, %1069 ]
-  %1072 = phi i64 [ 0, %1205 ], [ %1074, %1069 ]
-  %1073 = add nsw i64 %1071, -1
-  %1074 = add nuw nsw i64 %1072, 2
-  %1075 = shl i64 %1072, 3
-  %1076 = add i64 %1075, %1209
-  %1077 = inttoptr i64 %1076 to ptr
-  %1078 = load i64, ptr %1077, align 8
-  %1079 = xor i64 %1078, -2960836687051489901
-  %1080 = add i64 %1210, %1075
-  %1081 = inttoptr i64 %1080 to ptr
-  %1082 = load i64, ptr %1081, align 8
-  %1083 = add nuw nsw i64 %1072, -7046029254386353131
-  %1084 = xor i64 %1082, %1083
-  %1085 = zext i64 %1079 to i128
-  %1086 = zext i64 %1084 to i128
-  %1087 = mul nuw i128 %1086, %1085
-  %1088 = lshr i128 %1087, 64
-  %1089 = xor i128 %1088, %1087
-  %1090 = trunc i128 %1089 to i64
-  %1091 = xor i64 %1070, %1090
-  %1092 = icmp samesign ugt i64 %1071, 1
-  br i1 %1092, label %1069, label %1057
-1093:
-  %1094 = icmp sgt i64 %542, 0
-  br i1 %1094, label %1211, label %1649
-1095:
-  %1096 = add nuw nsw i64 %1212, 1
-  %1097 = mul i64 %1128, -2960836687051489901
-  %1098 = lshr i64 %1097, 49
-  %1099 = and i64 %1098, %557
-  %1100 = shl nuw nsw i64 %1099, 5
-  %1101 = add nsw i64 %1100, %556
-  %1102 = shl i64 %1212, 3
-  %1103 = add i64 %1102, %555
-  %1104 = inttoptr i64 %1103 to ptr
-  store i64 %1101, ptr %1104, align 8
-  %1105 = icmp eq i64 %542, %1096
-  br i1 %1105, label %1130, label %1211
-1106:
-  %1107 = phi i64 [ -7046029254386353131, %1211 ], [ %1128, %1106 ]
-  %1108 = phi i64 [ 2, %1211 ], [ %1110, %1106 ]
-  %1109 = phi i64 [ 0, %1211 ], [ %1111, %1106 ]
-  %1110 = add nsw i64 %1108, -1
-  %1111 = add nuw nsw i64 %1109, 2
-  %1112 = shl i64 %1109, 3
-  %1113 = add i64 %1112, %1214
-  %1114 = inttoptr i64 %1113 to ptr
-  %1115 = load i64, ptr %1114, align 8
-  %1116 = xor i64 %1115, -2960836687051489901
-  %1117 = add i64 %1215, %1112
-  %1118 = inttoptr i64 %1117 to ptr
-  %1119 = load i64, ptr %1118, align 8
-  %1120 = add nuw nsw i64 %1109, -7046029254386353131
-  %1121 = xor i64 %1119, %1120
-  %1122 = zext i64 %1116 to i128
-  %1123 = zext i64 %1121 to i128
-  %1124 = mul nuw i128 %1123, %1122
-  %1125 = lshr i128 %1124, 64
-  %1126 = xor i128 %1125, %1124
-  %1127 = trunc i128 %1126 to i64
-  %1128 = xor i64 %1107, %1127
-  %1129 = icmp samesign ugt i64 %1108, 1
-  br i1 %1129, label %1106, label %1095
-1130:
-  %1131 = urem i64 %542, 60
-  %1132 = icmp ne i64 %1131, 0
-  %1133 = udiv i64 %542, 60
-  %1134 = zext i1 %1132 to i64
-  %1135 = add nuw nsw i64 %1133, %1134
-  %1136 = icmp eq i64 %1135, 0
-  br i1 %1136, label %1649, label %1216
-1137:
-  %1138 = icmp eq i64 %1247, 0
-  br i1 %1138, label %1202, label %1139
-1139:
-  %1140 = phi i64 [ %1178, %1147 ], [ %1217, %1137 ]
-  %1141 = phi i64 [ %1149, %1147 ], [ %1247, %1137 ]
-  %1142 = tail call i64 @llvm.cttz.i64(i64 %1141, i1 true)
-  %1143 = add nsw i64 %1142, %1219
-  %1144 = shl nsw i64 %1143, 5
-  %1145 = add nsw i64 %1144, %37
-  %1146 = add i64 %1145, 8
-  br label %1180
-1147:
-  %1148 = add nsw i64 %1141, -1
-  %1149 = and i64 %1148, %1141
-  %1150 = lshr i64 %1200, 32
-  %1151 = xor i64 %1150, %1200
-  %1152 = mul i64 %1151, -2960836687051489901
-  %1153 = lshr i64 %1152, 32
-  %1154 = xor i64 %1153, %1152
-  %1155 = mul i64 %1154, -2960836687051489901
-  %1156 = lshr i64 %1155, 32
-  %1157 = xor i64 %1156, %1155
-  %1158 = or i64 %1157, 4294967296
-  %1159 = shl i64 %1140, 3
-  %1160 = add i64 %1159, %554
-  %1161 = inttoptr i64 %1160 to ptr
-  store i64 %1158, ptr %1161, align 8
-  %1162 = lshr i64 %1158, %1054
-  %1163 = shl nsw i64 %1162, 6
-  %1164 = add nsw i64 %1163, %1047
-  %1165 = inttoptr i64 %1164 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1165, i32 0, i32 3, i32 1)
-  %1166 = shl nsw i64 %1140, 5
-  %1167 = add nsw i64 %1166, %37
-  %1168 = inttoptr i64 %1167 to ptr
-  %1169 = inttoptr i64 %1145 to ptr
-  %1170 = load <4 x i64>, ptr %1169, align 8
-  store <4 x i64> %1170, ptr %1168, align 8
-  %1171 = shl i64 %1143, 2
-  %1172 = add i64 %1171, %40
-  %1173 = inttoptr i64 %1172 to ptr
-  %1174 = load i32, ptr %1173, align 4
-  %1175 = shl i64 %1140, 2
-  %1176 = add i64 %1175, %40
-  %1177 = inttoptr i64 %1176 to ptr
-  store i32 %1174, ptr %1177, align 4
-  %1178 = add nsw i64 %1140, 1
-  %1179 = icmp eq i64 %1149, 0
-  br i1 %1179, label %1202, label %1139
-1180:
-  %1181 = phi i64 [ -7046029254386353131, %1139 ], [ %1200, %1180 ]
-  %1182 = phi i64 [ 2, %1139 ], [ %1184, %1180 ]
-  %1183 = phi i64 [ 0, %1139 ], [ %1185, %1180 ]
-  %1184 = add nsw i64 %1182, -1
-  %1185 = add nuw nsw i64 %1183, 2
-  %1186 = shl i64 %1183, 3
-  %1187 = add i64 %1186, %1145
-  %1188 = inttoptr i64 %1187 to ptr
-  %1189 = load i64, ptr %1188, align 8
-  %1190 = xor i64 %1189, -2960836687051489901
-  %1191 = add i64 %1146, %1186
-  %1192 = inttoptr i64 %1191 to ptr
-  %1193 = load i64, ptr %1192, align 8
-  %1194 = xor i64 %1193, %1181
-  %1195 = zext i64 %1190 to i128
-  %1196 = zext i64 %1194 to i128
-  %1197 = mul nuw i128 %1196, %1195
-  %1198 = lshr i128 %1197, 64
-  %1199 = xor i128 %1198, %1197
-  %1200 = trunc i128 %1199 to i64
-  %1201 = icmp samesign ugt i64 %1182, 1
-  br i1 %1201, label %1180, label %1147
-1202:
-  %1203 = phi i64 [ %1217, %1137 ], [ %1217, %1216 ], [ %1178, %1147 ]
-  %1204 = icmp sgt i64 %1218, 1
-  br i1 %1204, label %1216, label %1649
+  %1023 = add i64 %1022, 8
+  %1024 = inttoptr i64 %1022 to ptr
+  %1025 = load i64, ptr %1024, align 8
+  %1026 = xor i64 %1025, -2960836687051489901
+  %1027 = inttoptr i64 %1023 to ptr
+  %1028 = load i64, ptr %1027, align 8
+  %1029 = xor i64 %1028, -7046029254386353131
+  %1030 = zext i64 %1026 to i128
+  %1031 = zext i64 %1029 to i128
+  %1032 = mul nuw i128 %1031, %1030
+  %1033 = lshr i128 %1032, 64
+  %1034 = xor i128 %1033, %1032
+  %1035 = trunc i128 %1034 to i64
+  %1036 = add nsw i64 %1018, -1
+  %1037 = and i64 %1036, %1018
+  %1038 = add i64 %1022, 16
+  %1039 = inttoptr i64 %1038 to ptr
+  %1040 = load i64, ptr %1039, align 8
+  %1041 = xor i64 %1040, %1035
+  %1042 = lshr i64 %1041, 32
+  %1043 = xor i64 %1042, %1041
+  %1044 = mul i64 %1043, -2960836687051489901
+  %1045 = lshr i64 %1044, 32
+  %1046 = xor i64 %1045, %1044
+  %1047 = mul i64 %1046, -2960836687051489901
+  %1048 = lshr i64 %1047, 32
+  %1049 = xor i64 %1048, %1047
+  %1050 = or i64 %1049, 4294967296
+  %1051 = shl i64 %1017, 3
+  %1052 = add i64 %1051, %702
+  %1053 = inttoptr i64 %1052 to ptr
+  store i64 %1050, ptr %1053, align 8
+  %1054 = lshr i64 %1050, %1009
+  %1055 = shl nsw i64 %1054, 6
+  %1056 = add nsw i64 %1055, %1002
+  %1057 = inttoptr i64 %1056 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1057, i32 0, i32 3, i32 1)
+  %1058 = mul nsw i64 %1017, 24
+  %1059 = add nsw i64 %1058, %37
+  %1060 = inttoptr i64 %1059 to ptr
+  %1061 = load <2 x i64>, ptr %1024, align 8
+  store <2 x i64> %1061, ptr %1060, align 8
+  %1062 = load i64, ptr %1039, align 8
+  %1063 = add i64 %1059, 16
+  %1064 = inttoptr i64 %1063 to ptr
+  store i64 %1062, ptr %1064, align 8
+  %1065 = shl i64 %1020, 2
+  %1066 = add i64 %1065, %40
+  %1067 = inttoptr i64 %1066 to ptr
+  %1068 = load i32, ptr %1067, align 4
+  %1069 = shl i64 %1017, 2
+  %1070 = add i64 %1069, %40
+  %1071 = inttoptr i64 %1070 to ptr
+  store i32 %1068, ptr %1071, align 4
+  %1072 = add nsw i64 %1017, 1
+  %1073 = icmp eq i64 %1037, 0
+  br i1 %1073, label %1074, label %1016
+1074:
+  %1075 = phi i64 [ %1151, %1014 ], [ %1151, %1150 ], [ %1072, %1016 ]
+  %1076 = icmp samesign ugt i64 %1152, 1
+  br i1 %1076, label %1150, label %1903
+1077:
+  %1078 = phi i64 [ %1099, %1077 ], [ %1010, %1008 ]
+  %1079 = phi i64 [ %1100, %1077 ], [ %700, %1008 ]
+  %1080 = mul nsw i64 %1079, 24
+  %1081 = add nsw i64 %1080, %1001
+  %1082 = add i64 %1081, 16
+  %1083 = inttoptr i64 %1082 to ptr
+  %1084 = load i64, ptr %1083, align 8
+  %1085 = add i64 %1081, 8
+  %1086 = inttoptr i64 %1081 to ptr
+  %1087 = load i64, ptr %1086, align 8
+  %1088 = xor i64 %1087, -2960836687051489901
+  %1089 = inttoptr i64 %1085 to ptr
+  %1090 = load i64, ptr %1089, align 8
+  %1091 = xor i64 %1090, -7046029254386353131
+  %1092 = zext i64 %1088 to i128
+  %1093 = zext i64 %1091 to i128
+  %1094 = mul nuw i128 %1093, %1092
+  %1095 = lshr i128 %1094, 64
+  %1096 = xor i128 %1095, %1094
+  %1097 = trunc i128 %1096 to i64
+  %1098 = xor i64 %1084, %1097
+  %1099 = add nsw i64 %1078, -1
+  %1100 = add i64 %1079, 1
+  %1101 = mul i64 %1098, -2960836687051489901
+  %1102 = lshr i64 %1101, 49
+  %1103 = and i64 %1102, %705
+  %1104 = mul nuw nsw i64 %1103, 24
+  %1105 = add nsw i64 %1104, %704
+  %1106 = inttoptr i64 %1105 to ptr
+  %1107 = load <2 x i64>, ptr %1086, align 8
+  store <2 x i64> %1107, ptr %1106, align 8
+  %1108 = load i64, ptr %1083, align 8
+  %1109 = add i64 %1105, 16
+  %1110 = inttoptr i64 %1109 to ptr
+  store i64 %1108, ptr %1110, align 8
+  %1111 = icmp samesign ugt i64 %1078, 1
+  br i1 %1111, label %1077, label %1012
+1112:
+  %1113 = phi i64 [ %1133, %1112 ], [ 0, %1012 ]
+  %1114 = mul nuw nsw i64 %1113, 24
+  %1115 = add nsw i64 %1114, %37
+  %1116 = add i64 %1115, 16
+  %1117 = inttoptr i64 %1116 to ptr
+  %1118 = load i64, ptr %1117, align 8
+  %1119 = add i64 %1115, 8
+  %1120 = inttoptr i64 %1115 to ptr
+  %1121 = load i64, ptr %1120, align 8
+  %1122 = xor i64 %1121, -2960836687051489901
+  %1123 = inttoptr i64 %1119 to ptr
+  %1124 = load i64, ptr %1123, align 8
+  %1125 = xor i64 %1124, -7046029254386353131
+  %1126 = zext i64 %1122 to i128
+  %1127 = zext i64 %1125 to i128
+  %1128 = mul nuw i128 %1127, %1126
+  %1129 = lshr i128 %1128, 64
+  %1130 = xor i128 %1129, %1128
+  %1131 = trunc i128 %1130 to i64
+  %1132 = xor i64 %1118, %1131
+  %1133 = add nuw nsw i64 %1113, 1
+  %1134 = mul i64 %1132, -2960836687051489901
+  %1135 = lshr i64 %1134, 49
+  %1136 = and i64 %1135, %705
+  %1137 = mul nuw nsw i64 %1136, 24
+  %1138 = add nsw i64 %1137, %704
+  %1139 = shl i64 %1113, 3
+  %1140 = add i64 %1139, %703
+  %1141 = inttoptr i64 %1140 to ptr
+  store i64 %1138, ptr %1141, align 8
+  %1142 = icmp eq i64 %455, %1133
+  br i1 %1142, label %1143, label %1112
+1143:
+  %1144 = urem i64 %455, 60
+  %1145 = icmp ne i64 %1144, 0
+  %1146 = udiv i64 %455, 60
+  %1147 = zext i1 %1145 to i64
+  %1148 = add nuw nsw i64 %1146, %1147
+  %1149 = icmp eq i64 %1148, 0
+  br i1 %1149, label %1903, label %1150
+1150:
+  %1151 = phi i64 [ %1075, %1074 ], [ 0, %1143 ]
+  %1152 = phi i64 [ %1154, %1074 ], [ %1148, %1143 ]
+  %1153 = phi i64 [ %1155, %1074 ], [ 0, %1143 ]
+  %1154 = add nsw i64 %1152, -1
+  %1155 = add i64 %1153, 60
+  %1156 = tail call i64 @llvm.smin.i64(i64 %1155, i64 %455)
+  %1157 = sub i64 %1156, %1153
+  %1158 = icmp slt i64 %1157, 1
+  br i1 %1158, label %1074, label %1159
+1159:
+  %1160 = phi i64 [ %1191, %1159 ], [ 0, %1150 ]
+  %1161 = phi i64 [ %1163, %1159 ], [ %1157, %1150 ]
+  %1162 = phi i64 [ %1164, %1159 ], [ %1153, %1150 ]
+  %1163 = add nsw i64 %1161, -1
+  %1164 = add i64 %1162, 1
+  %1165 = shl i64 %1162, 3
+  %1166 = add i64 %1165, %703
+  %1167 = inttoptr i64 %1166 to ptr
+  %1168 = load i64, ptr %1167, align 8
+  %1169 = mul nsw i64 %1162, 24
+  %1170 = add nsw i64 %1169, %37
+  %1171 = inttoptr i64 %1170 to ptr
+  %1172 = load <2 x i64>, ptr %1171, align 8
+  %1173 = inttoptr i64 %1168 to ptr
+  %1174 = load <2 x i64>, ptr %1173, align 8
+  %1175 = icmp ne <2 x i64> %1172, %1174
+  %1176 = bitcast <2 x i1> %1175 to i2
+  %1177 = add i64 %1170, 16
+  %1178 = inttoptr i64 %1177 to ptr
+  %1179 = load i64, ptr %1178, align 8
+  %1180 = add i64 %1168, 16
+  %1181 = inttoptr i64 %1180 to ptr
+  %1182 = load i64, ptr %1181, align 8
+  %1183 = icmp ne i64 %1179, %1182
+  %1184 = zext i1 %1183 to i2
+  %1185 = or i2 %1184, %1176
+  %1186 = icmp ne i2 %1185, 0
+  %1187 = zext i1 %1186 to i64
+  store <2 x i64> %1172, ptr %1173, align 8
+  %1188 = load i64, ptr %1178, align 8
+  store i64 %1188, ptr %1181, align 8
+  %1189 = sub nsw i64 %1162, %1153
+  %1190 = shl nuw i64 %1187, %1189
+  %1191 = or i64 %1190, %1160
+  %1192 = icmp samesign ugt i64 %1161, 1
+  br i1 %1192, label %1159, label %1014
+1193:
+  %1194 = load i64, ptr %53, align 8
+  %1195 = load i64, ptr %74, align 8
+  %1196 = load i64, ptr %13, align 8
+  %1197 = icmp eq i64 %1196, 1
+  br i1 %1197, label %1198, label %1201
+1198:
+  %1199 = load i64, ptr %75, align 8
+  %1200 = sub nsw i64 64, %1199
+  br label %1201
+1201:
+  %1202 = phi i64 [ %1200, %1198 ], [ 63, %1193 ]
+  %1203 = sub i64 %456, %700
+  %1204 = icmp slt i64 %1203, 1
+  br i1 %1204, label %1241, label %1353
 1205:
-  %1206 = phi i64 [ %1058, %1057 ], [ %1055, %1053 ]
-  %1207 = phi i64 [ %1059, %1057 ], [ %552, %1053 ]
-  %1208 = shl nsw i64 %1207, 5
-  %1209 = add nsw i64 %1208, %1046
-  %1210 = add i64 %1209, 8
-  br label %1069
-1211:
-  %1212 = phi i64 [ %1096, %1095 ], [ 0, %1093 ]
-  %1213 = shl nsw i64 %1212, 5
-  %1214 = add nsw i64 %1213, %37
-  %1215 = add i64 %1214, 8
-  br label %1106
-1216:
-  %1217 = phi i64 [ %1203, %1202 ], [ 0, %1130 ]
-  %1218 = phi i64 [ %1220, %1202 ], [ %1135, %1130 ]
-  %1219 = phi i64 [ %1221, %1202 ], [ 0, %1130 ]
-  %1220 = add nsw i64 %1218, -1
-  %1221 = add i64 %1219, 60
-  %1222 = tail call i64 @llvm.smin.i64(i64 %1221, i64 %542)
-  %1223 = sub i64 %1222, %1219
-  %1224 = icmp slt i64 %1223, 1
-  br i1 %1224, label %1202, label %1225
-1225:
-  %1226 = phi i64 [ %1247, %1225 ], [ 0, %1216 ]
-  %1227 = phi i64 [ %1229, %1225 ], [ %1223, %1216 ]
-  %1228 = phi i64 [ %1230, %1225 ], [ %1219, %1216 ]
-  %1229 = add nsw i64 %1227, -1
-  %1230 = add i64 %1228, 1
-  %1231 = shl i64 %1228, 3
-  %1232 = add i64 %1231, %555
-  %1233 = inttoptr i64 %1232 to ptr
-  %1234 = load i64, ptr %1233, align 8
-  %1235 = shl nsw i64 %1228, 5
-  %1236 = add nsw i64 %1235, %37
-  %1237 = inttoptr i64 %1236 to ptr
-  %1238 = load <4 x i64>, ptr %1237, align 8
-  %1239 = inttoptr i64 %1234 to ptr
-  %1240 = load <4 x i64>, ptr %1239, align 8
-  %1241 = icmp ne <4 x i64> %1238, %1240
-  %1242 = bitcast <4 x i1> %1241 to i4
-  %1243 = icmp ne i4 %1242, 0
-  %1244 = zext i1 %1243 to i64
-  store <4 x i64> %1238, ptr %1239, align 8
-  %1245 = sub nsw i64 %1228, %1219
-  %1246 = shl nuw i64 %1244, %1245
-  %1247 = or i64 %1246, %1226
-  %1248 = icmp samesign ugt i64 %1227, 1
-  br i1 %1248, label %1225, label %1137
-1249:
-  %1250 = shl i64 %553, 3
-  %1251 = load i64, ptr %53, align 8
-  %1252 = load i64, ptr %74, align 8
-  %1253 = load i64, ptr %13, align 8
-  %1254 = icmp eq i64 %1253, 1
-  br i1 %1254, label %1255, label %1258
-1255:
-  %1256 = load i64, ptr %75, align 8
-  %1257 = sub nsw i64 64, %1256
-  br label %1258
-1258:
-  %1259 = phi i64 [ %1257, %1255 ], [ 63, %1249 ]
-  %1260 = sub i64 %541, %552
-  %1261 = icmp slt i64 %1260, 1
-  br i1 %1261, label %1320, label %1262
-1262:
-  %1263 = and i64 %553, 1
-  %1264 = icmp eq i64 %1263, 0
-  %1265 = add nsw i64 %1250, -8
-  %1266 = icmp slt i64 %553, 2
-  %1267 = add nsw i64 %553, -1
-  %1268 = and i64 %1267, -9223372036854775807
-  %1269 = icmp eq i64 %1268, 1
-  %1270 = lshr i64 %1267, 1
-  %1271 = zext i1 %1269 to i64
-  %1272 = add nuw nsw i64 %1270, %1271
-  %1273 = icmp sgt i64 %553, 3
-  %1274 = and i64 %553, 2
-  %1275 = icmp eq i64 %1274, 0
-  br label %1546
-1276:
-  %1277 = add i64 %1265, %1552
-  %1278 = inttoptr i64 %1277 to ptr
-  %1279 = load i64, ptr %1278, align 8
-  br label %1280
-1280:
-  %1281 = phi i64 [ %1279, %1276 ], [ -7046029254386353131, %1546 ]
-  br i1 %1266, label %1282, label %1294
-1282:
-  %1283 = mul i64 %1281, -2960836687051489901
-  %1284 = lshr i64 %1283, 49
-  %1285 = and i64 %1284, %557
-  %1286 = mul i64 %1285, %1250
-  %1287 = add nsw i64 %1286, %556
-  br label %1564
-1288:
-  %1289 = mul i64 %1318, -2960836687051489901
-  %1290 = lshr i64 %1289, 49
-  %1291 = and i64 %1290, %557
-  %1292 = mul i64 %1291, %1250
-  %1293 = add nsw i64 %1292, %556
-  br i1 %1273, label %1553, label %1564
-1294:
-  %1295 = add i64 %1552, 8
-  br label %1296
-1296:
-  %1297 = phi i64 [ %1281, %1294 ], [ %1318, %1296 ]
-  %1298 = phi i64 [ %1272, %1294 ], [ %1300, %1296 ]
-  %1299 = phi i64 [ 0, %1294 ], [ %1301, %1296 ]
-  %1300 = add nsw i64 %1298, -1
-  %1301 = add nuw i64 %1299, 2
-  %1302 = shl i64 %1299, 3
-  %1303 = add i64 %1302, %1552
-  %1304 = inttoptr i64 %1303 to ptr
-  %1305 = load i64, ptr %1304, align 8
-  %1306 = xor i64 %1305, -2960836687051489901
-  %1307 = add i64 %1295, %1302
-  %1308 = inttoptr i64 %1307 to ptr
-  %1309 = load i64, ptr %1308, align 8
-  %1310 = add i64 %1299, -7046029254386353131
-  %1311 = xor i64 %1309, %1310
-  %1312 = zext i64 %1306 to i128
-  %1313 = zext i64 %1311 to i128
-  %1314 = mul nuw i128 %1313, %1312
-  %1315 = lshr i128 %1314, 64
-  %1316 = xor i128 %1315, %1314
-  %1317 = trunc i128 %1316 to i64
-  %1318 = xor i64 %1297, %1317
-  %1319 = icmp sgt i64 %1298, 1
-  br i1 %1319, label %1296, label %1288
-1320:
-  %1321 = icmp sgt i64 %542, 0
-  br i1 %1321, label %1322, label %1649
-1322:
-  %1323 = and i64 %553, 1
-  %1324 = icmp eq i64 %1323, 0
-  %1325 = add nsw i64 %1250, -8
-  %1326 = icmp slt i64 %553, 2
-  %1327 = add nsw i64 %553, -1
-  %1328 = and i64 %1327, -9223372036854775807
-  %1329 = icmp eq i64 %1328, 1
-  %1330 = lshr i64 %1327, 1
-  %1331 = zext i1 %1329 to i64
-  %1332 = add nuw nsw i64 %1330, %1331
-  %1333 = icmp eq i64 %1332, 0
-  %1334 = select i1 %1326, i1 true, i1 %1333
-  br label %1586
-1335:
-  %1336 = add i64 %1325, %1590
-  %1337 = inttoptr i64 %1336 to ptr
-  %1338 = load i64, ptr %1337, align 8
-  br label %1339
-1339:
-  %1340 = phi i64 [ %1338, %1335 ], [ -7046029254386353131, %1586 ]
-  br i1 %1334, label %1341, label %1352
-1341:
-  %1342 = phi i64 [ %1340, %1339 ], [ %1376, %1354 ]
-  %1343 = mul i64 %1342, -2960836687051489901
-  %1344 = lshr i64 %1343, 49
-  %1345 = and i64 %1344, %557
-  %1346 = mul i64 %1345, %1250
-  %1347 = add nsw i64 %1346, %556
-  %1348 = shl i64 %1587, 3
-  %1349 = add i64 %1348, %555
-  %1350 = inttoptr i64 %1349 to ptr
-  store i64 %1347, ptr %1350, align 8
-  %1351 = icmp eq i64 %1588, %542
-  br i1 %1351, label %1378, label %1586
-1352:
-  %1353 = add i64 %1590, 8
-  br label %1354
-1354:
-  %1355 = phi i64 [ %1340, %1352 ], [ %1376, %1354 ]
-  %1356 = phi i64 [ %1332, %1352 ], [ %1358, %1354 ]
-  %1357 = phi i64 [ 0, %1352 ], [ %1359, %1354 ]
-  %1358 = add nsw i64 %1356, -1
-  %1359 = add nuw i64 %1357, 2
-  %1360 = shl i64 %1357, 3
-  %1361 = add i64 %1360, %1590
-  %1362 = inttoptr i64 %1361 to ptr
-  %1363 = load i64, ptr %1362, align 8
-  %1364 = xor i64 %1363, -2960836687051489901
-  %1365 = add i64 %1353, %1360
-  %1366 = inttoptr i64 %1365 to ptr
-  %1367 = load i64, ptr %1366, align 8
-  %1368 = add i64 %1357, -7046029254386353131
-  %1369 = xor i64 %1367, %1368
-  %1370 = zext i64 %1364 to i128
-  %1371 = zext i64 %1369 to i128
-  %1372 = mul nuw i128 %1371, %1370
-  %1373 = lshr i128 %1372, 64
-  %1374 = xor i128 %1373, %1372
-  %1375 = trunc i128 %1374 to i64
-  %1376 = xor i64 %1355, %1375
-  %1377 = icmp sgt i64 %1356, 1
-  br i1 %1377, label %1354, label %1341
-1378:
-  %1379 = urem i64 %542, 60
-  %1380 = icmp ne i64 %1379, 0
-  %1381 = udiv i64 %542, 60
-  %1382 = zext i1 %1380 to i64
-  %1383 = add nuw nsw i64 %1381, %1382
-  %1384 = icmp eq i64 %1383, 0
-  br i1 %1384, label %1649, label %1591
-1385:
-  %1386 = phi i64 [ 0, %1591 ], [ %1544, %1543 ]
-  %1387 = phi i64 [ %1383, %1591 ], [ %1389, %1543 ]
-  %1388 = phi i64 [ 0, %1591 ], [ %1390, %1543 ]
-  %1389 = add nsw i64 %1387, -1
-  %1390 = add i64 %1388, 60
-  %1391 = tail call i64 @llvm.smin.i64(i64 %1390, i64 %542)
-  %1392 = sub i64 %1391, %1388
-  %1393 = icmp slt i64 %1392, 1
-  br i1 %1393, label %1543, label %1597
-1394:
-  %1395 = add i64 %1608, %1595
-  %1396 = add i64 %1606, %1595
-  %1397 = inttoptr i64 %1395 to ptr
-  %1398 = load <4 x i64>, ptr %1397, align 8
-  %1399 = inttoptr i64 %1396 to ptr
-  %1400 = load <4 x i64>, ptr %1399, align 8
-  %1401 = icmp ne <4 x i64> %1398, %1400
-  %1402 = bitcast <4 x i1> %1401 to i4
-  %1403 = zext i4 %1402 to i64
-  br label %1404
-1404:
-  %1405 = phi i64 [ %1403, %1394 ], [ %1417, %1404 ]
-  %1406 = phi i64 [ 0, %1394 ], [ %1418, %1404 ]
-  %1407 = shl nsw i64 %1406, 3
-  %1408 = add nsw i64 %1407, %1608
-  %1409 = add nsw i64 %1407, %1606
-  %1410 = inttoptr i64 %1408 to ptr
-  %1411 = load <4 x i64>, ptr %1410, align 8
-  %1412 = inttoptr i64 %1409 to ptr
-  %1413 = load <4 x i64>, ptr %1412, align 8
-  %1414 = icmp ne <4 x i64> %1411, %1413
-  %1415 = bitcast <4 x i1> %1414 to i4
-  %1416 = zext i4 %1415 to i64
-  %1417 = or i64 %1405, %1416
-  %1418 = add nuw nsw i64 %1406, 4
-  %1419 = add nuw nsw i64 %1406, 8
-  %1420 = icmp slt i64 %1419, %553
-  br i1 %1420, label %1404, label %1443
-1421:
-  br i1 %1594, label %1430, label %1422
-1422:
-  %1423 = inttoptr i64 %1608 to ptr
-  %1424 = load <2 x i64>, ptr %1423, align 8
-  %1425 = inttoptr i64 %1606 to ptr
-  %1426 = load <2 x i64>, ptr %1425, align 8
-  %1427 = icmp ne <2 x i64> %1424, %1426
-  %1428 = bitcast <2 x i1> %1427 to i2
-  %1429 = zext i2 %1428 to i64
-  br label %1430
+  %1206 = add nsw i64 %1354, -1
+  %1207 = add i64 %1355, 1
+  %1208 = mul i64 %1239, -2960836687051489901
+  %1209 = lshr i64 %1208, 49
+  %1210 = and i64 %1209, %705
+  %1211 = shl nuw nsw i64 %1210, 5
+  %1212 = add nsw i64 %1211, %704
+  %1213 = inttoptr i64 %1212 to ptr
+  %1214 = inttoptr i64 %1357 to ptr
+  %1215 = load <4 x i64>, ptr %1214, align 8
+  store <4 x i64> %1215, ptr %1213, align 8
+  %1216 = icmp sgt i64 %1354, 1
+  br i1 %1216, label %1353, label %1241
+1217:
+  %1218 = phi i64 [ -7046029254386353131, %1353 ], [ %1239, %1217 ]
+  %1219 = phi i64 [ 2, %1353 ], [ %1221, %1217 ]
+  %1220 = phi i64 [ 0, %1353 ], [ %1222, %1217 ]
+  %1221 = add nsw i64 %1219, -1
+  %1222 = add nuw nsw i64 %1220, 2
+  %1223 = shl i64 %1220, 3
+  %1224 = add i64 %1223, %1357
+  %1225 = inttoptr i64 %1224 to ptr
+  %1226 = load i64, ptr %1225, align 8
+  %1227 = xor i64 %1226, -2960836687051489901
+  %1228 = add i64 %1358, %1223
+  %1229 = inttoptr i64 %1228 to ptr
+  %1230 = load i64, ptr %1229, align 8
+  %1231 = add nuw nsw i64 %1220, -7046029254386353131
+  %1232 = xor i64 %1230, %1231
+  %1233 = zext i64 %1227 to i128
+  %1234 = zext i64 %1232 to i128
+  %1235 = mul nuw i128 %1234, %1233
+  %1236 = lshr i128 %1235, 64
+  %1237 = xor i128 %1236, %1235
+  %1238 = trunc i128 %1237 to i64
+  %1239 = xor i64 %1218, %1238
+  %1240 = icmp samesign ugt i64 %1219, 1
+  br i1 %1240, label %1217, label %1205
+1241:
+  %1242 = icmp sgt i64 %455, 0
+  br i1 %1242, label %1359, label %1903
+1243:
+  %1244 = add nuw nsw i64 %1360, 1
+  %1245 = mul i64 %1276, -2960836687051489901
+  %1246 = lshr i64 %1245, 49
+  %1247 = and i64 %1246, %705
+  %1248 = shl nuw nsw i64 %1247, 5
+  %1249 = add nsw i64 %1248, %704
+  %1250 = shl i64 %1360, 3
+  %1251 = add i64 %1250, %703
+  %1252 = inttoptr i64 %1251 to ptr
+  store i64 %1249, ptr %1252, align 8
+  %1253 = icmp eq i64 %455, %1244
+  br i1 %1253, label %1278, label %1359
+1254:
+  %1255 = phi i64 [ -7046029254386353131, %1359 ], [ %1276, %1254 ]
+  %1256 = phi i64 [ 2, %1359 ], [ %1258, %1254 ]
+  %1257 = phi i64 [ 0, %1359 ], [ %1259, %1254 ]
+  %1258 = add nsw i64 %1256, -1
+  %1259 = add nuw nsw i64 %1257, 2
+  %1260 = shl i64 %1257, 3
+  %1261 = add i64 %1260, %1362
+  %1262 = inttoptr i64 %1261 to ptr
+  %1263 = load i64, ptr %1262, align 8
+  %1264 = xor i64 %1263, -2960836687051489901
+  %1265 = add i64 %1363, %1260
+  %1266 = inttoptr i64 %1265 to ptr
+  %1267 = load i64, ptr %1266, align 8
+  %1268 = add nuw nsw i64 %1257, -7046029254386353131
+  %1269 = xor i64 %1267, %1268
+  %1270 = zext i64 %1264 to i128
+  %1271 = zext i64 %1269 to i128
+  %1272 = mul nuw i128 %1271, %1270
+  %1273 = lshr i128 %1272, 64
+  %1274 = xor i128 %1273, %1272
+  %1275 = trunc i128 %1274 to i64
+  %1276 = xor i64 %1255, %1275
+  %1277 = icmp samesign ugt i64 %1256, 1
+  br i1 %1277, label %1254, label %1243
+1278:
+  %1279 = urem i64 %455, 60
+  %1280 = icmp ne i64 %1279, 0
+  %1281 = udiv i64 %455, 60
+  %1282 = zext i1 %1280 to i64
+  %1283 = add nuw nsw i64 %1281, %1282
+  %1284 = icmp eq i64 %1283, 0
+  br i1 %1284, label %1903, label %1364
+1285:
+  %1286 = icmp eq i64 %1395, 0
+  br i1 %1286, label %1350, label %1287
+1287:
+  %1288 = phi i64 [ %1326, %1295 ], [ %1365, %1285 ]
+  %1289 = phi i64 [ %1297, %1295 ], [ %1395, %1285 ]
+  %1290 = tail call i64 @llvm.cttz.i64(i64 %1289, i1 true)
+  %1291 = add nsw i64 %1290, %1367
+  %1292 = shl nsw i64 %1291, 5
+  %1293 = add nsw i64 %1292, %37
+  %1294 = add i64 %1293, 8
+  br label %1328
+1295:
+  %1296 = add nsw i64 %1289, -1
+  %1297 = and i64 %1296, %1289
+  %1298 = lshr i64 %1348, 32
+  %1299 = xor i64 %1298, %1348
+  %1300 = mul i64 %1299, -2960836687051489901
+  %1301 = lshr i64 %1300, 32
+  %1302 = xor i64 %1301, %1300
+  %1303 = mul i64 %1302, -2960836687051489901
+  %1304 = lshr i64 %1303, 32
+  %1305 = xor i64 %1304, %1303
+  %1306 = or i64 %1305, 4294967296
+  %1307 = shl i64 %1288, 3
+  %1308 = add i64 %1307, %702
+  %1309 = inttoptr i64 %1308 to ptr
+  store i64 %1306, ptr %1309, align 8
+  %1310 = lshr i64 %1306, %1202
+  %1311 = shl nsw i64 %1310, 6
+  %1312 = add nsw i64 %1311, %1195
+  %1313 = inttoptr i64 %1312 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1313, i32 0, i32 3, i32 1)
+  %1314 = shl nsw i64 %1288, 5
+  %1315 = add nsw i64 %1314, %37
+  %1316 = inttoptr i64 %1315 to ptr
+  %1317 = inttoptr i64 %1293 to ptr
+  %1318 = load <4 x i64>, ptr %1317, align 8
+  store <4 x i64> %1318, ptr %1316, align 8
+  %1319 = shl i64 %1291, 2
+  %1320 = add i64 %1319, %40
+  %1321 = inttoptr i64 %1320 to ptr
+  %1322 = load i32, ptr %1321, align 4
+  %1323 = shl i64 %1288, 2
+  %1324 = add i64 %1323, %40
+  %1325 = inttoptr i64 %1324 to ptr
+  store i32 %1322, ptr %1325, align 4
+  %1326 = add nsw i64 %1288, 1
+  %1327 = icmp eq i64 %1297, 0
+  br i1 %1327, label %1350, label %1287
+1328:
+  %1329 = phi i64 [ -7046029254386353131, %1287 ], [ %1348, %1328 ]
+  %1330 = phi i64 [ 2, %1287 ], [ %1332, %1328 ]
+  %1331 = phi i64 [ 0, %1287 ], [ %1333, %1328 ]
+  %1332 = add nsw i64 %1330, -1
+  %1333 = add nuw nsw i64 %1331, 2
+  %1334 = shl i64 %1331, 3
+  %1335 = add i64 %1334, %1293
+  %1336 = inttoptr i64 %1335 to ptr
+  %1337 = load i64, ptr %1336, align 8
+  %1338 = xor i64 %1337, -2960836687051489901
+  %1339 = add i64 %1294, %1334
+  %1340 = inttoptr i64 %1339 to ptr
+  %1341 = load i64, ptr %1340, align 8
+  %1342 = xor i64 %1341, %1329
+  %1343 = zext i64 %1338 to i128
+  %1344 = zext i64 %1342 to i128
+  %1345 = mul nuw i128 %1344, %1343
+  %1346 = lshr i128 %1345, 64
+  %1347 = xor i128 %1346, %1345
+  %1348 = trunc i128 %1347 to i64
+  %1349 = icmp samesign ugt i64 %1330, 1
+  br i1 %1349, label %1328, label %1295
+1350:
+  %1351 = phi i64 [ %1365, %1285 ], [ %1365, %1364 ], [ %1326, %1295 ]
+  %1352 = icmp sgt i64 %1366, 1
+  br i1 %1352, label %1364, label %1903
+1353:
+  %1354 = phi i64 [ %1206, %1205 ], [ %1203, %1201 ]
+  %1355 = phi i64 [ %1207, %1205 ], [ %700, %1201 ]
+  %1356 = shl nsw i64 %1355, 5
+  %1357 = add nsw i64 %1356, %1194
+  %1358 = add i64 %1357, 8
+  br label %1217
+1359:
+  %1360 = phi i64 [ %1244, %1243 ], [ 0, %1241 ]
+  %1361 = shl nsw i64 %1360, 5
+  %1362 = add nsw i64 %1361, %37
+  %1363 = add i64 %1362, 8
+  br label %1254
+1364:
+  %1365 = phi i64 [ %1351, %1350 ], [ 0, %1278 ]
+  %1366 = phi i64 [ %1368, %1350 ], [ %1283, %1278 ]
+  %1367 = phi i64 [ %1369, %1350 ], [ 0, %1278 ]
+  %1368 = add nsw i64 %1366, -1
+  %1369 = add i64 %1367, 60
+  %1370 = tail call i64 @llvm.smin.i64(i64 %1369, i64 %455)
+  %1371 = sub i64 %1370, %1367
+  %1372 = icmp slt i64 %1371, 1
+  br i1 %1372, label %1350, label %1373
+1373:
+  %1374 = phi i64 [ %1395, %1373 ], [ 0, %1364 ]
+  %1375 = phi i64 [ %1377, %1373 ], [ %1371, %1364 ]
+  %1376 = phi i64 [ %1378, %1373 ], [ %1367, %1364 ]
+  %1377 = add nsw i64 %1375, -1
+  %1378 = add i64 %1376, 1
+  %1379 = shl i64 %1376, 3
+  %1380 = add i64 %1379, %703
+  %1381 = inttoptr i64 %1380 to ptr
+  %1382 = load i64, ptr %1381, align 8
+  %1383 = shl nsw i64 %1376, 5
+  %1384 = add nsw i64 %1383, %37
+  %1385 = inttoptr i64 %1384 to ptr
+  %1386 = load <4 x i64>, ptr %1385, align 8
+  %1387 = inttoptr i64 %1382 to ptr
+  %1388 = load <4 x i64>, ptr %1387, align 8
+  %1389 = icmp ne <4 x i64> %1386, %1388
+  %1390 = bitcast <4 x i1> %1389 to i4
+  %1391 = icmp ne i4 %1390, 0
+  %1392 = zext i1 %1391 to i64
+  store <4 x i64> %1386, ptr %1387, align 8
+  %1393 = sub nsw i64 %1376, %1367
+  %1394 = shl nuw i64 %1392, %1393
+  %1395 = or i64 %1394, %1374
+  %1396 = icmp samesign ugt i64 %1375, 1
+  br i1 %1396, label %1373, label %1285
+1397:
+  %1398 = shl i64 %701, 3
+  %1399 = load i64, ptr %53, align 8
+  %1400 = load i64, ptr %74, align 8
+  %1401 = load i64, ptr %13, align 8
+  %1402 = icmp eq i64 %1401, 1
+  br i1 %1402, label %1403, label %1406
+1403:
+  %1404 = load i64, ptr %75, align 8
+  %1405 = sub nsw i64 64, %1404
+  br label %1406
+1406:
+  %1407 = phi i64 [ %1405, %1403 ], [ 63, %1397 ]
+  %1408 = sub i64 %456, %700
+  %1409 = icmp slt i64 %1408, 1
+  br i1 %1409, label %1468, label %1410
+1410:
+  %1411 = and i64 %701, 1
+  %1412 = icmp eq i64 %1411, 0
+  %1413 = add nsw i64 %1398, -8
+  %1414 = icmp slt i64 %701, 2
+  %1415 = add nsw i64 %701, -1
+  %1416 = and i64 %1415, -9223372036854775807
+  %1417 = icmp eq i64 %1416, 1
+  %1418 = lshr i64 %1415, 1
+  %1419 = zext i1 %1417 to i64
+  %1420 = add nuw nsw i64 %1418, %1419
+  %1421 = icmp sgt i64 %701, 3
+  %1422 = and i64 %701, 2
+  %1423 = icmp eq i64 %1422, 0
+  br label %1777
+1424:
+  %1425 = add i64 %1413, %1783
+  %1426 = inttoptr i64 %1425 to ptr
+  %1427 = load i64, ptr %1426, align 8
+  br label %1428
+1428:
+  %1429 = phi i64 [ %1427, %1424 ], [ -7046029254386353131, %1777 ]
+  br i1 %1414, label %1430, label %1442
 1430:
-  %1431 = phi i64 [ %1429, %1422 ], [ 0, %1421 ]
-  %1432 = phi i64 [ 16, %1422 ], [ 0, %1421 ]
-  br i1 %1324, label %1454, label %1433
-1433:
-  %1434 = add i64 %1432, %1608
-  %1435 = inttoptr i64 %1434 to ptr
-  %1436 = load i64, ptr %1435, align 8
-  %1437 = add i64 %1432, %1606
-  %1438 = inttoptr i64 %1437 to ptr
-  %1439 = load i64, ptr %1438, align 8
-  %1440 = icmp ne i64 %1436, %1439
-  %1441 = zext i1 %1440 to i64
-  %1442 = or i64 %1431, %1441
-  br label %1454
-1443:
-  %1444 = phi i64 [ %1451, %1443 ], [ 0, %1404 ]
-  %1445 = shl nsw i64 %1444, 3
-  %1446 = add nsw i64 %1445, %1608
-  %1447 = add nsw i64 %1445, %1606
-  %1448 = inttoptr i64 %1447 to ptr
-  %1449 = inttoptr i64 %1446 to ptr
-  %1450 = load <4 x i64>, ptr %1449, align 8
-  store <4 x i64> %1450, ptr %1448, align 8
-  %1451 = add nuw nsw i64 %1444, 4
-  %1452 = add nuw nsw i64 %1444, 8
-  %1453 = icmp sgt i64 %1452, %553
-  br i1 %1453, label %1454, label %1443
-1454:
-  %1455 = phi i64 [ %1442, %1433 ], [ %1431, %1430 ], [ %1417, %1443 ]
-  %1456 = phi i64 [ 0, %1433 ], [ 0, %1430 ], [ %1451, %1443 ]
-  %1457 = icmp ne i64 %1455, 0
-  %1458 = zext i1 %1457 to i64
-  br i1 %1594, label %1467, label %1459
-1459:
-  %1460 = shl nsw i64 %1456, 3
-  %1461 = add nsw i64 %1460, %1608
-  %1462 = add nsw i64 %1460, %1606
-  %1463 = inttoptr i64 %1462 to ptr
-  %1464 = inttoptr i64 %1461 to ptr
-  %1465 = load <2 x i64>, ptr %1464, align 8
-  store <2 x i64> %1465, ptr %1463, align 8
-  %1466 = add nsw i64 %1456, 2
-  br label %1467
-1467:
-  %1468 = phi i64 [ %1466, %1459 ], [ %1456, %1454 ]
-  br i1 %1324, label %1476, label %1469
-1469:
-  %1470 = shl i64 %1468, 3
-  %1471 = add i64 %1470, %1608
-  %1472 = inttoptr i64 %1471 to ptr
-  %1473 = load i64, ptr %1472, align 8
-  %1474 = add i64 %1470, %1606
-  %1475 = inttoptr i64 %1474 to ptr
-  store i64 %1473, ptr %1475, align 8
-  br label %1476
-1476:
-  %1477 = sub nsw i64 %1600, %1388
-  %1478 = shl nuw i64 %1458, %1477
-  %1479 = or i64 %1478, %1598
-  %1480 = icmp samesign ugt i64 %1599, 1
-  br i1 %1480, label %1597, label %1481
-1481:
-  %1482 = icmp eq i64 %1479, 0
-  br i1 %1482, label %1543, label %1483
+  %1431 = mul i64 %1429, -2960836687051489901
+  %1432 = lshr i64 %1431, 49
+  %1433 = and i64 %1432, %705
+  %1434 = mul i64 %1433, %1398
+  %1435 = add nsw i64 %1434, %704
+  br label %1795
+1436:
+  %1437 = mul i64 %1466, -2960836687051489901
+  %1438 = lshr i64 %1437, 49
+  %1439 = and i64 %1438, %705
+  %1440 = mul i64 %1439, %1398
+  %1441 = add nsw i64 %1440, %704
+  br i1 %1421, label %1784, label %1795
+1442:
+  %1443 = add i64 %1783, 8
+  br label %1444
+1444:
+  %1445 = phi i64 [ %1429, %1442 ], [ %1466, %1444 ]
+  %1446 = phi i64 [ %1420, %1442 ], [ %1448, %1444 ]
+  %1447 = phi i64 [ 0, %1442 ], [ %1449, %1444 ]
+  %1448 = add nsw i64 %1446, -1
+  %1449 = add nuw i64 %1447, 2
+  %1450 = shl i64 %1447, 3
+  %1451 = add i64 %1450, %1783
+  %1452 = inttoptr i64 %1451 to ptr
+  %1453 = load i64, ptr %1452, align 8
+  %1454 = xor i64 %1453, -2960836687051489901
+  %1455 = add i64 %1443, %1450
+  %1456 = inttoptr i64 %1455 to ptr
+  %1457 = load i64, ptr %1456, align 8
+  %1458 = add i64 %1447, -7046029254386353131
+  %1459 = xor i64 %1457, %1458
+  %1460 = zext i64 %1454 to i128
+  %1461 = zext i64 %1459 to i128
+  %1462 = mul nuw i128 %1461, %1460
+  %1463 = lshr i128 %1462, 64
+  %1464 = xor i128 %1463, %1462
+  %1465 = trunc i128 %1464 to i64
+  %1466 = xor i64 %1445, %1465
+  %1467 = icmp sgt i64 %1446, 1
+  br i1 %1467, label %1444, label %1436
+1468:
+  %1469 = icmp sgt i64 %455, 0
+  br i1 %1469, label %1470, label %1903
+1470:
+  %1471 = and i64 %701, 1
+  %1472 = icmp eq i64 %1471, 0
+  %1473 = add nsw i64 %1398, -8
+  %1474 = icmp slt i64 %701, 2
+  %1475 = add nsw i64 %701, -1
+  %1476 = and i64 %1475, -9223372036854775807
+  %1477 = icmp eq i64 %1476, 1
+  %1478 = lshr i64 %1475, 1
+  %1479 = zext i1 %1477 to i64
+  %1480 = add nuw nsw i64 %1478, %1479
+  %1481 = icmp eq i64 %1480, 0
+  %1482 = select i1 %1474, i1 true, i1 %1481
+  br label %1817
 1483:
-  %1484 = phi i64 [ %1489, %1639 ], [ %1479, %1481 ]
-  %1485 = phi i64 [ %1647, %1639 ], [ %1386, %1481 ]
-  %1486 = tail call i64 @llvm.cttz.i64(i64 %1484, i1 true)
-  %1487 = add nsw i64 %1486, %1388
-  %1488 = add nsw i64 %1484, -1
-  %1489 = and i64 %1488, %1484
-  %1490 = mul nsw i64 %1487, %1250
-  %1491 = add nsw i64 %1490, %37
-  br i1 %1334, label %1492, label %1519
-1492:
-  %1493 = phi i64 [ -7046029254386353131, %1483 ], [ %1541, %1521 ]
-  br i1 %1324, label %1499, label %1494
-1494:
-  %1495 = add i64 %1491, %1596
-  %1496 = inttoptr i64 %1495 to ptr
-  %1497 = load i64, ptr %1496, align 8
-  %1498 = xor i64 %1497, %1493
-  br label %1499
-1499:
-  %1500 = phi i64 [ %1498, %1494 ], [ %1493, %1492 ]
-  %1501 = lshr i64 %1500, 32
-  %1502 = xor i64 %1501, %1500
-  %1503 = mul i64 %1502, -2960836687051489901
-  %1504 = lshr i64 %1503, 32
-  %1505 = xor i64 %1504, %1503
-  %1506 = mul i64 %1505, -2960836687051489901
-  %1507 = lshr i64 %1506, 32
-  %1508 = xor i64 %1507, %1506
-  %1509 = or i64 %1508, 4294967296
-  %1510 = shl i64 %1485, 3
-  %1511 = add i64 %1510, %554
-  %1512 = inttoptr i64 %1511 to ptr
-  store i64 %1509, ptr %1512, align 8
-  %1513 = lshr i64 %1509, %1259
-  %1514 = shl nsw i64 %1513, 6
-  %1515 = add nsw i64 %1514, %1252
-  %1516 = inttoptr i64 %1515 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1516, i32 0, i32 3, i32 1)
-  %1517 = mul nsw i64 %1485, %1250
-  %1518 = add nsw i64 %1517, %37
-  br i1 %1592, label %1609, label %1620
-1519:
-  %1520 = add i64 %1491, 8
-  br label %1521
-1521:
-  %1522 = phi i64 [ -7046029254386353131, %1519 ], [ %1541, %1521 ]
-  %1523 = phi i64 [ %1332, %1519 ], [ %1525, %1521 ]
-  %1524 = phi i64 [ 0, %1519 ], [ %1526, %1521 ]
-  %1525 = add nsw i64 %1523, -1
-  %1526 = add nuw i64 %1524, 2
-  %1527 = shl i64 %1524, 3
-  %1528 = add i64 %1527, %1491
-  %1529 = inttoptr i64 %1528 to ptr
-  %1530 = load i64, ptr %1529, align 8
-  %1531 = xor i64 %1530, -2960836687051489901
-  %1532 = add i64 %1520, %1527
-  %1533 = inttoptr i64 %1532 to ptr
-  %1534 = load i64, ptr %1533, align 8
-  %1535 = xor i64 %1534, %1522
-  %1536 = zext i64 %1531 to i128
-  %1537 = zext i64 %1535 to i128
-  %1538 = mul nuw i128 %1537, %1536
-  %1539 = lshr i128 %1538, 64
-  %1540 = xor i128 %1539, %1538
-  %1541 = trunc i128 %1540 to i64
-  %1542 = icmp sgt i64 %1523, 1
-  br i1 %1542, label %1521, label %1492
+  %1484 = add i64 %1821, %1473
+  %1485 = inttoptr i64 %1484 to ptr
+  %1486 = load i64, ptr %1485, align 8
+  br label %1487
+1487:
+  %1488 = phi i64 [ %1486, %1483 ], [ -7046029254386353131, %1817 ]
+  br i1 %1482, label %1489, label %1500
+1489:
+  %1490 = phi i64 [ %1488, %1487 ], [ %1524, %1502 ]
+  %1491 = mul i64 %1490, -2960836687051489901
+  %1492 = lshr i64 %1491, 49
+  %1493 = and i64 %1492, %705
+  %1494 = mul i64 %1493, %1398
+  %1495 = add nsw i64 %1494, %704
+  %1496 = shl i64 %1818, 3
+  %1497 = add i64 %1496, %703
+  %1498 = inttoptr i64 %1497 to ptr
+  store i64 %1495, ptr %1498, align 8
+  %1499 = icmp eq i64 %1819, %455
+  br i1 %1499, label %1526, label %1817
+1500:
+  %1501 = add i64 %1821, 8
+  br label %1502
+1502:
+  %1503 = phi i64 [ %1488, %1500 ], [ %1524, %1502 ]
+  %1504 = phi i64 [ %1480, %1500 ], [ %1506, %1502 ]
+  %1505 = phi i64 [ 0, %1500 ], [ %1507, %1502 ]
+  %1506 = add nsw i64 %1504, -1
+  %1507 = add nuw i64 %1505, 2
+  %1508 = shl i64 %1505, 3
+  %1509 = add i64 %1508, %1821
+  %1510 = inttoptr i64 %1509 to ptr
+  %1511 = load i64, ptr %1510, align 8
+  %1512 = xor i64 %1511, -2960836687051489901
+  %1513 = add i64 %1501, %1508
+  %1514 = inttoptr i64 %1513 to ptr
+  %1515 = load i64, ptr %1514, align 8
+  %1516 = add i64 %1505, -7046029254386353131
+  %1517 = xor i64 %1515, %1516
+  %1518 = zext i64 %1512 to i128
+  %1519 = zext i64 %1517 to i128
+  %1520 = mul nuw i128 %1519, %1518
+  %1521 = lshr i128 %1520, 64
+  %1522 = xor i128 %1521, %1520
+  %1523 = trunc i128 %1522 to i64
+  %1524 = xor i64 %1503, %1523
+  %1525 = icmp sgt i64 %1504, 1
+  br i1 %1525, label %1502, label %1489
+1526:
+  %1527 = urem i64 %455, 60
+  %1528 = icmp ne i64 %1527, 0
+  %1529 = udiv i64 %455, 60
+  %1530 = zext i1 %1528 to i64
+  %1531 = add nuw nsw i64 %1529, %1530
+  %1532 = icmp eq i64 %1531, 0
+  br i1 %1532, label %1903, label %1822
+1533:
+  %1534 = phi i64 [ 0, %1822 ], [ %1775, %1774 ]
+  %1535 = phi i64 [ %1531, %1822 ], [ %1537, %1774 ]
+  %1536 = phi i64 [ 0, %1822 ], [ %1538, %1774 ]
+  %1537 = add nsw i64 %1535, -1
+  %1538 = add i64 %1536, 60
+  %1539 = tail call i64 @llvm.smin.i64(i64 %1538, i64 %455)
+  %1540 = sub i64 %1539, %1536
+  %1541 = icmp slt i64 %1540, 1
+  br i1 %1541, label %1774, label %1839
+1542:
+  br i1 %1827, label %1598, label %1543
 1543:
-  %1544 = phi i64 [ %1386, %1481 ], [ %1386, %1385 ], [ %1647, %1639 ]
-  %1545 = icmp sgt i64 %1387, 1
-  br i1 %1545, label %1385, label %1649
-1546:
-  %1547 = phi i64 [ %1260, %1262 ], [ %1549, %1584 ]
-  %1548 = phi i64 [ %552, %1262 ], [ %1550, %1584 ]
-  %1549 = add nsw i64 %1547, -1
-  %1550 = add i64 %1548, 1
-  %1551 = mul nsw i64 %1548, %1250
-  %1552 = add nsw i64 %1551, %1251
-  br i1 %1264, label %1280, label %1276
-1553:
-  %1554 = phi i64 [ %1561, %1553 ], [ 0, %1288 ]
-  %1555 = shl nsw i64 %1554, 3
-  %1556 = add nsw i64 %1555, %1552
-  %1557 = add nsw i64 %1555, %1293
-  %1558 = inttoptr i64 %1557 to ptr
-  %1559 = inttoptr i64 %1556 to ptr
-  %1560 = load <4 x i64>, ptr %1559, align 8
-  store <4 x i64> %1560, ptr %1558, align 8
-  %1561 = add nuw nsw i64 %1554, 4
-  %1562 = add nuw nsw i64 %1554, 8
-  %1563 = icmp sgt i64 %1562, %553
-  br i1 %1563, label %1564, label %1553
-1564:
-  %1565 = phi i64 [ %1293, %1288 ], [ %1287, %1282 ], [ %1293, %1553 ]
-  %1566 = phi i64 [ 0, %1288 ], [ 0, %1282 ], [ %1561, %1553 ]
-  br i1 %1275, label %1575, label %1567
-1567:
-  %1568 = shl nsw i64 %1566, 3
-  %1569 = add nsw i64 %1568, %1552
-  %1570 = add nsw i64 %1568, %1565
-  %1571 = inttoptr i64 %1570 to ptr
-  %1572 = inttoptr i64 %1569 to ptr
-  %1573 = load <2 x i64>, ptr %1572, align 8
-  store <2 x i64> %1573, ptr %1571, align 8
-  %1574 = add nsw i64 %1566, 2
-  br label %1575
-1575:
-  %1576 = phi i64 [ %1574, %1567 ], [ %1566, %1564 ]
-  br i1 %1264, label %1584, label %1577
+  %1544 = phi i64 [ %1573, %1543 ], [ 0, %1542 ]
+  %1545 = phi i64 [ %1574, %1543 ], [ 0, %1542 ]
+  %1546 = shl nsw i64 %1545, 3
+  %1547 = add nsw i64 %1546, %1850
+  %1548 = add nsw i64 %1546, %1848
+  %1549 = inttoptr i64 %1547 to ptr
+  %1550 = load <4 x i64>, ptr %1549, align 8
+  %1551 = add i64 %1547, 32
+  %1552 = inttoptr i64 %1551 to ptr
+  %1553 = load <4 x i64>, ptr %1552, align 8
+  %1554 = add i64 %1547, 64
+  %1555 = inttoptr i64 %1554 to ptr
+  %1556 = load <4 x i64>, ptr %1555, align 8
+  %1557 = inttoptr i64 %1548 to ptr
+  %1558 = load <4 x i64>, ptr %1557, align 8
+  %1559 = add i64 %1548, 32
+  %1560 = inttoptr i64 %1559 to ptr
+  %1561 = load <4 x i64>, ptr %1560, align 8
+  %1562 = add i64 %1548, 64
+  %1563 = inttoptr i64 %1562 to ptr
+  %1564 = load <4 x i64>, ptr %1563, align 8
+  %1565 = icmp ne <4 x i64> %1550, %1558
+  %1566 = icmp ne <4 x i64> %1553, %1561
+  %1567 = or <4 x i1> %1565, %1566
+  %1568 = icmp ne <4 x i64> %1556, %1564
+  %1569 = or <4 x i1> %1567, %1568
+  %1570 = bitcast <4 x i1> %1569 to i4
+  %1571 = icmp ne i4 %1570, 0
+  %1572 = zext i1 %1571 to i64
+  %1573 = or i64 %1544, %1572
+  %1574 = add nuw nsw i64 %1545, 12
+  %1575 = icmp slt i64 %1574, %1826
+  br i1 %1575, label %1543, label %1598
+1576:
+  br i1 %1825, label %1585, label %1577
 1577:
-  %1578 = shl i64 %1576, 3
-  %1579 = add i64 %1578, %1552
-  %1580 = inttoptr i64 %1579 to ptr
-  %1581 = load i64, ptr %1580, align 8
-  %1582 = add i64 %1578, %1565
-  %1583 = inttoptr i64 %1582 to ptr
-  store i64 %1581, ptr %1583, align 8
-  br label %1584
-1584:
-  %1585 = icmp samesign ugt i64 %1547, 1
-  br i1 %1585, label %1546, label %1320
-1586:
-  %1587 = phi i64 [ 0, %1322 ], [ %1588, %1341 ]
-  %1588 = add nuw nsw i64 %1587, 1
-  %1589 = mul nsw i64 %1587, %1250
-  %1590 = add nsw i64 %1589, %37
-  br i1 %1324, label %1339, label %1335
-1591:
-  %1592 = icmp sgt i64 %553, 3
-  %1593 = and i64 %553, 2
-  %1594 = icmp eq i64 %1593, 0
-  %1595 = add i64 %1250, -32
-  %1596 = shl i64 %1327, 3
-  br label %1385
-1597:
-  %1598 = phi i64 [ %1479, %1476 ], [ 0, %1385 ]
-  %1599 = phi i64 [ %1601, %1476 ], [ %1392, %1385 ]
-  %1600 = phi i64 [ %1602, %1476 ], [ %1388, %1385 ]
-  %1601 = add nsw i64 %1599, -1
-  %1602 = add i64 %1600, 1
-  %1603 = shl i64 %1600, 3
-  %1604 = add i64 %1603, %555
+  %1578 = inttoptr i64 %1850 to ptr
+  %1579 = load <2 x i64>, ptr %1578, align 8
+  %1580 = inttoptr i64 %1848 to ptr
+  %1581 = load <2 x i64>, ptr %1580, align 8
+  %1582 = icmp ne <2 x i64> %1579, %1581
+  %1583 = bitcast <2 x i1> %1582 to i2
+  %1584 = zext i2 %1583 to i64
+  br label %1585
+1585:
+  %1586 = phi i64 [ %1584, %1577 ], [ 0, %1576 ]
+  %1587 = phi i64 [ 16, %1577 ], [ 0, %1576 ]
+  br i1 %1472, label %1639, label %1588
+1588:
+  %1589 = add i64 %1587, %1850
+  %1590 = inttoptr i64 %1589 to ptr
+  %1591 = load i64, ptr %1590, align 8
+  %1592 = add i64 %1587, %1848
+  %1593 = inttoptr i64 %1592 to ptr
+  %1594 = load i64, ptr %1593, align 8
+  %1595 = icmp ne i64 %1591, %1594
+  %1596 = zext i1 %1595 to i64
+  %1597 = or i64 %1586, %1596
+  br label %1639
+1598:
+  %1599 = phi i64 [ 0, %1542 ], [ %1573, %1543 ]
+  %1600 = add nsw i64 %1850, %1828
+  %1601 = add nsw i64 %1848, %1828
+  %1602 = inttoptr i64 %1600 to ptr
+  %1603 = load <4 x i64>, ptr %1602, align 8
+  %1604 = add i64 %1600, %1832
   %1605 = inttoptr i64 %1604 to ptr
-  %1606 = load i64, ptr %1605, align 8
-  %1607 = mul nsw i64 %1600, %1250
-  %1608 = add nsw i64 %1607, %37
-  br i1 %1592, label %1394, label %1421
-1609:
-  %1610 = phi i64 [ %1617, %1609 ], [ 0, %1499 ]
-  %1611 = shl nsw i64 %1610, 3
-  %1612 = add nsw i64 %1611, %1491
-  %1613 = add nsw i64 %1611, %1518
-  %1614 = inttoptr i64 %1613 to ptr
-  %1615 = inttoptr i64 %1612 to ptr
-  %1616 = load <4 x i64>, ptr %1615, align 8
-  store <4 x i64> %1616, ptr %1614, align 8
-  %1617 = add nuw nsw i64 %1610, 4
-  %1618 = add nuw nsw i64 %1610, 8
-  %1619 = icmp sgt i64 %1618, %553
-  br i1 %1619, label %1620, label %1609
-1620:
-  %1621 = phi i64 [ 0, %1499 ], [ %1617, %1609 ]
-  br i1 %1594, label %1630, label %1622
-1622:
-  %1623 = shl nsw i64 %1621, 3
-  %1624 = add nsw i64 %1623, %1491
-  %1625 = add nsw i64 %1623, %1518
-  %1626 = inttoptr i64 %1625 to ptr
-  %1627 = inttoptr i64 %1624 to ptr
-  %1628 = load <2 x i64>, ptr %1627, align 8
-  store <2 x i64> %1628, ptr %1626, align 8
-  %1629 = add nsw i64 %1621, 2
-  br label %1630
-1630:
-  %1631 = phi i64 [ %1629, %1622 ], [ %1621, %1620 ]
-  br i1 %1324, label %1639, label %1632
-1632:
-  %1633 = shl i64 %1631, 3
-  %1634 = add i64 %1633, %1491
-  %1635 = inttoptr i64 %1634 to ptr
-  %1636 = load i64, ptr %1635, align 8
-  %1637 = add i64 %1633, %1518
-  %1638 = inttoptr i64 %1637 to ptr
-  store i64 %1636, ptr %1638, align 8
+  %1606 = load <4 x i64>, ptr %1605, align 8
+  %1607 = add i64 %1600, %1833
+  %1608 = inttoptr i64 %1607 to ptr
+  %1609 = load <4 x i64>, ptr %1608, align 8
+  %1610 = inttoptr i64 %1601 to ptr
+  %1611 = load <4 x i64>, ptr %1610, align 8
+  %1612 = add i64 %1601, %1832
+  %1613 = inttoptr i64 %1612 to ptr
+  %1614 = load <4 x i64>, ptr %1613, align 8
+  %1615 = add i64 %1601, %1833
+  %1616 = inttoptr i64 %1615 to ptr
+  %1617 = load <4 x i64>, ptr %1616, align 8
+  br label %1618
+1618:
+  %1619 = phi i64 [ 0, %1598 ], [ %1626, %1618 ]
+  %1620 = shl nsw i64 %1619, 3
+  %1621 = add nsw i64 %1620, %1850
+  %1622 = add nsw i64 %1620, %1848
+  %1623 = inttoptr i64 %1622 to ptr
+  %1624 = inttoptr i64 %1621 to ptr
+  %1625 = load <4 x i64>, ptr %1624, align 8
+  store <4 x i64> %1625, ptr %1623, align 8
+  %1626 = add nuw nsw i64 %1619, 4
+  %1627 = add nuw nsw i64 %1619, 8
+  %1628 = icmp sgt i64 %1627, %701
+  br i1 %1628, label %1629, label %1618
+1629:
+  %1630 = icmp ne <4 x i64> %1603, %1611
+  %1631 = icmp ne <4 x i64> %1606, %1614
+  %1632 = or <4 x i1> %1630, %1631
+  %1633 = icmp ne <4 x i64> %1609, %1617
+  %1634 = or <4 x i1> %1632, %1633
+  %1635 = bitcast <4 x i1> %1634 to i4
+  %1636 = icmp ne i4 %1635, 0
+  %1637 = zext i1 %1636 to i64
+  %1638 = or i64 %1599, %1637
   br label %1639
 1639:
-  %1640 = shl i64 %1487, 2
-  %1641 = add i64 %1640, %40
-  %1642 = inttoptr i64 %1641 to ptr
-  %1643 = load i32, ptr %1642, align 4
-  %1644 = shl i64 %1485, 2
-  %1645 = add i64 %1644, %40
-  %1646 = inttoptr i64 %1645 to ptr
-  store i32 %1643, ptr %1646, align 4
-  %1647 = add nsw i64 %1485, 1
-  %1648 = icmp eq i64 %1489, 0
-  br i1 %1648, label %1543, label %1483
-1649:
-  %1650 = phi i64 [ %540, %1320 ], [ %540, %926 ], [ 0, %453 ], [ %540, %752 ], [ %446, %527 ], [ %540, %648 ], [ %540, %570 ], [ %540, %812 ], [ %540, %697 ], [ %540, %995 ], [ %540, %864 ], [ %540, %1130 ], [ %540, %1093 ], [ %446, %454 ], [ %540, %1378 ], [ %540, %1543 ], [ %540, %614 ], [ %540, %1202 ]
-  %1651 = phi i64 [ %541, %1320 ], [ %541, %926 ], [ %87, %453 ], [ %541, %752 ], [ %447, %527 ], [ %541, %648 ], [ %541, %570 ], [ %541, %812 ], [ %541, %697 ], [ %541, %995 ], [ %541, %864 ], [ %541, %1130 ], [ %541, %1093 ], [ %447, %454 ], [ %541, %1378 ], [ %541, %1543 ], [ %541, %614 ], [ %541, %1202 ]
-  %1652 = phi i64 [ %543, %1320 ], [ %543, %926 ], [ 0, %453 ], [ %543, %752 ], [ %449, %527 ], [ %543, %648 ], [ %543, %570 ], [ %543, %812 ], [ %543, %697 ], [ %543, %995 ], [ %543, %864 ], [ %543, %1130 ], [ %543, %1093 ], [ %449, %454 ], [ %543, %1378 ], [ %543, %1543 ], [ %543, %614 ], [ %543, %1202 ]
-  %1653 = phi i64 [ %544, %1320 ], [ %544, %926 ], [ 0, %453 ], [ %544, %752 ], [ %450, %527 ], [ %544, %648 ], [ %544, %570 ], [ %544, %812 ], [ %544, %697 ], [ %544, %995 ], [ %544, %864 ], [ %544, %1130 ], [ %544, %1093 ], [ %450, %454 ], [ %544, %1378 ], [ %544, %1543 ], [ %544, %614 ], [ %544, %1202 ]
-  %1654 = phi i64 [ 0, %1320 ], [ %927, %926 ], [ 0, %453 ], [ %753, %752 ], [ %448, %527 ], [ 0, %648 ], [ 0, %570 ], [ 0, %812 ], [ 0, %697 ], [ 0, %995 ], [ 0, %864 ], [ 0, %1130 ], [ 0, %1093 ], [ %448, %454 ], [ 0, %1378 ], [ %1544, %1543 ], [ %615, %614 ], [ %1203, %1202 ]
-  br i1 %50, label %1655, label %1757
-1655:
-  %1656 = load i64, ptr %0, align 8
-  %1657 = load i64, ptr %71, align 8
-  %1658 = load i64, ptr %32, align 8
-  %1659 = load i64, ptr %13, align 8
-  %1660 = load i64, ptr %11, align 8
-  %1661 = mul nsw i64 %1660, 24
-  %1662 = add nsw i64 %1661, %1658
-  %1663 = inttoptr i64 %1662 to ptr
-  %1664 = load i64, ptr %1663, align 8
-  %1665 = add i64 %1662, 8
-  %1666 = inttoptr i64 %1665 to ptr
-  %1667 = load i64, ptr %1666, align 8
-  %1668 = icmp slt i64 %1654, 1
-  %1669 = add i64 %1662, 16
-  %1670 = inttoptr i64 %1669 to ptr
-  br i1 %1668, label %1755, label %1671
-1671:
-  %1672 = shl nsw i64 %1656, 3
-  %1673 = icmp sgt i64 %1656, 3
-  %1674 = and i64 %1656, 2
-  %1675 = icmp eq i64 %1674, 0
-  %1676 = and i64 %1656, 1
-  %1677 = icmp eq i64 %1676, 0
-  br label %1678
+  %1640 = phi i64 [ %1597, %1588 ], [ %1586, %1585 ], [ %1638, %1629 ]
+  %1641 = phi i64 [ 0, %1588 ], [ 0, %1585 ], [ %1626, %1629 ]
+  %1642 = icmp ne i64 %1640, 0
+  %1643 = zext i1 %1642 to i64
+  br i1 %1825, label %1652, label %1644
+1644:
+  %1645 = shl nsw i64 %1641, 3
+  %1646 = add nsw i64 %1645, %1850
+  %1647 = add nsw i64 %1645, %1848
+  %1648 = inttoptr i64 %1647 to ptr
+  %1649 = inttoptr i64 %1646 to ptr
+  %1650 = load <2 x i64>, ptr %1649, align 8
+  store <2 x i64> %1650, ptr %1648, align 8
+  %1651 = add nsw i64 %1641, 2
+  br label %1652
+1652:
+  %1653 = phi i64 [ %1651, %1644 ], [ %1641, %1639 ]
+  br i1 %1472, label %1661, label %1654
+1654:
+  %1655 = shl i64 %1653, 3
+  %1656 = add i64 %1655, %1850
+  %1657 = inttoptr i64 %1656 to ptr
+  %1658 = load i64, ptr %1657, align 8
+  %1659 = add i64 %1655, %1848
+  %1660 = inttoptr i64 %1659 to ptr
+  store i64 %1658, ptr %1660, align 8
+  br label %1661
+1661:
+  %1662 = sub nsw i64 %1842, %1536
+  %1663 = shl nuw i64 %1643, %1662
+  %1664 = or i64 %1663, %1840
+  %1665 = icmp samesign ugt i64 %1841, 1
+  br i1 %1665, label %1839, label %1666
+1666:
+  %1667 = icmp eq i64 %1664, 0
+  br i1 %1667, label %1774, label %1668
+1668:
+  %1669 = phi i64 [ %1901, %1893 ], [ %1534, %1666 ]
+  %1670 = phi i64 [ %1674, %1893 ], [ %1664, %1666 ]
+  %1671 = tail call i64 @llvm.cttz.i64(i64 %1670, i1 true)
+  %1672 = add nsw i64 %1671, %1536
+  %1673 = add nsw i64 %1670, -1
+  %1674 = and i64 %1673, %1670
+  %1675 = mul nsw i64 %1672, %1398
+  %1676 = add nsw i64 %1675, %37
+  br i1 %1834, label %1678, label %1677
+1677:
+  br i1 %1472, label %1764, label %1759
 1678:
-  %1679 = phi i64 [ 0, %1671 ], [ %1680, %1742 ]
-  %1680 = add nuw nsw i64 %1679, 1
-  %1681 = shl i64 %1679, 3
-  %1682 = add i64 %1681, %1657
-  %1683 = inttoptr i64 %1682 to ptr
-  %1684 = load i64, ptr %1683, align 8
-  %1685 = and i64 %1684, 4294967295
-  %1686 = mul i64 %1685, %1659
-  %1687 = lshr i64 %1686, 32
-  %1688 = mul nuw nsw i64 %1687, 24
-  %1689 = add nsw i64 %1688, %1658
-  %1690 = add i64 %1689, 16
-  %1691 = inttoptr i64 %1690 to ptr
-  %1692 = load i64, ptr %1691, align 8
-  %1693 = load i64, ptr %1670, align 8
-  %1694 = shl i64 %1693, 3
-  %1695 = add i64 %1694, %1657
-  %1696 = inttoptr i64 %1695 to ptr
-  store i64 %1684, ptr %1696, align 8
-  %1697 = load i64, ptr %75, align 8
-  %1698 = sub nsw i64 64, %1697
-  %1699 = lshr i64 %1684, %1698
-  %1700 = shl nsw i64 %1699, 6
-  %1701 = load i64, ptr %74, align 8
-  %1702 = icmp eq i64 %1687, %1660
-  %1703 = select i1 %1702, i64 %1700, i64 0
-  %1704 = add nsw i64 %1703, %1701
-  %1705 = inttoptr i64 %1704 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1705, i32 0, i32 3, i32 1)
-  %1706 = mul nsw i64 %1681, %1656
-  %1707 = add nsw i64 %1706, %1664
-  %1708 = inttoptr i64 %1689 to ptr
-  %1709 = load i64, ptr %1708, align 8
-  %1710 = mul nsw i64 %1672, %1692
-  %1711 = add nsw i64 %1709, %1710
-  br i1 %1673, label %1712, label %1723
-1712:
-  %1713 = phi i64 [ %1720, %1712 ], [ 0, %1678 ]
-  %1714 = shl nsw i64 %1713, 3
-  %1715 = add nsw i64 %1714, %1707
-  %1716 = add nsw i64 %1714, %1711
-  %1717 = inttoptr i64 %1716 to ptr
-  %1718 = inttoptr i64 %1715 to ptr
-  %1719 = load <4 x i64>, ptr %1718, align 8
-  store <4 x i64> %1719, ptr %1717, align 8
-  %1720 = add nuw nsw i64 %1713, 4
-  %1721 = add nuw nsw i64 %1713, 8
-  %1722 = icmp sgt i64 %1721, %1656
-  br i1 %1722, label %1723, label %1712
-1723:
-  %1724 = phi i64 [ 0, %1678 ], [ %1720, %1712 ]
-  br i1 %1675, label %1733, label %1725
-1725:
-  %1726 = shl nsw i64 %1724, 3
-  %1727 = add nsw i64 %1726, %1707
-  %1728 = add nsw i64 %1726, %1711
-  %1729 = inttoptr i64 %1728 to ptr
-  %1730 = inttoptr i64 %1727 to ptr
-  %1731 = load <2 x i64>, ptr %1730, align 8
-  store <2 x i64> %1731, ptr %1729, align 8
-  %1732 = add nsw i64 %1724, 2
-  br label %1733
-1733:
-  %1734 = phi i64 [ %1732, %1725 ], [ %1724, %1723 ]
-  br i1 %1677, label %1742, label %1735
-1735:
-  %1736 = shl i64 %1734, 3
-  %1737 = add i64 %1736, %1707
-  %1738 = inttoptr i64 %1737 to ptr
-  %1739 = load i64, ptr %1738, align 8
-  %1740 = add i64 %1736, %1711
-  %1741 = inttoptr i64 %1740 to ptr
-  store i64 %1739, ptr %1741, align 8
-  br label %1742
-1742:
-  %1743 = add i64 %1689, 8
-  %1744 = inttoptr i64 %1743 to ptr
-  %1745 = load i64, ptr %1744, align 8
-  %1746 = shl i64 %1679, 2
-  %1747 = add i64 %1746, %1667
-  %1748 = inttoptr i64 %1747 to ptr
-  %1749 = load i32, ptr %1748, align 4
-  %1750 = shl i64 %1692, 2
-  %1751 = add i64 %1745, %1750
-  %1752 = inttoptr i64 %1751 to ptr
-  store i32 %1749, ptr %1752, align 4
-  %1753 = add nsw i64 %1692, 1
-  store i64 %1753, ptr %1691, align 8
-  %1754 = icmp eq i64 %1680, %1654
-  br i1 %1754, label %1755, label %1678
-1755:
-  %1756 = load i64, ptr %1670, align 8
-  store i64 0, ptr %1670, align 8
-  br label %1757
-1757:
-  %1758 = phi i64 [ %1756, %1755 ], [ %1654, %1649 ]
-  store ptr null, ptr %4, align 8
-  call fastcc void @0(ptr %4, ptr %0, i64 %37, i64 %40, i64 %1758)
-  %1759 = sub nsw i64 %86, %1653
-  %1760 = load i64, ptr %77, align 8
-  %1761 = add nsw i64 %1760, %1652
-  store i64 %1761, ptr %77, align 8
-  %1762 = load i64, ptr %78, align 8
-  %1763 = icmp eq i64 %1762, 0
-  %1764 = select i1 %1763, i64 %1650, i64 6
-  %1765 = icmp eq i64 %1764, 0
-  br i1 %1765, label %85, label %1813
-1766:
-  %1767 = phi i64 [ %1774, %1766 ], [ 0, %372 ]
-  %1768 = shl nsw i64 %1767, 3
-  %1769 = add nsw i64 %1768, %192
-  %1770 = add nsw i64 %1768, %379
-  %1771 = inttoptr i64 %1770 to ptr
-  %1772 = inttoptr i64 %1769 to ptr
-  %1773 = load <4 x i64>, ptr %1772, align 8
-  store <4 x i64> %1773, ptr %1771, align 8
-  %1774 = add nuw nsw i64 %1767, 4
-  %1775 = add nuw nsw i64 %1767, 8
-  %1776 = icmp sgt i64 %1775, %360
-  br i1 %1776, label %1777, label %1766
+  br i1 %1827, label %1721, label %1679
+1679:
+  %1680 = phi i64 [ %1719, %1679 ], [ 0, %1678 ]
+  %1681 = phi i64 [ %1718, %1679 ], [ -7046029254386353131, %1678 ]
+  %1682 = shl nsw i64 %1680, 3
+  %1683 = add nsw i64 %1682, %1676
+  %1684 = inttoptr i64 %1683 to ptr
+  %1685 = load <8 x i32>, ptr %1684, align 8
+  %1686 = add i64 %1683, 32
+  %1687 = inttoptr i64 %1686 to ptr
+  %1688 = load <8 x i32>, ptr %1687, align 8
+  %1689 = add i64 %1683, 64
+  %1690 = inttoptr i64 %1689 to ptr
+  %1691 = load <8 x i32>, ptr %1690, align 8
+  %1692 = add <8 x i32> %1685, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %1693 = bitcast <8 x i32> %1692 to <4 x i64>
+  %1694 = bitcast <8 x i32> %1692 to <4 x i64>
+  %1695 = and <4 x i64> %1694, splat (i64 4294967295)
+  %1696 = lshr <4 x i64> %1693, splat (i64 32)
+  %1697 = mul nuw <4 x i64> %1695, %1696
+  %1698 = add <8 x i32> %1688, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %1699 = bitcast <8 x i32> %1698 to <4 x i64>
+  %1700 = bitcast <8 x i32> %1698 to <4 x i64>
+  %1701 = and <4 x i64> %1700, splat (i64 4294967295)
+  %1702 = lshr <4 x i64> %1699, splat (i64 32)
+  %1703 = mul nuw <4 x i64> %1701, %1702
+  %1704 = add <8 x i32> %1691, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %1705 = bitcast <8 x i32> %1704 to <4 x i64>
+  %1706 = bitcast <8 x i32> %1704 to <4 x i64>
+  %1707 = and <4 x i64> %1706, splat (i64 4294967295)
+  %1708 = lshr <4 x i64> %1705, splat (i64 32)
+  %1709 = mul nuw <4 x i64> %1707, %1708
+  %1710 = add <4 x i64> %1703, %1697
+  %1711 = add <4 x i64> %1710, %1709
+  %1712 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %1711)
+  %1713 = xor i64 %1712, %1681
+  %1714 = zext i64 %1713 to i128
+  %1715 = mul nuw i128 %1714, 15485907386658061715
+  %1716 = lshr i128 %1715, 64
+  %1717 = xor i128 %1716, %1715
+  %1718 = trunc i128 %1717 to i64
+  %1719 = add nuw nsw i64 %1680, 12
+  %1720 = icmp slt i64 %1719, %1826
+  br i1 %1720, label %1679, label %1721
+1721:
+  %1722 = phi i64 [ -7046029254386353131, %1678 ], [ %1718, %1679 ]
+  %1723 = add nsw i64 %1676, %1828
+  %1724 = inttoptr i64 %1723 to ptr
+  %1725 = load <8 x i32>, ptr %1724, align 8
+  %1726 = add i64 %1837, %1723
+  %1727 = inttoptr i64 %1726 to ptr
+  %1728 = load <8 x i32>, ptr %1727, align 8
+  %1729 = add i64 %1838, %1676
+  %1730 = inttoptr i64 %1729 to ptr
+  %1731 = load <8 x i32>, ptr %1730, align 8
+  %1732 = add <8 x i32> %1725, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %1733 = bitcast <8 x i32> %1732 to <4 x i64>
+  %1734 = bitcast <8 x i32> %1732 to <4 x i64>
+  %1735 = and <4 x i64> %1734, splat (i64 4294967295)
+  %1736 = lshr <4 x i64> %1733, splat (i64 32)
+  %1737 = mul nuw <4 x i64> %1735, %1736
+  %1738 = add <8 x i32> %1728, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %1739 = bitcast <8 x i32> %1738 to <4 x i64>
+  %1740 = bitcast <8 x i32> %1738 to <4 x i64>
+  %1741 = and <4 x i64> %1740, splat (i64 4294967295)
+  %1742 = lshr <4 x i64> %1739, splat (i64 32)
+  %1743 = mul nuw <4 x i64> %1741, %1742
+  %1744 = add <8 x i32> %1731, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %1745 = bitcast <8 x i32> %1744 to <4 x i64>
+  %1746 = bitcast <8 x i32> %1744 to <4 x i64>
+  %1747 = and <4 x i64> %1746, splat (i64 4294967295)
+  %1748 = lshr <4 x i64> %1745, splat (i64 32)
+  %1749 = mul nuw <4 x i64> %1747, %1748
+  %1750 = add <4 x i64> %1743, %1737
+  %1751 = add <4 x i64> %1750, %1749
+  %1752 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %1751)
+  %1753 = xor i64 %1752, %1722
+  %1754 = zext i64 %1753 to i128
+  %1755 = mul nuw i128 %1754, 15485907386658061715
+  %1756 = lshr i128 %1755, 64
+  %1757 = xor i128 %1756, %1755
+  %1758 = trunc i128 %1757 to i64
+  br label %1851
+1759:
+  %1760 = add i64 %1676, %1473
+  %1761 = inttoptr i64 %1760 to ptr
+  %1762 = load i64, ptr %1761, align 8
+  %1763 = xor i64 %1762, -7046029254386353131
+  br label %1764
+1764:
+  %1765 = phi i64 [ %1763, %1759 ], [ -7046029254386353131, %1677 ]
+  %1766 = lshr i64 %1765, 32
+  %1767 = xor i64 %1766, %1765
+  %1768 = mul i64 %1767, -2960836687051489901
+  %1769 = lshr i64 %1768, 32
+  %1770 = xor i64 %1769, %1768
+  %1771 = mul i64 %1770, -2960836687051489901
+  %1772 = lshr i64 %1771, 32
+  %1773 = xor i64 %1772, %1771
+  br label %1851
+1774:
+  %1775 = phi i64 [ %1534, %1666 ], [ %1534, %1533 ], [ %1901, %1893 ]
+  %1776 = icmp sgt i64 %1535, 1
+  br i1 %1776, label %1533, label %1903
 1777:
-  %1778 = phi i64 [ 0, %372 ], [ %1774, %1766 ]
-  %1779 = and i64 %360, 2
-  %1780 = icmp eq i64 %1779, 0
-  br i1 %1780, label %1789, label %1781
-1781:
-  %1782 = shl nsw i64 %1778, 3
-  %1783 = add nsw i64 %1782, %192
-  %1784 = add nsw i64 %1782, %379
-  %1785 = inttoptr i64 %1784 to ptr
-  %1786 = inttoptr i64 %1783 to ptr
-  %1787 = load <2 x i64>, ptr %1786, align 8
-  store <2 x i64> %1787, ptr %1785, align 8
-  %1788 = add nsw i64 %1778, 2
-  br label %1789
-1789:
-  %1790 = phi i64 [ %1788, %1781 ], [ %1778, %1777 ]
-  br i1 %362, label %1798, label %1791
-1791:
-  %1792 = shl i64 %1790, 3
-  %1793 = add i64 %1792, %192
-  %1794 = inttoptr i64 %1793 to ptr
-  %1795 = load i64, ptr %1794, align 8
-  %1796 = add i64 %1792, %379
-  %1797 = inttoptr i64 %1796 to ptr
-  store i64 %1795, ptr %1797, align 8
-  br label %1798
+  %1778 = phi i64 [ %1408, %1410 ], [ %1780, %1815 ]
+  %1779 = phi i64 [ %700, %1410 ], [ %1781, %1815 ]
+  %1780 = add nsw i64 %1778, -1
+  %1781 = add i64 %1779, 1
+  %1782 = mul nsw i64 %1779, %1398
+  %1783 = add nsw i64 %1782, %1399
+  br i1 %1412, label %1428, label %1424
+1784:
+  %1785 = phi i64 [ %1792, %1784 ], [ 0, %1436 ]
+  %1786 = shl nsw i64 %1785, 3
+  %1787 = add nsw i64 %1786, %1783
+  %1788 = add nsw i64 %1786, %1441
+  %1789 = inttoptr i64 %1788 to ptr
+  %1790 = inttoptr i64 %1787 to ptr
+  %1791 = load <4 x i64>, ptr %1790, align 8
+  store <4 x i64> %1791, ptr %1789, align 8
+  %1792 = add nuw nsw i64 %1785, 4
+  %1793 = add nuw nsw i64 %1785, 8
+  %1794 = icmp sgt i64 %1793, %701
+  br i1 %1794, label %1795, label %1784
+1795:
+  %1796 = phi i64 [ %1441, %1436 ], [ %1435, %1430 ], [ %1441, %1784 ]
+  %1797 = phi i64 [ 0, %1436 ], [ 0, %1430 ], [ %1792, %1784 ]
+  br i1 %1423, label %1806, label %1798
 1798:
+  %1799 = shl nsw i64 %1797, 3
+  %1800 = add nsw i64 %1799, %1783
+  %1801 = add nsw i64 %1799, %1796
+  %1802 = inttoptr i64 %1801 to ptr
+  %1803 = inttoptr i64 %1800 to ptr
+  %1804 = load <2 x i64>, ptr %1803, align 8
+  store <2 x i64> %1804, ptr %1802, align 8
+  %1805 = add nsw i64 %1797, 2
+  br label %1806
+1806:
+  %1807 = phi i64 [ %1805, %1798 ], [ %1797, %1795 ]
+  br i1 %1412, label %1815, label %1808
+1808:
+  %1809 = shl i64 %1807, 3
+  %1810 = add i64 %1809, %1783
+  %1811 = inttoptr i64 %1810 to ptr
+  %1812 = load i64, ptr %1811, align 8
+  %1813 = add i64 %1809, %1796
+  %1814 = inttoptr i64 %1813 to ptr
+  store i64 %1812, ptr %1814, align 8
+  br label %1815
+1815:
+  %1816 = icmp samesign ugt i64 %1778, 1
+  br i1 %1816, label %1777, label %1468
+1817:
+  %1818 = phi i64 [ 0, %1470 ], [ %1819, %1489 ]
+  %1819 = add nuw nsw i64 %1818, 1
+  %1820 = mul nsw i64 %1818, %1398
+  %1821 = add nsw i64 %1820, %37
+  br i1 %1472, label %1487, label %1483
+1822:
+  %1823 = icmp sgt i64 %701, 3
+  %1824 = and i64 %701, 2
+  %1825 = icmp eq i64 %1824, 0
+  %1826 = tail call i64 @llvm.usub.sat.i64(i64 %701, i64 12)
+  %1827 = icmp ult i64 %701, 13
+  %1828 = shl nsw i64 %1826, 3
+  %1829 = sub nsw i64 %701, %1826
+  %1830 = add nsw i64 %1829, -4
+  %1831 = shl i64 %1830, 2
+  %1832 = and i64 %1831, -8
+  %1833 = shl i64 %1830, 3
+  %1834 = icmp sgt i64 %701, 4
+  %1835 = shl i64 %1829, 2
+  %1836 = and i64 %1835, -8
+  %1837 = add i64 %1836, -16
+  %1838 = add i64 %1398, -32
+  br label %1533
+1839:
+  %1840 = phi i64 [ %1664, %1661 ], [ 0, %1533 ]
+  %1841 = phi i64 [ %1843, %1661 ], [ %1540, %1533 ]
+  %1842 = phi i64 [ %1844, %1661 ], [ %1536, %1533 ]
+  %1843 = add nsw i64 %1841, -1
+  %1844 = add i64 %1842, 1
+  %1845 = shl i64 %1842, 3
+  %1846 = add i64 %1845, %703
+  %1847 = inttoptr i64 %1846 to ptr
+  %1848 = load i64, ptr %1847, align 8
+  %1849 = mul nsw i64 %1842, %1398
+  %1850 = add nsw i64 %1849, %37
+  br i1 %1823, label %1542, label %1576
+1851:
+  %1852 = phi i64 [ %1758, %1721 ], [ %1773, %1764 ]
+  %1853 = or i64 %1852, 4294967296
+  %1854 = shl i64 %1669, 3
+  %1855 = add i64 %1854, %702
+  %1856 = inttoptr i64 %1855 to ptr
+  store i64 %1853, ptr %1856, align 8
+  %1857 = lshr i64 %1853, %1407
+  %1858 = shl nsw i64 %1857, 6
+  %1859 = add nsw i64 %1858, %1400
+  %1860 = inttoptr i64 %1859 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1860, i32 0, i32 3, i32 1)
+  %1861 = mul nsw i64 %1669, %1398
+  %1862 = add nsw i64 %1861, %37
+  br i1 %1823, label %1863, label %1874
+1863:
+  %1864 = phi i64 [ %1871, %1863 ], [ 0, %1851 ]
+  %1865 = shl nsw i64 %1864, 3
+  %1866 = add nsw i64 %1865, %1676
+  %1867 = add nsw i64 %1865, %1862
+  %1868 = inttoptr i64 %1867 to ptr
+  %1869 = inttoptr i64 %1866 to ptr
+  %1870 = load <4 x i64>, ptr %1869, align 8
+  store <4 x i64> %1870, ptr %1868, align 8
+  %1871 = add nuw nsw i64 %1864, 4
+  %1872 = add nuw nsw i64 %1864, 8
+  %1873 = icmp sgt i64 %1872, %701
+  br i1 %1873, label %1874, label %1863
+1874:
+  %1875 = phi i64 [ 0, %1851 ], [ %1871, %1863 ]
+  br i1 %1825, label %1884, label %1876
+1876:
+  %1877 = shl nsw i64 %1875, 3
+  %1878 = add nsw i64 %1877, %1676
+  %1879 = add nsw i64 %1877, %1862
+  %1880 = inttoptr i64 %1879 to ptr
+  %1881 = inttoptr i64 %1878 to ptr
+  %1882 = load <2 x i64>, ptr %1881, align 8
+  store <2 x i64> %1882, ptr %1880, align 8
+  %1883 = add nsw i64 %1875, 2
+  br label %1884
+1884:
+  %1885 = phi i64 [ %1883, %1876 ], [ %1875, %1874 ]
+  br i1 %1472, label %1893, label %1886
+1886:
+  %1887 = shl i64 %1885, 3
+  %1888 = add i64 %1887, %1676
+  %1889 = inttoptr i64 %1888 to ptr
+  %1890 = load i64, ptr %1889, align 8
+  %1891 = add i64 %1887, %1862
+  %1892 = inttoptr i64 %1891 to ptr
+  store i64 %1890, ptr %1892, align 8
+  br label %1893
+1893:
+  %1894 = shl i64 %1672, 2
+  %1895 = add i64 %1894, %40
+  %1896 = inttoptr i64 %1895 to ptr
+  %1897 = load i32, ptr %1896, align 4
+  %1898 = shl i64 %1669, 2
+  %1899 = add i64 %1898, %40
+  %1900 = inttoptr i64 %1899 to ptr
+  store i32 %1897, ptr %1900, align 4
+  %1901 = add nsw i64 %1669, 1
+  %1902 = icmp eq i64 %1674, 0
+  br i1 %1902, label %1774, label %1668
+1903:
+  %1904 = phi i64 [ 0, %1468 ], [ %1075, %1074 ], [ %455, %468 ], [ %901, %900 ], [ %455, %680 ], [ 0, %796 ], [ 0, %718 ], [ 0, %960 ], [ 0, %845 ], [ 0, %1143 ], [ 0, %1012 ], [ 0, %1278 ], [ 0, %1241 ], [ %455, %474 ], [ 0, %1526 ], [ %1775, %1774 ], [ %763, %762 ], [ %1351, %1350 ]
+  br i1 %50, label %1905, label %2007
+1905:
+  %1906 = load i64, ptr %0, align 8
+  %1907 = load i64, ptr %71, align 8
+  %1908 = load i64, ptr %32, align 8
+  %1909 = load i64, ptr %13, align 8
+  %1910 = load i64, ptr %11, align 8
+  %1911 = mul nsw i64 %1910, 24
+  %1912 = add nsw i64 %1911, %1908
+  %1913 = inttoptr i64 %1912 to ptr
+  %1914 = load i64, ptr %1913, align 8
+  %1915 = add i64 %1912, 8
+  %1916 = inttoptr i64 %1915 to ptr
+  %1917 = load i64, ptr %1916, align 8
+  %1918 = icmp slt i64 %1904, 1
+  %1919 = add i64 %1912, 16
+  %1920 = inttoptr i64 %1919 to ptr
+  br i1 %1918, label %2005, label %1921
+1921:
+  %1922 = shl nsw i64 %1906, 3
+  %1923 = icmp sgt i64 %1906, 3
+  %1924 = and i64 %1906, 2
+  %1925 = icmp eq i64 %1924, 0
+  %1926 = and i64 %1906, 1
+  %1927 = icmp eq i64 %1926, 0
+  br label %1928
+1928:
+  %1929 = phi i64 [ 0, %1921 ], [ %1930, %1992 ]
+  %1930 = add nuw nsw i64 %1929, 1
+  %1931 = shl i64 %1929, 3
+  %1932 = add i64 %1931, %1907
+  %1933 = inttoptr i64 %1932 to ptr
+  %1934 = load i64, ptr %1933, align 8
+  %1935 = and i64 %1934, 4294967295
+  %1936 = mul i64 %1935, %1909
+  %1937 = lshr i64 %1936, 32
+  %1938 = mul nuw nsw i64 %1937, 24
+  %1939 = add nsw i64 %1938, %1908
+  %1940 = add i64 %1939, 16
+  %1941 = inttoptr i64 %1940 to ptr
+  %1942 = load i64, ptr %1941, align 8
+  %1943 = load i64, ptr %1920, align 8
+  %1944 = shl i64 %1943, 3
+  %1945 = add i64 %1944, %1907
+  %1946 = inttoptr i64 %1945 to ptr
+  store i64 %1934, ptr %1946, align 8
+  %1947 = load i64, ptr %75, align 8
+  %1948 = sub nsw i64 64, %1947
+  %1949 = lshr i64 %1934, %1948
+  %1950 = shl nsw i64 %1949, 6
+  %1951 = load i64, ptr %74, align 8
+  %1952 = icmp eq i64 %1937, %1910
+  %1953 = select i1 %1952, i64 %1950, i64 0
+  %1954 = add nsw i64 %1953, %1951
+  %1955 = inttoptr i64 %1954 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1955, i32 0, i32 3, i32 1)
+  %1956 = mul nsw i64 %1931, %1906
+  %1957 = add nsw i64 %1956, %1914
+  %1958 = inttoptr i64 %1939 to ptr
+  %1959 = load i64, ptr %1958, align 8
+  %1960 = mul nsw i64 %1922, %1942
+  %1961 = add nsw i64 %1959, %1960
+  br i1 %1923, label %1962, label %1973
+1962:
+  %1963 = phi i64 [ %1970, %1962 ], [ 0, %1928 ]
+  %1964 = shl nsw i64 %1963, 3
+  %1965 = add nsw i64 %1964, %1957
+  %1966 = add nsw i64 %1964, %1961
+  %1967 = inttoptr i64 %1966 to ptr
+  %1968 = inttoptr i64 %1965 to ptr
+  %1969 = load <4 x i64>, ptr %1968, align 8
+  store <4 x i64> %1969, ptr %1967, align 8
+  %1970 = add nuw nsw i64 %1963, 4
+  %1971 = add nuw nsw i64 %1963, 8
+  %1972 = icmp sgt i64 %1971, %1906
+  br i1 %1972, label %1973, label %1962
+1973:
+  %1974 = phi i64 [ 0, %1928 ], [ %1970, %1962 ]
+  br i1 %1925, label %1983, label %1975
+1975:
+  %1976 = shl nsw i64 %1974, 3
+  %1977 = add nsw i64 %1976, %1957
+  %1978 = add nsw i64 %1976, %1961
+  %1979 = inttoptr i64 %1978 to ptr
+  %1980 = inttoptr i64 %1977 to ptr
+  %1981 = load <2 x i64>, ptr %1980, align 8
+  store <2 x i64> %1981, ptr %1979, align 8
+  %1982 = add nsw i64 %1974, 2
+  br label %1983
+1983:
+  %1984 = phi i64 [ %1982, %1975 ], [ %1974, %1973 ]
+  br i1 %1927, label %1992, label %1985
+1985:
+  %1986 = shl i64 %1984, 3
+  %1987 = add i64 %1986, %1957
+  %1988 = inttoptr i64 %1987 to ptr
+  %1989 = load i64, ptr %1988, align 8
+  %1990 = add i64 %1986, %1961
+  %1991 = inttoptr i64 %1990 to ptr
+  store i64 %1989, ptr %1991, align 8
+  br label %1992
+1992:
+  %1993 = add i64 %1939, 8
+  %1994 = inttoptr i64 %1993 to ptr
+  %1995 = load i64, ptr %1994, align 8
+  %1996 = shl i64 %1929, 2
+  %1997 = add i64 %1996, %1917
+  %1998 = inttoptr i64 %1997 to ptr
+  %1999 = load i32, ptr %1998, align 4
+  %2000 = shl i64 %1942, 2
+  %2001 = add i64 %1995, %2000
+  %2002 = inttoptr i64 %2001 to ptr
+  store i32 %1999, ptr %2002, align 4
+  %2003 = add nsw i64 %1942, 1
+  store i64 %2003, ptr %1941, align 8
+  %2004 = icmp eq i64 %1930, %1904
+  br i1 %2004, label %2005, label %1928
+2005:
+  %2006 = load i64, ptr %1920, align 8
+  store i64 0, ptr %1920, align 8
+  br label %2007
+2007:
+  %2008 = phi i64 [ %2006, %2005 ], [ %1904, %1903 ]
+  store ptr null, ptr %4, align 8
+  call fastcc void @0(ptr %4, ptr %0, i64 %37, i64 %40, i64 %2008)
+  %2009 = sub nsw i64 %86, %453
+  %2010 = load i64, ptr %77, align 8
+  %2011 = add nsw i64 %2010, %454
+  store i64 %2011, ptr %77, align 8
+  %2012 = load i64, ptr %78, align 8
+  %2013 = icmp eq i64 %2012, 0
+  %2014 = select i1 %2013, i64 %457, i64 6
+  %2015 = icmp eq i64 %2014, 0
+  br i1 %2015, label %85, label %2063
+2016:
+  %2017 = phi i64 [ %2024, %2016 ], [ 0, %372 ]
+  %2018 = shl nsw i64 %2017, 3
+  %2019 = add nsw i64 %2018, %192
+  %2020 = add nsw i64 %2018, %379
+  %2021 = inttoptr i64 %2020 to ptr
+  %2022 = inttoptr i64 %2019 to ptr
+  %2023 = load <4 x i64>, ptr %2022, align 8
+  store <4 x i64> %2023, ptr %2021, align 8
+  %2024 = add nuw nsw i64 %2017, 4
+  %2025 = add nuw nsw i64 %2017, 8
+  %2026 = icmp sgt i64 %2025, %360
+  br i1 %2026, label %2027, label %2016
+2027:
+  %2028 = phi i64 [ 0, %372 ], [ %2024, %2016 ]
+  %2029 = and i64 %360, 2
+  %2030 = icmp eq i64 %2029, 0
+  br i1 %2030, label %2039, label %2031
+2031:
+  %2032 = shl nsw i64 %2028, 3
+  %2033 = add nsw i64 %2032, %192
+  %2034 = add nsw i64 %2032, %379
+  %2035 = inttoptr i64 %2034 to ptr
+  %2036 = inttoptr i64 %2033 to ptr
+  %2037 = load <2 x i64>, ptr %2036, align 8
+  store <2 x i64> %2037, ptr %2035, align 8
+  %2038 = add nsw i64 %2028, 2
+  br label %2039
+2039:
+  %2040 = phi i64 [ %2038, %2031 ], [ %2028, %2027 ]
+  br i1 %362, label %2048, label %2041
+2041:
+  %2042 = shl i64 %2040, 3
+  %2043 = add i64 %2042, %192
+  %2044 = inttoptr i64 %2043 to ptr
+  %2045 = load i64, ptr %2044, align 8
+  %2046 = add i64 %2042, %379
+  %2047 = inttoptr i64 %2046 to ptr
+  store i64 %2045, ptr %2047, align 8
+  br label %2048
+2048:
   store i64 0, ptr %3, align 8
   call fastcc void @1(ptr %3, ptr nonnull %0, i64 %194, i64 %196)
-  %1799 = load i64, ptr %3, align 8
+  %2049 = load i64, ptr %3, align 8
   br label %415
-1800:
-  %1801 = add nsw i64 %416, %187
-  %1802 = add nsw i64 %186, 1
-  %1803 = load i64, ptr %46, align 8
-  %1804 = inttoptr i64 %1803 to ptr
-  %1805 = load i64, ptr %1804, align 8
-  %1806 = icmp eq i64 %1805, 0
-  %1807 = icmp slt i64 %1802, %89
-  %1808 = select i1 %1806, i1 %1807, i1 false
-  %1809 = icmp slt i64 %1801, %22
-  %1810 = select i1 %1808, i1 %1809, i1 false
-  %1811 = icmp slt i64 %210, 4096
-  %1812 = select i1 %1810, i1 %1811, i1 false
-  br i1 %1812, label %185, label %444
-1813:
-  %1814 = phi i64 [ 2, %91 ], [ 2, %104 ], [ 2, %100 ], [ 2, %97 ], [ 2, %94 ], [ %1764, %1757 ], [ 1, %444 ], [ 1, %144 ], [ 3, %149 ], [ 1, %142 ], [ 5, %174 ]
-  %1815 = phi i64 [ %86, %91 ], [ %86, %104 ], [ %86, %100 ], [ %86, %97 ], [ %86, %94 ], [ %1759, %1757 ], [ %86, %444 ], [ %86, %144 ], [ %86, %149 ], [ %86, %142 ], [ %86, %174 ]
-  %1816 = phi i64 [ %87, %91 ], [ %87, %104 ], [ %87, %100 ], [ %87, %97 ], [ %87, %94 ], [ %1651, %1757 ], [ %87, %444 ], [ %87, %144 ], [ %87, %149 ], [ %87, %142 ], [ %87, %174 ]
-  store i64 %1816, ptr %41, align 8
-  store i64 %1815, ptr %43, align 8
-  ret i64 %1814
+2050:
+  %2051 = add nsw i64 %416, %187
+  %2052 = add nsw i64 %186, 1
+  %2053 = load i64, ptr %46, align 8
+  %2054 = inttoptr i64 %2053 to ptr
+  %2055 = load i64, ptr %2054, align 8
+  %2056 = icmp eq i64 %2055, 0
+  %2057 = icmp slt i64 %2052, %89
+  %2058 = select i1 %2056, i1 %2057, i1 false
+  %2059 = icmp slt i64 %2051, %22
+  %2060 = select i1 %2058, i1 %2059, i1 false
+  %2061 = icmp slt i64 %210, 4096
+  %2062 = select i1 %2060, i1 %2061, i1 false
+  br i1 %2062, label %185, label %444
+2063:
+  %2064 = phi i64 [ 2, %91 ], [ 2, %104 ], [ 2, %100 ], [ 2, %97 ], [ 2, %94 ], [ %2014, %2007 ], [ 1, %444 ], [ 1, %144 ], [ 3, %149 ], [ 1, %142 ], [ 5, %174 ]
+  %2065 = phi i64 [ %86, %91 ], [ %86, %104 ], [ %86, %100 ], [ %86, %97 ], [ %86, %94 ], [ %2009, %2007 ], [ %86, %444 ], [ %86, %144 ], [ %86, %149 ], [ %86, %142 ], [ %86, %174 ]
+  %2066 = phi i64 [ %87, %91 ], [ %87, %104 ], [ %87, %100 ], [ %87, %97 ], [ %87, %94 ], [ %456, %2007 ], [ %87, %444 ], [ %87, %144 ], [ %87, %149 ], [ %87, %142 ], [ %87, %174 ]
+  store i64 %2066, ptr %41, align 8
+  store i64 %2065, ptr %43, align 8
+  ret i64 %2064
 }
 define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
-  %6 = load i64, ptr %0, align 8
-  %7 = getelementptr i8, ptr %0, i64 208
-  %8 = load i64, ptr %7, align 8
-  %9 = getelementptr i8, ptr %0, i64 216
-  %10 = load i64, ptr %9, align 8
-  %11 = icmp slt i64 %2, 1
-  br i1 %11, label %116, label %12
-12:
+  %6 = getelementptr i8, ptr %0, i64 208
+  %7 = load i64, ptr %6, align 8
+  %8 = getelementptr i8, ptr %0, i64 216
+  %9 = load i64, ptr %8, align 8
+  %10 = icmp slt i64 %2, 1
+  br i1 %10, label %157, label %11
+11:
+  %12 = load i64, ptr %0, align 8
   %13 = getelementptr i8, ptr %0, i64 360
   %14 = getelementptr i8, ptr %0, i64 8
   %15 = getelementptr i8, ptr %0, i64 80
-  %16 = shl nsw i64 %6, 3
+  %16 = shl nsw i64 %12, 3
   %17 = getelementptr i8, ptr %0, i64 296
   %18 = getelementptr i8, ptr %0, i64 304
   %19 = getelementptr i8, ptr %0, i64 32
-  %20 = icmp sgt i64 %6, 3
-  %21 = and i64 %6, 2
+  %20 = icmp sgt i64 %12, 3
+  %21 = and i64 %12, 2
   %22 = icmp eq i64 %21, 0
   %23 = inttoptr i64 %3 to ptr
-  %24 = and i64 %6, 1
+  %24 = and i64 %12, 1
   %25 = icmp eq i64 %24, 0
-  %26 = add i64 %16, -32
-  %27 = add i64 %3, -32
-  %28 = add i64 %27, %16
-  %29 = inttoptr i64 %28 to ptr
-  %30 = icmp eq i64 %6, 4
-  br label %102
-31:
-  %32 = icmp eq i64 %104, %2
-  br i1 %32, label %116, label %102
-33:
-  %34 = load i64, ptr %14, align 8
-  %35 = load i64, ptr %15, align 8
-  %36 = mul nsw i64 %103, %16
-  %37 = add nsw i64 %35, %36
-  %38 = load i64, ptr %17, align 8
-  %39 = load i64, ptr %18, align 8
-  %40 = inttoptr i64 %34 to ptr
-  %41 = tail call i64 %40(i64 %37, i64 %8, i64 %10, i64 %38, i64 %39)
-  %42 = icmp sgt i64 %41, %10
-  br i1 %42, label %43, label %45
-43:
-  %44 = getelementptr i8, ptr %0, i64 224
-  store i64 %41, ptr %44, align 8
-  br label %116
-45:
-  %46 = load i64, ptr %19, align 8
-  %47 = icmp eq i64 %46, 0
-  br i1 %47, label %50, label %48
-48:
+  %26 = tail call i64 @llvm.usub.sat.i64(i64 %12, i64 12)
+  %27 = icmp sgt i64 %26, 0
+  %28 = shl nsw i64 %26, 3
+  %29 = add nsw i64 %28, %3
+  %30 = sub nsw i64 %12, %26
+  %31 = add nsw i64 %30, -4
+  %32 = shl i64 %31, 2
+  %33 = and i64 %32, -8
+  %34 = shl i64 %31, 3
+  %35 = inttoptr i64 %29 to ptr
+  %36 = add i64 %33, %29
+  %37 = inttoptr i64 %36 to ptr
+  %38 = add i64 %34, %29
+  %39 = inttoptr i64 %38 to ptr
+  br label %143
+40:
+  %41 = icmp eq i64 %145, %2
+  br i1 %41, label %157, label %143
+42:
+  %43 = load i64, ptr %14, align 8
+  %44 = load i64, ptr %15, align 8
+  %45 = mul nsw i64 %144, %16
+  %46 = add nsw i64 %44, %45
+  %47 = load i64, ptr %17, align 8
+  %48 = load i64, ptr %18, align 8
+  %49 = inttoptr i64 %43 to ptr
+  %50 = tail call i64 %49(i64 %46, i64 %7, i64 %9, i64 %47, i64 %48)
+  %51 = icmp sgt i64 %50, %9
+  br i1 %51, label %52, label %54
+52:
+  %53 = getelementptr i8, ptr %0, i64 224
+  store i64 %50, ptr %53, align 8
+  br label %157
+54:
+  %55 = load i64, ptr %19, align 8
+  %56 = icmp eq i64 %55, 0
+  br i1 %56, label %59, label %57
+57:
   store i64 0, ptr %5, align 8
-  call fastcc void @1(ptr %5, ptr nonnull %0, i64 %8, i64 %41)
-  %49 = load i64, ptr %5, align 8
-  br label %50
-50:
-  %51 = phi i64 [ %49, %48 ], [ %41, %45 ]
-  %52 = tail call i64 @llvm.smax.i64(i64 %51, i64 0)
-  br label %53
-53:
-  %54 = phi i64 [ 0, %50 ], [ %110, %113 ]
-  %55 = icmp eq i64 %54, %52
-  br i1 %55, label %31, label %109
-56:
-  %57 = add i64 %26, %112
-  %58 = inttoptr i64 %57 to ptr
-  %59 = load <4 x i64>, ptr %58, align 8
-  %60 = load <4 x i64>, ptr %29, align 8
-  %61 = icmp ne <4 x i64> %59, %60
-  %62 = bitcast <4 x i1> %61 to i4
-  %63 = zext i4 %62 to i64
-  br i1 %30, label %113, label %64
-64:
-  %65 = phi i64 [ %77, %64 ], [ %63, %56 ]
-  %66 = phi i64 [ %78, %64 ], [ 0, %56 ]
-  %67 = shl nsw i64 %66, 3
-  %68 = add nsw i64 %67, %112
-  %69 = add nsw i64 %67, %3
-  %70 = inttoptr i64 %68 to ptr
-  %71 = load <4 x i64>, ptr %70, align 8
-  %72 = inttoptr i64 %69 to ptr
+  call fastcc void @1(ptr %5, ptr nonnull %0, i64 %7, i64 %50)
+  %58 = load i64, ptr %5, align 8
+  br label %59
+59:
+  %60 = phi i64 [ %58, %57 ], [ %50, %54 ]
+  %61 = tail call i64 @llvm.smax.i64(i64 %60, i64 0)
+  br label %62
+62:
+  %63 = phi i64 [ 0, %59 ], [ %151, %154 ]
+  %64 = icmp eq i64 %63, %61
+  br i1 %64, label %40, label %150
+65:
+  br i1 %27, label %66, label %99
+66:
+  %67 = phi i64 [ %96, %66 ], [ 0, %65 ]
+  %68 = phi i64 [ %97, %66 ], [ 0, %65 ]
+  %69 = shl nsw i64 %68, 3
+  %70 = add nsw i64 %69, %153
+  %71 = add nsw i64 %69, %3
+  %72 = inttoptr i64 %70 to ptr
   %73 = load <4 x i64>, ptr %72, align 8
-  %74 = icmp ne <4 x i64> %71, %73
-  %75 = bitcast <4 x i1> %74 to i4
-  %76 = zext i4 %75 to i64
-  %77 = or i64 %65, %76
-  %78 = add nuw nsw i64 %66, 4
-  %79 = add nuw nsw i64 %66, 8
-  %80 = icmp slt i64 %79, %6
-  br i1 %80, label %64, label %113
-81:
-  br i1 %22, label %89, label %82
-82:
-  %83 = inttoptr i64 %112 to ptr
-  %84 = load <2 x i64>, ptr %83, align 8
-  %85 = load <2 x i64>, ptr %23, align 8
-  %86 = icmp ne <2 x i64> %84, %85
-  %87 = bitcast <2 x i1> %86 to i2
-  %88 = zext i2 %87 to i64
-  br label %89
-89:
-  %90 = phi i64 [ %88, %82 ], [ 0, %81 ]
-  %91 = phi i64 [ 16, %82 ], [ 0, %81 ]
-  br i1 %25, label %113, label %92
-92:
-  %93 = add i64 %91, %112
-  %94 = inttoptr i64 %93 to ptr
-  %95 = load i64, ptr %94, align 8
-  %96 = add i64 %91, %3
-  %97 = inttoptr i64 %96 to ptr
-  %98 = load i64, ptr %97, align 8
-  %99 = icmp ne i64 %95, %98
-  %100 = zext i1 %99 to i64
-  %101 = or i64 %90, %100
-  br label %113
-102:
-  %103 = phi i64 [ 0, %12 ], [ %104, %31 ]
-  %104 = add nuw nsw i64 %103, 1
-  %105 = load i64, ptr %13, align 8
-  %106 = inttoptr i64 %105 to ptr
-  %107 = load i64, ptr %106, align 8
-  %108 = icmp eq i64 %107, 0
-  br i1 %108, label %33, label %116
-109:
-  %110 = add nuw i64 %54, 1
-  %111 = mul nsw i64 %54, %16
-  %112 = add nsw i64 %111, %8
-  br i1 %20, label %56, label %81
-113:
-  %114 = phi i64 [ %63, %56 ], [ %90, %89 ], [ %101, %92 ], [ %77, %64 ]
-  %115 = icmp eq i64 %114, 0
-  br i1 %115, label %116, label %53
-116:
-  %117 = phi i64 [ -1, %4 ], [ -2, %43 ], [ %103, %113 ], [ -1, %102 ], [ -1, %31 ]
-  ret i64 %117
+  %74 = add i64 %70, 32
+  %75 = inttoptr i64 %74 to ptr
+  %76 = load <4 x i64>, ptr %75, align 8
+  %77 = add i64 %70, 64
+  %78 = inttoptr i64 %77 to ptr
+  %79 = load <4 x i64>, ptr %78, align 8
+  %80 = inttoptr i64 %71 to ptr
+  %81 = load <4 x i64>, ptr %80, align 8
+  %82 = add i64 %71, 32
+  %83 = inttoptr i64 %82 to ptr
+  %84 = load <4 x i64>, ptr %83, align 8
+  %85 = add i64 %71, 64
+  %86 = inttoptr i64 %85 to ptr
+  %87 = load <4 x i64>, ptr %86, align 8
+  %88 = icmp ne <4 x i64> %73, %81
+  %89 = icmp ne <4 x i64> %76, %84
+  %90 = or <4 x i1> %88, %89
+  %91 = icmp ne <4 x i64> %79, %87
+  %92 = or <4 x i1> %90, %91
+  %93 = bitcast <4 x i1> %92 to i4
+  %94 = icmp ne i4 %93, 0
+  %95 = zext i1 %94 to i64
+  %96 = or i64 %67, %95
+  %97 = add nuw nsw i64 %68, 12
+  %98 = icmp slt i64 %97, %26
+  br i1 %98, label %66, label %99
+99:
+  %100 = phi i64 [ 0, %65 ], [ %96, %66 ]
+  %101 = add nsw i64 %153, %28
+  %102 = inttoptr i64 %101 to ptr
+  %103 = load <4 x i64>, ptr %102, align 8
+  %104 = add i64 %101, %33
+  %105 = inttoptr i64 %104 to ptr
+  %106 = load <4 x i64>, ptr %105, align 8
+  %107 = add i64 %101, %34
+  %108 = inttoptr i64 %107 to ptr
+  %109 = load <4 x i64>, ptr %108, align 8
+  %110 = load <4 x i64>, ptr %35, align 8
+  %111 = load <4 x i64>, ptr %37, align 8
+  %112 = load <4 x i64>, ptr %39, align 8
+  %113 = icmp ne <4 x i64> %103, %110
+  %114 = icmp ne <4 x i64> %106, %111
+  %115 = or <4 x i1> %113, %114
+  %116 = icmp ne <4 x i64> %109, %112
+  %117 = or <4 x i1> %115, %116
+  %118 = bitcast <4 x i1> %117 to i4
+  %119 = icmp ne i4 %118, 0
+  %120 = zext i1 %119 to i64
+  %121 = or i64 %100, %120
+  br label %154
+122:
+  br i1 %22, label %130, label %123
+123:
+  %124 = inttoptr i64 %153 to ptr
+  %125 = load <2 x i64>, ptr %124, align 8
+  %126 = load <2 x i64>, ptr %23, align 8
+  %127 = icmp ne <2 x i64> %125, %126
+  %128 = bitcast <2 x i1> %127 to i2
+  %129 = zext i2 %128 to i64
+  br label %130
+130:
+  %131 = phi i64 [ %129, %123 ], [ 0, %122 ]
+  %132 = phi i64 [ 16, %123 ], [ 0, %122 ]
+  br i1 %25, label %154, label %133
+133:
+  %134 = add i64 %132, %153
+  %135 = inttoptr i64 %134 to ptr
+  %136 = load i64, ptr %135, align 8
+  %137 = add i64 %132, %3
+  %138 = inttoptr i64 %137 to ptr
+  %139 = load i64, ptr %138, align 8
+  %140 = icmp ne i64 %136, %139
+  %141 = zext i1 %140 to i64
+  %142 = or i64 %131, %141
+  br label %154
+143:
+  %144 = phi i64 [ 0, %11 ], [ %145, %40 ]
+  %145 = add nuw nsw i64 %144, 1
+  %146 = load i64, ptr %13, align 8
+  %147 = inttoptr i64 %146 to ptr
+  %148 = load i64, ptr %147, align 8
+  %149 = icmp eq i64 %148, 0
+  br i1 %149, label %42, label %157
+150:
+  %151 = add nuw i64 %63, 1
+  %152 = mul nsw i64 %63, %16
+  %153 = add nsw i64 %152, %7
+  br i1 %20, label %65, label %122
+154:
+  %155 = phi i64 [ %121, %99 ], [ %142, %133 ], [ %131, %130 ]
+  %156 = icmp eq i64 %155, 0
+  br i1 %156, label %157, label %62
+157:
+  %158 = phi i64 [ -1, %4 ], [ -2, %52 ], [ %144, %154 ], [ -1, %143 ], [ -1, %40 ]
+  ret i64 %158
 }
 define i64 @least_predecessor(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
-  %7 = load i64, ptr %0, align 8
-  %8 = getelementptr i8, ptr %0, i64 208
-  %9 = load i64, ptr %8, align 8
-  %10 = sub i64 %3, %2
-  %11 = icmp slt i64 %10, 1
-  br i1 %11, label %144, label %12
-12:
+  %7 = getelementptr i8, ptr %0, i64 208
+  %8 = load i64, ptr %7, align 8
+  %9 = sub i64 %3, %2
+  %10 = icmp slt i64 %9, 1
+  br i1 %10, label %185, label %11
+11:
+  %12 = load i64, ptr %0, align 8
   %13 = getelementptr i8, ptr %0, i64 80
-  %14 = shl nsw i64 %7, 3
-  %15 = tail call i64 @llvm.smax.i64(i64 %7, i64 0)
+  %14 = shl nsw i64 %12, 3
+  %15 = tail call i64 @llvm.smax.i64(i64 %12, i64 0)
   %16 = getelementptr i8, ptr %0, i64 8
   %17 = getelementptr i8, ptr %0, i64 216
   %18 = getelementptr i8, ptr %0, i64 296
@@ -3972,152 +4583,194 @@ define i64 @least_predecessor(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) no
   %20 = getelementptr i8, ptr %0, i64 32
   %21 = getelementptr i8, ptr %0, i64 40
   %22 = getelementptr i8, ptr %0, i64 360
-  %23 = icmp sgt i64 %7, 3
-  %24 = and i64 %7, 2
+  %23 = icmp sgt i64 %12, 3
+  %24 = and i64 %12, 2
   %25 = icmp eq i64 %24, 0
   %26 = inttoptr i64 %4 to ptr
-  %27 = and i64 %7, 1
+  %27 = and i64 %12, 1
   %28 = icmp eq i64 %27, 0
-  %29 = add i64 %14, -32
-  %30 = add i64 %4, -32
-  %31 = add i64 %30, %14
-  %32 = inttoptr i64 %31 to ptr
-  %33 = icmp eq i64 %7, 4
-  br label %125
-34:
-  %35 = phi i64 [ 0, %125 ], [ %40, %39 ]
-  %36 = icmp eq i64 %35, %15
-  br i1 %36, label %121, label %39
-37:
-  %38 = icmp ult i64 %44, %47
-  br i1 %38, label %49, label %121
-39:
-  %40 = add nuw i64 %35, 1
-  %41 = shl i64 %35, 3
-  %42 = add i64 %41, %134
-  %43 = inttoptr i64 %42 to ptr
-  %44 = load i64, ptr %43, align 8
-  %45 = add i64 %41, %127
-  %46 = inttoptr i64 %45 to ptr
-  %47 = load i64, ptr %46, align 8
-  %48 = icmp eq i64 %44, %47
-  br i1 %48, label %34, label %37
-49:
-  %50 = load i64, ptr %16, align 8
-  %51 = load i64, ptr %17, align 8
-  %52 = load i64, ptr %18, align 8
-  %53 = load i64, ptr %19, align 8
-  %54 = inttoptr i64 %50 to ptr
-  %55 = tail call i64 %54(i64 %134, i64 %9, i64 %51, i64 %52, i64 %53)
-  %56 = load i64, ptr %17, align 8
-  %57 = icmp sgt i64 %55, %56
-  br i1 %57, label %58, label %60
+  %29 = tail call i64 @llvm.usub.sat.i64(i64 %12, i64 12)
+  %30 = icmp sgt i64 %29, 0
+  %31 = shl nsw i64 %29, 3
+  %32 = add nsw i64 %31, %4
+  %33 = sub nsw i64 %12, %29
+  %34 = add nsw i64 %33, -4
+  %35 = shl i64 %34, 2
+  %36 = and i64 %35, -8
+  %37 = shl i64 %34, 3
+  %38 = inttoptr i64 %32 to ptr
+  %39 = add i64 %36, %32
+  %40 = inttoptr i64 %39 to ptr
+  %41 = add i64 %37, %32
+  %42 = inttoptr i64 %41 to ptr
+  br label %166
+43:
+  %44 = phi i64 [ 0, %166 ], [ %49, %48 ]
+  %45 = icmp eq i64 %44, %15
+  br i1 %45, label %162, label %48
+46:
+  %47 = icmp ult i64 %53, %56
+  br i1 %47, label %58, label %162
+48:
+  %49 = add nuw i64 %44, 1
+  %50 = shl i64 %44, 3
+  %51 = add i64 %50, %175
+  %52 = inttoptr i64 %51 to ptr
+  %53 = load i64, ptr %52, align 8
+  %54 = add i64 %50, %168
+  %55 = inttoptr i64 %54 to ptr
+  %56 = load i64, ptr %55, align 8
+  %57 = icmp eq i64 %53, %56
+  br i1 %57, label %43, label %46
 58:
-  %59 = getelementptr i8, ptr %0, i64 224
-  store i64 %55, ptr %59, align 8
-  br label %144
-60:
-  %61 = tail call i64 @llvm.smax.i64(i64 %55, i64 0)
-  br label %62
-62:
-  %63 = phi i64 [ 0, %60 ], [ %136, %141 ]
-  %64 = icmp eq i64 %63, %61
-  br i1 %64, label %121, label %135
-65:
-  %66 = load i64, ptr %21, align 8
-  %67 = inttoptr i64 %139 to ptr
-  %68 = tail call i64 %67(i64 %138, i64 %138, i64 %66)
-  br label %69
+  %59 = load i64, ptr %16, align 8
+  %60 = load i64, ptr %17, align 8
+  %61 = load i64, ptr %18, align 8
+  %62 = load i64, ptr %19, align 8
+  %63 = inttoptr i64 %59 to ptr
+  %64 = tail call i64 %63(i64 %175, i64 %8, i64 %60, i64 %61, i64 %62)
+  %65 = load i64, ptr %17, align 8
+  %66 = icmp sgt i64 %64, %65
+  br i1 %66, label %67, label %69
+67:
+  %68 = getelementptr i8, ptr %0, i64 224
+  store i64 %64, ptr %68, align 8
+  br label %185
 69:
-  %70 = load i64, ptr %22, align 8
-  %71 = inttoptr i64 %70 to ptr
-  %72 = load i64, ptr %71, align 8
-  %73 = icmp eq i64 %72, 0
-  br i1 %73, label %74, label %144
+  %70 = tail call i64 @llvm.smax.i64(i64 %64, i64 0)
+  br label %71
+71:
+  %72 = phi i64 [ 0, %69 ], [ %177, %182 ]
+  %73 = icmp eq i64 %72, %70
+  br i1 %73, label %162, label %176
 74:
-  br i1 %23, label %75, label %100
-75:
-  %76 = add i64 %29, %138
-  %77 = inttoptr i64 %76 to ptr
-  %78 = load <4 x i64>, ptr %77, align 8
-  %79 = load <4 x i64>, ptr %32, align 8
-  %80 = icmp ne <4 x i64> %78, %79
-  %81 = bitcast <4 x i1> %80 to i4
-  %82 = zext i4 %81 to i64
-  br i1 %33, label %141, label %83
+  %75 = load i64, ptr %21, align 8
+  %76 = inttoptr i64 %180 to ptr
+  %77 = tail call i64 %76(i64 %179, i64 %179, i64 %75)
+  br label %78
+78:
+  %79 = load i64, ptr %22, align 8
+  %80 = inttoptr i64 %79 to ptr
+  %81 = load i64, ptr %80, align 8
+  %82 = icmp eq i64 %81, 0
+  br i1 %82, label %83, label %185
 83:
-  %84 = phi i64 [ %96, %83 ], [ %82, %75 ]
-  %85 = phi i64 [ %97, %83 ], [ 0, %75 ]
-  %86 = shl nsw i64 %85, 3
-  %87 = add nsw i64 %86, %138
-  %88 = add nsw i64 %86, %4
-  %89 = inttoptr i64 %87 to ptr
-  %90 = load <4 x i64>, ptr %89, align 8
-  %91 = inttoptr i64 %88 to ptr
+  br i1 %23, label %84, label %141
+84:
+  br i1 %30, label %85, label %118
+85:
+  %86 = phi i64 [ %115, %85 ], [ 0, %84 ]
+  %87 = phi i64 [ %116, %85 ], [ 0, %84 ]
+  %88 = shl nsw i64 %87, 3
+  %89 = add nsw i64 %88, %179
+  %90 = add nsw i64 %88, %4
+  %91 = inttoptr i64 %89 to ptr
   %92 = load <4 x i64>, ptr %91, align 8
-  %93 = icmp ne <4 x i64> %90, %92
-  %94 = bitcast <4 x i1> %93 to i4
-  %95 = zext i4 %94 to i64
-  %96 = or i64 %84, %95
-  %97 = add nuw nsw i64 %85, 4
-  %98 = add nuw nsw i64 %85, 8
-  %99 = icmp slt i64 %98, %7
-  br i1 %99, label %83, label %141
-100:
-  br i1 %25, label %108, label %101
-101:
-  %102 = inttoptr i64 %138 to ptr
-  %103 = load <2 x i64>, ptr %102, align 8
-  %104 = load <2 x i64>, ptr %26, align 8
-  %105 = icmp ne <2 x i64> %103, %104
-  %106 = bitcast <2 x i1> %105 to i2
-  %107 = zext i2 %106 to i64
-  br label %108
-108:
-  %109 = phi i64 [ %107, %101 ], [ 0, %100 ]
-  %110 = phi i64 [ 16, %101 ], [ 0, %100 ]
-  br i1 %28, label %141, label %111
-111:
-  %112 = add i64 %110, %138
-  %113 = inttoptr i64 %112 to ptr
-  %114 = load i64, ptr %113, align 8
-  %115 = add i64 %110, %4
-  %116 = inttoptr i64 %115 to ptr
-  %117 = load i64, ptr %116, align 8
-  %118 = icmp ne i64 %114, %117
-  %119 = zext i1 %118 to i64
-  %120 = or i64 %109, %119
-  br label %141
-121:
-  %122 = phi i64 [ %127, %37 ], [ %134, %141 ], [ %127, %62 ], [ %127, %34 ]
-  %123 = phi i64 [ %126, %37 ], [ %129, %141 ], [ %126, %62 ], [ %126, %34 ]
-  %124 = icmp sgt i64 %128, 1
-  br i1 %124, label %125, label %144
-125:
-  %126 = phi i64 [ -1, %12 ], [ %123, %121 ]
-  %127 = phi i64 [ %5, %12 ], [ %122, %121 ]
-  %128 = phi i64 [ %10, %12 ], [ %130, %121 ]
-  %129 = phi i64 [ %2, %12 ], [ %131, %121 ]
-  %130 = add nsw i64 %128, -1
-  %131 = add i64 %129, 1
-  %132 = load i64, ptr %13, align 8
-  %133 = mul nsw i64 %129, %14
-  %134 = add nsw i64 %132, %133
-  br label %34
-135:
-  %136 = add nuw i64 %63, 1
-  %137 = mul nsw i64 %63, %14
-  %138 = add nsw i64 %137, %9
-  %139 = load i64, ptr %20, align 8
-  %140 = icmp eq i64 %139, 0
-  br i1 %140, label %69, label %65
+  %93 = add i64 %89, 32
+  %94 = inttoptr i64 %93 to ptr
+  %95 = load <4 x i64>, ptr %94, align 8
+  %96 = add i64 %89, 64
+  %97 = inttoptr i64 %96 to ptr
+  %98 = load <4 x i64>, ptr %97, align 8
+  %99 = inttoptr i64 %90 to ptr
+  %100 = load <4 x i64>, ptr %99, align 8
+  %101 = add i64 %90, 32
+  %102 = inttoptr i64 %101 to ptr
+  %103 = load <4 x i64>, ptr %102, align 8
+  %104 = add i64 %90, 64
+  %105 = inttoptr i64 %104 to ptr
+  %106 = load <4 x i64>, ptr %105, align 8
+  %107 = icmp ne <4 x i64> %92, %100
+  %108 = icmp ne <4 x i64> %95, %103
+  %109 = or <4 x i1> %107, %108
+  %110 = icmp ne <4 x i64> %98, %106
+  %111 = or <4 x i1> %109, %110
+  %112 = bitcast <4 x i1> %111 to i4
+  %113 = icmp ne i4 %112, 0
+  %114 = zext i1 %113 to i64
+  %115 = or i64 %86, %114
+  %116 = add nuw nsw i64 %87, 12
+  %117 = icmp slt i64 %116, %29
+  br i1 %117, label %85, label %118
+118:
+  %119 = phi i64 [ 0, %84 ], [ %115, %85 ]
+  %120 = add nsw i64 %179, %31
+  %121 = inttoptr i64 %120 to ptr
+  %122 = load <4 x i64>, ptr %121, align 8
+  %123 = add i64 %120, %36
+  %124 = inttoptr i64 %123 to ptr
+  %125 = load <4 x i64>, ptr %124, align 8
+  %126 = add i64 %120, %37
+  %127 = inttoptr i64 %126 to ptr
+  %128 = load <4 x i64>, ptr %127, align 8
+  %129 = load <4 x i64>, ptr %38, align 8
+  %130 = load <4 x i64>, ptr %40, align 8
+  %131 = load <4 x i64>, ptr %42, align 8
+  %132 = icmp ne <4 x i64> %122, %129
+  %133 = icmp ne <4 x i64> %125, %130
+  %134 = or <4 x i1> %132, %133
+  %135 = icmp ne <4 x i64> %128, %131
+  %136 = or <4 x i1> %134, %135
+  %137 = bitcast <4 x i1> %136 to i4
+  %138 = icmp ne i4 %137, 0
+  %139 = zext i1 %138 to i64
+  %140 = or i64 %119, %139
+  br label %182
 141:
-  %142 = phi i64 [ %82, %75 ], [ %109, %108 ], [ %120, %111 ], [ %96, %83 ]
-  %143 = icmp eq i64 %142, 0
-  br i1 %143, label %121, label %62
-144:
-  %145 = phi i64 [ -1, %69 ], [ -2, %58 ], [ -1, %6 ], [ %123, %121 ]
-  ret i64 %145
+  br i1 %25, label %149, label %142
+142:
+  %143 = inttoptr i64 %179 to ptr
+  %144 = load <2 x i64>, ptr %143, align 8
+  %145 = load <2 x i64>, ptr %26, align 8
+  %146 = icmp ne <2 x i64> %144, %145
+  %147 = bitcast <2 x i1> %146 to i2
+  %148 = zext i2 %147 to i64
+  br label %149
+149:
+  %150 = phi i64 [ %148, %142 ], [ 0, %141 ]
+  %151 = phi i64 [ 16, %142 ], [ 0, %141 ]
+  br i1 %28, label %182, label %152
+152:
+  %153 = add i64 %151, %179
+  %154 = inttoptr i64 %153 to ptr
+  %155 = load i64, ptr %154, align 8
+  %156 = add i64 %151, %4
+  %157 = inttoptr i64 %156 to ptr
+  %158 = load i64, ptr %157, align 8
+  %159 = icmp ne i64 %155, %158
+  %160 = zext i1 %159 to i64
+  %161 = or i64 %150, %160
+  br label %182
+162:
+  %163 = phi i64 [ %168, %46 ], [ %175, %182 ], [ %168, %71 ], [ %168, %43 ]
+  %164 = phi i64 [ %167, %46 ], [ %170, %182 ], [ %167, %71 ], [ %167, %43 ]
+  %165 = icmp sgt i64 %169, 1
+  br i1 %165, label %166, label %185
+166:
+  %167 = phi i64 [ -1, %11 ], [ %164, %162 ]
+  %168 = phi i64 [ %5, %11 ], [ %163, %162 ]
+  %169 = phi i64 [ %9, %11 ], [ %171, %162 ]
+  %170 = phi i64 [ %2, %11 ], [ %172, %162 ]
+  %171 = add nsw i64 %169, -1
+  %172 = add i64 %170, 1
+  %173 = load i64, ptr %13, align 8
+  %174 = mul nsw i64 %170, %14
+  %175 = add nsw i64 %173, %174
+  br label %43
+176:
+  %177 = add nuw i64 %72, 1
+  %178 = mul nsw i64 %72, %14
+  %179 = add nsw i64 %178, %8
+  %180 = load i64, ptr %20, align 8
+  %181 = icmp eq i64 %180, 0
+  br i1 %181, label %78, label %74
+182:
+  %183 = phi i64 [ %140, %118 ], [ %161, %152 ], [ %150, %149 ]
+  %184 = icmp eq i64 %183, 0
+  br i1 %184, label %162, label %71
+185:
+  %186 = phi i64 [ -1, %78 ], [ -2, %67 ], [ -1, %6 ], [ %164, %162 ]
+  ret i64 %186
 }
 define i64 @absorb(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = alloca ptr, align 8
@@ -4131,7 +4784,7 @@ define i64 @absorb(ptr %0, i64 %1, i64 %2) nounwind {
   %12 = getelementptr i8, ptr %0, i64 288
   %13 = load i64, ptr %12, align 8
   %14 = icmp slt i64 %13, %9
-  br i1 %14, label %15, label %130
+  br i1 %14, label %15, label %279
 15:
   %16 = getelementptr i8, ptr %0, i64 360
   %17 = getelementptr i8, ptr %0, i64 128
@@ -4146,326 +4799,586 @@ define i64 @absorb(ptr %0, i64 %1, i64 %2) nounwind {
   %26 = getelementptr i8, ptr %0, i64 152
   br label %27
 27:
-  %28 = phi i64 [ %13, %15 ], [ %139, %128 ]
+  %28 = phi i64 [ %13, %15 ], [ %288, %277 ]
   %29 = load i64, ptr %16, align 8
   %30 = inttoptr i64 %29 to ptr
   %31 = load i64, ptr %30, align 8
   %32 = icmp eq i64 %31, 0
-  br i1 %32, label %33, label %142
+  br i1 %32, label %33, label %291
 33:
   %34 = load i64, ptr %17, align 8
   %35 = add nsw i64 %34, %11
   %36 = load i64, ptr %18, align 8
   %37 = icmp sgt i64 %35, %36
-  br i1 %37, label %142, label %38
+  br i1 %37, label %291, label %38
 38:
-  %39 = sub nsw i64 %9, %28
+  %39 = sub i64 %9, %28
   %40 = tail call i64 @llvm.smin.i64(i64 %39, i64 %11)
   %41 = load i64, ptr %19, align 8
   %42 = mul nsw i64 %6, %28
   %43 = add nsw i64 %41, %42
   %44 = load i64, ptr %0, align 8
-  %45 = load i64, ptr %21, align 8
-  %46 = load i64, ptr %22, align 8
-  %47 = load i64, ptr %23, align 8
-  %48 = icmp slt i64 %40, 1
-  br i1 %48, label %133, label %49
-49:
-  %50 = load i64, ptr %20, align 8
-  %51 = add nsw i64 %50, -1
-  %52 = icmp slt i64 %50, 2
-  %53 = and i64 %51, -9223372036854775807
-  %54 = icmp eq i64 %53, 1
-  %55 = lshr i64 %51, 1
-  %56 = zext i1 %54 to i64
-  %57 = add nuw nsw i64 %55, %56
-  %58 = and i64 %50, 1
-  %59 = icmp eq i64 %58, 0
-  %60 = shl i64 %51, 3
-  %61 = icmp eq i64 %57, 0
-  %62 = select i1 %52, i1 true, i1 %61
-  br label %110
-63:
-  %64 = sub nsw i64 64, %47
-  br label %116
-65:
-  %66 = phi i64 [ -7046029254386353131, %110 ], [ %108, %88 ]
-  br i1 %59, label %72, label %67
-67:
-  %68 = add i64 %115, %60
-  %69 = inttoptr i64 %68 to ptr
-  %70 = load i64, ptr %69, align 8
-  %71 = xor i64 %70, %66
-  br label %72
-72:
-  %73 = phi i64 [ %71, %67 ], [ %66, %65 ]
-  %74 = lshr i64 %73, 32
-  %75 = xor i64 %74, %73
-  %76 = mul i64 %75, -2960836687051489901
-  %77 = lshr i64 %76, 32
-  %78 = xor i64 %77, %76
-  %79 = mul i64 %78, -2960836687051489901
-  %80 = lshr i64 %79, 32
-  %81 = xor i64 %80, %79
-  %82 = or i64 %81, 4294967296
-  %83 = add i64 %113, %45
-  %84 = inttoptr i64 %83 to ptr
-  store i64 %82, ptr %84, align 8
-  %85 = icmp eq i64 %40, %112
-  br i1 %85, label %63, label %110
-86:
-  %87 = add i64 %115, 8
-  br label %88
-88:
-  %89 = phi i64 [ -7046029254386353131, %86 ], [ %108, %88 ]
-  %90 = phi i64 [ %57, %86 ], [ %92, %88 ]
-  %91 = phi i64 [ 0, %86 ], [ %93, %88 ]
-  %92 = add nsw i64 %90, -1
-  %93 = add nuw i64 %91, 2
-  %94 = shl i64 %91, 3
-  %95 = add i64 %94, %115
-  %96 = inttoptr i64 %95 to ptr
-  %97 = load i64, ptr %96, align 8
-  %98 = xor i64 %97, -2960836687051489901
-  %99 = add i64 %87, %94
-  %100 = inttoptr i64 %99 to ptr
-  %101 = load i64, ptr %100, align 8
-  %102 = xor i64 %101, %89
-  %103 = zext i64 %98 to i128
-  %104 = zext i64 %102 to i128
-  %105 = mul nuw i128 %104, %103
-  %106 = lshr i128 %105, 64
-  %107 = xor i128 %106, %105
-  %108 = trunc i128 %107 to i64
-  %109 = icmp sgt i64 %90, 1
-  br i1 %109, label %88, label %65
-110:
-  %111 = phi i64 [ 0, %49 ], [ %112, %72 ]
-  %112 = add nuw nsw i64 %111, 1
-  %113 = shl i64 %111, 3
-  %114 = mul nsw i64 %113, %44
-  %115 = add nsw i64 %114, %43
-  br i1 %62, label %65, label %86
-116:
-  %117 = phi i64 [ 0, %63 ], [ %118, %116 ]
-  %118 = add nuw nsw i64 %117, 1
-  %119 = shl i64 %117, 3
-  %120 = add i64 %119, %45
-  %121 = inttoptr i64 %120 to ptr
-  %122 = load i64, ptr %121, align 8
-  %123 = lshr i64 %122, %64
-  %124 = shl nsw i64 %123, 6
-  %125 = add nsw i64 %124, %46
-  %126 = inttoptr i64 %125 to ptr
-  tail call void @llvm.prefetch.p0(ptr %126, i32 0, i32 3, i32 1)
-  %127 = icmp eq i64 %40, %118
-  br i1 %127, label %131, label %116
-128:
-  %129 = icmp slt i64 %139, %9
-  br i1 %129, label %27, label %130
-130:
+  %45 = load i64, ptr %20, align 8
+  %46 = load i64, ptr %21, align 8
+  %47 = load i64, ptr %22, align 8
+  %48 = load i64, ptr %23, align 8
+  %49 = icmp sgt i64 %45, 4
+  %50 = add i64 %45, -5
+  %51 = icmp ult i64 %50, 8
+  %52 = icmp slt i64 %40, 1
+  br i1 %51, label %53, label %59
+53:
+  br i1 %52, label %282, label %54
+54:
+  %55 = add nsw i64 %45, -4
+  %56 = shl nuw nsw i64 %55, 2
+  %57 = and i64 %56, 9223372036854775800
+  %58 = shl nuw nsw i64 %55, 3
+  br label %208
+59:
+  br i1 %52, label %282, label %60
+60:
+  %61 = add nsw i64 %45, -1
+  %62 = icmp slt i64 %45, 2
+  %63 = and i64 %61, -9223372036854775807
+  %64 = icmp eq i64 %63, 1
+  %65 = icmp ugt i64 %61, 1
+  %66 = zext i1 %65 to i64
+  %67 = zext i1 %64 to i64
+  %68 = add nuw nsw i64 %67, %66
+  %69 = and i64 %45, 1
+  %70 = icmp eq i64 %69, 0
+  %71 = shl i64 %61, 3
+  %72 = tail call i64 @llvm.usub.sat.i64(i64 %45, i64 12)
+  %73 = icmp sgt i64 %72, 0
+  %74 = shl nsw i64 %72, 3
+  %75 = sub nsw i64 %45, %72
+  %76 = shl i64 %75, 2
+  %77 = and i64 %76, -8
+  %78 = add i64 %77, -16
+  %79 = shl i64 %45, 3
+  %80 = add i64 %79, -32
+  %81 = icmp eq i64 %68, 0
+  %82 = select i1 %62, i1 true, i1 %81
+  br label %253
+83:
+  br i1 %73, label %84, label %126
+84:
+  %85 = phi i64 [ %124, %84 ], [ 0, %83 ]
+  %86 = phi i64 [ %123, %84 ], [ -7046029254386353131, %83 ]
+  %87 = shl nsw i64 %85, 3
+  %88 = add nsw i64 %87, %258
+  %89 = inttoptr i64 %88 to ptr
+  %90 = load <8 x i32>, ptr %89, align 8
+  %91 = add i64 %88, 32
+  %92 = inttoptr i64 %91 to ptr
+  %93 = load <8 x i32>, ptr %92, align 8
+  %94 = add i64 %88, 64
+  %95 = inttoptr i64 %94 to ptr
+  %96 = load <8 x i32>, ptr %95, align 8
+  %97 = add <8 x i32> %90, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %98 = bitcast <8 x i32> %97 to <4 x i64>
+  %99 = bitcast <8 x i32> %97 to <4 x i64>
+  %100 = and <4 x i64> %99, splat (i64 4294967295)
+  %101 = lshr <4 x i64> %98, splat (i64 32)
+  %102 = mul nuw <4 x i64> %100, %101
+  %103 = add <8 x i32> %93, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %104 = bitcast <8 x i32> %103 to <4 x i64>
+  %105 = bitcast <8 x i32> %103 to <4 x i64>
+  %106 = and <4 x i64> %105, splat (i64 4294967295)
+  %107 = lshr <4 x i64> %104, splat (i64 32)
+  %108 = mul nuw <4 x i64> %106, %107
+  %109 = add <8 x i32> %96, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %110 = bitcast <8 x i32> %109 to <4 x i64>
+  %111 = bitcast <8 x i32> %109 to <4 x i64>
+  %112 = and <4 x i64> %111, splat (i64 4294967295)
+  %113 = lshr <4 x i64> %110, splat (i64 32)
+  %114 = mul nuw <4 x i64> %112, %113
+  %115 = add <4 x i64> %108, %102
+  %116 = add <4 x i64> %115, %114
+  %117 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %116)
+  %118 = xor i64 %117, %86
+  %119 = zext i64 %118 to i128
+  %120 = mul nuw i128 %119, 15485907386658061715
+  %121 = lshr i128 %120, 64
+  %122 = xor i128 %121, %120
+  %123 = trunc i128 %122 to i64
+  %124 = add nuw nsw i64 %85, 12
+  %125 = icmp slt i64 %124, %72
+  br i1 %125, label %84, label %126
+126:
+  %127 = phi i64 [ -7046029254386353131, %83 ], [ %123, %84 ]
+  %128 = add nsw i64 %258, %74
+  %129 = inttoptr i64 %128 to ptr
+  %130 = load <8 x i32>, ptr %129, align 8
+  %131 = add i64 %78, %128
+  %132 = inttoptr i64 %131 to ptr
+  %133 = load <8 x i32>, ptr %132, align 8
+  %134 = add i64 %80, %258
+  %135 = inttoptr i64 %134 to ptr
+  %136 = load <8 x i32>, ptr %135, align 8
+  %137 = add <8 x i32> %130, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %138 = bitcast <8 x i32> %137 to <4 x i64>
+  %139 = bitcast <8 x i32> %137 to <4 x i64>
+  %140 = and <4 x i64> %139, splat (i64 4294967295)
+  %141 = lshr <4 x i64> %138, splat (i64 32)
+  %142 = mul nuw <4 x i64> %140, %141
+  %143 = add <8 x i32> %133, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %144 = bitcast <8 x i32> %143 to <4 x i64>
+  %145 = bitcast <8 x i32> %143 to <4 x i64>
+  %146 = and <4 x i64> %145, splat (i64 4294967295)
+  %147 = lshr <4 x i64> %144, splat (i64 32)
+  %148 = mul nuw <4 x i64> %146, %147
+  %149 = add <8 x i32> %136, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %150 = bitcast <8 x i32> %149 to <4 x i64>
+  %151 = bitcast <8 x i32> %149 to <4 x i64>
+  %152 = and <4 x i64> %151, splat (i64 4294967295)
+  %153 = lshr <4 x i64> %150, splat (i64 32)
+  %154 = mul nuw <4 x i64> %152, %153
+  %155 = add <4 x i64> %148, %142
+  %156 = add <4 x i64> %155, %154
+  %157 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %156)
+  %158 = xor i64 %157, %127
+  %159 = zext i64 %158 to i128
+  %160 = mul nuw i128 %159, 15485907386658061715
+  %161 = lshr i128 %160, 64
+  %162 = xor i128 %161, %160
+  %163 = trunc i128 %162 to i64
+  br label %259
+164:
+  br i1 %82, label %165, label %182
+165:
+  %166 = phi i64 [ -7046029254386353131, %164 ], [ %204, %184 ]
+  br i1 %70, label %172, label %167
+167:
+  %168 = add i64 %258, %71
+  %169 = inttoptr i64 %168 to ptr
+  %170 = load i64, ptr %169, align 8
+  %171 = xor i64 %170, %166
+  br label %172
+172:
+  %173 = phi i64 [ %171, %167 ], [ %166, %165 ]
+  %174 = lshr i64 %173, 32
+  %175 = xor i64 %174, %173
+  %176 = mul i64 %175, -2960836687051489901
+  %177 = lshr i64 %176, 32
+  %178 = xor i64 %177, %176
+  %179 = mul i64 %178, -2960836687051489901
+  %180 = lshr i64 %179, 32
+  %181 = xor i64 %180, %179
+  br label %259
+182:
+  %183 = add i64 %258, 8
+  br label %184
+184:
+  %185 = phi i64 [ -7046029254386353131, %182 ], [ %204, %184 ]
+  %186 = phi i64 [ %68, %182 ], [ %188, %184 ]
+  %187 = phi i64 [ 0, %182 ], [ %189, %184 ]
+  %188 = add nsw i64 %186, -1
+  %189 = add nuw nsw i64 %187, 2
+  %190 = shl i64 %187, 3
+  %191 = add i64 %190, %258
+  %192 = inttoptr i64 %191 to ptr
+  %193 = load i64, ptr %192, align 8
+  %194 = xor i64 %193, -2960836687051489901
+  %195 = add i64 %183, %190
+  %196 = inttoptr i64 %195 to ptr
+  %197 = load i64, ptr %196, align 8
+  %198 = xor i64 %197, %185
+  %199 = zext i64 %194 to i128
+  %200 = zext i64 %198 to i128
+  %201 = mul nuw i128 %200, %199
+  %202 = lshr i128 %201, 64
+  %203 = xor i128 %202, %201
+  %204 = trunc i128 %203 to i64
+  %205 = icmp sgt i64 %186, 1
+  br i1 %205, label %184, label %165
+206:
+  %207 = sub nsw i64 64, %48
+  br label %265
+208:
+  %209 = phi i64 [ 0, %54 ], [ %210, %208 ]
+  %210 = add nuw nsw i64 %209, 1
+  %211 = shl i64 %209, 3
+  %212 = mul nsw i64 %211, %44
+  %213 = add nsw i64 %212, %43
+  %214 = inttoptr i64 %213 to ptr
+  %215 = load <8 x i32>, ptr %214, align 8
+  %216 = add i64 %213, %57
+  %217 = inttoptr i64 %216 to ptr
+  %218 = load <8 x i32>, ptr %217, align 8
+  %219 = add i64 %213, %58
+  %220 = inttoptr i64 %219 to ptr
+  %221 = load <8 x i32>, ptr %220, align 8
+  %222 = add <8 x i32> %215, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %223 = bitcast <8 x i32> %222 to <4 x i64>
+  %224 = bitcast <8 x i32> %222 to <4 x i64>
+  %225 = and <4 x i64> %224, splat (i64 4294967295)
+  %226 = lshr <4 x i64> %223, splat (i64 32)
+  %227 = mul nuw <4 x i64> %225, %226
+  %228 = add <8 x i32> %218, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %229 = bitcast <8 x i32> %228 to <4 x i64>
+  %230 = bitcast <8 x i32> %228 to <4 x i64>
+  %231 = and <4 x i64> %230, splat (i64 4294967295)
+  %232 = lshr <4 x i64> %229, splat (i64 32)
+  %233 = mul nuw <4 x i64> %231, %232
+  %234 = add <8 x i32> %221, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %235 = bitcast <8 x i32> %234 to <4 x i64>
+  %236 = bitcast <8 x i32> %234 to <4 x i64>
+  %237 = and <4 x i64> %236, splat (i64 4294967295)
+  %238 = lshr <4 x i64> %235, splat (i64 32)
+  %239 = mul nuw <4 x i64> %237, %238
+  %240 = add <4 x i64> %233, %227
+  %241 = add <4 x i64> %240, %239
+  %242 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %241)
+  %243 = xor i64 %242, -7046029254386353131
+  %244 = zext i64 %243 to i128
+  %245 = mul nuw i128 %244, 15485907386658061715
+  %246 = lshr i128 %245, 64
+  %247 = xor i128 %246, %245
+  %248 = trunc i128 %247 to i64
+  %249 = or i64 %248, 4294967296
+  %250 = add i64 %211, %46
+  %251 = inttoptr i64 %250 to ptr
+  store i64 %249, ptr %251, align 8
+  %252 = icmp eq i64 %210, %40
+  br i1 %252, label %206, label %208
+253:
+  %254 = phi i64 [ 0, %60 ], [ %255, %259 ]
+  %255 = add nuw nsw i64 %254, 1
+  %256 = shl i64 %254, 3
+  %257 = mul nsw i64 %256, %44
+  %258 = add nsw i64 %257, %43
+  br i1 %49, label %83, label %164
+259:
+  %260 = phi i64 [ %163, %126 ], [ %181, %172 ]
+  %261 = or i64 %260, 4294967296
+  %262 = add i64 %256, %46
+  %263 = inttoptr i64 %262 to ptr
+  store i64 %261, ptr %263, align 8
+  %264 = icmp eq i64 %255, %40
+  br i1 %264, label %206, label %253
+265:
+  %266 = phi i64 [ 0, %206 ], [ %267, %265 ]
+  %267 = add nuw nsw i64 %266, 1
+  %268 = shl i64 %266, 3
+  %269 = add i64 %268, %46
+  %270 = inttoptr i64 %269 to ptr
+  %271 = load i64, ptr %270, align 8
+  %272 = lshr i64 %271, %207
+  %273 = shl nsw i64 %272, 6
+  %274 = add nsw i64 %273, %47
+  %275 = inttoptr i64 %274 to ptr
+  tail call void @llvm.prefetch.p0(ptr %275, i32 0, i32 3, i32 1)
+  %276 = icmp eq i64 %267, %40
+  br i1 %276, label %280, label %265
+277:
+  %278 = icmp slt i64 %288, %9
+  br i1 %278, label %27, label %279
+279:
   store i64 0, ptr %8, align 8
   store i64 0, ptr %12, align 8
-  br label %142
-131:
-  %132 = load i64, ptr %12, align 8
-  br label %133
-133:
-  %134 = phi i64 [ %132, %131 ], [ %28, %38 ]
-  %135 = load i64, ptr %25, align 8
-  %136 = shl nsw i64 %134, 2
-  %137 = add nsw i64 %136, %135
-  call fastcc void @0(ptr %4, ptr nonnull %0, i64 %43, i64 %137, i64 %40)
-  %138 = load i64, ptr %12, align 8
-  %139 = add nsw i64 %138, %40
-  store i64 %139, ptr %12, align 8
-  %140 = load i64, ptr %26, align 8
-  %141 = icmp eq i64 %140, 0
-  br i1 %141, label %128, label %142
-142:
-  %143 = phi i64 [ 0, %130 ], [ 6, %133 ], [ 1, %27 ], [ 3, %33 ]
-  ret i64 %143
+  br label %291
+280:
+  %281 = load i64, ptr %12, align 8
+  br label %282
+282:
+  %283 = phi i64 [ %281, %280 ], [ %28, %59 ], [ %28, %53 ]
+  %284 = load i64, ptr %25, align 8
+  %285 = shl nsw i64 %283, 2
+  %286 = add nsw i64 %285, %284
+  call fastcc void @0(ptr %4, ptr nonnull %0, i64 %43, i64 %286, i64 %40)
+  %287 = load i64, ptr %12, align 8
+  %288 = add nsw i64 %287, %40
+  store i64 %288, ptr %12, align 8
+  %289 = load i64, ptr %26, align 8
+  %290 = icmp eq i64 %289, 0
+  br i1 %290, label %277, label %291
+291:
+  %292 = phi i64 [ 0, %279 ], [ 6, %282 ], [ 1, %27 ], [ 3, %33 ]
+  ret i64 %292
 }
 define i64 @deal(ptr readonly %0, i64 %1, i64 %2, i64 %3, ptr %4, i64 %5, i64 %6) nounwind {
   %8 = load i64, ptr %0, align 8
   %9 = sub i64 %3, %2
   %10 = icmp slt i64 %9, 1
-  br i1 %10, label %159, label %11
+  br i1 %10, label %253, label %11
 11:
   %12 = getelementptr i8, ptr %0, i64 80
-  %13 = shl nsw i64 %8, 3
-  %14 = add nsw i64 %8, -1
-  %15 = icmp slt i64 %8, 2
-  %16 = and i64 %14, -9223372036854775807
-  %17 = icmp eq i64 %16, 1
-  %18 = lshr i64 %14, 1
-  %19 = zext i1 %17 to i64
-  %20 = add nuw nsw i64 %18, %19
-  %21 = and i64 %8, 1
-  %22 = icmp eq i64 %21, 0
-  %23 = shl i64 %14, 3
-  %24 = getelementptr i8, ptr %0, i64 272
-  %25 = getelementptr i8, ptr %0, i64 280
-  %26 = getelementptr i8, ptr %0, i64 96
-  %27 = icmp sgt i64 %8, 3
-  %28 = and i64 %8, 2
-  %29 = icmp eq i64 %28, 0
-  %30 = icmp eq i64 %20, 0
-  %31 = select i1 %15, i1 true, i1 %30
-  br label %32
-32:
-  %33 = phi i64 [ %9, %11 ], [ %35, %138 ]
-  %34 = phi i64 [ %2, %11 ], [ %36, %138 ]
-  %35 = add nsw i64 %33, -1
-  %36 = add i64 %34, 1
-  %37 = load i64, ptr %12, align 8
-  %38 = mul nsw i64 %34, %13
-  %39 = add nsw i64 %37, %38
-  br i1 %31, label %40, label %68
-40:
-  %41 = phi i64 [ -7046029254386353131, %32 ], [ %90, %70 ]
-  br i1 %22, label %47, label %42
+  %13 = shl i64 %8, 3
+  %14 = icmp sgt i64 %8, 4
+  %15 = add nsw i64 %8, -1
+  %16 = icmp slt i64 %8, 2
+  %17 = and i64 %15, -9223372036854775807
+  %18 = icmp eq i64 %17, 1
+  %19 = icmp ugt i64 %15, 1
+  %20 = zext i1 %19 to i64
+  %21 = zext i1 %18 to i64
+  %22 = add nuw nsw i64 %21, %20
+  %23 = and i64 %8, 1
+  %24 = icmp eq i64 %23, 0
+  %25 = shl i64 %15, 3
+  %26 = tail call i64 @llvm.usub.sat.i64(i64 %8, i64 12)
+  %27 = icmp sgt i64 %26, 0
+  %28 = shl nsw i64 %26, 3
+  %29 = sub nsw i64 %8, %26
+  %30 = shl i64 %29, 2
+  %31 = and i64 %30, -8
+  %32 = add i64 %31, -16
+  %33 = add i64 %13, -32
+  %34 = getelementptr i8, ptr %0, i64 272
+  %35 = getelementptr i8, ptr %0, i64 280
+  %36 = getelementptr i8, ptr %0, i64 96
+  %37 = icmp sgt i64 %8, 3
+  %38 = and i64 %8, 2
+  %39 = icmp eq i64 %38, 0
+  %40 = icmp eq i64 %22, 0
+  %41 = select i1 %16, i1 true, i1 %40
+  br label %42
 42:
-  %43 = add i64 %39, %23
-  %44 = inttoptr i64 %43 to ptr
-  %45 = load i64, ptr %44, align 8
-  %46 = xor i64 %45, %41
-  br label %47
-47:
-  %48 = phi i64 [ %46, %42 ], [ %41, %40 ]
-  %49 = lshr i64 %48, 32
-  %50 = xor i64 %49, %48
-  %51 = mul i64 %50, -2960836687051489901
-  %52 = lshr i64 %51, 32
-  %53 = xor i64 %52, %51
-  %54 = mul i64 %53, -2960836687051489901
-  %55 = lshr i64 %54, 32
-  %56 = and i64 %54, 4294967295
-  %57 = xor i64 %56, %55
-  %58 = mul i64 %57, %5
-  %59 = lshr i64 %58, 32
-  %60 = load i64, ptr %24, align 8
-  %61 = mul nuw nsw i64 %59, 24
-  %62 = add nsw i64 %61, %60
-  %63 = add i64 %62, 16
-  %64 = inttoptr i64 %63 to ptr
-  %65 = load i64, ptr %64, align 8
-  %66 = load i64, ptr %25, align 8
-  %67 = icmp eq i64 %65, %66
-  br i1 %67, label %159, label %92
-68:
-  %69 = add i64 %39, 8
-  br label %70
-70:
-  %71 = phi i64 [ -7046029254386353131, %68 ], [ %90, %70 ]
-  %72 = phi i64 [ %20, %68 ], [ %74, %70 ]
-  %73 = phi i64 [ 0, %68 ], [ %75, %70 ]
-  %74 = add nsw i64 %72, -1
-  %75 = add nuw i64 %73, 2
-  %76 = shl i64 %73, 3
-  %77 = add i64 %76, %39
-  %78 = inttoptr i64 %77 to ptr
-  %79 = load i64, ptr %78, align 8
-  %80 = xor i64 %79, -2960836687051489901
-  %81 = add i64 %69, %76
-  %82 = inttoptr i64 %81 to ptr
-  %83 = load i64, ptr %82, align 8
-  %84 = xor i64 %83, %71
-  %85 = zext i64 %80 to i128
-  %86 = zext i64 %84 to i128
-  %87 = mul nuw i128 %86, %85
+  %43 = phi i64 [ %9, %11 ], [ %45, %219 ]
+  %44 = phi i64 [ %2, %11 ], [ %46, %219 ]
+  %45 = add nsw i64 %43, -1
+  %46 = add i64 %44, 1
+  %47 = load i64, ptr %12, align 8
+  %48 = mul nsw i64 %44, %13
+  %49 = add nsw i64 %47, %48
+  br i1 %14, label %50, label %131
+50:
+  br i1 %27, label %51, label %93
+51:
+  %52 = phi i64 [ %91, %51 ], [ 0, %50 ]
+  %53 = phi i64 [ %90, %51 ], [ -7046029254386353131, %50 ]
+  %54 = shl nsw i64 %52, 3
+  %55 = add nsw i64 %54, %49
+  %56 = inttoptr i64 %55 to ptr
+  %57 = load <8 x i32>, ptr %56, align 8
+  %58 = add i64 %55, 32
+  %59 = inttoptr i64 %58 to ptr
+  %60 = load <8 x i32>, ptr %59, align 8
+  %61 = add i64 %55, 64
+  %62 = inttoptr i64 %61 to ptr
+  %63 = load <8 x i32>, ptr %62, align 8
+  %64 = add <8 x i32> %57, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %65 = bitcast <8 x i32> %64 to <4 x i64>
+  %66 = bitcast <8 x i32> %64 to <4 x i64>
+  %67 = and <4 x i64> %66, splat (i64 4294967295)
+  %68 = lshr <4 x i64> %65, splat (i64 32)
+  %69 = mul nuw <4 x i64> %67, %68
+  %70 = add <8 x i32> %60, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %71 = bitcast <8 x i32> %70 to <4 x i64>
+  %72 = bitcast <8 x i32> %70 to <4 x i64>
+  %73 = and <4 x i64> %72, splat (i64 4294967295)
+  %74 = lshr <4 x i64> %71, splat (i64 32)
+  %75 = mul nuw <4 x i64> %73, %74
+  %76 = add <8 x i32> %63, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %77 = bitcast <8 x i32> %76 to <4 x i64>
+  %78 = bitcast <8 x i32> %76 to <4 x i64>
+  %79 = and <4 x i64> %78, splat (i64 4294967295)
+  %80 = lshr <4 x i64> %77, splat (i64 32)
+  %81 = mul nuw <4 x i64> %79, %80
+  %82 = add <4 x i64> %75, %69
+  %83 = add <4 x i64> %82, %81
+  %84 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %83)
+  %85 = xor i64 %84, %53
+  %86 = zext i64 %85 to i128
+  %87 = mul nuw i128 %86, 15485907386658061715
   %88 = lshr i128 %87, 64
   %89 = xor i128 %88, %87
   %90 = trunc i128 %89 to i64
-  %91 = icmp sgt i64 %72, 1
-  br i1 %91, label %70, label %40
-92:
-  %93 = load i64, ptr %26, align 8
-  %94 = shl i64 %34, 2
-  %95 = add i64 %93, %94
+  %91 = add nuw nsw i64 %52, 12
+  %92 = icmp slt i64 %91, %26
+  br i1 %92, label %51, label %93
+93:
+  %94 = phi i64 [ -7046029254386353131, %50 ], [ %90, %51 ]
+  %95 = add nsw i64 %49, %28
   %96 = inttoptr i64 %95 to ptr
-  %97 = load i32, ptr %96, align 4
-  %98 = zext i32 %97 to i64
-  %99 = inttoptr i64 %62 to ptr
-  %100 = load i64, ptr %99, align 8
-  %101 = mul nsw i64 %65, %13
-  %102 = add nsw i64 %100, %101
-  br i1 %27, label %103, label %114
-103:
-  %104 = phi i64 [ %111, %103 ], [ 0, %92 ]
-  %105 = shl nsw i64 %104, 3
-  %106 = add nsw i64 %105, %39
-  %107 = add nsw i64 %105, %102
-  %108 = inttoptr i64 %107 to ptr
-  %109 = inttoptr i64 %106 to ptr
-  %110 = load <4 x i64>, ptr %109, align 8
-  store <4 x i64> %110, ptr %108, align 8
-  %111 = add nuw nsw i64 %104, 4
-  %112 = add nuw nsw i64 %104, 8
-  %113 = icmp sgt i64 %112, %8
-  br i1 %113, label %114, label %103
-114:
-  %115 = phi i64 [ 0, %92 ], [ %111, %103 ]
-  br i1 %29, label %124, label %116
-116:
-  %117 = shl nsw i64 %115, 3
-  %118 = add nsw i64 %117, %39
-  %119 = add nsw i64 %117, %102
-  %120 = inttoptr i64 %119 to ptr
-  %121 = inttoptr i64 %118 to ptr
-  %122 = load <2 x i64>, ptr %121, align 8
-  store <2 x i64> %122, ptr %120, align 8
-  %123 = add nsw i64 %115, 2
-  br label %124
-124:
-  %125 = phi i64 [ %123, %116 ], [ %115, %114 ]
-  br i1 %22, label %154, label %126
-126:
-  %127 = shl i64 %125, 3
-  %128 = add i64 %127, %39
-  %129 = inttoptr i64 %128 to ptr
-  %130 = load i64, ptr %129, align 8
-  %131 = add i64 %127, %102
-  %132 = inttoptr i64 %131 to ptr
-  store i64 %130, ptr %132, align 8
-  br label %154
-133:
-  %134 = shl nuw nsw i64 %98, 2
-  %135 = add i64 %134, %6
+  %97 = load <8 x i32>, ptr %96, align 8
+  %98 = add i64 %32, %95
+  %99 = inttoptr i64 %98 to ptr
+  %100 = load <8 x i32>, ptr %99, align 8
+  %101 = add i64 %33, %49
+  %102 = inttoptr i64 %101 to ptr
+  %103 = load <8 x i32>, ptr %102, align 8
+  %104 = add <8 x i32> %97, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %105 = bitcast <8 x i32> %104 to <4 x i64>
+  %106 = bitcast <8 x i32> %104 to <4 x i64>
+  %107 = and <4 x i64> %106, splat (i64 4294967295)
+  %108 = lshr <4 x i64> %105, splat (i64 32)
+  %109 = mul nuw <4 x i64> %107, %108
+  %110 = add <8 x i32> %100, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %111 = bitcast <8 x i32> %110 to <4 x i64>
+  %112 = bitcast <8 x i32> %110 to <4 x i64>
+  %113 = and <4 x i64> %112, splat (i64 4294967295)
+  %114 = lshr <4 x i64> %111, splat (i64 32)
+  %115 = mul nuw <4 x i64> %113, %114
+  %116 = add <8 x i32> %103, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %117 = bitcast <8 x i32> %116 to <4 x i64>
+  %118 = bitcast <8 x i32> %116 to <4 x i64>
+  %119 = and <4 x i64> %118, splat (i64 4294967295)
+  %120 = lshr <4 x i64> %117, splat (i64 32)
+  %121 = mul nuw <4 x i64> %119, %120
+  %122 = add <4 x i64> %115, %109
+  %123 = add <4 x i64> %122, %121
+  %124 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %123)
+  %125 = xor i64 %124, %94
+  %126 = zext i64 %125 to i128
+  %127 = mul nuw i128 %126, 15485907386658061715
+  %128 = lshr i128 %127, 64
+  %129 = xor i128 %128, %127
+  %130 = trunc i128 %129 to i64
+  br label %235
+131:
+  br i1 %41, label %132, label %149
+132:
+  %133 = phi i64 [ -7046029254386353131, %131 ], [ %171, %151 ]
+  br i1 %24, label %139, label %134
+134:
+  %135 = add i64 %49, %25
   %136 = inttoptr i64 %135 to ptr
-  %137 = load i32, ptr %136, align 4
-  br label %138
-138:
-  %139 = phi i32 [ %137, %133 ], [ -1, %154 ]
-  %140 = shl i64 %65, 2
-  %141 = add i64 %157, %140
-  %142 = inttoptr i64 %141 to ptr
-  store i32 %139, ptr %142, align 4
-  %143 = add nsw i64 %65, 1
-  store i64 %143, ptr %64, align 8
-  %144 = getelementptr i64, ptr %4, i64 %59
-  %145 = load i64, ptr %144, align 8
-  %146 = mul nsw i64 %145, %5
-  %147 = add nsw i64 %146, %59
-  %148 = trunc i64 %147 to i32
-  %149 = add i64 %94, %6
-  %150 = inttoptr i64 %149 to ptr
-  store i32 %148, ptr %150, align 4
-  %151 = load i64, ptr %144, align 8
-  %152 = add nsw i64 %151, 1
-  store i64 %152, ptr %144, align 8
-  %153 = icmp samesign ugt i64 %33, 1
-  br i1 %153, label %32, label %159
-154:
-  %155 = add i64 %62, 8
-  %156 = inttoptr i64 %155 to ptr
-  %157 = load i64, ptr %156, align 8
-  %158 = icmp eq i32 %97, -1
-  br i1 %158, label %138, label %133
-159:
-  %160 = phi i64 [ %3, %7 ], [ %34, %47 ], [ %3, %138 ]
-  ret i64 %160
+  %137 = load i64, ptr %136, align 8
+  %138 = xor i64 %137, %133
+  br label %139
+139:
+  %140 = phi i64 [ %138, %134 ], [ %133, %132 ]
+  %141 = lshr i64 %140, 32
+  %142 = xor i64 %141, %140
+  %143 = mul i64 %142, -2960836687051489901
+  %144 = lshr i64 %143, 32
+  %145 = xor i64 %144, %143
+  %146 = mul i64 %145, -2960836687051489901
+  %147 = lshr i64 %146, 32
+  %148 = xor i64 %147, %146
+  br label %235
+149:
+  %150 = add i64 %49, 8
+  br label %151
+151:
+  %152 = phi i64 [ -7046029254386353131, %149 ], [ %171, %151 ]
+  %153 = phi i64 [ %22, %149 ], [ %155, %151 ]
+  %154 = phi i64 [ 0, %149 ], [ %156, %151 ]
+  %155 = add nsw i64 %153, -1
+  %156 = add nuw nsw i64 %154, 2
+  %157 = shl i64 %154, 3
+  %158 = add i64 %157, %49
+  %159 = inttoptr i64 %158 to ptr
+  %160 = load i64, ptr %159, align 8
+  %161 = xor i64 %160, -2960836687051489901
+  %162 = add i64 %150, %157
+  %163 = inttoptr i64 %162 to ptr
+  %164 = load i64, ptr %163, align 8
+  %165 = xor i64 %164, %152
+  %166 = zext i64 %161 to i128
+  %167 = zext i64 %165 to i128
+  %168 = mul nuw i128 %167, %166
+  %169 = lshr i128 %168, 64
+  %170 = xor i128 %169, %168
+  %171 = trunc i128 %170 to i64
+  %172 = icmp sgt i64 %153, 1
+  br i1 %172, label %151, label %132
+173:
+  %174 = load i64, ptr %36, align 8
+  %175 = shl i64 %44, 2
+  %176 = add i64 %174, %175
+  %177 = inttoptr i64 %176 to ptr
+  %178 = load i32, ptr %177, align 4
+  %179 = zext i32 %178 to i64
+  %180 = inttoptr i64 %242 to ptr
+  %181 = load i64, ptr %180, align 8
+  %182 = mul nsw i64 %245, %13
+  %183 = add nsw i64 %181, %182
+  br i1 %37, label %184, label %195
+184:
+  %185 = phi i64 [ %192, %184 ], [ 0, %173 ]
+  %186 = shl nsw i64 %185, 3
+  %187 = add nsw i64 %186, %49
+  %188 = add nsw i64 %186, %183
+  %189 = inttoptr i64 %188 to ptr
+  %190 = inttoptr i64 %187 to ptr
+  %191 = load <4 x i64>, ptr %190, align 8
+  store <4 x i64> %191, ptr %189, align 8
+  %192 = add nuw nsw i64 %185, 4
+  %193 = add nuw nsw i64 %185, 8
+  %194 = icmp sgt i64 %193, %8
+  br i1 %194, label %195, label %184
+195:
+  %196 = phi i64 [ 0, %173 ], [ %192, %184 ]
+  br i1 %39, label %205, label %197
+197:
+  %198 = shl nsw i64 %196, 3
+  %199 = add nsw i64 %198, %49
+  %200 = add nsw i64 %198, %183
+  %201 = inttoptr i64 %200 to ptr
+  %202 = inttoptr i64 %199 to ptr
+  %203 = load <2 x i64>, ptr %202, align 8
+  store <2 x i64> %203, ptr %201, align 8
+  %204 = add nsw i64 %196, 2
+  br label %205
+205:
+  %206 = phi i64 [ %204, %197 ], [ %196, %195 ]
+  br i1 %24, label %248, label %207
+207:
+  %208 = shl i64 %206, 3
+  %209 = add i64 %208, %49
+  %210 = inttoptr i64 %209 to ptr
+  %211 = load i64, ptr %210, align 8
+  %212 = add i64 %208, %183
+  %213 = inttoptr i64 %212 to ptr
+  store i64 %211, ptr %213, align 8
+  br label %248
+214:
+  %215 = shl nuw nsw i64 %179, 2
+  %216 = add i64 %215, %6
+  %217 = inttoptr i64 %216 to ptr
+  %218 = load i32, ptr %217, align 4
+  br label %219
+219:
+  %220 = phi i32 [ %218, %214 ], [ -1, %248 ]
+  %221 = shl i64 %245, 2
+  %222 = add i64 %251, %221
+  %223 = inttoptr i64 %222 to ptr
+  store i32 %220, ptr %223, align 4
+  %224 = add nsw i64 %245, 1
+  store i64 %224, ptr %244, align 8
+  %225 = getelementptr i64, ptr %4, i64 %239
+  %226 = load i64, ptr %225, align 8
+  %227 = mul nsw i64 %226, %5
+  %228 = add nsw i64 %227, %239
+  %229 = trunc i64 %228 to i32
+  %230 = add i64 %175, %6
+  %231 = inttoptr i64 %230 to ptr
+  store i32 %229, ptr %231, align 4
+  %232 = load i64, ptr %225, align 8
+  %233 = add nsw i64 %232, 1
+  store i64 %233, ptr %225, align 8
+  %234 = icmp samesign ugt i64 %43, 1
+  br i1 %234, label %42, label %253
+235:
+  %236 = phi i64 [ %130, %93 ], [ %148, %139 ]
+  %237 = and i64 %236, 4294967295
+  %238 = mul i64 %237, %5
+  %239 = lshr i64 %238, 32
+  %240 = load i64, ptr %34, align 8
+  %241 = mul nuw nsw i64 %239, 24
+  %242 = add nsw i64 %241, %240
+  %243 = add i64 %242, 16
+  %244 = inttoptr i64 %243 to ptr
+  %245 = load i64, ptr %244, align 8
+  %246 = load i64, ptr %35, align 8
+  %247 = icmp eq i64 %245, %246
+  br i1 %247, label %253, label %173
+248:
+  %249 = add i64 %242, 8
+  %250 = inttoptr i64 %249 to ptr
+  %251 = load i64, ptr %250, align 8
+  %252 = icmp eq i32 %178, -1
+  br i1 %252, label %219, label %214
+253:
+  %254 = phi i64 [ %3, %7 ], [ %44, %235 ], [ %3, %219 ]
+  ret i64 %254
 }
 declare i8 @llvm.cttz.i8(i8, i1 immarg)
 declare i64 @llvm.smax.i64(i64, i64)
 declare i64 @llvm.smin.i64(i64, i64)
+declare i64 @llvm.usub.sat.i64(i64, i64)
+declare i64 @llvm.vector.reduce.add.v4i64(<4 x i64>)

@@ -1,4 +1,4 @@
-; made from 1c79da55fcdf9f4c9a5f667a9c5ef8d080d58eb578de3088b76515d6daf734bb
+; made from b267c3bd6de9948f13456928632e620373e626e259d3aa160985a4f40a5f7d8d
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @wander(ptr %0, i64 %1, i64 %2) nounwind {

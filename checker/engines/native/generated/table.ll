@@ -1,4 +1,4 @@
-; made from f0a8ec8ef9517d4580c9656a448f5d7bdae36c699723145e3f385b364fae0513
+; made from e1c3a039671315586275c303d6fe24ac6521ee3f5ca14585a5fcc7fd1ede401c
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @widen(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
@@ -249,186 +249,337 @@ define i64 @lookup(ptr readonly %0, i64 %1, i64 %2) nounwind {
   %10 = load i64, ptr %0, align 8
   %11 = getelementptr i8, ptr %0, i64 400
   %12 = load i64, ptr %11, align 8
-  %13 = add nsw i64 %12, -1
-  %14 = icmp slt i64 %12, 2
-  br i1 %14, label %15, label %138
-15:
-  %16 = phi i64 [ -7046029254386353131, %138 ], [ -7046029254386353131, %3 ], [ %167, %147 ]
-  %17 = and i64 %12, 1
-  %18 = icmp eq i64 %17, 0
-  br i1 %18, label %25, label %19
-19:
-  %20 = shl i64 %13, 3
-  %21 = add i64 %20, %2
+  %13 = icmp sgt i64 %12, 4
+  br i1 %13, label %14, label %105
+14:
+  %15 = tail call i64 @llvm.usub.sat.i64(i64 %12, i64 12)
+  %16 = icmp samesign ult i64 %12, 13
+  br i1 %16, label %59, label %17
+17:
+  %18 = phi i64 [ %57, %17 ], [ 0, %14 ]
+  %19 = phi i64 [ %56, %17 ], [ -7046029254386353131, %14 ]
+  %20 = shl nsw i64 %18, 3
+  %21 = add nsw i64 %20, %2
   %22 = inttoptr i64 %21 to ptr
-  %23 = load i64, ptr %22, align 8
-  %24 = xor i64 %23, %16
-  br label %25
-25:
-  %26 = phi i64 [ %24, %19 ], [ %16, %15 ]
-  %27 = lshr i64 %26, 32
-  %28 = xor i64 %27, %26
-  %29 = mul i64 %28, -2960836687051489901
-  %30 = lshr i64 %29, 32
-  %31 = xor i64 %30, %29
-  %32 = mul i64 %31, -2960836687051489901
-  %33 = lshr i64 %32, 32
-  %34 = xor i64 %33, %32
-  %35 = or i64 %34, 4294967296
-  %36 = shl i64 64, %7
-  %37 = add nsw i64 %36, -1
-  %38 = sub nsw i64 64, %7
-  %39 = lshr i64 %35, %38
-  %40 = shl nsw i64 %39, 6
-  %41 = lshr i64 %35, 32
-  %42 = trunc nuw i64 %41 to i32
-  %43 = insertelement <8 x i32> poison, i32 %42, i64 0
-  %44 = shufflevector <8 x i32> %43, <8 x i32> poison, <8 x i32> zeroinitializer
-  %45 = shl nsw i64 %10, 3
-  %46 = icmp sgt i64 %12, 3
-  %47 = add i64 %2, -32
-  %48 = and i64 %12, 2
-  %49 = icmp eq i64 %48, 0
-  %50 = inttoptr i64 %2 to ptr
-  %51 = shl nsw i64 %12, 3
-  %52 = add i64 %51, -32
-  %53 = add i64 %47, %51
-  %54 = inttoptr i64 %53 to ptr
-  %55 = icmp eq i64 %12, 4
-  br label %56
-56:
-  %57 = phi i64 [ %40, %25 ], [ %134, %132 ]
-  %58 = add nsw i64 %57, %5
-  %59 = inttoptr i64 %58 to ptr
-  %60 = load <16 x i32>, ptr %59, align 64
-  %61 = shufflevector <16 x i32> %60, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %62 = icmp eq <8 x i32> %61, %44
-  %63 = bitcast <8 x i1> %62 to i8
-  %64 = icmp eq i8 %63, 0
-  br i1 %64, label %128, label %65
-65:
-  %66 = zext i8 %63 to i64
-  br label %67
-67:
-  %68 = phi i64 [ %126, %124 ], [ %66, %65 ]
-  %69 = tail call i64 @llvm.cttz.i64(i64 %68, i1 false)
-  %70 = shl nuw nsw i64 %69, 3
-  %71 = add i64 %70, %58
-  %72 = inttoptr i64 %71 to ptr
-  %73 = load i64, ptr %72, align 8
-  %74 = and i64 %73, 4294967295
-  %75 = add nsw i64 %74, -1
-  %76 = mul nsw i64 %45, %75
-  %77 = add nsw i64 %76, %9
-  br i1 %46, label %78, label %103
-78:
-  %79 = add i64 %52, %77
-  %80 = inttoptr i64 %79 to ptr
-  %81 = load <4 x i64>, ptr %80, align 8
-  %82 = load <4 x i64>, ptr %54, align 8
-  %83 = icmp ne <4 x i64> %81, %82
-  %84 = bitcast <4 x i1> %83 to i4
-  %85 = zext i4 %84 to i64
-  br i1 %55, label %135, label %86
-86:
-  %87 = phi i64 [ %100, %86 ], [ 0, %78 ]
-  %88 = phi i64 [ %99, %86 ], [ %85, %78 ]
-  %89 = shl nsw i64 %87, 3
-  %90 = add nsw i64 %89, %77
-  %91 = add nsw i64 %89, %2
-  %92 = inttoptr i64 %90 to ptr
-  %93 = load <4 x i64>, ptr %92, align 8
-  %94 = inttoptr i64 %91 to ptr
-  %95 = load <4 x i64>, ptr %94, align 8
-  %96 = icmp ne <4 x i64> %93, %95
-  %97 = bitcast <4 x i1> %96 to i4
-  %98 = zext i4 %97 to i64
-  %99 = or i64 %88, %98
-  %100 = add nuw nsw i64 %87, 4
-  %101 = add nuw nsw i64 %87, 8
-  %102 = icmp slt i64 %101, %12
-  br i1 %102, label %86, label %135
-103:
-  br i1 %49, label %111, label %104
-104:
-  %105 = inttoptr i64 %77 to ptr
-  %106 = load <2 x i64>, ptr %105, align 8
-  %107 = load <2 x i64>, ptr %50, align 8
-  %108 = icmp ne <2 x i64> %106, %107
-  %109 = bitcast <2 x i1> %108 to i2
-  %110 = zext i2 %109 to i64
-  br label %111
-111:
-  %112 = phi i64 [ 16, %104 ], [ 0, %103 ]
-  %113 = phi i64 [ %110, %104 ], [ 0, %103 ]
-  br i1 %18, label %135, label %114
-114:
-  %115 = add i64 %112, %77
-  %116 = inttoptr i64 %115 to ptr
-  %117 = load i64, ptr %116, align 8
-  %118 = add i64 %112, %2
-  %119 = inttoptr i64 %118 to ptr
-  %120 = load i64, ptr %119, align 8
-  %121 = icmp ne i64 %117, %120
-  %122 = zext i1 %121 to i64
-  %123 = or i64 %113, %122
-  br label %135
-124:
-  %125 = add nsw i64 %68, -1
-  %126 = and i64 %125, %68
-  %127 = icmp eq i64 %126, 0
-  br i1 %127, label %128, label %67
-128:
-  %129 = icmp eq <8 x i32> %61, zeroinitializer
-  %130 = bitcast <8 x i1> %129 to i8
-  %131 = icmp eq i8 %130, 0
-  br i1 %131, label %132, label %169
-132:
-  %133 = add nsw i64 %57, 64
-  %134 = and i64 %133, %37
-  br label %56
-135:
-  %136 = phi i64 [ %85, %78 ], [ %113, %111 ], [ %123, %114 ], [ %99, %86 ]
-  %137 = icmp eq i64 %136, 0
-  br i1 %137, label %169, label %124
-138:
-  %139 = and i64 %13, -9223372036854775807
-  %140 = icmp eq i64 %139, 1
-  %141 = lshr i64 %13, 1
-  %142 = zext i1 %140 to i64
-  %143 = add nuw nsw i64 %141, %142
-  %144 = icmp eq i64 %143, 0
-  br i1 %144, label %15, label %145
-145:
-  %146 = add i64 %2, 8
-  br label %147
-147:
-  %148 = phi i64 [ -7046029254386353131, %145 ], [ %167, %147 ]
-  %149 = phi i64 [ 0, %145 ], [ %152, %147 ]
-  %150 = phi i64 [ %143, %145 ], [ %151, %147 ]
-  %151 = add nsw i64 %150, -1
-  %152 = add nuw i64 %149, 2
-  %153 = shl i64 %149, 3
-  %154 = add i64 %153, %2
+  %23 = load <8 x i32>, ptr %22, align 8
+  %24 = add i64 %21, 32
+  %25 = inttoptr i64 %24 to ptr
+  %26 = load <8 x i32>, ptr %25, align 8
+  %27 = add i64 %21, 64
+  %28 = inttoptr i64 %27 to ptr
+  %29 = load <8 x i32>, ptr %28, align 8
+  %30 = add <8 x i32> %23, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %31 = bitcast <8 x i32> %30 to <4 x i64>
+  %32 = bitcast <8 x i32> %30 to <4 x i64>
+  %33 = and <4 x i64> %32, splat (i64 4294967295)
+  %34 = lshr <4 x i64> %31, splat (i64 32)
+  %35 = mul nuw <4 x i64> %33, %34
+  %36 = add <8 x i32> %26, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %37 = bitcast <8 x i32> %36 to <4 x i64>
+  %38 = bitcast <8 x i32> %36 to <4 x i64>
+  %39 = and <4 x i64> %38, splat (i64 4294967295)
+  %40 = lshr <4 x i64> %37, splat (i64 32)
+  %41 = mul nuw <4 x i64> %39, %40
+  %42 = add <8 x i32> %29, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %43 = bitcast <8 x i32> %42 to <4 x i64>
+  %44 = bitcast <8 x i32> %42 to <4 x i64>
+  %45 = and <4 x i64> %44, splat (i64 4294967295)
+  %46 = lshr <4 x i64> %43, splat (i64 32)
+  %47 = mul nuw <4 x i64> %45, %46
+  %48 = add <4 x i64> %41, %35
+  %49 = add <4 x i64> %48, %47
+  %50 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %49)
+  %51 = xor i64 %50, %19
+  %52 = zext i64 %51 to i128
+  %53 = mul nuw i128 %52, 15485907386658061715
+  %54 = lshr i128 %53, 64
+  %55 = xor i128 %54, %53
+  %56 = trunc i128 %55 to i64
+  %57 = add nuw nsw i64 %18, 12
+  %58 = icmp slt i64 %57, %15
+  br i1 %58, label %17, label %59
+59:
+  %60 = phi i64 [ -7046029254386353131, %14 ], [ %56, %17 ]
+  %61 = shl nsw i64 %15, 3
+  %62 = add nsw i64 %61, %2
+  %63 = sub nsw i64 %12, %15
+  %64 = inttoptr i64 %62 to ptr
+  %65 = load <8 x i32>, ptr %64, align 8
+  %66 = shl i64 %63, 2
+  %67 = and i64 %66, -8
+  %68 = add i64 %62, -16
+  %69 = add i64 %68, %67
+  %70 = inttoptr i64 %69 to ptr
+  %71 = load <8 x i32>, ptr %70, align 8
+  %72 = shl i64 %12, 3
+  %73 = add i64 %2, -32
+  %74 = add i64 %73, %72
+  %75 = inttoptr i64 %74 to ptr
+  %76 = load <8 x i32>, ptr %75, align 8
+  %77 = add <8 x i32> %65, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %78 = bitcast <8 x i32> %77 to <4 x i64>
+  %79 = bitcast <8 x i32> %77 to <4 x i64>
+  %80 = and <4 x i64> %79, splat (i64 4294967295)
+  %81 = lshr <4 x i64> %78, splat (i64 32)
+  %82 = mul nuw <4 x i64> %80, %81
+  %83 = add <8 x i32> %71, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %84 = bitcast <8 x i32> %83 to <4 x i64>
+  %85 = bitcast <8 x i32> %83 to <4 x i64>
+  %86 = and <4 x i64> %85, splat (i64 4294967295)
+  %87 = lshr <4 x i64> %84, splat (i64 32)
+  %88 = mul nuw <4 x i64> %86, %87
+  %89 = add <8 x i32> %76, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %90 = bitcast <8 x i32> %89 to <4 x i64>
+  %91 = bitcast <8 x i32> %89 to <4 x i64>
+  %92 = and <4 x i64> %91, splat (i64 4294967295)
+  %93 = lshr <4 x i64> %90, splat (i64 32)
+  %94 = mul nuw <4 x i64> %92, %93
+  %95 = add <4 x i64> %88, %82
+  %96 = add <4 x i64> %95, %94
+  %97 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %96)
+  %98 = xor i64 %97, %60
+  %99 = zext i64 %98 to i128
+  %100 = mul nuw i128 %99, 15485907386658061715
+  %101 = lshr i128 %100, 64
+  %102 = xor i128 %101, %100
+  %103 = trunc i128 %102 to i64
+  %104 = and i64 %12, 1
+  br label %165
+105:
+  %106 = add nsw i64 %12, -1
+  %107 = icmp slt i64 %12, 2
+  br i1 %107, label %108, label %133
+108:
+  %109 = phi i64 [ -7046029254386353131, %133 ], [ -7046029254386353131, %105 ], [ %163, %143 ]
+  %110 = and i64 %12, 1
+  %111 = icmp eq i64 %110, 0
+  br i1 %111, label %118, label %112
+112:
+  %113 = shl i64 %106, 3
+  %114 = add i64 %113, %2
+  %115 = inttoptr i64 %114 to ptr
+  %116 = load i64, ptr %115, align 8
+  %117 = xor i64 %116, %109
+  br label %118
+118:
+  %119 = phi i64 [ %117, %112 ], [ %109, %108 ]
+  %120 = lshr i64 %119, 32
+  %121 = xor i64 %120, %119
+  %122 = mul i64 %121, -2960836687051489901
+  %123 = lshr i64 %122, 32
+  %124 = xor i64 %123, %122
+  %125 = mul i64 %124, -2960836687051489901
+  %126 = lshr i64 %125, 32
+  %127 = xor i64 %126, %125
+  %128 = tail call i64 @llvm.usub.sat.i64(i64 %12, i64 12)
+  %129 = shl nsw i64 %128, 3
+  %130 = add nsw i64 %129, %2
+  %131 = sub nsw i64 %12, %128
+  %132 = inttoptr i64 %130 to ptr
+  br label %165
+133:
+  %134 = and i64 %106, -9223372036854775807
+  %135 = icmp eq i64 %134, 1
+  %136 = icmp ne i64 %12, 2
+  %137 = zext i1 %136 to i64
+  %138 = zext i1 %135 to i64
+  %139 = add nuw nsw i64 %138, %137
+  %140 = icmp eq i64 %139, 0
+  br i1 %140, label %108, label %141
+141:
+  %142 = add i64 %2, 8
+  br label %143
+143:
+  %144 = phi i64 [ -7046029254386353131, %141 ], [ %163, %143 ]
+  %145 = phi i64 [ 0, %141 ], [ %148, %143 ]
+  %146 = phi i64 [ %139, %141 ], [ %147, %143 ]
+  %147 = add nsw i64 %146, -1
+  %148 = add nuw nsw i64 %145, 2
+  %149 = shl i64 %145, 3
+  %150 = add i64 %149, %2
+  %151 = inttoptr i64 %150 to ptr
+  %152 = load i64, ptr %151, align 8
+  %153 = xor i64 %152, -2960836687051489901
+  %154 = add i64 %142, %149
   %155 = inttoptr i64 %154 to ptr
   %156 = load i64, ptr %155, align 8
-  %157 = xor i64 %156, -2960836687051489901
-  %158 = add i64 %146, %153
-  %159 = inttoptr i64 %158 to ptr
-  %160 = load i64, ptr %159, align 8
-  %161 = xor i64 %160, %148
-  %162 = zext i64 %157 to i128
-  %163 = zext i64 %161 to i128
-  %164 = mul nuw i128 %163, %162
-  %165 = lshr i128 %164, 64
-  %166 = xor i128 %165, %164
-  %167 = trunc i128 %166 to i64
-  %168 = icmp samesign ugt i64 %150, 1
-  br i1 %168, label %147, label %15
-169:
-  %170 = phi i64 [ %75, %135 ], [ -1, %128 ]
-  ret i64 %170
+  %157 = xor i64 %156, %144
+  %158 = zext i64 %153 to i128
+  %159 = zext i64 %157 to i128
+  %160 = mul nuw i128 %159, %158
+  %161 = lshr i128 %160, 64
+  %162 = xor i128 %161, %160
+  %163 = trunc i128 %162 to i64
+  %164 = icmp samesign ugt i64 %146, 1
+  br i1 %164, label %143, label %108
+165:
+  %166 = phi ptr [ %132, %118 ], [ %64, %59 ]
+  %167 = phi i64 [ %131, %118 ], [ %63, %59 ]
+  %168 = phi i64 [ %130, %118 ], [ %62, %59 ]
+  %169 = phi i64 [ %129, %118 ], [ %61, %59 ]
+  %170 = phi i64 [ %128, %118 ], [ %15, %59 ]
+  %171 = phi i64 [ %110, %118 ], [ %104, %59 ]
+  %172 = phi i64 [ %127, %118 ], [ %103, %59 ]
+  %173 = or i64 %172, 4294967296
+  %174 = shl i64 64, %7
+  %175 = add nsw i64 %174, -1
+  %176 = sub nsw i64 64, %7
+  %177 = lshr i64 %173, %176
+  %178 = shl nsw i64 %177, 6
+  %179 = lshr i64 %173, 32
+  %180 = trunc nuw i64 %179 to i32
+  %181 = insertelement <8 x i32> poison, i32 %180, i64 0
+  %182 = shufflevector <8 x i32> %181, <8 x i32> poison, <8 x i32> zeroinitializer
+  %183 = shl nsw i64 %10, 3
+  %184 = icmp sgt i64 %12, 3
+  %185 = and i64 %12, 2
+  %186 = icmp eq i64 %185, 0
+  %187 = inttoptr i64 %2 to ptr
+  %188 = icmp eq i64 %171, 0
+  %189 = icmp sgt i64 %170, 0
+  %190 = add nsw i64 %167, -4
+  %191 = shl i64 %190, 2
+  %192 = and i64 %191, -8
+  %193 = shl i64 %190, 3
+  %194 = add i64 %192, %168
+  %195 = inttoptr i64 %194 to ptr
+  %196 = add i64 %193, %168
+  %197 = inttoptr i64 %196 to ptr
+  br label %198
+198:
+  %199 = phi i64 [ %178, %165 ], [ %308, %306 ]
+  %200 = add nsw i64 %199, %5
+  %201 = inttoptr i64 %200 to ptr
+  %202 = load <16 x i32>, ptr %201, align 64
+  %203 = shufflevector <16 x i32> %202, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %204 = icmp eq <8 x i32> %203, %182
+  %205 = bitcast <8 x i1> %204 to i8
+  %206 = icmp eq i8 %205, 0
+  br i1 %206, label %302, label %207
+207:
+  %208 = zext i8 %205 to i64
+  br label %209
+209:
+  %210 = phi i64 [ %300, %298 ], [ %208, %207 ]
+  %211 = tail call i64 @llvm.cttz.i64(i64 %210, i1 false)
+  %212 = shl nuw nsw i64 %211, 3
+  %213 = add i64 %212, %200
+  %214 = inttoptr i64 %213 to ptr
+  %215 = load i64, ptr %214, align 8
+  %216 = and i64 %215, 4294967295
+  %217 = add nsw i64 %216, -1
+  %218 = mul nsw i64 %183, %217
+  %219 = add nsw i64 %218, %9
+  br i1 %184, label %220, label %277
+220:
+  br i1 %189, label %221, label %254
+221:
+  %222 = phi i64 [ %252, %221 ], [ 0, %220 ]
+  %223 = phi i64 [ %251, %221 ], [ 0, %220 ]
+  %224 = shl nsw i64 %222, 3
+  %225 = add nsw i64 %224, %219
+  %226 = add nsw i64 %224, %2
+  %227 = inttoptr i64 %225 to ptr
+  %228 = load <4 x i64>, ptr %227, align 8
+  %229 = add i64 %225, 32
+  %230 = inttoptr i64 %229 to ptr
+  %231 = load <4 x i64>, ptr %230, align 8
+  %232 = add i64 %225, 64
+  %233 = inttoptr i64 %232 to ptr
+  %234 = load <4 x i64>, ptr %233, align 8
+  %235 = inttoptr i64 %226 to ptr
+  %236 = load <4 x i64>, ptr %235, align 8
+  %237 = add i64 %226, 32
+  %238 = inttoptr i64 %237 to ptr
+  %239 = load <4 x i64>, ptr %238, align 8
+  %240 = add i64 %226, 64
+  %241 = inttoptr i64 %240 to ptr
+  %242 = load <4 x i64>, ptr %241, align 8
+  %243 = icmp ne <4 x i64> %228, %236
+  %244 = icmp ne <4 x i64> %231, %239
+  %245 = or <4 x i1> %243, %244
+  %246 = icmp ne <4 x i64> %234, %242
+  %247 = or <4 x i1> %245, %246
+  %248 = bitcast <4 x i1> %247 to i4
+  %249 = icmp ne i4 %248, 0
+  %250 = zext i1 %249 to i64
+  %251 = or i64 %223, %250
+  %252 = add nuw nsw i64 %222, 12
+  %253 = icmp slt i64 %252, %170
+  br i1 %253, label %221, label %254
+254:
+  %255 = phi i64 [ 0, %220 ], [ %251, %221 ]
+  %256 = add nsw i64 %219, %169
+  %257 = inttoptr i64 %256 to ptr
+  %258 = load <4 x i64>, ptr %257, align 8
+  %259 = add i64 %256, %192
+  %260 = inttoptr i64 %259 to ptr
+  %261 = load <4 x i64>, ptr %260, align 8
+  %262 = add i64 %256, %193
+  %263 = inttoptr i64 %262 to ptr
+  %264 = load <4 x i64>, ptr %263, align 8
+  %265 = load <4 x i64>, ptr %166, align 8
+  %266 = load <4 x i64>, ptr %195, align 8
+  %267 = load <4 x i64>, ptr %197, align 8
+  %268 = icmp ne <4 x i64> %258, %265
+  %269 = icmp ne <4 x i64> %261, %266
+  %270 = or <4 x i1> %268, %269
+  %271 = icmp ne <4 x i64> %264, %267
+  %272 = or <4 x i1> %270, %271
+  %273 = bitcast <4 x i1> %272 to i4
+  %274 = icmp ne i4 %273, 0
+  %275 = zext i1 %274 to i64
+  %276 = or i64 %255, %275
+  br label %309
+277:
+  br i1 %186, label %285, label %278
+278:
+  %279 = inttoptr i64 %219 to ptr
+  %280 = load <2 x i64>, ptr %279, align 8
+  %281 = load <2 x i64>, ptr %187, align 8
+  %282 = icmp ne <2 x i64> %280, %281
+  %283 = bitcast <2 x i1> %282 to i2
+  %284 = zext i2 %283 to i64
+  br label %285
+285:
+  %286 = phi i64 [ 16, %278 ], [ 0, %277 ]
+  %287 = phi i64 [ %284, %278 ], [ 0, %277 ]
+  br i1 %188, label %309, label %288
+288:
+  %289 = add i64 %286, %219
+  %290 = inttoptr i64 %289 to ptr
+  %291 = load i64, ptr %290, align 8
+  %292 = add i64 %286, %2
+  %293 = inttoptr i64 %292 to ptr
+  %294 = load i64, ptr %293, align 8
+  %295 = icmp ne i64 %291, %294
+  %296 = zext i1 %295 to i64
+  %297 = or i64 %287, %296
+  br label %309
+298:
+  %299 = add nsw i64 %210, -1
+  %300 = and i64 %299, %210
+  %301 = icmp eq i64 %300, 0
+  br i1 %301, label %302, label %209
+302:
+  %303 = icmp eq <8 x i32> %203, zeroinitializer
+  %304 = bitcast <8 x i1> %303 to i8
+  %305 = icmp eq i8 %304, 0
+  br i1 %305, label %306, label %312
+306:
+  %307 = add nsw i64 %199, 64
+  %308 = and i64 %307, %175
+  br label %198
+309:
+  %310 = phi i64 [ %276, %254 ], [ %297, %288 ], [ %287, %285 ]
+  %311 = icmp eq i64 %310, 0
+  br i1 %311, label %312, label %298
+312:
+  %313 = phi i64 [ %217, %309 ], [ -1, %302 ]
+  ret i64 %313
 }
 declare i8 @llvm.cttz.i8(i8, i1 immarg)
 declare i64 @llvm.smax.i64(i64, i64)
 declare i64 @llvm.smin.i64(i64, i64)
+declare i64 @llvm.usub.sat.i64(i64, i64)
+declare i64 @llvm.vector.reduce.add.v4i64(<4 x i64>)

@@ -1,0 +1,34 @@
+"""The machine code can be made for ARM too.  LLVM ends the process at what a target lacks, so it runs in another one."""
+
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+import spectrace
+from spectrace.checker.core.lower import lower
+from spectrace.checker.engines.native import compile
+
+pytestmark = pytest.mark.slow
+
+EMIT = """
+import sys
+import llvmlite.binding as llvm
+llvm.initialize_all_targets()
+llvm.initialize_all_asmprinters()
+machine = llvm.Target.from_triple(sys.argv[1]).create_target_machine(opt=0)
+for file in sys.argv[2:]:
+    machine.emit_object(llvm.parse_assembly(open(file).read()))
+"""
+
+
+@pytest.mark.parametrize("triple", ["arm64-apple-darwin", "aarch64-unknown-linux-gnu"])
+def test_the_search_of_raft(triple, tmp_path, monkeypatch):
+    monkeypatch.setattr(compile, "extracts", lambda: False)
+    files = sorted((Path(compile.__file__).parent / "generated").glob("*.ll"))
+    for i, module in enumerate(compile.prepare(lower(spectrace.bind("raft", "four_terms")), symmetry=True)[1]):
+        files.append(tmp_path / f"{i}.ll")
+        files[-1].write_text(module)
+    done = subprocess.run([sys.executable, "-c", EMIT, triple, *files], capture_output=True, text=True)
+    assert done.returncode == 0, done.stderr
