@@ -48,7 +48,7 @@ def compare(
 ) -> Comparison:
     """Measures protocols under the same load, on the same simulated machines, network and disks.
 
-        found = spectrace.compare("raft", "zab", seed=range(5), condition=["normal", "leader_stops"])
+        found = spectrace.compare("raft", "zab", seed=range(2), condition=["normal", "leader_stops"])
         print(found)
 
     protocols: names or paths, also of an instance (`raft:small`).  instance: of the others (default: the first).  nodes: of each
