@@ -39,9 +39,12 @@ def tlc(spec: str, walks: int, folder: Path) -> tuple[int, float]:
     for number in (1, walks):
         before = resource.getrusage(resource.RUSAGE_CHILDREN)
         run = [*java, "-depth", str(DEPTH), "-simulate", f"num={number}", spec]
-        out = subprocess.run(run, cwd=folder, capture_output=True, text=True).stdout
+        done = subprocess.run(run, cwd=folder, capture_output=True, text=True)
         after = resource.getrusage(resource.RUSAGE_CHILDREN)
-        states = max(int(n.replace(",", "")) for n in re.findall(r"([\d,]+) states (?:checked|generated)", out) or ["0"])
+        counts = re.findall(r"([\d,]+) states (?:checked|generated)", done.stdout)
+        if not counts:
+            sys.exit(f"TLC counted no states of {spec}:\n{(done.stdout + done.stderr)[-1000:]}")
+        states = max(int(n.replace(",", "")) for n in counts)
         found.append((states, after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime))
     (first, start), (states, cpu) = found
     return states - first, cpu - start
