@@ -8,11 +8,12 @@ from contextlib import suppress
 from functools import lru_cache
 from hashlib import sha256
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from spectrace.checker.caching import cache
 from spectrace.checker.caching.origin import code_version, give_name
 from spectrace.checker.core.depth import READ_DEPTH, at_most
+from spectrace.checker.core.operators.table import names_made
 from spectrace.checker.library import abstract_spec, read
 
 if TYPE_CHECKING:
@@ -39,7 +40,7 @@ def _stored(source: Source, refined: bool) -> Model:
     loads it."""
     name = f"stored model {code_version()} {refined} {source.name}\0{source.packed}"
     if (known := cache.read(name)) is not None:
-        found: Model = pickle.loads(known)
+        found: Model = unpickled(known)
         return found
     from spectrace.checker.language import load_model
 
@@ -50,15 +51,28 @@ def _stored(source: Source, refined: bool) -> Model:
 
 
 def _write(name: str, made: object) -> None:
-    with suppress(RecursionError), at_most(2 * READ_DEPTH):
-        cache.write(name, pickle.dumps(made, pickle.HIGHEST_PROTOCOL))
+    with suppress(RecursionError):
+        cache.write(name, pickled(made))
+
+
+def pickled(made: object) -> bytes:
+    """A model or an instance, for another process."""
+    with at_most(2 * READ_DEPTH):
+        return pickle.dumps((made, names_made()), pickle.HIGHEST_PROTOCOL)
+
+
+def unpickled(data: bytes) -> Any:
+    """What `pickled` was given.  Later fresh names differ from those in it."""
+    made, names = pickle.loads(data)
+    names_made(at_least=names)
+    return made
 
 
 @lru_cache(maxsize=MODELS_IN_MEMORY)
 def _kept(source: Source) -> Model:
     name = f"model {code_version()} {source.name}\0{source.text}"
     if (known := cache.read(name)) is not None:
-        found: Model = pickle.loads(known)
+        found: Model = unpickled(known)
         if _is_current(found):
             return found
     from spectrace.checker.language import load_model
@@ -89,7 +103,7 @@ def instance_of(
         return bind()
     name = f"instance {code_version()} {instance!r} {given!r} {source.name}\0{source.text}"
     known = cache.read(name)
-    found: Instance | None = pickle.loads(known) if known is not None else None
+    found: Instance | None = unpickled(known) if known is not None else None
     if found is None or not _is_current(found.model):
         found = bind()
         _write(name, found)
@@ -105,4 +119,4 @@ def _refined(model: Model) -> Iterator[str]:
         yield from _refined(r.spec)
 
 
-__all__ = ["instance_of", "model_of"]
+__all__ = ["instance_of", "model_of", "pickled", "unpickled"]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 from itertools import count
 from pathlib import Path
@@ -148,3 +149,14 @@ def test_recent_results_are_told_apart_by_model_and_arguments() -> None:
     model, recent, made = load("paxos"), Recent[int](), count()
     asked = [(model, 1), (model, True), (replace(model), 1), (model, 1), (model, True)]
     assert [recent.get(m, given, lambda: next(made)) for m, given in asked] == [0, 1, 2, 0, 1]
+
+
+def test_no_fresh_name_is_one_of_a_cached_instance(tmp_path, monkeypatch):
+    """Each process counts its fresh names from 0.  A binder of the same name could capture one of the instance."""
+    from spectrace.checker.core.operators import table
+
+    monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
+    spectrace.bind("raft")
+    monkeypatch.setattr(table, "_fresh", 0)
+    taken = re.findall(r"#_(\d+)", repr(spectrace.bind("raft").actions))
+    assert int(table.fresh("x").removeprefix("x#_")) > max(map(int, taken))

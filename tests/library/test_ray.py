@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import pickle
 import socket
 import sys
 from functools import partial
@@ -18,6 +17,7 @@ from spectrace.checker.distributed import calls
 from spectrace.checker.distributed.__main__ import main
 from spectrace.checker.distributed.calls import Call, Calls
 from spectrace.checker.distributed.cluster import Cluster
+from spectrace.checker.distributed.sent import unpacked
 from spectrace.checker.distributed.worker import Task
 from spectrace.checker.engines.native.run import Exploration
 
@@ -52,7 +52,7 @@ def test_what_does_not_go_together(other: dict[str, Any]) -> None:
 def test_an_instance_can_be_sent() -> None:
     instance = spectrace.bind("two_phase_commit")
     sent = Task.of(Exploration(instance), np.zeros((1, 1), np.uint64), 2, None)
-    assert pickle.loads(sent.instance) == instance
+    assert unpacked(sent.instance) == instance
 
 
 class Ray:

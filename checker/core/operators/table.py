@@ -104,6 +104,13 @@ def fresh(base: str) -> str:
     return f"{base}#_{_fresh}"
 
 
+def names_made(at_least: int = 0) -> int:
+    """The number of fresh names so far.  at_least: that of another process whose expressions are now used here."""
+    global _fresh
+    _fresh = max(_fresh, at_least)
+    return _fresh
+
+
 def naming(args: tuple[Expr, ...], body: Callable[..., Expr]) -> Expr:
     """`body` applied to the arguments; a Let names each that is not simple, so that it is evaluated once."""
     names = [a if simple(a) else Local(a.type, fresh("t")) for a in args]
