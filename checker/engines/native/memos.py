@@ -112,13 +112,16 @@ def remembered(gen: Expressions, key: list[Num], compute: Callable[[], Num]) -> 
     return fn.load(cell)
 
 
-def _bits(where: Footprint) -> int:
+def bit_count(where: Footprint) -> int:
     return sum(map(int.bit_count, where))
 
 
 def _is_small(state: StateLayout, where: Footprint) -> bool:
     """Will many states agree in these bits?"""
-    return _bits(where) <= min(KEY_BITS, _bits(state.mask(state.types)) * MAX_KEY_SHARE) and sum(map(bool, where)) <= KEY_WORDS
+    return (
+        bit_count(where) <= min(KEY_BITS, bit_count(state.mask(state.types)) * MAX_KEY_SHARE)
+        and sum(map(bool, where)) <= KEY_WORDS
+    )
 
 
 def guard(gen: Expressions, cond: ir.Expr, env: Env) -> Bit | None:
@@ -154,9 +157,11 @@ def groups(state: StateLayout, predicates: list[ir.Expr]) -> dict[Footprint, int
         splits = ([footprint(state, piece) for piece in pieces(e, most)] for most in (1, 4, 8))
         parts += [(part, 1 << k) for part in next((s for s in splits if all(_is_small(state, p) for p in s)), [])]
     found: dict[Footprint, int] = {}
-    for part, bit in sorted(parts, key=lambda p: -_bits(p[0])):
+    for part, bit in sorted(parts, key=lambda p: -bit_count(p[0])):
         joined = ((old, tuple(map(or_, old, part))) for old in found)
-        alike = ((old, new) for old, new in joined if _is_small(state, new) and _bits(new) - _bits(old) <= _bits(part) // 3)
+        alike = (
+            (old, new) for old, new in joined if _is_small(state, new) and bit_count(new) - bit_count(old) <= bit_count(part) // 3
+        )
         old, new = next(alike, (part, part))
         found[new] = found.pop(old, 0) | found.get(new, 0) | bit
     return found

@@ -13,11 +13,10 @@ from spectrace.checker.core.packing import StateLayout
 from spectrace.checker.core.pieces import footprint
 from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.traversal import binds, rewrite, subst
+from spectrace.checker.engines.native.memos import Footprint, bit_count
 
 MAX_RECEIVERS = 9
 UNDIVIDED_BITS = 12  # a condition that reads no more of the state is not divided
-
-Footprint = tuple[int, ...]
 
 
 @dataclass(frozen=True)
@@ -34,7 +33,7 @@ class Receivers:
 
     @property
     def key_bits(self) -> list[int]:
-        return [sum(map(int.bit_count, where)) for where in self.footprints]
+        return [bit_count(where) for where in self.footprints]
 
 
 def divisions(state: StateLayout, e: ir.SetOf) -> list[Receivers]:
