@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+import llvmlite.binding as llvm
 import pytest
 
-from spectrace.checker.engines.native import compiled, lanes
+from spectrace.checker.engines.native import compiled, lanes, machine
 
 OPTIMISED = {"test_constructs", "test_limits", "test_random_models"}
 DRAFTS = {"test_reduction"}  # all shipped specs, most of them explored in less time than it takes to optimise them
@@ -17,3 +18,11 @@ def optimised_code(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPat
         monkeypatch.setattr(lanes, "DRAFT_SPLITS", lanes.MAX_NODES)
     if module in OPTIMISED or (module not in DRAFTS and request.node.get_closest_marker("slow")):
         monkeypatch.setattr(compiled, "SECONDS_PER_LINE", 0.0)
+
+
+@pytest.fixture(params=[True, False], ids=["pext", "shifts"])
+def extracts(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Runs a test with the code for both kinds of processor: with fast bit extraction (BMI2) and without."""
+    if request.param and not machine.can_extract():
+        pytest.skip("this processor has no BMI2")
+    monkeypatch.setattr(machine, "SLOW_BMI2", () if request.param else (llvm.get_host_cpu_name(),))

@@ -15,9 +15,7 @@ from hypothesis import strategies as st
 from machine import compile_search
 
 from spectrace.checker.core.lower import lower
-from spectrace.checker.engines.native import compile
 from spectrace.checker.engines.native.filters import is_filter, settled
-from spectrace.checker.engines.native.machine import can_extract
 
 COMMON = settings(
     deadline=None, database=None, derandomize=True, phases=[Phase.generate], suppress_health_check=list(HealthCheck)
@@ -230,18 +228,14 @@ def compare_many(examples: int, seen: list[Any]) -> None:
     run()
 
 
-@pytest.mark.parametrize("extracts", [True, False])
-def test_filters_are_what_the_definition_says(extracts: bool, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(compile, "extracts", lambda: extracts and can_extract())
+def test_filters_are_what_the_definition_says(extracts: None) -> None:
     seen: list[Any] = []
     compare_many(3, seen)
     assert any(filters for filters, _ in seen)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("extracts", [True, False])
-def test_many_filters_are_what_the_definition_says(extracts: bool, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(compile, "extracts", lambda: extracts and can_extract())
+def test_many_filters_are_what_the_definition_says(extracts: None) -> None:
     seen: list[Any] = []
     compare_many(30, seen)
     assert {once for _, once in seen} == {True, False}  # some need not be looked at in every step

@@ -18,9 +18,8 @@ from spectrace.checker.core.meaning import World, evaluate
 from spectrace.checker.core.packing import unrank
 from spectrace.checker.core.types import MapOf, Set, Type, card
 from spectrace.checker.core.values import Map, Value
-from spectrace.checker.engines.native import compile, expressions
+from spectrace.checker.engines.native import expressions
 from spectrace.checker.engines.native.judge import Judge
-from spectrace.checker.engines.native.machine import can_extract
 from spectrace.checker.engines.native.run import Exploration
 
 COMMON = settings(
@@ -233,13 +232,11 @@ def compare_many(examples: int) -> None:
     run()
 
 
-@pytest.mark.parametrize("extracts", [True, False])
-def test_straight_code_is_what_the_definition_says(extracts: bool, tried: list[object], monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(compile, "extracts", lambda: extracts and can_extract())
+def test_straight_code_is_what_the_definition_says(extracts: None, tried: list[object]) -> None:
     compare_many(4)
     assert sum(bit is not None for bit in tried) > 10  # it was used
 
 
 @pytest.mark.slow
-def test_much_straight_code_is_what_the_definition_says() -> None:
+def test_much_straight_code_is_what_the_definition_says(extracts: None) -> None:
     compare_many(40)

@@ -15,7 +15,6 @@ from test_filters import COMMON, discards, in_a_row, specs
 
 from spectrace.checker.core.bind import bind
 from spectrace.checker.engines.native import actions, compile, filter_memos, filter_tables, memos, objects, receivers
-from spectrace.checker.engines.native.machine import can_extract
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.errors import BindError
 
@@ -59,14 +58,12 @@ def eager(small_tables, monkeypatch):
     monkeypatch.setattr(Exploration, "_kernel", optimised)
 
 
-@pytest.mark.parametrize("extracts", [True, False])
-def test_guards_and_properties(eager, extracts, monkeypatch):
-    monkeypatch.setattr(compile, "extracts", lambda: extracts and can_extract())
+def test_guards_and_properties(eager, extracts):
     assert agree(VOTES).result.property == "Low"
 
 
 @pytest.mark.parametrize("place", ["guard", "groups"])
-def test_a_key_that_lacks_bits_is_noticed(eager, place, monkeypatch):
+def test_a_key_that_lacks_bits_is_noticed(eager, extracts, place, monkeypatch):
     whole, footprint = getattr(memos, place), memos.footprint
 
     def careless(*args):
@@ -79,25 +76,25 @@ def test_a_key_that_lacks_bits_is_noticed(eager, place, monkeypatch):
         agree(VOTES)
 
 
-# When y becomes 2, the table has long had that key: from x.
+# x = 3 and y = 3 have the same key, with bit extraction and without.  x gets there first.
 TWINS = """
 var x: 0..3 = 0
 var y: 0..3 = 0
 action Count
-    if x < 2
-        x += 1
+    if x < 3
+        x := min(2 * x + 1, 3)
     else
-        y := min(y + 1, 2)
-invariant X: x != 3
-invariant Y: y != 2
+        y := min(y + 1, 3)
+invariant X: x != 2
+invariant Y: y != 3
 """
 
 
-def test_no_footprint_finds_the_keys_of_another(eager):
+def test_no_footprint_finds_the_keys_of_another(eager, extracts):
     assert agree(TWINS).result.property == "Y"
 
 
-def test_footprints_with_the_same_slots_are_noticed(eager, monkeypatch):
+def test_footprints_with_the_same_slots_are_noticed(eager, extracts, monkeypatch):
     entry = memos._entry
     monkeypatch.setattr(memos, "_entry", lambda *args: entry(*args[:5]))
     with pytest.raises(AssertionError):
@@ -180,9 +177,9 @@ def as_the_draft(shape, addressed):
 @pytest.mark.parametrize(
     ("shape", "addressed", "extracts"),
     [pytest.param(*case, marks=() if case in QUICK else pytest.mark.slow) for case in product(SHAPES, *[(True, False)] * 2)],
+    indirect=["extracts"],
 )
 def test_each_receiver_has_its_own_table(small_tables, shape, addressed, extracts, monkeypatch):
-    monkeypatch.setattr(compile, "extracts", lambda: extracts and can_extract())
     made, reserved = [], filter_memos.reserved
     monkeypatch.setattr(filter_memos, "reserved", lambda *args: made.append(reserved(*args)) or made[-1])
     as_the_draft(shape, addressed)

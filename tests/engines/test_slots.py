@@ -7,9 +7,6 @@ import pytest
 from agreement import agree
 from test_memos import eager, small_tables  # noqa: F401
 
-from spectrace.checker.engines.native import compile
-from spectrace.checker.engines.native.machine import can_extract
-
 SETS = """# deadlock: off
 record E(k: 0..3, n: 0..{most})
 var before: 0..3 = 3
@@ -70,9 +67,7 @@ def test_optimised_sets(eager, condition):  # noqa: F811
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("extracts", [True, False])
 @pytest.mark.parametrize("condition", CONDITIONS)
 @pytest.mark.parametrize(("bits", "capacity"), [*SHAPES, (2, 8), (3, 20), (5, 60)])  # the last ones are masks
-def test_optimised_sets_of_all_shapes(eager, bits, capacity, condition, extracts, monkeypatch):  # noqa: F811
-    monkeypatch.setattr(compile, "extracts", lambda: extracts and can_extract())
+def test_optimised_sets_of_all_shapes(eager, bits, capacity, condition, extracts):  # noqa: F811
     agree(sets(bits, capacity, condition))
