@@ -34,5 +34,5 @@ repos:
         name: generated kernels
         entry: python tests/generate_kernels.py
         language: system
-        files: ^(checker/engines/native|tests/support)/
+        files: ^(checker/engines/native/kernels|tests/support)/
         pass_filenames: false

@@ -11,7 +11,7 @@ from typing import Any
 
 from spectrace.checker.core.operators import CALLS
 from spectrace.checker.language.instances import COUNTS, FAULTS, VERDICTS
-from spectrace.checker.language.parse import parser
+from spectrace.checker.language.lalr import parser
 from spectrace.checker.language.resolve import BUILT_IN, NETWORKS
 from spectrace.checker.language.syntax import DECLARATIONS, MEMBERS, RESERVED
 

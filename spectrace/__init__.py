@@ -17,6 +17,7 @@ TYPE_CHECKING = False  # `typing` is slow to import, and spectrace.pth imports t
 if TYPE_CHECKING:
     from spectrace.checker.answer import Answer
     from spectrace.checker.checking.api import bind, check, explore, graph, load
+    from spectrace.checker.checking.unused import unused
     from spectrace.checker.commands.explore import explorer
     from spectrace.checker.commands.linearizable import linearizable
     from spectrace.checker.commands.list import shipped
@@ -32,7 +33,6 @@ if TYPE_CHECKING:
     from spectrace.checker.core.instance import Instance
     from spectrace.checker.core.model import Model
     from spectrace.checker.errors import AssumptionFails, BindError, Diagnostic, Error, Mistake, SpecErrors, Unable, Unanswered
-    from spectrace.checker.reduction.unused import unused
     from spectrace.checker.verdict import Limits, Progress, Result, Step, Trace, Verdict
     from spectrace.impl.commands.compare import compare
     from spectrace.impl.commands.run import run
@@ -75,7 +75,7 @@ _HOME = {  # name: the module that has it, imported when the name is first used
     "simulate": "checker.commands.simulate",
     "sweep": "checker.commands.sweep",
     "test": "checker.commands.test",
-    "unused": "checker.reduction.unused",
+    "unused": "checker.checking.unused",
     "validate": "checker.commands.validate",
     "weaken": "checker.commands.weaken",
 }

@@ -4,9 +4,9 @@ The table is here because the checker must not depend on the cluster code.
 """
 
 MEASURED = {
-    "check": "spectrace.checker.sweeps.kinds:CHECK",
-    "prove": "spectrace.checker.sweeps.kinds:PROVE",
-    "simulate": "spectrace.checker.sweeps.kinds:SIMULATE",
+    "check": "spectrace.checker.commands.measured:CHECK",
+    "prove": "spectrace.checker.commands.measured:PROVE",
+    "simulate": "spectrace.checker.commands.measured:SIMULATE",
     "run": "spectrace.impl.commands.measured:RUN",
     "compare": "spectrace.impl.commands.measured:COMPARE",
 }

@@ -8,10 +8,10 @@ from __future__ import annotations
 import sys
 from pathlib import Path
 
-from spectrace.checker.engines.native.kernel_code import HERE, MADE_FROM, by_numba, generated, generated_file, hash_of
-from spectrace.checker.engines.native.kernel_compiler import versions
+from spectrace.checker.engines.native.kernels.kernel_code import HERE, MADE_FROM, by_numba, generated, generated_file, hash_of
+from spectrace.checker.engines.native.kernels.kernel_compiler import versions
 
-NAMES = ("blocks", "canon", "cycles", "forget", "graph", "kernels", "random_steps", "simulation", "table")
+NAMES = ("bfs", "blocks", "canon", "cycles", "forget", "graph", "random_steps", "simulation", "table")
 SOURCES = [HERE / f"{name}.py" for name in NAMES]
 SOURCES.append(Path(__file__).parent / "support" / "systems.py")
 

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from spectrace.checker.core.instance import Instance
 
 HERE = os.path.dirname(os.path.dirname(__file__))
-FOLDERS = ("caching", "checking", "core", "language", "engines/native")  # including subfolders
+FOLDERS = ("caching", "checking", "core", "language", "sizing", "engines/native")  # including subfolders
 
 
 def give_name(instance: Instance, name: str) -> None:

@@ -1,1 +1,1 @@
-"""`check` and `test` from request to answer: instances, the sizes that their specs leave out, saved searches."""
+"""`check` and `test` from request to answer: instances, saved searches, unused parts of a spec, reports for CI."""

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from spectrace.checker.core.model import Model
     from spectrace.checker.distributed.cluster import Cluster
     from spectrace.checker.engines.native.carry import Earlier
-    from spectrace.checker.engines.native.checkpoint import Folder
+    from spectrace.checker.engines.native.searching.checkpoint import Folder
     from spectrace.checker.report.crosscheck import CrossCheck
     from spectrace.checker.report.pictures.states import StateGraph
     from spectrace.checker.report.watch import Watched
@@ -35,8 +35,8 @@ def load(spec: str | Path) -> Model:
         spectrace.load("paxos").instances
 
     Raises Mistake (no such file) or SpecErrors (errors in its text)."""
-    from spectrace.checker.caching.models import model_of
     from spectrace.checker.library import read
+    from spectrace.checker.model_cache import model_of
 
     if not isinstance(spec, str | Path):
         raise Mistake(f"{spec!r} is no spec: it takes a path, or the name of a shipped protocol")
@@ -56,16 +56,16 @@ def bind(spec: str | Path | Model, instance: str | None = None, sizes: Mapping[s
         spectrace.bind("paxos", sizes={"Acceptor": 5}).sizes
 
     Raises what `load` does, and BindError or AssumptionFails if there can be no such instance."""
-    from spectrace.checker.caching import models
-    from spectrace.checker.checking import widening
+    from spectrace.checker import model_cache
     from spectrace.checker.library import read
+    from spectrace.checker.sizing import widening
 
     if not isinstance(spec, str | Path) or not isinstance(instance, str | None) or not isinstance(sizes, Mapping | None):
         return _bound(model_of(spec), instance, sizes)
     source = read(str(spec))
 
     def bound(rooms: Mapping[str, int]) -> Instance:
-        return _bound(replace(models.model_of(source), rooms=rooms), instance, sizes)
+        return _bound(replace(model_cache.model_of(source), rooms=rooms), instance, sizes)
 
     return widening.remembered(source, instance, sizes or {}, bound)
 
@@ -241,10 +241,10 @@ def explore(
 
     deepest: without a counterexample, `trace` is a shortest way to one of the farthest states (with one thread)."""
     from spectrace.checker import arguments
-    from spectrace.checker.checking import widening
-    from spectrace.checker.checking.instances import representable
-    from spectrace.checker.checking.names import Namer
     from spectrace.checker.core.instance import Instance
+    from spectrace.checker.report.names import Namer
+    from spectrace.checker.sizing import widening
+    from spectrace.checker.sizing.exploring import representable
     from spectrace.checker.verdict import Limits
 
     arguments.check_types(Instance, instance=instance)
@@ -357,8 +357,8 @@ def _explore_natively(
 ) -> Result:
     """earlier: an in/out list.  It holds the levels of the previous search if that ran out of room and they can be carried over,
     and receives this search's levels in the same case."""
-    from spectrace.checker.checking import widening
     from spectrace.checker.engines.native.run import Exploration
+    from spectrace.checker.sizing import widening
 
     if instance.refinements:
         from spectrace.checker.engines.native import refinement
@@ -393,11 +393,11 @@ def _explore_natively(
         if instance.refinements and exploration.in_memory:
             result = refinement.judge(exploration, result, limits)
         if instance.temporal and result.verdict == "holds":
-            from spectrace.checker.engines.native import endless
+            from spectrace.checker.engines.native.liveness import endless
 
             result = endless.judge(exploration, result)
         if instance.refines_fairly and result.verdict == "holds":
-            from spectrace.checker.engines.native import abstract_fairness
+            from spectrace.checker.engines.native.liveness import abstract_fairness
 
             result = abstract_fairness.judge(exploration, result, limits)
         if deepest and result.trace is None and result.distinct_states and threads == 1:

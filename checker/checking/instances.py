@@ -1,29 +1,25 @@
-"""Helpers for instances: errors of binding, extra faults, and a native search that keeps its states."""
+"""Binding an instance as a user asks for it: with more faults, and with errors that show the spec."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import contextmanager
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Const
 from spectrace.checker.core.model import Fault, InstanceDecl, Model
 from spectrace.checker.core.subtyping import TypeMismatch
 from spectrace.checker.core.types import INT, Infinite
 from spectrace.checker.errors import BindError, Mistake
-from spectrace.checker.errors import Unable as Unable
 from spectrace.checker.settings import checked_name, nearest
-from spectrace.checker.verdict import Limits, Result
 
 if TYPE_CHECKING:
-    from spectrace.checker.engines.native.run import Exploration
+    pass
 
 # The kinds of faults, and the kind of target of each.
 FAULTS = {"crash": "process", "stop": "process", "byzantine": "process", "loss": "message", "duplication": "message"}
-SLOWLY = "--engine python explores it, slowly"
 
 
 @contextmanager
@@ -56,35 +52,3 @@ def with_faults(model: Model, instance: str | None, faults: str) -> Model:
         found[kind, target] = Fault(kind, target, Const(INT, int(budget or 1)))
     decl = replace(decl, faults=tuple(found.values()), expect=None)
     return replace(model, instances={**model.instances, name: decl})
-
-
-@contextmanager
-def representable() -> Iterator[None]:
-    """Raises Unable where the native engine cannot represent an instance."""
-    try:
-        yield
-    except Exception as why:
-        if type(why).__name__ in ("TooWide", "Unsupported"):  # by name, since their modules are slow to import
-            raise Unable(f"the native engine cannot represent this instance: {why}", SLOWLY) from why
-        raise
-
-
-@contextmanager
-def explore_with(instance: Instance, limits: Limits, deadlock: bool, grows: bool = True) -> Iterator[tuple[Exploration, Result]]:
-    """Explores natively, and keeps the states until the block ends.  grows: retry with more room if needed; the instance must
-    then come unchanged from `bind`.  Raises Unable."""
-    from spectrace.checker.checking import widening
-    from spectrace.checker.engines.native.run import Exploration
-
-    with ExitStack() as open_:
-        found: list[Exploration] = []
-
-        def explore(instance: Instance, limits: Limits, _: bool = False) -> Result:
-            open_.close()
-            found[:] = [Exploration(instance, deadlock=deadlock)]
-            open_.callback(found[0].close)
-            return found[0].run(limits)
-
-        with representable():
-            result = widening.explored(instance, limits, explore)[1] if grows else explore(instance, limits)
-        yield found[0], result

@@ -4,26 +4,19 @@ resuming them."""
 from __future__ import annotations
 
 import hashlib
-import os
-import shutil
-import tempfile
 from collections.abc import Callable
-from contextlib import suppress
 from dataclasses import replace
 from importlib import import_module
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
-from spectrace.checker.caching import cache
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.errors import Mistake
 from spectrace.checker.report import text as report
 from spectrace.checker.report.trace import Plain
 
 if TYPE_CHECKING:
-    from spectrace.checker.engines.native.checkpoint import Folder
-
-SPARE_DISK = 0.5  # fraction of the free disk space that a search in the cache folder leaves free
+    from spectrace.checker.engines.native.searching.checkpoint import Folder
 
 Place = str | Path
 
@@ -43,7 +36,8 @@ def folders_of(
 
     native: the native engine is used.  shared: the search runs on several machines.  Raises Mistake, Unusable.
     """
-    from spectrace.checker.engines.native.checkpoint import Folder
+    from spectrace.checker.engines.native.searching.checkpoint import Folder
+    from spectrace.checker.engines.native.searching.temporary import beside_the_cache
 
     given = save if resume is None else resume
     if save is not None and resume is not None and Path(save) != Path(resume):
@@ -80,41 +74,4 @@ def folders_of(
     return None, lambda: place
 
 
-def beside_the_cache(name: str, about: dict[str, Any], same: dict[str, str], version: str) -> Folder:
-    """A new temporary folder beside the cache.  Also removes the folders that dead searches have left there."""
-    from spectrace.checker.engines.native.checkpoint import Folder, Unusable
-
-    around = _made([base / "spectrace" / "searches" for base in (cache.base(), Path(tempfile.gettempdir())) if base])
-    for path in filter(_is_orphan, around.iterdir()):
-        left = Folder(path, False, {}, {}, version, made=True)
-        with suppress(Unusable, OSError):
-            left.hold()()
-            left.remove()
-    path = Path(tempfile.mkdtemp(prefix=f"{name}-{os.getpid()}-", dir=around))
-    spare = int(shutil.disk_usage(path).free * SPARE_DISK)
-    return Folder(path, False, about, same, version, spare, temporary=True, made=True)
-
-
-def _is_orphan(path: Path) -> bool:
-    """Has the process that made this folder ended?  A new folder is not locked yet, so the lock alone cannot tell."""
-    try:
-        os.kill(int(path.name.split("-")[-2]), 0)
-    except PermissionError:  # that of another user
-        return False
-    except (OSError, ValueError, IndexError, OverflowError):
-        return True
-    return False
-
-
-def _made(folders: list[Path]) -> Path:
-    """The first of these folders that can be written.  Raises OSError."""
-    for folder in folders[:-1]:
-        with suppress(OSError):
-            folder.mkdir(parents=True, exist_ok=True)
-            if os.access(folder, os.W_OK):
-                return folder
-    folders[-1].mkdir(parents=True, exist_ok=True)
-    return folders[-1]
-
-
-__all__ = ["beside_the_cache", "folders_of"]
+__all__ = ["folders_of"]

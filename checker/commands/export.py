@@ -13,7 +13,6 @@ import msgspec
 from typer import Option
 
 from spectrace.checker.checking.api import bind, explore
-from spectrace.checker.checking.instances import explore_with
 from spectrace.checker.commands import options
 from spectrace.checker.commands.prove import ProveArguments, encodable, instance_of, settings_of, without_sizes
 from spectrace.checker.core.instance import Instance
@@ -22,6 +21,7 @@ from spectrace.checker.report.output import emit, is_stdout, save
 from spectrace.checker.report.pictures.states import StateGraph
 from spectrace.checker.report.trace import to_itf
 from spectrace.checker.settings import Mistake, Size
+from spectrace.checker.sizing.exploring import explore_with
 from spectrace.checker.verdict import Limits
 
 if TYPE_CHECKING:
@@ -101,11 +101,11 @@ def _soon(settings: Settings) -> Settings:
 
 
 def _questions(instance: Instance, asked: ProveArguments) -> dict[str, str]:
-    from spectrace.checker.checking.widening import tried
     from spectrace.checker.engines.smt.induction import Induction
     from spectrace.checker.engines.smt.plan import distinct
     from spectrace.checker.proving.induction import Proof, ask_all, encoding, questions_of, stages
     from spectrace.checker.report.smt2 import files
+    from spectrace.checker.sizing.trial import tried
 
     settings = settings_of(asked)
     with encoding(settings):

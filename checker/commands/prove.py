@@ -16,8 +16,6 @@ from spectrace.checker import arguments
 from spectrace.checker.answer import Answer, styled
 from spectrace.checker.checking.api import bind, model_of
 from spectrace.checker.checking.instances import with_faults
-from spectrace.checker.checking.names import Namer
-from spectrace.checker.checking.widening import explored, rooms_of, tried
 from spectrace.checker.commands import options
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
@@ -26,9 +24,12 @@ from spectrace.checker.deadline import Late, interruptible, limited, room, until
 from spectrace.checker.errors import BindError, Mistake, Unable
 from spectrace.checker.report import text as report
 from spectrace.checker.report.answer import Report
+from spectrace.checker.report.names import Namer
 from spectrace.checker.report.needed import needed
 from spectrace.checker.report.trace import Plain
 from spectrace.checker.settings import Size, defined, duration
+from spectrace.checker.sizing.trial import tried
+from spectrace.checker.sizing.widening import explored, rooms_of
 from spectrace.checker.verdict import Limits, Progress, Trace, Verdict
 
 if TYPE_CHECKING:

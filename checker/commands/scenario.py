@@ -17,12 +17,12 @@ from spectrace.checker import arguments
 from spectrace.checker.answer import Answer, styled
 from spectrace.checker.checking.api import bind_within, model_of
 from spectrace.checker.checking.instances import binding
-from spectrace.checker.checking.names import Namer
 from spectrace.checker.commands import options
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
 from spectrace.checker.exits import Exit
 from spectrace.checker.report import text as report
+from spectrace.checker.report.names import Namer
 from spectrace.checker.report.trace import Plain
 from spectrace.checker.settings import Mistake, Size, defined
 from spectrace.checker.stepping.scenarios import Following, follow

@@ -255,7 +255,7 @@ def command(
 
 def _unused(spec: str, json: bool) -> int:
     """Says what the spec declares and no instance needs."""
-    from spectrace.checker.reduction.unused import unused
+    from spectrace.checker.checking.unused import unused
 
     answer = unused(spec)
     if json:

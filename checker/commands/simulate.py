@@ -18,9 +18,6 @@ from typer import Option
 from spectrace.checker import arguments
 from spectrace.checker.answer import Answer, styled
 from spectrace.checker.checking.api import bind_within
-from spectrace.checker.checking.instances import representable
-from spectrace.checker.checking.names import Namer
-from spectrace.checker.checking.widening import explored
 from spectrace.checker.commands import options
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import State
@@ -30,9 +27,12 @@ from spectrace.checker.errors import Mistake, Unable
 from spectrace.checker.library import write
 from spectrace.checker.report import text as report
 from spectrace.checker.report.answer import Report
+from spectrace.checker.report.names import Namer
 from spectrace.checker.report.output import is_stdout
 from spectrace.checker.report.trace import to_itf
 from spectrace.checker.settings import defined, nearest
+from spectrace.checker.sizing.exploring import representable
+from spectrace.checker.sizing.widening import explored
 from spectrace.checker.verdict import Limits, Result, Trace, Verdict
 
 COMMON = ("spec", "file", "instance", "sizes", "property", "message", "place", "fired", "witnesses", "bound", "faults", "trace",

@@ -13,10 +13,10 @@ from typer import Argument, Option
 
 from spectrace.checker import arguments, library
 from spectrace.checker.answer import Answer, styled
+from spectrace.checker.checking import ci_reports
 from spectrace.checker.checking.testing import Case, cases
 from spectrace.checker.commands import options
 from spectrace.checker.exits import Exit
-from spectrace.checker.report import ci
 from spectrace.checker.report.output import elapsed, emit, is_stdout, say
 from spectrace.checker.report.text import Ticker, count
 from spectrace.checker.settings import Mistake
@@ -57,7 +57,7 @@ class Tests(Answer):
         counts = [f"{n} {status}" for status in ("ok", "FAIL", "unknown", "skipped") if (n := self._count(status))]
         n = len(self.others)
         said = f"left out: {count(n, 'file')} that do{'es' * (n == 1)} not begin with `protocol`, such as" if n else ""
-        left = [Text(f"{said} {ci.one_line(self.others[0])}")] if n else []
+        left = [Text(f"{said} {ci_reports.one_line(self.others[0])}")] if n else []
         return [Text(""), *left, Text(", ".join(counts) + f", {self.total:.1f} s")]
 
     def data(self) -> dict[str, Any]:
@@ -66,11 +66,11 @@ class Tests(Answer):
 
     def junit(self) -> str:
         """The text of a JUnit report."""
-        return ci.junit(self.cases)
+        return ci_reports.junit(self.cases)
 
     def sarif(self) -> str:
         """The text of a SARIF log."""
-        return ci.sarif(self.cases)
+        return ci_reports.sarif(self.cases)
 
 
 def test(
@@ -121,13 +121,13 @@ def rows(case: Case) -> list[Text]:
     found = case.found or (case.expected if case.status == "skipped" else "")
     row = Text.assemble(
         (f"{case.status:<8}", COLOURS.get(case.status, "dim")),
-        f"{ci.one_line(case.title):<36}",
+        f"{ci_reports.one_line(case.title):<36}",
         took,
         f"  {found}",
         (f"  {size}" if size else "", "dim"),
         ("  " + ", ".join(given) if given and case.found == "holds" else "", "dim"),
     )
-    lines = [*map(ci.one_line, case.problems), *([""] if case.counterexample else []), *case.counterexample]
+    lines = [*map(ci_reports.one_line, case.problems), *([""] if case.counterexample else []), *case.counterexample]
     return [row, *(Text(f"        {line}") for line in lines), *([Text("")] if case.counterexample else [])]
 
 
@@ -172,7 +172,7 @@ def command(
         if file:
             library.write(file, text())
     if github or os.environ.get("GITHUB_ACTIONS") == "true":
-        say(ci.github(found).splitlines(), aside or json)
+        say(ci_reports.github(found).splitlines(), aside or json)
     if json:
         emit(tests.data())
     else:

@@ -95,7 +95,7 @@ class LogAnswer(Validated):
         return self.diagnosis is not None
 
     def picture(self) -> Behaviour:
-        from spectrace.checker.report.pictures.logs import of_log
+        from spectrace.checker.conformance.explaining.pictures import of_log
 
         if self.result.stopped is None or self.diagnosis is None:
             return super().picture()

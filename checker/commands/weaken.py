@@ -14,7 +14,6 @@ from typer import Option
 from spectrace.checker import arguments
 from spectrace.checker.answer import Answer
 from spectrace.checker.checking.api import bind_within, model_of
-from spectrace.checker.checking.instances import representable
 from spectrace.checker.commands import options
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
@@ -24,6 +23,7 @@ from spectrace.checker.errors import Mistake
 from spectrace.checker.exits import Exit
 from spectrace.checker.report import text as report
 from spectrace.checker.settings import Size, defined, nearest
+from spectrace.checker.sizing.exploring import representable
 from spectrace.checker.verdict import Limits
 from spectrace.checker.weakening.changes import KINDS, changes
 

@@ -19,7 +19,6 @@ from spectrace.checker.core.model import Expect, InstanceDecl, Model, Temporal, 
 from spectrace.checker.core.model import Refinement as RefinementDecl
 from spectrace.checker.core.network import Network
 from spectrace.checker.core.operators.table import FALSE
-from spectrace.checker.core.records import replace
 from spectrace.checker.core.refinement import behaviours
 from spectrace.checker.core.rooms import TooNarrow, wider
 from spectrace.checker.core.sizes import check_assumptions, declaration, sizes_of
@@ -28,6 +27,7 @@ from spectrace.checker.core.traversal import free, reads
 from spectrace.checker.core.typed import elem, fit
 from spectrace.checker.core.values import Value
 from spectrace.checker.errors import BindError
+from spectrace.checker.fast_dataclass import replace
 
 WALKED_LIMIT = 1 << 12  # above this evaluation cost, a set of initial values is not built; engines enumerate it
 LISTED_LIMIT = 1 << 32  # larger domains of initial values are refused: they would not fit in memory

@@ -17,7 +17,6 @@ from spectrace.checker.core.instance import Message
 from spectrace.checker.core.meaning import Fault, evaluate
 from spectrace.checker.core.model import Def, Model, VarDecl
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh, number
-from spectrace.checker.core.records import replace
 from spectrace.checker.core.recursion import Unfolding, inlined
 from spectrace.checker.core.rooms import Open, TooNarrow, has_rooms, room, sized, with_room
 from spectrace.checker.core.subsets import premise, sized_subsets
@@ -26,6 +25,7 @@ from spectrace.checker.core.traversal import BINDERS, LEAVES, binds, free, parts
 from spectrace.checker.core.typed import build, elem, elem_type, fit
 from spectrace.checker.core.values import Bag, Value
 from spectrace.checker.errors import BindError
+from spectrace.checker.fast_dataclass import replace
 
 FOLD_LIMIT = 1 << 16  # closed expressions are evaluated once if that takes at most this many steps
 MAX_SHARED = 30  # the height of a body that calls share; higher ones are bound again, so that the limit on nesting holds

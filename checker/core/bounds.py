@@ -13,11 +13,11 @@ from spectrace.checker.core import ir, types
 from spectrace.checker.core.binder import Binder
 from spectrace.checker.core.instance import Instance, hidden
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh
-from spectrace.checker.core.records import replace
 from spectrace.checker.core.rooms import with_room
 from spectrace.checker.core.subtyping import join, within
 from spectrace.checker.core.traversal import reads, rewrite
 from spectrace.checker.core.typed import build, fit
+from spectrace.checker.fast_dataclass import replace
 
 BEYOND = "beyond the bound"
 

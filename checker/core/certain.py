@@ -17,9 +17,9 @@ from math import gcd
 
 from spectrace.checker.core.ir import Apply, Const, Expr, Fit, If, Let, Local, Quant, SetOf
 from spectrace.checker.core.operators.table import TRUE
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.traversal import parts, reads, rebuilt, subst
 from spectrace.checker.core.types import BOOL, Int
+from spectrace.checker.fast_dataclass import dataclass
 
 MAX_NODES = 2000  # of a condition after its names are replaced by their values
 MAX_STEPS = 400  # conditions examined for one check

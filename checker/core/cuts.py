@@ -10,9 +10,9 @@ from spectrace.checker.core import ir, types
 from spectrace.checker.core.bounds import BEYOND
 from spectrace.checker.core.instance import Instance, hidden
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh
-from spectrace.checker.core.records import replace
 from spectrace.checker.core.total import TotalExpressions
 from spectrace.checker.core.traversal import rewrite
+from spectrace.checker.fast_dataclass import replace
 
 
 def cutting_steps(instance: Instance, allowed: ir.Expr) -> Instance:

@@ -11,10 +11,10 @@ from typing import Any
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.operators.table import FALSE, apply, both, either, fresh
-from spectrace.checker.core.records import dataclass, replace
 from spectrace.checker.core.traversal import assigned, reads, rewrite, statements, subst
 from spectrace.checker.core.typed import elem
 from spectrace.checker.core.types import BOOL, Record, Union
+from spectrace.checker.fast_dataclass import dataclass, replace
 
 
 @dataclass(frozen=True)

@@ -14,10 +14,10 @@ from spectrace.checker.core import ir, types
 from spectrace.checker.core.instance import Message
 from spectrace.checker.core.model import Action, Model
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, both, either, fresh, number
-from spectrace.checker.core.records import replace
 from spectrace.checker.core.traversal import assigned, parts, reads, rewrite, statements, subst
 from spectrace.checker.core.typed import build, elem, fit
 from spectrace.checker.errors import BindError
+from spectrace.checker.fast_dataclass import replace
 
 State = dict[str, ir.Expr]
 

@@ -10,12 +10,12 @@ from spectrace.checker.core.instance import Message, Transition, hidden
 from spectrace.checker.core.model import Action, Fault
 from spectrace.checker.core.network import MASK_LIMIT
 from spectrace.checker.core.operators.table import TRUE, apply, number
-from spectrace.checker.core.records import replace
 from spectrace.checker.core.rooms import Room
 from spectrace.checker.core.subtyping import card_of, trim
 from spectrace.checker.core.traversal import statements
 from spectrace.checker.core.typed import build, elem, elem_type, fit
 from spectrace.checker.errors import BindError
+from spectrace.checker.fast_dataclass import replace
 
 VARIABLES = {"crash": "crashes", "stop": "stopped", "byzantine": "byzantine", "loss": "losses", "duplication": "duplications"}
 

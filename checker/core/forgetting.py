@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.values import Rec, Value
+from spectrace.checker.fast_dataclass import dataclass
 
 Local = tuple[Value, ...]  # the values of a process's variables
 

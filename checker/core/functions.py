@@ -8,8 +8,8 @@ from __future__ import annotations
 from spectrace.checker.core import ir
 from spectrace.checker.core.meaning import Fault, World, evaluate
 from spectrace.checker.core.operators import TABLE
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.values import Map, Value
+from spectrace.checker.fast_dataclass import dataclass
 
 MAX_NESTED = 100_000  # deeper recursion counts as non-termination
 

@@ -9,11 +9,11 @@ from functools import cached_property
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.model import Expect, Fairness, Model, Property, Receive, Scenario, Temporal
 from spectrace.checker.core.operators.table import TRUE
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.traversal import reads, subst
 from spectrace.checker.core.typed import elem, fit
 from spectrace.checker.core.values import Value
 from spectrace.checker.errors import BindError
+from spectrace.checker.fast_dataclass import dataclass
 
 
 @dataclass(frozen=True)

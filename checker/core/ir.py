@@ -15,9 +15,9 @@ from __future__ import annotations
 from dataclasses import field
 from typing import Any
 
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.tree import Tree
 from spectrace.checker.core.types import Type
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.source import Span
 
 

@@ -10,7 +10,6 @@ from __future__ import annotations
 
 from functools import cache
 
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.tree import kept
 from spectrace.checker.core.types import (
     BagOf,
@@ -33,6 +32,7 @@ from spectrace.checker.core.types import (
     values,
 )
 from spectrace.checker.core.values import Value
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.source import Span
 
 WORD = 64

@@ -14,8 +14,8 @@ from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.meaning import Outcome, State, World, evaluate, successors
 from spectrace.checker.core.model import Temporal
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.values import Value
+from spectrace.checker.fast_dataclass import dataclass
 
 Env = dict[str, Value]
 

@@ -19,12 +19,12 @@ from spectrace.checker.core.ir import Expr, Node, Read
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.network import Network
 from spectrace.checker.core.recent import Recent
-from spectrace.checker.core.records import replace
 from spectrace.checker.core.rooms import UNLIMITED_ROOMS
 from spectrace.checker.core.sizes import check_assumptions, declaration, sizes_of
 from spectrace.checker.core.types import Int, Set, Type, Union
 from spectrace.checker.core.values import Value
 from spectrace.checker.errors import BindError
+from spectrace.checker.fast_dataclass import replace
 
 IN_FLIGHT = "in flight"  # the variable for the number of messages, if a property needs it
 FLYING = Int(0, 1 << 62)

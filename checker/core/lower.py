@@ -14,11 +14,11 @@ from spectrace.checker.core.instance import Instance, Message, Transition
 from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.operators.table import TRUE, apply, both, fresh, number
 from spectrace.checker.core.program import Predicate, Program, ProgramAction, Site, StepCheck
-from spectrace.checker.core.records import replace
 from spectrace.checker.core.total import TotalExpressions
 from spectrace.checker.core.traversal import assigned, statements
 from spectrace.checker.core.typed import elem, fit
 from spectrace.checker.core.types import BOOL, BagOf, MapOf, Seq, Set, Type, Union, values
+from spectrace.checker.fast_dataclass import replace
 
 __all__ = ["Lowering", "Program", "ProgramAction", "lower"]
 

@@ -16,10 +16,10 @@ from spectrace.checker.core.instance import Instance, Message, Transition
 from spectrace.checker.core.ir import Apply, Const, Fit, If, Let, Local, Quant, Read, Sent
 from spectrace.checker.core.operators import TABLE, Undefined
 from spectrace.checker.core.operators.logic import least_first
-from spectrace.checker.core.records import dataclass, replace
 from spectrace.checker.core.rooms import NO_ROOM, needed
 from spectrace.checker.core.traversal import free
 from spectrace.checker.core.values import Bag, Id, Map, Rec, Sparse, Value
+from spectrace.checker.fast_dataclass import dataclass, replace
 
 State = dict[str, Value]
 Env = dict[str, Value]

@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from spectrace.checker.core.ir import Apply, Expr, If, Let, Quant
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply
-from spectrace.checker.core.records import replace
 from spectrace.checker.core.traversal import free, rewrite
+from spectrace.checker.fast_dataclass import replace
 
 DUAL = {"forall": "exists", "exists": "forall"}
 

@@ -12,8 +12,8 @@ from functools import cached_property
 from typing import Any
 
 from spectrace.checker.core.ir import Expr, Node, Stmt
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import Enum, Record, Type
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.source import Source
 
 

@@ -11,12 +11,12 @@ from functools import cached_property
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.binder import Binder
 from spectrace.checker.core.instance import Message, Var, check_finite, hidden
-from spectrace.checker.core.records import replace
 from spectrace.checker.core.rooms import MAX_UNSIZED_SET, room
 from spectrace.checker.core.subtyping import trim
 from spectrace.checker.core.traversal import statements
 from spectrace.checker.core.values import Bag, Map, Value
 from spectrace.checker.errors import BindError
+from spectrace.checker.fast_dataclass import replace
 
 MASK_LIMIT = 4096  # a message type with more possible contents gets no bit mask
 NETWORK = "network"  # the name of the network's room, if the spec gives no capacity

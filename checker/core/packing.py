@@ -7,7 +7,6 @@ from functools import lru_cache, partial
 from typing import Any
 
 from spectrace.checker.core.layout import WORD, Slot, TooWide, is_number, layout, place, table, tabled
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.tree import kept
 from spectrace.checker.core.types import (
     BagOf,
@@ -29,6 +28,7 @@ from spectrace.checker.core.types import (
     values,
 )
 from spectrace.checker.core.values import Bag, Id, Map, Rec, Value
+from spectrace.checker.fast_dataclass import dataclass
 
 
 class _Codes:

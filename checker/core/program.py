@@ -5,8 +5,8 @@ from __future__ import annotations
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import Type
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.source import Span
 
 

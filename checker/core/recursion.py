@@ -19,7 +19,6 @@ from spectrace.checker.core import ir, types
 from spectrace.checker.core.functions import Function
 from spectrace.checker.core.model import Def
 from spectrace.checker.core.operators.table import apply, fresh, number
-from spectrace.checker.core.records import Same, replace
 from spectrace.checker.core.rooms import DEFAULT_KEY, DEPTH, MAX_MAGNITUDE, UNLIMITED_ROOMS, Room, room
 from spectrace.checker.core.sharing import shared
 from spectrace.checker.core.traversal import free, parts, reads, rebuilt
@@ -27,6 +26,7 @@ from spectrace.checker.core.typed import fit
 from spectrace.checker.core.uses import used
 from spectrace.checker.core.values import Value
 from spectrace.checker.errors import BindError
+from spectrace.checker.fast_dataclass import Same, replace
 from spectrace.checker.source import Span
 
 MAX_CALLS = 1000  # unfolded calls of one expression

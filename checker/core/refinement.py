@@ -17,9 +17,9 @@ from spectrace.checker.core.instance import Instance, Refinement, Transition, Va
 from spectrace.checker.core.liveness import FairnessCondition, Graph, endless, graph, kept
 from spectrace.checker.core.meaning import Outcome, State, World, evaluate, successors
 from spectrace.checker.core.model import Model
-from spectrace.checker.core.records import replace
 from spectrace.checker.core.rooms import TooNarrow
 from spectrace.checker.core.values import Value
+from spectrace.checker.fast_dataclass import replace
 
 
 def behaviours(spec: Model) -> Model:

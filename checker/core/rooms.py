@@ -1,7 +1,7 @@
 """Sizes that a spec leaves out: the length of `seq[Entry]`, the capacity of `network fifo`, the range of `int`.
 
 In a model such a size is `Open`; in an instance it is a `Room`, a named number that starts small.  A value that exceeds a room is
-not a spec fault: the search continues in an instance with a larger room (checking/widening.py).
+not a spec fault: the search continues in an instance with a larger room (sizing/widening.py).
 
 Invariant: a search that has exceeded no room has the same result with any larger rooms.  So nothing else may depend on a Room,
 and types that contain one are never enumerated.
@@ -12,10 +12,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.records import dataclass, replace
 from spectrace.checker.core.subtyping import variants
 from spectrace.checker.core.tree import kept
 from spectrace.checker.core.values import Sparse, Value
+from spectrace.checker.fast_dataclass import dataclass, replace
 
 DEFAULT_KEY = ""  # the key of the default for all rooms without an entry
 FIRST_ELEMENTS, FIRST_MAGNITUDE = 16, 64  # the initial rooms, enough for a small search: 16 elements, numbers from -64 to 63

@@ -14,12 +14,12 @@ from spectrace.checker.core.instance import Instance, Transition, hidden
 from spectrace.checker.core.meaning import State
 from spectrace.checker.core.model import Event, Property, Scenario
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, both, either, number
-from spectrace.checker.core.records import dataclass, replace
 from spectrace.checker.core.subtyping import TypeMismatch
 from spectrace.checker.core.traversal import parts, statements
 from spectrace.checker.core.typed import build
 from spectrace.checker.core.values import Id, Value
 from spectrace.checker.errors import BindError
+from spectrace.checker.fast_dataclass import dataclass, replace
 
 LINES = "lines followed"  # the hidden variable
 FOLLOWS = "follows#scenario"  # the name of the choice whether a step counts as the next line

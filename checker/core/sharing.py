@@ -9,8 +9,8 @@ from collections.abc import Callable, Collection, Iterator
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.operators.table import fresh
-from spectrace.checker.core.records import replace
 from spectrace.checker.core.traversal import parts, rebuilt
+from spectrace.checker.fast_dataclass import replace
 
 
 def shared(e: ir.Expr, names: Collection[str]) -> ir.Expr:

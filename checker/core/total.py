@@ -12,12 +12,12 @@ from spectrace.checker.core.certain import Known
 from spectrace.checker.core.instance import Instance, Message
 from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, both, fresh, naming
-from spectrace.checker.core.records import replace
 from spectrace.checker.core.rooms import NO_ROOM, has_rooms, with_room
 from spectrace.checker.core.subtyping import within
 from spectrace.checker.core.traversal import LEAVES, rebuilt
 from spectrace.checker.core.typed import build, elem
 from spectrace.checker.core.types import BOOL, MapOf, Record, Set, Type
+from spectrace.checker.fast_dataclass import replace
 
 
 def _certain(cond: ir.Expr) -> bool:

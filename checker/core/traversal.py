@@ -8,7 +8,7 @@ from operator import is_
 from typing import Any
 
 from spectrace.checker.core import ir
-from spectrace.checker.core.records import replace
+from spectrace.checker.fast_dataclass import replace
 
 Env = dict[str, ir.Expr]
 BINDERS = ir.Quant, ir.Fold, ir.SetOf, ir.Mapping, ir.Let

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from functools import wraps
 from typing import Any, TypeVar
 
-from spectrace.checker.core.records import content
+from spectrace.checker.fast_dataclass import content
 
 
 class Tree:

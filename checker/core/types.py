@@ -13,9 +13,9 @@ from itertools import combinations_with_replacement, product, repeat
 from operator import itemgetter
 from typing import Any
 
-from spectrace.checker.core.records import dataclass, replace
 from spectrace.checker.core.tree import Tree, kept
 from spectrace.checker.core.values import Bag, Id, Map, Rec, Sparse, Value
+from spectrace.checker.fast_dataclass import dataclass, replace
 
 MAX_DENSE_KEYS = 1 << 20  # maps from a larger range of integers are Sparse
 MAX_CACHED_VALUES = 64  # scalar types with up to this many values keep a list of them

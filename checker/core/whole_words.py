@@ -9,8 +9,8 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from spectrace.checker.core import types
 from spectrace.checker.core.layout import TooWide, layout
-from spectrace.checker.core.records import replace
 from spectrace.checker.core.rooms import Room
+from spectrace.checker.fast_dataclass import replace
 
 MIN_HEADROOM = 1.25  # a room that is rounded down stays above this multiple of the need
 

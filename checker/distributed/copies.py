@@ -14,9 +14,9 @@ from contextlib import suppress
 from pathlib import Path
 
 from spectrace.checker.distributed.share import dealt, reopened
-from spectrace.checker.engines.native.checkpoint import Folder
-from spectrace.checker.engines.native.levels import Levels
-from spectrace.checker.engines.native.partition import Rows
+from spectrace.checker.engines.native.searching.checkpoint import Folder
+from spectrace.checker.engines.native.searching.levels import Levels
+from spectrace.checker.engines.native.searching.partition import Rows
 from spectrace.checker.files import flush, replace
 
 GROWING = ("sorted", "index")  # append-only files

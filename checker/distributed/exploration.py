@@ -15,11 +15,11 @@ from spectrace.checker.distributed.cluster import Cluster
 from spectrace.checker.distributed.copies import tidy
 from spectrace.checker.distributed.search import Lost, Spread
 from spectrace.checker.distributed.worker import StatesLost, Task, Workers
-from spectrace.checker.engines.native.checkpoint import SHARED, Folder
-from spectrace.checker.engines.native.external import Clock
-from spectrace.checker.engines.native.findings import Known
 from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.engines.native.search import Outcome, Search
+from spectrace.checker.engines.native.searching.checkpoint import SHARED, Folder
+from spectrace.checker.engines.native.searching.external import Clock
+from spectrace.checker.engines.native.searching.findings import Known
+from spectrace.checker.engines.native.searching.search import Outcome, Search
 from spectrace.checker.errors import Mistake
 from spectrace.checker.limits import Limits, Progress
 from spectrace.checker.verdict import Result, Verdict

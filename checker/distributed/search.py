@@ -16,13 +16,13 @@ from typing import Any, Protocol
 import numpy as np
 
 from spectrace.checker.distributed.share import Found, Load, dealt
-from spectrace.checker.engines.native import fields as k
-from spectrace.checker.engines.native.blockfile import packed, sort
-from spectrace.checker.engines.native.external import Clock
-from spectrace.checker.engines.native.findings import Findings, Known
-from spectrace.checker.engines.native.partition import Cells, Kernel, Rows
-from spectrace.checker.engines.native.search import PROGRESS_SECONDS, Outcome, memory_of, path_backwards
-from spectrace.checker.engines.native.states import States
+from spectrace.checker.engines.native.kernels import fields as k
+from spectrace.checker.engines.native.searching.blockfile import packed, sort
+from spectrace.checker.engines.native.searching.external import Clock
+from spectrace.checker.engines.native.searching.findings import Findings, Known
+from spectrace.checker.engines.native.searching.partition import Cells, Kernel, Rows
+from spectrace.checker.engines.native.searching.search import PROGRESS_SECONDS, Outcome, memory_of, path_backwards
+from spectrace.checker.engines.native.searching.states import States
 from spectrace.checker.limits import Limits, Progress
 
 OWN_MEMORY = 64 << 20  # bytes for the kernels that the coordinator calls; it stores no states

@@ -6,7 +6,7 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
-from spectrace.checker.caching.models import pickled, unpickled
+from spectrace.checker.model_cache import pickled, unpickled
 
 
 def packed(thing: Any) -> bytes:

@@ -15,12 +15,12 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.checker.engines.native.blockfile import BlockFile, Index, merged, packed
-from spectrace.checker.engines.native.checkpoint import Folder
-from spectrace.checker.engines.native.external import Clock, External, InFile, InMemory, Stopped
-from spectrace.checker.engines.native.findings import Known
-from spectrace.checker.engines.native.levels import Levels
-from spectrace.checker.engines.native.partition import FIRST_BITS, Cells, Kernel, Rows
+from spectrace.checker.engines.native.searching.blockfile import BlockFile, Index, merged, packed
+from spectrace.checker.engines.native.searching.checkpoint import Folder
+from spectrace.checker.engines.native.searching.external import Clock, External, InFile, InMemory, Stopped
+from spectrace.checker.engines.native.searching.findings import Known
+from spectrace.checker.engines.native.searching.levels import Levels
+from spectrace.checker.engines.native.searching.partition import FIRST_BITS, Cells, Kernel, Rows
 from spectrace.checker.limits import Limits
 
 MULTIPLIER = np.uint64(0x9E3779B97F4A7C15)

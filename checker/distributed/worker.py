@@ -12,18 +12,18 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from spectrace.checker.checking.saving import beside_the_cache
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.distributed.cluster import READY_SECONDS, Cluster, Place
 from spectrace.checker.distributed.copies import Copy, again
 from spectrace.checker.distributed.search import Lost
 from spectrace.checker.distributed.sent import packed, unpacked
 from spectrace.checker.distributed.share import Packet, Send, Share, reopened
-from spectrace.checker.engines.native.checkpoint import Folder, Unusable
-from spectrace.checker.engines.native.levels import Levels
-from spectrace.checker.engines.native.memory import available_memory
-from spectrace.checker.engines.native.partition import Rows
 from spectrace.checker.engines.native.run import Exploration
+from spectrace.checker.engines.native.searching.checkpoint import Folder, Unusable
+from spectrace.checker.engines.native.searching.levels import Levels
+from spectrace.checker.engines.native.searching.memory import available_memory
+from spectrace.checker.engines.native.searching.partition import Rows
+from spectrace.checker.engines.native.searching.temporary import beside_the_cache
 from spectrace.checker.errors import Error, Mistake
 
 MEMORY_SHARE = 0.85  # of what is available, if no limit is given

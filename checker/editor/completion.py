@@ -22,7 +22,7 @@ from spectrace.checker.language.infer import Infer
 from spectrace.checker.language.instances import COUNTS, FAULTS, VERDICTS
 from spectrace.checker.language.names import Names, Process, Report
 from spectrace.checker.language.parse import parse_expression
-from spectrace.checker.language.recover import code
+from spectrace.checker.language.raw_lines import code
 from spectrace.checker.language.resolve import BUILT_IN, NETWORKS
 from spectrace.checker.language.scope import LocalName, Scope, element
 from spectrace.checker.language.typenames import TypeReader

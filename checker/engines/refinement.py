@@ -34,7 +34,7 @@ def checked(refinements: Iterable[Refinement], result: Result, check: Callable[[
     """The result after the refinements were checked; if a limit comes first, `holds` becomes `unknown`."""
     try:
         return check()
-    except TooNarrow as narrow:  # see checker/checking/widening.py
+    except TooNarrow as narrow:  # see checker/sizing/widening.py
         return result.with_(verdict=Verdict.SPEC_FAULT, message=f"{NO_ROOM} a step of the abstract spec", growing=narrow.needs)
     except Late:
         why = "time"

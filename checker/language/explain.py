@@ -15,8 +15,10 @@ from lark.exceptions import UnexpectedCharacters, UnexpectedInput, UnexpectedTok
 from spectrace.checker.errors import Diagnostic
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.building.expressions import instead
+from spectrace.checker.language.lalr import parser
 from spectrace.checker.language.layout import BadIndent
 from spectrace.checker.language.pasted import unknown
+from spectrace.checker.language.raw_lines import open_before
 from spectrace.checker.language.syntax import DECLARATIONS, MEMBERS, STATEMENTS
 from spectrace.checker.source import Source, Span
 
@@ -194,7 +196,7 @@ def _token(source: Source, e: UnexpectedToken) -> Diagnostic:
     first = not source.line(line)[: column - 1].strip()
     if accepts == {"_INDENT"}:
         return _no_block(source, line, first)
-    if first and token.type not in ("_NL", "$END") and not _opens_line(source, line, column):
+    if first and token.type not in ("_NL", "$END") and not open_before(source, line):
         return _first_word(source, token, accepts)
     slip = _slip(source, line, column if token.type != "_NL" else _code_end(source.line(line)))
     if slip:
@@ -214,13 +216,6 @@ def _reserved(source: Source, word: Token) -> Diagnostic:
 def _code_end(text: str) -> int:
     """The column after the last word of a line."""
     return len(re.sub(r"\s*#.*", "", text).rstrip()) + 1
-
-
-def _opens_line(source: Source, line: int, column: int) -> bool:
-    """Is this line inside a bracket that an earlier line opened?"""
-    from spectrace.checker.language.recover import open_before
-
-    return open_before(source, line)
 
 
 def _no_block(source: Source, line: int, first: bool) -> Diagnostic:
@@ -403,6 +398,4 @@ def _word(terminal: str) -> str:
 
 def terminal_text(name: str) -> str:
     """The text of an anonymous terminal, such as `==`."""
-    from spectrace.checker.language.parse import parser
-
     return next(t.pattern.value for t in parser().terminals if t.name == name)

@@ -11,8 +11,8 @@ from contextlib import contextmanager
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.operators.table import simple
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.subtyping import ordered
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.lookup import Lookup
 from spectrace.checker.language.scope import TRUE, element

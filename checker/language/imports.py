@@ -12,8 +12,8 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.checker import library
-from spectrace.checker.core.records import replace
 from spectrace.checker.errors import Mistake
+from spectrace.checker.fast_dataclass import replace
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.names import Report, nearest
 from spectrace.checker.language.parse import Parsed

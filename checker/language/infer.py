@@ -10,8 +10,8 @@ from collections.abc import Callable
 from typing import Any
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.records import replace
 from spectrace.checker.core.subtyping import TypeMismatch, comparable, join, ordered
+from spectrace.checker.fast_dataclass import replace
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.calls import Calls
 from spectrace.checker.language.gathering import as_set

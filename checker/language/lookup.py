@@ -9,9 +9,9 @@ from collections.abc import Iterable
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.operators import CALLS
-from spectrace.checker.core.records import replace
 from spectrace.checker.core.traversal import rebuilt
 from spectrace.checker.core.types import BOOL, INT, Int, Option, Record, Set, Type, Union, Unknown
+from spectrace.checker.fast_dataclass import replace
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.names import Process, Variable, nearest
 from spectrace.checker.language.resolve import BUILT_IN

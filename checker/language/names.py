@@ -12,9 +12,9 @@ from functools import cached_property
 from typing import TYPE_CHECKING
 
 from spectrace.checker.core import ir
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import Enum, Type, Unknown
 from spectrace.checker.errors import Diagnostic
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.uses import Uses
 from spectrace.checker.source import LINES_PER_MODULE, Source, Span

@@ -10,8 +10,9 @@ from lark.exceptions import UnexpectedInput
 
 from spectrace.checker.errors import Diagnostic
 from spectrace.checker.language import syntax as s
+from spectrace.checker.language.lalr import run
 from spectrace.checker.language.layout import BadIndent
-from spectrace.checker.language.parse import Parsed, parse_all, run
+from spectrace.checker.language.parse import Parsed, parse_all
 from spectrace.checker.language.pasted import tidy, without_tabs
 from spectrace.checker.language.recover import Chunk, chunks
 from spectrace.checker.source import Source, Span

@@ -2,23 +2,24 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
 from spectrace.checker.core import ir
 from spectrace.checker.language import syntax as s
+from spectrace.checker.language.infer import Infer
 from spectrace.checker.language.names import Procedure
 from spectrace.checker.language.resolve import BUILT_IN
 from spectrace.checker.language.wording import describe, no_method
 
-if TYPE_CHECKING:
-    from spectrace.checker.language.statements import Statements
+Running = tuple[Procedure, ...]  # the stack of definitions that are being inlined
 
 
 class Procedures:
-    """Inlines the calls in one action."""
+    """Inlines the calls in one action.  `translate` gives the statements of a block, for a stack of definitions."""
 
-    def __init__(self, caller: Statements) -> None:
-        self.caller, self.infer, self.names, self.report = caller, caller.infer, caller.names, caller.report
+    def __init__(self, infer: Infer, running: Running, translate: Callable[[Running, list[s.Stmt]], tuple[ir.Stmt, ...]]) -> None:
+        self.infer, self.names, self.report = infer, infer.names, infer.report
+        self.running, self.translate = running, translate
 
     def run(self, stmt: s.Run, out: list[ir.Stmt]) -> None:
         """Adds the statements of the definition that is called."""
@@ -29,8 +30,8 @@ class Procedures:
             return
         d.used = True
         self.names.uses.refer(call.name.span, d.decl.name.span)
-        if d in self.caller.running:
-            circle = self.caller.running[self.caller.running.index(d) :]
+        if d in self.running:
+            circle = self.running[self.running.index(d) :]
             if not any(x.circular for x in circle):
                 through = f", through {', '.join(f'`{x.name}`' for x in circle[1:])}" if circle[1:] else ""
                 text = f"the definition `{d.name}` calls itself{through}"
@@ -44,7 +45,7 @@ class Procedures:
         outer, scope.locals, warnings = scope.locals, {}, len(self.report.warnings)
         for (name, t), value in zip(d.params, args, strict=True):
             out.append(ir.LetStmt(self.infer.declare(name, t, "the parameter").name, value, span=call.span))
-        out += type(self.caller)(self.infer, (*self.caller.running, d)).block(d.decl.body)
+        out += self.translate((*self.running, d), d.decl.body)
         scope.locals = outer
         del self.report.warnings[warnings:]  # reported once, at the definition
 

@@ -17,8 +17,9 @@ from spectrace.checker.errors import Diagnostic
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.building import Builder
 from spectrace.checker.language.explain import explain
+from spectrace.checker.language.lalr import CALLBACKS, run
 from spectrace.checker.language.layout import BadIndent
-from spectrace.checker.language.parse import CALLBACKS, run
+from spectrace.checker.language.raw_lines import code
 from spectrace.checker.language.syntax import DECLARATIONS, MEMBERS
 from spectrace.checker.source import Source, Span
 
@@ -101,12 +102,6 @@ def chunks(text: str) -> list[tuple[int, list[str]]]:
 def bare(lines: list[str]) -> bool:
     """Do these lines contain any code?"""
     return any(code(line).strip() for line in lines)
-
-
-def code(line: str) -> str:
-    """A line without its comment; texts in quotes are blanked."""
-    without = re.sub(r'"[^"]*"', lambda m: '"' + " " * (len(m.group(0)) - 2) + '"', line)
-    return without.split("#", 1)[0].rstrip()
 
 
 @dataclass
@@ -325,17 +320,6 @@ class Chunk:
         """Removes a line together with its block."""
         end = next((x.start for x in self.logical() if x.start >= line.end and x.indent <= line.indent), len(self.lines))
         self._replace(Logical(line.start, end, line.indent), "")
-
-
-def open_before(source: Source, line: int) -> bool:
-    """Is a bracket from an earlier line of the same declaration still open at this line?"""
-    depth = 0
-    for number in range(1, line):
-        text = source.line(number)
-        if text and text[0] not in " #)]}":
-            depth = 0
-        depth += sum((c in "([{") - (c in ")]}") for c in code(text))
-    return depth > 0
 
 
 def diagnose_expression(source: Source, error: Exception) -> Diagnostic:

@@ -13,10 +13,10 @@ from typing import Any
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.operators import TABLE
-from spectrace.checker.core.records import replace
 from spectrace.checker.core.subtyping import TypeMismatch
 from spectrace.checker.core.types import BOOL, BagOf, Bool, Enum, Int, MapOf, Option, Seq, Set, Sort, Tuple, Type, Unknown
 from spectrace.checker.core.values import Bag
+from spectrace.checker.fast_dataclass import replace
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.names import Definition, Footprint, Names, Process
 from spectrace.checker.language.typenames import TypeReader

@@ -35,6 +35,9 @@ class Statements:
         self.scope.locals = outer
         return tuple(out)
 
+    def _inlined(self, running: tuple[Procedure, ...], body: list[s.Stmt]) -> tuple[ir.Stmt, ...]:
+        return Statements(self.infer, running).block(body)
+
     def _unused(self, name: str, local: LocalName) -> None:
         if not name.startswith("_"):
             self.report.warning("W603", f"{local.what} `{name}` is never used", local.span)
@@ -60,7 +63,7 @@ class Statements:
             case s.Send():
                 self._send(stmt, out)
             case s.Run():
-                Procedures(self).run(stmt, out)
+                Procedures(self.infer, self.running, self._inlined).run(stmt, out)
 
     def _choose(self, stmt: s.Choose, out: list[ir.Stmt]) -> None:
         for c in stmt.choices:

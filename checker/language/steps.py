@@ -10,7 +10,7 @@ from functools import partial
 from itertools import count
 from typing import Any
 
-from spectrace.checker.core.records import dataclass, replace
+from spectrace.checker.fast_dataclass import dataclass, replace
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.imports import nodes
 from spectrace.checker.language.names import Report

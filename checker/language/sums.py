@@ -12,10 +12,10 @@ from typing import Any
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.operators.table import TRUE
-from spectrace.checker.core.records import replace
 from spectrace.checker.core.traversal import rebuilt
 from spectrace.checker.core.tree import Tree
 from spectrace.checker.core.types import BOOL, INT, Int, MapOf, Set, Type
+from spectrace.checker.fast_dataclass import replace
 from spectrace.checker.language.flow import children, statements
 from spectrace.checker.language.names import Names
 

@@ -9,9 +9,9 @@ from __future__ import annotations
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.operators import TABLE
-from spectrace.checker.core.records import replace
 from spectrace.checker.core.rooms import LOWER_PREFIX, UPPER_PREFIX, Open
 from spectrace.checker.core.subtyping import variants
+from spectrace.checker.fast_dataclass import replace
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.names import Names
 from spectrace.checker.language.wording import a_kind, describe

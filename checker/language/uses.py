@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from dataclasses import field
 
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import Record, Type
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.source import Source, Span
 
 NOWHERE = Span(1, 1, 1, 1)  # the span of a declaration in another file

@@ -7,11 +7,12 @@ from __future__ import annotations
 
 import time
 
-from spectrace.checker.checking.instances import Unable, explore_with
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.deadline import Late, left, until
+from spectrace.checker.errors import Unable
 from spectrace.checker.report import text as report
 from spectrace.checker.report.crosscheck import CrossCheck
+from spectrace.checker.sizing.exploring import explore_with
 from spectrace.checker.verdict import Limits, State
 
 SAMPLE, EXPLORED = 200, 200_000  # how many states are compared; how many are explored to sample them from

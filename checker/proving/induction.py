@@ -14,7 +14,6 @@ from dataclasses import dataclass, field, replace
 from multiprocessing import get_all_start_methods, get_context
 from typing import Any
 
-from spectrace.checker.checking.instances import Unable, explore_with
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.switches import switched_off
 from spectrace.checker.core.types import Bool, Enum
@@ -27,7 +26,9 @@ from spectrace.checker.engines.smt.induction import FULL, Induction
 from spectrace.checker.engines.smt.plan import Answered, Plan, Query
 from spectrace.checker.engines.smt.solve import Ask, answers, ends_with
 from spectrace.checker.engines.smt.timeouts import MAX_FACTOR
+from spectrace.checker.errors import Unable
 from spectrace.checker.report.answer import Report
+from spectrace.checker.sizing.exploring import explore_with
 from spectrace.checker.verdict import Limits, Result, Trace, Verdict
 
 CTI_SECONDS = 10.0

@@ -8,8 +8,8 @@ from dataclasses import replace
 
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.deadline import Full, Late, left, limited, room
-from spectrace.checker.engines.native.checkpoint import Folder
 from spectrace.checker.engines.native.run import Exploration
+from spectrace.checker.engines.native.searching.checkpoint import Folder
 from spectrace.checker.limits import Limits, Progress
 from spectrace.checker.reduction.build import forgetting
 from spectrace.checker.verdict import Result, Verdict

@@ -15,9 +15,9 @@ from spectrace.checker.core import ir
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import Env, Fault, World, evaluate
 from spectrace.checker.core.operators.table import FALSE, TRUE
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.traversal import free
 from spectrace.checker.core.values import Value
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.report.display import Display, natural
 from spectrace.checker.source import Source, Span
 from spectrace.checker.verdict import Trace

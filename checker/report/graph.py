@@ -13,8 +13,6 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
-from spectrace.checker.checking.instances import representable
-from spectrace.checker.checking.widening import unlimited
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import Expr, Sent
@@ -28,6 +26,8 @@ from spectrace.checker.engines.python.explore import Key, as_step, key
 from spectrace.checker.errors import Unable
 from spectrace.checker.report.display import Display
 from spectrace.checker.settings import Mistake
+from spectrace.checker.sizing.exploring import representable
+from spectrace.checker.sizing.widening import unlimited
 from spectrace.checker.verdict import Limits
 
 MAX_STATES = 20_000

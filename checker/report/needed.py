@@ -6,8 +6,8 @@ from collections.abc import Iterator, Mapping
 
 from spectrace.checker.core import types
 from spectrace.checker.core.instance import Instance, Var
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.rooms import LOWER_PREFIX, Room
+from spectrace.checker.fast_dataclass import dataclass
 
 MESSAGES = {"bag": "messages in the network", "fifo": "messages in a channel"}
 

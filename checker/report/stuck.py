@@ -21,9 +21,9 @@ from spectrace.checker.core.meaning import (
     evaluate,
     take,
 )
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import BOOL, card, show
 from spectrace.checker.core.values import Rec, Value
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.report.display import Display
 from spectrace.checker.report.explain import Explainer, Pairs, Reason, leaves, operands, snippet
 from spectrace.checker.source import Span, line_name

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from spectrace.checker.checking.widening import unlimited
 from spectrace.checker.core.bind import expression
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Expr
 from spectrace.checker.core.meaning import Fault, World, evaluate
 from spectrace.checker.report.display import Change, Display
+from spectrace.checker.sizing.widening import unlimited
 from spectrace.checker.verdict import State
 
 

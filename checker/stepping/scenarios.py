@@ -8,8 +8,6 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from spectrace.checker.checking.instances import explore_with
-from spectrace.checker.checking.widening import needs, stored, unlimited, widened
 from spectrace.checker.core import ir
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import Fault, World, evaluate
@@ -20,6 +18,8 @@ from spectrace.checker.engines.python.explore import Explorer
 from spectrace.checker.report.display import Display
 from spectrace.checker.report.explain import Explainer, snippet
 from spectrace.checker.report.stuck import Stop, stopped_at, stops
+from spectrace.checker.sizing.exploring import explore_with
+from spectrace.checker.sizing.widening import needs, stored, unlimited, widened
 from spectrace.checker.verdict import Limits, Result, State, Step, Trace, Verdict
 
 COMPILED_FROM = 300  # states that the Python engine explores before compiling pays off

@@ -14,8 +14,6 @@ from typing import Any
 import msgspec
 
 from spectrace.checker.answer import framed
-from spectrace.checker.checking.names import Namer
-from spectrace.checker.checking.widening import unlimited
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import Fault, World, evaluate
@@ -27,8 +25,10 @@ from spectrace.checker.language.load import parse_steps
 from spectrace.checker.report import text as report
 from spectrace.checker.report.display import Change, Display
 from spectrace.checker.report.explain import Explainer
+from spectrace.checker.report.names import Namer
 from spectrace.checker.report.stuck import Blocked, Stuck
 from spectrace.checker.report.trace import Plain, states_from_itf, to_itf
+from spectrace.checker.sizing.widening import unlimited
 from spectrace.checker.stepping.scenarios import follow
 from spectrace.checker.verdict import Limits, State, Step, Trace
 

@@ -10,7 +10,7 @@ from spectrace.checker.core.model import Model
 from spectrace.checker.distributed.calls import Call, Calls, Failure
 from spectrace.checker.distributed.cluster import Cluster
 from spectrace.checker.distributed.sent import packed, unpacked
-from spectrace.checker.engines.native.memory import available_memory
+from spectrace.checker.engines.native.searching.memory import available_memory
 from spectrace.checker.sweeps.kind import Row, Run
 from spectrace.checker.sweeps.pool import MEMORY_SHARE, Task, failed
 from spectrace.checker.sweeps.store import machine

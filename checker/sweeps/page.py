@@ -4,13 +4,11 @@ from __future__ import annotations
 
 from base64 import b64encode
 from html import escape
-from typing import TYPE_CHECKING
+from typing import Any
 
-from spectrace.checker.sweeps.kind import label_of
+from spectrace.checker.sweeps.kind import Row, label_of
+from spectrace.checker.sweeps.plan import Plan
 from spectrace.checker.sweeps.plots import draw
-
-if TYPE_CHECKING:
-    from spectrace.checker.sweeps.result import Sweep
 
 POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:"  # the page loads and runs nothing
 LOOK = """
@@ -31,28 +29,29 @@ pre { font: 12.5px/1.45 ui-monospace, Menlo, Consolas, "DejaVu Sans Mono", monos
   background: var(--soft) }
 """
 
+Tables = list[tuple[str, list[list[str]]]]  # titles and cells
 
-def page(sweep: Sweep) -> str:
+
+def page(plan: Plan, rows: list[Row], tables: Tables, columns: dict[str, list[Any]]) -> str:
     """The whole page."""
-    plan, title = sweep.plan, sweep.plan.title or "Sweep"
-    parts = [f"<h1>{escape(title)}</h1>", *([f"<p>{escape(plan.about)}</p>"] if plan.about else []), results(sweep)]
-    parts += ["<h2>Versions and machine</h2>", _listed(sweep, "versions"), _listed(sweep, "machine")]
+    title = plan.title or "Sweep"
+    parts = [f"<h1>{escape(title)}</h1>", *([f"<p>{escape(plan.about)}</p>"] if plan.about else []), results(plan, rows, tables)]
+    parts += ["<h2>Versions and machine</h2>", _listed(rows, "versions"), _listed(rows, "machine")]
     if plan.text:
         parts.append(f"<h2>The file of this sweep</h2><pre>{escape(plan.text)}</pre>")
-    found = sweep.columns
-    rows = [[label_of(v) for v in row] for row in zip(*found.values(), strict=True)]
-    parts.append(f"<details><summary>All {len(rows):,} runs</summary>{_table([list(found), *rows])}</details>")
+    cells = [[label_of(v) for v in row] for row in zip(*columns.values(), strict=True)]
+    parts.append(f"<details><summary>All {len(rows):,} runs</summary>{_table([list(columns), *cells])}</details>")
     head = f'<meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="{POLICY}">'
     head += '<meta name="viewport" content="width=device-width">'
     top = f'<html lang="en"><head>{head}<title>{escape(title)}</title><style>{LOOK}</style></head><body>'
     return "\n".join(["<!doctype html>", top, *parts, "</body></html>\n"])
 
 
-def results(sweep: Sweep, plots: bool = True) -> str:
+def results(plan: Plan, rows: list[Row], tables: Tables, plots: bool = True) -> str:
     """The plots, and the tables that the terminal shows."""
-    shown = sweep.plan.plots if plots else []
-    parts = [_picture(p.title or f"{p.x}, {', '.join(p.y)}", draw(p, sweep.rows, "svg")) for p in shown]
-    return "\n".join([*parts, *(f"<h2>{escape(title)}</h2>{_table(cells)}" for title, cells in sweep.tables())])
+    shown = plan.plots if plots else []
+    parts = [_picture(p.title or f"{p.x}, {', '.join(p.y)}", draw(p, rows, "svg")) for p in shown]
+    return "\n".join([*parts, *(f"<h2>{escape(title)}</h2>{_table(cells)}" for title, cells in tables)])
 
 
 def _table(cells: list[list[str]]) -> str:
@@ -66,9 +65,9 @@ def _field(text: str) -> str:
     return f"<td{number}>{escape(text)}</td>"
 
 
-def _listed(sweep: Sweep, name: str) -> str:
+def _listed(rows: list[Row], name: str) -> str:
     """The distinct values of a column, one paragraph each."""
-    return "".join(f"<p>{escape(str(value))}</p>" for value in dict.fromkeys(row[name] for row in sweep.rows))
+    return "".join(f"<p>{escape(str(value))}</p>" for value in dict.fromkeys(row[name] for row in rows))
 
 
 def _picture(title: str, svg: bytes) -> str:

@@ -17,7 +17,7 @@ from typing import Any
 import msgspec
 
 from spectrace.checker.core.model import Model
-from spectrace.checker.engines.native.memory import available_memory
+from spectrace.checker.engines.native.searching.memory import available_memory
 from spectrace.checker.errors import Mistake
 from spectrace.checker.exits import Exit
 from spectrace.checker.sweeps.kind import Row, Run

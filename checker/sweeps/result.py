@@ -75,7 +75,7 @@ class Sweep(Answer):
         from spectrace.checker.sweeps.page import results
         from spectrace.checker.sweeps.plots import is_installed
 
-        return results(self, plots=is_installed())
+        return results(self.plan, self.rows, self.tables(), plots=is_installed())
 
     # files
 
@@ -102,7 +102,7 @@ class Sweep(Answer):
             case _:
                 from spectrace.checker.sweeps.page import page
 
-                write(path, page(self))
+                write(path, page(self.plan, self.rows, self.tables(), self.columns))
         return [str(path)]
 
 

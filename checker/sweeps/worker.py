@@ -20,11 +20,11 @@ from typing import Any
 
 import msgspec
 
-from spectrace.checker.caching.models import model_of
 from spectrace.checker.core.model import Model
 from spectrace.checker.deadline import Full, Late
 from spectrace.checker.errors import AssumptionFails
 from spectrace.checker.failures import failure
+from spectrace.checker.model_cache import model_of
 from spectrace.checker.source import Source
 from spectrace.checker.sweeps.kind import Row, Run
 from spectrace.checker.sweeps.plan import kind_of

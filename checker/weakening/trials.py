@@ -6,7 +6,6 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 
 from spectrace.checker.checking.api import explore
-from spectrace.checker.checking.instances import explore_with
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.binder import Binder
 from spectrace.checker.core.instance import Instance
@@ -16,6 +15,7 @@ from spectrace.checker.engines.native.variants import Observed, Variant, Variant
 from spectrace.checker.errors import AssumptionFails, BindError
 from spectrace.checker.report.display import Display
 from spectrace.checker.settings import Size
+from spectrace.checker.sizing.exploring import explore_with
 from spectrace.checker.stepping.scenarios import follow
 from spectrace.checker.verdict import Limits, Verdict
 from spectrace.checker.weakening.changes import Change

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from statistics import fmean, median, quantiles
 from typing import Any
 
+from spectrace.checker.commands.measured import sizes_of
 from spectrace.checker.core.model import Model
 from spectrace.checker.deadline import limited, room
 from spectrace.checker.errors import Mistake
@@ -14,7 +15,6 @@ from spectrace.checker.exits import Exit
 from spectrace.checker.settings import nearest
 from spectrace.checker.sweeps.costs import by_message
 from spectrace.checker.sweeps.kind import Figure, Key, Kind, Row, Run, one_of, seconds, switch, text, whole, word
-from spectrace.checker.sweeps.kinds import sizes_of
 from spectrace.impl.commands.run import planned
 from spectrace.impl.commands.run import run as run_cluster
 from spectrace.impl.comparing.cluster import CONDITIONS

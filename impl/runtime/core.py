@@ -15,10 +15,10 @@ from itertools import islice
 from typing import Any
 
 from spectrace.checker.core.meaning import Fault
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import Sort, Type
 from spectrace.checker.core.values import Bag, Id, Map, Rec, Value
 from spectrace.checker.engines.python.node import Blocked, LocalAction, State, Taken
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.impl.runtime.plan import Address, Envelope, Plan
 from spectrace.impl.runtime.protocol import Timer
 

@@ -14,11 +14,11 @@ from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.local import bind_local
 from spectrace.checker.core.meaning import render
 from spectrace.checker.core.model import Model
-from spectrace.checker.core.records import Same, dataclass
 from spectrace.checker.core.sizes import uses
 from spectrace.checker.core.types import Int, Sort
 from spectrace.checker.core.values import Id, Rec, Value
 from spectrace.checker.engines.python.node import Nodes, Process
+from spectrace.checker.fast_dataclass import Same, dataclass
 from spectrace.checker.settings import Mistake
 from spectrace.impl.runtime.protocol import Protocol
 from spectrace.impl.runtime.run_file import protocol_for, text_of

@@ -12,7 +12,7 @@ from random import Random
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from spectrace.checker.conformance.records.clients import Entries
-from spectrace.checker.core.records import dataclass
+from spectrace.checker.fast_dataclass import dataclass
 
 if TYPE_CHECKING:
     from spectrace.checker.core.values import Value

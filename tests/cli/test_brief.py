@@ -10,7 +10,7 @@ from called import REPO, Command
 from spectrace.checker.answer import BRIEF_LINES, shortened
 from spectrace.checker.core.operators import CALLS
 from spectrace.checker.language.instances import COUNTS, FAULTS, VERDICTS
-from spectrace.checker.language.parse import parser
+from spectrace.checker.language.lalr import parser
 from spectrace.checker.language.resolve import NETWORKS
 
 

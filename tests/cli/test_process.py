@@ -93,7 +93,7 @@ def test_interrupt_while_it_is_still_being_imported(begin: str):
 
 
 def test_interrupt_before_there_is_a_verdict_is_said():
-    late = EARLY.replace("spectrace.cli", "spectrace.checker.engines.native.search")
+    late = EARLY.replace("spectrace.cli", "spectrace.checker.engines.native.searching.search")
     made = [sys.executable, "-c", late + "from spectrace.start import main; main()", "check", "lock.spec", "--json"]
     done = subprocess.run(made, capture_output=True, text=True, env=environment(), cwd=HERE / "specs", timeout=60)
     assert done.returncode == 130 and json.loads(done.stdout)["error"]["kind"] == "interrupted"
@@ -156,16 +156,18 @@ def test_a_cached_check_imports_no_compiler():
     for _ in range(2):
         done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, env=environment(), cwd=HERE)
     assert "holds" in done.stdout
-    assert not set(done.stderr.split()) & {"lark", "pydantic", "rich.console", "spectrace.checker.engines.native.compile"}
+    assert not set(done.stderr.split()) & {"lark", "pydantic", "rich.console", "spectrace.checker.engines.native.codegen.compile"}
 
 
 def test_a_search_needs_no_numba():
     """Users do not have it.  The search from disk is loaded only when memory is full."""
-    program = "import sys, spectrace.cli as c; c.run(['check', 'peterson']); import spectrace.checker.engines.native.external"
+    program = (
+        "import sys, spectrace.cli as c; c.run(['check', 'peterson']); import spectrace.checker.engines.native.searching.external"
+    )
     program += "; print(*sys.modules, file=sys.stderr)"
     done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, env=environment(), cwd=HERE)
     loaded = set(done.stderr.split())
-    assert "spectrace.checker.engines.native.external" in loaded and "holds" in done.stdout
+    assert "spectrace.checker.engines.native.searching.external" in loaded and "holds" in done.stdout
     assert not loaded & {"numba", "z3"}
 
 

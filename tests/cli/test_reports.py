@@ -11,9 +11,9 @@ from xml.etree import ElementTree
 import pytest
 
 from spectrace.checker import library
+from spectrace.checker.checking import ci_reports
 from spectrace.checker.checking.testing import Case
 from spectrace.checker.errors import Diagnostic
-from spectrace.checker.report import ci
 from spectrace.checker.settings import Mistake
 from spectrace.checker.source import Source, Span
 
@@ -98,7 +98,7 @@ def spelt(text: str) -> str:
 
 
 def test_text_stays_text_in_xml() -> None:
-    text = ci.junit(nasty_cases())
+    text = ci_reports.junit(nasty_cases())
     text.encode()
     root = ElementTree.fromstring(text.split("\n", 1)[1])
     failure, error = root.find(".//failure"), root.find(".//error")
@@ -110,7 +110,7 @@ def test_text_stays_text_in_xml() -> None:
 
 
 def test_text_stays_text_in_sarif() -> None:
-    (run,) = json.loads(ci.sarif(nasty_cases()).encode())["runs"]
+    (run,) = json.loads(ci_reports.sarif(nasty_cases()).encode())["runs"]
     first, second, third = run["results"]
     assert spelt(NASTY) in first["message"]["text"] and [r["ruleId"] for r in run["results"]] == [
         "unexpected",
@@ -130,7 +130,7 @@ def test_text_stays_text_in_sarif() -> None:
 
 
 def test_text_stays_text_in_annotations() -> None:
-    text = ci.github(nasty_cases())
+    text = ci_reports.github(nasty_cases())
     text.encode()
     lines = re.split("[\r\n]", text)
     assert lines.pop() == "" and [re.match("::(error|warning) ", line) is not None for line in lines] == [True] * 3
@@ -145,10 +145,10 @@ def test_files_are_named_from_the_checkout(tmp_path: Path, monkeypatch: pytest.M
     monkeypatch.chdir(tmp_path / "specs")
     monkeypatch.delenv("CI_PROJECT_DIR", raising=False)
     monkeypatch.delenv("GITHUB_WORKSPACE", raising=False)
-    assert ci.relative("a.spec") == "a.spec"
+    assert ci_reports.relative("a.spec") == "a.spec"
     monkeypatch.setenv("GITHUB_WORKSPACE", str(tmp_path))
-    assert ci.relative("a.spec") == ci.relative(str(tmp_path / "specs" / "a.spec")) == "specs/a.spec"
-    assert ci.relative("/elsewhere/a.spec") == "/elsewhere/a.spec"
+    assert ci_reports.relative("a.spec") == ci_reports.relative(str(tmp_path / "specs" / "a.spec")) == "specs/a.spec"
+    assert ci_reports.relative("/elsewhere/a.spec") == "/elsewhere/a.spec"
 
 
 def test_a_counterexample_in_each_report(cli, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -10,12 +10,12 @@ import pytest
 from shipped import load
 
 import spectrace
-from spectrace.checker.checking.widening import is_narrow
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.sizes import declaration
 from spectrace.checker.engines.python.explore import Explorer
 from spectrace.checker.language import load_model
+from spectrace.checker.sizing.widening import is_narrow
 from spectrace.checker.source import Source
 from spectrace.checker.verdict import Limits, Result
 from spectrace.checker.weakening.changes import KINDS, changes

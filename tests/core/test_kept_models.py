@@ -12,11 +12,12 @@ import pytest
 from shipped import NAMES
 
 import spectrace
-from spectrace.checker import language
-from spectrace.checker.caching import models, origin
+from spectrace.checker import language, model_cache
+from spectrace.checker.caching import origin
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.recent import Recent
-from spectrace.checker.engines.native import compile, run
+from spectrace.checker.engines.native import run
+from spectrace.checker.engines.native.codegen import compile
 from spectrace.checker.library import read
 from spectrace.checker.source import unpacked
 
@@ -26,12 +27,12 @@ SPEC = "protocol p\nvar n: 0..{most} = 0\naction Add\n    n := n + 1\ninstance o
 @pytest.fixture(autouse=True)
 def own_cache(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path / "cache"))
-    models._kept.cache_clear()
+    model_cache._kept.cache_clear()
 
 
 def load(spec: str | Path) -> Model:
     """As another process would load it."""
-    models._kept.cache_clear()
+    model_cache._kept.cache_clear()
     return spectrace.load(spec)
 
 
@@ -139,9 +140,9 @@ def test_a_stored_text_is_read_once_for_each_text_of_its_modules(tmp_path: Path,
     for most in (1, 2):
         (tmp_path / "top.spec").write_text(f"type Top = 0..{most}\n")
         stored.append(unpacked("p.spec", load(tmp_path / "p.spec").source.packed))
-    first = [models.model_of(source, refined=False) for source in stored]
+    first = [model_cache.model_of(source, refined=False) for source in stored]
     monkeypatch.delattr(language, "load_model")
-    assert [models.model_of(source, refined=False) for source in stored] == first
+    assert [model_cache.model_of(source, refined=False) for source in stored] == first
     assert [f"hi={most}" in repr(model.vars["n"].type) for most, model in zip((1, 2), first, strict=True)] == [True, True]
 
 

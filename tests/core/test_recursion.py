@@ -10,7 +10,6 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.checking import widening
 from spectrace.checker.commands import export
 from spectrace.checker.core import types
 from spectrace.checker.core.bind import bind
@@ -20,6 +19,7 @@ from spectrace.checker.core.rooms import UNLIMITED_ROOMS
 from spectrace.checker.core.values import Id
 from spectrace.checker.errors import BindError
 from spectrace.checker.language import load_model
+from spectrace.checker.sizing import trial
 from spectrace.checker.source import Source
 
 SPEC = """protocol t
@@ -208,5 +208,5 @@ def test_calls_in_a_property_alone(tmp_path) -> None:
 
 def test_an_export_is_as_deep_as_the_states_need_on_a_slow_machine(monkeypatch, capsys) -> None:
     instance = bind(load_model(Source("t.spec", ONES + "invariant Few: total(q) < 10\ninstance i:\n")))
-    monkeypatch.setattr(widening, "SIZING_LIMITS", replace(widening.SIZING_LIMITS, time_limit=1e-9))
+    monkeypatch.setattr(trial, "SIZING_LIMITS", replace(trial.SIZING_LIMITS, time_limit=1e-9))
     assert export.tla(instance)["t.tla"].count("SubSeq") >= 9 and not capsys.readouterr().err

@@ -14,7 +14,7 @@ from spectrace.checker.editor.specs import Specs
 from spectrace.checker.errors import Mistake
 from spectrace.checker.language import load_model
 from spectrace.checker.language.instances import COUNTS, FAULTS, VERDICTS
-from spectrace.checker.language.parse import parser
+from spectrace.checker.language.lalr import parser
 from spectrace.checker.language.recover import code
 from spectrace.checker.language.resolve import BUILT_IN, NETWORKS
 from spectrace.checker.source import Source

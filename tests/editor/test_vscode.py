@@ -14,7 +14,7 @@ import pytest
 from called import REPO, command, environment
 
 from spectrace.checker.language.instances import COUNTS, FAULTS, VERDICTS
-from spectrace.checker.language.parse import parser
+from spectrace.checker.language.lalr import parser
 from spectrace.checker.language.resolve import NETWORKS
 from spectrace.checker.library import shipped
 

@@ -5,7 +5,8 @@ from __future__ import annotations
 import llvmlite.binding as llvm
 import pytest
 
-from spectrace.checker.engines.native import compiled, lanes, machine
+from spectrace.checker.engines.native.codegen import lanes
+from spectrace.checker.engines.native.jit import compiled, machine
 
 OPTIMISED = {"test_constructs", "test_limits", "test_random_models"}
 DRAFTS = {"test_reduction"}  # all shipped specs, most of them explored in less time than it takes to optimise them

@@ -9,7 +9,6 @@ from hypothesis import HealthCheck, Phase, event, given, reject, seed, settings
 from models import specs
 
 import spectrace
-from spectrace.checker.checking.widening import tried
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.values import Id
 from spectrace.checker.engines.python.explore import Explorer
@@ -17,6 +16,7 @@ from spectrace.checker.engines.smt.bmc import check
 from spectrace.checker.engines.smt.order import demand
 from spectrace.checker.engines.smt.terms import TooLarge
 from spectrace.checker.errors import BindError
+from spectrace.checker.sizing.trial import tried
 from spectrace.checker.verdict import Limits, Result, Verdict
 
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))

@@ -14,8 +14,8 @@ import pytest
 from machine import System
 from system_fields import PERMUTED, REFINED, ROW_BITS, SORT_STARTS
 
-from spectrace.checker.engines.native.plan import Plan
-from spectrace.checker.engines.native.search import Kernel, Limits, Search
+from spectrace.checker.engines.native.searching.plan import Plan
+from spectrace.checker.engines.native.searching.search import Kernel, Limits, Search
 
 SYSTEM = System()
 

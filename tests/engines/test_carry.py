@@ -10,7 +10,8 @@ import pytest
 
 import spectrace
 from spectrace.checker.core.bind import bind
-from spectrace.checker.engines.native import carry, finished, search
+from spectrace.checker.engines.native import carry
+from spectrace.checker.engines.native.searching import finished, search
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
 from spectrace.checker.verdict import Limits, Result

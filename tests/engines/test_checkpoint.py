@@ -14,7 +14,7 @@ import pytest
 
 import spectrace
 from spectrace.checker.distributed import copies
-from spectrace.checker.engines.native import checkpoint, levels, search
+from spectrace.checker.engines.native.searching import checkpoint, levels, search
 
 FIELDS = ("verdict", "property", "distinct_states", "transitions", "depth", "fired", "witnesses", "cut", "exhaustive")
 
@@ -215,7 +215,7 @@ def test_a_behaviour_that_was_found_on_disk(tmp_path: Path, whole: spectrace.Res
 
 
 def test_one_search_uses_a_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.checker.engines.native.search.PROGRESS_SECONDS", 0.0)
+    monkeypatch.setattr("spectrace.checker.engines.native.searching.search.PROGRESS_SECONDS", 0.0)
     seen = []
 
     def progress(_: object) -> None:

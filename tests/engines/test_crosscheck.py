@@ -80,7 +80,7 @@ def test_no_time_for_machine_code(monkeypatch: pytest.MonkeyPatch) -> None:
     def late(*_: Any, **__: Any) -> Any:
         raise Late
 
-    monkeypatch.setattr("spectrace.checker.engines.native.compile.prepare", late)
+    monkeypatch.setattr("spectrace.checker.engines.native.codegen.compile.prepare", late)
     instance = replace(spectrace.bind("two_phase_commit", "three"))  # for a copy nothing is cached
     found = crosscheck(instance)
     assert (found.states, found.chosen) == (0, 0)

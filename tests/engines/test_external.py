@@ -13,12 +13,12 @@ import numpy as np
 import pytest
 from test_search import LATTICE, essence, lattice, successors, two_phase, two_phase_kernel
 
-from spectrace.checker.checking.saving import beside_the_cache
-from spectrace.checker.engines.native import blockfile, external, partition
-from spectrace.checker.engines.native.checkpoint import Folder
-from spectrace.checker.engines.native.external import Clock, External
-from spectrace.checker.engines.native.levels import Levels
-from spectrace.checker.engines.native.search import Kernel, Limits, Outcome, Search
+from spectrace.checker.engines.native.searching import blockfile, external, partition
+from spectrace.checker.engines.native.searching.checkpoint import Folder
+from spectrace.checker.engines.native.searching.external import Clock, External
+from spectrace.checker.engines.native.searching.levels import Levels
+from spectrace.checker.engines.native.searching.search import Kernel, Limits, Outcome, Search
+from spectrace.checker.engines.native.searching.temporary import beside_the_cache
 
 
 @pytest.fixture(params=[1, 3])
@@ -28,7 +28,7 @@ def threads(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> 
     monkeypatch.setattr(external, "CHUNK", 64)
     monkeypatch.setattr(external, "MERGE_STATES", 100)
     monkeypatch.setattr(external, "PARALLEL_LEVEL", 2)
-    monkeypatch.setattr("spectrace.checker.engines.native.search.PARALLEL_LEVEL", 6)
+    monkeypatch.setattr("spectrace.checker.engines.native.searching.search.PARALLEL_LEVEL", 6)
     monkeypatch.setattr(partition, "FIRST_CAP", 64)
     return int(request.param)
 

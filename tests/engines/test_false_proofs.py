@@ -14,7 +14,6 @@ from open_specs import write
 from rich_specs import write_rich
 
 from spectrace.checker.checking.api import explore
-from spectrace.checker.checking.widening import unlimited
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.rooms import NO_ROOM, UNLIMITED_ROOMS
@@ -28,6 +27,7 @@ from spectrace.checker.engines.smt.unbounded.shapes import Refused
 from spectrace.checker.errors import BindError, SpecErrors, Unable
 from spectrace.checker.language import load_model
 from spectrace.checker.proving.induction import Attempt, Settings
+from spectrace.checker.sizing.widening import unlimited
 from spectrace.checker.source import Source
 from spectrace.checker.verdict import Limits, Result, Verdict
 

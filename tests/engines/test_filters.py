@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 from machine import compile_search
 
 from spectrace.checker.core.lower import lower
-from spectrace.checker.engines.native.filters import is_filter, settled
+from spectrace.checker.engines.native.codegen.filters import is_filter, settled
 
 COMMON = settings(
     deadline=None, database=None, derandomize=True, phases=[Phase.generate], suppress_health_check=list(HealthCheck)

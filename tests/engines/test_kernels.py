@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from spectrace.checker.engines.native import kernel_code
-from spectrace.checker.engines.native.kernel_code import generated, generated_file, hash_of
+from spectrace.checker.engines.native.kernels import kernel_code
+from spectrace.checker.engines.native.kernels.kernel_code import generated, generated_file, hash_of
 
 WRITER = runpy.run_path(str(Path(__file__).parent.parent / "generate_kernels.py"))
 SOURCES: list[Path] = WRITER["SOURCES"]
@@ -23,9 +23,10 @@ def test_generated_kernels_are_those_of_their_sources(source: Path) -> None:
     assert generated(source, hash_of(source)), "run: python tests/generate_kernels.py"
 
 
-def test_a_change_of_what_kernels_use_is_noticed(tmp_path: Path) -> None:
+@pytest.mark.parametrize("line", ["from .numbers import ONE", "from . import numbers as n", "from numbers import ONE"])
+def test_a_change_of_what_kernels_use_is_noticed(line: str, tmp_path: Path) -> None:
     (tmp_path / "loops.py").write_text("from .parts import step\n")
-    (tmp_path / "parts.py").write_text("from .numbers import ONE\n")
+    (tmp_path / "parts.py").write_text(f"{line}\n")
     hashes = set()
     for value in (1, 2):
         (tmp_path / "numbers.py").write_text(f"ONE = {value}\n")

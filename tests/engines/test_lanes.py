@@ -18,7 +18,7 @@ from spectrace.checker.core.meaning import World, evaluate
 from spectrace.checker.core.packing import unrank
 from spectrace.checker.core.types import MapOf, Set, Type, card
 from spectrace.checker.core.values import Map, Value
-from spectrace.checker.engines.native import expressions
+from spectrace.checker.engines.native.codegen import expressions
 from spectrace.checker.engines.native.judge import Judge
 from spectrace.checker.engines.native.run import Exploration
 

@@ -6,9 +6,9 @@ import numpy as np
 import pytest
 
 from spectrace.checker.core.bind import bind
-from spectrace.checker.engines.native import graph_fields as g
-from spectrace.checker.engines.native.edges import Edges
-from spectrace.checker.engines.native.lassos import Lassos
+from spectrace.checker.engines.native.kernels import graph_fields as g
+from spectrace.checker.engines.native.liveness.edges import Edges
+from spectrace.checker.engines.native.liveness.lassos import Lassos
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source

@@ -9,7 +9,7 @@ from machine import compile_search
 from spectrace import simulate
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.layout import TooWide
-from spectrace.checker.engines.native import aside
+from spectrace.checker.engines.native.jit import aside
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.verdict import Limits, Result, Verdict
 
@@ -94,6 +94,7 @@ instance main: N = 2
 def test_a_long_module_is_compiled_aside(monkeypatch: pytest.MonkeyPatch, tmp_path: object) -> None:
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
     monkeypatch.setattr(aside, "OWN_PROCESS", 0)
+    monkeypatch.delattr(aside, "compile_ir")  # the fallback, if the other process fails
     assert run(WIDE, Limits()).distinct_states == 3
 
 

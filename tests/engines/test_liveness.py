@@ -17,9 +17,10 @@ from spectrace import Limits, Verdict
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.liveness import cases, graph, lost, violation
-from spectrace.checker.engines.native import edges, endless, lassos, search, survey
-from spectrace.checker.engines.native.endless import Judge
+from spectrace.checker.engines.native.liveness import edges, endless, lassos, survey
+from spectrace.checker.engines.native.liveness.endless import Judge
 from spectrace.checker.engines.native.run import Exploration
+from spectrace.checker.engines.native.searching import search
 from spectrace.checker.engines.python.explore import Explorer
 from spectrace.checker.errors import BindError
 from spectrace.checker.language import load_model

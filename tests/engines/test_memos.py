@@ -14,7 +14,8 @@ from models import Dice, Impossible, write
 from test_filters import COMMON, discards, in_a_row, specs
 
 from spectrace.checker.core.bind import bind
-from spectrace.checker.engines.native import actions, compile, filter_memos, filter_tables, memos, objects, receivers
+from spectrace.checker.engines.native.codegen import actions, compile, filter_memos, filter_tables, memos, receivers
+from spectrace.checker.engines.native.jit import objects
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.errors import BindError
 

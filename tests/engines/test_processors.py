@@ -8,7 +8,7 @@ import pytest
 
 import spectrace
 from spectrace.checker.core.lower import lower
-from spectrace.checker.engines.native import compile
+from spectrace.checker.engines.native.codegen import compile
 
 pytestmark = pytest.mark.slow
 

@@ -13,7 +13,7 @@ from models import specs
 
 import spectrace
 from spectrace.checker.core.meaning import successors
-from spectrace.checker.engines.native import compiled
+from spectrace.checker.engines.native.jit import compiled
 from spectrace.checker.engines.python.explore import Explorer, key
 from spectrace.checker.errors import BindError
 from spectrace.checker.verdict import Limits, Verdict

@@ -23,7 +23,7 @@ KILLED = 5  # level in which a worker is killed
 def test_one_process_and_several_find_the_same(monkeypatch: pytest.MonkeyPatch) -> None:
     ray: Any = pytest.importorskip("ray")
     monkeypatch.setattr(exploration, "LOCAL_STATES", 300)
-    monkeypatch.setattr("spectrace.checker.engines.native.search.PARALLEL_LEVEL", 6)
+    monkeypatch.setattr("spectrace.checker.engines.native.searching.search.PARALLEL_LEVEL", 6)
     steps, step = list[str](), Workers.all
 
     def all_of(workers: Workers, name: str, *args: Any, **settings: Any) -> list[Any]:

@@ -13,9 +13,9 @@ from models import Dice, Impossible, write
 
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.lower import lower
-from spectrace.checker.engines.native.compile import Compiler
+from spectrace.checker.engines.native.codegen.compile import Compiler
+from spectrace.checker.engines.native.codegen.shortcuts import ALL, Shortcuts
 from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.engines.native.shortcuts import ALL, Shortcuts
 from spectrace.checker.errors import BindError
 from spectrace.checker.verdict import Limits
 

@@ -10,8 +10,8 @@ import spectrace
 from spectrace.checker.core import types
 from spectrace.checker.core.lower import lower
 from spectrace.checker.core.values import Bag, Map, Rec
-from spectrace.checker.engines.native.compile import compile_program
-from spectrace.checker.engines.native.plan import Plan
+from spectrace.checker.engines.native.codegen.compile import compile_program
+from spectrace.checker.engines.native.searching.plan import Plan
 
 SPEC = """
 sort A, B, One

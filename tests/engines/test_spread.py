@@ -17,12 +17,12 @@ from spectrace.checker.distributed import search as distributed
 from spectrace.checker.distributed.copies import Copy, again
 from spectrace.checker.distributed.search import Lost, Spread
 from spectrace.checker.distributed.share import Share, dealt, reopened
-from spectrace.checker.engines.native import blockfile, external, partition
-from spectrace.checker.engines.native.checkpoint import Folder
-from spectrace.checker.engines.native.external import Clock
-from spectrace.checker.engines.native.findings import Known
-from spectrace.checker.engines.native.levels import Levels
-from spectrace.checker.engines.native.search import Kernel, Limits, Outcome, Search
+from spectrace.checker.engines.native.searching import blockfile, external, partition
+from spectrace.checker.engines.native.searching.checkpoint import Folder
+from spectrace.checker.engines.native.searching.external import Clock
+from spectrace.checker.engines.native.searching.findings import Known
+from spectrace.checker.engines.native.searching.levels import Levels
+from spectrace.checker.engines.native.searching.search import Kernel, Limits, Outcome, Search
 
 MEMORY = 16 << 20
 exchange = Share.exchange
@@ -30,7 +30,7 @@ exchange = Share.exchange
 
 @pytest.fixture(autouse=True)
 def few_narrow_levels(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.checker.engines.native.search.PARALLEL_LEVEL", 6)
+    monkeypatch.setattr("spectrace.checker.engines.native.searching.search.PARALLEL_LEVEL", 6)
 
 
 class Here:

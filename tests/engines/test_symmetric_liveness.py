@@ -11,7 +11,7 @@ import pytest
 from spectrace import Verdict, explore
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.engines.native.endless import Judge
+from spectrace.checker.engines.native.liveness.endless import Judge
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source

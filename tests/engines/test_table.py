@@ -4,9 +4,9 @@ import numpy as np
 import pytest
 from machine import compile_search
 
-from spectrace.checker.engines.native import fields
-from spectrace.checker.engines.native.memory import address_of
-from spectrace.checker.engines.native.partition import TABLE_KERNELS, Kernel, Partition
+from spectrace.checker.engines.native.kernels import fields
+from spectrace.checker.engines.native.searching.memory import address_of
+from spectrace.checker.engines.native.searching.partition import TABLE_KERNELS, Kernel, Partition
 
 
 def holding(rows):

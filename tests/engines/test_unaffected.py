@@ -11,7 +11,7 @@ from spectrace.checker.core.lower import lower
 from spectrace.checker.core.meaning import World, evaluate
 from spectrace.checker.core.traversal import assigned
 from spectrace.checker.core.types import values
-from spectrace.checker.engines.native.unaffected import unaffected
+from spectrace.checker.engines.native.codegen.unaffected import unaffected
 
 SPEC = """
 sort Node

@@ -12,7 +12,8 @@ from rich_specs import write_rich
 import spectrace
 from spectrace.checker.core import ir
 from spectrace.checker.core.bind import bind
-from spectrace.checker.engines.native import carry, compiled, viewed
+from spectrace.checker.engines.native import carry, viewed
+from spectrace.checker.engines.native.jit import compiled
 from spectrace.checker.engines.replay import outcomes
 from spectrace.checker.errors import BindError, Mistake, SpecErrors
 from spectrace.checker.language import load_model

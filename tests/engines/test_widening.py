@@ -9,13 +9,13 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.checker.checking import widening
-from spectrace.checker.checking.instances import explore_with
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.errors import BindError, SpecErrors
 from spectrace.checker.language import load_model
+from spectrace.checker.sizing import trial, widening
+from spectrace.checker.sizing.exploring import explore_with
 from spectrace.checker.source import Source
 from spectrace.checker.verdict import Limits, Result
 
@@ -212,7 +212,7 @@ def test_a_proof_takes_no_more_room_than_is_needed(claim: str, verdict: str) -> 
 @pytest.mark.parametrize("guard, claim, verdict", [("true", 18, "unknown"), ("len(q) < 9", 10, "holds")])
 def test_a_proof_does_not_rest_on_the_room(guard: str, claim: int, verdict: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """The first claim is true of every sequence that there is room for, and false."""
-    monkeypatch.setattr(widening, "SIZING_LIMITS", Limits(max_states=3))
+    monkeypatch.setattr(trial, "SIZING_LIMITS", Limits(max_states=3))
     text = f"var q: seq[bool] = []\naction Put\n    require {guard}\n    q += [true]\ninvariant I: len(q) < {claim}\n"
     assert spectrace.prove(load_model(Source("open.spec", text)), deadlock=False).verdict == verdict
 

@@ -7,10 +7,10 @@ import re
 import pytest
 import z3
 
-from spectrace.checker.checking.instances import Unable
 from spectrace.checker.commands.export import command, smt2
 from spectrace.checker.commands.prove import prove
 from spectrace.checker.deadline import Late
+from spectrace.checker.errors import Unable
 from spectrace.checker.settings import Mistake
 
 

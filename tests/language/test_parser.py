@@ -16,8 +16,8 @@ from spectrace.checker.errors import SpecErrors
 from spectrace.checker.language import load_model
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.building import Builder
+from spectrace.checker.language.lalr import parser, tables
 from spectrace.checker.language.layout import BadIndent, Layout
-from spectrace.checker.language.parse import parser, tables
 from spectrace.checker.library import shipped
 from spectrace.checker.source import Source
 

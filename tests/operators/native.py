@@ -12,13 +12,13 @@ from spectrace.checker.core.ir import Expr
 from spectrace.checker.core.layout import layout
 from spectrace.checker.core.packing import state_layout
 from spectrace.checker.core.types import Type
-from spectrace.checker.engines.native.costs import Costs
-from spectrace.checker.engines.native.emit import DECLARATIONS, Fn
-from spectrace.checker.engines.native.expressions import Expressions
-from spectrace.checker.engines.native.machine import compile_ir
-from spectrace.checker.engines.native.machine import engine_of as engine
-from spectrace.checker.engines.native.module import Module
-from spectrace.checker.engines.native.operands import Mem, Val
+from spectrace.checker.engines.native.codegen.costs import Costs
+from spectrace.checker.engines.native.codegen.emit import DECLARATIONS, Fn
+from spectrace.checker.engines.native.codegen.expressions import Expressions
+from spectrace.checker.engines.native.codegen.module import Module
+from spectrace.checker.engines.native.codegen.operands import Mem, Val
+from spectrace.checker.engines.native.jit.machine import compile_ir
+from spectrace.checker.engines.native.jit.machine import engine_of as engine
 
 Rows = list[dict[str, Any]]
 

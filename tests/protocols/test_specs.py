@@ -18,8 +18,9 @@ from shipped import load as model
 import spectrace
 from spectrace import Result, Verdict
 from spectrace.checker.core.model import InstanceDecl
-from spectrace.checker.engines.native import abstract_fairness, refinement
-from spectrace.checker.engines.native import endless as native
+from spectrace.checker.engines.native import refinement
+from spectrace.checker.engines.native.liveness import abstract_fairness
+from spectrace.checker.engines.native.liveness import endless as native
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.engines.python import endless as python
 from spectrace.checker.engines.python import refinement as steps

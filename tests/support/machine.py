@@ -12,8 +12,8 @@ from typing import Any
 import numpy as np
 from system_fields import WORDS
 
-from spectrace.checker.engines.native import kernel_code
-from spectrace.checker.engines.native.kernel_code import Kernels, kernels
+from spectrace.checker.engines.native.kernels import kernel_code
+from spectrace.checker.engines.native.kernels.kernel_code import Kernels, kernels
 
 SYSTEMS = Path(__file__).parent / "systems.py"
 ARGUMENT = re.compile(r"(\w+)(?:\[[^]]*\])?[,)]")  # the item type of each argument in a signature
@@ -58,5 +58,5 @@ class TypedKernels:
 
 def compile_search() -> None:
     """Compiles the kernels of the search before a test takes a cache of its own."""
-    for name in ("table", "kernels", "canon"):
+    for name in ("table", "bfs", "canon"):
         kernels(name).load()

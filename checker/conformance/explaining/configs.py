@@ -10,8 +10,8 @@ from spectrace.checker.conformance.explaining.in_flight import InFlight
 from spectrace.checker.conformance.explaining.plans import Call
 from spectrace.checker.conformance.explaining.rules import DecodedEvent, EventRule
 from spectrace.checker.core.meaning import State
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.values import Rec
+from spectrace.checker.fast_dataclass import dataclass
 
 Waiting = tuple[tuple[Event, EventRule], ...]
 

@@ -11,8 +11,8 @@ from itertools import count
 from math import isqrt
 from typing import Any
 
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.values import Rec
+from spectrace.checker.fast_dataclass import dataclass
 
 MessagesById = dict[Any, Rec]
 

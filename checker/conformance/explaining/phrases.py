@@ -14,12 +14,12 @@ from spectrace.checker.conformance.events.values import Decoder, Foreign
 from spectrace.checker.core.binder import Binder
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Apply, Expr, Fit, Read
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.subtyping import TypeMismatch
 from spectrace.checker.core.traversal import free
 from spectrace.checker.core.types import BOOL, INT, Enum, Int, Option, Record, Seq, Set, Sort, Type, member, show
 from spectrace.checker.core.values import Map, Rec, Value
 from spectrace.checker.errors import SpecErrors
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.language import Phrases
 from spectrace.checker.settings import nearest
 

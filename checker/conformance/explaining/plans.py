@@ -18,9 +18,9 @@ from spectrace.checker.conformance.explaining.messages import Messages
 from spectrace.checker.conformance.explaining.phrases import PhraseReader, overlap
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import Choose, base_name
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.traversal import statements
 from spectrace.checker.core.types import Type
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.settings import Mistake, nearest
 
 

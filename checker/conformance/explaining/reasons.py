@@ -21,10 +21,10 @@ from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import Const, base_name
 from spectrace.checker.core.meaning import Fault, State, World, in_order, take
-from spectrace.checker.core.records import Same
 from spectrace.checker.core.types import INT, Type, member, show, values
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.errors import BindError
+from spectrace.checker.fast_dataclass import Same
 from spectrace.checker.report.display import Display
 from spectrace.checker.report.explain import Explainer
 from spectrace.checker.report.stuck import obstacle, run

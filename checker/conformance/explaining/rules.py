@@ -20,9 +20,9 @@ from spectrace.checker.conformance.explaining.phrases import Path, PhraseReader
 from spectrace.checker.conformance.explaining.plans import Call, Item, Planner
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Expr
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import Type
 from spectrace.checker.core.values import Rec, Value
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.language import Phrases
 from spectrace.checker.settings import Mistake
 

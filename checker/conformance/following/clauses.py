@@ -22,11 +22,11 @@ from spectrace.checker.core import ir
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import Fault
 from spectrace.checker.core.model import Property
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.sequences import common as compared
 from spectrace.checker.core.traversal import free, parts
 from spectrace.checker.core.types import Int, Option, Seq, Tuple, Type, card, values
 from spectrace.checker.core.values import Value
+from spectrace.checker.fast_dataclass import dataclass
 
 FIRST, END = "first", "end"  # cannot collide: names of a spec are numbered
 MAX_CASES = 64  # quantifiers over at most this many values are expanded

@@ -24,11 +24,11 @@ from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.local import IN_FLIGHT
 from spectrace.checker.core.meaning import Fault, State
 from spectrace.checker.core.model import Property
-from spectrace.checker.core.records import Same, dataclass
 from spectrace.checker.core.types import MapOf, Seq
 from spectrace.checker.core.values import Bag, Map, Rec, Value
 from spectrace.checker.engines.python.compiled import Compiled, Disabled, Predicate, Step, chosen
 from spectrace.checker.engines.python.module import TooLarge
+from spectrace.checker.fast_dataclass import Same, dataclass
 
 STEPS_PER_RATE = 200  # the first 200 relevant steps are all checked, then every 2nd of the next 200, then every 3rd, …
 

@@ -14,9 +14,9 @@ from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Expr, base_name
 from spectrace.checker.core.meaning import Fault, State
 from spectrace.checker.core.model import Property
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import Type
 from spectrace.checker.core.values import Map, Value
+from spectrace.checker.fast_dataclass import dataclass
 
 Rows = list[dict[str, Value]]
 Changed = tuple[tuple[str, tuple[Value, ...] | None], ...]

@@ -17,12 +17,12 @@ from spectrace.checker.conformance.following.layered import MIN_LAYERED_KEYS, la
 from spectrace.checker.core.instance import Instance, Message, Transition
 from spectrace.checker.core.ir import Expr, Require, base_name
 from spectrace.checker.core.meaning import Env, Fault, Outcome, State
-from spectrace.checker.core.records import Same
 from spectrace.checker.core.types import card, values
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.engines.python.compiled import Compiled
 from spectrace.checker.engines.python.module import INDENT, Module, TooLarge
 from spectrace.checker.engines.python.source import Writer
+from spectrace.checker.fast_dataclass import Same
 from spectrace.checker.settings import Mistake
 from spectrace.checker.source import line_name
 

@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from spectrace.checker.conformance.logs.lines import Line
-from spectrace.checker.core.records import dataclass
+from spectrace.checker.fast_dataclass import dataclass
 
 KINDS = ("field", "drop", "duplicate", "swap")
 MAX_VALUES = 64  # values remembered for each field

@@ -18,7 +18,7 @@ import msgspec
 from spectrace.checker.conformance.events.expressions import MISSING
 from spectrace.checker.conformance.objects.histories import Operation
 from spectrace.checker.conformance.objects.transactions import Txn, kind, micro, transaction
-from spectrace.checker.core.records import dataclass
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.settings import Mistake
 
 CHILDREN, BITS = 16, 4  # children of a tree node; bits of a key that select one

@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from spectrace.checker.core.records import dataclass
+from spectrace.checker.fast_dataclass import dataclass
 
 KINDS = {
     "r": "r", "read": "r", "get": "r", "w": "w", "write": "w", "put": "w", "set": "w", "append": "append",

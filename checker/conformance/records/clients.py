@@ -19,8 +19,8 @@ from typing import Any
 import msgspec
 
 from spectrace.checker.conformance.objects.transactions import execute
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.values import Id, Value
+from spectrace.checker.fast_dataclass import dataclass
 
 DECODER = msgspec.msgpack.Decoder()
 MAX_REQUESTS = 1000  # requests of a client that are remembered

@@ -31,10 +31,10 @@ from spectrace.checker.core.ir import base_name
 from spectrace.checker.core.local import bind_local
 from spectrace.checker.core.meaning import Fault, State, World
 from spectrace.checker.core.model import Model
-from spectrace.checker.core.records import Same
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.engines.python.compiled import Step
 from spectrace.checker.engines.python.module import TooLarge
+from spectrace.checker.fast_dataclass import Same
 from spectrace.checker.report.display import Display
 from spectrace.checker.report.explain import Explainer
 from spectrace.checker.report.stuck import obstacle, run

@@ -66,7 +66,7 @@ def as_written(model: Model, data: dict[str, Any], of: str) -> Model:
 
 def reread(name: str, text: str, of: str) -> Model:
     """The model for a text in stored data."""
-    from spectrace.checker.caching.models import model_of
+    from spectrace.checker.model_cache import model_of
 
     return model_of(unpacked(f"{name}.spec of {of}", text), refined=False)
 

@@ -16,8 +16,8 @@ from typing import Any
 
 from spectrace.checker.core import types
 from spectrace.checker.core.ir import Apply, Const, Expr, If, Let, Local, Read
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.subtyping import TypeMismatch
+from spectrace.checker.fast_dataclass import dataclass
 
 Args = tuple[types.Type, ...]
 

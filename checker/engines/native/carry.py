@@ -10,14 +10,14 @@ from dataclasses import dataclass, replace
 
 from spectrace.checker.core.packing import StateLayout
 from spectrace.checker.core.program import Program
-from spectrace.checker.engines.native.conversions import Conversions
-from spectrace.checker.engines.native.emit import Bit, Fn
-from spectrace.checker.engines.native.finished import Carried, Finished
-from spectrace.checker.engines.native.machine import extracts
-from spectrace.checker.engines.native.module import Module
-from spectrace.checker.engines.native.objects import load
-from spectrace.checker.engines.native.operands import Mem, Val
-from spectrace.checker.engines.native.standalone import text_of
+from spectrace.checker.engines.native.codegen.conversions import Conversions
+from spectrace.checker.engines.native.codegen.emit import Bit, Fn
+from spectrace.checker.engines.native.codegen.module import Module
+from spectrace.checker.engines.native.codegen.operands import Mem, Val
+from spectrace.checker.engines.native.codegen.standalone import text_of
+from spectrace.checker.engines.native.jit.machine import extracts
+from spectrace.checker.engines.native.jit.objects import load
+from spectrace.checker.engines.native.searching.finished import Carried, Finished
 
 MIN_TRANSITIONS = 1 << 18  # transitions; fewer are made again in less time than the conversion takes to compile
 OPTIMISE_FROM_STATES = 1 << 21  # states from which on it pays to optimise it

@@ -13,38 +13,11 @@ from spectrace.checker.core.layout import WORD, Slot, is_mask, layout
 from spectrace.checker.core.packing import StateLayout, pack, rank, write
 from spectrace.checker.core.types import MapOf, Set, Type
 from spectrace.checker.core.values import Rec, Value
+from spectrace.checker.engines.native.kernels.forget_fields import MULTIPLIER
+from spectrace.checker.engines.native.searching.memory import address_of
+from spectrace.checker.engines.native.searching.plan import LIST_MASK_WORDS
 
-from .memory import address_of
-from .plan import LIST_MASK_WORDS
-
-# fmt: off
-(  # the fields of the tables
-    WIDTH,  # words of a row
-    PROCESSES, PROCESS_RECORDS,  # the number of processes, and their records
-    USEFUL_MASKS,  # masks of the messages that a local state can still use
-    REMOVABLE,  # the mask of all messages that may be removed
-    MASK_WORDS,  # words of a mask: those of a row, then a bit for each message of a list
-    LISTS, LIST_RECORDS,  # the number of networks that are stored as lists, and their records
-) = range(8)
-
-# The record of a process has a hash table of its local states.  An entry: the index in USEFUL_MASKS + 1 (0: empty), the key,
-# and the XOR of the key with its representative.
-(
-    KEY_SIZE, KEY_WORDS, KEY_MASKS,  # how many words of a row hold the local state, which ones, and which of their bits
-    LOCAL_SLOTS, LOCAL_TABLE,
-    PROCESS_FIELDS,
-) = range(6)
-
-# The record of a list has a hash table of its messages.  An entry: the number of the message + 1 (0: empty), and its words.
-(
-    LENGTH_WORD, LENGTH_SHIFT, LENGTH_BITS,
-    FIRST_WORD, FIRST_SHIFT,  # where the elements begin
-    PER_WORD, ELEMENT_BITS, ELEMENT_WORDS,  # the first is 0 if an element takes several words
-    MESSAGE_SLOTS, MESSAGE_TABLE,
-    LIST_FIELDS,
-) = range(11)
-# fmt: on
-MULTIPLIER, _ALL = 0xD6E8FEB86659FD93, (1 << WORD) - 1
+_ALL = (1 << WORD) - 1
 
 
 class Tables:

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 import numpy as np
 
 from spectrace.checker.core.lower import lower
-from spectrace.checker.engines.native.compile import compile_program
+from spectrace.checker.engines.native.codegen.compile import compile_program
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.verdict import State
 

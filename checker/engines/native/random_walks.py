@@ -19,13 +19,13 @@ from numpy.typing import NDArray
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import State
 from spectrace.checker.deadline import Late, held, limited, until
-from spectrace.checker.engines.native import random_fields as k
-from spectrace.checker.engines.native.compiled import Compiled
-from spectrace.checker.engines.native.halt import Halt
-from spectrace.checker.engines.native.kernel_code import kernels
-from spectrace.checker.engines.native.memory import address_of
+from spectrace.checker.engines.native.jit.compiled import Compiled
+from spectrace.checker.engines.native.kernels import random_fields as k
+from spectrace.checker.engines.native.kernels.kernel_code import kernels
 from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.engines.native.search import Event, Search
+from spectrace.checker.engines.native.searching.halt import Halt
+from spectrace.checker.engines.native.searching.memory import address_of
+from spectrace.checker.engines.native.searching.search import Event, Search
 from spectrace.checker.verdict import Limits, Result, Trace, Verdict
 
 LOOPS = kernels("random_steps")

@@ -26,13 +26,13 @@ from spectrace.checker.core.total import TotalExpressions
 from spectrace.checker.core.traversal import reads
 from spectrace.checker.deadline import until
 from spectrace.checker.engines.endless import rest
-from spectrace.checker.engines.native import simulation_fields as k
-from spectrace.checker.engines.native.compile import compile_program
-from spectrace.checker.engines.native.fields import NO_PARENT
-from spectrace.checker.engines.native.kernel_code import kernels
-from spectrace.checker.engines.native.memory import address_of
-from spectrace.checker.engines.native.partition import Partition
+from spectrace.checker.engines.native.codegen.compile import compile_program
+from spectrace.checker.engines.native.kernels import simulation_fields as k
+from spectrace.checker.engines.native.kernels.fields import NO_PARENT
+from spectrace.checker.engines.native.kernels.kernel_code import kernels
 from spectrace.checker.engines.native.run import Exploration
+from spectrace.checker.engines.native.searching.memory import address_of
+from spectrace.checker.engines.native.searching.partition import Partition
 from spectrace.checker.engines.refinement import checked, comes_first, due, violated, wrong_step
 from spectrace.checker.engines.replay import Disagreement
 from spectrace.checker.verdict import Limits, Result, Trace, Verdict

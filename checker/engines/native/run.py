@@ -37,17 +37,17 @@ from spectrace.checker.core.switches import switched_off
 from spectrace.checker.core.traversal import rewrite
 from spectrace.checker.core.types import BOOL, MapOf, Type, children, is_vast
 from spectrace.checker.deadline import Full, Late, held, left, limited, until
-from spectrace.checker.engines.native import kept
-from spectrace.checker.engines.native.checkpoint import SORTED, Checkpoint, Folder, Saved
-from spectrace.checker.engines.native.compiled import CANONICAL_VERSION, Compiled, Recipe
-from spectrace.checker.engines.native.findings import Known
-from spectrace.checker.engines.native.finished import Carried, NotCarried
+from spectrace.checker.engines.native.codegen.shortcuts import ALL, Shortcuts
 from spectrace.checker.engines.native.forget_tables import Tables
-from spectrace.checker.engines.native.objects import load
-from spectrace.checker.engines.native.search import Kernel, Search, memory_of
-from spectrace.checker.engines.native.search import Outcome as SearchOutcome
-from spectrace.checker.engines.native.shortcuts import ALL, Shortcuts
-from spectrace.checker.engines.native.states import States
+from spectrace.checker.engines.native.jit import kept
+from spectrace.checker.engines.native.jit.compiled import CANONICAL_VERSION, Compiled, Recipe
+from spectrace.checker.engines.native.jit.objects import load
+from spectrace.checker.engines.native.searching.checkpoint import SORTED, Checkpoint, Folder, Saved
+from spectrace.checker.engines.native.searching.findings import Known
+from spectrace.checker.engines.native.searching.finished import Carried, NotCarried
+from spectrace.checker.engines.native.searching.search import Kernel, Search, memory_of
+from spectrace.checker.engines.native.searching.search import Outcome as SearchOutcome
+from spectrace.checker.engines.native.searching.states import States
 from spectrace.checker.engines.native.vacuous import Guard, antecedents, false_guards, true_somewhere
 from spectrace.checker.engines.replay import as_step, faults, judged, outcomes
 from spectrace.checker.errors import BindError
@@ -56,7 +56,7 @@ from spectrace.checker.verdict import Finding, Limits, Progress, Result, Step, T
 
 if TYPE_CHECKING:
     from spectrace.checker.engines.native.carry import Earlier
-    from spectrace.checker.engines.native.external import External
+    from spectrace.checker.engines.native.searching.external import External
 
 MAX_INITIAL = 10_000  # initial states that are searched for the first state of a trace
 
@@ -127,7 +127,7 @@ class Exploration:
         return found
 
     def _prepared(self, draft: bool = False, symmetry: bool | None = None) -> tuple[Recipe, list[str]]:
-        from spectrace.checker.engines.native.compile import prepare
+        from spectrace.checker.engines.native.codegen.compile import prepare
 
         symmetry = self.symmetry if symmetry is None else symmetry
         extra = {"antecedents": [e for _, e in self.antecedents]} if self.antecedents else {}
@@ -263,8 +263,8 @@ class Exploration:
         more: tuple[Callable[[Progress], None] | None, tuple[float, Callable[[], Kernel]] | None],
     ) -> External:
         """A search from disk.  settings, more: its arguments before and after the levels."""
-        from spectrace.checker.engines.native.external import Clock, External
-        from spectrace.checker.engines.native.levels import Levels
+        from spectrace.checker.engines.native.searching.external import Clock, External
+        from spectrace.checker.engines.native.searching.levels import Levels
 
         levels = Levels(folder, self.compiled.layout.words, self._places(), saved)
         return External(*settings, levels, known, Clock(*self._began, self.end), *more)

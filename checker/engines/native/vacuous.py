@@ -12,11 +12,11 @@ from spectrace.checker.core.ir import Expr, If, Let, Quant, Require
 from spectrace.checker.core.lower import Lowering
 from spectrace.checker.core.operators.table import TRUE, apply
 from spectrace.checker.core.program import Program
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.traversal import free
 from spectrace.checker.core.types import BOOL
-from spectrace.checker.engines.native.compiled import MAX_PREDICATES
-from spectrace.checker.engines.native.states import States
+from spectrace.checker.engines.native.jit.compiled import MAX_PREDICATES
+from spectrace.checker.engines.native.searching.states import States
+from spectrace.checker.fast_dataclass import dataclass
 
 
 @dataclass(frozen=True)
@@ -79,7 +79,7 @@ def _guards(instance: Instance, name: str) -> Iterator[Guard]:
 
 def true_somewhere(search: States, program: Program, conditions: list[Expr]) -> set[Expr]:
     """The conditions that are true in some state found."""
-    from spectrace.checker.engines.native.compile import compile_program
+    from spectrace.checker.engines.native.codegen.compile import compile_program
 
     state_only = replace(program, initial=(), actions=(), predicates=(), steps=(), bound=None)
     compiled = compile_program(state_only, False, {"guards": conditions})

@@ -23,14 +23,14 @@ from spectrace.checker.core.packing import StateLayout
 from spectrace.checker.core.program import Program, Site
 from spectrace.checker.core.rooms import NO_ROOM
 from spectrace.checker.deadline import Late
-from spectrace.checker.engines.native.compile import Compiler
-from spectrace.checker.engines.native.compiled import Compiled
-from spectrace.checker.engines.native.costs import STEP_BUDGET, judging
-from spectrace.checker.engines.native.machine import compile_ir, engine_of
-from spectrace.checker.engines.native.objects import load
-from spectrace.checker.engines.native.partition import first_cap
+from spectrace.checker.engines.native.codegen.compile import Compiler
+from spectrace.checker.engines.native.codegen.costs import STEP_BUDGET, judging
+from spectrace.checker.engines.native.jit.compiled import Compiled
+from spectrace.checker.engines.native.jit.machine import compile_ir, engine_of
+from spectrace.checker.engines.native.jit.objects import load
 from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.engines.native.search import Event, Search
+from spectrace.checker.engines.native.searching.partition import first_cap
+from spectrace.checker.engines.native.searching.search import Event, Search
 from spectrace.checker.engines.replay import faults
 from spectrace.checker.verdict import Limits
 

@@ -23,24 +23,24 @@ from spectrace.checker.core.layout import Slot
 from spectrace.checker.core.lower import Lowering
 from spectrace.checker.core.packing import StateLayout, state_layout
 from spectrace.checker.core.types import BOOL
-from spectrace.checker.engines.native import fields as k
-from spectrace.checker.engines.native.compile import compile_program
-from spectrace.checker.engines.native.compiled import Compiled, Recipe
-from spectrace.checker.engines.native.costs import Costs
-from spectrace.checker.engines.native.edges import bare
-from spectrace.checker.engines.native.emit import Fn
-from spectrace.checker.engines.native.expressions import Expressions
-from spectrace.checker.engines.native.kernel_code import kernels
-from spectrace.checker.engines.native.machine import extracts
-from spectrace.checker.engines.native.memory import address_of
-from spectrace.checker.engines.native.module import Module
-from spectrace.checker.engines.native.objects import load
-from spectrace.checker.engines.native.operands import Mem, Val
-from spectrace.checker.engines.native.partition import Kernel, Rows
-from spectrace.checker.engines.native.plan import Plan
+from spectrace.checker.engines.native.codegen.compile import compile_program
+from spectrace.checker.engines.native.codegen.costs import Costs
+from spectrace.checker.engines.native.codegen.emit import Fn
+from spectrace.checker.engines.native.codegen.expressions import Expressions
+from spectrace.checker.engines.native.codegen.module import Module
+from spectrace.checker.engines.native.codegen.operands import Mem, Val
+from spectrace.checker.engines.native.codegen.standalone import text_of
+from spectrace.checker.engines.native.jit.compiled import Compiled, Recipe
+from spectrace.checker.engines.native.jit.machine import extracts
+from spectrace.checker.engines.native.jit.objects import load
+from spectrace.checker.engines.native.kernels import fields as k
+from spectrace.checker.engines.native.kernels.kernel_code import kernels
+from spectrace.checker.engines.native.liveness.edges import bare
 from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.engines.native.search import Search
-from spectrace.checker.engines.native.standalone import text_of
+from spectrace.checker.engines.native.searching.memory import address_of
+from spectrace.checker.engines.native.searching.partition import Kernel, Rows
+from spectrace.checker.engines.native.searching.plan import Plan
+from spectrace.checker.engines.native.searching.search import Search
 
 DEFINED = "defined"  # a part of the view: has it a value?
 IMPROVED_AFTER = 2.0  # seconds of a search, at most, after which the code for the view is optimised

@@ -21,11 +21,11 @@ from spectrace.checker.core.instance import Instance, Message, Transition
 from spectrace.checker.core.ir import Choose, Expr, Node, Stmt, base_name
 from spectrace.checker.core.meaning import Fault, Outcome, State, World, deliverable, render, take
 from spectrace.checker.core.model import Property
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import Type, member, values
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.engines.python.module import INDENT, Module, TooLarge
 from spectrace.checker.engines.python.source import Writer
+from spectrace.checker.fast_dataclass import dataclass
 
 
 class Disabled(Exception):

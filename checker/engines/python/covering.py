@@ -13,9 +13,9 @@ from typing import Any
 
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.meaning import State
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.engines.python.compiled import Compiled
+from spectrace.checker.fast_dataclass import dataclass
 
 Class = tuple[str | None, str, frozenset[int | str]]  # process, action, and what happened in the step
 

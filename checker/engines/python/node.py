@@ -23,12 +23,12 @@ from spectrace.checker.core.instance import Instance, Message, Transition
 from spectrace.checker.core.ir import Choose, Node, base_name
 from spectrace.checker.core.meaning import Fault
 from spectrace.checker.core.model import Def
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import Int, Sort, Type, card, member, values
 from spectrace.checker.core.values import Value
 from spectrace.checker.engines.python.compiled import Paths, write_action
 from spectrace.checker.engines.python.module import Module, NotLocal
 from spectrace.checker.engines.python.source import Writer
+from spectrace.checker.fast_dataclass import dataclass
 
 State = dict[str, Value]
 MAX_TRIED = 64  # values of a parameter; of a larger type only some are tried

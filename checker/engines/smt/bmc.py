@@ -14,12 +14,12 @@ import z3
 
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.lower import lower
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.deadline import Full, Late, left, until
 from spectrace.checker.engines.replay import Disagreement, behaviour, faults, is_stuck, judged
 from spectrace.checker.engines.smt.bits import all_of, both, negation
 from spectrace.checker.engines.smt.order import Order
 from spectrace.checker.engines.smt.template import Bad, Template, term
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.verdict import Finding, Progress, Result, State, Trace, Verdict
 
 INDUCTIVE_AT = 2  # the path length at which inductive properties are dropped

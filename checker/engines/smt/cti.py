@@ -13,12 +13,12 @@ import z3
 
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Property
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.engines.replay import Disagreement, faults, is_stuck, judged, steps
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.cells import FACT
 from spectrace.checker.engines.smt.induction import Induction
 from spectrace.checker.engines.smt.plan import Query
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.verdict import Trace
 
 

@@ -7,12 +7,12 @@ import z3
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Const
 from spectrace.checker.core.lower import lower
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.deadline import Late, left, until
 from spectrace.checker.engines.smt.bits import Bit, any_of
 from spectrace.checker.engines.smt.direct import variable
 from spectrace.checker.engines.smt.expr import Expressions
 from spectrace.checker.engines.smt.template import Template, term
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.verdict import State
 
 

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from typing import Protocol
 
 from spectrace.checker.core.program import Program
-from spectrace.checker.core.records import dataclass
+from spectrace.checker.fast_dataclass import dataclass
 
 INITIALLY, IMPLIED, PRESERVED, STEP, FAULT, DEFINED, DEADLOCK, POSSIBLE = (
     "initially",  # can a lemma be false at the start?

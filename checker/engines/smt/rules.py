@@ -11,12 +11,12 @@ from dataclasses import field, replace
 
 from spectrace.checker.core.ir import Assign, Check, Choose, Expr, ForAll, IfStmt, LetStmt, Require, Stmt
 from spectrace.checker.core.program import Program, Site
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import MapOf, Record, Seq, Type
 from spectrace.checker.core.values import Id, Rec, Value
 from spectrace.checker.engines.smt.bits import Bit, both, either, negation
 from spectrace.checker.engines.smt.expr import Env, Expressions
 from spectrace.checker.engines.smt.terms import Mask, Sym, TooLarge, chosen_of, is_flat, junk, known
+from spectrace.checker.fast_dataclass import dataclass
 
 MAX_RULES = 1 << 13
 

@@ -14,13 +14,13 @@ import z3
 from z3.z3core import Z3_substitute
 
 from spectrace.checker.core.program import Predicate, Program, Site, StepCheck
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.engines.smt.always import always
 from spectrace.checker.engines.smt.bits import Bit, all_of, any_of, both, either, negation, same
 from spectrace.checker.engines.smt.cells import Row, unknown
 from spectrace.checker.engines.smt.direct import CONTEXT, variable
 from spectrace.checker.engines.smt.expr import Expressions
 from spectrace.checker.engines.smt.rules import FaultRule, Rule, initial, rules
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.verdict import State
 
 

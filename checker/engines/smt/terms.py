@@ -10,9 +10,9 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
 from spectrace.checker.core import types
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.values import Bag, Map, Rec, Value
 from spectrace.checker.engines.smt.bits import Bit, all_of, any_of, both, chosen, either, negation, same
+from spectrace.checker.fast_dataclass import dataclass
 
 MAX_CASES = 1 << 16  # of a value, or pairs of cases in an operation
 MASK_DOMAIN = 256  # sets over a domain up to this size have a bit for each possible element

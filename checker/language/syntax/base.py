@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from dataclasses import field
 from typing import TypeVar
 
-from spectrace.checker.core.records import dataclass
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.source import Span
 
 T = TypeVar("T")

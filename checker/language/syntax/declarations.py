@@ -7,7 +7,7 @@ from dataclasses import field
 from pathlib import PurePosixPath
 from typing import TypeAlias
 
-from spectrace.checker.core.records import dataclass
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.language.syntax.base import Ident, Node, words
 from spectrace.checker.language.syntax.expressions import Binder, Expr, TypeExpr
 from spectrace.checker.language.syntax.statements import Pass, Stmt

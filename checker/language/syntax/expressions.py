@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import field
 
-from spectrace.checker.core.records import dataclass
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.language.syntax.base import NOWHERE, Ident, Node, words
 from spectrace.checker.source import Span
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from spectrace.checker.core.records import dataclass
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.language.syntax.base import Ident, Node
 from spectrace.checker.language.syntax.declarations import Decl, Fairness
 from spectrace.checker.language.syntax.expressions import Expr

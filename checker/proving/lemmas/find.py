@@ -303,7 +303,8 @@ def _fewer(q: Query, proof: Proof, found: dict[str, Clause], wanted: list[str] |
 
 def explored(instance: Instance, settings: Settings, most: int, seconds: float) -> tuple[list[State], bool, bool]:
     """(states of an instance, are they free of violations?, was the search complete?)"""
-    from spectrace.checker.checking.instances import Unable, explore_with
+    from spectrace.checker.errors import Unable
+    from spectrace.checker.sizing.exploring import explore_with
 
     try:
         compiled(instance, settings)

@@ -8,9 +8,9 @@ from typing import Any
 from rich.text import Text
 
 from spectrace.checker.answer import Answer, styled
-from spectrace.checker.checking.names import Namer
 from spectrace.checker.report import endless
 from spectrace.checker.report import text as report
+from spectrace.checker.report.names import Namer
 from spectrace.checker.report.trace import Plain
 from spectrace.checker.verdict import Trace
 from spectrace.impl.runtime.plan import Plan

@@ -22,9 +22,9 @@ from typing import Any
 import msgspec
 
 from spectrace.checker.conformance.records.clients import began
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.values import Id, Value
 from spectrace.checker.engines.python.node import Process
+from spectrace.checker.fast_dataclass import dataclass
 from spectrace.impl.runtime.core import Core, Ready
 from spectrace.impl.runtime.protocol import COMMAND_BYTES, SESSIONS, Service
 from spectrace.impl.runtime.wire import DECODER, ENCODER

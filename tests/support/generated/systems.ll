@@ -1,4 +1,4 @@
-; made from 095cd94944bb04f8c1623e559b33800538f827fa3c34e3eb907696344e229cc9
+; made from e2fb76fe53efa3eca40fa80028229d53ff5b93040058aa07851ba966750cbc4a
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @memory = common global [32 x i64] zeroinitializer
 define i64 @two_phase_expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {

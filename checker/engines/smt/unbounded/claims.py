@@ -12,9 +12,9 @@ import z3
 
 from spectrace.checker.core.ir import Apply, Const, Expr, If, Local, Param, Size
 from spectrace.checker.core.model import Model
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import Bool, Int
 from spectrace.checker.engines.smt.unbounded import names
+from spectrace.checker.fast_dataclass import dataclass
 
 TIMEOUT_MS = 1000  # milliseconds
 NUMBERS = {"add": "__add__", "sub": "__sub__", "mul": "__mul__"}

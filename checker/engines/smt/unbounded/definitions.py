@@ -13,10 +13,10 @@ from typing import Any
 
 import z3
 
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.engines.smt.unbounded import names
 from spectrace.checker.engines.smt.unbounded.formula import applications
 from spectrace.checker.engines.smt.unbounded.sequences import POSITION
+from spectrace.checker.fast_dataclass import dataclass
 
 NUMBERED = re.compile(r"!\d+")  # ends the names that `unknown` makes
 

@@ -14,10 +14,10 @@ from typing import Any
 import z3
 
 from spectrace.checker.core.ir import Node
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.unbounded import names
 from spectrace.checker.engines.smt.unbounded.induction import Unbounded
+from spectrace.checker.fast_dataclass import dataclass
 
 EXISTS, MEETS, VALUE, CONTENT, FUNCTION = "exists", "meets", "value", "content", "function"
 CHANGES = {

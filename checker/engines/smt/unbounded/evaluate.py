@@ -9,7 +9,6 @@ import z3
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.operators import TABLE
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.recursion import recursive
 from spectrace.checker.engines.smt.unbounded import arranging, names, sequences
 from spectrace.checker.engines.smt.unbounded.enabling import enabled
@@ -42,6 +41,7 @@ from spectrace.checker.engines.smt.unbounded.shapes import (
     Value,
 )
 from spectrace.checker.engines.smt.unbounded.state import Net
+from spectrace.checker.fast_dataclass import dataclass
 
 Env = dict[str, Value]
 COUNTING = "say it with a quorum: `quorum Majority of NODE`, and `exists q: Majority. forall a in q. …`"

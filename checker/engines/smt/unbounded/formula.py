@@ -14,9 +14,9 @@ from typing import Any
 
 import z3
 
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.engines.smt import direct
 from spectrace.checker.engines.smt.direct import HERE
+from spectrace.checker.fast_dataclass import dataclass
 
 
 @dataclass(frozen=True, eq=False)

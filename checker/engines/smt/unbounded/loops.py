@@ -10,7 +10,6 @@ from dataclasses import replace
 from typing import Any
 
 from spectrace.checker.core import ir
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.traversal import reads, statements
 from spectrace.checker.core.types import MapOf, Set, Type
 from spectrace.checker.core.uses import used
@@ -27,6 +26,7 @@ from spectrace.checker.engines.smt.unbounded.shapes import Members, Refused, Tab
 from spectrace.checker.engines.smt.unbounded.state import Pattern, empty
 from spectrace.checker.engines.smt.unbounded.ways import ActionPath
 from spectrace.checker.engines.smt.unbounded.writing import Writer, type_at
+from spectrace.checker.fast_dataclass import dataclass
 
 
 @dataclass(frozen=True)

@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import Any
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.subtyping import join, variants
 from spectrace.checker.engines.smt.unbounded import arranging, sequences
 from spectrace.checker.engines.smt.unbounded.arithmetic import remainder
@@ -37,6 +36,7 @@ from spectrace.checker.engines.smt.unbounded.shapes import (
     lifted,
 )
 from spectrace.checker.engines.smt.unbounded.theory import Theory
+from spectrace.checker.fast_dataclass import dataclass
 
 
 @dataclass(frozen=True)

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.core.types import Type
 from spectrace.checker.engines.smt.unbounded.formula import FALSE, TRUE, F
+from spectrace.checker.fast_dataclass import dataclass
 
 ONE_BY_ONE = "tell what is in it one by one: a message, an element or a name for each"
 

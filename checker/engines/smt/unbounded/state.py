@@ -16,7 +16,6 @@ import z3
 
 from spectrace.checker.core import types
 from spectrace.checker.core.model import MessageDecl
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.engines.smt.unbounded import names
 from spectrace.checker.engines.smt.unbounded.formula import FALSE, F, both, either, every, implies, same, unknown
 from spectrace.checker.engines.smt.unbounded.shapes import (
@@ -34,6 +33,7 @@ from spectrace.checker.engines.smt.unbounded.shapes import (
     Value,
 )
 from spectrace.checker.engines.smt.unbounded.values import World
+from spectrace.checker.fast_dataclass import dataclass
 
 Pattern = tuple[str, ...]
 Make = Callable[[list[Any]], Value]

@@ -6,7 +6,6 @@ from typing import Any
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.model import Action, InstanceDecl, Model
-from spectrace.checker.core.records import dataclass
 from spectrace.checker.engines.smt.unbounded.expr import Env
 from spectrace.checker.engines.smt.unbounded.formula import (
     F,
@@ -14,6 +13,7 @@ from spectrace.checker.engines.smt.unbounded.formula import (
 )
 from spectrace.checker.engines.smt.unbounded.shapes import Refused, Value
 from spectrace.checker.engines.smt.unbounded.state import Net
+from spectrace.checker.fast_dataclass import dataclass
 
 
 @dataclass(frozen=True)

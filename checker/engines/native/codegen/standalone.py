@@ -1,0 +1,15 @@
+"""The text of an LLVM module, from its functions."""
+
+from __future__ import annotations
+
+from spectrace.checker.engines.native.codegen.emit import DECLARATIONS, EXTRACTING, Fn
+from spectrace.checker.engines.native.codegen.module import Module
+
+
+def text_of(module: Module, *functions: Fn) -> str:
+    """The functions and what they need, as LLVM IR."""
+    head = [DECLARATIONS, "declare i64 @llvm.umin.i64(i64, i64)", *([EXTRACTING] if module.extracts else [])]
+    return "\n".join([*head, *(fn.text() for fn in functions), *module.text()])
+
+
+__all__ = ["text_of"]

@@ -1,0 +1,84 @@
+"""The machine code of a program, and how to find it in the cache.  A run that finds it there does not import the compiler."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable
+from typing import Any
+
+from spectrace.checker.core.packing import StateLayout
+from spectrace.checker.core.program import Site
+from spectrace.checker.engines.native.jit.objects import kept, load
+from spectrace.checker.fast_dataclass import dataclass
+
+MAX_PREDICATES = 62
+CANONICAL_VERSION = 2  # version of the hashes in signatures.py; saved states are canonical only under the version that saved them
+# The functions that are swapped during a search.
+IMPROVED = ("expand", "successors", "check", "screen", "suspects", "touched", "refine", "permute", "key")
+SECONDS_PER_LINE = 50e-6  # approximate time that LLVM takes to optimise a line of IR
+OPTIMISATION_GAIN = 0.4  # fraction of the search time that optimisation saves
+UNROLLED = 1.5  # length of the IR written for optimisation, relative to a draft
+
+
+@dataclass
+class Compiled:
+    """Machine code of one program.  Addresses are valid as long as this object lives."""
+
+    layout: StateLayout
+    addresses: dict[str, int]
+    sites: list[Site]
+    sorts: tuple[int, ...]
+    engines: list[Any]
+    halts: tuple[int, ...] = ()  # addresses of cells that make the functions return at once
+    worthwhile: float = math.inf  # seconds of search after which optimising the drafts pays off
+    write: Callable[[], list[str]] = list  # generates the modules as LLVM IR for optimisation
+    modules: tuple[str, ...] = ()  # their names in the cache
+
+    def improve(self) -> None:
+        """Optimises the drafts."""
+        engines = [load(ir, name=name)[0] for ir, name in zip(self.write(), self.modules, strict=True)]
+        self.engines += engines
+        self.worthwhile = math.inf
+        self.addresses.update({n: max(e.get_function_address(n) for e in engines) for n in IMPROVED})
+        self.halts += _halts(engines)
+
+
+def _halts(engines: Iterable[Any]) -> tuple[int, ...]:
+    return tuple(filter(None, (e.get_global_value_address("halt") for e in engines)))
+
+
+@dataclass
+class Recipe:
+    """A description of a program's machine code without the IR itself: enough to find it in the cache."""
+
+    layout: StateLayout
+    sites: list[Site]
+    sorts: tuple[int, ...]
+    functions: tuple[str, ...]
+    modules: tuple[str, ...]  # their names in the cache
+    lines: int
+    draft: bool
+
+    @property
+    def optimising(self) -> float:
+        """About how many seconds it takes to optimise the modules."""
+        return SECONDS_PER_LINE * self.lines * (UNROLLED if self.draft else 1)
+
+    def drafted(self, seconds: float = 0.0) -> bool:
+        """For this running time, would optimisation cost more than it saves?"""
+        return seconds * OPTIMISATION_GAIN < self.optimising
+
+    def compiled(self, loaded: list[tuple[Any, bool]], write: Callable[[], list[str]]) -> Compiled:
+        engines = [engine for engine, _ in loaded]
+        addresses = {n: max(e.get_function_address(n) for e in engines) for n in self.functions}  # 0: it is not in there
+        worthwhile = math.inf if all(thorough for _, thorough in loaded) else self.optimising / OPTIMISATION_GAIN
+        halts = _halts(engines)
+        return Compiled(self.layout, addresses, self.sites, self.sorts, engines, halts, worthwhile, write, self.modules)
+
+    def kept(self, write: Callable[[], list[str]]) -> Compiled | None:
+        """The machine code, if it is in the cache."""
+        loaded = [found for name in self.modules if (found := kept(name, self.drafted()))]
+        return self.compiled(loaded, write) if len(loaded) == len(self.modules) else None
+
+
+__all__ = ["CANONICAL_VERSION", "IMPROVED", "MAX_PREDICATES", "Compiled", "Recipe"]

@@ -1,0 +1,54 @@
+"""Caches an instance's lowered program and recipe between runs (checker/caching/cache.py).
+
+Lowering a program and generating its modules, only to find their machine code in the cache, would take most of the time of a
+small check.
+"""
+
+from __future__ import annotations
+
+import pickle
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any
+
+from spectrace.checker.caching import cache
+from spectrace.checker.caching.origin import code_version, name_of
+from spectrace.checker.core.depth import READ_DEPTH, at_most
+from spectrace.checker.core.instance import Instance
+from spectrace.checker.core.ir import Expr
+from spectrace.checker.core.program import Program
+from spectrace.checker.engines.native.jit.compiled import Recipe
+from spectrace.checker.engines.native.jit.machine import machine_key
+from spectrace.checker.fast_dataclass import dataclass
+
+
+@dataclass
+class Kept:
+    program: Program
+    antecedents: list[tuple[str, Expr]]
+    recipe: Recipe
+
+
+def read(instance: Instance, settings: object) -> Kept | None:
+    """The cached data for an instance explored with these settings, if any."""
+    name = _name(instance, settings)
+    known = cache.read(name) if name else None
+    return _of(instance, pickle.loads(known)) if known else None
+
+
+def write(instance: Instance, settings: object, found: Kept) -> None:
+    if name := _name(instance, settings):
+        with suppress(RecursionError), at_most(2 * READ_DEPTH):
+            cache.write(name, pickle.dumps(_of(None, found), pickle.HIGHEST_PROTOCOL))  # the instance is kept elsewhere
+
+
+def _of(instance: Any, found: Kept) -> Kept:
+    return replace(found, program=replace(found.program, instance=instance))
+
+
+def _name(instance: Instance, settings: object) -> str | None:
+    name = name_of(instance)
+    return name and f"exploration {code_version()} {machine_key()} {settings!r} {name}"
+
+
+__all__ = ["Kept", "read", "write"]

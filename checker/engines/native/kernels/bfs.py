@@ -1,0 +1,327 @@
+"""The inner loops of the native search, over one partition of the states.
+
+Every kernel takes an array `p` of the fields in fields.py: addresses, sizes and counters of a partition.  It returns to Python
+when its budget is spent, a level ends, or it needs more memory.
+
+A state is a row of `WORDS` words.  `ARENA` holds all rows in breadth-first order, and is also the queue.  `PARENTS` holds the
+global number of each state's predecessor (local number * PARTS + partition).  `TABLE` finds rows (table.py).
+"""
+
+import numpy as np
+from numba import njit
+
+from . import fields as f
+from .insertion import MASK_ROWS, W1, W2, W3, W4, hash_all, note_expansion, settle
+from .instructions import call3, call5, call6, fill32, fold, get, get32, load, lowest, prefetch, put, put32, store
+from .kernel_code import kernel
+from .table import HELPER, MULTIPLIER, PART, SEED, copy, digest, group_of, less, owner, unlike
+
+TOP = np.uint64(65 - f.RECENT_ROWS.bit_length())  # the shift that keeps the upper bits of a product, which are the best mixed
+
+
+@kernel("int64(int64[::1], int64, int64, int64, int64)")
+def sweep(p, check, want, first, last):
+    """Union of what `check` hits in the states first..last-1; ends early when all wanted bits are hit."""
+    hit = 0
+    for state in range(first, last):
+        if load(p[f.HALT], 0):
+            break
+        hit |= call3(check, p[f.ARENA] + 8 * p[f.WORDS] * state, 0, want & ~hit)
+        if hit & want == want:
+            break
+    return hit
+
+
+# -- the search ------------------------------------------------------------------------------------------------------------
+
+
+@njit(**HELPER)
+def place_of(recent, mask, row, words):
+    """The place of a row in the cache `recent`, by a hash that is cheaper than `digest`.  `mask`: the greatest index."""
+    mixed = get(row, words - 1) if words & 1 else SEED
+    for i in range(0, words - 1, 2):
+        mixed ^= fold(get(row, i) ^ MULTIPLIER, get(row, i + 1) ^ SEED + np.uint64(i))
+    return recent + (np.int64(mixed * MULTIPLIER >> TOP) & mask) * 8 * words
+
+
+@njit(**HELPER)
+def is_new(place, row, words):
+    """0 if the row is at this place of a cache, else 1; puts it there."""
+    new = np.int64(unlike(row, place, words) != 0)
+    copy(row, place, words)
+    return new
+
+
+@njit(**PART)
+def canonise(p, out, n):
+    """Replace the rows at `out` by canonical ones, without recent duplicates; returns how many are left."""
+    words, mask, kept = p[f.WORDS], p[f.REMEMBERED], 0
+    for k in range(n):
+        if load(p[f.HALT], 0):
+            break
+        row = out + k * 8 * words
+        if is_new(place_of(p[f.RECENT_RAW], mask, row, words), row, words):
+            call3(p[f.CANON], row, out + kept * 8 * words, p[f.PLAN])
+            kept += 1
+    return kept
+
+
+@njit(**HELPER)
+def name_parent(parents, first, n, parent):
+    """The parent of `n` rows of the batch, and of some beyond them: the end of a short loop could not be predicted."""
+    fill32(parents, first, parent)
+    for k in range(f.AT_ONCE, n, f.AT_ONCE):
+        fill32(parents, first + k, parent)
+
+
+@njit(**HELPER)
+def drop_recent(p, rows, parents, n, first, last, words):
+    """Drop recent duplicates among the `n` rows of the batch, and hash the others; returns how many are left.
+
+    The sources first..last-1 are put into the cache before, so that a step that changes nothing is a duplicate.  There are three
+    short loops, as a load may have to wait until the addresses of all earlier stores are known.
+    """
+    hashes, places, recent, mask = p[f.HASHES], p[f.PLACES], p[f.RECENT], p[f.REMEMBERED]
+    width, arena, table, fill = 8 * words, p[f.ARENA], p[f.TABLE], 0
+    bits = p[f.BITS] if p[f.PARTS] == 1 else 1  # or most requests would be for rows of other partitions
+    for source in range(first, last):
+        copy(arena + source * width, place_of(recent, mask, arena + source * width, words), words)
+    for k in range(n):
+        store(places, k, place_of(recent, mask, rows + k * width, words))
+    for start in range(0, n, MASK_ROWS):
+        new = 0
+        for k in range(start, start + MASK_ROWS if start + MASK_ROWS < n else n):
+            new |= is_new(load(places, k), rows + k * width, words) << (k - start)
+        while new:
+            k = start + lowest(new)
+            new &= new - 1
+            mixed = digest(rows + k * width, words)
+            put(hashes, fill, mixed)
+            prefetch(table + group_of(mixed, bits))
+            copy(rows + k * width, rows + fill * width, words)
+            put32(parents, fill, get32(parents, k))
+            fill += 1
+    return fill
+
+
+@njit(**PART)
+def sift(p, rows, parents, n, first, last):
+    """`drop_recent`, for this size of rows."""
+    if p[f.WORDS] == 1:
+        return drop_recent(p, rows, parents, n, first, last, W1)
+    if p[f.WORDS] == 2:
+        return drop_recent(p, rows, parents, n, first, last, W2)
+    if p[f.WORDS] == 3:
+        return drop_recent(p, rows, parents, n, first, last, W3)
+    if p[f.WORDS] == 4:
+        return drop_recent(p, rows, parents, n, first, last, W4)
+    return drop_recent(p, rows, parents, n, first, last, p[f.WORDS])
+
+
+@njit(**PART)
+def route(p, n):
+    """Move the `n` rows of the batch to the lanes of their partitions; those of this partition stay, at the front."""
+    words, hashes, lanes, parts, me = p[f.WORDS], p[f.HASHES], p[f.LANES], p[f.PARTS], p[f.ME]
+    own = lanes + 8 * f.LANE * me
+    rows, parents = load(own, 0), load(own, 1)
+    for j in range(n):
+        mixed = get(hashes, j)
+        target = owner(mixed, parts)
+        lane = lanes + 8 * f.LANE * target
+        fill = load(lane, 2)
+        put(hashes, load(own, 2), mixed)
+        prefetch(p[f.TABLE] + (group_of(mixed, p[f.BITS]) & -np.int64(target == me)))
+        copy(rows + j * 8 * words, load(lane, 0) + 8 * words * fill, words)
+        put32(load(lane, 1), fill, get32(parents, j))
+        store(lane, 2, fill + 1)
+    fill = load(own, 2)
+    store(own, 2, 0)
+    return fill
+
+
+@njit(**HELPER)
+def keep_counters(p):
+    """Remember the counters of this moment, the end of a level."""
+    kept = p[f.KEPT]
+    store(kept, 0, p[f.TRANSITIONS])
+    store(kept, 1, load(p[f.EVENT], 0))
+    for action in range(p[f.ACTIONS]):
+        store(kept, 2 + action, load(p[f.STATS], action))
+
+
+@njit(**PART)
+def advance(p):
+    """At the end of a level: start the next one, unless Python has to act first."""
+    if p[f.PARTS] > 1 or p[f.NOTED] or p[f.COUNT] == p[f.END] or p[f.DEPTH] == p[f.LAST] or p[f.ENDED] == f.MAX_ENDS:
+        return f.LEVEL
+    keep_counters(p)
+    store(p[f.ENDS], p[f.ENDED], p[f.COUNT])
+    p[f.ENDED] += 1
+    p[f.DEPTH] += 1
+    p[f.END] = p[f.COUNT]
+    return f.GOING
+
+
+@njit(**PART)
+def crowded(p):
+    """Might the next batch overflow a lane to another partition?"""
+    fullest = 0
+    for part in range(p[f.PARTS]):
+        fill = load(p[f.LANES], f.LANE * part + 2)
+        if part != p[f.ME] and fill > fullest:
+            fullest = fill
+    return fullest + p[f.GATHER] + p[f.CAP] > p[f.LANE_ROOM]
+
+
+@kernel("int64(int64[::1])")
+def explore(p):
+    """Expand sources of this partition, insert the successors it owns, route the others. Returns why it stopped."""
+    width, cap, event, me, parts = 8 * p[f.WORDS], p[f.CAP], p[f.EVENT], p[f.ME], p[f.PARTS]
+    expand, memo, stats, batch = p[f.SUCCESSORS], p[f.MEMO], p[f.STATS], p[f.GATHER]
+    direct = parts == 1 and (p[f.WORDS] > f.NARROW or p[f.COMPARED] < p[f.WORDS])
+    own = p[f.LANES] + 8 * f.LANE * me
+    rows, parents = load(own, 0), load(own, 1)
+    source, budget, status = p[f.SOURCE], p[f.BUDGET], f.GOING
+    while status == f.GOING:
+        if source == p[f.END]:
+            status = advance(p)
+            continue
+        if budget <= 0 or load(p[f.HALT], 0):
+            status = f.SLICE
+        elif p[f.COUNT] + batch + cap > p[f.ROOM]:
+            status = f.GROW
+        elif parts > 1 and crowded(p):
+            status = f.ROUTE
+        if status != f.GOING:
+            break
+        fill, end, transitions, work, first = np.int64(0), p[f.END], 0, 0, source
+        while source < end and fill < batch and work < f.WORK:
+            row, out = p[f.ARENA] + source * width, rows + fill * width
+            cut = load(event, 0)
+            store(event, 1, 0)
+            store(event, 2, 0)
+            store(event, 3, 0)
+            n = call6(expand, row, out, cap, stats, event, memo)
+            if n > cap:
+                p[f.NEED] = n
+                status = f.ENLARGE
+                break
+            cut, steps = load(event, 0) - cut, n + load(memo, 0)
+            transitions += steps + cut
+            work += steps + 1
+            if steps == 0 or (load(event, 1) | load(event, 2)) != 0:
+                note_expansion(p, source, steps, cut)
+            if p[f.CANON]:
+                copy(row, place_of(p[f.RECENT_RAW], p[f.REMEMBERED], row, p[f.WORDS]), p[f.WORDS])
+                n = canonise(p, out, n)
+            name_parent(parents, fill, n, source * parts + me)
+            fill += n
+            source += 1
+            if load(p[f.HALT], 0):
+                break
+        if load(p[f.HALT], 0):
+            source, status = first, f.SLICE
+            break
+        if direct:
+            hash_all(p, rows, fill, p[f.WORDS], p[f.COMPARED])
+        else:  # optimised code leaves out the steps that change nothing
+            fill = sift(p, rows, parents, fill, first if expand == p[f.EXPAND] or p[f.CANON] else source, source)
+        if parts > 1:
+            fill = route(p, fill)
+        settle(p, rows, parents, fill)
+        budget -= work
+        p[f.TRANSITIONS] += transitions
+        if p[f.FULL]:
+            status = f.STATES
+    p[f.SOURCE], p[f.BUDGET] = source, budget
+    return status
+
+
+@kernel("int64(int64[::1], int64, int64)")
+def predecessor(p, n, target):
+    """The first of the rows 0..n-1 with a step to the row `target`; -1: there is none, or the search was halted; -2: a state has
+    more successors than fit."""
+    words, out, cap = p[f.WORDS], p[f.OUT], p[f.CAP]
+    for state in range(n):
+        if load(p[f.HALT], 0):
+            break
+        found = call5(p[f.EXPAND], p[f.ARENA] + 8 * words * state, out, cap, p[f.STATS], p[f.EVENT])
+        if found > cap:
+            p[f.NEED] = found
+            return -2
+        if p[f.CANON]:
+            found = canonise(p, out, found)
+        for i in range(found):
+            if not unlike(out + 8 * words * i, target, words):
+                return state
+    return -1
+
+
+@kernel("int64(int64[::1], int64, int64, int64, int64)")
+def least_predecessor(p, first, last, target, least):
+    """The least of the rows first..last-1 that are less than the row `least` and have a step to the row `target`.  Otherwise as
+    `predecessor`."""
+    words, out, found = p[f.WORDS], p[f.OUT], -1
+    for state in range(first, last):
+        row = p[f.ARENA] + 8 * words * state
+        if not less(row, least, words):
+            continue
+        n = call5(p[f.EXPAND], row, out, p[f.CAP], p[f.STATS], p[f.EVENT])
+        if n > p[f.CAP]:
+            p[f.NEED] = n
+            return -2
+        for i in range(n):
+            after = out + 8 * words * i
+            if p[f.CANON]:
+                call3(p[f.CANON], after, after, p[f.PLAN])
+            if load(p[f.HALT], 0):
+                return -1
+            if not unlike(after, target, words):
+                found, least = state, row
+                break
+    return found
+
+
+@kernel("int64(int64[::1], int64)")
+def absorb(p, lane):
+    """Insert the rows of a lane to this partition, from CURSOR on.  Returns GOING when the lane is empty."""
+    width, fill, batch = 8 * p[f.WORDS], load(lane, 2), p[f.GATHER]
+    while p[f.CURSOR] < fill:
+        if load(p[f.HALT], 0):
+            return f.SLICE
+        if p[f.COUNT] + batch > p[f.ROOM]:
+            return f.GROW
+        n = fill - p[f.CURSOR] if fill - p[f.CURSOR] < batch else batch
+        rows = load(lane, 0) + p[f.CURSOR] * width
+        hash_all(p, rows, n, p[f.WORDS], p[f.COMPARED])
+        settle(p, rows, load(lane, 1) + 4 * p[f.CURSOR], n)
+        p[f.CURSOR] += n
+        if p[f.FULL]:
+            return f.STATES
+    store(lane, 2, 0)
+    p[f.CURSOR] = 0
+    return f.GOING
+
+
+@kernel("int64(int64[::1], int64, int64, int64[::1], int64)")
+def deal(p, first, last, dealt, names):
+    """Distribute the states first..last-1 of the only partition to `len(dealt)` new ones, in order.
+
+    `dealt` counts the states of each new partition; `names` is the address of the new number of every old state.
+    Returns the first state that was not moved, as its lane was full.
+    """
+    words, parts = p[f.WORDS], len(dealt)
+    for state in range(first, last):
+        row = p[f.ARENA] + 8 * words * state
+        target = owner(digest(row, words), parts)
+        lane = p[f.LANES] + 8 * f.LANE * target
+        fill = load(lane, 2)
+        if fill == p[f.LANE_ROOM]:
+            return state
+        parent = get32(p[f.PARENTS], state)
+        copy(row, load(lane, 0) + 8 * words * fill, words)
+        put32(load(lane, 1), fill, parent if parent == f.NO_PARENT else get32(names, parent))
+        store(lane, 2, fill + 1)
+        put32(names, state, dealt[target] * parts + target)
+        dealt[target] += 1
+    return last

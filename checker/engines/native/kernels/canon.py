@@ -1,0 +1,326 @@
+"""The canonical form of a state under the product of the symmetric groups of its sorts: exact, without trying n! orders.
+
+If no fact mentions two elements, each element has a `key`, and sorting by keys suffices.  Otherwise McKay's scheme: colour
+refinement, then a search tree of individualised elements, whose leaves are permuted states; the least leaf is the form.  A branch
+is pruned only if an automorphism maps it to an earlier one: an exchange of two elements that changes nothing (twins), or the
+quotient of two leaves with the same image.  Colours are hashes that only order the tree, so a collision costs time, not
+exactness.  Invariant: each step depends on the state only up to renaming.  Numbers of elements break ties only between equivalent
+branches.
+
+`canonical(row, out, plan)` is a C function (`out` may be `row`); a `Plan` holds its arguments and scratch, one per thread.
+"""
+
+import numpy as np
+from numba import njit
+
+from . import plan_fields as f
+from .instructions import call2, call3, get, load, put, store
+from .kernel_code import kernel
+
+_HALF = np.uint64(32)
+_MULTIPLIER = np.uint64(0xD6E8FEB86659FD93)
+ZERO, ONE = np.int64(0), np.int64(1)  # typed, or Numba would compile a function for each literal
+_SALT = np.uint64(0x9E3779B97F4A7C15)
+
+_part = {"no_cpython_wrapper": True, "no_cfunc_wrapper": True, "error_model": "numpy"}
+_helper = {"forceinline": True, **_part}
+
+
+@njit(**_helper)
+def mix(word):
+    word = (word ^ (word >> _HALF)) * _MULTIPLIER
+    word = (word ^ (word >> _HALF)) * _MULTIPLIER
+    return word ^ (word >> _HALF)
+
+
+@njit(**_helper)
+def order_rows(a, b, words):
+    """-1, 0 or 1, as row a is less than, equal to or greater than row b."""
+    for i in range(words):
+        if get(a, i) != get(b, i):
+            return -1 if get(a, i) < get(b, i) else 1
+    return 0
+
+
+@njit(**_helper)
+def copy_words(source, target, n):
+    for i in range(n):
+        put(target, i, get(source, i))
+
+
+# -- colours and cells -----------------------------------------------------------------------------------------------------
+
+
+@njit(**_part)
+def sort_cells(plan, colours, order):
+    """Sort the elements of each sort by colour (`order` holds some order of them); returns the number of cells."""
+    cells = 0
+    for s in range(load(plan, f.SORTS)):
+        first, last = load(load(plan, f.OFFSETS), s), load(load(plan, f.OFFSETS), s + 1)
+        for i in range(first + 1, last):
+            element, j = get(order, i), i
+            colour = get(colours, np.int64(element))
+            while j > first and get(colours, load(order, j - 1)) > colour:
+                put(order, j, get(order, j - 1))
+                j -= 1
+            put(order, j, element)
+        for i in range(first, last):
+            cells += i == first or get(colours, load(order, i)) != get(colours, load(order, i - 1))
+    return cells
+
+
+@njit(**_part)
+def refine(plan, row, colours, order, cells):
+    """Refine the colouring until the number of cells, now `cells`, no longer grows; returns it."""
+    n, signs = load(plan, f.ELEMENTS), load(plan, f.SIGNATURES)
+    while cells < n:
+        for e in range(n):
+            put(signs, e, np.uint64(0))
+        call3(load(plan, f.REFINE), row, colours, signs)
+        for e in range(n):
+            put(colours, e, mix(get(colours, e) * _SALT + get(signs, e)))
+        grown = sort_cells(plan, colours, order)
+        if grown <= cells:
+            break
+        cells = grown
+    return cells
+
+
+@njit(**_helper)
+def cell_end(plan, depth, first, last):
+    """Where the cell that starts at `first` ends, in the order of this depth, before `last`."""
+    n = load(plan, f.ELEMENTS)
+    colours, order = load(plan, f.COLOURS) + 8 * n * depth, load(plan, f.ORDER) + 8 * n * depth
+    colour, end = get(colours, load(order, first)), first + 1
+    while end < last and get(colours, load(order, end)) == colour:
+        end += 1
+    return end
+
+
+@njit(**_part)
+def are_twins(plan, row, a, b, offset):
+    """Does exchanging two elements (of the sort that starts at `offset`) leave the state as it is?  `PERM` changes nothing."""
+    perm = load(plan, f.PERM)
+    store(perm, a, b - offset)
+    store(perm, b, a - offset)
+    call3(load(plan, f.PERMUTE), row, perm, load(plan, f.IMAGE))
+    store(perm, a, a - offset)
+    store(perm, b, b - offset)
+    return order_rows(row, load(plan, f.IMAGE), load(plan, f.WORDS)) == 0
+
+
+@njit(**_part)
+def find_twins(plan, row):
+    """For each element, the first one of its cell at the root with which it can be exchanged."""
+    twin, order = load(plan, f.TWIN), load(plan, f.ORDER)
+    for s in range(load(plan, f.SORTS)):
+        for e in range(load(load(plan, f.OFFSETS), s), load(load(plan, f.OFFSETS), s + 1)):
+            store(load(plan, f.PERM), e, e - load(load(plan, f.OFFSETS), s))
+    for s in range(load(plan, f.SORTS)):
+        offset, last = load(load(plan, f.OFFSETS), s), load(load(plan, f.OFFSETS), s + 1)
+        first = offset
+        while first < last:
+            end = cell_end(plan, ZERO, first, last)
+            for i in range(first, end):
+                b = load(order, i)
+                store(twin, b, b)
+                for j in range(first, i):
+                    a = load(order, j)
+                    if load(twin, a) == a and are_twins(plan, row, a, b, offset):
+                        store(twin, b, a)
+                        break
+            first = end
+
+
+@njit(**_part)
+def choose_cell(plan, depth):
+    """Target of this node: the first smallest cell that is not all twins. False if there is none: a leaf."""
+    n, best = load(plan, f.ELEMENTS), load(plan, f.ELEMENTS) + 1
+    order, twin = load(plan, f.ORDER) + 8 * n * depth, load(plan, f.TWIN)
+    for s in range(load(plan, f.SORTS)):
+        first, last = load(load(plan, f.OFFSETS), s), load(load(plan, f.OFFSETS), s + 1)
+        while first < last:
+            end, alike = cell_end(plan, depth, first, last), True
+            for i in range(first + 1, end):
+                alike &= get(twin, load(order, i)) == get(twin, load(order, first))
+            if not alike and end - first < best:
+                best = end - first
+                store(load(plan, f.FIRST), depth, first)
+                store(load(plan, f.NEXT), depth, first)
+                store(load(plan, f.LAST), depth, end)
+            first = end
+    return best <= n
+
+
+# -- orbits: at each depth, a forest of elements known to be equivalent with the choices above fixed ------------------------
+
+
+@njit(**_helper)
+def root_of(orbit, e):
+    while load(orbit, e) != e:
+        e = load(orbit, e)
+    return e
+
+
+@njit(**_part)
+def seen_before(plan, depth, i):
+    """Is the element at position i of the target cell equivalent to one before it?"""
+    n = load(plan, f.ELEMENTS)
+    order, orbit = load(plan, f.ORDER) + 8 * n * depth, load(plan, f.ORBIT) + 8 * n * depth
+    mine = root_of(orbit, load(order, i))
+    j = load(load(plan, f.FIRST), depth)
+    while j < i and root_of(orbit, load(order, j)) != mine:
+        j += 1
+    return j < i
+
+
+@njit(**_part)
+def join_orbits(plan, depth, leaf):
+    """The current leaf has the image of a kept one: record the automorphism.  Returns the depth at which the search continues."""
+    n, perm, inverse = load(plan, f.ELEMENTS), load(plan, f.PERM), load(plan, f.INVERSE)
+    kept = load(plan, f.LEAF_PERM) + 8 * n * leaf
+    for s in range(load(plan, f.SORTS)):
+        offset, end = load(load(plan, f.OFFSETS), s), load(load(plan, f.OFFSETS), s + 1)
+        for e in range(offset, end):
+            store(inverse, offset + load(kept, e), e)
+        for e in range(offset, end):  # from here on `perm` holds the automorphism, on the numbers of all elements
+            store(perm, e, load(inverse, offset + load(perm, e)))
+    for d in range(depth):
+        orbit = load(plan, f.ORBIT) + 8 * n * d
+        for e in range(n):
+            a, b = root_of(orbit, e), root_of(orbit, load(perm, e))
+            store(orbit, a if a > b else b, a if a < b else b)
+        if seen_before(plan, d, load(load(plan, f.NEXT), d) - 1):
+            return d
+        chosen = load(load(plan, f.CHOSEN), d)
+        if load(perm, chosen) != chosen:
+            break
+    return depth - 1
+
+
+# -- the tree --------------------------------------------------------------------------------------------------------------
+
+
+@njit(**_part)
+def label(plan, order):
+    """The permutation that puts the elements in this order; False if it changes nothing."""
+    moved = 0
+    for s in range(load(plan, f.SORTS)):
+        first = load(load(plan, f.OFFSETS), s)
+        for i in range(first, load(load(plan, f.OFFSETS), s + 1)):
+            store(load(plan, f.PERM), load(order, i), i - first)
+            moved |= load(order, i) ^ i
+    return moved != 0
+
+
+@njit(**_part)
+def keep_leaf(plan, leaf):
+    n, words = load(plan, f.ELEMENTS), load(plan, f.WORDS)
+    copy_words(load(plan, f.PERM), load(plan, f.LEAF_PERM) + 8 * n * leaf, n)
+    copy_words(load(plan, f.IMAGE), load(plan, f.LEAF_IMAGE) + 8 * words * leaf, words)
+
+
+@njit(**_part)
+def visit_leaf(plan, row, depth, leaves):
+    """Compare a leaf with the kept ones; returns the depth at which the search continues.  `leaves`: the number of earlier
+    leaves."""
+    words, image, kept = load(plan, f.WORDS), load(plan, f.IMAGE), load(plan, f.LEAF_IMAGE)
+    label(plan, load(plan, f.ORDER) + 8 * load(plan, f.ELEMENTS) * depth)
+    call3(load(plan, f.PERMUTE), row, load(plan, f.PERM), image)
+    if leaves == 0:
+        keep_leaf(plan, ZERO)
+        keep_leaf(plan, ONE)
+        return depth - 1
+    if order_rows(image, kept, words) == 0:
+        return join_orbits(plan, depth, ZERO)
+    least = order_rows(image, kept + 8 * words, words)
+    if least == 0:
+        return join_orbits(plan, depth, ONE)
+    if least < 0:
+        keep_leaf(plan, 1)
+    return depth - 1
+
+
+@njit(**_part)
+def descend(plan, row, depth):
+    """Individualise the next element of the target cell that is not equivalent to an earlier one; False if none is left."""
+    n, i = load(plan, f.ELEMENTS), load(load(plan, f.NEXT), depth)
+    while i < load(load(plan, f.LAST), depth) and seen_before(plan, depth, i):
+        i += 1
+    store(load(plan, f.NEXT), depth, i + 1)
+    if i >= load(load(plan, f.LAST), depth):
+        return False
+    colours, order = load(plan, f.COLOURS) + 8 * n * depth, load(plan, f.ORDER) + 8 * n * depth
+    copy_words(colours, colours + 8 * n, n)
+    copy_words(order, order + 8 * n, n)
+    copy_words(load(plan, f.TWIN), load(plan, f.ORBIT) + 8 * n * (depth + 1), n)
+    chosen = load(order, i)
+    store(load(plan, f.CHOSEN), depth, chosen)
+    put(colours + 8 * n, chosen, mix(get(colours, chosen) ^ _SALT))
+    cells = sort_cells(plan, colours + 8 * n, order + 8 * n)
+    refine(plan, row, colours + 8 * n, order + 8 * n, cells)
+    return True
+
+
+@njit(**_part)
+def start(plan, row):
+    """The root: elements coloured by sort, refined.  Returns the number of cells."""
+    order = load(plan, f.ORDER)
+    for s in range(load(plan, f.SORTS)):
+        for e in range(load(load(plan, f.OFFSETS), s), load(load(plan, f.OFFSETS), s + 1)):
+            put(load(plan, f.COLOURS), e, mix(np.uint64(s + 1)))
+            store(order, e, e)
+    return refine(plan, row, load(plan, f.COLOURS), order, ZERO)
+
+
+@njit(**_part)
+def search_tree(plan, row):
+    """Depth first from the root; leaves the least image in the second leaf."""
+    find_twins(plan, row)
+    copy_words(load(plan, f.TWIN), load(plan, f.ORBIT), load(plan, f.ELEMENTS))
+    depth, leaves = ZERO, ZERO
+    if not choose_cell(plan, depth):
+        visit_leaf(plan, row, depth, leaves)
+        return
+    while depth >= 0:
+        if not descend(plan, row, depth):
+            depth -= 1
+        elif choose_cell(plan, depth + 1):
+            depth += 1
+        else:
+            depth = visit_leaf(plan, row, depth + 1, leaves)
+            leaves += 1
+
+
+@kernel("int64(int64, int64, int64)")
+def canonical(row, out, plan):
+    """Write the canonical form of `row` to `out`."""
+    words, image = load(plan, f.WORDS), load(plan, f.IMAGE)
+    if load(plan, f.FORGET):
+        call3(load(plan, f.FORGET), row, load(plan, f.REDUCED), load(plan, f.TABLES))
+        row = load(plan, f.REDUCED)
+    if load(plan, f.SORTS) == 0:
+        copy_words(row, out, words)
+        return 0
+    n = load(plan, f.ELEMENTS)
+    if load(plan, f.KEY):
+        for e in range(n):
+            store(load(plan, f.ORDER), e, e)
+        call2(load(plan, f.KEY), row, load(plan, f.COLOURS))
+        sort_cells(plan, load(plan, f.COLOURS), load(plan, f.ORDER))
+    elif start(plan, row) < n:
+        search_tree(plan, row)
+        copy_words(load(plan, f.LEAF_PERM) + 8 * n, load(plan, f.PERM), n)
+        copy_words(load(plan, f.LEAF_IMAGE) + 8 * words, out, words)
+        return 0
+    if label(plan, load(plan, f.ORDER)):
+        call3(load(plan, f.PERMUTE), row, load(plan, f.PERM), image)
+        row = image
+    copy_words(row, out, words)
+    return 0
+
+
+@njit(**_part)
+def renaming(plan):
+    """The address of the permutation that `canonical` applied last."""
+    return load(plan, f.PERM)

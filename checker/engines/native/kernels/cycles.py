@@ -1,0 +1,466 @@
+"""Kernels that find fair cycles in the state graph (graph.py): strongly connected components, fairness, and paths to them.
+
+A property of the form `forall x` is checked for all its cases at once.  A node is a state with one case, and has the number
+state * cases + case.  It has one successor for each edge of its state: moves[turn, case] is the case after that edge.
+E. A. Emerson and A. P. Sistla, Utilizing symmetry when model checking under fairness assumptions, 1995.
+"""
+
+import numpy as np
+from numba import njit
+
+from . import graph_fields as g
+from .fields import HALT, WORDS
+from .graph import entry_of, expand
+from .instructions import load
+from .kernel_code import kernel
+from .table import HELPER, PART, unlike
+
+NIBBLES = 16  # a permutation of up to this many elements fits in a word
+
+
+@njit(**HELPER)
+def node_after(targets, turns, moves, edge, case):
+    """The node to which an edge leads; -1 if it leaves the graph."""
+    target = np.int64(targets[edge])
+    if moves.shape[1] == 1 or target < 0:
+        return target
+    return target * moves.shape[1] + moves[turns[edge], case]
+
+
+# -- components ------------------------------------------------------------------------------------------------------------
+
+
+@njit(**PART)
+def is_looped(ends, targets, turns, moves, node):
+    """Does an edge lead from a node to itself?"""
+    state, case = node // moves.shape[1], node % moves.shape[1]
+    found = False
+    for edge in range(ends[state], ends[state + 1]):
+        found |= node_after(targets, turns, moves, edge, case) == node
+    return found
+
+
+@kernel(
+    "int64(int64[::1], int32[::1], int32[::1], int32[:, ::1], int32[::1], int32, int32[::1], int32[::1], int32[::1], int32[::1],"
+    " int64[::1], int32[::1], int32[::1], int64[::1])"
+)
+def components(ends, targets, turns, moves, zone, here, todo, low, pending, members, bounds, path, born, following):
+    """Finds the strongly connected components that have an edge, among the nodes `todo`, whose `zone` is `here`.
+
+    Component i is members[bounds[i]:bounds[i + 1]]; returns how many there are.  Afterwards `low` identifies a node's component.
+    `path`, `born`, `following`: the stack of the depth-first search, with a node, its index and its next edge.
+    D. J. Pearce, A space-efficient algorithm for finding strongly connected components, 2016."""
+    steps, waiting, found, filled, index, number, cases = 0, 0, 0, 0, 1, len(zone), moves.shape[1]
+    for node in todo:
+        low[node] = 0
+    bounds[0] = 0
+    for start in todo:
+        if low[start]:
+            continue
+        path[0], born[0], following[0], steps = start, index, ends[start // cases], 1
+        low[start] = index
+        index += 1
+        while steps:
+            node, edge, deeper = np.int64(path[steps - 1]), following[steps - 1], False
+            state, case = (node, np.int64(0)) if cases == 1 else (node // cases, node % cases)
+            while edge < ends[state + 1] and not deeper:
+                target = node_after(targets, turns, moves, edge, case)
+                if target >= 0 and zone[target] == here:
+                    if low[target] == 0:  # this edge is visited again after the target
+                        following[steps - 1] = edge
+                        path[steps], born[steps], following[steps] = target, index, ends[target // cases]
+                        low[target] = index
+                        index += 1
+                        steps += 1
+                        deeper = True
+                    elif low[target] < low[node]:
+                        low[node] = low[target]
+                edge += 1
+            if deeper:
+                continue
+            steps -= 1
+            if low[node] != born[steps]:
+                pending[waiting] = node
+                waiting += 1
+                continue
+            first, mine = filled, low[node]
+            members[filled] = node
+            filled += 1
+            while waiting and mine <= low[pending[waiting - 1]]:
+                waiting -= 1
+                members[filled] = pending[waiting]
+                filled += 1
+            for i in range(first, filled):
+                low[members[i]] = number
+            index -= filled - first
+            number -= 1
+            if filled - first == 1 and not (len(turns) and is_looped(ends, targets, turns, moves, node)):
+                filled = first
+            else:
+                found += 1
+                bounds[found] = filled
+    return found
+
+
+# -- fairness --------------------------------------------------------------------------------------------------------------
+#
+# With symmetry, each edge renames the identities in a way.  `frames` maps the identities of each node of a component to those of
+# its first node.  Around a cycle, a way may come back as another one.  Such ways form a class, and fairness treats them alike.
+
+
+@njit(**HELPER)
+def reset(facts, way, component):
+    """Resets the facts about a way for a new component."""
+    facts[way, g.ROUND], facts[way, g.CLASS], facts[way, g.SEEN] = component, way, -1
+    facts[way, g.SIZE], facts[way, g.POSSIBLE], facts[way, g.TAKEN] = 1, 0, 0
+
+
+@njit(**HELPER)
+def class_of(facts, way):
+    while facts[way, g.CLASS] != way:
+        facts[way, g.CLASS] = facts[facts[way, g.CLASS], g.CLASS]
+        way = facts[way, g.CLASS]
+    return way
+
+
+@njit(**PART)
+def as_swaps(names, scratch, swaps):
+    """Writes a permutation to `swaps` as adjacent transpositions; returns their number."""
+    n, count = len(names), 0
+    for i in range(n):
+        scratch[i] = names[i]
+    for i in range(1, n):
+        j = i
+        while j and scratch[j - 1] > scratch[j]:
+            scratch[j - 1], scratch[j] = scratch[j], scratch[j - 1]
+            j -= 1
+            swaps[count] = j
+            count += 1
+    return count
+
+
+@njit(**HELPER)
+def renamed(exchanged, way, swaps, count):
+    """The number of a way after the first `count` transpositions of `swaps`."""
+    for i in range(count):
+        way = exchanged[way, swaps[i]]
+    return way
+
+
+@njit(**PART)
+def join(facts, exchanged, swaps, count):
+    """Merges the classes of ways that a permutation maps to each other; returns the number of merges."""
+    fewer = 0
+    for way in range(len(facts)):
+        a, b = class_of(facts, way), class_of(facts, renamed(exchanged, way, swaps, count))
+        if a != b:
+            facts[max(a, b), g.CLASS] = min(a, b)
+            fewer += 1
+    return fewer
+
+
+@njit(**PART)
+def was_joined(names, loops, component):
+    """Was `join` already called for this permutation in this component?  Adds it to the cache `loops`."""
+    if len(names) > NIBBLES:
+        return False
+    packed = np.uint64(0)
+    for x in names:
+        packed = packed << np.uint64(4) | np.uint64(x)
+    slot = np.int64((packed * np.uint64(0x9E3779B97F4A7C15)) >> np.uint64(40)) & (len(loops) - 1)
+    known = loops[slot, 0] == component and loops[slot, 1] == np.int64(packed)
+    loops[slot, 0], loops[slot, 1] = component, np.int64(packed)
+    return known
+
+
+@njit(**PART)
+def find_classes(
+    ends,
+    targets,
+    turns,
+    moves,
+    permutations,
+    zone,
+    low,
+    nodes,
+    fewest,
+    frames,
+    queue,
+    facts,
+    exchanged,
+    loops,
+    component,
+    scratch,
+):
+    """Computes the frames of a component's nodes, and its classes of ways.  `fewest`: the number of orbits of ways, a lower
+    bound on the number of classes."""
+    n, cases, classes = permutations.shape[1], moves.shape[1], len(facts)
+    names, sorting, swaps = scratch[0, :n], scratch[1], scratch[2]
+    for way in range(classes):
+        reset(facts, way, component)
+    for node in nodes:
+        frames[node, n] = 0
+    for x in range(n):
+        frames[nodes[0], x] = x
+    frames[nodes[0], n], queue[0], head, tail = 1, nodes[0], 0, 1
+    while head < tail:
+        node = np.int64(queue[head])
+        head += 1
+        for edge in range(ends[node // cases], ends[node // cases + 1]):
+            target = node_after(targets, turns, moves, edge, node % cases)
+            if target < 0 or zone[target] != zone[node] or low[target] != low[node]:
+                continue
+            turn = turns[edge]
+            if not frames[target, n]:
+                for x in range(n):
+                    frames[target, permutations[turn, x]] = frames[node, x]
+                frames[target, n] = 1
+                queue[tail] = target
+                tail += 1
+            elif classes > fewest:
+                for x in range(n):
+                    names[frames[node, x]] = frames[target, permutations[turn, x]]
+                if not was_joined(names, loops, component):
+                    classes -= join(facts, exchanged, swaps, as_swaps(names, sorting, swaps))
+    for way in range(len(facts)):
+        facts[way, g.SIZE] = 0
+    for way in range(len(facts)):
+        facts[class_of(facts, way), g.SIZE] += 1
+
+
+@njit(**PART)
+def count_enabled(
+    parts, firsts, q, zone, low, ends, targets, turns, moves, nodes, ways, slots, strong, frames, facts, exchanged, scratch, at
+):
+    """For each class of ways, counts the nodes of a component where it is enabled, and notes whether it is taken.  Returns why it
+    ended.  Without strong fairness, it stops as soon as every class is taken, or disabled somewhere."""
+    cases, words, component, missed = moves.shape[1], parts[0, WORDS], at[g.WEIGHED], 0
+    named, sorting, swaps, count = frames.shape[1] > 1, scratch[1], scratch[2], 0
+    at[g.CLASSES] = 0
+    for i in range(len(nodes)):
+        node, k = np.int64(nodes[i]), 0
+        state, case = node // cases, node % cases
+        while state >= firsts[k + 1]:
+            k += 1
+        p = parts[k]
+        if load(p[HALT], 0):
+            return g.HALTED
+        n = expand(p, q, state - firsts[k], 0)
+        if n > q[g.CAP]:
+            at[g.NEED] = n
+            return g.NARROW
+        if named:
+            count = as_swaps(frames[node, : frames.shape[1] - 1], sorting, swaps)
+        edge = ends[state] - 1
+        for row in range(q[g.OUT], q[g.OUT] + 8 * q[g.WIDTH] * n, 8 * q[g.WIDTH]):
+            if not unlike(row, q[g.ROW], words):
+                continue
+            edge += 1
+            fair = load(row, q[g.FAIR])
+            if not fair:
+                continue
+            way = renamed(exchanged, entry_of(row + 8 * q[g.WAY], q[g.WAY_WORDS], ways, slots, len(ways)), swaps, count)
+            if facts[way, g.ROUND] != component:
+                reset(facts, way, component)
+            mine = class_of(facts, way)
+            if facts[mine, g.TAKEN] or (fair == 1 and facts[mine, g.POSSIBLE] < facts[mine, g.SIZE] * i):
+                continue
+            if facts[mine, g.POSSIBLE] == 0:
+                facts[mine, g.FAIRNESS] = fair
+                facts[at[g.CLASSES], g.FOUND] = mine
+                at[g.CLASSES] += 1
+            if facts[way, g.SEEN] != node:
+                facts[way, g.SEEN] = node
+                facts[mine, g.POSSIBLE] += 1
+            target = node_after(targets, turns, moves, edge, case)
+            facts[mine, g.TAKEN] = target >= 0 and zone[target] == zone[node] and low[target] == low[node]
+        kept = 0
+        for j in range(at[g.CLASSES] if i == 0 else missed):
+            mine = facts[j, g.FOUND] if i == 0 else facts[j, g.LISTED]
+            if facts[mine, g.POSSIBLE] == facts[mine, g.SIZE] * (i + 1) and not facts[mine, g.TAKEN]:
+                facts[kept, g.LISTED] = mine
+                kept += 1
+        missed = kept
+        if not missed and not strong:
+            break
+    at[g.MISSED] = missed
+    return g.DONE
+
+
+@njit(**PART)
+def leave_out(parts, firsts, q, zone, moves, nodes, ways, slots, frames, facts, exchanged, scratch, following, again, at):
+    """Removes the nodes of a component that enable a strongly fair class which is never taken.  Lists the others in `again`."""
+    cases, words = moves.shape[1], parts[0, WORDS]
+    named, sorting, swaps, count = frames.shape[1] > 1, scratch[1], scratch[2], 0
+    for i in range(len(nodes)):
+        node, k, broken = np.int64(nodes[i]), 0, False
+        state = node // cases
+        while state >= firsts[k + 1]:
+            k += 1
+        n = expand(parts[k], q, state - firsts[k], 0)
+        if named:
+            count = as_swaps(frames[node, : frames.shape[1] - 1], sorting, swaps)
+        for row in range(q[g.OUT], q[g.OUT] + 8 * q[g.WIDTH] * n, 8 * q[g.WIDTH]):
+            if load(row, q[g.FAIR]) == 2 and unlike(row, q[g.ROW], words):
+                way = entry_of(row + 8 * q[g.WAY], q[g.WAY_WORDS], ways, slots, len(ways))
+                broken |= facts[class_of(facts, renamed(exchanged, way, swaps, count)), g.TAKEN] == 0
+        zone[node] = -1 if broken else following
+        if not broken:
+            again[at[g.AGAIN]] = node
+            at[g.AGAIN] += 1
+
+
+@kernel(
+    "int64(int64[:, ::1], int64[::1], int64[::1], uint8[::1], int32[::1], int32[::1], int64[::1], int32[::1], int32[::1],"
+    " int32[:, ::1], int32[:, ::1], int32[::1], int64[::1], int64, int32, int64[:, ::1], int64[::1], int64, int64,"
+    " uint8[:, ::1], int32[::1], int64[:, ::1], int32[:, ::1], int64[:, ::1], int32[:, ::1], int32[::1], int64[::1])"
+)
+def sift(
+    parts,
+    firsts,
+    q,
+    marks,
+    zone,
+    low,
+    ends,
+    targets,
+    turns,
+    moves,
+    permutations,
+    members,
+    bounds,
+    count,
+    following,
+    ways,
+    slots,
+    strong,
+    fewest,
+    frames,
+    queue,
+    facts,
+    exchanged,
+    loops,
+    scratch,
+    again,
+    at,
+):
+    """Decides which components a fair behaviour can stay in for ever.  Their nodes get the mark ENDLESS and a new negative zone.
+
+    If only strong fairness rules a component out, a part of it may still do: its nodes are listed in `again`, with the zone
+    `following`.  `strong`: some action is strongly fair."""
+    for number in range(at[g.AT], count):
+        at[g.AT] = number
+        nodes, visited = members[bounds[number] : bounds[number + 1]], False
+        for node in nodes:
+            visited |= marks[node] & g.VISITS != 0
+        if not visited:
+            continue
+        at[g.WEIGHED] += 1
+        if frames.shape[1] > 1:
+            find_classes(
+                ends,
+                targets,
+                turns,
+                moves,
+                permutations,
+                zone,
+                low,
+                nodes,
+                fewest,
+                frames,
+                queue,
+                facts,
+                exchanged,
+                loops,
+                at[g.WEIGHED],
+                scratch,
+            )
+        status = count_enabled(
+            parts,
+            firsts,
+            q,
+            zone,
+            low,
+            ends,
+            targets,
+            turns,
+            moves,
+            nodes,
+            ways,
+            slots,
+            strong,
+            frames,
+            facts,
+            exchanged,
+            scratch,
+            at,
+        )
+        if status != g.DONE:
+            return status
+        if at[g.MISSED]:
+            continue
+        broken = False
+        for i in range(at[g.CLASSES]):
+            broken |= facts[facts[i, g.FOUND], g.FAIRNESS] == 2 and not facts[facts[i, g.FOUND], g.TAKEN]
+        if broken:
+            leave_out(parts, firsts, q, zone, moves, nodes, ways, slots, frames, facts, exchanged, scratch, following, again, at)
+            continue
+        at[g.MARKED] += 1
+        for node in nodes:
+            marks[node] |= g.ENDLESS
+            zone[node] = -1 - at[g.MARKED]
+    return g.DONE
+
+
+# -- names -----------------------------------------------------------------------------------------------------------------
+
+
+@kernel("int64(int32[:, ::1], int32[:, ::1], int32[:, ::1], int32[:, ::1])")
+def rename_all(permutations, exchanged, scratch, moves):
+    """Sets moves[turn, x] to the image of x under each permutation.  `exchanged`: its images under adjacent transpositions."""
+    for turn in range(len(permutations)):
+        count = as_swaps(permutations[turn], scratch[1], scratch[2])
+        for thing in range(len(exchanged)):
+            moves[turn, thing] = renamed(exchanged, thing, scratch[2], count)
+    return 0
+
+
+# -- paths to components ---------------------------------------------------------------------------------------------------
+
+
+@kernel(
+    "int64(int64[::1], int32[::1], int32[::1], int32[:, ::1], uint8[::1], int32[::1], int64[::1], int32[::1], int32[::1],"
+    " int64[::1])"
+)
+def nearest(ends, targets, turns, moves, marks, order, levels, before, queue, found):
+    """Finds the nearest nodes marked STOPS or ENDLESS, by paths from BEGINS within STAYS.  Returns their number.
+
+    `order`: the states, sorted by depth; `levels`: where each depth ends in it.  `before`: for each node its predecessor + 1, or
+    -1 at the start of a path."""
+    head, tail, first, level, count, cases = 0, 0, np.int64(0), 0, 0, moves.shape[1]
+    while level < len(levels) or head < tail:
+        if level < len(levels):
+            for i in range(first * cases, levels[level] * cases):
+                node = order[i // cases] * cases + i % cases
+                if marks[node] & g.BEGINS and marks[node] & g.STAYS and not before[node]:
+                    before[node] = -1
+                    queue[tail] = node
+                    tail += 1
+            first = levels[level]
+        end = tail
+        while head < end:
+            node = np.int64(queue[head])
+            head += 1
+            if marks[node] & (g.STOPS | g.ENDLESS):
+                found[count] = node
+                count += 1
+                if count == len(found):
+                    return count
+            for edge in range(ends[node // cases], ends[node // cases + 1]):
+                target = node_after(targets, turns, moves, edge, node % cases)
+                if target >= 0 and marks[target] & g.STAYS and not before[target]:
+                    before[target] = node + 1
+                    queue[tail] = target
+                    tail += 1
+        level += 1
+    return count

@@ -1,0 +1,147 @@
+"""Calls functions that Numba has compiled, without Numba.
+
+The kernels of a file are C functions.  Their LLVM IR is kept in the folder `generated` beside it, so only the choice of
+instructions is left to do on the user's machine, and the object code is cached (caching/cache.py).  Numba is needed only after a
+change of the sources.
+"""
+
+from __future__ import annotations
+
+import ctypes
+import hashlib
+import importlib.util
+import os
+import re
+import subprocess
+import sys
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import cache as cache_once
+from functools import cached_property
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+
+from spectrace.checker.caching import cache
+from spectrace.checker.engines.native.jit.machine import engine_of, machine_key, object_code
+from spectrace.checker.exits import Error
+
+HERE = Path(__file__).parent
+IMPORT = re.compile(rb"^from (?:\. import |\.|spectrace\.checker\.engines\.native\.kernels\.)?(\w+)", re.MULTILINE)
+NOT_COMPILED = {b"kernel_code"}  # files of which kernels use nothing
+MADE_FROM = "; made from "  # and a hash of the sources: the first line of a generated file
+
+
+# How Numba is called: it must not use what only this machine's processor has.
+SETTINGS = {"NUMBA_OPT": "0", "NUMBA_CPU_NAME": "generic", "NUMBA_CPU_FEATURES": "", "PYTHONHASHSEED": "0"}
+WORK = """
+import gc, sys
+gc.disable()
+sys.path[:] = sys.argv[2:]
+from spectrace.checker.engines.native.kernels.kernel_compiler import ir_of
+sys.stdout.write(ir_of(sys.argv[1]))
+"""
+
+
+@dataclass(frozen=True)
+class Kernel:
+    """A function that Numba can compile, and the types for which it does."""
+
+    function: Callable[..., Any]
+    signature: str
+
+
+def kernel(signature: str) -> Callable[[Callable[..., Any]], Kernel]:
+    """Declares a kernel.  It takes integers and contiguous arrays of them, and returns a 64-bit integer."""
+    return lambda function: Kernel(function, signature)
+
+
+class Kernels:
+    """The compiled kernels of a file, as attributes."""
+
+    def __init__(self, source: Path) -> None:
+        self._source = source
+
+    def __getattr__(self, name: str) -> Callable[..., int]:
+        """Arrays are passed as address and shape.  Python's lock is released while a kernel runs."""
+        function = ctypes.CFUNCTYPE(ctypes.c_int64)(self.address(name))
+
+        def call(*args: Any) -> int:
+            words = [w for a in args for w in ((a.ctypes.data, *a.shape) if isinstance(a, np.ndarray) else (int(a),))]
+            return int(function(*map(ctypes.c_int64, words)))
+
+        setattr(self, name, call)
+        return call
+
+    def load(self) -> None:
+        """Loads the kernels, or compiles them."""
+        self._engine  # noqa: B018
+
+    def address(self, name: str) -> int:
+        """The address of the C function, or of a global variable."""
+        found = int(self._engine.get_function_address(name))
+        if not found:
+            raise AttributeError(name)
+        return found
+
+    @cached_property
+    def _engine(self) -> Any:
+        made_from = hash_of(self._source)
+        key = f"{self._source.stem} {made_from} {machine_key()}"
+        engine = self._kept(key)
+        if engine is None:
+            with cache.alone(key):
+                engine = self._kept(key) or self._compiled(key, made_from)
+        return engine
+
+    def _kept(self, key: str) -> Any:
+        known = cache.read(key)
+        return engine_of(known) if known else None
+
+    def _compiled(self, key: str, made_from: str) -> Any:
+        code = object_code(generated(self._source, made_from) or by_numba(self._source))
+        cache.write(key, code)
+        return engine_of(code)
+
+
+def hash_of(source: Path) -> str:
+    """A hash of a file with kernels, and of all files whose functions and constants they use."""
+    texts: dict[Path, bytes] = {}
+    todo = [source]
+    for path in todo:
+        if path not in texts:
+            texts[path] = path.read_bytes()
+            names = [name.decode() for name in IMPORT.findall(texts[path]) if name not in NOT_COMPILED]
+            todo += [file for name in names for folder in (path.parent, HERE) if (file := folder / f"{name}.py").exists()]
+    return hashlib.sha256(b"\0".join(texts.values())).hexdigest()
+
+
+def generated_file(source: Path) -> Path:
+    return source.parent / "generated" / f"{source.stem}.ll"
+
+
+def generated(source: Path, made_from: str) -> str | None:
+    """The generated LLVM IR of a file with kernels; None if it is missing or stale."""
+    try:
+        text = generated_file(source).read_text()
+    except FileNotFoundError:
+        return None
+    return text if text.startswith(f"{MADE_FROM}{made_from}\n") else None
+
+
+def by_numba(source: Path) -> str:
+    """The LLVM IR of a file with kernels, made now.  Raises Error if Numba is not installed."""
+    if importlib.util.find_spec("numba") is None:
+        raise Error(f"{source} was changed, and only Numba can compile it: python -m pip install numba")
+    command = [sys.executable, "-P", "-c", WORK, str(source), *sys.path]
+    return subprocess.run(command, env={**os.environ, **SETTINGS}, stdout=subprocess.PIPE, check=True).stdout.decode()
+
+
+@cache_once
+def kernels(module: str) -> Kernels:
+    """The compiled kernels of a file of this package, by its name."""
+    return Kernels(HERE / f"{module}.py")
+
+
+__all__ = ["MADE_FROM", "Kernel", "Kernels", "by_numba", "generated", "generated_file", "hash_of", "kernel", "kernels"]

@@ -1,0 +1,116 @@
+"""The hot loop of `simulate`: random walks by the compiled functions of a spec.
+
+First an action is chosen among those that can change the state, by weight, then one of its steps that do.  So an action with many
+parameters is not more frequent.  The walk with number n depends on the seed and n alone.
+"""
+
+import numpy as np
+from numba import njit
+
+from . import random_fields as f
+from .instructions import call2, call3, call5, get, load, lowest, put, store
+from .kernel_code import kernel
+from .table import HALF, HELPER, LOW, PART, copy, scatter
+from .table import SEED as GOLDEN
+
+
+@njit(**HELPER)
+def below(bits, n):
+    """A number from 0 to n - 1, from 32 random bits."""
+    return np.int64((bits * np.uint64(n)) >> HALF)
+
+
+@njit(**PART)
+def note_reached(q, seen):
+    """Records predicates that this walk has reached, and in how few steps."""
+    q[f.UNREACHED] &= ~seen
+    while seen:
+        k = lowest(seen)
+        seen &= seen - 1
+        if load(q[f.BEST], k) > q[f.AT]:
+            store(q[f.BEST], k, q[f.AT])
+    worst, rest = np.int64(0), q[f.WATCH]
+    while rest:
+        k = lowest(rest)
+        rest &= rest - 1
+        if load(q[f.BEST], k) > worst:
+            worst = load(q[f.BEST], k)
+    q[f.WORST] = worst
+
+
+@njit(**HELPER)
+def choose(q):
+    """The index of a random successor; -1 if there is none, or all have the weight 0.  Counts the step for its action.
+
+    No branch depends on which actions are possible: in a random walk the processor could not predict it."""
+    actions, stats, weights, sums, ever = q[f.ACTIONS], q[f.STATS], q[f.WEIGHTS], q[f.SUMS], q[f.EVER]
+    total = np.uint64(0)  # the sum of the weights in the upper half, of the successors in the lower one
+    for i in range(actions):
+        put(sums, i, total)
+        put(ever, i, get(ever, i) | get(stats, i))
+        steps = get(stats, i) & LOW
+        total += steps | (get(weights, i) & ((np.uint64(0) - steps) >> HALF)) << HALF
+    if total >> HALF == 0:
+        return np.int64(-1)
+    drawn = scatter(np.uint64(q[f.DRAWN]) + GOLDEN)
+    q[f.DRAWN] = np.int64(drawn)
+    point, action = np.uint64(below(drawn >> HALF, total >> HALF)) << HALF | LOW, np.int64(-1)
+    for i in range(actions):
+        action += np.int64(get(sums, i) <= point)
+    store(q[f.TAKEN], action, load(q[f.TAKEN], action) + 1)
+    return np.int64(get(sums, action) & LOW) + below(drawn & LOW, get(stats, action) & LOW)
+
+
+@kernel("int64(int64[::1], int64)")
+def wander(q, last):
+    """Goes on with the current walk, and with the next ones up to number `last`.  Returns why it stopped."""
+    words, row, out, event, stats = q[f.WORDS], q[f.ROW], q[f.OUT], q[f.EVENT], q[f.STATS]
+    while True:
+        if load(q[f.HALT], 0):
+            return f.HALTED
+        if q[f.AT] < 0:
+            if q[f.WALK] == last:
+                return f.DONE
+            drawn = scatter(np.uint64(q[f.SEED]) + np.uint64(q[f.WALK] + 1) * GOLDEN)
+            copy(q[f.INITIAL] + 8 * words * below(drawn >> HALF, q[f.INITIALS]), row, words)
+            q[f.DRAWN], q[f.AT] = np.int64(drawn), 0
+        if q[f.RECORD]:
+            copy(row, q[f.RECORD] + 8 * words * q[f.AT], words)
+        if q[f.AT]:  # the wanted predicates were false in the previous state
+            wanted = q[f.STOP] | q[f.UNREACHED] if q[f.AT] < q[f.WORST] else q[f.STOP]
+            seen = call2(q[f.TOUCHED], row, q[f.BEFORE]) & wanted
+            seen = call3(q[f.CHECK], row, q[f.BEFORE], seen) if seen else seen
+        else:
+            q[f.UNREACHED] = q[f.WATCH]
+            seen = call3(q[f.CHECK], row, 0, q[f.STOP] | q[f.WATCH])
+        if seen & q[f.WATCH]:
+            note_reached(q, seen & q[f.WATCH])
+        if seen & q[f.STOP]:
+            q[f.WHICH] = lowest(seen & q[f.STOP])
+            return f.PREDICATE
+        if q[f.AT] == q[f.DEPTH]:
+            q[f.AT], q[f.WALK] = -1, q[f.WALK] + 1
+            continue
+        store(event, 0, 0)  # words 1 and 2 are 0 until something is found; word 3 is always written
+        n = call5(q[f.EXPAND], row, out, q[f.CAP], stats, event)
+        if n > q[f.CAP]:
+            q[f.NEED] = n
+            return f.NARROW
+        if load(event, 1):
+            q[f.WHICH] = load(event, 1) - 1
+            return f.FAULT
+        if load(event, 2):
+            q[f.WHICH] = lowest(load(event, 2))
+            return f.STEP
+        if n == 0 and load(event, 0) == 0 and load(event, 3) == 0 and q[f.DEADLOCK]:
+            return f.STUCK
+        chosen = choose(q)
+        if chosen < 0:
+            q[f.AT], q[f.WALK] = -1, q[f.WALK] + 1
+            continue
+        copy(row, q[f.BEFORE], words)
+        copy(out + 8 * words * chosen, row, words)
+        q[f.AT] += 1
+        q[f.STEPS] += 1
+        if q[f.AT] > q[f.LONGEST]:
+            q[f.LONGEST] = q[f.AT]

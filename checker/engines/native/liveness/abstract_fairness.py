@@ -1,0 +1,90 @@
+"""Checks the fairness conditions of abstract specs over the states that a search has found.
+
+There are far fewer abstract states and steps than concrete ones, so the definition can evaluate the fairness conditions once for
+each distinct one.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+import numpy as np
+
+from spectrace.checker.core.instance import Refinement
+from spectrace.checker.core.liveness import FairnessCondition
+from spectrace.checker.core.refinement import AbstractFairness
+from spectrace.checker.core.renaming import identities, in_order, renamed
+from spectrace.checker.deadline import until
+from spectrace.checker.engines.endless import rest, settled, unfinished
+from spectrace.checker.engines.native.kernels import graph_fields as g
+from spectrace.checker.engines.native.liveness.edges import Edges
+from spectrace.checker.engines.native.liveness.lassos import Lassos
+from spectrace.checker.engines.native.refinement import Check, Functions
+from spectrace.checker.engines.native.run import Exploration
+from spectrace.checker.engines.refinement import checked, violated
+from spectrace.checker.verdict import Limits, Result, Trace
+
+
+def judge(exploration: Exploration, result: Result, limits: Limits | None) -> Result:
+    """The result of a search that found nothing wrong, after the fairness of the abstract specs was checked, too.
+
+    A fairness condition may refer to a single identity, so the states are needed without symmetry reduction."""
+    plain = Exploration(exploration.instance, symmetry=False, deadlock=False) if exploration.symmetry else exploration
+
+    def look() -> Result:
+        again = plain.run(rest(result, limits)) if plain is not exploration else result
+        if again.stopped_by is not None:
+            return unfinished(result, again.stopped_by)
+        assert plain.search
+        with until(plain.end), plain.search.halting():
+            edges = Edges(plain)
+            for r in exploration.instance.refinements:
+                trace = Fairness(edges, r).counterexample() if any(a.fair for a in r.abstract.actions) else None
+                if trace is not None:
+                    return violated(result, r, trace)
+        return settled(result)
+
+    try:
+        return checked(exploration.instance.refinements, result, look)
+    finally:
+        if plain is not exploration:
+            plain.close()
+
+
+class Fairness:
+    """Checks the fairness of one abstract spec."""
+
+    def __init__(self, edges: Edges, r: Refinement) -> None:
+        self.edges, self.promises = edges, AbstractFairness(r)
+        check = Check(edges.exploration, r)
+        f = Functions(check)
+        found = [check.images(part, f, np.arange(part.count, dtype=np.int64)) for part in edges.partitions]
+        rows, self.image = np.unique(np.concatenate(found), axis=0, return_inverse=True)
+        self.image = self.image.reshape(-1)
+        self.states = [check.abstract.layout.unpack([int(w) for w in row]) for row in rows]
+        sources = np.repeat(self.image, np.diff(edges.ends))
+        self.pairs, self.pair = np.unique(sources * len(rows) + self.image[edges.targets], return_inverse=True)
+
+    def counterexample(self) -> Trace | None:
+        """A short fair behaviour that breaks a fairness condition of the abstract spec."""
+        possible = [self.promises.possible(s) for s in self.states]
+        steps = [divmod(int(x), len(self.states)) for x in self.pairs]
+        met = [self.promises.met(self.states[a], self.states[b]) if a != b else frozenset() for a, b in steps]
+        for p in sorted(filter(self._is_first, frozenset[FairnessCondition]().union(*possible)), key=lambda p: p.order):
+            trace = self._lasso(p, np.array([p in x for x in possible]), np.array([p in x for x in met], bool))
+            if trace is not None:
+                return trace
+        return None
+
+    def _is_first(self, p: FairnessCondition) -> bool:
+        """Is this the canonical one among conditions that are equal up to renaming?  Only that one needs checking."""
+        names = in_order(self.edges.instance.sorts, identities(p.given))
+        return bool(renamed(p.given, names) == p.given)
+
+    def _lasso(self, p: FairnessCondition, possible: Any, met: Any) -> Trace | None:
+        """A fair behaviour that violates the abstract fairness condition p by never taking a step that fulfils it."""
+        enabled = possible[self.image]
+        stays = np.ones(len(enabled), bool) if p.strong else enabled
+        marks = (stays * (g.BEGINS | g.STAYS) | enabled * g.VISITS).astype(np.uint8)
+        found = Lassos(self.edges).find(marks, left_out=met[self.pair])
+        return found[1].trace(found[0]) if found else None

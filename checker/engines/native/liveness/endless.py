@@ -1,0 +1,187 @@
+"""Checks liveness and `recoverable` properties over the graph of the states that a search has found."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator
+from functools import cached_property
+
+import numpy as np
+
+from spectrace.checker.core import ir
+from spectrace.checker.core.layout import Slot, layout
+from spectrace.checker.core.liveness import SHAPES, Env, cases
+from spectrace.checker.core.lower import Lowering
+from spectrace.checker.core.model import Temporal
+from spectrace.checker.core.packing import StateLayout, pack, state_layout
+from spectrace.checker.core.renaming import exchanges, orbits
+from spectrace.checker.core.traversal import subst
+from spectrace.checker.core.values import Id
+from spectrace.checker.deadline import Full, Late, until
+from spectrace.checker.engines.endless import rest, settled, unfinished, violated
+from spectrace.checker.engines.native.jit.compiled import MAX_PREDICATES
+from spectrace.checker.engines.native.kernels import graph_fields as g
+from spectrace.checker.engines.native.kernels.fields import NO_PARENT
+from spectrace.checker.engines.native.liveness.edges import Edges, TooManyNames, bare
+from spectrace.checker.engines.native.liveness.lassos import ONE, Lassos
+from spectrace.checker.engines.native.liveness.survey import CYCLES, LOOPS, Array
+from spectrace.checker.engines.native.run import Exploration
+from spectrace.checker.engines.native.searching.memory import address_of
+from spectrace.checker.verdict import Result, Trace
+
+
+def judge(exploration: Exploration, result: Result) -> Result:
+    """Checks the temporal properties after a search that found no violation, and updates its result."""
+    try:
+        with until(exploration.end):
+            return Judge(exploration).result(result)
+    except TooManyNames:
+        return _without_symmetry(exploration, result)
+    except Late:
+        return unfinished(result, "time")
+    except Full:
+        return unfinished(result, "memory")
+    except KeyboardInterrupt:
+        return unfinished(result, "interrupt")
+
+
+def _without_symmetry(exploration: Exploration, result: Result) -> Result:
+    """Falls back to a second search without symmetry reduction."""
+    plain = Exploration(exploration.instance, symmetry=False, deadlock=False)
+    try:
+        again = plain.run(rest(result, exploration.limits))
+        return unfinished(result, again.stopped_by) if again.stopped_by is not None else judge(plain, result)
+    finally:
+        plain.close()
+
+
+class Judge:
+    """Checks the temporal properties of one fully explored instance."""
+
+    def __init__(self, exploration: Exploration) -> None:
+        assert exploration.search
+        self.exploration, self.search, self.instance = exploration, exploration.search, exploration.instance
+
+    def result(self, result: Result) -> Result:
+        started = time.perf_counter()
+        with self.search.halting():
+            for t in self.instance.temporal:
+                trace = self.counterexample(t)
+                if trace is not None:
+                    return violated(result, t, trace)
+        result.seconds["endless"] = time.perf_counter() - started
+        result.peak_memory_bytes = max(result.peak_memory_bytes, self.search.used_bytes + self.edges.peak)
+        return settled(result)
+
+    def counterexample(self, t: Temporal) -> Trace | None:
+        return self._lost(t) if t.kind == "recoverable" else self._violation(t)
+
+    @cached_property
+    def edges(self) -> Edges:
+        return Edges(self.exploration)
+
+    @cached_property
+    def lassos(self) -> Lassos:
+        return Lassos(self.edges)
+
+    # ── what is true in the states ──
+
+    @cached_property
+    def _truths(self) -> tuple[StateLayout, dict[str, int]]:
+        """Compiles the conditions of all properties.  Returns a layout with extra slots for the variables of the outer
+        `forall`, and the addresses of the functions."""
+        base, low = state_layout(self.exploration.program.vars), Lowering(self.instance)
+        words, slots, types, functions = base.words, dict(base.slots), dict(base.types), dict[str, list[ir.Expr]]()
+        for n, t in enumerate(self.instance.temporal):
+            names: dict[str, ir.Expr] = {}
+            for name, domain in t.binders:
+                kind, var = domain.type.elem, f"{name} of {t.name}"  # type: ignore[attr-defined]
+                names[name] = ir.Read(kind, var)
+                slots[var], types[var] = Slot(words, 0), kind
+                words += layout(kind).words if layout(kind).wide else 1
+            both = [low.total(subst(e, names)) for e in (t.first, t.then or t.first)]
+            functions.setdefault(f"truths{2 * n // MAX_PREDICATES}", []).extend(both)
+        places = StateLayout(words, slots, types)
+        return places, self.edges.compile(bare(self.exploration.program, places), places, functions)
+
+    def marks(self, t: Temporal, envs: list[Env]) -> Array:
+        """The marks (BEGINS, STAYS, VISITS; see graph_fields.py) of each state, for each valuation of the outer `forall`."""
+        (places, functions), n = self._truths, self.instance.temporal.index(t)
+        names = [f"{name} of {t.name}" for name, _ in t.binders]
+        given = [[w for var, v in zip(names, env.values(), strict=True) for w in pack(places.types[var], v)] for env in envs]
+        values = np.array(given, np.uint64).astype(np.int64).reshape(len(envs), -1)
+        row, place = np.zeros(places.words, np.uint64), places.slots[names[0]].word if names else 0
+        truth = np.zeros((self.edges.count, len(envs)), np.uint8)
+        function, bit = functions[f"truths{2 * n // MAX_PREDICATES}"], 2 * n % MAX_PREDICATES
+        for part, first in zip(self.edges.partitions, self.edges.firsts, strict=False):
+            mine = truth[first : first + part.count]
+            self.search.check_halt(LOOPS.truths(part.p, function, bit, address_of(row), place, values, mine) == part.count)
+        if t.kind == "recoverable":
+            return np.where(truth & 1, g.STAYS | g.VISITS, g.STAYS).astype(np.uint8)
+        shape, marks = SHAPES[t.kind], np.zeros(4, np.uint8)
+        for bits in range(4):
+            now = bool(bits & 1), bool(bits & 2)
+            marks[bits] = g.STAYS * shape.stays(*now) | g.BEGINS * shape.begins(*now) | g.VISITS * shape.visits(*now)
+        found: Array = marks[truth]
+        if shape.initially:
+            found[self.edges.parents != NO_PARENT] &= ~g.BEGINS
+        return found
+
+    # ── liveness ──
+
+    def cases(self, t: Temporal) -> Iterator[tuple[list[Env], Array]]:
+        """The valuations of the outer `forall`, and how permutations map them to each other (see cycles.py).  With symmetry,
+        each orbit is checked as a whole; without, one representative of it."""
+        if not self.exploration.symmetry:
+            yield from (([env], ONE) for env in representatives(t))
+            return
+        envs = {tuple(env.values()): env for env in cases(t)}
+        found, numbers = exchanges(envs, self.edges.neighbours)
+        for orbit in orbits(numbers):
+            moves = np.zeros((len(self.edges.permutations), len(orbit)), np.int32)
+            exchanged = np.searchsorted(orbit, np.array([numbers[n] for n in orbit])).astype(np.int32)
+            CYCLES.rename_all(self.edges.permutations, exchanged, self.edges.scratch, moves)
+            yield [envs[found[n]] for n in orbit], moves
+
+    def _violation(self, t: Temporal) -> Trace | None:
+        """A short counterexample."""
+        every = (self.lassos.find(self.marks(t, envs).reshape(-1), moves) for envs, moves in self.cases(t))
+        found = [x for x in every if x is not None]
+        if not found:
+            return None
+        lasso, walk = min(found, key=lambda x: len(x[0].stem) + len(x[0].cycle))
+        return walk.trace(lasso)
+
+    # ── recoverable ──
+
+    @cached_property
+    def _own_edges(self) -> Edges:
+        """The graph without the steps of faults."""
+        own = all(a.kind in ("action", "handler") for a in self.instance.actions)
+        return self.edges if own else Edges(self.exploration, own=True)
+
+    def _lost(self, t: Temporal) -> Trace | None:
+        """A shortest behaviour to a state from which the condition of the `recoverable` property is unreachable."""
+        edges, marks = self._own_edges, self.marks(t, [{}]).reshape(-1)
+        starts, sources = np.zeros(edges.count + 1, np.int64), np.empty(len(edges.targets), np.int32)
+        queue = np.empty(edges.count, np.int32)
+        if LOOPS.returning(edges.ends, edges.targets, marks, starts, sources, queue) == edges.count:
+            return None
+        order, _ = edges.order
+        return self.exploration.trace(edges.search_id(int(order[np.flatnonzero(marks[order] & g.ENDLESS == 0)[0]])))
+
+
+def representatives(t: Temporal) -> Iterator[Env]:
+    """The valuations of the outer `forall`, up to renaming of identities: symmetric ones have the same verdict."""
+    for env in cases(t):
+        most: dict[str, int] = {}
+        for value in env.values():
+            if isinstance(value, Id):
+                if value.index > most.get(value.sort, -1) + 1:
+                    break
+                most[value.sort] = max(most.get(value.sort, -1), value.index)
+        else:
+            yield env
+
+
+__all__ = ["Judge", "judge"]

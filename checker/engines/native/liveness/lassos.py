@@ -1,0 +1,132 @@
+"""Finds fair lassos in the graph of the states that a search has found: a path to a state, and a fair cycle from there."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import cached_property
+
+import numpy as np
+
+from spectrace.checker.core.lasso import MAX_STEMS, Cycle, Lasso, least
+from spectrace.checker.core.renaming import orbits
+from spectrace.checker.engines.native.kernels import graph_fields as g
+from spectrace.checker.engines.native.kernels.fields import NO_PARENT
+from spectrace.checker.engines.native.liveness.edges import Edges
+from spectrace.checker.engines.native.liveness.survey import CYCLES, Array
+from spectrace.checker.engines.native.liveness.walk import Walk
+from spectrace.checker.engines.native.searching.memory import Region
+
+NODE_BYTES = 40  # approximate memory per node
+ONE = np.zeros((1, 1), np.int32)  # the moves of a property without cases
+
+
+class Lassos:
+    """The fair lassos of a graph."""
+
+    def __init__(self, edges: Edges) -> None:
+        self.edges, self.search = edges, edges.search
+
+    def find(self, marks: Array, moves: Array = ONE, left_out: Array | None = None) -> tuple[Lasso, Walk] | None:
+        """A short lasso that starts in a node marked BEGINS, then stays in nodes marked STAYS, and visits a node marked VISITS
+        infinitely often.
+
+        `marks`: one for each node; modified in place.  `moves`: see cycles.py.  `left_out`: for each edge, whether the lasso must
+        avoid it once it has begun.  Such an edge still counts as enabled for fairness.
+        """
+        edges = self.edges
+        targets = edges.targets if left_out is None else np.where(left_out, np.int32(-1), edges.targets)
+        idle = edges.idle if moves.shape[1] == 1 else np.repeat(edges.idle, moves.shape[1])
+        marks[(idle != 0) & (marks & (g.STAYS | g.VISITS) == g.STAYS | g.VISITS)] |= g.STOPS
+        zone = np.where(marks & g.STAYS, np.int32(1), np.int32(-1))
+        self._sift(marks, zone, targets, moves)
+        walk = Walk(edges, targets, moves)
+
+        def cycle(start: int) -> Cycle:
+            node = walk.node(start)
+            mine = None if marks[node] & g.STOPS else zone[node]
+            return Cycle(
+                start,
+                lambda n: bool(zone[walk.node(n)] == mine),
+                lambda n: bool(marks[walk.node(n)] & g.VISITS),
+                walk.steps,
+                walk.following,
+                walk.same,
+            )
+
+        found = least(self._stems(marks, targets, moves, walk), cycle)
+        return None if found is None else (found, walk)
+
+    # ── fair components ──
+
+    @cached_property
+    def _exchanged(self) -> tuple[Array, int]:
+        """The image of each way of an action under each adjacent transposition, and the number of orbits of ways.  The table
+        has no columns if all orbits are trivial."""
+        if self.edges.symmetric:
+            _, exchanged = self.edges.exchanged
+            fewest = len(orbits(exchanged.tolist()))
+            if fewest < len(exchanged):
+                return exchanged, fewest
+        return np.zeros((self.edges.ways.count, 0), np.int32), self.edges.ways.count
+
+    def _sift(self, marks: Array, zone: Array, targets: Array, moves: Array) -> None:
+        """Marks the nodes that a fair behaviour can visit infinitely often, by refining strongly connected components."""
+        edges, n = self.edges, len(zone)
+        exchanged, fewest = self._exchanged
+        strong, named = any(f.strong for _, f in edges.kinds), fewest < len(exchanged)
+        low, pending, members = np.zeros(n, np.int32), np.empty(n, np.int32), np.empty(n, np.int32)
+        bounds = np.empty(n // (1 if edges.symmetric else 2) + 2, np.int64)
+        scratch = np.empty(n, np.int32), np.empty(n, np.int32), np.empty(n, np.int64)
+        width = 1 + len(edges.elements) if named else 1
+        edges.need((NODE_BYTES + width) * n)
+        memory = Region(n * width, n * width)
+        frames = memory.view(np.uint8, n * width).reshape(n, width)
+        facts, loops = np.zeros((len(exchanged), g.COLUMNS), np.int64), np.zeros((g.LOOPS, 2), np.int64)
+        todo, here, at = np.flatnonzero(zone == 1).astype(np.int32), 1, np.zeros(g.PLACES, np.int64)
+        while len(todo):
+            count = CYCLES.components(
+                edges.ends, targets, edges.turns, moves, zone, here, todo, low, pending, members, bounds, *scratch
+            )
+            again = np.empty(len(todo), np.int32)
+            at[g.AT] = at[g.AGAIN] = 0
+            while status := CYCLES.sift(
+                edges.parts, edges.firsts, edges.caller.q, marks, zone, low, edges.ends, targets, edges.turns, moves,
+                edges.permutations, members, bounds, count, here + 1, edges.ways.rows, edges.ways.slots, strong, fewest, frames,
+                pending, facts, exchanged, loops, edges.scratch, again, at,
+            ):  # fmt: skip
+                self.search.check_halt(status == g.NARROW)
+                edges.caller.enlarge(2 * int(at[g.NEED]))
+            todo, here = again[: at[g.AGAIN]], here + 1
+
+    # ── stems ──
+
+    def _stems(self, marks: Array, targets: Array, moves: Array, walk: Walk) -> Iterator[list[int]]:
+        """Short paths to the nearest nodes where a fair behaviour can stay forever."""
+        edges, n, cases = self.edges, len(marks), moves.shape[1]
+        if not (marks & (g.STOPS | g.ENDLESS)).any():
+            return
+        before, queue, found = np.zeros(n, np.int32), np.empty(n, np.int32), np.zeros(MAX_STEMS, np.int64)
+        count = CYCLES.nearest(edges.ends, targets, edges.turns, moves, marks, *edges.order, before, queue, found)
+        for end in found[:count]:
+            node, way = int(end), list[int]()  # edges
+            while before[node] > 0:
+                last = int(before[node]) - 1
+                way.append(next(e for e in self._between(last // cases, node // cases, targets) if walk.leads(last, e) == node))
+                node = last
+            state, case = divmod(node, cases)
+            while (parent := int(edges.parents[state])) != NO_PARENT:
+                way.append(next(self._between(parent, state, edges.targets)))
+                case = walk.case_before(way[-1], case)
+                state = parent
+            stem = [walk.begin(state, case)]
+            for edge in reversed(way):
+                stem.append(walk.after(stem[-1], edge))
+            yield stem
+
+    def _between(self, source: int, target: int, targets: Array) -> Iterator[int]:
+        """The edges from one state to another."""
+        first, last = self.edges.ends[source : source + 2]
+        yield from (first + np.flatnonzero(targets[first:last] == target)).tolist()
+
+
+__all__ = ["Lassos"]

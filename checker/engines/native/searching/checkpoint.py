@@ -1,0 +1,346 @@
+"""Finished levels of a search in a folder, so that a later search can go on from there.
+
+Files: `states`, the rows, level by level; `parents`, for each row the number of its parent; and `checkpoint.json`,
+which says how much of them is valid.  The first two only grow, and the third is replaced as a whole after they have reached the
+disk.  So whatever ends the search, the folder holds the last levels that were committed.
+"""
+
+from __future__ import annotations
+
+import fcntl
+import json
+import os
+import time
+from collections import deque
+from collections.abc import Callable, Iterator
+from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import suppress
+from dataclasses import dataclass, field
+from functools import partial
+from itertools import pairwise
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.checker.engines.native.searching.findings import Known
+from spectrace.checker.engines.native.searching.partition import Partition, Rows
+from spectrace.checker.exits import Error
+from spectrace.checker.files import flush, replace
+
+FORMAT, SORTED, SHARED = FORMATS = 1, 2, 3  # states as they were found; sorted (levels.py); on several machines
+NEW = ".new"  # ends the names of files that will replace those of a search with less room
+FILES = ("checkpoint.json", "states", "parents", "states.new", "parents.new", "sorted", "index", "runs", "received", "lock")
+MARK = b"spectrace\n"  # in the file `lock`: the files of these names are ours
+FIRST_SAVE_SECONDS = 0.1  # seconds until the first levels are saved
+CHUNK = 1 << 20  # states that are read, or renumbered, at once
+
+Ids = NDArray[np.uint32]
+
+
+@dataclass
+class Saved:
+    """What a search has to know to go on: the ends of its levels, its counters, and its witnesses."""
+
+    ends: list[int] = field(default_factory=list)
+    transitions: int = 0
+    stats: list[int] = field(default_factory=list)
+    cut: int = 0
+    outside: int = 0
+    witnesses: dict[int, tuple[int, int]] = field(default_factory=dict)
+
+    @staticmethod
+    def of(search: dict[str, Any]) -> Saved:
+        """What `vars` gave."""
+        return Saved(**{**search, "witnesses": {which: (state, depth) for which, (state, depth) in search["witnesses"].items()}})
+
+
+class Unusable(Error):
+    """A folder in which no search can begin, or that this one cannot go on with."""
+
+
+@dataclass(frozen=True)
+class Folder:
+    """Where a search saves its levels.  goes_on: from those that are there.
+
+    about: what is explored, by name; same: hashes of what is too long to show.  Both have to be equal when a search goes on."""
+
+    path: Path
+    goes_on: bool
+    about: dict[str, Any]
+    same: dict[str, str]
+    version: str
+    spare: int = 0  # bytes on the disk that are left free
+    temporary: bool = False  # are the files removed when there is a verdict?
+    made: bool = False  # and the folder, too?
+    resumable: bool = True  # can a later search go on from there?
+    shared: bool = False  # is it of a search on several machines?
+    rooms: dict[str, int] = field(default_factory=dict)  # the sizes that the spec leaves out, as the states are stored
+    replaces: bool = False  # does it hold the same search with less room?  That stays valid until levels are committed
+
+    @property
+    def file(self) -> Path:
+        return self.path / "checkpoint.json"
+
+    def read(self, places: str) -> tuple[int, dict[str, Any]] | None:
+        """The format of what was saved, and what a search has to know to go on; None if a new one begins.
+
+        places: a hash of where a row has which variable.  Raises Unusable, OSError."""
+        if self.replaces:
+            return None
+        if not self.goes_on:
+            self.check_unused()
+            return None
+        try:
+            data = json.loads(self.file.read_text(encoding="utf-8"))
+            version, about, known, search = (data[name] for name in ("format", "about", "same", "search"))
+            search["witnesses"] = {int(which): witness for which, witness in search["witnesses"].items()}
+        except FileNotFoundError:
+            begun = (self.path / "states").exists()
+            hint = "it ended before the first levels were saved" if begun else "--save FOLDER makes one"
+            raise Unusable(f"{self.path} holds no saved search", hint) from None
+        except (ValueError, KeyError, TypeError, AttributeError):
+            raise Unusable(f"{self.file} is damaged") from None
+        if version in FORMATS and (version == SHARED) != self.shared:
+            where = ("one machine", "without --ray") if self.shared else ("several machines", "with --ray")
+            raise Unusable(f"{self.path} was saved by a search on {where[0]}", f"it goes on {where[1]}")
+        if version not in FORMATS:
+            raise Unusable(f"{self.path} was saved in format {version}", f"spectrace {data.get('version')} can go on with it")
+        for name in dict.fromkeys([*about, *self.about]):
+            old, new = about.get(name), self.about.get(name)
+            if old != new:
+                raise Unusable(
+                    f"{self.path} was saved with {_setting_text(name, old)}, and this search has {_setting_text(name, new)}"
+                )
+        for name, value in self._same(places).items():
+            if known.get(name) != value:
+                raise Unusable(f"{name} has changed since {self.path} was saved", f"spectrace {data.get('version')} saved it")
+        return version, search
+
+    def check_unused(self) -> None:
+        """Raises Unusable if there is a saved search."""
+        if self.file.exists():
+            hint = f"--resume {self.path} goes on with it; a new search needs another folder"
+            raise Unusable(f"{self.path} holds a saved search", hint)
+
+    def remove(self) -> None:
+        """Removes what searches have written, and maybe the folder."""
+        with suppress(OSError):
+            for name in FILES:
+                (self.path / name).unlink(missing_ok=True)
+            if self.made:
+                self.path.rmdir()
+
+    def hold(self) -> Callable[[], None]:
+        """Keeps other searches out of the folder until the returned function is called.  Raises Unusable, OSError."""
+        if self.goes_on and not self.path.exists():
+            raise Unusable(f"there is no folder {self.path}")
+        self.path.mkdir(parents=True, exist_ok=True)
+        self._mark()
+        file = os.open(self.path / "lock", os.O_RDWR | os.O_CREAT, 0o666)
+        try:
+            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)  # it ends with the process
+        except BlockingIOError:
+            os.close(file)
+            raise Unusable(f"another search uses {self.path}") from None
+        except OSError:  # a file system without locks
+            pass
+        return partial(os.close, file)
+
+    def _mark(self) -> None:
+        """Marks the folder as one of a search.  Raises Unusable if that would replace a file of the user, OSError."""
+        lock = self.path / "lock"
+        size = lock.stat().st_size if lock.is_file() else None
+        if size == len(MARK) and lock.read_bytes() == MARK:
+            return
+        if self.goes_on and not self.file.exists():
+            raise Unusable(f"{self.path} holds no saved search", "--save FOLDER makes one")
+        for name in ("lock",) if self.goes_on else FILES:
+            if os.path.lexists(self.path / name) and (name, size) != ("lock", 0):
+                raise Unusable(f"a search would replace {self.path / name}", "name a new or empty folder")
+        lock.write_bytes(MARK)
+
+    def write(self, version: int, places: str, search: dict[str, Any]) -> None:
+        """Replaces what the next search has to know.  Raises OSError."""
+        data = {"format": version, "version": self.version, "about": self.about, "same": self._same(places), "search": search}
+        replace(self.file, json.dumps({**data, "rooms": self.rooms}))
+
+    def _same(self, places: str) -> dict[str, str]:
+        return {**self.same, "the way that states are stored": places}
+
+
+def saved_rooms(path: Path) -> dict[str, Any]:
+    """The `rooms` of the search that is saved in a folder; empty if they cannot be read, which `Folder.read` reports."""
+    with suppress(OSError, ValueError, LookupError, TypeError):
+        return dict(json.loads((path / "checkpoint.json").read_text(encoding="utf-8"))["rooms"])
+    return {}
+
+
+@dataclass(frozen=True)
+class Numbers:
+    """Saved numbers of the last level's states in one partition: `first` is the first of them, and has the number `start`.
+
+    After a partition was split they are listed, as they are in no order."""
+
+    first: int
+    start: int
+    listed: Ids | None = None
+
+    def of(self, state: int) -> int:
+        return self.start + state - self.first if self.listed is None else int(self.listed[state - self.first])
+
+
+class Checkpoint:
+    """An open folder with finished levels.  saved: what was there.
+
+    A thread of its own writes, while the search goes on.  Its errors are raised by the next call of `due`, `add` or `commit`."""
+
+    def __init__(self, folder: Folder, words: int, places: str, saved: Saved | None = None) -> None:
+        self.folder, self.words, self.places, self.saved = folder, words, places, saved
+        self.committed = saved is not None or (folder.replaces and folder.file.exists())  # can a later search go on from here?
+        self.written = saved.ends[-1] if saved else 0
+        self.witnesses = dict(saved.witnesses) if saved else {}
+        self._numbers: list[Numbers] = []  # in each partition
+        self._last, self._pause = time.perf_counter(), FIRST_SAVE_SECONDS
+        names = [folder.path / (name + NEW * folder.replaces) for name in ("states", "parents")]
+        self._new = names if folder.replaces else []
+        self._files = [open(name, "r+b" if saved else "wb") for name in names]  # noqa: SIM115
+        for file, width in zip(self._files, (8 * words, 4), strict=True):
+            if os.fstat(file.fileno()).st_size < self.written * width:
+                raise Unusable(f"{file.name} is shorter than it was", "it was changed, or copied incompletely")
+            file.seek(self.written * width)
+        self._writer, self._broken = ThreadPoolExecutor(1), False
+        self._todo: deque[Future[None]] = deque()
+
+    # -- reading
+
+    def read(self, first: int, last: int) -> tuple[Rows, Ids]:
+        """Some saved states and their parents."""
+        words, path = self.words, self.folder.path
+        rows = np.fromfile(path / "states", np.uint64, (last - first) * words, offset=8 * words * first)
+        return rows.reshape(-1, words), np.fromfile(path / "parents", np.uint32, last - first, offset=4 * first)
+
+    def levels(self) -> Iterator[Iterator[Rows]]:
+        """The states of each saved level, in pieces."""
+        for first, last in pairwise([0, *(self.saved.ends if self.saved else ())]):
+            yield (self.read(at, min(at + CHUNK, last))[0] for at in range(first, last, CHUNK))
+
+    def known(self) -> Known:
+        """What was known at the end of the last saved level."""
+        s = self.saved or Saved()
+        witnesses = {
+            which: ([int(w) for w in self.read(state, state + 1)[0][0]], at) for which, (state, at) in s.witnesses.items()
+        }
+        return Known(s.transitions, s.stats, s.cut, s.outside, witnesses)
+
+    # -- writing
+
+    def due(self) -> bool:
+        """Is it time to save?"""
+        self._raise_errors()
+        return not self._todo and time.perf_counter() - self._last > self._pause
+
+    def add(self, parts: list[Partition], ends: list[int], witnesses: dict[int, tuple[int, int]]) -> None:
+        """Writes the levels that are finished and not yet written.  With several partitions call it at the end of each level."""
+        if len(parts) == 1:
+            new = slice(self.written, ends[-1])
+            self._later(self._append, parts[0].rows()[new], parts[0].parent_ids()[new])
+            self.written = ends[-1]
+        else:
+            numbers = []
+            for part in parts:
+                new = slice(part.source, part.end)
+                for at in range(new.start, new.stop, CHUNK):  # the arrays made on the way are as long
+                    some = slice(at, min(at + CHUNK, new.stop))
+                    self._later(self._append_renumbered, part.rows()[some], part.parent_ids()[some], self._numbers)
+                numbers.append(Numbers(part.source, self.written))
+                self.written += part.end - part.source
+            self._numbers = numbers
+        for which, (state, depth) in witnesses.items():
+            if which not in self.witnesses:  # it is in the last level that was written, or there is one partition
+                number = state if len(parts) == 1 else self._numbers[state % len(parts)].of(state // len(parts))
+                self.witnesses = {**self.witnesses, which: (number, depth)}
+
+    def take(self, pieces: Iterator[tuple[Rows, Ids]], witnesses: dict[int, tuple[int, int]]) -> Iterator[tuple[Rows, Ids]]:
+        """Writes the first levels as they pass, in pieces.  witnesses: among them."""
+        self.witnesses = dict(witnesses)
+        for rows, parents in pieces:
+            self._append(rows, parents)
+            self.written += len(rows)
+            yield rows, parents
+
+    def dealt(self, names: Ids, first: int, last: int, parts: int) -> None:
+        """The states have moved from one partition to several.  names: their new ids; first, last: the latest level."""
+        latest = names[first:last]
+        owners, places = latest % parts, latest // parts
+        self._numbers = []
+        for me in range(parts):
+            mine = np.flatnonzero(owners == me)
+            self._numbers.append(Numbers(int(places[mine[0]]) if len(mine) else 0, 0, (first + mine).astype(np.uint32)))
+
+    def _append_renumbered(self, rows: Rows, parents: Ids, numbers: list[Numbers]) -> None:
+        """The same for ids of parents, which are in the level before."""
+        n = len(numbers)
+        places = parents // np.uint32(n)
+        owners = parents - places * np.uint32(n)
+        found = places + np.array([(one.start - one.first) % (1 << 32) for one in numbers], np.uint32)[owners]
+        for me, one in enumerate(numbers):
+            if one.listed is not None:
+                mine = owners == me
+                found[mine] = one.listed[places[mine] - np.uint32(one.first)]
+        self._append(rows, found)
+
+    def _append(self, rows: Rows, parents: Ids) -> None:
+        for file, data in zip(self._files, (rows, parents), strict=True):
+            file.write(np.ascontiguousarray(data).data)
+
+    def commit(self, ends: list[int], known: Known) -> None:
+        """Makes what was written valid, with the counters of the end of its last level.  Raises OSError."""
+        saved = Saved(list(ends), known.transitions, known.stats, known.cut, known.outside, self.witnesses)
+        self._later(self._commit, saved)
+
+    def _commit(self, saved: Saved) -> None:
+        began = time.perf_counter()
+        for file in self._files:
+            file.flush()
+            flush(file.fileno())
+        while self._new:
+            self.committed = False
+            self.folder.file.unlink(missing_ok=True)
+            os.replace(name := self._new.pop(), name.with_suffix(""))
+        self.folder.write(FORMAT, self.places, vars(saved))
+        self.committed = True
+        self._last = time.perf_counter()
+        self._pause = max(FIRST_SAVE_SECONDS, self._last - began)
+
+    def _later(self, work: Callable[..., None], *args: Any) -> None:
+        self._raise_errors()
+        self._todo.append(self._writer.submit(self._unless_broken, work, *args))
+
+    def _unless_broken(self, work: Callable[..., None], *args: Any) -> None:
+        """What comes after an error would build on what was not written."""
+        if not self._broken:
+            self._broken = True
+            work(*args)
+            self._broken = False
+
+    def _raise_errors(self) -> None:
+        while self._todo and self._todo[0].done():
+            self._todo.popleft().result()
+
+    def close(self) -> None:
+        """Waits until everything is written."""
+        self._writer.shutdown()
+        for file in self._files:
+            with suppress(OSError):  # what the disk did not take was not committed either
+                file.close()
+        for name in self._new:
+            name.unlink(missing_ok=True)
+
+
+def _setting_text(name: str, value: Any) -> str:
+    return f"{name} = {str(value).lower() if isinstance(value, bool) else value}"
+
+
+__all__ = ["Checkpoint", "Folder", "Saved", "Unusable", "saved_rooms"]

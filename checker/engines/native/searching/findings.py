@@ -1,0 +1,66 @@
+"""What a search finds: events that end it, and the first witness of each watched predicate."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+
+from spectrace.checker.engines.native.kernels import fields as k
+
+_PLACES = (
+    ("fault", int(k.FAULTS)),
+    ("deadlock", int(k.DEADLOCKS)),
+    ("step", int(k.STEPS)),
+    ("predicate", int(k.PREDICATES)),
+)
+
+
+@dataclass(frozen=True)
+class Event:
+    """Why a search stopped: kind "predicate" | "deadlock" | "fault" | "step"; `which` is the bit, or the site of the fault.
+
+    `state_id` is the state hit, or the source of the step; -1 for a fault while the initial states were made.
+    """
+
+    kind: str
+    which: int
+    state_id: int
+    depth: int
+
+
+@dataclass
+class Known:
+    """What a search needs to resume, beside the levels.  witnesses: for each predicate a state and its depth."""
+
+    transitions: int = 0
+    stats: list[int] = field(default_factory=list)
+    cut: int = 0
+    outside: int = 0
+    witnesses: dict[int, tuple[list[int], int]] = field(default_factory=dict)
+
+
+class Findings:
+    """The events and witnesses found so far.  stop, watch: masks of predicates, as in `Kernel`; want: those still looked for."""
+
+    def __init__(self, stop: int, watch: int) -> None:
+        self.stop, self.want = stop, stop | watch
+        self.events: list[Event] = []
+        self.witnesses: dict[int, tuple[int, int]] = {}
+
+    def know(self, witnesses: dict[int, tuple[int, int]]) -> None:
+        """Witnesses that an earlier search has found."""
+        self.witnesses = dict(witnesses)
+        self.want &= ~sum(1 << which for which in witnesses)
+
+    def add(self, place: int, state: int, level: int) -> None:
+        """Adds the event or witness that the kernels recorded at this index of BEST while they expanded `level`."""
+        kind, which = next((kind, place - first) for kind, first in _PLACES if place >= first)
+        if kind != "predicate":
+            self.events.append(Event(kind, which, state, level))
+        elif self.stop >> which & 1:
+            self.events.append(Event(kind, which, state, level + 1))
+        else:
+            self.witnesses[which] = state, level + 1
+            self.want &= ~(1 << which)
+
+
+__all__ = ["Event", "Findings", "Known"]

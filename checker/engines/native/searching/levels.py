@@ -1,0 +1,105 @@
+"""The finished levels of a search on disk, each sorted, and the checkpoint to resume from.
+
+Files: `sorted`, the states in blocks; `index`, the index of these blocks; and `checkpoint.json`, which records how much of both
+is valid.  The first two are append-only; the third is replaced atomically after they have been synced.
+"""
+
+from __future__ import annotations
+
+import os
+import time
+from typing import Any
+
+import numpy as np
+
+from spectrace.checker.engines.native.kernels import block_fields as b
+from spectrace.checker.engines.native.searching.blockfile import BlockFile, Index, opened, write
+from spectrace.checker.engines.native.searching.checkpoint import SORTED, Folder, Unusable
+from spectrace.checker.files import flush
+
+SYNC_SHARE = 0.05  # of the time that may be spent on syncing to disk
+FIRST_BLOCKS = 1 << 10  # initial capacity of the index
+
+
+class Levels:
+    """Levels in an open folder.  sizes: the states in each; saved: what `commit` wrote there before, if anything."""
+
+    def __init__(self, folder: Folder, words: int, places: str, saved: dict[str, Any] | None = None) -> None:
+        self.folder, self.words, self.places = folder, words, places
+        self.sizes: list[int] = list(saved["sizes"]) if saved else []
+        self._ends: list[int] = list(saved["blocks"]) if saved else []  # the blocks up to the end of each level
+        self._count = self._saved = self._ends[-1] if saved else 0
+        self._index = np.empty((FIRST_BLOCKS + self._count, 2 * words + 3), np.uint64)
+        folder.path.mkdir(parents=True, exist_ok=True)
+        path = folder.path / "index"
+        if saved:
+            found = np.fromfile(path, np.uint64, self._count * self._index.shape[1])
+            if len(found) < self._count * self._index.shape[1] or (folder.path / "sorted").stat().st_size < saved["bytes"]:
+                raise Unusable(f"{folder.path} is not complete", "it was changed, or copied incompletely")
+            self._index[: self._count] = found.reshape(-1, self._index.shape[1])
+        self._index_file = opened(path)
+        self._bytes = saved["bytes"] if saved else 0  # of all levels, in the file
+        self.file = BlockFile(folder.path / "sorted", words, self._bytes, folder.spare)
+        self.committed = saved is not None  # can a later search resume from here?
+        self._last, self._pause = time.perf_counter(), 0.0
+
+    @property
+    def index(self) -> Index:
+        """Of all blocks."""
+        return self._index[: self._count]
+
+    def level(self, number: int) -> Index:
+        """The index of a level, in the order of its states."""
+        return self._index[self._ends[number - 1] if number else 0 : self._ends[number]]
+
+    @property
+    def distinct(self) -> int:
+        return sum(self.sizes)
+
+    @property
+    def used_bytes(self) -> int:
+        """On the disk."""
+        return self.file.size + self.index.nbytes
+
+    def add(self, index: Index) -> None:
+        """A new level, whose blocks are in the file."""
+        if self._count + len(index) > len(self._index):
+            grown = np.empty((2 * (self._count + len(index)), self._index.shape[1]), np.uint64)
+            grown[: self._count] = self.index
+            self._index = grown
+        self._index[self._count : self._count + len(index)] = index
+        self._count += len(index)
+        self._ends.append(self._count)
+        self.sizes.append(int(index[:, 2 * self.words + b.ROWS].sum()))
+        self._bytes = self.file.size
+
+    def due(self) -> bool:
+        """Is it time to save?"""
+        return time.perf_counter() - self._last > self._pause
+
+    def commit(self, search: dict[str, Any]) -> None:
+        """Writes a checkpoint with all levels and the search's own data.  Raises OSError."""
+        began = time.perf_counter()
+        new = self._index[self._saved : self._count]
+        write(self._index_file, new, self._saved * self._index[0].nbytes)
+        flush(self.file.descriptor)
+        flush(self._index_file)
+        self._saved = self._count
+        known = {"sizes": self.sizes, "blocks": self._ends, "bytes": self._bytes}
+        self.folder.write(SORTED, self.places, {**known, **search})
+        self.committed = True
+        for name in ("states", "parents"):  # left by the in-memory search that this one continues
+            (self.folder.path / name).unlink(missing_ok=True)
+        self._last = time.perf_counter()
+        self._pause = (self._last - began) / SYNC_SHARE
+
+    def tidy(self) -> None:
+        """Removes what belongs to no finished level."""
+        self.file.cut(self._bytes)
+
+    def close(self) -> None:
+        self.file.close()
+        os.close(self._index_file)
+
+
+__all__ = ["Levels"]

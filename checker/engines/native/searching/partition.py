@@ -1,0 +1,313 @@
+"""One partition of the states: its memory and buffers, and how they grow within a limit.
+
+Invariant: a partition stays within its memory limit, and keeps all rows, parents and hash table entries when it grows.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.checker.engines.native.kernels import fields as k
+from spectrace.checker.engines.native.kernels.kernel_code import kernels
+from spectrace.checker.engines.native.searching.memory import Region, address_of
+from spectrace.checker.engines.native.searching.plan import Plan
+
+KERNELS, TABLE_KERNELS, FORGET_KERNELS = kernels("bfs"), kernels("table"), kernels("forget")
+
+Rows = NDArray[np.uint64]
+Cells = NDArray[np.int64]
+
+MAX_LOAD = 5 / 8  # load factor at which the hash table is doubled
+MAX_LAST_LOAD = 7 / 8  # maximum load factor if there is no memory for a larger table
+FIRST_BITS, MAX_BITS = 13, 29  # log2 of the number of groups in the table
+FIRST_CAP = 1 << 10  # initial capacity for the successors of one state
+FIRST_BYTES = 1 << 20  # upper limit on the size of that buffer
+BATCH_BYTES = 1 << 14  # upper limit on a batch, which should stay in the L1 cache
+RECENT_BYTES = 1 << 17  # upper limit on the cache of recent successors, which should stay in the CPU cache
+LANE_BYTES = 1 << 20
+HELD_ENTRIES = 1 << 10  # entries set aside while the table is doubled: usually enough
+MAX_IDS = k.NO_PARENT - 1
+NO_LIMIT = (1 << 62) - 1
+INDICES = {name.lower(): index for index, name in enumerate(k.FIELDS)}
+
+
+@dataclass(frozen=True)
+class Kernel:
+    """A compiled spec: the addresses of its C functions (0: absent), and its properties.
+
+    stop, watch: masks of predicates; a `stop` predicate ends the search, a `watch` predicate has its first witness recorded.
+    touched: a function that says which predicates may differ between two rows.
+    successors, screen: `expand` and `check` with a memo as last argument (memos.py).  The first may leave out successors that
+    equal their source, and writes their number to word 0 of the memo.
+    suspects: a function that says for which of some rows `screen` has to be called.
+    sorts: the sizes of the symmetric sorts; empty: no symmetry.  faults: the number of fault sites.
+    forget: the address of the tables that say what may be forgotten of a row (forget_tables.py).
+    halts: addresses of cells that make the functions return at once (see halt.py).
+    compared: rows with the same first `compared` words are one state; this needs a single partition.  0: all words.
+    """
+
+    words: int
+    actions: int
+    expand: int
+    initial: int
+    check: int
+    stop: int
+    watch: int
+    sorts: tuple[int, ...] = ()
+    refine: int = 0
+    permute: int = 0
+    key: int = 0
+    forget: int = 0
+    touched: int = 0
+    check_deadlock: bool = True
+    faults: int = 0
+    halts: tuple[int, ...] = ()
+    successors: int = 0
+    screen: int = 0
+    compared: int = 0
+    suspects: int = 0
+
+    @property
+    def merges(self) -> bool:
+        """Does one row stand for several?"""
+        return bool(self.sorts or self.forget)
+
+
+def first_cap(words: int) -> int:
+    """The initial capacity of the successor buffer."""
+    return max(16, min(FIRST_CAP, FIRST_BYTES // (8 * words)))
+
+
+def remembered(words: int) -> int:
+    """The size of the cache of recent successors: a power of 2, smaller for wide states."""
+    return min(k.RECENT_ROWS, 1 << max(2, (RECENT_BYTES // (8 * words)).bit_length() - 1))
+
+
+class Partition:
+    """One hash partition of the states.  `p`: the fields that describe it to the kernels."""
+
+    def __init__(
+        self, kernel: Kernel, me: int, parts: int, memory: int, arenas: Cells | None = None, halt: Cells | None = None
+    ) -> None:
+        self.words, self.memory = kernel.words, memory
+        self.arenas = np.zeros(parts, np.int64) if arenas is None else arenas  # arena address of each partition; 0 if it may move
+        self.p = np.zeros(len(k.FIELDS), np.int64)
+        self.stats = np.zeros(max(1, kernel.actions), np.int64)
+        self.event = np.zeros(4, np.int64)
+        self.best = np.zeros(k.FAULTS + min(kernel.faults, k.MAX_FAULTS) + 1, np.uint64)
+        self.ends = np.zeros(k.MAX_ENDS, np.uint64)
+        self.kept = np.zeros(2 + len(self.stats), np.int64)
+        ids = MAX_IDS // parts + 1
+        self.arena = Region(min(memory, ids * 8 * self.words), scattered=True)
+        self.parents = Region(min(memory, ids * 4), scattered=True)
+        self.table = Region(max(min(memory, k.GROUP_BYTES << MAX_BITS), k.GROUP_BYTES << FIRST_BITS), scattered=True)
+        self.batch = max(8, min(k.BATCH, BATCH_BYTES // (8 * self.words)))
+        self.put(ME=me, PARTS=parts, WORDS=kernel.words, COMPARED=kernel.compared or kernel.words, GATHER=self.batch)
+        self._use(kernel)
+        self.put(DEADLOCK=kernel.check_deadlock, QUOTA=NO_LIMIT, BITS=FIRST_BITS, LAST=NO_LIMIT)
+        self.put(STATS=address_of(self.stats), EVENT=address_of(self.event), BEST=address_of(self.best))
+        self.put(ENDS=address_of(self.ends), ARENAS=address_of(self.arenas))
+        self.put(KEPT=address_of(self.kept), ACTIONS=len(self.stats))
+        if kernel.merges:
+            self.plan = Plan(kernel.words, kernel.sorts, kernel.refine, kernel.permute, kernel.key, kernel.forget)
+            self.put(CANON=kernels("canon").address("canonical"), PLAN=self.plan.address)
+        self.recent = np.zeros((2, remembered(self.words), self.words), np.uint64)
+        self.put(RECENT=address_of(self.recent[0]), RECENT_RAW=address_of(self.recent[1]), REMEMBERED=len(self.recent[0]) - 1)
+        self.halt = np.zeros(1, np.int64) if halt is None else halt
+        self.put(HALT=address_of(self.halt))
+        self.table.grow(k.GROUP_BYTES << FIRST_BITS)
+        self.make_buffers(first_cap(self.words))
+        self._place()
+
+    def put(self, **fields: int) -> None:
+        if fields.get("WANT", 0) & ~int(self.p[k.WANT]):  # the memo covers only the predicates wanted so far
+            self._new_memo()
+        for name, value in fields.items():
+            self.p[getattr(k, name)] = value
+
+    def use(self, kernel: Kernel) -> None:
+        """Switches to other versions of the spec's functions, such as optimised ones."""
+        self._use(kernel)
+        if kernel.merges:
+            self.plan.use(kernel.refine, kernel.permute, kernel.key)
+
+    def _use(self, kernel: Kernel) -> None:
+        """`touched` needs the rows before canonisation, so it is not used where rows are merged."""
+        self.put(EXPAND=kernel.expand, CHECK=kernel.check, TOUCHED=0 if kernel.merges else kernel.touched)
+        self.put(SUCCESSORS=kernel.successors or kernel.expand, SCREEN=kernel.screen or kernel.check, SUSPECTS=kernel.suspects)
+        self._new_memo()
+
+    def _new_memo(self) -> None:
+        size = 8 * k.MEMO_WORDS + k.FILTER_MEMO_BYTES
+        self.tables = Region(size, size)
+        self.put(MEMO=self.tables.address)
+
+    def __getattr__(self, name: str) -> int:
+        """The fields, in lower case."""
+        if name in INDICES:
+            return int(self.p[INDICES[name]])
+        raise AttributeError(name)
+
+    # -- memory
+
+    def make_lanes(self, parts: int, cap: int = 0) -> None:
+        """Allocates an empty outgoing buffer (lane) for each partition; the lane to itself is the batch."""
+        self.lanes = np.zeros((parts, k.LANE), np.int64)
+        room = max(LANE_BYTES // self._row_bytes, 2 * (self.batch + cap))
+        rooms = [self.batch + cap if cap and t == self.me else room for t in range(parts)]
+        self.lane_rows = [np.zeros(n * self.words, np.uint64) for n in rooms]
+        self.lane_parents = [np.zeros(n + k.AT_ONCE, np.uint32) for n in rooms]
+        for t in range(parts):
+            self.lanes[t] = address_of(self.lane_rows[t]), address_of(self.lane_parents[t]), 0
+        self.put(LANES=address_of(self.lanes), LANE_ROOM=room)
+
+    def make_buffers(self, cap: int) -> None:
+        """Buffers for states of up to `cap` successors.  Call it between rounds: it empties the lanes."""
+        self.out = np.zeros((cap + 1) * self.words, np.uint64)
+        self.hashes = np.zeros((3, self.batch + cap), np.uint64)
+        hashes, places, slots = map(address_of, self.hashes)
+        self.put(OUT=address_of(self.out), CAP=cap, HASHES=hashes, PLACES=places, SLOTS=slots)
+        self.make_lanes(self.p[k.PARTS], cap)
+
+    def enlarge(self) -> bool:
+        """Larger buffers, for a state of many successors, if the memory allows them."""
+        cap = 2 * self.need
+        if cap * self._buffer_row_bytes > self.memory // 2:
+            return False
+        self.make_buffers(cap)
+        self._place()
+        return True
+
+    @property
+    def _buffer_row_bytes(self) -> int:
+        """The bytes that one more successor takes in the buffers, about."""
+        return 16 * self.words + 36 + (len(self.lanes) - 1) * 2 * self._row_bytes
+
+    @property
+    def buffer_bytes(self) -> int:
+        lanes = sum(rows.nbytes for rows in self.lane_rows) + sum(ids.nbytes for ids in self.lane_parents)
+        return self.out.nbytes + self.hashes.nbytes + self.recent.nbytes + lanes
+
+    @property
+    def used_bytes(self) -> int:
+        return self.count * self._row_bytes + (k.GROUP_BYTES << self.bits) + self.buffer_bytes
+
+    @property
+    def _row_bytes(self) -> int:
+        return 8 * self.words + 4
+
+    def _room(self, bits: int, load: float) -> int:
+        """Rows that fit with a table of this size."""
+        return min(int(load * (k.GROUP << bits)), self._affordable(bits))
+
+    def _affordable(self, bits: int) -> int:
+        """Rows that the memory and the range of state numbers allow with a table of this size."""
+        memory = self.memory - self.buffer_bytes - (k.GROUP_BYTES << bits)
+        return max(0, min(memory // self._row_bytes, MAX_IDS // self.parts))
+
+    def _place(self, load: float = MAX_LOAD) -> None:
+        """Sets the fields for addresses and sizes of the memory."""
+        room = self._room(self.bits, load)
+        self.arena.grow(room * 8 * self.words)
+        self.parents.grow(room * 4)
+        self.arenas[self.me] = self.arena.address if self.arena.fixed or self.parts == 1 else 0
+        self.put(ARENA=self.arena.address, PARENTS=self.parents.address, TABLE=self.table.address, ROOM=room)
+
+    def grow(self, rows: int) -> bool:
+        """Make room for `rows` more; False if the memory or the range of state numbers does not allow that."""
+        want = self.count + rows
+        while self.room < want and self._may_widen(want):
+            self.table.grow(2 * k.GROUP_BYTES << self.bits)
+            self.put(TABLE=self.table.address)
+            self._widen()
+            self._place()
+        if self.room < want:
+            self._place(MAX_LAST_LOAD)
+        return self.room >= want
+
+    def forget(self, first: int, bits: int) -> None:
+        """Drops all rows; new ones are stored from index `first` on.  bits: log2 of the number of groups in the table."""
+        self.table.view(np.uint8, k.GROUP_BYTES << self.bits)[:] = 0
+        self.put(COUNT=first, FAR=0, BITS=bits)
+        self._place()
+        self.grow(self.batch + self.cap)
+
+    def keep_rows(self) -> None:
+        """Frees the hash table and the parents.  From now on the rows can only be read."""
+        del self.table, self.parents
+
+    def _widen(self) -> None:
+        held = np.zeros(HELD_ENTRIES, np.uint64)
+        while need := TABLE_KERNELS.widen(self.p, address_of(held), len(held)):
+            held = np.zeros(need, np.uint64)
+
+    def _may_widen(self, want: int) -> bool:
+        """Is a table of twice the size possible, and does it hold more rows than this one when full?"""
+        rows = self._affordable(self.bits + 1)
+        return self.bits < MAX_BITS and rows >= want and rows > self._room(self.bits, MAX_LAST_LOAD)
+
+    # -- phases: each returns the kernel's code (GROW only if the partition cannot grow)
+
+    def explore(self, budget: int) -> int:
+        """Expand states until the level ends, the kernel needs something, or after `budget` transitions."""
+        self.put(BUDGET=budget)
+        before = self.best.copy(), self.noted
+        while (status := KERNELS.explore(self.p)) == k.GROW:
+            if not self.grow(self.batch + self.cap):
+                break
+        return self._sound(status, *before)
+
+    def absorb(self, lane: int) -> int:
+        """Insert the rows of the lane at this address."""
+        before = self.best.copy(), self.noted
+        while (status := KERNELS.absorb(self.p, lane)) == k.GROW:
+            if not self.grow(self.batch):
+                break
+        return self._sound(status, *before)
+
+    def _sound(self, status: int, best: Rows, noted: int) -> int:
+        """Discards the events of this call if the spec's functions were halted: their results are invalid."""
+        if self.halt[0]:
+            self.best[:] = best
+            self.put(NOTED=noted)
+            self._new_memo()
+        return status
+
+    def lane_to(self, part: int) -> int:
+        return address_of(self.lanes[part])
+
+    # -- what it holds
+
+    @property
+    def counters(self) -> Cells:
+        """Transitions, those that the bound cut, and those of each action."""
+        return np.array([self.transitions, self.event[0], *self.stats], np.int64)
+
+    def rows(self) -> Rows:
+        return self.arena.view(np.uint64, self.count * self.words).reshape(-1, self.words)
+
+    def parent_ids(self) -> NDArray[np.uint32]:
+        return self.parents.view(np.uint32, self.count)
+
+    def take_ends(self) -> list[int]:
+        """Ends of the levels that the kernel finished by itself since the last call."""
+        ends = [int(end) for end in self.ends[: self.ended]]
+        self.put(ENDED=0)
+        return ends
+
+    def put_best(self, place: int, state: int) -> None:
+        self.best[place] = state + 1
+        self.put(NOTED=1)
+
+    def take_best(self) -> dict[int, int]:
+        """The events noted since the last call: place -> local number of the state."""
+        if not self.noted:
+            return {}
+        places = np.flatnonzero(self.best)
+        found = {int(place): int(self.best[place]) - 1 for place in places}
+        self.best[places] = 0
+        self.put(NOTED=0)
+        return found

@@ -1,0 +1,172 @@
+"""The states of a search, in one partition or one for each thread: reading them, and finding one.
+
+A state's id is a number below 2**32: its place in its partition times their number, plus the partition's number.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import AbstractContextManager
+from itertools import accumulate, pairwise
+
+import numpy as np
+
+from spectrace.checker.deadline import Late, until
+from spectrace.checker.engines.native.searching.halt import Halt
+from spectrace.checker.engines.native.searching.memory import address_of
+from spectrace.checker.engines.native.searching.partition import FORGET_KERNELS, KERNELS, TABLE_KERNELS, Kernel, Partition, Rows
+
+SWEEP_ROWS = 1 << 20  # states between two looks at the limits
+
+
+class States:
+    """The states found so far."""
+
+    def __init__(self, kernel: Kernel, memory: int) -> None:
+        self.kernel = kernel
+        self._halt = Halt()
+        self._halt.others.update(kernel.halts)
+        self._end: float | None = None  # the time limit, as a time of perf_counter
+        self._parts = [Partition(kernel, 0, 1, memory, halt=self._halt.cell)]
+        self.threads = 1
+        self.better: tuple[float, Callable[[], Kernel]] | None = None  # (seconds, function), see `Search`
+        self._cpu = time.process_time()  # when the search began
+        self._ends: list[int] = []  # number of states up to the end of each finished level
+
+    @property
+    def _distinct(self) -> int:
+        return sum(part.count for part in self._parts)
+
+    @property
+    def level_sizes(self) -> list[int]:
+        """States per level, an unfinished last level included."""
+        ends = [0, *self._ends]
+        if self._distinct > ends[-1]:
+            ends.append(self._distinct)
+        return [b - a for a, b in pairwise(ends)]
+
+    def path(self, state_id: int) -> Rows:
+        """Rows (steps + 1, words) of a shortest path from an initial state to this one (canonical rows, with symmetry)."""
+        raise NotImplementedError
+
+    def row(self, state_id: int) -> Rows:
+        """The row of a state."""
+        return np.array(self._parts[state_id % len(self._parts)].rows()[state_id // len(self._parts)])
+
+    def find(self, row: Rows) -> int | None:
+        """The id of a state (of its orbit's representative, with symmetry), or None if it was not reached."""
+        wanted = np.ascontiguousarray(self._canonical(np.array(row, np.uint64).reshape(1, -1)))
+        for part in self._parts:
+            state = TABLE_KERNELS.lookup(part.p, address_of(wanted))
+            if state >= 0:
+                return state * len(self._parts) + part.me
+        return None
+
+    def states(self) -> Iterator[Rows]:
+        """All stored states, as views (n, words): in breadth-first order within each."""
+        for part in self._parts:
+            yield part.rows()
+
+    def sweep(self, check_address: int, want: int) -> int:
+        """Union of what `check` hits over all stored states; ends early when every wanted bit is hit.  Raises Late."""
+        hit = 0
+        with self._halt(self._end):
+            for part in self._parts:
+                for first in range(0, part.count, SWEEP_ROWS):
+                    last = min(first + SWEEP_ROWS, part.count)
+                    if hit & want != want:
+                        hit |= KERNELS.sweep(part.p, check_address, want & ~hit, first, last)
+            if self._halt.interrupted:
+                raise KeyboardInterrupt
+            if self._halt.cell[0]:
+                raise Late
+        return hit
+
+    def has_stuck(self, terminal_address: int, depth: int | None) -> bool:
+        """Is there a state, expanded and at this depth or before, that no step changes and that is not terminal?  Raises Late."""
+        stats, event = np.zeros_like(self._parts[0].stats), np.zeros(4, np.int64)
+        last = None if depth is None or depth >= len(self._ends) or len(self._parts) > 1 else self._ends[depth]
+        with self.halting():
+            for part in self._parts:
+                to = part.source if last is None else min(part.source, last)
+                found = FORGET_KERNELS.stuck(part.p, 0, to, terminal_address, address_of(stats), address_of(event))
+                self.check_halt(found != -2)
+                if found >= 0:
+                    return True
+        return False
+
+    def canonical(self, row: Rows) -> Rows:
+        """The row (words) that stands for a state's orbit: the row itself without symmetry."""
+        return np.asarray(self._canonical(row.reshape(1, -1))[0])
+
+    def _canonical(self, rows: Rows) -> Rows:
+        if not self.kernel.merges:
+            return rows
+        found = np.array(rows, np.uint64)
+        for i, row in enumerate(rows):
+            if self._halt.cell[0]:
+                break
+            found[i] = self._parts[0].plan(row)
+        return found
+
+    def _improve(self) -> None:
+        """Takes faster functions of the spec, once the search has run long enough to pay for making them."""
+        if self.better and time.process_time() - self._cpu > self.better[0] * self.threads:
+            try:
+                with until(self._end):
+                    kernel = self.better[1]()
+            except (Late, KeyboardInterrupt):  # the search will see to that
+                return
+            self.halt_with(kernel.halts)
+            self.kernel = kernel
+            self.better = None
+            for part in self._parts:
+                part.use(self.kernel)
+
+    # -- for loops outside of the search
+
+    @property
+    def partitions(self) -> list[Partition]:
+        """Where the states are.  Partition k of n has those with the ids local number * n + k."""
+        return self._parts
+
+    @property
+    def used_bytes(self) -> int:
+        """The memory that the states take now."""
+        return sum(part.used_bytes for part in self._parts)
+
+    @property
+    def partition(self) -> Partition:
+        """Where all states are, after a search with one thread."""
+        (part,) = self._parts
+        return part
+
+    @property
+    def level_ends(self) -> list[int]:
+        """How many states there are up to the end of each level."""
+        return list(accumulate(self.level_sizes))
+
+    @property
+    def finished_levels(self) -> list[int]:
+        """States per level, but for one that is unfinished."""
+        return [b - a for a, b in pairwise([0, *self._ends])]
+
+    def halting(self) -> AbstractContextManager[object]:
+        """A block in which loops are halted at the time limit, or by Ctrl-C."""
+        return self._halt(self._end)
+
+    def halt_with(self, cells: Iterable[int]) -> None:
+        """More functions of the spec that have to return at once then."""
+        self._halt.others.update(cells)
+
+    def check_halt(self, done: bool) -> None:
+        """Raises KeyboardInterrupt or Late if a loop did not come to its end."""
+        if self._halt.interrupted:
+            raise KeyboardInterrupt
+        if not done or self._halt.cell[0]:
+            raise Late
+
+    def close(self) -> None:
+        """Give the memory back (as far as no view of it is alive)."""
+        self._parts = []

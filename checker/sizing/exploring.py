@@ -1,0 +1,48 @@
+"""A native search that keeps its states for the caller, and widens the instance as needed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from typing import TYPE_CHECKING
+
+from spectrace.checker.core.instance import Instance
+from spectrace.checker.errors import Unable
+from spectrace.checker.verdict import Limits, Result
+
+if TYPE_CHECKING:
+    from spectrace.checker.engines.native.run import Exploration
+from spectrace.checker.sizing import widening
+
+SLOWLY = "--engine python explores it, slowly"
+
+
+@contextmanager
+def representable() -> Iterator[None]:
+    """Raises Unable where the native engine cannot represent an instance."""
+    try:
+        yield
+    except Exception as why:
+        if type(why).__name__ in ("TooWide", "Unsupported"):  # by name, since their modules are slow to import
+            raise Unable(f"the native engine cannot represent this instance: {why}", SLOWLY) from why
+        raise
+
+
+@contextmanager
+def explore_with(instance: Instance, limits: Limits, deadlock: bool, grows: bool = True) -> Iterator[tuple[Exploration, Result]]:
+    """Explores natively, and keeps the states until the block ends.  grows: retry with more room if needed; the instance must
+    then come unchanged from `bind`.  Raises Unable."""
+    from spectrace.checker.engines.native.run import Exploration
+
+    with ExitStack() as open_:
+        found: list[Exploration] = []
+
+        def explore(instance: Instance, limits: Limits, _: bool = False) -> Result:
+            open_.close()
+            found[:] = [Exploration(instance, deadlock=deadlock)]
+            open_.callback(found[0].close)
+            return found[0].run(limits)
+
+        with representable():
+            result = widening.explored(instance, limits, explore)[1] if grows else explore(instance, limits)
+        yield found[0], result

@@ -1,0 +1,267 @@
+"""Widening: repeats a search with larger rooms until every size that the spec leaves out is large enough (core/rooms.py).
+
+A room is the capacity assumed for such a size.  Breadth-first search finds most overflows early, in small levels, where a restart
+is cheap.  After a later overflow, the finished levels are carried over (engines/native/carry.py).
+"""
+
+from __future__ import annotations
+
+import json
+import time
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from spectrace.checker import model_cache
+from spectrace.checker.caching import cache
+from spectrace.checker.caching.origin import code_version, name_of
+from spectrace.checker.core.initial import NoRoom
+from spectrace.checker.core.meaning import Fault, World, evaluate
+from spectrace.checker.core.recursion import recursive
+from spectrace.checker.core.rooms import (
+    DEFAULT_KEY,
+    LOWER_PREFIX,
+    NO_ROOM,
+    UNLIMITED_ROOMS,
+    UPPER_PREFIX,
+    reached,
+    rooms_in,
+    wider,
+)
+from spectrace.checker.core.whole_words import fitted
+from spectrace.checker.fast_dataclass import dataclass
+from spectrace.checker.verdict import Limits, Result, State, Verdict
+
+if TYPE_CHECKING:
+    from spectrace.checker.core.instance import Instance
+    from spectrace.checker.engines.native.run import Exploration
+    from spectrace.checker.source import Source
+
+Rooms = Mapping[str, int]
+
+
+def rooms_of(instance: Instance) -> dict[str, int]:
+    """The sizes of this instance that its spec leaves out, by name."""
+    return {room.name: int(room) for v in instance.vars.values() for room in rooms_in(v.type)} | instance.depths
+
+
+def is_narrow(result: Result) -> bool:
+    """Did the search end because a value overflowed its room?"""
+    return result.verdict is Verdict.SPEC_FAULT and NO_ROOM in result.message
+
+
+def needs(instance: Instance, result: Result) -> dict[str, int]:
+    """The sizes needed by the rooms that overflowed; empty if the search ended for another reason."""
+    if not is_narrow(result):
+        return {}
+    if result.growing:  # in an abstract spec, or in an initial value
+        return result.growing
+    if result.trace is None:  # not even the initial states fit
+        return {name: 2 * n + 1 for name, n in rooms_of(instance).items()}
+    state: State = result.trace.states[-1]
+    found: dict[str, int] = {}
+    for fault in _faults(instance, state):
+        found = {name: max(n, found.get(name, n), key=abs) for name, n in {**found, **(fault.needs or {})}.items()}
+    return found or {name: 2 * n + 1 for name, n in rooms_of(instance).items()}
+
+
+def _faults(instance: Instance, state: State) -> Iterator[Fault]:
+    """The faults of all steps and properties in a state."""
+    from spectrace.checker.engines.replay import outcomes
+
+    after = [state]
+    for _, outcome in outcomes(instance, state):
+        if outcome.fault:
+            yield outcome.fault
+        after += [outcome.state] if outcome.state is not None else []
+    asked = [(e, World(instance, state)) for e in (*(p.expr for p, _ in instance.asked()), *instance.view)]
+    asked += [(p.expr, World(instance, state, s)) for p in instance.properties if p.kind == "step" for s in after]
+    for expr, world in asked:
+        try:
+            evaluate(expr, {}, world)
+        except Fault as fault:
+            yield fault
+
+
+MAX_ELEMENTS = 1 << 14  # a collection that needs more elements is taken to be unbounded
+MAX_MAGNITUDE = 1 << 62  # likewise for the magnitude of a number
+
+
+@dataclass(frozen=True)
+class BindArguments:
+    """The arguments from which an instance was bound, to bind it again with other rooms.  bind: None after unpickling."""
+
+    source: Source
+    instance: str | None
+    sizes: Mapping[str, int | bool | str]
+    bind: Callable[[Rooms], Instance] | None
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return type(self), (self.source, self.instance, self.sizes, None)
+
+    @property
+    def name(self) -> str:
+        given = sorted(self.sizes.items(), key=repr)
+        return f"rooms {code_version()} {self.instance!r} {given!r} {self.source.name}\0{self.source.text}"
+
+    def with_rooms(self, rooms: Rooms) -> Instance:
+        sizes = {**self.sizes, **({"": json.dumps(rooms, sort_keys=True)} if rooms else {})}
+        assert self.bind
+        found = model_cache.instance_of(self.source, self.instance, sizes, partial(self.bind, rooms))
+        vars(found)["_asked"] = self
+        return found
+
+
+def remembered(
+    source: Source, instance: str | None, sizes: Mapping[str, int | bool | str], bind: Callable[[Rooms], Instance]
+) -> Instance:
+    """Binds an instance with the rooms cached from earlier runs."""
+    asked = BindArguments(source, instance, dict(sizes), bind)
+    known = cache.read(asked.name)
+    return asked.with_rooms(json.loads(known) if known else {})
+
+
+def widened(instance: Instance, needed: Rooms, times: float = 1.5) -> Instance:
+    """The same instance with `times` as much room as is needed."""
+    return _with_more(instance, {**instance.model.rooms, **rooms_of(instance)}, needed, times)
+
+
+def _with_more(instance: Instance, rooms: Rooms, needed: Rooms, times: float = 1.5) -> Instance:
+    return _again(instance, fitted(wider(rooms, needed, times), needed, (v.type for v in instance.vars.values())))
+
+
+def _again(instance: Instance, rooms: Rooms) -> Instance:
+    """The same instance with these rooms, which are cached for later runs."""
+    asked: BindArguments | None = vars(instance).get("_asked")
+    if asked and asked.bind and name_of(instance):
+        if not instance.view:  # under a view, results may depend on the rooms, so every run must start from the same ones
+            cache.write(asked.name, json.dumps(rooms).encode())
+        return asked.with_rooms(rooms)
+    return rebound(instance, rooms)
+
+
+def unlimited(instance: Instance) -> Instance:
+    """The same instance with ample room, for code that steps by the definition and does not pack states."""
+    # A scenario may call a recursive definition that nothing else calls.
+    limited = rooms_of(instance) or recursive(instance.model.defs)
+    return rebound(instance, UNLIMITED_ROOMS) if limited and instance.model.rooms != UNLIMITED_ROOMS else instance
+
+
+def stored(instance: Instance, state: State | None = None) -> Instance:
+    """The same instance for an engine that packs states: with small rooms, but large enough for `state`."""
+    if DEFAULT_KEY not in instance.model.rooms:
+        return instance
+    found: dict[str, int] = {}
+    for name, v in (state or {}).items():
+        reached(v, instance.vars[name].type, found)
+    return rebound(instance, wider({}, found))
+
+
+def rebound(instance: Instance, rooms: Rooms) -> Instance:
+    """The same instance with these rooms."""
+    from spectrace.checker.core.bind import bind
+
+    found = bind(replace(instance.model, rooms=rooms), instance.name, instance.sizes)
+    kept: dict[str, Any] = {
+        part: tuple(x for x in getattr(found, part) if x.name in {y.name for y in getattr(instance, part)})
+        for part in ("properties", "temporal", "refinements")
+    }
+    return replace(found, expect=instance.expect, scenarios=instance.scenarios, **kept)
+
+
+def used(exploration: Exploration, result: Result) -> tuple[dict[str, int], dict[str, int]]:
+    """The values that the open sizes have reached and, if a limit ended the search, those that still grow.  A size counts as
+    growing if it does not reach its value within the first quarter of the states."""
+    from spectrace.checker.engines.native.searching.search import Search
+    from spectrace.checker.sizing.usage import used
+
+    # A search from disk is too large to scan.
+    if not isinstance(exploration.search, Search) or not rooms_of(exploration.instance):
+        return {}, {}
+
+    where, blocks = exploration.compiled.layout, list(exploration.search.states())
+    found = used(where, blocks)
+    if result.verdict is not Verdict.UNKNOWN:
+        return found, {}
+    before = used(where, [rows[: len(rows) // 4] for rows in blocks])
+    return found, {name: n for name, n in found.items() if n != before.get(name)}
+
+
+TRIAL = Limits(max_states=1 << 17, max_memory=1 << 28)  # limits of the first search, whose generous rooms are only a guess
+
+
+Explore = Callable[["Instance", Limits, bool], Result]
+
+
+def explored(instance: Instance, limits: Limits, explore: Explore, small: bool = True) -> tuple[Instance, Result]:
+    """Runs `explore`, widening the instance until nothing overflows.  Returns the final instance and the result.
+
+    The first rooms are generous, which costs a small search little.  If that search exceeds TRIAL, it restarts with the sizes
+    needed so far plus a margin.  small: allow this trial search.  The third argument of `explore` is true on a restart.
+    """
+    end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
+    first, again = small and bool(rooms_of(instance)) and not instance.model.rooms, False
+    narrow: tuple[Instance, Result] | None = None  # the last search that had too little room
+    while True:
+        try:
+            result = explore(instance, _least(limits, TRIAL) if first else limits, again)
+        except NoRoom as why:
+            result = Result(Verdict.SPEC_FAULT, message=f"{NO_ROOM} an initial value", growing=why.needs)
+        again = True
+        if end is not None:
+            limits = replace(limits, time_limit=max(end - time.perf_counter(), 0.0))
+        if needed := needs(instance, result):
+            unknown = {"verdict": Verdict.UNKNOWN, "exhaustive": False, "message": "", "place": None, "trace": None}
+            if endless := {
+                n: k
+                for n, k in needed.items()
+                if abs(k) > (MAX_MAGNITUDE if n.startswith((LOWER_PREFIX, UPPER_PREFIX)) else MAX_ELEMENTS)
+            }:
+                return instance, result.with_(**unknown, stopped_by="size", growing=endless)
+            narrow = instance, result.with_(**unknown, stopped_by="time", growing=needed)
+            if limits.time_limit == 0:
+                return narrow
+            instance = widened(instance, needed, 4.0) if first else widened(instance, _tight(instance, result.needed) | needed)
+        elif first and _ended_early(result, limits):
+            if limits.time_limit == 0:
+                return instance, result.with_(stopped_by="time")
+            first, instance = False, _with_more(instance, instance.depths, result.needed)
+        elif narrow and result.verdict is Verdict.UNKNOWN and result.stopped_by in ("time", "memory", "disk"):
+            # Report the search that got further, unless this one has a message: that names the saved levels.
+            if result.distinct_states < narrow[1].distinct_states and not result.message:
+                return narrow[0], narrow[1].with_(stopped_by=result.stopped_by)
+            return instance, result if result.needed else result.with_(growing=narrow[1].growing)
+        else:
+            return instance, result
+
+
+def _tight(instance: Instance, used: Rooms) -> dict[str, int]:
+    """The sizes that are close to their rooms.  They are widened too, or they would soon end the next search."""
+    rooms = rooms_of(instance)
+    return {name: used[name] for name, n in wider({}, used).items() if abs(n) > abs(rooms.get(name, n))}
+
+
+def _ended_early(result: Result, limits: Limits) -> bool:
+    """Did a search end at TRIAL, before the given limits?"""
+    ends = {"states": (limits.max_states, TRIAL.max_states), "memory": (limits.max_memory, TRIAL.max_memory)}
+    given, few = ends.get(result.stopped_by or "", (0, 0))
+    return few is not None and (given is None or given > few)
+
+
+def _least(a: Limits, b: Limits) -> Limits:
+    """The limits `a`, with states and memory capped by `b`."""
+
+    def least(*both: int | None) -> int | None:
+        return min((x for x in both if x is not None), default=None)
+
+    return replace(a, max_states=least(a.max_states, b.max_states), max_memory=least(a.max_memory, b.max_memory))
+
+
+def saved(instance: Instance, folder: Path) -> Instance:
+    """The instance with the rooms that its saved states have."""
+    from spectrace.checker.engines.native.searching.checkpoint import saved_rooms
+
+    rooms = {name: n for name, n in saved_rooms(folder).items() if type(n) is int and abs(n) <= MAX_MAGNITUDE}
+    return instance if rooms == instance.model.rooms else _again(instance, rooms)
