@@ -2,3 +2,5 @@
 
 `impl` imports `checker`, never the other way round.
 """
+
+import spectrace.checker  # noqa: F401  first, as it guards against a foreign `types.py`

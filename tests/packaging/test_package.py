@@ -70,6 +70,13 @@ def test_in_a_repository_with_such_folders(python: Path, repository: Path) -> No
     assert found.returncode == 0 and "holds" in found.stdout, found.stderr
 
 
+def test_the_library_beside_a_file_called_types(python: Path, repository: Path) -> None:
+    (repository / "typing.py").unlink()
+    (repository / "program.py").write_text("import spectrace\nrun = spectrace.run\nprint(spectrace.check('lock.spec').verdict)\n")
+    found = said([python, "program.py"], repository)
+    assert found.stdout == "holds\n", found.stderr
+
+
 def test_with_the_repository_on_the_path(python: Path, repository: Path) -> None:
     """But for modules of the standard library: with such a name on PYTHONPATH no Python starts."""
     for name in ("types.py", "typing.py"):
