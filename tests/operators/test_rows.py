@@ -6,6 +6,8 @@ What a row's `defined` says is held against where its meaning has no value, and 
 from __future__ import annotations
 
 import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
 from functools import cache
 from typing import Any
 
@@ -48,10 +50,23 @@ def hold_all(tried: list[Case], rows: int = ROWS, optimised: bool = True) -> Non
     batch = Batch()
     lowered = [lower(c) for c in tried]
     for i, (c, (defined, value)) in enumerate(zip(tried, lowered, strict=True)):
-        batch.add(f"case{i}", c.vars, defined, value)
+        with named(c):
+            batch.add(f"case{i}", c.vars, defined, value)
     batch.compile(optimised)
     for i, (c, (defined, value)) in enumerate(zip(tried, lowered, strict=True)):
-        hold(c, defined, value, batch, f"case{i}", c.rows(rows))
+        with named(c):
+            hold(c, defined, value, batch, f"case{i}", c.rows(rows))
+
+
+@contextmanager
+def named(case: Case) -> Iterator[None]:
+    """Adds the types of a case to an error from deep inside an engine."""
+    try:
+        yield
+    except Exception as error:
+        error.add_note(f"with the arguments {', '.join(map(show, case.vars.values()))}")
+        error.add_note("if `expand` or `defined` mixes values of different types, the row needs `share`")
+        raise
 
 
 def lower(case: Case) -> tuple[Expr, Expr]:

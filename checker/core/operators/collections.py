@@ -8,7 +8,7 @@ from typing import Any
 from spectrace.checker.core import types
 from spectrace.checker.core.ir import Apply, Const, Expr, Fold, Let, Local, Quant, SetOf
 from spectrace.checker.core.operators.logic import least_first
-from spectrace.checker.core.operators.sets import one_type
+from spectrace.checker.core.operators.sets import one_type, with_element
 from spectrace.checker.core.operators.table import (
     TRUE,
     Args,
@@ -281,13 +281,6 @@ def _bag_add(args: Args, _: Any) -> types.Type:
     return types.BagOf(join(t.elem, args[1]), t.cap + 1 if isinstance(t.cap, int) else None)
 
 
-def _with_room(args: Args) -> Args:
-    """The bag with an element type that the new element fits in."""
-    t = _bag(args[:1])
-    e = join(t.elem, args[1])
-    return types.BagOf(e, t.cap), e
-
-
 def _bag_remove(args: Args, _: Any) -> types.Type:
     return _bag(args)
 
@@ -448,7 +441,7 @@ ROWS = [
         native=lambda g, n, b, x: g.bag_add(n.type, b, x),
         smt=lambda s, n, b, x: s.bag_add(n.type, b, x),
         call="add(b, x)",
-        share=_with_room,
+        share=with_element,
     ),
     Row(
         "bag_remove",

@@ -82,6 +82,13 @@ def same_elements(args: Args) -> Args:
     return tuple(trim(t, most(a)) for a in args)
 
 
+def with_element(args: Args) -> Args:
+    """A set, sequence or bag and a value, converted so that the value has the type of the elements."""
+    c: Any = collection(args[0])
+    t = join(c.elem, args[1])
+    return trim(t, most(c)) if isinstance(c, types.Set) else type(c)(t, c.cap), t, *args[2:]
+
+
 def _sum(caps: list[Any]) -> Any:
     return sum(caps) if all(isinstance(c, int) for c in caps) else None
 
