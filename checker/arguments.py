@@ -1,103 +1,299 @@
-"""Checks of arguments that the library and the command line share.
+"""Checks of the arguments of the library, which the command line shares.
 
-Arguments are passed by keyword, and the keyword names the flag in errors: `max_states` is `--max-states`.  `None` means that the
-argument was not given.
+`@checked` checks types, by the annotations of a function.  The other functions check ranges.  They take arguments by keyword, and
+the keyword names the flag in errors: `max_states` is `--max-states`.  `None` means that the argument was not given.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import builtins
+import inspect
+import os
+import reprlib
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from functools import cache, wraps
 from math import isnan
 from pathlib import Path
+from types import NoneType, UnionType
+from typing import Annotated, Any, Literal, ParamSpec, TextIO, TypeVar, Union, get_args, get_origin
 
-from spectrace.checker.errors import Mistake
-from spectrace.checker.settings import MAX_SECONDS, nearest
+from spectrace.checker.exits import Mistake, system_error
 
-
-class WrongArgument(Mistake, ValueError):
-    """An argument of a wrong type or value."""
-
+P = ParamSpec("P")
+R = TypeVar("R")
 
 MAX_COUNT = 1 << 62  # more than any count in a run reaches
+MAX_SECONDS = 1e9  # cap on times, so that they fit into timers
 MAX_THREADS = 64
 
 
-def check_numbers(least: int, most: int = MAX_COUNT, **given: object) -> None:
-    """Raises WrongArgument unless each argument is an integer from `least` to `most`."""
+class WrongArgument(Mistake, ValueError, TypeError):
+    """An argument of a wrong type or value."""
+
+
+def nearest(name: str, known: Iterable[str]) -> str | None:
+    """A hint: the known name that is most like this one, if any is."""
+    from difflib import get_close_matches
+
+    names = list(known)
+    close = get_close_matches(name, names, 1, 0.6) or [k for k in names if k.lower() == name.lower()]
+    return f"did you mean `{close[0]}`?" if close else None
+
+
+# ── types ──
+
+
+def checked(function: Callable[P, R]) -> Callable[P, R]:
+    """Decorates a public function, so that a mistake of its caller raises an `Error`.
+
+    Each argument is converted to the type of its annotation (see `_convert`), or raises WrongArgument.  `None` stands for the
+    default.  An OSError becomes an `Error` that is still an OSError.  Annotations are only evaluated for arguments that differ
+    from their defaults."""
+    signature = cache(lambda: inspect.signature(function))
+
+    @wraps(function)
+    def call(*args: P.args, **kwargs: P.kwargs) -> R:
+        try:
+            bound = signature().bind(*args, **kwargs)
+        except TypeError as why:
+            known = signature().parameters
+            hint = next((nearest(name, known) for name in kwargs if name not in known), None)
+            raise WrongArgument(f"{function.__qualname__}(): {why}", hint) from None
+        for name, value in bound.arguments.items():
+            bound.arguments[name] = _argument(function, bound.signature.parameters, name, value)
+        try:
+            return function(*bound.args, **bound.kwargs)
+        except OSError as why:
+            if isinstance(why, Mistake) or why.errno is None:  # without errno it is not from a system call
+                raise
+            raise system_error(why) from why
+
+    return call
+
+
+def _argument(function: Callable[..., Any], parameters: Mapping[str, inspect.Parameter], name: str, value: Any) -> Any:
+    """The value of one parameter, converted.  Raises WrongArgument."""
+    parameter = parameters[name]
+    default = parameter.default
+    if value is default or parameter.annotation is parameter.empty or parameter.kind is parameter.VAR_KEYWORD:
+        return value
+    kind = _evaluated(function, parameter.annotation)
+    try:
+        if parameter.kind is parameter.VAR_POSITIONAL:
+            return tuple(converted(name, x, kind) for x in value)
+        return converted(name, value, kind)
+    except WrongArgument as why:
+        if value is None and default is not parameter.empty and default is not True:  # for a switch it could also mean False
+            return default
+        if isinstance(value, bool | tuple | list) and not value and not default:  # such as progress=False, or sizes=()
+            return default
+        if "sizes" in parameters and name in ("instance", "protocols", "steps"):
+            sizes = next((x for x in (value if isinstance(value, tuple) else [value]) if isinstance(x, Mapping)), None)
+            why.hint = why.hint if sizes is None else f"did you mean sizes={reprlib.repr(sizes)}?"
+        raise
+
+
+def converted(name: str, value: Any, kind: Any) -> Any:
+    """An argument as a value of the type `kind`.  Raises WrongArgument."""
+    found = _convert(value, kind)
+    if found is not _NO_FIT:
+        return found
+    choices = [x for option in _options(kind) if get_origin(option) is Literal for x in get_args(option)]
+    if choices and isinstance(value, str):
+        check_choices(choices, **{name: value})
+    raise WrongArgument(f"{name}={reprlib.repr(value)}: it takes {_described(kind)}")
+
+
+_NO_FIT: Any = object()
+
+
+def _convert(value: Any, kind: Any) -> Any:
+    """The value as one of this type, or _NO_FIT.
+
+    Converts scalars of numpy, 1e6 to an int, 0 and 1 to a bool, any path-like object to a Path, and any iterable or a single
+    string to a list."""
+    options = _options(kind)
+    if Any in options or object in options:
+        return value
+    if type(value).__module__ == "numpy" and getattr(value, "ndim", None) == 0:
+        value = value.item()
+    if Path in options and isinstance(value, str | os.PathLike):
+        if not _is_file_name(value):
+            return _NO_FIT
+        return value if isinstance(value, str | Path) else Path(os.fsdecode(value))
+    if type(value) in options:
+        return value
+    if isinstance(value, Mapping):  # if there is a choice, it is not taken as the list of its keys
+        options = [x for x in options if get_origin(x) in (Mapping, dict)] or options
+    for option in options:
+        if (found := _convert_to_one(value, option)) is not _NO_FIT:
+            return found
+    return _NO_FIT
+
+
+def _convert_to_one(value: Any, kind: Any) -> Any:
+    """As `_convert`, for a type that is not a union."""
+    origin, parts = get_origin(kind) or kind, get_args(kind)
+    if origin in (Mapping, dict) and parts:
+        if not isinstance(value, Mapping):
+            return _NO_FIT
+        keys, values = _convert_all(value.keys(), parts[0]), _convert_all(value.values(), parts[1])
+        return _NO_FIT if keys is _NO_FIT or values is _NO_FIT else dict(zip(keys, values, strict=True))
+    if origin is tuple and parts and ... not in parts:
+        if not isinstance(value, tuple | list) or len(value) != len(parts):
+            return _NO_FIT
+        items = tuple(map(_convert, value, parts))
+        return _NO_FIT if any(x is _NO_FIT for x in items) else items
+    if origin in (Iterable, Sequence, list) and parts:
+        if isinstance(value, range) and parts[0] is int:  # it may be too long for a list
+            return value
+        if not isinstance(value, Iterable) or isinstance(value, bytes) or (isinstance(value, Mapping) and origin is not Iterable):
+            return _NO_FIT
+        return _convert_all([value] if isinstance(value, str) else value, parts[0])
+    if origin is bool:
+        return bool(value) if isinstance(value, int) and value in (0, 1) else _NO_FIT
+    if origin in (int, float):
+        if isinstance(value, bool) or not isinstance(value, int | float):
+            return _NO_FIT
+        return value if origin is float else int(value) if isinstance(value, int) or value.is_integer() else _NO_FIT
+    if origin is Literal:
+        fits = isinstance(value, str | int) and value in parts
+    elif origin is TextIO:
+        fits = hasattr(value, "write")
+    elif isinstance(origin, _NotImported):
+        fits = any(base.__name__ == origin.__name__ for base in type(value).__mro__)
+    else:
+        fits = isinstance(value, origin)
+    return value if fits else _NO_FIT
+
+
+def _convert_all(values: Iterable[Any], kind: Any) -> Any:
+    """A list of the converted values, or _NO_FIT."""
+    found = []
+    for value in values:
+        found.append(_convert(value, kind))
+        if found[-1] is _NO_FIT:
+            return _NO_FIT
+    return found
+
+
+def _is_file_name(path: str | os.PathLike[Any]) -> bool:
+    try:
+        return b"\0" not in os.fsencode(path)
+    except UnicodeError:
+        return False
+
+
+def _options(kind: Any) -> list[Any]:
+    """The members of a union; of another type, only this."""
+    if get_origin(kind) is Annotated:
+        return _options(get_args(kind)[0])
+    return list(get_args(kind)) if get_origin(kind) in (Union, UnionType) else [kind]
+
+
+_WORDS = {int: "an integer", float: "a number", bool: "True, False", str: "a string", Path: "a path", Callable: "a function"}
+
+
+def _described(kind: Any) -> str:
+    """A type in words."""
+    options, words = _options(kind), list[str]()
+    for option in options:
+        origin, parts = get_origin(option) or option, get_args(option)
+        if origin is Literal:
+            words += map(repr, parts)
+        elif origin in _WORDS:
+            words += _WORDS[origin].split(", ")
+        elif origin is TextIO:
+            words.append("an open file")
+        elif origin in (Mapping, dict, Iterable, Sequence, list, tuple):
+            inner = ": ".join(map(_described, parts)) if origin in (Mapping, dict) else ", ".join(map(_described, parts))
+            name = "dict" if origin in (Mapping, dict) else "tuple" if origin is tuple else "list"
+            words.append(f"a {name} ({inner})" if parts and object not in parts and Any not in parts else f"a {name}")
+        elif origin is not NoneType:
+            words.append(f"{'an' if origin.__name__[0] in 'AEIOU' else 'a'} {origin.__name__}")
+    return _listed(words, "or")
+
+
+def _listed(words: list[str], last: str) -> str:
+    return f"{', '.join(words[:-1])} {last} {words[-1]}" if words[1:] else "".join(words)
+
+
+class _NotImported(type):
+    """Stands for a class that a module imports only for type checkers.  Values are matched by the name of their class."""
+
+
+class _Names(dict[str, Any]):
+    """The names in the annotations of a module."""
+
+    def __init__(self, module: dict[str, Any]) -> None:
+        self.module = module
+
+    def __missing__(self, name: str) -> Any:
+        return self.module.get(name) or getattr(builtins, name, None) or _NotImported(name, (), {})
+
+
+@cache
+def _evaluated(function: Callable[..., Any], annotation: Any) -> Any:
+    """The type that an annotation names.  Unlike `typing.get_type_hints`, this needs no imports."""
+    return eval(annotation, {}, _Names(function.__globals__)) if isinstance(annotation, str) else annotation
+
+
+# ── values ──
+
+
+def check_numbers(least: int, most: int = MAX_COUNT, **given: int | None) -> None:
+    """Raises WrongArgument unless each argument lies from `least` to `most`."""
     for name, value in given.items():
-        if value is None:
-            continue
-        if type(value) is not int:
-            raise WrongArgument(f"invalid value for '{_flag(name)}': {value!r} is not a valid integer")
-        if not least <= value <= most:
+        if value is not None and not least <= converted(name, value, int) <= most:
             range_ = f"x>={least}" if value < least and most == MAX_COUNT else f"{least}<=x<={most}"
             raise WrongArgument(f"invalid value for '{_flag(name)}': {value} is not in the range {range_}")
 
 
 def integers(least: int, **given: float | None) -> list[int | None]:
     """The arguments as integers, also from floats such as 1e6.  Raises WrongArgument."""
-    found: list[int | None] = []
-    for name, value in given.items():
-        whole = int(value) if isinstance(value, float) and value.is_integer() else value
-        check_numbers(least, MAX_COUNT, **{name: whole})
-        found.append(None if whole is None else int(whole))
-    return found
-
-
-def check_choices(known: Iterable[str], **given: object) -> None:
-    """Raises WrongArgument unless each argument is one of `known`."""
-    names = list(known)
-    for name, value in given.items():
-        if value not in names:
-            hint = nearest(value, names) if isinstance(value, str) else None
-            raise WrongArgument(f"{_flag(name)} {value}: there are {', '.join(names[:-1])} and {names[-1]}", hint)
+    found = {name: converted(name, value, int | None) for name, value in given.items()}
+    check_numbers(least, **found)
+    return list(found.values())
 
 
 def check_switches(**given: object) -> None:
     """Raises WrongArgument unless each argument is True or False."""
     for name, value in given.items():
-        if not isinstance(value, int) or value not in (0, 1):
-            raise WrongArgument(f"{name}={value!r}: it is True or False")
+        converted(name, value, bool)
 
 
-def check_types(kind: type, **given: object) -> None:
-    """Raises WrongArgument unless each argument is an instance of this class."""
+def check_choices(known: Iterable[str], **given: str) -> None:
+    """Raises WrongArgument unless each argument is one of `known`."""
+    names = list(known)
     for name, value in given.items():
-        if value is not None and not isinstance(value, kind):
-            raise WrongArgument(f"{name}={value!r}: it takes {'an' if kind.__name__[0] in 'AEIOU' else 'a'} {kind.__name__}")
+        if value not in names:
+            there = f"there {'are' if names[1:] else 'is'} {_listed(names, 'and')}"
+            raise WrongArgument(f"{_flag(name)} {value}: {there}", nearest(value, names))
 
 
-def seconds(over: bool = False, **given: object) -> float | None:
+def seconds(over: bool = False, **given: float | None) -> float | None:
     """The value of a single argument that is a time in seconds.  `over`: allow 0 or less.  Raises WrongArgument."""
     ((name, value),) = given.items()
-    if value is None:
+    if (value := converted(name, value, float | None)) is None:
         return None
-    if isinstance(value, bool) or not isinstance(value, int | float) or isnan(value) or (value <= 0 and not over):
+    if (isinstance(value, float) and isnan(value)) or (value <= 0 and not over):
         raise WrongArgument(f"{_flag(name)} {value}: it takes a time in seconds, more than 0", f"for example {name}=30")
-    return min(float(value), MAX_SECONDS)
+    return float(max(-MAX_SECONDS, min(value, MAX_SECONDS)))
 
 
-def paths(**given: object) -> list[str]:
+def paths(**given: str | Path | Iterable[str | Path]) -> list[str]:
     """The value of a single argument that is one file or several, as a list of names.  Raises WrongArgument."""
     ((name, value),) = given.items()
-    found = [value] if isinstance(value, str | Path) else list(value) if isinstance(value, Iterable) else []
-    if not found or not all(isinstance(x, str | Path) for x in found):
+    found = converted(name, value, str | Path | Iterable[str | Path])
+    if found == []:
         raise WrongArgument(f"{name}={value!r}: it takes the path of a file, or a list of paths")
-    return [str(x) for x in found]
+    return [str(x) for x in ([found] if isinstance(found, str | Path) else found)]
+
+
+def seed_of(seed: int | None) -> int:
+    """The given seed, or a random one."""
+    return int.from_bytes(os.urandom(4)) if seed is None else seed
 
 
 def _flag(name: str) -> str:
     return "--" + name.replace("_", "-")
-
-
-__all__ = [
-    "MAX_COUNT",
-    "MAX_THREADS",
-    "check_choices",
-    "check_numbers",
-    "check_switches",
-    "check_types",
-    "integers",
-    "paths",
-    "seconds",
-]

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.checker.exits import Error as Error
 from spectrace.checker.exits import Exit
+from spectrace.checker.exits import Mistake as Mistake
 
 if TYPE_CHECKING:
     from spectrace.checker.source import Source, Span
@@ -141,10 +142,6 @@ class Diagnostic:
     def _width(self, line: str) -> int:
         end = self.span.end_column if self.span.end_line == self.span.line else len(line) + 1
         return max(1, min(end, len(line) + 1) - self.span.column)
-
-
-class Mistake(Error):
-    """A wrong argument, name or file."""
 
 
 class SpecErrors(Error):

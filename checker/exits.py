@@ -1,8 +1,9 @@
-"""Exit codes, and the base class of the errors that end a command with one."""
+"""Exit codes, and the base classes of the errors that end a command with one."""
 
 from __future__ import annotations
 
 from enum import IntEnum
+from functools import cache
 
 
 class Exit(IntEnum):
@@ -55,3 +56,33 @@ class Error(Exception):
     def place(self) -> str | None:
         """file:line in the spec, if the error has one."""
         return None
+
+
+class Mistake(Error):
+    """A wrong argument, name or file."""
+
+
+class SystemMistake(Mistake, OSError):
+    """A system call that failed, usually on a file of the caller.  `system_error` makes them."""
+
+    kind = "system"
+
+    def __str__(self) -> str:
+        return self.text
+
+    def __reduce__(self) -> tuple[object, ...]:
+        return system_error, (OSError(self.errno, self.strerror, self.filename), self.text, self.hint)
+
+
+def system_error(why: OSError, text: str | None = None, hint: str | None = None) -> SystemMistake:
+    """An OSError as an `Error`.  It keeps its built-in class, such as FileNotFoundError, and its errno and file name."""
+    file = f"{why.filename}: " if why.filename else ""
+    builtin = next(base for base in type(why).__mro__ if base.__module__ == "builtins")
+    found = _system_class(builtin)(text or f"{file}{(why.strerror or str(why)).lower()}", hint)
+    found.errno, found.strerror, found.filename = why.errno, why.strerror, why.filename
+    return found
+
+
+@cache
+def _system_class(builtin: type) -> type[SystemMistake]:
+    return type(builtin.__name__, (SystemMistake, builtin), {})

@@ -11,7 +11,7 @@ from typing import Any
 
 from spectrace.checker.answer import Answer, shortened
 from spectrace.checker.errors import BindError, Diagnostic, Error, SpecErrors
-from spectrace.checker.exits import Exit
+from spectrace.checker.exits import Exit, system_error
 
 BRIEF_MISTAKES = 10  # mistakes in a brief answer
 LIMITS = ("time", "memory")  # these kinds have the verdict `unknown`
@@ -91,8 +91,7 @@ def failure(why: BaseException) -> Failure:
         case MemoryError():
             return Failure(Exit.UNKNOWN, "memory", "out of memory", "--max-memory ends a check before that")
         case OSError():
-            file = f"{why.filename}: " if why.filename else ""
-            return Failure(Exit.USAGE, "system", f"{file}{(why.strerror or str(why)).lower()}")
+            return _error(system_error(why))
     return _bug(why)
 
 

@@ -18,6 +18,7 @@ from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
 
+from spectrace.checker.exits import system_error
 from spectrace.checker.files import replace
 from spectrace.checker.settings import Mistake, nearest
 from spectrace.checker.source import Source, decoded
@@ -29,6 +30,7 @@ MODULES = "modules"  # the folder of shipped specs that others import
 RUN_FILE = ".run.toml"  # the ending of the file beside a spec that says how to run it
 FOREIGN = ("node_modules", "site-packages", "__pycache__")  # folders of third-party or generated files
 ENVIRONMENT = ("pyvenv.cfg", "conda-meta")  # a folder with one of these is a virtual or conda environment
+TEXT_FOR_PATH = "this is the text of a spec, not the name of its file", "write the text to a file, and pass its path"
 
 
 def root() -> Path | None:
@@ -73,8 +75,13 @@ def is_named_spec(path: Path) -> bool:
 def find(spec: str) -> Path:
     """The file of SPEC.  Raises Mistake."""
     path = Path(spec)
-    if path.is_file() or (path.exists() and not path.is_dir()):
-        return path
+    try:
+        if path.is_file() or (path.exists() and not path.is_dir()):
+            return path
+    except OSError as why:
+        raise (system_error(why, *TEXT_FOR_PATH) if _is_text(spec) else system_error(why)) from None
+    if _is_text(spec):
+        raise Mistake(*TEXT_FOR_PATH)
     if path.is_symlink() and not path.exists():
         raise Mistake(f"{spec} is a link to {path.readlink()}, which is not there")
     known = shipped()
@@ -84,6 +91,11 @@ def find(spec: str) -> Path:
         inside = specs_in(path)
         raise Mistake(f"{spec} is a directory", f"it has {', '.join(p.name for p in inside)}" if inside else None)
     raise Mistake(f"no file and no shipped protocol is called `{spec}`", _hint(spec, path, known))
+
+
+def _is_text(spec: str) -> bool:
+    """Is this the text of a spec rather than a name?"""
+    return "\n" in spec and BEGINNING.match(spec) is not None
 
 
 def abstract_spec(of: str, name: str) -> Path | None:
@@ -140,7 +152,7 @@ def several(specs: list[str]) -> Found:
     """The given specs and those below given folders, each once; without any, the shipped ones.  Raises Mistake."""
     found, known = Found(), shipped()
     for spec in specs:
-        if Path(spec).is_dir() and spec not in known:
+        if os.path.isdir(spec or os.curdir) and spec not in known:  # unlike Path.is_dir, this never raises
             inside = list(_below(Path(spec)))
             ours = [path for path in inside if is_spec(path)]
             others = [str(path) for path in inside if path not in ours]

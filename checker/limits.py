@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from spectrace.checker import arguments
+
 
 @dataclass(frozen=True)
 class Limits:
@@ -13,6 +15,14 @@ class Limits:
     max_depth: int | None = None
     max_memory: int | None = None
     time_limit: float | None = None
+
+    def __post_init__(self) -> None:
+        for name in ("max_states", "max_depth", "max_memory"):
+            count = arguments.converted(name, getattr(self, name), float | None)
+            if isinstance(count, float):  # such as a share of the memory, or infinity
+                count = int(max(0, count)) if count < arguments.MAX_COUNT else None
+            object.__setattr__(self, name, count)
+        object.__setattr__(self, "time_limit", arguments.seconds(over=True, time_limit=self.time_limit))
 
 
 @dataclass(frozen=True)

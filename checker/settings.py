@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from difflib import get_close_matches
 from typing import TYPE_CHECKING
 
+from spectrace.checker.arguments import MAX_SECONDS as MAX_SECONDS
+from spectrace.checker.arguments import nearest as nearest
 from spectrace.checker.core.sizes import superfluous
 from spectrace.checker.core.types import Bool, Enum, Int, Type, show
 from spectrace.checker.errors import BindError
@@ -19,14 +20,7 @@ if TYPE_CHECKING:
 Size = int | bool | str  # the size of a sort, or the value of a parameter
 
 
-def nearest(name: str, known: Iterable[str]) -> str | None:
-    """A hint: the known name that is most like this one, if any is."""
-    names = list(known)
-    close = get_close_matches(name, names, 1, 0.6) or [k for k in names if k.lower() == name.lower()]
-    return f"did you mean `{close[0]}`?" if close else None
-
-
-MAX_BYTES, MAX_SECONDS = 1 << 62, 1e9  # caps on limits, in bytes and seconds, so that they fit into registers and timers
+MAX_BYTES = 1 << 62  # cap on limits of memory, so that they fit into registers
 _UNITS = {"": 1, "K": 1 << 10, "M": 1 << 20, "G": 1 << 30, "T": 1 << 40}
 _SECONDS = {"ms": 0.001, "": 1.0, "s": 1.0, "m": 60.0, "h": 3600.0}
 
@@ -70,8 +64,6 @@ def defined(given: Iterable[str]) -> dict[str, Size]:
 
 def checked(model: Model, given: Mapping[str, Size]) -> dict[str, Size]:
     """Sizes and parameters, if the model has them and they are of the right types.  Raises BindError."""
-    if not isinstance(given, Mapping):
-        raise Mistake(f"sizes={given!r}: it takes a dict", "for example sizes={'N': 3}")
     known = [*model.sorts, *model.params]
     given = {name: value for name, value in given.items() if name not in superfluous(model)}
     for name, value in given.items():

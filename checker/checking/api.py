@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal
 
+from spectrace.checker import arguments
 from spectrace.checker.deadline import Full, Late, left, limited, room
 from spectrace.checker.errors import Mistake
 
@@ -24,11 +25,11 @@ if TYPE_CHECKING:
     from spectrace.checker.report.watch import Watched
     from spectrace.checker.verdict import Limits, Progress, Result
 
-ENGINES = ("native", "python")
 ADVICE_AFTER_SECONDS = 10.0  # seconds; after a longer search, check whether `reduce` would help
 MAX_SORT_SIZE = 1 << 20  # maximum size of a sort: the engines enumerate its identities
 
 
+@arguments.checked
 def load(spec: str | Path) -> Model:
     """Reads a spec: the path of a file, or the name of a shipped protocol.
 
@@ -38,8 +39,6 @@ def load(spec: str | Path) -> Model:
     from spectrace.checker.library import read
     from spectrace.checker.model_cache import model_of
 
-    if not isinstance(spec, str | Path):
-        raise Mistake(f"{spec!r} is no spec: it takes a path, or the name of a shipped protocol")
     return model_of(read(str(spec)))
 
 
@@ -50,6 +49,7 @@ def model_of(spec: str | Path | Model) -> Model:
     return spec if isinstance(spec, Model) else load(spec)
 
 
+@arguments.checked
 def bind(spec: str | Path | Model, instance: str | None = None, sizes: Mapping[str, int | bool | str] | None = None) -> Instance:
     """An instance of a spec, the first one by default, with some sizes or parameters changed.
 
@@ -60,8 +60,8 @@ def bind(spec: str | Path | Model, instance: str | None = None, sizes: Mapping[s
     from spectrace.checker.library import read
     from spectrace.checker.sizing import widening
 
-    if not isinstance(spec, str | Path) or not isinstance(instance, str | None) or not isinstance(sizes, Mapping | None):
-        return _bound(model_of(spec), instance, sizes)
+    if not isinstance(spec, str | Path):
+        return _bound(spec, instance, sizes)
     source = read(str(spec))
 
     def bound(rooms: Mapping[str, int]) -> Instance:
@@ -82,22 +82,30 @@ def _bound(model: Model, instance: str | None, sizes: Mapping[str, int | bool | 
 
 
 def bind_within(
-    spec: str | Path | Model,
+    spec: str | Path | Model | Instance,
     instance: str | None,
     sizes: Mapping[str, int | bool | str] | None,
     limits: Limits,
-    faults: str = "",
+    faults: str | Sequence[str] = "",
 ) -> tuple[Instance, Limits]:
     """Binds an instance, with `faults` added to its own.  Also returns the remaining limits.  Raises what `bind` does, and Late
     or Full if a limit is reached."""
     from spectrace.checker.checking.instances import with_faults
+    from spectrace.checker.core.instance import Instance
 
+    if isinstance(spec, Instance):
+        other_sizes = any(spec.sizes.get(name) != value for name, value in (sizes or {}).items())
+        if instance not in (None, spec.name) or other_sizes or faults:
+            text = f"the instance {spec.name} of {spec.model.name} is bound already: its name, sizes and faults cannot change"
+            raise arguments.WrongArgument(text, "pass the spec instead of the instance")
+        return spec, limits
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
     with limited(end, room(limits.max_memory)):
         found = bind(with_faults(model_of(spec), instance, faults) if faults else spec, instance, sizes)
     return found, limits if end is None else replace(limits, time_limit=left(end))
 
 
+@arguments.checked
 def check(
     spec: str | Path | Model,
     instance: str | None = None,
@@ -114,7 +122,7 @@ def check(
     time_limit: float | None = None,
     witnesses: Iterable[str] = (),
     crosscheck: bool = False,
-    faults: str = "",
+    faults: str | Sequence[str] = "",
     every: bool = False,
     watch: Iterable[str] = (),
     save: str | Path | None = None,
@@ -137,19 +145,16 @@ def check(
     machines share the states, or "local" for several processes here.
     Raises what `bind` does, and Unable if the engine cannot represent the
     instance."""
-    from spectrace.checker import arguments
     from spectrace.checker.core.sizes import superfluous
     from spectrace.checker.verdict import Limits, Result, Verdict
 
     started = time.perf_counter()
-    arguments.check_choices(ENGINES, engine=engine)
-    states, depth, memory = arguments.integers(0, max_states=max_states, max_depth=max_depth, max_memory=max_memory)
-    limits = Limits(states, depth, memory, arguments.seconds(over=True, time_limit=time_limit))
+    arguments.check_numbers(0, max_states=max_states, max_depth=max_depth, max_memory=max_memory)
+    limits = Limits(max_states, max_depth, max_memory, time_limit)
     try:
         bound, left = bind_within(spec, instance, sizes, limits, faults)
     except (Late, Full) as why:
         return Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=why.kind, engine=engine, reporter=_Ended(why))
-    arguments.check_switches(every=every)
     from spectrace.checker.report.watch import watched
 
     shown = watched(bound, watch) if watch else None  # before the search, so that errors show early
@@ -197,6 +202,7 @@ def _others(
             yield found.with_(reporter=replace(reporter, instance=instance, deadlock=deadlock))
 
 
+@arguments.checked
 def graph(
     spec: str | Path | Model | Instance,
     instance: str | None = None,
@@ -210,14 +216,13 @@ def graph(
 
     every: each state is a node; by default, those of a large graph that look alike to the properties are merged.  Raises what
     `bind` does, and Mistake if there are too many states to draw."""
-    from spectrace.checker import arguments
-    from spectrace.checker.core.instance import Instance
     from spectrace.checker.report.pictures.states import StateGraph
+    from spectrace.checker.verdict import Limits
 
-    arguments.check_switches(every=every)
-    return StateGraph(spec if isinstance(spec, Instance) else bind(spec, instance, sizes), every)
+    return StateGraph(bind_within(spec, instance, sizes, Limits())[0], every)
 
 
+@arguments.checked
 def explore(
     instance: Instance,
     limits: Limits | None = None,
@@ -240,19 +245,13 @@ def explore(
         spectrace.explore(spectrace.bind("paxos"), spectrace.Limits(max_states=1000))
 
     deepest: without a counterexample, `trace` is a shortest way to one of the farthest states (with one thread)."""
-    from spectrace.checker import arguments
-    from spectrace.checker.core.instance import Instance
     from spectrace.checker.report.names import Namer
     from spectrace.checker.sizing import widening
     from spectrace.checker.sizing.exploring import representable
     from spectrace.checker.verdict import Limits
 
-    arguments.check_types(Instance, instance=instance)
-    arguments.check_types(Limits, limits=limits)
-    limits, names = limits or Limits(), tuple([witnesses] if isinstance(witnesses, str) else witnesses)
-    arguments.check_choices(ENGINES, engine=engine)
-    threads = arguments.integers(1, threads=threads)[0] or 1
-    arguments.check_switches(symmetry=symmetry, reduce=reduce, deadlock=deadlock)
+    limits, names = limits or Limits(), tuple(witnesses)
+    arguments.check_numbers(1, threads=threads)
     for name in names:
         _check_witness(instance, name)
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit

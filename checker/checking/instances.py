@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from spectrace.checker.core.ir import Const
 from spectrace.checker.core.model import Fault, InstanceDecl, Model
@@ -14,9 +13,6 @@ from spectrace.checker.core.subtyping import TypeMismatch
 from spectrace.checker.core.types import INT, Infinite
 from spectrace.checker.errors import BindError, Mistake
 from spectrace.checker.settings import checked_name, nearest
-
-if TYPE_CHECKING:
-    pass
 
 # The kinds of faults, and the kind of target of each.
 FAULTS = {"crash": "process", "stop": "process", "byzantine": "process", "loss": "message", "duplication": "message"}
@@ -33,13 +29,14 @@ def binding(model: Model, given: bool) -> Iterator[None]:
         raise error from None
 
 
-def with_faults(model: Model, instance: str | None, faults: str) -> Model:
+def with_faults(model: Model, instance: str | None, faults: str | Sequence[str]) -> Model:
     """The model with more faults in one instance: `crash(Acceptor) <= 2, loss`.  The budget, by default 1, replaces that of a
     fault already declared.  The instance's `expect` is dropped.  Raises Mistake."""
     name = checked_name(model, instance) or next(iter(model.instances), "default")
     decl = model.instances.get(name) or InstanceDecl(name)
     found = {(f.kind, f.target): f for f in decl.faults}
-    for text in filter(None, map(str.strip, faults.split(","))):
+    listed = faults if isinstance(faults, str) else ",".join(faults)
+    for text in filter(None, map(str.strip, listed.split(","))):
         parts = re.fullmatch(r"(\w+)\s*(?:\(\s*(\w+)\s*\))?\s*(?:<=\s*(\d{1,18}))?", text)
         kind, target, budget = parts.groups() if parts else ("", None, None)
         if kind not in FAULTS:

@@ -12,6 +12,7 @@ from typing import Any
 
 import numpy as np
 
+from spectrace.checker import arguments
 from spectrace.checker.answer import Answer
 from spectrace.checker.checking.api import model_of
 from spectrace.checker.checking.instances import binding
@@ -65,7 +66,8 @@ class Unused(Answer):
         return {"spec": self.model.name, "file": self.model.source.name, "unused": found, "incomplete": self.partly}
 
 
-def unused(spec: str | Path | Model, *, time_limit: float = SECONDS) -> Unused:
+@arguments.checked
+def unused(spec: str | Path | Model, *, time_limit: float | None = SECONDS) -> Unused:
     """What a spec declares and none of its instances needs.
 
         for found in spectrace.unused("lock_server").found:
@@ -73,7 +75,9 @@ def unused(spec: str | Path | Model, *, time_limit: float = SECONDS) -> Unused:
 
     Explores the instances in turn, until every declaration has been used or the time limit (in seconds) is reached."""
     model = model_of(spec)
-    answer, end, look = Unused(model), time.perf_counter() + time_limit, _Unseen(model)
+    seconds = arguments.seconds(over=True, time_limit=time_limit)
+    end = time.perf_counter() + (arguments.MAX_SECONDS if seconds is None else seconds)
+    answer, look = Unused(model), _Unseen(model)
     for decl in model.instances.values():
         if not look.open:
             break

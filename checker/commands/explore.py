@@ -13,9 +13,9 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 from typer import Option
 
-from spectrace.checker.checking.api import bind, check, model_of
+from spectrace.checker import arguments
+from spectrace.checker.checking.api import bind_within, check
 from spectrace.checker.checking.instances import binding as binding_errors
-from spectrace.checker.checking.instances import with_faults
 from spectrace.checker.commands import options
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
@@ -24,12 +24,13 @@ from spectrace.checker.report.output import emit, say
 from spectrace.checker.report.trace import read_itf
 from spectrace.checker.settings import Mistake, Size, defined
 from spectrace.checker.stepping.session import Explorer
-from spectrace.checker.verdict import Trace
+from spectrace.checker.verdict import Limits, Trace
 
 if TYPE_CHECKING:
     from spectrace.checker.conformance.events.binding import Binding
 
 
+@arguments.checked
 def explorer(
     spec: str | Path | Model | Instance,
     instance: str | None = None,
@@ -38,7 +39,7 @@ def explorer(
     start: Trace | str | Path | None = None,
     step: int | None = None,
     binding: str | Path | Binding | None = None,
-    faults: str = "",
+    faults: str | Sequence[str] = "",
 ) -> Explorer:
     """A behaviour of an instance whose steps you choose.
 
@@ -49,12 +50,9 @@ def explorer(
 
     start: a counterexample, or an ITF file, whose steps are taken; or a log, whose lines `binding` explains.  step: go on after
     this many steps, or after the line of this number (default: the last).  Raises what `bind` does, and Mistake."""
-    if step is not None and (start is None or isinstance(step, bool) or not isinstance(step, int) or step < 0):
+    if step is not None and (start is None or step < 0):
         raise Mistake(f"step={step!r}: it is the number of a step or line of `start`")
-    if isinstance(spec, Instance):
-        bound = spec
-    else:
-        bound = bind(with_faults(model_of(spec), instance, faults) if faults else spec, instance, sizes)
+    bound, _ = bind_within(spec, instance, sizes, Limits(), faults)
     if start is None:
         return Explorer(bound)
     if isinstance(start, Trace):

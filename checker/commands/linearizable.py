@@ -425,13 +425,14 @@ def _search(parts: dict[str, Part], max_states: int, found: dict[str, Found]) ->
         bound *= GROWTH
 
 
+@arguments.checked
 def linearizable(
     history: str | Path | Iterable[str | Path],
     object: str | Path | Model | None = None,
     instance: str | None = None,
     *,
     whole: bool = False,
-    max_states: int = MAX_STATES,
+    max_states: int | None = MAX_STATES,
     initial: Json | None = None,
     any_initial: bool = False,
     uncertainty: float | str = 0.0,
@@ -447,7 +448,6 @@ def linearizable(
     held anything.  uncertainty: the most by which two clocks differ, in seconds or as "5ms".  Raises Mistake for a history that
     cannot be read, what `bind` does, and Unanswered if the time is over before the search begins."""
     arguments.check_numbers(1, max_states=max_states)
-    arguments.check_switches(whole=whole, any_initial=any_initial)
     seconds, names = arguments.seconds(time_limit=time_limit), arguments.paths(history=history)
     started = time.perf_counter()
     end = None if seconds is None else started + seconds
@@ -461,7 +461,7 @@ def linearizable(
         raise Unanswered("the time was over before the search began") from None
     found = {k: Found("inconclusive", 0) for k in parts}
     with suppress(Late), until(end):
-        _search(parts, max_states, found)
+        _search(parts, max_states or arguments.MAX_COUNT, found)
     late = end is not None and time.perf_counter() >= end
     spent = time.perf_counter() - started
     return HistoryAnswer(read_history, objects[0][0], parts, found, spent, None if late else max_states, first)

@@ -134,6 +134,7 @@ def _example(o: Outcome) -> str:
 # ── the library function ──
 
 
+@arguments.checked
 def mutate(
     spec: str | Path | Model,
     traces: str | Path | Sequence[str | Path],
@@ -142,7 +143,7 @@ def mutate(
     *,
     kinds: Iterable[str] = KINDS,
     limit: int = 400,
-    seed: int = 0,
+    seed: int | None = 0,
     horizon: int = 500,
     jobs: int = 2,
 ) -> Scores:
@@ -153,14 +154,13 @@ def mutate(
 
     kinds: of "field" (another value), "drop", "duplicate" and "swap"; at most `limit` changes of each.  horizon: a change counts
     as accepted if `horizon` events after it are explained.  Raises what `validate` does, and Mistake if the log is rejected."""
-    wanted = [kinds] if isinstance(kinds, str) else list(kinds)
-    for k in wanted:
+    for k in kinds:
         if k not in KINDS:
-            raise Mistake(f"--kinds {k}: no such mutants", nearest(str(k), KINDS) or f"there are {', '.join(KINDS)}")
+            raise Mistake(f"--kinds {k}: no such mutants", nearest(k, KINDS) or f"there are {', '.join(KINDS)}")
     arguments.check_numbers(1, limit=limit, horizon=horizon)
     arguments.check_numbers(0, seed=seed)
     arguments.check_numbers(1, arguments.MAX_THREADS, jobs=jobs)
-    started, names = time.perf_counter(), arguments.paths(traces=traces)
+    started, names, seed = time.perf_counter(), arguments.paths(traces=traces), arguments.seed_of(seed)
     model, logs = model_of(spec), [Log(t) for t in names]
     with binding_errors(model, given=True):
         mutation, used, record = _mutation(name_of(spec), model, names, logs, binding, instance, horizon)
@@ -168,7 +168,7 @@ def mutate(
     if bad is not None:
         raise Mistake(f"{bad.place}: the log is not accepted, so there is no score", "`spectrace validate` says why")
     sampler = Sampler(mutation.files, seed, lambda x: record and (is_header(x) or x.data.get("event") == "run"))
-    mutants = [m for k in wanted for m in sampler.draw(k, limit)]
+    mutants = [m for k in kinds for m in sampler.draw(k, limit)]
     scores = Scores(model.name, names, used, seed, sum(map(len, mutation.files)), 0.0)
     scores.outcomes = sorted(
         run_mutants(mutation, mutants, jobs), key=lambda o: (KINDS.index(o.mutant.kind), o.mutant.file, o.mutant.at, repr(o))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -40,7 +40,6 @@ if TYPE_CHECKING:
 Answered = TypeVar("Answered")
 FIRST_PROOF_SHARE = 0.4  # with --find-lemmas: the part of the time for a first proof without new lemmas
 EXPLAIN_SECONDS = 10.0  # with --find-lemmas: the most seconds reserved for explaining why that proof fails
-METHODS = ("induction", "k-induction", "bmc")
 
 
 @dataclass(frozen=True)
@@ -211,6 +210,7 @@ class Inductive(Answer):
         }
 
 
+@arguments.checked
 def prove(
     spec: str | Path | Model,
     instance: str | None = None,
@@ -221,14 +221,14 @@ def prove(
     k: int = 2,
     jobs: int = 2,
     timeout: float | None = None,
-    max_states: int = 1_000_000,
+    max_states: int | None = 1_000_000,
     unbounded: bool = False,
     find_lemmas: bool = False,
     max_memory: int | None = None,
     time_limit: float | None = None,
     deadlock: bool = True,
     show: Literal["epr"] | None = None,
-    faults: str = "",
+    faults: str | Sequence[str] = "",
     progress: Callable[[Progress], None] | None = None,
 ) -> Inductive | Bounded | Epr:
     """Proves an instance with a solver, without exploring it.
@@ -250,7 +250,7 @@ def prove(
             jobs,
             timeout,
             deadlock,
-            max_states,
+            arguments.MAX_COUNT if max_states is None else max_states,
             unbounded,
             find_lemmas,
             time_limit,
@@ -272,16 +272,12 @@ def prove(
 
 def _asked(asked: ProveArguments) -> ProveArguments:
     """Checks the arguments.  Raises Mistake."""
-    arguments.check_choices(METHODS, method=asked.method)
     arguments.check_numbers(0, depth=asked.depth)
     arguments.check_numbers(1, k=asked.k, max_states=asked.max_states, max_memory=asked.max_memory)
     arguments.check_numbers(1, arguments.MAX_THREADS, jobs=asked.jobs)
-    arguments.check_switches(unbounded=asked.unbounded, find_lemmas=asked.find_lemmas, deadlock=asked.deadlock)
     for flag, given in (("--unbounded", asked.unbounded), ("--find-lemmas", asked.find_lemmas)):
         if given and asked.method != "induction":
             raise Mistake(f"{flag} is for a proof by induction: leave --method away")
-    if asked.show not in (None, "epr"):
-        raise Mistake(f"--show {asked.show}: there is epr")
     if asked.show and not asked.unbounded:
         raise Mistake("--show epr is about a proof for any size: add --unbounded")
     timeout, limit = arguments.seconds(timeout=asked.timeout), arguments.seconds(time_limit=asked.time_limit)

@@ -119,13 +119,14 @@ def _data(i: Instance, f: Following) -> dict[str, Any]:
     }
 
 
+@arguments.checked
 def scenario(
     spec: str | Path | Model,
     steps: str | Sequence[str] = (),
     instance: str | None = None,
     sizes: Mapping[str, Size] | None = None,
     *,
-    faults: str = "",
+    faults: str | Sequence[str] = "",
     max_states: int | None = None,
     max_memory: int | None = None,
     time_limit: float | None = None,
@@ -139,8 +140,8 @@ def scenario(
     spec.  By default all scenarios of the spec are looked at.  Raises what `bind` does, and SpecErrors for mistakes in the
     steps."""
     started = time.perf_counter()
-    states, memory = arguments.integers(1, max_states=max_states, max_memory=max_memory)
-    limits = Limits(states, None, memory, arguments.seconds(over=True, time_limit=time_limit))
+    arguments.check_numbers(1, max_states=max_states, max_memory=max_memory)
+    limits = Limits(max_states, None, max_memory, time_limit)
     model, text = model_of(spec), lines_of(steps)
     declared = {x.name: x for x in model.scenarios}
     if text and text.strip() not in declared:

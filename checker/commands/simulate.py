@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 import math
-import random
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Annotated, Any, Literal, overload
 
@@ -39,7 +38,6 @@ COMMON = ("spec", "file", "instance", "sizes", "property", "message", "place", "
           "reason", "stopped_by")  # fmt: skip  # as in the answer of `check`
 
 
-ENGINES = ("native", "python")
 INITIAL_SAMPLE = 1_000  # random initial states, where there are too many to list
 
 
@@ -135,6 +133,7 @@ class Simulation(Answer):
     def pictured(self) -> bool:
         return self.report.pictured()
 
+    @arguments.checked
     def save(self, output: str | Path) -> list[str]:
         """Writes the walk with a violation, or else all walks, as ITF files.  Returns their names."""
         output, trace = Path(output), self.result.trace
@@ -156,6 +155,7 @@ def _numbered(path: Path, n: int) -> Path:
     return path.with_name(f"{stem}-{n}{dot}{end}")
 
 
+@arguments.checked
 def simulate(
     spec: str | Path | Model | Instance,
     instance: str | None = None,
@@ -168,7 +168,7 @@ def simulate(
     max_memory: int | None = None,
     time_limit: float | None = None,
     limits: Limits | None = None,
-    faults: str = "",
+    faults: str | Sequence[str] = "",
     weights: Mapping[str, float] | None = None,
     engine: Literal["native", "python"] = "native",
 ) -> Simulation:
@@ -182,19 +182,18 @@ def simulate(
     max_memory is in bytes, time_limit in seconds (or both in `limits`).  faults: more than the instance has.  engine: "python"
     walks by the slow definition, as "native" does for instances that machine code cannot represent.  Raises what `bind` does;
     Late or Full if a limit comes before the first step."""
-    walks, steps, max_memory = arguments.integers(0, traces=traces, depth=depth, max_memory=max_memory)
-    (seed,) = arguments.integers(-arguments.MAX_COUNT, seed=seed)
-    arguments.check_switches(deadlock=deadlock)
-    arguments.check_types(Limits, limits=limits)
-    limits = limits or Limits(None, None, max_memory, arguments.seconds(over=True, time_limit=time_limit))
-    bound, left = (spec, limits) if isinstance(spec, Instance) else bind_within(spec, instance, sizes, limits, faults)
-    arguments.check_choices(ENGINES, engine=engine)
-    seed = random.SystemRandom().randrange(1 << 32) if seed is None else seed
+    arguments.check_numbers(0, traces=traces, depth=depth, max_memory=max_memory)
+    arguments.check_numbers(-arguments.MAX_COUNT, seed=seed)
+    limits = limits or Limits()
+    limits = limits if max_memory is None else replace(limits, max_memory=max_memory)
+    limits = limits if time_limit is None else replace(limits, time_limit=time_limit)
+    bound, left = bind_within(spec, instance, sizes, limits, faults)
+    seed = arguments.seed_of(seed)
     given = _weights(bound, weights or {})
     every: list[Walked] = []
 
     def walk(instance: Instance, rest: Limits, _: bool) -> Result:
-        every.append(_walked(instance, walks or 0, steps or 0, seed, deadlock, rest, given, engine))
+        every.append(_walked(instance, traces, depth, seed, deadlock, rest, given, engine))
         return every[-1].result
 
     bound, _ = explored(bound, left, walk)
@@ -214,7 +213,7 @@ def _weights(instance: Instance, given: Mapping[str, float]) -> dict[str, float]
             raise Mistake(
                 f"{instance.model.name} has no action `{name}`", nearest(name, known) or f"it has {', '.join(sorted(known))}"
             )
-        if isinstance(weight, bool) or not isinstance(weight, int | float) or not 0 <= weight < math.inf:
+        if not 0 <= weight < math.inf:
             raise Mistake(f"the weight of {name} is {weight!r}", "a number from 0 on; the other actions have 1")
     return dict(given)
 

@@ -31,6 +31,7 @@ class Interrupted(Error):
 Told = Callable[[int, int, str], None]  # progress callback: finished runs, all runs, title of the last one
 
 
+@arguments.checked
 def sweep(
     file: str | Path | Mapping[str, object],
     *,
@@ -50,7 +51,6 @@ def sweep(
     ray: the address of a Ray cluster that runs them, or "local".  progress: is called with the number of finished runs, the
     number of all, and the last one.  Raises Mistake."""
     arguments.check_numbers(1, arguments.MAX_THREADS, jobs=jobs)
-    arguments.check_switches(retry=retry)
     return run_plan(read(file), jobs, _store(file, store), retry, progress, ray)
 
 

@@ -300,6 +300,7 @@ class Unfinished(Validated):
         return [f"INCONCLUSIVE  {self.spec}, {', '.join(self.traces)}: {self.why}; {where}"]
 
 
+@arguments.checked
 def validate(
     spec: str | Path | Model,
     traces: str | Path | Sequence[str | Path],
@@ -318,7 +319,6 @@ def validate(
     traces: NDJSON files (.gz too), of one run; an ITF file; or a record of `spectrace run`.  binding: how lines and spec meet
     (default: binding.toml beside the trace).  follow: waits for more lines, until Ctrl-C or a rejection.  max_memory is in bytes,
     time_limit in seconds.  Raises Mistake for a log or a binding that cannot be read, and what `bind` does."""
-    arguments.check_switches(follow=follow)
     arguments.check_numbers(1, max_memory=max_memory)
     seconds, names = arguments.seconds(time_limit=time_limit), arguments.paths(traces=traces)
     started = time.perf_counter()

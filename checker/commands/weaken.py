@@ -136,6 +136,7 @@ def _data(t: Trial, file: str) -> dict[str, Any]:
     }
 
 
+@arguments.checked
 def weaken(
     spec: str | Path | Model,
     instance: str | None = None,
@@ -161,25 +162,23 @@ def weaken(
     from spectrace.checker.weakening.trials import Trials
 
     started = time.perf_counter()
-    wanted = [kinds] if isinstance(kinds, str) else list(kinds)
-    for kind in wanted:
+    for kind in kinds:
         if kind not in KINDS:
-            raise Mistake(f"--kinds {kind}: no such changes", nearest(str(kind), KINDS) or f"there are {', '.join(KINDS)}")
-    arguments.check_switches(deadlock=deadlock)
-    states, memory = arguments.integers(1, max_states=max_states, max_memory=max_memory)
+            raise Mistake(f"--kinds {kind}: no such changes", nearest(kind, KINDS) or f"there are {', '.join(KINDS)}")
+    arguments.check_numbers(1, max_states=max_states, max_memory=max_memory)
     seconds = arguments.seconds(time_limit=time_limit)
     end = None if seconds is None else started + seconds
     model = model_of(spec)
-    bound, _ = bind_within(model, instance, sizes, Limits(None, None, memory, seconds))
-    todo = [c for c in changes(model, declaration(model, instance)) if c.edit.kind in wanted]
+    bound, _ = bind_within(model, instance, sizes, Limits(None, None, max_memory, seconds))
+    todo = [c for c in changes(model, declaration(model, instance)) if c.edit.kind in kinds]
     done: list[Trial] = []
     stopped: str | None = None
     try:
         with (
-            limited(end, room(memory)),
+            limited(end, room(max_memory)),
             interruptible(),
             representable(),
-            closing(Trials(bound, sizes or {}, deadlock, states, end)) as trials,
+            closing(Trials(bound, sizes or {}, deadlock, max_states, end)) as trials,
         ):
             _check_original(bound, trials.original)
             for change in todo:

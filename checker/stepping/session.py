@@ -13,6 +13,7 @@ from typing import Any
 
 import msgspec
 
+from spectrace.checker import arguments
 from spectrace.checker.answer import framed
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance
@@ -206,6 +207,7 @@ class Explorer:
 
     # ── going on ──
 
+    @arguments.checked
     def take(self, step: int | str) -> Explorer:
         """Takes a step that is possible: its number (from 0), or its name as in `next`.  Raises Mistake."""
         number = self._number(step)
@@ -219,7 +221,7 @@ class Explorer:
 
     def _number(self, step: int | str) -> int:
         names = self.next
-        if isinstance(step, int) and not isinstance(step, bool) and 0 <= step < len(names):
+        if isinstance(step, int) and 0 <= step < len(names):
             return step
         if step in names:
             return names.index(str(step))
@@ -230,17 +232,17 @@ class Explorer:
         what = f"`{step}` fits {len(like)} steps" if like else f"`{step}` is not possible here"
         raise Mistake(what, why or f"there are {', '.join(names[:5])}{' …' if names[5:] else ''}" if names else "nothing is")
 
+    @arguments.checked
     def back(self, steps: int = 1) -> Explorer:
         """Takes back the last steps."""
         if not 0 <= steps <= len(self):
             raise Mistake(f"back({steps}): there are {len(self)} steps")
         return self.go(self.choices[: len(self.choices) - steps])
 
+    @arguments.checked
     def go(self, choices: Iterable[int]) -> Explorer:
         """Goes where these choices lead.  Raises Mistake if one of them is not possible."""
         wanted = list(choices) or [0]
-        if not all(isinstance(c, int) and not isinstance(c, bool) for c in wanted):
-            raise Mistake("choices are numbers, as in `choices`")
         same = 0
         while same < min(len(wanted), len(self.choices)) and wanted[same] == self.choices[same]:
             same += 1
@@ -253,6 +255,7 @@ class Explorer:
             self.take(c)
         return self
 
+    @arguments.checked
     def reach(self, condition: str, time_limit: float | None = 30.0) -> bool:
         """Follows a shortest path to a state that satisfies the condition.  Returns False, and changes nothing, if there is
         none.  Raises SpecErrors, Unable, and Mistake at the time limit."""
@@ -273,6 +276,7 @@ class Explorer:
             raise Mistake(f"step {len(self) + 1} of the behaviour is not possible{f': {label}' if label else ''}")
         self.take(next((n for n in fitting if self.moves[n].label == label), fitting[0]))
 
+    @arguments.checked
     def replay(self, data: dict[str, Any]) -> Explorer:
         """Takes the steps of an ITF object.  Raises Mistake if the instance has no such behaviour."""
         states = states_from_itf(self.instance, data)
@@ -284,6 +288,11 @@ class Explorer:
 
     def _begin(self, first: State) -> None:
         """Goes to the initial state with these values, even if it is not among the first MAX_LISTED."""
+        if foreign := [name for name in first if name not in self.starts[0]]:
+            model = self.instance.model.name
+            raise Mistake(
+                f"the behaviour has a variable `{foreign[0]}`, which {model} has not", "is it of another spec or instance?"
+            )
         found = next((n for n, s in enumerate(self.starts) if all(s[k] == v for k, v in first.items())), None)
         if found is None and len(self.starts) == MAX_LISTED:
             with suppress(Late), until(time.perf_counter() + EVALUATION_SECONDS):
@@ -295,6 +304,7 @@ class Explorer:
             raise Mistake("the behaviour does not begin in an initial state", "is it of another instance? -i names one")
         self.go([found])
 
+    @arguments.checked
     def save(self, file: str | Path) -> None:
         """Writes the behaviour as an ITF file, from which `spectrace explore --from` goes on."""
         from spectrace.checker.library import write

@@ -35,6 +35,7 @@ NODES = 3  # of each kind of process, unless their sizes are given
 PLOTS = ({"y": "latency"}, {"y": "latency_99", "log": "y"}, {"y": "silence", "log": "y"})
 
 
+@arguments.checked
 def compare(
     *protocols: str | Path,
     instance: str | None = None,

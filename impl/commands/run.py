@@ -40,13 +40,14 @@ def planned(model: Model, instance: str | None, nodes: int | None, sizes: Mappin
             raise BindError(str(why), why.node.span) from None
 
 
+@arguments.checked
 def run(
     spec: str | Path | Model,
     instance: str | None = None,
     sizes: Mapping[str, int | bool | str] | None = None,
     *,
     nodes: int | None = None,
-    seed: int = 0,
+    seed: int | None = 0,
     faults: Mapping[str, float | None] | Iterable[str] = (),
     timers: Mapping[str, float | tuple[float, float]] | None = None,
     duration: float = 60.0,
@@ -78,7 +79,6 @@ def run(
 
     arguments.check_numbers(1, nodes=nodes)
     arguments.check_numbers(0, seed=seed, clients=clients)
-    arguments.check_switches(whole_state=whole_state, check=check)
     arguments.check_choices(WORKLOADS, workload=workload)
     seconds, injected, simulator = arguments.seconds(duration=duration), faults_of(faults), simulation(bug)
     assert seconds
@@ -99,7 +99,7 @@ def run(
     try:
         with replacing(path) if path else nullcontext() as file:
             recorder = Recorder(plan, file.write, whole_state) if file and not states else None
-            cluster = simulator(plan, seed, injected, recorder, shadow, clients, WORKLOADS[workload])
+            cluster = simulator(plan, arguments.seed_of(seed), injected, recorder, shadow, clients, WORKLOADS[workload])
             cluster.states = states
             outcome = cluster.run(seconds)
             if file and states:

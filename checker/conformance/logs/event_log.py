@@ -13,11 +13,14 @@ from __future__ import annotations
 
 import json
 import threading
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Hashable, Mapping
 from contextlib import ContextDecorator
 from pathlib import Path
 from types import TracebackType
 from typing import Any, TextIO
+
+from spectrace.checker import arguments
+from spectrace.checker.exits import system_error
 
 Header = dict[str, Any]
 
@@ -27,12 +30,15 @@ class EventLog:
     after each restart, so that message ids stay unique.  `clock`: the vector clock of the last line before a restart."""
 
     def __init__(self, node: str, to: str | Path | TextIO, incarnation: int = 0, clock: Mapping[str, int] | None = None) -> None:
-        self.node, self.incarnation, self.clock = node, incarnation, dict(clock or {})
-        self.out: TextIO = open(to, "a", encoding="utf-8") if isinstance(to, str | Path) else to  # noqa: SIM115  # open as long as the node runs
+        self.node, self.incarnation = arguments.converted("node", node, Hashable), incarnation  # numbers can name nodes, too
+        self.clock: dict[str, int] = arguments.converted("clock", clock or {}, Mapping[Hashable, int])
+        self.out = _opened(to)
         self.lock, self.sent = threading.RLock(), 0
 
     def step(self, ev: str, received: Header | None = None, **fields: Any) -> Step:
         """One step, as a context or a decorator.  `received`: the header of the message that it handles."""
+        if received and not (isinstance(received, Mapping) and received.keys() >= {"src", "mid", "vc"}):
+            raise arguments.WrongArgument(f"received={received!r}: it takes the header that `send` returned")
         return Step(self, ev, received, fields)
 
     def event(self, ev: str, **fields: Any) -> None:
@@ -46,8 +52,17 @@ class EventLog:
             self.clock[node] = max(n, self.clock.get(node, 0))
 
     def line(self, data: dict[str, Any]) -> None:
-        self.out.write(json.dumps(data, separators=(",", ":"), default=str) + "\n")
-        self.out.flush()
+        try:
+            self.out.write(json.dumps(data, separators=(",", ":"), default=str) + "\n")
+            self.out.flush()
+        except OSError as why:
+            raise system_error(why) from why
+
+
+@arguments.checked
+def _opened(to: str | Path | TextIO) -> TextIO:
+    """The file of a log.  It stays open as long as the node runs."""
+    return open(to, "a", encoding="utf-8") if isinstance(to, str | Path) else to
 
 
 class Step(ContextDecorator):
