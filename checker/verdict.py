@@ -6,7 +6,7 @@ import enum
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import Any, ClassVar
+from typing import Any, ClassVar, overload
 
 from spectrace.checker.answer import Answer, framed
 from spectrace.checker.core.ir import base_name
@@ -31,7 +31,8 @@ class Verdict(enum.StrEnum):
 class Step:
     """One step of a trace.
 
-    choices: the parameters and `choose` names of the action, with their values.  state: the state after the step."""
+    choices: the parameters and `choose` names of the action, with their values.  state: the state after the step.
+    process: its kind, such as `RM`.  actor: in a trace of the library, the process as it is printed, such as `RM2`."""
 
     action: str
     kind: str
@@ -40,6 +41,7 @@ class Step:
     received: Rec | None
     sent: tuple[Rec, ...]
     state: State
+    actor: str | None = field(default=None, compare=False)
     binders: tuple[tuple[str, Value], ...] = field(init=False, repr=False, compare=False)
     """The choices by their names in the instance, which are unique."""
 
@@ -85,7 +87,11 @@ class Trace:
     def __iter__(self) -> Iterator[Step]:
         return iter(self.steps)
 
-    def __getitem__(self, at: int) -> Step:
+    @overload
+    def __getitem__(self, at: int) -> Step: ...
+    @overload
+    def __getitem__(self, at: slice) -> tuple[Step, ...]: ...
+    def __getitem__(self, at: int | slice) -> Step | tuple[Step, ...]:
         return self.steps[at]
 
     @property

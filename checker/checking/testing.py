@@ -21,6 +21,7 @@ from spectrace.checker.report import text as report
 from spectrace.checker.report.answer import Report
 from spectrace.checker.report.display import Display
 from spectrace.checker.report.expectations import problems, verdict_of
+from spectrace.checker.report.named_values import unnamed
 from spectrace.checker.verdict import Limits, Progress, Result, Verdict
 
 if TYPE_CHECKING:
@@ -262,12 +263,12 @@ def _explain(case: Case, instance: Instance, r: Result) -> None:
         case.line = int(r.place.rsplit(":", 1)[1])
     if r.trace is None or case.counterexample:
         return
-    told = Report(instance, r).explain()
-    case.counterexample = [line.plain.rstrip() for line in (*report.trace(instance, r.trace), *told.why())]
+    trace, told = unnamed(r.trace), Report(instance, r).explain()
+    case.counterexample = [line.plain.rstrip() for line in (*report.trace(instance, trace), *told.why())]
     display, at = Display(instance), {(a.process, a.name): a.span.line for a in instance.actions if a.span}
     case.steps = [
         (display.label(step, before), at.get((step.process, step.action)))
-        for step, before in zip(r.trace.steps, r.trace.states, strict=False)
+        for step, before in zip(trace.steps, trace.states, strict=False)
     ]
 
 

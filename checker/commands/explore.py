@@ -20,6 +20,7 @@ from spectrace.checker.commands import options
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
 from spectrace.checker.library import load_bytes
+from spectrace.checker.report.named_values import unnamed
 from spectrace.checker.report.output import emit, say
 from spectrace.checker.report.trace import read_itf
 from spectrace.checker.settings import Mistake, Size, defined
@@ -56,7 +57,7 @@ def explorer(
     if start is None:
         return Explorer(bound)
     if isinstance(start, Trace):
-        run = Explorer(bound)
+        run, start = Explorer(bound), unnamed(start)
         run._begin(start.initial)
         for s in start.steps[:step]:
             run._follow(s.state, None)

@@ -49,7 +49,7 @@ class Map(dict[Value, Value]):
     _made: tuple[tuple[ref[Map], Value], ...]  # the latest first; weak, so they keep no map alive
 
     def __eq__(self, other: object) -> bool:
-        return isinstance(other, Map) and dict.__eq__(self, other)
+        return isinstance(other, dict) and dict.__eq__(self, other)
 
     def __ne__(self, other: object) -> bool:
         return not self == other

@@ -20,6 +20,7 @@ from spectrace.checker.report.advice import next_step
 from spectrace.checker.report.crosscheck import CrossCheck
 from spectrace.checker.report.expectations import problems
 from spectrace.checker.report.explain import Explainer, Reason
+from spectrace.checker.report.named_values import unnamed
 from spectrace.checker.report.needed import reached
 from spectrace.checker.report.refinement import Impossible, impossible, neglect
 from spectrace.checker.report.stuck import Blocked, FaultReport, Stuck
@@ -55,6 +56,12 @@ class Report(Answer):
     fault: FaultReport | None = None
     impossible: Impossible | None = None
     explained: bool = False
+
+    def __post_init__(self) -> None:
+        r = self.result
+        if r.trace is not None or r.witness_traces:
+            witnessed = {name: unnamed(t) for name, t in r.witness_traces.items()}
+            self.result = r.with_(trace=None if r.trace is None else unnamed(r.trace), witness_traces=witnessed)
 
     @property
     def exit(self) -> int:

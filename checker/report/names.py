@@ -1,66 +1,28 @@
-"""Traces for users of the library, in which identities have the names that are printed.
+"""Traces for users of the library, with the names that are printed (named_values.py).
 
-    trace.steps[-1].state["phase"]["alice"]
-
-Engines know an identity only by its sort and number.  A `Namer` copies traces, with their names and with maps that take a name
-as a key.  Named identities and maps are equal to those of the engines.
+trace[-1].state["phase"]["alice"], trace[-1].state["waiting"] == {"alice"}, trace[-1].received.term
 """
 
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import Any, overload
+from functools import cached_property
+from typing import overload
 
+from spectrace.checker.core import types
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.types import sorts_in
-from spectrace.checker.core.values import Bag, Id, Map, Rec, Sparse, Value
-from spectrace.checker.verdict import State, Step, Trace
-
-
-class NamedId(Id):
-    """An identity with its name in the instance."""
-
-    name: str
-
-    def __repr__(self) -> str:
-        return self.name
-
-
-class NamedMap(Map):
-    """A map that can also be indexed by the names of identities, including inside tuple keys."""
-
-    __slots__ = ()
-
-    def _find(self, key: object) -> Value:
-        """The key whose printed name is `key`.  Raises KeyError."""
-        for known in self:
-            if _is_called(known, key):
-                return known
-        raise KeyError(key)
-
-    def __missing__(self, key: object) -> Value:
-        return self[self._find(key)]
-
-    def __contains__(self, key: object) -> bool:
-        return super().__contains__(key) or any(_is_called(known, key) for known in self)
-
-    def __reduce__(self) -> tuple[Any, ...]:
-        return NamedMap, (dict(self),)
-
-
-def _is_called(key: Value, name: object) -> bool:
-    if isinstance(key, Id):
-        return name in (repr(key), Id.__repr__(key))
-    if type(key) is tuple and isinstance(name, tuple) and len(key) == len(name):
-        return all(map(_is_called, key, name))
-    return bool(key == name)
+from spectrace.checker.core.values import Id, Rec, Value
+from spectrace.checker.report.display import Display
+from spectrace.checker.report.named_values import Copier, NamedBag, NamedId, NamedMap, NamedRec, NamedSet
+from spectrace.checker.verdict import Step, Trace
 
 
 @dataclass(frozen=True)
 class Drawer:
-    """Draws the traces of one instance."""
+    """Draws the traces of one instance.  plain: its variables without identities and records."""
 
     instance: Instance
+    plain: frozenset[str]
 
     def __call__(self, t: Trace, form: str) -> str:
         from spectrace.checker.report.pictures.behaviour import of_trace
@@ -69,65 +31,43 @@ class Drawer:
         return drawn(of_trace(self.instance, t, title=f"{self.instance.model.name} · {self.instance.name}"), form)
 
 
-class Namer:
-    """Copies the traces of one instance.  Values that several states share are copied once."""
+class Namer(Copier):
+    """Copies the traces of one instance, with names."""
+
+    set_type, map_type, bag_type = NamedSet, NamedMap, NamedBag
 
     def __init__(self, instance: Instance) -> None:
-        self.drawer = Drawer(instance)
-        self.ids: dict[Id, NamedId] = {}
-        for sort, size in instance.sorts.items():
-            names = instance.names.get(sort, ())
-            for i in range(size):
-                identity = NamedId(sort, i)
-                identity.name = names[i] if i < len(names) else f"{sort}{i + 1}"
-                self.ids[identity] = identity
-        self.plain = {n for n, v in instance.vars.items() if not sorts_in(v.type)}
-        self.copies: dict[int, tuple[Value, Value]] = {}  # by id(); holding the original keeps its id from being reused
+        super().__init__(frozenset(n for n, v in instance.vars.items() if not _has_names(v.type)))
+        self.instance, self.drawer = instance, Drawer(instance, self.kept)
 
-    def value(self, v: Value) -> Value:
-        if isinstance(v, bool | int | str | None):
-            return v
-        if id(v) not in self.copies:
-            self.copies[id(v)] = v, self._copied(v)
-        return self.copies[id(v)][1]
+    @cached_property
+    def display(self) -> Display:
+        return Display(self.instance)
 
-    def _copied(self, v: Value) -> Value:
-        match v:
-            case Id():
-                return self.ids.get(v, v)
-            case Rec():
-                return Rec(v.name, tuple(map(self.value, v.values)))
-            case Sparse():
-                return Sparse(self.value(v.rest), {k: self.value(x) for k, x in v.items()})
-            case Map():
-                return NamedMap({self.value(k): self.value(x) for k, x in v.items()})
-            case Bag():
-                return Bag({self.value(x): v[x] for x in v})
-            case tuple():
-                return tuple(map(self.value, v))
-            case frozenset():
-                return frozenset(map(self.value, v))
-        return v
-
-    def state(self, s: State) -> State:
-        return {n: v if n in self.plain else self.value(v) for n, v in s.items()}
+    def copied(self, v: Value) -> Value:
+        if isinstance(v, Id):
+            identity = NamedId(v.sort, v.index)
+            identity.given = self.display.identity(v)
+            return identity
+        if isinstance(v, Rec):
+            record, declared = NamedRec(v.name, tuple(map(self.value, v.values))), self.instance.records.get(v.name)
+            vars(record).update(zip((name for name, _ in declared.fields), record.values) if declared else ())
+            return record
+        return super().copied(v)
 
     def step(self, s: Step) -> Step:
-        choices = tuple((n, self.value(v)) for n, v in s.binders)
-        sent = tuple(map(self.value, s.sent))
-        return Step(s.action, s.kind, s.process, choices, self.value(s.received), sent, self.state(s.state))
+        return super().step(replace(s, choices=s.binders, actor=self.display.actor(s)))
 
     @overload
     def trace(self, t: Trace) -> Trace: ...
     @overload
     def trace(self, t: None) -> None: ...
     def trace(self, t: Trace | None) -> Trace | None:
-        if t is None:
-            return t
-        t = replace(t, drawer=self.drawer)
-        if not self.ids:
-            return t
-        return replace(t, initial=self.state(t.initial), steps=tuple(map(self.step, t.steps)))
+        return None if t is None else replace(self.copy(t), drawer=self.drawer)
 
 
-__all__ = ["NamedId", "NamedMap", "Namer"]
+def _has_names(t: types.Type) -> bool:
+    return isinstance(t, types.Sort | types.Record) or any(map(_has_names, types.children(t)))
+
+
+__all__ = ["Namer"]

@@ -24,6 +24,7 @@ from spectrace.checker.report import endless
 from spectrace.checker.report.display import Display
 from spectrace.checker.report.explain import Reason, snippet
 from spectrace.checker.report.forecast import forecast
+from spectrace.checker.report.named_values import unnamed
 from spectrace.checker.report.needed import needed
 from spectrace.checker.report.refinement import Impossible
 from spectrace.checker.report.stuck import Blocked, FaultReport
@@ -390,7 +391,7 @@ def witnesses(r: Result) -> Lines:
 def trace(instance: Instance, t: Trace, head: str | None = None, watched: Watched | None = None) -> Lines:
     """A behaviour: the first state, then each step with the messages it sent and the variables it changed.  `head`: a title for a
     first state that is not initial; then the network is shown, too.  `watched`: expressions whose values are wanted."""
-    d = Display(instance)
+    d, t = Display(instance), unnamed(t)
     lines = [Text(head or "initially", BOLD), *_state(d, t.initial)]
     lines += [Text.assemble(f"    {text}: ", (v, WATCHED)) for text, v in watched.values(t.initial)] if watched else []
     lines += [Text.assemble(f"    {n}: ", v) for n, v in d.hidden(t.initial)] if head else []

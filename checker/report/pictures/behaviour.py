@@ -11,6 +11,7 @@ import msgspec
 
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.report.display import Change, Display, natural
+from spectrace.checker.report.named_values import unnamed
 from spectrace.checker.report.trace.events import Event, Passed, events
 from spectrace.checker.report.trace.frames import Frame, frames
 from spectrace.checker.report.trace.states import loop_of
@@ -115,6 +116,7 @@ def _arrows(steps: list[Event]) -> Iterable[Arrow]:
 
 def of_trace(instance: Instance, t: Trace, **told: Any) -> Behaviour:
     """The picture of a behaviour."""
+    t = unnamed(t)
     display, states = Display(instance), t.states
     steps = [
         Moment(

@@ -8,6 +8,7 @@ from spectrace.checker.core.bounds import BEYOND
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.values import REST, Bag, Id, Map, Rec, Sparse, Value
 from spectrace.checker.report.display import Display, natural
+from spectrace.checker.report.named_values import unnamed
 from spectrace.checker.verdict import State, Step, Trace
 
 
@@ -62,6 +63,7 @@ class Plain:
         """The initial state as step 0, then each step with the state after it."""
         if t is None:
             return None
+        t = unnamed(t)
         before = [t.initial, *(s.state for s in t.steps)]
         first = {"step": 0, "action": None, "label": "initially", "state": self.state(t.initial)}
         return [first, *(self.step(n, s, before[n - 1]) for n, s in enumerate(t.steps, 1))]

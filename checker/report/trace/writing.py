@@ -13,6 +13,7 @@ from spectrace.checker.core.bounds import BEYOND
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.types import BagOf, Bool, Int, MapOf, Option, Record, Seq, Set, Tuple, Type, Union, is_vast
 from spectrace.checker.report.display import Display
+from spectrace.checker.report.named_values import unnamed
 from spectrace.checker.report.trace.events import events
 from spectrace.checker.report.trace.values import ELSE, KEYS, Itf
 from spectrace.checker.verdict import Trace
@@ -72,7 +73,7 @@ def document(instance: Instance, types: dict[str, Type], states: list[dict[str, 
 
 def to_itf(instance: Instance, t: Trace, description: str = "", why: Sequence[str] = ()) -> dict[str, Any]:
     """A behaviour as an ITF object; the `#meta` of each state describes its step.  why: lines that explain a counterexample."""
-    itf, display = Itf(instance), Display(instance)
+    itf, display, t = Itf(instance), Display(instance), unnamed(t)
     states = [t.initial, *(s.state for s in t.steps)]
     metas: list[dict[str, Any]] = [{"index": 0}]
     for n, (s, e) in enumerate(zip(t.steps, events(instance, t), strict=True), 1):
