@@ -8,9 +8,9 @@
     for step in result.trace or ():  # the counterexample
         print(step.action, step.chosen, step.state)
 
-Each command has a function of its name: check, prove, test, weaken, scenario, simulate, sweep, validate, linearizable, mutate,
-run, compare.  What they return has `verdict`, `exit`, `lines()` and `data()`.  Errors that the caller can correct are instances
-of `Error`.
+Each command but `lsp`, `mcp` and `completion` has a function of its name; that of `explore` is `explorer`, and that of `list`
+is `shipped`.  Results have `verdict`, `exit`, `lines()` and `data()`.  Errors that the caller can correct are instances of
+`Error`.  `print(spectrace.docs("library"))` says more.
 """
 
 TYPE_CHECKING = False  # `typing` is slow to import, and spectrace.pth imports this file whenever Python starts
@@ -18,12 +18,19 @@ if TYPE_CHECKING:
     from spectrace.checker.answer import Answer
     from spectrace.checker.checking.api import bind, check, explore, graph, load
     from spectrace.checker.checking.unused import unused
+    from spectrace.checker.commands.docs import docs
     from spectrace.checker.commands.explore import explorer
+    from spectrace.checker.commands.export import export
+    from spectrace.checker.commands.extract import extract
+    from spectrace.checker.commands.fmt import fmt
+    from spectrace.checker.commands.guide import guide
     from spectrace.checker.commands.linearizable import linearizable
     from spectrace.checker.commands.list import shipped
     from spectrace.checker.commands.mutate import mutate
+    from spectrace.checker.commands.new import new
     from spectrace.checker.commands.prove import prove
     from spectrace.checker.commands.scenario import scenario
+    from spectrace.checker.commands.show import show
     from spectrace.checker.commands.simulate import Simulation, simulate
     from spectrace.checker.commands.sweep import sweep
     from spectrace.checker.commands.test import test
@@ -34,6 +41,7 @@ if TYPE_CHECKING:
     from spectrace.checker.core.model import Model
     from spectrace.checker.errors import AssumptionFails, BindError, Diagnostic, Error, Mistake, SpecErrors, Unable, Unanswered
     from spectrace.checker.verdict import Limits, Progress, Result, Step, Trace, Verdict
+    from spectrace.impl.commands.client import client
     from spectrace.impl.commands.compare import compare
     from spectrace.impl.commands.run import run
 
@@ -61,17 +69,25 @@ _HOME = {  # name: the module that has it, imported when the name is first used
     "Verdict": "checker.verdict",
     "bind": "checker.checking.api",
     "check": "checker.checking.api",
+    "client": "impl.commands.client",
     "compare": "impl.commands.compare",
+    "docs": "checker.commands.docs",
     "explore": "checker.checking.api",
     "explorer": "checker.commands.explore",
+    "export": "checker.commands.export",
+    "extract": "checker.commands.extract",
+    "fmt": "checker.commands.fmt",
     "graph": "checker.checking.api",
+    "guide": "checker.commands.guide",
     "linearizable": "checker.commands.linearizable",
     "load": "checker.checking.api",
     "mutate": "checker.commands.mutate",
+    "new": "checker.commands.new",
     "prove": "checker.commands.prove",
     "run": "impl.commands.run",
     "scenario": "checker.commands.scenario",
     "shipped": "checker.commands.list",
+    "show": "checker.commands.show",
     "simulate": "checker.commands.simulate",
     "sweep": "checker.commands.sweep",
     "test": "checker.commands.test",
@@ -102,17 +118,25 @@ __all__ = [
     "Verdict",
     "bind",
     "check",
+    "client",
     "compare",
+    "docs",
     "explore",
     "explorer",
+    "export",
+    "extract",
+    "fmt",
     "graph",
+    "guide",
     "linearizable",
     "load",
     "mutate",
+    "new",
     "prove",
     "run",
     "scenario",
     "shipped",
+    "show",
     "simulate",
     "sweep",
     "test",
@@ -122,13 +146,15 @@ __all__ = [
 ]
 
 
-def __getattr__(name: str) -> object:
-    if name in _HOME:
-        import importlib
+if not TYPE_CHECKING:  # a type checker that sees `__getattr__` accepts every name
 
-        found = globals()[name] = getattr(importlib.import_module(f"spectrace.{_HOME[name]}"), name)
-        return found
-    raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+    def __getattr__(name: str) -> object:
+        if name in _HOME:
+            import importlib
+
+            found = globals()[name] = getattr(importlib.import_module(f"spectrace.{_HOME[name]}"), name)
+            return found
+        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
 
 
 def __dir__() -> list[str]:

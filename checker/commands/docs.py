@@ -12,7 +12,8 @@ from typer import Argument
 from spectrace.checker import library
 from spectrace.checker.commands import options
 from spectrace.checker.errors import Mistake
-from spectrace.checker.report.output import emit, put, say
+from spectrace.checker.report.document import Document, of_lines, printed
+from spectrace.checker.report.output import put
 from spectrace.checker.settings import nearest
 
 
@@ -62,25 +63,33 @@ def title(path: Path) -> str:
         return file.readline().strip("# \n")
 
 
+def docs(page: str | None = None) -> Document:
+    """A page of the manual in Markdown, or one section for `PAGE#SECTION`; by default the list of pages.
+
+        print(spectrace.docs("library#errors"))
+        assert "library" in [entry["page"] for entry in spectrace.docs().data()["pages"]]
+
+    Raises Mistake if there is no such page or section."""
+    if page is not None:
+        path, text = read(page)
+        return Document(text, {"page": page, "file": str(path), "text": text})
+    listed = [{"page": name, "title": title(path), "file": str(path)} for name, path in pages().items() if "/" not in name]
+    if not listed:
+        raise Mistake("this installation has no manual", "its pages are `docs/` in the repository")
+    width = max(len(entry["page"]) for entry in listed)
+    return of_lines([f"{entry['page']:{width}}  {entry['title']}" for entry in listed], {"pages": listed})
+
+
+# ── on the command line ──
+
+
 def command(
     page: Annotated[str | None, Argument(metavar="PAGE", help="A page, or PAGE#SECTION (default: a list).")] = None,
     json: options.Json = False,
 ) -> int:
     """Print a page of the manual, or list its pages."""
-    if page is not None:
-        path, text = read(page)
-        if json:
-            emit({"page": page, "file": str(path), "text": text})
-        else:
-            put(text)
-        return 0
-
-    listed = {name: path for name, path in pages().items() if "/" not in name}
-    if not listed:
-        raise Mistake("this installation has no manual", "its pages are `docs/` in the repository")
-    if json:
-        emit({"pages": [{"page": name, "title": title(path), "file": str(path)} for name, path in listed.items()]})
-    else:
-        width = max(map(len, listed))
-        say([f"{name:{width}}  {title(path)}" for name, path in listed.items()])
-    return 0
+    answer = docs(page)
+    if json or page is None:
+        return printed(answer, json)
+    put(answer.text)  # in the encoding of the terminal
+    return answer.exit

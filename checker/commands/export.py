@@ -6,21 +6,24 @@ import re
 import sys
 import time
 from collections.abc import Mapping
-from dataclasses import replace
-from typing import TYPE_CHECKING, Annotated, Any
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 import msgspec
 from typer import Option
 
+from spectrace.checker import arguments, library
 from spectrace.checker.checking.api import bind, explore
 from spectrace.checker.commands import options
 from spectrace.checker.commands.prove import ProveArguments, encodable, instance_of, settings_of, without_sizes
 from spectrace.checker.core.instance import Instance
+from spectrace.checker.core.model import Model
 from spectrace.checker.report.answer import Report
-from spectrace.checker.report.output import emit, is_stdout, save
+from spectrace.checker.report.document import Document, file_of, printed
 from spectrace.checker.report.pictures.states import StateGraph
 from spectrace.checker.report.trace import to_itf
-from spectrace.checker.settings import Mistake, Size
+from spectrace.checker.settings import Mistake, Size, defined, duration, nearest
 from spectrace.checker.sizing.exploring import explore_with
 from spectrace.checker.verdict import Limits
 
@@ -51,17 +54,19 @@ def _deep_enough(instance: Instance) -> tuple[Instance, bool]:
     return replace(found, scenarios=instance.scenarios), result.stopped_by in (None, "event", "view")
 
 
-def tla(instance: Instance) -> Files:
-    """A module and its configuration for TLC.  Raises Mistake if TLC cannot represent the instance."""
+def tla(instance: Instance, warnings: list[str] | None = None) -> Files:
+    """A module and its configuration for TLC.  Appends to `warnings` where TLC may fail.  Raises Mistake if TLC cannot represent
+    the instance."""
     from spectrace.checker.report.tla import Exporter
 
+    warnings = [] if warnings is None else warnings
     if instance.depths:
         instance, enough = _deep_enough(instance)
         for name, n in () if enough else instance.depths.items():
-            sys.stderr.write(f"warning: the {name} is limited to {n} calls; TLC reports a fault where more are needed\n")
+            warnings.append(f"the {name} is limited to {n} calls; TLC reports a fault where more are needed")
     exporter = Exporter(instance, symmetry=False, deadlock=True)
     module, config = exporter.text()
-    sys.stderr.writelines(f"warning: {w}\n" for w in exporter.numbers.warnings)
+    warnings += exporter.numbers.warnings
     found = re.match(r"-+ MODULE (\w+)", module)
     name = found[1] if found else instance.model.name
     return {f"{name}.tla": module, f"{name}.cfg": config} | {f"{n}.tla": text for n, text in exporter.abstract().items()}
@@ -138,7 +143,7 @@ def _questions_any(instance: Instance, asked: ProveArguments) -> dict[str, str]:
 
 
 def smt2(
-    spec: str,
+    spec: str | Path | Model,
     instance: str | None = None,
     sizes: Mapping[str, Size] | None = None,
     unbounded: bool = False,
@@ -154,6 +159,62 @@ def smt2(
 
 GRAPHS = ("dot", "html", "svg")
 FORMATS = ("dot", "html", "itf", "smt2", "svg", "tla")
+
+
+@dataclass(kw_only=True)
+class Exported(Document):
+    """files: the text of each file, by its name.  written: the paths that were written.  warnings: where TLC may fail."""
+
+    files: Files = field(repr=False)
+    written: list[str]
+    warnings: list[str]
+
+
+def export(
+    spec: str | Path | Model,
+    to: Literal["dot", "html", "itf", "smt2", "svg", "tla"],
+    instance: str | None = None,
+    sizes: Mapping[str, Size] | None = None,
+    *,
+    witness: str | None = None,
+    every_state: bool = False,
+    unbounded: bool = False,
+    time_limit: float | None = None,
+    output: str | Path | None = None,
+) -> Exported:
+    """An instance in the format of another tool.
+
+        files = spectrace.export("two_phase_commit", to="tla").files
+        assert list(files) == ["two_phase_commit.tla", "two_phase_commit.cfg"]
+
+    "tla": a module and its configuration for TLC.  "itf": the counterexample, the trace to `witness`, or a longest behaviour.
+    "dot", "svg", "html": the state graph; with `every_state` no states are merged.  "smt2": the queries of a proof by induction,
+    with `unbounded` for any size; `time_limit` is in seconds.  output: the file to write, or the folder if there are several.
+    Raises what `bind` does, and Mistake if the format cannot represent the instance."""
+    arguments.check_switches(every_state=every_state, unbounded=unbounded)
+    seconds, file = arguments.seconds(time_limit=time_limit), file_of(output)
+    if to not in FORMATS:
+        raise Mistake(f"--to {to}: no such format", nearest(str(to), FORMATS) or f"there are {', '.join(FORMATS)}")
+    if unbounded and to != "smt2":
+        raise Mistake("--unbounded is for --to smt2")
+    if every_state and to not in GRAPHS:
+        raise Mistake("--every-state is for --to dot, svg and html")
+    if seconds and to != "smt2":
+        raise Mistake("--time-limit is for --to smt2")
+    if witness and to != "itf":
+        raise Mistake("--witness is for --to itf")
+    if to == "tla" and file and file.suffix in (".tla", ".cfg"):
+        raise Mistake(f"-o {file}: two files are written, named as the module must be", "-o FOLDER, for example `-o .`")
+    warnings: list[str] = []
+    if to == "smt2":
+        files = smt2(spec, instance, sizes, unbounded, seconds)
+    else:
+        bound = bind(spec, instance, sizes)
+        files = itf(bound, witness) if to == "itf" else graph(bound, to, every_state) if to in GRAPHS else tla(bound, warnings)
+    written = library.write_all(files, file) if file else []
+    text = ("(reset)\n" if to == "smt2" else "\n").join(files.values())
+    details = {"format": to, "written": written, "files": {} if file else files}
+    return Exported(text, details, [] if file else None, files=files, written=written, warnings=warnings)
 
 
 # ── on the command line ──
@@ -193,31 +254,16 @@ def command(
 
     -o names the file, or the folder where there are several.
     """
-    from spectrace.checker.library import write_all
-    from spectrace.checker.settings import defined, duration, nearest
-
-    if to not in FORMATS:
-        raise Mistake(f"--to {to}: no such format", nearest(to, FORMATS) or f"there are {', '.join(FORMATS)}")
-    if unbounded and to != "smt2":
-        raise Mistake("--unbounded is for --to smt2")
-    if every_state and to not in GRAPHS:
-        raise Mistake("--every-state is for --to dot, svg and html")
-    if time_limit and to != "smt2":
-        raise Mistake("--time-limit is for --to smt2")
-    if witness and to != "itf":
-        raise Mistake("--witness is for --to itf")
-    if to == "tla" and output and output.suffix in (".tla", ".cfg"):
-        raise Mistake(f"-o {output}: two files are written, named as the module must be", "-o FOLDER, for example `-o .`")
-    output = None if is_stdout(output) else output
-    sizes = defined(define or ())
-    if to == "smt2":
-        files = smt2(spec, instance, sizes, unbounded, duration(time_limit) if time_limit else None)
-    else:
-        bound = bind(spec, instance, sizes)
-        files = itf(bound, witness) if to == "itf" else graph(bound, to, every_state) if to in GRAPHS else tla(bound)
-    written = write_all(files, output) if output else []
-    if json:
-        emit({"format": to, "written": written, "files": {} if output else files})
-    elif not output:
-        save(None, ("(reset)\n" if to == "smt2" else "\n").join(files.values()))
-    return 0
+    answer = export(
+        spec,
+        to,  # type: ignore[arg-type]  # `export` checks it
+        instance,
+        defined(define or ()),
+        witness=witness,
+        every_state=every_state,
+        unbounded=unbounded,
+        time_limit=duration(time_limit) if time_limit else None,
+        output=output,
+    )
+    sys.stderr.writelines(f"warning: {warning}\n" for warning in answer.warnings)
+    return printed(answer, json)

@@ -2,14 +2,46 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Annotated
+from typing import Annotated, Any
 
 from typer import Argument
 
-from spectrace.checker import library
+from spectrace.checker import arguments, library
 from spectrace.checker.commands import options
-from spectrace.checker.report.output import emit, is_stdout, say
+from spectrace.checker.report.document import Document, file_of, printed
+from spectrace.checker.report.output import is_stdout
+
+
+@dataclass(kw_only=True)
+class Extracted(Document):
+    """events: one for each line of `text` but the first, which is a header."""
+
+    events: list[dict[str, Any]] = field(repr=False)
+
+
+def extract(rules: str | Path, logs: str | Path | Sequence[str | Path], *, output: str | Path | None = None) -> Extracted:
+    """Makes a log that `validate` can read from text logs, by regular expressions.
+
+        for event in spectrace.extract("events.toml", ["a.log", "b.log"]).events:
+            print(event["at"], event["ev"])
+
+    rules: a TOML file that says how lines look and what they are.  logs: one for each node.  output: the file to write, which is
+    compressed if its name ends in `.gz`.  Raises Mistake."""
+    from spectrace.checker.conformance.events import extract as extraction
+
+    names, file = arguments.paths(logs=logs), file_of(output)
+    header, *events = extraction.extract(extraction.read_rules(str(rules)), [Path(name) for name in names])
+    content = extraction.packed([header, *events], "")
+    if file:
+        library.write(file, extraction.packed([header, *events], file.name) if file.name.endswith(".gz") else content)
+    details = {"rules": str(rules), "logs": names, "file": str(file) if file else None, "events": len(events)}
+    return Extracted(content.decode(), details, [f"{file}: {len(events):,} events"] if file else None, events=events)
+
+
+# ── on the command line ──
 
 
 def command(
@@ -21,14 +53,5 @@ def command(
     """Make a log that `validate` can read from text logs, by regular expressions.
 
     Without -o the events go to standard output, one JSON object a line."""
-    from spectrace.checker.conformance.events.extract import extract, packed, read_rules
-
-    output = None if is_stdout(output, json) else output
-    events = list(extract(read_rules(rules), [Path(log) for log in logs]))
-    if output:
-        library.write(output, packed(events, output.name))
-    if json:
-        emit({"rules": rules, "logs": logs, "file": str(output) if output else None, "events": len(events) - 1})
-    else:
-        say([f"{output}: {len(events) - 1:,} events"] if output else packed(events, "").decode().splitlines())
-    return 0
+    is_stdout(output, json)  # rejects `-o -` with --json before the work starts
+    return printed(extract(rules, logs, output=output), json)

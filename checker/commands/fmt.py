@@ -2,15 +2,69 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Annotated
 
 from typer import Argument, Option
 
-from spectrace.checker import library
+from spectrace.checker import arguments, library
 from spectrace.checker.commands import options
-from spectrace.checker.report.output import emit, is_stdout, save, say
+from spectrace.checker.exits import Exit
+from spectrace.checker.report.document import Document, file_of, printed
+from spectrace.checker.report.output import is_stdout
 from spectrace.checker.settings import Mistake
+
+
+@dataclass(kw_only=True)
+class Formatted(Document):
+    """files: the formatted text of each spec, by the name that was given.  changed: the specs that were not formatted.
+
+    The verdict is "unformatted" if there are such specs and they were only checked, else "done"."""
+
+    files: dict[str, str] = field(repr=False)
+    changed: list[str]
+
+    @property
+    def exit(self) -> int:
+        return Exit.USAGE if self.verdict == "unformatted" else Exit.OK
+
+
+def fmt(specs: str | Path | Sequence[str | Path], *, write: bool = False, output: str | Path | None = None) -> Formatted:
+    """Formats specs.  By default it only checks them, as `--check` does.
+
+        assert spectrace.fmt("two_phase_commit").changed == []
+
+    write: change the files in place.  output: the file to write instead, for a single spec.  Raises Mistake, and SpecErrors at
+    the first spec that cannot be parsed."""
+    from spectrace.checker.language import format_text
+
+    arguments.check_switches(write=write)
+    names, file = arguments.paths(specs=specs), file_of(output)
+    if output and len(names) > 1:
+        raise Mistake("-o takes one SPEC")
+    files, changed = dict[str, str](), list[str]()
+    for name in names:
+        source = library.read(name)
+        text = files[name] = format_text(source)
+        changed += [name] if text != source.text else []
+        if file:
+            library.write(file, text)
+        elif write and not output and name != "-" and text != source.text:
+            library.write(library.find(name), text)
+    checked = not (write or output)
+    message: list[str] | None = [f"{'would change' if checked else 'changed'} {name}" for name in changed]
+    text = "".join(files.values())
+    if output:
+        message = [] if file else None
+    elif write and "-" in files:  # standard input has no file to change
+        text, message = files["-"], None
+    verdict = "unformatted" if checked and changed else "done"
+    return Formatted(text, {"changed": changed, "checked": checked}, message, verdict, files=files, changed=changed)
+
+
+# ── on the command line ──
 
 
 def command(
@@ -22,23 +76,5 @@ def command(
     json: options.Json = False,
 ) -> int:
     """Bring specs into their one proper layout, in place."""
-    from spectrace.checker.language import format_text
-
-    if output and len(specs) > 1:
-        raise Mistake("-o takes one SPEC")
-    is_stdout(output or (Path("-") if "-" in specs and not check else None), json)
-    changed: list[str] = []
-    for spec in specs:
-        source = library.read(spec)
-        text = format_text(source)
-        changed += [spec] if text != source.text else []
-        if not check:
-            if output or spec == "-":
-                save(output, text)
-            elif text != source.text:
-                library.write(library.find(spec), text)
-    if json:
-        emit({"changed": changed, "checked": check})
-    elif changed and (check or not (output or "-" in specs)):
-        say([f"{'would change' if check else 'changed'} {name}" for name in changed])
-    return int(check and bool(changed))
+    is_stdout(output or (Path("-") if "-" in specs and not check else None), json)  # rejects --json before the work starts
+    return printed(fmt(specs, write=not check, output=None if check else output), json)

@@ -6,18 +6,24 @@ import builtins
 
 from spectrace.checker import library
 from spectrace.checker.commands import options
+from spectrace.checker.report.document import Document
 from spectrace.checker.report.output import emit, put
 
 
-def guide() -> str:
-    """The language on one page, with an example."""
+def guide() -> Document:
+    """The language on one page, with an example.
+
+        print(spectrace.guide())
+
+    Its `text` is Markdown."""
     from spectrace.checker.core.operators import TABLE
 
     calls = [row for row in TABLE.values() if "(" in row.call]
     known = ", ".join(f"`{row.call}`" for row in calls if hasattr(builtins, row.called))
     others = "\n".join(f"| `{row.call}` | {row.doc.partition('; ')[0]} |" for row in calls if not hasattr(builtins, row.called))
     text = (library.HERE / "checker" / "language" / "guide.md").read_text(encoding="utf-8")
-    return text.replace("AS IN PYTHON", known).replace("OPERATORS", others)
+    text = text.replace("AS IN PYTHON", known).replace("OPERATORS", others)
+    return Document(text, {"text": text})
 
 
 def command(json: options.Json = False) -> int:
@@ -25,7 +31,7 @@ def command(json: options.Json = False) -> int:
 
     It is meant to be read as a whole, also by programs that write specs."""
     if json:
-        emit({"text": guide()})
+        emit(guide().data())
     else:
-        put(guide())
+        put(guide().text)
     return 0

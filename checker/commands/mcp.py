@@ -40,7 +40,7 @@ def server(seconds: str = "60s") -> MCPServer[Any]:
     from anyio import run_process
     from mcp.server.mcpserver import MCPServer
 
-    from spectrace.checker.commands.guide import guide as text_of_guide
+    from spectrace.checker.commands.guide import guide as language_guide
 
     found = MCPServer("spectrace", instructions=ABOUT, version=import_module("spectrace").__version__, log_level="WARNING")
     limit = ["--time-limit", seconds]
@@ -116,7 +116,7 @@ def server(seconds: str = "60s") -> MCPServer[Any]:
     @found.tool()
     def guide() -> str:
         """The language on one page, with an example."""
-        return text_of_guide()
+        return language_guide().text
 
     return found
 

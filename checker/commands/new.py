@@ -2,17 +2,24 @@
 
 from __future__ import annotations
 
+import os
 import re
 import subprocess
+from dataclasses import dataclass
 from pathlib import Path
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated
 
 from typer import Argument, Option
 
+from spectrace.checker import arguments, library
 from spectrace.checker.commands import options
-from spectrace.checker.library import ENDINGS, is_named_spec, write
-from spectrace.checker.report.output import emit, is_stdout, save, say
+from spectrace.checker.library import ENDINGS, is_named_spec
+from spectrace.checker.report.document import Document, file_of, printed
+from spectrace.checker.report.output import say
 from spectrace.checker.settings import Mistake
+
+if TYPE_CHECKING:
+    from spectrace.checker.core.model import Model
 
 TEXT = """protocol NAME
     "A server hands one lock to one client at a time."
@@ -70,15 +77,64 @@ instance three: Client = 3
 """
 
 
-def create(name: str) -> Path:
-    """Writes NAME.spec, or NAME if it has an ending of specs.  Raises Mistake."""
+@dataclass(kw_only=True)
+class Created(Document):
+    """file: what was written, if anything.  ignored_by: the rule by which git ignores the new spec, if it does."""
+
+    file: Path | None
+    ignored_by: str | None = None
+
+
+def new(
+    name: str | Path | None = None,
+    *,
+    write: bool = False,
+    binding: str | Path | None = None,
+    spec: str | Path | Model | None = None,
+    output: str | Path | None = None,
+) -> Created:
+    """A small working spec to start from, or a commented binding for a log.
+
+        assert spectrace.new("lock").text.startswith("protocol lock")
+        assert spectrace.check(spectrace.new("lock", write=True).file).verdict == "holds"
+        print(spectrace.new(binding="run.ndjson", spec="two_phase_commit").text)
+
+    write: write the spec to NAME.spec, or to NAME if it has an ending of specs; the file must not exist.  binding: the log for
+    which a binding is wanted instead; `spec` is the spec of this binding, and `output` the file to write.  Raises Mistake."""
+    arguments.check_switches(write=write)
+    if binding:
+        if name:
+            raise Mistake("NAME is for a spec; a binding goes where -o says", f"-o {name}")
+        if write:
+            raise Mistake("write=True is for a spec; a binding goes where `output` says")
+        return _binding(str(binding), spec, file_of(output))
+    if not name or spec or output:
+        raise Mistake("missing argument 'NAME'" if not name else "--spec and -o go with --binding")
+    return _spec(str(name), write)
+
+
+def _spec(name: str, write: bool) -> Created:
     path = Path(name if is_named_spec(Path(name)) else f"{name}{ENDINGS[0]}")
     if not re.fullmatch(r"[A-Za-z][A-Za-z0-9_]*", path.stem):
         raise Mistake(f"`{path.stem}` cannot be the name of a protocol", "letters, digits and _, and a letter first: my_protocol")
-    if path.exists():
+    text = re.sub("NAME|FILE", lambda word: path.stem if word[0] == "NAME" else path.name, TEXT)
+    if not write:
+        return Created(text, {"file": None, "ignored_by": None}, file=None)
+    if os.path.exists(path):
         raise Mistake(f"{path} is there already", "take another name, or remove it first")
-    write(path, TEXT.replace("NAME", path.stem).replace("FILE", path.name))
-    return path
+    library.write(path, text)
+    rule, message = ignored(path), [f"wrote {path}; now `spectrace check {path}`"]
+    return Created(text, {"file": str(path), "ignored_by": rule}, message, file=path, ignored_by=rule)
+
+
+def _binding(log: str, spec: str | Path | Model | None, file: Path | None) -> Created:
+    from spectrace.checker.checking.api import model_of
+    from spectrace.checker.conformance.explaining.template import template
+
+    text = template(log, model_of(spec) if spec else None)
+    if file:
+        library.write(file, text)
+    return Created(text, {"file": str(file) if file else None, "text": text}, [] if file else None, file=file)
 
 
 def ignored(path: Path) -> str | None:
@@ -110,29 +166,9 @@ def command(
     json: options.Json = False,
 ) -> int:
     """Write a small working spec to start from, or (--binding) a commented binding for a log."""
-    from spectrace.checker.checking.api import load
-    from spectrace.checker.conformance.explaining.template import template
-
-    if binding:
-        output = None if is_stdout(output) else output
-        if name:
-            raise Mistake("NAME is for a spec; a binding goes where -o says", f"-o {name}")
-        text = template(binding, load(spec) if spec else None)
-        if json:
-            save(output, text) if output else None
-            emit({"file": str(output) if output else None, "text": text})
-        else:
-            save(output, text)
-        return 0
-    if not name or spec or output:
-        raise Mistake("missing argument 'NAME'" if not name else "--spec and -o go with --binding")
-    path = create(name)
-    by = ignored(path)
-    if json:
-        emit({"file": str(path), "ignored_by": by})
-    else:
-        say([f"wrote {path}; now `spectrace check {path}`"])
-        if by:
-            other = f"or take the ending {ENDINGS[1]}, which nobody else uses: `spectrace new {path.with_suffix(ENDINGS[1])}`"
-            say([f"warning: git ignores it, by {by}; `git add -f {path}` adds it all the same,", f"  {other}"], aside=True)
-    return 0
+    answer = new(name, write=not binding, binding=binding, spec=spec, output=output)
+    code = printed(answer, json)
+    if not json and (path := answer.file) and (by := answer.ignored_by):
+        other = f"or take the ending {ENDINGS[1]}, which nobody else uses: `spectrace new {path.with_suffix(ENDINGS[1])}`"
+        say([f"warning: git ignores it, by {by}; `git add -f {path}` adds it all the same,", f"  {other}"], aside=True)
+    return code

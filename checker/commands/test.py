@@ -62,7 +62,7 @@ class Tests(Answer):
 
     def data(self) -> dict[str, Any]:
         told = [c.data() for c in self.cases]
-        return {"ok": not self.exit, "instances": told, "left_out": self.others, "seconds": self.total}
+        return {"verdict": self.verdict, "ok": not self.exit, "instances": told, "left_out": self.others, "seconds": self.total}
 
     def junit(self) -> str:
         """The text of a JUnit report."""
@@ -71,6 +71,10 @@ class Tests(Answer):
     def sarif(self) -> str:
         """The text of a SARIF log."""
         return ci_reports.sarif(self.cases)
+
+    def github(self) -> str:
+        """The annotations for GitHub, which a workflow prints."""
+        return ci_reports.github(self.cases)
 
 
 def test(
@@ -90,7 +94,8 @@ def test(
 
     specs: files, names of shipped protocols, and folders, whose specs are tested; by default all shipped protocols.  slow: also
     the instances that are marked slow.  The limits are those of each instance.  ray: the address of a Ray cluster that checks
-    several at a time, or "local".  Raises Mistake if there is no such file; a spec with errors is a case that fails."""
+    several at a time, or "local".  `junit()`, `sarif()` and `github()` of the result are the reports for CI, as text.  Raises
+    Mistake if there is no such file; a spec with errors is a case that fails."""
     started = time.perf_counter()
     names = arguments.paths(specs=specs) if specs else []
     arguments.check_switches(slow=slow)
@@ -172,7 +177,7 @@ def command(
         if file:
             library.write(file, text())
     if github or os.environ.get("GITHUB_ACTIONS") == "true":
-        say(ci_reports.github(found).splitlines(), aside or json)
+        say(tests.github().splitlines(), aside or json)
     if json:
         emit(tests.data())
     else:

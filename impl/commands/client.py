@@ -2,13 +2,78 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Annotated
+from typing import Annotated, Any
 
 from typer import Argument, Option
 
+from spectrace.checker import arguments
+from spectrace.checker.answer import Answer
 from spectrace.checker.commands import options
-from spectrace.checker.report.output import emit, say
+from spectrace.checker.exits import Exit
+from spectrace.checker.settings import duration
+
+
+@dataclass
+class Reply(Answer):
+    """The answer of the store.
+
+    result: the value for `get` (None if the key is absent), the token for `lock`, a list of answers for `txn`.  It is False, and
+    the verdict "refused", if the store has another value, holder or token than the request needs."""
+
+    request: list[str]
+    result: Any
+    text: str = field(repr=False)
+
+    @property
+    def verdict(self) -> str:  # type: ignore[override]
+        return "refused" if self.result is False else "done"
+
+    @property
+    def exit(self) -> int:
+        return Exit.USAGE if self.result is False else Exit.OK
+
+    def lines(self) -> list[str]:
+        return self.text.splitlines() or [""]
+
+    def data(self) -> dict[str, Any]:
+        return {"verdict": self.verdict, "op": self.request[0], "args": self.request[1:], "result": self.result}
+
+
+def client(request: Sequence[str | int | None], *, data: str | Path, ttl: float = 10.0, wait: float = 30.0) -> Reply:
+    """Sends one request to the replicated store of a running cluster, in a session of its own.
+
+        spectrace.client(["put", "colour", "red"], data="cluster")
+        assert spectrace.client(["get", "colour"], data="cluster").result == "red"
+
+    request: the words of `spectrace client`.  Numbers are sent as text, and None is `none`, the value of an absent key.  data:
+    the folder of `spectrace run --data`.  ttl, wait: for how many seconds a lock is leased, and waited for.  Raises Mistake if
+    the request was not executed, and Unanswered if that is unknown."""
+    from spectrace.impl.runtime.store.client import Session
+    from spectrace.impl.runtime.store.requests import NONE, perform
+
+    if isinstance(request, str) or not request:
+        raise arguments.WrongArgument(f"request={request!r}: it takes a list of words", 'for example ["get", "colour"]')
+    words = [NONE if word is None else str(word) for word in request]
+    lease, timeout = arguments.seconds(ttl=ttl), arguments.seconds(wait=wait)
+    sessions: list[Session] = []
+
+    def connect() -> Session:
+        sessions.append(Session(Path(data)))
+        return sessions[-1]
+
+    try:
+        return Reply(words, *perform(connect, words, f"{lease:.9f}", f"{timeout:.9f}"))
+    finally:
+        for session in sessions:
+            session.close()
+            if session.leader:
+                session.leader.close()
+
+
+# ── on the command line ──
 
 
 def command(
@@ -25,12 +90,4 @@ def command(
 
     Exit code 1 also if it was not possible: another value, a lock held by another client, a node that refuses; 20 if no node
     answers, and the request may have been executed."""
-    from spectrace.impl.runtime.store.client import Session
-    from spectrace.impl.runtime.store.requests import perform
-
-    answer, text = perform(lambda: Session(data), request, ttl, wait)
-    if json:
-        emit({"op": request[0], "args": request[1:], "result": answer})
-    else:
-        say(text.splitlines() or [""])
-    return int(answer is False)
+    return options.printed(client(request, data=data, ttl=duration(ttl), wait=duration(wait)), json)

@@ -6,10 +6,12 @@ import inspect
 import json
 import re
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
 import spectrace
+from spectrace.impl.runtime.store import client
 
 PAGE = Path(__file__).parents[2] / "docs" / "library.md"
 FUNCTIONS = [name for name in spectrace.__all__ if inspect.isfunction(getattr(spectrace, name))]
@@ -19,6 +21,22 @@ def examples(text: str) -> list[str]:
     """The indented blocks of a text."""
     blocks = re.findall(r"(?:^(?:    .*)?\n)+", text, flags=re.M)
     return [inspect.cleandoc("\n" + block) for block in blocks if block.strip()]
+
+
+@pytest.fixture(autouse=True)
+def store(monkeypatch: pytest.MonkeyPatch) -> None:
+    """A dict in the place of a running cluster; tests/impl/test_cluster.py asks a real one."""
+    values: dict[str, str] = {}
+
+    def ask(op: str, key: str, *given: str) -> object:
+        if op == "get":
+            return values.get(key)
+        if op == "cas" and values.get(key) != given[0]:
+            return False
+        values[key] = given[-1]
+        return True
+
+    monkeypatch.setattr(client, "Session", lambda folder: SimpleNamespace(ask=ask, close=lambda: None, leader=None))
 
 
 def test_the_page(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -37,6 +55,11 @@ def files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     log = PAGE.parents[1] / "traces" / "two_phase_commit"
     (tmp_path / "binding.toml").write_text((log / "binding.toml").read_text())
     (tmp_path / "run.ndjson").write_text((log / "accepted" / "commit.ndjson").read_text())
+    (tmp_path / "events.toml").write_text(
+        'line = "(?P<text>.*)"\n[[event]]\nmatch = { text = "started" }\ngive = { ev = "\'Start\'" }\n'
+    )
+    for name in ("a.log", "b.log"):
+        (tmp_path / name).write_text("started\n")
     read = {"process": 0, "f": "read", "value": None}
     (tmp_path / "history.ndjson").write_text(
         "".join(json.dumps({**read, "type": t, "value": v}) + "\n" for t, v in (("invoke", None), ("ok", 0)))
