@@ -20,16 +20,16 @@ from spectrace.checker.core.types import Infinite, Int
 from spectrace.checker.deadline import within
 from spectrace.checker.engines.smt.cti import find
 from spectrace.checker.engines.smt.induction import Induction
-from spectrace.checker.engines.smt.plan import POSSIBLE, Answered, Query, distinct
+from spectrace.checker.engines.smt.plan import NO_START, POSSIBLE, Answered, Query, distinct
 from spectrace.checker.engines.smt.terms import TooLarge
 from spectrace.checker.engines.smt.unbounded.induction import Unbounded, encode
 from spectrace.checker.engines.smt.unbounded.small import Small
 from spectrace.checker.errors import BindError
-from spectrace.checker.proving.induction import Attempt, Proof, Settings, ask_all, counterexample, judge
+from spectrace.checker.proving.induction import Attempt, Proof, Settings, ask_all, counterexample, judge, start_timeout
 
-TIMEOUT, SMALL_SECONDS = 10.0, 30.0  # seconds: for a query; for all counterexamples at small sizes
+ATTEMPT_SECONDS, ATTEMPTS = 10.0, 12  # the default time-out of a query is enough for so many attempts of this length
+SMALL_SECONDS = 30.0  # for all counterexamples at small sizes
 SMALL_TIMEOUT = 5.0  # seconds: for a query at a small size; for further counterexamples
-ATTEMPTS = 12  # a query may take this many time-outs, for all its cases and encodings
 MAX_SORT_SIZE = 4  # the largest size of a sort in the search for counterexamples
 
 
@@ -43,7 +43,10 @@ class AttemptAny(Attempt):
         self.encoded.end = self.proof.settings.end
         if self.encoded.small is not None:
             self.encoded.small.end = self.proof.settings.end
-        ask_all(self.proof, self.encoded.ask, self.progress, ATTEMPTS)
+        if self.encoded.may_start(start_timeout(self.proof.settings)):
+            ask_all(self.proof, self.encoded.ask, self.progress)
+        else:
+            self.proof.vacuous = NO_START
 
     def explain(self) -> None:
         _look_into(self.proof, self.encoded)
@@ -77,12 +80,14 @@ def _look_into(proof: Proof, encoded: Unbounded) -> None:
 
 def prepare(instance: Instance, settings: Settings) -> tuple[Proof, Unbounded]:
     """A proof without answers yet, and its encoding.  Raises Refused."""
-    settings = replace(settings, timeout=settings.timeout or TIMEOUT, deadlock=False)
-    proof = Proof(instance, settings, None, [], [])  # type: ignore[arg-type]
+    timeout = settings.timeout or ATTEMPTS * ATTEMPT_SECONDS
+    proof = Proof(instance, replace(settings, timeout=timeout, deadlock=False), None, [], [])  # type: ignore[arg-type]
     decl = instance.model.instances.get(instance.name, InstanceDecl(instance.name))
     encoded = encode(instance.model, decl, proof.switches)
     proof.plan, proof.actions = encoded.plan, distinct(encoded.steps)
     encoded.end = settings.end
+    if not settings.timeout:
+        encoded.max_attempt = ATTEMPT_SECONDS
     encoded.small = Small(instance, proof.actions, {n: len(f.pos.sexpr()) for n, f in encoded.good.items()}, settings.end)
     proof.scope = tuple(encoded.scope())
     return proof, encoded
@@ -98,6 +103,7 @@ def _refuted(proof: Proof, encoded: Unbounded) -> Iterator[tuple[Instance, Query
     """Yields (instance, query, encoding of the instance, query in that encoding) for each query that a small instance refutes,
     the smallest instance first."""
     end, decided = time.perf_counter() + SMALL_SECONDS, True
+    timeout = min(proof.settings.timeout or SMALL_TIMEOUT, SMALL_TIMEOUT)
     for small in _small(proof.instance):
         if time.perf_counter() > end or not _open(proof):
             return
@@ -110,7 +116,7 @@ def _refuted(proof: Proof, encoded: Unbounded) -> Iterator[tuple[Instance, Query
             if time.perf_counter() > end:
                 return
             finite = _at(q, encoded, induction)
-            status = induction.ask(finite, within(proof.settings.end, SMALL_TIMEOUT)).status if finite else "proved"
+            status = induction.ask(finite, within(proof.settings.end, timeout)).status if finite else "proved"
             decided &= status == "proved"
             if finite and status == "refuted":
                 yield small, q, induction, finite

@@ -17,7 +17,7 @@ from typing import Any
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.switches import switched_off
 from spectrace.checker.core.types import Bool, Enum
-from spectrace.checker.deadline import Full, Late, paused, until, within
+from spectrace.checker.deadline import Full, Late, left, paused, until, within
 from spectrace.checker.engines.replay import judged
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.bmc import check as bmc
@@ -33,6 +33,8 @@ from spectrace.checker.verdict import Limits, Result, Trace, Verdict
 
 CTI_SECONDS = 10.0
 FIRST_TIMEOUT = 2.0  # time-out of the first round: most queries need less
+TWO_ROUNDS_FROM = 10.0  # with a shorter time-out, a first round would take too much of it
+START_SHARE = 0.1  # the most of the time limit for asking whether there is an initial state
 KILLABLE_FROM = 20.0  # with fewer seconds left, compilation runs in a process that can be killed
 
 
@@ -81,7 +83,7 @@ class Proof:
     tried: Instance | None = None  # the largest instance without a counterexample to open queries
     seconds: dict[str, float] = field(default_factory=dict)
     late: bool = False  # did the time limit end the proof?
-    nothing: bool = False  # does the bound exclude every initial state?
+    vacuous: str = ""  # why there is no initial state to prove anything about
     assumed: list[str] = field(default_factory=list)  # sizes that the spec leaves out and that are only assumed to suffice
 
     def status(self, status: str) -> list[Answered]:
@@ -118,7 +120,7 @@ class Proof:
             return self.found.result.verdict
         if self.status("refuted"):
             return Verdict.NOT_INDUCTIVE
-        return Verdict.UNKNOWN if self.status("unknown") or self.nothing or self.assumed else Verdict.HOLDS
+        return Verdict.UNKNOWN if self.status("unknown") or self.vacuous or self.assumed else Verdict.HOLDS
 
     @property
     def impossible(self) -> list[str]:
@@ -182,8 +184,12 @@ class Attempt:
         self.proof = Proof(self.instance, self.settings, self.induction.plan, p.distinct(self.instance.actions), [])
 
     def solve(self) -> None:
-        self.proof.nothing = not self.induction.starts(within(self.proof.settings.end, self.settings.timeout))
-        if not self.proof.nothing:
+        settings = self.proof.settings
+        if not self.induction.may_start(start_timeout(settings)):
+            self.proof.vacuous = p.NO_START
+        elif not self.induction.may_start_in_bound(within(settings.end, settings.timeout)):
+            self.proof.vacuous = p.NO_START_IN_BOUND
+        else:
             ask_all(self.proof, self.induction.ask, self.progress)
 
     def explain(self) -> None:
@@ -196,6 +202,11 @@ class Attempt:
 def prove(instance: Instance, settings: Settings, progress: Callable[[Answered], None] | None = None) -> Proof:
     """Proves an instance.  Raises TooLarge, and Disagreement (a bug)."""
     return Attempt(instance, settings, progress).whole()
+
+
+def start_timeout(settings: Settings) -> float:
+    """The seconds for asking whether there is an initial state.  They are few, as a proof does not need the answer."""
+    return min(FIRST_TIMEOUT, settings.timeout or FIRST_TIMEOUT, left(settings.end) * START_SHARE)
 
 
 def has_room(proof: Proof) -> bool:
@@ -243,41 +254,40 @@ def stages(proof: Proof, **works: Callable[[], None]) -> None:
 
 
 def ask_all(proof: Proof, ask: Ask, progress: Callable[[Answered], None] | None = None, late: float = 1.0) -> None:
-    """Answers every query of the plan that has no answer yet, IMPLIED ones first.  late: how many time-outs a query may take."""
+    """Answers every query of the plan that has no answer yet, IMPLIED ones first.  Both rounds count against the time-out of a
+    query.  late: after how many time-outs a child process is killed."""
     settings, plan = proof.settings, proof.plan
     known = {a.query for a in proof.answered}
     asked = {q.target for q in known if q.kind == p.IMPLIED}
     for name in (n for n in plan.invariants if n not in asked):
         _note(proof, ask(plan.implied(name, proof.implied), within(settings.end, settings.timeout)), progress)
     queries = plan.rest(proof.implied)
-    left = [q for q in queries if q not in known]
+    spent = {q: 0.0 for q in queries if q not in known}  # the open queries, and their seconds in the first round
     for seconds in _rounds(settings.timeout):
 
         def in_time(q: Query, _: float | None, seconds: float | None = seconds) -> Answered:
             try:
-                return ask(q, within(settings.end, seconds))
+                return ask(q, within(settings.end, seconds and seconds - min(spent[q], FIRST_TIMEOUT)))
             except Late:
                 return Answered(q, "unknown", 0.0)
 
         limit = None if seconds is None else seconds * late * MAX_FACTOR
-        late_ones = []
-        for a in answers(left, in_time, settings.jobs, limit, settings.end, settings.memory):
+        for a in answers(list(spent), in_time, settings.jobs, limit, settings.end, settings.memory):
             if a.status == "unknown" and seconds != settings.timeout:
-                late_ones.append(a)
+                spent[a.query] = a.seconds
             else:
-                _note(proof, a, progress)
+                _note(proof, replace(a, seconds=a.seconds + spent.pop(a.query)), progress)
         if proof.status("refuted"):
-            for a in late_ones:
-                _note(proof, a, progress)
             break
-        left = [a.query for a in late_ones]
+    for q, used in spent.items():
+        _note(proof, Answered(q, "unknown", used), progress)
     order = {q: i for i, q in enumerate(queries)}
     proof.answered.sort(key=lambda a: order.get(a.query, -1))
 
 
 def _rounds(timeout: float | None) -> list[float | None]:
     """The time-outs of the rounds.  A short first round may refute the proof, and then the slow queries are not needed."""
-    return [timeout] if timeout is not None and timeout <= FIRST_TIMEOUT else [FIRST_TIMEOUT, timeout]
+    return [timeout] if timeout is not None and timeout < TWO_ROUNDS_FROM else [FIRST_TIMEOUT, timeout]
 
 
 def questions_of(proof: Proof) -> list[Query]:

@@ -32,7 +32,7 @@ def lines(proof: Proof, total: float) -> report.Lines:
     word = WORDS.get(proof.verdict, proof.verdict.value)
     out = [_title(proof), Text.assemble((f"{word}:", COLOURS.get(proof.verdict, report.BAD)), " " + claim(proof))]
     out += [Text("  " + line) for line in (*_scope(proof), _cost(proof, total))]
-    out += [Text(""), *_table(proof)]
+    out += [] if proof.vacuous else [Text(""), *_table(proof)]
     out += report.warnings(f"action {a} cannot happen where the lemmas and invariants hold" for a in proof.impossible)
     if proof.found and proof.found.result.trace is not None:
         return [*out, Text(""), *report.trace(proof.found.instance, proof.found.result.trace), *proof.found.why()]
@@ -54,8 +54,10 @@ def claim(proof: Proof) -> str:
             which = ", ".join(dict.fromkeys(target(a) for a in refuted))
             have = "has" if len(refuted) == 1 else "have"
             return f"{which} — {len(refuted)} of {len(_asked(proof))} queries {have} a counterexample to induction"
-        case Verdict.UNKNOWN if proof.nothing:
+        case Verdict.UNKNOWN if proof.vacuous == p.NO_START_IN_BOUND:
             return "no initial state is within the bound of the instance, so nothing is proved"
+        case Verdict.UNKNOWN if proof.vacuous:
+            return f"{proof.vacuous}, so nothing is proved"
         case Verdict.UNKNOWN:
             n = len(proof.status("unknown"))
             return f"the solver left {report.count(n, 'query', 'queries')} of {len(_asked(proof))} undecided"
@@ -95,7 +97,7 @@ def _shown(proof: Proof) -> str:
 
 def _scope(proof: Proof) -> list[str]:
     out = list(proof.scope or ())
-    if proof.scope is not None and proof.verdict is Verdict.UNKNOWN:
+    if proof.scope is not None and proof.verdict is Verdict.UNKNOWN and not proof.vacuous:
         none = "no instance of small sizes was looked at"
         if proof.tried:
             none = f"no counterexample at the sizes up to {_sizes(proof, proof.tried)}"
@@ -224,7 +226,7 @@ def data(proof: Proof, total: float) -> dict[str, Any]:
     return {
         "verdict": proof.verdict.value,
         "property": result.property if result else next((a.query.target for a in refuted), None),
-        "message": result.message if result else "",
+        "message": result.message if result else proof.vacuous,
         "place": result.place if result else None,
         "k": proof.settings.k,
         "jobs": proof.settings.jobs,

@@ -69,7 +69,10 @@ class TooMany(Exception):
 
 def explored(instance: Instance, processes: list[Process], unknown: set[str]) -> list[Graph]:
     """The graphs of these processes.  `unknown`: kinds of messages that may arrive with any content.  Raises TooMany."""
-    base = _unharmed(instance, next(initial_states(instance)))
+    first = next(initial_states(instance), None)
+    if first is None:
+        return []
+    base = _unharmed(instance, first)
     found = [one for p in processes for one in _alone(instance, p, base)]
     known = set[Rec]()
 

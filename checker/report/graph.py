@@ -240,7 +240,7 @@ class Drawing:
     @property
     def notes(self) -> list[str]:
         """Caveats to show with the graph."""
-        found = []
+        found = [] if self.nodes else ["there is no initial state, or none within the bound"]
         if self.merged:
             found.append(f"{self.merged:,} states; those that agree in what the properties read are one node")
         return found if self.checked else [*found, "not all properties were looked at: that takes too long"]

@@ -32,10 +32,10 @@ FALLBACK_SECONDS = 20.0  # seconds for the Python engine after the native search
 class Following:
     """The outcome of a scenario.
 
-    status: "possible", "impossible", or "unknown" if a limit was hit.  trace: the behaviour; if impossible, one that follows a
-    longest prefix.  at: the index of the first line that cannot be followed.  text: that line, or what stopped the search.  why:
-    the guard that forbids the line.  loose: other steps may come before that line.  cut: the instance's bound excluded some
-    states.
+    status: "possible", "impossible", or "unknown" if a limit was hit or there is no initial state.  trace: the behaviour; if
+    impossible, one that follows a longest prefix.  at: the index of the first line that cannot be followed.  text: that line, or
+    why the status is unknown.  why: the guard that forbids the line.  loose: other steps may come before that line.  cut: the
+    instance's bound excluded some states.
     """
 
     scenario: Scenario
@@ -77,7 +77,10 @@ def follow(instance: Instance, scenario: Scenario, limits: Limits | None = None,
     narrow, instance = stored(instance, start), unlimited(instance)
     todo = lines(instance, scenario)
     if not todo:
-        return Following(scenario, "possible")
+        first = None if start is not None else slowly(instance, replace(limits, max_states=1)).result
+        return (
+            Following(scenario, "unknown", text=first.message) if first and _no_start(first) else Following(scenario, "possible")
+        )
     wide, small = following(instance, todo, start), following(narrow, lines(narrow, scenario), start)
     few = min(COMPILED_FROM, limits.max_states or COMPILED_FROM)
     search = slowly(wide, replace(limits, max_states=few))
@@ -126,6 +129,8 @@ def _outcome_of(instance: Instance, scenario: Scenario, todo: tuple[Line, ...], 
         return replace(found, status="possible", trace=plain(r.trace), stopped_by=None)
     if r.verdict is Verdict.UNKNOWN and r.stopped_by:
         return replace(found, text=f"stopped after {r.distinct_states:,} states")
+    if _no_start(r):
+        return replace(found, text=r.message)
     at = max((int(name) for name in r.witnesses), default=0)
     event = todo[at].event
     text = " ".join(snippet(instance.model.source, event.span).split())
@@ -135,6 +140,11 @@ def _outcome_of(instance: Instance, scenario: Scenario, todo: tuple[Line, ...], 
     why = nearest.why if nearest and not (event.cond and todo[at].loose) else ""
     cut = bool(r.cut or r.excluded)
     return replace(found, status="impossible", trace=trace, at=at, text=text, why=why, loose=todo[at].loose, cut=cut)
+
+
+def _no_start(r: Result) -> bool:
+    """Did the search find that there is no initial state?"""
+    return r.verdict is Verdict.UNKNOWN and not (r.distinct_states or r.stopped_by or r.excluded)
 
 
 def judge(instance: Instance, result: Result, limits: Limits) -> Result:

@@ -12,7 +12,7 @@ from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.sizes import check_assumptions
 from spectrace.checker.deadline import left
 from spectrace.checker.engines.native.variants import Observed, Variant, Variants
-from spectrace.checker.errors import AssumptionFails, BindError
+from spectrace.checker.errors import AssumptionFails, BindError, Mistake
 from spectrace.checker.report.display import Display
 from spectrace.checker.settings import Size
 from spectrace.checker.sizing.exploring import explore_with
@@ -40,7 +40,7 @@ class Trial:
 
 class Trials:
     """Tries changes of an instance.  max_states: the limit for each changed instance.  end: the deadline.  Raises Late,
-    KeyboardInterrupt, TooWide, Unsupported."""
+    KeyboardInterrupt, TooWide, Unsupported, and Mistake if there is no initial state."""
 
     def __init__(
         self, instance: Instance, sizes: Mapping[str, Size], deadlock: bool, max_states: int | None, end: float | None
@@ -55,6 +55,10 @@ class Trials:
             self.variants = Variants(instance, deadlock)
             self.original = self.variants.original.look(self._limits())
         if not self.original.false and not self.original.stopped:
+            if not self.original.states:
+                self.variants.close()
+                where = "" if instance.bound is None else " within its bound"
+                raise Mistake(f"{instance.model.name} · {instance.name} has no initial state{where}, so no change can be noticed")
             self._ask_further(instance, self.original)
         byzantine = [i for i, a in enumerate(instance.actions) if a.kind == "byzantine"]
         self._always = frozenset(byzantine)  # derived from the process's other actions, so any change may affect them

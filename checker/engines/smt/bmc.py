@@ -18,6 +18,7 @@ from spectrace.checker.deadline import Full, Late, left, until
 from spectrace.checker.engines.replay import Disagreement, behaviour, faults, is_stuck, judged
 from spectrace.checker.engines.smt.bits import all_of, both, negation
 from spectrace.checker.engines.smt.order import Order
+from spectrace.checker.engines.smt.plan import NO_START
 from spectrace.checker.engines.smt.template import Bad, Template, term
 from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.verdict import Finding, Progress, Result, State, Trace, Verdict
@@ -190,6 +191,8 @@ class Bmc:
         missing = [n for n in self.template.reachable if n not in self.witnesses]
         if self.cut and (missing or depth < 0):  # a witness may lie beyond the bound, or no state is within it
             return result.with_(stopped_by="bound")
+        if depth < 0:
+            return result.with_(message=NO_START)
         if missing:
             return result.with_(verdict=Verdict.VIOLATED, property=missing[0], message="no reachable state is a witness")
         return result.with_(verdict=Verdict.HOLDS)

@@ -141,13 +141,18 @@ class Induction:
 
     # answers
 
-    def starts(self, timeout: float | None = None) -> bool:
-        """Is there an initial state within the bound?  Without one, proofs are vacuous."""
-        t = self.template
-        if t.inside is True:
-            return True
-        solver = self.fresh()
-        return bool(check(solver, timeout or None, t.at(t.is_initial, 0), t.at(t.inside, 0)) != z3.unsat)
+    def may_start(self, timeout: float) -> bool:
+        """False if the solver proves that there is no initial state."""
+        return not any(v.choice for v in self.instance.vars.values()) or self._may_start(True, timeout)
+
+    def may_start_in_bound(self, timeout: float | None) -> bool:
+        """False if the solver proves that no initial state is within the bound."""
+        return self.template.inside is True or self._may_start(self.template.inside, timeout)
+
+    def _may_start(self, condition: Bit, timeout: float | None) -> bool:
+        t, solver = self.template, z3.SolverFor("QF_FD")
+        solver.add(t.at(all_of([t.is_state, t.is_initial, condition]), 0))
+        return bool(check(solver, timeout or None) != z3.unsat)
 
     def has_room(self, timeout: float | None = None) -> bool:
         """Do the lemmas and invariants imply that no step exceeds a size that the spec leaves out?"""

@@ -22,6 +22,7 @@ INITIALLY, IMPLIED, PRESERVED, STEP, FAULT, DEFINED, DEADLOCK, POSSIBLE = (
     "deadlock",  # can all actions be disabled?
     "possible",  # can an action happen at all?  (the only query that should have a model)
 )
+NO_START, NO_START_IN_BOUND = "there is no initial state", "the bound excludes every initial state"  # as `check` says it
 
 
 @dataclass(frozen=True)

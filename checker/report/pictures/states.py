@@ -93,7 +93,7 @@ class Places:
                 if m not in found:
                     found[m] = found[n] + 1
                     waiting.append(m)
-        layers: list[list[int]] = [[] for _ in range(max(found.values(), default=0) + 1)]
+        layers: list[list[int]] = [[] for _ in range(max(found.values(), default=-1) + 1)]
         for n, layer in found.items():
             self.boxes[n].layer = layer
             layers[layer].append(n)
@@ -173,7 +173,7 @@ class Places:
             levels[i] = self._levels(gaps.get(i, []))
             far = max((abs(self.boxes[c.edge.source].x - self.boxes[c.edge.target].x) for c in gaps.get(i, [])), default=0.0)
             y += max(self.boxes[n].height for n in layer) + LAYER_GAP + max(levels[i] * (ROW + 2), min(far / 8, 110))
-        self.height = y - LAYER_GAP + MARGIN
+        self.height = max(y - LAYER_GAP, 0) + MARGIN
         for c in self.curves:
             c.points = self._curve(c.edge)
         self._texts([c for c in self.curves if c.label])

@@ -1,0 +1,60 @@
+"""A spec without an initial state: no command crashes, and none makes a vacuous claim."""
+
+from __future__ import annotations
+
+import pytest
+import z3
+
+import spectrace
+
+SPEC = """protocol p
+sort N
+process N
+    var x: 0..5 in {1} where x > 3
+    action A
+        x := 1
+invariant I: true
+instance i: N = 2
+"""
+
+
+@pytest.fixture
+def spec(tmp_path):
+    path = tmp_path / "p.spec"
+    path.write_text(SPEC)
+    return path
+
+
+@pytest.mark.parametrize(
+    "command",
+    ["check --reduce", "prove", "prove --method k-induction", "prove --method bmc", "prove --unbounded", "prove --find-lemmas"],
+)
+def test_the_verdict_is_unknown_as_in_check(cli, spec, command):
+    found = cli(*command.split(), spec, "--json")
+    assert (found.code, found.json["verdict"], found.json["message"]) == (20, "unknown", "there is no initial state")
+
+
+@pytest.mark.parametrize(("module", "flags"), [("induction", []), ("unbounded.induction", ["--unbounded"])])
+def test_a_proof_goes_on_if_the_solver_cannot_tell(cli, spec, monkeypatch, module, flags):
+    from spectrace.checker.engines.smt.timeouts import check
+
+    first = [z3.unknown]  # the first call of the solver asks for an initial state
+    monkeypatch.setattr(f"spectrace.checker.engines.smt.{module}.check", lambda *a, **k: first.pop() if first else check(*a, **k))
+    spec.write_text(SPEC.replace("x > 3", "x > 0"))
+    assert cli("prove", spec, "--jobs", 1, *flags).code == 0 and not first
+
+
+@pytest.mark.parametrize("step", ["...", "N1: A"])
+def test_a_scenario_is_unknown(cli, spec, step):
+    found = cli("scenario", spec, step)
+    assert found.code == 20 and "unknown: there is no initial state" in found.out
+
+
+def test_weaken_refuses_it(cli, spec):
+    found = cli("weaken", spec)
+    assert found.code == 1 and "has no initial state" in found.err
+
+
+@pytest.mark.parametrize("form", ["html", "svg", "dot"])
+def test_the_state_graph_says_why_it_is_empty(spec, form):
+    assert "there is no initial state" in spectrace.graph(spec).draw(form)
