@@ -9,7 +9,7 @@ from typing import Annotated
 
 from typer import Argument
 
-from spectrace.checker import library
+from spectrace.checker import arguments, library
 from spectrace.checker.commands import options
 from spectrace.checker.errors import Mistake
 from spectrace.checker.report.document import Document, of_lines, printed
@@ -63,6 +63,7 @@ def title(path: Path) -> str:
         return file.readline().strip("# \n")
 
 
+@arguments.checked
 def docs(page: str | None = None) -> Document:
     """A page of the manual in Markdown, or one section for `PAGE#SECTION`; by default the list of pages.
 

@@ -8,7 +8,7 @@ import time
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any, Literal
+from typing import TYPE_CHECKING, Annotated, Any
 
 import msgspec
 from typer import Option
@@ -170,9 +170,10 @@ class Exported(Document):
     warnings: list[str]
 
 
+@arguments.checked
 def export(
     spec: str | Path | Model,
-    to: Literal["dot", "html", "itf", "smt2", "svg", "tla"],
+    to: str,
     instance: str | None = None,
     sizes: Mapping[str, Size] | None = None,
     *,
@@ -187,14 +188,13 @@ def export(
         files = spectrace.export("two_phase_commit", to="tla").files
         assert list(files) == ["two_phase_commit.tla", "two_phase_commit.cfg"]
 
-    "tla": a module and its configuration for TLC.  "itf": the counterexample, the trace to `witness`, or a longest behaviour.
-    "dot", "svg", "html": the state graph; with `every_state` no states are merged.  "smt2": the queries of a proof by induction,
-    with `unbounded` for any size; `time_limit` is in seconds.  output: the file to write, or the folder if there are several.
-    Raises what `bind` does, and Mistake if the format cannot represent the instance."""
-    arguments.check_switches(every_state=every_state, unbounded=unbounded)
+    `to` is the format.  "tla": a module and its configuration for TLC.  "itf": the counterexample, the trace to `witness`, or a
+    longest behaviour.  "dot", "svg", "html": the state graph; with `every_state` no states are merged.  "smt2": the queries of a
+    proof by induction, with `unbounded` for any size; `time_limit` is in seconds.  output: the file to write, or the folder if
+    there are several.  Raises what `bind` does, and Mistake if the format cannot represent the instance."""
     seconds, file = arguments.seconds(time_limit=time_limit), file_of(output)
     if to not in FORMATS:
-        raise Mistake(f"--to {to}: no such format", nearest(str(to), FORMATS) or f"there are {', '.join(FORMATS)}")
+        raise Mistake(f"--to {to}: no such format", nearest(to, FORMATS) or f"there are {', '.join(FORMATS)}")
     if unbounded and to != "smt2":
         raise Mistake("--unbounded is for --to smt2")
     if every_state and to not in GRAPHS:
@@ -256,7 +256,7 @@ def command(
     """
     answer = export(
         spec,
-        to,  # type: ignore[arg-type]  # `export` checks it
+        to,
         instance,
         defined(define or ()),
         witness=witness,

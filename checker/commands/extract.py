@@ -22,6 +22,7 @@ class Extracted(Document):
     events: list[dict[str, Any]] = field(repr=False)
 
 
+@arguments.checked
 def extract(rules: str | Path, logs: str | Path | Sequence[str | Path], *, output: str | Path | None = None) -> Extracted:
     """Makes a log that `validate` can read from text logs, by regular expressions.
 
@@ -33,7 +34,7 @@ def extract(rules: str | Path, logs: str | Path | Sequence[str | Path], *, outpu
     from spectrace.checker.conformance.events import extract as extraction
 
     names, file = arguments.paths(logs=logs), file_of(output)
-    header, *events = extraction.extract(extraction.read_rules(str(rules)), [Path(name) for name in names])
+    header, *events = extraction.extract(extraction.read_rules(rules), [Path(name) for name in names])
     content = extraction.packed([header, *events], "")
     if file:
         library.write(file, extraction.packed([header, *events], file.name) if file.name.endswith(".gz") else content)

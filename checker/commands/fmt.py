@@ -31,6 +31,7 @@ class Formatted(Document):
         return Exit.USAGE if self.verdict == "unformatted" else Exit.OK
 
 
+@arguments.checked
 def fmt(specs: str | Path | Sequence[str | Path], *, write: bool = False, output: str | Path | None = None) -> Formatted:
     """Formats specs.  By default it only checks them, as `--check` does.
 
@@ -40,7 +41,6 @@ def fmt(specs: str | Path | Sequence[str | Path], *, write: bool = False, output
     the first spec that cannot be parsed."""
     from spectrace.checker.language import format_text
 
-    arguments.check_switches(write=write)
     names, file = arguments.paths(specs=specs), file_of(output)
     if output and len(names) > 1:
         raise Mistake("-o takes one SPEC")

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import builtins
 
-from spectrace.checker import library
+from spectrace.checker import arguments, library
 from spectrace.checker.commands import options
 from spectrace.checker.report.document import Document
 from spectrace.checker.report.output import emit, put
 
 
+@arguments.checked
 def guide() -> Document:
     """The language on one page, with an example.
 

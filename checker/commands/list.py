@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import re
 
-from spectrace.checker import library
+from spectrace.checker import arguments, library
 from spectrace.checker.commands import options
 from spectrace.checker.report.output import emit, say
 
 DESCRIPTION = re.compile(r'\s*protocol +\w+\s+"([^"]*)"')  # a regex, since parsing all specs takes seconds
 
 
+@arguments.checked
 def shipped() -> dict[str, str]:
     """The shipped protocols, each with its description.
 

@@ -85,6 +85,7 @@ class Created(Document):
     ignored_by: str | None = None
 
 
+@arguments.checked
 def new(
     name: str | Path | None = None,
     *,
@@ -101,7 +102,6 @@ def new(
 
     write: write the spec to NAME.spec, or to NAME if it has an ending of specs; the file must not exist.  binding: the log for
     which a binding is wanted instead; `spec` is the spec of this binding, and `output` the file to write.  Raises Mistake."""
-    arguments.check_switches(write=write)
     if binding:
         if name:
             raise Mistake("NAME is for a spec; a binding goes where -o says", f"-o {name}")

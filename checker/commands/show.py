@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Literal
+from typing import TYPE_CHECKING, Annotated
 
 from typer import Argument, Option
 
@@ -22,10 +22,11 @@ if TYPE_CHECKING:
     from spectrace.checker.report.pictures.behaviour import Behaviour
 
 
+@arguments.checked
 def show(
     spec: str | Path | Model,
     *,
-    form: Literal["html", "svg", "mermaid", "plantuml"] | None = None,
+    form: str | None = None,
     unused: bool = False,
     output: str | Path | None = None,
 ) -> Document:
@@ -34,11 +35,10 @@ def show(
         print(spectrace.show("two_phase_commit"))
         assert "hasty" in [i["name"] for i in spectrace.show("two_phase_commit").data()["instances"]]
 
-    form: draw the trace, or a record of `run`; the picture is `text`, and `output` the file to write.  unused: what the spec
-    declares and no instance needs.  Raises what `load` does."""
+    form: draw the trace, or a record of `run`, as "html", "svg", "mermaid" or "plantuml"; the picture is `text`, and `output` the
+    file to write.  unused: what the spec declares and no instance needs.  Raises what `load` does."""
     from spectrace.checker.report.pictures.behaviour import of_itf
 
-    arguments.check_switches(unused=unused)
     if unused and form:
         raise Mistake("--unused is for specs, and --as for traces")
     if unused:
@@ -108,4 +108,4 @@ def command(
     json: options.Json = False,
 ) -> int:
     """Show the structure of a spec, or the steps of a trace."""
-    return printed(show(spec, form=form, unused=unused, output=output), json)  # type: ignore[arg-type]  # `show` checks `form`
+    return printed(show(spec, form=form, unused=unused, output=output), json)

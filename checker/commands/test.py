@@ -77,6 +77,7 @@ class Tests(Answer):
         return ci_reports.github(self.cases)
 
 
+@arguments.checked
 def test(
     specs: str | Path | Sequence[str | Path] = (),
     *,
@@ -98,10 +99,9 @@ def test(
     Mistake if there is no such file; a spec with errors is a case that fails."""
     started = time.perf_counter()
     names = arguments.paths(specs=specs) if specs else []
-    arguments.check_switches(slow=slow)
     arguments.check_numbers(1, arguments.MAX_THREADS, threads=threads)
-    (memory,) = arguments.integers(0, max_memory=max_memory)
-    limits = Limits(None, None, memory, arguments.seconds(over=True, time_limit=time_limit))
+    arguments.check_numbers(0, max_memory=max_memory)
+    limits = Limits(None, None, max_memory, arguments.seconds(over=True, time_limit=time_limit))
     found = library.several(names)
     done = list[Case]()
     for case in cases(found.specs, slow, threads, progress, limits, ray):

@@ -42,6 +42,7 @@ class Reply(Answer):
         return {"verdict": self.verdict, "op": self.request[0], "args": self.request[1:], "result": self.result}
 
 
+@arguments.checked
 def client(request: Sequence[str | int | None], *, data: str | Path, ttl: float = 10.0, wait: float = 30.0) -> Reply:
     """Sends one request to the replicated store of a running cluster, in a session of its own.
 
@@ -54,8 +55,8 @@ def client(request: Sequence[str | int | None], *, data: str | Path, ttl: float 
     from spectrace.impl.runtime.store.client import Session
     from spectrace.impl.runtime.store.requests import NONE, perform
 
-    if isinstance(request, str) or not request:
-        raise arguments.WrongArgument(f"request={request!r}: it takes a list of words", 'for example ["get", "colour"]')
+    if not request:
+        raise arguments.WrongArgument("the request is empty", 'for example ["get", "colour"]')
     words = [NONE if word is None else str(word) for word in request]
     lease, timeout = arguments.seconds(ttl=ttl), arguments.seconds(wait=wait)
     sessions: list[Session] = []

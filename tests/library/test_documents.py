@@ -107,3 +107,20 @@ def test_the_reports_of_tests() -> None:
     tests = s.test("broken.spec")
     assert tests.data()["verdict"] == tests.verdict == "unexpected"
     assert tests.github().startswith("::error") and "<testsuite" in tests.junit() and json.loads(tests.sarif())["runs"]
+
+
+WRONG: dict[str, Callable[[], object]] = {
+    "slow='no': it takes True or False": lambda: s.test("lock.spec", slow="no"),
+    "ray=3: it takes a string": lambda: s.test("lock.spec", ray=3),
+    "the request is empty": lambda: s.client([], data="."),
+    "`get k` is no request": lambda: s.client("get k", data="."),
+    "a binding goes where `output` says": lambda: s.new(binding="run.ndjson", write=True),
+    "lock.spec is there already": lambda: s.new("lock", write=True),
+}
+
+
+@pytest.mark.parametrize("message", WRONG)
+def test_a_mistake_says_what_is_wrong(message: str) -> None:
+    with pytest.raises(s.Mistake) as found:
+        WRONG[message]()
+    assert message in found.value.text
