@@ -9,6 +9,7 @@ from functools import cached_property
 from typing import Any, ClassVar, overload
 
 from spectrace.checker.answer import Answer, framed
+from spectrace.checker.arguments import WrongArgument
 from spectrace.checker.core.ir import base_name
 from spectrace.checker.core.liveness import FairnessCondition
 from spectrace.checker.core.values import Rec, Value
@@ -74,7 +75,7 @@ class Trace:
     def draw(self, form: str = "html") -> str:
         """A picture of the behaviour as text: "html" (a page), "svg", "mermaid" or "plantuml"."""
         if self.drawer is None:
-            raise ValueError("only traces that the library returns can be drawn")
+            raise WrongArgument("only traces that the library returns can be drawn")
         return self.drawer(self, form)
 
     def _repr_html_(self) -> str | None:
@@ -109,7 +110,7 @@ class Reported(Answer):
     @cached_property
     def _report(self) -> Answer:
         if self.reporter is None:
-            raise ValueError("only results of check() and explore() have a report")
+            raise WrongArgument("only results that the library returns have a report")
         return self.reporter(self)
 
     @property
@@ -178,7 +179,7 @@ class Result(Reported):
     needed: dict[str, int] = field(default_factory=dict, repr=False)  # the largest value of each size that the spec leaves out
     growing: dict[str, int] = field(default_factory=dict, repr=False)  # those that the last levels have made larger
     reporter: Callable[[Any], Answer] | None = field(default=None, repr=False, compare=False)
-    """Makes the report that `spectrace check` prints."""
+    """Makes the report that the command prints."""
     viewed: bool = False
 
     def __str__(self) -> str:

@@ -248,7 +248,7 @@ def explore(
     from spectrace.checker.report.names import Namer
     from spectrace.checker.sizing import widening
     from spectrace.checker.sizing.exploring import representable
-    from spectrace.checker.verdict import Limits
+    from spectrace.checker.verdict import Limits, Result, Verdict
 
     limits, names = limits or Limits(), tuple(witnesses)
     arguments.check_numbers(1, threads=threads)
@@ -279,10 +279,13 @@ def explore(
         rooms = dict(instance.model.rooms)
         used = folder and replace(folder, goes_on=folder.goes_on and not again, rooms=rooms, replaces=bool(earlier))
         later = None if place is None else lambda: used or replace(place(), rooms=rooms)
-        with representable():
-            return _explore_natively(
-                instance, limits, symmetry, reduce, deadlock, threads, names, deepest, progress, used, later, cluster, earlier
-            )
+        try:
+            with representable():
+                return _explore_natively(
+                    instance, limits, symmetry, reduce, deadlock, threads, names, deepest, progress, used, later, cluster, earlier
+                )
+        except (Late, Full) as why:  # before the search began, as in the analysis for `reduce`
+            return Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=why.kind)
 
     if engine == "python":
         instance = widening.unlimited(instance)
@@ -296,8 +299,11 @@ def explore(
     if instance.scenarios and result.verdict == "holds":
         from spectrace.checker.stepping.scenarios import judge
 
-        with limited(end, room(limits.max_memory)):
-            result = judge(instance, result, limits if end is None else replace(limits, time_limit=left(end)))
+        try:
+            with limited(end, room(limits.max_memory)):
+                result = judge(instance, result, limits if end is None else replace(limits, time_limit=left(end)))
+        except (Late, Full) as why:
+            result = result.with_(verdict=Verdict.UNKNOWN, stopped_by=why.kind)
     namer = Namer(instance)
     witnessed = {name: namer.trace(t) for name, t in result.witness_traces.items()}
     return result.with_(trace=namer.trace(result.trace), witness_traces=witnessed, reporter=reporter)

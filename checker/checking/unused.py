@@ -63,7 +63,8 @@ class Unused(Answer):
 
     def data(self) -> dict[str, Any]:
         found = [{"kind": f.kind, "name": f.name, "why": f.why, "line": f.line} for f in self.found]
-        return {"spec": self.model.name, "file": self.model.source.name, "unused": found, "incomplete": self.partly}
+        about = {"spec": self.model.name, "file": self.model.source.name}
+        return {**about, "verdict": self.verdict, "unused": found, "incomplete": self.partly}
 
 
 @arguments.checked

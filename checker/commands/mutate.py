@@ -51,6 +51,7 @@ class Scores(Answer):
             "spec": self.spec,
             "traces": self.traces,
             "binding": self.binding,
+            "verdict": self.verdict,
             "seed": self.seed,
             "lines": self.count,
             "seconds": round(self.total or self.seconds, 3),

@@ -86,8 +86,19 @@ class Bounded(Answer):
         return Namer(self.report.instance).trace(self.report.result.trace)
 
     @property
+    def exhaustive(self) -> bool:
+        """Were all behaviours covered?"""
+        return self.report.result.exhaustive
+
+    @property
     def exit(self) -> int:
         return self.report.exit
+
+    def pictured(self) -> bool:
+        return self.trace is not None
+
+    def draw(self, form: str = "html") -> str:
+        return _drawn(self, self.report, form)
 
     def lines(self) -> list[str]:
         r, i = self.report.result, self.report.instance
@@ -167,6 +178,18 @@ class Bounded(Answer):
         }
 
 
+def _drawn(answer: Answer, shown: Report | None, form: str, begin: str = "initially") -> str:
+    """A picture of the counterexample in `shown`; without one, only the verdict."""
+    from spectrace.checker.report.pictures.behaviour import Behaviour, of_trace
+    from spectrace.checker.report.pictures.formats import drawn
+
+    title, claim, *_ = map(str, answer.lines())
+    if shown is None or shown.result.trace is None:
+        return drawn(Behaviour(title, claim, answer.verdict not in (Verdict.HOLDS, Verdict.UNKNOWN)), form)
+    why = [line.plain for line in shown.why()[1:]]
+    return drawn(of_trace(shown.instance, shown.result.trace, title=title, claim=claim, wrong=True, why=why, begin=begin), form)
+
+
 def head(i: Instance, asked: ProveArguments) -> dict[str, Any]:
     """The instance and the method, as data."""
     plain = Plain(i)
@@ -192,6 +215,13 @@ class Inductive(Answer):
         """The counterexample, or the counterexample to induction, which need not be reachable."""
         shown = self.proof.found or self.proof.step
         return Namer(shown.instance).trace(shown.result.trace) if shown else None
+
+    def pictured(self) -> bool:
+        return self.trace is not None
+
+    def draw(self, form: str = "html") -> str:
+        begin = "initially" if self.proof.found else "in a state in which all lemmas and invariants hold"
+        return _drawn(self, self.proof.found or self.proof.step, form, begin)
 
     def lines(self) -> list[str]:
         from spectrace.checker.proving.lemmas.report import lines as lemma_lines

@@ -7,6 +7,7 @@ import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from functools import partial
 from pathlib import Path
 from typing import Annotated, Any, Literal, overload
 
@@ -76,15 +77,21 @@ class Walks(Sequence[Trace]):
 
 @dataclass
 class Simulation(Answer):
-    """Random walks.  `result` has the trace that shows something wrong; else its verdict is "unknown".
+    """Random walks.  `result` has the trace that shows something wrong; else its verdict is "unknown".  Its text, data and
+    exit code are those of the simulation.
 
-    traces: all walks, up to the one that found something.  They are made when they are looked at."""
+    traces: all walks, up to the one that found something.  Each is built on access."""
 
     seed: int
     result: Result
     traces: Sequence[Trace] = field(repr=False)
     report: Report = field(kw_only=True, repr=False)
     files: list[str] = field(default_factory=list)
+
+    @property
+    def trace(self) -> Trace | None:
+        """The walk that shows something wrong."""
+        return self.result.trace
 
     @property
     def steps(self) -> int:
@@ -200,9 +207,9 @@ def simulate(
     found = every[-1]
     namer = Namer(bound)
     result = found.result.with_(trace=namer.trace(found.result.trace), exhaustive=False)
-    return Simulation(
-        seed, result, Walks(len(found.traces), lambda n: namer.trace(found.traces[n])), report=Report(bound, result, deadlock)
-    )
+    walks = Walks(len(found.traces), lambda n: namer.trace(found.traces[n]))
+    simulation = partial(Simulation, seed, traces=walks, report=Report(bound, result, deadlock))
+    return simulation(result.with_(reporter=simulation))
 
 
 def _weights(instance: Instance, given: Mapping[str, float]) -> dict[str, float]:

@@ -11,11 +11,14 @@ import signal
 import threading
 from collections.abc import Callable
 from pathlib import Path
+from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from called import HERE, REPO
 
 import spectrace
+from spectrace.checker.deadline import Full, Late
 from spectrace.cli import run as command_line
 
 SPECS = HERE / "specs"
@@ -30,6 +33,19 @@ action Tell(a: Node, b: Node)
     told[(a, b)] := true
 invariant Silent: forall a: Node, b: Node. not told[(a, b)]
 instance two: Node = {ann, ben}
+"""
+COPY = """protocol copy
+param n: int
+var a: bool = false
+var b: bool = false
+action Copy
+    b := a
+action Back
+    a := b
+invariant Unset: not b
+scenario Once
+    Copy
+instance one: n = 1
 """
 
 REQUESTS: dict[str, tuple[Callable[[], spectrace.Answer], str]] = {
@@ -73,6 +89,40 @@ def test_an_answer_is_that_of_the_command(name: str, capsys: pytest.CaptureFixtu
     printed = json.loads(capsys.readouterr().out)
     assert answer.data().keys() == printed.keys()
     assert answer.data().get("verdict", answer.verdict) == answer.verdict
+
+
+def test_the_data_has_the_verdict() -> None:
+    for answer in (spectrace.mutate("two_phase_commit", COMMIT, limit=1, jobs=1), spectrace.unused(LOCK, time_limit=0)):
+        assert answer.data()["verdict"] == answer.verdict == "done"
+
+
+def test_a_simulation_has_a_trace_and_a_result_with_its_text() -> None:
+    walks = spectrace.simulate(LOCK, "careless", seed=1, engine="python")
+    assert walks.trace is walks.result.trace is not None
+    assert walks.result.lines() == walks.lines() and walks.result.data()["trace"] == walks.data()["trace"]
+
+
+@pytest.fixture
+def copy_spec(tmp_path: Path) -> Path:
+    """A spec that holds, but is not inductive."""
+    (tmp_path / "copy.spec").write_text(COPY)
+    return tmp_path / "copy.spec"
+
+
+def test_proofs_have_pictures(copy_spec: Path) -> None:
+    step, bounded = spectrace.prove(copy_spec, jobs=1), spectrace.prove(LOCK, method="bmc", depth=0)
+    assert step.verdict == "not_inductive" and step.pictured() and "b: false → true" in step.draw("mermaid")
+    assert bounded.exhaustive is bounded.data()["exhaustive"] is False
+    assert not bounded.pictured() and "no counterexample" in bounded.html()
+
+
+@pytest.mark.parametrize("limit", [Late, Full])
+@pytest.mark.parametrize("where", ["reduction.explore.forgetting", "stepping.scenarios.judge"])
+def test_a_limit_outside_the_search_is_no_error(where: str, limit: Any, copy_spec: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(f"spectrace.checker.{where}", Mock(side_effect=limit))
+    options = {"reduce": True} if where.startswith("reduction") else {"engine": "python"}
+    result = spectrace.check(copy_spec, **options)
+    assert (result.verdict, result.exit, result.data()["stopped_by"]) == ("unknown", 20, limit.kind)
 
 
 def test_every_function_is_annotated() -> None:
