@@ -171,7 +171,7 @@ class BindError(Error):
 
     source: Source | None = None
     given: bool = False
-    """Were sizes given that the spec does not have?"""
+    """Is the error in the sizes or names that the caller gave?"""
 
     def __init__(self, text: str, span: Span | None = None, hint: str | None = None) -> None:
         super().__init__(text, hint)
@@ -197,12 +197,12 @@ class AssumptionFails(BindError):
 
 
 class Unable(Error):
-    """An instance that an engine cannot represent, or not in the time there is."""
+    """An instance that an engine cannot represent, or cannot encode within the time limit."""
 
     exit, kind = Exit.UNKNOWN, "unable"
 
 
 class Unanswered(Error):
-    """No answer came, so the outcome is not known."""
+    """A request that got no answer in time, so its outcome is unknown."""
 
     exit, kind = Exit.UNKNOWN, "unanswered"

@@ -16,7 +16,7 @@ class Exit(IntEnum):
     NEVER = 13  # a liveness property is violated
     REJECTED = 14  # a trace or history does not belong to the spec
     NOT_INDUCTIVE = 15
-    UNKNOWN = 20  # a limit was hit, or the solver left something open
+    UNKNOWN = 20  # a limit was hit, or the solver left a query undecided
     BUG = 70  # in spectrace
     DISAGREE = 71  # two engines differ
     FAULT = 75  # the spec evaluates an undefined operation
@@ -42,7 +42,7 @@ VERDICTS = {
 class Error(Exception):
     """Base class of all errors that the caller can correct.
 
-    `text` says what is wrong and `hint` what to do about it.  `exit` is the exit code of a command that ends so."""
+    `text` says what is wrong and `hint` what to do about it.  `exit` is the exit code of a command that fails with it."""
 
     exit: int = Exit.USAGE
     kind: str = "usage"

@@ -1,4 +1,4 @@
-"""What the command line says about an exception: its text or JSON, and the exit code."""
+"""How the command line reports an exception: its text or JSON, and the exit code."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from spectrace.checker.errors import BindError, Diagnostic, Error, SpecErrors
 from spectrace.checker.exits import Exit, system_error
 
 BRIEF_MISTAKES = 10  # mistakes in a brief answer
-LIMITS = ("time", "memory")  # these kinds have the verdict `unknown`
+LIMIT_KINDS = ("time", "memory")  # these kinds have the verdict `unknown`
 
 
 @dataclass
@@ -35,7 +35,7 @@ class Failure(Answer):
 
     @property
     def verdict(self) -> str:  # type: ignore[override]
-        return "unknown" if self.kind in LIMITS else "error"
+        return "unknown" if self.kind in LIMIT_KINDS else "error"
 
     def lines(self) -> list[str]:
         return self.text().splitlines()
@@ -43,7 +43,7 @@ class Failure(Answer):
     def data(self, brief: bool = False) -> dict[str, Any]:
         """The object that `--json` prints.  brief: only the first mistakes."""
         d = {"kind": self.kind, "exit": self.exit, "message": self.message, "hint": self.hint, "place": self.place}
-        verdict = {"verdict": "unknown", "stopped_by": self.kind, "exhaustive": False} if self.kind in LIMITS else {}
+        verdict = {"verdict": "unknown", "stopped_by": self.kind, "exhaustive": False} if self.kind in LIMIT_KINDS else {}
         return {
             **verdict,
             "error": {**d, "diagnostics": _diagnostics(self.diagnostics[:BRIEF_MISTAKES] if brief else self.diagnostics)},
@@ -51,8 +51,8 @@ class Failure(Answer):
 
     def brief(self) -> list[str]:
         """One line for each of the first mistakes."""
-        told = [f"{d.source.name}:{d.span.line}:{d.span.column}: {d.message}" for d in self.diagnostics]
-        return shortened([*told, *self.text().splitlines()[-1:]] if told else self.lines())
+        located = [f"{d.source.name}:{d.span.line}:{d.span.column}: {d.message}" for d in self.diagnostics]
+        return shortened([*located, *self.text().splitlines()[-1:]] if located else self.lines())
 
     def draw(self, form: str = "html") -> str:
         from spectrace.checker.report.pictures.behaviour import Behaviour
@@ -125,5 +125,5 @@ def _diagnostics(found: list[Diagnostic]) -> list[dict[str, Any]]:
 
 def _diagnostic(d: Diagnostic) -> dict[str, Any]:
     span = {n: getattr(d.span, n) for n in ("line", "column", "end_line", "end_column")}
-    said = {n: getattr(d, n) for n in ("code", "severity", "message", "expected", "hint")}
-    return {"file": d.source.name, **span, **said}
+    fields = {n: getattr(d, n) for n in ("code", "severity", "message", "expected", "hint")}
+    return {"file": d.source.name, **span, **fields}

@@ -25,11 +25,11 @@ from spectrace.checker.source import Source, decoded
 
 HERE = Path(__file__).resolve().parent.parent
 ENDINGS = (".spec", ".spectrace")
-BEGINNING = re.compile(r"(?:[\s\u200b-\u200f\u2060\ufeff]|#[^\r\n\x0b\x0c\x85\u2028\u2029]*+)*+protocol\b(?!\s*[=(.])")
+SPEC_BEGINNING = re.compile(r"(?:[\s\u200b-\u200f\u2060\ufeff]|#[^\r\n\x0b\x0c\x85\u2028\u2029]*+)*+protocol\b(?!\s*[=(.])")
 MODULES = "modules"  # the folder of shipped specs that others import
 RUN_FILE = ".run.toml"  # the ending of the file beside a spec that says how to run it
 FOREIGN = ("node_modules", "site-packages", "__pycache__")  # folders of third-party or generated files
-ENVIRONMENT = ("pyvenv.cfg", "conda-meta")  # a folder with one of these is a virtual or conda environment
+ENVIRONMENT_MARKERS = ("pyvenv.cfg", "conda-meta")  # a folder with one of these is a virtual or conda environment
 TEXT_FOR_PATH = "this is the text of a spec, not the name of its file", "write the text to a file, and pass its path"
 
 
@@ -95,7 +95,7 @@ def find(spec: str) -> Path:
 
 def _is_text(spec: str) -> bool:
     """Is this the text of a spec rather than a name?"""
-    return "\n" in spec and BEGINNING.match(spec) is not None
+    return "\n" in spec and SPEC_BEGINNING.match(spec) is not None
 
 
 def abstract_spec(of: str, name: str) -> Path | None:
@@ -189,7 +189,7 @@ def _below(folder: Path) -> Iterator[Path]:
         if path.name.startswith(".") or path.name in FOREIGN:
             continue
         if path.is_dir():
-            if not path.is_symlink() and not any((path / name).exists() for name in ENVIRONMENT):
+            if not path.is_symlink() and not any((path / name).exists() for name in ENVIRONMENT_MARKERS):
                 yield from _below(path)
         elif is_named_spec(path):
             yield path
@@ -201,7 +201,7 @@ def is_spec(path: Path) -> bool:
     if path.suffix.lower() != ENDINGS[0] or not path.is_file():
         return path.is_file() or path.is_symlink()
     try:
-        return BEGINNING.match(decoded(path.read_bytes(), errors="replace")) is not None
+        return SPEC_BEGINNING.match(decoded(path.read_bytes(), errors="replace")) is not None
     except OSError:
         return True
 
@@ -215,7 +215,7 @@ def read(spec: str) -> Source:
 
 
 def as_argument(source: Source) -> str:
-    """What to type as SPEC for this text."""
+    """The SPEC argument that names this source on the command line."""
     path = Path(source.name)
     known = shipped().get(path.stem)
     return path.stem if known and known.resolve() == path.resolve() else shlex.quote(source.name)

@@ -60,7 +60,7 @@ class Step:
 class Trace:
     """A behaviour from an initial state.
 
-    `fault`: what the step after the last one ran into (spec faults).  `loop`: the behaviour is endless, and repeats from the
+    `fault`: the spec fault in the step after the last one.  `loop`: the behaviour is endless, and repeats from the
     state after this many steps; if that is the last state, nothing more happens.  `fair`: why each fairness condition is met: its
     action is "taken" in the given step, or "impossible" in the state after that many steps."""
 
@@ -143,9 +143,9 @@ class Result(Reported):
     stopped_by: "event" (a violation, deadlock or fault), "interrupt", a limit ("states", "depth", "memory", "time"), or None;
     "view" if a `reachable` property has no witness among the states that a view has left.
     trace: the counterexample.  witnesses: the steps to each `reachable` property.
-    reduced: states that differ only in what can no longer matter were merged; obstacles: what kept more from being merged.
-    advice: how the same search would be shorter.  switched_off: actions that the parameters of the instance exclude, with these
-    parameters.  others: what else is wrong, if `check(every=True)` asked for it.  levels: the number of states at each
+    reduced: states that differ only in what can no longer matter were merged; obstacles: what prevented further merging.
+    advice: a hint on how to shorten the search.  switched_off: actions that the parameters of the instance exclude, with these
+    parameters.  others: the further violations, with `check(every=True)`.  levels: the number of states at each
     finished depth."""
 
     verdict: Verdict
@@ -177,7 +177,7 @@ class Result(Reported):
     others: tuple[Result, ...] = ()
     levels: list[int] = field(default_factory=list, repr=False)
     needed: dict[str, int] = field(default_factory=dict, repr=False)  # the largest value of each size that the spec leaves out
-    growing: dict[str, int] = field(default_factory=dict, repr=False)  # those that the last levels have made larger
+    growing: dict[str, int] = field(default_factory=dict, repr=False)  # the sizes that grew in the last levels
     reporter: Callable[[Any], Answer] | None = field(default=None, repr=False, compare=False)
     """Makes the report that the command prints."""
     viewed: bool = False

@@ -1,4 +1,4 @@
-"""The functions of the library that load, check and walk through a spec.  The command line calls them, too."""
+"""The functions of the library that load, bind and check a spec.  The command line calls them, too."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from spectrace.checker.report.watch import Watched
     from spectrace.checker.verdict import Limits, Progress, Result
 
-ADVICE_AFTER_SECONDS = 10.0  # seconds; after a longer search, check whether `reduce` would help
+ADVICE_AFTER_SECONDS = 10.0  # after a longer search, check whether `reduce` would help
 MAX_SORT_SIZE = 1 << 20  # maximum size of a sort: the engines enumerate its identities
 
 
@@ -88,8 +88,8 @@ def bind_within(
     limits: Limits,
     faults: str | Sequence[str] = "",
 ) -> tuple[Instance, Limits]:
-    """Binds an instance, with `faults` added to its own.  Also returns the remaining limits.  Raises what `bind` does, and Late
-    or Full if a limit is reached."""
+    """Binds an instance, with `faults` added to its own; a bound instance is returned as it is.  Also returns the remaining
+    limits.  Raises what `bind` does, and Late or Full if a limit is reached."""
     from spectrace.checker.checking.instances import with_faults
     from spectrace.checker.core.instance import Instance
 
@@ -137,14 +137,13 @@ def check(
         assert result.verdict == "holds" and result.exhaustive
 
     max_memory is in bytes, time_limit in seconds; at a limit the verdict is "unknown".  reduce: merge states that differ only
-    in what can no longer matter, so the counts are others than TLC's.  witnesses: names of `reachable` properties whose
-    traces are wanted, in `result.witness_traces`.  faults: more than the instance has, such as "crash(P) <= 1, loss".  every:
-    go on after the first violation; `result.others` has one for each other property that is false.  watch: expressions whose
-    values the report shows along behaviours.  save: a folder for finished levels; resume: one with which the search goes on.
-    disk: where it goes on when memory is full: a folder, or True for the cache.  ray: the address of a Ray cluster whose
-    machines share the states, or "local" for several processes here.
-    Raises what `bind` does, and Unable if the engine cannot represent the
-    instance."""
+    in what can no longer matter, so the counts differ from TLC's.  witnesses: names of `reachable` properties whose traces are
+    wanted, in `result.witness_traces`.  faults: in addition to those of the instance, such as "crash(P) <= 1, loss" or a list.
+    every: go on after the first violation; `result.others` has a result for each other property that is false.  watch:
+    expressions whose values the report shows along behaviours.  save: a folder for finished levels.  resume: such a folder, to
+    continue its search.  disk: where the search continues when memory is full: a folder, or True for the cache.  ray: the address
+    of a Ray cluster whose machines share the states, or "local" for several processes on this machine.  Raises what `bind` does,
+    and Unable if the engine cannot represent the instance."""
     from spectrace.checker.core.sizes import superfluous
     from spectrace.checker.verdict import Limits, Result, Verdict
 
@@ -154,7 +153,7 @@ def check(
     try:
         bound, left = bind_within(spec, instance, sizes, limits, faults)
     except (Late, Full) as why:
-        return Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=why.kind, engine=engine, reporter=_Ended(why))
+        return Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=why.kind, engine=engine, reporter=_LimitReporter(why))
     from spectrace.checker.report.watch import watched
 
     shown = watched(bound, watch) if watch else None  # before the search, so that errors show early
@@ -173,7 +172,7 @@ def check(
     result.reporter = replace(result.reporter, limits=limits, watched=shown)
     if every:
         settings["disk"] = disk is not False  # the given folder may be in use by the first search
-        result.others = tuple(_others(bound, result, replace(result.reporter, witnesses=()), end, settings))
+        result.others = tuple(_further_violations(bound, result, replace(result.reporter, witnesses=()), end, settings))
     if crosscheck:
         from spectrace.checker.proving.crosscheck import crosscheck as compare
 
@@ -186,7 +185,7 @@ def check(
     return result
 
 
-def _others(
+def _further_violations(
     instance: Instance, first: Result, reporter: _Reporter, end: float | None, settings: dict[str, Any]
 ) -> Iterator[Result]:
     """The further violations: explores again without the properties known to be false, until nothing is found."""
@@ -244,7 +243,7 @@ def explore(
 
         spectrace.explore(spectrace.bind("paxos"), spectrace.Limits(max_states=1000))
 
-    deepest: without a counterexample, `trace` is a shortest way to one of the farthest states (with one thread)."""
+    deepest: without a counterexample, `trace` is a shortest path to one of the farthest states (with one thread)."""
     from spectrace.checker.report.names import Namer
     from spectrace.checker.sizing import widening
     from spectrace.checker.sizing.exploring import representable
@@ -259,7 +258,7 @@ def explore(
         raise Mistake("--ray does not go with --reduce, --disk or --engine python")
     if instance.view:
         _check_view(instance, reduce=reduce, ray=ray, save=save, resume=resume, disk=not isinstance(disk, bool))
-    alone, folder, place = bool(instance.view) and threads > 1, None, None
+    fewer_threads, folder, place = bool(instance.view) and threads > 1, None, None
     if instance.view:
         threads, disk = 1, False
     if resume is not None:
@@ -271,13 +270,13 @@ def explore(
 
     earlier: list[Earlier] = []
 
-    def explored(instance: Instance, limits: Limits, again: bool) -> Result:
+    def explored(instance: Instance, limits: Limits, restarted: bool) -> Result:
         if engine == "python":
-            return _explore_slowly(instance, limits, deadlock, deepest)
-        if folder and again and not earlier:  # the checkpoint has a narrower layout
+            return _explore_in_python(instance, limits, deadlock, deepest)
+        if folder and restarted and not earlier:  # the checkpoint has a narrower layout
             folder.remove()
         rooms = dict(instance.model.rooms)
-        used = folder and replace(folder, goes_on=folder.goes_on and not again, rooms=rooms, replaces=bool(earlier))
+        used = folder and replace(folder, goes_on=folder.goes_on and not restarted, rooms=rooms, replaces=bool(earlier))
         later = None if place is None else lambda: used or replace(place(), rooms=rooms)
         try:
             with representable():
@@ -289,12 +288,12 @@ def explore(
 
     if engine == "python":
         instance = widening.unlimited(instance)
-    with _cluster(ray, threads) as cluster:
+    with _connected(ray, threads) as cluster:
         if cluster and end is not None:  # connecting may have taken a while
             limits = replace(limits, time_limit=max(0.001, end - time.perf_counter()))
         instance, result = widening.explored(instance, limits, explored, small=folder is None)
     earlier.clear()
-    result.warnings += ["one thread was used: with a view, the counts would depend on the order of several"] * alone
+    result.warnings += ["one thread was used: with a view, the counts would depend on the order of several"] * fewer_threads
     reporter = _Reporter(instance, deadlock, threads, limits, names, end)
     if instance.scenarios and result.verdict == "holds":
         from spectrace.checker.stepping.scenarios import judge
@@ -316,7 +315,7 @@ def _check_view(instance: Instance, **flags: object) -> None:
         raise Mistake(f"--{flag} does not go with the `view` of the instance {instance.name}", hint)
 
 
-def _cluster(ray: str | None, threads: int) -> AbstractContextManager[Cluster | None]:
+def _connected(ray: str | None, threads: int) -> AbstractContextManager[Cluster | None]:
     if ray is None:
         return nullcontext()
     from spectrace.checker.distributed.cluster import connected
@@ -324,7 +323,7 @@ def _cluster(ray: str | None, threads: int) -> AbstractContextManager[Cluster | 
     return connected(ray, threads)
 
 
-def _explore_slowly(instance: Instance, limits: Limits, deadlock: bool, deepest: bool) -> Result:
+def _explore_in_python(instance: Instance, limits: Limits, deadlock: bool, deepest: bool) -> Result:
     from spectrace.checker.engines.python.explore import Explorer
 
     explorer = Explorer(instance, limits, deadlock, viewed=True)
@@ -444,7 +443,7 @@ class _Reporter:
 
 
 @dataclass(frozen=True)
-class _Ended:
+class _LimitReporter:
     """The report of a check that a limit ended before there was an instance."""
 
     why: Late | Full

@@ -1,4 +1,4 @@
-"""Binding an instance as a user asks for it: with more faults, and with errors that show the spec."""
+"""Helpers for binding an instance: adds faults to it, and adds the source of the spec to its errors."""
 
 from __future__ import annotations
 

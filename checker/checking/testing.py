@@ -27,7 +27,7 @@ from spectrace.checker.verdict import Limits, Progress, Result, Verdict
 if TYPE_CHECKING:
     from spectrace.checker.distributed.calls import Failure
 
-Watcher = Callable[[Progress], None]
+ProgressCallback = Callable[[Progress], None]
 REDUCED_FROM = 1 << 18  # from this many states on, `reduce` pays off
 NOT_IN_JSON = ("interrupted", "diagnostics", "steps")  # not in the output of --json
 
@@ -67,7 +67,7 @@ class Case:
 
     @property
     def text(self) -> str:
-        """What is wrong, and the counterexample."""
+        """The problems, and the counterexample."""
         return "\n".join([*self.problems, *([""] if self.counterexample else []), *self.counterexample])
 
     def data(self) -> dict[str, Any]:
@@ -78,7 +78,7 @@ def cases(
     specs: Iterable[str],
     slow: bool = False,
     threads: int = 1,
-    progress: Watcher | None = None,
+    progress: ProgressCallback | None = None,
     limits: Limits | None = None,
     ray: str | None = None,
 ) -> Iterator[Case]:
@@ -86,13 +86,13 @@ def cases(
     cluster where instances are checked at the same time."""
     limits = limits or Limits()
     if ray is not None:
-        yield from _elsewhere(list(_found(specs, limits)), slow, threads, limits, ray)
+        yield from _remote_cases(list(_instances(specs, limits)), slow, threads, limits, ray)
         return
-    for found in _found(specs, limits):
+    for found in _instances(specs, limits):
         yield found if isinstance(found, Case) else case(*found, slow, threads, progress, limits)
 
 
-def _found(specs: Iterable[str], limits: Limits) -> Iterator[Case | tuple[Model, InstanceDecl]]:
+def _instances(specs: Iterable[str], limits: Limits) -> Iterator[Case | tuple[Model, InstanceDecl]]:
     """All instances, and cases for specs that cannot be read."""
     for spec in specs:
         model = read(spec, limits)
@@ -102,7 +102,7 @@ def _found(specs: Iterable[str], limits: Limits) -> Iterator[Case | tuple[Model,
             yield from ((model, decl) for decl in model.instances.values())
 
 
-def _elsewhere(
+def _remote_cases(
     found: list[Case | tuple[Model, InstanceDecl]], slow: bool, threads: int, limits: Limits, ray: str
 ) -> Iterator[Case]:
     from spectrace.checker.distributed.calls import Call, Calls, Failure
@@ -114,7 +114,7 @@ def _elsewhere(
         models = {id(one[0]): one[0] for one in found if not isinstance(one, Case)}
         sent = {key: cluster.ray.put(packed(model)) for key, model in models.items()}
         asked = [
-            Call(n, _case_there, (sent[id(one[0])], one[1].name, slow, threads, limits), limits.time_limit)
+            Call(n, _remote_case, (sent[id(one[0])], one[1].name, slow, threads, limits), limits.time_limit)
             for n, one in enumerate(found)
             if not isinstance(one, Case)
         ]
@@ -122,20 +122,20 @@ def _elsewhere(
         while after < len(found):
             if after not in done:
                 n, answer = next(results)
-                done[n] = _lost(found[n], answer) if isinstance(answer, Failure) else answer
+                done[n] = _failed_case(found[n], answer) if isinstance(answer, Failure) else answer
                 continue
             yield done.pop(after)
             after += 1
 
 
-def _case_there(model: bytes, instance: str, slow: bool, threads: int, limits: Limits) -> Case:
+def _remote_case(model: bytes, instance: str, slow: bool, threads: int, limits: Limits) -> Case:
     from spectrace.checker.distributed.sent import unpacked
 
     found: Model = unpacked(model)
     return case(found, found.instances[instance], slow, threads, None, limits)
 
 
-def _lost(asked: Any, why: Failure) -> Case:
+def _failed_case(asked: Any, why: Failure) -> Case:
     """The case for a remote check that timed out or failed."""
     model, decl = asked
     status, said = ("unknown", "unknown") if why.late else ("FAIL", "")
@@ -143,7 +143,7 @@ def _lost(asked: Any, why: Failure) -> Case:
 
 
 def read(spec: str, limits: Limits) -> Model | Case:
-    """The spec, or the case that says why there is nothing to check."""
+    """The model of a spec; if it has errors or no instances, a case that reports this."""
     file = "" if spec == "-" else spec
     try:
         with limited(_end(limits), room(limits.max_memory)):
@@ -168,13 +168,15 @@ def case(
     decl: InstanceDecl,
     slow: bool = False,
     threads: int = 1,
-    progress: Watcher | None = None,
+    progress: ProgressCallback | None = None,
     limits: Limits | None = None,
 ) -> Case:
     """Checks one instance.  slow: also if it is marked slow."""
     expect = decl.expect or Expect("holds")
     span = (decl.expect.span if decl.expect else None) or decl.span
-    found = Case(model.name, decl.name, expected=_words(expect), file=model.source.name, line=span.line if span else None)
+    found = Case(
+        model.name, decl.name, expected=_expectation_text(expect), file=model.source.name, line=span.line if span else None
+    )
     if decl.slow and not slow:
         found.status = "skipped"
         return found
@@ -187,7 +189,7 @@ def case(
         for symmetry in runs(expect, instance):
             rest = limits if end is None else replace(limits, time_limit=left(end))
             result = _explored(instance, expect, rest, symmetry, threads, progress)
-            _note(found, expect, instance, result)
+            _record_result(found, expect, instance, result)
             if found.interrupted or found.status == "unknown":
                 break
     except (Late, Full) as why:
@@ -200,7 +202,7 @@ def case(
 
 
 def _explored(
-    instance: Instance, expect: Expect, limits: Limits, symmetry: bool, threads: int, progress: Watcher | None
+    instance: Instance, expect: Expect, limits: Limits, symmetry: bool, threads: int, progress: ProgressCallback | None
 ) -> Result:
     """Explores an instance.  A large search is restarted with `reduce`, unless counts are expected."""
     end = _end(limits)
@@ -213,7 +215,7 @@ def _explored(
     return explore(instance, rest, symmetry=symmetry, reduce=True, threads=threads, progress=progress)
 
 
-def _words(e: Expect) -> str:
+def _expectation_text(e: Expect) -> str:
     return f"{e.verdict} {e.property}" if e.property else e.verdict
 
 
@@ -227,7 +229,7 @@ def runs(e: Expect, instance: Instance) -> list[bool]:
     return [False] * plain + [True] * ("orbits" in e.counts or not plain)
 
 
-def _note(case: Case, expect: Expect, instance: Instance, r: Result) -> None:
+def _record_result(case: Case, expect: Expect, instance: Instance, r: Result) -> None:
     case.found, case.cut = verdict_of(r), r.cut
     if r.reduced:
         case.orbits = None
@@ -249,7 +251,7 @@ def _note(case: Case, expect: Expect, instance: Instance, r: Result) -> None:
 
 
 def _explain(case: Case, instance: Instance, r: Result) -> None:
-    """Notes the counterexample, and the line of what is violated."""
+    """Records the counterexample, and the line of the violated property."""
     model = instance.model
     if r.property and case.found != case.expected:
         lines = {

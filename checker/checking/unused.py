@@ -78,23 +78,23 @@ def unused(spec: str | Path | Model, *, time_limit: float | None = SECONDS) -> U
     model = model_of(spec)
     seconds = arguments.seconds(over=True, time_limit=time_limit)
     end = time.perf_counter() + (arguments.MAX_SECONDS if seconds is None else seconds)
-    answer, look = Unused(model), _Unseen(model)
+    answer, unseen = Unused(model), _Unseen(model)
     for decl in model.instances.values():
-        if not look.open:
+        if not unseen.open:
             break
         if decl.slow or time.perf_counter() > end:
             answer.partly.append(decl.name)
             continue
         with binding(model, False):
             instance = bind(model, decl.name)
-        look.read(instance)
-        if look.can_see_more(instance):
+        unseen.read(instance)
+        if unseen.needs_search(instance):
             limits = Limits(max_states=MAX_STATES, time_limit=max(0.1, end - time.perf_counter()))
             with suppress(Unable), explore_with(instance, limits, False) as (exploration, result):
-                look.explored(exploration, result.fired)
+                unseen.explored(exploration, result.fired)
                 if result.stopped_by not in (None, "event"):
                     answer.partly.append(decl.name)
-    answer.found = sorted([*look.found(), *_idle(model, end)], key=lambda f: f.line or 0)
+    answer.found = sorted([*unseen.found(), *_unneeded_discards(model, end)], key=lambda f: f.line or 0)
     return answer
 
 
@@ -115,7 +115,7 @@ class _Unseen:
         """Marks the variables and fields that this instance depends on as used."""
         self.unread -= _needed(instance)
 
-    def can_see_more(self, instance: Instance) -> bool:
+    def needs_search(self, instance: Instance) -> bool:
         """Could exploring this instance show a use of a remaining enum member or action?"""
         return bool(self.members) or bool(self.never.keys() - switched_off(instance, self.never))
 
@@ -130,7 +130,7 @@ class _Unseen:
             for block in exploration.search.states():
                 for row in np.unique(block & mask, axis=0):
                     slot = where.slots[name]
-                    _taken(read([int(w) for w in row], slot.word, slot.shift, t), t, seen)
+                    _collect_members(read([int(w) for w in row], slot.word, slot.shift, t), t, seen)
         self.members -= seen
 
     def found(self) -> Iterator[Finding]:
@@ -157,7 +157,7 @@ def _line(x: ir.Node) -> int | None:
     return x.span.line if x.span else None
 
 
-# what depends on what
+# dependencies
 
 
 def _needed(instance: Instance) -> set[Node]:
@@ -210,29 +210,29 @@ def _enums(t: Type) -> set[Type]:
     return {t} if isinstance(t, Enum) else {e for part in children(t) for e in _enums(part)}
 
 
-def _taken(v: Value, t: Type, seen: set[tuple[Type, Value]]) -> None:
-    """Notes the members of enums in a value of type t."""
+def _collect_members(v: Value, t: Type, seen: set[tuple[Type, Value]]) -> None:
+    """Adds the enum members in a value of type t to `seen`."""
     match t:
         case Enum():
             seen.add((t, v))
         case Option(e):
             if v is not None:
-                _taken(v, e, seen)
+                _collect_members(v, e, seen)
         case MapOf(k, e):
             for key, x in v.items():
-                _taken(key, k, seen)
-                _taken(x, e, seen)
+                _collect_members(key, k, seen)
+                _collect_members(x, e, seen)
         case Record(_, fs):
             for x, (_, e) in zip(v.values, fs, strict=True):
-                _taken(x, e, seen)
+                _collect_members(x, e, seen)
         case Tuple(es):
             for x, e in zip(v, es, strict=True):
-                _taken(x, e, seen)
+                _collect_members(x, e, seen)
         case Union(vs):
-            _taken(v, next(e for e in vs if isinstance(e, Record) and e.name == v.name), seen)
+            _collect_members(v, next(e for e in vs if isinstance(e, Record) and e.name == v.name), seen)
         case Set(e, _) | BagOf(e, _) | Seq(e, _):
             for x in v:
-                _taken(x, e, seen)
+                _collect_members(x, e, seen)
 
 
 # discard
@@ -257,7 +257,7 @@ def _discards(instance: Instance) -> Iterator[tuple[Finding, bool]]:
             yield Finding("discard", a.name, "" if needed else f"is not needed with --reduce in {instance.name}", line), True
 
 
-def _idle(model: Model, end: float) -> list[Finding]:
+def _unneeded_discards(model: Model, end: float) -> list[Finding]:
     """The `discard` lines that the first instance does not need with `--reduce`, and those that never discard in any instance."""
     if all(a.receive is None or a.receive.discard is None for a in model.actions):
         return []
@@ -268,10 +268,10 @@ def _idle(model: Model, end: float) -> list[Finding]:
             break
         found = list(_discards(bind(model, decl.name)))
         if n == 0:
-            said = [f for f, busy in found if busy and f.why]
-            idle = {f.name: f for f, busy in found if not busy}
-        for f, busy in found:
-            if busy:
+            said = [f for f, discards in found if discards and f.why]
+            idle = {f.name: f for f, discards in found if not discards}
+        for f, discards in found:
+            if discards:
                 idle.pop(f.name, None)
     else:
         return [*said, *idle.values()]

@@ -101,8 +101,8 @@ def _choices(text: str) -> list[int]:
     return [int(x) for x in text.split(".")]
 
 
-def _call(spec: str, given: Sequence[tuple[str, Any]]) -> str:
-    """The command that shows the same spec."""
+def _command_line(spec: str, given: Sequence[tuple[str, Any]]) -> str:
+    """The command line that starts this exploration again."""
     flags = [x for flag, value in given if value for v in ([value] if isinstance(value, str) else value) for x in (flag, v)]
     return shlex.join(["spectrace", "explore", spec, *flags])
 
@@ -157,7 +157,7 @@ def command(
     from spectrace.checker.stepping.server import Server
 
     given = [("-i", instance), ("-D", define), ("--faults", faults), ("--from", start), ("--binding", binding)]
-    with Server(run, _call(spec, given), port) as server:
+    with Server(run, _command_line(spec, given), port) as server:
         say([server.address, "Ctrl-C ends it."])
         if not no_open:
             webbrowser.open(server.address)
@@ -171,5 +171,5 @@ def command(
 def _read(prompt: str) -> str:
     """A line that the user types."""
     if sys.stdin.isatty():
-        import readline  # noqa: F401  # gives `input` the keys to edit a line
+        import readline  # noqa: F401  # enables line editing in `input`
     return input(prompt if sys.stdin.isatty() else "")

@@ -35,13 +35,13 @@ from spectrace.checker.settings import duration
 if TYPE_CHECKING:
     from spectrace.checker.report.pictures.histories import Timeline
 
-KINDS = {"counter": int, "element_set": list}  # the type that a read of these objects returns
+READ_TYPES = {"counter": int, "element_set": list}  # the type that a read of these objects returns
 QUEUE = "fifo_queue"
 MAX_STATES = 2_000_000  # configurations for each key
-FIRST_TRY, GROWTH = 5_000, 10  # configurations in the first search of each key, and the factor for each retry
+FIRST_TRY, RETRY_FACTOR = 5_000, 10  # configurations in the first search of each key, and the factor for each retry
 PREFIX_ROWS, CONCURRENT_ROWS, VALUE_ROWS = 8, 6, 6  # rows shown in a witness: of the prefix, concurrent operations, values
 MAX_DRAWN = 40  # linearized operations that a picture shows
-RESPONSES_BEFORE, RESPONSES_AFTER = 40, 100  # for `Witness.without`: how far around the operation it searches
+RESPONSES_BEFORE, RESPONSES_AFTER = 40, 100  # for `Witness.without`: responses searched around the operation
 MAX_REMOVALS = 10  # for `Witness.without`: removals that are tried
 
 
@@ -155,23 +155,23 @@ class HistoryAnswer(Answer):
         part, found = self.parts[k], self.found[k]
         at = part.levels[found.level]
         ends = sorted(((s, steps(link)) for s, link in found.ends), key=lambda e: self._rank(part, e[1]))
-        way = self._longest(part, found)
+        order = self._longest(part, found)
         row = self._row
         self.object.look_at(part.classes[at.number])
         return Witness(
             self._key(part),
             row(part, at.number),
             len(part.operations),
-            len(way),
-            [{**row(part, x.number), "state": self.object.state(x.state)} for x in way[-PREFIX_ROWS:]],
+            len(order),
+            [{**row(part, x.number), "state": self.object.state(x.state)} for x in order[-PREFIX_ROWS:]],
             [row(part, i) for _, _, i, _ in at.pending if i != at.number],
             list(dict.fromkeys(self.object.state(s) for s, _ in ends)),
-            self._fitted(part, way, at.number),
-            [row(part, i) for i in self._helpful(part, found)],
-            self._first(part, at.number),
+            self._last_possible_after(part, order, at.number),
+            [row(part, i) for i in self._blocking(part, found)],
+            self._possible_initial(part, at.number),
         )
 
-    def _first(self, part: Part, number: int) -> str | None:
+    def _possible_initial(self, part: Part, number: int) -> str | None:
         """The value that an operation has read, if no operation can have written it before, and no initial value is given."""
         o = part.operations[number]
         reads = o.given in (None, MISSING) and part.object.reads_only(part.classes[number])
@@ -181,10 +181,10 @@ class HistoryAnswer(Answer):
         written = [p.given[-1] if kind(p.f) == "cas" and isinstance(p.given, list) else p.given for p in before]
         return None if o.answer in written or any(kind(p.f) == "append" for p in part.operations) else _json(o.answer)
 
-    def _rank(self, part: Part, way: list[Link]) -> tuple[int, int]:
+    def _rank(self, part: Part, order: list[Link]) -> tuple[int, int]:
         """Sort key for orders: fewest unanswered operations first, then the longest."""
-        unknown = sum(not part.operations[x.number].known for x in way)
-        return unknown, -len(way)
+        unknown = sum(not part.operations[x.number].known for x in order)
+        return unknown, -len(order)
 
     def _key(self, part: Part) -> Any:
         """The key of a part, or its keys."""
@@ -192,15 +192,15 @@ class HistoryAnswer(Answer):
             return self.object.key_values(part.operations)
         return part.operations[0].key
 
-    def _fitted(self, part: Part, way: list[Link], number: int) -> dict[str, Any] | None:
+    def _last_possible_after(self, part: Part, order: list[Link], number: int) -> dict[str, Any] | None:
         """The last operation in this order after which the rejected one was still possible."""
         c = part.classes[number]
-        last = next((n for n in range(len(way) - 1, -1, -1) if self.object.after(way[n].state, c)), None)
-        while last and way[last - 1].state == way[last].state:
+        last = next((n for n in range(len(order) - 1, -1, -1) if self.object.after(order[n].state, c)), None)
+        while last and order[last - 1].state == order[last].state:
             last -= 1
-        return None if last is None else self._row(part, way[last].number)
+        return None if last is None else self._row(part, order[last].number)
 
-    def _helpful(self, part: Part, found: Found) -> list[int]:
+    def _blocking(self, part: Part, found: Found) -> list[int]:
         """The operations near the rejected one of which removing any one lets the search get further."""
         start = max(0, found.level - RESPONSES_BEFORE)
         until = min(found.level + RESPONSES_AFTER, len(part.levels))
@@ -239,18 +239,18 @@ class HistoryAnswer(Answer):
         from spectrace.checker.report.pictures.histories import Timeline
 
         part, found = self.parts[self.bad[0]], self.found[self.bad[0]]
-        at, way = part.levels[found.level], self._longest(part, found)
+        at, order = part.levels[found.level], self._longest(part, found)
         self.object.look_at(part.classes[at.number])
-        placed = {link.number: (n, self.object.state(link.state)) for n, link in enumerate(way, 1)}
-        shown = {at.number, *(i for _, _, i, _ in at.pending), *(link.number for link in way[-MAX_DRAWN:])}
+        placed = {link.number: (n, self.object.state(link.state)) for n, link in enumerate(order, 1)}
+        shown = {at.number, *(i for _, _, i, _ in at.pending), *(link.number for link in order[-MAX_DRAWN:])}
         bars = []
         for i in sorted(shown, key=lambda i: part.operations[i].call):
             o, row, stuck = part.operations[i], self._row(part, i), i == at.number
-            order, state = placed.get(i, (None, ""))
+            position, state = placed.get(i, (None, ""))
             end = 2 * o.ret + 1 if o.known else None  # an answer and a call at the same time are concurrent
             process = f"process {o.process}"
-            bars.append(Bar(process, row["operation"], _span(row), 2 * o.call, end, None if stuck else order, state, stuck))
-        before = self.object.state(way[-MAX_DRAWN - 1].state) if len(way) > MAX_DRAWN else ""
+            bars.append(Bar(process, row["operation"], _span(row), 2 * o.call, end, None if stuck else position, state, stuck))
+        before = self.object.state(order[-MAX_DRAWN - 1].state) if len(order) > MAX_DRAWN else ""
         return Timeline(self.history.name, claim, [facts[0].strip().rpartition(", ")[0]], bars, facts[2:], before)
 
     def _longest(self, part: Part, found: Found) -> list[Link]:
@@ -282,10 +282,10 @@ class HistoryAnswer(Answer):
 
     def lines(self) -> list[str]:
         h, w = self.history, self.witness
-        ways = sum(f.configurations for f in self.found.values())
+        configurations = sum(f.configurations for f in self.found.values())
         keys = f" on {len(self.parts):,} keys" if len(self.parts) > 1 else ""
         counts = f"  {len(h.operations):,} operations{keys}, {h.unknown:,} without a known outcome, {h.failed:,} failed; "
-        counts += f"{ways:,} configurations, {self.seconds:.2f} s"
+        counts += f"{configurations:,} configurations, {self.seconds:.2f} s"
         if w:
             return [self._cut(x) for x in [f"REJECT  {self._place(w)}", counts, *self._witness_lines(w)]]
         if self.verdict == "accept":
@@ -358,25 +358,25 @@ def _json(x: Any) -> str:
     return msgspec.json.encode(x).decode() if x is not MISSING else "missing"
 
 
-def fitting(operations: list[Operation]) -> str | None:
+def _matching_object(operations: list[Operation]) -> str | None:
     """The name of a shipped object that has all these operations and matches their results; None if there is none."""
     names = {o.f for o in operations}
     if any(kind(f) == "txn" for f in names):
         return NAME
-    able = [n for n in OBJECTS if all(has_operation(load(n), f) for f in names)]
+    candidates = [n for n in OBJECTS if all(has_operation(load(n), f) for f in names)]
     read = [o.answer for o in operations if o.known and "read" in meant(o.f) and o.answer not in (None, MISSING)]
     # Without writes, only the type of the values read identifies the object.
     if not {"write", "cas"} & {n for f in names for n in meant(f)}:
-        able = [n for n in able if all(isinstance(x, KINDS.get(n, object)) for x in read)]
+        candidates = [n for n in candidates if all(isinstance(x, READ_TYPES.get(n, object)) for x in read)]
     empty = any(o.answer == "" for o in operations) and not any(o.given == "" for o in operations)
-    return "append_register" if empty and "append_register" in able else next(iter(able), None)
+    return "append_register" if empty and "append_register" in candidates else next(iter(candidates), None)
 
 
-def _apart(
+def _objects_of(
     operations: list[Operation], spec: str | Path | Model | None, instance: str | None, whole: bool, initial: Initial
 ) -> list[tuple[SpecObject | Store, dict[str, list[Operation]]]]:
     """The objects, each with its operations on each key, or on each group of keys that transactions connect."""
-    spec = spec or fitting(operations)
+    spec = spec or _matching_object(operations)
     if spec == NAME:
         store = Store(operations, initial.everywhere, initial.keys)
         operations = list(filter(store.matters, operations))
@@ -389,7 +389,7 @@ def _apart(
         return [(_object(spec or OBJECTS[0], operations, instance, initial), groups)]
     by_object: dict[str, dict[str, list[Operation]]] = {}  # each key is an object of its own, perhaps of another kind
     for k, group in groups.items():
-        by_object.setdefault(fitting(group) or _unfitting(group), {})[k] = group
+        by_object.setdefault(_matching_object(group) or _raise_no_object(group), {})[k] = group
     return [(_object(n, [o for g in gs.values() for o in g], instance, initial), gs) for n, gs in by_object.items()]
 
 
@@ -401,7 +401,7 @@ def _object(spec: str | Path | Model, operations: list[Operation], instance: str
     return obj
 
 
-def _unfitting(operations: list[Operation]) -> str:
+def _raise_no_object(operations: list[Operation]) -> str:
     """Raises the Mistake that no shipped object has these operations."""
     names = list(dict.fromkeys(o.f for o in operations))
     new = next((o for o in operations if not any(has_operation(load(n), o.f) for n in OBJECTS)), operations[0])
@@ -422,7 +422,7 @@ def _search(parts: dict[str, Part], max_states: int, found: dict[str, Found]) ->
                 return
             found[k].seen.clear()
         left = [k for k in left if found[k].verdict == "inconclusive"] if bound < max_states else []
-        bound *= GROWTH
+        bound *= RETRY_FACTOR
 
 
 @arguments.checked
@@ -442,7 +442,7 @@ def linearizable(
 
         assert spectrace.linearizable("history.ndjson", "register", initial=0).verdict == "accept"
 
-    history: what clients asked and were answered, as NDJSON, JSON, CSV or EDN (compressed, too); several files if their lines
+    history: requests and responses of clients, as NDJSON, JSON, CSV or EDN (compressed, too); several files if their lines
     have times.  object: the spec of the object (default: shipped ones that have the operations).  whole: all keys are one object.
     initial: the value at the start, or a dict of values by key (None: every other key).  any_initial: keys without one may have
     held anything.  uncertainty: the most by which two clocks differ, in seconds or as "5ms".  Raises Mistake for a history that
@@ -451,11 +451,11 @@ def linearizable(
     seconds, names = arguments.seconds(time_limit=time_limit), arguments.paths(history=history)
     started = time.perf_counter()
     end = None if seconds is None else started + seconds
-    first, apart = Initial.of_json(initial, any_initial), _seconds(uncertainty)
+    first, skew = Initial.of_json(initial, any_initial), _seconds(uncertainty)
     try:
         with until(end):
-            read_history = read([Log(name) for name in names], whole, apart)
-            objects = _apart(read_history.operations, object, instance, whole, first)
+            read_history = read([Log(name) for name in names], whole, skew)
+            objects = _objects_of(read_history.operations, object, instance, whole, first)
             parts = {k: part for obj, groups in objects for k, part in _parts(obj, groups, first).items()}
     except Late:
         raise Unanswered("the time was over before the search began") from None

@@ -18,7 +18,7 @@ from spectrace.checker.sweeps.costs import costs, costs_of_walks
 from spectrace.checker.sweeps.kind import Figure, Key, Kind, Row, Run, one_of, parts, seconds, switch, text, whole, word
 from spectrace.checker.verdict import Limits
 
-LENGTH = Figure("length", "steps of the counterexample")
+TRACE_LENGTH = Figure("length", "steps of the counterexample")
 DEADLOCK = Key("--no-deadlock", switch, False)
 FAULTS = Key("--faults", text, fits=lambda model, value: with_faults(model, None, value))
 
@@ -65,14 +65,14 @@ def _check(model: Model, run: Run) -> Row:
     return found | {f"witness_{name}": value for name, value in costs(r.witness_traces.get(witness)).items()}
 
 
-def _reachable(model: Model, name: str) -> None:
+def _check_reachable(model: Model, name: str) -> None:
     known = [p.name for p in model.properties if p.kind == "reachable"]
     if name not in known:
         has = f"it has {', '.join(known)}" if known else "it has none"
         raise Mistake(f"{model.name} has no `reachable {name}`", nearest(name, known) or has)
 
 
-def _symmetry(settings: dict[str, list[Any]], measured: set[str]) -> None:
+def _choose_symmetry(settings: dict[str, list[Any]], measured: set[str]) -> None:
     """States are counted without symmetry, orbits with it."""
     if "symmetry" not in settings and "states" in measured:
         settings["symmetry"] = [False, True] if "orbits" in measured else [False]
@@ -88,7 +88,7 @@ CHECK = Kind(
         "max_states": Key("--max-states", whole(1)),
         "max_depth": Key("--max-depth", whole(0)),
         "engine": Key("--engine", one_of("native", "python")),
-        "witness": Key("--witness", word, fits=_reachable),
+        "witness": Key("--witness", word, fits=_check_reachable),
         "faults": FAULTS,
     },
     (
@@ -96,7 +96,7 @@ CHECK = Kind(
         Figure("orbits", "states up to symmetry"),
         Figure("transitions", "transitions"),
         Figure("depth", "depth"),
-        LENGTH,
+        TRACE_LENGTH,
         Figure("compile_seconds", "time to compile", "s"),
         Figure("load_seconds", "time to load compiled code", "s"),
         Figure("explore_seconds", "time to explore", "s"),
@@ -106,7 +106,7 @@ CHECK = Kind(
         Figure("witness_delays", "message delays to the witness"),
     ),
     _check,
-    _symmetry,
+    _choose_symmetry,
 )
 
 
@@ -156,7 +156,7 @@ PROVE = Kind(
         "deadlock": DEADLOCK,
     },
     (
-        LENGTH,
+        TRACE_LENGTH,
         Figure("steps", "steps that were looked at"),
         Figure("queries", "queries"),
         Figure("open_queries", "undecided queries"),
@@ -171,7 +171,7 @@ PROVE = Kind(
 # ── simulate ─────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-MESSAGES = ("messages", "most_messages", "delays")  # figures that require replaying each walk step by step
+MESSAGE_FIGURES = ("messages", "most_messages", "delays")  # figures that require replaying each walk step by step
 
 
 def _simulate(model: Model, run: Run) -> Row:
@@ -206,7 +206,7 @@ def _weights(value: Any) -> str:
 def _choose_for_walks(settings: dict[str, list[Any]], measured: set[str]) -> None:
     """Defaults the seed to 0, and turns on message counting only if a requested figure needs it."""
     settings.setdefault("seed", [0])
-    if any(name.partition(".")[0] in MESSAGES for name in measured):
+    if any(name.partition(".")[0] in MESSAGE_FIGURES for name in measured):
         settings["counts_messages"] = [True]
 
 
@@ -222,7 +222,7 @@ SIMULATE = Kind(
         "deadlock": DEADLOCK,
     },
     (
-        LENGTH,
+        TRACE_LENGTH,
         Figure("walks", "random walks"),
         Figure("steps", "steps"),
         Figure("messages", "messages received in a walk", by_message=True),

@@ -55,7 +55,7 @@ class Scores(Answer):
             "seed": self.seed,
             "lines": self.count,
             "seconds": round(self.total or self.seconds, 3),
-            "all": _all(self.outcomes).data(),
+            "all": _total(self.outcomes).data(),
             "kinds": {k: s.data() for k, s in kinds.items()},
             "events": {k: s.data() for k, s in events.items()},
             "fields": [{"event": e, "field": f, **s.data()} for (e, f), s in fields.items()],
@@ -70,7 +70,7 @@ class Scores(Answer):
     # ── text ──
 
     def lines(self) -> list[str]:
-        whole = _all(self.outcomes)
+        whole = _total(self.outcomes)
         rate = f", {whole.all / self.seconds:,.0f} mutants/s" if self.seconds > 0.01 else ""
         out = [
             f"{self.spec}, {', '.join(self.traces)}: {_percent(whole.rejected, whole.different)} of {whole.different:,} mutants "
@@ -91,12 +91,15 @@ class Scores(Answer):
     def _examples(self) -> list[str]:
         accepted = [o for o in self.outcomes if o.is_ != "rejected" and o.mutant.kind == "field"]
         out: list[str] = []
-        for title, found in (("accepted, for example:", _spread(accepted)), ("rejected far from the change:", self._farthest())):
+        for title, found in (
+            ("accepted, for example:", _one_for_each_field(accepted)),
+            ("rejected far from the change:", self._farthest()),
+        ):
             out += ["", title, *(f"  {_example(o)}" for o in found)] if found else []
         return out
 
 
-def _all(outcomes: Iterable[Outcome]) -> Score:
+def _total(outcomes: Iterable[Outcome]) -> Score:
     return scores(outcomes, lambda _: None).get(None) or Score()
 
 
@@ -115,7 +118,7 @@ def _summary(s: Score) -> str:
     return f"{s.rejected:,} of {s.all:,} rejected, {rest}"
 
 
-def _spread(outcomes: list[Outcome]) -> list[Outcome]:
+def _one_for_each_field(outcomes: list[Outcome]) -> list[Outcome]:
     """One outcome for each field, at most MAX_EXAMPLES."""
     first = {(o.title, o.mutant.field): o for o in reversed(outcomes)}
     return sorted(first.values(), key=lambda o: (o.mutant.file, o.mutant.at))[:MAX_EXAMPLES]
@@ -195,15 +198,15 @@ def _mutation(
         return Mutation(replays, files, horizon), None, True
     if not binding and len(logs) == 1 and is_itf(logs[0]):
         raise Mistake(f"{traces[0]}: mutants are made of logs of events, not of states (ITF)")
-    said = load(binding or binding_beside(spec, traces))
-    validation = Validation(model, said, logs, instance)
+    rules = load(binding or binding_beside(spec, traces))
+    validation = Validation(model, rules, logs, instance)
 
     def searches() -> list[Validator]:
         cheap = LogValidator.of(validation, False)
-        again = cheap.search.rules.silent_rules or cheap.search.reorders
-        return [cheap, LogValidator.of(validation, True)] if again else [cheap]
+        needs_thorough = cheap.search.rules.silent_rules or cheap.search.reorders
+        return [cheap, LogValidator.of(validation, True)] if needs_thorough else [cheap]
 
-    return Mutation(searches, files, horizon), said.file, False
+    return Mutation(searches, files, horizon), rules.file, False
 
 
 # ── on the command line ──

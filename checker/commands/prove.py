@@ -37,7 +37,7 @@ if TYPE_CHECKING:
     from spectrace.checker.proving.lemmas.find import Found
     from spectrace.checker.report.epr import Epr
 
-Answered = TypeVar("Answered")
+T = TypeVar("T")
 FIRST_PROOF_SHARE = 0.4  # with --find-lemmas: the part of the time for a first proof without new lemmas
 EXPLAIN_SECONDS = 10.0  # with --find-lemmas: the most seconds reserved for explaining why that proof fails
 
@@ -124,9 +124,9 @@ class Bounded(Answer):
         scope = report.Scope(self.asked.deadlock)
         match r.verdict:
             case Verdict.HOLDS:
-                return f"{report.properties(i, scope)} — {self._all()}"
+                return f"{report.properties(i, scope)} — {self._all_behaviours()}"
             case Verdict.VIOLATED if r.trace is None:
-                return f"{r.property} — {r.message}: {self._all()}"
+                return f"{r.property} — {r.message}: {self._all_behaviours()}"
             case Verdict.UNKNOWN if r.stopped_by == "bound":
                 if r.depth < 0:
                     return "no initial state is within the bound of the instance, so nothing was looked at"
@@ -140,7 +140,7 @@ class Bounded(Answer):
                 return f"no counterexample of up to {steps}{why}; longer behaviours were not looked at"
         return report.claim(i, r, scope)
 
-    def _all(self) -> str:
+    def _all_behaviours(self) -> str:
         """The scope of a verdict on all behaviours."""
         i, steps = self.report.instance, report.count(self.report.result.depth, "step")
         if i.bound is not None:
@@ -161,7 +161,7 @@ class Bounded(Answer):
     def data(self) -> dict[str, Any]:
         r, plain = self.report.result, Plain(self.report.instance)
         return {
-            **head(self.report.instance, self.asked),
+            **_common_data(self.report.instance, self.asked),
             "verdict": r.verdict.value,
             "property": r.property,
             "message": r.message,
@@ -190,7 +190,7 @@ def _drawn(answer: Answer, shown: Report | None, form: str, begin: str = "initia
     return drawn(of_trace(shown.instance, shown.result.trace, title=title, claim=claim, wrong=True, why=why, begin=begin), form)
 
 
-def head(i: Instance, asked: ProveArguments) -> dict[str, Any]:
+def _common_data(i: Instance, asked: ProveArguments) -> dict[str, Any]:
     """The instance and the method, as data."""
     plain = Plain(i)
     sizes = {n: plain.value(v) for n, v in i.sizes.items()}
@@ -234,7 +234,7 @@ class Inductive(Answer):
         from spectrace.checker.proving.report import data
 
         return {
-            **head(self.proof.instance, self.asked),
+            **_common_data(self.proof.instance, self.asked),
             **data(self.proof, self.total),
             **(lemma_data(self.found) if self.found else {}),
         }
@@ -267,9 +267,9 @@ def prove(
 
     method: "induction", "k-induction" (of `k` states) or "bmc" (counterexamples of up to `depth` steps).  unbounded: for any
     sizes.  find_lemmas: look for the lemmas that the proof needs.  timeout: seconds for each query.  max_states: how many states
-    to search for a counterexample to induction.  show="epr": not the proof for any sizes, but its quantifier graph.  faults: more
-    than the instance has.  Raises what `bind` does, and Unable if the solver cannot represent the instance."""
-    asked = _asked(
+    to search for a counterexample to induction.  show="epr": not the proof for any sizes, but its quantifier graph.  faults: as
+    for `check`.  Raises what `bind` does, and Unable if the solver cannot represent the instance."""
+    asked = _checked_arguments(
         ProveArguments(
             with_faults(model_of(spec), instance, faults) if faults else spec,
             instance,
@@ -300,7 +300,7 @@ def prove(
     return found
 
 
-def _asked(asked: ProveArguments) -> ProveArguments:
+def _checked_arguments(asked: ProveArguments) -> ProveArguments:
     """Checks the arguments.  Raises Mistake."""
     arguments.check_numbers(0, depth=asked.depth)
     arguments.check_numbers(1, k=asked.k, max_states=asked.max_states, max_memory=asked.max_memory)
@@ -323,7 +323,7 @@ def _solving(asked: ProveArguments) -> Iterator[None]:
         yield
 
 
-SIZES = (2, 1, 3, 0)  # tried for sorts and parameters without a value
+FALLBACK_SIZES = (2, 1, 3, 0)  # tried for sorts and parameters without a value
 
 
 def instance_of(asked: ProveArguments) -> Instance:
@@ -341,17 +341,17 @@ def _bound(asked: ProveArguments) -> Instance:
         return bind(model, asked.instance, asked.sizes)
     numbers = (n for n, d in model.params.items() if isinstance(d.type, Int) and d.default is None)
     missing = [n for n in (*model.sorts, *numbers) if n not in asked.sizes]
-    for size in SIZES[:-1] if missing else ():
+    for size in FALLBACK_SIZES[:-1] if missing else ():
         with suppress(BindError):
             return bind(model, None, {**asked.sizes, **dict.fromkeys(missing, size)})
-    return bind(model, None, {**asked.sizes, **dict.fromkeys(missing, SIZES[-1])})
+    return bind(model, None, {**asked.sizes, **dict.fromkeys(missing, FALLBACK_SIZES[-1])})
 
 
 def _inductive(asked: ProveArguments, instance: Instance) -> Inductive:
     from spectrace.checker.proving.induction import Attempt, has_room, prove
 
     instance, enough = tried(instance)
-    found = _found(asked, instance, Attempt) if asked.find_lemmas else Inductive(asked, prove(instance, settings_of(asked)))
+    found = _with_lemmas(asked, instance, Attempt) if asked.find_lemmas else Inductive(asked, prove(instance, settings_of(asked)))
     if not enough and found.proof.verdict is Verdict.HOLDS and not has_room(found.proof):
         found.proof.assumed = needed(instance, rooms_of(instance)) or list(rooms_of(instance))
     return found
@@ -366,7 +366,7 @@ def settings_of(asked: ProveArguments) -> Settings:
     )
 
 
-def _found(asked: ProveArguments, instance: Instance, attempt: type[Attempt]) -> Inductive:
+def _with_lemmas(asked: ProveArguments, instance: Instance, attempt: type[Attempt]) -> Inductive:
     """A proof, with new lemmas if it needs them.  If none are found, the result of the attempt without them."""
     from spectrace.checker.proving.lemmas.find import SECONDS, Finder, Found
 
@@ -388,7 +388,7 @@ def _any_size(asked: ProveArguments, instance: Instance) -> Inductive:
     from spectrace.checker.proving.any_size import AttemptAny, prove_any
 
     if asked.find_lemmas:
-        return without_sizes(instance, lambda: encodable(lambda: _found(asked, instance, AttemptAny)))
+        return without_sizes(instance, lambda: encodable(lambda: _with_lemmas(asked, instance, AttemptAny)))
     return Inductive(asked, without_sizes(instance, lambda: prove_any(instance, settings_of(asked))))
 
 
@@ -402,7 +402,7 @@ def _quantifiers(asked: ProveArguments, instance: Instance) -> Epr:
         return without_sizes(instance, lambda: epr(instance, prepare(instance, settings)[1]))
 
 
-def without_sizes(instance: Instance, work: Callable[[], Answered]) -> Answered:
+def without_sizes(instance: Instance, work: Callable[[], T]) -> T:
     from spectrace.checker.engines.smt.unbounded.shapes import Refused
 
     try:
@@ -413,7 +413,7 @@ def without_sizes(instance: Instance, work: Callable[[], Answered]) -> Answered:
         raise Unable(f"this cannot be proved for any size: {why.text}{place}", hint) from why
 
 
-def encodable(work: Callable[[], Answered]) -> Answered:
+def encodable(work: Callable[[], T]) -> T:
     from spectrace.checker.engines.smt.terms import TooLarge
 
     try:

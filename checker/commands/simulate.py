@@ -35,8 +35,8 @@ from spectrace.checker.sizing.exploring import representable
 from spectrace.checker.sizing.widening import explored
 from spectrace.checker.verdict import Limits, Result, Trace, Verdict
 
-COMMON = ("spec", "file", "instance", "sizes", "property", "message", "place", "fired", "witnesses", "bound", "faults", "trace",
-          "reason", "stopped_by")  # fmt: skip  # as in the answer of `check`
+SHARED_KEYS = ("spec", "file", "instance", "sizes", "property", "message", "place", "fired", "witnesses", "bound", "faults",
+               "trace", "reason", "stopped_by")  # fmt: skip  # as in the answer of `check`
 
 
 INITIAL_SAMPLE = 1_000  # random initial states, where there are too many to list
@@ -125,7 +125,7 @@ class Simulation(Answer):
         common = self.report.data()
         return {
             "verdict": self.verdict,
-            **{k: common[k] for k in COMMON},
+            **{k: common[k] for k in SHARED_KEYS},
             "seed": self.seed,
             "traces": len(self.traces),
             "steps": self.steps,
@@ -186,7 +186,7 @@ def simulate(
 
     The same seed gives the same walks.  First an action is chosen among those that can change something, then one of its steps.
     weights: how often actions are chosen, by their names; 1 for the others, so {"Timeout": 0.1} makes time-outs rare.
-    max_memory is in bytes, time_limit in seconds (or both in `limits`).  faults: more than the instance has.  engine: "python"
+    max_memory is in bytes, time_limit in seconds (or both in `limits`).  faults: as for `check`.  engine: "python"
     walks by the slow definition, as "native" does for instances that machine code cannot represent.  Raises what `bind` does;
     Late or Full if a limit comes before the first step."""
     arguments.check_numbers(0, traces=traces, depth=depth, max_memory=max_memory)
@@ -197,14 +197,14 @@ def simulate(
     bound, left = bind_within(spec, instance, sizes, limits, faults)
     seed = arguments.seed_of(seed)
     given = _weights(bound, weights or {})
-    every: list[Walked] = []
+    batches: list[Batch] = []
 
     def walk(instance: Instance, rest: Limits, _: bool) -> Result:
-        every.append(_walked(instance, traces, depth, seed, deadlock, rest, given, engine))
-        return every[-1].result
+        batches.append(_walk_batch(instance, traces, depth, seed, deadlock, rest, given, engine))
+        return batches[-1].result
 
     bound, _ = explored(bound, left, walk)
-    found = every[-1]
+    found = batches[-1]
     namer = Namer(bound)
     result = found.result.with_(trace=namer.trace(found.result.trace), exhaustive=False)
     walks = Walks(len(found.traces), lambda n: namer.trace(found.traces[n]))
@@ -226,14 +226,14 @@ def _weights(instance: Instance, given: Mapping[str, float]) -> dict[str, float]
 
 
 @dataclass
-class Walked:
+class Batch:
     """The result and the traces of a batch of walks."""
 
     result: Result
     traces: Sequence[Trace]
 
 
-def _walked(
+def _walk_batch(
     instance: Instance,
     number: int,
     depth: int,
@@ -242,8 +242,8 @@ def _walked(
     limits: Limits,
     weights: dict[str, float],
     engine: str,
-) -> Walked:
-    """Walks natively where that is possible."""
+) -> Batch:
+    """Walks with the given engine, or in Python if the native one cannot represent the instance."""
     from spectrace.checker.engines.python.walk import Walker, walks
 
     if engine == "native":
@@ -255,7 +255,7 @@ def _walked(
         with suppress(Unable), representable():
             native = Native(instance, seed, depth, deadlock, weights, some)
             result, walked = native.explore(number, limits)
-            return Walked(result, Walks(walked, native.walk))
+            return Batch(result, Walks(walked, native.walk))
     result = Result(Verdict.UNKNOWN, engine="python")
     found: list[Trace] = []
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
@@ -267,7 +267,7 @@ def _walked(
         result.stopped_by = "interrupt"
     except (Late, Full) as why:
         result.stopped_by = why.kind
-    return Walked(result, found)
+    return Batch(result, found)
 
 
 # ── on the command line ──

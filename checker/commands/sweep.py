@@ -28,7 +28,7 @@ class Interrupted(Error):
     exit, kind = Exit.INTERRUPTED, "interrupted"
 
 
-Told = Callable[[int, int, str], None]  # progress callback: finished runs, all runs, title of the last one
+ProgressCallback = Callable[[int, int, str], None]  # finished runs, all runs, title of the last one
 
 
 @arguments.checked
@@ -59,22 +59,22 @@ def _store(file: str | Path | Mapping[str, object], store: str | Path | None) ->
 
 
 def run_plan(
-    plan: Plan, jobs: int | None, path: Path | None, retry: bool, progress: Told | None, ray: str | None = None
+    plan: Plan, jobs: int | None, path: Path | None, retry: bool, progress: ProgressCallback | None, ray: str | None = None
 ) -> Sweep:
     """Executes the runs that are not in the store yet."""
     from spectrace.checker.sweeps.store import Store, is_done
 
-    started, tell = time.perf_counter(), progress or (lambda done, of, name: None)
+    started, report = time.perf_counter(), progress or (lambda done, of, name: None)
     names = {source: model.name for source, model in plan.models.items()}
     count = len(plan.runs)
     with Store(path) as store:
         stored = store.rows(plan.runs)
         missing = [(key, run) for key, run in plan.runs.items() if not is_done(run, stored.get(key), retry)]
-        tell(count - len(missing), count, "")
+        report(count - len(missing), count, "")
         with _results(plan, missing, jobs, ray) as results:
             for done, (key, run, found) in enumerate(results, count - len(missing) + 1):
                 store.add(key, run, names[run.source], found, shlex.join(words(run)))
-                tell(done, count, title(run))
+                report(done, count, title(run))
         store.commit()
         stored = store.rows(plan.runs)
     answer = Sweep(rows_of([stored[key] for key in plan.runs]), plan, len(missing))
@@ -150,10 +150,15 @@ def command(
 
 
 def answered(
-    plan: Plan, run: Callable[[Told], Sweep], output: Sequence[Path] | None, json: bool, go_on: str, title: str = ""
+    plan: Plan,
+    run: Callable[[ProgressCallback], Sweep],
+    output: Sequence[Path] | None,
+    json: bool,
+    resume_hint: str,
+    title: str = "",
 ) -> int:
-    """Runs a plan with a progress bar, writes its tables, prints the answer and returns the exit code.  go_on: the hint after an
-    interrupt.  title: used if the plan has none."""
+    """Runs a plan with a progress bar, writes its tables, prints the answer and returns the exit code.  resume_hint: shown after
+    an interrupt.  title: used if the plan has none."""
     from spectrace.checker.sweeps.progress import Bar
 
     aside = any(is_stdout(path, json) for path in output or ())
@@ -163,7 +168,7 @@ def answered(
         try:
             answer = run(bar)
         except KeyboardInterrupt:
-            raise Interrupted(f"interrupted after {bar.done:,} of {len(plan.runs):,} runs", go_on) from None
+            raise Interrupted(f"interrupted after {bar.done:,} of {len(plan.runs):,} runs", resume_hint) from None
     files = [name for path in output or () for name in answer.save(path)]
     lines = [*answer.lines(), *(f"wrote {name}" for name in files if name != "-")]
     return options.printed(answer, json, aside, lines=lines)

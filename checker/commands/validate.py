@@ -311,12 +311,12 @@ def validate(
     max_memory: int | None = None,
     time_limit: float | None = None,
 ) -> Validated:
-    """Holds logs of an implementation against a spec: can the spec explain every line?
+    """Checks logs of an implementation against a spec: can the spec explain every line?
 
         found = spectrace.validate("two_phase_commit", "run.ndjson", "binding.toml")
         print(found.verdict, found.place)
 
-    traces: NDJSON files (.gz too), of one run; an ITF file; or a record of `spectrace run`.  binding: how lines and spec meet
+    traces: NDJSON files (.gz too), of one run; an ITF file; or a record of `spectrace run`.  binding: maps lines to steps
     (default: binding.toml beside the trace).  follow: waits for more lines, until Ctrl-C or a rejection.  max_memory is in bytes,
     time_limit in seconds.  Raises Mistake for a log or a binding that cannot be read, and what `bind` does."""
     arguments.check_numbers(1, max_memory=max_memory)
@@ -393,7 +393,7 @@ def handling(number: int, handler: Callable[..., None]) -> Iterator[None]:
         signal.signal(number, before)
 
 
-def _as_it_grows(make: Callable[[], Validation]) -> Result:
+def _validate_growing(make: Callable[[], Validation]) -> Result:
     """The verdict on a growing log.  The log may determine the sizes of the instance: if they have grown since the start, a
     rejected log is read again from the beginning."""
     now = make()
@@ -406,7 +406,7 @@ def _as_it_grows(make: Callable[[], Validation]) -> Result:
 
 def _answer(model: Model, traces: list[str], logs: list[Log], make: Callable[[], Validation], follow: bool = False) -> LogAnswer:
     with binding_errors(model, given=True):
-        result = _as_it_grows(make) if follow else make().run()
+        result = _validate_growing(make) if follow else make().run()
     result.interrupted = any(log.interrupted for log in logs)
     result.warnings = [
         f"{log.name}:{log.truncated_line}: this last line is cut off, and left out" for log in logs if log.truncated_line

@@ -70,8 +70,8 @@ class Explorer:
         print(run)  # the state, what can happen next, and why other steps cannot
         run.back()
 
-    choices: the index of the initial state and of each step; `go(choices)` returns here.  starts: the states to begin with
-    (default: the initial ones), which `begin` describes."""
+    choices: the index of the initial state and of each step; `go(choices)` restores this behaviour.  starts: the states to begin
+    with (default: the initial ones), which `begin` describes."""
 
     def __init__(self, instance: Instance, starts: Sequence[State] | None = None, begin: str = "initially") -> None:
         self.begin = begin
@@ -83,9 +83,9 @@ class Explorer:
         self.choices: list[int] = [0]
         self._states = [self.starts[0]]
         self._steps: list[Step] = []
-        self._kept: dict[tuple[int, ...], tuple[list[Move], bool]] = {}
+        self._moves_cache: dict[tuple[int, ...], tuple[list[Move], bool]] = {}
 
-    # ── where we are ──
+    # ── the current state ──
 
     def __len__(self) -> int:
         return len(self._steps)
@@ -117,31 +117,31 @@ class Explorer:
         """The steps so far, as `spectrace scenario` takes them."""
         return [self.display.label(s, before) for s, before in zip(self._steps, self._states, strict=False)]
 
-    # ── what can happen ──
+    # ── next steps and properties ──
 
     @property
     def moves(self) -> list[Move]:
         """The steps that are possible next."""
-        return self._looked[0]
+        return self._enumerated[0]
 
     @property
     def complete(self) -> bool:
         """Does `moves` list all steps?  False if a limit on their number, time or memory was hit."""
-        return self._looked[1]
+        return self._enumerated[1]
 
     @property
-    def _looked(self) -> tuple[list[Move], bool]:
+    def _enumerated(self) -> tuple[list[Move], bool]:
         key = tuple(self.choices)
-        if key not in self._kept:
-            if len(self._kept) >= CACHED_STATES:
-                self._kept.clear()
+        if key not in self._moves_cache:
+            if len(self._moves_cache) >= CACHED_STATES:
+                self._moves_cache.clear()
             found, complete = list[Move](), False
             with suppress(Late, Full), limited(time.perf_counter() + EVALUATION_SECONDS, room(MAX_MEMORY)):
                 for action, o in islice(outcomes(self.instance, self._state), MAX_LISTED):
                     found.append(self._move(action, o))
                 complete = len(found) < MAX_LISTED
-            self._kept[key] = found, complete
-        return self._kept[key]
+            self._moves_cache[key] = found, complete
+        return self._moves_cache[key]
 
     @property
     def next(self) -> list[str]:
@@ -161,10 +161,10 @@ class Explorer:
             () if quiet else tuple(self.display.changes(before, o.state)),
             () if quiet or action.kind == "byzantine" else tuple(map(self.display.sent, o.sent)),
             step,
-            beyond=bound is not None and not self._true(bound, o.state),
+            beyond=bound is not None and not self._true_or_undefined(bound, o.state),
         )
 
-    def _true(self, e: Any, state: State) -> bool:
+    def _true_or_undefined(self, e: Any, state: State) -> bool:
         try:
             return bool(evaluate(e, {}, World(self.instance, state)))
         except Fault:
@@ -188,7 +188,7 @@ class Explorer:
                 found += [j] if (j := self._judged(asked[0])) else []
                 del asked[0]
         found += [Judged(p.kind, p.name, None, ("it takes too long to say",)) for p in asked]
-        if not self.moves and self.complete and not self._true(self.instance.terminal, self._state):
+        if not self.moves and self.complete and not self._true_or_undefined(self.instance.terminal, self._state):
             found.append(Judged("deadlock", "deadlock", False, ("nothing can happen any more",)))
         return found
 
@@ -205,7 +205,7 @@ class Explorer:
         reason = self.explainer.property(p.name, self._trace)
         return Judged(p.kind, p.name, False, tuple(line.plain for line in report.reason(reason)) if reason else ())
 
-    # ── going on ──
+    # ── taking steps ──
 
     @arguments.checked
     def take(self, step: int | str) -> Explorer:
@@ -241,7 +241,7 @@ class Explorer:
 
     @arguments.checked
     def go(self, choices: Iterable[int]) -> Explorer:
-        """Goes where these choices lead.  Raises Mistake if one of them is not possible."""
+        """Replays these choices from the start.  Raises Mistake if one of them is not possible."""
         wanted = list(choices) or [0]
         same = 0
         while same < min(len(wanted), len(self.choices)) and wanted[same] == self.choices[same]:
@@ -315,10 +315,10 @@ class Explorer:
         """The behaviour as the text of an ITF file."""
         return msgspec.json.format(msgspec.json.encode(to_itf(self.instance, self._trace)), indent=1).decode() + "\n"
 
-    # ── for people ──
+    # ── output ──
 
     def data(self) -> dict[str, Any]:
-        """Where we are, as `spectrace explore --json` prints it."""
+        """The current state and the next steps, as `spectrace explore --json` prints it."""
         plain, i = Plain(self.instance), self.instance
         moves = [
             {

@@ -101,15 +101,15 @@ def plan_of(
         arguments.check_choices([*CONDITIONS, SPEC], condition=name)
     entries = [entry(given, instance, sizes) for given in dict.fromkeys(protocols)]
     checked(entries[0].model, {n: v for n, v in sizes.items() if not any(n in e.sizes for e in entries)})
-    many = {e: nodes or e.nodes for e in entries}
-    families = {e: family_of(planned(e.model, e.instance, many[e], e.sizes)) for e in entries}
+    node_counts = {e: nodes or e.nodes for e in entries}
+    families = {e: family_of(planned(e.model, e.instance, node_counts[e], e.sizes)) for e in entries}
     runs = []
     for name in [n for n in (SPEC, *CONDITIONS) if n in conditions or not conditions]:  # slowest first
         for e in entries:
             run = {"command": "compare", "spec": e.spec, "sizes": e.sizes, "condition": name}
             run |= {"instance": e.instance} if e.instance else {}
             if name not in families[e].without:
-                run |= {} if name == SPEC else {"seed": seeds, **({"nodes": many[e]} if many[e] else {})}
+                run |= {} if name == SPEC else {"seed": seeds, **({"nodes": node_counts[e]} if node_counts[e] else {})}
                 runs.append(run)
     if not runs:
         raise Mistake(f"--condition {', '.join(conditions)}: that means nothing for {' and '.join(protocols)}")
@@ -128,18 +128,18 @@ def _run(plan: Plan, jobs: int | None, store: Path | None, progress: Callable[[i
     started = time.perf_counter()
     found = run_plan(plan, jobs, store, False, progress)
     names = _names(plan)
-    answer = Comparison([{**row, "spec": names[_compared(plan.runs[row["key"]])]} for row in found.rows], plan, found.ran)
+    answer = Comparison([{**row, "spec": names[_column_key(plan.runs[row["key"]])]} for row in found.rows], plan, found.ran)
     answer.total = time.perf_counter() - started
     return answer
 
 
-def _compared(run: Run) -> tuple[str, str | None]:
+def _column_key(run: Run) -> tuple[str, str | None]:
     return run.source, run.instance
 
 
 def _names(plan: Plan) -> dict[tuple[str, str | None], str]:
     """A name for each column: the protocol's name, or its path or instance where that would be ambiguous."""
-    given = {_compared(run): run.spec for run in plan.runs.values()}
+    given = {_column_key(run): run.spec for run in plan.runs.values()}
     names = Counter(plan.models[source].name for source in {source for source, _ in given})
     specs = {source: m.name if names[m.name] == 1 else next(g for (s, _), g in given.items() if s == source)
              for source, m in plan.models.items()}  # fmt: skip

@@ -195,8 +195,8 @@ def command(
             say([line], aside)
 
     plan, seconds = planned(model_of(spec), instance, nodes, sizes), duration(duration_) if duration_ else None
-    most = None if no_record else memory(record_size)
-    summary = launch(plan, spec, instance, tuple(define or ()), nodes, seconds, data, record, whole_state, tell, most)
+    max_bytes = None if no_record else memory(record_size)
+    summary = launch(plan, spec, instance, tuple(define or ()), nodes, seconds, data, record, whole_state, tell, max_bytes)
     if json:
         emit(summary)
     else:

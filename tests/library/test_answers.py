@@ -126,7 +126,7 @@ def test_a_limit_outside_the_search_is_no_error(where: str, limit: Any, copy_spe
 
 
 def test_every_function_is_annotated() -> None:
-    """With types that tell something to whoever reads them in an editor."""
+    """No annotation is missing or `Any`, so that editors show useful types."""
     for name in spectrace.__all__:
         function = getattr(spectrace, name)
         if inspect.isfunction(function):
@@ -150,21 +150,21 @@ def test_names_are_those_that_are_printed(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("engine", ["native", "python"])
-def test_a_trace_of_no_steps_is_one(engine: str) -> None:
+def test_a_trace_may_have_no_steps(engine: str) -> None:
     found = spectrace.check(SPECS / "lock.spec", engine=engine, max_states=1)
     assert found.verdict == "unknown" and not found.exhaustive and found.trace is None
     trace = next(iter(spectrace.simulate(LOCK, traces=1, depth=0).traces))
     assert len(trace) == 0 and trace.states == [trace.initial]
 
 
-def test_a_result_can_be_copied_and_sent() -> None:
+def test_a_result_can_be_copied_and_pickled() -> None:
     result = spectrace.check(LOCK, "careless")
     for other in (pickle.loads(pickle.dumps(result)), copy.deepcopy(result)):
         assert str(other) == str(result) and other.trace[-1].state["phase"]["bob"] == "holding"
 
 
-def test_from_a_thread_and_without_traces_in_the_process() -> None:
-    """Limits use signals where they can; whoever had a handler has it again."""
+def test_limits_work_in_a_thread_and_restore_signal_handlers() -> None:
+    """Limits use signals only in the main thread."""
     signals = (signal.SIGINT, signal.SIGALRM, signal.SIGVTALRM)
     before, found = [signal.getsignal(s) for s in signals], []
 
@@ -184,13 +184,13 @@ def test_from_a_thread_and_without_traces_in_the_process() -> None:
 
 
 def test_a_spec_and_an_instance_are_shown_in_a_line() -> None:
-    """As notebooks print whatever a cell ends with."""
+    """Notebooks print the repr of the last value of a cell."""
     assert repr(spectrace.load(LOCK)) == "<Model lock with the instances two, careless>"
     assert repr(spectrace.bind(LOCK, sizes={"Client": 3})) == "<Instance two of lock: Client = 3, careful = True>"
 
 
 def test_walks_are_like_a_list() -> None:
-    """They are made when they are looked at; programs may copy, pickle and join them nevertheless."""
+    """Walks are built on access, but can be copied, pickled and concatenated."""
     walks = spectrace.simulate("two_phase_commit", traces=3, depth=5, seed=1)
     for other in (pickle.loads(pickle.dumps(walks)), copy.deepcopy(walks)):
         assert isinstance(other.traces, list) and other.traces == walks.traces and str(other) == str(walks)

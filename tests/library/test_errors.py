@@ -1,4 +1,4 @@
-"""Wrong arguments: an `Error` with the text that the command prints, whatever they are."""
+"""A wrong argument raises an `Error` with the text that the command prints."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from spectrace.cli import run as command_line
 SPECS = HERE / "specs"
 LOCK = str(SPECS / "lock.spec")
 
-SAME: dict[str, tuple[Callable[[], Any], str]] = {
+CALLS_AND_COMMANDS: dict[str, tuple[Callable[[], Any], str]] = {
     "engine": (lambda: s.check(LOCK, engine="fast"), f"check {LOCK} --engine fast"),
     "instance": (lambda: s.check(LOCK, "carless"), f"check {LOCK} -i carless"),
     "unknown size": (lambda: s.check(LOCK, sizes={"Clients": 2}), f"check {LOCK} -D Clients=2"),
@@ -37,9 +37,9 @@ SAME: dict[str, tuple[Callable[[], Any], str]] = {
 }
 
 
-@pytest.mark.parametrize("case", SAME)
-def test_as_the_command_says(case: str, capsys: pytest.CaptureFixture[str]) -> None:
-    ask, line = SAME[case]
+@pytest.mark.parametrize("case", CALLS_AND_COMMANDS)
+def test_an_error_is_that_of_the_command(case: str, capsys: pytest.CaptureFixture[str]) -> None:
+    ask, line = CALLS_AND_COMMANDS[case]
     with pytest.raises(s.Error) as found:
         ask()
     assert found.value.exit == command_line(line.split())
@@ -78,20 +78,20 @@ WRONG: dict[str, Callable[[], Any]] = {
 
 
 @pytest.mark.parametrize("case", WRONG)
-def test_nothing_else_is_raised(case: str) -> None:
+def test_a_wrong_argument_raises_an_error(case: str) -> None:
     with pytest.raises(s.Error) as found:
         WRONG[case]()
     assert found.value.text
 
 
 def test_numbers_in_other_forms() -> None:
-    """A limit may be written as a float, and a time that is over ends the check at once."""
+    """A limit may be written as a float, and a time limit of 0 or less ends the check at once."""
     assert s.check(LOCK, max_states=1e6, max_memory=1e9, threads=1).verdict == "holds"  # type: ignore[arg-type]
     for limits in ({"time_limit": 0}, {"time_limit": -0.5}, {"max_states": 0}):
         assert s.check(LOCK, **limits).verdict == "unknown"
 
 
-def test_what_was_raised_is_still_raised() -> None:
+def test_errors_keep_their_released_base_classes() -> None:
     assert issubclass(s.AssumptionFails, s.BindError) and not issubclass(s.BindError, s.Mistake)
     with pytest.raises(ValueError):
         s.check(LOCK, engine="fast")

@@ -101,7 +101,7 @@ class Step(ContextDecorator):
         self.data[field] = value
 
     def drop(self) -> None:
-        """Cancels the line, as nothing happened and nothing was sent."""
+        """Cancels the line.  For a step that changed nothing and sent nothing."""
         self.dropped = True
 
     def send(self, to: str, msg: Any = None, field: str = "sent", form: Callable[[str, Any, str], Any] | None = None) -> Header:
