@@ -1,7 +1,7 @@
 """Limits on time and memory, for any code in a block.
 
-In the main thread an alarm signal raises `Late` or `Full` in the running Python code.  Native searches and solvers have time-outs
-of their own, and these are the only limits in other threads.  Blocks can be nested: all limits hold, with one timer.
+In the main thread an alarm signal raises `Late` or `Full` in the running Python code.  Native searches and solvers have their own
+time-outs; in other threads only those apply.  Blocks can be nested: all limits hold, with one timer.
 """
 
 from __future__ import annotations
@@ -20,13 +20,13 @@ from types import FrameType
 
 from spectrace.checker.exits import Error, Exit
 
-RETRY_SECONDS = 0.02  # seconds until the next alarm, if this one could not raise its exception
+RETRY_SECONDS = 0.02  # until the next alarm, if this one could not raise its exception
 MEMORY_INTERVAL = 0.05  # seconds between checks of the memory
 
 SWALLOWING = ("__del__", "cb")  # Python prints and ignores exceptions in these functions (`cb`: in importlib)
-FOREIGN = ("z3", "llvmlite", "spectrace.checker.engines.smt.direct")  # these do reference counting of C objects
+REFCOUNTING = ("z3", "llvmlite", "spectrace.checker.engines.smt.direct")  # these do reference counting of C objects
 # Never raise inside these packages.  Python also ignores exceptions in the callbacks of weak references.
-PROTECTED = (*FOREIGN, "threading", "multiprocessing", "concurrent", "contextlib", "weakref", "_weakrefset")
+PROTECTED = (*REFCOUNTING, "threading", "multiprocessing", "concurrent", "contextlib", "weakref", "_weakrefset")
 
 
 class Late(Error):
@@ -54,16 +54,16 @@ class Full(Error):
 
 
 @dataclass(eq=False)
-class Watch:
+class BlockLimits:
     """The limits of one block: a time (of `time.perf_counter`), and a number of bytes."""
 
     end: float | None
     memory: int | None
 
 
-WATCHES: list[Watch] = []  # the limits that hold now, the outermost first
+ACTIVE_LIMITS: list[BlockLimits] = []  # the limits that hold now, the outermost first
 # Frame → exception to raise there once its call into a protected package returns
-WAITING: dict[FrameType, type[BaseException]] = {}
+DEFERRED: dict[FrameType, type[BaseException]] = {}
 
 
 def left(end: float | None) -> float:
@@ -94,18 +94,18 @@ def limited(end: float | None, memory: int | None) -> Iterator[None]:
     if (end is None and memory is None) or not _can_set_alarms():
         yield
         return
-    watch, started = Watch(end, memory), time.perf_counter()
-    foreign = (0.0, 0.0) if WATCHES else signal.getitimer(signal.ITIMER_REAL)  # a timer of the calling program
+    watch, started = BlockLimits(end, memory), time.perf_counter()
+    foreign = (0.0, 0.0) if ACTIVE_LIMITS else signal.getitimer(signal.ITIMER_REAL)  # a timer of the calling program
     before = signal.signal(signal.SIGALRM, _on_alarm)
-    WATCHES.append(watch)
+    ACTIVE_LIMITS.append(watch)
     try:
         _set_timer()
         yield
     finally:  # An alarm may come between any two lines.  It raises nothing here, because contextlib is protected.
-        WATCHES.remove(watch)
+        ACTIVE_LIMITS.remove(watch)
         _set_timer()  # first cancel the timer if no limit is left: the previous handler might kill the process
         signal.signal(signal.SIGALRM, before)
-        _forget_waiting()
+        _cancel_deferred()
         if foreign[0]:
             signal.setitimer(signal.ITIMER_REAL, max(foreign[0] - (time.perf_counter() - started), 0.001), foreign[1])
 
@@ -116,12 +116,12 @@ def paused() -> Iterator[None]:
     if not _can_set_alarms():
         yield
         return
-    suspended, WATCHES[:] = WATCHES[:], []
+    suspended, ACTIVE_LIMITS[:] = ACTIVE_LIMITS[:], []
     _set_timer()
     try:
         yield
     finally:
-        WATCHES[:] = suspended
+        ACTIVE_LIMITS[:] = suspended
         _set_timer()
 
 
@@ -146,9 +146,9 @@ def _can_set_alarms() -> bool:
 
 def _set_timer() -> None:
     """Sets the alarm for the earliest limit, or cancels it if there is none."""
-    waits = [w.end - time.perf_counter() for w in WATCHES if w.end is not None]
+    waits = [w.end - time.perf_counter() for w in ACTIVE_LIMITS if w.end is not None]
     waits = [max(x, 0.0001) if x > 0 else RETRY_SECONDS for x in waits]
-    waits += [MEMORY_INTERVAL for w in WATCHES if w.memory is not None]
+    waits += [MEMORY_INTERVAL for w in ACTIVE_LIMITS if w.memory is not None]
     signal.setitimer(signal.ITIMER_REAL, min(waits, default=0), RETRY_SECONDS)
 
 
@@ -168,14 +168,14 @@ def interruptible() -> Iterator[None]:
 
 def _on_alarm(_: int, frame: FrameType | None) -> None:
     _set_timer()
-    if any(w.end is not None and w.end <= time.perf_counter() for w in WATCHES):
+    if any(w.end is not None and w.end <= time.perf_counter() for w in ACTIVE_LIMITS):
         _throw(frame, Late, PROTECTED)
-    elif (sizes := [w.memory for w in WATCHES if w.memory is not None]) and held() > min(sizes):
+    elif (sizes := [w.memory for w in ACTIVE_LIMITS if w.memory is not None]) and held() > min(sizes):
         _throw(frame, Full, PROTECTED)
 
 
 def _interrupt(_: int, frame: FrameType | None) -> None:
-    _throw(frame, KeyboardInterrupt, FOREIGN)
+    _throw(frame, KeyboardInterrupt, REFCOUNTING)
 
 
 def _throw(frame: FrameType | None, what: type[BaseException], protected: tuple[str, ...]) -> None:
@@ -193,8 +193,8 @@ def _throw(frame: FrameType | None, what: type[BaseException], protected: tuple[
     if not inside:
         raise what
     if caller is not None and sys.gettrace() in (None, _trace_nothing):
-        what = KeyboardInterrupt if WAITING.get(caller) is KeyboardInterrupt else what
-        WAITING[caller] = what
+        what = KeyboardInterrupt if DEFERRED.get(caller) is KeyboardInterrupt else what
+        DEFERRED[caller] = what
         caller.f_trace, caller.f_trace_opcodes = _thrower(what), True
         sys.settrace(_trace_nothing)
 
@@ -205,13 +205,13 @@ def _swallows(frame: FrameType) -> bool:
     return code.co_name in SWALLOWING or any(getattr(callback, "__code__", None) is code for callback in gc.callbacks)
 
 
-def _forget_waiting() -> None:
+def _cancel_deferred() -> None:
     """Cancels deferred Late and Full exceptions when a limit's block ends.  A deferred Ctrl-C is still raised."""
-    for frame, what in list(WAITING.items()):
+    for frame, what in list(DEFERRED.items()):
         if what is not KeyboardInterrupt:
-            del WAITING[frame]
+            del DEFERRED[frame]
             frame.f_trace = None
-    if not WAITING and sys.gettrace() is _trace_nothing:
+    if not DEFERRED and sys.gettrace() is _trace_nothing:
         sys.settrace(None)
 
 
@@ -221,9 +221,9 @@ def _trace_nothing(*_: object) -> None:
 
 def _thrower(what: type[BaseException]) -> Callable[[FrameType, str, object], None]:
     def throw(frame: FrameType, _: str, __: object) -> None:
-        WAITING.pop(frame, None)
+        DEFERRED.pop(frame, None)
         frame.f_trace = None
-        if not WAITING:
+        if not DEFERRED:
             sys.settrace(None)
         raise what
 

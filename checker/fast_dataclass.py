@@ -37,30 +37,30 @@ else:
     def replace(record: Any, /, **changes: Any) -> Any:
         """Like `dataclasses.replace`, but caches the field names of each class."""
         cls = type(record)
-        for name in GIVEN.get(cls) or _given(cls):
+        for name in INIT_FIELDS.get(cls) or _init_fields(cls):
             if name not in changes:
                 changes[name] = getattr(record, name)
         return cls(**changes)
 
 
-GIVEN: dict[type, tuple[str, ...]] = {}
+INIT_FIELDS: dict[type, tuple[str, ...]] = {}
 
 
-def _given(cls: type) -> tuple[str, ...]:
+def _init_fields(cls: type) -> tuple[str, ...]:
     """The names of the fields that `__init__` takes."""
-    found = GIVEN[cls] = tuple(f.name for f in dataclasses.fields(cls) if f.init)
+    found = INIT_FIELDS[cls] = tuple(f.name for f in dataclasses.fields(cls) if f.init)
     return found
 
 
-COMPARED: dict[type, Callable[[Any], Any]] = {}
+FIELD_GETTERS: dict[type, Callable[[Any], Any]] = {}
 
 
 def content(cls: type) -> Callable[[Any], Any]:
-    """The function that gets the fields of an object which are compared."""
-    found = COMPARED.get(cls)
+    """A getter for the fields that equality compares."""
+    found = FIELD_GETTERS.get(cls)
     if found is None:
         names = [f.name for f in dataclasses.fields(cls) if f.compare]
-        found = COMPARED[cls] = attrgetter(*names) if names else lambda _: ()
+        found = FIELD_GETTERS[cls] = attrgetter(*names) if names else lambda _: ()
     return found
 
 
@@ -70,13 +70,13 @@ def equal(self: Any, other: Any) -> Any:
         return NotImplemented
     if self is other:
         return True
-    get = COMPARED.get(cls) or content(cls)
+    get = FIELD_GETTERS.get(cls) or content(cls)
     return get(self) == get(other)
 
 
 def hashed(self: Any) -> int:
     cls = type(self)
-    return hash((COMPARED.get(cls) or content(cls))(self))
+    return hash((FIELD_GETTERS.get(cls) or content(cls))(self))
 
 
 def shown(self: Any) -> str:

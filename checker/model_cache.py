@@ -27,15 +27,15 @@ MODELS_IN_MEMORY = 64  # models that are also kept in memory
 def model_of(source: Source, refined: bool = True) -> Model:
     """The model of a text.  refined: whether to read its abstract specs.  Raises SpecErrors."""
     if source.imported or (not refined and "refines" in source.text):  # use the stored modules, not the current files
-        return _stored(source, refined)
-    found = _kept(source)
+        return _stored_model(source, refined)
+    found = _cached_model(source)
     if not _is_current(found):
-        _kept.cache_clear()
-        found = _kept(source)
+        _cached_model.cache_clear()
+        found = _cached_model(source)
     return found
 
 
-def _stored(source: Source, refined: bool) -> Model:
+def _stored_model(source: Source, refined: bool) -> Model:
     """The model of a source that embeds its modules, or is read without its abstract specs.  Cached, as every node of a cluster
     loads it."""
     name = f"stored model {code_version()} {refined} {source.name}\0{source.packed}"
@@ -69,7 +69,7 @@ def unpickled(data: bytes) -> Any:
 
 
 @lru_cache(maxsize=MODELS_IN_MEMORY)
-def _kept(source: Source) -> Model:
+def _cached_model(source: Source) -> Model:
     name = f"model {code_version()} {source.name}\0{source.text}"
     if (known := cache.read(name)) is not None:
         found: Model = unpickled(known)
@@ -107,16 +107,16 @@ def instance_of(
     if found is None or not _is_current(found.model):
         found = bind()
         _write(name, found)
-    give_name(found, sha256("\0".join((name, *_refined(found.model))).encode()).hexdigest())
+    give_name(found, sha256("\0".join((name, *_dependency_texts(found.model))).encode()).hexdigest())
     return found
 
 
-def _refined(model: Model) -> Iterator[str]:
+def _dependency_texts(model: Model) -> Iterator[str]:
     """The texts of a model's modules and abstract specs, recursively."""
     yield from (module.text for module in model.source.imported)
     for r in model.refinements:
         yield r.spec.source.text
-        yield from _refined(r.spec)
+        yield from _dependency_texts(r.spec)
 
 
 __all__ = ["instance_of", "model_of", "pickled", "unpickled"]

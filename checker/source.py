@@ -43,13 +43,13 @@ class Span:
         return Span(self.line, self.column, other.end_line, other.end_column)
 
 
-MODULE = "#| imported module "
+MODULE_MARKER = "#| imported module "
 LINES_PER_MODULE = 10_000_000  # the lines of the n-th imported module are numbered from n * LINES_PER_MODULE
 
 
 def unpacked(name: str, text: str) -> Source:
     """The inverse of `Source.packed`."""
-    own, *modules = text.split(f"\n{MODULE}")
+    own, *modules = text.split(f"\n{MODULE_MARKER}")
     found = []
     for module in modules:
         path, *lines = module.split("\n")
@@ -92,7 +92,7 @@ class Source:
         """The text with all imported modules appended as comments: a self-contained form for storing a spec."""
         found = [self.text]
         for module in self.imported:
-            found += [MODULE + module.name, *(f"#|{line}" for line in module.lines)]
+            found += [MODULE_MARKER + module.name, *(f"#|{line}" for line in module.lines)]
         return "\n".join(found)
 
     def place(self, span: Span) -> tuple[Source, Span]:

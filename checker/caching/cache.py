@@ -29,7 +29,7 @@ def read(name: str) -> bytes | None:
     """The data of this name; None if there is none that can be trusted."""
     for folder in _folders():
         with contextlib.suppress(OSError):
-            data = _trusted(folder / _file(name))
+            data = _read_trusted(folder / _file_name(name))
             if data[:32] == _digest(name, data[32:]):
                 return data[32:]
     return None
@@ -40,13 +40,13 @@ def write(name: str, data: bytes) -> None:
     problems = [] if base() else ["there is no home folder"]
     for folder in _folders():
         try:
-            _write(folder / _file(name), _digest(name, data) + data)
+            _write(folder / _file_name(name), _digest(name, data) + data)
         except OSError as why:
             problems.append(f"{folder}: {(why.strerror or str(why)).lower()}")
             continue
         _written.append(name)
-        return _tell(f"compiled code is kept in {folder}", problems) if problems else None
-    return _tell("compiled code is not kept, and every start takes seconds longer", problems)
+        return _warn_once(f"compiled code is kept in {folder}", problems) if problems else None
+    return _warn_once("compiled code is not kept, and every start takes seconds longer", problems)
 
 
 @contextlib.contextmanager
@@ -55,8 +55,8 @@ def alone(name: str) -> Iterator[None]:
     with contextlib.ExitStack() as held:
         for folder in _folders():
             with contextlib.suppress(OSError):
-                _make(folder)
-                file = held.enter_context(open(folder / f"{_file(name)}.lock", "w"))
+                _make_folder(folder)
+                file = held.enter_context(open(folder / f"{_file_name(name)}.lock", "w"))
                 fcntl.flock(file, fcntl.LOCK_EX)  # released even if the process dies
                 break
         yield
@@ -72,7 +72,7 @@ def written() -> int:
     return len(_written)
 
 
-def _file(name: str) -> str:
+def _file_name(name: str) -> str:
     return hashlib.sha256(name.encode()).hexdigest()
 
 
@@ -80,7 +80,7 @@ def _digest(name: str, data: bytes) -> bytes:
     return hashlib.sha256(name.encode() + b"\0" + data).digest()
 
 
-def _tell(what: str, problems: list[str]) -> None:
+def _warn_once(what: str, problems: list[str]) -> None:
     """Warns once, and not in child processes."""
     import multiprocessing
 
@@ -113,37 +113,37 @@ def base() -> Path | None:
     return home / ".cache" if home.is_dir() else None
 
 
-def _trusted(path: Path) -> bytes:
+def _read_trusted(path: Path) -> bytes:
     """The content of a file.  Raises PermissionError if another user could have written it."""
-    _safe(path.parent)
+    _check_folder(path.parent)
     number = os.open(path, os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK)
     with os.fdopen(number, "rb") as file:
         status = os.fstat(number)
-        if not stat.S_ISREG(status.st_mode) or not _ours(status) or status.st_mode & WRITABLE_BY_OTHERS:
+        if not stat.S_ISREG(status.st_mode) or not _has_trusted_owner(status) or status.st_mode & WRITABLE_BY_OTHERS:
             raise PermissionError(f"others can write {path}")
         with contextlib.suppress(OSError):  # another owner, or a read-only file system
             os.utime(number)
         return file.read()
 
 
-def _safe(folder: Path) -> None:
+def _check_folder(folder: Path) -> None:
     """Raises PermissionError if another user could write to a folder or replace it."""
     place = os.path.realpath(folder)
     while place != os.path.dirname(place):  # not pathlib: this runs for every file that is read
         status = os.stat(place)
         others = status.st_mode & WRITABLE_BY_OTHERS
-        if status.st_mode & stat.S_ISVTX or (others == stat.S_IWGRP and _alone(status.st_gid)):
+        if status.st_mode & stat.S_ISVTX or (others == stat.S_IWGRP and _is_private_group(status.st_gid)):
             others = 0  # in a sticky folder users can only replace their own files
-        if others or not _ours(status):
+        if others or not _has_trusted_owner(status):
             raise PermissionError(f"others can write {place}")
         place = os.path.dirname(place)
 
 
-def _ours(status: os.stat_result) -> bool:
+def _has_trusted_owner(status: os.stat_result) -> bool:
     return status.st_uid in (0, os.geteuid())
 
 
-def _alone(group: int) -> bool:
+def _is_private_group(group: int) -> bool:
     """Is this the private group of the user, without other members?"""
     import grp
     import pwd
@@ -155,18 +155,18 @@ def _alone(group: int) -> bool:
     return (found.gr_gid, found.gr_name) == (user.pw_gid, user.pw_name) and not set(found.gr_mem) - {user.pw_name}
 
 
-def _make(folder: Path) -> None:
+def _make_folder(folder: Path) -> None:
     """Makes a folder if it is missing.  Raises PermissionError if another user could write to it."""
     missing = [] if folder.exists() else [place for place in (folder, *folder.parents) if not place.exists()]
-    _safe(missing[-1].parent if missing else folder)
+    _check_folder(missing[-1].parent if missing else folder)
     for place in reversed(missing):
         place.mkdir(mode=0o700, exist_ok=True)
 
 
 def _write(path: Path, data: bytes) -> None:
-    """Writes a file atomically, and evicts old ones if there are more than MAX_FILES.  A process counts them at its first
-    write, and then now and again."""
-    _make(path.parent)
+    """Writes a file atomically, and evicts old ones if there are more than MAX_FILES.  A process counts the files at its first
+    write, and then after every MAX_FILES / 128 writes."""
+    _make_folder(path.parent)
     number, made = tempfile.mkstemp(dir=path.parent)
     try:
         with os.fdopen(number, "wb") as file:
@@ -176,7 +176,7 @@ def _write(path: Path, data: bytes) -> None:
         with contextlib.suppress(OSError):
             os.unlink(made)
         raise
-    if len(_written) % (MAX_FILES // 128 or 1):  # to list the folder takes longer than to write
+    if len(_written) % (MAX_FILES // 128 or 1):  # listing the folder takes longer than a write
         return
     with contextlib.suppress(OSError):  # another process may delete files, too
         if len(os.listdir(path.parent)) > MAX_FILES:

@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, Any
 if TYPE_CHECKING:
     from spectrace.checker.core.instance import Instance
 
-HERE = os.path.dirname(os.path.dirname(__file__))
+CHECKER_FOLDER = os.path.dirname(os.path.dirname(__file__))
 FOLDERS = ("caching", "checking", "core", "language", "sizing", "engines/native")  # including subfolders
 
 
@@ -41,8 +41,8 @@ def _content(instance: Instance) -> dict[str, Any]:
 def code_version() -> str:
     """A hash of the code that reads, binds, lowers and compiles specs."""
     hashed = sha256(repr(sys.version_info[:2]).encode())
-    folders = [HERE, os.path.join(HERE, "engines")]
-    folders += sorted(found for top in FOLDERS for found, _, _ in os.walk(os.path.join(HERE, top)))
+    folders = [CHECKER_FOLDER, os.path.join(CHECKER_FOLDER, "engines")]
+    folders += sorted(found for top in FOLDERS for found, _, _ in os.walk(os.path.join(CHECKER_FOLDER, top)))
     for folder in folders:
         with os.scandir(folder) as files:
             paths = sorted(f.path for f in files if f.name.endswith((".py", ".lark")))

@@ -11,7 +11,7 @@ from spectrace.checker.core.operators.table import apply
 
 
 class Actions:
-    """Makes actions from their declarations.  `variables`: those of the instance, which `decl` declares."""
+    """Makes actions from their declarations.  `variables`: those of the instance.  `decl`: its declaration."""
 
     def __init__(self, binder: Binder, variables: dict[str, Var], decl: InstanceDecl) -> None:
         self.binder, self.model, self.variables, self.decl = binder, binder.model, variables, decl
@@ -22,12 +22,12 @@ class Actions:
         env: dict[str, types.Type] = {}
         head: list[ir.Stmt] = []
         if a.process:
-            own, me = self.own(a.process)
+            own, me = self.process_identity(a.process)
             params += own
-            head = self.running(a.process, me)
+            head = self.running_guards(a.process, me)
         params += [(n, self.binder.type(t)) for n, t in a.params]
         for _, t in params:
-            self.binder.listed(t, a)
+            self.binder.check_enumerable(t, a)
         env.update(params)
         if a.receive:
             m = self.binder.messages[a.receive.message]
@@ -48,7 +48,7 @@ class Actions:
         last = max((i for i, fair in enumerate(said) if fair is None), default=-1)
         return tuple(f for f in said[last + 1 :] if f) if said else a.fair
 
-    def own(self, process: str) -> tuple[tuple[tuple[str, types.Type], ...], ir.Expr]:
+    def process_identity(self, process: str) -> tuple[tuple[tuple[str, types.Type], ...], ir.Expr]:
         """The parameter for the identity of a process (none if it has no identities), and the identity itself."""
         ident = self.model.processes[process].ident
         if ident is None:
@@ -57,7 +57,7 @@ class Actions:
         t = self.binder.type(ident)
         return (("self", t),), ir.Local(t, "self")
 
-    def running(self, process: str, me: ir.Expr) -> list[ir.Stmt]:
+    def running_guards(self, process: str, me: ir.Expr) -> list[ir.Stmt]:
         """The conditions that the process is neither stopped nor Byzantine."""
         gone = [v for past in ("stopped", "byzantine") if (v := self.variables.get(f"{past} {process}"))]
         return [ir.Require(apply("not", apply("in_set", me, ir.Read(v.type, v.name)))) for v in gone]
@@ -73,7 +73,7 @@ class Actions:
         for h in self.model.actions:
             if h.receive and h.receive.discard is not None and h.process and len(self.model.handlers[h.receive.message]) == 1:
                 m = self.binder.messages[h.receive.message]
-                params, me = self.own(h.process)
+                params, me = self.process_identity(h.process)
                 fields = dict(zip(h.receive.fields, m.payload.fields, strict=True))
                 env = {**dict(params), **{local: t for local, (_, t) in fields.items()}}
                 names = {local: name for local, (name, _) in fields.items()}

@@ -7,19 +7,19 @@ from collections.abc import Iterator
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.actions import Actions
 from spectrace.checker.core.binder import Binder, is_all, most_listed, work
-from spectrace.checker.core.bounds import cutting
+from spectrace.checker.core.bounds import cutting_overflows
 from spectrace.checker.core.cuts import cutting_steps
 from spectrace.checker.core.depth import BIND_DEPTH, at_most
 from spectrace.checker.core.discard import Discard, discarding
 from spectrace.checker.core.faults import Faults
 from spectrace.checker.core.hiding import hiding
-from spectrace.checker.core.instance import Instance, Refinement, Transition, Var, check_finite, some_of
+from spectrace.checker.core.instance import Instance, Refinement, Transition, Var, as_filter, check_finite
 from spectrace.checker.core.meaning import Fault, evaluate
 from spectrace.checker.core.model import Expect, InstanceDecl, Model, Temporal, VarDecl
 from spectrace.checker.core.model import Refinement as RefinementDecl
 from spectrace.checker.core.network import Network
 from spectrace.checker.core.operators.table import FALSE
-from spectrace.checker.core.refinement import behaviours
+from spectrace.checker.core.refinement import without_properties
 from spectrace.checker.core.rooms import TooNarrow, wider
 from spectrace.checker.core.sizes import check_assumptions, declaration, sizes_of
 from spectrace.checker.core.subtyping import TypeMismatch, most, trim
@@ -29,8 +29,8 @@ from spectrace.checker.core.values import Value
 from spectrace.checker.errors import BindError
 from spectrace.checker.fast_dataclass import replace
 
-WALKED_LIMIT = 1 << 12  # above this evaluation cost, a set of initial values is not built; engines enumerate it
-LISTED_LIMIT = 1 << 32  # larger domains of initial values are refused: they would not fit in memory
+MAX_BUILD_COST = 1 << 12  # above this evaluation cost, a set of initial values is not built; engines enumerate it
+MAX_INITIAL_DOMAIN = 1 << 32  # larger domains of initial values are refused: they would not fit in memory
 
 
 def bind(
@@ -106,12 +106,12 @@ class Assembly:
             bound=b.expr(self.decl.bound, {}) if self.decl.bound else None,
             expect=self._expect(),
             records=self._records(),
-            temporal=tuple(self._temporal(t) for t in m.temporal if self._asked(t.name)),
+            temporal=tuple(self._temporal(t) for t in m.temporal if self._is_checked(t.name)),
             refinements=tuple(self.refinements(fair)),
             scenarios=() if self.overridden else tuple(s for s in m.scenarios if self.decl.name in s.instances),
             view=tuple(b.expr(e, {}) for e in self.decl.view),
         )
-        instance = cutting(instance, b, self.decl.bound) if self.decl.bound else instance
+        instance = cutting_overflows(instance, b, self.decl.bound) if self.decl.bound else instance
         instance = cutting_steps(instance, b.expr(self.decl.steps, {})) if self.decl.steps else instance
         return replace(instance, depths={room.name: int(room) for room in b.unfolding.depths.values()})
 
@@ -131,7 +131,7 @@ class Assembly:
     def refinements(self, fair: bool) -> Iterator[Refinement]:
         """The refinements to check.  If this instance has no `fair` action, the fairness of the abstract spec is dropped."""
         for r in self.model.refinements:
-            if self._asked(r.name):
+            if self._is_checked(r.name):
                 abstract = self._abstract(r)
                 if not fair:
                     abstract = replace(abstract, actions=tuple(replace(a, fair=()) for a in abstract.actions))
@@ -141,8 +141,8 @@ class Assembly:
                 yield Refinement(r.name, abstract, mapping, span=r.span)
 
     def _abstract(self, r: RefinementDecl) -> Instance:
-        """The instance of an abstract spec that has the sizes and the sorts of this one."""
-        spec = replace(behaviours(r.spec), rooms=self.model.rooms)
+        """The abstract spec, bound with the sorts and parameters that the refinement gives it."""
+        spec = replace(without_properties(r.spec), rooms=self.model.rooms)
         sorts = {name: self.binder.type(t) for name, t in r.sorts.items()}
         given = {name: types.card(t) for name, t in sorts.items()} | {n: self.binder.closed(e) for n, e in r.params.items()}
         decl = InstanceDecl(self.decl.name, names=self.decl.names)
@@ -157,7 +157,7 @@ class Assembly:
         own = {s.name: s.size for t in sorts.values() for s in types.sorts_in(t)}
         return replace(found, model=replace(spec, sorts=tuple(own)), sizes=found.sizes | own)
 
-    def _asked(self, name: str) -> bool:
+    def _is_checked(self, name: str) -> bool:
         return self.model.checks(name, self.decl)
 
     def _temporal(self, t: Temporal) -> Temporal:
@@ -194,33 +194,33 @@ class Assembly:
             return replace(var, init=self.binder.identity(decl), choice=False)
         e = self.binder.expr(decl.init, env)
         if var.choice:
-            e = self._listed(_of_any_size(e.value if isinstance(e, ir.Fit) else e), decl)
+            e = self._as_constant(_without_capacity(e.value if isinstance(e, ir.Fit) else e), decl)
             t = trim(cell, len(e.value) if isinstance(e, ir.Const) else most(e.type))
             e = e if is_all(e) and e.type == t else fit(e, t, f"`{var.name}`", decl.span)
         else:
             e = fit(e, cell, f"`{var.name}`", decl.span)
-        self._starts(e, env, decl)
+        self._check_initial(e, env, decl)
         return replace(var, init=e)
 
-    def _listed(self, e: ir.Expr, decl: VarDecl) -> ir.Expr:
+    def _as_constant(self, e: ir.Expr, decl: VarDecl) -> ir.Expr:
         """The set of initial values as a constant if it is the same for all processes: then its exact size is known."""
-        if isinstance(e, ir.Const) or is_all(e) or free(e) or self._is_walked(e):
+        if isinstance(e, ir.Const) or is_all(e) or free(e) or self._is_too_costly_to_build(e):
             return e
         return ir.Const(e.type, self._value(e, None, decl), span=e.span)
 
-    def _is_walked(self, e: ir.Expr) -> bool:
+    def _is_too_costly_to_build(self, e: ir.Expr) -> bool:
         """Is `e` a filtered set so large that engines should enumerate it instead of building it?"""
-        return some_of(e) is not None and work(e) > WALKED_LIMIT and most_listed(e) <= LISTED_LIMIT
+        return as_filter(e) is not None and work(e) > MAX_BUILD_COST and most_listed(e) <= MAX_INITIAL_DOMAIN
 
-    def _starts(self, e: ir.Expr, env: dict[str, types.Type], decl: VarDecl) -> None:
+    def _check_initial(self, e: ir.Expr, env: dict[str, types.Type], decl: VarDecl) -> None:
         """Raises BindError if an initial value faults: there is no state yet in which to report a spec fault."""
-        if is_all(e) or isinstance(e, ir.Const) or reads(e) or self._is_walked(e):
+        if is_all(e) or isinstance(e, ir.Const) or reads(e) or self._is_too_costly_to_build(e):
             return  # a value that reads other variables is checked when the initial states are made
         for me in types.values(env["self"]) if env else (None,):
             self._value(e, me, decl)
 
     def _value(self, e: ir.Expr, me: Value, decl: VarDecl) -> Value:
-        if (n := most_listed(e)) > LISTED_LIMIT:
+        if (n := most_listed(e)) > MAX_INITIAL_DOMAIN:
             raise BindError(f"the initial value of `{decl.name}` is found among {n:,} values, too many to look at", decl.span)
         try:
             return evaluate(e, {"self": me})
@@ -230,9 +230,9 @@ class Assembly:
             raise BindError(f"`{decl.name}` has no initial value here: {f.text}", decl.span) from None
 
 
-def _of_any_size(e: ir.Expr) -> ir.Expr:
+def _without_capacity(e: ir.Expr) -> ir.Expr:
     """`{x for x in S if P}` without the capacity that S was given, as it is never stored."""
     if isinstance(e, ir.SetOf) and isinstance(d := e.domain, ir.Fit) and isinstance(d.type, types.Set):
         n = most(d.value.type)  # a small set over a huge type is stored as a list, which needs a capacity
-        return replace(e, domain=replace(d, type=trim(d.type.elem, n if n is not None and n <= WALKED_LIMIT else None)))
+        return replace(e, domain=replace(d, type=trim(d.type.elem, n if n is not None and n <= MAX_BUILD_COST else None)))
     return e

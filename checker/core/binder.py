@@ -18,7 +18,7 @@ from spectrace.checker.core.meaning import Fault, evaluate
 from spectrace.checker.core.model import Def, Model, VarDecl
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh, number
 from spectrace.checker.core.recursion import Unfolding, inlined
-from spectrace.checker.core.rooms import Open, TooNarrow, has_rooms, room, sized, with_room
+from spectrace.checker.core.rooms import Open, TooNarrow, has_rooms, room, room_for_set, with_room
 from spectrace.checker.core.subsets import premise, sized_subsets
 from spectrace.checker.core.subtyping import TypeMismatch, card_of, join, loose, most, trim
 from spectrace.checker.core.traversal import BINDERS, LEAVES, binds, free, parts, rewrite, subst
@@ -28,7 +28,7 @@ from spectrace.checker.errors import BindError
 from spectrace.checker.fast_dataclass import replace
 
 FOLD_LIMIT = 1 << 16  # closed expressions are evaluated once if that takes at most this many steps
-MAX_SHARED = 30  # the height of a body that calls share; higher ones are bound again, so that the limit on nesting holds
+MAX_SHARED_HEIGHT = 30  # a higher body is not shared but bound at each call, so that the limit on nesting holds
 
 
 class Binder:
@@ -63,13 +63,13 @@ class Binder:
                 return self.sorts.get(name) or types.Sort(name, self.sizes[name])
             case types.Set(e, cap):
                 elem = self.type(e)
-                return trim(elem, sized(elem, t, self.model.rooms) if cap is None else self.capacity(cap))
+                return trim(elem, room_for_set(elem, t, self.model.rooms) if cap is None else self.capacity(cap))
             case types.BagOf(e, cap):
                 return types.BagOf(self.type(e), self.capacity(cap))
             case types.Seq(e, cap):
                 return types.Seq(self.type(e), self.capacity(cap))
             case types.MapOf(k, _):
-                self.listed(self.type(k), ir.Node())
+                self.check_enumerable(self.type(k), ir.Node())
         return types.rebuild(t, self.type)
 
     def _number(self, b: Any) -> int | None:
@@ -83,7 +83,7 @@ class Binder:
             raise BindError(f"a capacity of {n}", getattr(b, "span", None))
         return n
 
-    def listed(self, t: types.Type, at: ir.Node) -> None:
+    def check_enumerable(self, t: types.Type, at: ir.Node) -> None:
         """Raises BindError if the values of a type cannot be enumerated because the spec leaves out one of its sizes."""
         if has_rooms(t):
             hint = "say how large they can be: `seq[T, n]`, `set[T, n]`, `0..n`"
@@ -107,7 +107,7 @@ class Binder:
             out = rewrite(out, lambda x: replace(x, primed=True) if isinstance(x, ir.Read | ir.Sent) else x)
         if out.span is None and e.span is not None:
             out = replace(out, span=e.span)
-        return out if type(out) in LEAVES else self._fold(out)
+        return out if type(out) in LEAVES else self._fold_constant(out)
 
     def _expr(self, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
         match e:
@@ -126,7 +126,7 @@ class Binder:
                 if isinstance(c, ir.Const):
                     taken, other = (e.then, e.orelse) if c.value else (e.orelse, e.then)
                     a = self.expr(taken, env)
-                    with self.unfolding.unused(), suppress(TypeMismatch):  # the dead branch may index an empty sequence
+                    with self.unfolding.dead_branch(), suppress(TypeMismatch):  # the dead branch may index an empty sequence
                         return fit(a, join(a.type, self.expr(other, env).type))
                     return a
                 a, b = self.expr(e.then, env), self.expr(e.orelse, env)
@@ -148,7 +148,7 @@ class Binder:
                 return fit(self.expr(e.value, env), self.type(e.type), e.what, e.span)
             case ir.Quant():
                 d = self._domain(e.domain, env)
-                if _nothing(d):
+                if _is_untyped_empty(d):
                     return TRUE if e.kind == "forall" else FALSE
                 body = self.expr(e.body, {**env, e.name: elem(d)})
                 return replace(
@@ -176,7 +176,7 @@ class Binder:
     def _apply(self, e: ir.Apply, env: dict[str, types.Type]) -> ir.Expr:
         if e.op == "member" and isinstance(every := e.args[1], ir.Apply) and every.op == "all":
             x, t = e.args[0], every.attr
-            if _has_shapes(x.type, t):
+            if _is_variant_test(x.type, t):
                 return ir.Apply(types.BOOL, "fits", (self.expr(x, env),), self.type(t))  # `x in Req` lists no values
             if has_rooms(self.type(t)):
                 x = self.expr(x, env)  # a size that the spec leaves out does not restrict membership
@@ -187,7 +187,7 @@ class Binder:
             args.append(self.expr(a, env))
         attr = self.type(e.attr) if isinstance(e.attr, types.Type) else e.attr
         if e.op == "all":
-            self.listed(attr, e)
+            self.check_enumerable(attr, e)
         try:
             return build(e.op, tuple(args), attr, e.span)
         except TypeMismatch as why:
@@ -215,7 +215,7 @@ class Binder:
 
     def _domain(self, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
         d = self.expr(e, env)
-        return ir.Const(NOTHING, frozenset()) if isinstance(elem(d), types.Unknown) else d
+        return ir.Const(EMPTY_SET_TYPE, frozenset()) if isinstance(elem(d), types.Unknown) else d
 
     def _call(self, e: ir.Call, env: dict[str, types.Type]) -> ir.Expr:
         d = self.model.defs[e.name]
@@ -237,14 +237,14 @@ class Binder:
         found = self._bodies.get((d.name, given)) if shared else None
         if found is None:
             found = self.expr(d.body, {n: t for t, (n, _) in zip(given, d.params, strict=True)})
-            if shared and _height(found) <= MAX_SHARED:
+            if shared and _height(found) <= MAX_SHARED_HEIGHT:
                 self._bodies[d.name, given] = found
         return found
 
     def _set_of(self, e: ir.SetOf, env: dict[str, types.Type]) -> ir.Expr:
         d = self._domain(e.domain, env)
-        if _nothing(d):
-            return ir.Const(NOTHING, frozenset())
+        if _is_untyped_empty(d):
+            return ir.Const(EMPTY_SET_TYPE, frozenset())
         inner = {**env, e.name: elem(d)}
         where, body = self.expr(e.where, inner), self.expr(e.body, inner)
         d = sized_subsets(d, e.name, where)
@@ -254,8 +254,8 @@ class Binder:
     def _fold_node(self, e: ir.Fold, env: dict[str, types.Type]) -> ir.Expr:
         d = self._domain(e.domain, env)
         if e.kind in ("union", "concat"):
-            return self._gathered(e, d, env)
-        if _nothing(d):
+            return self._collecting_fold(e, d, env)
+        if _is_untyped_empty(d):
             return (
                 number(0)
                 if e.kind == "sum"
@@ -271,10 +271,10 @@ class Binder:
             t = types.Int(min(0, n * t.lo), max(0, n * t.hi))
         return replace(e, type=t, domain=d, where=where, body=body)
 
-    def _gathered(self, e: ir.Fold, d: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
+    def _collecting_fold(self, e: ir.Fold, d: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
         """A fold that makes a set or a sequence."""
-        empty = ir.Const(NOTHING, frozenset()) if e.kind == "union" else ir.Const(types.Seq(types.Unknown(), 0), ())
-        if _nothing(d):
+        empty = ir.Const(EMPTY_SET_TYPE, frozenset()) if e.kind == "union" else ir.Const(types.Seq(types.Unknown(), 0), ())
+        if _is_untyped_empty(d):
             return empty
         inner = {**env, e.name: elem(d)}
         where, body = self.expr(e.where, inner), self.expr(e.body, inner)
@@ -293,7 +293,7 @@ class Binder:
         args = tuple(one(a, t) for a, (_, t) in zip(e.args, m.payload.fields, strict=True))
         return replace(e, type=types.BOOL, args=args, to=one(e.to, m.to), sender=one(e.sender, m.sender))
 
-    def _fold(self, e: ir.Expr) -> ir.Expr:
+    def _fold_constant(self, e: ir.Expr) -> ir.Expr:
         """Evaluates an expression without free names, if that takes few steps."""
         inner = parts(e)
         if type(e) is ir.Apply or not isinstance(e, BINDERS):
@@ -322,15 +322,15 @@ class Binder:
         """The number of messages in all network variables."""
         total: ir.Expr = number(0)
         for name in dict.fromkeys(m.var for m in self.messages.values()):
-            total = apply("add", total, self._held(ir.Read(self.vars[name], name)))
+            total = apply("add", total, self._message_count(ir.Read(self.vars[name], name)))
         return total
 
-    def _held(self, content: ir.Expr) -> ir.Expr:
+    def _message_count(self, content: ir.Expr) -> ir.Expr:
         """The number of messages in a set, bag or queue, or in a map of them."""
         if not isinstance(content.type, types.MapOf):
             return apply("len", content)
         key = ir.Local(content.type.key, fresh("p"))
-        inner = self._held(apply("index", content, key))
+        inner = self._message_count(apply("index", content, key))
         assert isinstance(inner.type, types.Int) and isinstance(inner.type.hi, int)
         most = types.Int(0, types.card(key.type) * inner.type.hi)
         return ir.Fold(most, "sum", key.name, apply("all", attr=key.type), TRUE, inner)
@@ -351,7 +351,7 @@ class Binder:
                     out.append(replace(s, value=v))
                 case ir.Choose():
                     d = self._domain(s.domain, env)
-                    if _nothing(d):
+                    if _is_untyped_empty(d):
                         return (*out, ir.Require(FALSE, span=s.span))
                     env[s.name] = elem(d)
                     where = self.expr(s.where, env)
@@ -365,7 +365,7 @@ class Binder:
                     out.append(replace(s, cond=c, then=self.block(s.then, env), orelse=self.block(s.orelse, env)))
                 case ir.ForAll():
                     d = self._domain(s.domain, env)
-                    if _nothing(d):
+                    if _is_untyped_empty(d):
                         continue
                     out.append(replace(s, domain=d, body=self.block(s.body, {**env, s.name: elem(d)})))
                 case _:
@@ -398,16 +398,20 @@ class Binder:
         return replace(s, args=args, to=to, sender=sender)
 
 
-NOTHING = types.Set(types.Unknown())
-EMPTY: dict[type, types.Type] = {tuple: types.Seq(types.Unknown(), 0), frozenset: NOTHING, Bag: types.BagOf(types.Unknown(), 0)}
+EMPTY_SET_TYPE = types.Set(types.Unknown())
+EMPTY: dict[type, types.Type] = {
+    tuple: types.Seq(types.Unknown(), 0),
+    frozenset: EMPTY_SET_TYPE,
+    Bag: types.BagOf(types.Unknown(), 0),
+}
 
 
-def _nothing(d: ir.Expr) -> bool:
+def _is_untyped_empty(d: ir.Expr) -> bool:
     """Is it an empty set whose elements have no type?"""
     return isinstance(elem(d), types.Unknown)
 
 
-def _has_shapes(t: types.Type, shape: types.Type) -> bool:
+def _is_variant_test(t: types.Type, shape: types.Type) -> bool:
     """Is t a union of records (or an optional one), and `shape` a record or a union?"""
     several = isinstance(t.elem if isinstance(t, types.Option) else t, types.Union)
     return several and isinstance(shape, types.Record | types.Union)
@@ -415,7 +419,7 @@ def _has_shapes(t: types.Type, shape: types.Type) -> bool:
 
 def _height(e: ir.Expr) -> int:
     level, height = [e], 0
-    while level and height <= MAX_SHARED:
+    while level and height <= MAX_SHARED_HEIGHT:
         level, height = [p for x in level for p in parts(x)], height + 1
     return height
 

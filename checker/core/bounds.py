@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.binder import Binder
-from spectrace.checker.core.instance import Instance, hidden
+from spectrace.checker.core.instance import Instance, hidden_var
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh
 from spectrace.checker.core.rooms import with_room
 from spectrace.checker.core.subtyping import join, within
@@ -22,19 +22,19 @@ from spectrace.checker.fast_dataclass import replace
 BEYOND = "beyond the bound"
 
 
-def cutting(instance: Instance, binder: Binder, bound: ir.Expr) -> Instance:
+def cutting_overflows(instance: Instance, binder: Binder, bound: ir.Expr) -> Instance:
     """The instance with such steps cut.  `bound`: the expression of the model, not typed for the instance."""
     assert instance.bound is not None
-    cut = _Cut(binder, bound, reads(instance.bound))
+    cut = _OverflowCutter(binder, bound, reads(instance.bound))
     actions = tuple(replace(a, body=cut.block(a.body)) for a in instance.actions)
     if not cut.found:
         return instance
-    beyond = hidden(BEYOND, types.BOOL, False, "bound")
+    beyond = hidden_var(BEYOND, types.BOOL, False, "bound")
     inside = ir.If(types.BOOL, ir.Read(types.BOOL, BEYOND), FALSE, instance.bound, span=instance.bound.span)
     return replace(instance, actions=actions, vars={**instance.vars, BEYOND: beyond}, bound=inside)
 
 
-class _Cut:
+class _OverflowCutter:
     """Rewrites the assignments to variables that the bound reads."""
 
     def __init__(self, binder: Binder, bound: ir.Expr, watched: frozenset[str]) -> None:
@@ -51,17 +51,17 @@ class _Cut:
                 return replace(s, body=self.block(s.body))
             case ir.Assign(value=ir.Fit(value=value, type=t)) if s.var in self.watched:
                 new, t = ir.Local(value.type, fresh("new")), with_room(t, value.type)
-                if within(value.type, t) or (whole := self._whole(s, new)) is None:
+                if within(value.type, t) or (whole := self._new_value(s, new)) is None:
                     return s
                 self.found = True
                 fits = ir.Apply(types.BOOL, "fits", (new,), t)
                 stays = ir.Let(
-                    types.BOOL, new.name, value, ir.If(types.BOOL, fits, TRUE, self._inside(s.var, whole)), span=s.span
+                    types.BOOL, new.name, value, ir.If(types.BOOL, fits, TRUE, self._bound_with(s.var, whole)), span=s.span
                 )
                 return ir.IfStmt(stays, (s,), (ir.Assign(BEYOND, (), TRUE),), span=s.span)
         return s
 
-    def _whole(self, s: ir.Assign, new: ir.Expr) -> ir.Expr | None:
+    def _new_value(self, s: ir.Assign, new: ir.Expr) -> ir.Expr | None:
         """The new value of the whole variable; None if the path of the assignment is not supported."""
         if not s.path:
             return new
@@ -73,7 +73,7 @@ class _Cut:
         old = apply("index", ir.Read(t, s.var), k)
         return ir.Mapping(types.MapOf(t.key, cell), k.name, ir.If(cell, build("eq", (k, key)), fit(new, cell), fit(old, cell)))
 
-    def _inside(self, var: str, whole: ir.Expr) -> ir.Expr:
+    def _bound_with(self, var: str, whole: ir.Expr) -> ir.Expr:
         """The bound with this value of the variable."""
         name, before = fresh(var), self.binder.vars
         self.binder.vars = {**before, var: whole.type}

@@ -41,7 +41,7 @@ class Facts:
         return Facts(self.rows | other.rows, self.atoms | other.atoms) if other.rows or other.atoms else self
 
 
-class TooLong(Exception):
+class ProofTooLong(Exception):
     """The proof attempt exceeds a limit."""
 
 
@@ -59,16 +59,16 @@ class Known:
     def learn(self, cond: Expr, truth: bool = True) -> None:
         """Adds the fact that the condition is true (or false)."""
         try:
-            plain = written_out(cond, self.names)
+            plain = substituted(cond, self.names)
             new = Prover(self.terms).assumed(plain, truth, self._all())
-        except TooLong:
+        except ProofTooLong:
             return
         if new.rows or new.atoms:
             self.facts.append((reads(plain), new))
 
     def define(self, name: str, value: Expr) -> None:
-        with suppress(TooLong):
-            self.names[name] = written_out(value, self.names)
+        with suppress(ProofTooLong):
+            self.names[name] = substituted(value, self.names)
 
     def forget(self, variables: set[str]) -> None:
         """Removes the facts about variables that were written."""
@@ -78,8 +78,8 @@ class Known:
     def implies(self, cond: Expr) -> bool:
         """Is the condition proved to be true here?"""
         try:
-            return Prover(self.terms).proved(written_out(cond, self.names), True, self._all())
-        except TooLong:
+            return Prover(self.terms).proved(substituted(cond, self.names), True, self._all())
+        except ProofTooLong:
             return False
 
     def _all(self) -> Facts:
@@ -89,31 +89,31 @@ class Known:
         return out
 
 
-def written_out(e: Expr, names: dict[str, Expr]) -> Expr:
-    """The expression with names replaced by their values, and without Fits of integers.  Raises TooLong."""
+def substituted(e: Expr, names: dict[str, Expr]) -> Expr:
+    """The expression with names replaced by their values, and without Fits of integers.  Raises ProofTooLong."""
     inside, nodes = dict(names), 0
 
     def go(x: Expr) -> Expr:
         nonlocal nodes
         nodes += 1
         if nodes > MAX_NODES:
-            raise TooLong
+            raise ProofTooLong
         if type(x) is Local:
             return inside.get(x.name, x)
         if type(x) is Let:
             inside[x.name] = go(x.value)
             return go(x.body)
-        if type(x) is Fit and _numbers(x, x.value):
+        if type(x) is Fit and _are_integers(x, x.value):
             return go(x.value)
         return rebuilt(x, go)
 
     found = go(e)
-    if _longer(found, MAX_NODES):
-        raise TooLong
+    if _has_more_nodes(found, MAX_NODES):
+        raise ProofTooLong
     return found
 
 
-def _longer(e: Expr, n: int) -> bool:
+def _has_more_nodes(e: Expr, n: int) -> bool:
     stack, seen = [e], 0
     while stack and seen <= n:
         seen += 1
@@ -131,7 +131,7 @@ class Prover:
         """Do the facts imply this truth value of a condition?"""
         self.steps += 1
         if self.steps > MAX_STEPS:
-            raise TooLong
+            raise ProofTooLong
         match e:
             case Const():
                 return e.value is truth or self.terms.contradict(facts.rows)
@@ -146,9 +146,9 @@ class Prover:
                 return self.proved(e.body, True, facts | self.element(e, facts))
             case Quant(kind="exists") if not truth:
                 return self.proved(e.body, False, facts | self.element(e, facts))
-        if facts.atoms and not _longer(e, MAX_ATOM) and (e, truth) in facts.atoms:
+        if facts.atoms and not _has_more_nodes(e, MAX_ATOM) and (e, truth) in facts.atoms:
             return True
-        ways = self.terms.denied(e, truth)
+        ways = self.terms.counter_cases(e, truth)
         return ways is not None and all(self.terms.contradict(facts.rows | rows) for rows in ways)
 
     def element(self, q: Quant, facts: Facts) -> Facts:
@@ -163,7 +163,7 @@ class Prover:
         """The facts that follow from a condition's truth value."""
         self.steps += 1
         if self.steps > MAX_STEPS:
-            raise TooLong
+            raise ProofTooLong
         match e:
             case Const():
                 return Facts() if e.value is truth else Facts(frozenset({(frozenset(), 1)}))
@@ -171,8 +171,8 @@ class Prover:
                 return self.assumed(x, not truth, facts)
             case If():
                 return self._assumed_if(e, truth, facts)
-        rows = self.terms.stated(e, truth)
-        if not truth and isinstance(e, Apply) and e.op == "eq" and _numbers(*e.args):
+        rows = self.terms.inequalities(e, truth)
+        if not truth and isinstance(e, Apply) and e.op == "eq" and _are_integers(*e.args):
             rows = {r for r, other in self.terms.orders(*e.args) if self.terms.contradict(facts.rows | {other})}
         return Facts(frozenset(rows)) if rows else self._atom(e, truth)
 
@@ -185,14 +185,14 @@ class Prover:
         return self._atom(e, truth)
 
     def _atom(self, e: Expr, truth: bool) -> Facts:
-        return Facts() if _longer(e, MAX_ATOM) else Facts(atoms=frozenset({(e, truth)}))
+        return Facts() if _has_more_nodes(e, MAX_ATOM) else Facts(atoms=frozenset({(e, truth)}))
 
 
 # linear arithmetic
 
 
 class Terms:
-    """The terms of inequalities, numbered: integer expressions that are no sums."""
+    """The terms of inequalities, numbered: integer expressions that are not sums."""
 
     def __init__(self) -> None:
         self.numbers: dict[Expr, int] = {}
@@ -227,44 +227,44 @@ class Terms:
         less, more = self.less(a, b, 1), self.less(b, a, 1)
         return (less, more), (more, less)
 
-    def stated(self, e: Expr, truth: bool) -> set[Row]:
+    def inequalities(self, e: Expr, truth: bool) -> set[Row]:
         """The inequalities that a condition with a truth value states."""
         match e:
-            case Apply(op="lt", args=(a, b)) if _numbers(a, b):
+            case Apply(op="lt", args=(a, b)) if _are_integers(a, b):
                 return {self.less(a, b, 1) if truth else self.less(b, a, 0)}
-            case Apply(op="eq", args=(a, b)) if _numbers(a, b) and truth:
+            case Apply(op="eq", args=(a, b)) if _are_integers(a, b) and truth:
                 return {self.less(a, b, 0), self.less(b, a, 0)}
-            case Apply(op="fits", args=(a,), attr=Int(int(lo), int(hi))) if _numbers(a) and truth:
+            case Apply(op="fits", args=(a,), attr=Int(int(lo), int(hi))) if _are_integers(a) and truth:
                 return {self.less(Const(a.type, lo), a, 0), self.less(a, Const(a.type, hi), 0)}
         return set()
 
-    def denied(self, e: Expr, truth: bool) -> list[frozenset[Row]] | None:
+    def counter_cases(self, e: Expr, truth: bool) -> list[frozenset[Row]] | None:
         """The cases in which a condition does not have the truth value, each as inequalities; None if it is not linear."""
         match e:
             case Apply(op="eq", args=(a, b)) if truth and a == b:
                 return []
-            case Apply(op="lt", args=(a, b)) if _numbers(a, b):
-                return [frozenset(self.stated(e, not truth))]
-            case Apply(op="eq", args=(a, b)) if _numbers(a, b):
-                return [frozenset({r}) for r, _ in self.orders(a, b)] if truth else [frozenset(self.stated(e, True))]
-            case Apply(op="fits", args=(a,), attr=Int(int(lo), int(hi))) if _numbers(a) and truth:
+            case Apply(op="lt", args=(a, b)) if _are_integers(a, b):
+                return [frozenset(self.inequalities(e, not truth))]
+            case Apply(op="eq", args=(a, b)) if _are_integers(a, b):
+                return [frozenset({r}) for r, _ in self.orders(a, b)] if truth else [frozenset(self.inequalities(e, True))]
+            case Apply(op="fits", args=(a,), attr=Int(int(lo), int(hi))) if _are_integers(a) and truth:
                 return [frozenset({self.less(a, Const(a.type, lo), 1)}), frozenset({self.less(Const(a.type, hi), a, 1)})]
         return None
 
     def contradict(self, rows: frozenset[Row]) -> bool:
         """Do the inequalities contradict each other, given the ranges of their terms?  False also if that takes too long."""
-        system = {_divided(r) for r in rows}
+        system = {_normalized(r) for r in rows}
         for t in {t for terms, _ in system for t, _ in terms}:
             system |= set(self.ranges[t])
         while not any(c > 0 and not terms for terms, c in system):
             system = {r for r in system if r[0]}
             if not system or len(system) > MAX_ROWS:
                 return False
-            system = _without(_cheapest(system), system)
+            system = _eliminated(_cheapest_term(system), system)
         return True
 
 
-def _numbers(*es: Expr) -> bool:
+def _are_integers(*es: Expr) -> bool:
     return all(isinstance(e.type, Int) for e in es)
 
 
@@ -275,7 +275,7 @@ def _plus(a: dict[int, int], b: dict[int, int], by: int) -> dict[int, int]:
     return {t: k for t, k in out.items() if k}
 
 
-def _cheapest(system: set[Row]) -> int:
+def _cheapest_term(system: set[Row]) -> int:
     """The term whose elimination adds the fewest inequalities."""
     up, down = dict[int, int](), dict[int, int]()
     for terms, _ in system:
@@ -285,7 +285,7 @@ def _cheapest(system: set[Row]) -> int:
     return min({**up, **down}, key=lambda t: up.get(t, 0) * down.get(t, 0))
 
 
-def _without(t: int, system: set[Row]) -> set[Row]:
+def _eliminated(t: int, system: set[Row]) -> set[Row]:
     """The system after the elimination of term t."""
     of = {r: dict(r[0]).get(t, 0) for r in system}
     out = {r for r, k in of.items() if k == 0}
@@ -293,11 +293,11 @@ def _without(t: int, system: set[Row]) -> set[Row]:
     for p, a in above:
         for q, b in below:
             terms = _plus({x: -b * k for x, k in p[0]}, dict(q[0]), a)
-            out.add(_divided((frozenset(terms.items()), -b * p[1] + a * q[1])))
+            out.add(_normalized((frozenset(terms.items()), -b * p[1] + a * q[1])))
     return out
 
 
-def _divided(r: Row) -> Row:
+def _normalized(r: Row) -> Row:
     """Divides by the greatest common divisor of the coefficients.  The constant is rounded up, since terms are integers."""
     g = gcd(*(k for _, k in r[0]))
     return (frozenset((t, k // g) for t, k in r[0]), -(-r[1] // g)) if g > 1 else r

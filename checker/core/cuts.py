@@ -1,14 +1,14 @@
-"""Bounds of steps: `bound len(x') <= 2 or x' == x` leaves out the steps for which this is false.
+"""Bounds of steps: `bound len(x') <= 2 or x' == x` leaves out the steps for which the condition is false.
 
 Such a step sets the variable BEYOND, and states with BEYOND are outside the bound.  So it is counted as cut, and a state that has
-only such steps is no deadlock.
+only such steps is not a deadlock.
 """
 
 from __future__ import annotations
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.bounds import BEYOND
-from spectrace.checker.core.instance import Instance, hidden
+from spectrace.checker.core.instance import Instance, hidden_var
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh
 from spectrace.checker.core.total import TotalExpressions
 from spectrace.checker.core.traversal import rewrite
@@ -34,7 +34,7 @@ def cutting_steps(instance: Instance, allowed: ir.Expr) -> Instance:
     after = rewrite(rewrite(allowed, searched), look)
     cut = ir.IfStmt(after, (), (ir.Assign(BEYOND, (), TRUE),), span=allowed.span)
     actions = tuple(replace(a, body=(*a.body[: a.drawn], *before.values(), *a.body[a.drawn :], cut)) for a in instance.actions)
-    variables = {BEYOND: hidden(BEYOND, types.BOOL, False, "bound"), **instance.vars}
+    variables = {BEYOND: hidden_var(BEYOND, types.BOOL, False, "bound"), **instance.vars}
     inside = apply("not", ir.Read(types.BOOL, BEYOND))
     bound = inside if instance.bound is None else ir.If(types.BOOL, inside, instance.bound, FALSE, span=instance.bound.span)
     return replace(instance, actions=actions, vars=variables, bound=bound)

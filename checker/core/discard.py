@@ -41,11 +41,11 @@ class Discard:
             receiver = ir.Local(self.me.type, fresh("receiver"))
             everyone = apply("all", attr=receiver.type)
             out = ir.Quant(BOOL, "forall", receiver.name, everyone, subst(out, {"self": receiver}))
-        out = rewrite(out, _plain)
+        out = rewrite(out, _inline_simple_let)
         return both(apply("is", x, attr=self.message), out) if union else out
 
 
-def _plain(e: ir.Expr) -> ir.Expr:
+def _inline_simple_let(e: ir.Expr) -> ir.Expr:
     """Inlines a Let of a constant, local or field: a binder name may occur only once in an action."""
     if isinstance(e, ir.Let) and (
         isinstance(e.value, ir.Const | ir.Local) or (isinstance(e.value, ir.Apply) and e.value.op == "field")

@@ -26,7 +26,7 @@ def enabled(binder: Any, e: ir.Enabled, args: list[ir.Expr | None]) -> ir.Expr:
     """The condition under which the action can be taken; an argument that is None may be anything."""
     found: ir.Expr = FALSE
     for a in reversed(meant(binder.model, e)):
-        guard = Guard(binder, e, a).whole(args)
+        guard = Guard(binder, e, a).condition(args)
         found = guard if found == FALSE else either(guard, found)
     return found
 
@@ -98,7 +98,7 @@ class Guard(Conditions):
     def __init__(self, binder: Any, e: ir.Enabled, action: Action) -> None:
         self.binder, self.e, self.action = binder, e, action
 
-    def whole(self, args: list[ir.Expr | None]) -> ir.Expr:
+    def condition(self, args: list[ir.Expr | None]) -> ir.Expr:
         a, binder = self.action, self.binder
         params: list[tuple[str, types.Type]] = [(n, binder.type(t)) for n, t in a.params]
         me: ir.Expr | None = None
@@ -136,7 +136,7 @@ class Guard(Conditions):
         assert receive
         net: ir.Expr = ir.Read(self.binder.vars[m.var], m.var)
         if isinstance(net.type, types.MapOf):
-            return self._first(m, net, found, wanted)
+            return self._received_from_fifo(m, net, found, wanted)
         x = ir.Local(elem(net), fresh("message"))
         return ir.Quant(types.BOOL, "exists", x.name, net, self._message(m, x, found, wanted), span=self.e.span)
 
@@ -155,7 +155,7 @@ class Guard(Conditions):
             found = both(build("eq", (apply("field", r, attr=f), w)), found) if w is not None else found
         return both(apply("is", x, attr=m.name), found) if isinstance(x.type, types.Union) else found
 
-    def _first(self, m: Message, net: ir.Expr, found: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
+    def _received_from_fifo(self, m: Message, net: ir.Expr, found: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
         """Like `received`, for fifo channels: only the head of a queue can be received."""
         assert isinstance(net.type, types.MapOf) and isinstance(net.type.val, types.MapOf)
         sender = ir.Local(net.type.key, fresh("from"))
@@ -193,16 +193,16 @@ class Guard(Conditions):
         written = assigned((s,)) | {self.binder.messages[m].var for m in sent}
         for x in statements(rest):
             for e in (y for y in vars(x).values() if isinstance(y, ir.Expr)):
-                if reads(e) & written or asked(e) & sent:
+                if reads(e) & written or tested_messages(e) & sent:
                     what = "a `for`" if isinstance(s, ir.ForAll) else "a `send`"
                     name = ir.base_name(self.action.name)
                     why = f"whether `{name}` is enabled cannot be told: {what} in it changes what this needs"
                     raise BindError(why, x.span, "conditions before that")
 
 
-def asked(e: ir.Expr) -> set[str]:
+def tested_messages(e: ir.Expr) -> set[str]:
     """The messages that an expression tests with `sent`."""
-    return ({e.message} if isinstance(e, ir.Sent) else set()).union(*map(asked, parts(e)))
+    return ({e.message} if isinstance(e, ir.Sent) else set()).union(*map(tested_messages, parts(e)))
 
 
 __all__ = ["Conditions", "enabled", "meant"]

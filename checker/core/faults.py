@@ -6,7 +6,7 @@ from itertools import combinations
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.actions import Actions
-from spectrace.checker.core.instance import Message, Transition, hidden
+from spectrace.checker.core.instance import Message, Transition, hidden_var
 from spectrace.checker.core.model import Action, Fault
 from spectrace.checker.core.network import MASK_LIMIT
 from spectrace.checker.core.operators.table import TRUE, apply, number
@@ -34,12 +34,12 @@ class Faults:
             if f.kind in ("stop", "byzantine"):
                 assert f.target
                 t: types.Type = trim(self.binder.type(self.model.processes[f.target].identities), None)
-                self.variables[name] = hidden(name, t, frozenset(), "fault")
+                self.variables[name] = hidden_var(name, t, frozenset(), "fault")
                 if f.kind == "byzantine":
                     self.variables[name] = replace(self.variables[name], init=_subsets(t, n), choice=True)
             else:
                 t = types.Int(0, n)
-                self.variables[name] = hidden(name, t, 0, "fault")
+                self.variables[name] = hidden_var(name, t, 0, "fault")
 
     def transitions(self) -> list[Transition]:
         """One or more actions for each fault."""
@@ -71,9 +71,9 @@ class Faults:
 
     def _crash(self, f: Fault, name: str, n: int) -> Transition:
         assert f.target
-        params, me = self.actions.own(f.target)
+        params, me = self.actions.process_identity(f.target)
         less, more = self._count(name, n)
-        alive = self.actions.running(f.target, me)
+        alive = self.actions.running_guards(f.target, me)
         body: list[ir.Stmt] = [*alive, less, more, *self.actions.begin(f.target, me, durable=False)]
         env = dict(params)
         restart = self.binder.block(self.model.processes[f.target].on_restart, env)
@@ -81,12 +81,18 @@ class Faults:
 
     def _stop(self, f: Fault, name: str, n: int) -> Transition:
         assert f.target
-        params, me = self.actions.own(f.target)
+        params, me = self.actions.process_identity(f.target)
         gone = ir.Read(self.variables[name].type, name)
         few = ir.Require(apply("lt", apply("len", gone), number(n)))
         more = ir.Assign(name, (), fit(build("union", (gone, apply("set", me))), gone.type))
         return Transition(
-            f"stop {f.target}", params, (*self.actions.running(f.target, me), few, more), f.target, None, "stop", span=f.span
+            f"stop {f.target}",
+            params,
+            (*self.actions.running_guards(f.target, me), few, more),
+            f.target,
+            None,
+            "stop",
+            span=f.span,
         )
 
     def _byzantine(self, f: Fault, name: str) -> list[Transition]:
@@ -97,7 +103,7 @@ class Faults:
         sent = {s.message for body in bodies for s in statements(body) if isinstance(s, ir.Send)}
         out: list[Transition] = []
         for m in (m for m in self.binder.messages.values() if m.name in sent):
-            self.binder.listed(m.payload, self.model.messages[m.name])
+            self.binder.check_enumerable(m.payload, self.model.messages[m.name])
             if (n := types.card(m.payload)) > MASK_LIMIT:
                 hint = "bound its fields: in every state a Byzantine process may send each of them"
                 raise BindError(f"{m.name} has {n:,} possible contents", self.model.messages[m.name].span, hint)
@@ -112,7 +118,7 @@ class Faults:
     def _forge(self, f: Fault, name: str, m: Message) -> Transition:
         """A Byzantine process sends a message that is not in the set network yet."""
         assert f.target
-        own, me = self.actions.own(f.target)
+        own, me = self.actions.process_identity(f.target)
         byzantine = ir.Require(apply("in_set", me, ir.Read(self.variables[name].type, name)))
         fields = tuple(ir.Local(t, f"{n}#byzantine") for n, t in m.payload.fields)
         to = ir.Local(m.to, "to#byzantine") if m.to else None
@@ -128,7 +134,7 @@ class Faults:
     def _handle_forged(self, f: Fault, name: str, m: Message, a: Action) -> Transition:
         """A handler receives a message with any content from a Byzantine process."""
         assert f.target and a.receive
-        own, sender = self.actions.own(f.target)
+        own, sender = self.actions.process_identity(f.target)
         handler = self.actions.action(a)
         if own:
             sender = ir.Local(sender.type, a.receive.sender or "from#byzantine")
@@ -154,17 +160,17 @@ class Faults:
             out.append(Transition(kind, (), (less, *body, more), None, None, f.kind, span=f.span))
         return out
 
-    def _named(self, f: Fault, m: ir.Expr) -> ir.Expr:
+    def _is_target(self, f: Fault, m: ir.Expr) -> ir.Expr:
         """Is the message of the type that the fault is declared for?"""
         return apply("is", m, attr=f.target) if f.target else TRUE
 
     def _bag_fault(self, f: Fault, net: ir.Read) -> list[ir.Stmt]:
         assert isinstance(net.type, types.BagOf)
         m = ir.Local(net.type.elem, "message#fault")
-        chosen = ir.Choose(m.name, m.type, net, self._named(f, m))
+        chosen = ir.Choose(m.name, m.type, net, self._is_target(f, m))
         if f.kind == "loss":
             return [chosen, ir.Assign(net.var, (), apply("bag_remove", net, m))]
-        return [chosen, *_limited(net, net.type.cap), ir.Assign(net.var, (), fit(apply("bag_add", net, m), net.type))]
+        return [chosen, *_capacity_guard(net, net.type.cap), ir.Assign(net.var, (), fit(apply("bag_add", net, m), net.type))]
 
     def _fifo_fault(self, f: Fault, net: ir.Read) -> list[ir.Stmt]:
         assert (
@@ -182,9 +188,9 @@ class Faults:
             ir.Choose(i.name, i.type, domain, TRUE),
         ]
         if f.target:
-            choose.append(ir.Require(self._named(f, apply("index", queue, i))))
+            choose.append(ir.Require(self._is_target(f, apply("index", queue, i))))
         if f.kind == "duplication":
-            choose += _limited(queue, net.type.val.val.cap)
+            choose += _capacity_guard(queue, net.type.val.val.cap)
         upto = apply("add", i, number(1 if f.kind == "duplication" else 0))
         head = apply("slice", queue, number(0), upto)
         after = apply("add", i, number(0 if f.kind == "duplication" else 1))
@@ -193,7 +199,7 @@ class Faults:
         return [*choose, ir.Assign(net.var, (s, r), new)]
 
 
-def _limited(content: ir.Expr, cap: types.Bound) -> list[ir.Stmt]:
+def _capacity_guard(content: ir.Expr, cap: types.Bound) -> list[ir.Stmt]:
     """The condition that a declared capacity is not used up."""
     return (
         [] if isinstance(cap, Room) or not isinstance(cap, int) else [ir.Require(apply("lt", apply("len", content), number(cap)))]

@@ -1,6 +1,6 @@
 """The parts of a state that a search may drop (computed by checker/reduction, used by the engines).
 
-`Forgetting.light` is the reference implementation; forget.py does the same to packed rows.
+`Forgetting.light` is the reference implementation; engines/native/kernels/forget.py does the same to packed rows.
 """
 
 from __future__ import annotations

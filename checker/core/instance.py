@@ -39,7 +39,7 @@ class Var(ir.Node):
         if not self.choice:
             yield ir.Assign(self.name, path, init, span=self.span)
             return
-        if kept := some_of(init):
+        if kept := as_filter(init):
             x = ir.Local(elem(kept.domain), local)
             yield ir.Choose(local, x.type, kept.domain, subst(kept.where, {kept.name: x}), span=self.span)
             yield ir.Assign(self.name, path, fit(x, elem(init), f"`{self.name}`", self.span), span=self.span)
@@ -48,7 +48,7 @@ class Var(ir.Node):
             yield ir.Assign(self.name, path, ir.Local(elem(init), local), span=self.span)
 
 
-def some_of(e: ir.Expr) -> ir.SetOf | None:
+def as_filter(e: ir.Expr) -> ir.SetOf | None:
     """`e` if it is a filter `{x for x in S if P}`, whose elements can be enumerated without building the set; else None."""
     e = e.value if isinstance(e, ir.Fit) else e
     return e if isinstance(e, ir.SetOf) and isinstance(e.body, ir.Local) and e.body.name == e.name else None
@@ -69,7 +69,7 @@ def dependent(variables: Iterable[Var]) -> list[Var]:
     return list(found.values())
 
 
-def hidden(name: str, t: types.Type, value: Value, kind: str) -> Var:
+def hidden_var(name: str, t: types.Type, value: Value, kind: str) -> Var:
     """A variable for the "network" or a "fault", with its initial value."""
     return Var(name, t, ir.Const(t, value), hidden=kind)
 
@@ -155,7 +155,7 @@ class Instance:
 
     @cached_property
     def initial(self) -> tuple[ir.Stmt, ...]:
-        """The body of an action that makes an initial state out of nothing."""
+        """The statements that make an initial state."""
         found: list[ir.Stmt] = []
         for v in dependent(self.vars.values()):
             if v.keyed:
@@ -172,7 +172,7 @@ class Instance:
         return any(a.fair for r in self.refinements for a in r.abstract.actions)
 
     def without(self, name: str) -> Instance:
-        """The same instance, not asked for the property, liveness, refinement or scenario of this name."""
+        """The same instance without the property, refinement or scenario of this name."""
         return replace(
             self,
             properties=tuple(p for p in self.properties if p.name != name),

@@ -1,7 +1,7 @@
 """Finds short counterexamples to temporal properties: a lasso, which is a path to a state and a fair cycle from there.
 
 The state graph is given as a function: `steps(state)` yields the steps to other states, each with its target (None: outside the
-graph) and the promises (fairness conditions, see liveness.py) that it keeps."""
+graph) and the fairness conditions (liveness.py) that it meets."""
 
 from __future__ import annotations
 
@@ -23,15 +23,17 @@ Walk = list[tuple[int, frozenset[FairnessCondition]]]  # the states of a path, e
 @dataclass
 class Lasso:
     """`stem`: the states from an initial one to the start of the cycle.  `cycle`: the path back to that state; empty if nothing
-    more happens.  `fair`: why each promise is kept: the number of a step of the cycle that keeps it, or of a state of the cycle
-    in which no such step is enabled."""
+    more happens.  `fair`: why each fairness condition holds: the number of a step of the cycle that meets it, or of a state of
+    the cycle in which no such step is enabled."""
 
     stem: list[int]
     cycle: Walk
     fair: dict[FairnessCondition, tuple[str, int]]
 
 
-def ways(start: Iterable[int], steps: Callable[[int], Iterable[int]], goal: Callable[[int], bool]) -> Iterator[list[int]]:
+def shortest_paths(
+    start: Iterable[int], steps: Callable[[int], Iterable[int]], goal: Callable[[int], bool]
+) -> Iterator[list[int]]:
     """A shortest path from `start` to each goal, the nearest goal first."""
     before: dict[int, int | None] = dict.fromkeys(start)
     todo = deque(before)
@@ -63,7 +65,7 @@ def stems(
             if target is not None and (not begun or target in stays):
                 yield 2 * target + begun
 
-    for way in ways((2 * n for n in initial), phases, lambda node: node % 2 == 1 and node // 2 in ends):
+    for way in shortest_paths((2 * n for n in initial), phases, lambda node: node % 2 == 1 and node // 2 in ends):
         states = [node // 2 for node in way]
         yield [n for i, n in enumerate(states) if i == 0 or n != states[i - 1]]
 
@@ -76,9 +78,9 @@ def least(stems: Iterable[list[int]], cycle: Callable[[int], Cycle]) -> Lasso | 
         if best and (looked > MAX_SEARCH_STEPS or len(stem) > len(best.stem) + len(best.cycle)):
             break
         found = cycle(stem[-1])
-        looked += found.looked
-        if best is None or len(stem) + len(found.way) < len(best.stem) + len(best.cycle):
-            best = Lasso(stem, found.way, found.fair())
+        looked += found.steps_examined
+        if best is None or len(stem) + len(found.path) < len(best.stem) + len(best.cycle):
+            best = Lasso(stem, found.path, found.fair())
     return best
 
 
@@ -100,35 +102,35 @@ class Cycle:
     ) -> None:
         self.inside, self.visits, self.steps, self.same = inside, visits, steps, same
         self.targets = targets or (lambda n: (target for target, _ in steps(n) if target is not None))
-        self.start, self.way, self.looked = start, list[tuple[int, frozenset[FairnessCondition]]](), 0
+        self.start, self.path, self.steps_examined = start, list[tuple[int, frozenset[FairnessCondition]]](), 0
         while missing := self._missing():
-            self._go(missing)
+            self._extend(missing)
             if not self._missing():
-                self._return()
+                self._close()
 
     @property
     def states(self) -> list[int]:
-        return [self.start, *(n for n, _ in self.way)]
+        return [self.start, *(n for n, _ in self.path)]
 
     def _possible(self, n: int) -> frozenset[FairnessCondition]:
-        return frozenset(p for _, promises in self.steps(n) for p in promises)
+        return frozenset(p for _, conditions in self.steps(n) for p in conditions)
 
     def _missing(self) -> list[Callable[[int, frozenset[FairnessCondition], int], bool]]:
-        """The requirements that the path does not meet yet, each as a test: does a step (from, promises, to) meet it?"""
+        """The requirements that the path does not meet yet, each as a test: does a step (from, conditions, to) meet it?"""
         states = self.states
         wanted: list[Callable[[int, frozenset[FairnessCondition], int], bool]] = []
         if not any(map(self.visits, states)):
             wanted.append(lambda _, __, to: self.visits(to))
-        taken = frozenset(p for _, promises in self.way for p in promises)
+        taken = frozenset(p for _, conditions in self.path for p in conditions)
         possible = [self._possible(n) for n in states]
         for p in sorted(frozenset().union(*possible) - taken, key=lambda p: p.order):
             if p.strong:
-                wanted.append(lambda _, promises, __, p=p: p in promises)  # type: ignore[misc]
+                wanted.append(lambda _, conditions, __, p=p: p in conditions)  # type: ignore[misc]
             elif all(p in found for found in possible):
-                wanted.append(lambda _, promises, to, p=p: p in promises or p not in self._possible(to))  # type: ignore[misc]
+                wanted.append(lambda _, conditions, to, p=p: p in conditions or p not in self._possible(to))  # type: ignore[misc]
         return wanted
 
-    def _go(self, missing: list[Callable[[int, frozenset[FairnessCondition], int], bool]]) -> None:
+    def _extend(self, missing: list[Callable[[int, frozenset[FairnessCondition], int], bool]]) -> None:
         """Extends the path to the nearest step that meets a requirement; of several, the one that meets most."""
         here = self.states[-1]
         before: dict[int, tuple[int, frozenset[FairnessCondition]] | None] = {here: None}
@@ -136,47 +138,47 @@ class Cycle:
         while level and not best[0]:
             following = []
             for n in level:
-                for target, promises in self.steps(n):
-                    self.looked += 1
+                for target, conditions in self.steps(n):
+                    self.steps_examined += 1
                     if target is None or not self.inside(target):
                         continue
-                    has = sum(test(n, promises, target) for test in missing)
+                    has = sum(test(n, conditions, target) for test in missing)
                     if has > best[0]:
-                        best = has, n, target, promises
+                        best = has, n, target, conditions
                     if target not in before:
-                        before[target] = n, promises
+                        before[target] = n, conditions
                         following.append(target)
             level = following
-        has, n, target, promises = best
+        has, n, target, conditions = best
         assert has, "no fair behaviour stays in this set of states"
-        self._walk(before, n)
-        self.way.append((target, promises))
+        self._append_path(before, n)
+        self.path.append((target, conditions))
 
-    def _walk(self, before: dict[int, tuple[int, frozenset[FairnessCondition]] | None], to: int) -> None:
+    def _append_path(self, before: dict[int, tuple[int, frozenset[FairnessCondition]] | None], to: int) -> None:
         way: Walk = []
         while (last := before[to]) is not None:
             way.append((to, last[1]))
             to = last[0]
-        self.way += way[::-1]
+        self.path += way[::-1]
 
-    def _return(self) -> None:
+    def _close(self) -> None:
         """Extends the path to the start of the cycle."""
-        back = next(ways([self.states[-1]], self._inside, lambda n: self.same(n, self.start)))
+        back = next(shortest_paths([self.states[-1]], self._targets_inside, lambda n: self.same(n, self.start)))
         for n, to in pairwise(back):
-            self.way.append((to, next(promises for target, promises in self.steps(n) if target == to)))
+            self.path.append((to, next(conditions for target, conditions in self.steps(n) if target == to)))
 
-    def _inside(self, n: int) -> Iterator[int]:
+    def _targets_inside(self, n: int) -> Iterator[int]:
         for target in self.targets(n):
-            self.looked += 1
+            self.steps_examined += 1
             if self.inside(target):
                 yield target
 
     def fair(self) -> dict[FairnessCondition, tuple[str, int]]:
-        """Why each promise is kept, see Lasso."""
+        """Why each fairness condition holds, see Lasso."""
         states = self.states
         found: dict[FairnessCondition, tuple[str, int]] = {}
         for p in sorted(frozenset().union(*map(self._possible, states)), key=lambda p: p.order):
-            step = next((i for i, (_, promises) in enumerate(self.way) if p in promises), None)
+            step = next((i for i, (_, conditions) in enumerate(self.path) if p in conditions), None)
             if step is not None:
                 found[p] = "taken", step
             else:

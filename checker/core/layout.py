@@ -107,7 +107,7 @@ def layout(t: Type) -> Layout:
         case Tuple(es):
             return _product(list(es))
         case Union(vs):
-            return _product([(len(vs) - 1).bit_length(), _Area(tuple(vs))])
+            return _product([(len(vs) - 1).bit_length(), _UnionPayload(tuple(vs))])
         case MapOf(k, v):
             array = _array(v, card(k))
             return Layout("array", *_extent(array), array=array)
@@ -126,7 +126,7 @@ def layout(t: Type) -> Layout:
 
 
 @dataclass(frozen=True)
-class _Area(Type):
+class _UnionPayload(Type):
     """Space for a value of any one of these types: the payload of a union."""
 
     types: tuple[Type, ...]
@@ -209,7 +209,7 @@ def size(t: Type | int) -> tuple[int, int]:
     """(bits, words) of a type, of a number of bits, or of an area."""
     if isinstance(t, int):
         return t, 1
-    if isinstance(t, _Area):
+    if isinstance(t, _UnionPayload):
         sizes = [size(x) for x in t.types]
         words = max(w for _, w in sizes)
         bits = max(b for b, _ in sizes)

@@ -1,8 +1,8 @@
 """The reference semantics of temporal properties and fairness, in plain Python over the state graph.
 
-Behaviours are infinite: if nothing more happens, the last state is repeated.  A behaviour is fair if it keeps all promises
-(fairness conditions).  A weakly fair step is taken infinitely often if it is eventually always enabled, a strongly fair one if it
-is enabled infinitely often.  Stuttering steps are ignored.
+Behaviours are infinite: if nothing more happens, the last state is repeated.  A behaviour is fair if it meets all fairness
+conditions.  A weakly fair step is taken infinitely often if it is eventually always enabled, a strongly fair one if it is enabled
+infinitely often.  Stuttering steps are ignored.
 """
 
 from __future__ import annotations
@@ -47,16 +47,16 @@ def kept(instance: Instance, a: Transition, step: Outcome) -> frozenset[Fairness
 
 @dataclass
 class Graph:
-    """The reachable states, and for each its steps to other states: the target (None: outside the bound), the promises that the
-    step keeps, and whether it is a step of the protocol and not a fault."""
+    """The reachable states, and for each its steps to other states: the target (None: outside the bound), the fairness
+    conditions that the step meets, and whether it is a step of the protocol and not a fault."""
 
     states: list[State] = field(default_factory=list)
     initial: list[int] = field(default_factory=list)
     steps: list[list[tuple[int | None, frozenset[FairnessCondition], bool]]] = field(default_factory=list)
 
     def possible(self, at: int) -> frozenset[FairnessCondition]:
-        """The promises for which a step is enabled in a state."""
-        return frozenset(p for _, promises, _ in self.steps[at] for p in promises)
+        """The fairness conditions for which a step is enabled in a state."""
+        return frozenset(p for _, conditions, _ in self.steps[at] for p in conditions)
 
 
 def graph(instance: Instance) -> Graph:
@@ -129,7 +129,7 @@ SHAPES = {
 # ── fair cycles ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-def reached(start: Iterable[int], following: Callable[[int], Iterable[int]]) -> set[int]:
+def reachable_from(start: Iterable[int], following: Callable[[int], Iterable[int]]) -> set[int]:
     """All nodes that can be reached from `start`."""
     found = set(start)
     todo = list(found)
@@ -153,8 +153,8 @@ def components(nodes: set[int], graph: Graph) -> Iterator[set[int]]:
         if not part:
             continue
         one = next(iter(part))
-        ahead = reached([one], lambda n, part=part: after[n] & part)  # type: ignore[misc]
-        behind = reached([one], lambda n, part=part: before[n] & part)  # type: ignore[misc]
+        ahead = reachable_from([one], lambda n, part=part: after[n] & part)  # type: ignore[misc]
+        behind = reachable_from([one], lambda n, part=part: before[n] & part)  # type: ignore[misc]
         yield ahead & behind
         todo += [ahead - behind, behind - ahead, part - ahead - behind]
 
@@ -167,7 +167,7 @@ def endless(nodes: set[int], graph: Graph, visits: set[int]) -> Iterator[set[int
             if not part & visits:
                 continue
             possible = [graph.possible(n) for n in part]
-            taken = {p for n in part for t, promises, _ in graph.steps[n] if t in part for p in promises}
+            taken = {p for n in part for t, conditions, _ in graph.steps[n] if t in part for p in conditions}
             broken = {p for found in possible for p in found if p.strong} - taken
             if {p for p in frozenset.intersection(*possible) if not p.strong} - taken:
                 continue  # no behaviour that stays in this component is fair
@@ -189,7 +189,7 @@ def violation(instance: Instance, g: Graph, t: Temporal, env: Env) -> tuple[set[
     shape = SHAPES[t.kind]
     begins = {n for n in (g.initial if shape.initially else range(len(both))) if shape.begins(*both[n])}
     stays = {n for n, now in enumerate(both) if shape.stays(*now)}
-    ahead = reached(begins & stays, lambda n: {x for x, _, _ in g.steps[n] if x in stays and x is not None})
+    ahead = reachable_from(begins & stays, lambda n: {x for x, _, _ in g.steps[n] if x in stays and x is not None})
     visits = {n for n, now in enumerate(both) if shape.visits(*now)}
     found = list(endless(ahead, g, visits))
     return (begins, stays, visits, found) if found else None
@@ -203,5 +203,5 @@ def lost(instance: Instance, g: Graph, t: Temporal) -> list[int]:
             if own and target is not None:
                 back[target].add(n)
     good = [n for n, s in enumerate(g.states) if evaluate(t.first, {}, World(instance, s))]
-    saved = reached(good, lambda n: back[n])
+    saved = reachable_from(good, lambda n: back[n])
     return [n for n in range(len(g.states)) if n not in saved]

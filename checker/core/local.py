@@ -1,7 +1,7 @@
-"""An instance as its processes see it: what a cluster runs.
+"""The local instance, which a cluster runs.
 
-Limits that only exploration needs do not apply: the network is no variable with a capacity, faults have no budget, and parameters
-may be huge.  Global actions and variables belong to no process, so a spec that has them cannot run (`obstacles`).
+Limits that only exploration needs do not apply: the network is not a variable with a capacity, faults have no budget, and
+parameters may be huge.  Global actions and variables belong to no process, so a spec that has them cannot run (`obstacles`).
 
 For each process P there are two more actions: "start P" gives every variable its initial value; "restart P", after a crash, does
 so for the volatile ones and runs `on restart`.
@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from spectrace.checker.core.bind import Assembly
 from spectrace.checker.core.binder import Binder
 from spectrace.checker.core.discard import Discard
-from spectrace.checker.core.instance import Instance, Message, Refinement, Transition, hidden
+from spectrace.checker.core.instance import Instance, Message, Refinement, Transition, hidden_var
 from spectrace.checker.core.ir import Expr, Node, Read
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.network import Network
@@ -27,8 +27,8 @@ from spectrace.checker.errors import BindError
 from spectrace.checker.fast_dataclass import replace
 
 IN_FLIGHT = "in flight"  # the variable for the number of messages, if a property needs it
-FLYING = Int(0, 1 << 62)
-BOUND = Recent[Instance]()
+IN_FLIGHT_TYPE = Int(0, 1 << 62)
+RECENT_INSTANCES = Recent[Instance]()
 
 
 class NotRunnable(BindError):
@@ -49,11 +49,11 @@ def obstacles(model: Model) -> list[tuple[str, Node]]:
 
 
 def bind_local(model: Model, name: str | None = None, overrides: dict[str, Value] | None = None) -> Instance:
-    """The instance of this name as its processes see it.  Raises NotRunnable, BindError, AssumptionFails."""
-    return BOUND.get(model, (name, overrides), lambda: _bound(model, name, overrides))
+    """The local instance of this name.  Raises NotRunnable, BindError, AssumptionFails."""
+    return RECENT_INSTANCES.get(model, (name, overrides), lambda: _bind_uncached(model, name, overrides))
 
 
-def _bound(model: Model, name: str | None, overrides: dict[str, Value] | None) -> Instance:
+def _bind_uncached(model: Model, name: str | None, overrides: dict[str, Value] | None) -> Instance:
     for text, node in obstacles(model):
         raise NotRunnable(text, node.span, "put it into a process, which sends messages to the others")
     if not model.processes:
@@ -77,7 +77,7 @@ def discards(instance: Instance) -> list[Discard]:
 class LocalBinder(Binder):
     """The number of messages in flight becomes a variable: there is no network to count them in."""
 
-    counts = False
+    reads_in_flight = False
 
     def _expr(self, e: Expr, env: dict[str, Type]) -> Expr:
         if isinstance(e, Read) and e.var in self.model.vars and self.model.vars[e.var].constant:
@@ -85,8 +85,8 @@ class LocalBinder(Binder):
         return super()._expr(e, env)
 
     def _in_flight(self) -> Expr:
-        self.counts = True
-        return Read(FLYING, IN_FLIGHT)
+        self.reads_in_flight = True
+        return Read(IN_FLIGHT_TYPE, IN_FLIGHT)
 
 
 class LocalNetwork(Network):
@@ -95,7 +95,7 @@ class LocalNetwork(Network):
     def _shared(self, infos: dict[str, Message], large: list[str], capacity: int | None) -> None:
         for name in large:
             t = Set(Union((infos[name].full,)))
-            self.variables[infos[name].var] = hidden(infos[name].var, t, frozenset(), "network")
+            self.variables[infos[name].var] = hidden_var(infos[name].var, t, frozenset(), "network")
 
 
 class LocalAssembly(Assembly):
@@ -103,8 +103,8 @@ class LocalAssembly(Assembly):
 
     def instance(self) -> Instance:
         found = super().instance()
-        if isinstance(self.binder, LocalBinder) and self.binder.counts:
-            return replace(found, vars={**found.vars, IN_FLIGHT: hidden(IN_FLIGHT, FLYING, 0, "network")})
+        if isinstance(self.binder, LocalBinder) and self.binder.reads_in_flight:
+            return replace(found, vars={**found.vars, IN_FLIGHT: hidden_var(IN_FLIGHT, IN_FLIGHT_TYPE, 0, "network")})
         return found
 
     def network(self) -> Network:
@@ -120,11 +120,11 @@ class LocalAssembly(Assembly):
         return [self._start(p) for p in self.model.processes] + [self._restart(p) for p in self.model.processes]
 
     def _start(self, process: str) -> Transition:
-        params, me = self.actions.own(process)
+        params, me = self.actions.process_identity(process)
         return Transition(f"start {process}", params, tuple(self.actions.begin(process, me)), process, None, "start")
 
     def _restart(self, process: str) -> Transition:
-        params, me = self.actions.own(process)
+        params, me = self.actions.process_identity(process)
         body = self.actions.begin(process, me, durable=False)
         again = self.binder.block(self.model.processes[process].on_restart, dict(params))
         return Transition(f"restart {process}", params, (*body, *again), process, None, "restart")

@@ -24,7 +24,7 @@ __all__ = ["Lowering", "Program", "ProgramAction", "lower"]
 
 
 class Lowering(TotalExpressions):
-    """Lowers the statements of one instance, too."""
+    """Lowers the statements and actions of one instance."""
 
     def __init__(self, instance: Instance, expand: bool = True, certain: bool = True) -> None:
         super().__init__(instance, expand, certain)
@@ -38,15 +38,15 @@ class Lowering(TotalExpressions):
         for x in (x for s in body for x in self.stmt(s)):
             if isinstance(x, ir.Check) and self.certain and known.implies(x.cond):
                 continue
-            out.append(self._inside(x, known) if isinstance(x, ir.IfStmt | ir.ForAll) else x)
-            self._follow(x, known)
+            out.append(self._lower_blocks(x, known) if isinstance(x, ir.IfStmt | ir.ForAll) else x)
+            self._update_facts(x, known)
         return tuple(out)
 
     def _written(self, s: ir.Stmt) -> set[str]:
         sent = {self.instance.messages[x.message].var for x in statements((s,)) if isinstance(x, ir.Send)}
         return sent | assigned((s,))
 
-    def _inside(self, s: ir.IfStmt | ir.ForAll, known: Known) -> ir.Stmt:
+    def _lower_blocks(self, s: ir.IfStmt | ir.ForAll, known: Known) -> ir.Stmt:
         """The statement with its inner blocks lowered."""
         inner = known.copy()
         if isinstance(s, ir.ForAll):
@@ -57,7 +57,7 @@ class Lowering(TotalExpressions):
         other.learn(s.cond, False)
         return replace(s, then=self.block(s.then, inner), orelse=self.block(s.orelse, other))
 
-    def _follow(self, s: ir.Stmt, known: Known) -> None:
+    def _update_facts(self, s: ir.Stmt, known: Known) -> None:
         """Updates the facts after a statement."""
         match s:
             case ir.Check() | ir.Require():
@@ -96,12 +96,12 @@ class Lowering(TotalExpressions):
         """Equal assignments become the same statements, so that engines can share their code."""
         if isinstance(s.value, ir.SetOf) and not s.path:
             if s not in self.filters:
-                self.filters[s] = tuple(self._assigned(s))
+                self.filters[s] = tuple(self._lower_assignment(s))
             yield from self.filters[s]
         else:
-            yield from self._assigned(s)
+            yield from self._lower_assignment(s)
 
-    def _assigned(self, s: ir.Assign) -> Iterator[ir.Stmt]:
+    def _lower_assignment(self, s: ir.Assign) -> Iterator[ir.Stmt]:
         yield from self.checks(s.value)
         t: Type = self.instance.vars[s.var].type
         at: ir.Expr = ir.Read(t, s.var)
@@ -128,7 +128,7 @@ class Lowering(TotalExpressions):
         extra = [e for e, kept in ((s.to, m.to), (s.sender, m.sender)) if kept is not None]
         message = ir.Apply(m.full, "record", (*s.args, *(e for e in extra if e is not None)), m.full)
         yield from self.checks(message)
-        yield from self._put(s, m, self.total(message))
+        yield from self._add_to_network(s, m, self.total(message))
 
     def _broadcast(self, s: ir.Send, m: Message) -> Iterator[ir.Stmt]:
         assert m.to is not None
@@ -140,7 +140,7 @@ class Lowering(TotalExpressions):
         to = ir.Local(m.to, fresh("to"))
         yield ir.ForAll(to.name, apply("all", attr=m.to), tuple(self._send(replace(s, to=to))), span=s.span)
 
-    def _put(self, s: ir.Send, m: Message, message: ir.Expr) -> Iterator[ir.Stmt]:
+    def _add_to_network(self, s: ir.Send, m: Message, message: ir.Expr) -> Iterator[ir.Stmt]:
         net = self.read(m.var)
         t: Type = net.type
         path: tuple[ir.Expr | str, ...] = ()
@@ -174,7 +174,7 @@ class Lowering(TotalExpressions):
             head, message = self._receive(a)
             way.append(message)
         else:
-            head = [_chosen(n, t) for n, t in a.params]
+            head = [_choose_any(n, t) for n, t in a.params]
         return ProgramAction(a.name, (*head, *self.block(a.body)), tuple(way))
 
     def _receive(self, a: Transition) -> tuple[list[ir.Stmt], ir.Local]:
@@ -183,7 +183,7 @@ class Lowering(TotalExpressions):
         m = self.instance.messages[a.receive.message]
         net = self.read(m.var)
         if isinstance(net.type, MapOf):
-            return self._take_first(a, m, net)
+            return self._receive_from_fifo(a, m, net)
         x = ir.Local(elem(net), fresh("message"))
         out: list[ir.Stmt] = [ir.Choose(x.name, x.type, net, TRUE)]
         if isinstance(x.type, Union):
@@ -206,16 +206,16 @@ class Lowering(TotalExpressions):
         if addressed:
             names.append(("self", "to"))
         out: list[ir.Stmt] = [ir.LetStmt(n, apply("field", message, attr=f)) for n, f in names]
-        return out + [_chosen(n, t) for n, t in a.params if not (addressed and n == "self")]
+        return out + [_choose_any(n, t) for n, t in a.params if not (addressed and n == "self")]
 
-    def _take_first(self, a: Transition, m: Message, net: ir.Read) -> tuple[list[ir.Stmt], ir.Local]:
+    def _receive_from_fifo(self, a: Transition, m: Message, net: ir.Read) -> tuple[list[ir.Stmt], ir.Local]:
         assert isinstance(net.type, MapOf) and isinstance(net.type.val, MapOf)
         sender = ir.Local(net.type.key, fresh("from"))
         me: ir.Expr = ir.Local(net.type.val.key, "self")
-        out: list[ir.Stmt] = [_chosen(n, t) for n, t in a.params]
+        out: list[ir.Stmt] = [_choose_any(n, t) for n, t in a.params]
         if "self" not in dict(a.params):
             me = ir.Const(net.type.val.key, m.receiver)
-        out.append(_chosen(sender.name, sender.type))
+        out.append(_choose_any(sender.name, sender.type))
         queue = apply("index", apply("index", net, sender), me)
         out.append(ir.Require(apply("lt", number(0), apply("len", queue))))
         first = ir.Apply(elem(queue), "index", (queue, number(0)))
@@ -227,7 +227,7 @@ class Lowering(TotalExpressions):
         return [*out, ir.Assign(m.var, (sender, me), rest, span=a.span)], sender
 
 
-def _chosen(name: str, t: Type) -> ir.Choose:
+def _choose_any(name: str, t: Type) -> ir.Choose:
     return ir.Choose(name, t, apply("all", attr=t), TRUE)
 
 

@@ -1,8 +1,8 @@
 """The reference semantics of a spec, in plain Python: simple, and slow.
 
-`evaluate` computes an expression; `successors` yields every outcome of one action in one state.  The states to start in are in
-initial.py.  Tests compare all engines with these two files, so they share no code with them.  A state is a dict from variable to
-value, which is never changed in place.
+`evaluate` computes an expression; `successors` yields every outcome of one action in one state.  Initial states are defined in
+initial.py.  Tests compare all engines with these two files, which therefore share no code with the engines.  A state is a dict
+from variable to value, which is never changed in place.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from spectrace.checker.core.instance import Instance, Message, Transition
 from spectrace.checker.core.ir import Apply, Const, Fit, If, Let, Local, Quant, Read, Sent
 from spectrace.checker.core.operators import TABLE, Undefined
 from spectrace.checker.core.operators.logic import least_first
-from spectrace.checker.core.rooms import NO_ROOM, needed
+from spectrace.checker.core.rooms import NO_ROOM, exceeded_rooms
 from spectrace.checker.core.traversal import free
 from spectrace.checker.core.values import Bag, Id, Map, Rec, Sparse, Value
 from spectrace.checker.fast_dataclass import dataclass, replace
@@ -43,10 +43,10 @@ class World:
     after: State | None = None
 
 
-NOWHERE = World(None, {})
+EMPTY_WORLD = World(None, {})
 
 
-def evaluate(e: ir.Expr, env: Env, world: World = NOWHERE) -> Value:
+def evaluate(e: ir.Expr, env: Env, world: World = EMPTY_WORLD) -> Value:
     """The value of an expression.  Raises Fault."""
     if type(e) is Local:  # `match` would take twice as long
         return env[e.name]
@@ -138,7 +138,7 @@ def fit(node: ir.Node, value: Value, t: types.Type) -> Value:
         return Bag()
     if not types.member(value, t):
         what = f" {node.what}" if isinstance(node, ir.Fit) and node.what else ""
-        if needs := needed(value, t):
+        if needs := exceeded_rooms(value, t):
             raise Fault(node, f"{NO_ROOM}{what}", needs)
         raise Fault(node, f"{render(value)} does not fit{what}")
     return value
@@ -183,11 +183,11 @@ def _put(s: ir.Send, world: World, m: Message, message: Rec) -> State:
         of = t
     assert isinstance(of, (types.Set, types.Seq, types.BagOf))
     if (isinstance(of.cap, int) and len(grown) > of.cap) or not types.member(message, of.elem):  # the other messages fit
-        fit(replace_what(s), new, t)
+        fit(capacity_node(s), new, t)
     return {**world.state, m.var: new}
 
 
-def replace_what(s: ir.Stmt) -> ir.Fit:
+def capacity_node(s: ir.Stmt) -> ir.Fit:
     """A node for the fault that the network is full."""
     return ir.Fit(types.BOOL, ir.Const(types.BOOL, True), "the capacity of the network", span=s.span)
 

@@ -303,7 +303,7 @@ class Model:
 
     def checks(self, name: str, d: InstanceDecl) -> bool:
         """Is a temporal property or a refinement checked in this instance?  If some instances ask for it, only in those.
-        They need every state and step, so never with a view."""
+        Never with a view, since the check needs every state and step."""
         return not d.view and (name in d.asks or not any(name in other.asks for other in self.instances.values()))
 
     @cached_property

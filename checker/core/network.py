@@ -10,7 +10,7 @@ from functools import cached_property
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.binder import Binder
-from spectrace.checker.core.instance import Message, Var, check_finite, hidden
+from spectrace.checker.core.instance import Message, Var, check_finite, hidden_var
 from spectrace.checker.core.rooms import MAX_UNSIZED_SET, room
 from spectrace.checker.core.subtyping import trim
 from spectrace.checker.core.traversal import statements
@@ -35,7 +35,7 @@ class Network:
         capacity = self.binder.capacity(net.capacity) if net.capacity is not None else None
         if kind == "set":
             large = []
-            # some type will be stored as a list
+            # If some type will be stored as a list, each type without a capacity gets a room.
             free = capacity is None and any(types.card(m.full) > MAX_UNSIZED_SET for m in infos.values())
             for m in infos.values():
                 own = self.model.messages[m.name].cap
@@ -44,7 +44,7 @@ class Network:
                     cap = room(self.model.rooms, m.name)
                 if cap is not None or types.card(m.full) <= MASK_LIMIT:
                     t = trim(m.full, cap)
-                    self.variables[m.var] = hidden(m.var, t, frozenset(), "network")
+                    self.variables[m.var] = hidden_var(m.var, t, frozenset(), "network")
                 else:
                     large.append(m.name)
             self._shared(infos, large, capacity)
@@ -59,7 +59,7 @@ class Network:
         if not large:
             return
         u = types.Union(tuple(infos[n].full for n in large))
-        self.variables["network"] = hidden("network", types.Set(u, capacity), frozenset(), "network")
+        self.variables["network"] = hidden_var("network", types.Set(u, capacity), frozenset(), "network")
         for name in large:
             infos[name] = replace(infos[name], var="network")
 
@@ -110,7 +110,7 @@ class Network:
     def _bag(self, infos: dict[str, Message], capacity: int) -> dict[str, Message]:
         """Declares one bag for all messages."""
         u = types.Union(tuple(m.full for m in infos.values()))
-        self.variables["network"] = hidden("network", types.BagOf(u, capacity), Bag(), "network")
+        self.variables["network"] = hidden_var("network", types.BagOf(u, capacity), Bag(), "network")
         return {n: replace(m, var="network") for n, m in infos.items()}
 
     def _channels(self, infos: dict[str, Message], capacity: int) -> dict[str, Message]:
@@ -122,7 +122,7 @@ class Network:
         for (s, r), ms in pairs.items():
             var = "network" if len(pairs) == 1 else f"network {types.show(s)} {types.show(r)}"
             t = types.MapOf(s, types.MapOf(r, types.Seq(types.Union(tuple(m.full for m in ms)), capacity)))
-            self.variables[var] = hidden(var, t, _empty_channels(t), "network")
+            self.variables[var] = hidden_var(var, t, _empty_channels(t), "network")
             infos |= {m.name: replace(m, var=var) for m in ms}
         return infos
 

@@ -31,7 +31,7 @@ from spectrace.checker.core.values import Bag, Id, Map, Rec, Value
 from spectrace.checker.fast_dataclass import dataclass
 
 
-class _Codes:
+class _ConversionCache:
     """The latest conversions of the values of one type.  States differ in few places, so most parts occur again and again."""
 
     def __init__(self, t: Type) -> None:
@@ -44,13 +44,13 @@ class _Codes:
 
 @kept
 @lru_cache(maxsize=256)
-def _codes(t: Type) -> _Codes:
-    return _Codes(t)
+def _conversions(t: Type) -> _ConversionCache:
+    return _ConversionCache(t)
 
 
 def rank(t: Type, v: Value) -> int:
     """The position of a value in `values(t)`, by arithmetic."""
-    found: int = _codes(t).rank(v)
+    found: int = _conversions(t).rank(v)
     return found
 
 
@@ -67,24 +67,24 @@ def _rank(t: Type, v: Value) -> int:
         case Option(e):
             return 0 if v is None else 1 + rank(e, v)
         case Record(_, fs):
-            return _mixed([f for _, f in fs], v.values)
+            return _mixed_radix([f for _, f in fs], v.values)
         case Tuple(es):
-            return _mixed(list(es), v)
+            return _mixed_radix(list(es), v)
         case Union(vs):
             at = t.index(v.name)
             return sum(card(x) for x in vs[:at]) + rank(vs[at], v)
         case MapOf(k, x):
-            return _mixed([x] * card(k), [v[y] for y in values(k)])
+            return _mixed_radix([x] * card(k), [v[y] for y in values(k)])
         case _ if tabled(t):
             return table(t)[1][v]
         case Seq(e, _):
-            return sum(int(card(e) ** i) for i in range(len(v))) + _mixed([e] * len(v), v)
+            return sum(int(card(e) ** i) for i in range(len(v))) + _mixed_radix([e] * len(v), v)
         case Set(e, _):
             return sum(1 << rank(e, x) for x in v)
     raise Infinite(t)
 
 
-def _mixed(ts: list[Type], vs: object) -> int:
+def _mixed_radix(ts: list[Type], vs: object) -> int:
     out, stride = 0, 1
     for t, v in zip(ts, vs, strict=True):  # type: ignore[call-overload]
         out += rank(t, v) * stride
@@ -107,7 +107,7 @@ def write(words: list[int], word: int, shift: int, t: Type, v: Value) -> None:
     if layout(t).wide:
         _write(words, word, shift, t, v)
     else:
-        words[word] |= _codes(t).encode(v) << shift
+        words[word] |= _conversions(t).encode(v) << shift
 
 
 def _encoded(t: Type, v: Value) -> int:
@@ -128,22 +128,22 @@ def _write(words: list[int], word: int, shift: int, t: Type, v: Value) -> None:
             words[word] |= rank(t, v) << shift
         case Option(e):
             if v is not None:
-                _at(words, word, shift, how.parts[0], 1)
-                _part(words, word, shift, how.parts[1], e, v)
+                _write_bits(words, word, shift, how.parts[0], 1)
+                _write_part(words, word, shift, how.parts[1], e, v)
         case Record(_, fs):
             for slot, (_, f), x in zip(how.parts, fs, v.values, strict=True):
-                _part(words, word, shift, slot, f, x)
+                _write_part(words, word, shift, slot, f, x)
         case Tuple(es):
             for slot, e, x in zip(how.parts, es, v, strict=True):
-                _part(words, word, shift, slot, e, x)
+                _write_part(words, word, shift, slot, e, x)
         case Union(vs):
             at = t.index(v.name)
-            _at(words, word, shift, how.parts[0], at)
-            _part(words, word, shift, how.parts[1], vs[at], v)
+            _write_bits(words, word, shift, how.parts[0], at)
+            _write_part(words, word, shift, how.parts[1], vs[at], v)
         case MapOf(k, x):
             assert how.array
             for i, y in enumerate(values(k)):
-                _part(words, word, shift, how.array.at(i), x, v[y])
+                _write_part(words, word, shift, how.array.at(i), x, v[y])
         case _ if how.kind == "mask":
             assert isinstance(t, Set)
             for y in v:
@@ -151,7 +151,7 @@ def _write(words: list[int], word: int, shift: int, t: Type, v: Value) -> None:
                 words[word + i // WORD] |= 1 << i % WORD
         case Set(e, _) | Seq(e, _) | BagOf(e, _):
             assert how.array
-            _at(words, word, shift, how.parts[0], len(v))
+            _write_bits(words, word, shift, how.parts[0], len(v))
             if isinstance(e, Int) and type(v) is tuple and how.array.per:  # a fast path for long sequences of numbers
                 a, lo = how.array, int(e.lo)  # type: ignore[arg-type]
                 word, shift = word + a.slot.word, shift + a.slot.shift
@@ -159,7 +159,7 @@ def _write(words: list[int], word: int, shift: int, t: Type, v: Value) -> None:
                     words[word + i // a.per] |= y - lo << shift + i % a.per * a.bits
                 return
             for i, y in enumerate(_slots(e, v)):
-                _part(words, word, shift, how.array.at(i), e, y)
+                _write_part(words, word, shift, how.array.at(i), e, y)
 
 
 def _slots(e: Type, v: Value) -> list[Value]:
@@ -170,11 +170,11 @@ def _slots(e: Type, v: Value) -> list[Value]:
     return sorted(every, key=lambda x: pack(e, x)[::-1])
 
 
-def _at(words: list[int], word: int, shift: int, slot: Slot, bits: int) -> None:
+def _write_bits(words: list[int], word: int, shift: int, slot: Slot, bits: int) -> None:
     words[word + slot.word] |= bits << (slot.shift + shift)
 
 
-def _part(words: list[int], word: int, shift: int, slot: Slot, t: Type, v: Value) -> None:
+def _write_part(words: list[int], word: int, shift: int, slot: Slot, t: Type, v: Value) -> None:
     write(words, word + slot.word, shift + slot.shift, t, v)
 
 
@@ -192,29 +192,29 @@ def unrank(t: Type, i: int) -> Value:
         case Option(e):
             return None if i == 0 else unrank(e, i - 1)
         case Record(n, fs):
-            return Rec(n, tuple(_unmixed([f for _, f in fs], i)))
+            return Rec(n, tuple(_from_mixed_radix([f for _, f in fs], i)))
         case Tuple(es):
-            return tuple(_unmixed(list(es), i))
+            return tuple(_from_mixed_radix(list(es), i))
         case Union(vs):
             for x in vs:
                 if i < card(x):
                     return unrank(x, i)
                 i -= card(x)
         case MapOf(k, x):
-            return Map(zip(values(k), _unmixed([x] * card(k), i), strict=True))
+            return Map(zip(values(k), _from_mixed_radix([x] * card(k), i), strict=True))
         case _ if tabled(t):
             return table(t)[0][i]
         case Seq(e, int(cap)):
             for length in range(cap + 1):
                 if i < int(card(e) ** length):
-                    return tuple(_unmixed([e] * length, i))
+                    return tuple(_from_mixed_radix([e] * length, i))
                 i -= card(e) ** length
         case Set(e, _):
             return frozenset(unrank(e, b) for b in range(i.bit_length()) if i >> b & 1)
     raise Infinite(t)
 
 
-def _unmixed(ts: list[Type], i: int) -> list[Value]:
+def _from_mixed_radix(ts: list[Type], i: int) -> list[Value]:
     out = []
     for t in ts:
         i, digit = divmod(i, card(t))
@@ -225,7 +225,7 @@ def _unmixed(ts: list[Type], i: int) -> list[Value]:
 def read(words: list[int], word: int, shift: int, t: Type) -> Value:
     """The value at a position: the inverse of `write`."""
     how = layout(t)
-    return _read(words, word, shift, t) if how.wide else _codes(t).decode(words[word] >> shift & (1 << how.bits) - 1)
+    return _read(words, word, shift, t) if how.wide else _conversions(t).decode(words[word] >> shift & (1 << how.bits) - 1)
 
 
 def _decoded(t: Type, bits: int) -> Value:
@@ -264,7 +264,7 @@ def _read(words: list[int], word: int, shift: int, t: Type) -> Value:
             assert isinstance(t, Set)
             every = card(t.elem)
             whole = sum(words[word + j] << WORD * j for j in range(how.words)) >> shift & ((1 << every) - 1)
-            return frozenset(map(_codes(t.elem).unrank, _ones(whole)))
+            return frozenset(map(_conversions(t.elem).unrank, _ones(whole)))
         case Set(e, int(cap)) | Seq(e, int(cap)) | BagOf(e, int(cap)):
             assert how.array
             found = tuple(part(how.array.at(i), e) for i in range(bits(how.parts[0], cap.bit_length())))

@@ -24,10 +24,10 @@ def pieces(e: Expr, most: int = MAX_PIECES) -> list[Expr]:
     match e:
         case Apply(op="not", args=(Apply(op="not", args=(inner,)),)):
             return pieces(inner, most)
-        case Apply(op="not", args=(Quant(kind="forall") as q,)) if _few(q, most):
+        case Apply(op="not", args=(Quant(kind="forall") as q,)) if _has_small_domain(q, most):
             each = most // card(q.domain.attr)  # type: ignore[attr-defined]
             return [p for body in _instances(q) for p in pieces(apply("not", body), each)]
-        case Quant(kind="exists") if _few(e, most):
+        case Quant(kind="exists") if _has_small_domain(e, most):
             each = most // card(e.domain.attr)  # type: ignore[attr-defined]
             return [p for body in _instances(e) for p in pieces(body, each)]
         case Apply(op="not", args=(If(orelse=orelse) as both,)) if orelse == FALSE and most > 1:
@@ -37,7 +37,7 @@ def pieces(e: Expr, most: int = MAX_PIECES) -> list[Expr]:
     return [e]
 
 
-def _few(q: Quant, most: int) -> bool:
+def _has_small_domain(q: Quant, most: int) -> bool:
     return isinstance(q.domain, Apply) and q.domain.op == "all" and 1 <= card(q.domain.attr) <= most
 
 

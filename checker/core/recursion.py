@@ -1,7 +1,7 @@
 """Recursive definitions, unfolded at each call site.
 
 The state does not change during a call, so a nested call with the same arguments would never end.  The depth is therefore at most
-the number of different arguments; beyond it stands a fault.  Types narrow with each level (`f(n - 1)` with n in 0..5 is a call
+the number of different arguments; a deeper call is a fault.  Types narrow with each level (`f(n - 1)` with n in 0..5 is a call
 with 0..4), and if a condition is constant, only one branch is unfolded.
 
 If that is too deep, as for `seq[T]` or `int`, the depth becomes a size that the spec leaves out (rooms.py).  With unlimited rooms
@@ -70,7 +70,7 @@ def inlined(
     return body
 
 
-class TooMany(Exception):
+class TooManyCalls(Exception):
     """More than MAX_CALLS calls would be unfolded."""
 
 
@@ -81,17 +81,17 @@ class Unfolding:
         self.binder, self.names = binder, recursive(defs)
         self.active: dict[str, tuple[int, int | None]] = {}  # for each definition: its current and its greatest possible depth
         self.calls = 0
-        self.idle = False
+        self.in_dead_branch = False
         self.depths: dict[str, Room] = {}  # the depth limits of definitions that cannot be unfolded completely
         self.room: Room | None = None  # the depth limit of the current outermost call
         self.bodies: dict[str, Any] | None = None  # of the Function that is being made
 
     @contextmanager
-    def unused(self) -> Iterator[None]:
+    def dead_branch(self) -> Iterator[None]:
         """Within a branch that is never taken, only the types of calls matter."""
-        before, self.idle = self.idle, True
+        before, self.in_dead_branch = self.in_dead_branch, True
         yield
-        self.idle = before
+        self.in_dead_branch = before
 
     def call(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
         """The call, its arguments typed for the instance.  Raises BindError."""
@@ -100,33 +100,33 @@ class Unfolding:
         if self.active:
             return self._unfolded(e, d, args)
         depth = room(self.binder.model.rooms, DEPTH + ir.base_name(d.name))
-        # known from an earlier attempt
+        # An earlier attempt may have shown that the call cannot be unfolded completely.
         too_deep = (d.name in self.depths or depth.name in self.binder.model.rooms) and any(map(free, args))
-        if not too_deep and (found := self._tried(e, d, args, None)) is not None:
+        if not too_deep and (found := self._try_unfolding(e, d, args, None)) is not None:
             return found
         self.depths[d.name] = depth
-        found = self._function(d, args) if DEFAULT_KEY in self.binder.model.rooms else self._tried(e, d, args, depth)
+        found = self._function(d, args) if DEFAULT_KEY in self.binder.model.rooms else self._try_unfolding(e, d, args, depth)
         if found is None:
             text = f"`{ir.base_name(d.name)}` calls itself too often here, perhaps without end"
             hint = f"{MAX_CALLS:,} calls can be written out, {MAX_DEPTH} deep; a variable (a ghost) can keep the result instead"
             raise BindError(text, e.span, hint)
         return found
 
-    def _tried(self, e: ir.Call, d: Def, args: list[ir.Expr], depth: Room | None) -> ir.Expr | None:
+    def _try_unfolding(self, e: ir.Call, d: Def, args: list[ir.Expr], depth: Room | None) -> ir.Expr | None:
         """An outermost call, unfolded to `depth` (None: completely); None if that takes too many calls."""
-        self.calls, self.room, idle = 0, depth, self.idle
-        with suppress(TooMany, RecursionError):
+        self.calls, self.room, idle = 0, depth, self.in_dead_branch
+        with suppress(TooManyCalls, RecursionError):
             return self._unfolded(e, d, args)
-        self.active, self.idle = {}, idle
+        self.active, self.in_dead_branch = {}, idle
         return None
 
     def _unfolded(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
         args = [_narrowed(a, self.binder.type(t), n) for a, (n, t) in zip(args, d.params, strict=True)]
         before = self.active.get(d.name)
-        begun, most = before or (0, _different([self.binder.type(t) for _, t in d.params]))
+        begun, most = before or (0, _argument_combinations([self.binder.type(t) for _, t in d.params]))
         result = types.plainest(self.binder.type(d.body.type))
-        t = _exactly(self.binder.type(d.body.type), result)
-        if self.idle or any(_misfit(a) for a in args):
+        t = _smallest_type(self.binder.type(d.body.type), result)
+        if self.in_dead_branch or any(_never_fits(a) for a in args):
             body: ir.Expr = ir.Const(t, result)
         elif begun == most:
             body = apply("endless", attr=t)
@@ -136,26 +136,26 @@ class Unfolding:
         else:
             self.calls += 1
             if self.calls > MAX_CALLS or begun > MAX_DEPTH:
-                raise TooMany
+                raise TooManyCalls
             self.active[d.name] = begun + 1, most
             body = self._body(d, args)
             del self.active[d.name]
             if before is not None:
                 self.active[d.name] = before
             return body
-        return _named(body, [(fresh(ir.base_name(n)), a) for a, (n, _) in zip(args, d.params, strict=True)], e)
+        return _with_lets(body, [(fresh(ir.base_name(n)), a) for a, (n, _) in zip(args, d.params, strict=True)], e)
 
     def _body(self, d: Def, args: list[ir.Expr]) -> ir.Expr:
         # An argument that is a local keeps its name: process code recognizes its own variables by `self`.
         names = [a.name if isinstance(a, ir.Local) else fresh(ir.base_name(n)) for a, (n, _) in zip(args, d.params, strict=True)]
         known: dict[str, str | ir.Const] = {}
         for new, a, (n, t) in zip(names, args, d.params, strict=True):
-            only = _known(a)
+            only = _known_value(a)
             known[n] = new if only is None else ir.Const(t, only)
         body = self.binder.expr(
             _renamed(shared(d.body, self.names), known), {new: a.type for new, a in zip(names, args, strict=True)}
         )
-        return _named(body, list(zip(names, args, strict=True)), d)
+        return _with_lets(body, list(zip(names, args, strict=True)), d)
 
     def _function(self, d: Def, args: list[ir.Expr]) -> ir.Expr | None:
         """The call as a lookup in a Function; None if it uses `sent`, `enabled` or the messages in flight, which a Function
@@ -177,7 +177,10 @@ class Unfolding:
     def _looked_up(self, d: Def, args: list[ir.Expr]) -> ir.Apply:
         """A call within a Function."""
         assert self.bodies is not None
-        params, result = {n: _roomy(self.binder.type(t)) for n, t in d.params}, _roomy(self.binder.type(d.body.type))
+        params, result = (
+            {n: _with_unlimited_sizes(self.binder.type(t)) for n, t in d.params},
+            _with_unlimited_sizes(self.binder.type(d.body.type)),
+        )
         if d.name not in self.bodies:
             self.bodies[d.name] = None
             self.bodies[d.name] = tuple(params), fit(self.binder.expr(d.body, params), result)
@@ -185,9 +188,9 @@ class Unfolding:
         return ir.Apply(result, "index", (ir.Local(types.MapOf(key.type, result), d.name), key))
 
 
-def _roomy(t: types.Type) -> types.Type:
+def _with_unlimited_sizes(t: types.Type) -> types.Type:
     """The type with practically unlimited sizes where it has none."""
-    match t := types.rebuild(t, _roomy):
+    match t := types.rebuild(t, _with_unlimited_sizes):
         case types.Int(None, None):
             return types.Int(-MAX_MAGNITUDE, MAX_MAGNITUDE - 1)
         case types.Seq(_, None) | types.BagOf(_, None):
@@ -195,9 +198,9 @@ def _roomy(t: types.Type) -> types.Type:
     return t
 
 
-def _named(body: ir.Expr, args: list[tuple[str, ir.Expr]], at: ir.Node) -> ir.Expr:
+def _with_lets(body: ir.Expr, args: list[tuple[str, ir.Expr]], at: ir.Node) -> ir.Expr:
     for name, a in reversed(args):
-        written = isinstance(a, ir.Const) and _known(a) is not None  # already substituted for the name
+        written = isinstance(a, ir.Const) and _known_value(a) is not None  # already substituted for the name
         if not written and not (isinstance(a, ir.Local) and a.name == name):
             body = ir.Let(body.type, name, a, body, span=at.span)
     return body
@@ -212,13 +215,13 @@ def _narrowed(a: ir.Expr, t: types.Type, name: str) -> ir.Expr:
             return fit(a, types.Int(max(low, lo), min(high, hi)), name)
     part = a.value if isinstance(a, ir.Fit) else a
     if isinstance(t, types.Seq) and isinstance(part, ir.Apply) and part.op == "slice":
-        most = _room(part)
+        most = _max_slice_length(part)
         if most is not None and (t.cap is None or (isinstance(t.cap, int) and most <= t.cap)):
             return fit(part, types.Seq(t.elem, most), name)
     return fit(a, t, name)
 
 
-def _room(part: ir.Apply) -> int | None:
+def _max_slice_length(part: ir.Apply) -> int | None:
     """How long `s[a:b]` can be, if that is known."""
     s, first = part.args[0].type, part.args[1].type
     if not isinstance(s, types.Seq) or not isinstance(s.cap, int) or isinstance(s.cap, Room):
@@ -226,7 +229,7 @@ def _room(part: ir.Apply) -> int | None:
     return max(0, s.cap - max(0, first.lo)) if isinstance(first, types.Int) and isinstance(first.lo, int) else None
 
 
-def _misfit(a: ir.Expr) -> bool:
+def _never_fits(a: ir.Expr) -> bool:
     """Is it an argument that never fits?"""
     match a:
         case ir.Fit(type=types.Int(int(lo), int(hi)), value=ir.Expr(type=types.Int(int(low), int(high)))):
@@ -234,7 +237,7 @@ def _misfit(a: ir.Expr) -> bool:
     return False
 
 
-def _known(a: ir.Expr) -> Value:
+def _known_value(a: ir.Expr) -> Value:
     """The value of `a` if it is a constant scalar, a scalar of a one-value type, or a sequence of capacity 0; else None."""
     if isinstance(a.type, types.Seq) and a.type.cap == 0:
         return ()
@@ -243,7 +246,7 @@ def _known(a: ir.Expr) -> Value:
     return types.plainest(a.type) if types.is_scalar(a.type) and types.card(a.type) == 1 else None
 
 
-def _different(params: list[types.Type]) -> int | None:
+def _argument_combinations(params: list[types.Type]) -> int | None:
     """The number of combinations of arguments; None if it is infinite."""
     try:
         return types.card(types.Tuple(tuple(params)))
@@ -251,11 +254,13 @@ def _different(params: list[types.Type]) -> int | None:
         return None
 
 
-def _exactly(t: types.Type, v: Value) -> types.Type:
+def _smallest_type(t: types.Type, v: Value) -> types.Type:
     """A finite type for v, the default value of t (`types.plainest`): missing sizes are as small as possible."""
     if isinstance(t, types.Int):
         return types.Int(v, v)
-    t = types.rebuild(t, lambda part: _exactly(part, types.plainest(part)) if _different([part]) is None else part)
+    t = types.rebuild(
+        t, lambda part: _smallest_type(part, types.plainest(part)) if _argument_combinations([part]) is None else part
+    )
     return replace(t, cap=0) if isinstance(t, types.Seq | types.BagOf) and t.cap is None else t
 
 

@@ -22,7 +22,7 @@ from spectrace.checker.core.values import Value
 from spectrace.checker.fast_dataclass import replace
 
 
-def behaviours(spec: Model) -> Model:
+def without_properties(spec: Model) -> Model:
     """The spec without properties and ghosts, which do not influence its steps."""
     ghosts = {name for name, v in spec.vars.items() if v.ghost}
 
@@ -59,7 +59,7 @@ def mapped(instance: Instance, r: Refinement, state: State) -> State:
 def allowed(r: Refinement, before: State | None, after: State) -> bool:
     """Can the abstract protocol go from one state to the other?  `before` None: can it begin there?  Raises TooNarrow."""
     if before is None:
-        return any(True for _ in initial_states(r.abstract, lambda v, me, found: _only(after, v, me, found)))
+        return any(True for _ in initial_states(r.abstract, lambda v, me, found: _restricted(after, v, me, found)))
     return before == after or any(o.state == after for _, o in _outcomes(r, r.abstract.actions, before))
 
 
@@ -74,7 +74,7 @@ def _outcomes(r: Refinement, actions: Iterable[Transition], state: State) -> Ite
         raise TooNarrow(needs)
 
 
-def _only(state: State, v: Var, me: Value, found: list[Value]) -> list[Value]:
+def _restricted(state: State, v: Var, me: Value, found: list[Value]) -> list[Value]:
     """Restricts the possible values `found` of a variable to its value in `state`."""
     value = state[v.name] if me is None else state[v.name][me]
     return [value] if value in found else []
@@ -116,7 +116,7 @@ class FairnessViolation:
     which lacks the steps that satisfy the condition, and visits a state of `visits` infinitely often.
     """
 
-    promise: FairnessCondition
+    condition: FairnessCondition
     whole: Graph
     graph: Graph
     parts: list[set[int]]
@@ -135,37 +135,37 @@ class AbstractFairness:
         key, r = frozenset(state.items()), self.refinement
         if key not in self._known:
             found = [(o, kept(r.abstract, a, o)) for a, o in _outcomes(r, (a for a in r.abstract.actions if a.fair), state)]
-            self._known[key] = [(o.state, promises) for o, promises in found if o.state not in (None, state)]
+            self._known[key] = [(o.state, conditions) for o, conditions in found if o.state not in (None, state)]
         return self._known[key]
 
     def possible(self, state: State) -> frozenset[FairnessCondition]:
-        return frozenset(p for _, promises in self.steps(state) for p in promises)
+        return frozenset(p for _, conditions in self.steps(state) for p in conditions)
 
     def met(self, before: State, after: State) -> frozenset[FairnessCondition]:
-        return frozenset(p for s, promises in self.steps(before) if s == after for p in promises)
+        return frozenset(p for s, conditions in self.steps(before) if s == after for p in conditions)
 
 
 def broken(instance: Instance, r: Refinement, cycle: list[State]) -> list[FairnessCondition]:
     """The abstract fairness conditions that are violated if this cycle repeats forever.  The last state of the cycle equals the
     first; a single state means stuttering."""
-    promises, images = AbstractFairness(r), [mapped(instance, r, s) for s in cycle]
-    possible = [promises.possible(s) for s in images]
-    met = frozenset[FairnessCondition]().union(*(promises.met(a, b) for a, b in pairwise(images)))
+    fairness, images = AbstractFairness(r), [mapped(instance, r, s) for s in cycle]
+    possible = [fairness.possible(s) for s in images]
+    met = frozenset[FairnessCondition]().union(*(fairness.met(a, b) for a, b in pairwise(images)))
     strong = {p for found in possible for p in found if p.strong}
     return sorted((strong | frozenset.intersection(*possible)) - met, key=lambda p: p.order)
 
 
 def neglected(instance: Instance, r: Refinement) -> FairnessViolation | None:
     """A fairness condition of the abstract protocol that some fair behaviour breaks, if there is one."""
-    concrete, promises = graph(instance), AbstractFairness(r)
+    concrete, fairness = graph(instance), AbstractFairness(r)
     images = [mapped(instance, r, s) for s in concrete.states]
-    possible = [promises.possible(s) for s in images]
+    possible = [fairness.possible(s) for s in images]
     for p in sorted(frozenset[FairnessCondition]().union(*possible), key=lambda p: p.order):
         without = Graph(concrete.states, concrete.initial)
         for n, steps in enumerate(concrete.steps):
             without.steps.append(
                 [
-                    (None if t is None or p in promises.met(images[n], images[t]) else t, own, protocol)
+                    (None if t is None or p in fairness.met(images[n], images[t]) else t, own, protocol)
                     for t, own, protocol in steps
                 ]
             )

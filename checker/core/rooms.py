@@ -62,7 +62,7 @@ def room(rooms: Mapping[str, int], name: str) -> Room:
     return Room(-most if name.startswith(LOWER_PREFIX) else most - 1 if name.startswith(UPPER_PREFIX) else elements, name)
 
 
-def sized(elem: types.Type, t: types.Type, rooms: Mapping[str, int]) -> Room | None:
+def room_for_set(elem: types.Type, t: types.Type, rooms: Mapping[str, int]) -> Room | None:
     """The room for a model-level set type t without a capacity; None if `elem`, its element type here, is small or infinite."""
     try:
         few = types.card(elem) <= MAX_UNSIZED_SET
@@ -86,7 +86,7 @@ def has_rooms(t: types.Type) -> bool:
 
 
 class TooNarrow(Exception):
-    """An instance needs larger rooms, as for a constant or an initial value.  `needs`: see `needed`."""
+    """An instance needs larger rooms, as for a constant or an initial value.  `needs`: see `exceeded_rooms`."""
 
     def __init__(self, needs: dict[str, int]) -> None:
         super().__init__(", ".join(needs))
@@ -95,10 +95,10 @@ class TooNarrow(Exception):
 
 def wider(rooms: Mapping[str, int], needs: Mapping[str, int], times: float = 1.5) -> dict[str, int]:
     """The rooms, enlarged to `times` the need: geometric growth reaches any size in few steps."""
-    return {**rooms, **{name: _more(name, n, times) for name, n in needs.items()}}
+    return {**rooms, **{name: _enlarged(name, n, times) for name, n in needs.items()}}
 
 
-def _more(name: str, n: int, times: float) -> int:
+def _enlarged(name: str, n: int, times: float) -> int:
     if name.startswith(DEPTH):  # the number of calls may grow exponentially
         return n + n // 3
     if name.startswith((LOWER_PREFIX, UPPER_PREFIX)):  # whole bits
@@ -135,39 +135,39 @@ def with_room(t: types.Type, a: types.Type) -> types.Type:
     return t
 
 
-def needed(v: Value, t: types.Type) -> dict[str, int]:
+def exceeded_rooms(v: Value, t: types.Type) -> dict[str, int]:
     """The rooms of type t that are too small for v, with the sizes needed.  Empty also if v would not fit with any rooms."""
     found: dict[str, int] = {}
     rooms = {room.name: int(room) for room in rooms_in(t)}
-    if not reached(v, t, found):
+    if not record_needs(v, t, found):
         return {}
     return {name: n for name, n in found.items() if (n < rooms[name] if name.startswith(LOWER_PREFIX) else n > rooms[name])}
 
 
-def reached(v: Value, t: types.Type, found: dict[str, int]) -> bool:
+def record_needs(v: Value, t: types.Type, found: dict[str, int]) -> bool:
     """Records in `found` the size that v needs for each room of t.  False if v would not fit with any rooms."""
     match t:
         case types.Option(e):
-            return v is None or reached(v, e, found)
+            return v is None or record_needs(v, e, found)
         case _ if v is None:
             return False
         case types.Int(lo, hi):
-            return _within(v, lo, v >= lo, found) and _within(v, hi, v <= hi, found)
+            return _can_fit(v, lo, v >= lo, found) and _can_fit(v, hi, v <= hi, found)
         case types.Record(name, fs):
-            return v.name == name and all(reached(x, f, found) for x, (_, f) in zip(v.values, fs, strict=True))
+            return v.name == name and all(record_needs(x, f, found) for x, (_, f) in zip(v.values, fs, strict=True))
         case types.Union(vs):
-            return any(v.name == r.name and reached(v, r, found) for r in vs)
+            return any(v.name == r.name and record_needs(v, r, found) for r in vs)
         case types.Tuple(es):
-            return all(reached(x, e, found) for x, e in zip(v, es, strict=True))
+            return all(record_needs(x, e, found) for x, e in zip(v, es, strict=True))
         case types.Set(e, cap) | types.Seq(e, cap) | types.BagOf(e, cap):
-            fits = cap is None or _within(len(v), cap, len(v) <= cap, found)  # type: ignore[operator]
-            return fits and all(reached(x, e, found) for x in v)
+            fits = cap is None or _can_fit(len(v), cap, len(v) <= cap, found)  # type: ignore[operator]
+            return fits and all(record_needs(x, e, found) for x in v)
         case types.MapOf(_, e):
-            return all(reached(x, e, found) for x in (v.image() if isinstance(v, Sparse) else v.values()))
+            return all(record_needs(x, e, found) for x in (v.image() if isinstance(v, Sparse) else v.values()))
     return True
 
 
-def _within(n: int, end: types.Bound, inside: bool, found: dict[str, int]) -> bool:
+def _can_fit(n: int, end: types.Bound, inside: bool, found: dict[str, int]) -> bool:
     if isinstance(end, Room):
         end.note(found, n)
     return inside or isinstance(end, Room)
@@ -185,12 +185,12 @@ __all__ = [
     "Open",
     "Room",
     "TooNarrow",
+    "exceeded_rooms",
     "has_rooms",
-    "needed",
-    "reached",
+    "record_needs",
     "room",
+    "room_for_set",
     "rooms_in",
-    "sized",
     "wider",
     "with_room",
 ]

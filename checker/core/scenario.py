@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.bind import expression
-from spectrace.checker.core.instance import Instance, Transition, hidden
+from spectrace.checker.core.instance import Instance, Transition, hidden_var
 from spectrace.checker.core.meaning import State
 from spectrace.checker.core.model import Event, Property, Scenario
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, both, either, number
@@ -50,7 +50,7 @@ class Candidate:
     def alone(self) -> Transition:
         """The transition restricted to the steps that match the line.  The added conditions have no source span."""
         head = [ir.Require(c) for c in self.conds]
-        return replace(self.action, body=(*head, *_choosing(self.action.body, [(TRUE, self.where)])))
+        return replace(self.action, body=(*head, *_restrict_choices(self.action.body, [(TRUE, self.where)])))
 
 
 def lines(instance: Instance, scenario: Scenario) -> tuple[Line, ...]:
@@ -73,17 +73,17 @@ def following(instance: Instance, found: tuple[Line, ...], start: State | None =
     count = ir.Read(types.Int(0, n), LINES)
     loose = [k for k, line in enumerate(found) if line.loose]
     ways = [(k, w) for k, line in enumerate(found) for w in ways_of(instance, line.event)]
-    actions = [t for i, a in enumerate(instance.actions) if (t := _following(i, a, ways, loose, count))]
+    actions = [t for i, a in enumerate(instance.actions) if (t := _restricted(i, a, ways, loose, count))]
     for k, line in enumerate(found):
         if line.event.cond is not None:
-            body = (ir.Require(apply("eq", count, number(k))), ir.Require(line.event.cond), _next(count, number(k + 1)))
+            body = (ir.Require(apply("eq", count, number(k))), ir.Require(line.event.cond), _set_counter(count, number(k + 1)))
             actions.append(Transition("expect", (), body, kind="expect"))
     variables = dict(instance.vars)
     if start is not None:
         for name, v in instance.vars.items():
             variables[name] = replace(v, init=ir.Const(v.type, start[name]), choice=False, keyed=False)
-    variables[LINES] = hidden(LINES, count.type, 0, "scenario")
-    named = set(instance.model.sorts) if start is not None else {s for line in found for s in _identities(line.event)}
+    variables[LINES] = hidden_var(LINES, count.type, 0, "scenario")
+    named = set(instance.model.sorts) if start is not None else {s for line in found for s in _named_sorts(line.event)}
     watched = [Property("reachable", str(k), apply("eq", count, number(k))) for k in range(1, n)]
     return replace(
         instance,
@@ -99,11 +99,11 @@ def following(instance: Instance, found: tuple[Line, ...], start: State | None =
     )
 
 
-def _next(count: ir.Read, value: ir.Expr) -> ir.Assign:
+def _set_counter(count: ir.Read, value: ir.Expr) -> ir.Assign:
     return ir.Assign(LINES, (), ir.Fit(count.type, value) if value.type != count.type else value)
 
 
-def _following(
+def _restricted(
     index: int, a: Transition, ways: list[tuple[int, tuple[int, Candidate]]], loose: list[int], count: ir.Read
 ) -> Transition | None:
     """The transition, restricted to steps that match the next line or occur at a `...`; None if there can be none."""
@@ -120,9 +120,9 @@ def _following(
         head.append(ir.Choose(FOLLOWS, types.BOOL, apply("all", attr=types.BOOL), TRUE))
     taken = _any(_all([here[k], *w.conds]) for k, w in mine)
     head.append(ir.Require(ir.If(types.BOOL, follows, taken, aside) if loose else taken))
-    body = _choosing(a.body, [(_all([follows, here[k]]), w.where) for k, w in mine])
+    body = _restrict_choices(a.body, [(_all([follows, here[k]]), w.where) for k, w in mine])
     up = ir.Fit(count.type, apply("add", count, number(1)))
-    end = _next(count, ir.If(count.type, follows, up, count) if loose else up)
+    end = _set_counter(count, ir.If(count.type, follows, up, count) if loose else up)
     receive = max((w.action.receive for _, w in mine), key=lambda r: bool(r and r.sender))
     return replace(a, body=(*head, *body, end), receive=receive, fair=(), drawn=0)
 
@@ -141,7 +141,7 @@ def _all(conds: Iterable[ir.Expr]) -> ir.Expr:
     return found
 
 
-def _choosing(body: tuple[ir.Stmt, ...], cases: Cases) -> tuple[ir.Stmt, ...]:
+def _restrict_choices(body: tuple[ir.Stmt, ...], cases: Cases) -> tuple[ir.Stmt, ...]:
     """The statements with each choice restricted by the conditions of the cases that apply."""
     if not any(where for _, where in cases):
         return body
@@ -153,7 +153,7 @@ def _choosing(body: tuple[ir.Stmt, ...], cases: Cases) -> tuple[ir.Stmt, ...]:
                 more = (cond if case == TRUE else ir.If(types.BOOL, case, cond, TRUE) for case, cond in wanted)
                 out.append(replace(s, where=_all([s.where, *more])))
             case ir.IfStmt():
-                out.append(replace(s, then=_choosing(s.then, cases), orelse=_choosing(s.orelse, cases)))
+                out.append(replace(s, then=_restrict_choices(s.then, cases), orelse=_restrict_choices(s.orelse, cases)))
             case _:
                 out.append(s)
     return tuple(out)
@@ -179,20 +179,22 @@ def ways_of(instance: Instance, e: Event) -> Iterator[tuple[int, Candidate]]:
         match e.kind:
             case "action" if a.kind == "action" and ir.base_name(a.name) == e.name:
                 params = [ir.Local(t, n) for n, t in a.params if n != "self"]
-                found = Candidate(a, (*_itself(e, a), *(equal(params[at], v) for at, v in e.given)), _chosen(e, a))
+                found = Candidate(
+                    a, (*_identity_conditions(e, a), *(equal(params[at], v) for at, v in e.given)), _choice_conditions(e, a)
+                )
             case "handler" if not e.forged and a.kind == "handler" and a.receive and a.receive.message == e.name:
                 found = _handler(instance, e, a)
             case "handler" | "byzantine" if e.forged and a.kind == "byzantine" and a.name.split()[2] == e.name:
                 found = _forged(instance, e, a)
             case "crash" | "stop" if a.kind == e.kind:
-                found = Candidate(a, _itself(e, a), _chosen(e, a))
+                found = Candidate(a, _identity_conditions(e, a), _choice_conditions(e, a))
             case "loss" | "duplication" if a.kind == e.kind:
-                found = _passed(instance, e, a)
+                found = _network_fault(instance, e, a)
         if found:
             yield i, found
 
 
-def _chosen(e: Event, a: Transition) -> tuple[tuple[str, ir.Expr], ...]:
+def _choice_conditions(e: Event, a: Transition) -> tuple[tuple[str, ir.Expr], ...]:
     """The conditions that a line puts on the choices of a transition."""
     found = [s for s in statements(a.body) if isinstance(s, ir.Choose)]
     return tuple(
@@ -200,7 +202,7 @@ def _chosen(e: Event, a: Transition) -> tuple[tuple[str, ir.Expr], ...]:
     )
 
 
-def _itself(e: Event, a: Transition) -> tuple[ir.Expr, ...]:
+def _identity_conditions(e: Event, a: Transition) -> tuple[ir.Expr, ...]:
     own = dict(a.params).get("self")
     return (equal(ir.Local(own, "self"), e.identity),) if e.identity is not None and own is not None else ()
 
@@ -209,11 +211,11 @@ def _handler(instance: Instance, e: Event, a: Transition) -> Candidate:
     assert a.receive
     m, receive = instance.messages[e.name], a.receive
     fields = [ir.Local(t, n) for n, (_, t) in zip(receive.fields, m.payload.fields, strict=True)]
-    conds = [*_itself(e, a), *(equal(fields[at], v) for at, v in e.given)]
+    conds = [*_identity_conditions(e, a), *(equal(fields[at], v) for at, v in e.given)]
     if e.sender is not None and m.sender is not None:
         receive = receive if receive.sender else replace(receive, sender="from#scenario")
         conds.append(equal(ir.Local(m.sender, str(receive.sender)), e.sender))
-    return Candidate(replace(a, receive=receive), tuple(conds), _chosen(e, a))
+    return Candidate(replace(a, receive=receive), tuple(conds), _choice_conditions(e, a))
 
 
 def _forged(instance: Instance, e: Event, a: Transition) -> Candidate:
@@ -221,14 +223,14 @@ def _forged(instance: Instance, e: Event, a: Transition) -> Candidate:
     m = instance.messages[e.name]
     params = [ir.Local(t, n) for n, t in a.params]
     first = len(params) - len(m.payload.fields)
-    conds = [*_itself(e, a), *(equal(params[first + at], v) for at, v in e.given)]
+    conds = [*_identity_conditions(e, a), *(equal(params[first + at], v) for at, v in e.given)]
     for end in (e.to, e.sender):
         if end is not None and first > 0 and params[first - 1].name != "self":
             conds.append(equal(params[first - 1], end))
-    return Candidate(a, tuple(conds), _chosen(e, a))
+    return Candidate(a, tuple(conds), _choice_conditions(e, a))
 
 
-def _passed(instance: Instance, e: Event, a: Transition) -> Candidate | None:
+def _network_fault(instance: Instance, e: Event, a: Transition) -> Candidate | None:
     """A message that the network loses or duplicates."""
     m = instance.messages[e.name]
     chosen = {ir.base_name(s.name): s for s in statements(a.body) if isinstance(s, ir.Choose)}
@@ -300,7 +302,7 @@ def _ids(v: Value) -> Iterator[Value]:
             yield from _ids(x)
 
 
-def _identities(e: Event) -> set[str]:
+def _named_sorts(e: Event) -> set[str]:
     """The sorts of which a line names an identity."""
     values = [e.identity, e.to, e.sender, e.cond, *(v for _, v in (*e.given, *e.chosen))]
     return {s.name for v in values if v is not None for c in _constants(v) for s in types.sorts_in(c.type)}

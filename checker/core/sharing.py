@@ -15,34 +15,34 @@ from spectrace.checker.fast_dataclass import replace
 
 def shared(e: ir.Expr, names: Collection[str]) -> ir.Expr:
     """The expression with equal calls of these definitions bound by one Let, if at least one of them is always evaluated."""
-    for call in _certain(e):
+    for call in _unconditional_calls(e):
         if call.name in names and _count(e, call) > 1:
             result = ir.Local(call.type, fresh("result"), span=call.span)
-            return ir.Let(e.type, result.name, call, shared(_named(e, call, result), names), span=e.span)
-    return _each(e, lambda x: shared(x, names))
+            return ir.Let(e.type, result.name, call, shared(_with_call_replaced(e, call, result), names), span=e.span)
+    return _map_parts(e, lambda x: shared(x, names))
 
 
-def _certain(e: ir.Expr) -> Iterator[ir.Call]:
+def _unconditional_calls(e: ir.Expr) -> Iterator[ir.Call]:
     """The calls that are made whenever the expression has a value."""
     match e:
         case ir.Call():
             yield e
         case ir.If():
-            yield from _certain(e.cond)
+            yield from _unconditional_calls(e.cond)
         case ir.Apply() | ir.Fit():
             for part in parts(e):
-                yield from _certain(part)
+                yield from _unconditional_calls(part)
 
 
 def _count(e: ir.Expr, call: ir.Call) -> int:
     return 1 if e == call else sum(_count(x, call) for x in (e.args if isinstance(e, ir.Call) else parts(e)))
 
 
-def _named(e: ir.Expr, call: ir.Call, result: ir.Local) -> ir.Expr:
-    return result if e == call else _each(e, lambda x: _named(x, call, result))
+def _with_call_replaced(e: ir.Expr, call: ir.Call, result: ir.Local) -> ir.Expr:
+    return result if e == call else _map_parts(e, lambda x: _with_call_replaced(x, call, result))
 
 
-def _each(e: ir.Expr, change: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
+def _map_parts(e: ir.Expr, change: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
     return replace(e, args=tuple(map(change, e.args))) if isinstance(e, ir.Call) else rebuilt(e, change)
 
 

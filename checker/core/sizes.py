@@ -64,7 +64,7 @@ def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> d
 
 
 # Former parameters of shipped specs, for sizes that the checker now finds itself.  They are still accepted, and ignored.
-FORMER = {
+REMOVED_PARAMS = {
     "epaxos_instances": ("under_way",),
     "kafka_replication": ("asks",),
     "pacifica": ("under_way",),
@@ -80,7 +80,7 @@ FORMER = {
 
 def superfluous(model: Model) -> tuple[str, ...]:
     """The names of sizes that a spec no longer has."""
-    return tuple(n for n in FORMER.get(model.name, ()) if n not in model.params)
+    return tuple(n for n in REMOVED_PARAMS.get(model.name, ()) if n not in model.params)
 
 
 def uses(e: Any) -> set[str]:

@@ -17,7 +17,7 @@ from spectrace.checker.core.traversal import parts
 from spectrace.checker.core.typed import elem
 from spectrace.checker.core.types import Set, card, values
 
-MAX_LISTED = 1 << 16  # subsets; a domain that has no more remains as it is
+MAX_LISTED = 1 << 16  # the most subsets that are listed; a domain with at most this many is not restricted
 
 
 def sized_subsets(domain: Expr, name: str, condition: Expr) -> Expr:
@@ -44,7 +44,7 @@ def sized_subsets(domain: Expr, name: str, condition: Expr) -> Expr:
 
 
 def premise(body: Expr) -> Expr:
-    """The premise of the implication that is the body of a `forall`; true if the body is no implication."""
+    """The premise of the implication that is the body of a `forall`; true if the body is not an implication."""
     return body.cond if isinstance(body, If) and body.orelse == TRUE else TRUE
 
 
@@ -52,7 +52,7 @@ def _sizes(condition: Expr, name: str, most: int) -> Iterator[int]:
     """The sizes that the first parts of the condition allow."""
     about_size = []
     for c in _conjuncts(condition):
-        if not _counts(c, name):
+        if not _depends_only_on_size(c, name):
             break  # this condition may fault for a set that a later one excludes
         about_size.append(c)
     for k in range(most + 1):
@@ -70,14 +70,14 @@ def _conjuncts(e: Expr) -> Iterator[Expr]:
     yield e
 
 
-def _counts(e: Expr, name: str) -> bool:
+def _depends_only_on_size(e: Expr, name: str) -> bool:
     """Does it depend on nothing but the size of the set of this name?"""
     match e:
         case Apply(op="len", args=(Local(name=n),)) if n == name:
             return True
         case Local() | Read() | Sent():
             return False
-    return all(_counts(p, name) for p in parts(e))
+    return all(_depends_only_on_size(p, name) for p in parts(e))
 
 
 __all__ = ["premise", "sized_subsets"]

@@ -27,7 +27,7 @@ def join(a: types.Type, b: types.Type) -> types.Type:
     if a is b or a == b:
         return a
     if type(a) is types.Int and type(b) is types.Int:
-        return types.Int(_least(a.lo, b.lo), _most(a.hi, b.hi))
+        return types.Int(_min_bound(a.lo, b.lo), _max_bound(a.hi, b.hi))
     match a, b:
         case (types.Unknown(), t) | (t, types.Unknown()):
             return t
@@ -37,9 +37,9 @@ def join(a: types.Type, b: types.Type) -> types.Type:
         case types.Set(x, _), types.Set(y, _):
             return _joined_sets(a, b, join(x, y))
         case types.BagOf(x, c1), types.BagOf(y, c2):
-            return types.BagOf(join(x, y), _most(c1, c2))
+            return types.BagOf(join(x, y), _max_bound(c1, c2))
         case types.Seq(x, c1), types.Seq(y, c2):
-            return types.Seq(join(x, y), _most(c1, c2))
+            return types.Seq(join(x, y), _max_bound(c1, c2))
         case types.Tuple(xs), types.Tuple(ys) if len(xs) == len(ys):
             return types.Tuple(tuple(map(join, xs, ys)))
         case types.MapOf(k1, v1), types.MapOf(k2, v2) if k1 == k2:
@@ -79,15 +79,15 @@ def _joined_sets(a: types.Type, b: types.Type, elem: types.Type) -> types.Type:
     """A set type with the larger capacity.  If only one has a capacity, the other's is the number of its possible elements."""
     assert isinstance(a, types.Set) and isinstance(b, types.Set)
     if (a.cap is None) == (b.cap is None) and (a.cap is not None or elem in (a.elem, b.elem)):
-        return types.Set(elem, _most(a.cap, b.cap))
-    return loose(elem, _most(most(a), most(b)))
+        return types.Set(elem, _max_bound(a.cap, b.cap))
+    return loose(elem, _max_bound(most(a), most(b)))
 
 
-def _least(a: Any, b: Any) -> Any:
+def _min_bound(a: Any, b: Any) -> Any:
     return min(a, b) if isinstance(a, int) and isinstance(b, int) else a if a == b else None
 
 
-def _most(a: Any, b: Any) -> Any:
+def _max_bound(a: Any, b: Any) -> Any:
     return max(a, b) if isinstance(a, int) and isinstance(b, int) else a if a == b else None
 
 

@@ -22,7 +22,7 @@ def switched_off(instance: Instance, never: Collection[str]) -> dict[str, tuple[
     """
     conditions = {s.span: s.cond for a in instance.model.actions for s in statements(a.body) if isinstance(s, Require | IfStmt)}
     actions = [a for a in instance.actions if a.name in never]
-    off = {a.name: settings for a in actions if (settings := _forbidden(a, conditions))}
+    off = {a.name: settings for a in actions if (settings := _disabling_params(a, conditions))}
     senders: dict[str, dict[str, tuple[str, ...]]] = {}  # message → sending action → the parameters that disable the send
     for a in instance.actions:
         for message, settings in _sent(a.body, conditions, ()):
@@ -38,12 +38,12 @@ def switched_off(instance: Instance, never: Collection[str]) -> dict[str, tuple[
     return {a.name: off[a.name] for a in actions if a.name in off}
 
 
-def _forbidden(action: Transition, conditions: Conditions) -> tuple[str, ...]:
+def _disabling_params(action: Transition, conditions: Conditions) -> tuple[str, ...]:
     """The parameters that make a leading `require` of the action false in all states (the first such `require`)."""
     for s in action.body:
         if not isinstance(s, Require):
             break
-        if settings := _false(s.cond, conditions.get(s.span)):
+        if settings := _falsifying_params(s.cond, conditions.get(s.span)):
             return settings
     return ()
 
@@ -55,33 +55,35 @@ def _sent(body: tuple[Stmt, ...], conditions: Conditions, off: tuple[str, ...]) 
             case Send():
                 yield s.message, off
             case IfStmt():
-                yield from _sent(s.then, conditions, off or _false(s.cond, conditions.get(s.span)))
+                yield from _sent(s.then, conditions, off or _falsifying_params(s.cond, conditions.get(s.span)))
                 yield from _sent(s.orelse, conditions, off)
             case ForAll():
                 yield from _sent(s.body, conditions, off)
 
 
-def _false(bound: Expr, written: Expr | None) -> tuple[str, ...]:
+def _falsifying_params(bound: Expr, written: Expr | None) -> tuple[str, ...]:
     """The parameters that make a condition false in all states, if any.  `written`: the condition before binding."""
     if written is None:
         return ()
-    parts_, texts = _combined(bound), _combined(written)
+    parts_, texts = _conjuncts(bound), _conjuncts(written)
     if len(parts_) != len(texts):  # binding has simplified it
         parts_, texts = [bound], [written]
     found = (
-        named for part, text in zip(parts_, texts, strict=True) if (named := _named(text)) and Known().implies(apply("not", part))
+        named
+        for part, text in zip(parts_, texts, strict=True)
+        if (named := _params_in(text)) and Known().implies(apply("not", part))
     )
     return next(found, ())
 
 
-def _combined(e: Expr) -> list[Expr]:
+def _conjuncts(e: Expr) -> list[Expr]:
     """The conjuncts of an expression; in the core, `A and B` is an `If`."""
-    return [*_combined(e.cond), *_combined(e.then)] if isinstance(e, If) and e.orelse == FALSE else [e]
+    return [*_conjuncts(e.cond), *_conjuncts(e.then)] if isinstance(e, If) and e.orelse == FALSE else [e]
 
 
-def _named(e: Expr) -> tuple[str, ...]:
+def _params_in(e: Expr) -> tuple[str, ...]:
     """The parameters that an expression of the model reads."""
-    below = [n for part in parts(e) for n in _named(part)]
+    below = [n for part in parts(e) for n in _params_in(part)]
     return tuple(dict.fromkeys([e.name, *below] if isinstance(e, Param) else below))
 
 

@@ -20,7 +20,7 @@ from spectrace.checker.core.types import BOOL, MapOf, Record, Set, Type
 from spectrace.checker.fast_dataclass import replace
 
 
-def _certain(cond: ir.Expr) -> bool:
+def _is_trivially_true(cond: ir.Expr) -> bool:
     """Is it `true`, possibly within Lets?"""
     while isinstance(cond, ir.Let):
         cond = cond.body
@@ -34,7 +34,7 @@ class TotalExpressions:
     def __init__(self, instance: Instance, expand: bool = True, certain: bool = True) -> None:
         self.instance, self.expand, self.certain = instance, expand, certain
         self._totals: dict[int, tuple[ir.Expr, ir.Expr]] = {}  # by id; the entry keeps the original alive
-        self._found: dict[int, tuple[ir.Expr, list[ir.Check]]] = {}  # likewise
+        self._cached_checks: dict[int, tuple[ir.Expr, list[ir.Check]]] = {}  # likewise
 
     def total(self, e: ir.Expr) -> ir.Expr:
         """The expression in primitive operators.  It has a value where its `checks` hold."""
@@ -50,7 +50,7 @@ class TotalExpressions:
         e = rebuilt(e, self.total)
         if not isinstance(e, ir.Apply) or not self.expand or (expand := TABLE[e.op].expand) is None:
             return e
-        return self.total(naming(e.args, lambda *xs: _sited(expand(replace(e, args=xs)), e)))
+        return self.total(naming(e.args, lambda *xs: _with_span_of(expand(replace(e, args=xs)), e)))
 
     def checks(self, e: ir.Expr) -> list[ir.Check]:
         """The conditions under which the expression has a value, in the order of evaluation.  Each is total if the earlier ones
@@ -59,8 +59,8 @@ class TotalExpressions:
             return []
         if not self.expand:  # exports give each check names of its own
             return self._checks(e)
-        if (known := self._found.get(id(e))) is None:  # the calls of a definition share its body
-            known = self._found[id(e)] = e, self._checks(e)
+        if (known := self._cached_checks.get(id(e))) is None:  # the calls of a definition share its body
+            known = self._cached_checks[id(e)] = e, self._checks(e)
         return list(known[1])
 
     def _checks(self, e: ir.Expr) -> list[ir.Check]:
@@ -70,7 +70,7 @@ class TotalExpressions:
             case ir.Apply():
                 return [c for a in e.args for c in self.checks(a)] + self.own_checks(e)
             case ir.Fit():
-                return [*self.checks(e.value), *self._fitting(e)]
+                return [*self.checks(e.value), *self._fit_checks(e)]
             case ir.If():
                 then, orelse = self.checks(e.then), self.checks(e.orelse)
                 if then or orelse:
@@ -85,7 +85,7 @@ class TotalExpressions:
                     inner = [replace(x, cond=ir.Let(BOOL, e.name, v, x.cond)) for x in inner]
                 return self.checks(e.value) + inner
             case ir.Quant():
-                return self._under(e.name, e.domain, TRUE, self.checks(e.body))
+                return self._binder_checks(e.name, e.domain, TRUE, self.checks(e.body))
             case ir.SetOf() | ir.Fold():
                 return self._comprehension(e)
             case ir.Mapping():
@@ -93,7 +93,7 @@ class TotalExpressions:
                 return self._forall(e.name, apply("all", attr=e.type.key), TRUE, self.checks(e.body))
         return []
 
-    def _fitting(self, e: ir.Fit) -> list[ir.Check]:
+    def _fit_checks(self, e: ir.Fit) -> list[ir.Check]:
         """The checks that the value fits its type.  The last one is for the rooms (rooms.py); exports do not need it."""
         given, texts = e.value.type, {with_room(e.type, e.value.type): "the value does not fit"}
         if self.expand and has_rooms(e.type):
@@ -118,9 +118,9 @@ class TotalExpressions:
         args = tuple(self.total(a) for a in e.args)
         defined = row.defined
         cond = self.total(naming(args, lambda *xs: defined(replace(e, args=xs))))
-        return [] if _certain(cond) else [ir.Check(cond, row.fault, span=e.span)]
+        return [] if _is_trivially_true(cond) else [ir.Check(cond, row.fault, span=e.span)]
 
-    def _under(self, name: str, domain: ir.Expr, where: ir.Expr, inner: list[ir.Check]) -> list[ir.Check]:
+    def _binder_checks(self, name: str, domain: ir.Expr, where: ir.Expr, inner: list[ir.Check]) -> list[ir.Check]:
         return self.checks(domain) + self._forall(name, self.total(domain), where, inner)
 
     def _forall(self, name: str, domain: ir.Expr, where: ir.Expr, inner: list[ir.Check]) -> list[ir.Check]:
@@ -131,7 +131,7 @@ class TotalExpressions:
 
     def _comprehension(self, e: ir.SetOf | ir.Fold) -> list[ir.Check]:
         where = self.total(e.where)
-        out = self._under(e.name, e.domain, TRUE, self.checks(e.where))
+        out = self._binder_checks(e.name, e.domain, TRUE, self.checks(e.where))
         out += self._forall(e.name, self.total(e.domain), where, self.checks(e.body))
         if isinstance(e, ir.Fold) and e.kind in ("min", "max"):
             some = ir.Quant(BOOL, "exists", e.name, self.total(e.domain), where)
@@ -208,5 +208,5 @@ class TotalExpressions:
         return x if x.type == m.full else apply("project", x, attr=m.name)
 
 
-def _sited(e: ir.Expr, original: ir.Expr) -> ir.Expr:
+def _with_span_of(e: ir.Expr, original: ir.Expr) -> ir.Expr:
     return replace(e, span=original.span) if e.span is None else e

@@ -19,7 +19,7 @@ class Tree:
     _reads: frozenset[str] | None = None  # see `traversal.reads`
 
     def __init_subclass__(cls) -> None:
-        cls.__hash__ = Tree.__hash__  # type: ignore[method-assign]  # else `dataclass` adds one that goes through the tree
+        cls.__hash__ = Tree.__hash__  # type: ignore[method-assign]  # else `dataclass` adds one that is not cached
 
     def __hash__(self) -> int:
         found = self._hash
@@ -42,7 +42,7 @@ R = TypeVar("R")
 
 
 def kept(function: Callable[[T], R]) -> Callable[[T], R]:
-    """Keeps the result of a function of a tree, which is not None, in the tree.  A cache would hash and compare trees."""
+    """Memoizes a function of a tree in the tree itself: a cache would hash and compare trees.  None is not memoized."""
     name = sys.intern(f"_{function.__module__}.{function.__name__}")
 
     @wraps(function)

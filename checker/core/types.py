@@ -256,11 +256,11 @@ def _choose(n: int, k: int) -> int:
 
 def values(t: Type) -> Iterator[Value]:
     """All values of a finite type, in rank order: the first has rank 0.  Raises Infinite."""
-    return iter(_few(t) or _values(t))
+    return iter(_cached_values(t) or _values(t))
 
 
 @kept
-def _few(t: Type) -> tuple[Value, ...]:
+def _cached_values(t: Type) -> tuple[Value, ...]:
     """The values of a small scalar type, which parameters and keys need again and again; empty for other types."""
     try:
         return tuple(_values(t)) if is_scalar(t) and card(t) <= MAX_CACHED_VALUES else ()
@@ -370,10 +370,10 @@ def member(v: Value, t: Type) -> bool:
             if v.name == r.name:
                 return member(v, r)
         return False
-    return _holds_members(v, t)
+    return _has_valid_parts(v, t)
 
 
-def _holds_members(v: Value, t: Type) -> bool:
+def _has_valid_parts(v: Value, t: Type) -> bool:
     if type(t) is MapOf:
         return all(map(member, v.image() if isinstance(v, Sparse) else v.values(), repeat(t.val)))
     if type(t) is Tuple:

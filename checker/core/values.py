@@ -1,7 +1,7 @@
 """The values of the language, as plain immutable Python.
 
 bool, int, str (enum members), Id (sorts), None or the value (options), Rec (records and messages), tuple (tuples and sequences),
-frozenset, Map (Sparse if its keys are a huge range), Bag.  How a value is packed into bits is the business of `layout`.
+frozenset, Map (Sparse if its keys are a huge range), Bag.  layout.py says how a value is packed into bits.
 """
 
 from __future__ import annotations
@@ -82,14 +82,14 @@ class Map(dict[Value, Value]):
         except KeyError:
             return default
 
-    def _never(self, *_: Any) -> Any:
+    def _refuse_change(self, *_: Any) -> Any:
         raise TypeError("a map cannot be changed in place")
 
-    __setitem__ = __delitem__ = __ior__ = clear = pop = popitem = setdefault = update = _never  # type: ignore[assignment]
+    __setitem__ = __delitem__ = __ior__ = clear = pop = popitem = setdefault = update = _refuse_change  # type: ignore[assignment]
 
     def new(self, old: Map) -> list[tuple[Value, Value]]:
         """The items whose values are not the same objects as in `old`, a map with the same keys."""
-        if (key := self._only(old)) is not None:
+        if (key := self._changed_key(old)) is not None:
             return [(key, self[key])] if self[key] is not old[key] else []
         return [pair for pair in self.items() if pair[1] is not old[pair[0]]]
 
@@ -116,7 +116,7 @@ class Map(dict[Value, Value]):
             found._made = ((ref(self), key), *getattr(self, "_made", ())[:2])
         return found
 
-    def _only(self, old: Map) -> Value | None:
+    def _changed_key(self, old: Map) -> Value | None:
         """The only key at which this map can differ from `old`, which it was made from; None if that is not known."""
         made: tuple[tuple[ref[Map], Value], ...] = getattr(self, "_made", ())
         for before, key in made:
@@ -188,7 +188,7 @@ class Sparse(Map):
         if not isinstance(other, Sparse):
             return False
         for one, old in ((self, other), (other, self)):
-            if (key := one._only(old)) is not None:
+            if (key := one._changed_key(old)) is not None:
                 return bool(one[key] == old[key])
         return bool(self.rest == other.rest and self.listed == other.listed)
 
@@ -202,7 +202,7 @@ class Sparse(Map):
         return Sparse, (self.rest, self.listed)
 
     def new(self, old: Map) -> list[tuple[Value, Value]]:
-        if (key := self._only(old)) is not None:
+        if (key := self._changed_key(old)) is not None:
             return [(key, self[key])] if self[key] is not old[key] else []
         return [(k, self[k]) for k in (*self, *(k for k in old if k not in self)) if self[k] is not old[k]]
 
@@ -226,7 +226,7 @@ class Sparse(Map):
         return found
 
     def other(self, value: Value, lo: int, hi: int) -> Sequence[int]:
-        """May also yield keys that do map to `value`: all of them, unless `value` is `rest`."""
+        """A superset of `Map.other`: all keys from lo to hi, unless `value` is `rest`."""
         return sorted([k for k in self.listed if lo <= k <= hi]) if self.rest == value else range(lo, hi + 1)
 
 

@@ -19,7 +19,7 @@ from spectrace.checker.core.typed import elem_type
 
 Env = dict[str, types.Type]
 
-LEVELS: dict[str, tuple[type, ...]] = {
+FORBIDDEN_NODES: dict[str, tuple[type, ...]] = {
     "instance": (ir.Param, ir.Size, ir.Call, ir.Enabled, ir.InFlight, ir.Byzantine, ir.Check),
     "program": (ir.Param, ir.Size, ir.Call, ir.Enabled, ir.InFlight, ir.Byzantine, ir.Sent, ir.Send),
 }
@@ -37,9 +37,9 @@ def verify(thing: Instance | Program) -> None:
         Verifier("program", thing.vars, thing.instance).program(thing)
 
 
-def _open(t: types.Type) -> bool:
+def _has_unknown(t: types.Type) -> bool:
     """Is a part of the type Unknown, as in an empty collection?"""
-    return isinstance(t, types.Unknown) or any(map(_open, types.children(t)))
+    return isinstance(t, types.Unknown) or any(map(_has_unknown, types.children(t)))
 
 
 class Verifier:
@@ -109,11 +109,11 @@ class Verifier:
                 self.expr(e, env)
 
     def expr(self, e: ir.Expr, env: Env) -> None:
-        if isinstance(e, LEVELS[self.level]):
+        if isinstance(e, FORBIDDEN_NODES[self.level]):
             self.fail(e, f"{type(e).__name__} does not belong here")
         match e:
             case ir.Const():
-                if not _open(e.type) and not types.member(e.value, e.type):
+                if not _has_unknown(e.type) and not types.member(e.value, e.type):
                     self.fail(e, f"no value of {types.show(e.type)}")
             case ir.Local():
                 if env.get(e.name) != e.type:
@@ -177,7 +177,7 @@ class Verifier:
     def block(self, body: tuple[ir.Stmt, ...], env: Env) -> None:
         env = dict(env)
         for s in body:
-            if isinstance(s, LEVELS[self.level]):
+            if isinstance(s, FORBIDDEN_NODES[self.level]):
                 self.fail(s, f"{type(s).__name__} does not belong here")
             match s:
                 case ir.Require() | ir.Check():

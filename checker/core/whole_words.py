@@ -1,6 +1,6 @@
 """Rounds the rooms of lists to whole words (core/layout.py).
 
-Spare bits in the last word hold more elements for free, and a list that barely reaches into a word is better off without it.
+A room is rounded up to use the spare bits of its last word, or down if that saves a word and leaves enough headroom.
 """
 
 from __future__ import annotations
@@ -17,11 +17,11 @@ MIN_HEADROOM = 1.25  # a room that is rounded down stays above this multiple of 
 Listed = types.Set | types.Seq | types.BagOf
 
 
-def fitted(rooms: Mapping[str, int], needs: Mapping[str, int], variables: Iterable[types.Type]) -> dict[str, int]:
+def rounded_rooms(rooms: Mapping[str, int], needs: Mapping[str, int], variables: Iterable[types.Type]) -> dict[str, int]:
     """The rooms, with those of the lists in `needs` rounded to whole words.  `variables`: the state's types with the old
     rooms."""
     lists = {t.cap.name: t for variable in variables for t in _lists(variable) if isinstance(t.cap, Room)}
-    return {name: _fitted(lists[name], n, needs[name]) if name in needs and name in lists else n for name, n in rooms.items()}
+    return {name: _rounded(lists[name], n, needs[name]) if name in needs and name in lists else n for name, n in rooms.items()}
 
 
 def _lists(t: types.Type) -> Iterator[Listed]:
@@ -31,7 +31,7 @@ def _lists(t: types.Type) -> Iterator[Listed]:
         yield from _lists(part)
 
 
-def _fitted(t: Listed, room: int, need: int) -> int:
+def _rounded(t: Listed, room: int, need: int) -> int:
     try:
         how = layout(replace(t, cap=room))
     except TooWide:
@@ -44,4 +44,4 @@ def _fitted(t: Listed, room: int, need: int) -> int:
     return fewer if fewer > need * MIN_HEADROOM else max(n for n in near if words[n] <= how.words)
 
 
-__all__ = ["fitted"]
+__all__ = ["rounded_rooms"]

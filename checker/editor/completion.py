@@ -30,7 +30,7 @@ from spectrace.checker.language.uses import NOWHERE, Uses
 from spectrace.checker.language.wording import KIND, describe
 from spectrace.checker.source import LINES_PER_MODULE, Source
 
-EXPRESSION = (
+EXPRESSION_KEYWORDS = (
     "forall",
     "exists",
     "not",
@@ -48,11 +48,25 @@ EXPRESSION = (
     "sent",
     "with",
 )
-TYPES = ("bool", "int", "set", "seq", "bag", "map")
-ITEMS = ("fault", "expect", "bound", "view", "volatile", "durable", "hide", "slow", "network", "asks", "fair", "unfair", *COUNTS)
-STAGES = ("action", "on", "await", "if", "while", "break", "continue", "either", "or", "fair")  # in `steps`
+TYPE_KEYWORDS = ("bool", "int", "set", "seq", "bag", "map")
+INSTANCE_KEYWORDS = (
+    "fault",
+    "expect",
+    "bound",
+    "view",
+    "volatile",
+    "durable",
+    "hide",
+    "slow",
+    "network",
+    "asks",
+    "fair",
+    "unfair",
+    *COUNTS,
+)
+STEPS_KEYWORDS = ("action", "on", "await", "if", "while", "break", "continue", "either", "or", "fair")  # in `steps`
 NAMED_TYPES = ("sort", "enum", "type", "record", "quorum")
-HEADS = {"action", "on", "if", "elif", "else", "for", "fair", "strongly", "jointly"}
+STATEMENT_BLOCK_HEADS = {"action", "on", "if", "elif", "else", "for", "fair", "strongly", "jointly"}
 BINDERS = re.compile(r"\b(?:forall|exists|for)\s+(\w+(?:\s*,\s*\w+)*)\s*(?::\s*(\w+)|in\s+([^.]+?)(?=\.\s|\bif\b|[}\])]|$))")
 
 
@@ -80,22 +94,24 @@ class CursorContext:
         return replace(self, before=before)
 
 
-def spot(document: Document, place: Place) -> tuple[Document, CursorContext]:
+def cursor_context(document: Document, place: Place) -> tuple[Document, CursorContext]:
     """The cursor's context, and the document in which to look up names.
 
     An action with an empty or broken block may not parse, so the cursor's line is then replaced by `pass`.
     """
-    at = _spot(document, place)
-    if at.block in HEADS and any(d.code.startswith("E1") and at.start <= d.span.line <= at.line for d in document.problems):
+    at = _context_at(document, place)
+    if at.block in STATEMENT_BLOCK_HEADS and any(
+        d.code.startswith("E1") and at.start <= d.span.line <= at.line for d in document.problems
+    ):
         lines = list(document.source.lines)
         lines[at.line - 1] = " " * (len(at.before) - len(at.before.lstrip())) + "pass"
         settled = Document(document.path, "\n".join(lines), load=None)
         if settled.reading:
-            return settled, _spot(settled, Place(at.line - 1, len(at.before))).with_text(at.before)
+            return settled, _context_at(settled, Place(at.line - 1, len(at.before))).with_text(at.before)
     return document, at
 
 
-def _spot(document: Document, place: Place) -> CursorContext:
+def _context_at(document: Document, place: Place) -> CursorContext:
     assert document.reading is not None
     number, column = document.places.parsed(place)
     line = document.source.line(number)
@@ -119,19 +135,19 @@ def complete(document: Document, place: Place) -> list[Item]:
     """The completions at a position.  The editor filters them by the typed prefix."""
     if document.reading is None:
         return []
-    document, at = spot(document, place)
+    document, at = cursor_context(document, place)
     assert document.reading is not None
     if code(at.before + "x") != at.before + "x":  # in a comment
         return []
     names = document.reading.names
     base = _before_dot(at.before)
     if base is not None:
-        return [*_imported(document, at, base), *_parts(document, at, base)]
+        return [*_imported(document, at, base), *_members(document, at, base)]
     words = re.findall(r"[\w.]+|[^\w\s]+", re.sub(r"\w+$", "", at.before))
     first, last = (words[0], words[-1]) if words else ("", "")
     if not words:
-        found = list(_beginnings(names, at))
-        return [*found, *_blocks(document, at), *_values(document, at)] if at.block in HEADS else found
+        found = list(_line_keywords(names, at))
+        return [*found, *_procedures(document, at), *_values(document, at)] if at.block in STATEMENT_BLOCK_HEADS else found
     if last in ("send", "sent") or (last == "on" and first != "instance"):
         return [_message(names, name) for name in names.messages]
     if last == "network":
@@ -143,10 +159,10 @@ def complete(document: Document, place: Place) -> list[Item]:
     if (first == "instance" or at.block == "instance") and last in ("view", "bound"):
         return list(_values(document, at))
     if first == "instance" or (at.block == "instance" and first != "view"):
-        return list(_items(names, at, last))
+        return list(_instance_items(names, at, last))
     if _wants_type(first, last, at.before):
         return [
-            *(Item(t, "keyword", documentation=word(t)) for t in TYPES),
+            *(Item(t, "keyword", documentation=word(t)) for t in TYPE_KEYWORDS),
             *_globals(names, NAMED_TYPES),
         ]
     return list(_values(document, at))
@@ -164,17 +180,17 @@ def _wants_type(first: str, last: str, before: str) -> bool:
     )
 
 
-def _beginnings(names: Names, at: CursorContext) -> Iterator[Item]:
+def _line_keywords(names: Names, at: CursorContext) -> Iterator[Item]:
     """The keywords that can begin this line."""
-    known = {"": s.DECLARATIONS, "process": s.MEMBERS, "instance": ITEMS, "protocol": (), "refines": (), "import": ()}
-    known |= dict.fromkeys(("steps", "while", "either", "or"), STAGES)
+    known = {"": s.DECLARATIONS, "process": s.MEMBERS, "instance": INSTANCE_KEYWORDS, "protocol": (), "refines": (), "import": ()}
+    known |= dict.fromkeys(("steps", "while", "either", "or"), STEPS_KEYWORDS)
     for text in dict.fromkeys(known.get(at.block, s.STATEMENTS)):
         yield Item(text, "keyword", documentation=word(text))
     if at.block == "instance":
         yield from _globals(names, ("sort", "param"))
 
 
-def _items(names: Names, at: CursorContext, last: str) -> Iterator[Item]:
+def _instance_items(names: Names, at: CursorContext, last: str) -> Iterator[Item]:
     """The completions inside an instance."""
     if last == "violates" or last == "asks":
         yield from (Item(name, "property") for name in names.properties)
@@ -193,7 +209,7 @@ def _items(names: Names, at: CursorContext, last: str) -> Iterator[Item]:
         yield from (Item(name, "action") for name in (*names.actions, *names.processes))
     else:
         yield from _globals(names, ("sort", "param"))
-        yield from (Item(text, "keyword", documentation=word(text)) for text in ITEMS)
+        yield from (Item(text, "keyword", documentation=word(text)) for text in INSTANCE_KEYWORDS)
 
 
 def _globals(names: Names, kinds: Iterable[str]) -> Iterator[Item]:
@@ -207,7 +223,7 @@ def _message(names: Names, name: str) -> Item:
     return Item(name, "message", f"({', '.join(f'{n}: {describe(t)}' for n, t in names.messages[name].fields)})")
 
 
-def _blocks(document: Document, at: CursorContext) -> Iterator[Item]:
+def _procedures(document: Document, at: CursorContext) -> Iterator[Item]:
     """The definitions with a block that can be called here."""
     assert document.reading is not None
     for d in (at.process.procedures if at.process else document.reading.names.procedures).values():
@@ -223,7 +239,7 @@ def _blocks(document: Document, at: CursorContext) -> Iterator[Item]:
 
 def _imported(document: Document, at: CursorContext, base: str) -> Iterator[Item]:
     """The completions after `module.`: the names that the module declares."""
-    found = [*_blocks(document, at), *(_values(document, at) if document.reading else [])]
+    found = [*_procedures(document, at), *(_values(document, at) if document.reading else [])]
     for item in found:
         if item.label.startswith(f"{base}."):
             yield replace(item, label=item.label.removeprefix(f"{base}."))
@@ -246,7 +262,7 @@ def _values(document: Document, at: CursorContext) -> Iterator[Item]:
         if not names.declares(name):
             rows = CALLS.get(name, [])
             yield Item(name, "function", rows[0].call.removeprefix(name) if rows else "", word(name))
-    yield from (Item(text, "keyword", documentation=word(text)) for text in EXPRESSION)
+    yield from (Item(text, "keyword", documentation=word(text)) for text in EXPRESSION_KEYWORDS)
 
 
 # ── names that are bound here ──
@@ -282,7 +298,7 @@ def _type_of(document: Document, at: CursorContext, text: str, bound: dict[str, 
     assert document.reading is not None
     source = Source("here", text)
     names = replace(document.reading.names, report=Report(source), uses=Uses())
-    scope = Scope("process" if at.process else "property", at.process, itself=at.process.ident if at.process else None)
+    scope = Scope("process" if at.process else "property", at.process, self_type=at.process.ident if at.process else None)
     scope.locals = {name: LocalName(ir.Local(t, name), "", NOWHERE) for name, t in bound.items()}
     try:
         return Infer(names, TypeReader(names, document.reading.types.decls), scope).expr(parse_expression(source)).type
@@ -312,7 +328,7 @@ def _before_dot(before: str) -> str | None:
     return text if text and not text[0].isdigit() else None
 
 
-def _parts(document: Document, at: CursorContext, base: str) -> Iterator[Item]:
+def _members(document: Document, at: CursorContext, base: str) -> Iterator[Item]:
     """The fields of a record, or what a process declares."""
     assert document.reading is not None
     names, bound = document.reading.names, local_names(document, at)
@@ -343,7 +359,7 @@ def signature(document: Document, place: Place) -> Signature | None:
     """The signature of the call around a position."""
     if document.reading is None:
         return None
-    document, at = spot(document, place)
+    document, at = cursor_context(document, place)
     assert document.reading is not None
     names = document.reading.names
     depth = commas = 0

@@ -90,8 +90,8 @@ class Document:
         line, column = self.places.parsed(place)
         return next((span for span in self.names.get(line, []) if span.column <= column <= span.end_column), None)
 
-    def meaning(self, name: Span) -> Span | ExternalDecl:
-        """The span of this name's declaration, or an Abroad if that is in another file."""
+    def declaration_of(self, name: Span) -> Span | ExternalDecl:
+        """The span of this name's declaration, or an ExternalDecl if that is in another file."""
         found = self.reading.names.uses.found if self.reading else {}
         seen = {name}
         while isinstance(to := found.get(name), Span) and to not in seen:
@@ -102,7 +102,7 @@ class Document:
     def uses(self, declared: Span | ExternalDecl) -> list[Span]:
         """The spans of all references to a declaration, including its own name."""
         return sorted(
-            (span for row in self.names.values() for span in row if self.meaning(span) == declared),
+            (span for row in self.names.values() for span in row if self.declaration_of(span) == declared),
             key=lambda span: (span.line, span.column),
         )
 
@@ -115,14 +115,14 @@ class Document:
         if (record, field) in names.uses.fields:
             return names.uses.fields[record, field]
         if name in names.symbols:
-            return self.meaning_here(names.symbols[name].span)
+            return self.local_declaration_of(names.symbols[name].span)
         variable = next((v for v in names.all_vars() if name in (v.key, v.name)), None)
         if variable:
             return variable.decl.name.span
         return next((d.name.span for d in self.decls if isinstance(d, s.Protocol)), None) if not name else None
 
-    def meaning_here(self, name: Span) -> Span | None:
-        found = self.meaning(name)
+    def local_declaration_of(self, name: Span) -> Span | None:
+        found = self.declaration_of(name)
         return found if isinstance(found, Span) else None
 
     # ── text ──

@@ -11,11 +11,11 @@ from bisect import bisect_right
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from spectrace.checker.language.pasted import LINE_ENDS, PASTED, meant
+from spectrace.checker.language.pasted import LINE_ENDS, PASTED, replacement
 from spectrace.checker.source import Span
 
-ENDS = re.compile(r"\r\n?|\n")  # the ends of lines for an editor
-TAB = 4
+EDITOR_LINE_ENDS = re.compile(r"\r\n?|\n")  # the ends of lines for an editor
+TAB_WIDTH = 4
 
 
 class Place(NamedTuple):
@@ -66,7 +66,7 @@ def _tabs(text: str) -> Iterator[tuple[int, int, str]]:
         if found.group() == "\n":
             start, grown = found.end(), 0
         else:
-            width = TAB - (found.start() - start + grown) % TAB
+            width = TAB_WIDTH - (found.start() - start + grown) % TAB_WIDTH
             grown += width - 1
             yield found.start(), found.end(), " " * width
 
@@ -76,12 +76,12 @@ class Places:
 
     def __init__(self, text: str, encoding: str = "utf-16") -> None:
         self.text, self.encoding = text, encoding
-        self.starts = [0, *(m.end() for m in ENDS.finditer(text))]
+        self.starts = [0, *(m.end() for m in EDITOR_LINE_ENDS.finditer(text))]
         self.shifts: list[Shift] = []
         self.read = text
         if not text.isascii() or re.search(r"[\r\x0b\x0c\t]", text):
             self._replace((m.start(), m.end(), "\n") for m in LINE_ENDS.finditer(text))
-            self._replace((m.start(), m.end(), meant(m)) for m in PASTED.finditer(self.read))
+            self._replace((m.start(), m.end(), replacement(m)) for m in PASTED.finditer(self.read))
             self._replace(_tabs(self.read))
         self.lines = [0, *(m.end() for m in re.finditer("\n", self.read))]
 
@@ -112,7 +112,7 @@ class Places:
         """The parser's line and column, from 1, for an editor position."""
         number = min(place.line, len(self.starts) - 1)
         end = self.starts[number + 1] if number + 1 < len(self.starts) else len(self.text)
-        line = ENDS.sub("", self.text[self.starts[number] : end])
+        line = EDITOR_LINE_ENDS.sub("", self.text[self.starts[number] : end])
         offset = self.starts[number] + self._characters(line, place.character)
         for shift in self.shifts:
             offset = shift.new(offset)

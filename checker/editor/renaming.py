@@ -11,7 +11,7 @@ from pathlib import Path
 
 from spectrace.checker import library
 from spectrace.checker.editor.document import Document
-from spectrace.checker.editor.specs import Specs, implied
+from spectrace.checker.editor.specs import Specs, implicit_mappings
 from spectrace.checker.errors import Diagnostic, Mistake
 from spectrace.checker.language.syntax import RESERVED
 from spectrace.checker.source import Span
@@ -51,7 +51,7 @@ def rename(specs: Specs, document: Document, name: Span, new: str) -> dict[str, 
     if _is_protocol(there, declared):  # other specs refer to it by its file name
         return {there.path: [Edit(declared, new)]}
     edits = {path: [Edit(span, new) for span in spans] for path, spans in specs.references(there, declared).items()}
-    for path, line in _mapped(specs, there, declared, old, new):
+    for path, line in _added_mappings(specs, there, declared, old, new):
         edits.setdefault(path, []).append(line)
     _verify(specs, {path: found for path, found in edits.items() if found}, new)
     return edits
@@ -61,16 +61,16 @@ def _is_protocol(document: Document, declared: Span) -> bool:
     return declared in document.by_span and document.by_span[declared].kind == "protocol"
 
 
-def _mapped(specs: Specs, there: Document, declared: Span, old: str, new: str) -> list[tuple[str, Edit]]:
+def _added_mappings(specs: Specs, there: Document, declared: Span, old: str, new: str) -> list[tuple[str, Edit]]:
     """The mapping lines to add below `refines` where the rename breaks an implicit mapping by equal names."""
     found = [
         (there.path, _line_below(there, d.span.line, f"{old} = {new}"))
-        for d, name in implied(there)
+        for d, name in implicit_mappings(there)
         if name == old and there.global_place(name) == declared
     ]
     for other in specs.refining(there.path):
         calls = specs.abstract(other).get(Path(there.path).resolve())
-        for d, name in implied(other):
+        for d, name in implicit_mappings(other):
             if (d.written, name) == (calls, old) and there.global_place(name) == declared:
                 found.append((other.path, _line_below(other, d.span.line, f"{new} = {old}")))
     return found

@@ -31,8 +31,8 @@ from spectrace.checker.language.fixes import fixes
 from spectrace.checker.source import Source, Span
 
 DEBOUNCE_SECONDS = 0.1  # seconds without typing before diagnostics are published
-UNUSED = ("W601", "W603")
-SYMBOLS = {
+UNUSED_CODES = ("W601", "W603")
+SYMBOL_KINDS = {
     "protocol": lsp.SymbolKind.Module,
     "sort": lsp.SymbolKind.Class,
     "type": lsp.SymbolKind.Class,
@@ -52,7 +52,7 @@ SYMBOLS = {
     "durable": lsp.SymbolKind.Variable,
     "ghost": lsp.SymbolKind.Variable,
 }  # the others are properties
-ITEMS = {
+COMPLETION_KINDS = {
     "keyword": lsp.CompletionItemKind.Keyword,
     "function": lsp.CompletionItemKind.Function,
     "field": lsp.CompletionItemKind.Field,
@@ -94,7 +94,7 @@ class Server(LanguageServer):
     # ── files ──
 
     def path(self, uri: str) -> str:
-        """The file of a URI; the URI itself for a text that is no file yet."""
+        """The file of a URI; the URI itself for a text that is not saved yet."""
         path = to_fs_path(uri) if uri.startswith("file:") else None
         return str(Path(path).resolve()) if path else uri
 
@@ -184,7 +184,7 @@ def diagnostics(server: Server, document: Document) -> list[lsp.Diagnostic]:
 def _diagnostic(document: Document, d: Diagnostic, span: Span) -> lsp.Diagnostic:
     lines = [d.message, *([f"expected: {d.expected}"] if d.expected else []), *([f"hint: {d.hint}"] if d.hint else [])]
     severity = lsp.DiagnosticSeverity.Warning if d.severity == "warning" else lsp.DiagnosticSeverity.Error
-    tags = [lsp.DiagnosticTag.Unnecessary] if d.code in UNUSED else None
+    tags = [lsp.DiagnosticTag.Unnecessary] if d.code in UNUSED_CODES else None
     return lsp.Diagnostic(span_range(document, span), "\n".join(lines), severity, d.code, source="spectrace", tags=tags)
 
 
@@ -197,7 +197,7 @@ def symbols(document: Document, found: Iterable[Declared], end: int) -> list[lsp
         while last > d.node.span.line and not document.source.line(last).split("#")[0].strip():
             last -= 1
         whole = Span(d.node.span.line, 1, last, len(document.source.line(last)) + 1)
-        kind = SYMBOLS.get(d.kind, lsp.SymbolKind.Property)
+        kind = SYMBOL_KINDS.get(d.kind, lsp.SymbolKind.Property)
         at = span_range(document, d.name.span)
         around = span_range(document, whole if d.node.span.line <= d.name.span.line <= last else d.name.span)
         label = f"on {d.name.name}" if d.kind == "on" else d.name.name
@@ -230,13 +230,13 @@ def serve(seconds: float) -> None:
     """Answers an editor on stdin and stdout until it ends."""
     server = Server(seconds)
     register(server)
-    logging.getLogger("pygls.protocol.json_rpc").addFilter(is_news)
+    logging.getLogger("pygls.protocol.json_rpc").addFilter(is_worth_logging)
     answers = os.fdopen(os.dup(1), "wb")
     os.dup2(2, 1)  # keeps stray prints out of the protocol stream
     server.start_io(stdout=answers)
 
 
-def is_news(record: logging.LogRecord) -> bool:
+def is_worth_logging(record: logging.LogRecord) -> bool:
     """Log filter: drops refused requests, which the editor shows itself, and broken pipes."""
     return not (isinstance(record.exc_info, tuple) and isinstance(record.exc_info[1], JsonRpcInvalidParams | BrokenPipeError))
 
@@ -261,7 +261,7 @@ def register(server: Server) -> None:
 
     @feature(lsp.TEXT_DOCUMENT_DID_SAVE)
     def did_save(params: lsp.DidSaveTextDocumentParams) -> None:
-        server.verdicts.again(server.path(params.text_document.uri))
+        server.verdicts.recheck(server.path(params.text_document.uri))
 
     @feature(lsp.TEXT_DOCUMENT_DID_CLOSE)
     def did_close(params: lsp.DidCloseTextDocumentParams) -> None:
@@ -308,7 +308,7 @@ def register(server: Server) -> None:
     def highlight(params: lsp.DocumentHighlightParams) -> list[lsp.DocumentHighlight]:
         document = server.document(params.text_document.uri)
         name = document.name_at(place(params.position))
-        spans = document.uses(document.meaning(name)) if name else []
+        spans = document.uses(document.declaration_of(name)) if name else []
         return [lsp.DocumentHighlight(span_range(document, span)) for span in spans]
 
     @feature(lsp.TEXT_DOCUMENT_PREPARE_RENAME)
@@ -317,7 +317,7 @@ def register(server: Server) -> None:
         name = document.name_at(place(params.position))
         if name is None:
             return None
-        with refused():
+        with mistakes_as_responses():
             renaming.renamable(specs, document, name)
         return span_range(document, name)
 
@@ -327,7 +327,7 @@ def register(server: Server) -> None:
         name = document.name_at(place(params.position))
         if name is None:
             return None
-        with refused():
+        with mistakes_as_responses():
             edits = renaming.rename(specs, document, name, params.new_name)
         changes = {
             server.uri(path): [lsp.TextEdit(span_range(specs.document(path), e.span), e.text) for e in found]
@@ -368,7 +368,7 @@ def register(server: Server) -> None:
         return [
             lsp.CompletionItem(
                 item.label,
-                kind=ITEMS.get(item.kind, lsp.CompletionItemKind.Class),
+                kind=COMPLETION_KINDS.get(item.kind, lsp.CompletionItemKind.Class),
                 detail=item.detail or None,
                 sort_text=f"{place_in_list:04}",
                 documentation=lsp.MarkupContent(lsp.MarkupKind.Markdown, item.documentation) if item.documentation else None,
@@ -410,7 +410,7 @@ def register(server: Server) -> None:
 
 
 @contextmanager
-def refused() -> Iterator[None]:
+def mistakes_as_responses() -> Iterator[None]:
     """Turns a Mistake into an LSP error response."""
     try:
         yield

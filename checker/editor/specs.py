@@ -107,14 +107,14 @@ class Specs:
         """The open files, and the specs below the folder of `path` and the workspace folders."""
         folders = (str(Path(path).parent), *map(str, self.folders))
         if folders not in self.nearby or time.monotonic() - self.nearby[folders][0] > LISTING_SECONDS:
-            self.nearby[folders] = time.monotonic(), [str(file) for folder in folders for file in below(folder)]
+            self.nearby[folders] = time.monotonic(), [str(file) for folder in folders for file in specs_below(folder)]
         return list(dict.fromkeys([*self.texts, *self.nearby[folders][1]]))
 
     # ── names across files ──
 
     def origin(self, document: Document, name: Span) -> tuple[Document, Span] | None:
         """The declaration that a name stands for, perhaps in an abstract spec."""
-        found = document.meaning(name)
+        found = document.declaration_of(name)
         for _ in range(MAX_SEARCHED):
             if isinstance(found, Span):
                 return document, found
@@ -125,18 +125,18 @@ class Specs:
             place = document.global_place(found.name)
             if place is None:
                 return (document, Span(1, 1, 1, 1)) if not found.name else None
-            found = document.meaning(place)
+            found = document.declaration_of(place)
         return None
 
     def references(self, document: Document, declared: Span) -> dict[str, list[Span]]:
         """All references to a declaration of the document, by file."""
         found = {document.path: document.uses(declared)}
         for other in self.refining(document.path):
-            if other.path != document.path and (there := self._abroad(other, document, declared)):
+            if other.path != document.path and (there := self._references_in(other, document, declared)):
                 found[other.path] = there
         return found
 
-    def _abroad(self, other: Document, document: Document, declared: Span) -> list[Span]:
+    def _references_in(self, other: Document, document: Document, declared: Span) -> list[Span]:
         """The references to the declaration in `other`, which refines or imports the document."""
         calls = self.abstract(other).get(Path(document.path).resolve())
         return sorted(
@@ -144,7 +144,7 @@ class Specs:
                 span
                 for row in other.names.values()
                 for span in row
-                if isinstance(to := other.meaning(span), ExternalDecl)
+                if isinstance(to := other.declaration_of(span), ExternalDecl)
                 and to.spec == calls
                 and document.global_place(to.name) == declared
             ),
@@ -152,7 +152,7 @@ class Specs:
         )
 
 
-def below(folder: str) -> Iterator[Path]:
+def specs_below(folder: str) -> Iterator[Path]:
     """The specs below a folder, breadth first.  Skips hidden folders and those in library.FOREIGN."""
     todo = [Path(folder)]
     for seen, here in enumerate(todo):
@@ -171,7 +171,7 @@ def below(folder: str) -> Iterator[Path]:
                 yield here / entry.name
 
 
-def implied(document: Document) -> Iterator[tuple[s.RefinesDecl, str]]:
+def implicit_mappings(document: Document) -> Iterator[tuple[s.RefinesDecl, str]]:
     """The names that `refines` maps implicitly, because both specs declare them."""
     refinements = {r.name: r for r in document.reading.model.refinements} if document.reading else {}
     for d in document.decls:

@@ -50,7 +50,7 @@ class Verdicts:
         self.specs, self.seconds, self.changed = specs, seconds, changed
         self.known: dict[Key, Verdict] = {}
         self.running: dict[Key, asyncio.Task[None]] = {}
-        self.turn = asyncio.Semaphore(1)
+        self.one_at_a_time = asyncio.Semaphore(1)
 
     def texts(self, path: str) -> tuple[str, ...]:
         """The texts that a verdict depends on: the spec, and transitively what it refines or imports."""
@@ -78,7 +78,7 @@ class Verdicts:
             self.running[key] = asyncio.create_task(self._check(key))
             self.changed()
 
-    def again(self, path: str) -> None:
+    def recheck(self, path: str) -> None:
         """Reruns the checks of a spec whose verdicts are out of date."""
         for key, verdict in self.known.items():
             if key[0] == path and verdict.texts != self.texts(path):
@@ -95,7 +95,7 @@ class Verdicts:
     async def _check(self, key: Key) -> None:
         texts = self.texts(key[0])
         try:
-            async with self.turn:
+            async with self.one_at_a_time:
                 found = await self.ask(key)
             self.known[key] = Verdict(texts, found)
         finally:

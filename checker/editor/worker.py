@@ -14,7 +14,7 @@ from spectrace.checker.checking.testing import case
 from spectrace.checker.editor.specs import Specs
 from spectrace.checker.verdict import Limits
 
-MEMORY = 2 << 30
+MAX_MEMORY = 2 << 30
 
 
 def main() -> None:
@@ -34,9 +34,9 @@ def answer(request: dict[str, Any]) -> dict[str, Any]:
     if model is None or request["instance"] not in model.instances:
         return {"status": "FAIL", "found": "the spec has errors"}
     if request.get("page"):
-        result = check(model, request["instance"], time_limit=request["seconds"], max_memory=MEMORY)
+        result = check(model, request["instance"], time_limit=request["seconds"], max_memory=MAX_MEMORY)
         return {"page": result.html()}
-    limits = Limits(None, None, MEMORY, request["seconds"])
+    limits = Limits(None, None, MAX_MEMORY, request["seconds"])
     return case(model, model.instances[request["instance"]], slow=True, limits=limits).data()
 
 

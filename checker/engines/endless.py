@@ -13,7 +13,7 @@ from spectrace.checker.core.model import Temporal
 from spectrace.checker.engines.replay import Disagreement, as_step, as_text, outcomes
 from spectrace.checker.verdict import Limits, Result, Step, Trace, Verdict
 
-SOON = 0.001  # seconds
+MIN_TIME_LIMIT = 0.001  # seconds
 
 
 def rest(result: Result, limits: Limits | None) -> Limits:
@@ -21,7 +21,7 @@ def rest(result: Result, limits: Limits | None) -> Limits:
     limits = limits or Limits()
     if limits.time_limit is None:
         return limits
-    return replace(limits, time_limit=max(limits.time_limit - result.seconds.get("total", 0.0), SOON))
+    return replace(limits, time_limit=max(limits.time_limit - result.seconds.get("total", 0.0), MIN_TIME_LIMIT))
 
 
 def unfinished(result: Result, stopped_by: str | None) -> Result:
@@ -38,20 +38,20 @@ def violated(result: Result, t: Temporal, trace: Trace) -> Result:
 def behaviour(instance: Instance, lasso: Lasso, state: Callable[[int], State]) -> Trace:
     """A lasso, replayed.  Raises Disagreement."""
     start, states = state(lasso.stem[0]), [state(n) for n in lasso.stem[1:]]
-    steps = walked(instance, start, [(s, frozenset()) for s in states])
+    steps = replay_path(instance, start, [(s, frozenset()) for s in states])
     last = steps[-1].state if steps else start
-    steps += walked(instance, last, [(state(n), promises) for n, promises in lasso.cycle])
+    steps += replay_path(instance, last, [(state(n), conditions) for n, conditions in lasso.cycle])
     loop = len(states)
     fair = tuple((p, why, loop + n + (why == "taken")) for p, (why, n) in lasso.fair.items())
     return Trace(start, tuple(steps), loop=loop, fair=fair)
 
 
-def walked(instance: Instance, state: State, way: Iterable[tuple[State, frozenset[FairnessCondition]]]) -> list[Step]:
+def replay_path(instance: Instance, state: State, way: Iterable[tuple[State, frozenset[FairnessCondition]]]) -> list[Step]:
     """The steps through these states; each must fulfil the given fairness conditions.  Raises Disagreement."""
     steps: list[Step] = []
-    for after, promises in way:
+    for after, conditions in way:
         found = next(
-            (as_step(a, o) for a, o in outcomes(instance, state) if o.state == after and promises <= kept(instance, a, o)), None
+            (as_step(a, o) for a, o in outcomes(instance, state) if o.state == after and conditions <= kept(instance, a, o)), None
         )
         if found is None:
             raise Disagreement(f"no such step leads from {as_text(state)} to {as_text(after)}")

@@ -11,15 +11,15 @@ from spectrace.checker.core.operators import CALLS
 from spectrace.checker.core.subtyping import TypeMismatch, join
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.gathering import Gathering, as_set
-from spectrace.checker.language.names import Definition, LookSite, Process, Variable
+from spectrace.checker.language.names import Definition, Process, SentSite, Variable
 from spectrace.checker.language.resolve import BUILT_IN, RESERVED
 from spectrace.checker.language.scope import Scope, element, retype
 from spectrace.checker.language.wording import a_kind, describe, no_method
 from spectrace.checker.source import Span
 
 FOLDS = ("sum", "min", "max")
-OF_SETS = ("only", "union", "intersection")  # `f(e for x in S)` is `f({e for x in S})`
-OF_PYTHON = {
+SET_FUNCTIONS = ("only", "union", "intersection")  # `f(e for x in S)` is `f({e for x in S})`
+PYTHON_HINTS = {
     **dict.fromkeys(["set", "frozenset"], "`{}` is the empty set, and `elems(q)` the set of the elements of a sequence"),
     **dict.fromkeys(["list", "tuple"], "`sorted(S)` makes a sequence of a set; `reversed`, `zip` and `enumerate` give sequences"),
     **dict.fromkeys(["map", "filter"], "`[f(x) for x in q if c]` maps and filters a sequence"),
@@ -43,8 +43,8 @@ class Calls(Gathering):
     def call(self, e: s.Call) -> ir.Expr:
         name = e.name.name
         if name in self.scope.locals:
-            return self._no_call(e, self.scope.locals[name].what)
-        if e.generators and name not in (*FOLDS, *OF_SETS):
+            return self._not_callable(e, self.scope.locals[name].what)
+        if e.generators and name not in (*FOLDS, *SET_FUNCTIONS):
             body, g = self.text(e.args[0]), e.generators[0]
             over = f"{g.names[0].name} in {self.text(g.domain)}"
             hint = {
@@ -56,7 +56,7 @@ class Calls(Gathering):
             }.get(name, f"a set is `{{{body} for …}}`")
             expected = "`sum`, `min`, `max`, `only`, `union` or `intersection` before it"
             self.report.error("E302", f"`{name}` does not take a generator", e.span, expected, hint)
-            return self.bad(e.span)
+            return self.placeholder(e.span)
         own = self.scope.process
         if own and name in own.defs:
             return self.call_definition(own.defs[name], e.args, e)
@@ -66,7 +66,7 @@ class Calls(Gathering):
         if name in RESERVED or (name in CALLS and not self.names.declares(name)):
             return self.builtin(e)
         if name == "enabled" and not self.names.declares(name):
-            return self.enabled(e, e.args[0]) if self.arity(e, name, ["A(x)"], e.args) else self.bad(e.span)
+            return self.enabled(e, e.args[0]) if self.arity(e, name, ["A(x)"], e.args) else self.placeholder(e.span)
         if name in self.names.symbols and self.names.symbols[name].kind == "record":
             return self.record(e)
         return self._call_elsewhere(e)
@@ -82,20 +82,20 @@ class Calls(Gathering):
                     e.name.span,
                     "a name that is used once",
                 )
-                return self._drop(e)
+                return self._failed_call(e)
             return self.call_definition(found[0], e.args, e)
         if name in self.names.messages:
             self._message_as_value(name, e.name.span)
-            return self._drop(e)
+            return self._failed_call(e)
         if "." in name and not self.names.imports(name):
             self.report.error("E103", "collections have no methods", e.name.span, None, no_method(name.rpartition(".")[2]))
-            return self._drop(e)
+            return self._failed_call(e)
         if name in self.names.symbols:
-            return self._no_call(e, a_kind(self.names.symbols[name].kind))
+            return self._not_callable(e, a_kind(self.names.symbols[name].kind))
         if found or self.names.process_vars(name) or (self.scope.process is not None and name in self.scope.process.vars):
-            return self._no_call(e, "a definition of another process" if found else "a variable")
+            return self._not_callable(e, "a definition of another process" if found else "a variable")
         if self.scope.process and name in self.scope.process.procedures:
-            return self._no_call(e, "a definition with a block")
+            return self._not_callable(e, "a definition with a block")
         known = [
             *self.names.defs,
             *(self.scope.process.defs if self.scope.process else ()),
@@ -105,25 +105,25 @@ class Calls(Gathering):
         if name == "isinstance" and len(e.args) == 2:
             hint = f"`{self.text(e.args[0])} in {self.text(e.args[1])}` asks which record it is"
             self.report.error("E203", "unknown definition `isinstance`", e.name.span, "`x in T` for a type T", hint)
-            return self._drop(e)
+            return self._failed_call(e)
         if name.startswith(("WF_", "SF_")):
             self.report.error(
                 "E203", "fairness is no formula here", e.name.span, None, "`fair action A`, or `strongly fair action A`"
             )
-            return self.bad(e.span)
-        if name in OF_PYTHON:
-            self.report.error("E203", f"unknown definition `{name}`", e.name.span, None, OF_PYTHON[name])
-            return self._drop(e)
+            return self.placeholder(e.span)
+        if name in PYTHON_HINTS:
+            self.report.error("E203", f"unknown definition `{name}`", e.name.span, None, PYTHON_HINTS[name])
+            return self._failed_call(e)
         self.report.unknown("E203", "definition", e.name, known, "a definition, a record, or something built in")
-        return self._drop(e)
+        return self._failed_call(e)
 
-    def _no_call(self, e: s.Call, what: str) -> ir.Expr:
+    def _not_callable(self, e: s.Call, what: str) -> ir.Expr:
         name, found = e.name.name, self._variable_of(e.name.name)
         hint = None
         if what == "a definition with a block":
             hint = "a line of its own, `f(…)`, runs its statements; a value is `def f(…) = …`"
             self.report.error("E210", f"`{name}` is {what} and has no value", e.name.span, "a value", hint)
-            return self._drop(e)
+            return self._failed_call(e)
         if found:
             found.read = True
             if len(e.args) == 1 and isinstance(
@@ -132,19 +132,19 @@ class Calls(Gathering):
                 hint = f"an index stands in `[…]`: `{name}[{self.text(e.args[0])}]`"
         expected = "a definition, a record, or something built in"
         self.report.error("E210", f"`{name}` is {what} and cannot be called", e.name.span, expected, hint)
-        return self._drop(e)
+        return self._failed_call(e)
 
     def _variable_of(self, name: str) -> Variable | None:
         """The variable of this name, for the error when a variable is called like a function."""
         own = self.scope.process.vars.get(name) if self.scope.process else None
         return own or self.names.vars.get(name) or next(iter(self.names.process_vars(name)), None)
 
-    def _drop(self, e: s.Call) -> ir.Expr:
+    def _failed_call(self, e: s.Call) -> ir.Expr:
         """Checks the arguments of a call that already has an error, and returns a placeholder."""
         if not e.generators:
             for a in e.args:
                 self.expr(a)
-        return self.bad(e.span)
+        return self.placeholder(e.span)
 
     # ── definitions ──
 
@@ -158,14 +158,14 @@ class Calls(Gathering):
         if d.process and d.process.ident is not None and not inside:  # outside, the process is the first argument
             params.insert(0, (s.Ident(e.span, "self"), d.process.ident))
         if not self.arity(e, d.name, [f"{n.name}: {describe(t)}" for n, t in params], args):
-            return self.bad(e.span)
+            return self.placeholder(e.span)
         found = [self.fitted(a, t, f"the argument `{n.name}` of `{d.name}`") for a, (n, t) in zip(args, params, strict=True)]
         if d.process and d.process.ident is not None:
-            if inside and d.footprint.itself:
+            if inside and d.footprint.uses_self:
                 found.insert(0, ir.Local(d.process.ident, "self", span=e.span))
-            elif not inside and not d.footprint.itself:
+            elif not inside and not d.footprint.uses_self:
                 del found[0]
-        self.looks(d, e.span)
+        self.check_reads(d, e.span)
         return ir.Call(d.type, d.key, tuple(found), span=e.span)
 
     def arity(self, e: s.Expr, name: str, params: list[str], args: list[s.Expr]) -> bool:
@@ -186,23 +186,23 @@ class Calls(Gathering):
         self.report.error("E209", f"`{name}` takes {count}, not {len(args)}", e.span, f"`{name}({', '.join(params)})`")
         return False
 
-    def looks(self, d: Definition, at: Span) -> None:
+    def check_reads(self, d: Definition, at: Span) -> None:
         """Checks that the calling scope may read everything that the definition reads."""
         self.scope.footprint.add(d.footprint, at)
         variables = self.names.by_key
         own = d.process is not None and d.process is self.scope.process  # if so, only its reads of ghosts remain to be checked
         for key in d.footprint.reads:
             v = variables[key]
-            if (v.ghost or not own) and not (self.may_read(v, at, via=d.name) and (own or self._own_only(v, at, d))):
+            if (v.ghost or not own) and not (self.may_read(v, at, via=d.name) and (own or self._check_own_cell(v, at, d))):
                 return
         if d.footprint.sent and not own and (self.scope.where == "constant" or self.scope.process):
-            self.not_local(at, f"`{d.name}` asks what was sent, which")
+            self.report_not_local(at, f"`{d.name}` asks what was sent, which")
         if d.footprint.byzantine:
-            self.only_properties_know(at, f"`{d.name}`")
+            self.check_byzantine_use(at, f"`{d.name}`")
         if d.footprint.enabled:
-            self._only_properties_ask(at)
+            self._check_enabled_use(at)
 
-    def _own_only(self, v: Variable, at: Span, d: Definition) -> bool:
+    def _check_own_cell(self, v: Variable, at: Span, d: Definition) -> bool:
         """False, with an error, if a process calls a global definition that reads `v` of every identity of that process."""
         p = self.scope.process
         if p is None or v.process is not p or not v.keyed or v.ghost:
@@ -225,13 +225,13 @@ class Calls(Gathering):
         d.state = "busy"
         self.names.busy.append(d)
         ident = d.process.ident if d.process else None
-        inner = type(self)(self.names, self.types, Scope("def", d.process, itself=ident, footprint=d.footprint))
+        inner = type(self)(self.names, self.types, Scope("def", d.process, self_type=ident, footprint=d.footprint))
         locals_ = [inner.declare(n, t, "the parameter") for n, t in d.params]
         if d.result:
             d.body = inner.fitted(d.decl.body, d.result, f"the result of `{d.name}`")
         else:
             d.body = inner.expr(d.decl.body)
-        own = [("self", ident)] if ident is not None and d.footprint.itself else []
+        own = [("self", ident)] if ident is not None and d.footprint.uses_self else []
         self.names.busy.pop()
         d.locals = (*own, *((n.name, n.type) for n in locals_))
         d.state = "done"
@@ -255,7 +255,7 @@ class Calls(Gathering):
             self.report.error("E212", what, d.decl.name.span, expected)
         d.cycle += row
         for x in row:
-            x.footprint.itself = x.footprint.itself or (x.process is not None and x.process.ident is not None)
+            x.footprint.uses_self = x.footprint.uses_self or (x.process is not None and x.process.ident is not None)
 
     # ── records ──
 
@@ -264,10 +264,10 @@ class Calls(Gathering):
         self.names.use(e.name.name, e.name.span)
         t = t or self.names.types.get(e.name.name)
         if not isinstance(t, types.Record):
-            return self._drop(e)
+            return self._failed_call(e)
         args = self._by_name(e, t) if any(isinstance(a, s.Keyword) for a in e.args) else e.args
         if args is None or not self.arity(e, t.name, [f"{n}: {describe(f)}" for n, f in t.fields], args):
-            return self.bad(e.span)
+            return self.placeholder(e.span)
         found = [self.fitted(a, f, f"the field `{n}` of `{t.name}`") for a, (n, f) in zip(args, t.fields, strict=True)]
         return ir.Apply(t, "record", tuple(found), t, span=e.span)
 
@@ -294,14 +294,14 @@ class Calls(Gathering):
         if e.generators:
             return self._fold(e)
         if name == "sum":
-            return self.sum_of(e.args[0], e.span) if self.arity(e, name, ["numbers"], e.args) else self.bad(e.span)
+            return self.sum_of(e.args[0], e.span) if self.arity(e, name, ["numbers"], e.args) else self.placeholder(e.span)
         if name == "range" and len(e.args) == 1:
             e = s.Call(e.span, e.name, [s.Number(e.name.span, 0), *e.args])
         if name == "byzantine":
             return self._byzantine(e)
         row = next((r for r in CALLS[name] if len(r.params) == len(e.args)), CALLS[name][0])
         if not self.arity(e, name, row.params, e.args):
-            return self.bad(e.span)
+            return self.placeholder(e.span)
         if name == "len" and isinstance(e.args[0], s.Name) and self._is_sort(e.args[0].name):
             self.names.use(e.args[0].name, e.args[0].place)
             return ir.Size(types.INT, e.args[0].name, span=e.span)
@@ -313,24 +313,24 @@ class Calls(Gathering):
     def _byzantine(self, e: s.Call) -> ir.Expr:
         """byzantine(P): the Byzantine processes of P.  The protocol itself must not read this."""
         if not self.arity(e, "byzantine", ["P"], e.args):
-            return self.bad(e.span)
+            return self.placeholder(e.span)
         at = e.args[0]
         if not isinstance(at, s.Name) or at.name in self.scope.locals:
             self.report.error("E208", f"`{self.text(at)}` is no process", at.span, "`byzantine(P)` for a process P")
-            return self.bad(e.span)
+            return self.placeholder(e.span)
         if at.name not in self.names.processes:
             self.report.unknown("E208", "process", at, self.names.processes, "`byzantine(P)` for a process P")
-            return self.bad(e.span)
+            return self.placeholder(e.span)
         self.names.use(at.name, at.place)
         self.scope.footprint.byzantine = self.scope.footprint.byzantine or e.span
-        self.only_properties_know(e.span, f"`{self.text(e)}`")
+        self.check_byzantine_use(e.span, f"`{self.text(e)}`")
         ident = self.names.processes[at.name].ident
         return ir.Byzantine(types.BOOL if ident is None else types.Set(ident), at.name, span=e.span)
 
-    def only_properties_know(self, at: Span, what: str) -> None:
+    def check_byzantine_use(self, at: Span, what: str) -> None:
         """Only properties and assignments to ghosts may ask who is Byzantine."""
         if self.scope.where == "constant":
-            self.not_local(at, f"{what}: who is Byzantine")
+            self.report_not_local(at, f"{what}: who is Byzantine")
         elif self.scope.where in ("action", "process") and not self.scope.ghosts:
             self.report.error(
                 "E418",
@@ -345,22 +345,25 @@ class Calls(Gathering):
     def enabled(self, e: s.Expr, at: s.Expr) -> ir.Expr:
         """enabled A(x, _): can this action be taken, or such a message be received?"""
         self.scope.footprint.enabled = self.scope.footprint.enabled or e.span
-        self._only_properties_ask(e.span)
+        self._check_enabled_use(e.span)
         called = at.name if isinstance(at, s.Call) and not at.generators else None
         who = s.Ident(at.span, at.name) if isinstance(at, s.Name) else called
-        found = self._can_happen(who.name) if who else []
+        found = self._actions_named(who.name) if who else []
         if who is None or not found:
-            known = [*self.names.acts, *(self._name_of(x) for p in self.names.processes.values() for x in p.decl.members)]
+            known = [
+                *self.names.global_actions,
+                *(self._name_of(x) for p in self.names.processes.values() for x in p.decl.members),
+            ]
             expected = "the name of an action, or of a message that is handled"
             if who is None:
                 self.report.error("E215", f"`{self.text(at)}` is no action", at.span, expected)
             else:
                 self.report.unknown("E215", "action", who, [n for n in known if n], expected)
-            return self.bad(e.span)
+            return self.placeholder(e.span)
         if len({p.name if p else "" for p, _ in found}) > 1:
             several = " and ".join(dict.fromkeys(p.name for p, _ in found if p))
             self.report.error("E205", f"`{who.name}` belongs to {several}", who.span, "a name that is used once")
-            return self.bad(e.span)
+            return self.placeholder(e.span)
         process, decl = found[0]
         self.names.uses.refer(who.span, (decl.name if isinstance(decl, s.ActionDecl) else decl.message).span)
         params = [("self", process.ident)] if process and process.ident is not None else []
@@ -378,7 +381,7 @@ class Calls(Gathering):
         args: list[ir.Expr | None] = [None] * len(params)
         if isinstance(at, s.Call):
             if not self.arity(at, who.name, [f"{n}: {describe(t)}" for n, t in params], at.args):
-                return self.bad(e.span)
+                return self.placeholder(e.span)
             args = [
                 None if isinstance(a, s.Name) and a.name == "_" else self.fitted(a, t, f"`{n}`")
                 for a, (n, t) in zip(at.args, params, strict=True)
@@ -389,15 +392,15 @@ class Calls(Gathering):
     def _name_of(self, x: s.Decl) -> str:
         return x.name.name if isinstance(x, s.ActionDecl) else x.message.name if isinstance(x, s.Handler) else ""
 
-    def _can_happen(self, name: str) -> list[tuple[Process | None, s.ActionDecl | s.Handler]]:
+    def _actions_named(self, name: str) -> list[tuple[Process | None, s.ActionDecl | s.Handler]]:
         """The actions and handlers of this name, each with its process."""
         found: list[tuple[Process | None, s.ActionDecl | s.Handler]] = []
-        found += [(None, self.names.acts[name])] if name in self.names.acts else []
+        found += [(None, self.names.global_actions[name])] if name in self.names.global_actions else []
         for p in self.names.processes.values():
             found += [(p, x) for x in p.decl.members if isinstance(x, s.ActionDecl | s.Handler) and self._name_of(x) == name]
         return found
 
-    def _only_properties_ask(self, at: Span) -> None:
+    def _check_enabled_use(self, at: Span) -> None:
         if self.scope.where not in ("property", "step") and (self.scope.where != "def" or self.scope.process):
             hint = "an action repeats the condition, or a `def` says it for both"
             self.report.error("E418", "only properties ask what is enabled", at, "what the state says", hint)
@@ -409,7 +412,7 @@ class Calls(Gathering):
         kind = e.name.name
         assert e.generators is not None
         body = e.args[0]
-        if kind in OF_SETS:
+        if kind in SET_FUNCTIONS:
             return self.apply(CALLS[kind][0].name, [self.set_of_all(e.generators, body, e.span)], e, [e], label=f"`{kind}`")
         return self.folded(kind, e.generators, body, e.span)
 
@@ -418,17 +421,17 @@ class Calls(Gathering):
     def sent(self, e: s.Sent) -> ir.Expr:
         self.scope.footprint.sent = self.scope.footprint.sent or e.span
         if self.scope.where in ("process", "constant") or (self.scope.where == "def" and self.scope.process):
-            self.not_local(e.span, "what was sent")
+            self.report_not_local(e.span, "what was sent")
         m = self.names.messages.get(e.message.name)
         if m is None:
             self.report.unknown("E207", "message", e.message, self.names.messages, "a message")
             for a in e.args or []:
                 self._pattern(a, None)
-            return self.bad(e.span)
+            return self.placeholder(e.span)
         self.names.uses.refer(e.message.span, m.decl.name.span)
         to, sender = (self.expr(x) if x is not None else None for x in (e.to, e.sender))
-        m.looked_at.append(
-            LookSite(
+        m.sent_sites.append(
+            SentSite(
                 e.span, (to.type, to.span or e.span) if to else None, (sender.type, sender.span or e.span) if sender else None
             )
         )
@@ -437,7 +440,7 @@ class Calls(Gathering):
             return ir.Sent(types.BOOL, m.name, (None,) * len(m.fields), to, sender, span=e.span)
         if len(args) != len(m.fields):
             self._field_count(e, m.name, [f"{n}: {describe(t)}" for n, t in m.fields], len(args))
-            return self.bad(e.span)
+            return self.placeholder(e.span)
         found = tuple(self._pattern(a, (n, t)) for a, (n, t) in zip(args, m.fields, strict=True))
         return ir.Sent(types.BOOL, m.name, found, to, sender, span=e.span)
 
@@ -472,4 +475,4 @@ class Calls(Gathering):
         self.report.error(
             "E209", "a named argument", e.span, f"`{self.text(e.value)}`", "only the fields of a record can be named"
         )
-        return self.bad(e.span)
+        return self.placeholder(e.span)

@@ -14,9 +14,9 @@ from spectrace.checker.core.traversal import without
 from spectrace.checker.core.types import Int, MapOf, Set
 from spectrace.checker.language.flow import children, expressions, statements
 from spectrace.checker.language.names import Names
-from spectrace.checker.language.sums import Stuck, Sums, gain, grows, unfit
+from spectrace.checker.language.sums import CannotHoist, Sums, accumulation_kind, added_term, without_fit
 
-Place = tuple[ir.Expr | str, ...]
+AccessPath = tuple[ir.Expr | str, ...]
 HINT = "the runs of a `for` must come to the same in any order"
 
 
@@ -28,19 +28,19 @@ class Commute:
         self.user_name = {v.key: v.name for v in names.all_vars()}
         self.types = {v.key: v.cell if v.keyed else v.type for v in names.all_vars()}
         self.defs = {d.key: d for d in names.all_defs()}
-        self.looks = {key: frozenset(d.footprint.reads) for key, d in self.defs.items()}
+        self.definition_reads = {key: frozenset(d.footprint.reads) for key, d in self.defs.items()}
         self.sums = Sums(names, self.reads)
 
-    def settled(self, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, ...]:
+    def checked(self, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, ...]:
         """Checks each loop in `body`, and hoists out the sums that could leave their range midway."""
         out: list[ir.Stmt] = []
         for st in body:
             match st:
                 case ir.IfStmt():
-                    out.append(_if(st, self.settled(st.then), self.settled(st.orelse)))
+                    out.append(_if(st, self.checked(st.then), self.checked(st.orelse)))
                 case ir.ForAll():
                     sums = self._commutes(st)
-                    inner = self.settled(without(st.body, set(sums)) if sums else st.body)
+                    inner = self.checked(without(st.body, set(sums)) if sums else st.body)
                     out += [x for before in sums.values() for x in before]
                     out.append(st if inner is st.body else ir.ForAll(st.name, st.domain, inner, span=st.span))
                 case _:
@@ -53,7 +53,7 @@ class Commute:
             case ir.Read():
                 return frozenset((e.var,))
             case ir.Call():
-                return self.looks.get(e.name, frozenset()).union(*map(self.reads, e.args))
+                return self.definition_reads.get(e.name, frozenset()).union(*map(self.reads, e.args))
         return frozenset().union(*map(self.reads, children(e)))
 
     def _commutes(self, loop: ir.ForAll) -> dict[str, list[ir.Stmt]]:
@@ -87,11 +87,11 @@ class Commute:
         own = frozenset((loop.name,))
         places: dict[str, set[int]] = {}  # by message: the positions that hold the loop variable in every send
         for s in sends:
-            at = _marked((*s.args, s.to), own)
+            at = _loop_variable_positions((*s.args, s.to), own)
             places[s.message] = places.get(s.message, at) & at
         for st in inside:
             for e in expressions(st):
-                for look, at in self._looked(e, own):
+                for look, at in self._network_reads(e, own):
                     if isinstance(look, ir.InFlight):
                         what = "`in_flight` is read here, and other runs send"
                     elif look.message in places and not places[look.message] & at:
@@ -101,7 +101,7 @@ class Commute:
                     hint = "`let` before the `for`, for what was sent before"
                     self._error(e if e.span else st, what, hint)
 
-    def _looked(
+    def _network_reads(
         self, e: ir.Expr, own: frozenset[str], seen: frozenset[str] = frozenset()
     ) -> Iterator[tuple[ir.Sent | ir.InFlight, set[int]]]:
         """Each read of the network in `e`, with the positions that must equal the loop variable."""
@@ -109,14 +109,14 @@ class Commute:
             case ir.InFlight():
                 yield e, set()
             case ir.Sent():
-                yield e, _marked((*e.args, e.to), own)
+                yield e, _loop_variable_positions((*e.args, e.to), own)
             case ir.Call() if e.name in self.defs and self.defs[e.name].footprint.sent:
                 d = self.defs[e.name]
                 inner = frozenset(n for (n, _), a in zip(d.locals, e.args, strict=False) if _is_local(a, own))
                 if d.body is not None and e.name not in seen:
-                    yield from self._looked(d.body, inner, seen | {e.name})
+                    yield from self._network_reads(d.body, inner, seen | {e.name})
         for c in children(e):
-            yield from self._looked(c, own, seen)
+            yield from self._network_reads(c, own, seen)
 
     # variables
 
@@ -124,7 +124,7 @@ class Commute:
         """Checks one variable that the body writes: it must be indexed by the loop variable, or be a sum that the loop does not
         read.  Returns the statements to hoist before the loop, if any."""
         name, user = ir.base_name(loop.name), self.user_name[var]
-        depths = {_own_place(w, loop.name) for w in writes}
+        depths = {_loop_index_position(w, loop.name) for w in writes}
         if len(depths) == 1 and None not in depths:
             (depth,) = depths
             assert depth is not None
@@ -134,28 +134,28 @@ class Commute:
                     for e in expressions(st):
                         self._reads_elsewhere(e, var, prefix, user, name)
                 return []
-        first = grows(writes[0])
-        others = [w for w in writes if grows(w) is None or grows(w) != first]
+        first = accumulation_kind(writes[0])
+        others = [w for w in writes if accumulation_kind(w) is None or accumulation_kind(w) != first]
         if first is None or others:
-            blamed = next((w for w in others if _own_place(w, loop.name) is None), writes[0])
+            blamed = next((w for w in others if _loop_index_position(w, loop.name) is None), writes[0])
             what = f"what `{user}` is in the end would depend on the order of the runs"
-            self._error(blamed, what, self._instead(var, name))
+            self._error(blamed, what, self._alternative(var, name))
             return []
         for st in inside:
             for e in expressions(st):
-                if var in self.reads(gain(e) if isinstance(st, ir.Assign) and st.var == var and e is st.value else e):
+                if var in self.reads(added_term(e) if isinstance(st, ir.Assign) and st.var == var and e is st.value else e):
                     self._error(st, f"`{user}` is read here, and other runs change it", f"what does not depend on `{user}`")
                     return []
-        if first != "add" or self.sums.steady(loop, writes):
+        if first != "add" or self.sums.is_monotonic(loop, writes):
             return []
         try:
-            return self.sums.before(loop, writes)
-        except Stuck:
+            return self.sums.hoisted(loop, writes)
+        except CannotHoist:
             what = f"`{user}` may go up in some runs and down in others: whether it leaves its range would depend on their order"
             self._error(writes[0], what, f"`{user} += sum(… for {name} in …)`, outside the `for`")
             return []
 
-    def _instead(self, var: str, loop: str) -> str:
+    def _alternative(self, var: str, loop: str) -> str:
         match self.types[var]:
             case MapOf():
                 return f"`{self.user_name[var]}[{loop}] := …`"
@@ -163,14 +163,14 @@ class Commute:
                 return f"`{self.user_name[var]} += …` only"
         return "a variable with a place for each run"
 
-    def _reads_elsewhere(self, e: ir.Expr, var: str, prefix: Place, user: str, name: str) -> None:
+    def _reads_elsewhere(self, e: ir.Expr, var: str, prefix: AccessPath, user: str, name: str) -> None:
         """Reports every read of `var` outside this iteration's own location, `prefix`."""
         if _at(e, var, prefix):
             return
         if isinstance(e, ir.Read) and e.var == var:
             self._error(e, f"`{user}` is read here, and other runs change it", f"`{user}[{name}]`")
             return
-        if isinstance(e, ir.Call) and var in self.looks.get(e.name, ()):
+        if isinstance(e, ir.Call) and var in self.definition_reads.get(e.name, ()):
             what = f"`{ir.base_name(e.name)}` reads `{user}`, and other runs change it"
             self._error(e, what, f"what does not depend on `{user}`")
         for c in children(e):
@@ -186,28 +186,28 @@ def _if(st: ir.IfStmt, then: tuple[ir.Stmt, ...], orelse: tuple[ir.Stmt, ...]) -
 
 
 def _is_local(e: ir.Expr | str | None, names: frozenset[str]) -> bool:
-    inner = unfit(e) if e is not None else None
+    inner = without_fit(e) if e is not None else None
     return isinstance(inner, ir.Local) and inner.name in names
 
 
-def _marked(fields: tuple[ir.Expr | None, ...], own: frozenset[str]) -> set[int]:
+def _loop_variable_positions(fields: tuple[ir.Expr | None, ...], own: frozenset[str]) -> set[int]:
     return {i for i, a in enumerate(fields) if _is_local(a, own)}
 
 
-def _own_place(w: ir.Assign, loop: str) -> int | None:
+def _loop_index_position(w: ir.Assign, loop: str) -> int | None:
     """The position in the assignment's path at which the loop variable is the index."""
     return next((i for i, p in enumerate(w.path) if _is_local(p, frozenset((loop,)))), None)
 
 
-def _same(a: Place, b: Place) -> bool:
-    return list(map(unfit, a)) == list(map(unfit, b))
+def _same(a: AccessPath, b: AccessPath) -> bool:
+    return list(map(without_fit, a)) == list(map(without_fit, b))
 
 
-def _at(e: ir.Expr, var: str, prefix: Place) -> bool:
+def _at(e: ir.Expr, var: str, prefix: AccessPath) -> bool:
     """Is `e` the part of `var` at this path?"""
     if not prefix:
         return isinstance(e, ir.Read) and e.var == var
     if not isinstance(e, ir.Apply) or e.op not in ("index", "field"):
         return False
     step = e.attr if e.op == "field" else e.args[1]
-    return unfit(step) == unfit(prefix[-1]) and _at(e.args[0], var, prefix[:-1])
+    return without_fit(step) == without_fit(prefix[-1]) and _at(e.args[0], var, prefix[:-1])

@@ -1,6 +1,6 @@
 """Turns a parser error into a Diagnostic in the user's terms.
 
-SLIPS is a table of common mistakes.  Any other error is explained by listing the tokens that were expected.
+An error that is not in the table COMMON_MISTAKES is explained by listing the tokens that were expected.
 """
 
 from __future__ import annotations
@@ -14,10 +14,10 @@ from lark.exceptions import UnexpectedCharacters, UnexpectedInput, UnexpectedTok
 
 from spectrace.checker.errors import Diagnostic
 from spectrace.checker.language import syntax as s
-from spectrace.checker.language.building.expressions import instead
+from spectrace.checker.language.building.expressions import reserved_word_hint
 from spectrace.checker.language.lalr import parser
 from spectrace.checker.language.layout import BadIndent
-from spectrace.checker.language.pasted import unknown
+from spectrace.checker.language.pasted import describe_character
 from spectrace.checker.language.raw_lines import open_before
 from spectrace.checker.language.syntax import DECLARATIONS, MEMBERS, STATEMENTS
 from spectrace.checker.source import Source, Span
@@ -68,7 +68,7 @@ IN_STEPS = {  # hints for a wrong first word directly inside `steps`
 
 # fmt: off
 # Regex for the text before the error (its group is underlined too), regex for the text at the error, message, hint.
-SLIPS: list[tuple[str, str, str, str]] = [
+COMMON_MISTAKES: list[tuple[str, str, str, str]] = [
     (r"\b([WS]F_)[^#]*$", r"", "fairness is no formula here", "`fair action A`, or `strongly fair action A`"),
     (r"(&)$", r"&", "`&&` is not an operator", "write `and`"),
     (r"(\|)$", r"\|", "`||` is not an operator", "write `or`"),
@@ -167,11 +167,11 @@ def accepted(e: UnexpectedInput) -> frozenset[str]:
     return frozenset(parser.accepts())
 
 
-def _slip(source: Source, line: int, column: int) -> tuple[str, str, Span] | None:
-    """The first entry of SLIPS that matches here: message, hint, and the span to underline."""
+def _common_mistake(source: Source, line: int, column: int) -> tuple[str, str, Span] | None:
+    """The first entry of COMMON_MISTAKES that matches here: message, hint, and the span to underline."""
     text = source.line(line)
     before, here = text[: column - 1], text[column - 1 :]
-    for left, right, message, hint in SLIPS:
+    for left, right, message, hint in COMMON_MISTAKES:
         found = re.match(right, here)
         if found and (behind := re.search(left, before)):
             start = behind.start(1) + 1 if behind.lastindex else column
@@ -181,11 +181,11 @@ def _slip(source: Source, line: int, column: int) -> tuple[str, str, Span] | Non
 
 
 def _character(source: Source, e: UnexpectedCharacters) -> Diagnostic:
-    slip = _slip(source, e.line, e.column)
+    slip = _common_mistake(source, e.line, e.column)
     if slip:
         return Diagnostic("E103", slip[0], slip[2], source, None, slip[1])
     at = Span(e.line, e.column, e.line, e.column + 1)
-    char, hint = unknown(source.snippet(at))
+    char, hint = describe_character(source.snippet(at))
     return Diagnostic("E102", f"{char} means nothing here", at, source, words(accepted(e)), hint)
 
 
@@ -198,7 +198,7 @@ def _token(source: Source, e: UnexpectedToken) -> Diagnostic:
         return _no_block(source, line, first)
     if first and token.type not in ("_NL", "$END") and not open_before(source, line):
         return _first_word(source, token, accepts)
-    slip = _slip(source, line, column if token.type != "_NL" else _code_end(source.line(line)))
+    slip = _common_mistake(source, line, column if token.type != "_NL" else _code_end(source.line(line)))
     if slip:
         return Diagnostic("E103", slip[0], slip[2], source, None, slip[1])
     before = (e.token_history or [None])[-1]
@@ -210,7 +210,7 @@ def _token(source: Source, e: UnexpectedToken) -> Diagnostic:
 def _reserved(source: Source, word: Token) -> Diagnostic:
     """A reserved word used as a name.  The parser only notices at the next token."""
     at = Span(word.line or 1, word.column or 1, word.end_line or 1, word.end_column or 1)
-    return Diagnostic("E103", f"`{word}` cannot stand here", at, source, "an expression", instead(word))
+    return Diagnostic("E103", f"`{word}` cannot stand here", at, source, "an expression", reserved_word_hint(word))
 
 
 def _code_end(text: str) -> int:

@@ -18,7 +18,7 @@ HINTS = re.compile(
     r"did you mean `([^`]+)`\?|write `([^`]+)`(?:[ :](?!.*, or ).*)?|compare it: `([^`]+)`|it may be none; `([^`]+)` is its value"
     r"|a (?:set|sequence) of it is `([^`]+)`|the numbers below it are `([^`]+)`|its (?:keys|size) (?:are|is) `([^`]+)`"
 )
-DELETED = "end the line here"  # this hint means: delete the span
+DELETE_HINT = "end the line here"  # this hint means: delete the span
 MAX_FIXES = 20  # per text, because each fix is verified by loading the text again
 
 
@@ -31,13 +31,13 @@ def fixes(found: Iterable[Diagnostic]) -> Iterator[str | None]:
         if text is not None:
             tried += 1
             before = errors.get(d.source.name) or errors.setdefault(d.source.name, _errors(d.source))
-            text = text if _is_right(d, text, before) else None
+            text = text if _removes_error(d, text, before) else None
         yield text
 
 
 def proposed(d: Diagnostic) -> str | None:
     """The replacement that the hint names, if any."""
-    if d.hint and d.hint.startswith(DELETED):
+    if d.hint and d.hint.startswith(DELETE_HINT):
         return ""
     match = HINTS.fullmatch(d.hint or "")
     if match is None or d.span.line != d.span.end_line:
@@ -53,7 +53,7 @@ def _joined(a: str, b: str) -> bool:
     return bool(re.fullmatch(r"\w\w", a + b))
 
 
-def _is_right(d: Diagnostic, text: str, before: list[Diagnostic]) -> bool:
+def _removes_error(d: Diagnostic, text: str, before: list[Diagnostic]) -> bool:
     """Does this replacement remove the error without causing a new one?"""
     after = _errors(Source(d.source.name, corrected(d.source.text, d.span, text)))
     if d.code.startswith("E1"):  # a syntax error may hide other errors

@@ -88,14 +88,16 @@ class Flow:
     def __init__(self, names: Names) -> None:
         self.report = names.report
         self.user_name = {v.key: v.name for v in names.all_vars()}
-        self.home = {line: p for p in names.all_procedures() for line in lines(p)}  # the definition that a line belongs to
+        self.procedure_at_line = {
+            line: p for p in names.all_procedures() for line in lines(p)
+        }  # the definition that a line belongs to
         self.inside: Procedure | None = None
-        self.looks = {d.key: frozenset(d.footprint.reads) for d in names.all_defs()}
+        self.definition_reads = {d.key: frozenset(d.footprint.reads) for d in names.all_defs()}
 
     def check(self, body: tuple[ir.Stmt, ...], inside: Procedure | None = None) -> None:
         """`inside`: the definition whose body this is.  Only its own assignments are reported: a callee's may be overwritten."""
         self.inside = inside
-        self._twice(body, {}, set())
+        self._find_overwrites(body, {}, set())
 
     def reads(self, e: ir.Expr) -> frozenset[str]:
         """The variables that `e` reads."""
@@ -105,12 +107,12 @@ class Flow:
             case ir.Read():
                 return frozenset((e.var,))
             case ir.Call():
-                return self.looks.get(e.name, frozenset()).union(*map(self.reads, e.args))
+                return self.definition_reads.get(e.name, frozenset()).union(*map(self.reads, e.args))
         return frozenset().union(*map(self.reads, children(e)))
 
     # ── assigned twice ──
 
-    def _twice(self, body: tuple[ir.Stmt, ...], pending: dict[str, Span], seen: set[str]) -> dict[str, Span]:
+    def _find_overwrites(self, body: tuple[ir.Stmt, ...], pending: dict[str, Span], seen: set[str]) -> dict[str, Span]:
         """`pending`: the variables that were assigned as a whole and not read since, with the assignment's span.  Returns what is
         pending after `body`, and adds the variables it reads to `seen`."""
         pending = dict(pending)
@@ -120,29 +122,29 @@ class Flow:
             for name in looked:
                 pending.pop(name, None)
             match st:
-                case ir.Assign() if self._plain(st) and st.span and not isinstance(st.value.type, Unknown):
+                case ir.Assign() if self._assigns_whole(st) and st.span and not isinstance(st.value.type, Unknown):
                     if st.var in pending:
-                        self._again(st.var, pending[st.var], st.span)
+                        self._report_overwrite(st.var, pending[st.var], st.span)
                     pending[st.var] = st.span
                 case ir.IfStmt():
-                    pending = self._joined(st, pending, seen)
+                    pending = self._after_branches(st, pending, seen)
                 case ir.ForAll():
-                    pending = {k: v for k, v in self._twice(st.body, pending, seen).items() if k in pending}
+                    pending = {k: v for k, v in self._find_overwrites(st.body, pending, seen).items() if k in pending}
         return pending
 
-    def _joined(self, st: ir.IfStmt, pending: dict[str, Span], outer: set[str]) -> dict[str, Span]:
+    def _after_branches(self, st: ir.IfStmt, pending: dict[str, Span], outer: set[str]) -> dict[str, Span]:
         """What is pending on every path after an `if`.  A default that one branch overrides is fine; one that both do is not."""
         seen: set[str] = set()
-        then, orelse = self._twice(st.then, {}, seen), self._twice(st.orelse, {}, seen)
+        then, orelse = self._find_overwrites(st.then, {}, seen), self._find_overwrites(st.orelse, {}, seen)
         outer |= seen
         before = {k: v for k, v in pending.items() if k not in seen}
         for name in before.keys() & then.keys() & orelse.keys():
-            self._again(name, before[name], then[name])
+            self._report_overwrite(name, before[name], then[name])
         left, right = {**before, **then}, {**before, **orelse}
         return {k: left[k] for k in left.keys() & right.keys()}
 
-    def _again(self, var: str, first: Span, at: Span) -> None:
-        if {self.home.get(first.line), self.home.get(at.line)} != {self.inside}:
+    def _report_overwrite(self, var: str, first: Span, at: Span) -> None:
+        if {self.procedure_at_line.get(first.line), self.procedure_at_line.get(at.line)} != {self.inside}:
             return
         self.report.error(
             "E406",
@@ -152,6 +154,6 @@ class Flow:
             f"drop that in line {first.line}",
         )
 
-    def _plain(self, st: ir.Assign) -> bool:
+    def _assigns_whole(self, st: ir.Assign) -> bool:
         """Is the whole variable assigned (in a process: the whole entry for `self`)?"""
         return not st.path or (len(st.path) == 1 and isinstance(st.path[0], ir.Local) and st.path[0].name == "self")

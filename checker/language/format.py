@@ -12,7 +12,7 @@ from dataclasses import dataclass
 
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.parse import not_too_deep, parse
-from spectrace.checker.language.pasted import tidy
+from spectrace.checker.language.pasted import normalized
 from spectrace.checker.language.pretty import INDENT, WIDTH, Break, Doc, Group, IfBroken, Line, Nest, Text, lay_out
 from spectrace.checker.language.unparse import (
     NO_WITH,
@@ -23,8 +23,8 @@ from spectrace.checker.language.unparse import (
     end,
     expr,
     flat,
+    inner_span,
     is_split,
-    own,
     quantifier,
     type_text,
     word,
@@ -67,7 +67,7 @@ def comments_of(text: str) -> list[Comment]:
 
 def format_text(source: Source) -> str:
     """The text in canonical format.  Raises SpecErrors if it does not parse."""
-    source = tidy(source)
+    source = normalized(source)
     with not_too_deep(source):
         return Formatter(parse(source), source).text()
 
@@ -92,7 +92,7 @@ class Formatter:
     def text(self) -> str:
         before: s.Decl | None = None
         for d in self.tree.decls:
-            self.declaration(d, 0, apart(before, d))
+            self.declaration(d, 0, needs_blank_line(before, d))
             before = d
         self.comments_before(10**9, 0, False)
         return "\n".join(self.out) + "\n" if self.out else ""
@@ -120,7 +120,7 @@ class Formatter:
                 and self.comments[0].line <= last
                 and self.comments[0].line < following
             ):
-                text = behind(text, self.comments.pop(0))
+                text = with_trailing_comment(text, self.comments.pop(0))
             self.out.append(text)
             self.written = max(self.written, last)
 
@@ -174,7 +174,7 @@ class Formatter:
                 self.open([word(f"{'single ' if d.single else ''}process {d.name.name}", d)], indent, line, blank)
                 before: s.Decl | None = None
                 for m in d.members:
-                    self.declaration(m, indent + INDENT, before is not None and apart(before, m))
+                    self.declaration(m, indent + INDENT, before is not None and needs_blank_line(before, m))
                     before = m
                 self.block_end(indent + INDENT, indent)
             case s.StepsDecl():
@@ -252,11 +252,11 @@ class Formatter:
         """A declaration without a block."""
         match d:
             case s.SortDecl():
-                return filled("sort", d.names)
+                return filled_names("sort", d.names)
             case s.EnumDecl():
-                return filled(f"enum {d.name.name} =", d.members)
+                return filled_names(f"enum {d.name.name} =", d.members)
             case s.ParamDecl():
-                return headed(f"param {d.name.name}: {type_text(d.type)}", "=", d.default, d)
+                return with_value(f"param {d.name.name}: {type_text(d.type)}", "=", d.default, d)
             case s.TypeDecl():
                 return [word(f"type {d.name.name} = {type_text(d.type)}", d)]
             case s.RecordDecl():
@@ -275,7 +275,7 @@ class Formatter:
             case s.VarDecl():
                 head = f"{d.kind} {d.name.name}: {type_text(d.type)}"
                 if d.init is None or d.where is None:
-                    return headed(head, "in" if d.choice else "=", d.init, d)
+                    return with_value(head, "in" if d.choice else "=", d.init, d)
                 parts: list[Doc] = [*expr(d.init, 0, NO_WITH), Break(), word("where ", d.where), *expr(d.where)]
                 return [word(f"{head} in ", d), Group([Nest(parts)], is_split([d.init, d.where]))]
             case s.DefDecl():
@@ -296,13 +296,13 @@ class Formatter:
         """Writes an `import` or `refines` with its `name = value` lines."""
         self.open([word(head, d)], indent, d.span.line, blank)
         for x in d.items:
-            self.unit(headed(x.name.name, "=", x.value, x), indent + INDENT, x.span.line)
+            self.unit(with_value(x.name.name, "=", x.value, x), indent + INDENT, x.span.line)
         self.block_end(indent + INDENT, indent)
 
     # ── instances ──
 
     def instance(self, d: s.InstanceDecl, indent: int, blank: bool) -> None:
-        """Items stay on the lines they stood on, as far as they fit."""
+        """Writes an instance.  Items stay on their source lines as long as they fit."""
         rows: list[list[s.Item]] = [[]]
         for item in d.items:
             text = self.row(f"instance {d.name.name}: " if len(rows) == 1 else " " * INDENT, [*rows[-1], item])
@@ -385,8 +385,8 @@ class Formatter:
         return [word("choose ", x), Group([Nest([*docs, *where])], is_split(parts))]
 
 
-def apart(before: s.Decl | None, d: s.Decl) -> bool:
-    """Must a blank line stand between these two?"""
+def needs_blank_line(before: s.Decl | None, d: s.Decl) -> bool:
+    """Do these two declarations need a blank line between them?"""
     if before is None:
         return False
     if isinstance(before, BLOCKS) or isinstance(d, BLOCKS):
@@ -402,12 +402,12 @@ def group_of(d: s.Decl) -> int:
     return next(i for i, kinds in enumerate(GROUPS) if isinstance(d, kinds))
 
 
-def behind(text: str, c: Comment) -> str:
+def with_trailing_comment(text: str, c: Comment) -> str:
     """Appends a trailing comment, in its original column if there is room."""
     return text.ljust(c.column - 2) + "  " + c.text
 
 
-def headed(head: str, sign: str, value: s.Expr | None, node: s.Node) -> list[Doc]:
+def with_value(head: str, sign: str, value: s.Expr | None, node: s.Node) -> list[Doc]:
     """`var x: T = e`: breaks after the sign only if it must."""
     return [word(head, node), *(body(f" {sign}", value, value.span.line) if value else [])]
 
@@ -439,11 +439,11 @@ def head_expr(e: s.Expr) -> list[Doc]:
     """The expression in a block header.  It is bracketed if it spans lines, as indented lines would start the block."""
     line = e.span.line
     inner = expr(e)
-    broken = any(isinstance(d, Group) and d.broken for d in inner) or own(e).line > line
+    broken = any(isinstance(d, Group) and d.broken for d in inner) or inner_span(e).line > line
     return [Group([IfBroken("(", line), Nest([Break(""), *inner]), Break(""), IfBroken(")", e.span.end_line)], broken)]
 
 
-def filled(head: str, names: list[s.Ident]) -> list[Doc]:
+def filled_names(head: str, names: list[s.Ident]) -> list[Doc]:
     """Names after a head, as many on a line as fit."""
     docs: list[Doc] = []
     for i, n in enumerate(names):

@@ -19,7 +19,7 @@ from spectrace.checker.language.scope import TRUE, element
 from spectrace.checker.language.wording import describe, kind_of, value_of_type
 from spectrace.checker.source import Span
 
-BOUND = "the bound name"
+BOUND_NAME = "the bound name"
 RANGES = ("range", "span", "indices")  # operators whose sets of numbers are iterated in ascending order
 
 
@@ -66,7 +66,7 @@ class Gathering(Lookup):
     def set_of_all(self, generators: list[s.Generator], body: s.Expr, at: Span) -> ir.Expr:
         """{body for … }"""
         g, *rest = generators
-        with self._over(g) as loop:
+        with self._generator_scope(g) as loop:
             where = self._where(g)
             if rest:
                 inner = self.set_of_all(rest, body, at)
@@ -77,7 +77,7 @@ class Gathering(Lookup):
     def sequence_of_all(self, generators: list[s.Generator], body: s.Expr, at: Span) -> ir.Expr:
         """[body for … ]"""
         g, *rest = generators
-        with self._over(g) as loop:
+        with self._generator_scope(g) as loop:
             if not loop.ordered:
                 sortable = ordered(element(loop.domain.type))
                 hint = f"in ascending order it is `sorted({self.text(g.domain)})`" if sortable else "a set is `{… for …}`"
@@ -95,20 +95,20 @@ class Gathering(Lookup):
         g, *rest = generators
         if rest and kind != "sum":
             every = self.set_of_all(generators, body, at)
-            self._counted(kind, ir.Local(element(every.type), "_"), body)
+            self._check_operand(kind, ir.Local(element(every.type), "_"), body)
             return ir.Apply(element(every.type), f"{kind}set", (every,), span=at)
-        with self._over(g) as loop:
+        with self._generator_scope(g) as loop:
             where = self._where(g)
-            found = self.folded(kind, rest, body, at) if rest else self._counted(kind, self.expr(body), body)
+            found = self.folded(kind, rest, body, at) if rest else self._check_operand(kind, self.expr(body), body)
             t = types.INT if isinstance(found.type, types.Int) or kind == "sum" else found.type
             return loop.around(ir.Fold(t, kind, loop.name, loop.domain, where, found, span=at))
 
     def sum_of(self, items: s.Expr, at: Span) -> ir.Expr:
         """sum(items)"""
         loop, x = self._loop(items, s.Ident(items.span, "x"))
-        return loop.around(ir.Fold(types.INT, "sum", loop.name, loop.domain, TRUE, self._counted("sum", x, items), span=at))
+        return loop.around(ir.Fold(types.INT, "sum", loop.name, loop.domain, TRUE, self._check_operand("sum", x, items), span=at))
 
-    def _counted(self, kind: str, found: ir.Expr, body: s.Expr) -> ir.Expr:
+    def _check_operand(self, kind: str, found: ir.Expr, body: s.Expr) -> ir.Expr:
         """Checks the operand: `sum` needs a number, `min` and `max` an ordered type."""
         t = found.type
         if kind == "sum" and not isinstance(t, types.Int | types.Unknown):
@@ -126,7 +126,7 @@ class Gathering(Lookup):
         return self.boolean(g.where, "the condition") if g.where else TRUE
 
     @contextmanager
-    def _over(self, g: s.Generator) -> Iterator[Loop]:
+    def _generator_scope(self, g: s.Generator) -> Iterator[Loop]:
         """Binds the names of a `for` within the `with` block."""
         loop, x = self._loop(g.domain, g.names[0])
         outer = dict(self.scope.locals)
@@ -153,11 +153,13 @@ class Gathering(Lookup):
     def _bind(self, g: s.Generator, value: ir.Expr) -> None:
         """Binds one name to the element, or several names to the components of a tuple."""
         if len(g.names) == 1:
-            self.stands_for(g.names[0], value, BOUND)
+            self.stands_for(g.names[0], value, BOUND_NAME)
             return
         for i, (name, t) in enumerate(zip(g.names, self._components(g, value.type), strict=True)):
             known = not isinstance(t, types.Unknown)
-            self.stands_for(name, ir.Apply(t, "item", (value,), i, span=name.span) if known else self.bad(name.span), BOUND)
+            self.stands_for(
+                name, ir.Apply(t, "item", (value,), i, span=name.span) if known else self.placeholder(name.span), BOUND_NAME
+            )
 
     def _components(self, g: s.Generator, t: types.Type) -> tuple[types.Type, ...]:
         """The types of the names that unpack an element of type t."""
@@ -196,11 +198,11 @@ class Gathering(Lookup):
         local = ir.Local(key, self.names.fresh("_".join(n.name for n in names)), span=names[0].span)
         outer = dict(self.scope.locals)
         for i, (n, t) in enumerate(zip(names, parts, strict=True)):
-            self.stands_for(n, local if len(names) == 1 else ir.Apply(t, "item", (local,), i, span=n.span), BOUND)
+            self.stands_for(n, local if len(names) == 1 else ir.Apply(t, "item", (local,), i, span=n.span), BOUND_NAME)
         self._key(e.key, names)
         body = self.expr(e.value)
         self.scope.locals = outer
-        return ir.Mapping(types.MapOf(key, body.type), local.name, body, span=e.span) if total else self.bad(e.span)
+        return ir.Mapping(types.MapOf(key, body.type), local.name, body, span=e.span) if total else self.placeholder(e.span)
 
     def _keys(self, e: s.Expr) -> ir.Expr:
         """The keys of a map.  A range between constants stands for the type of these numbers."""
@@ -213,7 +215,7 @@ class Gathering(Lookup):
         t = types.Int(_bound(low), _bound(high))
         if isinstance(t.lo, int) and isinstance(t.hi, int) and t.lo > t.hi:
             self.report.error("E313", f"no number lies in {self.text(e)}", e.span, "the least before the greatest")
-            return self.bad(e.span)
+            return self.placeholder(e.span)
         return self._all_of(t, e)
 
     def _not_total(self, e: s.Expr, expected: str) -> None:

@@ -21,7 +21,7 @@ from spectrace.checker.language.uses import ExternalDecl, Uses
 from spectrace.checker.source import LINES_PER_MODULE, Source, Span
 
 # Declarations that are not imported.
-OWN = (
+NOT_IMPORTED = (
     *(s.Protocol, s.InstanceDecl, s.PropertyDecl, s.LivenessDecl, s.RefinesDecl, s.ScenarioDecl),
     *(s.SortDecl, s.ParamDecl, s.ActionDecl, s.StepsDecl),
 )
@@ -44,7 +44,7 @@ class Imports:
         self.written: list[str] = []  # each module's name as written in its `import`
         self._own: _Qualified | None = None  # the names of the importer's own imports
 
-    def taken_in(self, tree: s.File) -> s.File:
+    def expanded(self, tree: s.File) -> s.File:
         """The tree with its imports expanded.  Adds the modules to the report's source."""
         found = self._expand(tree, self.source.name, (Path(self.source.name).resolve(),))
         self.report.source = replace(self.report.source, imported=tuple(self.found))
@@ -54,7 +54,7 @@ class Imports:
         """An expression from outside the text, as in a binding, with `queue.items` as one name."""
         return self._own.copy(e) if self._own else e
 
-    def settle(self, uses: Uses) -> None:
+    def mark_external(self, uses: Uses) -> None:
         """Drops the uses inside modules, and marks references to a module's names as pointing to another file."""
         for at, to in list(uses.found.items()):
             if at.line > LINES_PER_MODULE:
@@ -105,7 +105,7 @@ class Imports:
         """The declarations of a module, renamed and instantiated for the importer."""
         source = self._text(d, file, above)
         if source is None:
-            self.report.torn |= {d.called}
+            self.report.unparsed_names |= {d.called}
             return []
         self.found.append(source)
         self.written.append(d.written)
@@ -114,7 +114,7 @@ class Imports:
         parsed = self.parse(replace(source, imported=()))
         if parsed.problems:
             self.report.errors += [x for x in parsed.problems if x not in self.report.errors]
-            self.report.torn |= {d.called}
+            self.report.unparsed_names |= {d.called}
             return []
         inner = self._expand(moved(parsed.tree, down), source.name, (*above, Path(source.name).resolve()))
         for x in inner.decls:
@@ -122,9 +122,9 @@ class Imports:
                 text = f"`{d.written}` has processes or messages, and cannot be imported"
                 expected = "a spec of types, definitions and global variables"
                 self._error("E703", text, d.spec.span, expected)
-                self.report.torn |= {d.called}
+                self.report.unparsed_names |= {d.called}
                 return []
-        return self._given(d, inner, tree)
+        return self._instantiated(d, inner, tree)
 
     def _text(self, d: s.ImportDecl, file: str, above: tuple[Path, ...]) -> Source | None:
         if self.known:
@@ -144,7 +144,7 @@ class Imports:
             self._error("E701", why.text, at, None, why.hint)
             return None
 
-    def _given(self, d: s.ImportDecl, module: s.File, tree: s.File) -> list[s.Decl]:
+    def _instantiated(self, d: s.ImportDecl, module: s.File, tree: s.File) -> list[s.Decl]:
         """The declarations with the names and values that the importer gives."""
         sorts = [n.name for x in module.decls if isinstance(x, s.SortDecl) for n in x.names]
         params = {x.name.name: x for x in module.decls if isinstance(x, s.ParamDecl)}
@@ -157,7 +157,7 @@ class Imports:
                     "E705", "name", line.name, [*sorts, *params], f"a sort or a parameter of {d.written}", d.written
                 )
             lines.setdefault(line.name.name, line)
-        kept = [x for x in module.decls if not isinstance(x, OWN)]
+        kept = [x for x in module.decls if not isinstance(x, NOT_IMPORTED)]
         names = {name: f"{d.called}.{name}" for name in declared(kept)}
         here, at, left = set(declared(tree.decls)), d.spec.span, list[str]()
         values, defaults = dict[str, s.Expr](), dict[str, s.Expr]()

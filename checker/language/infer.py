@@ -43,17 +43,17 @@ class Infer(Calls):
             case "none":
                 return ir.Const(types.Option(types.Unknown()), None, span=e.span)
             case "self":
-                return self.itself(e)
+                return self.self_literal(e)
         return ir.Const(types.BOOL, e.word == "true", span=e.span)
 
-    def itself(self, e: s.Literal) -> ir.Expr:
-        if self.scope.itself is not None:
-            self.scope.footprint.itself = True
-            return ir.Local(self.scope.itself, "self", span=e.span)
+    def self_literal(self, e: s.Literal) -> ir.Expr:
+        if self.scope.self_type is not None:
+            self.scope.footprint.uses_self = True
+            return ir.Local(self.scope.self_type, "self", span=e.span)
         own = self.scope.process
         hint = f"`{own.name}` is single: there is only one" if own else None
         self.report.error("E407", "`self` is the identity of a process, and there is none here", e.span, "an identity", hint)
-        return self.bad(e.span)
+        return self.placeholder(e.span)
 
     def tuple_of(self, e: s.TupleOf) -> ir.Expr:
         return self.apply("tuple", list(map(self.expr, e.items)), e, e.items)
@@ -61,14 +61,14 @@ class Infer(Calls):
     def set_of(self, e: s.SetOf) -> ir.Expr:
         if not e.items:
             return ir.Const(types.Set(types.Unknown()), frozenset(), span=e.span)
-        return self._alike("set", e, e.items)
+        return self._collection_literal("set", e, e.items)
 
     def list_of(self, e: s.ListOf) -> ir.Expr:
         if not e.items:
             return ir.Const(types.Seq(types.Unknown()), (), span=e.span)
-        return self._alike("seq", e, e.items)
+        return self._collection_literal("seq", e, e.items)
 
-    def _alike(self, op: str, e: s.Expr, items: list[s.Expr]) -> ir.Expr:
+    def _collection_literal(self, op: str, e: s.Expr, items: list[s.Expr]) -> ir.Expr:
         """A set or sequence literal, whose items must have a common type."""
         args = as_members(list(map(self.expr, items)))
         t: types.Type = types.Unknown()
@@ -82,7 +82,7 @@ class Infer(Calls):
                     item.span,
                     f"elements of one type, like `{self.text(items[0])}`",
                 )
-                return self.bad(e.span)
+                return self.placeholder(e.span)
         made = types.Set(t) if op == "set" else types.Seq(t)
         return ir.Apply(made, op, tuple(args), span=e.span)
 
@@ -102,22 +102,22 @@ class Infer(Calls):
             row.append(e)
         row.reverse()
         if len(row) > MAX_CHAIN and len({x.op for x in row}) == 1 and e.op in ("and", "or", "+", "|", "&", "*"):
-            return self._halved(row, [self.expr(x) for x in (e.left, *(x.right for x in row))], 0, len(row) + 1)
+            return self._balanced(row, [self.expr(x) for x in (e.left, *(x.right for x in row))], 0, len(row) + 1)
         found = self.expr(e.left)
         for x in row:
-            found = self._between(x, found, self.expr(x.right))
+            found = self._binary_operation(x, found, self.expr(x.right))
         return found
 
-    def _halved(self, row: list[s.Binary], values: list[ir.Expr], start: int, end: int) -> ir.Expr:
+    def _balanced(self, row: list[s.Binary], values: list[ir.Expr], start: int, end: int) -> ir.Expr:
         """A balanced tree of one associative operator over values[start:end]."""
         if end - start == 1:
             return values[start]
         middle = (start + end) // 2
-        left, right = self._halved(row, values, start, middle), self._halved(row, values, middle, end)
+        left, right = self._balanced(row, values, start, middle), self._balanced(row, values, middle, end)
         first = row[start - 1].right if start else row[0].left
-        return self._between(replace(row[middle - 1], span=first.span.to(row[end - 2].right.span)), left, right)
+        return self._binary_operation(replace(row[middle - 1], span=first.span.to(row[end - 2].right.span)), left, right)
 
-    def _between(self, e: s.Binary, left: ir.Expr, right: ir.Expr) -> ir.Expr:
+    def _binary_operation(self, e: s.Binary, left: ir.Expr, right: ir.Expr) -> ir.Expr:
         if e.op in ("and", "or", "implies"):
             a = self.truth(left, e.left, f"what stands before `{e.op}`")
             b = self.truth(right, e.right, f"what stands after `{e.op}`")
@@ -147,7 +147,9 @@ class Infer(Calls):
         if isinstance(t, types.Set):
             return "`A subset B` compares sets"
         sort = next(iter(types.sorts_in(t)), None)
-        inside = "" if isinstance(bare(t), types.Sort) or sort is None else f", and `{describe(t)}` contains a `{sort.name}`"
+        inside = (
+            "" if isinstance(without_option(t), types.Sort) or sort is None else f", and `{describe(t)}` contains a `{sort.name}`"
+        )
         return f"identities have no order{inside}" if sort else None
 
     def joined(
@@ -194,7 +196,7 @@ class Infer(Calls):
                     e.span,
                     f"a `{describe(t.elem)}` before `{e.op}`",
                 )
-                return self.bad(e.span)
+                return self.placeholder(e.span)
         elif not isinstance(t, types.Unknown):
             hint = f"`{self.text(e.left)} in keys({self.text(e.right)})`" if isinstance(t, types.MapOf) else None
             self.report.error(
@@ -204,7 +206,7 @@ class Infer(Calls):
                 f"a set, sequence or bag after `{e.op}`",
                 hint,
             )
-            return self.bad(e.span)
+            return self.placeholder(e.span)
         inside = ir.Apply(types.BOOL, "member", (left, right), span=e.span)
         return inside if e.op == "in" else ir.Apply(types.BOOL, "not", (inside,), span=e.span)
 
@@ -225,7 +227,7 @@ class Infer(Calls):
                 one = f"{{{t}}}" if isinstance(a, types.Set) else f"[{t}]"
                 kind = "set" if isinstance(a, types.Set) else "sequence"
                 self.report.error("E302", f"`{op}` between a {kind} and an element", node.span, f"a {kind}", f"write `{one}`")
-                return self.bad(e.span)
+                return self.placeholder(e.span)
         return None
 
     def ternary(self, e: s.Ternary) -> ir.Expr:
@@ -233,7 +235,7 @@ class Infer(Calls):
         then, orelse = self.expr(e.then), self.expr(e.orelse)
         then, orelse = retype_empty(then, orelse.type), retype_empty(orelse, then.type)
         t = self.joined(then, orelse, e.span, "the two branches are of types", hint=self._with_hint(e))
-        return ir.If(t, cond, then, orelse, span=e.span) if t is not None else self.bad(e.span)
+        return ir.If(t, cond, then, orelse, span=e.span) if t is not None else self.placeholder(e.span)
 
     def _with_hint(self, e: s.Ternary) -> str | None:
         """A hint for `r with f = v if c else r`, which parses as `r with f = (v if c else r)`."""
@@ -253,10 +255,10 @@ class Infer(Calls):
         if isinstance(base.type, types.MapOf):
             key = self.fit(key, base.type.key, f"the index of `{self.text(e.base)}`", e.index.span)
         elif isinstance(base.type, types.Seq):
-            self._from_the_end(e.base, e.index)
+            self._warn_of_negative(e.base, e.index)
         elif not isinstance(base.type, types.Unknown):
             self.no_index(base.type, e.base)
-            return self.bad(e.span)
+            return self.placeholder(e.span)
         return self.apply("index", [base, key], e, [e.base, e.index], label="an index")
 
     def no_index(self, t: types.Type, base: s.Expr) -> None:
@@ -288,13 +290,13 @@ class Infer(Calls):
                 e.index.span,
                 f"a number from 0 to {len(t.elems) - 1}",
             )
-            return self.bad(e.span)
+            return self.placeholder(e.span)
         return ir.Apply(t.elems[e.index.value], "item", (base,), e.index.value, span=e.span)
 
     def slice(self, e: s.Slice) -> ir.Expr:
         base = self.expr(e.base)
         low = self.expr(e.low) if e.low else ir.Const(types.INT, 0, span=e.span)
-        self._from_the_end(e.base, e.low, e.high)
+        self._warn_of_negative(e.base, e.low, e.high)
         parts = [e.base, e.low or e, e.high or e]
         if e.high:
             return self.apply("slice", [base, low, self.expr(e.high)], e, parts, label="a slice")
@@ -302,7 +304,7 @@ class Infer(Calls):
         again = self.expr(e.base) if isinstance(base.type, types.Seq) else base
         return self.apply("slice", [base, low, ir.Apply(types.INT, "len", (again,), span=e.span)], e, parts, label="a slice")
 
-    def _from_the_end(self, base: s.Expr, *positions: s.Expr | None) -> None:
+    def _warn_of_negative(self, base: s.Expr, *positions: s.Expr | None) -> None:
         """Warns of `q[-1]`."""
         for at in positions:
             if isinstance(at, s.Unary) and isinstance(at.operand, s.Number) and at.operand.value:
@@ -322,7 +324,7 @@ class Infer(Calls):
             if not isinstance(t, types.Record) or u.key.name not in dict(t.fields):
                 self.no_field(t, u.key, self.text(e.base))
                 self.expr(u.value)
-                return self.bad(span)
+                return self.placeholder(span)
             self.names.uses.refer_to_field(u.key.span, t, u.key.name)
             value = self.fitted(u.value, dict(t.fields)[u.key.name], f"`{u.key.name}`")
             return ir.Apply(t, "with_field", (base, value), u.key.name, span=span)
@@ -337,7 +339,7 @@ class Infer(Calls):
         if not isinstance(t, types.MapOf | types.Seq):
             if not isinstance(t, types.Unknown):
                 self.no_index(t, e.base)
-            return self.bad(span)
+            return self.placeholder(span)
         key = self.fitted(key_at, t.key, "the index") if isinstance(t, types.MapOf) else self.expr(key_at)
         value = self.fitted(u.value, t.val if isinstance(t, types.MapOf) else t.elem, "the element")
         return self.apply("with_index", [base, key, value], e, [e.base, key_at, u.value], label="an index")
@@ -377,8 +379,8 @@ class Infer(Calls):
                 "a type after `:`",
                 f"`… in {name}` ranges over the elements of a set",
             )
-            return self.bad(b.type.span)
-        t = self.types.listed(b.type)
+            return self.placeholder(b.type.span)
+        t = self.types.enumerable(b.type)
         return ir.Apply(types.Set(t), "all", (), t, span=b.type.span)
 
     def comprehension(self, e: s.Comprehension) -> ir.Expr:
@@ -389,10 +391,10 @@ class Infer(Calls):
 
     def listing(self, e: s.Listing) -> ir.Expr:
         self.report.error("E306", "a map has a value for every key of a type", e.span, "`{k: … for k in T}`")
-        return self.bad(e.span)
+        return self.placeholder(e.span)
 
 
-def bare(t: types.Type) -> types.Type:
+def without_option(t: types.Type) -> types.Type:
     return t.elem if isinstance(t, types.Option) else t
 
 

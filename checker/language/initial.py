@@ -12,7 +12,7 @@ from spectrace.checker.language.names import Names, Variable
 from spectrace.checker.language.scope import TRUE, LocalName
 
 
-def distinguished(tree: s.File) -> s.File:
+def desugar_identity_params(tree: s.File) -> s.File:
     """Rewrites `param root: Node`, for a sort Node, to a read-only variable that starts as any identity.  Several such parameters
     get distinct identities.  Symmetry then still applies to the remaining identities."""
     sorts: dict[str, list[str]] = {n.name: [] for d in tree.decls if isinstance(d, s.SortDecl) for n in d.names}
@@ -60,7 +60,7 @@ def initial_value(infer: Infer, v: Variable) -> ir.Expr:
     return found
 
 
-def check_circles(names: Names) -> None:
+def check_cycles(names: Names) -> None:
     """Reports variables whose initial values depend on themselves."""
     done: set[str] = set()
 
@@ -81,4 +81,4 @@ def check_circles(names: Names) -> None:
         follow(v, [])
 
 
-__all__ = ["check_circles", "initial_value"]
+__all__ = ["check_cycles", "initial_value"]

@@ -17,8 +17,8 @@ from spectrace.checker.language.typenames import TypeReader
 from spectrace.checker.language.wording import describe
 from spectrace.checker.source import Span
 
-OF_PROCESSES = ("crash", "stop", "byzantine")
-FAULTS = (*OF_PROCESSES, "loss", "duplication")
+PROCESS_FAULTS = ("crash", "stop", "byzantine")
+FAULTS = (*PROCESS_FAULTS, "loss", "duplication")
 VERDICTS = ("holds", "violates", "deadlock", "fault")
 COUNTS = ("states", "orbits", "transitions", "length", "depth")
 
@@ -76,7 +76,7 @@ class Instances:
                     fair += self._fair(item)
                 case s.ExpectItem():
                     self._expect(item)
-        self._complete(d)
+        self._check_complete(d)
         expect = self._expectation()
         bound, steps = bounds[0] if bounds else (None, None)
         return m.InstanceDecl(
@@ -106,7 +106,7 @@ class Instances:
         if to or name.name in self.names.symbols:
             self.names.uses.refer(name.span, to or self.names.symbols[name.name].span)
 
-    def _twice(self, what: str, at: s.Node) -> None:
+    def _report_duplicate(self, what: str, at: s.Node) -> None:
         self.report.error("E508", f"{what} is given twice", at.span, "one value")
 
     # ── sizes and parameters ──
@@ -115,7 +115,7 @@ class Instances:
         name = item.name.name
         self._refer(item.name)
         if name in self.sizes or name in self.display:
-            self._twice(f"`{name}`", item.name)
+            self._report_duplicate(f"`{name}`", item.name)
         elif name in self.sorts:
             self._size(item)
         elif name in self.names.params:
@@ -152,7 +152,7 @@ class Instances:
             if not isinstance(x, s.Name):
                 self.report.error("E503", "an identity is shown by a name", x.span, f"names, as in `{sort} = {{a, b, c}}`")
             elif x.name in found:
-                self._twice(f"the identity `{x.name}`", x)
+                self._report_duplicate(f"the identity `{x.name}`", x)
             else:
                 found.append(x.name)
         if not e.items:
@@ -160,10 +160,10 @@ class Instances:
         self.display[sort] = tuple(found)
         self.sizes[sort] = ir.Const(INT, len(e.items), span=e.span)
 
-    def _complete(self, d: s.InstanceDecl) -> None:
+    def _check_complete(self, d: s.InstanceDecl) -> None:
         needed = [*self.sorts, *(p for p in self.names.params if p not in self.defaults)]
         missing = [n for n in needed if n not in self.sizes]
-        if missing and not any(n in self.report.torn for n in missing):
+        if missing and not any(n in self.report.unparsed_names for n in missing):
             what = " and ".join(f"`{n}`" for n in missing)
             self.report.error(
                 "E501",
@@ -181,7 +181,7 @@ class Instances:
                 "E506", "fault", item.kind, FAULTS, "crash(P), stop(P), byzantine(P), loss, loss(M), or duplication"
             )
             return []
-        process = kind in OF_PROCESSES
+        process = kind in PROCESS_FAULTS
         known = self.names.processes if process else self.names.messages
         if process and target is None:
             whose = "who is Byzantine?" if kind == "byzantine" else f"whose {kind}?"
@@ -194,7 +194,7 @@ class Instances:
         if target:
             self._refer(target, None if process else self.names.messages[target.name].decl.name.span)
         if any((f.kind, f.target) == (kind, target.name if target else None) for f in before):
-            self._twice(f"`fault {kind}`" if target is None else f"`fault {kind}({target.name})`", item)
+            self._report_duplicate(f"`fault {kind}`" if target is None else f"`fault {kind}({target.name})`", item)
         budget = value_of(self._constant("a budget"), item.budget, "a budget", INT)
         value = literal(item.budget)
         if value is not None and value < 0:
@@ -248,7 +248,7 @@ class Instances:
     def _bound(self, item: s.BoundItem, again: bool) -> tuple[ir.Expr | None, ir.Expr | None]:
         """Splits a bound into a condition on states and one on steps.  Conjuncts with a prime belong to the latter."""
         if again:
-            self._twice("`bound`", item)
+            self._report_duplicate("`bound`", item)
         if not any(isinstance(x, s.Prime) for x in nodes(item.expr)):
             return Infer(self.names, self.types, Scope("property")).boolean(item.expr, "a bound"), None
         found: dict[str, ir.Expr] = {}
@@ -263,12 +263,12 @@ class Instances:
         """The expressions of one `view` line.  An instance may have several such lines."""
         named = [x.name for x in d.items if isinstance(x, s.AsksItem | s.ExpectItem) and x.name]
         for name in named if item is next(x for x in d.items if isinstance(x, s.ViewItem)) else ():
-            if name.name in self._of_all_states():
+            if name.name in self._whole_graph_properties():
                 text = f"`{name.name}` is asked of all states and steps, and a view leaves some out"
                 self.report.error("E512", text, name.span, "an instance without `view`")
         return [Infer(self.names, self.types, Scope("property")).expr(e) for e in item.exprs]
 
-    def _of_all_states(self) -> list[str]:
+    def _whole_graph_properties(self) -> list[str]:
         """The `liveness`, `recoverable` and `refines` properties."""
         others = "invariant", "lemma", "step", "reachable", "scenario"
         return [name for name, kind in self.properties.items() if kind not in others]
@@ -276,7 +276,7 @@ class Instances:
     def _network(self, item: s.NetworkItem, before: str | None) -> str | None:
         kind = item.kind.name
         if before:
-            self._twice("`network`", item)
+            self._report_duplicate("`network`", item)
         if kind not in NETWORKS:
             self.report.error("E203", f"unknown network `{kind}`", item.kind.span, "set, bag, or fifo", nearest(kind, NETWORKS))
             return None
@@ -289,7 +289,7 @@ class Instances:
 
     def _asks(self, item: s.AsksItem) -> None:
         self._refer(item.name, self.names.properties.get(item.name.name))
-        known = self._of_all_states()
+        known = self._whole_graph_properties()
         if item.name.name not in known:
             self.report.unknown(
                 "E505", "property", item.name, known, "a `liveness`, `recoverable` or `refines` property of this file"
@@ -320,7 +320,7 @@ class Instances:
     def _expect(self, item: s.ExpectItem) -> None:
         verdict, name = item.verdict, item.name
         if self.expect:
-            self._twice("`expect`", item)
+            self._report_duplicate("`expect`", item)
         self.expect = item
         if verdict.name not in VERDICTS:
             hint = nearest(verdict.name, VERDICTS)
@@ -343,7 +343,7 @@ class Instances:
         if what not in COUNTS:
             self.report.error("E509", f"unknown count `{what}`", item.what.span, ", ".join(COUNTS), nearest(what, COUNTS))
         elif what in self.counts:
-            self._twice(f"`{what}`", item)
+            self._report_duplicate(f"`{what}`", item)
         else:
             self.counts[what] = m.Count(item.number, item.witness or "")
 

@@ -31,7 +31,7 @@ class _Callbacks:
         self.builder = Builder()
 
     def of(self, rule: Rule) -> Callable[[list[Any]], Any]:
-        """What makes the value of a rule from those of its symbols.  As in Lark's trees, the children of a `_rule` become those
+        """The callback that builds a rule's value from its children.  As in Lark's trees, the children of a `_rule` become those
         of its parent, and a `?rule` with one child is that child."""
         name = rule.alias or rule.options.template_source or rule.origin.name
         method = None if name.startswith("_") else getattr(Builder, name, None)
@@ -92,6 +92,6 @@ def tables() -> bytes:
 
 
 def run(text: str, start: str = "start") -> tuple[s.File | s.Expr, Builder]:
-    """Parses a whole text; the builder holds the errors found outside the grammar.  Raises UnexpectedInput, BadIndent."""
+    """Parses a whole text; the builder holds the errors that the grammar cannot detect.  Raises UnexpectedInput, BadIndent."""
     CALLBACKS.builder = builder = Builder()
     return parser().parse(text, start=start), builder  # type: ignore[return-value]

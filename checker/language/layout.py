@@ -16,9 +16,9 @@ from spectrace.checker.source import Span
 
 STATEMENT_HEADS = frozenset(["DEF", "ACTION", "ON", "IF", "ELIF", "ELSE", "FOR", "JOINTLY", "STRONGLY", "FAIR"])
 SCENARIO_HEADS = frozenset(["SCENARIO", "IMPOSSIBLE"])
-STAGES = frozenset(["IF", "ELIF", "ELSE", "WHILE", "EITHER", "OR"])  # between the actions of `steps`
+CONTROL_HEADS = frozenset(["IF", "ELIF", "ELSE", "WHILE", "EITHER", "OR"])  # between the actions of `steps`
 OTHER_HEADS = frozenset(["PROTOCOL", "IMPORT", "STEPS", "PROCESS", "SINGLE", "REFINES", "INSTANCE"])
-BLOCK_HEADS = STAGES | (STATEMENT_HEADS - {"DEF"}) | SCENARIO_HEADS | OTHER_HEADS
+BLOCK_HEADS = CONTROL_HEADS | (STATEMENT_HEADS - {"DEF"}) | SCENARIO_HEADS | OTHER_HEADS
 NAMING_HEADS = STATEMENT_HEADS | SCENARIO_HEADS  # in their blocks, the first word of a declaration is a name
 BRACKETS = {"(": 1, "[": 1, "{": 1, ")": -1, "]": -1, "}": -1}
 DECLARATION_WORDS = frozenset(w.upper() for w in (*DECLARATIONS, *MEMBERS, "await", "break", "continue", "either", "while"))
@@ -52,7 +52,7 @@ class Layout(PostLex):
                 indent = len(token) - token.rindex("\n") - 1
                 opens = first in BLOCK_HEADS or (first == "DEF" and not valued)
                 if indent <= levels[-1] or opens or not first:
-                    inner = "STEPS" if heads[-1] == "STEPS" and first in STAGES else first
+                    inner = "STEPS" if heads[-1] == "STEPS" and first in CONTROL_HEADS else first
                     yield from _line_end(token, indent, levels)
                     heads[len(levels) :] = []
                     heads += [inner] * (len(levels) - len(heads))

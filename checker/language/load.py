@@ -17,17 +17,17 @@ from spectrace.checker.language.commute import Commute
 from spectrace.checker.language.flow import Flow
 from spectrace.checker.language.imports import Imports, Read, read_file
 from spectrace.checker.language.infer import Infer
-from spectrace.checker.language.initial import check_circles, distinguished, initial_value
+from spectrace.checker.language.initial import check_cycles, desugar_identity_params, initial_value
 from spectrace.checker.language.instances import Instances, value_of
 from spectrace.checker.language.names import Names, Procedure, Process, Report, Variable
 from spectrace.checker.language.network import Network
 from spectrace.checker.language.parse import Parsed, not_too_deep, read_once
 from spectrace.checker.language.refinement import Load, Refinements
 from spectrace.checker.language.resolve import Resolver, each
-from spectrace.checker.language.scenarios import Given, Scenarios
+from spectrace.checker.language.scenarios import IdentityNames, Scenarios
 from spectrace.checker.language.scope import TRUE, LocalName, Scope, element
 from spectrace.checker.language.statements import Statements
-from spectrace.checker.language.steps import awaiting, listed, write_out
+from spectrace.checker.language.steps import desugar_awaits, desugar_steps, steps_by_name
 from spectrace.checker.language.typenames import TypeReader
 from spectrace.checker.language.unused import warn_unused
 from spectrace.checker.source import Source, Span
@@ -77,16 +77,16 @@ def read_text(
     with not_too_deep(source, lambda: report.at):
         read = parse(source)
         here = replace(read.source, imported=source.imported)
-        report = Report(here, read.torn)
+        report = Report(here, read.unparsed_names)
         report.warnings += read.warnings
         loader = Loader(read.tree, here, report, module)
         refinements = Refinements(loader.names, loader.types, above, load) if load else None
         model = loader.model(refinements)
-        loader.imports.settle(loader.names.uses)
+        loader.imports.mark_external(loader.names.uses)
     errors: list[Diagnostic] = [*read.problems, *report.errors]
-    if report.gaps and not errors:
+    if report.placeholders and not errors:
         what = "this has no value: it is a part of `none`, `{}` or `[]`"
-        errors = [Diagnostic("E307", what, span, read.source) for span in dict.fromkeys(report.gaps)]
+        errors = [Diagnostic("E307", what, span, read.source) for span in dict.fromkeys(report.placeholders)]
     return Reading(read.tree, read.source, loader.names, loader.types, model, errors)
 
 
@@ -95,27 +95,27 @@ class Loader:
 
     def __init__(self, tree: s.File, source: Source, report: Report, read: Read = read_file) -> None:
         self.imports = Imports(source, report, read_once, read)
-        tree = awaiting(distinguished(self.imports.taken_in(tree)))
-        self.tree, self.source, self.report = write_out(tree, report), report.source, report
+        tree = desugar_awaits(desugar_identity_params(self.imports.expanded(tree)))
+        self.tree, self.source, self.report = desugar_steps(tree, report), report.source, report
         self.resolver = Resolver(self.tree, self.source, report)
         self.names: Names = self.resolver.resolve()
-        self.names.steps = listed(tree)
-        self.names.acts = {d.name.name: d for d in each(self.tree, s.ActionDecl)}
+        self.names.steps = steps_by_name(tree)
+        self.names.global_actions = {d.name.name: d for d in each(self.tree, s.ActionDecl)}
         self.types = self.resolver.types
         self.actions: list[m.Action] = []
         self.procedures: list[tuple[Procedure, tuple[ir.Stmt, ...]]] = []
         self.restarts: dict[str, tuple[ir.Stmt, ...]] = {}
 
     def infer(self, where: str, process: Process | None = None, what: str = "") -> Infer:
-        itself = process.ident if process else None
-        return Infer(self.names, self.types, Scope(where, process, itself=itself, what=what))
+        self_type = process.ident if process else None
+        return Infer(self.names, self.types, Scope(where, process, self_type=self_type, what=what))
 
     def model(self, refinements: Refinements | None = None) -> m.Model:
         names = self.names
         params = self._params()
         quorums = self._quorums()
         variables = {v.key: self._variable(v) for v in names.all_vars()}
-        check_circles(names)
+        check_cycles(names)
         for d in names.all_defs():
             self.report.at = d.decl.span
             self.infer("def").define(d)
@@ -239,7 +239,7 @@ class Loader:
         return quorums, defs
 
     def _quorum(self, d: s.QuorumDecl, sort: Sort) -> tuple[m.Quorum, m.Def]:
-        """The family as declared, and the set of its members as a definition."""
+        """The quorum's declaration, and a definition whose value is the set of its members."""
         infer, members = self.infer("constant", what="a quorum"), Set(sort)
         binder = d.binder or s.Ident(d.name.span, "q")
         if (d.binder is None) != (d.predicate is None):
@@ -352,7 +352,7 @@ class Loader:
                 local = infer.declare(f.name, element(domain.type), "the parameter")
                 choices.append(ir.Choose(local.name, local.type, domain, TRUE, span=f.span))
             else:
-                local = infer.declare(f.name, self.types.listed(f.type), "the parameter")
+                local = infer.declare(f.name, self.types.enumerable(f.type), "the parameter")
                 params.append((local.name, local.type))
         body = (*choices, *self._statements(infer, d.body))
         owner = process.name if process else None
@@ -428,11 +428,11 @@ class Loader:
         flow, loops = Flow(self.names), Commute(self.names)
         for procedure, block in self.procedures:
             flow.check(block, procedure)
-            loops.settled(block)
+            loops.checked(block)
         for body in [*(a.body for a in self.actions), *self.restarts.values()]:
             flow.check(body)
-        self.actions = [a if (b := loops.settled(a.body)) is a.body else replace(a, body=b) for a in self.actions]
-        self.restarts = {name: loops.settled(body) for name, body in self.restarts.items()}
+        self.actions = [a if (b := loops.checked(a.body)) is a.body else replace(a, body=b) for a in self.actions]
+        self.restarts = {name: loops.checked(body) for name, body in self.restarts.items()}
 
 
 def _fair(f: s.Fairness | None) -> tuple[m.Fairness, ...]:
@@ -459,7 +459,7 @@ def parse_expr_in(model: m.Model, text: str, scope: str = "constant", name: str 
     return Phrases(model).read(text, scope, name)
 
 
-def parse_steps(model: m.Model, text: str, given: Given, name: str = "<steps>") -> tuple[m.Model, m.Scenario]:
+def parse_steps(model: m.Model, text: str, given: IdentityNames, name: str = "<steps>") -> tuple[m.Model, m.Scenario]:
     """A scenario given on its own, as lines.  `given`: the names of identities.  The returned model has a source with these
     lines, so that reasons can quote them.  Raises SpecErrors, whose places are in `text`."""
     from spectrace.checker.language.recover import recover
@@ -471,9 +471,9 @@ def parse_steps(model: m.Model, text: str, given: Given, name: str = "<steps>") 
     shown, problems = Source(name, "\n".join(f"    {line.strip()}" for line in lines)), list[Diagnostic]()
     with not_too_deep(shown):
         part = Source(whole.name, "\n" * (first - 1) + "\n".join(whole.lines[first - 1 :]))
-        tree, problems, torn = recover(part)
+        tree, problems, unparsed_names = recover(part)
         loader = Loader(read_once(model.source).tree, model.source, Report(model.source))
-        report = loader.names.report = loader.types.report = Report(whole, torn)
+        report = loader.names.report = loader.types.report = Report(whole, unparsed_names)
         reader = Scenarios(loader.names, loader.types, model.actions, _restarts(model), model.messages, {})
         reader.given = given
         events = tuple(reader.event(e) for d in tree.decls if isinstance(d, s.ScenarioDecl) for e in d.events)
@@ -501,13 +501,15 @@ class Phrases:
         source = Source(name, text)
         loader, given = self.loader, dict(names or {})
         report = loader.names.report = Report(source)
-        place = Scope(scope, itself=given.pop("self", None), what="this")
+        place = Scope(scope, self_type=given.pop("self", None), what="this")
         nowhere = Span(1, 1, 1, 1)
         place.locals = {n: LocalName(ir.Local(t, n), "a name of the binding", nowhere) for n, t in given.items()}
         infer = Infer(loader.names, loader.types, place)
         infer.report = loader.types.report = report
         with not_too_deep(source):
             found = infer.expr(loader.imports.qualified(parse_expression(source)))
-        if report.errors or report.gaps:
-            raise SpecErrors(report.errors or [Diagnostic("E307", "this has no value", span, source) for span in report.gaps])
+        if report.errors or report.placeholders:
+            raise SpecErrors(
+                report.errors or [Diagnostic("E307", "this has no value", span, source) for span in report.placeholders]
+            )
         return found

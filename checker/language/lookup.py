@@ -40,7 +40,7 @@ class Lookup(Typing):
             return self.symbol(e)
         if e.name in ("bool", "int"):
             return self._all_of(BOOL if e.name == "bool" else INT, e)
-        return self._elsewhere(e)
+        return self._out_of_scope(e)
 
     def symbol(self, e: s.Name) -> ir.Expr:
         """A global name as a value."""
@@ -64,16 +64,16 @@ class Lookup(Typing):
                 self.report.error(
                     "E211", f"`{e.name}` is a process, not a value", e.span, "a value", f"a variable of it is `{e.name}.x`"
                 )
-        return self.bad(e.span)
+        return self.placeholder(e.span)
 
     def _all_of(self, t: Type, e: s.Expr) -> ir.Expr:
         """A type name as the set of all its values."""
         if isinstance(t, Int) and t.lo is None:
             self.report.error("E308", "`int` has no bounds", e.span, "a type with finitely many values")
-            return self.bad(e.span)
-        return self.bad(e.span) if isinstance(t, Unknown) else ir.Apply(Set(t), "all", (), t, span=e.span)
+            return self.placeholder(e.span)
+        return self.placeholder(e.span) if isinstance(t, Unknown) else ir.Apply(Set(t), "all", (), t, span=e.span)
 
-    def _elsewhere(self, e: s.Name) -> ir.Expr:
+    def _out_of_scope(self, e: s.Name) -> ir.Expr:
         """A name that is not in scope: a variable of a process, `in_flight`, or an error."""
         found = self.names.process_vars(e.name)
         if len(found) == 1:
@@ -97,13 +97,13 @@ class Lookup(Typing):
             self.report.error("E203", "`_` stands for anything only in the fields of `sent` and `on`", e.span, "a value")
         else:
             self.report.unknown("E203", "name", e, self.visible(), "a variable, parameter, definition, or bound name")
-        return self.bad(e.span)
+        return self.placeholder(e.span)
 
     def in_flight(self, e: s.Name) -> ir.Expr:
         """The number of messages in the network."""
         self.scope.footprint.sent = self.scope.footprint.sent or e.span
         if self.scope.where in ("process", "constant") or (self.scope.where == "def" and self.scope.process):
-            self.not_local(e.span, "how many messages are in flight")
+            self.report_not_local(e.span, "how many messages are in flight")
         return ir.InFlight(INT, span=e.span)
 
     def _message_as_value(self, name: str, at: Span) -> None:
@@ -133,10 +133,10 @@ class Lookup(Typing):
         self.scope.footprint.reads.setdefault(v.key, e.span)
         whole = ir.Read(v.type, v.key, primed, span=e.span)
         if not self.may_read(v, e.span):
-            return self.bad(e.span)
+            return self.placeholder(e.span)
         if v.process is None or v.process is not self.scope.process or not v.keyed:
             return whole
-        self.scope.footprint.itself = True
+        self.scope.footprint.uses_self = True
         assert v.process.ident is not None
         return ir.Apply(v.cell, "index", (whole, ir.Local(v.process.ident, "self")), span=e.span)
 
@@ -172,7 +172,7 @@ class Lookup(Typing):
             return True
         return False
 
-    def not_local(self, at: Span, what: str) -> None:
+    def report_not_local(self, at: Span, what: str) -> None:
         if self.scope.where == "constant":
             self.report.error(
                 "E311", f"{what} depends on the state, but {self.scope.what} is constant", at, "parameters, sizes, and numbers"
@@ -201,7 +201,7 @@ class Lookup(Typing):
             self.names.uses.refer_to_field(e.name.span, having[0], e.name.name)
             return self.apply("shape_field", [base], e, [e.base], e.name.name, label=f"`.{e.name.name}`")
         self.no_field(t, e.name, self.text(e.base))
-        return self.bad(e.span)
+        return self.placeholder(e.span)
 
     def no_field(self, t: Type, name: s.Ident, text: str) -> None:
         """Reports that a value of this type has no such field."""
@@ -252,12 +252,12 @@ class Lookup(Typing):
                     f"`{v.name}`, which is that of `self`",
                 )
                 v.read = True
-                return self.bad(e.span)
+                return self.placeholder(e.span)
             return self.read(v, e)
         if e.name.name in p.defs:
             return self.call_definition(p.defs[e.name.name], [], e)
         self.report.unknown("E203", "variable", e.name, [*p.vars, *p.defs], f"a variable of {p.name}", p.name)
-        return self.bad(e.span)
+        return self.placeholder(e.span)
 
     # ── primes ──
 
@@ -274,10 +274,10 @@ class Lookup(Typing):
                 "`step NAME: …` compares `x` with `x'`",
             )
             self.expr(e.base)
-            return self.bad(e.span)
+            return self.placeholder(e.span)
         if not self._is_variable(root):
             errors = len(self.report.errors)
-            found = self._after(plain := self.expr(e.base), e)
+            found = self._primed(plain := self.expr(e.base), e)
             wrong = isinstance(found.type, Unknown) or len(self.report.errors) > errors
             if found == plain and not wrong:
                 expected = "a prime on a variable, or on what looks at one"
@@ -288,7 +288,7 @@ class Lookup(Typing):
         self.primed = before
         return replace(found, span=e.span)
 
-    def _after(self, x: ir.Expr, e: s.Prime) -> ir.Expr:
+    def _primed(self, x: ir.Expr, e: s.Prime) -> ir.Expr:
         """Primes an expression: every variable in it, and in the definitions that it calls, is read after the step."""
         if isinstance(x, ir.Read | ir.Sent | ir.InFlight | ir.Enabled | ir.Byzantine | ir.Call):
             if x.primed:
@@ -296,8 +296,8 @@ class Lookup(Typing):
                 return x
             x = replace(x, primed=True)
         if isinstance(x, ir.Call):
-            return replace(x, args=tuple(self._after(a, e) for a in x.args))
-        return rebuilt(x, lambda part: self._after(part, e))
+            return replace(x, args=tuple(self._primed(a, e) for a in x.args))
+        return rebuilt(x, lambda part: self._primed(part, e))
 
     def _is_variable(self, e: s.Expr) -> bool:
         if self.qualified(e):

@@ -27,19 +27,20 @@ MAX_COMPARED = 500  # limits "did you mean": the candidates for one name, and th
 
 
 class Report:
-    """Collects diagnostics.  `torn`: names that occur in text that failed to parse; they are not reported as unknown."""
+    """Collects diagnostics.  `unparsed_names`: names in text that failed to parse or to import.  They are not reported as
+    unknown."""
 
-    def __init__(self, source: Source, torn: frozenset[str] = frozenset()) -> None:
-        self.source, self.torn = source, torn
+    def __init__(self, source: Source, unparsed_names: frozenset[str] = frozenset()) -> None:
+        self.source, self.unparsed_names = source, unparsed_names
         self.errors: list[Diagnostic] = []
         self.at: Span | None = None  # the declaration that is being checked
-        self._said: dict[Span, set[str]] = {}  # codes by place
-        self.gaps: list[Span] = []  # the places of placeholder expressions (`Typing.bad`)
+        self._codes_at: dict[Span, set[str]] = {}  # codes by place
+        self.placeholders: list[Span] = []  # the places of placeholder expressions (`Typing.placeholder`)
         self.warnings: list[Diagnostic] = []
 
     def error(self, code: str, message: str, span: Span, expected: str | None = None, hint: str | None = None) -> None:
-        said = self._said.setdefault(span, set())
-        hides = code == "E202" and span.line > LINES_PER_MODULE  # a module does not know the names of its importer
+        said = self._codes_at.setdefault(span, set())
+        hides = code == "E202" and span.line > LINES_PER_MODULE  # a module's locals may shadow names of its importer
         if code not in said and not hides and not (said and code == "E202"):
             said.add(code)
             source, at = self.source.place(span)
@@ -49,7 +50,7 @@ class Report:
         self, code: str, kind: str, at: s.Ident | s.Name | s.Named, known: Iterable[str], expected: str, of: str = ""
     ) -> None:
         """Reports an unknown name, and suggests the closest known one."""
-        if at.name not in self.torn:
+        if at.name not in self.unparsed_names:
             hint = nearest(at.name, known) if len(self.errors) < MAX_COMPARED else None
             self.error(code, f"unknown {kind} `{at.name}`{f' of {of}' if of else ''}", at.span, expected, hint)
 
@@ -123,7 +124,7 @@ class Footprint:
     sent: Span | None = None
     byzantine: Span | None = None
     enabled: Span | None = None
-    itself: bool = False
+    uses_self: bool = False
 
     def add(self, other: Footprint, at: Span) -> None:
         """Adds the reads of `other`, attributed to the place `at`."""
@@ -132,7 +133,7 @@ class Footprint:
         self.sent = self.sent or (at if other.sent else None)
         self.byzantine = self.byzantine or (at if other.byzantine else None)
         self.enabled = self.enabled or (at if other.enabled else None)
-        self.itself = self.itself or other.itself
+        self.uses_self = self.uses_self or other.uses_self
 
 
 @dataclass(eq=False)
@@ -178,7 +179,7 @@ class Message:
     fields: list[tuple[str, Type]]
     sends: list[SendSite] = field(default_factory=list)
     handlers: list[tuple[Process, s.Handler]] = field(default_factory=list)
-    looked_at: list[LookSite] = field(default_factory=list)
+    sent_sites: list[SentSite] = field(default_factory=list)
 
 
 @dataclass
@@ -192,7 +193,7 @@ class SendSite:
 
 
 @dataclass
-class LookSite:
+class SentSite:
     """One `sent`: are `to` and `from` asked for, and of which type?"""
 
     span: Span
@@ -231,7 +232,7 @@ class Names:
     busy: list[Definition] = field(default_factory=list)  # definitions whose bodies are being typed
     uses: Uses = field(default_factory=Uses)
     properties: dict[str, Span] = field(default_factory=dict)  # where they are declared
-    acts: dict[str, s.ActionDecl] = field(default_factory=dict)  # global actions
+    global_actions: dict[str, s.ActionDecl] = field(default_factory=dict)  # global actions
     actions: dict[str, list[Span]] = field(default_factory=dict)  # action name → its declarations
 
     steps: dict[str, list[tuple[str, str]]] = field(default_factory=dict)  # "action" or "on", and the name of each step

@@ -57,7 +57,7 @@ class Network:
                     "always `to`, or never",
                     "declare two messages",
                 )
-            elif first and site is not first and not alike(first.to, site.to):
+            elif first and site is not first and not same_identity_kind(first.to, site.to):
                 self.report.error(
                     "E412",
                     f"`{msg.name}` is sent to another kind of process in line {first.span.line}",
@@ -82,7 +82,7 @@ class Network:
                     "a process with identities",
                     "a single process is reached without `to`",
                 )
-            elif not alike(process.ident, site.to):
+            elif not same_identity_kind(process.ident, site.to):
                 self.report.error(
                     "E416",
                     f"`{msg.name}` is sent to `{describe(site.to)}`, but handled by {process.name}",
@@ -91,7 +91,7 @@ class Network:
                 )
         idents = [p.ident for p, _ in msg.handlers if p.ident is not None]
         everyone = [p.ident for p in self.names.processes.values() if p.ident is not None]
-        if not msg.handlers and not any(alike(t, site.to) for t in everyone):
+        if not msg.handlers and not any(same_identity_kind(t, site.to) for t in everyone):
             self.report.error("E416", f"no process has identities of type `{describe(site.to)}`", at, "the identity of a process")
         return idents[0] if idents else site.to
 
@@ -99,7 +99,7 @@ class Network:
 
     def _sender(self, msg: Message) -> Type | None:
         """The identity type of the sender, if it is recorded: because the spec uses `from`, or a fifo channel needs it."""
-        asked = [h.sender.span for _, h in msg.handlers if h.sender] + [x.sender[1] for x in msg.looked_at if x.sender]
+        asked = [h.sender.span for _, h in msg.handlers if h.sender] + [x.sender[1] for x in msg.sent_sites if x.sender]
         kinds = {site.process.name if site.process else "": site for site in msg.sends}
         if asked:
             return self._asked_sender(msg, asked[0], kinds)
@@ -116,7 +116,7 @@ class Network:
         elif len(kinds) > 1:
             problem = f"`{name}` is sent by {' and '.join(kinds)}: `from` cannot tell"
             hint = "declare two messages, or put the sender in a field"
-        elif process is None and name not in self.report.torn:
+        elif process is None and name not in self.report.unparsed_names:
             problem = f"nobody sends `{name}`"
         elif process and process.ident is None:
             problem, expected = f"`{name}` is sent by {process.name}, which is single and has no identity", "no `from`"
@@ -126,11 +126,11 @@ class Network:
 
     def _check_parties(self, msg: Message, to: Type | None, sender: Type | None) -> None:
         """Checks p and q in `sent M to p from q` against the message's addressee and sender types."""
-        for look in msg.looked_at:
+        for look in msg.sent_sites:
             if look.to and to is None:
                 self.report.error("E416", f"`{msg.name}` is never sent `to` anyone", look.to[1], "no `to`")
             for asked, have, word in ((look.to, to, "to"), (look.sender, sender, "from")):
-                if asked and have is not None and not alike(asked[0], have):
+                if asked and have is not None and not same_identity_kind(asked[0], have):
                     self.report.error(
                         "E303",
                         f"`{msg.name}` is sent `{word}` a `{describe(have)}`, but this is of type `{describe(asked[0])}`",
@@ -150,7 +150,7 @@ class Network:
                 f"one kind of process for each message of a {kind} network",
                 "declare one message for each",
             )
-        elif not who and msg.sends and msg.name not in self.report.torn:
+        elif not who and msg.sends and msg.name not in self.report.unparsed_names:
             self.report.error(
                 "E415",
                 f"nobody handles `{msg.name}`, so it would stay in the network for ever",
@@ -162,11 +162,11 @@ class Network:
         name = msg.decl.name
         if not msg.sends:
             self.report.warning("W604", f"nobody sends `{msg.name}`", name.span)
-        elif not msg.handlers and not msg.looked_at and self.names.network == "set":
+        elif not msg.handlers and not msg.sent_sites and self.names.network == "set":
             self.report.warning("W605", f"nobody handles `{msg.name}` or asks whether it was sent", name.span)
 
 
-def alike(a: Type | None, b: Type | None) -> bool:
+def same_identity_kind(a: Type | None, b: Type | None) -> bool:
     """Are these identities of one kind, as far as is known?  All numbers are alike here."""
     if a is None or b is None or isinstance(a, Unknown) or isinstance(b, Unknown):
         return True

@@ -14,7 +14,7 @@ from spectrace.checker.errors import Diagnostic, SpecErrors
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.lalr import run
 from spectrace.checker.language.layout import BadIndent
-from spectrace.checker.language.pasted import tidy, without_tabs
+from spectrace.checker.language.pasted import normalized, without_tabs
 from spectrace.checker.source import Source, Span
 
 
@@ -42,21 +42,21 @@ def not_too_deep(source: Source, place: Callable[[], Span | None] = lambda: None
 
 @dataclass(frozen=True)
 class Parsed:
-    """The result of parsing with error recovery.  `torn`: the names in the parts that did not parse.  `source`: the text with
-    tabs expanded."""
+    """The result of parsing with error recovery.  `unparsed_names`: the names in the parts that did not parse.  `source`: the
+    text with tabs expanded."""
 
     tree: s.File
     problems: list[Diagnostic]
-    torn: frozenset[str]
+    unparsed_names: frozenset[str]
     source: Source
     warnings: tuple[Diagnostic, ...] = ()
 
 
-Sound = tuple[s.File, list[tuple[str, Span, str]]]  # a tree and the notes of its Builder
+CleanParse = tuple[s.File, list[tuple[str, Span, str]]]  # a tree and the notes of its Builder
 
 
-def _sound(text: str) -> Sound | None:
-    """None if the text has an error."""
+def _parse_cleanly(text: str) -> CleanParse | None:
+    """Parses a text without error recovery; None if it has an error."""
     try:
         tree, builder = run(text if text.endswith("\n") else text + "\n")
     except (UnexpectedInput, BadIndent):
@@ -65,32 +65,32 @@ def _sound(text: str) -> Sound | None:
     return None if builder.problems else (tree, builder.notes)
 
 
-def parse_all(source: Source, sound: Callable[[str], Sound | None] = _sound) -> Parsed:
+def parse_all(source: Source, parse_cleanly: Callable[[str], CleanParse | None] = _parse_cleanly) -> Parsed:
     """Reads a text, or as much of it as can be read."""
-    typed, tabs = without_tabs(tidy(source))
-    if found := sound(typed.text):
+    typed, tabs = without_tabs(normalized(source))
+    if found := parse_cleanly(typed.text):
         warnings = tuple(Diagnostic("W606", text, at, typed, None, hint) for text, at, hint in found[1])
         return Parsed(found[0], tabs, frozenset(), typed, warnings)
     from spectrace.checker.language.recover import recover  # only broken texts need it
 
-    tree, problems, torn = recover(typed, broken=True)
-    return Parsed(tree, tabs + problems, torn, typed)
+    tree, problems, unparsed_names = recover(typed, broken=True)
+    return Parsed(tree, tabs + problems, unparsed_names, typed)
 
 
-_kept = lru_cache(maxsize=128)(_sound)
+_cached_parse = lru_cache(maxsize=128)(_parse_cleanly)
 
 
 def read_once(source: Source) -> Parsed:
     """Like `parse_all`, but trees are shared and must not be changed.  A text is needed again for the expressions of a binding,
     as a module or an abstract spec, and under another name in each record."""
-    return parse_all(source, _kept)
+    return parse_all(source, _cached_parse)
 
 
 def parse_expression(source: Source) -> s.Expr:
     """One expression on its own.  Raises SpecErrors."""
     from spectrace.checker.language.recover import diagnose_expression
 
-    source = tidy(source)
+    source = normalized(source)
     try:
         tree, _ = run(source.text, "expr")
     except Exception as e:

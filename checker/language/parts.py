@@ -1,4 +1,4 @@
-"""Incremental parsing for editors, which ask after every keystroke: only changed declarations are parsed again."""
+"""Incremental parsing for editors, which parse after every keystroke: only changed declarations are parsed again."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from spectrace.checker.language import syntax as s
 from spectrace.checker.language.lalr import run
 from spectrace.checker.language.layout import BadIndent
 from spectrace.checker.language.parse import Parsed, parse_all
-from spectrace.checker.language.pasted import tidy, without_tabs
+from spectrace.checker.language.pasted import normalized, without_tabs
 from spectrace.checker.language.recover import Chunk, chunks
 from spectrace.checker.source import Source, Span
 
@@ -23,8 +23,8 @@ MAX_BROKEN = 5  # with this many broken declarations, parse the text as a whole
 
 def parse_parts(source: Source) -> Parsed:
     """Like `parse_all`, but with a cache of declarations."""
-    typed, tabs = without_tabs(tidy(source))
-    decls, notes, problems, torn, broken = list[s.Decl](), list[Diagnostic](), list[Diagnostic](), set[str](), 0
+    typed, tabs = without_tabs(normalized(source))
+    decls, notes, problems, unparsed_names, broken = list[s.Decl](), list[Diagnostic](), list[Diagnostic](), set[str](), 0
     for start, lines in chunks(typed.text):
         found = _part(start, "\n".join(lines))
         if found:
@@ -37,8 +37,8 @@ def parse_parts(source: Source) -> Parsed:
         chunk = Chunk(typed, start, lines)
         decls += chunk.read()
         problems += chunk.found
-        torn |= chunk.torn
-    return Parsed(s.File(s.NOWHERE, decls), tabs + problems, frozenset(torn), typed, () if broken else tuple(notes))
+        unparsed_names |= chunk.unparsed_names
+    return Parsed(s.File(s.NOWHERE, decls), tabs + problems, frozenset(unparsed_names), typed, () if broken else tuple(notes))
 
 
 Part = tuple[list[s.Decl], list[tuple[str, Span, str]]]  # declarations and their warnings
@@ -47,19 +47,19 @@ Part = tuple[list[s.Decl], list[tuple[str, Span, str]]]  # declarations and thei
 @lru_cache(maxsize=CACHE_SIZE)
 def _part(start: int, text: str) -> Part | None:
     """Parses a chunk that begins at line `start`; None if it has an error."""
-    found = _first(text, start)
+    found = _first_parse(text, start)
     return found[1] if found[0] == start else _moved(found[1], start - found[0])
 
 
-FIRST: dict[str, tuple[int, Part | None]] = {}  # by text: the line at which it was first parsed, and the result
+FIRST_PARSES: dict[str, tuple[int, Part | None]] = {}  # by text: the line at which it was first parsed, and the result
 
 
-def _first(text: str, start: int) -> tuple[int, Part | None]:
-    if text not in FIRST:
-        if len(FIRST) >= CACHE_SIZE:
-            FIRST.clear()
-        FIRST[text] = start, _read(start, text)
-    return FIRST[text]
+def _first_parse(text: str, start: int) -> tuple[int, Part | None]:
+    if text not in FIRST_PARSES:
+        if len(FIRST_PARSES) >= CACHE_SIZE:
+            FIRST_PARSES.clear()
+        FIRST_PARSES[text] = start, _read(start, text)
+    return FIRST_PARSES[text]
 
 
 def _read(start: int, text: str) -> Part | None:
@@ -83,17 +83,17 @@ def _moved(x: Any, down: int) -> Any:
     if not isinstance(x, s.Node):
         return x
     copy = object.__new__(kind)
-    for name in NAMES.get(kind) or _names(kind):
+    for name in FIELD_NAMES.get(kind) or _names(kind):
         setattr(copy, name, _moved(getattr(x, name), down))
     return copy
 
 
-NAMES: dict[type, tuple[str, ...]] = {}  # the field names of each node class
+FIELD_NAMES: dict[type, tuple[str, ...]] = {}  # the field names of each node class
 
 
 def _names(kind: type[s.Node]) -> tuple[str, ...]:
-    NAMES[kind] = tuple(f.name for f in fields(kind))
-    return NAMES[kind]
+    FIELD_NAMES[kind] = tuple(f.name for f in fields(kind))
+    return FIELD_NAMES[kind]
 
 
 __all__ = ["parse_parts"]

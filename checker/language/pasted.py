@@ -13,13 +13,13 @@ from spectrace.checker.errors import Diagnostic
 from spectrace.checker.source import Source, Span
 
 BLANKS = "\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000"
-UNSEEN = "\u00ad\u180e\u200b-\u200f\u202a-\u202e\u2060-\u2064\ufe00-\ufe0f\ufeff"
+INVISIBLE = "\u00ad\u180e\u200b-\u200f\u202a-\u202e\u2060-\u2064\ufe00-\ufe0f\ufeff"
 DASHES = "\u2010-\u2015\u2212\ufe58\ufe63\uff0d"
-DOUBLE, SINGLE = "“”„‟«»″＂", "‘’‚‛′´＇"  # the look-alikes are intentional
+DOUBLE_QUOTES, SINGLE_QUOTES = "“”„‟«»″＂", "‘’‚‛′´＇"  # the look-alikes are intentional
 LINE_ENDS = re.compile("\r\n?|[\x0b\x0c\x85\u2028\u2029]")
 PASTED = re.compile(
-    f'(?P<kept>"[^"\n]*"|#[^\n]*)|[{DOUBLE}](?P<text>[^"{DOUBLE}\n]*)[{DOUBLE}]'
-    f"|(?P<blank>[{BLANKS}])|(?P<unseen>[{UNSEEN}])|(?P<dash>[{DASHES}])|(?P<prime>[{SINGLE}])"
+    f'(?P<kept>"[^"\n]*"|#[^\n]*)|[{DOUBLE_QUOTES}](?P<text>[^"{DOUBLE_QUOTES}\n]*)[{DOUBLE_QUOTES}]'
+    f"|(?P<blank>[{BLANKS}])|(?P<unseen>[{INVISIBLE}])|(?P<dash>[{DASHES}])|(?P<prime>[{SINGLE_QUOTES}])"
 )
 SIGNS = {
     "≤": "<=", "≥": ">=", "≠": "!=", "∧": "and", "∨": "or", "¬": "not", "∈": "in", "∉": "not in", "∀": "forall", "∃": "exists",
@@ -27,16 +27,16 @@ SIGNS = {
 }  # fmt: skip
 
 
-def tidy(source: Source) -> Source:
+def normalized(source: Source) -> Source:
     """The normalized text; the same object if nothing changes."""
     text = source.text
     if text.isascii() and "\r" not in text and "\x0b" not in text and "\x0c" not in text:
         return source
-    text = PASTED.sub(meant, LINE_ENDS.sub("\n", text))
+    text = PASTED.sub(replacement, LINE_ENDS.sub("\n", text))
     return source if text == source.text else Source(source.name, text)
 
 
-def meant(found: re.Match[str]) -> str:
+def replacement(found: re.Match[str]) -> str:
     """The replacement for a match of PASTED."""
     match found.lastgroup:
         case "kept":
@@ -46,7 +46,7 @@ def meant(found: re.Match[str]) -> str:
     return {"blank": " ", "unseen": "", "dash": "-", "prime": "'"}[found.lastgroup or ""]
 
 
-def unknown(char: str) -> tuple[str, str | None]:
+def describe_character(char: str) -> tuple[str, str | None]:
     """The description of a character that the language does not use, and a hint on what to write instead."""
     if char.isascii() and char.isprintable():
         return f"`{char}`", None

@@ -1,7 +1,7 @@
 """Laying out text: documents with places where a line may break, and the lines they become.
 
-A group stays on one line if it fits and was on one line in the source; otherwise all its own breaks are taken. Texts know the
-line of the source they come from, so that comments can be put back where they were.
+A group stays on one line if it fits and was on one line in the source; otherwise all its own breaks are taken. Each Text records
+its source line, so that comments can be put back where they were.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ class Break:
 
 @dataclass(frozen=True, slots=True)
 class IfBroken:
-    """Text that stands there only if the group around it is broken."""
+    """Text that is written only if the group around it is broken."""
 
     text: str
     line: int

@@ -1,4 +1,4 @@
-"""What can be said of the lines of a text that does not parse."""
+"""Line-based helpers for texts that do not parse."""
 
 from __future__ import annotations
 

@@ -87,7 +87,7 @@ class Mapping:
     def __init__(self, of: Refinements, d: s.RefinesDecl, spec: m.Model) -> None:
         self.names, self.reader, self.report, self.d, self.spec = of.names, of.reader, of.report, d, spec
         self.lines: dict[str, s.Mapped] = {}
-        self.open: list[str] = []
+        self.unmapped: list[str] = []
         self.sorts: dict[str, Type] = {}
         self.params: dict[str, ir.Expr] = {}
 
@@ -109,16 +109,16 @@ class Mapping:
             self._param(name, p)
         self._extend()
         mapping = {name: self._variable(name, v) for name, v in variables.items()}
-        self._complete()
-        uses.settle(self.d.written, self.report.source)
+        self._check_complete()
+        uses.mark_external(self.d.written, self.report.source)
         uses.refer(self.d.spec.span, ExternalDecl(self.d.written, ""))
         return m.Refinement(self.d.name.name, self.d.written, spec, self.sorts, self.params, mapping, span=self.d.span)
 
-    def _complete(self) -> None:
-        if self.open and not any(n in self.report.torn for n in self.open):
-            what = " and ".join(f"`{n}`" for n in self.open)
-            text = f"{what} of {self.d.name.name} {'is' if len(self.open) == 1 else 'are'} left open"
-            self.report.error("E704", text, self.d.spec.span, ", ".join(f"`{n} = …`" for n in self.open))
+    def _check_complete(self) -> None:
+        if self.unmapped and not any(n in self.report.unparsed_names for n in self.unmapped):
+            what = " and ".join(f"`{n}`" for n in self.unmapped)
+            text = f"{what} of {self.d.name.name} {'is' if len(self.unmapped) == 1 else 'are'} left open"
+            self.report.error("E704", text, self.d.spec.span, ", ".join(f"`{n} = …`" for n in self.unmapped))
 
     # ── sorts and parameters ──
 
@@ -135,7 +135,7 @@ class Mapping:
             else:
                 self.report.error("E204", f"`{name}` is a sort", line.value.span, "the name of a sort or type")
         elif found is None:
-            self.open.append(name)
+            self.unmapped.append(name)
         return found or types.Unknown()
 
     def _param(self, name: str, p: m.ParamDecl) -> None:
@@ -143,26 +143,26 @@ class Mapping:
         if line or name in self.names.params:
             e = line.value if line else s.Name(self.d.spec.span, name)
             infer = MappingTyping(self.names, self.reader, Scope("constant", what="the value of a parameter"))
-            infer.wanted = dict(wanted(e, p.type))
+            infer.expected = dict(expected_types(e, p.type))
             self.params[name] = value_of(infer, e, f"`{name}`", p.type)
         elif p.default is None:
-            self.open.append(name)
+            self.unmapped.append(name)
 
     # ── variables ──
 
     def _variable(self, name: str, v: m.VarDecl) -> ir.Expr:
-        line, t = self.lines.get(name), self.here(v.type)
+        line, t = self.lines.get(name), self.translated(v.type)
         e = line.value if line else s.Name(self.d.spec.span, name)
         if line is None and not (name in self.names.vars or name in self.names.defs or self.names.process_vars(name)):
-            self.open.append(name)
+            self.unmapped.append(name)
             return ir.Const(types.Unknown(), None)
         infer = MappingTyping(self.extended, TypeReader(self.extended, self.reader.decls), Scope("property"))
-        infer.wanted = dict(wanted(e, t))
-        found = infer.expr(e) if is_open(t) else infer.fitted(e, t, f"`{name}` of {self.d.name.name}")
+        infer.expected = dict(expected_types(e, t))
+        found = infer.expr(e) if has_unknown(t) else infer.fitted(e, t, f"`{name}` of {self.d.name.name}")
         self.names.counter = self.extended.counter
         return found
 
-    def here(self, t: Type) -> Type:
+    def translated(self, t: Type) -> Type:
         """A type of the abstract spec, in terms of this one."""
         match t:
             case types.Sort(name):
@@ -170,8 +170,8 @@ class Mapping:
             case types.Int(low, high, name):
                 return types.Int(self._number(low), self._number(high), name)
             case types.Set(e, cap) | types.Seq(e, cap) | types.BagOf(e, cap):
-                return type(t)(self.here(e), self._number(cap))
-        return types.rebuild(t, self.here)
+                return type(t)(self.translated(e), self._number(cap))
+        return types.rebuild(t, self.translated)
 
     def _number(self, bound: Any) -> Any:
         return rewrite(bound, self._constant) if isinstance(bound, ir.Expr) else bound
@@ -192,7 +192,7 @@ class Mapping:
         names, more = self.names, dict[str, tuple[str, Type]]()
         for name, t in self.spec.types.items():
             kind = {Enum: "enum", types.Record: "record", types.Sort: "sort"}.get(type(t), "type")
-            more[name] = kind, self.here(t)
+            more[name] = kind, self.translated(t)
             more |= dict.fromkeys(t.members if isinstance(t, Enum) else (), ("member", t))
         more = {name: found for name, found in more.items() if not names.declares(name)}
         self.extended = replace(
@@ -204,12 +204,12 @@ class Mapping:
 
 
 class MappingTyping(Infer):
-    """Types an expression in which the nodes in `wanted` denote enum members or records of the abstract spec."""
+    """Types an expression in which the nodes in `expected` denote enum members or records of the abstract spec."""
 
-    wanted: dict[int, Type]
+    expected: dict[int, Type]
 
     def expr(self, e: s.Expr) -> ir.Expr:
-        t = self.wanted.get(id(e))
+        t = self.expected.get(id(e))
         if isinstance(e, s.Name) and t and e.name not in self.scope.locals:
             self.names.uses.refer(e.place, ExternalDecl("", e.name))
             return ir.Const(t, e.name, span=e.span)
@@ -223,34 +223,34 @@ class MappingTyping(Infer):
         return found
 
 
-def is_open(t: Type) -> bool:
+def has_unknown(t: Type) -> bool:
     """Does the type contain Unknown, left by an earlier error?"""
-    return isinstance(t, types.Unknown) or any(map(is_open, types.children(t)))
+    return isinstance(t, types.Unknown) or any(map(has_unknown, types.children(t)))
 
 
-def wanted(e: s.Expr, t: Type) -> Iterator[tuple[int, Type]]:
+def expected_types(e: s.Expr, t: Type) -> Iterator[tuple[int, Type]]:
     """Pushes the expected type t into `e`.  Yields id(node) and type for each enum member and record constructor that forms part
     of the value."""
     match e, t:
         case _, types.Option(inner):
-            yield from wanted(e, inner)
+            yield from expected_types(e, inner)
         case s.Name(), Enum(_, members) if e.name in members:
             yield id(e), t
         case s.Call(), types.Record(name, fields) if e.name.name == name:
             yield id(e), t
             for i, a in enumerate(e.args):
                 key = a.name.name if isinstance(a, s.Keyword) else fields[i][0] if i < len(fields) else ""
-                yield from wanted(a.value if isinstance(a, s.Keyword) else a, dict(fields).get(key, types.Unknown()))
+                yield from expected_types(a.value if isinstance(a, s.Keyword) else a, dict(fields).get(key, types.Unknown()))
         case s.Ternary(), _:
-            yield from wanted(e.then, t)
-            yield from wanted(e.orelse, t)
+            yield from expected_types(e.then, t)
+            yield from expected_types(e.orelse, t)
         case s.Mapping(), types.MapOf(_, inner):
-            yield from wanted(e.value, inner)
+            yield from expected_types(e.value, inner)
         case s.Comprehension(), types.Set(inner):
-            yield from wanted(e.body, inner)
+            yield from expected_types(e.body, inner)
         case s.SetOf() | s.ListOf(), types.Set(inner) | types.Seq(inner):
             for x in e.items:
-                yield from wanted(x, inner)
+                yield from expected_types(x, inner)
         case s.TupleOf(), types.Tuple(inners):
             for x, inner in zip(e.items, inners, strict=False):
-                yield from wanted(x, inner)
+                yield from expected_types(x, inner)

@@ -211,7 +211,7 @@ class Resolver:
         kinds = [n for n, k in self.names.types.items() if isinstance(k, Sort | Enum | Int)]
         hint = nearest(name.name, kinds) or f"declare `sort {name.name}`, or write `single process {name.name}`"
         if t is None:
-            if name.name not in self.report.torn:
+            if name.name not in self.report.unparsed_names:
                 self.report.error("E208", f"no identities are called `{name.name}`", name.span, expected, hint)
         else:
             self.report.error(

@@ -24,13 +24,13 @@ from spectrace.checker.language.wording import describe
 from spectrace.checker.source import Span
 
 ANY = "_"
-Given = Mapping[str, tuple[str, ...]]  # by sort: the names of its identities
+IdentityNames = Mapping[str, tuple[str, ...]]  # by sort: the names of its identities
 
 
-class Naming(Infer):
+class ScenarioTyping(Infer):
     """Types expressions in which identities have names."""
 
-    given: Given = MappingProxyType({})
+    given: IdentityNames = MappingProxyType({})
     maps: Mapping[int, types.MapOf] = MappingProxyType({})  # the types of map literals, by id(node)
 
     def expr(self, e: s.Expr) -> ir.Expr:
@@ -84,7 +84,7 @@ class Scenarios:
     ) -> None:
         self.names, self.types, self.report = names, types, names.report
         self.actions, self.restarts, self.messages, self.instances = list(actions), restarts, messages, instances
-        self.given: Given = {}
+        self.given: IdentityNames = {}
 
     def read(self, d: s.ScenarioDecl) -> m.Scenario:
         self.report.at = d.span
@@ -98,8 +98,8 @@ class Scenarios:
         events = tuple(map(self.event, d.events))
         return m.Scenario(d.name.name, events, d.possible, tuple(where), span=d.name.span)
 
-    def infer(self) -> Naming:
-        found = Naming(self.names, self.types, Scope("property"))
+    def infer(self) -> ScenarioTyping:
+        found = ScenarioTyping(self.names, self.types, Scope("property"))
         found.given = self.given
         return found
 
@@ -142,17 +142,17 @@ class Scenarios:
             if of:
                 self.infer().refer(w.name.span, found) if found else self.names.use(name, w.name.span)
                 return of, ir.Const(t, found or name, span=w.span)
-        self._nobody(w)
+        self._report_unknown_process(w)
         return None, None
 
-    def _nobody(self, w: s.Who) -> None:
+    def _report_unknown_process(self, w: s.Who) -> None:
         shown = w.name.name if w.number is None else f"{w.name.name} {w.number}"
-        known = [name for p in self.names.processes.values() for name in self._called(p.name, p.ident)]
+        known = [name for p in self.names.processes.values() for name in self._example_names(p.name, p.ident)]
         expected = f"a process as it is printed: {', '.join(known[:4])}" if known else "an action without a process"
-        if w.name.name not in self.report.torn:
+        if w.name.name not in self.report.unparsed_names:
             self.report.error("E208", f"no process is called `{shown}`", w.span, expected)
 
-    def _called(self, process: str, t: Type | None) -> list[str]:
+    def _example_names(self, process: str, t: Type | None) -> list[str]:
         """The printed names of up to two processes of a kind, for hints."""
         match t:
             case Sort(name):
@@ -175,12 +175,12 @@ class Scenarios:
         found = [a for a in named if process in (None, a.process)]
         if not found:
             self._no_action(e, e.name, process, named)
-            self._lose(e)
+            self._check_arguments(e)
             return m.Event(e.kind, e.name.name, span=e.span)
         if len(found) > 1:
             of = [a.process or "no process" for a in found]
             whose = [self.names.processes[a.process] for a in found if a.process]
-            hint = f"say who: {' or '.join(f'`{self._called(p.name, p.ident)[0]}: {e.name.name}`' for p in whose)}"
+            hint = f"say who: {' or '.join(f'`{self._example_names(p.name, p.ident)[0]}: {e.name.name}`' for p in whose)}"
             self.report.error("E205", f"`{e.name.name}` is an action of {' and of '.join(of)}", e.name.span, "one of them", hint)
         a = found[0]
         if a.span:
@@ -205,9 +205,9 @@ class Scenarios:
 
     def _receiver(self, message: str) -> str:
         of = next((a.process for a in self.actions if a.receive and a.receive.message == message and a.process), None)
-        return self._called(of, self.names.processes[of].ident)[0] if of else ANY
+        return self._example_names(of, self.names.processes[of].ident)[0] if of else ANY
 
-    def _lose(self, e: s.Event) -> None:
+    def _check_arguments(self, e: s.Event) -> None:
         """Checks the arguments of a step that already has an error."""
         for a in e.args or []:
             value = a.value if isinstance(a, s.Keyword) else a
@@ -226,7 +226,7 @@ class Scenarios:
                 self.report.error("E207", f"`{name}` is an action, not a message", e.name.span, "a message")
             else:
                 self.report.unknown("E207", "message", e.name, self.names.messages, "a message")
-            self._lose(e)
+            self._check_arguments(e)
             return m.Event("handler", name, span=e.span)
         self.names.uses.refer(e.name.span, known.decl.name.span)
         handlers = [a for a in self.actions if a.receive and a.receive.message == name and process in (None, a.process)]
@@ -236,7 +236,7 @@ class Scenarios:
             )
         given = self._given(e, e.name, known.fields)
         chosen = self._chosen(e, [x for a in handlers for x in _choices(a.body)])
-        to, sender = self._end(e.to), self._end(e.sender)
+        to, sender = self._endpoint(e.to), self._endpoint(e.sender)
         if e.sender and not e.forged and sender is not None and self.names.network != "fifo" and self._sender(name) is None:
             text = f"in this network nobody can tell who has sent `{name}`"
             self.report.error("E413", text, e.sender.span, "the message without `from`")
@@ -245,7 +245,7 @@ class Scenarios:
     def _sender(self, name: str) -> Type | None:
         return self.messages[name].sender if name in self.messages else None
 
-    def _end(self, w: s.Who | None) -> ir.Expr | None:
+    def _endpoint(self, w: s.Who | None) -> ir.Expr | None:
         """A process as the sender or receiver of a message."""
         process, identity = self._who(w)
         if identity is not None or process is None:
@@ -265,7 +265,7 @@ class Scenarios:
             count = f"{len(params)} value{'s' * (len(params) != 1)}"
             hint = "`_` stands for any value, and without brackets the step may have any" if params else None
             self.report.error("E209", f"`{name.name}` is printed with {count}, not {len(given)}", e.span, f"`{what}`", hint)
-            self._lose(e)
+            self._check_arguments(e)
             return ()
         places, found = [n for n, _ in params], []
         for i, a in enumerate(given):

@@ -50,7 +50,7 @@ class Scope:
     process: Process | None = None
     locals: dict[str, LocalName] = field(default_factory=dict)
     ghosts: bool = False
-    itself: Type | None = None  # the type of `self`
+    self_type: Type | None = None
     footprint: Footprint = field(default_factory=Footprint)
     what: str = ""  # names a constant expression in messages: "an initial value"
 
@@ -79,7 +79,7 @@ class Typing:
         if not isinstance(found.type, Bool | Unknown):
             hint = f"compare it: `{self.text(e)} != none`" if isinstance(found.type, Option) else None
             self.report.error("E305", f"{what} is {value_of_type(found.type)}", e.span, "a bool", hint)
-            return self.bad(e.span)
+            return self.placeholder(e.span)
         return found
 
     def fitted(self, e: s.Expr, t: Type, what: str) -> ir.Expr:
@@ -97,8 +97,8 @@ class Typing:
                 f"`{describe(t)}`",
                 self._fit_hint(found.type, t, span),
             )
-            return self.bad(span)
-        if isinstance(t, Unknown) or is_bad(found) or (found.type == t and not has_int(t)):
+            return self.placeholder(span)
+        if isinstance(t, Unknown) or is_placeholder(found) or (found.type == t and not has_int(t)):
             return found
         return ir.Fit(t, found, what, span=span)
 
@@ -116,9 +116,9 @@ class Typing:
             return f"a sequence of it is `[{text}]`"
         return None
 
-    def bad(self, span: Span) -> ir.Expr:
+    def placeholder(self, span: Span) -> ir.Expr:
         """A placeholder for an erroneous expression.  If no error is reported at all, load.py reports the placeholder itself."""
-        self.report.gaps.append(span)
+        self.report.placeholders.append(span)
         return ir.Const(Unknown(), None, span=span)
 
     def text(self, e: s.Expr) -> str:
@@ -179,7 +179,7 @@ class Typing:
             "a set, or the name of a type",
             hints.get(type(found.type)),
         )
-        return self.bad(e.span)
+        return self.placeholder(e.span)
 
     # ── operators of the table ──
 
@@ -189,8 +189,8 @@ class Typing:
             a, b = args
             inner = a.type.elem if op in ("count", "bag_add", "bag_remove") and isinstance(a.type, BagOf) else a.type
             args = [retype_empty(a, b.type), retype_empty(b, inner)]
-        if any(is_bad(a) for a in args) or (self.report.errors and any(isinstance(a.type, Unknown) for a in args)):
-            return self.bad(e.span)
+        if any(is_placeholder(a) for a in args) or (self.report.errors and any(isinstance(a.type, Unknown) for a in args)):
+            return self.placeholder(e.span)
         try:
             t = TABLE[op].type(tuple(a.type for a in args), attr)
         except TypeMismatch as mismatch:
@@ -202,7 +202,7 @@ class Typing:
             self.report.error(
                 "E302", f"{label or op} does not take {found}" if found else f"{label or op}: {wanted}", at.span, wanted, hint
             )
-            return self.bad(e.span)
+            return self.placeholder(e.span)
         return ir.Apply(t, op, tuple(args), attr, span=e.span)
 
     def _option_hint(self, t: Type, op: str, attr: Any, args: list[ir.Expr], where: int, at: s.Expr) -> str | None:
@@ -220,7 +220,7 @@ class Typing:
 # ── helpers ──────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-def is_bad(e: ir.Expr) -> bool:
+def is_placeholder(e: ir.Expr) -> bool:
     return isinstance(e, ir.Const) and isinstance(e.type, Unknown)
 
 

@@ -181,9 +181,9 @@ class Statements:
         if e.name in self.names.vars:
             self.names.use(e.name, e.place)
             return self.names.vars[e.name]
-        return self._elsewhere(e)
+        return self._out_of_scope(e)
 
-    def _elsewhere(self, e: s.Name) -> Variable | None:
+    def _out_of_scope(self, e: s.Name) -> Variable | None:
         found = self.names.process_vars(e.name)
         if len(found) == 1:
             return found[0]
@@ -225,7 +225,7 @@ class Statements:
         t = v.type
         if v.keyed and v.process is self.scope.process:
             assert v.process is not None and v.process.ident is not None
-            self.scope.footprint.itself = True
+            self.scope.footprint.uses_self = True
             path, t = [ir.Local(v.process.ident, "self")], v.cell
         for e in steps:
             step, t = self._step(t, e)
@@ -300,7 +300,7 @@ class Statements:
         self.names.use(single.name, e.place)
         hint = "a single process is reached without `to`"
         self.report.error("E416", f"`{single.name}` is single and has no identity", e.span, "the identity of a process", hint)
-        return self.infer.bad(e.span)
+        return self.infer.placeholder(e.span)
 
     def _fields(self, stmt: s.Send, m: Message | None) -> tuple[ir.Expr, ...] | None:
         given = stmt.args or []

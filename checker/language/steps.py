@@ -28,11 +28,11 @@ class Branch:
     orelse: Branch | str
 
 
-Next = Branch | str
-After = Callable[[], Next]
+Target = Branch | str
+LazyTarget = Callable[[], Target]
 
 
-def awaiting(tree: s.File) -> s.File:
+def desugar_awaits(tree: s.File) -> s.File:
     """The tree with an action for each `await`: `Await`, `Await_2` and so on, in the order of the text."""
     members = [d for owner in tree.decls for d in _members(owner)]
     inside = list(nodes([d for d in members if isinstance(d, s.StepsDecl)]))
@@ -46,7 +46,7 @@ def awaiting(tree: s.File) -> s.File:
             case list():
                 return [written(y) for y in x]
             case s.StepAwait():
-                return s.ActionDecl(x.span, s.Ident(behind(x.span), next(names)), None, [s.Require(x.span, x.cond)])
+                return s.ActionDecl(x.span, s.Ident(empty_span_after(x.span), next(names)), None, [s.Require(x.span, x.cond)])
             case s.ProcessDecl():
                 return replace(x, members=written(x.members))
             case s.StepsDecl() | s.StepWhile():
@@ -60,7 +60,7 @@ def awaiting(tree: s.File) -> s.File:
     return replace(tree, decls=written(tree.decls))
 
 
-def write_out(tree: s.File, report: Report) -> s.File:
+def desugar_steps(tree: s.File, report: Report) -> s.File:
     """The tree with all `steps` desugared; the same object if there are none."""
     if not any(isinstance(d, s.StepsDecl) for owner in tree.decls for d in _members(owner)):
         return tree
@@ -68,15 +68,15 @@ def write_out(tree: s.File, report: Report) -> s.File:
     for d in tree.decls:
         enums: list[s.Decl] = []
         if isinstance(d, s.ProcessDecl):
-            members = [x for m in d.members for x in _written(m, d, taken, enums, report)]
+            members = [x for m in d.members for x in _desugared(m, d, taken, enums, report)]
             decls += [*enums, replace(d, members=members)]
         else:
-            found = list(_written(d, None, taken, enums, report))
+            found = list(_desugared(d, None, taken, enums, report))
             decls += [*enums, *found]
     return replace(tree, decls=decls)
 
 
-def listed(tree: s.File) -> dict[str, list[tuple[str, str]]]:
+def steps_by_name(tree: s.File) -> dict[str, list[tuple[str, str]]]:
     """The steps of each `steps`: "action" or "on", and the name."""
     found = {}
     for d in (x for owner in tree.decls for x in _members(owner) if isinstance(x, s.StepsDecl)):
@@ -85,7 +85,9 @@ def listed(tree: s.File) -> dict[str, list[tuple[str, str]]]:
     return found
 
 
-def _written(d: s.Decl, process: s.ProcessDecl | None, taken: set[str], enums: list[s.Decl], report: Report) -> Iterator[s.Decl]:
+def _desugared(
+    d: s.Decl, process: s.ProcessDecl | None, taken: set[str], enums: list[s.Decl], report: Report
+) -> Iterator[s.Decl]:
     if isinstance(d, s.StepsDecl):
         yield from Steps(d, process, taken, report).declarations(enums)
     else:
@@ -112,7 +114,7 @@ def _names(d: s.Decl) -> Iterator[str]:
             yield d.name.name
 
 
-def behind(span: Span) -> Span:
+def empty_span_after(span: Span) -> Span:
     """The empty span at the end of `span`, for generated nodes."""
     return Span(span.end_line, span.end_column, span.end_line, span.end_column)
 
@@ -122,24 +124,24 @@ class Steps:
 
     def __init__(self, d: s.StepsDecl, process: s.ProcessDecl | None, taken: set[str], report: Report) -> None:
         self.d, self.process, self.taken, self.report = d, process, taken, report
-        self.here = behind(d.name.span)
+        self.here = empty_span_after(d.name.span)
         self.labels: dict[int, str] = {}  # by id() of a step or an `either`
         self.members: list[s.Ident] = []
         self.ends = False
         self.looping: list[s.StepWhile] = []  # loops entered without reaching a step yet
         self.made: list[s.Decl] = []
-        self.jumps: dict[int, After] = {}  # the target of each `break` and `continue`, by id()
+        self.jumps: dict[int, LazyTarget] = {}  # the target of each `break` and `continue`, by id()
 
     def declarations(self, enums: list[s.Decl]) -> Iterator[s.Decl]:
         """The program counter, the actions and the handlers.  The counter's enum type is appended to `enums`."""
         d = self.d
-        self._look_back(d)
+        self._check_conditions(d)
         self._label(d.body)
         steps = list(self._walk(d.body, self._end, {}))
         first = self._enter(d.body, 0, self._end)
         for x, follow in steps:
             self._step(x, follow())
-        kind = self._free("".join(part[:1].upper() + part[1:] for part in d.name.name.split("_")) + "Step")
+        kind = self._unused_name("".join(part[:1].upper() + part[1:] for part in d.name.name.split("_")) + "Step")
         self.taken.add(kind)
         enums.append(s.EnumDecl(d.span, s.Ident(self.here, kind), self.members, steps=True))
         t: s.TypeExpr = s.Named(self.here, kind)
@@ -149,13 +151,13 @@ class Steps:
             if not name or self.process:
                 expected = "no parameters: each process has its steps" if self.process else "`p: T` for the name of a type"
                 self.report.error("E422", "steps are taken for each value of a named type", p.span, expected)
-                self.report.torn |= {"", p.name.name}  # suppresses follow-up errors
+                self.report.unparsed_names |= {"", p.name.name}  # suppresses follow-up errors
             generator = s.Generator(self.here, [s.Ident(self.here, p.name.name)], s.Name(self.here, name), None)
             init, t = s.Mapping(self.here, s.Name(self.here, p.name.name), init, [generator]), s.MapType(self.here, p.type, t)
         yield s.VarDecl(d.span, "durable" if d.durable else "var", d.name, t, init, False)
         yield from self.made
 
-    def _look_back(self, d: s.StepsDecl) -> None:
+    def _check_conditions(self, d: s.StepsDecl) -> None:
         """Reports conditions between steps that use a step's local names."""
         inside = list(nodes(d.body))
         bound = {
@@ -166,14 +168,14 @@ class Steps:
         conditions += [x.cond for x in inside if isinstance(x, s.StepWhile)]
         own = {x.name for x in nodes(conditions) if isinstance(x, s.Ident)}  # bound in the condition, as by a quantifier
         for x in nodes(conditions):
-            if isinstance(x, s.Name) and x.name in bound - self.taken - own and x.name not in self.report.torn:
+            if isinstance(x, s.Name) and x.name in bound - self.taken - own and x.name not in self.report.unparsed_names:
                 text = f"`{x.name}` is a name of a step, and ends with it"
                 self.report.error("E203", text, x.place, "a variable", f"the step can keep it: `x := {x.name}`")
-                self.report.torn |= {x.name}
+                self.report.unparsed_names |= {x.name}
 
     # ── names ──
 
-    def _free(self, name: str) -> str:
+    def _unused_name(self, name: str) -> str:
         """`name`, with a numeric suffix if it is taken."""
         found, n = name, 1
         while found in self.taken or any(found == m.name for m in self.members):
@@ -185,7 +187,7 @@ class Steps:
         """The label of the final state, created on first use."""
         if not self.ends:
             self.ends = True
-            self.members.append(s.Ident(self.here, self._free(END)))
+            self.members.append(s.Ident(self.here, self._unused_name(END)))
             self.end = self.members[-1].name
         return self.end
 
@@ -198,7 +200,7 @@ class Steps:
                         self._name([x], [x])
                 case s.StepEither():
                     if id(x) not in self.labels:
-                        self._name([x], list(self._firsts(x)))
+                        self._name([x], list(self._first_steps(x)))
                     for body in x.choices:
                         self._label(body)
                 case s.StepWhile():
@@ -209,11 +211,11 @@ class Steps:
 
     def _name(self, nodes: list[s.Stage], steps: list[s.ActionDecl | s.Handler]) -> None:
         names = [_ident(x) for x in steps]
-        found = self._free("_or_".join(dict.fromkeys(n.name for n in names)) or END)
+        found = self._unused_name("_or_".join(dict.fromkeys(n.name for n in names)) or END)
         self.members.append(s.Ident(names[0].span if names else self.here, found))
         self.labels |= {id(x): found for x in (*nodes, *steps)}
 
-    def _firsts(self, x: s.StepEither) -> Iterator[s.ActionDecl | s.Handler]:
+    def _first_steps(self, x: s.StepEither) -> Iterator[s.ActionDecl | s.Handler]:
         """The steps with which the alternatives begin."""
         for body in x.choices:
             first = body[0]
@@ -221,14 +223,14 @@ class Steps:
                 yield first
             elif isinstance(first, s.StepEither):
                 self.labels[id(first)] = ""
-                yield from self._firsts(first)
+                yield from self._first_steps(first)
             else:
                 text = "an alternative begins with a step, as that is what is chosen"
                 self.report.error("E422", text, first.span, "`action`, `on` or `await`")
 
     # ── order ──
 
-    def _enter(self, stages: list[s.Stage], i: int, after: After) -> Next:
+    def _enter(self, stages: list[s.Stage], i: int, after: LazyTarget) -> Target:
         """The jump target on entering stage i.  `after` gives the target past the last stage."""
         if i == len(stages):
             return after()
@@ -247,7 +249,7 @@ class Steps:
                 return self._loop(x, stages, i, after)
         return self.labels[id(x)]
 
-    def _loop(self, x: s.StepWhile, stages: list[s.Stage], i: int, after: After) -> Next:
+    def _loop(self, x: s.StepWhile, stages: list[s.Stage], i: int, after: LazyTarget) -> Target:
         if any(x is y for y in self.looping):
             text = "this `while` can go round without a step"
             self.report.error("E422", text, x.span, "an `action` or `on` on every way through it")
@@ -260,8 +262,8 @@ class Steps:
         return Branch(x.cond, inside, self._enter(stages, i + 1, after))
 
     def _walk(
-        self, stages: list[s.Stage], after: After, loop: dict[str, After]
-    ) -> Iterator[tuple[s.ActionDecl | s.Handler, After]]:
+        self, stages: list[s.Stage], after: LazyTarget, loop: dict[str, LazyTarget]
+    ) -> Iterator[tuple[s.ActionDecl | s.Handler, LazyTarget]]:
         """The steps of a block, each with what follows it.  loop: where `break` and `continue` lead."""
         for i, x in enumerate(stages):
             again, follow = (partial(self._enter, stages, at, after) for at in (i, i + 1))
@@ -283,14 +285,14 @@ class Steps:
 
     # ── generated code ──
 
-    def _step(self, x: s.ActionDecl | s.Handler, following: Next) -> None:
-        at, params = behind(_ident(x).span), self.d.params or []
-        now = s.Binary(at, "==", self._place(at), s.Name(at, self.labels[id(x)]), at)
+    def _step(self, x: s.ActionDecl | s.Handler, following: Target) -> None:
+        at, params = empty_span_after(_ident(x).span), self.d.params or []
+        now = s.Binary(at, "==", self._counter(at), s.Name(at, self.labels[id(x)]), at)
         if isinstance(following, str):
-            last: s.Stmt = s.Assign(at, self._place(at), ":=", s.Name(at, following))
+            last: s.Stmt = s.Assign(at, self._counter(at), ":=", s.Name(at, following))
         else:  # a separate definition keeps the step's locals out of the conditions' scope
             name = s.Ident(at, f"after {_ident(x).name} in line {x.span.line}")
-            self.made.append(s.ProcedureDecl(at, name, params or None, [self._going_on(following, at)]))
+            self.made.append(s.ProcedureDecl(at, name, params or None, [self._jump(following, at)]))
             last = s.Run(at, s.Call(at, name, [s.Name(at, p.name.name) for p in params]))
         discards = [b for b in x.body[:1] if isinstance(b, s.Discard)]
         body = [*discards, s.Require(at, now), *x.body[len(discards) :], last]
@@ -302,20 +304,20 @@ class Steps:
                 self.report.error("E417", text, x.message.span, "`action`", hint)
             self.made.append(replace(x, body=body, fair=x.fair or self.d.fair))
 
-    def _place(self, at: Span) -> s.Expr:
+    def _counter(self, at: Span) -> s.Expr:
         """The program counter, indexed by the parameters of `steps`."""
         found: s.Expr = s.Name(at, self.d.name.name)
         for p in self.d.params or []:
             found = s.Index(at, found, s.Name(at, p.name.name))
         return found
 
-    def _going_on(self, following: Next, at: Span) -> s.Stmt:
+    def _jump(self, following: Target, at: Span) -> s.Stmt:
         if isinstance(following, str):
-            return s.Assign(at, self._place(at), ":=", s.Name(at, following))
-        then, orelse = (self._going_on(x, at) for x in (following.then, following.orelse))
+            return s.Assign(at, self._counter(at), ":=", s.Name(at, following))
+        then, orelse = (self._jump(x, at) for x in (following.then, following.orelse))
         return s.If(following.cond.span, [(following.cond, [then])], [orelse])
 
-    def _value(self, following: Next) -> s.Expr:
+    def _value(self, following: Target) -> s.Expr:
         """The initial value of the program counter."""
         if isinstance(following, str):
             return s.Name(self.here, following)
@@ -326,4 +328,4 @@ def _ident(x: s.ActionDecl | s.Handler) -> s.Ident:
     return x.name if isinstance(x, s.ActionDecl) else x.message
 
 
-__all__ = ["awaiting", "listed", "write_out"]
+__all__ = ["desugar_awaits", "desugar_steps", "steps_by_name"]

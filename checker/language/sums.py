@@ -20,30 +20,30 @@ from spectrace.checker.language.flow import children, statements
 from spectrace.checker.language.names import Names
 
 Bounds = tuple[int | None, int | None]
-GROWTH = {"add": "add", "sub": "add", "union": "union", "diff": "diff"}
+ACCUMULATIONS = {"add": "add", "sub": "add", "union": "union", "diff": "diff"}
 NETWORK = ""  # a pseudo-variable for the sent messages
 
 
-class Stuck(Exception):
+class CannotHoist(Exception):
     """The sum cannot be hoisted, for example because a term depends on an earlier write of the same iteration."""
 
 
-def unfit(x: Any) -> Any:
+def without_fit(x: Any) -> Any:
     """`x` without an enclosing Fit."""
     return x.value if isinstance(x, ir.Fit) else x
 
 
-def grows(w: ir.Assign) -> str | None:
-    """How `x += e`, `x -= e` change x: "add" (numbers, both ways), "union", "diff"; None: it is no such assignment."""
-    value = unfit(w.value)
-    if isinstance(value, ir.Apply) and value.op in GROWTH and _is_place(value.args[0], w.var, w.path):
-        return GROWTH[value.op]
+def accumulation_kind(w: ir.Assign) -> str | None:
+    """How `x += e`, `x -= e` change x: "add" (numbers, both ways), "union", "diff"; None for other assignments."""
+    value = without_fit(w.value)
+    if isinstance(value, ir.Apply) and value.op in ACCUMULATIONS and _is_place(value.args[0], w.var, w.path):
+        return ACCUMULATIONS[value.op]
     return None
 
 
-def gain(e: ir.Expr) -> ir.Expr:
+def added_term(e: ir.Expr) -> ir.Expr:
     """The e of `x + e`."""
-    found: ir.Expr = unfit(e).args[1]
+    found: ir.Expr = without_fit(e).args[1]
     return found
 
 
@@ -53,7 +53,7 @@ def _is_place(e: ir.Expr, var: str, path: tuple[ir.Expr | str, ...]) -> bool:
     if not isinstance(e, ir.Apply) or e.op not in ("index", "field"):
         return False
     step = e.attr if e.op == "field" else e.args[1]
-    return bool(unfit(step) == unfit(path[-1])) and _is_place(e.args[0], var, path[:-1])
+    return bool(without_fit(step) == without_fit(path[-1])) and _is_place(e.args[0], var, path[:-1])
 
 
 class Sums:
@@ -63,7 +63,7 @@ class Sums:
         self.names, self._reads = names, reads
         self.asks = {d.key for d in names.all_defs() if d.footprint.sent}
 
-    def steady(self, loop: ir.ForAll, writes: list[ir.Assign]) -> bool:
+    def is_monotonic(self, loop: ir.ForAll, writes: list[ir.Assign]) -> bool:
         """Do all of `writes` add, or all subtract?"""
         found = [self._change(w, loop) for w in writes]
         return all(lo is not None and lo >= 0 for lo, _ in found) or all(hi is not None and hi <= 0 for _, hi in found)
@@ -71,27 +71,27 @@ class Sums:
     # the sign of what is added
 
     def _change(self, w: ir.Assign, loop: ir.ForAll) -> Bounds:
-        value = unfit(w.value)
+        value = without_fit(w.value)
         lo, hi = bounds(value.args[1], _known(loop))
         return (lo, hi) if value.op == "add" else (None if hi is None else -hi, None if lo is None else -lo)
 
     # the sum as a whole
 
-    def before(self, loop: ir.ForAll, writes: list[ir.Assign]) -> list[ir.Stmt]:
+    def hoisted(self, loop: ir.ForAll, writes: list[ir.Assign]) -> list[ir.Stmt]:
         """The statements to put before the loop: range checks for the intermediate values, then `x += sum(…)`, or `m := {k: m[k]
-        + sum(… terms for k) …}` if the iterations add at different keys.  Raises Stuck."""
+        + sum(… terms for k) …}` if the iterations add at different keys.  Raises CannotHoist."""
         w = writes[0]
         inner = [x for st in statements(loop.body) if isinstance(st, ir.ForAll) for x in statements(st.body)]
         if any(x is v for x in inner for v in writes) or any(len(v.path) != len(w.path) for v in writes):
-            raise Stuck
+            raise CannotHoist
         bound = {loop.name} | {getattr(st, "name", "") for st in statements(loop.body)}
         fixed = next((i for i, step in enumerate(w.path) if self._varies(i, step, writes, bound)), len(w.path))
-        old: ir.Expr = unfit(w.value).args[0]
+        old: ir.Expr = without_fit(w.value).args[0]
         if fixed == len(w.path):
-            total = self._total(loop, self._net(loop, writes, None))
+            total = self._total(loop, self._net_change(loop, writes, None))
             return [*self._range_checks(loop, writes, old, None), replace(w, value=_refit(w.value, old, total))]
         if fixed < len(w.path) - 1 or not isinstance(old, ir.Apply) or not isinstance(old.args[0].type, MapOf):
-            raise Stuck
+            raise CannotHoist
         table = old.args[0]
         assert isinstance(table.type, MapOf)
         at, key = (ir.Local(table.type.key, self.names.fresh("k")) for _ in range(2))
@@ -99,12 +99,14 @@ class Sums:
         way = ir.ForAll(
             at.name, everywhere, tuple(self._range_checks(loop, writes, replace(old, args=(table, at)), at)), span=loop.span
         )
-        body = _refit(w.value, replace(old, args=(table, key)), self._total(loop, self._net(loop, writes, key)))
+        body = _refit(w.value, replace(old, args=(table, key)), self._total(loop, self._net_change(loop, writes, key)))
         return [way, replace(w, path=w.path[:-1], value=ir.Mapping(table.type, key.name, body, span=w.span))]
 
     def _varies(self, i: int, step: ir.Expr | str, writes: list[ir.Assign], bound: set[str]) -> bool:
         """Does this step of the path differ between iterations or between assignments?"""
-        return any(unfit(v.path[i]) != unfit(step) for v in writes) or (isinstance(step, ir.Expr) and bool(_locals(step) & bound))
+        return any(without_fit(v.path[i]) != without_fit(step) for v in writes) or (
+            isinstance(step, ir.Expr) and bool(_locals(step) & bound)
+        )
 
     def _range_checks(self, loop: ir.ForAll, writes: list[ir.Assign], old: ir.Expr, key: ir.Local | None) -> list[ir.Stmt]:
         """Range checks that cover every order of the iterations.  In the worst order all decreasing (or increasing) iterations
@@ -115,16 +117,17 @@ class Sums:
             def part(x: ir.Expr, op: str = op) -> ir.Expr:
                 return ir.Apply(INT, op, (x, ZERO))
 
-            most = self._total(loop, part(self._net(loop, writes, key)))
+            most = self._total(loop, part(self._net_change(loop, writes, key)))
             if len(writes) == 1:
                 out.append(ir.LetStmt(self.names.fresh("_"), _refit(fitted, old, most), span=writes[0].span))
                 continue
             worst = ir.Local(INT, self.names.fresh("worst"))
             run = self.names.fresh(ir.base_name(loop.name))
-            net = self._net(loop, writes, key)
+            net = self._net_change(loop, writes, key)
             rest = ir.Apply(INT, "sub", (worst, part(net)))
             steps = [
-                ir.Apply(INT, "add", (rest, self._net(loop, writes[: i + 1], key)), span=w.span) for i, w in enumerate(writes)
+                ir.Apply(INT, "add", (rest, self._net_change(loop, writes[: i + 1], key)), span=w.span)
+                for i, w in enumerate(writes)
             ]
             lets = [
                 ir.LetStmt(self.names.fresh("_"), self._renamed(_refit(w.value, old, x), {loop.name: run}), span=w.span)
@@ -136,8 +139,8 @@ class Sums:
             ]
         return out
 
-    def _net(self, loop: ir.ForAll, writes: list[ir.Assign], key: ir.Local | None) -> ir.Expr:
-        """The net amount that one iteration adds by `writes`.  Raises Stuck."""
+    def _net_change(self, loop: ir.ForAll, writes: list[ir.Assign], key: ir.Local | None) -> ir.Expr:
+        """The net amount that one iteration adds by `writes`.  Raises CannotHoist."""
         return self._sum(loop.body, writes, key, frozenset()) or ZERO
 
     def _total(self, loop: ir.ForAll, each: ir.Expr) -> ir.Expr:
@@ -156,26 +159,26 @@ class Sums:
         rest = self._sum(body[1:], writes, key, after)
         match st:
             case ir.LetStmt() if rest is not None and st.name in _locals(rest):
-                return ir.Let(INT, st.name, self._early(st.value, changed), rest, span=st.span)
+                return ir.Let(INT, st.name, self._before_loop(st.value, changed), rest, span=st.span)
             case ir.Assign() if any(st is w for w in writes):
-                value = unfit(st.value)
-                found = self._early(value.args[1], changed)
+                value = without_fit(st.value)
+                found = self._before_loop(value.args[1], changed)
                 found = found if value.op == "add" else ir.Apply(INT, "neg", (found,), span=st.span)
                 if key is not None:
-                    at = self._early(unfit(st.path[-1]), changed)
+                    at = self._before_loop(without_fit(st.path[-1]), changed)
                     found = ir.If(INT, ir.Apply(BOOL, "eq", (at, key), span=st.span), found, ZERO, span=st.span)
             case ir.IfStmt():
                 then, orelse = (self._sum(b, writes, key, changed) for b in (st.then, st.orelse))
                 if then is not None or orelse is not None:
-                    found = ir.If(INT, self._early(st.cond, changed), then or ZERO, orelse or ZERO, span=st.span)
+                    found = ir.If(INT, self._before_loop(st.cond, changed), then or ZERO, orelse or ZERO, span=st.span)
         if found is None or rest is None:
             return found or rest
         return ir.Apply(INT, "add", (found, rest), span=st.span)
 
-    def _early(self, e: ir.Expr, changed: frozenset[str]) -> ir.Expr:
-        """`e`, if it has the same value before the loop.  Otherwise raises Stuck."""
+    def _before_loop(self, e: ir.Expr, changed: frozenset[str]) -> ir.Expr:
+        """`e`, if it has the same value before the loop.  Otherwise raises CannotHoist."""
         if self._reads(e) & changed or (NETWORK in changed and self._asks(e)):
-            raise Stuck
+            raise CannotHoist
         return e
 
     def _asks(self, e: ir.Expr) -> bool:

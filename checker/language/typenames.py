@@ -36,7 +36,7 @@ class TypeReader:
         self.stored = before
         return found
 
-    def listed(self, t: s.TypeExpr) -> types.Type:
+    def enumerable(self, t: s.TypeExpr) -> types.Type:
         """A type that is enumerated, as in `forall x: T`.  An omitted size is an error."""
         found = self.read(t)
         self._finite(found, t)
@@ -94,7 +94,7 @@ class TypeReader:
                     return kind(elem, self.capacity(t.cap))
                 return kind(elem, self._open(t) if t.kind != "set" and self.stored else None)
             case s.MapType():
-                return types.MapOf(self.listed(t.key), self._read(t.val))
+                return types.MapOf(self.enumerable(t.key), self._read(t.val))
         raise AssertionError(t)
 
     def _either(self, t: s.Either) -> types.Type:
@@ -200,7 +200,7 @@ class TypeReader:
         return self._no_bound(e)
 
     def _number(self, op: str, e: s.Expr, *parts: s.Expr) -> ir.Expr:
-        """An operation, computed at once if both sides are known."""
+        """An operation, folded if all operands are constants."""
         args = tuple(map(self._bound, parts))
         node = ir.Apply(types.INT, op, args, span=e.span)
         if all(isinstance(a, ir.Const) for a in args) and not (op in ("div", "mod") and args[1].value == 0):  # type: ignore[attr-defined]

@@ -16,7 +16,6 @@ from spectrace.checker.source import Span
 
 NOTHING, NO_WITH, ANYTHING = 0, 1, 2
 TERNARY, POSTFIX, SENT = 0, 12, 11
-TIGHTEST = 13
 BOOLEAN = {"and", "or", "implies"}
 
 
@@ -45,7 +44,7 @@ def needs_brackets(e: s.Expr, level: int, open_: int) -> bool:
 
 
 def word(text: str, node: s.Node) -> Text:
-    return Text(text, own(node).line)
+    return Text(text, inner_span(node).line)
 
 
 def end(text: str, node: s.Node) -> Text:
@@ -53,7 +52,7 @@ def end(text: str, node: s.Node) -> Text:
     return Text(text, node.span.end_line)
 
 
-def own(node: s.Node) -> Span:
+def inner_span(node: s.Node) -> Span:
     """The node's span without enclosing brackets."""
     return node.inside or node.span if isinstance(node, s.Expr) else node.span
 
@@ -79,7 +78,7 @@ def brackets(left: str, items: Sequence[Sequence[Doc]], right: str, span: Span, 
 
 def parenthesised(e: s.Expr) -> list[Doc]:
     """An expression in brackets."""
-    inner = s.Name(own(e), "")  # a dummy node with the span inside the brackets
+    inner = s.Name(inner_span(e), "")  # a dummy node with the span inside the brackets
     return brackets("(", [expr(e)], ")", e.span, [inner])
 
 
@@ -121,7 +120,7 @@ def _operand(x: s.Expr, ops: set[str], level: int, open_: int) -> list[Doc]:
     return expr(x, level + 1, open_)
 
 
-def told_apart(e: s.Binary) -> bool:
+def keeps_left_brackets(e: s.Binary) -> bool:
     """Does the left operand keep brackets?  In `(a | b) - c` always, as Python groups differently; in `(a | b) + c` if the source
     had them."""
     among = {o.op for o in chain(e.left, s.PRECEDENCE["|"])[1]}  # type: ignore[arg-type]
@@ -138,7 +137,7 @@ def chain(e: s.Binary, level: int) -> tuple[list[s.Expr], list[s.Binary]]:
             e = e.right
             operators.append(e)
         return [*operands, e.left, e.right], operators
-    while isinstance(e.left, s.Binary) and s.PRECEDENCE[e.left.op] == level and not told_apart(e):
+    while isinstance(e.left, s.Binary) and s.PRECEDENCE[e.left.op] == level and not keeps_left_brackets(e):
         operands.append(e.right)
         e = e.left
         operators.append(e)
@@ -201,12 +200,12 @@ def _with(e: s.With, open_: int) -> list[Doc]:
 def _call(e: s.Call, open_: int) -> list[Doc]:
     head: Doc = word(e.name.name, e.name)
     if e.generators:
-        return [head, *brackets("(", [[*expr(e.args[0]), *generators(e.generators)]], ")", own(e))]
+        return [head, *brackets("(", [[*expr(e.args[0]), *generators(e.generators)]], ")", inner_span(e))]
     return [head, *arguments(e.args, e)]
 
 
 def arguments(args: list[s.Expr], node: s.Node) -> list[Doc]:
-    return brackets("(", [expr(a, TERNARY, NO_WITH) for a in args], ")", own(node), args)
+    return brackets("(", [expr(a, TERNARY, NO_WITH) for a in args], ")", inner_span(node), args)
 
 
 def generators(gs: Sequence[s.Generator]) -> list[Doc]:
@@ -227,24 +226,24 @@ def _sent(e: s.Sent, open_: int) -> list[Doc]:
 
 def _mapping(e: s.Mapping, open_: int) -> list[Doc]:
     inner = [*expr(e.key, TERNARY, NOTHING), end(": ", e.key), *expr(e.value), *generators(e.generators)]
-    return brackets("{", [inner], "}", own(e))
+    return brackets("{", [inner], "}", inner_span(e))
 
 
 def _listing(e: s.Listing, open_: int) -> list[Doc]:
     pairs = [[*expr(k, TERNARY, NOTHING), end(": ", k), *expr(v, TERNARY, NO_WITH)] for k, v in e.pairs]
-    return brackets("{", pairs, "}", own(e), [k for k, _ in e.pairs])
+    return brackets("{", pairs, "}", inner_span(e), [k for k, _ in e.pairs])
 
 
 def _items(left: str, right: str) -> Callable[[Any, int], list[Doc]]:
     def rule(e: Any, open_: int) -> list[Doc]:
-        return brackets(left, [expr(x, TERNARY, NO_WITH) for x in e.items], right, own(e), e.items)
+        return brackets(left, [expr(x, TERNARY, NO_WITH) for x in e.items], right, inner_span(e), e.items)
 
     return rule
 
 
 def _slice(e: s.Slice, open_: int) -> list[Doc]:
     low = [word("[", e.low), *expr(e.low, TERNARY, NOTHING), end(":", e.low)] if e.low else [end("[:", e.base)]
-    return [*expr(e.base, POSTFIX), *low, *(expr(e.high) if e.high else ()), Text("]", own(e).end_line)]
+    return [*expr(e.base, POSTFIX), *low, *(expr(e.high) if e.high else ()), Text("]", inner_span(e).end_line)]
 
 
 RULES: dict[type[s.Expr], Callable[[Any, int], list[Doc]]] = {
@@ -259,17 +258,17 @@ RULES: dict[type[s.Expr], Callable[[Any, int], list[Doc]]] = {
     s.Member: lambda e, _: [*expr(e.base, POSTFIX), word(f".{e.name.name}", e.name)],
     s.Index: lambda e, _: [
         *expr(e.base, POSTFIX),
-        *brackets("[", [expr(e.index)], "]", Span(e.base.span.end_line, 0, own(e).end_line, 0)),
+        *brackets("[", [expr(e.index)], "]", Span(e.base.span.end_line, 0, inner_span(e).end_line, 0)),
     ],
     s.Slice: _slice,
-    s.Prime: lambda e, _: [*expr(e.base, POSTFIX), Text("'", own(e).end_line)],
+    s.Prime: lambda e, _: [*expr(e.base, POSTFIX), Text("'", inner_span(e).end_line)],
     s.Keyword: lambda e, _: [word(f"{e.name.name} = ", e), *expr(e.value, TERNARY, NO_WITH)],
     s.Call: _call,
     s.TupleOf: _items("(", ")"),
     s.SetOf: _items("{", "}"),
     s.ListOf: _items("[", "]"),
-    s.Comprehension: lambda e, _: brackets("{", [[*expr(e.body), *generators(e.generators)]], "}", own(e)),
-    s.Selection: lambda e, _: brackets("[", [[*expr(e.body), *generators(e.generators)]], "]", own(e)),
+    s.Comprehension: lambda e, _: brackets("{", [[*expr(e.body), *generators(e.generators)]], "}", inner_span(e)),
+    s.Selection: lambda e, _: brackets("[", [[*expr(e.body), *generators(e.generators)]], "]", inner_span(e)),
     s.Mapping: _mapping,
     s.Listing: _listing,
     s.Sent: _sent,

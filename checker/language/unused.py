@@ -5,7 +5,7 @@ from __future__ import annotations
 from spectrace.checker.language.names import Names
 from spectrace.checker.language.wording import KIND
 
-FOR_RUNS = ("decided", "leads")  # definitions of a process that `run` and `compare` read
+READ_BY_RUNTIME = ("decided", "leads")  # definitions of a process that `run` and `compare` read
 WORTH_A_WARNING = ("param", "type", "record", "quorum", "sort", "enum")
 
 
@@ -17,7 +17,7 @@ def warn_unused(names: Names) -> None:
         elif not v.written and not v.decl.choice and not v.after:
             names.report.warning("W602", f"`{v.name}` never changes", v.decl.name.span, "a constant is a `param` or a `def`")
     for d in names.all_defs():
-        if not d.used and not (d.name in FOR_RUNS and d.process):
+        if not d.used and not (d.name in READ_BY_RUNTIME and d.process):
             names.report.warning("W603", f"the definition `{d.name}` is never used", d.decl.name.span)
     for b in names.all_procedures():
         if not b.used:

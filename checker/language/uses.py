@@ -48,7 +48,7 @@ class Uses:
     def refer_to_field(self, at: Span, record: Record, name: str) -> None:
         self.found[at] = self.fields.get((record.name, name)) or ExternalDecl("", f"{record.name}.{name}")
 
-    def settle(self, spec: str, source: Source) -> None:
+    def mark_external(self, spec: str, source: Source) -> None:
         """Assigns the external references that have no spec yet to `spec`."""
         for at, to in self.found.items():
             if to == NOWHERE:

@@ -29,7 +29,7 @@ def no_method(name: str) -> str:
 
 
 def has_int(t: types.Type) -> bool:
-    """Does a number occur in it?"""
+    """Does the type contain an integer type?"""
     return isinstance(t, types.Int) or any(map(has_int, types.children(t)))
 
 
@@ -85,7 +85,7 @@ def kind_of(t: types.Type) -> str:
 
 
 def value_of_type(t: types.Type) -> str:
-    """`a set of type set[RM]`, for people."""
+    """The kind and type of a value, for messages: `a set of type set[RM]`."""
     kind = kind_of(t)
     return kind if describe(t) in ("bool", "int", "none") else f"{kind} of type `{describe(t)}`"
 

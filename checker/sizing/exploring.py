@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.sizing import widening
 
-SLOWLY = "--engine python explores it, slowly"
+PYTHON_ENGINE_HINT = "--engine python explores it, slowly"
 
 
 @contextmanager
@@ -24,7 +24,7 @@ def representable() -> Iterator[None]:
         yield
     except Exception as why:
         if type(why).__name__ in ("TooWide", "Unsupported"):  # by name, since their modules are slow to import
-            raise Unable(f"the native engine cannot represent this instance: {why}", SLOWLY) from why
+            raise Unable(f"the native engine cannot represent this instance: {why}", PYTHON_ENGINE_HINT) from why
         raise
 
 

@@ -1,4 +1,4 @@
-"""Rooms for the solver, which cannot widen them as it goes: those that a short search needs."""
+"""Finds rooms by a short search, for the solver, which cannot widen them while it runs."""
 
 from __future__ import annotations
 

@@ -14,7 +14,7 @@ from numpy.typing import NDArray
 from spectrace.checker.core import types
 from spectrace.checker.core.layout import WORD, Slot, is_number, layout
 from spectrace.checker.core.packing import StateLayout, unrank
-from spectrace.checker.core.rooms import Room, reached, rooms_in
+from spectrace.checker.core.rooms import Room, record_needs, rooms_in
 
 Rows = NDArray[np.uint64]
 MAX_ROWS = 1 << 22  # with more rows, only the last ones and a sample of the others are read
@@ -61,14 +61,14 @@ class SizeCollector:
                 number = _bits(rows, slot, how.bits)
                 self._note((lo, hi), number[number > 0], lo - 1)
             case types.Option(e):
-                self._some(rows, _bits(rows, inner(how.parts[0]), 1) > 0, e, inner(how.parts[1]))
+                self._at_selected(rows, _bits(rows, inner(how.parts[0]), 1) > 0, e, inner(how.parts[1]))
             case types.Record() | types.Tuple():
                 for part, e in zip(how.parts, types.children(t), strict=True):
                     self.at(rows, e, inner(part))
             case types.Union(vs):
                 tag = _bits(rows, inner(how.parts[0]), (len(vs) - 1).bit_length())
                 for i, v in enumerate(vs):
-                    self._some(rows, tag == i, v, inner(how.parts[1]))
+                    self._at_selected(rows, tag == i, v, inner(how.parts[1]))
             case types.MapOf(k, e) if how.array:
                 for i in range(types.card(k)):
                     self.at(rows, e, inner(how.array.at(i)))
@@ -78,9 +78,9 @@ class SizeCollector:
                 length = _bits(rows, inner(how.parts[0]), cap.bit_length())
                 self._note((cap,), length, 0)
                 for i in range(int(length.max()) if _is_open(e) else 0):
-                    self._some(rows, length > i, e, inner(how.array.at(i)))
+                    self._at_selected(rows, length > i, e, inner(how.array.at(i)))
 
-    def _some(self, rows: Rows, chosen: NDArray[np.bool_], t: types.Type, slot: Slot) -> None:
+    def _at_selected(self, rows: Rows, chosen: NDArray[np.bool_], t: types.Type, slot: Slot) -> None:
         """`at` for some of the rows.  Only the words of the value are copied."""
         if _is_open(t):
             own = rows[:, slot.word : slot.word + max(1, layout(t).words)]
@@ -98,7 +98,7 @@ class SizeCollector:
         for word in range(layout(t).words):
             there = int(np.bitwise_or.reduce(_bits(rows, Slot(slot.word + word, slot.shift), min(WORD, left - word * WORD))))
             for i in (i for i in range(WORD) if there >> i & 1):
-                reached(unrank(t.elem, word * WORD + i), t.elem, self.found)
+                record_needs(unrank(t.elem, word * WORD + i), t.elem, self.found)
             empty = empty and not there
         if isinstance(t.cap, Room):
             (self.empty if empty else self.filled).add(t.cap.name)

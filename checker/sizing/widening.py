@@ -26,11 +26,11 @@ from spectrace.checker.core.rooms import (
     NO_ROOM,
     UNLIMITED_ROOMS,
     UPPER_PREFIX,
-    reached,
+    record_needs,
     rooms_in,
     wider,
 )
-from spectrace.checker.core.whole_words import fitted
+from spectrace.checker.core.whole_words import rounded_rooms
 from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.verdict import Limits, Result, State, Verdict
 
@@ -125,14 +125,16 @@ def remembered(
 
 def widened(instance: Instance, needed: Rooms, times: float = 1.5) -> Instance:
     """The same instance with `times` as much room as is needed."""
-    return _with_more(instance, {**instance.model.rooms, **rooms_of(instance)}, needed, times)
+    return _with_larger_rooms(instance, {**instance.model.rooms, **rooms_of(instance)}, needed, times)
 
 
-def _with_more(instance: Instance, rooms: Rooms, needed: Rooms, times: float = 1.5) -> Instance:
-    return _again(instance, fitted(wider(rooms, needed, times), needed, (v.type for v in instance.vars.values())))
+def _with_larger_rooms(instance: Instance, rooms: Rooms, needed: Rooms, times: float = 1.5) -> Instance:
+    return _rebound_and_cached(
+        instance, rounded_rooms(wider(rooms, needed, times), needed, (v.type for v in instance.vars.values()))
+    )
 
 
-def _again(instance: Instance, rooms: Rooms) -> Instance:
+def _rebound_and_cached(instance: Instance, rooms: Rooms) -> Instance:
     """The same instance with these rooms, which are cached for later runs."""
     asked: BindArguments | None = vars(instance).get("_asked")
     if asked and asked.bind and name_of(instance):
@@ -155,7 +157,7 @@ def stored(instance: Instance, state: State | None = None) -> Instance:
         return instance
     found: dict[str, int] = {}
     for name, v in (state or {}).items():
-        reached(v, instance.vars[name].type, found)
+        record_needs(v, instance.vars[name].type, found)
     return rebound(instance, wider({}, found))
 
 
@@ -206,7 +208,7 @@ def explored(instance: Instance, limits: Limits, explore: Explore, small: bool =
     narrow: tuple[Instance, Result] | None = None  # the last search that had too little room
     while True:
         try:
-            result = explore(instance, _least(limits, TRIAL) if first else limits, again)
+            result = explore(instance, _capped(limits, TRIAL) if first else limits, again)
         except NoRoom as why:
             result = Result(Verdict.SPEC_FAULT, message=f"{NO_ROOM} an initial value", growing=why.needs)
         again = True
@@ -223,13 +225,15 @@ def explored(instance: Instance, limits: Limits, explore: Explore, small: bool =
             narrow = instance, result.with_(**unknown, stopped_by="time", growing=needed)
             if limits.time_limit == 0:
                 return narrow
-            instance = widened(instance, needed, 4.0) if first else widened(instance, _tight(instance, result.needed) | needed)
+            instance = (
+                widened(instance, needed, 4.0) if first else widened(instance, _nearly_full(instance, result.needed) | needed)
+            )
         elif first and _ended_early(result, limits):
             if limits.time_limit == 0:
                 return instance, result.with_(stopped_by="time")
-            first, instance = False, _with_more(instance, instance.depths, result.needed)
+            first, instance = False, _with_larger_rooms(instance, instance.depths, result.needed)
         elif narrow and result.verdict is Verdict.UNKNOWN and result.stopped_by in ("time", "memory", "disk"):
-            # Report the search that got further, unless this one has a message: that names the saved levels.
+            # Report the search that got further, unless this one has a message, which names the saved levels.
             if result.distinct_states < narrow[1].distinct_states and not result.message:
                 return narrow[0], narrow[1].with_(stopped_by=result.stopped_by)
             return instance, result if result.needed else result.with_(growing=narrow[1].growing)
@@ -237,7 +241,7 @@ def explored(instance: Instance, limits: Limits, explore: Explore, small: bool =
             return instance, result
 
 
-def _tight(instance: Instance, used: Rooms) -> dict[str, int]:
+def _nearly_full(instance: Instance, used: Rooms) -> dict[str, int]:
     """The sizes that are close to their rooms.  They are widened too, or they would soon end the next search."""
     rooms = rooms_of(instance)
     return {name: used[name] for name, n in wider({}, used).items() if abs(n) > abs(rooms.get(name, n))}
@@ -250,7 +254,7 @@ def _ended_early(result: Result, limits: Limits) -> bool:
     return few is not None and (given is None or given > few)
 
 
-def _least(a: Limits, b: Limits) -> Limits:
+def _capped(a: Limits, b: Limits) -> Limits:
     """The limits `a`, with states and memory capped by `b`."""
 
     def least(*both: int | None) -> int | None:
@@ -264,4 +268,4 @@ def saved(instance: Instance, folder: Path) -> Instance:
     from spectrace.checker.engines.native.searching.checkpoint import saved_rooms
 
     rooms = {name: n for name, n in saved_rooms(folder).items() if type(n) is int and abs(n) <= MAX_MAGNITUDE}
-    return instance if rooms == instance.model.rooms else _again(instance, rooms)
+    return instance if rooms == instance.model.rooms else _rebound_and_cached(instance, rooms)

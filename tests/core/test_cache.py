@@ -1,4 +1,4 @@
-"""What is kept between runs: it comes back whole and from nobody else, or not at all; and to lose it costs time only."""
+"""The cache on disk returns only intact entries that no other user could have written.  A missing cache is not an error."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from spectrace.checker.caching import cache
 
 @pytest.fixture
 def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """Where things are kept; there is no other place."""
+    """The cache folder.  The fallback in the temporary folder is not available."""
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path / "made"))
     monkeypatch.setenv("TMPDIR", str(tmp_path / "nowhere"))
     monkeypatch.setattr(cache, "_warned", [])
@@ -25,7 +25,7 @@ def only(folder: Path) -> Path:
     return file
 
 
-def test_it_comes_back(folder: Path, capsys: pytest.CaptureFixture[str]):
+def test_written_data_is_read_back(folder: Path, capsys: pytest.CaptureFixture[str]):
     assert cache.read("a") is None
     cache.write("a", b"code")
     cache.write("b", b"")
@@ -34,7 +34,7 @@ def test_it_comes_back(folder: Path, capsys: pytest.CaptureFixture[str]):
     assert folder.stat().st_mode & 0o777 == 0o700
 
 
-def test_one_process_at_a_time(folder: Path):
+def test_the_lock_is_exclusive(folder: Path):
     with cache.alone("a"):
         (lock,) = folder.glob("*.lock")
         with open(lock) as file, pytest.raises(BlockingIOError):
@@ -43,14 +43,14 @@ def test_one_process_at_a_time(folder: Path):
         fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
 
 
-def test_nobody_waits_without_a_folder(folder: Path, tmp_path: Path):
+def test_the_lock_does_not_block_without_a_folder(folder: Path, tmp_path: Path):
     (tmp_path / "made").write_text("no folder")
     with cache.alone("a"), cache.alone("a"):
         pass
 
 
 @pytest.mark.parametrize("damage", [b"", b"x", b"\0" * 36], ids=["empty", "short", "another"])
-def test_a_damaged_file_is_made_anew(folder: Path, damage: bytes):
+def test_a_damaged_file_is_ignored_and_overwritten(folder: Path, damage: bytes):
     cache.write("a", b"code")
     only(folder).write_bytes(damage)
     assert cache.read("a") is None
@@ -58,7 +58,7 @@ def test_a_damaged_file_is_made_anew(folder: Path, damage: bytes):
     assert cache.read("a") == b"new"
 
 
-def test_a_file_counts_for_its_own_name_only(folder: Path):
+def test_a_file_moved_to_another_name_is_ignored(folder: Path):
     cache.write("a", b"code")
     mine = only(folder)
     cache.write("b", b"other")
@@ -68,20 +68,20 @@ def test_a_file_counts_for_its_own_name_only(folder: Path):
 
 
 @pytest.mark.parametrize("place", ["file", "folder", "above"])
-def test_nothing_counts_that_others_can_write(folder: Path, place: str):
+def test_a_file_that_others_can_write_is_ignored(folder: Path, place: str):
     cache.write("a", b"code")
     {"file": only(folder), "folder": folder, "above": folder.parent}[place].chmod(0o777)
     assert cache.read("a") is None
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root gives files away")
-def test_nothing_counts_that_another_user_owns(folder: Path):
+@pytest.mark.skipif(os.geteuid() != 0, reason="only root can change the owner of a file")
+def test_a_file_of_another_user_is_ignored(folder: Path):
     cache.write("a", b"code")
     os.chown(only(folder), 12345, -1)
     assert cache.read("a") is None
 
 
-def test_links_and_folders_are_no_files(folder: Path, tmp_path: Path):
+def test_links_and_folders_are_ignored(folder: Path, tmp_path: Path):
     cache.write("a", b"code")
     file = only(folder)
     file.rename(tmp_path / "elsewhere")
@@ -92,7 +92,7 @@ def test_links_and_folders_are_no_files(folder: Path, tmp_path: Path):
     assert cache.read("a") is None
 
 
-def test_where_nothing_can_be_kept_one_line_says_so(folder: Path, capsys: pytest.CaptureFixture[str]):
+def test_an_unusable_cache_gives_one_warning(folder: Path, capsys: pytest.CaptureFixture[str]):
     folder.parent.parent.write_text("a file where the folder should be")
     cache.write("a", b"code")
     cache.write("b", b"code")
@@ -100,7 +100,7 @@ def test_where_nothing_can_be_kept_one_line_says_so(folder: Path, capsys: pytest
     assert line.startswith("warning: compiled code is not kept") and "SPECTRACE_CACHE_DIR" in line
 
 
-def test_another_folder_takes_its_place(folder: Path, tmp_path: Path, monkeypatch, capsys: pytest.CaptureFixture[str]):
+def test_the_temporary_folder_is_the_fallback(folder: Path, tmp_path: Path, monkeypatch, capsys: pytest.CaptureFixture[str]):
     folder.parent.parent.write_text("a file where the folder should be")
     (tmp_path / "nowhere").mkdir()
     cache.write("a", b"code")
@@ -108,7 +108,7 @@ def test_another_folder_takes_its_place(folder: Path, tmp_path: Path, monkeypatc
     assert f"kept in {tmp_path / 'nowhere'}" in capsys.readouterr().err
 
 
-def test_a_process_that_writes_much_keeps_to_the_limit(folder: Path, monkeypatch: pytest.MonkeyPatch):
+def test_many_writes_of_one_process_keep_to_the_limit(folder: Path, monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setattr(cache, "MAX_FILES", 256)
     for n in range(270):
         cache.write(str(n), b"code")

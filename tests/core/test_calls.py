@@ -1,4 +1,4 @@
-"""The calls of a definition share its bound body, where this changes nothing."""
+"""Calls of a definition share its bound body.  That must not change types, primes or the limit on nesting."""
 
 from __future__ import annotations
 
@@ -24,14 +24,14 @@ def test_each_call_has_the_types_of_its_arguments() -> None:
     assert has_rooms(result(types.Int(0, Room(3, "most x")))) and not has_rooms(result(types.Int(0, 3)))
 
 
-def test_a_primed_call_leaves_the_others_as_they_are() -> None:
+def test_a_primed_call_does_not_prime_other_calls() -> None:
     text = "var x: bool = false\ndef f() = x\naction Flip\n    x := not x\nstep Changes: f()' != f()\n"
     e = bind(load_model(Source("calls.spec", text))).properties[0].expr
     assert isinstance(e, ir.Apply) and [getattr(a, "primed", None) for a in e.args] == [True, False]
 
 
 def test_shared_bodies_count_as_nesting() -> None:
-    """Each definition is called when the one before it is known already."""
+    """Each invariant reaches a body that an earlier invariant has already bound."""
     defs = "".join(f"def f{i}() = not f{i - 1}()\n" for i in range(1, 501))
     uses = "".join(f"invariant I{i}: f{i}()\n" for i in (10, 20, 200, 380, 500))
     with pytest.raises(BindError, match="too deeply"):

@@ -1,4 +1,4 @@
-"""What is certain is true: random conditions, under random assumptions, for all values of their names."""
+"""The prover that removes checks is sound: random conditions that it proves from random assumptions hold for all values."""
 
 from __future__ import annotations
 
@@ -21,41 +21,41 @@ from spectrace.checker.source import Source
 RANGES = {"a": Int(0, 3), "b": Int(-1, 2), "c": Int(2, 2), "d": Int(0, 2)}
 
 
-def numbers(dice: Random, names: dict[str, Int], depth: int = 2) -> Expr:
-    kind = dice.choice(("name", "name", "number", "add", "sub") if depth else ("name", "number"))
+def numbers(rng: Random, names: dict[str, Int], depth: int = 2) -> Expr:
+    kind = rng.choice(("name", "name", "number", "add", "sub") if depth else ("name", "number"))
     if kind == "number":
-        n = dice.randint(-1, 3)
+        n = rng.randint(-1, 3)
         return Const(Int(n, n), n)
     if kind == "name":
-        name = dice.choice(sorted(names))
+        name = rng.choice(sorted(names))
         return Local(names[name], name)
-    return apply(kind, numbers(dice, names, depth - 1), numbers(dice, names, depth - 1))
+    return apply(kind, numbers(rng, names, depth - 1), numbers(rng, names, depth - 1))
 
 
-def conditions(dice: Random, names: dict[str, Int], depth: int = 3) -> Expr:
-    kind = dice.choice(("lt", "eq", "fits", "not", "if", "and", "implies", "let", "forall", "exists", "among"))
+def conditions(rng: Random, names: dict[str, Int], depth: int = 3) -> Expr:
+    kind = rng.choice(("lt", "eq", "fits", "not", "if", "and", "implies", "let", "forall", "exists", "among"))
     if not depth or kind in ("lt", "eq", "fits"):
-        a, b = numbers(dice, names), numbers(dice, names)
+        a, b = numbers(rng, names), numbers(rng, names)
         return Apply(BOOL, "fits", (a,), Int(0, 2)) if kind == "fits" else apply("eq" if kind == "eq" else "lt", a, b)
     if kind == "not":
-        return apply("not", conditions(dice, names, depth - 1))
+        return apply("not", conditions(rng, names, depth - 1))
     if kind in ("if", "and", "implies"):
-        cond, then, orelse = (conditions(dice, names, depth - 1) for _ in range(3))
+        cond, then, orelse = (conditions(rng, names, depth - 1) for _ in range(3))
         sides = {"if": (then, orelse), "and": (then, Const(BOOL, False)), "implies": (then, Const(BOOL, True))}
         return If(BOOL, cond, *sides[kind])
     new = f"x{len(names)}"
     if kind == "let":
-        value = numbers(dice, names)
+        value = numbers(rng, names)
         assert isinstance(value.type, Int)
-        return Let(BOOL, new, value, conditions(dice, {**names, new: value.type}, depth - 1))
+        return Let(BOOL, new, value, conditions(rng, {**names, new: value.type}, depth - 1))
     t = Int(0, 2)
     everything = apply("all", attr=t)
     inner = {**names, new: t}
     if kind != "among":
-        return Quant(BOOL, kind, new, everything, conditions(dice, inner, depth - 1))
-    there = conditions(dice, {**names, "y": t}, 0)
+        return Quant(BOOL, kind, new, everything, conditions(rng, inner, depth - 1))
+    there = conditions(rng, {**names, "y": t}, 0)
     domain = SetOf(Set(t), "y", everything, there, Local(t, "y"))
-    return Quant(BOOL, dice.choice(("forall", "exists")), new, domain, conditions(dice, inner, depth - 1))
+    return Quant(BOOL, rng.choice(("forall", "exists")), new, domain, conditions(rng, inner, depth - 1))
 
 
 def assignments() -> list[dict[str, int]]:
@@ -64,12 +64,12 @@ def assignments() -> list[dict[str, int]]:
 
 
 @pytest.mark.parametrize("examples", [50, pytest.param(1000, marks=pytest.mark.slow)])
-def test_what_is_certain_is_true(examples: int) -> None:
+def test_proved_conditions_are_true(examples: int) -> None:
     proved = 0
     for seed in range(examples):
-        dice, known = Random(seed), Known()
-        assumed = [(conditions(dice, RANGES), dice.random() < 0.5) for _ in range(dice.randint(0, 3))]
-        cond = conditions(dice, RANGES)
+        rng, known = Random(seed), Known()
+        assumed = [(conditions(rng, RANGES), rng.random() < 0.5) for _ in range(rng.randint(0, 3))]
+        cond = conditions(rng, RANGES)
         for e, truth in assumed:
             known.learn(e, truth)
         if known.implies(cond):
@@ -80,7 +80,7 @@ def test_what_is_certain_is_true(examples: int) -> None:
     assert 0.04 < proved / examples < 0.96
 
 
-def test_half_a_number_is_rounded_the_right_way() -> None:
+def test_a_divided_inequality_is_rounded_correctly() -> None:
     a, known = Local(RANGES["a"], "a"), Known()
     known.learn(apply("lt", apply("add", a, a), Const(Int(4, 4), 4)))
     assert known.implies(apply("lt", a, Const(Int(2, 2), 2)))
@@ -103,7 +103,7 @@ def checks(body: str) -> list[str]:
     return [s.fault for s in statements(program.actions[0].body) if isinstance(s, Check)]
 
 
-def test_a_guard_makes_an_index_certain() -> None:
+def test_a_guard_removes_the_index_check() -> None:
     assert checks("require i < len(l[p])\ni := l[p][i]") == []
     assert checks("require 0 < i and i <= len(l[p])\ni := l[p][i - 1]") == []
     assert checks("if len(l[p]) > n\n    i := l[p][n]") == []
@@ -114,7 +114,7 @@ def test_a_guard_makes_an_index_certain() -> None:
     assert len(checks("if len(l[p]) > n\n    l[p] := []\nelse\n    i := l[p][n]")) == 1
 
 
-def test_an_assignment_ends_what_was_known() -> None:
+def test_an_assignment_invalidates_facts() -> None:
     assert len(checks("require i < len(l[p])\nl[p] := []\nl[p] := [l[p][i]]")) == 1
     assert len(checks("let n2 = len(l[p])\nrequire i < n2\nl[p] := []\nl[p] := [l[p][i]]")) == 1
     assert len(checks("require i < len(l[p])\nfor q in P\n    l[q] := [l[q][i]] if q == p else l[q]")) == 1

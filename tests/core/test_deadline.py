@@ -1,4 +1,4 @@
-"""What must be over at a time is over then, and nothing else is."""
+"""Limits on time and memory interrupt their own block, and only at points where an exception is safe."""
 
 from __future__ import annotations
 
@@ -15,31 +15,31 @@ from spectrace.checker.core.types import Int, values
 from spectrace.checker.deadline import Full, Late, held, limited, paused, until, within
 
 
-def over_in(seconds: float) -> None:
-    """Ends the limit of this block so soon.  Set only where it matters, it is not over before, however slow the machine is."""
-    deadline.WATCHES[-1].end = time.perf_counter() + seconds
+def expire_in(seconds: float) -> None:
+    """Moves the innermost time limit to `seconds` from now, so that it cannot expire earlier on a slow machine."""
+    deadline.ACTIVE_LIMITS[-1].end = time.perf_counter() + seconds
     deadline._set_timer()
 
 
-def test_a_loop_is_ended() -> None:
+def test_a_loop_is_interrupted() -> None:
     with pytest.raises(Late), until(time.perf_counter() + 0.01):
         while True:
             pass
 
 
-def test_no_time_is_no_limit() -> None:
+def test_none_sets_no_timer() -> None:
     with until(None):
         assert signal.getitimer(signal.ITIMER_REAL)[0] == 0
     assert within(None, None) is None and within(None, 3.0) == 3.0
 
 
-def test_what_is_late_is_not_begun() -> None:
+def test_a_block_past_its_limit_does_not_start() -> None:
     with pytest.raises(Late), until(time.perf_counter() - 1):
         raise AssertionError("begun")
 
 
-def test_one_in_another() -> None:
-    """The inner block ends; the alarm of the outer one is set again."""
+def test_nested_limits() -> None:
+    """When the inner block ends, the alarm of the outer one is set again."""
     with pytest.raises(Late), until(time.perf_counter() + 0.05):
         with until(time.perf_counter() + 100):
             pass
@@ -49,28 +49,28 @@ def test_one_in_another() -> None:
 
 
 def test_no_alarm_while_paused() -> None:
-    rang = False
+    finished = False
     try:
         with until(time.perf_counter() + 1000):
-            over_in(0.2)
+            expire_in(0.2)
             with paused():
                 end = time.perf_counter() + 0.25
                 while time.perf_counter() < end:
                     pass
-                rang = True
+                finished = True
     except Late:
         pass
-    assert rang and signal.getitimer(signal.ITIMER_REAL)[0] == 0
+    assert finished and signal.getitimer(signal.ITIMER_REAL)[0] == 0
 
 
-def test_not_inside_of_a_library() -> None:
-    """An exception in a finaliser would be printed and forgotten: there it is waited for its end."""
+def test_not_raised_in_a_finalizer() -> None:
+    """Python would print and ignore an exception in `__del__`, so it is raised after the finalizer returns."""
 
     class Slow:
         ended = False
 
         def __del__(self) -> None:
-            over_in(0.01)
+            expire_in(0.01)
             end = time.perf_counter() + 0.05
             while time.perf_counter() < end:
                 pass
@@ -93,7 +93,7 @@ def test_too_much_memory() -> None:
 
 
 def test_an_alarm_while_the_block_ends(monkeypatch: pytest.MonkeyPatch) -> None:
-    """It sets no other alarm, which would end the process."""
+    """The handler must not leave a timer running: with the default handler restored, its alarm would kill the process."""
     set_timer = signal.setitimer
 
     def with_alarm(*given: float) -> None:
@@ -104,12 +104,12 @@ def test_an_alarm_while_the_block_ends(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(signal, "setitimer", with_alarm)
     with limited(time.perf_counter() + 1000, 1 << 50):
         pass
-    assert not deadline.WATCHES and not deadline.WAITING and sys.gettrace() is None
+    assert not deadline.ACTIVE_LIMITS and not deadline.DEFERRED and sys.gettrace() is None
     assert signal.getitimer(signal.ITIMER_REAL)[0] == 0 and signal.getsignal(signal.SIGALRM) is signal.SIG_DFL
 
 
-def test_not_in_a_callback_of_a_weak_reference(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Python would print and ignore it."""
+def test_not_raised_in_a_weak_reference_callback(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Python would print and ignore an exception there."""
 
     class Thing:
         pass
@@ -126,14 +126,14 @@ def test_not_in_a_callback_of_a_weak_reference(monkeypatch: pytest.MonkeyPatch) 
 
 
 @pytest.mark.parametrize(("number", "raised"), [(signal.SIGALRM, Late), (signal.SIGINT, KeyboardInterrupt)])
-def test_not_in_a_callback_of_the_garbage_collector(number: int, raised: type[BaseException]) -> None:
-    """Python would print and ignore it.  The alarm would come again, but Ctrl-C would be lost."""
+def test_not_raised_in_a_garbage_collector_callback(number: int, raised: type[BaseException]) -> None:
+    """Python would print and ignore an exception there.  The alarm would come again, but Ctrl-C would be lost."""
     ended = []
 
     def callback(phase: str, _: object) -> None:
         if phase == "stop" and not ended:
             if raised is Late:
-                deadline.WATCHES[-1].end = 0.0
+                deadline.ACTIVE_LIMITS[-1].end = 0.0
             signal.raise_signal(number)
             ended.append(phase)
 
@@ -160,18 +160,18 @@ def test_listing_a_vast_type_ends_at_a_limit() -> None:
         frozenset(values(Int(0, 10**30)))
 
 
-def test_the_timer_of_the_caller_goes_on() -> None:
-    """Test runners limit a test by the same timer."""
-    rang = []
-    before = signal.signal(signal.SIGALRM, lambda *_: rang.append(time.perf_counter()))
+def test_the_timer_of_the_caller_is_restored() -> None:
+    """Test runners use the same timer for their time-outs."""
+    alarms = []
+    before = signal.signal(signal.SIGALRM, lambda *_: alarms.append(time.perf_counter()))
     started = time.perf_counter()
     try:
         signal.setitimer(signal.ITIMER_REAL, 0.2)
         with until(started + 100):
             time.sleep(0.05)
-        while not rang and time.perf_counter() < started + 10:
+        while not alarms and time.perf_counter() < started + 10:
             time.sleep(0.01)
     finally:
         signal.setitimer(signal.ITIMER_REAL, 0)
         signal.signal(signal.SIGALRM, before)
-    assert 0.2 <= rang[0] - started < 10
+    assert 0.2 <= alarms[0] - started < 10

@@ -42,7 +42,7 @@ LARGE = "(t: 1..2, pad: 0..100000)"
 
 def states(word: str, end: str = "", large: bool = False) -> Explorer:
     text = SPEC.format(word=word, end=end, capacity=" capacity 6" if large else "")
-    if large:  # beyond a bit for each possible content: the messages share slots
+    if large:  # too many possible contents for a bit mask: the message types share one variable
         text = text.replace("Term(t: 1..2)", "Term" + LARGE).replace("Ack(t: 1..2)", "Ack" + LARGE)
         text = (
             text.replace("send Term(term)", "send Term(term, 7)")
@@ -59,14 +59,14 @@ def states(word: str, end: str = "", large: bool = False) -> Explorer:
     return oracle
 
 
-def of_processes(oracle: Explorer) -> set[str]:
+def process_states(oracle: Explorer) -> set[str]:
     return {f"{render(s['term'])} {render(s['acks'])}" for _, _, s in oracle.states.values()}
 
 
 @pytest.mark.parametrize("large", [False, True])
 def test_processes_reach_the_same_states(large: bool) -> None:
     kept, discarded = states("require not (", ")", large), states("discard", large=large)
-    assert of_processes(kept) == of_processes(discarded)
+    assert process_states(kept) == process_states(discarded)
     assert len(discarded.states) < len(kept.states)
 
 

@@ -1,4 +1,4 @@
-"""`param root: Node`: each such parameter is an identity of its own, for everything that runs a spec."""
+"""`param root: Node`: parameters of a sort are distinct identities, in `check`, `prove` and `run`."""
 
 import pytest
 
@@ -21,7 +21,7 @@ instance three: Node = 3
 """
 
 
-def test_two_are_different(tmp_path):
+def test_two_parameters_are_different_identities(tmp_path):
     path = tmp_path / "line.spec"
     path.write_text(SPEC)
     found = spectrace.check(path)

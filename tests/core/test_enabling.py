@@ -1,4 +1,4 @@
-"""`enabled(A)` is true in just the states in which the definition takes the action."""
+"""`enabled(A)` is true in exactly the states in which the action has an outcome."""
 
 from __future__ import annotations
 
@@ -39,30 +39,32 @@ instance small: Item = 3
 """
 
 
-def test_members_of_a_quorum() -> None:
-    """They are chosen in the body."""
+def test_enabled_with_a_quorum_parameter() -> None:
+    """A quorum parameter is a choice in the body of the action, unlike other parameters."""
     instance = bind(load_model(Source("quorum.spec", QUORUM)))
     seen = some_states(instance)
     assert len(seen) > 2 and all(evaluate(p.expr, {}, World(instance, state)) for state in seen for p in instance.properties)
 
 
-FEW = 12  # states of each spec
-MANY = 20  # outcomes of an action
+MAX_STATES = 12  # states of each spec
+MAX_OUTCOMES = 20  # outcomes of an action
 
 
 def some_states(instance: Instance) -> list[State]:
     """Initial states, and states after a few steps."""
     found = [state for state, _ in zip(initial_states(instance), range(3), strict=False)]
-    for state in found:  # which grows
-        if len(found) >= FEW:
+    for state in found:  # `found` grows during the loop
+        if len(found) >= MAX_STATES:
             break
-        after = [o.state for a in instance.actions for o in islice(successors(instance, a, state), MANY) if o.state is not None]
+        after = [
+            o.state for a in instance.actions for o in islice(successors(instance, a, state), MAX_OUTCOMES) if o.state is not None
+        ]
         found += [s for s in after[:: max(1, len(after) // 3)] if s not in found]
-    return found[:FEW]
+    return found[:MAX_STATES]
 
 
-def held(instance: Instance) -> int:
-    """Asks for every action and handler in some states; returns how many answers were compared."""
+def compare_enabled(instance: Instance) -> int:
+    """Compares `enabled` with the outcomes of each action and handler in some states.  Returns the number of comparisons."""
     compared = 0
     kinds = {(a.process, a.receive.message if a.receive else a.name) for a in instance.model.actions}
     states = some_states(instance)
@@ -77,24 +79,24 @@ def held(instance: Instance) -> int:
             continue
         taken = [t for t in instance.actions if t.process == process and t.name in {a.name for a in own}]
         for state in states:
-            outcomes = [o for t in taken for o in islice(successors(instance, t, state), MANY)]
+            outcomes = [o for t in taken for o in islice(successors(instance, t, state), MAX_OUTCOMES)]
             if any(o.fault for o in outcomes):
                 continue
             try:
                 assert evaluate(e, {}, World(instance, state)) == bool(outcomes), f"{name} in {state}"
-            except Fault:  # a condition of an action that others disable
+            except Fault:  # `enabled` may evaluate a condition that the action never reaches
                 continue
             compared += 1
     return compared
 
 
 @pytest.mark.parametrize("chunk", range(3))
-def test_enabled_is_taken(chunk: int) -> None:
+def test_enabled_agrees_with_the_outcomes(chunk: int) -> None:
     compared = 0
     for seed in range(chunk * 8, chunk * 8 + 8):
         try:
             text = write(Dice(random.Random(seed).randint))
-            compared += held(bind(load_model(Source("random", text))))
+            compared += compare_enabled(bind(load_model(Source("random", text))))
         except (Impossible, BindError):
             continue
         except AssertionError as wrong:
@@ -102,7 +104,7 @@ def test_enabled_is_taken(chunk: int) -> None:
     assert compared > 30
 
 
-def test_enabled_is_still_a_name() -> None:
+def test_enabled_can_be_used_as_a_name() -> None:
     text = """sort N
 message M
 process N

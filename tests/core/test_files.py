@@ -1,4 +1,4 @@
-"""A file is replaced whole or not at all."""
+"""Files are replaced atomically."""
 
 import os
 import resource
@@ -40,19 +40,19 @@ def test_an_exception_leaves_the_old_file(tmp_path):
     assert [p.name for p in tmp_path.iterdir()] == ["a"]
 
 
-def test_a_disk_without_room_leaves_the_old_file(tmp_path):
-    """A limit on the size of files stands for the full disk."""
+def test_a_full_disk_leaves_the_old_file(tmp_path):
+    """A limit on the size of files simulates the full disk."""
     file = tmp_path / "a"
     file.write_text("old")
     program = (
         "import sys, pathlib; from spectrace.checker.files import replace as r; r(pathlib.Path(sys.argv[1]), b'x' * 100_000)"
     )
 
-    def little():
+    def limit_file_size():
         signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
         resource.setrlimit(resource.RLIMIT_FSIZE, (4096, 4096))
 
-    done = subprocess.run([sys.executable, "-B", "-c", program, file], preexec_fn=little, capture_output=True, text=True)
+    done = subprocess.run([sys.executable, "-B", "-c", program, file], preexec_fn=limit_file_size, capture_output=True, text=True)
     assert "OSError" in done.stderr
     assert file.read_text() == "old"
     assert [p.name for p in tmp_path.iterdir()] == ["a"]
@@ -63,8 +63,8 @@ def test_devices_are_written_to(tmp_path):
     assert not os.path.isfile(os.devnull)
 
 
-def test_a_file_in_a_folder_that_takes_no_new_ones(tmp_path, monkeypatch):
-    """As root every folder does, so the refusal is put in."""
+def test_a_file_in_a_read_only_folder_is_overwritten(tmp_path, monkeypatch):
+    """Root can write to every folder, so the error is injected."""
     import tempfile
 
     file = tmp_path / "a"

@@ -1,4 +1,4 @@
-"""`hide g`: the states are those of the whole protocol, seen without the ghost."""
+"""`hide g`: the states are those of the full protocol, projected to the other variables."""
 
 import pytest
 
@@ -41,7 +41,7 @@ def states(name):
     return [frozenset(state.items()) for state in exploration.states()]
 
 
-def test_the_states_that_are_left():
+def test_the_states_are_projections():
     whole, less = states("whole"), states("less")
     assert set(less) == {frozenset(x for x in state if x[0] not in ("order", "place", "starts")) for state in whole}
     assert len(less) == 3 * 3 * 2 < len(whole)
@@ -53,7 +53,7 @@ def test_the_verdict_says_what_is_left_out():
 
 
 @pytest.mark.parametrize("name, ghost", [("needed", "order"), ("bounded", "starts")])
-def test_what_reads_a_hidden_ghost(name, ghost):
+def test_reading_a_hidden_ghost_is_an_error(name, ghost):
     with pytest.raises(spectrace.Error, match=f"reads `{ghost}`, which the instance hides") as why:
         spectrace.bind(MODEL, name)
     assert why.value.place

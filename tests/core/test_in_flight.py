@@ -1,4 +1,4 @@
-"""`in_flight` counts what is in the network, whatever its kind."""
+"""`in_flight` counts the messages in a set, bag or fifo network."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ def test_the_bound_counts_messages(network: str, most: int) -> None:
     )
 
 
-def test_how_much_is_in_flight_is_not_local() -> None:
+def test_a_process_cannot_read_in_flight() -> None:
     from spectrace.checker.errors import SpecErrors
 
     text = SPEC.format(network="set", most=2).replace("require to != self", "require in_flight < 2")

@@ -1,4 +1,4 @@
-"""States to start in are made one at a time: limits hold among them, however many there are."""
+"""Initial states are generated lazily, so limits apply even if there are too many to list."""
 
 from __future__ import annotations
 
@@ -8,23 +8,23 @@ from spectrace.checker.core.initial import initial_states
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
 
-MANY = "protocol many\n" + "".join(f"var v{i}: 0..9 in range(0, 10)\n" for i in range(50)) + "terminal: true\n"
+MANY_INITIAL_STATES = "protocol many\n" + "".join(f"var v{i}: 0..9 in range(0, 10)\n" for i in range(50)) + "terminal: true\n"
 
 
 def instance(text: str) -> spectrace.Instance:
     return bind(load_model(Source("many.spec", text)))
 
 
-def test_the_first_of_very_many() -> None:
-    first = initial_states(instance(MANY))
+def test_initial_states_are_generated_lazily() -> None:
+    first = initial_states(instance(MANY_INITIAL_STATES))
     found = [next(first) for _ in range(12)]
     assert [s["v49"] for s in found] == [*range(10), 0, 1] and [s["v48"] for s in found] == [0] * 10 + [1] * 2
 
 
-def test_limits_hold_among_them() -> None:
-    found = spectrace.explore(instance(MANY), spectrace.Limits(max_states=30), engine="python")
+def test_limits_apply_to_initial_states() -> None:
+    found = spectrace.explore(instance(MANY_INITIAL_STATES), spectrace.Limits(max_states=30), engine="python")
     assert found.stopped_by == "states" and found.distinct_states == 30 and not found.exhaustive
-    found = spectrace.explore(instance(MANY), spectrace.Limits(time_limit=0.05), engine="python")
+    found = spectrace.explore(instance(MANY_INITIAL_STATES), spectrace.Limits(time_limit=0.05), engine="python")
     assert found.stopped_by == "time" and not found.exhaustive
 
 
@@ -35,6 +35,6 @@ def test_a_cell_for_each_process() -> None:
     assert len(found) == 8 == len({(s["x"], s["y"]) for s in found})
 
 
-def test_no_value_to_start_with() -> None:
+def test_an_empty_set_of_values_gives_no_initial_state() -> None:
     text = "protocol nothing\nvar x: 0..2 in {k for k in range(0, 3) if k > 2}\nvar y: bool in {false, true}\nterminal: true\n"
     assert not list(initial_states(instance(text)))

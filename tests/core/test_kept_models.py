@@ -1,4 +1,4 @@
-"""What comes from the cache, models, instances and programs, is what would be made anew; after any change it is made anew."""
+"""Cached models, instances and programs equal freshly built ones, and any change of their inputs rebuilds them."""
 
 from __future__ import annotations
 
@@ -27,16 +27,16 @@ SPEC = "protocol p\nvar n: 0..{most} = 0\naction Add\n    n := n + 1\ninstance o
 @pytest.fixture(autouse=True)
 def own_cache(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path / "cache"))
-    model_cache._kept.cache_clear()
+    model_cache._cached_model.cache_clear()
 
 
 def load(spec: str | Path) -> Model:
-    """As another process would load it."""
-    model_cache._kept.cache_clear()
+    """Loads a spec without the cache in memory, like a new process."""
+    model_cache._cached_model.cache_clear()
     return spectrace.load(spec)
 
 
-def test_it_is_the_same(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_cached_model_equals_a_fresh_one(monkeypatch: pytest.MonkeyPatch) -> None:
     specs = sorted(NAMES)[::9]
     first = [load(s) for s in specs]
 
@@ -51,7 +51,7 @@ def test_it_is_the_same(monkeypatch: pytest.MonkeyPatch) -> None:
         assert kept.source == read(name)
 
 
-def test_a_changed_spec_is_read_anew(tmp_path: Path) -> None:
+def test_a_changed_spec_is_read_again(tmp_path: Path) -> None:
     file = tmp_path / "p.spec"
     for most in (1, 2):
         file.write_text(SPEC.format(most=most))
@@ -65,8 +65,8 @@ def test_warnings_are_kept(tmp_path: Path) -> None:
     assert said[0] == said[1] != []
 
 
-def test_so_is_one_whose_abstract_spec_changed(tmp_path: Path) -> None:
-    """Or that has another one now, as a new file comes before a shipped spec of the same name."""
+def test_a_spec_is_read_again_if_its_abstract_spec_changed(tmp_path: Path) -> None:
+    """Also if the name now resolves to another file: a local file takes precedence over a shipped spec."""
     (tmp_path / "p.spec").write_text(
         "protocol p\nvar jugs: (0..3, 0..5) = (0, 0)\nrefines die_hard\n    small = 3\n    big = 5\n    goal = 4\n"
     )
@@ -94,7 +94,7 @@ def test_a_second_check_makes_no_program(monkeypatch: pytest.MonkeyPatch, name: 
         spectrace.check(name, symmetry=False) if name == "two_phase_commit" else spectrace.check(name, sizes={"goal": 3})
 
 
-def test_a_program_belongs_to_text_and_sizes(tmp_path: Path) -> None:
+def test_the_key_of_a_program_includes_text_and_sizes(tmp_path: Path) -> None:
     file = tmp_path / "p.spec"
     for most in (1, 2, 1):
         file.write_text(SPEC.format(most=most).replace("var n: 0..", "param k: int = 1\nvar n: 0..k * ") + "    k = 2\n")
@@ -102,7 +102,7 @@ def test_a_program_belongs_to_text_and_sizes(tmp_path: Path) -> None:
             assert spectrace.check(file, sizes=sizes).message == f"{k * most + 1} does not fit `n`"
 
 
-def test_a_program_belongs_to_its_abstract_spec(tmp_path: Path) -> None:
+def test_the_key_of_a_program_includes_the_abstract_spec(tmp_path: Path) -> None:
     text = "protocol {}\nvar n: 0..2 = 0\naction Add\n    require n == 0\n    n := {}\nterminal: true\n"
     (tmp_path / "p.spec").write_text(text.format("p", 1) + "refines q\n    n = n\n")
     for step, verdict in (("n + 1", "holds"), ("n", "violated"), ("n + 1", "holds")):
@@ -124,7 +124,7 @@ def test_a_changed_instance_has_no_name() -> None:
 def test_changed_code_has_another_version(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     for folder in origin.FOLDERS:
         (tmp_path / folder).mkdir(parents=True, exist_ok=True)
-    monkeypatch.setattr(origin, "HERE", str(tmp_path))
+    monkeypatch.setattr(origin, "CHECKER_FOLDER", str(tmp_path))
     versions = set()
     for folder in (None, *origin.FOLDERS):
         if folder is not None:
@@ -134,7 +134,7 @@ def test_changed_code_has_another_version(tmp_path: Path, monkeypatch: pytest.Mo
 
 
 def test_a_stored_text_is_read_once_for_each_text_of_its_modules(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Every node of a cluster reads the text that its folder keeps."""
+    """Every node of a cluster loads the text that is stored in the cluster's folder."""
     (tmp_path / "p.spec").write_text(SPEC.replace("var n: 0..{most}", 'import "top.spec"\nvar n: top.Top'))
     stored = []
     for most in (1, 2):
@@ -152,8 +152,8 @@ def test_recent_results_are_told_apart_by_model_and_arguments() -> None:
     assert [recent.get(m, given, lambda: next(made)) for m, given in asked] == [0, 1, 2, 0, 1]
 
 
-def test_no_fresh_name_is_one_of_a_cached_instance(tmp_path, monkeypatch):
-    """Each process counts its fresh names from 0.  A binder of the same name could capture one of the instance."""
+def test_fresh_names_differ_from_those_of_a_cached_instance(tmp_path, monkeypatch):
+    """Each process counts its fresh names from 0.  A repeated name could capture a binder of the cached instance."""
     from spectrace.checker.core.operators import table
 
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))

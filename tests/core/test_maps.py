@@ -1,4 +1,4 @@
-"""Maps: what is new in one is found without a look at all of it; their keys are never converted."""
+"""Maps: changed items are found without a full comparison, identities can be given by name, and keys are never converted."""
 
 from __future__ import annotations
 
@@ -14,28 +14,28 @@ from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
 
 
-def test_what_is_new_in_a_map_is_what_a_look_at_all_of_it_finds() -> None:
-    """Of maps made one from the other in every way, between any two."""
+def test_new_items_agree_with_a_full_comparison() -> None:
+    """For random pairs from a random tree of derived maps."""
     rng = Random(1)
     for size in (MIN_TRACKED_KEYS - 1, MIN_TRACKED_KEYS, 2 * MIN_TRACKED_KEYS):
         known = [Map(dict.fromkeys(range(size)))]
-        quick = 0
+        shortcuts = 0
         for _ in range(300):
             last = rng.choice(known[-3:])
             known.append(last.set(rng.choice((1, 2, rng.randrange(size))), rng.choice((None, rng.random()))))
-            del known[: -rng.randrange(3, 9)]  # maps that are forgotten
+            del known[: -rng.randrange(3, 9)]  # frees old maps, so that weak references to them die
             new, old = rng.choice(known), rng.choice(known)
             assert new.new(old) == [(k, x) for k, x in new.items() if x is not old[k]]
-            quick += new._only(old) is not None
-        assert (quick > 0) == (size >= MIN_TRACKED_KEYS)
+            shortcuts += new._changed_key(old) is not None
+        assert (shortcuts > 0) == (size >= MIN_TRACKED_KEYS)
 
 
-def test_a_map_is_the_same_elsewhere() -> None:
+def test_a_derived_map_is_pickled_and_hashed_by_value() -> None:
     one = Map(dict.fromkeys(range(MIN_TRACKED_KEYS))).set(3, "x")
     assert pickle.loads(pickle.dumps(one)) == one and hash(one) == hash(Map(dict(one)))
 
 
-def test_identities_go_by_the_names_that_are_printed() -> None:
+def test_identities_are_found_by_their_printed_names() -> None:
     one = Map({Id("Node", 0): "up", Id("Node", 1): "down"})
     assert (one["Node2"], one.get("Node1"), one.get("Node3", "gone")) == ("down", "up", "gone")
     with pytest.raises(KeyError):

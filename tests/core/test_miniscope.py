@@ -1,4 +1,4 @@
-"""Quantifiers that sink say the same: in every state of a small world, for random formulas; and they do sink."""
+"""Miniscoping moves quantifiers inward, and keeps the value of random formulas in random states."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from spectrace.checker.core.traversal import parts
 
 
 @pytest.mark.parametrize("examples", [50, pytest.param(500, marks=pytest.mark.slow)])
-def test_it_says_the_same(examples: int) -> None:
+def test_the_value_is_unchanged(examples: int) -> None:
     settings(deadline=None, database=None, max_examples=examples, derandomize=True)(given(formulas())(compare))()
 
 
@@ -25,11 +25,11 @@ def compare(formula: str) -> None:
         assert evaluate(moved, {}, world) == evaluate(e, {}, world), formula
 
 
-def outermost(e: Expr, under: int = 0) -> dict[str, int]:
-    """How many quantifiers stand around each quantifier, by its name."""
+def quantifier_depths(e: Expr, under: int = 0) -> dict[str, int]:
+    """The number of quantifiers that enclose each quantifier, by its bound name."""
     here = {e.name.split("#")[0]: under} if isinstance(e, Quant) else {}
     for p in parts(e):
-        here |= outermost(p, under + isinstance(e, Quant))
+        here |= quantifier_depths(p, under + isinstance(e, Quant))
     return here
 
 
@@ -44,5 +44,5 @@ def outermost(e: Expr, under: int = 0) -> dict[str, int]:
         ("forall x in s. s == {} or p[x]", {"x": 0}),
     ],
 )
-def test_it_moves_inward(formula: str, depths: dict[str, int]) -> None:
-    assert outermost(miniscope(lowered(formula)[0])) == depths
+def test_quantifiers_move_inward(formula: str, depths: dict[str, int]) -> None:
+    assert quantifier_depths(miniscope(lowered(formula)[0])) == depths

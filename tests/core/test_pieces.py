@@ -1,4 +1,4 @@
-"""A property in pieces is the property; and where two states agree on the footprint of a piece, they agree on the piece."""
+"""A property is the disjunction of its pieces, and a piece has the same value in states that agree on its footprint."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from spectrace.checker.source import Source
 
 
 @pytest.mark.parametrize("examples", [15, pytest.param(150, marks=pytest.mark.slow)])
-def test_what_differs_shows_in_the_footprint(examples: int) -> None:
+def test_a_piece_changes_only_with_its_footprint(examples: int) -> None:
     random = st.booleans().flatmap(lambda yes: numbered() if yes else formulas())
     settings(deadline=None, database=None, max_examples=examples, derandomize=True)(given(random)(compare))()
 
@@ -45,7 +45,7 @@ def compare(formula: str) -> None:
                 assert a == b or any((x ^ y) & m for x, y, m in zip(old, new, mask, strict=True)), formula
 
 
-def test_pieces_look_at_their_own_part_of_the_state() -> None:
+def test_pieces_have_small_disjoint_footprints() -> None:
     e, instance = lowered("forall x, y: A. Msg(x, y) in t implies p[x]")
     layout = state_layout({name: v.type for name, v in instance.vars.items()})
     first, second = (footprint(layout, piece)[0] for piece in pieces(e, 2))

@@ -1,4 +1,4 @@
-"""Definitions that call themselves, against the same functions in Python: unfolded text has the value that the calls have."""
+"""Recursive definitions: unfolded calls are compared with the same functions in Python, and are unfolded deep enough."""
 
 from __future__ import annotations
 
@@ -132,25 +132,25 @@ def test_calls_are_unfolded_as_deep_as_the_states_need(tmp_path) -> None:
     assert "Small" in str(spectrace.run(path))
 
 
-def with_plenty(definition: str, x: int) -> Any:
+def with_unlimited_rooms(definition: str, x: int) -> Any:
     model = load_model(Source("t.spec", f"var x: int = 0\n{definition}\ninvariant I: f(x) == 0\ninstance main:\n"))
     instance = bind(replace(model, rooms=UNLIMITED_ROOMS))
     return evaluate(instance.properties[0].expr.args[0], {}, World(instance, {"x": x}))
 
 
 def test_without_stored_states_calls_go_to_any_depth() -> None:
-    assert with_plenty("def f(n: int): int = 0 if n == 0 else n + f(n - 1)", 7000) == sum(range(7001))
+    assert with_unlimited_rooms("def f(n: int): int = 0 if n == 0 else n + f(n - 1)", 7000) == sum(range(7001))
     with pytest.raises(Fault, match="without end"):
-        with_plenty("def f(n: int): int = g(-n)\ndef g(n: int): int = f(n)", 1)
+        with_unlimited_rooms("def f(n: int): int = g(-n)\ndef g(n: int): int = f(n)", 1)
 
 
-def test_what_would_be_too_long() -> None:
+def test_too_many_calls_are_refused() -> None:
     text = "var x: 0..99 = 0\ndef f(n: 0..99): int = f(n - 1) + f(n - 2) if n > 1 else 0\ninvariant I: f(x) == 0\ninstance i:\n"
     with pytest.raises(BindError, match="too often"):
         bind(replace(load_model(Source("t.spec", text)), rooms={"depth of f": 30}))
 
 
-def test_a_map_that_is_known() -> None:
+def test_a_constant_map_as_an_argument() -> None:
     text = """
 def some(m: map bool -> 0..1, n: 0..2): bool = m[true] == 1 and (n == 0 or some(m, n - 1))
 var x: bool = some({b: 1 for b in bool}, 2)
@@ -190,8 +190,8 @@ def test_calls_in_a_mapping_alone(tmp_path) -> None:
     assert spectrace.check(tmp_path / "t.spec").verdict == "holds"
 
 
-def test_an_abstract_step_that_lacks_room_is_still_owed(tmp_path) -> None:
-    """63 is the greatest number for which there is room at first."""
+def test_fairness_applies_to_an_abstract_step_that_exceeds_a_room(tmp_path) -> None:
+    """63 is the greatest number that fits the initial room."""
     (tmp_path / "counter.spec").write_text("protocol counter\nvar n: int = 0\nfair action Up\n    n += 1\n")
     text = "var n: 0..63 = 0\nfair action Up\n    require n < 63\n    n += 1\nterminal: true\nrefines counter\ninstance i:\n"
     (tmp_path / "t.spec").write_text(text)

@@ -1,39 +1,39 @@
-"""What is known of how a sequence was made is what a comparison finds, whatever else was made and compared in between."""
+"""The common prefix from recorded prefixes equals the one from a full comparison, for any order of calls."""
 
 from __future__ import annotations
 
 from random import Random
 
 from spectrace.checker.core import sequences, types
-from spectrace.checker.core.sequences import common, made
+from spectrace.checker.core.sequences import common, record_prefix
 
 
-def same(a: tuple[int, ...], b: tuple[int, ...]) -> int:
+def common_by_comparison(a: tuple[int, ...], b: tuple[int, ...]) -> int:
     return next((i for i, (x, y) in enumerate(zip(a, b, strict=False)) if x != y), min(len(a), len(b)))
 
 
-def test_common() -> None:
+def test_common_agrees_with_a_full_comparison() -> None:
     rng = Random(1)
     known: list[tuple[int, ...]] = [tuple(range(100)), tuple(range(40))]
     for _ in range(3000):
         old = rng.choice(known[-20:])
         keep = rng.choice((len(old), rng.randrange(len(old) + 1)))
         new = old[:keep] + tuple(rng.randrange(3) for _ in range(rng.randrange(30)))
-        made(new, old, keep)
+        record_prefix(new, old, keep)
         known.append(new)
         a, b = rng.choice(known[-20:]), rng.choice((new, rng.choice(known[-20:])))
-        assert common(a, b) == same(a, b) and common(old, new) == same(old, new)
-    assert len(sequences.MADE) <= sequences.MAX_RECORDS
+        assert common(a, b) == common_by_comparison(a, b) and common(old, new) == common_by_comparison(old, new)
+    assert len(sequences.PREFIX_RECORDS) <= sequences.MAX_RECORDS
 
 
-def test_long_sequences_are_not_kept() -> None:
+def test_few_long_sequences_are_recorded() -> None:
     old = tuple(range(sequences.MAX_ITEMS // 2))
     for i in range(5):
-        made((*old, i), old, len(old))
-    assert len(sequences.MADE) <= 3
+        record_prefix((*old, i), old, len(old))
+    assert len(sequences.PREFIX_RECORDS) <= 3
 
 
-def test_a_sequence_with_none_is_none_of_numbers() -> None:
+def test_a_sequence_with_none_is_not_a_sequence_of_numbers() -> None:
     """`x in S` asks this where x has a wider type than the elements."""
     numbers = types.Seq(types.Int(0, 2), 2)
     assert [types.member(v, numbers) for v in ((1, None), (None,), (1, 2))] == [False, False, True]

@@ -1,4 +1,4 @@
-"""Equal calls in a recursive definition are unfolded once, if one of them is made in any case."""
+"""Equal calls in a recursive definition are unfolded once, if one of them is always evaluated."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ terminal: true
 """
 
 
-def test_only_a_call_that_is_certain_is_named() -> None:
+def test_only_unconditional_calls_are_shared() -> None:
     model = load_model(Source("top.spec", SPEC))
     assert [len(list(calls(shared(d.body, model.defs)))) for d in model.defs.values()] == [1, 2]
 

@@ -1,4 +1,4 @@
-"""A map with a vast range of keys is the map that it stands for: in steps, on the wire, on disk, in records and as ITF."""
+"""A sparse map behaves like the dense map with the same values: in steps, on the wire, on disk, in records and as ITF."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ VAST = MapOf(Int(0, 1 << 40), Option(Int(0, 9)))
 
 
 @cache
-def made() -> tuple[Instance, Encode]:
+def instance_and_encoder() -> tuple[Instance, Encode]:
     instance = bind(load("paxos"), "small")
     return instance, Encoders(Plain(instance)).value(VAST)
 
@@ -45,7 +45,7 @@ PAIRS = st.dictionaries(st.integers(0, 30), st.none() | st.integers(0, 9), max_s
 
 @settings(deadline=None)
 @given(PAIRS, st.none() | st.integers(0, 9), st.integers(0, 30), st.none() | st.integers(0, 9))
-def test_it_is_the_map_that_it_stands_for(pairs: dict[int, Any], rest: Any, key: int, value: Any) -> None:
+def test_operations_agree_with_a_dense_map(pairs: dict[int, Any], rest: Any, key: int, value: Any) -> None:
     sparse, plain = Sparse(rest, pairs), Map({**dict.fromkeys(range(31), rest), **pairs})
     for a, b in ((sparse, plain), (sparse.set(key, value), plain.set(key, value)), (sparse.among(pairs), plain.among(pairs))):
         assert [a[k] for k in range(31)] == [b[k] for k in range(31)]
@@ -59,8 +59,8 @@ def test_it_is_the_map_that_it_stands_for(pairs: dict[int, Any], rest: Any, key:
 
 @settings(deadline=None)
 @given(PAIRS, st.none() | st.integers(0, 9))
-def test_it_comes_back_as_it_was(pairs: dict[int, Any], rest: Any) -> None:
-    v, (instance, write) = Sparse(rest, pairs), made()
+def test_encodings_round_trip(pairs: dict[int, Any], rest: Any) -> None:
+    v, (instance, write) = Sparse(rest, pairs), instance_and_encoder()
     assert unpack(pack(v, VAST), VAST) == v
     assert PlainReader(instance).read(VAST, Plain(instance).value(v)) == v
     assert Itf(instance).decode(VAST, Itf(instance).encode(VAST, v)) == v
@@ -71,19 +71,19 @@ def test_it_comes_back_as_it_was(pairs: dict[int, Any], rest: Any) -> None:
 @pytest.mark.parametrize(
     "wrong", [{"else": None, "-1": 2}, {"else": None, "01": 2}, {"else": None, "x": 2}, {"else": None, "1": None}, {"1": 2}]
 )
-def test_what_is_none_is_refused(wrong: Any) -> None:
+def test_a_malformed_encoding_is_refused(wrong: Any) -> None:
     with pytest.raises(NoValue):
         PlainReader(bind(load("paxos"), "small")).read(VAST, wrong)
 
 
-def test_a_map_that_depends_on_its_keys_is_listed(monkeypatch: Any) -> None:
+def test_a_map_that_depends_on_its_keys_is_dense(monkeypatch: Any) -> None:
     monkeypatch.setattr(types, "MAX_DENSE_KEYS", 2)
     keys = Int(0, 4)
     same, own = (evaluate(IrMapping(MapOf(keys, keys), "k", body), {}) for body in (Const(keys, 3), Local(keys, "k")))
     assert same == Sparse(3) and own == Map({k: k for k in range(5)})
 
 
-def test_it_is_on_disk_as_it_was_written_last(tmp_path: Path) -> None:
+def test_the_store_returns_the_last_written_map(tmp_path: Path) -> None:
     store, v = Disk(tmp_path / "node.db", {"m": VAST}), Sparse(None, {})
     store.started()
     for k, x in [(5, 1), (7, 2), (5, None), (1 << 35, 3)]:
@@ -94,54 +94,54 @@ def test_it_is_on_disk_as_it_was_written_last(tmp_path: Path) -> None:
         assert Disk(tmp_path / "node.db", {"m": VAST}).state() == {"m": now}
 
 
-def whole(v: Value, n: int) -> Value:
-    """With every map of the first n numbers written out."""
+def dense(v: Value, n: int) -> Value:
+    """The value with each sparse map replaced by a dense one over the keys 0..n - 1."""
     match v:
         case Sparse():
-            return Map((k, whole(v[k], n)) for k in range(n))
+            return Map((k, dense(v[k], n)) for k in range(n))
         case Map():
-            return Map((k, whole(x, n)) for k, x in v.items())
+            return Map((k, dense(x, n)) for k, x in v.items())
         case Rec():
-            return Rec(v.name, tuple(whole(x, n) for x in v.values))
+            return Rec(v.name, tuple(dense(x, n) for x in v.values))
         case frozenset():
-            return frozenset(whole(x, n) for x in v)
+            return frozenset(dense(x, n) for x in v)
     return v
 
 
 @pytest.fixture
-def always(monkeypatch: Any) -> Iterator[Any]:
-    """Every map of numbers is sparse, until this is called."""
+def all_sparse(monkeypatch: Any) -> Iterator[Any]:
+    """Makes every map with integer keys sparse.  Yields a function that undoes this."""
     with monkeypatch.context() as now:
         now.setattr(types, "MAX_DENSE_KEYS", 0)
         yield now.undo
 
 
 @pytest.mark.parametrize("compiled", [False, True])
-def test_steps_are_the_same(always: Any, compiled: bool) -> None:
+def test_steps_are_the_same(all_sparse: Any, compiled: bool) -> None:
     sizes = {"Acceptor": 2, "Replica": 1, "Command": 1, "slots": 2, "proposers": 1}
 
     def reached() -> set[Any]:
         instance = bind(load("multi_paxos"), "small", sizes)
         engine = Compiled(instance) if compiled else None
-        found = {frozenset((n, whole(v, 2)) for n, v in s.items()) for s in initial_states(instance)}
+        found = {frozenset((n, dense(v, 2)) for n, v in s.items()) for s in initial_states(instance)}
         todo = list(initial_states(instance))
         while todo:
             state = todo.pop()
             for a in instance.actions:
                 for o in engine.successors(a, state) if engine else successors(instance, a, state):
-                    key = frozenset((n, whole(v, 2)) for n, v in (o.state or {}).items())
+                    key = frozenset((n, dense(v, 2)) for n, v in (o.state or {}).items())
                     if key not in found:
                         found.add(key)
                         todo.append(o.state or {})
         return found
 
     sparse = reached()
-    always()
+    all_sparse()
     assert sparse == reached()
 
 
-def test_it_is_the_map_that_it_stands_for_however_it_was_made() -> None:
-    """One made from the other in every way: also when what is new is put to the rest of what is listed."""
+def test_derived_maps_agree_with_a_dict() -> None:
+    """Random chains of `set`, long enough that the upper dict is merged into the lower one."""
     rng = Random(2)
     known = [(Sparse(None), dict[int, int]())]
     for _ in range(1500):

@@ -1,4 +1,4 @@
-"""Choices among very many sets of which few are wanted."""
+"""Choices and quantifiers over huge sets of subsets, of which a condition allows only a few."""
 
 from __future__ import annotations
 
@@ -49,8 +49,8 @@ def test_in_quantifiers_and_sets() -> None:
     assert explored(PAIRS % ("K", "len(s) == 1", says)).verdict is spectrace.Verdict.HOLDS
 
 
-def test_a_condition_that_comes_too_late() -> None:
-    """What stands before the size may be a fault for the sets that the size leaves out: they stay."""
+def test_sets_that_may_fault_stay_in_the_domain() -> None:
+    """A condition before the test of the size may fault for sets that the test excludes, so these stay in the domain."""
     kept = {}
     for early in ("1 // len(s) == 1", "1 // len(s & live) == 1"):
         action = bind(load_model(Source("few.spec", PAIRS % ("K", f"{early} and len(s) == 1", "true")))).actions[0]
@@ -60,8 +60,8 @@ def test_a_condition_that_comes_too_late() -> None:
     assert isinstance(other, Apply) and other.op == "subsets"
 
 
-def test_few_graphs_of_many() -> None:
-    """33,554,432 sets of pairs are possible, and 8 are what it starts with."""
+def test_few_initial_values_of_a_huge_type() -> None:
+    """The type has 33,554,432 values, and 8 of them are initial."""
     graphs = "subsets({p for p in E if p[0] == 1 and p[1] > 2})"
     text = f"protocol g\ntype N = 1..5\ntype E = (N, N)\nvar g: set[E] in {graphs}\nterminal: true\n"
     assert explored(text).distinct_states == 8

@@ -1,4 +1,4 @@
-"""Actions that never happen because of the parameters of an instance, and those that never happen by mistake."""
+"""An action that never happens gets a warning, unless the parameters of the instance switch it off."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ instance all: resends = true, reads = 1, greets = 1
 """
 
 
-def test_what_is_switched_off(tmp_path) -> None:
+def test_switched_off_actions_get_no_warning(tmp_path) -> None:
     path = tmp_path / "switches.spec"
     path.write_text(TEXT)
     found = spectrace.check(path)
@@ -84,5 +84,5 @@ def test_what_is_switched_off(tmp_path) -> None:
 
 
 @pytest.mark.parametrize("spec", ["raft", "multi_paxos", "two_phase_commit"])
-def test_the_first_command_of_a_newcomer_warns_of_nothing(spec: str) -> None:
+def test_first_instances_of_shipped_specs_have_no_warnings(spec: str) -> None:
     assert spectrace.check(spec).warnings == []

@@ -1,4 +1,4 @@
-"""What is too large is refused at once, in its own terms and with its place."""
+"""Huge sorts, numbers and domains are refused at once, with a message that gives their size."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
 
 
-def test_too_large() -> None:
+def test_a_huge_sort_or_literal() -> None:
     sort = "protocol s\nsort N\nvar x: N? = none\naction A(n: N)\n    x := n\nterminal: true\ninstance i: N = 1000000000000\n"
     with pytest.raises(BindError, match="1,000,000,000,000 identities"):
         spectrace.bind(load_model(Source("large.spec", sort)))
@@ -19,7 +19,7 @@ def test_too_large() -> None:
         load_model(Source("digits.spec", f"protocol d\nassume {'7' * 5000} > 1\n"))
 
 
-def test_numbers_too_long_to_be_written() -> None:
+def test_a_product_with_too_many_bits() -> None:
     text = f"protocol p\nparam n: int = {'9' * 900}\nvar x: 0..9 = 0\naction A\n    x := n * n * n * n * n\nterminal: true\n"
     with pytest.raises(BindError, match="14,949 bits") as why:
         bind(load_model(Source("product.spec", text)))
@@ -27,7 +27,7 @@ def test_numbers_too_long_to_be_written() -> None:
 
 
 @pytest.mark.parametrize("chosen", ["range(0, {n})", "{{t for t in range(0, {n}) if t < 3}}", "{{t for t in T if t < 3}}"])
-def test_initial_values_among_too_many(chosen: str) -> None:
+def test_initial_values_from_a_huge_domain(chosen: str) -> None:
     n = 10**30
     text = f"protocol p\ntype T = 0..{n}\nvar x: T in {chosen.format(n=n)}\naction A\n    x := 0\nterminal: true\n"
     with pytest.raises(BindError, match="too many to look at") as why:
@@ -36,7 +36,7 @@ def test_initial_values_among_too_many(chosen: str) -> None:
 
 
 @pytest.mark.parametrize("domain", ["range(0, {n})", "T", "{{t for t in T if t > 5}}"])
-def test_quantifiers_over_too_many(domain: str) -> None:
+def test_quantifiers_over_a_huge_domain(domain: str) -> None:
     n = 10**30
     condition = f"exists t in {domain.format(n=n)}. t > x"
     text = f"protocol p\ntype T = 0..{n}\nvar x: T = 0\naction A\n    require {condition}\n    x := 1\nterminal: true\n"

@@ -1,4 +1,4 @@
-"""What is kept in a type or an IR node (its hash, its free names) is no part of its value."""
+"""Results that are cached in a type or an IR node (its hash, its free names) are not part of its value."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def test_a_changed_copy_has_names_and_a_hash_of_its_own() -> None:
 
 
 def test_a_pickle_has_no_hash() -> None:
-    """Hashes of texts differ from process to process."""
+    """Hashes of strings differ from process to process."""
     e = apply("eq", X, Y)
     before = pickle.dumps(e)
     hash(e), free(e)
@@ -46,7 +46,7 @@ def test_free_names() -> None:
     assert free(ir.SetOf(types.Set(types.BOOL), "x", some, X, ir.Read(types.BOOL, "v"))) == {""}
 
 
-def test_a_kept_result_belongs_to_one_object() -> None:
+def test_equal_types_do_not_share_cached_results() -> None:
     """Equal types may differ in their rooms."""
     plain, roomy = types.Int(0, 3), types.Int(0, Room(3, "most x"))
     before = pickle.dumps(roomy)

@@ -1,4 +1,4 @@
-"""What `verify` refuses: a pass that leaves a wrong node behind must be caught there, not in an engine."""
+"""`verify` refuses malformed nodes, so that a bug in a pass is found before an engine runs."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def program(instance: Instance) -> Program:
     return lower(instance)
 
 
-def test_what_the_passes_make_is_well_formed(instance: Instance, program: Program) -> None:
+def test_bound_and_lowered_specs_are_well_formed(instance: Instance, program: Program) -> None:
     verify(instance)
     verify(program)
 
@@ -64,13 +64,13 @@ TRUTH = Const(BOOL, True)
 WRONG: dict[str, Any] = {
     "a parameter": Param(BOOL, "p"),
     "an unbound local": Local(BOOL, "x"),
-    "a variable there is none of": Read(BOOL, "nothing"),
+    "an undeclared variable": Read(BOOL, "nothing"),
     "a variable of another type": Read(BOOL, "n"),
     "no operator": Apply(BOOL, "xor", (TRUTH, TRUTH)),
     "arguments that an operator does not take": Apply(BOOL, "add", (TRUTH, TRUTH)),
     "a type that the row does not give": Apply(Set(BOOL), "not", (TRUTH,)),
     "a constant outside its type": Apply(BOOL, "eq", (Const(Int(0, 1), 7), Const(Int(0, 1), 1))),
-    "a condition that is none": Const(Int(1, 1), 1),
+    "a number as a condition": Const(Int(1, 1), 1),
 }
 
 

@@ -1,4 +1,4 @@
-"""A small world of every shape of state, and random formulas over it."""
+"""A small spec with maps, sets, records and messages, and random formulas and states for it."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ NAMES = ("x", "y", "z")
 
 
 def formulas(bound: tuple[str, ...] = (), depth: int = 4) -> st.SearchStrategy[str]:
-    """Over p, r and s, with all quantifiers, over the sort and over sets that may be empty."""
+    """Formulas over p, r, s and t.  Their quantifiers range over the sort or over sets that may be empty."""
     leaves = ["s == {}"]
     for x in bound:
         leaves += [f"p[{x}]", f"{x} in s", f"Msg({x}, none) in t"]
@@ -72,7 +72,7 @@ def formulas(bound: tuple[str, ...] = (), depth: int = 4) -> st.SearchStrategy[s
 
 
 def numbered() -> st.SearchStrategy[str]:
-    """Also over numbers, of which some are in no set and in no message."""
+    """Formulas with a quantifier over integers, some of which are outside the types of `u` and of the message field."""
     kinds = st.sampled_from(("forall", "exists"))
     about = st.sampled_from(
         ("i in u", "(exists a: A. sent M(i, a))", "(exists a: A. sent M(i, a) and p[a])", "i + 1 in u", "7 in u")
@@ -82,13 +82,13 @@ def numbered() -> st.SearchStrategy[str]:
 
 
 def lowered(formula: str) -> tuple[Expr, Instance]:
-    """What a search asks for the invariant to be this formula: true where it is false."""
+    """The search's predicate for this formula as an invariant (its negation), and the instance."""
     instance = bind(load_model(Source("world", WORLD.format(formula=formula))))
     return lower(instance).predicates[0].expr, instance
 
 
 def states(instance: Instance, count: int = 60) -> list[State]:
-    """Any states of the right types, the same in every run."""
-    dice = Random(7)
+    """Random well-typed states, the same in every run."""
+    rng = Random(7)
     every = {name: list(values(v.type)) for name, v in instance.vars.items()}
-    return [{name: dice.choice(vs) for name, vs in every.items()} for _ in range(count)]
+    return [{name: rng.choice(vs) for name, vs in every.items()} for _ in range(count)]

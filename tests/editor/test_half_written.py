@@ -1,4 +1,4 @@
-"""Whatever stands in the editor, and wherever the cursor is, every question has an answer."""
+"""No request of an editor raises an unexpected exception, for any text and any position of the cursor."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ SPECS = [
 
 
 @st.composite
-def torn(draw: st.DrawFn) -> tuple[str, int]:
+def half_written(draw: st.DrawFn) -> tuple[str, int]:
     """A shipped spec without some of its words or the rest of a line, and an offset nearby."""
     text = draw(st.sampled_from(SPECS))
     offset = draw(st.integers(0, len(text)))
@@ -32,8 +32,8 @@ def torn(draw: st.DrawFn) -> tuple[str, int]:
     return text, min(offset + 1, len(text))
 
 
-@tried(10, 300, torn())
-def test_every_question_has_an_answer(given: tuple[str, int]) -> None:
+@tried(10, 300, half_written())
+def test_no_request_crashes(given: tuple[str, int]) -> None:
     specs, (text, offset) = Specs(), given
     path = str(shipped()["two_phase_commit"].parent / "half_written.spec")
     specs.change(path, text)
@@ -51,7 +51,7 @@ def test_every_question_has_an_answer(given: tuple[str, int]) -> None:
             assert why.text
 
 
-def test_nothing_at_all() -> None:
+def test_an_empty_text() -> None:
     specs = Specs()
     specs.change("empty.spec", "")
     document = specs.document("empty.spec")

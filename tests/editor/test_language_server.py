@@ -12,7 +12,7 @@ def labels(items: list[dict[str, Any]]) -> set[str]:
 
 
 def test_mistakes_while_typing(spec: File) -> None:
-    """All of a file, each at its place; the text of the editor counts."""
+    """All errors are reported with their ranges, for the editor's text and not the file on disk."""
     assert spec.problems() == []
     spec.change(MUTEX.replace("not in waiting\n", "not in wating\n", 1).replace("/* 🦀 */", "").replace("+= {c}", "+= c"))
     found = spec.problems()
@@ -32,16 +32,16 @@ def test_corrections(spec: File) -> None:
 
 
 def test_hover(spec: File) -> None:
-    def said(at: str) -> str:
+    def hover_text(at: str) -> str:
         found = spec.ask("hover", at)
         return str(found["contents"]["value"]) if found else ""
 
-    assert "var owner: Owner?" in said("ow|ner != none") and "🦀 at most one" in said("ow|ner != none")
-    assert "c: Client" in said("Owner(|c, 1)")
-    assert "the value of an option" in said("implies t|he(")
-    assert "union and difference" in said("waiting |-= {c}")
-    assert "this step is not possible" in said("requ|ire c in")
-    assert said("nobody|.") == said("at most o|ne") == ""
+    assert "var owner: Owner?" in hover_text("ow|ner != none") and "🦀 at most one" in hover_text("ow|ner != none")
+    assert "c: Client" in hover_text("Owner(|c, 1)")
+    assert "the value of an option" in hover_text("implies t|he(")
+    assert "union and difference" in hover_text("waiting |-= {c}")
+    assert "this step is not possible" in hover_text("requ|ire c in")
+    assert hover_text("nobody|.") == hover_text("at most o|ne") == ""
 
 
 def test_definition_and_references(spec: File) -> None:
@@ -87,7 +87,7 @@ def test_format_and_outline(spec: File) -> None:
 
 
 def test_verdicts(spec: File, editor: Editor) -> None:
-    """Over each instance stands its verdict, once it was checked; an edit makes it old."""
+    """The code lens of a checked instance shows its verdict; an edit marks the verdict as outdated."""
 
     def titles() -> list[str]:
         return [x["command"]["title"] for x in spec.ask("codeLens")]

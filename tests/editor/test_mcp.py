@@ -23,7 +23,7 @@ invariant Small: n < 2
 
 @pytest.mark.slow
 def test_tools() -> None:
-    """A whole session with the command, over its streams."""
+    """One client calls every tool, over stdin and stdout of the command."""
     from mcp.client import Client
     from mcp.client.stdio import StdioServerParameters, stdio_client
 

@@ -1,4 +1,4 @@
-"""Every name of a text stands for a declaration, and a declaration is renamed wherever it is meant, and only there."""
+"""Every name in a spec resolves to a declaration, and renaming changes exactly the references to that declaration."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ WORDS = {t.pattern.value for t in parser().terminals} | {
     "in_flight",
     "_",
 }
-SOME = ["two_phase_commit", "paxos_commit", "peterson"]  # with messages, records, quorums, refinements, fairness
+QUICK_SPECS = ["two_phase_commit", "paxos_commit", "peterson"]  # with messages, records, quorums, refinements, fairness
 
 ABSTRACT = """protocol cell
     "One value."
@@ -72,18 +72,18 @@ instance two: Node = 2
 
 
 def unknown(document: Document) -> list[str]:
-    """Names in the text that stand for nothing."""
+    """The names in the text that do not resolve to a declaration."""
     places = {(span.line, span.column) for row in document.names.values() for span in row}
     found = []
     for number, line in enumerate(document.source.lines, 1):
         text = re.sub(r'"[^"]*"', lambda m: " " * len(m[0]), code(line))
         if document.block(number)[0].startswith("instance"):
-            text = re.sub(r"\{.*?\}", lambda m: " " * len(m[0]), text)  # names to show
+            text = re.sub(r"\{.*?\}", lambda m: " " * len(m[0]), text)  # display names of identities
         found += [f"{number}: {m[0]}" for m in re.finditer(r"(?<!\w)[A-Za-z_]\w*", text) if (number, m.start() + 1) not in places]
     return [x for x in found if x.split()[1] not in WORDS]
 
 
-@pytest.mark.parametrize("name", [pytest.param(n, marks=[] if n in SOME else pytest.mark.slow) for n in library.shipped()])
+@pytest.mark.parametrize("name", [pytest.param(n, marks=[] if n in QUICK_SPECS else pytest.mark.slow) for n in library.shipped()])
 def test_every_name_of_a_spec_is_known(name: str) -> None:
     path = library.shipped()[name]
     assert unknown(Document(str(path), path.read_text(encoding="utf-8"))) == []
@@ -97,7 +97,7 @@ def specs(tmp_path: Path) -> Specs:
 
 
 def renamed(specs: Specs, folder: Path, file: str, text: str, new: str) -> dict[str, str]:
-    """The files after renaming what stands at `|` in a line of a file."""
+    """The files after renaming the name at the `|` in `text`, a part of `file`."""
     document = specs.document(str(folder / file))
     offset = document.text.index(text.replace("|", "")) + text.index("|")
     name = document.name_at(document.places.at(offset))
@@ -106,22 +106,22 @@ def renamed(specs: Specs, folder: Path, file: str, text: str, new: str) -> dict[
     return {Path(path).name: applied(specs.text(path), found) for path, found in edits.items()}
 
 
-def test_a_variable_and_nothing_else(specs: Specs, tmp_path: Path) -> None:
+def test_renaming_a_variable_changes_nothing_else(specs: Specs, tmp_path: Path) -> None:
     found = renamed(specs, tmp_path, "leased.spectrace", "|phase := busy", "state")
     text = re.sub(r"\bphase\b(?! of)", "state", CONCRETE)
     assert found == {"leased.spectrace": text}
 
 
-def test_a_process_is_its_sort(specs: Specs, tmp_path: Path) -> None:
-    """And as the abstract spec has the same name, the refinement says so from now on."""
+def test_renaming_a_process_renames_its_sort(specs: Specs, tmp_path: Path) -> None:
+    """The abstract spec keeps the old name, so the refinement gets an explicit mapping."""
     found = renamed(specs, tmp_path, "leased.spectrace", "process |Node", "Server")
     text = CONCRETE.replace("Node", "Server").replace("refines cell", "refines cell\n    Node = Server")
     assert found == {"leased.spectrace": text}
     load_model(Source(str(tmp_path / "leased.spectrace"), text))
 
 
-def test_a_name_of_the_abstract_spec(specs: Specs, tmp_path: Path) -> None:
-    """From either file, in both."""
+def test_renaming_a_name_of_the_abstract_spec(specs: Specs, tmp_path: Path) -> None:
+    """A rename that starts in either file changes both."""
     there = ABSTRACT.replace("taken", "used")
     here = CONCRETE.replace("taken", "used")
     assert renamed(specs, tmp_path, "cell.spec", "free, |taken", "used") == {"cell.spec": there, "leased.spectrace": here}
@@ -130,7 +130,7 @@ def test_a_name_of_the_abstract_spec(specs: Specs, tmp_path: Path) -> None:
     assert found["leased.spectrace"] == CONCRETE.replace("refines cell", "refines cell\n    Cell = Node")
 
 
-def test_an_unsaved_text_counts(specs: Specs, tmp_path: Path) -> None:
+def test_renaming_uses_unsaved_text(specs: Specs, tmp_path: Path) -> None:
     specs.change(str(tmp_path / "leased.spectrace"), CONCRETE.replace("phase", "mode"))
     assert "var mood" in renamed(specs, tmp_path, "leased.spectrace", "var |mode", "mood")["leased.spectrace"]
 

@@ -1,4 +1,4 @@
-"""Places of the parser are places in the editor, whatever characters a text has."""
+"""Conversion between parser and editor positions, for texts with tabs, pasted characters and emoji."""
 
 from __future__ import annotations
 
@@ -7,15 +7,15 @@ from hypothesis import strategies as st
 from tried import tried
 
 from spectrace.checker.editor.places import Place, Places
-from spectrace.checker.language.pasted import tidy, without_tabs
+from spectrace.checker.language.pasted import normalized, without_tabs
 from spectrace.checker.source import Source
 
 TEXT = 'var x\u00a0: int\t= 1 # 🦀\r\n"🦀" y\u200bz ≤ “é”\rrest\u2028more\n'
 
 
-def test_what_the_parser_reads() -> None:
+def test_the_text_is_normalized_as_for_the_parser() -> None:
     places = Places(TEXT)
-    assert places.read == without_tabs(tidy(Source("", TEXT)))[0].text
+    assert places.read == without_tabs(normalized(Source("", TEXT)))[0].text
 
 
 @tried(
@@ -23,9 +23,9 @@ def test_what_the_parser_reads() -> None:
     1000,
     st.text(st.sampled_from(['"', "#", "a", "é", "🦀", "\t", "\n", "\r", "\u200b", "“", "”", "–", "\u2028", "\x0b", " "])),
 )
-def test_there_and_back(text: str) -> None:
+def test_positions_round_trip(text: str) -> None:
     places = Places(text)
-    assert places.read == without_tabs(tidy(Source("", text)))[0].text
+    assert places.read == without_tabs(normalized(Source("", text)))[0].text
     for offset, char in enumerate(text):
         if char in 'a"#🦀':
             at = places.at(offset)
@@ -35,6 +35,6 @@ def test_there_and_back(text: str) -> None:
 
 
 @pytest.mark.parametrize(("encoding", "column"), [("utf-16", 4), ("utf-8", 6), ("utf-32", 3)])
-def test_units(encoding: str, column: int) -> None:
+def test_columns_count_code_units(encoding: str, column: int) -> None:
     places = Places("# é\n# 🦀x", encoding)
     assert places.at(7) == Place(1, column) and places.parsed(Place(1, column)) == (2, 4)

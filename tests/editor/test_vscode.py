@@ -19,7 +19,7 @@ from spectrace.checker.language.resolve import NETWORKS
 from spectrace.checker.library import shipped
 
 FOLDER = REPO / "editors" / "vscode"
-NAMED = {"bool", "int", *NETWORKS, *COUNTS, *FAULTS, *VERDICTS}  # names for the parser, coloured as keywords where they are such
+NAMED = {"bool", "int", *NETWORKS, *COUNTS, *FAULTS, *VERDICTS}  # names to the parser, but highlighted as keywords by context
 
 
 def test_the_grammar_is_up_to_date() -> None:

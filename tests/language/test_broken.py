@@ -1,4 +1,4 @@
-"""Whatever the text, the front end answers with a model or with diagnostics that point into the text; never with a traceback."""
+"""For any text, the front end returns a model or diagnostics that point into the text, and never crashes."""
 
 from __future__ import annotations
 
@@ -22,8 +22,8 @@ SPECS = [p.read_text(encoding="utf-8") for p in sorted(Path(__file__).parents[2]
 WORDS = sorted(set(re.findall(r"\w+|[^\w\s]+|\n +|\n", "\n".join(SPECS))))
 
 
-def answered(text: str) -> SpecErrors | None:
-    """Loads a text; what is reported must lie in it."""
+def checked_errors(text: str) -> SpecErrors | None:
+    """Loads a text and returns its errors, whose lines must be within the text."""
     source = Source("broken.spec", text)
     try:
         load_model(source)
@@ -38,7 +38,7 @@ def answered(text: str) -> SpecErrors | None:
 
 
 @st.composite
-def mutilated(draw: st.DrawFn) -> str:
+def mutated(draw: st.DrawFn) -> str:
     """A shipped spec with some words lost, doubled, or replaced by others."""
     parts = re.findall(r"\w+|[^\w\s]+|[ \n]+", draw(st.sampled_from(SPECS)))
     for _ in range(draw(st.integers(1, 4))):
@@ -47,19 +47,19 @@ def mutilated(draw: st.DrawFn) -> str:
     return "".join(parts)
 
 
-@tried(25, 250, mutilated())
-def test_mutilated_specs(text: str) -> None:
-    answered(text)
+@tried(25, 250, mutated())
+def test_mutated_specs(text: str) -> None:
+    checked_errors(text)
 
 
 @tried(25, 250, st.lists(st.sampled_from([*WORDS, "    ", "\t", "\n", '"', "é", "\r\n"]), max_size=60).map(" ".join))
 def test_words_in_any_order(text: str) -> None:
-    answered(text)
+    checked_errors(text)
 
 
 @tried(25, 250, trees.files)
-def test_well_formed_nonsense(tree: object) -> None:
-    answered(format_tree(tree))  # type: ignore[arg-type]
+def test_random_syntax_trees(tree: object) -> None:
+    checked_errors(format_tree(tree))  # type: ignore[arg-type]
 
 
 @pytest.mark.parametrize("part", ["not ", "-", "forall x in A. "])
@@ -77,16 +77,16 @@ def test_too_deep(part: str, function: Callable[[Source], object]) -> None:
 
 @pytest.mark.parametrize("lost", ["(", ")", "]", "="])
 def test_one_mistake_does_not_hide_another(lost: str) -> None:
-    """A line that cannot be read, and a misspelt name far below it: both are told, and nothing else."""
+    """A syntax error and a misspelt name below it are both reported, and nothing else is."""
     broken = {"(": "def f a: A) = true", ")": "def f(a: A = true", "]": "var s: set[A = {}", "=": "def f(a: A) true"}[lost]
     text = f"protocol t\nsort A\n{broken}\nprocess A\n    var x: bool = false\n    action Go\n        x := nott\n"
-    errors = answered(text)
+    errors = checked_errors(text)
     assert errors is not None
     assert [d.span.line for d in errors.diagnostics] == [3, 7]
 
 
 def test_a_bracket_in_the_place_of_a_member() -> None:
-    """Its line, and then the whole process, is given up."""
+    """Error recovery discards the line, and then the whole process."""
     with pytest.raises(SpecErrors) as why:
         load_model(Source("p", "protocol p\nprocess Node\n    ) next: 0..2 = 0\n        pass\n"))
     assert why.value.diagnostics[0].code == "E106"

@@ -1,7 +1,7 @@
-"""Runs of a `for` come to the same in any order wherever the front end accepts them.
+"""The iterations of every `for` that the front end accepts commute.
 
-Random bodies of loops: what is accepted is run by the definition in random states, in many orders of the elements, and comes to
-the same state, the same messages, and a fault in all orders or in none.
+Random loops that are accepted are run by the definition in random states, with many orders of the elements.  All orders must give
+the same state and messages, or all must fault.
 """
 
 from __future__ import annotations
@@ -50,7 +50,15 @@ NUMBERS = ["1", "-1", "{a}n", "d[{v}]", "m[{v}]", "m[{w}]", "n", "own", "len(see
 CONDITIONS = [
     "{v} in seen", "{w} != {v}", "d[{v}] > 0", "n > 1", "last == none", "p[{v}][{w}]", "m[{v}] == 0", "len(few) > 0",
 ]  # fmt: skip
-LOOKS = ["sent M({v}, _)", "sent M(_, true)", "sent K", "known({v})", "known({w})", "in_flight > 1", "sent M({v}, true) to {w}"]
+NETWORK_CONDITIONS = [
+    "sent M({v}, _)",
+    "sent M(_, true)",
+    "sent K",
+    "known({v})",
+    "known({w})",
+    "in_flight > 1",
+    "sent M({v}, true) to {w}",
+]
 STATEMENTS = [
     "n += {e}", "n -= {e}", "own += {e}", "g += {e}", "m[{v}] := {e}", "m[{v}] += {e}", "m[{w}] += {e}", "m[{w}] -= {e}",
     "d[{v}] += {e}", "d[{w}] -= {e}", "seen += {{{v}}}", "seen -= {{{w}}}", "few += {{{w}}}", "few -= {{{v}}}", "last := {v}",
@@ -59,65 +67,65 @@ STATEMENTS = [
 ]  # fmt: skip
 
 
-class Bodies:
+class LoopWriter:
     """Writes random loops."""
 
     def __init__(self, seed: int) -> None:
-        self.dice, self.local = random.Random(seed), False
+        self.rng, self.local = random.Random(seed), False
 
     def fill(self, text: str, names: list[str]) -> str:
-        v, w = self.dice.choice(names[-2:]), self.dice.choice(names)
-        e = self.dice.choice(NUMBERS).format(a="", v=v, w=w)
-        c = self.dice.choice(CONDITIONS if self.local or self.dice.random() < 0.6 else LOOKS)
+        v, w = self.rng.choice(names[-2:]), self.rng.choice(names)
+        e = self.rng.choice(NUMBERS).format(a="", v=v, w=w)
+        c = self.rng.choice(CONDITIONS if self.local or self.rng.random() < 0.6 else NETWORK_CONDITIONS)
         return text.format(v=v, w=w, e=e, c=c.format(v=v, w=w))
 
     def loop(self, names: list[str], depth: int) -> Iterator[str]:
         name = "abc"[depth]
-        yield "    " * depth + f"for {name} in {self.dice.choice(['Node', 'Node', 'seen', 'Node - {x}'])}"
+        yield "    " * depth + f"for {name} in {self.rng.choice(['Node', 'Node', 'seen', 'Node - {x}'])}"
         yield from self.block([*names, name], depth + 1)
 
     def block(self, names: list[str], depth: int) -> Iterator[str]:
-        for _ in range(self.dice.choice((1, 1, 2, 2, 3))):
-            kind = self.dice.random()
+        for _ in range(self.rng.choice((1, 1, 2, 2, 3))):
+            kind = self.rng.random()
             if kind < 0.12 and depth < 3:
                 yield from self.loop(names, depth)
             elif kind < 0.35 and depth < 4:
                 yield "    " * depth + self.fill("if {c}", names)
                 yield from self.block(names, depth + 1)
-                if self.dice.random() < 0.4:
+                if self.rng.random() < 0.4:
                     yield "    " * depth + "else"
                     yield from self.block(names, depth + 1)
             else:
-                yield "    " * depth + self.fill(self.dice.choice(STATEMENTS), names)
+                yield "    " * depth + self.fill(self.rng.choice(STATEMENTS), names)
 
     def spec(self) -> str:
-        network = self.dice.choice(("network set", "network set", "network bag capacity 3", "network fifo capacity 2"))
-        self.local = network.startswith("network fifo")  # where nobody but a process can send, and does not know what others sent
+        network = self.rng.choice(("network set", "network set", "network bag capacity 3", "network fifo capacity 2"))
+        self.local = network.startswith("network fifo")  # only processes send on fifo channels, and they cannot use `sent`
         head = "action A(x: Node, y: Node)\n" + "".join(f"    {line}\n" for line in self.loop(["x", "y"], 0))
         own = indent(VARIABLES + head, "    ") if self.local else ""
         return HEAD.format(network=network, globals="" if self.local else GLOBAL + head, locals=own) + "instance i: Node = 3\n"
 
 
-def some(dice: random.Random, t: Type) -> Any:
+def random_value(rng: random.Random, t: Type) -> Any:
     """A random value of a type, small where it may be large."""
     match t:
         case MapOf(k, v):
-            return Map((key, some(dice, v)) for key in values(k))
+            return Map((key, random_value(rng, v)) for key in values(k))
         case Set(e, cap):
             every = list(values(e))
-            return frozenset(dice.sample(every, dice.randint(0, min(len(every), 2 if cap is None else int(cap)))))  # type: ignore[call-overload]
+            return frozenset(rng.sample(every, rng.randint(0, min(len(every), 2 if cap is None else int(cap)))))  # type: ignore[call-overload]
         case BagOf(e, cap):
             bag = Bag()
-            for x in dice.choices(list(values(e)), k=dice.randint(0, int(cap))):  # type: ignore[call-overload]
+            for x in rng.choices(list(values(e)), k=rng.randint(0, int(cap))):  # type: ignore[call-overload]
                 bag = bag.add(x)
             return bag
     if type(t).__name__ == "Seq":
         return ()
-    return dice.choice(list(values(t)))
+    return rng.choice(list(values(t)))
 
 
 def outcomes(instance: Instance, state: dict[str, Any]) -> Counter[Any]:
-    """What comes of an action: for each choice of parameters the state and the messages, or that there is a fault."""
+    """The outcomes of action A: for each choice of parameters the state and the messages, or None for a fault."""
     (action,) = (a for a in instance.actions if a.name == "A")
     found: Counter[Any] = Counter()
     for o in meaning.successors(instance, action, state):
@@ -127,7 +135,7 @@ def outcomes(instance: Instance, state: dict[str, Any]) -> Counter[Any]:
 
 
 def check(seeds: range, monkeypatch: pytest.MonkeyPatch) -> int:
-    """Returns how many loops were accepted."""
+    """Tests the random loop of each seed.  Returns how many loops were accepted."""
     orders = random.Random(0)
 
     def in_some_order(s: Any, env: Any, world: Any, so_far: Any) -> Any:
@@ -143,16 +151,16 @@ def check(seeds: range, monkeypatch: pytest.MonkeyPatch) -> int:
     monkeypatch.setattr(meaning, "_for_all", in_some_order)
     accepted = 0
     for seed in seeds:
-        text = Bodies(seed).spec()
+        text = LoopWriter(seed).spec()
         try:
             instance = bind(load_model(Source("loops.spec", text)))
         except SpecErrors as errors:
             assert {d.code for d in errors.diagnostics} <= {"E406", "E410"}, f"{text}\n{errors}"
             continue
         accepted += 1
-        dice = random.Random(seed)
+        rng = random.Random(seed)
         for _ in range(4):
-            state = {v.name: some(dice, v.type) for v in instance.vars.values()}
+            state = {v.name: random_value(rng, v.type) for v in instance.vars.values()}
             first = outcomes(instance, state)
             for _ in range(5):
                 assert outcomes(instance, state) == first, text

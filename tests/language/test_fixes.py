@@ -1,4 +1,4 @@
-"""Corrections that programs apply: whatever is offered takes the mistake away."""
+"""Automatic fixes: every fix that is offered removes its error."""
 
 from __future__ import annotations
 
@@ -49,8 +49,8 @@ def test_a_mistake_is_corrected(right: str, wrong: str) -> None:
     load_model(source)
 
 
-def test_what_is_no_correction_is_not_offered() -> None:
-    """The hint says `x += 1`, and the variable is called otherwise."""
+def test_a_hint_that_does_not_fix_the_error_is_not_offered() -> None:
+    """The hint says `x += 1`, but the variable has another name."""
     with pytest.raises(SpecErrors) as why:
         load_model(Source("counter.spec", SPEC.replace("count += 1", "count++")))
     assert list(fixes(why.value.diagnostics)) == [None]

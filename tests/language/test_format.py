@@ -1,4 +1,4 @@
-"""The formatter writes what the parser reads: trees survive, comments stay with their lines, formatting twice changes nothing."""
+"""Formatted text parses to the same tree, comments stay with their lines, and formatting is idempotent."""
 
 from __future__ import annotations
 
@@ -29,14 +29,14 @@ def formatted(text: str) -> str:
 
 
 @tried(25, 250, trees.files)
-def test_what_is_written_is_read_back(tree: s.File) -> None:
+def test_trees_round_trip(tree: s.File) -> None:
     text = format_tree(tree)
     assert read(text) == tree
     assert formatted(text) == text
 
 
 @tried(25, 250, trees.exprs)
-def test_expressions_survive_anywhere(e: s.Expr) -> None:
+def test_expressions_round_trip_in_every_position(e: s.Expr) -> None:
     here = s.NOWHERE
     name = s.Ident(here, "x")
     decls: list[s.Decl] = [
@@ -49,7 +49,7 @@ def test_expressions_survive_anywhere(e: s.Expr) -> None:
 
 @st.composite
 def commented(draw: st.DrawFn) -> str:
-    """A formatted text with comments behind some lines and between some, as deep as the next line."""
+    """A formatted text with random trailing comments, and comment lines that are indented like the next line."""
     out: list[str] = []
     lines = format_tree(draw(trees.files)).splitlines()
     for i, line in enumerate(lines):
@@ -68,7 +68,7 @@ def test_comments_stay_where_they_are(text: str) -> None:
 
 @pytest.mark.parametrize("path", SPECS, ids=lambda p: p.stem)
 def test_shipped_specs(path: Path) -> None:
-    """They are formatted, so their trees and comments survive, too."""
+    """The shipped specs are already formatted."""
     text = path.read_text(encoding="utf-8")
     assert formatted(text) == text
 

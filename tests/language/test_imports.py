@@ -1,4 +1,4 @@
-"""`import`: what another spec declares, with the sorts and parameters of this one."""
+"""`import`: the declarations of another spec, instantiated with sorts and parameters of the importer."""
 
 from __future__ import annotations
 
@@ -73,7 +73,7 @@ def test_imports_do_not_collide(folder: Path) -> None:
     model = spectrace.load(folder / "user.spec")
     assert {"jobs.items", "workers.items", "seen.items"} <= set(model.vars) and model.warnings == ()
     assert model.instances["other"].volatile == ("seen.items",)
-    assert [a.name for a in model.actions] == ["See", "Both"]  # the module's own are not taken
+    assert [a.name for a in model.actions] == ["See", "Both"]  # the module's actions are not imported
     result = spectrace.check(folder / "user.spec", symmetry=False)
     assert result.verdict == "holds" and result.distinct_states == 3 * 7  # no push or one of 2 jobs; 0 to 2 of 2 jobs seen
 
@@ -88,7 +88,7 @@ def test_modules_of_modules(folder: Path) -> None:
     assert spectrace.check(folder / "p.spec", symmetry=False).distinct_states == 3
 
 
-def test_what_the_importer_leaves_out(folder: Path) -> None:
+def test_omitted_parameters_get_their_defaults(folder: Path) -> None:
     """Defaults may depend on other parameters and on the module's own names."""
     head = (
         "protocol m\nsort Item\nparam twice: int = 2 * most\nparam most: int = 1\nenum Way = slow, fast\nparam way: Way = fast\n"
@@ -106,7 +106,7 @@ def test_a_changed_module_is_noticed(folder: Path) -> None:
 
 
 def test_stored_specs_have_their_modules(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """The nodes of a cluster read the text that its folder has, and maybe on another machine."""
+    """The nodes of a cluster load the stored text, possibly on another machine that lacks the modules."""
     model = spectrace.load(folder / "user.spec")
     (folder / "stack.spec").unlink()
     monkeypatch.chdir(folder.parent)
@@ -127,7 +127,7 @@ def test_mistakes_are_in_their_file(folder: Path) -> None:
         spectrace.load(folder / "user.spec")
 
 
-def test_editors_know_both_files(folder: Path) -> None:
+def test_navigation_and_renaming_across_an_import(folder: Path) -> None:
     specs = Specs()
     user = specs.document(str(folder / "user.spec"))
     assert isinstance(user, Document) and not user.problems
@@ -140,7 +140,7 @@ def test_editors_know_both_files(folder: Path) -> None:
     assert specs.document(str(folder / "user.spec")).problems
 
 
-def test_what_can_be_called_is_offered(folder: Path) -> None:
+def test_completion_offers_imported_names(folder: Path) -> None:
     def offered(text: str) -> set[str]:
         document = Document(str(folder / "user.spec"), text)
         return {item.label for item in complete(document, document.places.at(len(text)))}
@@ -150,8 +150,8 @@ def test_what_can_be_called_is_offered(folder: Path) -> None:
     assert {"while", "action", "either"} <= offered(USER + "steps at\n    while true\n        ")
 
 
-def test_a_local_name_of_the_module_is_no_name_of_the_importer(folder: Path) -> None:
-    """`x` and `w` of the importer stand in the place of a parameter."""
+def test_a_local_of_the_module_captures_no_name_of_the_importer(folder: Path) -> None:
+    """The importer's `x` is substituted for a parameter, inside a comprehension that binds another `x`."""
     module = "protocol m\nparam n: int\ndef many(s: set[0..3]) = {x for x in s if x < n}\n"
     (folder / "m.spec").write_text(module)
     text = "protocol p\nparam x: int = 2\nimport m\n    n = x\nvar a: set[0..3] = m.many({0, 1, 2, 3})\ninstance i:\n"
@@ -160,8 +160,8 @@ def test_a_local_name_of_the_module_is_no_name_of_the_importer(folder: Path) -> 
     assert next(initial_states(bound)) == {"a": frozenset({0, 1})}
 
 
-def test_imported_names_can_stand_outside_of_the_text(folder: Path) -> None:
-    """As in bindings, which are read in the same way."""
+def test_imported_names_in_standalone_expressions(folder: Path) -> None:
+    """Watched expressions are read like the expressions of bindings."""
     (folder / "full.spec").write_text(USER + "invariant Empty: jobs.items == []\n")
     found = spectrace.check(folder / "full.spec", engine="python", watch=["len(jobs.items)"])
     assert found.property == "Empty" and "len(jobs.items)" in str(found)

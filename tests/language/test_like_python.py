@@ -1,4 +1,4 @@
-"""What is written as in Python has the value that it has in Python."""
+"""Expressions that are also valid Python have the same value as in Python."""
 
 from itertools import product
 

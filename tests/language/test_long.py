@@ -1,4 +1,4 @@
-"""Long texts: what is said about them stays short, and no part of them is looked at again and again."""
+"""Very long texts: they do not overflow the stack, the number of errors is limited, and no part is parsed many times."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ HEAD = "protocol long\nvar x: 0..3 = 0\naction A\n    x := 1\nterminal: true\n"
 
 
 @pytest.mark.parametrize(("operator", "last"), [("and", "x != 9"), ("or", "x == 0")])
-def test_thousands_in_a_row(operator: str, last: str) -> None:
+def test_a_long_chain_of_boolean_operators(operator: str, last: str) -> None:
     parts = [f"x {'!=' if operator == 'and' else '=='} {i + 4}" for i in range(1200)]
     source = Source("long.spec", f"{HEAD}invariant I: {f' {operator} '.join([*parts, last])}\n")
     found = spectrace.explore(bind(load_model(source)), engine="python")
@@ -37,15 +37,15 @@ def test_thousands_of_statements() -> None:
     assert spectrace.explore(bind(load_model(Source("long.spec", text))), engine="python").distinct_states == 1
 
 
-def test_definitions_in_a_long_row() -> None:
+def test_a_long_chain_of_definitions_is_refused() -> None:
     defs = "".join(f"def f{i}() = f{i - 1}() + 1\n" for i in range(1, 1000))
     model = load_model(Source("long.spec", f"{HEAD}def f0() = x\n{defs}invariant I: f999() > 0\n"))
     with pytest.raises(BindError, match="too deeply"):
         bind(model)
 
 
-def test_no_spec_at_all(monkeypatch: pytest.MonkeyPatch) -> None:
-    """A log that was given by mistake: a hundred faults say enough, and the text is parsed in few pieces."""
+def test_a_text_that_is_not_a_spec(monkeypatch: pytest.MonkeyPatch) -> None:
+    """A log that is given as a spec: the front end stops after a hundred errors, and calls the parser few times."""
     read = Counter[str]()
     run = import_module("spectrace.checker.language.parse").run
 

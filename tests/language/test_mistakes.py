@@ -1,6 +1,6 @@
-"""What people get wrong, and what they are told: each `mistakes/*.spec` with the diagnostics expected of it beside it.
+"""Golden tests of diagnostics: each `mistakes/*.spec` has its expected messages in the .txt file of the same name.
 
-After a deliberate change, UPDATE_GOLDEN=1 writes the .txt files anew; read every line of the difference then.
+After a deliberate change, UPDATE_GOLDEN=1 rewrites the .txt files; then review every line of the diff.
 """
 
 from __future__ import annotations
@@ -19,9 +19,9 @@ MISTAKES = sorted((Path(__file__).parent / "mistakes").glob("*.spec"))
 
 
 def findings(path: Path) -> str:
-    """All that is said about a file: its errors, or its warnings if it has none."""
+    """The rendered errors of a file, or its warnings if it has none."""
     try:
-        with contextlib.chdir(path.parent):  # from where abstract specs are found
+        with contextlib.chdir(path.parent):  # abstract specs are looked up from here
             model = load_model(Source(path.name, path.read_text(encoding="utf-8")))
     except SpecErrors as errors:
         return errors.render() + "\n"
@@ -37,13 +37,13 @@ def test_mistake(path: Path) -> None:
 
 
 def test_every_code_has_a_mistake() -> None:
-    """No code that nobody can get, and none that no test shows."""
+    """Every error code occurs in a golden file."""
     said = "\n".join(p.with_suffix(".txt").read_text(encoding="utf-8") for p in MISTAKES)
-    assert [code for code in CODES if f"[{code}]" not in said] == ["E109"]  # too long to be read: see test_broken.py
+    assert [code for code in CODES if f"[{code}]" not in said] == ["E109"]  # its spec would be huge: see test_broken.py
 
 
 def test_every_mistake_is_found() -> None:
-    """A line that a file marks with `#!` has a finding, and no other line has."""
+    """A line that a file marks with `#!` has a diagnostic, and no other line has one."""
     for path in MISTAKES:
         text = path.read_text(encoding="utf-8").splitlines()
         marked = {n for n, line in enumerate(text, 1) if "#!" in line}

@@ -1,4 +1,4 @@
-"""What the front end makes of each construct: the contract with everything that starts from a Model."""
+"""The Model that the front end builds for each construct.  All later stages rely on these forms."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ process Node
 
 
 def cell(name: str, t: Any) -> ir.Expr:
-    """The own variable of a process."""
+    """A read of a process variable for `self`."""
     return ir.Apply(t, "index", (ir.Read(MapOf(NODE, t), name), SELF))
 
 
@@ -80,7 +80,7 @@ def test_assignment_operators() -> None:
     assert (lose.value.op, lose.value.args[0]) == ("diff", cell("seen", Set(NODE)))
 
 
-def test_fit_stands_where_a_value_meets_a_declared_type() -> None:
+def test_fit_converts_values_to_declared_types() -> None:
     same, number, option, element = body("status := working\nby[other] := x\nbest := Entry(1, self)\nlog[0].term := 2")
     assert isinstance(same, ir.Assign) and same.value == ir.Const(Enum("Status", ("idle", "working")), "working")
     assert isinstance(number, ir.Assign) and isinstance(number.value, ir.Fit)
@@ -90,13 +90,13 @@ def test_fit_stands_where_a_value_meets_a_declared_type() -> None:
     assert isinstance(element, ir.Assign) and element.path == (SELF, ir.Const(INT, 0), "term")
 
 
-def test_literals_that_say_nothing_get_the_declared_type() -> None:
+def test_empty_literals_get_the_declared_type() -> None:
     none, empty, bag = body("best := none\nseen := {}\nin_bag := {}")
     values = [s.value.value if isinstance(s.value, ir.Fit) else s.value for s in (none, empty, bag)]  # type: ignore[attr-defined]
     assert values == [ir.Const(Option(ENTRY), None), ir.Const(Set(NODE), frozenset()), ir.Const(BagOf(NODE, 2), Bag())]
 
 
-def test_logic_is_if() -> None:
+def test_boolean_operators_become_ifs() -> None:
     (require,) = body("require x == 0 and x == 1 or x == 2 implies other not in seen")
     assert isinstance(require, ir.Require)
     implies = require.cond
@@ -245,7 +245,7 @@ instance a: Node = {n1, n2}, k = 2, fault crash(Node) <= 1, fault loss <= k, vol
     assert {n: (c.number, c.witness) for n, c in a.expect.counts.items()} == {"states": (12, "hand"), "length": (3, "")}
 
 
-def test_lines_go_on_when_they_are_deeper() -> None:
+def test_indented_lines_are_continuations() -> None:
     one = load("invariant I: forall n: Node. n == n\n    and n == n\n")
     other = load("invariant I:\n    forall n: Node.\n        n == n\n        and n == n\n")
     assert one.properties[0].expr == other.properties[0].expr
@@ -259,7 +259,7 @@ def test_words_of_declarations_may_name_variables() -> None:
     assert [s.var for s in model.actions[0].body[1:]] == ["message", "step"]  # type: ignore[attr-defined]
 
 
-def test_expressions_of_their_own() -> None:
+def test_standalone_expressions() -> None:
     model = load("var x: Small = 0\naction Go\n    x := 1\n")
     assert parse_expr_in(model, "2 * k") == ir.Apply(INT, "mul", (ir.Const(INT, 2), ir.Param(INT, "k")))
     assert parse_expr_in(model, "working").type == Enum("Status", ("idle", "working"))
@@ -279,7 +279,7 @@ def test_expressions_of_their_own() -> None:
         "single process P\n    def {0}(a: bool) = not a\n    action Go\n        require {0}(true)\ninvariant I: {0}(x)",
     ],
 )
-def test_what_a_spec_calls_like_an_operator(name: str, declared: str) -> None:
-    """A spec may be older than the operator: its own name means what it meant."""
+def test_declarations_shadow_operators(name: str, declared: str) -> None:
+    """A spec may be older than the operator, and must keep its meaning."""
     model = load_model(Source("own", f"var x: bool = false\n{declared.format(name)}\ninstance main:\n"))
     assert not any(f"op={row.name!r}" in repr(model.properties) for row in CALLS[name])

@@ -1,4 +1,4 @@
-"""The parser has its own lexer and reductions for speed.  It reads what Lark reads without them, with the same places."""
+"""The parser has its own lexer and reductions for speed.  Its tokens, trees, spans and errors equal those of plain Lark."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from spectrace.checker.library import shipped
 from spectrace.checker.source import Source
 
 TEXTS = [
-    "assume a inb orc\n",  # where no name can stand, a keyword may be the start of a word
+    "assume a inb orc\n",  # where no name is expected, a keyword may be the start of a word
     "type T = 0..3   \nvar x: map T->T = {t: t for t in T}   # a comment\n\n  # another\n",
     "assume a<-1 and b->c\n",
     "assume forall x in S.x.y\n",

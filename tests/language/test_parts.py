@@ -1,4 +1,4 @@
-"""Reading a text declaration by declaration finds what reading it as a whole finds, with the same places."""
+"""Incremental parsing gives the same trees, spans and diagnostics as parsing the whole text."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from spectrace.checker.source import Source
 
 MISTAKES = sorted(Path(__file__).parent.glob("mistakes/*.spec"))
 LARGE = [shipped()[name] for name in ("raft", "transaction", "zookeeper")]
-SOME = [shipped()["two_phase_commit"], *MISTAKES[::9]]
+QUICK_SPECS = [shipped()["two_phase_commit"], *MISTAKES[::9]]
 
 
 def places(x: Any) -> Any:
@@ -26,18 +26,20 @@ def places(x: Any) -> Any:
     return [type(x), *(places(getattr(x, f.name)) for f in fields(x))] if isinstance(x, Node) else x
 
 
-def said(found: Parsed) -> Any:
-    told = sorted((d.code, d.message, d.span.line, d.span.column, d.hint or "") for d in (*found.problems, *found.warnings))
-    return places(found.tree.decls), told, found.torn
+def comparable(found: Parsed) -> Any:
+    diagnostics = sorted(
+        (d.code, d.message, d.span.line, d.span.column, d.hint or "") for d in (*found.problems, *found.warnings)
+    )
+    return places(found.tree.decls), diagnostics, found.unparsed_names
 
 
 @pytest.mark.parametrize(
     "path",
-    [*SOME, *(pytest.param(p, marks=pytest.mark.slow) for p in (*LARGE, *MISTAKES) if p not in SOME)],
+    [*QUICK_SPECS, *(pytest.param(p, marks=pytest.mark.slow) for p in (*LARGE, *MISTAKES) if p not in QUICK_SPECS)],
     ids=lambda p: p.stem,
 )
-def test_the_same_is_found(path: Path) -> None:
+def test_incremental_parsing_agrees_with_full_parsing(path: Path) -> None:
     text = path.read_text(encoding="utf-8")
     for shown in (text, "\n# a line more\n" + text):
         source = Source(path.name, shown)
-        assert said(parse_parts(source)) == said(parse_all(source))
+        assert comparable(parse_parts(source)) == comparable(parse_all(source))

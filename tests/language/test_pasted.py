@@ -1,4 +1,4 @@
-"""Texts that came through web pages, PDFs, chats and other editors: read as they were typed."""
+"""Text that was pasted from web pages, PDFs, chats or other editors is read like the original."""
 
 from __future__ import annotations
 
@@ -33,13 +33,13 @@ step Slow: level' - level <= 1
 """.replace('\\"words\\"', "words")
 
 
-def wide(text: str) -> str:
-    """Every second blank is one that does not break, the first of a line too."""
+def with_unicode_spaces(text: str) -> str:
+    """The text with some spaces, also in indentation, replaced by non-breaking and thin ones."""
     return text.replace("  ", " \u00a0").replace(" :=", "\u2009:=")
 
 
-WAYS: dict[str, Callable[[str], str]] = {
-    "blanks": wide,
+DISTORTIONS: dict[str, Callable[[str], str]] = {
+    "blanks": with_unicode_spaces,
     "quotes": lambda t: t.replace('"A', "“A").replace('quotes."', "quotes.”").replace("level'", "level’"),
     "dashes": lambda t: t.replace("level - 1", "level \u2212 1").replace("level' - level", "level' \u2013 level"),
     "unseen": lambda t: t.replace("level", "le\u200bvel").replace("require", "\u2060require").replace("enum", "\ufeffenum"),
@@ -49,16 +49,16 @@ WAYS: dict[str, Callable[[str], str]] = {
 }
 
 
-def told(model: Model) -> object:
-    """What a model says, without its text."""
+def content(model: Model) -> object:
+    """The parts of a model that do not depend on its source text."""
     return model.vars, model.actions, model.properties, model.types, model.doc
 
 
-@pytest.mark.parametrize("way", WAYS)
-def test_read_as_typed(way: str) -> None:
-    pasted = WAYS[way](TYPED)
+@pytest.mark.parametrize("distortion", DISTORTIONS)
+def test_read_as_typed(distortion: str) -> None:
+    pasted = DISTORTIONS[distortion](TYPED)
     assert pasted != TYPED
-    assert told(load_model(Source("pump.spec", pasted))) == told(load_model(Source("pump.spec", TYPED)))
+    assert content(load_model(Source("pump.spec", pasted))) == content(load_model(Source("pump.spec", TYPED)))
     assert format_text(Source("pump.spec", pasted)) == format_text(Source("pump.spec", TYPED))
 
 
@@ -75,7 +75,7 @@ def test_encodings(encoding: str) -> None:
 
 
 @pytest.mark.parametrize(("sign", "said"), [("≤", "`<=`"), ("а", "cyrillic small letter a"), ("\x07", "U+0007"), ("ｘ", "`x`")])
-def test_what_is_meant_is_named(sign: str, said: str) -> None:
+def test_an_unknown_character_is_described(sign: str, said: str) -> None:
     with pytest.raises(SpecErrors) as raised:
         load_model(Source("p.spec", f"protocol p\nvar x: 0..3 = 0\nassume 1 {sign} 2\n"))
     (d,) = raised.value.diagnostics

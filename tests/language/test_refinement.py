@@ -44,7 +44,7 @@ def refined(folder: Path, text: str, **files: str) -> Refinement:
 
 
 @pytest.mark.parametrize("kind", ["enum Person = ann, bob", "type Person = 1..n", "type Person = 0..1"])
-def test_a_sort_may_be_another_type_here(tmp_path: Path, kind: str) -> None:
+def test_a_sort_can_be_mapped_to_an_enum_or_range(tmp_path: Path, kind: str) -> None:
     r = refined(
         tmp_path,
         f"""
@@ -65,7 +65,7 @@ refines seat
     assert list(r.abstract.vars) == ["seated", "sign"]
 
 
-def test_what_has_the_same_name_needs_no_line(tmp_path: Path) -> None:
+def test_equal_names_are_mapped_implicitly(tmp_path: Path) -> None:
     refined(
         tmp_path,
         """
@@ -81,7 +81,7 @@ refines "seat.spec"
     )
 
 
-def test_a_parameter_may_be_of_an_enum_there(tmp_path: Path) -> None:
+def test_an_abstract_parameter_can_be_an_enum(tmp_path: Path) -> None:
     tie = "protocol tie\nenum By = name, age\nparam by: By\nvar old: bool = by == age\naction Turn\n    old := not old\n"
     r = refined(tmp_path, "param n: int\nvar old: bool = true\nrefines tie\n    by = age\n", tie=tie)
     assert r.abstract.sizes == {"by": "age"}
@@ -103,14 +103,14 @@ refines seat
     )
 
 
-def test_mistakes_inside_the_abstract_spec_are_told_with_the_others(tmp_path: Path) -> None:
+def test_errors_of_both_specs_are_reported_together(tmp_path: Path) -> None:
     (tmp_path / "inner.spec").write_text("protocol inner\nvar x: bool = 3\n", encoding="utf-8")
     with pytest.raises(SpecErrors) as found:
         load_model(Source(str(tmp_path / "here.spec"), "protocol here\nvar y: bool = 4\nrefines inner\n"))
     assert [(Path(d.source.name).name, d.span.line) for d in found.value.diagnostics] == [("here.spec", 2), ("inner.spec", 2)]
 
 
-def test_circles(tmp_path: Path) -> None:
+def test_a_cycle_of_refinements_is_an_error(tmp_path: Path) -> None:
     for name, other in (("a", "b"), ("b", "a")):
         (tmp_path / f"{name}.spec").write_text(f"protocol {name}\nvar x: bool = true\nrefines {other}\n", encoding="utf-8")
     with pytest.raises(SpecErrors, match="`a` refines itself, through `b`"):
@@ -125,7 +125,7 @@ def test_names_of_the_abstract_spec_do_not_leak(tmp_path: Path) -> None:
         load_model(Source(str(tmp_path / "here.spec"), head + lines))
 
 
-def test_the_word_is_still_a_name() -> None:
+def test_refines_can_be_used_as_a_name() -> None:
     text = """
 protocol refines
 enum Kind = refines, other

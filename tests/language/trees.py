@@ -1,4 +1,4 @@
-"""Random syntax trees: everything the grammar can say, and nothing it cannot."""
+"""Hypothesis strategies for random syntax trees that the grammar can express."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 
 from spectrace.checker.language import syntax as s
 
-# Names that mean nothing, and words that mean something elsewhere only.
+# Ordinary names, and words that are keywords only in some positions.
 NAMES = [
     "a",
     "b",

@@ -1,6 +1,6 @@
-"""What is committed, chosen, decided or acknowledged is so for ever: a spec that speaks of it finds out when it is lost.
+"""Every shipped spec in which values are committed, chosen, decided or acknowledged has a property that detects their loss.
 
-Each has a smallest instance here in which somebody forgets it in a crash, and the definition refutes that one.
+For each spec, LOST has a minimal instance in which a crash loses such a value, and the property that must then be violated.
 """
 
 from __future__ import annotations
@@ -15,18 +15,18 @@ from spectrace.checker.library import shipped
 from spectrace.checker.source import Source
 from spectrace.checker.verdict import Verdict
 
-SPEAKS = re.compile(r"^[^#\n]*\b(acknowledged|agreed|chosen|committed|decided|decision|delivered)\b", re.M)
-OTHERS = {
+MENTIONS_COMMITMENT = re.compile(r"^[^#\n]*\b(acknowledged|agreed|chosen|committed|decided|decision|delivered)\b", re.M)
+EXEMPT = {
     "atomic_commit": "an abstract spec: there are no crashes",
-    "flexible_paxos": "messages say what is chosen, and what was sent was sent",
+    "flexible_paxos": "chosen values are defined by sent messages, which a crash does not remove",
     "lamport_paxos": "likewise",
     "paxos_log": "likewise",
-    "paxos_progress": "nobody crashes there",
+    "paxos_progress": "it has no crashes",
     "consensus": "likewise",
     "replicated_log": "likewise",
     "pacifica": "a primary that has lost its log cannot even send it",
-    "byzantine_generals": "nobody forgets what he was told, or nobody decides",
-    "zookeeper": "crashes are actions of its own, and `zk4646` loses by them what is committed",
+    "byzantine_generals": "a process that forgets its messages does not decide",
+    "zookeeper": "crashes are actions of the spec, and its instance `zk4646` loses committed values",
 }
 LOST = {
     "alternating_bit": ("InOrder", "items = 1, attempts = 2, fault crash(Receiver) <= 1"),
@@ -83,13 +83,13 @@ SLOW = {"raft_prevote", "raft_snapshot"}  # they take two crashes and two electi
 
 
 @pytest.mark.parametrize("name", [pytest.param(n, marks=[pytest.mark.slow] if n in SLOW else []) for n in LOST])
-def test_what_is_lost_is_missed(name: str) -> None:
-    missed, sizes = LOST[name]
+def test_a_lost_value_violates_a_property(name: str) -> None:
+    violated, sizes = LOST[name]
     text = shipped()[name].read_text(encoding="utf-8")
     result = spectrace.check(load_model(Source(name, f"{text}\ninstance forgets_it: {sizes}\n")), "forgets_it", engine="python")
-    assert (result.verdict, result.property) == (Verdict.VIOLATED, missed)
+    assert (result.verdict, result.property) == (Verdict.VIOLATED, violated)
 
 
-def test_every_spec_that_speaks_of_it_is_here() -> None:
-    speaks = {name for name, path in shipped().items() if SPEAKS.search(path.read_text(encoding="utf-8"))}
-    assert speaks <= LOST.keys() | OTHERS.keys()
+def test_every_spec_with_commitments_is_listed() -> None:
+    mentioning = {name for name, path in shipped().items() if MENTIONS_COMMITMENT.search(path.read_text(encoding="utf-8"))}
+    assert mentioning <= LOST.keys() | EXEMPT.keys()

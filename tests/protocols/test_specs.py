@@ -1,6 +1,6 @@
-"""The shipped specs: every instance against what it expects of itself, and the house rules of the folder.
+"""The shipped specs: every instance gives its declared result, and every spec follows the conventions of `specs/`.
 
-Here only what is said in `specs/` is put to the test; what the language means is tested elsewhere.
+The semantics of the language is tested elsewhere.
 Counts of states and transitions are taken without symmetry, counts of orbits with it.  Slow instances run with `-m slow`.
 """
 
@@ -29,8 +29,8 @@ from spectrace.checker.engines.python.explore import Explorer, key
 SPECS = Path(__file__).resolve().parents[2] / "specs"
 NAMES = sorted(p.name for p in SPECS.iterdir() if (p / f"{p.name}.spec").is_file())  # `modules` has parts of specs
 VERDICT = {"holds": Verdict.HOLDS, "violates": Verdict.VIOLATED, "deadlock": Verdict.DEADLOCK, "fault": Verdict.SPEC_FAULT}
-LONG = 10_000  # characters
-ORACLE_STEPS = 2_000  # up to so many transitions the definition itself is asked
+LONG_SPEC = 10_000  # characters
+ORACLE_STEPS = 2_000  # instances with at most this many transitions are also explored by the reference engine
 
 
 def instances() -> Iterator[object]:
@@ -42,22 +42,22 @@ def instances() -> Iterator[object]:
 
 @cache
 def quick(name: str) -> set[str]:
-    """The first instance, which holds, and the first that does not; of a long spec, which takes long to compile, the former."""
+    """The first instance, which holds, and the first that does not.  A long spec compiles slowly, so it gets only the former."""
     first, *rest = model(name).instances.values()
     failing = [d for d in rest if d.expect and d.expect.verdict != "holds" and not d.slow]
     return {first.name, *([] if long(name) else [d.name for d in failing[:1]])}
 
 
 def long(name: str) -> bool:
-    return len(model(name).source.text) > LONG
+    return len(model(name).source.text) > LONG_SPEC
 
 
 def declared(name: str, instance: str) -> InstanceDecl:
     return model(name).instances[instance]
 
 
-class Seen(NamedTuple):
-    """What the native engine found of an instance, with symmetry and without, and all states if they are few."""
+class NativeResults(NamedTuple):
+    """The native results for an instance with and without symmetry, and all its states if they are few."""
 
     reduced: Result
     plain: Result
@@ -65,8 +65,8 @@ class Seen(NamedTuple):
 
 
 @cache
-def explored(name: str, instance: str) -> Seen:
-    """The machine code is made once for both.  An instance that is bound by names finds it in the cache without being lowered."""
+def explored(name: str, instance: str) -> NativeResults:
+    """Both searches share the machine code.  The instance is bound by name, so cached code is found without lowering."""
     exploration = Exploration(spectrace.bind(name, instance))
     try:
         reduced = judged(exploration)
@@ -74,13 +74,13 @@ def explored(name: str, instance: str) -> Seen:
         exploration.symmetry = False
         plain = judged(exploration)
         states = {key(s) for s in exploration.states()} if plain.transitions <= ORACLE_STEPS else None
-        return Seen(reduced, plain, states)
+        return NativeResults(reduced, plain, states)
     finally:
         exploration.close()
 
 
 def judged(exploration: Exploration) -> Result:
-    """What is found of an instance, refinements and endless behaviours included."""
+    """The result of an instance, including refinements and liveness."""
     result, bound = exploration.run(), exploration.instance
     if bound.refinements:
         result = refinement.judge(exploration, result, None)
@@ -91,7 +91,7 @@ def judged(exploration: Exploration) -> Result:
 
 
 def measured(plain: Result, reduced: Result) -> dict[str, int | None]:
-    """What the counts of an instance are held against."""
+    """The actual values of the counts that an instance can declare."""
     length = len(reduced.trace) if reduced.trace else None
     return {
         "states": plain.distinct_states,
@@ -105,7 +105,7 @@ def measured(plain: Result, reduced: Result) -> dict[str, int | None]:
 @pytest.mark.parametrize(("name", "instance"), list(instances()))
 def test_instance_is_as_expected(name: str, instance: str) -> None:
     expect = declared(name, instance).expect
-    assert expect is not None, "an instance says what is expected of it"
+    assert expect is not None, "every instance needs an `expect`"
     reduced, plain, states = explored(name, instance)
     for result in (reduced, plain):
         assert (result.verdict, result.property) == (VERDICT[expect.verdict], expect.property)
@@ -127,19 +127,19 @@ def test_instance_is_as_expected(name: str, instance: str) -> None:
         assert states == set(oracle.states)
 
 
-# ── house rules ──────────────────────────────────────────────────────────────────────────────────────────────────────
+# ── conventions ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
 @pytest.mark.parametrize("name", NAMES)
 def test_spec_has_no_warnings_and_names_its_source(name: str) -> None:
     assert model(name).name == name
     assert not model(name).warnings
-    assert re.search(r"\(.*\d{4}.*\)", model(name).doc), "who wrote it down, and when"
+    assert re.search(r"\(.*\d{4}.*\)", model(name).doc), "the description needs an author and a year"
 
 
 @pytest.mark.parametrize("name", NAMES)
 def test_spec_holds_at_first_and_has_a_failing_variant(name: str) -> None:
-    """The first instance holds; what fails elsewhere fails by a parameter, a size or a fault."""
+    """The first instance holds.  Another one fails, because of a parameter, a size or a fault."""
     first, *rest = model(name).instances.values()
     assert first.expect and first.expect.verdict == "holds" and not first.slow
     assert any(d.expect and d.expect.verdict != "holds" for d in rest)
@@ -148,11 +148,11 @@ def test_spec_holds_at_first_and_has_a_failing_variant(name: str) -> None:
 @pytest.mark.parametrize("name", NAMES)
 def test_counts_have_witnesses(name: str) -> None:
     never = {p.name for p in model(name).properties if p.kind == "reachable"}  # no trace shows that nothing is reachable
-    never |= {t.name for t in model(name).temporal}  # these are looked at when all states are known
+    never |= {t.name for t in model(name).temporal}  # these are checked after the search has found all states
     for d in model(name).instances.values():
         assert d.expect is not None
         exhaustive = d.expect.verdict == "holds" or d.expect.property in never
-        mapped = d.expect.property in {r.name for r in model(name).refinements}  # by a step, when all states are known
+        mapped = d.expect.property in {r.name for r in model(name).refinements}  # has a trace and all states
         wanted = {"states", "orbits", "length"} if mapped else {"states", "orbits"} if exhaustive else {"length"}
         assert set(d.expect.counts) & wanted, d.name
         assert all(c.witness for c in d.expect.counts.values()), d.name
@@ -172,13 +172,13 @@ def test_readme_names_every_instance_and_count(name: str) -> None:
 
 
 def large(name: str) -> bool:
-    """Is a spec one whose instances are mostly slow?  Then its small ones need not show everything."""
+    """Are most instances of the spec slow?  Then the fast ones need not take every action."""
     slow = [d.slow for d in model(name).instances.values()]
     return 2 * sum(slow) > len(slow)
 
 
 def fired(name: str) -> Iterator[dict[str, int]]:
-    """How often which action happens: in instances that are explored anyway, in a few random walks, and then in the others."""
+    """How often each action happens: in instances that are explored anyway, in a few random walks, and then in the others."""
     some = [d.name for d in model(name).instances.values() if not d.slow or large(name)]
     yield from (explored(name, instance).reduced.fired for instance in some if instance in quick(name))
     for instance in some:

@@ -1,1 +1,1 @@
-""""""
+"""The reference engine, and specs compiled to Python functions."""

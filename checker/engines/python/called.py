@@ -49,18 +49,18 @@ class Called:
         f = self.function
         params = f.bodies[f.name][0]
         args, cells = key[: len(params)], key[len(params) :]
-        latest = _latest(self._latest, cells, self._latest.pop(cells, {}))
+        latest = _remember(self._latest, cells, self._latest.pop(cells, {}))
         if args in latest:
             return latest[args]
         state = {v: Map([(args[params.index("self")], x)]) if v in f.own else x for v, x in zip(f.reads, cells, strict=True)}
         calls = _Calls({name: self.space[body] for name, body in self.names.items()}, state)
         calls.known[f.name].update(latest)
         try:
-            return _latest(latest, args, self._ended(calls, args))
+            return _remember(latest, args, self._run_to_end(calls, args))
         finally:
             calls.known.clear()  # breaks the reference cycles
 
-    def _ended(self, calls: _Calls, first: Arguments) -> Value:
+    def _run_to_end(self, calls: _Calls, first: Arguments) -> Value:
         waiting = {(self.function.name, first): None}
         while waiting:
             name, args = next(reversed(waiting))
@@ -75,7 +75,7 @@ class Called:
         return found
 
 
-def _latest(kept: dict[Arguments, Any], key: Arguments, value: Any) -> Any:
+def _remember(kept: dict[Arguments, Any], key: Arguments, value: Any) -> Any:
     """Stores the value in a cache, evicts the oldest entry if the cache is full, and returns the value."""
     kept[key] = value
     if len(kept) > CACHED_CALLS:

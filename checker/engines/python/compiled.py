@@ -126,8 +126,10 @@ class Predicate:
         return not self.reads.isdisjoint(changed)
 
 
-def choosing(body: tuple[Stmt, ...]) -> bool:
-    return any(isinstance(s, Choose) or any(choosing(getattr(s, part, ())) for part in ("then", "orelse", "body")) for s in body)
+def has_choices(body: tuple[Stmt, ...]) -> bool:
+    return any(
+        isinstance(s, Choose) or any(has_choices(getattr(s, part, ())) for part in ("then", "orelse", "body")) for s in body
+    )
 
 
 def write_action(module: Module, name: str, action: Transition, cells: bool, log: bool) -> tuple[frozenset[str], bool]:
@@ -147,7 +149,7 @@ def write_action(module: Module, name: str, action: Transition, cells: bool, log
     lines += [f"{INDENT}SENT = []", *(INDENT + line for line in w.out)]
     lines.append(f"{INDENT}return {f'{{**S{after}}}' if after else 'S'}, SENT")
     module.add(lines)
-    return frozenset(w.written), choosing(action.body)
+    return frozenset(w.written), has_choices(action.body)
 
 
 def write_expression(module: Module, name: str, e: Expr, log: bool) -> Writer:
@@ -175,7 +177,7 @@ class Compiled:
         tests += [("terminal", Property("terminal", "terminal", instance.terminal))] if not log else []
         tests += [("bound", Property("bound", "bound", instance.bound))] if instance.bound is not None else []
         self.skipped: list[tuple[Property, TooLarge]] = []
-        written = {n: w for n, p in tests if (w := self._written(n, p)) is not None}
+        written = {n: w for n, p in tests if (w := self._write_property(n, p)) is not None}
         space = self.module.execute()
         self.steps = [Step(a, space[f"action_{i}"], *made[i]) for i, a in enumerate(instance.actions)]
         self.by_name: dict[str, list[Step]] = {}
@@ -188,12 +190,12 @@ class Compiled:
         }
         self.predicates = [found[n] for n in found if n.startswith("property_")]
         self.terminal, self.bound = found.get("terminal"), found.get("bound")
-        self._listed: dict[Type, list[Value]] = {}
-        self._few: dict[int, list[Assignment]] = {}  # by the id of the action
+        self._values_by_type: dict[Type, list[Value]] = {}
+        self._cached_assignments: dict[int, list[Assignment]] = {}  # by the id of the action
         # Not shared between instances: True == 1, so equal messages of two specs may be written differently.
         self._rendered = lru_cache(maxsize=MAX_COMBINATIONS)(render)
 
-    def _written(self, name: str, p: Property) -> Writer | None:
+    def _write_property(self, name: str, p: Property) -> Writer | None:
         """Adds the function of a property.  With a log: None if the property lists all values of a huge type."""
         try:
             return write_expression(self.module, name, p.expr, self.log)
@@ -241,7 +243,7 @@ class Compiled:
         a = step.action
         for params, env, me in self._assignments(a, known):
             for message in (None,) if a.receive is None else self._messages(a, state, me, known, received):
-                before, fields, sender = (state, (), None) if message is None else self._taken(a, state, message)
+                before, fields, sender = (state, (), None) if message is None else self._receive(a, state, message)
                 if step.chooses:
                     yield from self._paths(step, known, env, message, (before, params, fields, sender))
                     continue
@@ -253,7 +255,7 @@ class Compiled:
 
     def _assignments(self, a: Transition, known: Mapping[str, Value]) -> Iterable[Assignment]:
         """The combinations of parameters.  Those of an action with few are kept."""
-        if not known and (found := self._few.get(id(a))) is not None:
+        if not known and (found := self._cached_assignments.get(id(a))) is not None:
             return found
         names = [n for n, _ in a.params]
         candidates = [self._candidates(n, t, known) for n, t in a.params]
@@ -261,7 +263,7 @@ class Compiled:
         every = ((xs, tuple(zip(names, xs, strict=True)), None if me is None else xs[me]) for xs in product(*candidates))
         if known or prod(map(len, candidates)) > MAX_COMBINATIONS:
             return every
-        return self._few.setdefault(id(a), list(every))
+        return self._cached_assignments.setdefault(id(a), list(every))
 
     def _paths(self, step: Step, known: Mapping[str, Value], env: Any, message: Rec | None, given: Any) -> Iterator[Any]:
         sites = {i: known[n] for i, n in self._sites(step) if n in known} if known else None
@@ -276,9 +278,9 @@ class Compiled:
         """The possible values of a parameter."""
         if (name := base_name(name)) in known:
             return (known[name],) if member(known[name], t) else ()
-        if t not in self._listed:
-            self._listed[t] = list(values(t))
-        return self._listed[t]
+        if t not in self._values_by_type:
+            self._values_by_type[t] = list(values(t))
+        return self._values_by_type[t]
 
     def _messages(
         self, a: Transition, state: State, me: Value, known: Mapping[str, Value], received: Rec | None
@@ -289,7 +291,7 @@ class Compiled:
             return (received,)
         m = self.instance.messages[a.receive.message]
         if received is not None:
-            return (received,) if self._there(m, state, me, received) else ()
+            return (received,) if self._is_deliverable(m, state, me, received) else ()
         found = self._deliverable(m, state, me)
         if found and known:
             wanted = [(i, known[n]) for i, (n, _) in enumerate(m.full.fields) if n in known]
@@ -303,7 +305,7 @@ class Compiled:
         at, name, anyone = len(m.payload.fields), m.name, not m.to or me is None
         return [x for x in state[m.var] if x.name == name and (anyone or x.values[at] == me)]
 
-    def _there(self, m: Message, state: State, me: Value, message: Rec) -> bool:
+    def _is_deliverable(self, m: Message, state: State, me: Value, message: Rec) -> bool:
         """Can this message be received in the state?"""
         if message.name != m.name:
             return False
@@ -312,7 +314,7 @@ class Compiled:
         mine = not m.to or me is None or message.values[len(m.payload.fields)] == me
         return mine and message in state[m.var]
 
-    def _taken(self, a: Transition, state: State, message: Rec | None) -> tuple[State, tuple[Value, ...], Value]:
+    def _receive(self, a: Transition, state: State, message: Rec | None) -> tuple[State, tuple[Value, ...], Value]:
         """The state without the received message, its fields and its sender."""
         if a.receive is None or message is None:
             return state, (), None

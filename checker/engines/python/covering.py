@@ -17,7 +17,7 @@ from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.engines.python.compiled import Compiled
 from spectrace.checker.fast_dataclass import dataclass
 
-Class = tuple[str | None, str, frozenset[int | str]]  # process, action, and what happened in the step
+StepClass = tuple[str | None, str, frozenset[int | str]]  # process, action, and what happened in the step
 
 
 @dataclass(frozen=True)
@@ -48,7 +48,7 @@ class Cover:
     """Behaviours, and the classes of steps that they take.  `whole`: there are no other classes."""
 
     behaviours: list[Behaviour]
-    classes: set[Class]
+    classes: set[StepClass]
     states: int
     transitions: int
     whole: bool
@@ -103,7 +103,7 @@ class _Explorer:
         self.compiled, self.most = Compiled(replace(instance, properties=())), most
         self.hits = instrumented(self.compiled)
         self.parents: dict[Any, tuple[Any, Move | None, State]] = {}
-        self.found: dict[Class, tuple[Any, Move]] = {}
+        self.found: dict[StepClass, tuple[Any, Move]] = {}
         self.transitions = 0
 
     def run(self) -> bool:

@@ -6,7 +6,7 @@ import time
 
 from spectrace.checker.core import liveness
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.lasso import Cycle, Lasso, least, stems, ways
+from spectrace.checker.core.lasso import Cycle, Lasso, least, shortest_paths, stems
 from spectrace.checker.core.model import Temporal
 from spectrace.checker.deadline import Full, Late, limited, room
 from spectrace.checker.engines.endless import behaviour, rest, settled, unfinished, violated
@@ -35,7 +35,9 @@ def _judge(instance: Instance, result: Result) -> Result:
         if t.kind == "recoverable":
             lost = set(liveness.lost(instance, graph, t))
             if lost:
-                way = next(ways(graph.initial, lambda n: [x for x, _, _ in graph.steps[n] if x is not None], lost.__contains__))
+                way = next(
+                    shortest_paths(graph.initial, lambda n: [x for x, _, _ in graph.steps[n] if x is not None], lost.__contains__)
+                )
                 return violated(result, t, replayed(instance, [graph.states[n] for n in way]))
             continue
         found = [x for env in liveness.cases(t) if (x := lasso(instance, graph, t, env))]
@@ -53,7 +55,7 @@ def lasso(instance: Instance, graph: liveness.Graph, t: Temporal, env: liveness.
     begins, stays, visits, parts = found
 
     def steps(n: int) -> list[tuple[int | None, frozenset[liveness.FairnessCondition]]]:
-        return [(target, promises) for target, promises, _ in graph.steps[n]]
+        return [(target, conditions) for target, conditions, _ in graph.steps[n]]
 
     def cycle(start: int) -> Cycle:
         part = next(p for p in parts if start in p)

@@ -14,7 +14,7 @@ from spectrace.checker.core import view
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import Expr
-from spectrace.checker.core.meaning import NOWHERE, Fault, Outcome, State, World, evaluate, successors
+from spectrace.checker.core.meaning import Fault, Outcome, State, World, evaluate, successors
 from spectrace.checker.deadline import Full, Late, limited, room
 from spectrace.checker.verdict import Finding, Limits, Result, Step, Trace, Verdict
 
@@ -78,7 +78,7 @@ class Explorer:
             self.excluded += not inside
             if inside and self._visit(s, None, None, 0):
                 frontier.append(s)
-                if self._enough():
+                if self._has_max_states():
                     return "states"
         while frontier and not self.findings:
             if self.limits.max_depth is not None and self.depth >= self.limits.max_depth:
@@ -86,7 +86,7 @@ class Explorer:
             following: list[State] = []
             for state in frontier:
                 following += self._expand(state)
-                if self._enough():
+                if self._has_max_states():
                     self.depth += bool(following)
                     return "states"
             self.depth += bool(following)
@@ -94,13 +94,13 @@ class Explorer:
         self.exhausted = not frontier
         return None
 
-    def _enough(self) -> bool:
+    def _has_max_states(self) -> bool:
         return self.limits.max_states is not None and len(self.states) >= self.limits.max_states
 
     def _inside(self, state: State) -> bool:
-        return self.instance.bound is None or self._true(self.instance.bound, state)
+        return self.instance.bound is None or self._true_or_faulting(self.instance.bound, state)
 
-    def _true(self, e: Expr, state: State) -> bool:
+    def _true_or_faulting(self, e: Expr, state: State) -> bool:
         """The value of the bound or `terminal`, true if it faults: `_visit` reports the fault."""
         try:
             return bool(evaluate(e, {}, World(self.instance, state)))
@@ -127,7 +127,7 @@ class Explorer:
                     continue
                 if self._visit(outcome.state, source, (action, outcome), self.depth + 1):
                     new.append(outcome.state)
-        if stuck and self.deadlock and not self._true(self.instance.terminal, state):
+        if stuck and self.deadlock and not self._true_or_faulting(self.instance.terminal, state):
             self._find("deadlock", 0, self.depth, state)
         return new
 
@@ -213,4 +213,4 @@ def explore(instance: Instance, limits: Limits | None = None, deadlock: bool = T
     return Explorer(instance, limits, deadlock).run()
 
 
-__all__ = ["NOWHERE", "Explorer", "explore"]
+__all__ = ["Explorer", "explore"]

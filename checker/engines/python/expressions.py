@@ -30,7 +30,7 @@ class Expressions(Loops):
 
     def expr(self, e: ir.Expr) -> str:
         """The text of an expression; writes the lines that must run before it."""
-        at = self._place(e) if self.loops and type(e) not in LEAVES and costly(e) else None
+        at = self._hoisting_level(e) if self.loops and type(e) not in LEAVES and costly(e) else None
         if at is None:
             return self._expr(e)
         names = tuple(sorted(self.env[n] for n in free(e) if n))  # the same local may have another Python name elsewhere
@@ -216,7 +216,7 @@ class Expressions(Loops):
         if op == "len" and isinstance(x := e.args[0], ir.SetOf) and isinstance(x.body, ir.Local) and x.body.name == x.name:
             return self._fold(ir.Fold(e.type, "sum", x.name, x.domain, x.where, ir.Const(types.Int(1, 1), 1), span=e.span))
         if op == "all":
-            self._listed(e, e.attr, False)
+            self._check_size(e, e.attr, False)
             return self.module.keep(frozenset(types.values(e.attr)), "K", ("set", e.attr))
         args = [self.expr(a) for a in e.args]
         return self.operator(e, args)
@@ -244,7 +244,7 @@ class Expressions(Loops):
             case ir.Apply(op="indices", args=(s,)):
                 text = self.atom(self.expr(x))
                 return f"(0 <= {text} < len({self.expr(s)}))"
-        if isinstance(c, ir.SetOf) and self._place(c) is None:  # the set would be used only once
+        if isinstance(c, ir.SetOf) and self._hoisting_level(c) is None:  # the set would be used only once
             return self._quant(ir.Quant(e.type, "exists", c.name, c.domain, both(c.where, ir.Apply(e.type, "eq", (c.body, x)))))
         text = self.expr(x)
         return f"({text} in {self.expr(c)})"
@@ -257,7 +257,7 @@ class Expressions(Loops):
         given = [t for t in texts if t is not None]
         if self.log:
             at = tuple(i for i, t in enumerate(texts) if t is not None)
-            seen = self._asked(f"LOG{'.after' * e.primed}.seen({m.name!r}, {at!r})")
+            seen = self._log_result(f"LOG{'.after' * e.primed}.seen({m.name!r}, {at!r})")
             return f"(({', '.join(given)}{',' if given else ''}) in {seen})"
         content = self.var(m.var, e.primed)
         if self.instance.network != "fifo" and len(given) == len(texts):

@@ -8,7 +8,7 @@ from spectrace.checker.core import ir, types
 from spectrace.checker.core.meaning import Fault, fit, in_order, render
 from spectrace.checker.core.operators import TABLE, Undefined
 from spectrace.checker.core.operators.logic import compare, least_first
-from spectrace.checker.core.sequences import made
+from spectrace.checker.core.sequences import record_prefix
 from spectrace.checker.core.values import Bag, Map, Rec, Sparse
 
 
@@ -70,6 +70,6 @@ def elements(s: tuple[Any, ...]) -> frozenset[Any]:
 LIBRARY: dict[str, Any] = {
     "Bag": Bag, "Map": Map, "Rec": Rec, "Sparse": Sparse, "member": types.member, "values": types.values,
     "Fault": Fault, "NEW": object(), "compare": compare, "elements": elements, "extreme": extreme, "fit": fit,
-    "in_order": in_order, "made": made, "misfit": misfit, "outside": outside, "places": places, "fault": fault,
+    "in_order": in_order, "record_prefix": record_prefix, "misfit": misfit, "outside": outside, "places": places, "fault": fault,
     "undefined": undefined,
 }  # fmt: skip

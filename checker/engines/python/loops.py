@@ -87,7 +87,7 @@ class Loops(Operators):
         """The enclosing loops that the value of an expression depends on."""
         return frozenset[int]().union(*(self.depends[n] for n in free(e) if n in self.depends))
 
-    def _place(self, e: ir.Expr) -> int | None:
+    def _hoisting_level(self, e: ir.Expr) -> int | None:
         """The outermost loop that an expression does not depend on; None if there is none.  If it depends on a loop nested in
         that one, hoisting needs a table, which pays off only for heavy expressions."""
         on = self._loops_of(e)
@@ -152,7 +152,7 @@ class Loops(Operators):
                 for x, item in ((a, b), (b, a)):
                     at = isinstance(x, ir.Apply) and x.op == "index" and x.args[0] == s and x.args[1]
                     if isinstance(at, ir.Local) and at.name == name and name not in free(item):
-                        where_ = self._place(s)
+                        where_ = self._hoisting_level(s)
                         return "" if where_ is None else self._places(s, item, where_)
         return ""
 
@@ -180,10 +180,10 @@ class Loops(Operators):
         test = condition("x", self.instance.messages[message].full.fields[i][1], t, self.module)
         at = [(j, self.env[n]) for j, n in known if n in self.env]
         every = f"LOG.having({message!r}, {i}, {tuple(j for j, _ in at)!r})"
-        every = self._asked(every) + f".get(({''.join(f'{x}, ' for _, x in at)}), ())"
+        every = self._log_result(every) + f".get(({''.join(f'{x}, ' for _, x in at)}), ())"
         return every if test == "True" else f"[x for x in {every} if {test}]"
 
-    def _asked(self, text: str) -> str:
+    def _log_result(self, text: str) -> str:
         """A name for the result of a call of LOG, which is made once at the start of the function."""
         return self.answers.setdefault(text, f"log{len(self.answers)}")
 
@@ -200,7 +200,7 @@ class Loops(Operators):
         for c in conjuncts(where):
             limit = self._limit(name, c)
             if limit is None and not other:
-                limit, other = ([], []), self._other(name, c)
+                limit, other = ([], []), self._sparse_keys(name, c)
             if limit is None or not (limit[0] or limit[1] or other):
                 break
             low += limit[0]
@@ -210,7 +210,7 @@ class Loops(Operators):
         ends = [one[0] if len(one) == 1 else f"{f}({', '.join(one)})" for f, one in (("max", low), ("min", high))]
         return f"{other}, {ends[0]}, {ends[1]})" if other else f"range({ends[0]}, {ends[1]} + 1)"
 
-    def _other(self, name: str, c: ir.Expr) -> str:
+    def _sparse_keys(self, name: str, c: ir.Expr) -> str:
         """For a comparison `m[key] != value` of a sparse map: the start of a call that lists the keys.  "" for others."""
         match c:
             case ir.Apply(op="ne", args=(ir.Apply(op="index", args=(m, ir.Local(name=key))), e)) if key == name:
@@ -223,8 +223,8 @@ class Loops(Operators):
         return ""
 
     def _limit(self, name: str, c: ir.Expr) -> tuple[list[str], list[str]] | None:
-        """The lower and upper limits of `name` from a comparison.  None if it is no comparison, or cannot be evaluated before the
-        loop."""
+        """The lower and upper limits of `name` from a comparison.  None if it is not a comparison, or cannot be evaluated before
+        the loop."""
         if not (isinstance(c, ir.Apply) and c.op in FLIPPED):
             return None
         (x, e), op = c.args, c.op
@@ -247,17 +247,17 @@ class Loops(Operators):
 
     def domain(self, e: ir.Expr, repeats: bool = False, lazily: bool = False) -> tuple[str, bool]:
         """An iterable over a domain, and whether its order is the same in every run.  `repeats`: elements may occur twice.
-        `lazily`:  the domain may be huge."""
+        `lazily`: the domain may be huge."""
         match e:
             case ir.Const(value=v):
                 return (self.module.keep(tuple(in_order(v)), "K", ("order", e.type, v)), True) if v else ("()", True)
             case ir.Apply(op="all", attr=t) if isinstance(t, types.Int):
-                self._listed(e, t, lazily)
+                self._check_size(e, t, lazily)
                 return f"range({t.lo}, {t.hi} + 1)", True
             case ir.Apply(op="all", attr=t):
                 if lazily and types.card(t) > MAX_LISTED:
                     return f"values({self.module.keep(t, 'T', ('type', t))})", True
-                self._listed(e, t, False)
+                self._check_size(e, t, False)
                 return self.module.keep(tuple(types.values(t)), "K", ("all", t)), True
             case ir.Apply(op="range", args=(a, b)):
                 return f"range({self.expr(a)}, {self.expr(b)})", True
@@ -267,6 +267,6 @@ class Loops(Operators):
                 return self.expr(s), True
         return self.expr(e), False
 
-    def _listed(self, e: ir.Expr, t: types.Type, lazily: bool) -> None:
+    def _check_size(self, e: ir.Expr, t: types.Type, lazily: bool) -> None:
         if not lazily and types.card(t) > MAX_LISTED:
             raise TooLarge(e, types.card(t))

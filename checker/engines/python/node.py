@@ -34,7 +34,7 @@ State = dict[str, Value]
 MAX_TRIED = 64  # values of a parameter; of a larger type only some are tried
 
 
-class Nothing(dict[str, Value]):
+class UnstartedState(dict[str, Value]):
     """The variables of a process that has not started."""
 
     def __missing__(self, name: str) -> Value:
@@ -98,9 +98,9 @@ class LocalAction:
         """Generates the outcome for each combination of choices, Blocked if the step is not enabled.  `known`: given choices, by
         name.  `pick`: a function that makes the choices instead, for a single outcome.  Raises Fault."""
         mine = (me, *params) if self.action.params and self.action.params[0][0] == "self" else params
-        given = (state if state is not None else Nothing(), mine, fields, sender)
+        given = (state if state is not None else UnstartedState(), mine, fields, sender)
         if not self.chooses or pick is not None:
-            yield self._made(self.run(*given, pick), ())
+            yield self._outcome(self.run(*given, pick), ())
             return
         sites = (
             {i: known[n] for i, s in enumerate(self.sites) if isinstance(s, Choose) and (n := base_name(s.name)) in known}
@@ -110,17 +110,17 @@ class LocalAction:
         for choices, result in Paths(lambda pick: self.run(*given, pick), sites):
             if isinstance(result, Fault):
                 raise result
-            yield self._made(result, tuple((base_name(self.sites[i].name), x) for i, x in choices))  # type: ignore[attr-defined]
+            yield self._outcome(result, tuple((base_name(self.sites[i].name), x) for i, x in choices))  # type: ignore[attr-defined]
 
     def only(
         self, state: State | None, me: Value, params: tuple[Value, ...], fields: tuple[Value, ...], sender: Value
     ) -> Taken | None:
         """The outcome of an action without choices; None if it is not enabled.  Raises Fault."""
         mine = (me, *params) if self.action.params and self.action.params[0][0] == "self" else params
-        result = self.run(state if state is not None else Nothing(), mine, fields, sender, None)
+        result = self.run(state if state is not None else UnstartedState(), mine, fields, sender, None)
         return None if type(result) is int else Taken(self.action, result[0], tuple(Sending(*s) for s in result[1]))
 
-    def _made(self, result: Any, choices: tuple[tuple[str, Value], ...]) -> Taken | Blocked:
+    def _outcome(self, result: Any, choices: tuple[tuple[str, Value], ...]) -> Taken | Blocked:
         if isinstance(result, int):
             return Blocked(self.sites[result])
         return Taken(self.action, result[0], tuple(Sending(*s) for s in result[1]), choices)
@@ -140,9 +140,9 @@ class LocalAction:
     ) -> Iterator[Any]:
         """Combinations of values for the parameters, in random order.  Of a large type only the first values and those from
         `ideas` are tried."""
-        return product(*(self._some(n, t, rng, known, ideas) for n, t in self.params))
+        return product(*(self._candidates(n, t, rng, known, ideas) for n, t in self.params))
 
-    def _some(self, name: str, t: Type, rng: random.Random, known: Mapping[str, Value], ideas: Any) -> list[Value]:
+    def _candidates(self, name: str, t: Type, rng: random.Random, known: Mapping[str, Value], ideas: Any) -> list[Value]:
         if name in known:
             return [known[name]] if member(known[name], t) else []
         if card(t) <= MAX_TRIED:

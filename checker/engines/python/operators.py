@@ -21,15 +21,15 @@ SIMPLE = {
 }  # fmt: skip
 
 
-def plain(t: types.Type) -> bool:
+def has_python_order(t: types.Type) -> bool:
     """Are its values ordered as in Python?"""
     match t:
         case types.Int():
             return True
         case types.Tuple(es):
-            return all(map(plain, es))
+            return all(map(has_python_order, es))
         case types.Record(_, fs):
-            return all(plain(f) for _, f in fs)
+            return all(has_python_order(f) for _, f in fs)
     return False
 
 
@@ -81,18 +81,18 @@ class Operators(Lines):
         """`a sign b` in the order of the language."""
         x, y = e.args[0].type, e.args[1].type
         t = join(x, y)
-        if plain(t):
+        if has_python_order(t):
             return f"({a} {sign} {b})"
         if isinstance(t, types.Enum):
             rank = self.module.keep({m: i for i, m in enumerate(t.members)}, "K", ("rank", t))
             return f"({rank}[{a}] {sign} {rank}[{b}])"
-        if isinstance(t, types.Option) and plain(t.elem) and sign in "<>":
+        if isinstance(t, types.Option) and has_python_order(t.elem) and sign in "<>":
             low, high, below, above = (a, b, x, y) if sign == "<" else (b, a, y, x)
             low, high = self.atom(low), self.atom(high)
             some = f"{high} is not None and " if isinstance(above, types.Option) else ""
             none = f"({low} is None or {low} < {high})" if isinstance(below, types.Option) else f"{low} < {high}"
             return f"({some}{none})"
-        if isinstance(t, types.Option) and plain(t.elem):
+        if isinstance(t, types.Option) and has_python_order(t.elem):
             return f"(not {self._order(e, a, b, '>' if sign == '<=' else '<')})"
         return f"(compare({self.module.keep(t, 'T', ('type', t))}, {a}, {b}) {sign} 0)"
 

@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable
 
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.lasso import Cycle, Lasso, least, ways
+from spectrace.checker.core.lasso import Cycle, Lasso, least, shortest_paths
 from spectrace.checker.core.liveness import FairnessCondition
 from spectrace.checker.core.refinement import FairnessViolation, neglected, violation
 from spectrace.checker.deadline import limited, room
@@ -26,7 +26,7 @@ def judge(instance: Instance, result: Result, limits: Limits | None = None) -> R
                 return violated(result, r, trace)
         return result
 
-    return _within(instance, result, limits, look)
+    return _within_limits(instance, result, limits, look)
 
 
 def judge_fairness(instance: Instance, result: Result, limits: Limits | None = None) -> Result:
@@ -38,10 +38,10 @@ def judge_fairness(instance: Instance, result: Result, limits: Limits | None = N
                 return violated(result, r, endless.behaviour(instance, lasso(found), found.whole.states.__getitem__))
         return settled(result)
 
-    return _within(instance, result, limits, look)
+    return _within_limits(instance, result, limits, look)
 
 
-def _within(instance: Instance, result: Result, limits: Limits | None, look: Callable[[], Result]) -> Result:
+def _within_limits(instance: Instance, result: Result, limits: Limits | None, look: Callable[[], Result]) -> Result:
     left = rest(result, limits)
     end = None if left.time_limit is None else time.perf_counter() + left.time_limit
 
@@ -56,14 +56,16 @@ def lasso(found: FairnessViolation) -> Lasso:
     """A short fair behaviour that breaks the condition."""
 
     def steps(n: int) -> list[tuple[int | None, frozenset[FairnessCondition]]]:
-        return [(target, promises) for target, promises, _ in found.graph.steps[n]]
+        return [(target, conditions) for target, conditions, _ in found.graph.steps[n]]
 
     def cycle(start: int) -> Cycle:
         part = next(p for p in found.parts if start in p)
         return Cycle(start, part.__contains__, found.visits.__contains__, steps)
 
     ends = set[int]().union(*found.parts)
-    stems = ways(found.whole.initial, lambda n: [t for t, _, _ in found.whole.steps[n] if t is not None], ends.__contains__)
+    stems = shortest_paths(
+        found.whole.initial, lambda n: [t for t, _, _ in found.whole.steps[n] if t is not None], ends.__contains__
+    )
     shortest = least(stems, cycle)
     assert shortest
     return shortest

@@ -102,10 +102,10 @@ class Writer(Expressions):
         self.written.add(s.var)
         if path or isinstance(s.value.type, types.Seq):
             value = self.atom(value)
-        self._made(s.value, value)
-        self.out.append(f"{name} = {self._placed(s, name, t, path, value)}")
+        self._record_prefix(s.value, value)
+        self.out.append(f"{name} = {self._updated(s, name, t, path, value)}")
 
-    def _made(self, e: ir.Expr, new: str) -> None:
+    def _record_prefix(self, e: ir.Expr, new: str) -> None:
         """Records the common prefix if a sequence is made from another one; see core/sequences.py."""
         while isinstance(e, ir.Fit) or (isinstance(e, ir.Apply) and e.op == "concat"):
             e = e.value if isinstance(e, ir.Fit) else e.args[0]
@@ -118,24 +118,24 @@ class Writer(Expressions):
                 return
         if isinstance(old.type, types.Seq):
             text = self.atom(self.expr(old))
-            self.out.append(f"made({new}, {text}, {keep or f'len({text})'})")
+            self.out.append(f"record_prefix({new}, {text}, {keep or f'len({text})'})")
 
-    def _placed(self, s: ir.Assign, old: str, t: types.Type, path: tuple[ir.Expr | str, ...], new: str) -> str:
+    def _updated(self, s: ir.Assign, old: str, t: types.Type, path: tuple[ir.Expr | str, ...], new: str) -> str:
         """The old value with the part at `path` replaced."""
         if not path:
             return new
         if isinstance(path[0], str):
             assert isinstance(t, types.Record)
             old, at = self.atom(old), t.index(path[0])
-            inner = self._placed(s, f"{old}.values[{at}]", t.fields[at][1], path[1:], new)
+            inner = self._updated(s, f"{old}.values[{at}]", t.fields[at][1], path[1:], new)
             return f"Rec({t.name!r}, ({', '.join(inner if i == at else f'{old}.values[{i}]' for i in range(len(t.fields)))},))"
         key = self.atom(self.expr(path[0]))
         old = self.atom(old)
         if isinstance(t, types.MapOf):
-            return f"{old}.set({key}, {self._placed(s, f'{old}[{key}]', t.val, path[1:], new)})"
+            return f"{old}.set({key}, {self._updated(s, f'{old}[{key}]', t.val, path[1:], new)})"
         assert isinstance(t, types.Seq)
         self.fail(f"0 <= {key} < len({old})", f"outside({self.node(s)}, {key}, len({old}))")
-        inner = self._placed(s, f"{old}[{key}]", t.elem, path[1:], new)
+        inner = self._updated(s, f"{old}[{key}]", t.elem, path[1:], new)
         return f"(*{old}[:{key}], {inner}, *{old}[{key} + 1:])"
 
     def put(self, s: ir.Send) -> None:
@@ -167,13 +167,13 @@ class Writer(Expressions):
             self.out.append(f"{net} = {net}.add({x})")
         else:
             self._append(net, x)
-        self._room(s, net, t, x)
+        self._check_capacity(s, net, t, x)
 
     def _append(self, net: str, x: str) -> None:
         row, at = self.temp(f"{net}[{x}.values[-1]]"), f"{x}.values[-2]"
         self.out.append(f"{net} = {net}.set({x}.values[-1], {row}.set({at}, ({'*'}{row}[{at}], {x})))")
 
-    def _room(self, s: ir.Send, net: str, t: types.Type, x: str) -> None:
+    def _check_capacity(self, s: ir.Send, net: str, t: types.Type, x: str) -> None:
         """Checks the capacity of the network."""
         full = f"fault({self.module.keep(_capacity(s), 'N')}, f'{{render({net})}} does not fit the capacity of the network')"
         self.module.space["render"] = render

@@ -37,34 +37,34 @@ class Walker:
 
     def walk(self, depth: int) -> tuple[Trace, Result | None]:
         """A walk of at most `depth` steps, and the violation at its end, if any."""
-        state = self.random.choice(self.initial) if self.initial else next(self._drawn())
+        state = self.random.choice(self.initial) if self.initial else next(self._random_initial_states())
         start, steps = state, list[Step]()
-        found = self._look(state, 0)
+        found = self._check_state(state, 0)
         while not found and len(steps) < depth:
             moves = self._moves(state)
             if isinstance(moves, Result) or not moves:
                 found = moves if isinstance(moves, Result) else None
                 break
-            action, outcome = self._chosen(moves)
+            action, outcome = self._choose_move(moves)
             assert outcome.state is not None
             self._taken[action.name] += 1
             self.fired[action.name] = self._taken[action.name]
             steps.append(as_step(action, outcome))
-            found = self._look_at_step(state, outcome.state) or self._look(outcome.state, len(steps))
+            found = self._check_step(state, outcome.state) or self._check_state(outcome.state, len(steps))
             state = outcome.state
         trace = Trace(start, tuple(steps))
         return trace, found.with_(trace=without_loops(trace)) if found else None
 
-    def _chosen(self, moves: list[Move]) -> Move:
+    def _choose_move(self, moves: list[Move]) -> Move:
         weights = {a.name: self.weights.get(a.name, 1.0) for a, _ in moves}
         (name,) = self.random.choices(list(weights), list(weights.values()))
         return self.random.choice([move for move in moves if move[0].name == name])
 
     def some_initial(self, number: int) -> list[State]:
         """Up to `number` initial states: the first ones if all are listed, else random ones."""
-        return self.initial[:number] if self.initial is not None else list(islice(self._drawn(), number))
+        return self.initial[:number] if self.initial is not None else list(islice(self._random_initial_states(), number))
 
-    def _drawn(self) -> Iterator[State]:
+    def _random_initial_states(self) -> Iterator[State]:
         """Generates random initial states within the bound."""
 
         def pick(v: Var, me: Value, found: list[Value]) -> list[Value]:
@@ -83,7 +83,7 @@ class Walker:
             self.fired[a] = self.fired[a] or 1  # a stuttering step counts as fired, but is never chosen
         fault = next((o.fault for _, o in moves if o.fault), None)
         if fault:
-            return self._faulty(fault)
+            return self._fault_result(fault)
         if not moves and self.deadlock and not evaluate(self.instance.terminal, {}, World(self.instance, state)):
             return Result(Verdict.DEADLOCK)
         return [
@@ -92,7 +92,7 @@ class Walker:
             if o.state is not None and o.state != state and self.weights.get(a.name, 1.0) and self._inside(o.state)
         ]
 
-    def _look(self, state: State, steps: int) -> Result | None:
+    def _check_state(self, state: State, steps: int) -> Result | None:
         """The violation in a state, if any.  Also records witnesses of reachable properties."""
         world = World(self.instance, state)
         for p in self.instance.properties:
@@ -101,24 +101,24 @@ class Walker:
             try:
                 true = bool(evaluate(p.expr, {}, world))
             except Fault as fault:
-                return self._faulty(fault, f"{p.name}: ")
+                return self._fault_result(fault, f"{p.name}: ")
             if p.kind == "reachable" and true:
                 self.witnesses[p.name] = min(steps, self.witnesses.get(p.name, steps))
             elif p.kind != "reachable" and not true:
                 return Result(Verdict.VIOLATED, p.name)
         return None
 
-    def _look_at_step(self, before: State, after: State) -> Result | None:
+    def _check_step(self, before: State, after: State) -> Result | None:
         world = World(self.instance, before, after)
         for p in self.instance.properties:
             try:
                 if p.kind == "step" and not evaluate(p.expr, {}, world):
                     return Result(Verdict.VIOLATED, p.name)
             except Fault as fault:
-                return self._faulty(fault, f"{p.name}: ")
+                return self._fault_result(fault, f"{p.name}: ")
         return None
 
-    def _faulty(self, fault: Fault, where: str = "") -> Result:
+    def _fault_result(self, fault: Fault, where: str = "") -> Result:
         return Result(Verdict.SPEC_FAULT, message=where + fault.text, place=self.instance.model.place(fault.node))
 
 

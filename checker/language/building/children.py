@@ -19,19 +19,19 @@ def span_of(x: Any) -> Span:
     return x.span  # type: ignore[no-any-return]
 
 
-def over(c: list[Any]) -> Span:
+def span_over(c: list[Any]) -> Span:
     """The span from the first child to the last."""
     start: Any = c[0] if isinstance(c[0], Token) else c[0].span
     end: Any = c[-1] if isinstance(c[-1], Token) else c[-1].span
     return Span(start.line, start.column, end.end_line, end.end_column)
 
 
-def head(c: list[Any]) -> Span:
+def head_span(c: list[Any]) -> Span:
     """The span of a declaration or statement, without its line end and block."""
     for last in reversed(c):
         if not (last.type.startswith("_") if isinstance(last, Token) else isinstance(last, list)):
             break
-    return over([c[0], last])
+    return span_over([c[0], last])
 
 
 def nodes(c: list[Any]) -> list[Any]:
@@ -43,7 +43,7 @@ def after(c: list[Any], word: str) -> Any:
     return next((c[i + 1] for i, x in enumerate(c) if isinstance(x, Token) and x == word and x.type != "NAME"), None)
 
 
-def beyond(c: list[Any], word: str) -> list[Any]:
+def all_after(c: list[Any], word: str) -> list[Any]:
     """All children after the token `word`; empty if it is absent."""
     return next((c[i + 1 :] for i, x in enumerate(c) if isinstance(x, Token) and x == word and x.type != "NAME"), [])
 

@@ -8,12 +8,22 @@ from typing import Any
 from lark import Token
 
 from spectrace.checker.language import syntax as s
-from spectrace.checker.language.building.children import Children, after, beyond, end_of, head, nodes, over, span_of, start_of
+from spectrace.checker.language.building.children import (
+    Children,
+    after,
+    all_after,
+    end_of,
+    head_span,
+    nodes,
+    span_of,
+    span_over,
+    start_of,
+)
 from spectrace.checker.source import Span
 
 
 @dataclass(slots=True)
-class End(s.Node):
+class Endpoint(s.Node):
     """The receiver or sender of a message in a scenario: `to RM2`, `from Byzantine RM2`."""
 
     role: str
@@ -30,61 +40,63 @@ class Declarations(Children):
         return s.File(s.NOWHERE, nodes(c))
 
     def protocol(self, c: list[Any]) -> s.Decl:
-        return s.Protocol(over(c[:2]), self.ident(c[1]), [s.DocLine(span_of(t), t[1:-1]) for t in c if t.type == "STRING"])
+        return s.Protocol(span_over(c[:2]), self.ident(c[1]), [s.DocLine(span_of(t), t[1:-1]) for t in c if t.type == "STRING"])
 
     def sort(self, c: list[Any]) -> s.Decl:
-        return s.SortDecl(head(c), self.idents(c))
+        return s.SortDecl(head_span(c), self.idents(c))
 
     def param(self, c: list[Any]) -> s.Decl:
-        return s.ParamDecl(head(c), self.ident(c[1]), c[3], after(c, "="))
+        return s.ParamDecl(head_span(c), self.ident(c[1]), c[3], after(c, "="))
 
     def typedef(self, c: list[Any]) -> s.Decl:
-        return s.TypeDecl(head(c), self.ident(c[1]), c[3])
+        return s.TypeDecl(head_span(c), self.ident(c[1]), c[3])
 
     def enum(self, c: list[Any]) -> s.Decl:
         first, *rest = self.idents(c)
-        return s.EnumDecl(head(c), first, rest)
+        return s.EnumDecl(head_span(c), first, rest)
 
     def record(self, c: list[Any]) -> s.Decl:
-        return s.RecordDecl(head(c[:2]), self.ident(c[1]), c[2])
+        return s.RecordDecl(head_span(c[:2]), self.ident(c[1]), c[2])
 
     def quorum(self, c: list[Any]) -> s.Decl:
         binder = self.ident(c[3]) if c[2] == "(" else None
-        meets = self.idents(beyond(c, "meets"))
-        return s.QuorumDecl(over(c[:2]), self.ident(c[1]), binder, self.ident(after(c, "of")), after(c, "where"), meets)
+        meets = self.idents(all_after(c, "meets"))
+        return s.QuorumDecl(span_over(c[:2]), self.ident(c[1]), binder, self.ident(after(c, "of")), after(c, "where"), meets)
 
     def network(self, c: list[Any]) -> s.Decl:
-        return s.NetworkDecl(head(c), self.ident_of_any_word(c[1]), after(c, "capacity"))
+        return s.NetworkDecl(head_span(c), self.ident_of_any_word(c[1]), after(c, "capacity"))
 
     def message(self, c: list[Any]) -> s.Decl:
         fields = next((x for x in c if isinstance(x, list)), None)
-        return s.MessageDecl(over(c[:2]), self.ident(c[1]), fields, after(c, "capacity"))
+        return s.MessageDecl(span_over(c[:2]), self.ident(c[1]), fields, after(c, "capacity"))
 
     def assume(self, c: list[Any]) -> s.Decl:
-        return s.AssumeDecl(head(c), c[1])
+        return s.AssumeDecl(head_span(c), c[1])
 
     def variable(self, c: list[Any]) -> s.Decl:
         init = c[5] if len(c) > 5 else None
-        return s.VarDecl(head(c), str(c[0]), self.ident(c[1]), c[3], init, init is not None and c[4] == "in", after(c, "where"))
+        return s.VarDecl(
+            head_span(c), str(c[0]), self.ident(c[1]), c[3], init, init is not None and c[4] == "in", after(c, "where")
+        )
 
     def define(self, c: list[Any]) -> s.Decl:
         params = c[2] if isinstance(c[2], s.Listed) else None
         if isinstance(c[-1], list):
-            return s.ProcedureDecl(over(c[:2]), self.ident(c[1]), params, c[-1])
-        return s.DefDecl(over(c[:-2]), self.ident(c[1]), params, after(c, ":"), c[-2])
+            return s.ProcedureDecl(span_over(c[:2]), self.ident(c[1]), params, c[-1])
+        return s.DefDecl(span_over(c[:-2]), self.ident(c[1]), params, after(c, ":"), c[-2])
 
     def action(self, c: list[Any]) -> s.Decl:
         fair, c = _fairness(c)
-        return s.ActionDecl(over(c[:2]), self.ident(c[1]), c[2] if len(c) > 3 else None, c[-1], fair)
+        return s.ActionDecl(span_over(c[:2]), self.ident(c[1]), c[2] if len(c) > 3 else None, c[-1], fair)
 
     def fairness(self, c: list[Any]) -> s.Fairness:
-        return s.Fairness(over(c), "strongly" in c, "jointly" in c)
+        return s.Fairness(span_over(c), "strongly" in c, "jointly" in c)
 
     def steps(self, c: list[Any]) -> s.Decl:
         fair, c = _fairness(c)
         durable = c[0] == "durable"
         params = c[-2] if isinstance(c[-2], list) else None
-        return s.StepsDecl(over(c[: 2 + durable]), self.ident(c[1 + durable]), params, c[-1], durable, fair)
+        return s.StepsDecl(span_over(c[: 2 + durable]), self.ident(c[1 + durable]), params, c[-1], durable, fair)
 
     def stages(self, c: list[Any]) -> list[s.Stage]:
         return nodes(c)
@@ -94,49 +106,49 @@ class Declarations(Children):
         return s.StepIf(found.span, found.arms, found.orelse, found.else_at)  # type: ignore[arg-type]
 
     def step_while(self, c: list[Any]) -> s.StepWhile:
-        return s.StepWhile(over(c[:2]), c[1], c[2])
+        return s.StepWhile(span_over(c[:2]), c[1], c[2])
 
     def step_either(self, c: list[Any]) -> s.StepEither:
         return s.StepEither(span_of(c[0]), nodes(c), [span_of(x) for x in c if isinstance(x, Token) and x == "or"])
 
     def step_await(self, c: list[Any]) -> s.StepAwait:
-        return s.StepAwait(head(c), c[1])
+        return s.StepAwait(head_span(c), c[1])
 
     def step_jump(self, c: list[Any]) -> s.StepJump:
         return s.StepJump(span_of(c[0]), str(c[0]))
 
     def process(self, c: list[Any]) -> s.Decl:
         single = c[0] == "single"
-        return s.ProcessDecl(over(c[: 2 + single]), self.ident(c[1 + single]), single, nodes(c))
+        return s.ProcessDecl(span_over(c[: 2 + single]), self.ident(c[1 + single]), single, nodes(c))
 
     def handler(self, c: list[Any]) -> s.Decl:
         fair, c = _fairness(c)
         fields = self.idents(c[3 : c.index(")")]) if c[2] == "(" else None
         sender = self.ident(name) if (name := after(c, "from")) else None
-        return s.Handler(over(c[:2]), self.ident(c[1]), fields, sender, c[-1], fair)
+        return s.Handler(span_over(c[:2]), self.ident(c[1]), fields, sender, c[-1], fair)
 
     def restart(self, c: list[Any]) -> s.Decl:
         fair, c = _fairness(c)
-        return s.Restart(over(c[:2]), c[2], fair)
+        return s.Restart(span_over(c[:2]), c[2], fair)
 
     def property_(self, c: list[Any]) -> s.Decl:
         named = c[0] != "terminal"
-        return s.PropertyDecl(over(c[: 1 + named]), str(c[0]), self.ident(c[1]) if named else None, c[-2])
+        return s.PropertyDecl(span_over(c[: 1 + named]), str(c[0]), self.ident(c[1]) if named else None, c[-2])
 
     def liveness(self, c: list[Any]) -> s.Decl:
         binders, kind, first, then = c[3]
-        return s.LivenessDecl(over(c[:2]), self.ident(c[1]), binders, kind, first, then)
+        return s.LivenessDecl(span_over(c[:2]), self.ident(c[1]), binders, kind, first, then)
 
     def import_(self, c: list[Any]) -> s.Decl:
         t = c[1]
         spec = s.DocLine(span_of(t), t[1:-1]) if t.type == "STRING" else self.ident(t)
         alias = after(c, "as")
-        return s.ImportDecl(over(c[: 4 if alias else 2]), spec, self.ident(alias) if alias else None, _mapped(c))
+        return s.ImportDecl(span_over(c[: 4 if alias else 2]), spec, self.ident(alias) if alias else None, _mapped(c))
 
     def refines(self, c: list[Any]) -> s.Decl:
         t = c[1]
         spec = s.DocLine(span_of(t), t[1:-1]) if t.type == "STRING" else self.ident(t)
-        return s.RefinesDecl(over(c[:2]), spec, _mapped(c))
+        return s.RefinesDecl(span_over(c[:2]), spec, _mapped(c))
 
     def temporal(self, c: list[Any]) -> tuple[list[s.Binder], str, s.Expr, s.Expr | None]:
         if c[0] == "forall" and isinstance(c[-1], tuple):
@@ -146,64 +158,66 @@ class Declarations(Children):
         return [], " ".join(x for x in c if isinstance(x, Token)), first, then[0] if then else None
 
     def fields(self, c: list[Any]) -> list[s.Field]:
-        return s.Listed(over(c), nodes(c))
+        return s.Listed(span_over(c), nodes(c))
 
     def field(self, c: list[Any]) -> s.Field:
-        return s.Field(over(c), self.ident(c[0]), c[2])
+        return s.Field(span_over(c), self.ident(c[0]), c[2])
 
     # ── instances ──
 
     def instance(self, c: list[Any]) -> s.Decl:
-        return s.InstanceDecl(over(c[:2]), self.ident(c[1]), nodes(c))
+        return s.InstanceDecl(span_over(c[:2]), self.ident(c[1]), nodes(c))
 
     def setting(self, c: list[Any]) -> s.Item:
-        return s.Setting(over(c), self.ident(c[0]), c[2])
+        return s.Setting(span_over(c), self.ident(c[0]), c[2])
 
     def fault(self, c: list[Any]) -> s.Item:
-        return s.FaultItem(over(c), self.ident(c[1]), self.ident(c[3]) if c[2] == "(" else None, c[-1])
+        return s.FaultItem(span_over(c), self.ident(c[1]), self.ident(c[3]) if c[2] == "(" else None, c[-1])
 
     def reset(self, c: list[Any]) -> s.Item:
         names = self.idents(c)
-        return s.ResetItem(over(c), str(c[0]), names[0] if len(names) > 1 else None, names[-1])
+        return s.ResetItem(span_over(c), str(c[0]), names[0] if len(names) > 1 else None, names[-1])
 
     def bound(self, c: list[Any]) -> s.Item:
-        return s.BoundItem(over(c), c[1])
+        return s.BoundItem(span_over(c), c[1])
 
     def view(self, c: list[Any]) -> s.Item:
-        return s.ViewItem(over(c), nodes(c))
+        return s.ViewItem(span_over(c), nodes(c))
 
     def count(self, c: list[Any]) -> s.Item:
-        return s.CountItem(over(c), self.ident(c[0]), int(c[1]), c[3][1:-1] if len(c) > 2 else None)
+        return s.CountItem(span_over(c), self.ident(c[0]), int(c[1]), c[3][1:-1] if len(c) > 2 else None)
 
     def slow(self, c: list[Any]) -> s.Item:
-        return s.SlowItem(over(c))
+        return s.SlowItem(span_over(c))
 
     def asks(self, c: list[Any]) -> s.Item:
-        return s.AsksItem(over(c), self.ident(c[1]))
+        return s.AsksItem(span_over(c), self.ident(c[1]))
 
-    def carried(self, c: list[Any]) -> s.Item:
-        return s.NetworkItem(over(c), self.ident_of_any_word(c[1]))
+    def network_item(self, c: list[Any]) -> s.Item:
+        return s.NetworkItem(span_over(c), self.ident_of_any_word(c[1]))
 
     def fair(self, c: list[Any]) -> s.Item:
         how = c[0] if isinstance(c[0], s.Fairness) else None
-        return s.FairItem(over(c), how, len(c) > 2, self.ident_of_any_word(c[-1]))
+        return s.FairItem(span_over(c), how, len(c) > 2, self.ident_of_any_word(c[-1]))
 
     def expectation(self, c: list[Any]) -> s.Item:
-        return s.ExpectItem(over(c), self.ident(c[1]), self.ident(c[2]) if len(c) > 2 else None)
+        return s.ExpectItem(span_over(c), self.ident(c[1]), self.ident(c[2]) if len(c) > 2 else None)
 
     # ── scenarios ──
 
     def scenario(self, c: list[Any]) -> s.Decl:
         possible = c[0] != "impossible"
         head = c[: 2 + (not possible)]
-        instances = self.idents(beyond(c, "in"))
-        return s.ScenarioDecl(over(head), self.ident(head[-1]), possible, instances, [x for x in c if isinstance(x, s.Event)])
+        instances = self.idents(all_after(c, "in"))
+        return s.ScenarioDecl(
+            span_over(head), self.ident(head[-1]), possible, instances, [x for x in c if isinstance(x, s.Event)]
+        )
 
     def anything(self, c: list[Any]) -> s.Event:
-        return s.Event(over(c), "anything")
+        return s.Event(span_over(c), "anything")
 
     def condition(self, c: list[Any]) -> s.Event:
-        return s.Event(over(c), "expect", cond=c[1])
+        return s.Event(span_over(c), "expect", cond=c[1])
 
     def acts(self, c: list[Any]) -> s.Event:
         return self.event_of("action", c)
@@ -220,7 +234,7 @@ class Declarations(Children):
     def forges(self, c: list[Any]) -> s.Event:
         return self.event_of("byzantine", c)
 
-    def passes(self, c: list[Any]) -> s.Event:
+    def network_fault(self, c: list[Any]) -> s.Event:
         return self.event_of("loss" if c[2] == "loses" else "duplication", c)
 
     def event_of(self, kind: str, c: list[Any]) -> s.Event:
@@ -228,9 +242,9 @@ class Declarations(Children):
         args, generator, _ = next((x for x in c if isinstance(x, tuple)), (None, None, None))
         if generator:
             self.generator_outside_call(generator)
-        ends = {x.role: x for x in c if isinstance(x, End)}
+        ends = {x.role: x for x in c if isinstance(x, Endpoint)}
         return s.Event(
-            over([c[0], c[-1][2] if isinstance(c[-1], tuple) else c[-1]]),
+            span_over([c[0], c[-1][2] if isinstance(c[-1], tuple) else c[-1]]),
             kind,
             next((x for x in c if isinstance(x, s.Who)), None),
             next((self.ident(x) for x in c if isinstance(x, Token) and x.type == "NAME"), None),
@@ -242,15 +256,15 @@ class Declarations(Children):
         )
 
     def who(self, c: list[Any]) -> s.Who:
-        return s.Who(over(c), self.ident(c[0]), int(c[1]) if len(c) > 1 else None)
+        return s.Who(span_over(c), self.ident(c[0]), int(c[1]) if len(c) > 1 else None)
 
-    def target(self, c: list[Any]) -> End:
-        return End(over(c), str(c[0]), c[-1], len(c) > 2)
+    def target(self, c: list[Any]) -> Endpoint:
+        return Endpoint(span_over(c), str(c[0]), c[-1], len(c) > 2)
 
     source = target
 
     def choosing(self, c: list[Any]) -> list[s.Keyword]:
-        return s.Listed(over(c), nodes(c))
+        return s.Listed(span_over(c), nodes(c))
 
     # ── statements ──
 
@@ -258,25 +272,27 @@ class Declarations(Children):
         return nodes(c)
 
     def guard(self, c: list[Any]) -> s.Stmt:
-        return (s.Require if c[0] == "require" else s.Discard)(head(c), c[1])
+        return (s.Require if c[0] == "require" else s.Discard)(head_span(c), c[1])
 
     def assign(self, c: list[Any]) -> s.Stmt:
-        return s.Assign(head(c), c[0], str(c[1]), c[2])
+        return s.Assign(head_span(c), c[0], str(c[1]), c[2])
 
     def let(self, c: list[Any]) -> s.Stmt:
-        return s.Let(head(c), self.ident(c[1]), c[3])
+        return s.Let(head_span(c), self.ident(c[1]), c[3])
 
     def choose(self, c: list[Any]) -> s.Stmt:
         names = [i for i, x in enumerate(c) if isinstance(x, Token) and x.type == "NAME"]
-        return s.Choose(head(c), [s.Choice(over(c[i : i + 3]), self.ident(c[i]), c[i + 2]) for i in names], after(c, "where"))
+        return s.Choose(
+            head_span(c), [s.Choice(span_over(c[i : i + 3]), self.ident(c[i]), c[i + 2]) for i in names], after(c, "where")
+        )
 
     def branch(self, c: list[Any]) -> s.If:
         arms = [(c[i + 1], c[i + 2]) for i, x in enumerate(c) if isinstance(x, Token) and x in ("if", "elif")]
         else_at = next((span_of(x) for x in c if isinstance(x, Token) and x == "else"), None)
-        return s.If(over(c[:2]), arms, after(c, "else"), else_at)
+        return s.If(span_over(c[:2]), arms, after(c, "else"), else_at)
 
     def loop(self, c: list[Any]) -> s.Stmt:
-        return s.For(over(c[:4]), self.ident(c[1]), c[3], c[4])
+        return s.For(span_over(c[:4]), self.ident(c[1]), c[3], c[4])
 
     def pass_(self, c: list[Any]) -> s.Stmt:
         return s.Pass(span_of(c[0]))

@@ -7,14 +7,14 @@ from typing import Any
 from lark import Token
 
 from spectrace.checker.language import syntax as s
-from spectrace.checker.language.building.children import Children, after, end_of, nodes, over, span_of, start_of
+from spectrace.checker.language.building.children import Children, after, end_of, nodes, span_of, span_over, start_of
 from spectrace.checker.language.wording import no_method
 from spectrace.checker.source import Span
 
 MAX_DIGITS = 4000  # maximum length of a number literal; Python's int() accepts 4,300 digits
 
 
-def instead(word: str) -> str | None:
+def reserved_word_hint(word: str) -> str | None:
     """The hint for a reserved word that is used as a value."""
     if word == "if":
         return "a conditional value is `a if c else b`"
@@ -32,71 +32,71 @@ class Expressions(Children):
         return s.Named(span_of(c[-1]), "".join(c))
 
     def either(self, c: list[Any]) -> s.TypeExpr:
-        return s.Either(over(c), nodes(c))
+        return s.Either(span_over(c), nodes(c))
 
     def range_type(self, c: list[Any]) -> s.TypeExpr:
-        return s.Range(over(c), c[0], c[2])
+        return s.Range(span_over(c), c[0], c[2])
 
     def tuple_type(self, c: list[Any]) -> s.TypeExpr:
         if len(c) > 3:
-            return s.TupleType(over(c), nodes(c))
+            return s.TupleType(span_over(c), nodes(c))
         inner: s.TypeExpr = c[1]
-        inner.span = over(c)
+        inner.span = span_over(c)
         return inner
 
     def collection(self, c: list[Any]) -> s.TypeExpr:
-        return s.Collection(over(c), str(c[0]), c[2], c[4] if len(c) > 4 else None)
+        return s.Collection(span_over(c), str(c[0]), c[2], c[4] if len(c) > 4 else None)
 
     def option_type(self, c: list[Any]) -> s.TypeExpr:
-        return s.OptionType(over(c), c[0])
+        return s.OptionType(span_over(c), c[0])
 
     def map_type(self, c: list[Any]) -> s.TypeExpr:
-        return s.MapType(over(c), c[1], c[3])
+        return s.MapType(span_over(c), c[1], c[3])
 
     # ── expressions ──
 
     def ternary(self, c: list[Any]) -> s.Expr:
-        return s.Ternary(over(c), c[0], c[2], c[4])
+        return s.Ternary(span_over(c), c[0], c[2], c[4])
 
     def flat(self, c: list[Any]) -> s.Expr:
         if len(c) == 1 and isinstance(c[0], s.Expr):
             return c[0]
-        self.notes += read_otherwise(c)
-        return _Climb(self, c).expression(0)
+        self.notes += precedence_warnings(c)
+        return _PrecedenceClimber(self, c).expression(0)
 
     low = high = flat
 
     def quantified(self, c: list[Any]) -> s.Expr:
-        return s.Quantified(over(c), str(c[0]), [x for x in c if isinstance(x, s.Binder)], c[-1])
+        return s.Quantified(span_over(c), str(c[0]), [x for x in c if isinstance(x, s.Binder)], c[-1])
 
     def binder(self, c: list[Any]) -> s.Binder:
         kind = isinstance(c[-1], s.TypeExpr)
-        return s.Binder(over(c), self.idents(c[:-1]), c[-1] if kind else None, None if kind else c[-1])
+        return s.Binder(span_over(c), self.idents(c[:-1]), c[-1] if kind else None, None if kind else c[-1])
 
     def with_(self, c: list[Any]) -> s.Expr:
-        return s.With(over(c), c[0], [x for x in c if isinstance(x, s.Update)])
+        return s.With(span_over(c), c[0], [x for x in c if isinstance(x, s.Update)])
 
     def update(self, c: list[Any]) -> s.Update:
         key = c[1] if c[0] == "[" else self.ident(c[0])
-        return s.Update(over(c), key, c[-1])
+        return s.Update(span_over(c), key, c[-1])
 
     def member(self, c: list[Any]) -> s.Expr:
-        return s.Member(over(c), c[0], self.ident(c[2]))
+        return s.Member(span_over(c), c[0], self.ident(c[2]))
 
     def index(self, c: list[Any]) -> s.Expr:
-        return s.Index(over(c), c[0], c[2])
+        return s.Index(span_over(c), c[0], c[2])
 
     def slice_(self, c: list[Any]) -> s.Expr:
         low, high = (x if isinstance(x, s.Expr) else None for x in (c[2], c[-2]))
-        return s.Slice(over(c), c[0], low, high)
+        return s.Slice(span_over(c), c[0], low, high)
 
     def prime(self, c: list[Any]) -> s.Expr:
-        return s.Prime(over(c), c[0])
+        return s.Prime(span_over(c), c[0])
 
     def name(self, c: list[Any]) -> s.Expr:
         t = c[0]
         if t in s.RESERVED and t not in ("bool", "int"):
-            self.problems.append(("E103", f"`{t}` cannot stand here", span_of(t), "an expression", instead(t)))
+            self.problems.append(("E103", f"`{t}` cannot stand here", span_of(t), "an expression", reserved_word_hint(t)))
         return s.Name(span_of(t), str(t))
 
     def number(self, c: list[Any]) -> s.Expr:
@@ -123,41 +123,41 @@ class Expressions(Children):
 
     def arguments(self, c: list[Any]) -> tuple[list[s.Expr], s.Listed[s.Generator] | None, Token]:
         if isinstance(c[-2], s.Generator):
-            return [c[1]], s.Listed(over(c[2:-1]), c[2:-1]), c[-1]
-        return s.Listed(over(c), nodes(c)), None, c[-1]
+            return [c[1]], s.Listed(span_over(c[2:-1]), c[2:-1]), c[-1]
+        return s.Listed(span_over(c), nodes(c)), None, c[-1]
 
     def generator(self, c: list[Any]) -> s.Generator:
         at = next(i for i, x in enumerate(c) if isinstance(x, Token) and x == "in")
-        return s.Generator(over(c), self.idents(c[1:at]), c[at + 1], c[at + 3] if len(c) > at + 2 else None)
+        return s.Generator(span_over(c), self.idents(c[1:at]), c[at + 1], c[at + 3] if len(c) > at + 2 else None)
 
     def keyword(self, c: list[Any]) -> s.Expr:
-        return s.Keyword(over(c), self.ident(c[0]), c[2])
+        return s.Keyword(span_over(c), self.ident(c[0]), c[2])
 
     def paren(self, c: list[Any]) -> s.Expr:
         if len(c) > 3:
-            return s.TupleOf(over(c), nodes(c))
+            return s.TupleOf(span_over(c), nodes(c))
         inner: s.Expr = c[1]
         inner.inside = inner.inside or inner.span
-        inner.span = over(c)
+        inner.span = span_over(c)
         return inner
 
     group = paren
 
     def set_of(self, c: list[Any]) -> s.Expr:
-        return s.Comprehension(over(c), c[1], c[2:-1]) if isinstance(c[-2], s.Generator) else s.SetOf(over(c), nodes(c))
+        return s.Comprehension(span_over(c), c[1], c[2:-1]) if isinstance(c[-2], s.Generator) else s.SetOf(span_over(c), nodes(c))
 
     def list_of(self, c: list[Any]) -> s.Expr:
-        return s.Selection(over(c), c[1], c[2:-1]) if isinstance(c[-2], s.Generator) else s.ListOf(over(c), nodes(c))
+        return s.Selection(span_over(c), c[1], c[2:-1]) if isinstance(c[-2], s.Generator) else s.ListOf(span_over(c), nodes(c))
 
     def mapping(self, c: list[Any]) -> s.Expr:
         if isinstance(c[-2], s.Generator):
-            return s.Mapping(over(c), c[1], c[3], c[4:-1])
+            return s.Mapping(span_over(c), c[1], c[3], c[4:-1])
         found = nodes(c)  # only in scenarios
-        return s.Listing(over(c), list(zip(found[::2], found[1::2], strict=True)))
+        return s.Listing(span_over(c), list(zip(found[::2], found[1::2], strict=True)))
 
     def enabled(self, c: list[Any]) -> s.Expr:
         action: Any = self.call(c[1:]) if len(c) > 2 else self.name(c[1:])
-        return s.Enabled(over([c[0], action]), action)
+        return s.Enabled(span_over([c[0], action]), action)
 
     def sent(self, c: list[Any]) -> s.Expr:
         args, end = None, c[-1]
@@ -168,7 +168,7 @@ class Expressions(Children):
         return s.Sent(Span(*start_of(c[0]), *end_of(end)), self.ident(c[1]), args, after(c, "to"), after(c, "from"))
 
 
-def read_otherwise(items: list[Any]) -> list[tuple[str, Span, str]]:
+def precedence_warnings(items: list[Any]) -> list[tuple[str, Span, str]]:
     """Warnings for set operators that Python groups differently: there `-` and `+` bind tighter than `&`, and `|` loosest."""
     found = []
     seen: dict[str, Token] = {}  # operators since the last one of lower precedence
@@ -187,14 +187,14 @@ def read_otherwise(items: list[Any]) -> list[tuple[str, Span, str]]:
     return [
         (
             f"`{a}` and `{b}` without brackets: this is `{here}`, and in Python `{there}`",
-            over([a, b]),
+            span_over([a, b]),
             "put brackets, as `spectrace fmt` does",
         )
         for a, b, here, there in found[:1]
     ]
 
 
-class _Climb:
+class _PrecedenceClimber:
     """Precedence climbing over a flat list of operands and operator tokens."""
 
     def __init__(self, builder: Expressions, items: list[Any]) -> None:
@@ -224,7 +224,7 @@ class _Climb:
         """Parses the longest expression whose operators have precedence `least` or higher."""
         left, compared = self.operand(least), None
         while (op := self.operator())[0] and (level := s.PRECEDENCE[op[0]]) >= least:
-            at = over(self.items[self.at : self.at + op[1]])
+            at = span_over(self.items[self.at : self.at + op[1]])
             self.at += op[1]
             right = self.expression(level if op[0] == "implies" else level + 1)
             span = Span(*start_of(left), *end_of(right))

@@ -4,7 +4,7 @@ One class per construct, in the order of the grammar.  Equality ignores spans, s
 output.  Brackets are not in the tree: the parser and the formatter both go by PRECEDENCE.
 """
 
-# ruff: noqa: F403, F405 - each name is exported as it is called in its file
+# ruff: noqa: F403, F405 - re-exports all names of the submodules
 
 from spectrace.checker.language.syntax.base import *
 from spectrace.checker.language.syntax.declarations import *

@@ -30,7 +30,7 @@ PRECEDENCE: dict[str, int] = {
 }
 COMPARISONS = frozenset(op for op, level in PRECEDENCE.items() if level == PRECEDENCE["=="])
 
-# Words that mean something where an expression or a type can begin, or stand between operands.
+# The keywords that can begin an expression or a type, and the infix operators that are words.
 WORDS = words(
     "and or not in implies if elif else for forall exists true false none self sent with subset set seq bag map bool int"
 )
