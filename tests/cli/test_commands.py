@@ -152,8 +152,9 @@ def test_walks_are_behaviours(cli):
     instance = spectrace.bind("shapes.spec")
     simulation = spectrace.simulate(instance, traces=3, depth=12, seed=1)
     from spectrace.checker.core.meaning import successors
+    from spectrace.checker.report.named_values import unnamed
 
-    for trace in simulation.traces:
+    for trace in map(unnamed, simulation.traces):
         before = trace.initial
         for step in trace.steps:
             (action,) = [a for a in instance.actions if (a.name, a.process) == (step.action, step.process)]

@@ -206,7 +206,8 @@ def test_calls_in_a_property_alone(tmp_path) -> None:
     assert spectrace.prove(path).verdict == spectrace.prove(path, method="bmc", depth=7).verdict == "violated"
 
 
-def test_an_export_is_as_deep_as_the_states_need_on_a_slow_machine(monkeypatch, capsys) -> None:
+def test_an_export_is_as_deep_as_the_states_need_on_a_slow_machine(monkeypatch) -> None:
     instance = bind(load_model(Source("t.spec", ONES + "invariant Few: total(q) < 10\ninstance i:\n")))
     monkeypatch.setattr(trial, "SIZING_LIMITS", replace(trial.SIZING_LIMITS, time_limit=1e-9))
-    assert export.tla(instance)["t.tla"].count("SubSeq") >= 9 and not capsys.readouterr().err
+    warnings = []
+    assert export.tla(instance, warnings)["t.tla"].count("SubSeq") >= 9 and not warnings
