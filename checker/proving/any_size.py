@@ -49,7 +49,7 @@ class AttemptAny(Attempt):
             self.proof.vacuous = NO_START
 
     def explain(self) -> None:
-        _look_into(self.proof, self.encoded)
+        _find_counterexample(self.proof, self.encoded)
 
     def settle(self) -> None:
         _settle(self.proof)
@@ -60,7 +60,7 @@ def prove_any(instance: Instance, settings: Settings, progress: Callable[[Answer
     return AttemptAny(instance, settings, progress).whole()
 
 
-def _look_into(proof: Proof, encoded: Unbounded) -> None:
+def _find_counterexample(proof: Proof, encoded: Unbounded) -> None:
     """Looks for counterexamples of unproved queries, at small sizes and in the given instance."""
     if not _open(proof):
         return

@@ -34,7 +34,7 @@ from spectrace.checker.verdict import Limits, Result, Trace, Verdict
 CTI_SECONDS = 10.0
 FIRST_TIMEOUT = 2.0  # time-out of the first round: most queries need less
 TWO_ROUNDS_FROM = 10.0  # with a shorter time-out, a first round would take too much of it
-START_SHARE = 0.1  # the most of the time limit for asking whether there is an initial state
+START_SHARE = 0.1  # the largest part of the time limit for asking whether there is an initial state
 KILLABLE_FROM = 20.0  # with fewer seconds left, compilation runs in a process that can be killed
 
 
@@ -193,7 +193,7 @@ class Attempt:
             ask_all(self.proof, self.induction.ask, self.progress)
 
     def explain(self) -> None:
-        _look_into(self.proof, self.induction)
+        _find_counterexample(self.proof, self.induction)
 
     def settle(self) -> None:
         """Adjusts the answers at the end."""
@@ -260,7 +260,7 @@ def ask_all(proof: Proof, ask: Ask, progress: Callable[[Answered], None] | None 
     known = {a.query for a in proof.answered}
     asked = {q.target for q in known if q.kind == p.IMPLIED}
     for name in (n for n in plan.invariants if n not in asked):
-        _note(proof, ask(plan.implied(name, proof.implied), within(settings.end, settings.timeout)), progress)
+        _record(proof, ask(plan.implied(name, proof.implied), within(settings.end, settings.timeout)), progress)
     queries = plan.rest(proof.implied)
     spent = {q: 0.0 for q in queries if q not in known}  # the open queries, and their seconds in the first round
     for seconds in _rounds(settings.timeout):
@@ -276,11 +276,11 @@ def ask_all(proof: Proof, ask: Ask, progress: Callable[[Answered], None] | None 
             if a.status == "unknown" and seconds != settings.timeout:
                 spent[a.query] = a.seconds
             else:
-                _note(proof, replace(a, seconds=a.seconds + spent.pop(a.query)), progress)
+                _record(proof, replace(a, seconds=a.seconds + spent.pop(a.query)), progress)
         if proof.status("refuted"):
             break
     for q, used in spent.items():
-        _note(proof, Answered(q, "unknown", used), progress)
+        _record(proof, Answered(q, "unknown", used), progress)
     order = {q: i for i, q in enumerate(queries)}
     proof.answered.sort(key=lambda a: order.get(a.query, -1))
 
@@ -296,13 +296,13 @@ def questions_of(proof: Proof) -> list[Query]:
     return [q for q in asked if q.kind != p.IMPLIED or q.target in proof.implied]
 
 
-def _note(proof: Proof, a: Answered, progress: Callable[[Answered], None] | None) -> None:
+def _record(proof: Proof, a: Answered, progress: Callable[[Answered], None] | None) -> None:
     proof.answered.append(a)
     if progress:
         progress(a)
 
 
-def _look_into(proof: Proof, induction: Induction) -> None:
+def _find_counterexample(proof: Proof, induction: Induction) -> None:
     """Examines the first refuted query.  For k-induction also checks the first k states."""
     settings = proof.settings
     if settings.k > 1:

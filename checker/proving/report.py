@@ -18,11 +18,11 @@ from spectrace.checker.report import text as report
 from spectrace.checker.report.trace import Plain
 from spectrace.checker.verdict import State, Verdict
 
-TWICE = (
+COPIES_HINT = (
     "a message is there more than once: how often no lemma can say (only `in_flight` counts, and only in an instance); "
     "let messages carry a number, or their receiver ignore what it has seen"
 )
-SEARCH = "`--find-lemmas` looks for it"
+SEARCH_HINT = "`--find-lemmas` looks for it"
 COLOURS = {Verdict.HOLDS: report.GOOD, Verdict.UNKNOWN: report.DOUBT}
 WORDS = {Verdict.NOT_INDUCTIVE: "not inductive", Verdict.SPEC_FAULT: "spec fault"}
 
@@ -190,7 +190,7 @@ def _cti(proof: Proof) -> report.Lines:
     out = [Text(""), *report.trace(proof.where, trace, head), *proof.step.why()]
     out[1:1] = [Text(f"at {_sizes(proof, proof.shown)}")] if proof.shown else []
     out += [Text(""), Text(_reachable(proof.label), report.BOLD)]
-    return [*out, Text(TWICE)] if _repeated(proof.where, trace.initial) else out
+    return [*out, Text(COPIES_HINT)] if _repeated(proof.where, trace.initial) else out
 
 
 def _repeated(instance: Instance, state: State) -> bool:
@@ -208,10 +208,10 @@ def _reachable(label: Label) -> str:
     within = " within the bound" if label.cut else ""
     if label.reachable is False:
         all_ = f"it is none of all {states}" if label.states > 1 else "there is only the initial one"
-        return f"the first state is unreachable{within}: {all_}; a lemma that excludes it is missing ({SEARCH})"
+        return f"the first state is unreachable{within}: {all_}; a lemma that excludes it is missing ({SEARCH_HINT})"
     return (
         f"the first state is not among the {states} explored{within}, to depth {label.depth}: "
-        f"perhaps unreachable, then a lemma that excludes it is missing ({SEARCH})"
+        f"perhaps unreachable, then a lemma that excludes it is missing ({SEARCH_HINT})"
     )
 
 

@@ -32,7 +32,7 @@ def forgetting(instance: Instance, strict: bool = False) -> tuple[Forgetting, li
     """The reduction, and the reasons that prevent more.  `strict`: keep stuttering steps, so that deadlocks are preserved."""
     strict = strict or instance.network != "set"
     found = analysed(instance, strict)
-    processes = tuple(p for c, stands in zip(found.classes, found.stands, strict=True) for p in _forgetful(c, stands))
+    processes = tuple(p for c, stands in zip(found.classes, found.stands, strict=True) for p in _reductions(c, stands))
     networks = frozenset(instance.messages[n].var for n in found.kinds)
     return Forgetting(processes, found.kinds, strict, networks), found.obstacles
 
@@ -66,7 +66,7 @@ def analysed(instance: Instance, strict: bool = False) -> Analysis:
         and all(a.process in alone for a in instance.actions if a.receive and a.receive.message == n)
     )
     classes = [Classes(g, strict, lasting) for g in graphs]
-    return Analysis(classes, _settled(instance, classes, kinds), kinds, why)
+    return Analysis(classes, _refine_to_fixpoint(instance, classes, kinds), kinds, why)
 
 
 def _unknown(instance: Instance, alone: Collection[str]) -> set[str]:
@@ -76,7 +76,7 @@ def _unknown(instance: Instance, alone: Collection[str]) -> set[str]:
     return {s.message for a in others for s in statements(a.body) if isinstance(s, ir.Send)}
 
 
-def _settled(instance: Instance, graphs: list[Classes], kinds: frozenset[str]) -> list[dict[int, Local]]:
+def _refine_to_fixpoint(instance: Instance, graphs: list[Classes], kinds: frozenset[str]) -> list[dict[int, Local]]:
     """Refines the classes of each graph to a fixpoint, and returns their representatives.  `kinds`: the kinds of messages that
     are dropped once no process can use them.
 
@@ -115,7 +115,7 @@ def _discarded(instance: Instance, graphs: list[Classes], kinds: frozenset[str])
     return [[seen(found, g.useful[c]) for c, found in zip(g.of, g.graph.discarded, strict=True)] for g in graphs]
 
 
-def _forgetful(c: Classes, stands: dict[int, Local]) -> Iterator[ProcessReduction]:
+def _reductions(c: Classes, stands: dict[int, Local]) -> Iterator[ProcessReduction]:
     """The reduction for the graph's process, and by renaming for its symmetric copies.  `stands`: class → representative."""
     g, (me, *others) = c.graph, c.graph.identities
     states = {s: (stands[n], c.useful[n]) for s, n in zip(g.states, c.of, strict=True)}

@@ -83,7 +83,7 @@ class Classes:
             self.of = finer
         mine = dict(zip(self.of, steps, strict=True))
         after = [{to for *_, to in mine[c] if to >= 0} for c in range(len(mine))]
-        self.useful = self._later(after, [_received(mine[c]) for c in range(len(mine))])
+        self.useful = self._receivable(after, [_received(mine[c]) for c in range(len(mine))])
         return max(self.of) > before
 
     def _counted(self, n: int, old: Messages) -> Iterator[Step]:
@@ -93,7 +93,7 @@ class Classes:
             if new or to != self.of[n] or self.strict:
                 yield name, received, new, to
 
-    def _later(self, after: list[set[int]], now: list[Messages]) -> list[frozenset[Rec]]:
+    def _receivable(self, after: list[set[int]], now: list[Messages]) -> list[frozenset[Rec]]:
         """For each class, the messages that it or a class reachable from it receives.  `after`: the successors of each class."""
         before: list[list[int]] = [[] for _ in after]
         for n, targets in enumerate(after):

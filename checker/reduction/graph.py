@@ -72,8 +72,8 @@ def explored(instance: Instance, processes: list[Process], unknown: set[str]) ->
     first = next(initial_states(instance), None)
     if first is None:
         return []
-    base = _unharmed(instance, first)
-    found = [one for p in processes for one in _alone(instance, p, base)]
+    base = _without_faults(instance, first)
+    found = [one for p in processes for one in _explorers(instance, p, base)]
     known = set[Rec]()
 
     def send(messages: Iterable[Rec]) -> None:
@@ -92,7 +92,7 @@ def explored(instance: Instance, processes: list[Process], unknown: set[str]) ->
     return [one.graph for one in found]
 
 
-def _unharmed(instance: Instance, s: State) -> State:
+def _without_faults(instance: Instance, s: State) -> State:
     """The state without faulty processes."""
     sets = [v.name for v in instance.vars.values() if v.hidden == "fault" and isinstance(s[v.name], frozenset)]
     return {**s, **dict.fromkeys(sets, frozenset())}
@@ -106,7 +106,7 @@ def _contents(instance: Instance, kind: str, receiver: str) -> Iterator[Rec]:
     return (Rec(kind, x) for x in product(*(list(values(t)) for _, t in full.fields)))
 
 
-def _alone(instance: Instance, p: Process, base: State) -> Iterator[_ProcessExplorer]:
+def _explorers(instance: Instance, p: Process, base: State) -> Iterator[_ProcessExplorer]:
     """One explorer for each process of this kind; symmetric processes share one."""
     messages = {**instance.messages, **p.notes}
     actions = (*p.actions, *p.discards)

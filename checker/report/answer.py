@@ -22,7 +22,7 @@ from spectrace.checker.report.expectations import problems
 from spectrace.checker.report.explain import Explainer, Reason
 from spectrace.checker.report.named_values import unnamed
 from spectrace.checker.report.needed import reached
-from spectrace.checker.report.refinement import Impossible, impossible, neglect
+from spectrace.checker.report.refinement import Impossible, broken_fairness, impossible
 from spectrace.checker.report.stuck import Blocked, FaultReport, Stuck
 from spectrace.checker.report.trace import Plain
 from spectrace.checker.report.watch import Watched
@@ -150,7 +150,7 @@ class Report(Answer):
         if self._endless:
             lines = ["", *endless.explained(self.instance, self.result)]
             if (r := self.result).property in {x.name for x in self.instance.refinements} and r.trace:
-                lines.insert(1, neglect(self.instance, str(r.property), r.trace))
+                lines.insert(1, broken_fairness(self.instance, str(r.property), r.trace))
             return [Text(line) for line in lines]
         if self.result.property in {s.name for s in self.instance.scenarios}:
             return [Text(""), Text(self.result.message)]

@@ -108,7 +108,7 @@ class Display:
         return self.message(m, ends=False) + self._to(m)
 
     def all_sent(self, messages: Iterable[Rec]) -> list[str]:
-        """Messages that one step sent: the same one to several receivers is shown once, and short ones stand in one line."""
+        """Messages that one step sent: the same one to several receivers is shown once, and short ones share a line."""
         receivers: dict[str, list[str]] = {}
         for m in messages:
             receivers.setdefault(self.message(m, ends=False), []).append(self._to(m).removeprefix(" to "))
@@ -121,7 +121,7 @@ class Display:
         return self._end(m.values[len(decl.payload.fields)], processes) if decl.to else self._single(processes)
 
     def sender(self, m: Rec) -> str | None:
-        """The process that sent a message; None if the network does not tell."""
+        """The process that sent a message; None if it is not known."""
         processes = self.senders.get(m.name, set())
         return self._end(m.values[-1], processes) if self.instance.messages[m.name].sender else self._single(processes)
 

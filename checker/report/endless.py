@@ -57,7 +57,7 @@ def why_fair(instance: Instance, t: Trace) -> list[str]:
     return lines
 
 
-def helping(instance: Instance, t: Trace) -> list[str]:
+def excluding_fairness(instance: Instance, t: Trace) -> list[str]:
     """The fairness declarations that would exclude this behaviour: of actions that are enabled on the cycle but never taken."""
     assert t.loop is not None
     states = [t.initial, *(s.state for s in t.steps)]
@@ -109,5 +109,5 @@ def explained(instance: Instance, r: Result) -> Iterator[str]:
     fair = why_fair(instance, t)
     yield "This behaviour is fair:" if fair else "No fairness forbids this behaviour."
     yield from (f"    {line}" for line in fair)
-    if more := helping(instance, t):
+    if more := excluding_fairness(instance, t):
         yield f"{' or '.join(f'`{x}`' for x in more)} would exclude it."

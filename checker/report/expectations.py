@@ -8,7 +8,7 @@ from __future__ import annotations
 from spectrace.checker.core.model import Count, Expect
 from spectrace.checker.verdict import Result, Verdict
 
-MEANT = {
+VERDICT_BY_WORD = {
     "holds": Verdict.HOLDS,
     "violates": Verdict.VIOLATED,
     "deadlock": Verdict.DEADLOCK,
@@ -35,7 +35,7 @@ def _differs(name: str, c: Count, got: int | None) -> list[str]:
 
 def verdict_of(r: Result) -> str:
     """A verdict as `expect` writes it."""
-    name = {v: k for k, v in MEANT.items()}.get(r.verdict, r.verdict.value)
+    name = {v: k for k, v in VERDICT_BY_WORD.items()}.get(r.verdict, r.verdict.value)
     return f"{name} {r.property}" if r.verdict is Verdict.VIOLATED else name
 
 

@@ -50,7 +50,7 @@ class Graph:
         self.parents: dict[int, int] = {}
         self.labels: dict[tuple[object, ...], str] = {}
         self.stuck: list[int] = []
-        self.wrong: dict[tuple[int, ...], str] = {}  # state (n,) or step (a, b) → what is wrong with it
+        self.wrong: dict[tuple[int, ...], str] = {}  # state (n,) or step (a, b) → its violation
         self.checked = False
         try:
             self._explore()

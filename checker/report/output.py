@@ -47,13 +47,13 @@ def streams() -> None:
         sys.stdout = open(os.open(os.devnull, os.O_RDONLY), "w", encoding="utf-8")  # noqa: SIM115
     if sys.stderr is None:
         sys.stderr = open(os.open(os.devnull, os.O_WRONLY), "w", encoding="utf-8")  # noqa: SIM115
-    codecs.register_error("spectrace", _spelt)
+    codecs.register_error("spectrace", _ascii_replacement)
     for stream in (sys.stdout, sys.stderr):
         if hasattr(stream, "reconfigure"):
             stream.reconfigure(errors="spectrace")
 
 
-def _spelt(error: UnicodeError) -> tuple[str, int]:
+def _ascii_replacement(error: UnicodeError) -> tuple[str, int]:
     """A replacement for characters that an encoding lacks."""
     assert isinstance(error, UnicodeEncodeError)
     text = error.object[error.start : error.end].translate(PLAIN)
@@ -79,7 +79,7 @@ def closing(command: Callable[[], int]) -> int:
         return code
     except Unwritable as why:
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
-        if not why.closed:  # a reader that closed the pipe wants no more
+        if not why.closed:  # a closed pipe is not an error
             sys.stderr.write(f"error: cannot write to standard output: {why}\n")
         return Exit.USAGE
 

@@ -47,7 +47,7 @@ def impossible(instance: Instance, name: str, t: Trace) -> Impossible | None:
     return Impossible(name, before, after, Display(r.abstract).changes(before, after), list(_reasons(r, before, after)))
 
 
-def neglect(instance: Instance, name: str, t: Trace) -> str:
+def broken_fairness(instance: Instance, name: str, t: Trace) -> str:
     """Which fairness condition of the abstract protocol an endless behaviour breaks."""
     r = next(r for r in instance.refinements if r.name == name)
     p = broken(instance, r, t.states[t.loop :])[0]

@@ -37,12 +37,12 @@ if TYPE_CHECKING:
     from rich.console import Console
 
 Lines = list[Text]
-FORCING = {"FORCE_COLOR", "TTY_COMPATIBLE"}  # variables that make rich take any stream for a terminal
+TERMINAL_OVERRIDES = {"FORCE_COLOR", "TTY_COMPATIBLE"}  # environment variables that make rich treat any stream as a terminal
 WATCHED = "magenta"
 GOOD, BAD, DOUBT, DIM, BOLD = "bold green", "bold red", "bold yellow", "dim", "bold"
 COLOURS = {Verdict.HOLDS: GOOD, Verdict.UNKNOWN: DOUBT}
 WRAP_INDENT = 4  # extra indentation of a wrapped line
-LOOKED_AT = 1 << 22  # above this many states, sizes are measured on a sample (usage.py)
+SAMPLED_FROM = 1 << 22  # above this many states, sizes are measured on a sample (usage.py)
 MIN_COLUMNS = 24  # lines are not wrapped to fewer columns
 STOPS = {
     "states": "the limit on states",
@@ -70,7 +70,7 @@ class Printer:
         return Console(file=self.stream, highlight=False, markup=False, soft_wrap=True, emoji=False)
 
     def __call__(self, lines: Iterable[Text | str]) -> None:
-        styled = (self.stream.isatty() or not FORCING.isdisjoint(os.environ)) and self.console.is_terminal
+        styled = (self.stream.isatty() or not TERMINAL_OVERRIDES.isdisjoint(os.environ)) and self.console.is_terminal
         for line in lines:
             if styled:
                 for part in self._wrapped(line if isinstance(line, Text) else Text(line)):
@@ -168,7 +168,7 @@ def view(instance: Instance) -> str | None:
 
 
 def _viewed(instance: Instance, r: Result) -> list[str]:
-    """What a view means for a verdict."""
+    """The lines that say how a view limits a verdict."""
     m, without = instance.model, unseen(instance)
     said = f"with the view {view(instance)}" + (f" (without {', '.join(without)})" if without else "")
     if r.trace is not None:
@@ -293,7 +293,7 @@ def _scope(instance: Instance, r: Result, scope: Scope) -> list[str]:
     if r.verdict is Verdict.HOLDS and (r.cut or r.excluded):
         out.append("no state beyond the bound was looked at (TLC checks invariants in the first ones there, too)")
     if reached := needed(instance, r.needed):
-        some = " in some of the states" if r.distinct_states > LOOKED_AT else ""
+        some = " in some of the states" if r.distinct_states > SAMPLED_FROM else ""
         out.append(f"sizes {'so far' if r.verdict is Verdict.UNKNOWN else 'that were needed'}{some}: {', '.join(reached)}")
     out += [f"not reduced further: {why}" for why in r.obstacles]
     out += [r.advice] if r.advice else []
@@ -390,7 +390,7 @@ def witnesses(r: Result) -> Lines:
 
 def trace(instance: Instance, t: Trace, head: str | None = None, watched: Watched | None = None) -> Lines:
     """A behaviour: the first state, then each step with the messages it sent and the variables it changed.  `head`: a title for a
-    first state that is not initial; then the network is shown, too.  `watched`: expressions whose values are wanted."""
+    first state that is not initial; then the network is shown, too.  `watched`: expressions whose values are shown."""
     d, t = Display(instance), unnamed(t)
     lines = [Text(head or "initially", BOLD), *_state(d, t.initial)]
     lines += [Text.assemble(f"    {text}: ", (v, WATCHED)) for text, v in watched.values(t.initial)] if watched else []

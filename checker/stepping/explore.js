@@ -24,8 +24,8 @@ function say(text, bad = false) {
   $('said').className = bad ? 'bad' : '';
 }
 
-// Asks the server while nothing else can be asked; an error is told, and changes nothing.
-async function during(work) {
+// Runs one request at a time.  An error is shown, and leaves the view unchanged.
+async function exclusively(work) {
   if (busy) return;
   busy = true;
   document.body.classList.add('busy');
@@ -39,7 +39,7 @@ async function during(work) {
   }
 }
 
-const go = (choices, later = []) => during(async () => {
+const go = (choices, later = []) => exclusively(async () => {
   show(await ask('view', { choices }));
   ahead = later;
   $('forth').disabled = !ahead.length;
@@ -107,7 +107,7 @@ function next(view) {
   $('next').replaceChildren(...(buttons.length ? buttons : [element('div', 'nothing can happen here')]));
 }
 
-// Those that are false with the reason; the others only by their names.
+// False properties are listed with their reason, the others only by name.
 function properties(found) {
   const good = p => p.kind === 'reachable' || p.holds === true, names = list => list.map(p => p.name).join(', ');
   const lines = found.filter(p => !good(p)).map(({ kind, name, holds, why }) => {
@@ -131,7 +131,7 @@ function write() {
 const back = () => shown.choices.length > 1 && go(shown.choices.slice(0, -1), [shown.choices.at(-1), ...ahead]);
 const forth = () => ahead.length && go([...shown.choices, ahead[0]], ahead.slice(1));
 const first = () => shown.choices.length > 1 && go(shown.choices.slice(0, 1), [...shown.choices.slice(1), ...ahead]);
-const reach = () => during(async () => {
+const reach = () => exclusively(async () => {
   if (!$('goal').value.trim()) return;
   say('looking for a way …');
   const found = await ask('reach', { choices: shown.choices, goal: $('goal').value });
@@ -150,7 +150,7 @@ $('forth').onclick = forth;
 $('reach').onclick = reach;
 $('goal').addEventListener('keydown', event => { if (event.key === 'Enter') reach(); });
 $('scenario').onclick = () => { $('text').hidden = !$('text').hidden; $('state').hidden = !$('text').hidden; };
-$('save').onclick = () => during(async () => {
+$('save').onclick = () => exclusively(async () => {
   const { text } = await ask('save', { choices: shown.choices });
   const link = element('a');
   link.href = URL.createObjectURL(new Blob([text], { type: 'application/json' }));

@@ -77,13 +77,13 @@ def follow(instance: Instance, scenario: Scenario, limits: Limits | None = None,
     narrow, instance = stored(instance, start), unlimited(instance)
     todo = lines(instance, scenario)
     if not todo:
-        first = None if start is not None else slowly(instance, replace(limits, max_states=1)).result
+        first = None if start is not None else python_search(instance, replace(limits, max_states=1)).result
         return (
             Following(scenario, "unknown", text=first.message) if first and _no_start(first) else Following(scenario, "possible")
         )
     wide, small = following(instance, todo, start), following(narrow, lines(narrow, scenario), start)
     few = min(COMPILED_FROM, limits.max_states or COMPILED_FROM)
-    search = slowly(wide, replace(limits, max_states=few))
+    search = python_search(wide, replace(limits, max_states=few))
     if search.result.stopped_by != "states" or few == limits.max_states:
         return _outcome_of(instance, scenario, todo, search)
     rest = None if limits.time_limit is None else max(0.0, limits.time_limit - (time.perf_counter() - began))
@@ -92,8 +92,8 @@ def follow(instance: Instance, scenario: Scenario, limits: Limits | None = None,
             return follow(widened(narrow, more), scenario, replace(limits, time_limit=rest), start)
         if result.verdict is not Verdict.SPEC_FAULT:
             return _outcome_of(instance, scenario, todo, Search(result, exploration.states, exploration.trace))
-    patience = min(FALLBACK_SECONDS, FALLBACK_SECONDS if rest is None else rest)
-    return _outcome_of(instance, scenario, todo, slowly(wide, replace(limits, time_limit=patience)))
+    seconds = min(FALLBACK_SECONDS, FALLBACK_SECONDS if rest is None else rest)
+    return _outcome_of(instance, scenario, todo, python_search(wide, replace(limits, time_limit=seconds)))
 
 
 class FaultSkipping(Explorer):
@@ -104,7 +104,7 @@ class FaultSkipping(Explorer):
             super()._find(kind, index, steps, state, text, fault)
 
 
-def slowly(product: Instance, limits: Limits) -> Search:
+def python_search(product: Instance, limits: Limits) -> Search:
     """A search with the Python engine."""
     explorer = FaultSkipping(product, limits, deadlock=False)
     result = explorer.run()

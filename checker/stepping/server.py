@@ -1,7 +1,7 @@
-"""The server of `spectrace explore`: one page and what it asks for, for the user of this machine only.
+"""The server of `spectrace explore`: one page and its requests, only for the user of this machine.
 
-It listens on 127.0.0.1.  Other pages in the same browser cannot use it: a request has to name this server as its host, may come
-from no other origin, and has to know the token, which only the address of the page has.
+It listens on 127.0.0.1.  Other pages in the same browser cannot use it: a request must name this server as its host, must not
+come from another origin, and must carry the token from the page's address.
 """
 
 from __future__ import annotations
@@ -22,10 +22,10 @@ from spectrace.checker.errors import Error, Mistake, SpecErrors
 from spectrace.checker.stepping.page import page, view
 from spectrace.checker.stepping.session import Explorer
 
-HERE = "127.0.0.1"
+HOST = "127.0.0.1"
 MAX_REQUEST = 1 << 20  # bytes of a request
 SEARCH_SECONDS = 60.0  # seconds for a search
-SAFE = {
+SECURITY_HEADERS = {
     "Cache-Control": "no-store",
     "Referrer-Policy": "no-referrer",
     "X-Content-Type-Options": "nosniff",
@@ -51,7 +51,7 @@ class Server(ThreadingHTTPServer):
 
     def __init__(self, run: Explorer, call: str, port: int = 0) -> None:
         try:
-            super().__init__((HERE, port), Handler)
+            super().__init__((HOST, port), Handler)
         except OSError as why:
             raise Mistake(f"--port {port}: {why.strerror or why}", "without --port a free one is taken") from None
         self.run, self.token = run, secrets.token_urlsafe(24)
@@ -77,13 +77,13 @@ class Server(ThreadingHTTPServer):
 
     @property
     def hosts(self) -> set[str]:
-        """The names that this server has."""
-        return {f"{name}:{self.server_port}" for name in (HERE, "localhost")}
+        """The accepted values of the Host header."""
+        return {f"{name}:{self.server_port}" for name in (HOST, "localhost")}
 
     @property
     def address(self) -> str:
         at = ".".join(map(str, self.begin))
-        return f"http://{HERE}:{self.server_port}/?token={self.token}#{at}"
+        return f"http://{HOST}:{self.server_port}/?token={self.token}#{at}"
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -92,13 +92,13 @@ class Handler(BaseHTTPRequestHandler):
     timeout = 60
 
     def do_GET(self) -> None:
-        self.answered(self.get)
+        self.respond(self.get)
 
     def do_POST(self) -> None:
-        self.answered(self.post)
+        self.respond(self.post)
 
-    def answered(self, work: Callable[[], tuple[str, bytes]]) -> None:
-        """Sends what `work` returns, or why there is nothing to send."""
+    def respond(self, work: Callable[[], tuple[str, bytes]]) -> None:
+        """Sends what `work` returns, or the error if it raises Refused."""
         status = HTTPStatus.OK
         try:
             kind, text = work()
@@ -106,12 +106,12 @@ class Handler(BaseHTTPRequestHandler):
             self.close_connection = True  # its body may not have been read
             status, kind, text = why.status, "application/json", msgspec.json.encode({"error": why.text})
         self.send_response(status)
-        for name, value in (SAFE | {"Content-Type": kind, "Content-Length": str(len(text))}).items():
+        for name, value in (SECURITY_HEADERS | {"Content-Type": kind, "Content-Length": str(len(text))}).items():
             self.send_header(name, value)
         self.end_headers()
         self.wfile.write(text)
 
-    def checked(self, token: str) -> None:
+    def check_access(self, token: str) -> None:
         """Raises Refused unless host, origin and token are this server's."""
         host, origin = self.headers.get("Host", ""), self.headers.get("Origin")
         if host not in self.server.hosts:
@@ -123,13 +123,13 @@ class Handler(BaseHTTPRequestHandler):
 
     def get(self) -> tuple[str, bytes]:
         url = urlsplit(self.path)
-        self.checked(parse_qs(url.query).get("token", [""])[0])
+        self.check_access(parse_qs(url.query).get("token", [""])[0])
         if url.path != "/":
             raise Refused(HTTPStatus.NOT_FOUND, "there is only one page")
         return "text/html; charset=utf-8", self.server.page
 
     def post(self) -> tuple[str, bytes]:
-        self.checked(self.headers.get("X-Token", ""))
+        self.check_access(self.headers.get("X-Token", ""))
         size = self.headers.get("Content-Length", "")
         if not size.isascii() or not size.isdigit() or int(size) > MAX_REQUEST:
             raise Refused(HTTPStatus.REQUEST_ENTITY_TOO_LARGE, "this is too long, or its length is missing")
@@ -139,9 +139,9 @@ class Handler(BaseHTTPRequestHandler):
             raise Refused(HTTPStatus.BAD_REQUEST, "this is not JSON") from None
         if not isinstance(asked, dict) or not isinstance(asked.get("choices"), list):
             raise Refused(HTTPStatus.BAD_REQUEST, "`choices` is missing")
-        return "application/json", self.server.answer(lambda: msgspec.json.encode(self.told(asked)))
+        return "application/json", self.server.answer(lambda: msgspec.json.encode(self.reply(asked)))
 
-    def told(self, asked: dict[str, Any]) -> dict[str, Any]:
+    def reply(self, asked: dict[str, Any]) -> dict[str, Any]:
         run = self.server.run
         try:
             run.go(asked["choices"])

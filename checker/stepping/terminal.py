@@ -1,4 +1,4 @@
-"""`spectrace explore` in a terminal: prints where we are, and reads what to do."""
+"""`spectrace explore` in a terminal: prints the current state, and reads commands."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ quit"""
 
 
 def converse(run: Explorer, read: Callable[[str], str], say: Callable[[Iterable[str]], None]) -> None:
-    """Goes on until `quit` or the end of the input.  read: asks for a line, and raises EOFError at the end."""
+    """Reads commands until `quit` or the end of input.  read: prompts for a line, and raises EOFError at the end."""
     say([*run.lines(), "", "`help` lists what can be typed"])
     while True:
         try:
@@ -27,7 +27,7 @@ def converse(run: Explorer, read: Callable[[str], str], say: Callable[[Iterable[
         if line in ("quit", "exit", "q"):
             return
         try:
-            said = _done(run, line)
+            said = _execute(run, line)
         except SpecErrors as why:
             said = [f"{d.message}{f' ({d.hint})' if d.hint else ''}" for d in why.diagnostics]
         except Error as why:
@@ -35,7 +35,7 @@ def converse(run: Explorer, read: Callable[[str], str], say: Callable[[Iterable[
         say(said)
 
 
-def _done(run: Explorer, line: str) -> list[str]:
+def _execute(run: Explorer, line: str) -> list[str]:
     """Executes a command line, and returns the lines to print."""
     word, _, rest = line.partition(" ")
     rest = rest.strip()

@@ -11,7 +11,7 @@ from spectrace.checker.sweeps.plan import Plan
 from spectrace.checker.sweeps.plots import draw
 
 POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:"  # the page loads and runs nothing
-LOOK = """
+STYLE = """
 :root { color-scheme: light dark; --back: #fff; --ink: #1c2128; --dim: #5a6472; --rule: #dde2e8; --soft: #f5f7f9 }
 @media (prefers-color-scheme: dark) {
   :root { --back: #12161c; --ink: #e4e9f0; --dim: #9ca8b7; --rule: #2a323d; --soft: #1a2029 }
@@ -43,7 +43,7 @@ def page(plan: Plan, rows: list[Row], tables: Tables, columns: dict[str, list[An
     parts.append(f"<details><summary>All {len(rows):,} runs</summary>{_table([list(columns), *cells])}</details>")
     head = f'<meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="{POLICY}">'
     head += '<meta name="viewport" content="width=device-width">'
-    top = f'<html lang="en"><head>{head}<title>{escape(title)}</title><style>{LOOK}</style></head><body>'
+    top = f'<html lang="en"><head>{head}<title>{escape(title)}</title><style>{STYLE}</style></head><body>'
     return "\n".join(["<!doctype html>", top, *parts, "</body></html>\n"])
 
 

@@ -104,9 +104,9 @@ class Reader:
         commands = {c for t in _tables(data.get("run")) if isinstance(c := t.get("command", "check"), str) and c in MEASURED}
         figures = {f.name: f for c in sorted(commands) for f in kind_of(c).figures}
         asked = data.get("measure", [])
-        of_messages = [n for n in _spread(asked) if isinstance(n, str) and "." in n and figure_named(n, figures)]
+        of_messages = [n for n in _flattened(asked) if isinstance(n, str) and "." in n and figure_named(n, figures)]
         plan.measure = tuple(self._names(("measure",), asked, [*figures, *BASE, *of_messages]))
-        drawn = [x for plot in _tables(data.get("plot")) for key in ("x", "y", "value") for x in _spread(plot.get(key, ()))]
+        drawn = [x for plot in _tables(data.get("plot")) for key in ("x", "y", "value") for x in _flattened(plot.get(key, ()))]
         wanted = {*plan.measure, *(name for name in drawn if isinstance(name, str))}
         defaults = {key: value for key in LIMITS if (value := self._value((), data, key, LIMITS[key], None)) is not None}
         for n, table in enumerate(self._listed("run")):
@@ -122,7 +122,7 @@ class Reader:
         self.columns |= dict.fromkeys(figures)
         self.columns |= dict.fromkeys(f"{name}.{m}" for name, f in figures.items() if f.by_message for m in messages)
         plan.plots = [self._plot(("plot", n), table) for n, table in enumerate(self._listed("plot"))]
-        self._twice(plan.plots)
+        self._check_plot_names(plan.plots)
         self.places.check()
         plan.models = {found[0]: found[1] for found in self.loaded.values() if found}
         return plan
@@ -238,7 +238,7 @@ class Reader:
             **sides,
         )
 
-    def _twice(self, plots: list[Plot]) -> None:
+    def _check_plot_names(self, plots: list[Plot]) -> None:
         names = [p.name for p in plots]
         for n, name in enumerate(names):
             if name in names[:n]:
@@ -276,7 +276,7 @@ class Reader:
         """All values of a setting: one, a list, or a range."""
         found: dict[tuple[type, Any], None] = {}  # keyed by type too, because True == 1
         wrong = 0
-        for value in _spread(given):
+        for value in _flattened(given):
             if wrong == MAX_WRONG:
                 break
             try:
@@ -327,20 +327,20 @@ def _tables(given: Any) -> list[dict[str, Any]]:
     return [dict(t) for t in listed if isinstance(t, Mapping)]
 
 
-def _spread(given: Any) -> Iterator[Any]:
+def _flattened(given: Any) -> Iterator[Any]:
     """The values of a list and its ranges, such as "1..5"."""
     if isinstance(given, list | tuple | range | set):
         if isinstance(given, range) and len(given) > MAX_RUNS:
             yield Mistake(f"{len(given):,} values, and {MAX_RUNS:,} runs are the most")
             return
         for item in given:
-            yield from _spread(item)
+            yield from _flattened(item)
     elif isinstance(given, str) and (ends := re.fullmatch(r"\s*(-?\d{1,18})\s*\.\.\s*(-?\d{1,18})\s*", given)):
         first, last = int(ends[1]), int(ends[2])
         if first > last:
             yield Mistake(f"the range {given} is empty", f"write {last}..{first}")
         else:
-            yield from _spread(range(first, last + 1))
+            yield from _flattened(range(first, last + 1))
     else:
         yield given
 

@@ -37,7 +37,7 @@ STYLE: Any = {
     "svg.hashsalt": "spectrace",  # makes the output reproducible
     "text.parse_math": False,  # do not treat $ in names as math
 }
-WORDS = {"holds": "0.94", "nothing_found": "0.94", "violated": "0.6"}
+VERDICT_SHADES = {"holds": "0.94", "nothing_found": "0.94", "violated": "0.6"}
 SHADES = ("0.75", "0.65", "0.85")  # for other words in a grid
 
 
@@ -262,7 +262,7 @@ def _field(values: list[Any], numbers: list[float], figure: Figure | None) -> tu
     words = [label_of(v) for v in dict.fromkeys(values) if v is not None]
     if not words:
         return "", "1"
-    shade = WORDS.get(words[0], SHADES[sum(map(ord, words[0])) % len(SHADES)]) if len(words) == 1 else "0.7"
+    shade = VERDICT_SHADES.get(words[0], SHADES[sum(map(ord, words[0])) % len(SHADES)]) if len(words) == 1 else "0.7"
     return "\n".join(words).replace("_", "\n"), shade
 
 

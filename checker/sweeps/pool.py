@@ -22,7 +22,7 @@ from spectrace.checker.errors import Mistake
 from spectrace.checker.exits import Exit
 from spectrace.checker.sweeps.kind import Row, Run
 
-# A worker imports modules from where this process does, never from the working directory.
+# A worker imports modules from the sys.path of this process, never from the working directory.
 WORKER = """
 import os, sys
 sys.path[:] = sys.argv.pop(1).split(os.pathsep)
@@ -53,7 +53,7 @@ class Worker:
         self.process.stdin.flush()
 
     def end(self) -> None:
-        """Kills the process, and those that it has started."""
+        """Kills the process and its children."""
         with contextlib.suppress(ProcessLookupError, PermissionError):
             os.killpg(self.process.pid, signal.SIGKILL)
         self.process.wait()
@@ -81,11 +81,11 @@ class Pool:
                     self._start()
                 for worker in self.workers:
                     if waiting and worker.ready and not worker.task:
-                        self._give(worker, waiting.popleft())
+                        self._assign(worker, waiting.popleft())
                 for event, _ in self.selector.select(POLL_INTERVAL):
-                    yield from self._hear(event.data)
+                    yield from self._read(event.data)
                 for worker in list(self.workers):
-                    yield from self._watch(worker)
+                    yield from self._check_time(worker)
         finally:
             for worker in self.workers:
                 worker.end()
@@ -100,7 +100,7 @@ class Pool:
         assert process.stdout
         self.selector.register(process.stdout, selectors.EVENT_READ, worker)
 
-    def _give(self, worker: Worker, task: Task) -> None:
+    def _assign(self, worker: Worker, task: Task) -> None:
         worker.task, worker.since = task, time.monotonic()
         run = task[1]
         try:
@@ -112,7 +112,7 @@ class Pool:
         except BrokenPipeError:
             pass
 
-    def _hear(self, worker: Worker) -> Iterator[tuple[str, Run, Row]]:
+    def _read(self, worker: Worker) -> Iterator[tuple[str, Run, Row]]:
         """Reads from a worker, and yields the result if its run has finished."""
         assert worker.process.stdout
         data = os.read(worker.process.stdout.fileno(), 1 << 16)
@@ -124,15 +124,15 @@ class Pool:
             found, worker.data = msgspec.json.decode(worker.data), b""
             yield key, run, found
         elif not data:
-            yield from self._give_up(worker, "")
+            yield from self._remove(worker, "")
 
-    def _watch(self, worker: Worker) -> Iterator[tuple[str, Run, Row]]:
+    def _check_time(self, worker: Worker) -> Iterator[tuple[str, Run, Row]]:
         """Ends a worker whose run goes on after its time limit."""
         limit = worker.task[1].time_limit if worker.task else None
         if limit is not None and time.monotonic() - worker.since > limit * 1.1 + GRACE:
-            yield from self._give_up(worker, "time")
+            yield from self._remove(worker, "time")
 
-    def _give_up(self, worker: Worker, stopped_by: str) -> Iterator[tuple[str, Run, Row]]:
+    def _remove(self, worker: Worker, stopped_by: str) -> Iterator[tuple[str, Run, Row]]:
         """Removes a worker that died or hangs, and yields its run as failed."""
         assert worker.process.stdout
         self.selector.unregister(worker.process.stdout)

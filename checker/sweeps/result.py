@@ -82,7 +82,7 @@ class Sweep(Answer):
     def save(self, output: str | Path) -> list[str]:
         """Writes a file in the format given by its extension: csv, json, parquet, html, svg, png or pdf.  `-` is csv on stdout.
 
-        Several plots get their names between name and ending.  Returns the files.  Raises Mistake."""
+        With several plots, each file name also has the plot's name.  Returns the files.  Raises Mistake."""
         path = checked_output(output, self.plan)
         if path.suffix in PICTURES:
             from spectrace.checker.sweeps.plots import draw

@@ -97,7 +97,7 @@ class Store:
         return found
 
     def add(self, key: str, run: Run, spec: str, found: Row, repeated_by: str) -> None:
-        """Stores a run that is over."""
+        """Stores a finished run."""
         if not self.base.in_transaction:
             self.base.execute("BEGIN IMMEDIATE")
         figures = {name: value for name, value in found.items() if name not in COLUMNS}

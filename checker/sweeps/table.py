@@ -104,7 +104,7 @@ def _measured(name: str, rows: Sequence[Row]) -> bool:
 
 
 def number(value: float) -> str:
-    """Three digits, or a whole number."""
+    """A number as text: whole, or with three significant digits."""
     if float(value).is_integer():
         return f"{int(value):,}"
     return f"{value:,.0f}" if abs(value) >= 1000 else f"{value:.3g}"
@@ -178,7 +178,7 @@ def _plain(value: Any) -> Any:
 
 
 def to_parquet(found: Mapping[str, list[Any]]) -> bytes:
-    """With pyarrow, or with Polars.  Raises Mistake."""
+    """The columns as a Parquet file, written by pyarrow or Polars.  Raises Mistake."""
     file = io.BytesIO()
     try:
         import pyarrow

@@ -34,7 +34,7 @@ from spectrace.stack import with_room
 def main() -> None:
     """Serves the process that started this one."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
-    gc.set_threshold(100_000, 5, 100)  # most objects stay
+    gc.set_threshold(100_000, 5, 100)  # most objects are long-lived, so collect rarely
     answers, nothing = os.dup(1), os.open(os.devnull, os.O_WRONLY)
     os.dup2(nothing, 1)  # keep the output of libraries out of the answer stream
     with contextlib.suppress(OSError):  # let the OOM killer pick this process, not the parent that holds the results

@@ -28,7 +28,7 @@ class Edit:
 
 
 class Editor:
-    """Finds the changes in the text of a spec."""
+    """Enumerates the edits of a spec's statements and expressions."""
 
     def __init__(self, source: Source) -> None:
         self.source = source
@@ -81,13 +81,13 @@ class Editor:
 
     def _inside(self, e: ir.Expr) -> Iterator[tuple[ir.Expr, Edit]]:
         if isinstance(e, ir.Apply) and e.op in MOVED and e.span:
-            yield from self._fewer(e, e.span)
+            yield from self._smaller_quorum(e, e.span)
             yield from self._moved(e, e.span)
         for i, part in enumerate(parts(e)):
             changes = self._inside if _is_and(e) and _is_and(part) else self.expression
             yield from ((_with_part(e, i, new), edit) for new, edit in changes(part))
 
-    def _fewer(self, e: ir.Apply, span: Span) -> Iterator[tuple[ir.Expr, Edit]]:
+    def _smaller_quorum(self, e: ir.Apply, span: Span) -> Iterator[tuple[ir.Expr, Edit]]:
         """Weakens an ad hoc quorum such as `len(votes) > n` by counting one extra member."""
         if e.op == "eq":
             return

@@ -59,7 +59,7 @@ class Trials:
                 self.variants.close()
                 where = "" if instance.bound is None else " within its bound"
                 raise Mistake(f"{instance.model.name} · {instance.name} has no initial state{where}, so no change can be noticed")
-            self._ask_further(instance, self.original)
+            self._check_other_properties(instance, self.original)
         byzantine = [i for i, a in enumerate(instance.actions) if a.kind == "byzantine"]
         self._always = frozenset(byzantine)  # derived from the process's other actions, so any change may affect them
         self._faults = frozenset(range(len(instance.model.actions), len(instance.actions)))
@@ -67,7 +67,7 @@ class Trials:
     def _limits(self) -> Limits:
         return Limits(self.max_states, None, None, None if self.end is None else left(self.end))
 
-    def _ask_further(self, instance: Instance, seen: Observed) -> None:
+    def _check_other_properties(self, instance: Instance, seen: Observed) -> None:
         """Also checks liveness, refinements and scenarios, and adds their violations to `seen`."""
         if not instance.temporal and not instance.refinements:
             found = (follow(instance, s, self._limits()) for s in instance.scenarios)
@@ -89,7 +89,7 @@ class Trials:
         except BindError:
             return Trial(change, "noticed", ["no such instance"])
         if not self.variants.fits(instance):
-            return self._apart(change, instance)
+            return self._from_scratch(change, instance)
         changed = change.actions | self._always | (self._faults if change.faults else frozenset())
         variant = self.variants.variant(instance, changed)
         try:
@@ -106,12 +106,12 @@ class Trials:
         new, less = self.variants.first_new(variant), self.variants.misses(variant)
         if new is None and not less and self.variants.same_steps(variant):
             return Trial(change, "same")
-        self._ask_further(variant.instance, seen)
+        self._check_other_properties(variant.instance, seen)
         if seen.false or seen.stopped:
             return Trial(change, "noticed" if seen.false else "undecided", seen.false)
         return Trial(change, "unnoticed", [], new is not None, less, [] if new is None else _labels(variant, new))
 
-    def _apart(self, change: Change, instance: Instance) -> Trial:
+    def _from_scratch(self, change: Change, instance: Instance) -> Trial:
         """Explores a change from scratch because it alters the state layout, as when a message is never sent any more."""
         result = explore(replace(instance, view=()), self._limits(), deadlock=self.deadlock)
         if result.verdict is Verdict.UNKNOWN:

@@ -1,4 +1,4 @@
-"""Calls the command line: in this process where that is the same, as a process of its own where it is not."""
+"""Fixtures that call the command line: in this process, or in a subprocess where the test needs one."""
 
 from __future__ import annotations
 

@@ -105,7 +105,7 @@ instance large: limit = 2000000000
 
 @pytest.mark.parametrize(("limit", "why"), [(("--time-limit", "1s"), "the time limit"), (("--max-memory", "20M"), "on memory")])
 @pytest.mark.parametrize("where", ["states", "initial values"])
-def test_limits_are_those_of_each_instance(cli, tmp_path, limit, why, where):
+def test_limits_apply_to_each_instance(cli, tmp_path, limit, why, where):
     lines = ENDLESS.splitlines(keepends=True)
     spec, report = tmp_path / "endless.spec", tmp_path / "junit.xml"
     spec.write_text("".join(x for x in lines if where == "initial values" or not x.startswith("var s")))
@@ -162,7 +162,7 @@ def test_walks_are_behaviours(cli):
             before = step.state
 
 
-def test_what_is_shown_of_a_walk_has_no_loops(cli):
+def test_a_shown_walk_has_no_loops(cli):
     instance = spectrace.bind("lock.spec", "careless")
     for seed in range(30):
         simulation = spectrace.simulate(instance, traces=50, depth=50, seed=seed)
@@ -200,7 +200,7 @@ def test_the_graph_has_every_state_and_step(cli):
     assert 's0 -> s1 [label="Up"]' in found and 's1 -> s0 [label="Down"]' in found
 
 
-def test_the_graph_tells_states_apart_and_what_is_wrong(cli):
+def test_the_graph_has_distinct_labels_and_marks_violations(cli):
     found = cli("export", "tokens.spec", "-i", "again", "--to", "dot").out
     labels = re.findall(r'(?m)^  s\d+ \[label="([^"]*)"', found)
     assert len(set(labels)) == len(labels) and any("in the network: " in x for x in labels)
@@ -214,7 +214,7 @@ def test_a_graph_too_large_to_draw_is_refused(cli):
     assert found.code == 1 and "more than 20,000 states" in found.err and "-D" in found.err
 
 
-def test_nothing_to_write(cli):
+def test_export_without_a_counterexample_or_with_an_unknown_witness(cli):
     assert cli("export", "unreachable.spec", "--to", "itf").code == 0
     assert cli("export", "stuck.spec", "--to", "dot", "--witness", "X").code == 1
 
@@ -266,7 +266,7 @@ def test_fmt(cli, tmp_path):
     assert cli("check", spec).code == 0
 
 
-def test_fmt_leaves_what_it_cannot_read(cli, tmp_path):
+def test_fmt_leaves_an_unparsable_file_unchanged(cli, tmp_path):
     spec = tmp_path / "torn.spec"
     spec.write_text("protocol torn\nvar x: 0..3 = (0\n")
     assert cli("fmt", spec).code == 2

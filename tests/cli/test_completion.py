@@ -1,4 +1,4 @@
-"""What shells complete, and the names that there are."""
+"""Shell completion, the list of shipped protocols, and `new` in a Git repository."""
 
 from __future__ import annotations
 
@@ -71,7 +71,7 @@ def test_the_script(cli, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_the_shipped_protocols(cli) -> None:
-    """Their descriptions are found without parsing: as the parser does."""
+    """Descriptions are read without parsing, and equal those that the parser reads."""
     found = spectrace.shipped()
     assert found["raft"] == " ".join(spectrace.load("raft").doc.split()) and all(found.values())
     assert [p["name"] for p in cli("list", "--json").json["protocols"]] == list(found)

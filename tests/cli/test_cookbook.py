@@ -1,4 +1,4 @@
-"""The specs of the cookbook say what its pages show."""
+"""The commands in the cookbook print what its pages show."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ PAGES = sorted((REPO / "docs" / "cookbook").glob("*.md"))
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda p: p.stem)
 def test_page(page: Path, cli: Command, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """A spec is stored under its name; then each command prints what stands below it, but for the parts after `…`."""
+    """Saves each spec under its name, runs each command, and compares with the lines below it.  `…` matches any text."""
     monkeypatch.chdir(tmp_path)
     commands = 0
     for block in re.findall(r"(?:^(?:    .*)?\n)+", page.read_text(encoding="utf-8"), flags=re.M):

@@ -18,7 +18,7 @@ def faults(cli):
 
 
 def labels(instance):
-    """What every step that can happen is called."""
+    """The labels of all reachable steps."""
     display, found, seen = Display(instance), set(), set()
     frontier = list(initial_states(instance))
     while frontier:
@@ -32,7 +32,7 @@ def labels(instance):
     return found
 
 
-def test_every_kind_of_step_has_its_words(faults):
+def test_every_kind_of_step_has_a_label(faults):
     assert labels(faults) == {
         *(f"Id {i}: Tell({n})" for i in (0, 1) for n in (0, 1)),
         *(f"Id {i} receives Ping({n}) from Id {1 - i}" for i in (0, 1) for n in (0, 1)),
@@ -43,7 +43,7 @@ def test_every_kind_of_step_has_its_words(faults):
     }
 
 
-def test_only_what_changed_is_told(cli):
+def test_only_changes_are_shown(cli):
     instance = spectrace.bind("shapes.spec")
     display, (state, _) = Display(instance), initial_states(instance)
     left, right = Id("Node", 0), Id("Node", 1)
@@ -65,8 +65,8 @@ def test_only_what_changed_is_told(cli):
     assert list(display.changes(state, state)) == []
 
 
-def test_of_long_sets_and_sequences_only_the_difference_is_told(tmp_path):
-    """And a tuple looks like one wherever it stands."""
+def test_long_sets_and_sequences_show_only_the_difference(tmp_path):
+    """Tuples are printed as tuples in parameters, choices, sets and sequences."""
     path = tmp_path / "long.spec"
     path.write_text(LONG)
     instance = spectrace.bind(str(path))
@@ -95,7 +95,7 @@ def test_numbers_in_names_are_in_order():
     assert sorted(["RM10", "RM9", "RM", "3", "x2y1"], key=natural) == ["3", "RM", "RM9", "RM10", "x2y1"]
 
 
-def test_a_message_that_is_there_several_times_says_how_often(cli):
+def test_copies_of_a_message_are_counted(cli):
     lock = spectrace.bind("lock.spec")
     var = next(m.var for m in lock.messages.values())
     before = next(initial_states(lock))

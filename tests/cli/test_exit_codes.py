@@ -36,7 +36,7 @@ def test_check(cli, case, engine):
         assert code in (0, 11, 12, 20, 75)
 
 
-def test_what_is_expected_does_not_matter(cli):
+def test_expect_does_not_change_the_exit_code(cli):
     as_expected = cli("check", "lock.spec", "-i", "careless", "--json")
     assert (as_expected.code, as_expected.json["as_expected"]) == (12, True)
     unexpected = cli("check", "wrong.spec", "-i", "mistaken", "--json")
@@ -71,7 +71,7 @@ def test_what_the_native_engine_cannot_represent(cli):
     assert cli("check", "too_wide.spec", "--engine", "python").code == 0
 
 
-def test_deadlocks_can_be_fine(cli):
+def test_no_deadlock_flag(cli):
     found = cli("check", "stuck.spec", "--no-deadlock")
     assert found.code == 0
     assert "deadlocks were not looked for" in found.out
@@ -91,7 +91,7 @@ def test_test(cli):
     assert cli("test", "nowhere.spec").code == 1
 
 
-def test_a_bug_is_told_in_a_line(cli, monkeypatch):
+def test_a_bug_is_reported_without_a_traceback(cli, monkeypatch):
     import spectrace.checker.commands.check
 
     def break_down(*_, **__):
@@ -106,8 +106,8 @@ def test_a_bug_is_told_in_a_line(cli, monkeypatch):
     assert "Traceback" in cli("check", "lock.spec").err
 
 
-def test_limits_hold_from_the_first_moment(cli, tmp_path):
-    """Whatever is being done: sizes, initial values, one by one if there are very many."""
+def test_limits_apply_before_the_search(cli, tmp_path):
+    """Limits also apply while assumptions are evaluated, and very many initial states are not listed in advance."""
     many = "".join(f"var x{i}: T in T\n" for i in range(40))
     spec = tmp_path / "many.spec"
     spec.write_text(

@@ -29,8 +29,8 @@ REASONS = {
 }
 
 
-def told(parts):
-    return [(p.text, p.truth, dict(p.values), told(p.parts)) for p in parts]
+def as_tuples(parts):
+    return [(p.text, p.truth, dict(p.values), as_tuples(p.parts)) for p in parts]
 
 
 @pytest.fixture
@@ -57,7 +57,7 @@ def test_the_part_that_fails(why, name):
     assert reason is not None
     bindings, parts = REASONS[name]
     assert dict(reason.bindings) == bindings
-    assert told(reason.parts) == parts
+    assert as_tuples(reason.parts) == parts
 
 
 def test_a_quorum_is_named(why):
@@ -66,11 +66,11 @@ def test_a_quorum_is_named(why):
     assert reason is not None
     assert dict(reason.bindings) == {"q": "{ben, cem}"}
     (together,) = reason.parts
-    assert told(together.parts) == [("forall a in q. busy(a)", True, {}, [])]
+    assert as_tuples(together.parts) == [("forall a in q. busy(a)", True, {}, [])]
 
 
 def test_a_true_property_has_no_false_part(why):
-    """The reasons are about the state that they are asked for."""
+    """The explanation uses the given state: there the property is true, so no element refutes it."""
     instance, trace = why
     with pytest.raises(StopIteration):
         Explainer(instance).property("Implied", Trace(trace.initial))

@@ -1,5 +1,5 @@
-"""Traces of other tools, held against a spec: what Quint, Apalache and TLC write of the same behaviour is accepted, what is
-none is rejected, and what cannot be compared is said."""
+"""Validation of traces from Quint, Apalache and TLC: behaviours of the spec are accepted in every form, others are rejected,
+and values that cannot be compared are errors."""
 
 from __future__ import annotations
 
@@ -103,7 +103,7 @@ FORMS = {
 def test_values_are_read_in_every_form(validate: Run, form: str) -> None:
     name, before, after = FORMS[form]
     assert validate(states({name: before}, {name: after}))[0] == 0
-    assert validate(states({name: after}, {name: before}))[0] == 14  # it does not start so
+    assert validate(states({name: after}, {name: before}))[0] == 14  # not an initial state
 
 
 REFUSED = {
@@ -121,7 +121,7 @@ REFUSED = {
 
 
 @pytest.mark.parametrize("case", REFUSED)
-def test_what_is_no_state_of_the_spec_is_said(validate: Run, case: str) -> None:
+def test_an_invalid_state_is_an_error(validate: Run, case: str) -> None:
     state, told = REFUSED[case]
     code, out = validate(states(state, state))
     assert code == 1 and told in out and "t.itf.json: " in out
@@ -146,7 +146,7 @@ def test_a_variable_of_an_instantiated_module_counts(validate: Run) -> None:
 
 
 @pytest.mark.parametrize("listed", [True, False])
-def test_constants_stand_in_the_first_state(validate: Run, listed: bool) -> None:
+def test_constants_are_read_from_the_first_state(validate: Run, listed: bool) -> None:
     more = {"params": ["most", "Node", "Unknown"]} if listed else {}
 
     def trace(most: int, last: int) -> dict[str, Any]:
@@ -190,7 +190,7 @@ BYTES = {
 
 
 @pytest.mark.parametrize("case", BYTES)
-def test_files_as_they_come(validate: Run, case: str) -> None:
+def test_encodings_and_damaged_files(validate: Run, case: str) -> None:
     made, code, told = BYTES[case]
     found = validate(made(json.dumps(states({"x": 0}, {"x": 1}))))
     assert found[0] == code and told in found[1]
@@ -246,7 +246,7 @@ def test_what_tlc_prints(validate: Run, text: str, code: int) -> None:
     assert code != 1 or re.search(r"terminal\.txt:\d+: |eve", found[1])
 
 
-def test_a_line_that_is_no_value_is_named(validate: Run) -> None:
+def test_an_invalid_value_has_a_line_number(validate: Run) -> None:
     assert "terminal.txt:14: " in validate(PRINTED.replace("[green |-> 1]", "[green |-> ?]"), "terminal.txt")[1]
 
 
@@ -257,7 +257,7 @@ STATES = [
 
 
 def dumped(back: int | None) -> dict[str, Any]:
-    """As `-dumpTrace json` has it: numbered states and the edges between them."""
+    """In the format of `-dumpTrace json`: numbered states and the edges between them."""
     rows = [[i, s] for i, s in enumerate(STATES, 1)]
     edges = [[rows[0], {"name": "Inc", "location": {"module": "shelf"}}, rows[1]]]
     if back is not None:
@@ -282,8 +282,8 @@ def test_what_tlc_dumps_in_tla(validate: Run) -> None:
     assert validate(f"<<\n{first},\n{second}\n>>", "toolbox.txt")[0] == 0
 
 
-def test_what_is_written_is_as_the_format_has_it(cli: Any, tmp_path: Any) -> None:
-    """Numbers and maps in one form only, a type for every variable, and nothing of where the spec lies."""
+def test_written_traces_follow_the_format(cli: Any, tmp_path: Any) -> None:
+    """Numbers and maps have one form, every variable has a type, and the spec's folder is not included."""
     (tmp_path / "shelf.spec").write_text(SPEC)
     assert cli("simulate", tmp_path / "shelf.spec", "--traces", "1", "-o", tmp_path / "w.itf.json").code == 0
     text = (tmp_path / "w.itf.json").read_text()

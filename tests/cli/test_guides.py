@@ -1,4 +1,4 @@
-"""What the guides to proofs and refinements show is what is printed, when each command in them is typed in turn."""
+"""The commands in the guides to proofs and refinements print what the guides show."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ GUIDE = REPO / "docs" / "guides" / "from-a-bounded-check-to-a-proof.md"
 
 
 def plain(text: str) -> list[str]:
-    """The lines of an output, but for the empty ones and those about time; times and how they are aligned left out."""
+    """The lines of an output, without empty lines, timing lines, and the times in tables."""
     told = (line for line in text.splitlines() if line.strip() and not re.search(r"\d s: (encoded|compiled) in", line))
     return [re.sub(r" +[\d.]+ s  ", "  ", line) for line in told]
 

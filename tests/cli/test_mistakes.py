@@ -1,4 +1,4 @@
-"""What people get wrong, and that they are told what and how to go on; nobody ever sees a traceback."""
+"""Mistakes of users get a message and a hint, and never a traceback."""
 
 from __future__ import annotations
 
@@ -100,7 +100,7 @@ def test_mistakes_in_a_spec_have_a_place(cli):
     assert second["line"] == 7
 
 
-def test_an_instance_that_cannot_be_has_a_place(cli):
+def test_an_invalid_instance_has_a_place(cli):
     found = cli("check", "born_wrong.spec")
     assert found.code == 2
     assert "born_wrong.spec:5:5" in found.err and "^" in found.err

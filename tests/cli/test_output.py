@@ -1,4 +1,4 @@
-"""What is written where the standard streams are not what one expects: another encoding, closed, or meant by `-`."""
+"""Output to standard streams that have another encoding, are closed, or are named by `-`."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def test_letters_that_an_encoding_does_not_have(tmp_path: Path, monkeypatch: pyt
 
 
 def test_closed_streams() -> None:
-    """The next file that is opened must not be taken for one of them."""
+    """A file that is opened later must not get the descriptor of a closed stream."""
     done = subprocess.run(
         ["sh", "-c", f"{' '.join(command('show', 'lock.spec'))} <&- >&-"],
         capture_output=True, text=True, env=environment(), cwd=HERE / "specs", timeout=60, check=False,

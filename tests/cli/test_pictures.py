@@ -78,7 +78,7 @@ def test_logs_and_histories(cli: Command, tmp_path: Path) -> None:
 
 
 def test_traces_without_events(cli: Command, tmp_path: Path) -> None:
-    """Older files and those of other tools: labels say who takes a step, or the variables that it changes."""
+    """Without event metadata, the process of a step is taken from its label, or from the variables that it changes."""
 
     def state(n: int, label: str, a: int, b: int) -> dict[str, object]:
         return {"#meta": {"index": n, "label": label}, "x": {"#map": [["b", b], ["a", a]]}}

@@ -1,5 +1,4 @@
-"""What only a process of its own can show: Ctrl-C, closed pipes, full disks, standard input, and how little `--help`
-imports."""
+"""Tests that need a subprocess: Ctrl-C, closed pipes, full disks, standard input, and which modules are imported."""
 
 from __future__ import annotations
 
@@ -20,7 +19,7 @@ BIG = ["check", "two_phase_commit", "-D", "RM=14", "--no-symmetry", "--max-memor
 
 @pytest.fixture(autouse=True)
 def ctrl_c() -> Iterator[None]:
-    """A shell starts what runs in the background with Ctrl-C ignored, and processes inherit that."""
+    """Restores the SIGINT handler: a shell starts background jobs with SIGINT ignored, and subprocesses inherit that."""
     before = signal.signal(signal.SIGINT, signal.default_int_handler)
     yield
     signal.signal(signal.SIGINT, before)
@@ -32,8 +31,7 @@ def start(*args: object, **how: object) -> subprocess.Popen[str]:
 
 
 def interrupt(*args: object) -> tuple[int, str, str]:
-    """Presses Ctrl-C as soon as there is a line of progress; the exit code, stdout, and the terminal that stderr
-    is."""
+    """Presses Ctrl-C at the first line of progress.  Returns the exit code, stdout, and stderr, which is a terminal."""
     terminal, end = os.openpty()
     p = start(*args, stderr=end)
     os.close(end)
@@ -47,7 +45,7 @@ def interrupt(*args: object) -> tuple[int, str, str]:
 
 
 def rest(terminal: int) -> bytes:
-    """What is left to read, once nobody writes any more."""
+    """Reads the remaining output after the process has ended, and closes the terminal."""
     seen = b""
     try:
         while data := os.read(terminal, 4096):
@@ -58,7 +56,7 @@ def rest(terminal: int) -> bytes:
     return seen
 
 
-def test_interrupt_ends_in_an_honest_partial_verdict():
+def test_interrupt_gives_a_partial_verdict():
     code, out, err = interrupt(*BIG, "--json")
     assert code == 130, err
     found = json.loads(out)
@@ -86,13 +84,13 @@ sys.meta_path.insert(0, Pressed())
 @pytest.mark.parametrize(
     "begin", ["from spectrace.start import main; main()", "import runpy; runpy.run_module('spectrace', {}, '__main__')"]
 )
-def test_interrupt_while_it_is_still_being_imported(begin: str):
+def test_interrupt_during_imports(begin: str):
     made = [sys.executable, "-c", EARLY + begin, "list"]
     done = subprocess.run(made, capture_output=True, text=True, env=environment(), cwd=HERE / "specs", timeout=60)
     assert (done.returncode, done.stdout, done.stderr) == (130, "", "error: interrupted\n")
 
 
-def test_interrupt_before_there_is_a_verdict_is_said():
+def test_interrupt_before_a_verdict_is_an_error():
     late = EARLY.replace("spectrace.cli", "spectrace.checker.engines.native.searching.search")
     made = [sys.executable, "-c", late + "from spectrace.start import main; main()", "check", "lock.spec", "--json"]
     done = subprocess.run(made, capture_output=True, text=True, env=environment(), cwd=HERE / "specs", timeout=60)
@@ -160,7 +158,7 @@ def test_a_cached_check_imports_no_compiler():
 
 
 def test_a_search_needs_no_numba():
-    """Users do not have it.  The search from disk is loaded only when memory is full."""
+    """Numba is not installed for users.  The search from disk is loaded only when memory is full."""
     program = (
         "import sys, spectrace.cli as c; c.run(['check', 'peterson']); import spectrace.checker.engines.native.searching.external"
     )
@@ -180,7 +178,7 @@ def test_a_search_needs_no_numba():
     ids=["simulate", "check"],
 )
 def test_the_same_output_every_time(args):
-    """Whatever order Python's sets happen to have."""
+    """The output does not depend on the order of Python's sets."""
     outs = set()
     for seed in ("1", "2", "3"):
         env = {**environment(), "PYTHONHASHSEED": seed}
@@ -197,7 +195,7 @@ def test_version(process):
     assert (found.code, found.out) == (0, f"spectrace {__version__}\n")
 
 
-def test_no_colour_and_no_progress_where_nobody_looks(process):
+def test_no_colour_and_no_progress_in_a_pipe(process):
     found = process("check", "lock.spec", "-i", "careless", "--engine", "python")
     assert "\x1b" not in found.out and "\r" not in found.out
     assert found.err == ""
@@ -238,8 +236,8 @@ def test_progress_is_for_terminals(monkeypatch):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("home", [None, "/nonexistent"])
-def test_nowhere_to_keep_anything(home: str | None, tmp_path: Path):
-    """As in a container with a user of no name: it works, and one line says why it takes longer."""
+def test_without_a_writable_cache(home: str | None, tmp_path: Path):
+    """Without a home or cache folder, as in some containers, a check works and prints one warning."""
     env = {n: x for n, x in environment().items() if n not in ("HOME", "SPECTRACE_CACHE_DIR", "XDG_CACHE_HOME")}
     env |= {"TMPDIR": "/nonexistent", "SPECTRACE_CACHE_DIR": "/dev/null/cache"} | ({"HOME": home} if home else {})
     done = subprocess.run(command("check", HERE / "specs" / "lock.spec"), capture_output=True, text=True, env=env, cwd=tmp_path)

@@ -1,4 +1,4 @@
-"""`prove`: exit codes, what is said, and the shape of its JSON."""
+"""`prove`: exit codes, its text, and the shape of its JSON."""
 
 from __future__ import annotations
 
@@ -19,8 +19,8 @@ from spectrace.checker.verdict import Limits
 
 @pytest.fixture
 def prove(cli):
-    """`prove` without child processes: forking the large test process costs more than a small proof.  `test_induction` has
-    every verdict with them."""
+    """`prove` without child processes: forking the large test process costs more than a small proof.  `test_induction`
+    covers every verdict with child processes."""
     return lambda *args: cli("prove", *args, "--jobs", 1)
 
 
@@ -121,7 +121,7 @@ instance two: Node = 2
 
 
 def test_a_behaviour_and_a_counterexample_to_induction_of_different_sizes(cli, tmp_path):
-    """The smallest size has a step from a state that is unreachable; the instance has a behaviour that is real."""
+    """The counterexample to induction is at the smallest size and unreachable; the instance has a real counterexample."""
     path = tmp_path / "elsewhere.spec"
     path.write_text(ELSEWHERE)
     found = cli("prove", path, "--unbounded", "--json").json
@@ -133,7 +133,7 @@ def test_a_behaviour_and_a_counterexample_to_induction_of_different_sizes(cli, t
 
 
 def test_a_witness_with_a_value_is_not_called_reachable(prove, tmp_path):
-    """That a `reachable` property has a value everywhere is proved, not that it is reached."""
+    """`prove` shows that a `reachable` property is defined everywhere, not that it is reached."""
     path = tmp_path / "valued.spec"
     path.write_text("protocol valued\nvar n: 0..3? = 1\nreachable R: the(n) == 2\nterminal: true\ninstance one:\n")
     for how in ((), ("--unbounded",)):
@@ -162,7 +162,7 @@ instance one:
 
 
 def test_what_lies_beyond_a_bound_is_not_called_unreachable(prove, tmp_path):
-    """The state before the counterexample can only be reached beyond the bound, which a proof for any size does not know."""
+    """The state before the counterexample can only be reached beyond the bound, which a proof for any size ignores."""
     path = tmp_path / "beyond.spec"
     path.write_text(BEYOND)
     assert "unreachable within the bound: there is only the initial one" in prove(path).out
@@ -191,7 +191,7 @@ METHODS = {
 
 @pytest.mark.parametrize("method", METHODS)
 def test_a_bound_limits_what_is_claimed(prove, tmp_path, method):
-    """Beyond the bound the invariant fails and the witness lies; and where nothing is inside, nothing holds."""
+    """The invariant fails only beyond the bound.  If the bound excludes every initial state, the verdict is unknown."""
     path = tmp_path / "climb.spec"
     path.write_text(CLIMB.replace("BOUND", "< 3").replace("reachable High: x == 4", "reachable High: x == 2"))
     found = prove(path, *METHODS[method])
@@ -242,7 +242,7 @@ def test_a_search_that_stops_early_does_not_say_unreachable(prove):
     assert (found["verdict"], found["cti"]["reachable"]) == ("not_inductive", None)
 
 
-def test_a_limit_before_the_first_state_leaves_it_open(prove, monkeypatch):
+def test_a_limit_before_the_first_state_leaves_reachability_unknown(prove, monkeypatch):
     monkeypatch.setattr("spectrace.checker.proving.induction._limits", lambda _: Limits(time_limit=1e-9))
     found = prove("lock.spec")
     assert found.code == 15 and "whether the first state is reachable was not looked at" in found.out
@@ -278,12 +278,12 @@ def test_lemmas_are_found(prove, case):
         assert bool(found.json["not_found"]) == (code != 0)
 
 
-def test_what_is_found_is_shown_as_lines_of_a_spec(prove):
+def test_found_lemmas_are_shown_as_lines_of_a_spec(prove):
     out = prove("tokens.spec", "--find-lemmas").out
     assert "\nlemma Found1: " in out and "found in" in out
 
 
-def test_where_no_lemmas_are_found_the_proof_without_is_shown(prove, monkeypatch):
+def test_the_first_proof_is_shown_if_no_lemmas_are_found(prove, monkeypatch):
     def late(_):
         raise Late
 
@@ -335,7 +335,7 @@ def test_all_attempts_at_a_query_count_against_its_timeout(prove, monkeypatch, t
     assert max(q["seconds"] for q in found.json["queries"]) == pytest.approx(timeout, abs=0.01)
 
 
-def test_an_interrupt_is_told(cli, monkeypatch):
+def test_an_interrupt_is_reported(cli, monkeypatch):
     def interrupted(*_, **__):
         raise KeyboardInterrupt
 

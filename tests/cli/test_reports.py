@@ -18,7 +18,7 @@ from spectrace.checker.settings import Mistake
 from spectrace.checker.source import Source, Span
 
 SPEC = "protocol p\nvar x: 0..1 = 0\naction Up\n    x := 1\nterminal: true\ninstance one:\n    expect holds\n"
-OURS = {
+SPEC_FILES = {
     "plain.spec": SPEC.encode(),
     "sub/commented.spec": b"\n# Copyright\n\n   # protocol of\n" + SPEC.encode(),
     "windows.SPEC": ("\ufeff" + SPEC.replace("\n", "\r\n")).encode("utf-16-le"),
@@ -28,7 +28,7 @@ OURS = {
     "broken.spec": b"protocol",
     "other.spectrace": b"\nprotocl p",
 }
-THEIRS = {
+OTHER_FILES = {
     "app.spec": b"# -*- mode: python -*-\na = Analysis(['protocol.py'])\nprotocol = 3\n",
     "python.spec": b"protocol = 3\n",
     "package.spec": b"Name: protocol\nVersion: 1\n%description\nprotocol x\n",
@@ -40,7 +40,7 @@ HIDDEN = ("venv/pyvenv.cfg", "venv/lib/a.spec", ".tox/a.spec", "node_modules/a.s
 
 @pytest.fixture
 def tree(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    for name, content in {**OURS, **THEIRS, **dict.fromkeys(HIDDEN, SPEC.encode())}.items():
+    for name, content in {**SPEC_FILES, **OTHER_FILES, **dict.fromkeys(HIDDEN, SPEC.encode())}.items():
         (tmp_path / name).parent.mkdir(exist_ok=True)
         (tmp_path / name).write_bytes(content)
     (tmp_path / "gone.spec").symlink_to("nowhere")
@@ -50,8 +50,8 @@ def tree(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 def test_specs_of_a_folder(tree: Path) -> None:
     found = library.several(["."])
-    assert {*found.specs} == {*OURS, "gone.spec"}
-    assert {*found.others} == {*THEIRS}
+    assert {*found.specs} == {*SPEC_FILES, "gone.spec"}
+    assert {*found.others} == {*OTHER_FILES}
 
 
 def test_each_spec_once(tree: Path) -> None:
@@ -71,10 +71,10 @@ def test_a_folder_without_specs(tree: Path) -> None:
 
 def test_a_broken_file_stops_nothing(cli, tree: Path) -> None:
     found = cli("test", tree, "--json", "--junit", "report.xml", "--github")
-    assert found.code == 1 and len(found.json["left_out"]) == len(THEIRS)
+    assert found.code == 1 and len(found.json["left_out"]) == len(OTHER_FILES)
     status = {Path(r["file"]).name: r["status"] for r in found.json["instances"]}
     assert {name for name, s in status.items() if s == "FAIL"} == {"broken.spec", "other.spectrace", "latin.spec", "gone.spec"}
-    assert len(status) == len(OURS) + 1
+    assert len(status) == len(SPEC_FILES) + 1
     assert found.err.count("::error ") == 4
     assert "nowhere, which is not there" in found.err
 
@@ -92,27 +92,27 @@ def nasty_cases() -> list[Case]:
     ]  # fmt: skip
 
 
-def spelt(text: str) -> str:
-    """As a report has it."""
+def escaped(text: str) -> str:
+    """The text with control characters escaped, as in a report."""
     return re.sub("[\x00-\x09\x0b-\x1f\udcff\ufffe]", lambda c: c[0].encode("unicode_escape").decode(), text)
 
 
-def test_text_stays_text_in_xml() -> None:
+def test_text_is_escaped_in_xml() -> None:
     text = ci_reports.junit(nasty_cases())
     text.encode()
     root = ElementTree.fromstring(text.split("\n", 1)[1])
     failure, error = root.find(".//failure"), root.find(".//error")
-    assert failure is not None and failure.get("message") == spelt(NASTY)
-    assert failure.text == "\n".join([spelt(NASTY), "", spelt(NASTY), "2"])
+    assert failure is not None and failure.get("message") == escaped(NASTY)
+    assert failure.text == "\n".join([escaped(NASTY), "", escaped(NASTY), "2"])
     assert error is not None and error.text == "the time limit"
     case = root.find(".//testcase[@name='i']")
-    assert case is not None and (case.get("line"), case.get("file")) == ("3", spelt(f"a b/{NASTY}.spec"))
+    assert case is not None and (case.get("line"), case.get("file")) == ("3", escaped(f"a b/{NASTY}.spec"))
 
 
-def test_text_stays_text_in_sarif() -> None:
+def test_text_is_escaped_in_sarif() -> None:
     (run,) = json.loads(ci_reports.sarif(nasty_cases()).encode())["runs"]
     first, second, third = run["results"]
-    assert spelt(NASTY) in first["message"]["text"] and [r["ruleId"] for r in run["results"]] == [
+    assert escaped(NASTY) in first["message"]["text"] and [r["ruleId"] for r in run["results"]] == [
         "unexpected",
         "E203",
         "no-verdict",
@@ -129,15 +129,15 @@ def test_text_stays_text_in_sarif() -> None:
     assert {r["ruleId"] for r in run["results"]} == {r["id"] for r in run["tool"]["driver"]["rules"]}
 
 
-def test_text_stays_text_in_annotations() -> None:
+def test_text_is_escaped_in_annotations() -> None:
     text = ci_reports.github(nasty_cases())
     text.encode()
     lines = re.split("[\r\n]", text)
     assert lines.pop() == "" and [re.match("::(error|warning) ", line) is not None for line in lines] == [True] * 3
     _, properties, message = lines[0].split("::", 2)
     given = dict(x.split("=", 1) for x in properties.partition(" ")[2].split(","))
-    assert given.keys() == {"file", "line", "title"} and unquote(given["file"]) == spelt(f"a b/{NASTY}.spec")
-    assert unquote(message).startswith(spelt(NASTY))
+    assert given.keys() == {"file", "line", "title"} and unquote(given["file"]) == escaped(f"a b/{NASTY}.spec")
+    assert unquote(message).startswith(escaped(NASTY))
 
 
 def test_files_are_named_from_the_checkout(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -1,5 +1,5 @@
-"""What a verdict covers: the faults, the bound and what it cut are said in text, in JSON and by the library, and nothing is
-said of what was not looked at."""
+"""The scope of a verdict: text, JSON and the library name the faults, the bound and what it cut, and claim nothing about
+unexplored states."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ def asked(cli, file: str, *more: str):
 
 
 @ENGINES
-def test_a_bound_that_excludes_the_start_leaves_nothing_to_hold(cli, tmp_path: Path, engine: str):
+def test_a_bound_that_excludes_every_initial_state_gives_unknown(cli, tmp_path: Path, engine: str):
     file = scope(tmp_path, "\n    bound forall a: Node. n[a] > 0")
     text, data = asked(cli, file, "--engine", engine)
     assert text.code == 20 and "the bound excludes every initial state" in text.out and "holds" not in text.out
@@ -52,8 +52,8 @@ def test_a_bound_that_excludes_the_start_leaves_nothing_to_hold(cli, tmp_path: P
 
 
 @ENGINES
-def test_what_the_bound_cuts_is_neither_exhaustive_nor_never(cli, tmp_path: Path, engine: str):
-    """`Leave` happens everywhere, and every time leads outside; `Late` could happen beyond."""
+def test_a_cut_search_is_not_exhaustive_and_warns_of_no_unused_action(cli, tmp_path: Path, engine: str):
+    """`Leave` is always enabled and always leaves the bound; `Late` could be enabled beyond it."""
     file = scope(tmp_path, "\n    bound forall a: Node. n[a] >= 0 and n[a] <= 3")
     text, data = asked(cli, file, "--engine", engine)
     assert (data["verdict"], data["exhaustive"], data["cut"], data["beyond_bound"]) == ("holds", False, 5, "not checked")
@@ -68,7 +68,7 @@ def test_a_bound_that_cuts_nothing_changes_nothing(cli, tmp_path: Path):
     assert "exhaustive" in text.out and "within the bound forall a: Node. n[a] <= 9" in text.out
 
 
-def test_a_start_partly_outside(cli, tmp_path: Path):
+def test_a_bound_that_excludes_some_initial_states(cli, tmp_path: Path):
     file = tmp_path / "half.spec"
     file.write_text("protocol half\nvar x: 0..3 in {0, 1, 2}\naction Go\n    x := x\ninstance one:\n    bound x < 2\n")
     text, data = asked(cli, str(file))
@@ -104,7 +104,7 @@ instance fault: N = 2
 
 @ENGINES
 def test_a_bound_cuts_steps_for_which_there_is_no_room(cli, tmp_path: Path, engine: str):
-    """As TLC's constraints do: what does not fit its variable is a fault only where the bound would not cut the step."""
+    """As with TLC's constraints, a value that does not fit its variable is a fault only if the bound does not cut the step."""
     file = tmp_path / "tight.spec"
     file.write_text(TIGHT)
     found = {name: cli("check", file, "-i", name, "--engine", engine, "--no-symmetry", "--json").json for name in ("cut", "room")}

@@ -1,4 +1,4 @@
-"""Flags and names read into values; where specs are found."""
+"""Parsing of flag values, and finding specs by name."""
 
 from __future__ import annotations
 
@@ -54,13 +54,13 @@ def test_a_checkout_ships_its_specs():
     assert "two_phase_commit" in library.shipped()
 
 
-def test_a_file_goes_before_a_shipped_name(tmp_path, monkeypatch):
+def test_a_file_takes_precedence_over_a_shipped_name(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "two_phase_commit").write_text("protocol mine\n")
     assert library.read("two_phase_commit").text == "protocol mine\n"
 
 
-def test_the_library_as_a_library(tmp_path):
+def test_load_check_and_errors_of_the_library(tmp_path):
     import spectrace
 
     model = spectrace.load("two_phase_commit")
@@ -75,7 +75,7 @@ def test_the_library_as_a_library(tmp_path):
         _ = spectrace.no_such_thing
 
 
-def test_a_result_tells_what_check_prints(cli):
+def test_str_of_a_result_is_what_check_prints(cli):
     from spectrace import check
 
     result = check("lock.spec", "careless")

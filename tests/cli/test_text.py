@@ -1,6 +1,6 @@
-"""What people read, word for word: the verdict with its scope, behaviours, reasons, outlines, mistakes.
+"""Snapshots of the text output: the verdict with its scope, behaviours, reasons, outlines, mistakes.
 
-The texts stand in __snapshots__; after a wanted change, look at the difference and run pytest with --snapshot-update.
+The texts are in __snapshots__.  After an intended change, review the difference and run pytest with --snapshot-update.
 """
 
 from __future__ import annotations
@@ -41,7 +41,7 @@ def test_text(cli, snapshot, name):
 
 
 def test_a_verdict_always_has_its_scope(cli):
-    """`holds` never stands alone."""
+    """A verdict is always printed with what was explored."""
     exhaustive = cli("check", "lock.spec").out
     assert "all 11 reachable states up to symmetry of Client, exhaustive" in exhaustive
     assert "11 distinct" not in exhaustive

@@ -1,5 +1,4 @@
-"""ITF and JSON of states: what is written can be read back, for every value of every type; files of others can be
-shown."""
+"""ITF and JSON of states: values of every type round-trip, and traces of other tools can be shown."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a spec declares and does not need."""
+"""`show --unused`: declarations that no instance needs."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ def test_what_no_instance_needs_is_listed_with_its_place(cli: Command, spare: Pa
     assert found["unused"][0] == {"kind": "member", "name": "blue of Color", "why": "is never the value of anything", "line": 4}
 
 
-def test_a_limit_is_told(spare: Path) -> None:
+def test_a_limit_is_reported(spare: Path) -> None:
     answer = unused(spare, time_limit=0.0)
     assert answer.partly == ["one", "other"]
     assert answer.lines()[-1] == "not all states were looked at: one, other"
@@ -72,7 +72,7 @@ def test_nothing_is_unused(cli: Command) -> None:
     assert cli("show", "two_phase_commit", "--unused").out == "two_phase_commit needs all that it declares\n"
 
 
-def test_only_a_spec_has_parts(cli: Command, tmp_path: Path) -> None:
+def test_unused_is_refused_for_a_trace(cli: Command, tmp_path: Path) -> None:
     trace = tmp_path / "trace.itf.json"
     trace.write_text('{"vars": ["x"], "states": [{"x": 1}]}')
     assert cli("show", trace).code == 0

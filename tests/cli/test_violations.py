@@ -1,4 +1,4 @@
-"""Everything that is wrong with an instance, and values along its behaviours."""
+"""`check` with `every` (all violations of an instance) and `watch` (values along a behaviour)."""
 
 from __future__ import annotations
 
@@ -61,6 +61,6 @@ def test_values_along_a_behaviour(spec: Path) -> None:
     assert "{c for c in Client if holder == c}: {} → {Client1}" in text
 
 
-def test_a_watched_expression_must_be_one(spec: Path) -> None:
+def test_an_invalid_watched_expression_is_an_error(spec: Path) -> None:
     with pytest.raises(spectrace.Error, match="did you mean `done`"):
         spectrace.check(spec, watch="len(don)")

@@ -110,7 +110,7 @@ def test_what_cannot_be_weakened(cli, tmp_path: Path) -> None:
 
 
 def states(instance: Instance) -> tuple[Result, set[object]]:
-    """What the definition says, and the states that it finds."""
+    """The result of the reference engine, and the states that it finds."""
     explorer = Explorer(instance, Limits(max_states=2000))
     return explorer.run(), {*explorer.states}
 
@@ -133,7 +133,7 @@ ALL = [pytest.param(name, 1, marks=pytest.mark.slow) for name in ("everything", 
 
 @pytest.mark.parametrize(("name", "step"), [("everything", 4), *ALL])
 def test_changes_are_judged_as_the_definition_does(name: str, step: int) -> None:
-    """Each as a spec of its own."""
+    """Each changed spec is also explored from scratch by the reference engine."""
     spec = load_model(Source("everything.spec", EVERYTHING)) if name == "everything" else load(name)
     instance = bind(spec)
     _, known = states(instance)
@@ -158,7 +158,7 @@ def test_changes_are_judged_as_the_definition_does(name: str, step: int) -> None
 
 
 def test_only_what_is_in_the_text_is_changed(tmp_path: Path) -> None:
-    """Not the guards of `steps`, nor what is imported."""
+    """Generated guards of `steps` and imported modules are not changed."""
     spec = tmp_path / "p.spec"
     text = (
         "import queue as q\n    Item = Job\n    room = 1\nsteps at\n    while true\n        action Put\n            q.put(true)\n"

@@ -1,7 +1,7 @@
 // Runs TLC once for each line of the input, whose words are separated by tabs: a folder, then the arguments.
 // What TLC prints goes to the file `printed` in the folder. Then the answer is the line `done`.
 //
-// TLC keeps its state in static fields, so each run loads its classes anew. Only Java's own classes stay loaded and compiled.
+// TLC keeps its state in static fields, so each run reloads its classes. Only Java's own classes stay loaded and compiled.
 
 import java.io.*;
 import java.net.*;

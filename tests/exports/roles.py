@@ -1,4 +1,4 @@
-"""Specs whose names are words of other languages, each in one role of a spec, and in another one of the next spec."""
+"""Generates specs that use given names in every role: as a sort, a variable, an action, and so on."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ ROLES = WORDS.split()
 
 
 def rotated(names: Sequence[str], by: int) -> dict[str, list[str]]:
-    """Each name in one role; in another one for every `by` below the number of roles."""
+    """Assigns each name to a role.  Each `by` below the number of roles gives a name a different role."""
     roles: dict[str, list[str]] = {r: [] for r in ROLES}
     for n, name in enumerate(names):
         roles[ROLES[(n + by) % len(ROLES)]].append(name)
@@ -20,7 +20,7 @@ def rotated(names: Sequence[str], by: int) -> dict[str, list[str]]:
 
 
 def spec(protocol: str, roles: dict[str, list[str]]) -> str:
-    """A spec that uses every one of these names: its steps go through them one after the other."""
+    """A spec that uses every one of these names: its actions use them in turn."""
     r = {k: v or [f"Plain_{k}"] for k, v in roles.items()}
     first, enum, record = r["sort"][0], r["enum"][0], r["record"][0]
     member, identity = r["member"][0], r["identity"][0]

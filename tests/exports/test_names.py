@@ -1,5 +1,5 @@
-"""Names that are words of TLA+, of TLC's configuration, of its modules or of the export itself, in every role of a spec: the
-module gives each thing another name that is free, and TLC runs it."""
+"""Names that TLA+, TLC's configuration, its modules or the export reserve, in every role of a spec: the export replaces them
+by unique free names, and TLC runs the module."""
 
 from __future__ import annotations
 
@@ -21,30 +21,30 @@ from spectrace.checker.report.tla.words import BUILT_IN, CONFIGURATION, MODULES,
 from spectrace.checker.source import Source
 
 SIMILAR = """WF SF WF_ SF_ WF_x SF_vars xWF_x W S a_1 b_ x_1 _1 _1x __ _a STATE_ State TLC Bags Sequences message"""
-NOT_HERE = {"none", "fault"}  # words of our own language, in some of the roles
-DRAWN = sorted((SANY | BUILT_IN | CONFIGURATION | OPERATORS | OWN | NAMES | {*SIMILAR.split()}) - NOT_HERE)
+SPEC_KEYWORDS = {"none", "fault"}  # reserved in specs, in some of the roles
+TESTED_NAMES = sorted((SANY | BUILT_IN | CONFIGURATION | OPERATORS | OWN | NAMES | {*SIMILAR.split()}) - SPEC_KEYWORDS)
 
 
-def drawn(by: int) -> Instance:
-    return bind(load_model(Source("names.spec", spec("named", rotated(DRAWN, by)))))
+def instance_with_roles(by: int) -> Instance:
+    return bind(load_model(Source("names.spec", spec("named", rotated(TESTED_NAMES, by)))))
 
 
-def top(text: str) -> list[str]:
-    """The names that stand for one thing in the whole module."""
+def top_level_names(text: str) -> list[str]:
+    """The top-level names of a module."""
     lists = re.findall(r"^(?:CONSTANTS|VARIABLES) (.*)$", text, re.M)
     return [*(n for x in lists for n in x.split(", ")), *re.findall(r"^(\w+)(?:\(.*\))? ==", text, re.M)]
 
 
 def bound(text: str) -> set[str]:
-    """Those of parameters and bound variables."""
+    """The names of parameters and bound variables."""
     given = re.findall(r"^\w+\((.*)\) ==", text, re.M)
     return {n for x in given for n in x.split(", ")} | set(re.findall(r"(?:\\[EA]|\[|\{|CHOOSE) ?(\w+) \\in", text))
 
 
 @pytest.mark.parametrize("by", [pytest.param(i, marks=[pytest.mark.slow] if i % 5 else []) for i in range(len(ROLES))])
 def test_every_name_is_free(by: int) -> None:
-    text, config = export(drawn(by))
-    names = top(text)
+    text, config = export(instance_with_roles(by))
+    names = top_level_names(text)
     assert len(names) == len(set(names)) > 100 and not bound(text) & set(names)
     given = (bound(text) | set(names)) - NAMES - OWN
     assert not given & (SANY | BUILT_IN | CONFIGURATION | OPERATORS)
@@ -54,12 +54,22 @@ def test_every_name_is_free(by: int) -> None:
 
 
 def test_names_stay_apart() -> None:
-    """Records keep their fields by it."""
-    every = {*DRAWN, *MODULES, *(f"{n}_" for n in DRAWN), *(f"x{n}" for n in DRAWN), "_", "_x", "_1xx", "xSF", "xxSF"}
+    """`identifier` is injective, so record fields do not collide."""
+    every = {
+        *TESTED_NAMES,
+        *MODULES,
+        *(f"{n}_" for n in TESTED_NAMES),
+        *(f"x{n}" for n in TESTED_NAMES),
+        "_",
+        "_x",
+        "_1xx",
+        "xSF",
+        "xxSF",
+    }
     assert len({identifier(n) for n in every}) == len(every)
 
 
-def test_no_module_stands_in_the_way_of_another() -> None:
+def test_module_names_do_not_shadow_standard_modules() -> None:
     """Some file systems do not tell tlc.tla from TLC.tla."""
     taken = {m.lower() for m in MODULES}
     assert not [m for m in MODULES for n in (m, m.lower(), m.upper()) if module_name(n).lower() in taken]
@@ -70,7 +80,7 @@ def test_no_module_stands_in_the_way_of_another() -> None:
 @pytest.mark.parametrize("by", range(0, len(ROLES), 3))
 def test_tlc_runs_it(by: int, tmp_path: Path) -> None:
     jar()
-    instance = drawn(by)
+    instance = instance_with_roles(by)
     result = found(instance, False)
     agree(result, run_tlc(instance, False, tmp_path))
 

@@ -1,5 +1,5 @@
-"""Behaviours of random specs as ITF: read back they are the same, and every value is one of the type that `varTypes` names,
-in the notation of Apalache."""
+"""Behaviours of random specs as ITF: they round-trip, and every value has the type that `varTypes` gives in
+Apalache's notation."""
 
 from __future__ import annotations
 
@@ -85,7 +85,7 @@ class Types:
 
 
 def fits(j: Any, t: Any) -> bool:
-    """Is an ITF value one of a type?"""
+    """Does an ITF value have this type?"""
     match t:
         case ("Int",):
             return bool(j.keys() == {"#bigint"} and re.fullmatch("-?[0-9]+", j["#bigint"]))
@@ -110,7 +110,7 @@ def fits(j: Any, t: Any) -> bool:
     raise AssertionError(t)
 
 
-def written(seed: int) -> None:
+def check_round_trip(seed: int) -> None:
     """One behaviour of a random spec, written and read."""
     try:
         text = attempted(random.Random(seed).randint)
@@ -130,11 +130,11 @@ def written(seed: int) -> None:
 @pytest.mark.filterwarnings("ignore::hypothesis.errors.HypothesisDeprecationWarning")
 def test_some_behaviours() -> None:
     for seed in range(12):
-        written(seed)
+        check_round_trip(seed)
 
 
 @pytest.mark.slow
 @pytest.mark.filterwarnings("ignore::hypothesis.errors.HypothesisDeprecationWarning")
 def test_many_behaviours() -> None:
     for seed in range(12, 300):
-        written(seed)
+        check_round_trip(seed)

@@ -1,6 +1,6 @@
 """Random whole specs, exported and given to TLC: the same states, depth and verdict, and counterexamples of the same length.
 
-So the outside witness also sees what no shipped spec does.  Another SPECTRACE_SEED (a number) takes other specs.
+This covers constructs that no shipped spec uses.  SPECTRACE_SEED (a number) selects other specs.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ SEED = int(os.environ.get("SPECTRACE_SEED", "0"))
 
 
 def explored(instance: Instance, symmetry: bool, deadlock: bool) -> Result | None:
-    """What we find, or None if there is nothing to compare: too large, or nothing ever happens."""
+    """Our result, or None if there is nothing to compare: too large, or nothing ever happens."""
     exploration = Exploration(instance, symmetry, deadlock=deadlock)
     try:
         result = exploration.run(Limits(max_states=MAX_STATES))
@@ -44,8 +44,8 @@ def explored(instance: Instance, symmetry: bool, deadlock: bool) -> Result | Non
 
 
 def same_level(result: Result, tlc: Tlc) -> bool:
-    """Of several things wrong at equal depth, TLC reports another than we do; a fault is a step of its own there. While it
-    expands a level, it may find a step that is wrong before a state from which there is none."""
+    """Did TLC report another violation of the same level?  In TLC a fault is an extra step, and a violating step may be found
+    before a deadlock in the same level."""
     ours = 0 if result.trace is None else len(result.trace)
     if result.verdict == Verdict.DEADLOCK and "Deadlock reached" not in tlc.text and tlc.steps == ours + 1:
         return not tlc.holds
@@ -64,7 +64,7 @@ def compare(text: str, symmetry: bool, folder: Path) -> None:
     except (BindError, ExportError):  # no initial value, or a loop that is too long for TLC
         reject()
     except AssertionError as error:
-        if "Overflow when computing" in str(error):  # TLC has 32 bits, which the export has said
+        if "Overflow when computing" in str(error):  # TLC's numbers have 32 bits: the export must have warned
             exporter = Exporter(instance, symmetry, deadlock)
             exporter.text()
             assert exporter.numbers.warnings, text

@@ -1,4 +1,4 @@
-"""Proofs written as SMT-LIB: what is in the files is what was asked, and a second solver confirms the shipped proofs."""
+"""Proofs written as SMT-LIB: the files have the answers of their queries, and a second solver confirms the shipped proofs."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from spectrace.checker.errors import Unable
 from spectrace.checker.settings import Mistake
 
 
-def said(text: str) -> str:
+def z3_answer(text: str) -> str:
     """What Z3 answers to a file, read from its text alone."""
     solver = z3.Solver()
     solver.set("timeout", 20_000)
@@ -30,26 +30,26 @@ def status(text: str) -> str:
 
 def test_the_proof_of_an_instance() -> None:
     files = smt2("two_phase_commit", "three", {"RM": 2})
-    assert {status(t) for t in files.values()} == {said(t) for t in files.values()} == {"unsat"}
+    assert {status(t) for t in files.values()} == {z3_answer(t) for t in files.values()} == {"unsat"}
     assert sum("preserved" in n for n in files) == 5 * 7  # lemmas, actions
 
 
 def test_what_is_refuted_is_satisfiable() -> None:
     files = smt2("two_phase_commit", "hasty", {"RM": 2})
-    answers = {n: (status(t), said(t)) for n, t in files.items()}
+    answers = {n: (status(t), z3_answer(t)) for n, t in files.items()}
     assert ("sat", "sat") in answers.values() and all(a == b for a, b in answers.values())
 
 
 def test_the_proof_for_any_size() -> None:
     files = smt2("two_phase_commit", unbounded=True)
     assert {status(t) for t in files.values()} == {"unsat"}
-    assert {said(t) for n, t in files.items() if "DecisionIsSent" in n} == {"unsat"}
+    assert {z3_answer(t) for n, t in files.items() if "DecisionIsSent" in n} == {"unsat"}
     text = next(t for n, t in files.items() if "implied_Consistent" in n)
     assert text.startswith("; two_phase_commit, any sizes\n; can Consistent be false where the others and the lemmas hold?")
 
 
 @pytest.mark.parametrize("unbounded", [False, True])
-def test_what_there_was_no_time_for_is_written_all_the_same(unbounded: bool, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_unanswered_queries_are_written_as_unknown(unbounded: bool, monkeypatch: pytest.MonkeyPatch) -> None:
     def late(*_: object, **__: object) -> None:
         raise Late
 
@@ -71,12 +71,12 @@ def test_no_time_to_draw_the_quantifier_graph() -> None:
         prove("lock_server", unbounded=True, show="epr", time_limit=1e-9)
 
 
-def test_a_witness_is_for_behaviours() -> None:
+def test_witness_is_refused_for_smt2() -> None:
     with pytest.raises(Mistake, match="--witness is for --to itf"):
         command("two_phase_commit", "smt2", witness="Committed")
 
 
-TRIES = ({}, {"enum-inst": "true"}, {"finite-model-find": "true"})
+CVC5_OPTIONS = ({}, {"enum-inst": "true"}, {"finite-model-find": "true"})
 SECONDS = (2, 5, 60)
 
 
@@ -84,7 +84,7 @@ def confirmed(text: str) -> bool:
     """Does cvc5 say unsat, with one of these options?"""
     import cvc5
 
-    for options, seconds in zip(TRIES, SECONDS, strict=True):
+    for options, seconds in zip(CVC5_OPTIONS, SECONDS, strict=True):
         terms = cvc5.TermManager()
         solver = cvc5.Solver(terms)
         for n, v in {"tlimit-per": str(1000 * seconds), **options}.items():

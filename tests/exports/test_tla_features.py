@@ -1,5 +1,5 @@
-"""Every feature of the language, exported and run by TLC: the specs in `features/` and those of the engines' corners together use
-every node of the syntax and every operator, and that they do is looked at.
+"""Every feature of the language, exported and run by TLC: tests check that the specs in `features/` and the engines' corner
+cases together use every node of the syntax and every operator.
 """
 
 from __future__ import annotations
@@ -29,9 +29,9 @@ from test_constructs import SPECS
 TEXTS = {p.stem: p.read_text(encoding="utf-8") for p in sorted((Path(__file__).parent / "features").glob("*.spec"))} | SPECS
 INSTANCES = [(name, i) for name, text in TEXTS.items() for i in load_model(Source(name, text)).instances]
 BASES = {s.Node, s.Decl, s.Item, s.TypeExpr, s.Stmt, s.Expr}
-# Scenarios, as TLA+ says nothing of single behaviours.
-NOT_SAID = {s.ScenarioDecl, s.Event, s.Who, s.Listing}
-MADE = {"endless", "in_set", "fits", "inject", "is", "project"}  # by the lowering, for every spec
+# Scenarios have no counterpart in TLA+.
+NOT_EXPORTED = {s.ScenarioDecl, s.Event, s.Who, s.Listing}
+GENERATED = {"endless", "in_set", "fits", "inject", "is", "project"}  # operators that only the lowering generates
 
 
 def parts(x: Any) -> Iterator[Any]:
@@ -47,10 +47,10 @@ def parts(x: Any) -> Iterator[Any]:
 def test_every_node_of_the_syntax_is_there() -> None:
     every = {c for c in vars(s).values() if isinstance(c, type) and issubclass(c, s.Node)}
     used = {type(x) for text in TEXTS.values() for x in parts(parse(Source("features", text)))}
-    assert every - used == BASES | NOT_SAID
+    assert every - used == BASES | NOT_EXPORTED
 
 
-def test_what_is_left_out_is_told() -> None:
+def test_omitted_scenarios_are_mentioned() -> None:
     text = TEXTS["constant"] + "scenario nothing_happens\n    expect true\n"
     model = load_model(Source("constant", text))
     assert "left out: the scenario nothing_happens" in export(bind(model, next(iter(model.instances))))[0]
@@ -58,7 +58,7 @@ def test_what_is_left_out_is_told() -> None:
 
 def test_every_operator_is_there() -> None:
     used = {x.op for text in TEXTS.values() for x in parts(load_model(Source("features", text))) if isinstance(x, ir.Apply)}
-    assert set(TABLE) - used == MADE
+    assert set(TABLE) - used == GENERATED
 
 
 def test_every_fault_and_network_is_there() -> None:

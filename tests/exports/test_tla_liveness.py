@@ -1,6 +1,6 @@
 """Random specs with fairness, exported: TLC, the definition and the native engine, with symmetry and without, agree on them.
 
-Another SPECTRACE_SEED (a number) takes other specs, and SPECTRACE_SPECS another number of them.
+SPECTRACE_SEED (a number) selects other specs, and SPECTRACE_SPECS sets how many.
 """
 
 from __future__ import annotations
@@ -37,7 +37,7 @@ def test_tlc_agrees_on_fairness(chunk: int, tmp_path: Path) -> None:
         if verdicts is None:
             continue
         instance = bind(load_model(Source("random", text)))
-        asked = [t for t in instance.temporal if t.kind != "recoverable"]  # TLC has no word for it
+        asked = [t for t in instance.temporal if t.kind != "recoverable"]  # TLA+ cannot express it
         hold, others = ([t for t in asked if verdicts[t.name] == holds] for holds in (True, False))
         if not hold or (others and number % 2):  # a run of TLC takes much longer than all the rest
             hold, others = [], [others[number // 2 % len(others)]]
@@ -47,7 +47,7 @@ def test_tlc_agrees_on_fairness(chunk: int, tmp_path: Path) -> None:
 
 @pytest.mark.slow
 def test_conditions_without_variables(tmp_path: Path) -> None:
-    """TLC takes `<>TRUE` for false."""
+    """TLC evaluates `<>TRUE` as false."""
     jar()
     text = """protocol constant
         sort P

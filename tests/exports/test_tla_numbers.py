@@ -1,4 +1,4 @@
-"""TLC has numbers of 32 bits, and what would need more is said when a spec is exported."""
+"""TLC's numbers have 32 bits: the export refuses larger constants, and warns of arithmetic that may overflow."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ def test_wide_ranges_of_small_values_are_no_trouble() -> None:
         ("6:18", "4,000,000,000", {"instance": "much"}),
     ],
 )
-def test_what_cannot_be_written_is_refused_with_its_place(place: str, number: str, other: dict[str, str]) -> None:
+def test_large_constants_are_refused_with_their_place(place: str, number: str, other: dict[str, str]) -> None:
     with pytest.raises(
         ExportError, match=f"^a/sizes.spec:{place}: TLC has no numbers beyond 2,147,483,647, and here is {number}$"
     ):
@@ -62,7 +62,7 @@ def test_what_cannot_be_written_is_refused_with_its_place(place: str, number: st
         ("sum(x for i in range(0, 3))", "sum(x for i in range(0, 3))", "30,000,000,000"),
     ],
 )
-def test_what_arithmetic_may_reach_is_told(result: str, told: str, most: str) -> None:
+def test_possible_overflow_gets_a_warning(result: str, told: str, most: str) -> None:
     found = exporter(RESULT=result)
     text, _ = found.text()
     (warning,) = found.numbers.warnings[:1]

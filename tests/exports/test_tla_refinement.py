@@ -1,6 +1,6 @@
-"""Random pairs of specs, exported: TLC says of each refinement what the definition says.
+"""Random pairs of specs, exported: TLC and the definition agree on each refinement.
 
-Another SPECTRACE_SEED (a number) takes other specs, and SPECTRACE_SPECS another number of them.
+SPECTRACE_SEED (a number) selects other specs, and SPECTRACE_SPECS sets how many.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Behaviours as pages, SVG, Mermaid and PlantUML: their structure, and that text stays text."""
+"""Behaviours as pages, SVG, Mermaid and PlantUML: their structure, and the escaping of text."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def hasty() -> spectrace.Result:
 
 
 @given(st.text())
-def test_text_stays_text_in_markup(text: str) -> None:
+def test_text_is_escaped_in_markup(text: str) -> None:
     assert ElementTree.fromstring(f"<a b='{markup(text)}'>{markup(text)}</a>").text == (isolated(visible(text)) or None)
     assert not UNSEEN.search(visible(text))
 
@@ -42,7 +42,7 @@ def test_texts_fit(text: str, cells: int) -> None:
 
 
 @pytest.mark.parametrize("form", FORMATS)
-def test_nothing_in_a_text_means_anything(form: str) -> None:
+def test_texts_cannot_inject_markup(form: str) -> None:
     """The structure of a picture does not depend on its texts."""
     for seed in range(12):
         plain, nasty = (drawn(behaviour(4, 30, seed, 10, names), form) for names in ((), NASTY[seed * 4 :]))
@@ -64,8 +64,8 @@ def _structure(form: str, text: str) -> object:
     return [re.match(r"(@?\w+(?: ->x? \w+)?)", line)[1] for line in text.splitlines()]  # type: ignore[index]
 
 
-def test_marked_characters() -> None:
-    """What has a meaning in Mermaid and PlantUML is never written as it is."""
+def test_syntax_characters_are_escaped() -> None:
+    """Characters that are syntax in Mermaid or PlantUML are always escaped."""
     for text in NASTY:
         assert not re.search(r"[;<>%`$\"~\\\n]|#(?!\d+;)|\bend\b", re.sub(r"#\d+;", "", mermaid.text(text)))
         assert not re.search(r"[;<>%`$\"~\\\n!@'/|*#]", re.sub(r"<U\+[0-9A-F]+>", "", plantuml.text(text)))

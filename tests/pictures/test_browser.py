@@ -27,7 +27,7 @@ CURRENT = "document.querySelector('tr.on').dataset.n"
 
 @pytest.fixture
 def opened(chromium: Browser, tmp_path: Path) -> Callable[..., Browser]:
-    """Opens the page of a behaviour, and checks that it asks for nothing else."""
+    """Opens the page of a behaviour, and checks that it makes no other request."""
 
     def call(b: Behaviour, fragment: str = "", width: int = 1280, dark: bool = False) -> Browser:
         file = tmp_path / "page.html"
@@ -75,7 +75,7 @@ def test_the_state_after_each_step(opened: Callable[..., Browser]) -> None:
         assert found.run("document.querySelectorAll('#state .new').length") == len(step.changes), n
 
 
-def test_a_cycle_goes_on(opened: Callable[..., Browser]) -> None:
+def test_stepping_wraps_around_a_cycle(opened: Callable[..., Browser]) -> None:
     found = opened(behaviour(2, 6, loop=3), "#6")
     assert found.run(CURRENT) == "6"
     found.press("ArrowRight")
@@ -95,8 +95,8 @@ def test_every_text_is_shown_as_it_is(opened: Callable[..., Browser]) -> None:
 
 @pytest.mark.parametrize("width", [390, 1280])
 @pytest.mark.parametrize(("lanes", "long"), [(2, False), (7, True), (30, False)])
-def test_no_text_lies_on_another(opened: Callable[..., Browser], width: int, lanes: int, long: bool) -> None:
-    """Neither in the lanes nor beside them."""
+def test_texts_do_not_overlap(opened: Callable[..., Browser], width: int, lanes: int, long: bool) -> None:
+    """Checks the texts in the lanes and those beside them."""
     names = ("a_rather_long_name_of_something",) if long else ()
     found = opened(behaviour(lanes, 40, names=names), width=width)
     overlaps = found.run("""[...document.querySelectorAll('td svg, th svg')].flatMap(svg => {
@@ -129,7 +129,7 @@ def test_colours_have_contrast(opened: Callable[..., Browser]) -> None:
 
 
 def test_five_hundred_steps(opened: Callable[..., Browser], chromium: Browser) -> None:
-    """The page opens at once and steps without a pause, in seconds of processor time; it takes a fifth of the bounds."""
+    """Opening the page and stepping are fast.  The limits are in processor seconds, about five times what is needed."""
     chromium.ask("Performance.enable", timeDomain="threadTicks")
 
     def spent() -> float:
@@ -164,7 +164,7 @@ def test_mermaid_draws_it(chromium: Browser, tmp_path: Path) -> None:
     (tmp_path / "page.html").write_text(f'<meta charset="utf-8"><body><script src="{Path(script).as_uri()}"></script>')
     chromium.open(tmp_path / "page.html")
     chromium.run("mermaid.initialize({startOnLoad: false})")
-    for seed in range(20):  # a text that meant something would end the diagram, or what follows it
+    for seed in range(20):  # unescaped syntax would break the rest of the diagram
         assert "again and again" in chromium.run(f"({draw})({json.dumps(mermaid.mermaid(behaviour(4, 30, seed, 10, NASTY)))})")
     for text in NASTY:
         b = behaviour(2, 6, names=(text,))

@@ -73,7 +73,7 @@ def test_clicks_and_keys(opened: Callable[..., Browser]) -> None:
     assert steps(b) == ["RM1: Prepare"]
 
 
-def test_what_goes_wrong_is_told(opened: Callable[..., Browser]) -> None:
+def test_violations_and_unreachable_goals_are_shown(opened: Callable[..., Browser]) -> None:
     trace = spectrace.check("two_phase_commit", "hasty").trace
     b = opened(spectrace.explorer("two_phase_commit", "hasty", start=trace), 390)
     assert "Consistent is false" in b.run("$('properties').textContent") and len(steps(b)) == 3
@@ -82,8 +82,8 @@ def test_what_goes_wrong_is_told(opened: Callable[..., Browser]) -> None:
     assert len(steps(b)) == 3 and b.run("$('said').textContent") == "no state from here on is like that"
 
 
-def test_text_stays_text(opened: Callable[..., Browser]) -> None:
-    """Also the name of a log, with which the behaviour begins."""
+def test_text_is_escaped(opened: Callable[..., Browser]) -> None:
+    """The name of a log, which labels the first state, is escaped too."""
     run = spectrace.explorer("two_phase_commit")
     for text in NASTY[:6]:
         b = opened(Explorer(run.instance, run.starts, f"after line 1 of {text}"))

@@ -74,7 +74,7 @@ def test_labels_tell_states_apart() -> None:
     assert len({n.lines for n in nodes}) == len(nodes) == 293
 
 
-def test_texts_stay_text() -> None:
+def test_texts_are_escaped() -> None:
     plain, nasty = drawing(20), drawing(20, texts=NASTY)
     ElementTree.fromstring(states.svg(nasty))
     tags = [[t for t, _ in Page(states.html(d)).tags if t not in ("text", "tspan")] for d in (plain, nasty)]
@@ -106,7 +106,7 @@ def test_what_a_notebook_shows() -> None:
 
 @pytest.mark.slow
 def test_a_page_in_a_notebook(chromium: Browser, tmp_path: Path) -> None:
-    """Its scripts run, and it asks for nothing."""
+    """The page has no script errors, and makes no requests."""
     result = spectrace.check("two_phase_commit", "hasty", engine="python")
     page = tmp_path / "notebook.html"
     page.write_text(f"<!doctype html><meta charset=utf-8>{result._repr_html_()}", encoding="utf-8")

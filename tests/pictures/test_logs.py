@@ -20,7 +20,7 @@ TRACES = Path(__file__).parents[2] / "traces"
 REJECTED = sorted(p for p in TRACES.glob("*/rejected/*") if p.parts[-3] != "recorders")
 
 
-def told(page: str) -> dict[str, Any]:
+def page_data(page: str) -> dict[str, Any]:
     """The data of a page."""
     found = json.loads(Page(page).scripts[0])
     assert isinstance(found, dict)
@@ -30,7 +30,7 @@ def told(page: str) -> dict[str, Any]:
 def test_a_rejected_log() -> None:
     log = TRACES / "two_phase_commit" / "rejected" / "aborts_on_commit.ndjson"
     page = spectrace.validate("two_phase_commit", log).html()
-    steps = told(page)["steps"]
+    steps = page_data(page)["steps"]
     assert [s["process"] for s in steps] == ["", "rm2", "rm3", "TM", "TM", "rm1", "TM", "TM", "rm2"]
     assert steps[-1]["label"].endswith("(line 9)") and steps[-1]["changes"] == []
     assert steps[7]["arrows"] == steps[8]["arrows"] != []  # the commit that it answers with an abort
@@ -102,7 +102,7 @@ def test_a_long_run_is_drawn_from_its_end() -> None:
 
 
 def test_any_line_can_be_drawn() -> None:
-    """Records are files: a field can hold anything."""
+    """Records come from files, so a field can have any JSON type."""
     lines = run(NASTY)
     html(of_record(lines, title="run"))
     for wrong in (None, 3, "x", [], [[]], {}, {"a": []}):
@@ -146,7 +146,7 @@ def test_bars_do_not_overlap() -> None:
     assert all(chart.x[o.start] <= x <= chart.x[o.end or 0] for o, x in chart.effects())
 
 
-def test_texts_of_a_history_stay_text() -> None:
+def test_texts_of_a_history_are_escaped() -> None:
     plain, nasty = history(("a",) * len(NASTY)), history(NASTY)
     ElementTree.fromstring(histories.svg(nasty))
     tags = [[t for t, _ in Page(histories.html(t)).tags if t not in ("text", "path")] for t in (plain, nasty)]

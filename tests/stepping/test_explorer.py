@@ -36,7 +36,7 @@ def test_steps(run: Explorer) -> None:
 
 @pytest.mark.parametrize("spec", ["two_phase_commit", "lease_lock", "alternating_bit"])
 def test_it_offers_what_the_definition_allows(spec: str) -> None:
-    """Every step, whatever way leads there."""
+    """Along a random walk with steps back, the offered steps are those of the definition."""
     run, rnd = spectrace.explorer(spec), random.Random(4)
     for _ in range(12):
         expected = [o.state for _, o in outcomes(run.instance, run._state)]
@@ -113,7 +113,7 @@ def test_from_a_log() -> None:
 
 
 def test_from_a_record() -> None:
-    """Of `spectrace run`: the messages in transit are part of the state."""
+    """After a record of `spectrace run`, the messages in transit are part of the state."""
     log = TRACES / "two_phase_commit" / "accepted" / "run.ndjson.gz"
     run = spectrace.explorer("two_phase_commit", start=log)
     assert run.begin == "after line 16 of run.ndjson.gz" and run.next[0] == "RM1 receives Abort"

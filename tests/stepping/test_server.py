@@ -1,4 +1,4 @@
-"""The server of `spectrace explore`: it answers its own page, and nobody else."""
+"""The server of `spectrace explore`: it answers only requests from its own page."""
 
 from __future__ import annotations
 
@@ -85,14 +85,14 @@ def test_other_pages_are_refused(server: Server, headers: dict[str, str], status
     ],
 )
 def test_wrong_requests(server: Server, path: str, body: Any, status: int) -> None:
-    """An answer that says why, and the server goes on."""
+    """The answer has an error message, and the server keeps running."""
     found, text, _ = ask(server, "POST", path, body)
     assert found == status and json.loads(text)["error"]
     assert ask(server, "POST", "/view", {"choices": [0]})[0] == 200
 
 
 def test_a_request_that_is_too_long(server: Server) -> None:
-    """It is refused by its length, before anything of it is read."""
+    """The request is refused by its Content-Length, before the body is read."""
     for length in ("2000000", "-1", "x"):
         found, text, _ = ask(server, "POST", "/view", b"", Content_Length=length)
         assert found == 413 and json.loads(text)["error"]

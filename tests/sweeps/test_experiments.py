@@ -1,4 +1,4 @@
-"""What experiments/README.md says of the results."""
+"""Checks the results that experiments/README.md states."""
 
 from __future__ import annotations
 

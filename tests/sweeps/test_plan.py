@@ -129,7 +129,7 @@ def test_a_size_with_the_name_of_a_column(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("command", MEASURED)
 def test_settings_are_flags_and_parameters(command: str) -> None:
-    """Of the command, and of the function that has its name."""
+    """Each setting is a flag of the command, and a parameter of the library function of the same name."""
     group: Any = typer.main.get_command(app)
     flags = {flag for p in group.get_command(None, command).params for flag in p.opts}
     parameters = {*inspect.signature(getattr(spectrace, command)).parameters, "witness"}
@@ -145,8 +145,8 @@ def test_what_is_measured_decides_about_symmetry() -> None:
     assert runs(read({"run": run, "plot": {"x": "goal", "y": ["states"]}}))[0]["symmetry"] is False
 
 
-def test_messages_of_one_name() -> None:
-    """They are figures, if a spec here has such a message."""
+def test_figures_by_message() -> None:
+    """`FIGURE.MESSAGE` is a figure if a spec of the sweep has that message."""
     run = {"spec": "ricart_agrawala", "witness": "Critical"}
     plot = {"x": "nodes", "y": "witness_messages.Reply"}
     assert read({"run": run, "plot": plot, "measure": "witness_messages.Request"}).plots
@@ -164,7 +164,7 @@ def test_encodings(encoding: str, tmp_path: Path) -> None:
     assert plan.title == "Größe" and len(plan.runs) > 1
 
 
-def test_a_spec_lies_beside_the_file(tmp_path: Path) -> None:
+def test_spec_paths_are_relative_to_the_sweep_file(tmp_path: Path) -> None:
     (tmp_path / "mine.spec").write_text(
         "protocol mine\nvar x: 0..3 = 0\naction Up\n    require x < 3\n    x := x + 1\nterminal: x == 3\n"
     )
@@ -184,7 +184,7 @@ def test_experiments_have_no_mistakes(path: Path) -> None:
     assert read(path).plots
 
 
-def test_a_change_of_an_abstract_spec_is_a_change(tmp_path: Path) -> None:
+def test_a_changed_abstract_spec_changes_the_key_of_a_run(tmp_path: Path) -> None:
     """Runs are stored by the text of their spec and of those that it refines."""
     below, above = tmp_path / "below.spec", tmp_path / "above.spec"
     above.write_text("protocol above\nvar x: 0..3 = 0\naction Up\n    require x < 3\n    x := x + 1\nterminal: true\n")

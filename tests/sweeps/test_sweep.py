@@ -24,7 +24,7 @@ from spectrace.checker.sweeps.plan import read
 from spectrace.checker.sweeps.store import Store, is_done
 from spectrace.checker.sweeps.worker import measured
 
-SLOWLY = {"spec": "two_phase_commit", "engine": "python"}  # compiles nothing
+PYTHON_RUN = {"spec": "two_phase_commit", "engine": "python"}  # compiles nothing
 
 
 def measure(command: str = "check", **run: Any) -> dict[str, Any]:
@@ -65,8 +65,8 @@ def test_figures_of_other_commands() -> None:
 
 
 def test_messages_of_random_walks() -> None:
-    """They are counted if they are measured.  With three nodes that all begin, of which the highest number comes last, there are
-    six messages."""
+    """Messages are counted if `measure` asks for them.  Three nodes that all start, in the worst order around the ring, send six
+    Election messages."""
     run = {"command": "simulate", "spec": "chang_roberts", "traces": 3, "weights": "Wake=10000", "sizes": {"clockwise": False}}
     plan = read({"run": run, "measure": ["messages.Election", "most_messages"]})
     (chosen,) = plan.runs.values()
@@ -76,14 +76,14 @@ def test_messages_of_random_walks() -> None:
 
 
 def test_simulated_times() -> None:
-    """Nobody can take over before an election timeout is over, and no answer comes before its request has travelled."""
+    """A new leader needs at least an election timeout, and every answer has a positive latency."""
     settings = {"spec": "raft", "duration": "4s", "check": False, "clients": 1, "faults": "leader=1"}
     found = measure("run", **settings, timers="Timeout=500ms..600ms,Heartbeat=40ms")
     assert 0.4 < found["leaderless_median"] <= found["leaderless_99"] <= found["leaderless_most"] < 4
     assert 0 < found["latency_median"] <= found["latency_most"] < 4
 
 
-def test_whatever_goes_wrong_is_a_verdict() -> None:
+def test_errors_become_verdicts() -> None:
     plan = read({"run": {"spec": "die_hard", "sizes": {"small": 5, "big": 3}}})
     (run,) = plan.runs.values()
     model = plan.models[run.source]
@@ -94,8 +94,8 @@ def test_whatever_goes_wrong_is_a_verdict() -> None:
 
 
 @pytest.fixture
-def here(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Runs are made in this process."""
+def in_process(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Executes runs in this process instead of in workers."""
 
     def run(self: pool.Pool, tasks: Iterable[pool.Task]) -> Generator[tuple[str, Run, dict[str, Any]]]:
         yield from ((key, run, measured(self.models[run.source], run)) for key, run in tasks)
@@ -103,22 +103,22 @@ def here(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(pool.Pool, "run", run)
 
 
-def test_only_what_is_new_is_run(here: None, tmp_path: Path) -> None:
+def test_only_what_is_new_is_run(in_process: None, tmp_path: Path) -> None:
     store = tmp_path / "runs.sqlite"
     seen: list[tuple[int, int, str]] = []
-    small = {"run": {**SLOWLY, "sizes": {"RM": [1, 2]}, "max_states": 1000}}
+    small = {"run": {**PYTHON_RUN, "sizes": {"RM": [1, 2]}, "max_states": 1000}}
     first = spectrace.sweep(small, store=store, progress=lambda *told: seen.append(told))
     assert [row["states"] for row in first] == [12, 56] and first.ran == 2 and first.exit == 0
     assert [done for done, _, _ in seen] == [0, 1, 2] and "RM = 2" in seen[-1][2]
-    larger = {"run": {**SLOWLY, "sizes": {"RM": "1..3"}, "max_states": 1000}, "title": "more"}
+    larger = {"run": {**PYTHON_RUN, "sizes": {"RM": "1..3"}, "max_states": 1000}, "title": "more"}
     second = spectrace.sweep(larger, store=store)
     assert [row["states"] for row in second] == [12, 56, 288] and second.ran == 1
     assert second.rows[:2] == first.rows
     assert cli.run(shlex.split(first.rows[1]["repeated_by"])[1:]) == 0  # the command of this run alone
 
 
-def test_a_higher_limit_runs_again_what_the_old_one_ended(here: None, tmp_path: Path) -> None:
-    store, run = tmp_path / "runs.sqlite", {**SLOWLY, "sizes": {"RM": 7}}
+def test_a_higher_limit_repeats_runs_that_hit_the_old_one(in_process: None, tmp_path: Path) -> None:
+    store, run = tmp_path / "runs.sqlite", {**PYTHON_RUN, "sizes": {"RM": 7}}
     first = spectrace.sweep({"run": run, "time_limit": 0.1}, store=store)
     assert [row["stopped_by"] for row in first] == ["time"]
     assert spectrace.sweep({"run": run, "time_limit": 0.05}, store=store).ran == 0
@@ -126,7 +126,7 @@ def test_a_higher_limit_runs_again_what_the_old_one_ended(here: None, tmp_path: 
 
 
 def test_a_run_that_kills_its_process_is_a_row(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
-    """One dies, and one hangs beyond its time limit; the others are run."""
+    """The first run kills its worker, the second hangs beyond its time limit, and the third still runs."""
     broken = """
 from spectrace.checker.sweeps import worker
 import os, signal, time
@@ -140,7 +140,7 @@ worker.measured = measured
 main()"""
     monkeypatch.setattr(pool, "WORKER", pool.WORKER.replace("\nmain()", broken))
     monkeypatch.setattr(pool, "GRACE", 0.1)
-    sweep = {"run": {**SLOWLY, "repeat": 3, "time_limit": 3}}
+    sweep = {"run": {**PYTHON_RUN, "repeat": 3, "time_limit": 3}}
     found = spectrace.sweep(sweep, store=tmp_path / "runs.sqlite", jobs=1)
     assert [row["verdict"] for row in found] == ["crashed", "unknown", "holds"]
     assert "killed" in found.rows[0]["message"] and found.rows[1]["stopped_by"] == "time"
@@ -154,10 +154,10 @@ main()"""
 def test_a_process_that_does_not_start(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(pool, "WORKER", "raise SystemExit(3)")
     with pytest.raises(spectrace.Mistake, match="does not start: exit code 3"):
-        spectrace.sweep({"run": SLOWLY}, jobs=1)
+        spectrace.sweep({"run": PYTHON_RUN}, jobs=1)
 
 
-def test_a_killed_sweep_goes_on(tmp_path: Path) -> None:
+def test_a_killed_sweep_resumes(tmp_path: Path) -> None:
     file, store = tmp_path / "s.toml", tmp_path / "s.sqlite"
     file.write_text('[[run]]\nspec = "two_phase_commit"\nengine = "python"\nsizes.RM = [1, 2]\nrepeat = 400\n')
     sweep = subprocess.Popen(command("sweep", file, "--jobs", 1), env=environment(), stdout=subprocess.PIPE)
@@ -179,11 +179,11 @@ def _stored(store: Path) -> int:
         return 0
 
 
-def test_a_store_that_is_none(tmp_path: Path) -> None:
+def test_an_invalid_store_is_refused(tmp_path: Path) -> None:
     (tmp_path / "text").write_text("this is not a database, but a text that is long enough to be one")
     with sqlite3.connect(tmp_path / "other") as base:
         base.execute("CREATE TABLE mine (x)")
     for name in ("text", "other", "no/folder"):
         with pytest.raises(spectrace.Mistake, match="cannot use"):
-            spectrace.sweep({"run": SLOWLY}, store=tmp_path / name)
+            spectrace.sweep({"run": PYTHON_RUN}, store=tmp_path / name)
     assert (tmp_path / "text").read_text().startswith("this is not")

@@ -1,4 +1,4 @@
-"""What is made of the rows: text, CSV, JSON, Parquet, plots and a page."""
+"""The outputs of a sweep: text, CSV, JSON, Parquet, plots and a page."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ PLOTS = [
 
 @pytest.fixture
 def sweep() -> Sweep:
-    """Rows that nothing had to run for."""
+    """A sweep with made-up rows."""
     plan = read({"title": MARKUP, "run": RUN, "plot": PLOTS})
     rows: list[dict[str, Any]] = []
     for key, run in plan.runs.items():

@@ -37,12 +37,12 @@ def _unwritten(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
             still.append(x.name)
     if not still:
         return
-    start, rules = initial(program, [s for s in program.initial if _about(s) in still])
+    start, rules = initial(program, [s for s in program.initial if _variable_of(s) in still])
     yield from rules
     yield from (equal(state[v], start[v]) for v in still)
 
 
-def _about(s: object) -> str:
+def _variable_of(s: object) -> str:
     """The variable that an initial statement is about."""
     if isinstance(s, Require | Check):  # a condition on its chosen initial value
         return next((name.partition("#")[0] for name in sorted(free(s.cond)) if "#init" in name), "")

@@ -24,7 +24,7 @@ from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.verdict import Finding, Progress, Result, State, Trace, Verdict
 
 INDUCTIVE_AT = 2  # the path length at which inductive properties are dropped
-MAX_CONFLICTS = 5000  # the solver's budget for finding them
+MAX_CONFLICTS = 5000  # the solver's budget for finding the inductive properties
 
 
 class Stopped(Exception):
@@ -90,7 +90,7 @@ class Bmc:
         if n == INDUCTIVE_AT:
             self._drop_inductive()
         goes = z3.And(t.at(t.inside, n), t.at(t.changes, n - 1) if self._extend(n - 1) else True)
-        self.cut = self.cut or (t.inside is not True and self._sat(self._named(t.at(negation(t.inside), n))))
+        self.cut = self.cut or (t.inside is not True and self._sat(self._literal_for(t.at(negation(t.inside), n))))
         asked = [(b, z3.And(goes, t.at(b.when, n))) for b in self.bad_states]
         if n:
             asked += [(b, t.at(both(b.when, t.moves), n - 1)) for b in self.bad_steps if b.rank == "step"]
@@ -133,18 +133,18 @@ class Bmc:
         """The violation to report.  If there is none, their negations are asserted, which helps with the next level."""
         if not asked:
             return None
-        some = self._named(z3.Or([x for _, x in asked]))
+        some = self._literal_for(z3.Or([x for _, x in asked]))
         if not self._sat(some):
             self.solver.add(z3.Not(some), *(z3.Not(x) for _, x in asked))
             return None
         for b, x in sorted(asked, key=lambda a: (Finding.RANKS[a[0].rank], a[0].index)):
-            if self._sat(self._named(x)):
+            if self._sat(self._literal_for(x)):
                 return Found(b, *self._path(n))
         raise AssertionError("a disjunction is satisfiable, but none of its parts")
 
     def _look_for_witnesses(self, n: int) -> None:
         for name, bit in self.template.reachable.items():
-            if name not in self.witnesses and bit is not False and self._sat(self._named(self.template.at(bit, n))):
+            if name not in self.witnesses and bit is not False and self._sat(self._literal_for(self.template.at(bit, n))):
                 self.witnesses[name] = behaviour(self.instance, *self._path(n))
 
     # the solver
@@ -159,7 +159,7 @@ class Bmc:
             raise Stopped
         return bool(answer == z3.sat)
 
-    def _named(self, x: z3.BoolRef) -> z3.BoolRef:
+    def _literal_for(self, x: z3.BoolRef) -> z3.BoolRef:
         """A literal that implies a term, to be assumed in a check."""
         self.asked += 1
         name = z3.Bool(f"ask {self.asked}")

@@ -180,7 +180,7 @@ def unknown(vars: dict[str, types.Type], prefix: str = "") -> Row:
     if len(named) > MAX_BITS:
         raise TooLarge(f"a state has more than {MAX_BITS:,} bits")
     seen: set[str] = set()
-    bits = [variable(_once(name, seen)) for *_, name in named]
+    bits = [variable(_unique_name(name, seen)) for *_, name in named]
     reader = Reader(iter(bits))
     state: dict[str, Sym] = {}
     spans: dict[str, range] = {}
@@ -192,7 +192,7 @@ def unknown(vars: dict[str, types.Type], prefix: str = "") -> Row:
     return Row(bits, [k for _, k, _ in named], state, spans, rules, reader.order, reader.origin)
 
 
-def _once(name: str, seen: set[str]) -> str:
+def _unique_name(name: str, seen: set[str]) -> str:
     """A unique name: bits of the same name would be the same bit."""
     while name in seen:
         name += "'"

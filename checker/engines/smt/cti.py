@@ -50,8 +50,8 @@ class Minimiser:
         """(a model, is it known to be the smallest?)  The model is None if the solver found none in time."""
         if not self._sat():
             return None, False
-        minimal = self._fewest() and self._first(self.facts) and self._first(self.others)
-        minimal = minimal and self._first(self.induction.template.selected(self.induction.k - 1))
+        minimal = self._minimise_facts() and self._prefer_false(self.facts) and self._prefer_false(self.others)
+        minimal = minimal and self._prefer_false(self.induction.template.selected(self.induction.k - 1))
         return self.model, minimal
 
     def _sat(self, *more: z3.BoolRef) -> bool | None:
@@ -70,7 +70,7 @@ class Minimiser:
         assert self.model is not None
         return bool(z3.is_true(self.model.eval(b, model_completion=True)))
 
-    def _fewest(self) -> bool:
+    def _minimise_facts(self) -> bool:
         """Minimises the number of facts, and asserts it."""
         while n := sum(map(self._true, self.facts)):
             fewer = z3.Bool(f"fewer than {n}")
@@ -84,7 +84,7 @@ class Minimiser:
         self.solver.add([z3.Not(b) for b in self.facts])
         return True
 
-    def _first(self, bits: list[z3.BoolRef]) -> bool:
+    def _prefer_false(self, bits: list[z3.BoolRef]) -> bool:
         """Makes as many bits false as possible, from the last to the first."""
         for b in reversed(bits):
             answer = not self._true(b) or self._sat(z3.Not(b))

@@ -1,7 +1,7 @@
 """Functions of Z3's C interface that take and return addresses as numbers.
 
 z3py converts and checks every argument and result in Python, which takes ten times as long as Z3 needs for a small term.  These
-functions check nothing, and know only the main context.
+functions check nothing, and work only in the main context.
 """
 
 from __future__ import annotations
@@ -21,33 +21,33 @@ HERE = CONTEXT.ref().value
 ADDRESS = "Q" if ctypes.sizeof(c_void_p) == 8 else "I"  # the type code of an array
 
 
-def _bare(name: str, result: Any, *more: Any) -> Any:
+def _c_function(name: str, result: Any, *more: Any) -> Any:
     """The C function that a z3py function wraps.  Its first parameter is the context."""
     function = getattr(z3core, name).__defaults__[0].f
     return ctypes.PYFUNCTYPE(result, c_void_p, *more)(ctypes.cast(function, c_void_p).value or 0)
 
 
-make_and = _bare("Z3_mk_and", c_void_p, c_uint, c_void_p)
-make_or = _bare("Z3_mk_or", c_void_p, c_uint, c_void_p)
-make_not = _bare("Z3_mk_not", c_void_p, c_void_p)
-make_equal = _bare("Z3_mk_eq", c_void_p, c_void_p, c_void_p)
-make_if = _bare("Z3_mk_ite", c_void_p, c_void_p, c_void_p, c_void_p)
-node_kind = _bare("Z3_get_ast_kind", c_uint, c_void_p)
-arity = _bare("Z3_get_app_num_args", c_uint, c_void_p)
-argument = _bare("Z3_get_app_arg", c_void_p, c_void_p, c_uint)
-body = _bare("Z3_get_quantifier_body", c_void_p, c_void_p)
-_declaration = _bare("Z3_get_app_decl", c_void_p, c_void_p)
-_declaration_kind = _bare("Z3_get_decl_kind", c_uint, c_void_p)
-_hold = _bare("Z3_inc_ref", None, c_void_p)
-_symbol = _bare("Z3_mk_string_symbol", c_void_p, c_char_p)
-_constant = _bare("Z3_mk_const", c_void_p, c_void_p, c_void_p)
+make_and = _c_function("Z3_mk_and", c_void_p, c_uint, c_void_p)
+make_or = _c_function("Z3_mk_or", c_void_p, c_uint, c_void_p)
+make_not = _c_function("Z3_mk_not", c_void_p, c_void_p)
+make_equal = _c_function("Z3_mk_eq", c_void_p, c_void_p, c_void_p)
+make_if = _c_function("Z3_mk_ite", c_void_p, c_void_p, c_void_p, c_void_p)
+node_kind = _c_function("Z3_get_ast_kind", c_uint, c_void_p)
+arity = _c_function("Z3_get_app_num_args", c_uint, c_void_p)
+argument = _c_function("Z3_get_app_arg", c_void_p, c_void_p, c_uint)
+body = _c_function("Z3_get_quantifier_body", c_void_p, c_void_p)
+_declaration = _c_function("Z3_get_app_decl", c_void_p, c_void_p)
+_declaration_kind = _c_function("Z3_get_decl_kind", c_uint, c_void_p)
+_hold = _c_function("Z3_inc_ref", None, c_void_p)
+_symbol = _c_function("Z3_mk_string_symbol", c_void_p, c_char_p)
+_constant = _c_function("Z3_mk_const", c_void_p, c_void_p, c_void_p)
 _BOOL = z3.BoolSort()
 
 
 class Boolean(z3.BoolRef):  # type: ignore[misc]
     """A Boolean term that is released without the checks of z3py, which take longer than making it."""
 
-    def __del__(self, release: Any = _bare("Z3_dec_ref", None, c_void_p), here: int = HERE) -> None:
+    def __del__(self, release: Any = _c_function("Z3_dec_ref", None, c_void_p), here: int = HERE) -> None:
         if self.ctx.ctx is not None:  # when Python exits, the context and the globals may go first
             release(here, self.ast)
 

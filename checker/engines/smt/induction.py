@@ -62,13 +62,13 @@ class Induction:
     def bare(self, q: Query) -> z3.BoolRef:
         """The condition that must be unsatisfiable, without the lemmas and invariants as hypotheses (k = 1)."""
         t = self.template
-        return self._impossible(replace(q, given=()), t.at(t.inside, 0))
+        return self._condition(replace(q, given=()), t.at(t.inside, 0))
 
     def condition(self, q: Query) -> z3.BoolRef:
         """The condition that must be unsatisfiable."""
-        return self._impossible(q, self.hypothesis())
+        return self._condition(q, self.hypothesis())
 
-    def _impossible(self, q: Query, hypothesis: z3.BoolRef) -> z3.BoolRef:
+    def _condition(self, q: Query, hypothesis: z3.BoolRef) -> z3.BoolRef:
         t, last = self.template, self.k - 1
         match q.kind:
             case p.INITIALLY:
@@ -106,9 +106,9 @@ class Induction:
         good = both(t.inside, self.good((*self.plan.lemmas, *self.plan.invariants)))
         moved = [t.at(t.moves, i) for i in range(self.k - 1)]
         ordered = [t.at(all_of(t.pre.order), 0)]  # symmetry breaking: the slots of the first state are sorted
-        return z3.And(ordered + [t.at(good, i) for i in range(self.k)] + moved + list(self._different()))
+        return z3.And(ordered + [t.at(good, i) for i in range(self.k)] + moved + list(self._distinct_states()))
 
-    def _different(self) -> Iterator[z3.BoolRef]:
+    def _distinct_states(self) -> Iterator[z3.BoolRef]:
         for i, j in combinations(range(self.k), 2):
             pairs = zip(self.template.row(i), self.template.row(j), strict=True)
             yield term(any_of(negation(same(a, b)) for a, b in pairs))

@@ -126,7 +126,7 @@ class Runner:
             yield from self.run(s.then if c else s.orelse, path)
             return
         yes, no = replace(path, guard=both(path.guard, c)), replace(path, guard=both(path.guard, negation(c)))
-        if not (_computes(s.then) and _computes(s.orelse)):
+        if not (_has_single_path(s.then) and _has_single_path(s.orelse)):
             yield from self.run(s.then, yes)
             yield from self.run(s.orelse, no)
             return
@@ -169,10 +169,11 @@ def _merged(c: Bit, a: Sym, b: Sym) -> Sym:
     return a if a is b else chosen_of(c, a, b)
 
 
-def _computes(body: tuple[Stmt, ...]) -> bool:
+def _has_single_path(body: tuple[Stmt, ...]) -> bool:
     """Is the block free of `require` and `choose`, so that it has a single path?"""
     return not any(
-        isinstance(s, Require | Choose) or (isinstance(s, IfStmt) and not (_computes(s.then) and _computes(s.orelse)))
+        isinstance(s, Require | Choose)
+        or (isinstance(s, IfStmt) and not (_has_single_path(s.then) and _has_single_path(s.orelse)))
         for s in body
     )
 
@@ -192,7 +193,7 @@ def rules(program: Program, state: dict[str, Sym]) -> tuple[list[Rule], list[Fau
     return found, faults
 
 
-class _Starter(Runner):
+class _InitialRunner(Runner):
     """Runs the initial statements.  A choice becomes a solver variable instead of a fork, since processes choose
     independently."""
 
@@ -212,7 +213,7 @@ class _Starter(Runner):
 
 def initial(program: Program, body: Sequence[Stmt] | None = None) -> tuple[dict[str, Sym], list[Bit]]:
     """The initial state (or the state after `body`, a part of the initial statements), and the constraints on its variables."""
-    starter = _Starter(program.vars)
+    starter = _InitialRunner(program.vars)
     nothing = {v: junk(t) for v, t in program.vars.items()}
     ends = list(starter.run(program.initial if body is None else tuple(body), Path(True, nothing, {})))
     if not ends:

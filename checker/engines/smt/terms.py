@@ -22,7 +22,7 @@ class TooLarge(Exception):
     """A value or a program has too many cases for the solver."""
 
 
-def few(n: int, what: str) -> None:
+def check_cases(n: int, what: str) -> None:
     """Raises TooLarge if there are too many cases."""
     if n > MAX_CASES:
         raise TooLarge(f"{n:,} {what}")
@@ -332,7 +332,7 @@ def _cross(parts: Iterable[Any]) -> list[tuple[tuple[Value, ...], Bit]]:
     out: list[tuple[tuple[Value, ...], Bit]] = [((), True)]
     for p in parts:
         inner = cases(p)
-        few(len(out) * len(inner), "values to tell apart")
+        check_cases(len(out) * len(inner), "values to tell apart")
         out = [((*xs, x), both(b, bit)) for xs, b in out for x, bit in inner]
     return out
 
@@ -346,10 +346,10 @@ def _slot_cases(v: Slots) -> list[tuple[Value, Bit]]:
 
 def known(v: Any) -> Value:
     """The plain value of a constant.  Raises ValueError if it is not constant."""
-    return plain(_depends, v)
+    return plain(_not_constant, v)
 
 
-def _depends(_: Bit) -> bool:
+def _not_constant(_: Bit) -> bool:
     raise ValueError("it depends on something")
 
 

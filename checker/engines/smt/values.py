@@ -29,10 +29,10 @@ from spectrace.checker.engines.smt.terms import (
     Table,
     at_most,
     cases,
+    check_cases,
     chosen_of,
     count,
     equal,
-    few,
     is_flat,
     junk,
     occurs,
@@ -69,7 +69,7 @@ class Values:
     def arith(self, op: str, a: OneHot, b: OneHot) -> OneHot:
         """Combines each pair of cases; a division by zero gives no case."""
         f, partial = ARITH[op], op in ("div", "mod")
-        few(len(a.cases) * len(b.cases), "pairs of numbers to compute with")
+        check_cases(len(a.cases) * len(b.cases), "pairs of numbers to compute with")
         pairs = ((x, y) for x in a.cases for y in b.cases if y or not partial)
         return one_hot((f(x, y), both(a.cases[x], b.cases[y])) for x, y in pairs)
 
@@ -172,7 +172,7 @@ class Values:
     def each(self, t: types.Type, v: Any) -> list[tuple[Bit, Sym]]:
         """(guard, element) for every possible element of a set or bag, each once."""
         if isinstance(v, Mask):
-            few(len(v.bits), "elements to go through")
+            check_cases(len(v.bits), "elements to go through")
             return [(bit, self.constant(t.elem, k)) for k, bit in v.bits.items()]  # type: ignore[attr-defined]
         if not v.bag:
             return list(v.items)
@@ -266,10 +266,10 @@ class Values:
             case Table(), types.MapOf(_, e):
                 return all_of(self.fits(x, e) for x in v.cells.values())
             case ((Mask() | Slots() | Sequence()), (types.Set(e, cap) | types.Seq(e, cap) | types.BagOf(e, cap))):
-                return both(self._short(v, cap), self._all_fit(v, e))
+                return both(self._within_capacity(v, cap), self._all_fit(v, e))
         return True
 
-    def _short(self, v: Any, cap: Any) -> Bit:
+    def _within_capacity(self, v: Any, cap: Any) -> Bit:
         most = len(v.bits if isinstance(v, Mask) else v.items)
         if cap is None or most <= cap:
             return True
@@ -370,7 +370,7 @@ class Values:
                 return Product(None, tuple(inner(e, i) for i, e in enumerate(es)))
             case types.Set(e, cap) if is_flat(t):
                 out = Mask({v: variable(f"{name}[{v}]") for v in types.values(e)})
-                rules.append(self._short(out, cap))
+                rules.append(self._within_capacity(out, cap))
                 return out
             case types.Set(e, int(cap)) | types.BagOf(e, int(cap)):
                 return self._declare_slots(t, [inner(e, i) for i in range(cap)], name, rules)

@@ -38,7 +38,7 @@ class AnySize:
     def __init__(self, encoded: Unbounded, words: Atoms, end: float, start: Needed) -> None:
         self.encoded, self.words, self.end = encoded, words, end
         self.actions = {n: i for i, n in enumerate(p.distinct(encoded.steps))}
-        self._said: dict[Clause, F] = {}
+        self._clause_formulas: dict[Clause, F] = {}
         self._model: Any = None
         self.implied = self._implied(start)
 
@@ -132,7 +132,7 @@ class AnySize:
     def _small(self, formulas: list[Any], names: list[Any]) -> Any:
         """A small model."""
         for n in SIZES:
-            few = [self._few(s, n) for s in self.sorts()]
+            few = [self._at_most_elements(s, n) for s in self.sorts()]
             answer, model = self._check([*formulas, *few], names)
             if answer == z3.sat:
                 return model
@@ -144,16 +144,16 @@ class AnySize:
         own = [w.sort(Sort(n)) for n in self.encoded.model.sorts]
         return [*own, *(s for _, s in w.ordered.values()), *(w.quorum(n)[0] for n in w.quorums)]
 
-    def _few(self, sort: Any, n: int) -> Any:
+    def _at_most_elements(self, sort: Any, n: int) -> Any:
         x, cs = unknown(sort), [unknown(sort, "few") for _ in range(n)]
         return z3.ForAll([x], z3.Or([x == c for c in cs]))
 
     # clauses
 
     def _here(self, c: Clause) -> F:
-        if c not in self._said:
-            self._said[c] = self.formula(c, self.encoded.here)
-        return self._said[c]
+        if c not in self._clause_formulas:
+            self._clause_formulas[c] = self.formula(c, self.encoded.here)
+        return self._clause_formulas[c]
 
     def formula(self, c: Clause, where: Expressions) -> F:
         """The clause as a formula over a state."""

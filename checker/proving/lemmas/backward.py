@@ -19,7 +19,7 @@ from spectrace.checker.proving.lemmas.atoms import Clause
 from spectrace.checker.proving.lemmas.pool import Pool
 from spectrace.checker.proving.lemmas.samples import Bits, Tables
 
-MAX_STEPS = 40  # lemmas that are tried for one query
+MAX_LEMMAS_PER_QUERY = 40  # lemmas that are tried for one query
 INITIALLY = "initially"
 
 
@@ -95,7 +95,7 @@ class Backward:
     def run(self) -> list[Clause] | None:
         """Lemmas that complete the proof; None if no clauses do.  Raises Late."""
         while True:
-            needed, failed = self._closed(None)
+            needed, failed = self._closure(None)
             if failed is None:
                 return needed if self.start else self._fewest(needed)  # with `start`, the clauses are minimal already
             if failed.clause is None:
@@ -113,12 +113,12 @@ class Backward:
         """A subset that suffices; tries to leave out the longest first."""
         for c in sorted(found, key=lambda c: (-self.pool.weight(c) - len(c.types), c.key)):
             if c in found:
-                kept, failed = self._closed([x for x in found if x != c])
+                kept, failed = self._closure([x for x in found if x != c])
                 found = kept if failed is None else found
-        self._closed(found)  # updates `proved` for the final clauses
+        self._closure(found)  # updates `proved` for the final clauses
         return found
 
-    def _closed(self, allowed: list[Clause] | None) -> tuple[list[Clause], Target | None]:
+    def _closure(self, allowed: list[Clause] | None) -> tuple[list[Clause], Target | None]:
         """The transitive closure of the clauses that the goals need, or the first target that cannot be proved.  `allowed`: if
         given, the only clauses that may be used."""
         todo = [Target(query=q) for q in self.oracle.goals()]
@@ -141,15 +141,15 @@ class Backward:
         if old is not None and (allowed is None or old <= set(allowed)):
             return old
         given = list(dict.fromkeys([*known, *self.start])) if allowed is None else allowed
-        if self._as_before(t, part, set(given)):
+        if self._proved_by_hint(t, part, set(given)):
             return self.proved[t, part]
         try:
-            for _ in range(MAX_STEPS):
+            for _ in range(MAX_LEMMAS_PER_QUERY):
                 core = self.oracle.ask(t, part, given)
                 if core is not None:
                     self.proved[t, part] = core
                     return core
-                c = self._another() if allowed is None else None
+                c = self._excluding_clause() if allowed is None else None
                 if c is None or c in given:
                     return None
                 given = [*given, c]
@@ -157,7 +157,7 @@ class Backward:
             pass
         return None
 
-    def _as_before(self, t: Target, part: str, given: set[Clause]) -> bool:
+    def _proved_by_hint(self, t: Target, part: str, given: set[Clause]) -> bool:
         """Tries to prove the query from its hint."""
         hint = self.hints.get(self.oracle.asked(t, part))
         if hint is None or not hint <= given:
@@ -174,11 +174,11 @@ class Backward:
         """The clauses that were needed, as hints."""
         return {self.oracle.asked(t, part): core for (t, part), core in self.proved.items()}
 
-    def _another(self) -> Clause | None:
+    def _excluding_clause(self) -> Clause | None:
         """A clause that excludes the last counterexample."""
         self.tried.bad += 1
-        return self.pool.against(*self.oracle.bad(), self._late)
+        return self.pool.against(*self.oracle.bad(), self._check_time)
 
-    def _late(self) -> None:
+    def _check_time(self) -> None:
         if time.perf_counter() > self.oracle.end:
             raise Late

@@ -97,7 +97,7 @@ class Finder:
         where = self._first()
         if where is None:
             return "what is to be proved is false at small sizes, or too large to be explored"
-        self._look_around(where)
+        self._sample_other_sizes(where)
         self.words = Atoms(self.model, self._byzantine())
         self.words.atoms = self._encodable(self.words) if self.unbounded else self.words.atoms
         why: str | None = None
@@ -166,10 +166,10 @@ class Finder:
                 return None
         return None
 
-    def _look_around(self, where: Instance) -> None:
+    def _sample_other_sizes(self, where: Instance) -> None:
         """Adds states of other sizes, to exclude clauses that hold only at the sizes of the main instance."""
         if self.unbounded:
-            for other in self._around(where):
+            for other in self._other_sizes(where):
                 self._sample(other, MAX_OTHER_STATES)
 
     def _larger(self, where: Instance) -> Instance | None:
@@ -211,7 +211,7 @@ class Finder:
                 return
             sizes = {**sizes, large: sizes[large] - 1}
 
-    def _around(self, where: Instance) -> Iterator[Instance]:
+    def _other_sizes(self, where: Instance) -> Iterator[Instance]:
         """The smallest instance; those with one size changed, to any smaller value or to one more; a large one for each
         quorum."""
         sizes = {n: where.sizes[n] for n in self._open_sizes()}
@@ -274,7 +274,7 @@ class Finder:
         def ask(q: Query) -> Answered:
             left(self.end)
             where = proof.actions[q.action] if q.action is not None else ""
-            few = _fewer(q, proof, self.names, hints.get((q.kind, q.target, where)))
+            few = _with_fewer_lemmas(q, proof, self.names, hints.get((q.kind, q.target, where)))
             budget = Budget(proof.settings.timeout)
             first = encoded.ask(few, budget.cap(budget.seconds / 2)) if few else None
             if first is not None and first.status == "proved":
@@ -293,7 +293,7 @@ class Finder:
         return proof
 
 
-def _fewer(q: Query, proof: Proof, found: dict[str, Clause], wanted: list[str] | None) -> Query | None:
+def _with_fewer_lemmas(q: Query, proof: Proof, found: dict[str, Clause], wanted: list[str] | None) -> Query | None:
     """The query with only the `wanted` ones of the found lemmas as hypotheses.  This is sound: the hypotheses are a subset of
     those of the original query."""
     allowed = q.given if q.kind == p.IMPLIED else (*proof.plan.lemmas, *proof.plan.invariants)

@@ -30,7 +30,7 @@ from spectrace.checker.proving.lemmas.atoms import Atom
 Bits = NDArray[np.bool_]
 MAX_CELLS = 1 << 25  # of a block of rows
 MAX_CHOICES = 4096  # assignments of the variables of an atom or a clause
-MAX_SHOWN = 16  # violating rows that are collected for a false clause
+MAX_VIOLATING = 16  # violating rows that are collected for a false clause
 
 
 @dataclass(frozen=True)
@@ -83,11 +83,11 @@ class Tables:
         return distinct(out.reshape(-1, len(grid.wanted)))
 
     def broken(self, tables: list[Bits], grid: Grid, columns: list[int], bad: Bits) -> Bits:
-        """Up to MAX_SHOWN complete rows that have the values `bad` in these columns."""
+        """Up to MAX_VIOLATING complete rows that have the values `bad` in these columns."""
         index = self._index(grid)
         parts = ((tables[grid.wanted[c][0]][:, index[c]], b) for c, b in zip(columns, bad, strict=True))
         alike = np.logical_and.reduce([t if b else ~t for t, b in parts])
-        at = np.flatnonzero(alike.any(axis=1))[:MAX_SHOWN]
+        at = np.flatnonzero(alike.any(axis=1))[:MAX_VIOLATING]
         chosen = alike[at].argmax(axis=1)
         out = np.empty((len(at), len(grid.wanted)), dtype=np.bool_)
         for k, (a, _) in enumerate(grid.wanted):

@@ -348,7 +348,7 @@ def _joined(a: Pattern, between: str, b: Pattern, cost: int) -> Pattern:
 
 
 def _product(head: str, fields: list[list[Pattern]]) -> Iterator[Pattern]:
-    """Every way to fill the places of a record, tuple or message."""
+    """Every combination of values for the fields of a record, tuple or message."""
     for row in product(*fields):
         out = Pattern(head, (), 0)
         for i, x in enumerate(row):

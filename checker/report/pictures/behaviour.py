@@ -19,7 +19,7 @@ from spectrace.checker.verdict import Trace
 
 ALL_LANES = 8  # with more processes, only those that take part have lanes
 RECEIVES, ACTS = re.compile(r"([\w .-]+) receives (.+?)(?: from ([\w .-]+))?"), re.compile(r"([\w .-]+): (.+)")  # labels of steps
-WITHOUT = "(gone)"  # the new value of a location that has disappeared
+REMOVED = "(gone)"  # the new value of a location that has disappeared
 
 
 @dataclass(frozen=True)
@@ -91,7 +91,7 @@ class Behaviour:
         if not bracket:
             return (kind, path) if kind in known else ("", path)
         keys = {lane.removeprefix(f"{kind} ") if kind else lane: lane for lane in known}
-        key = max((k for k in keys if rest.startswith(f"{k}]")), key=len, default=None)  # a name can have brackets of its own
+        key = max((k for k in keys if rest.startswith(f"{k}]")), key=len, default=None)  # a name can contain brackets
         return ("", path) if key is None else (keys[key], name + rest[len(key) + 1 :])
 
     @property
@@ -138,7 +138,7 @@ def of_trace(instance: Instance, t: Trace, **told: Any) -> Behaviour:
 
 
 def marked(steps: list[Moment], told: dict[str, Any]) -> list[Moment]:
-    """The steps, the last one marked if the picture shows something wrong."""
+    """The steps, with the last one marked if the picture shows a violation."""
     return [*steps[:-1], replace(steps[-1], wrong=True)] if steps and told.get("wrong") else steps
 
 
@@ -169,7 +169,7 @@ def of_itf(data: dict[str, Any], name: str) -> Behaviour:
 def _changes(old: dict[str, str], new: dict[str, str]) -> Iterable[Change]:
     for path in dict.fromkeys([*old, *new]):
         if old.get(path) != new.get(path):
-            yield Change(path, old.get(path, ""), new.get(path, WITHOUT))
+            yield Change(path, old.get(path, ""), new.get(path, REMOVED))
 
 
 def _event(n: int, f: Frame, changes: Sequence[Change], state: dict[str, Any]) -> Event:

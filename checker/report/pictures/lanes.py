@@ -96,7 +96,7 @@ def _arrow(layout: Layout, i: int, a: Arrow) -> Iterator[Shape]:
     if there is None:
         yield _line(i, "msg", (to - 26, end - 12), (to, end), True)
     elif there == to:
-        yield _own(i, to, end if start is None or layout.far(a) else start, end)
+        yield _self_arrow(i, to, end if start is None or layout.far(a) else start, end)
     elif start is None or layout.far(a):  # a long arrow: draw only its two ends
         if start is not None:
             yield _line(i, "msg far", (there, start), (there + math.copysign(layout.gap * 0.36, to - there), start + 13), False)
@@ -105,7 +105,7 @@ def _arrow(layout: Layout, i: int, a: Arrow) -> Iterator[Shape]:
         yield _line(i, "msg", (there, start), (to, end), True)
 
 
-def _own(i: int, x: float, start: float, end: float) -> Shape:
+def _self_arrow(i: int, x: float, start: float, end: float) -> Shape:
     """A message from a process to itself."""
     start = min(start, end - 14)
     way = f"M{n(x)} {n(start)}C{n(x + 30)} {n(start + 4)} {n(x + 30)} {n(end - 4)} {n(x + DOT + 1)} {n(end)}"

@@ -6,7 +6,7 @@ const last = rows.length - 1;
 const main = document.querySelector('main');
 let now = -1, link;
 
-// The values after step n: those of the beginning, with the changes since.
+// The values after step n: the initial values with the changes of steps 1 to n.
 function values(n) {
   const found = data.first.slice();
   for (let i = 1; i <= n; i++) for (const [place, value] of data.steps[i].changes) found[place] = value;
@@ -43,7 +43,7 @@ function go(n, scroll = true) {
   if (last < 0) return;
   n = Math.max(0, Math.min(last, n));
   if (n === now) return;
-  const place = scroll && sight(n);  // read before anything changes: the page is laid out once
+  const place = scroll && scrollTarget(n);  // read before anything changes: the page is laid out once
   if (now >= 0) {
     rows[now].classList.remove('on');
     rows[now].removeAttribute('aria-current');
@@ -66,19 +66,19 @@ function go(n, scroll = true) {
 }
 
 // Where to scroll, so that a step and its process can be seen.
-function sight(n) {
+function scrollTarget(n) {
   const row = rows[n], cell = row.children[1], head = document.querySelector('thead').offsetHeight;
   let left = main.scrollLeft, top = main.scrollTop;
   const start = row.offsetTop, end = start + row.offsetHeight, height = main.clientHeight;
   if (start < top + head) top = start - head;
   else if (end > top + height || n === last) top = n === last && document.querySelector('.why') ? start - head : end - height;
-  const x = data.steps[n].x, room = main.clientWidth - told();
+  const x = data.steps[n].x, room = main.clientWidth - textWidth();
   if (x !== null && (cell.offsetLeft + x < left + 60 || cell.offsetLeft + x > left + room - 60)) left = cell.offsetLeft + x - room / 2;
   return [left, top];
 }
 
-// The width that the text covers, which stays in sight when the lanes are moved.
-const told = () => getComputedStyle(rows[0].lastElementChild).position === 'sticky' ? rows[0].lastElementChild.offsetWidth : 0;
+// The width of the text column, which stays visible when the lanes scroll sideways.
+const textWidth = () => getComputedStyle(rows[0].lastElementChild).position === 'sticky' ? rows[0].lastElementChild.offsetWidth : 0;
 const loops = () => data.loop !== null && data.loop < last;
 const next = () => go(now === last && loops() ? data.loop + 1 : now + 1);
 

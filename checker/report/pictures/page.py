@@ -14,7 +14,7 @@ from typing import Any
 import msgspec
 
 from spectrace.checker.report.pictures import lanes
-from spectrace.checker.report.pictures.behaviour import WITHOUT, Behaviour
+from spectrace.checker.report.pictures.behaviour import REMOVED, Behaviour
 from spectrace.checker.report.pictures.layout import CELL, GUTTER, Layout, Row
 from spectrace.checker.report.pictures.text import Line, clipped, markup, visible
 
@@ -25,7 +25,7 @@ MIN_SCALE = 0.6  # below this scale, larger paper is used
 
 @cache
 def part(name: str) -> str:
-    """A file beside this one."""
+    """The text of a file in this folder."""
     return Path(__file__).with_name(name).read_text(encoding="utf-8")
 
 
@@ -48,7 +48,7 @@ def html(b: Behaviour) -> str:
 
 
 def printed(width: float, height: float = 0) -> str:
-    """The style for paper: how large it is, and how far the picture is scaled down.  height: if the picture cannot be broken."""
+    """The CSS for printing: the paper size, and the scale of the picture.  height: given if it must fit on one page."""
     scales = [(min(1.0, w / width, h / height if height else 1.0), name) for w, h, name in PAPERS]
     scale, paper = next((s for s in scales if s[0] >= MIN_SCALE), max(scales))
     return f":root{{--zoom:{scale:.3f}}}@page{{size:{paper};margin:10mm}}"
@@ -93,7 +93,7 @@ def _foot(b: Behaviour) -> int:
 
 
 def header(title: str, claim: str, wrong: bool, facts: Iterable[str]) -> Iterator[str]:
-    """What a page begins with."""
+    """The HTML header of a page."""
     yield f"<header><h1>{markup(title)}</h1>"
     if claim:
         yield f'<p class="claim{" bad" * wrong}">{markup(claim)}</p>'
@@ -116,16 +116,16 @@ def table(b: Behaviour, layout: Layout) -> Iterator[str]:
     inside = _by_row(layout)
     for n, row in enumerate(layout.rows):
         if b.loop is not None and n == b.loop + 1:
-            yield _again(layout, row.top, "again and again:")
+            yield _loop_row(layout, row.top, "again and again:")
         look = "cycle" * (b.loop is not None and n > b.loop) + " wrong" * (n > 0 and b.steps[n - 1].wrong)
         yield f'<tr data-n="{n}" class="{look.strip()}"><td class="no">{n or ""}</td><td>{_picture(layout, row, inside[n])}</td>'
         yield f'<td class="told">{chr(10).join(inline(line, "span") for line in row.lines)}</td></tr>'
     if b.ending:
-        yield _again(layout, layout.height, b.ending)
+        yield _loop_row(layout, layout.height, b.ending)
     yield "</tbody></table>"
 
 
-def _again(layout: Layout, top: float, text: str) -> str:
+def _loop_row(layout: Layout, top: float, text: str) -> str:
     """A row between two steps."""
     box = f'width="{layout.width}" height="34" viewBox="0 {top:g} {layout.width} 34"'
     lines = f'<svg {box} aria-hidden="true">{lanes.lifelines(layout, top, top + 34)}</svg>'
@@ -176,7 +176,7 @@ def data(b: Behaviour, layout: Layout) -> dict[str, Any]:
             arrows.setdefault(a.end, []).append(i)
     steps: list[dict[str, Any]] = [{"label": b.begin, "process": "", "x": None, "changes": [], "arrows": []}]
     for n, s in enumerate(b.steps, 1):
-        changes = [(places[c.path], None if c.new == WITHOUT else visible(clipped(c.new, MAX_VALUE))) for c in s.changes]
+        changes = [(places[c.path], None if c.new == REMOVED else visible(clipped(c.new, MAX_VALUE))) for c in s.changes]
         who = {"process": visible(s.event.process or ""), "x": layout.x(s.event.process)}
         steps.append({"label": visible(s.label), **who, "changes": changes, "arrows": arrows.get(n, [])})
     return {

@@ -1,4 +1,4 @@
-"""Records of `spectrace run` as behaviours.  Their lines say everything that is drawn, so no spec is needed."""
+"""Records of `spectrace run` as behaviours.  Their lines contain everything that is drawn, so no spec is needed."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from spectrace.checker.report.display import Change
 from spectrace.checker.report.pictures.behaviour import Behaviour, Event, Moment, Passed
 
 MAX_STEPS = 500  # only this many last steps are drawn
-APART = ("id", "to", "from", "message")  # fields of a message that are not its content
+ENVELOPE_FIELDS = ("id", "to", "from", "message")  # fields of a message that are not its content
 
 
 class Recorded:
@@ -27,7 +27,7 @@ class Recorded:
         self.nodes: list[str] = []
 
     def line(self, d: dict[str, Any]) -> None:
-        """Adds what a line tells."""
+        """Adds the step of a line."""
         if d.get("event") == "run":
             self.nodes += [n for n in _dict(d.get("nodes")) if n not in self.nodes]
             return
@@ -99,7 +99,7 @@ class Recorded:
         return found
 
     def behaviour(self, **told: Any) -> Behaviour:
-        """The picture of the last steps, which are numbered anew."""
+        """The picture of the last steps, renumbered from 1."""
         before = self.count - len(self.steps)
         steps = [replace(m, event=_shifted(m.event, before)) for _, m in self.steps]
         if told.get("wrong") and steps:
@@ -133,7 +133,7 @@ def until(lines: Iterable[Any], file: str, number: int) -> Iterator[dict[str, An
 
 
 def _message(m: dict[str, Any]) -> str:
-    fields = [shown(v) for k, v in m.items() if k not in APART]
+    fields = [shown(v) for k, v in m.items() if k not in ENVELOPE_FIELDS]
     return str(m.get("message")) + (f"({', '.join(fields)})" if fields else "")
 
 

@@ -128,12 +128,12 @@ class Places:
         for sweep in range(SWEEPS):
             for layer in self.layers[:: 1 if sweep % 2 == 0 else -1]:
                 wanted = [[self.boxes[m].x for m in self.beside[n]] or [self.boxes[n].x] for n in layer]
-                self._settle(layer, [sum(xs) / len(xs) for xs in wanted])
+                self._place_layer(layer, [sum(xs) / len(xs) for xs in wanted])
         left = min((b.x - b.width / 2 for b in self.boxes), default=0.0) - MARGIN
         for b in self.boxes:
             b.x -= left
 
-    def _settle(self, layer: list[int], wanted: list[float]) -> None:
+    def _place_layer(self, layer: list[int], wanted: list[float]) -> None:
         """Places a layer at the least squared distance from `wanted`, by pooling: neighbours that would overlap move as one
         block."""
         room = [0.0]

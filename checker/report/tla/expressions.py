@@ -169,7 +169,7 @@ class Expressions:
         """An expression; composite ones in parentheses."""
         outer = self.numbers.at
         self.numbers.at = e.span or outer
-        self.numbers.look(e)
+        self.numbers.warn_of_overflow(e)
         try:
             return self._expr(e, scope)
         finally:

@@ -12,7 +12,7 @@ from spectrace.checker.report.tla.expressions import Scope
 from spectrace.checker.report.tla.numbers import ExportError
 from spectrace.checker.report.tla.steps import Steps, indent
 
-MAX_WAYS = 256  # argument combinations of a fair action: TLC makes a formula for each
+MAX_COMBINATIONS = 256  # argument combinations of a fair action: TLC makes a formula for each
 FORMULAS = {
     "eventually": "<>({})",
     "always eventually": "[]<>({})",
@@ -25,7 +25,7 @@ FORMULAS = {
 class Fairness(Steps):
     """Translates fairness conditions and temporal properties."""
 
-    def promises(self, a: Transition, plain: tuple[str, str], name: str, own: str) -> tuple[list[str], list[str]]:
+    def fairness_of(self, a: Transition, plain: tuple[str, str], name: str, own: str) -> tuple[list[str], list[str]]:
         """The extra definitions and the fairness formulas of an action.
 
         `plain`: the action's definition under `name`, and its call in Next.  `own`: the name for a second definition, used if
@@ -64,19 +64,21 @@ class Fairness(Steps):
                     body.append(ir.Require(apply("member", ir.Local(s.type, s.name), s.domain)))
             else:
                 body.append(s)
-        if ways > MAX_WAYS:
-            raise ExportError(f"{self.numbers.place}{a.name} is fair in {ways:,} ways, too many for TLC (at most {MAX_WAYS})")
+        if ways > MAX_COMBINATIONS:
+            raise ExportError(
+                f"{self.numbers.place}{a.name} is fair in {ways:,} ways, too many for TLC (at most {MAX_COMBINATIONS})"
+            )
         head = f"{name}({', '.join(n for n, _ in params)})" if params else name
         return f"{head} ==\n{indent(self.block(tuple(body), Scope(dict(self.names.vars))), 4)}\n", params
 
-    def asked_of_behaviours(self, t: Temporal) -> str:
+    def temporal_formula(self, t: Temporal) -> str:
         """A property as a formula."""
         binders = [(self.names.local(n), self.expr(domain, self.now())) for n, domain in t.binders]
         parts = [self._state_formula(e) for e in (t.first, t.then) if e is not None]
         return "".join(f"\\A {n} \\in {domain} : " for n, domain in binders) + FORMULAS[t.kind].format(*parts)
 
     def _state_formula(self, e: ir.Expr) -> str:
-        """A condition in a temporal formula.  TLC takes `<>TRUE` for false, so a constant one is made to read the variables."""
+        """A condition in a temporal formula.  TLC evaluates `<>TRUE` as false, so a constant one also reads `vars`."""
         text = self.expr(e, self.now())
         return text if reads(e) else f"({text}) /\\ vars = vars"
 

@@ -26,7 +26,7 @@ MAX_ORDERS = 5_040  # permutations of a sort: 7!
 
 
 def _too_large(t: Type) -> bool:
-    """Is there a map in it that TLC could not list?"""
+    """Does the type contain a map with too many keys for TLC?"""
     return (isinstance(t, MapOf) and is_vast(t)) or any(map(_too_large, children(t)))
 
 
@@ -45,16 +45,16 @@ class Exporter(Fairness):
         self.asked = {p.name: self.names.name(p.name) for p in instance.properties if p.kind != "reachable"}
         self.temporal = {t.name: self.names.name(t.name) for t in instance.temporal if t.kind != "recoverable"}
         self.refined = {r.name: self.names.name(r.name) for r in instance.refinements}
-        self.formulas = {p.name: self.names.name(f"{p.name}_step") for p in self._of_steps()}
+        self.formulas = {p.name: self.names.name(f"{p.name}_step") for p in self._step_properties()}
         self.view = self.names.fresh("View") if instance.view else None
 
-    def _of_steps(self) -> list[Property]:
+    def _step_properties(self) -> list[Property]:
         return [p for p in self.instance.properties if p.kind == "step"]
 
     def text(self) -> tuple[str, str]:
         """(module, configuration).  Raises ExportError."""
         i = self.instance
-        self._no_vast()
+        self._refuse_large_maps()
         actions = [self.action(a, name) for a, name in zip(i.actions, self.actions, strict=True)]
         ways, fair = self._fairness(actions)
         init = self.initial()
@@ -68,7 +68,7 @@ class Exporter(Fairness):
             *([f"Bound == {self._where_defined(i.bound)}"] if i.bound else []),
             *self._view(),
             *self._properties(),
-            *(f"{self.temporal[t.name]} == {self.asked_of_behaviours(t)}" for t in i.temporal if t.name in self.temporal),
+            *(f"{self.temporal[t.name]} == {self.temporal_formula(t)}" for t in i.temporal if t.name in self.temporal),
             *(line for r in i.refinements for line in self._refinement(r)),
             *self._symmetry(),
         ]
@@ -109,7 +109,7 @@ class Exporter(Fairness):
         return Exporter(replace(r.abstract, model=model), self.symmetry, False)
 
     def _refinement(self, r: Refinement) -> list[str]:
-        """The abstract module, seen through the mapping, and the property that its `Spec` is true."""
+        """The abstract module instantiated with the mapping, and the property that its `Spec` holds."""
         theirs, own = self._exporter(r).names, self.names
         given = {"none": "none", "fault": "FALSE"} | {name: own.identities[x] for x, name in theirs.identities.items()}
         given |= {theirs.vars[name]: self.expr(e, self.now()) for name, e in r.mapping.items()}
@@ -120,13 +120,13 @@ class Exporter(Fairness):
     def _fairness(self, actions: list[tuple[str, str]]) -> tuple[list[str], list[str]]:
         """The extra definitions for fair actions, and the fairness formulas."""
         found = [
-            self.promises(a, plain, name, self.names.name(f"{called(a)}_way"))
+            self.fairness_of(a, plain, name, self.names.name(f"{called(a)}_way"))
             for a, plain, name in zip(self.instance.actions, actions, self.actions, strict=True)
             if a.fair
         ]
         return [text for texts, _ in found for text in texts], [x for _, formulas in found for x in formulas]
 
-    def _no_vast(self) -> None:
+    def _refuse_large_maps(self) -> None:
         for v in self.instance.vars.values():
             if _too_large(v.type):
                 self.numbers.at = v.span
@@ -184,9 +184,9 @@ class Exporter(Fairness):
             return []
         out: list[str] = []
         cases: list[str] = []
-        undefined = " /\\ ".join(dict.fromkeys(filter(None, (self._defined(p.expr) for p in self._of_steps()))))
+        undefined = " /\\ ".join(dict.fromkeys(filter(None, (self._defined(p.expr) for p in self._step_properties()))))
         cases += [f'~ ({undefined}) -> "no value"'] if undefined else []
-        for p in self._of_steps():
+        for p in self._step_properties():
             out.append(f"{self.formulas[p.name]} == {self.expr(p.expr, self.now())}")
             cases.append(f'~ {self.formulas[p.name]} -> "{p.name}"')
         return [*out, f'Broken == CASE {" [] ".join(cases)} [] OTHER -> ""\n']
@@ -196,7 +196,7 @@ class Exporter(Fairness):
     def _no_fault(self) -> str:
         """The invariant NoFault: no step had a spec fault, and all properties are defined."""
         defined = [self._defined(p.expr) for p, _ in self.instance.asked()] + [self._defined(view.defined(self.instance))]
-        own = ["fault = FALSE", *(['broken # "no value"'] if any(self._defined(p.expr) for p in self._of_steps()) else [])]
+        own = ["fault = FALSE", *(['broken # "no value"'] if any(self._defined(p.expr) for p in self._step_properties()) else [])]
         parts = dict.fromkeys([*own, *filter(None, defined)])
         return "NoFault == fault = FALSE" if len(parts) == 1 else "NoFault ==\n" + "\n".join(f"    /\\ {x}" for x in parts)
 

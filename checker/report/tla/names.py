@@ -31,7 +31,7 @@ def identifier(name: str) -> str:
 
 
 def shown(instance: Instance, x: Id) -> str:
-    """An identity by the name that the instance gives it, if it does."""
+    """The name of an identity: the one that the instance declares, or its sort and number."""
     given = instance.names.get(x.sort, ())
     return given[x.index] if x.index < len(given) else f"{x.sort}_{x.index + 1}"
 
@@ -48,7 +48,7 @@ class Naming:
         self.locals: dict[str, str] = {}
 
     def name(self, name: str) -> str:
-        """As in the spec, if that is free."""
+        """The name from the spec, with a suffix if it is reserved or in use."""
         base = identifier(name)
         base += "_" if base in RESERVED else ""
         return self.unused(base if k == 1 else f"{base}_{k}" for k in count(1))
@@ -67,7 +67,7 @@ class Naming:
         return self.unused(base if k == 1 else f"{base}{between}{k}" for k in count(1))
 
     def local(self, name: str) -> str:
-        """What a bound name is called."""
+        """The TLA+ name of a bound variable."""
         if name not in self.locals:
             self.locals[name] = self.name(base_name(name))
         return self.locals[name]
@@ -79,6 +79,6 @@ class Naming:
 
 
 def module_name(name: str) -> str:
-    """What the module and its files are called."""
+    """The name of the module and its files."""
     text = identifier(name)
     return text + "_" if text.lower() in FILES else text

@@ -33,9 +33,13 @@ class Numbers:
     def place(self) -> str:
         return f"{self.source.name}:{self.at.line}:{self.at.column}: " if self.at else f"{self.source.name}: "
 
-    def look(self, e: Expr) -> None:
+    def warn_of_overflow(self, e: Expr) -> None:
         """Warns of an operation that may overflow, unless an operand has that warning already."""
-        if _computes(e) and _beyond(e) and not any(_computes(x) and _beyond(x) for x in (e.args if isinstance(e, Apply) else ())):
+        if (
+            _computes(e)
+            and _may_overflow(e)
+            and not any(_computes(x) and _may_overflow(x) for x in (e.args if isinstance(e, Apply) else ()))
+        ):
             assert isinstance(e.type, Int)
             most = max((b for b in (e.type.hi, e.type.lo) if isinstance(b, int)), key=abs, default=None)
             how = f"up to {most:,}" if most is not None and abs(most) < 10**30 else "more"
@@ -50,6 +54,6 @@ def _computes(e: Expr) -> bool:
     return (isinstance(e, Apply) and e.op in ("add", "sub", "mul", "neg")) or (isinstance(e, Fold) and e.kind == "sum")
 
 
-def _beyond(e: Expr) -> bool:
+def _may_overflow(e: Expr) -> bool:
     t = e.type
     return isinstance(t, Int) and not (isinstance(t.lo, int) and isinstance(t.hi, int) and t.lo >= -MAX_INT and t.hi <= MAX_INT)

@@ -23,7 +23,7 @@ from spectrace.checker.report.tla.expressions import Expressions, Scope
 from spectrace.checker.report.tla.names import identifier
 from spectrace.checker.report.tla.numbers import ExportError
 
-MAX_RUNS = 256  # iterations of a `for`: they become nested formulas, and TLC's stack is finite
+MAX_ITERATIONS = 256  # iterations of a `for`: they become nested formulas, and TLC's stack is finite
 
 
 class Steps(Expressions):
@@ -81,7 +81,7 @@ class Steps(Expressions):
             case ir.IfStmt():
                 return self._if(s, rest, scope, start)
             case ir.ForAll():
-                return self.block((*self._written_out(s), *rest), scope, start)
+                return self.block((*self._unrolled(s), *rest), scope, start)
         raise AssertionError(s)
 
     @contextmanager
@@ -116,7 +116,7 @@ class Steps(Expressions):
         return f"fault' = TRUE /\\ UNCHANGED <<{', '.join(same)}>>"
 
     def _new(self, var: str, rest: tuple[ir.Stmt, ...], start: bool) -> str:
-        """What an assigned value is called: the primed variable, if the step can neither fail nor assign it again."""
+        """The name for an assigned value: the primed variable, if the step can neither fail nor assign it again."""
         later = list(statements(rest))
         if not start and not any(isinstance(s, ir.Check) or (isinstance(s, ir.Assign) and s.var == var) for s in later):
             return f"{self.names.vars[var]}'"
@@ -173,7 +173,7 @@ class Steps(Expressions):
         return out
 
     def _effects(self, side: tuple[ir.Stmt, ...], scope: Scope) -> dict[str, str]:
-        """What straight-line assignments make of the variables, as expressions."""
+        """The values of variables after straight-line assignments, as expressions."""
         now = Scope(dict(scope.vars))
         out: dict[str, str] = {}
         for s in side:
@@ -184,11 +184,11 @@ class Steps(Expressions):
             out[s.var] = now.vars[s.var] = f"({value})"
         return out
 
-    def _written_out(self, s: ir.ForAll) -> tuple[ir.Stmt, ...]:
+    def _unrolled(self, s: ir.ForAll) -> tuple[ir.Stmt, ...]:
         """Unrolls a loop over all values of its variable's type, each guarded by membership in the domain."""
         t: Type = s.domain.type.elem  # type: ignore[attr-defined]
-        if (n := card(t)) > MAX_RUNS:
-            why = f"a `for` over a type of {n:,} values is too long to be written out for TLA+ (at most {MAX_RUNS})"
+        if (n := card(t)) > MAX_ITERATIONS:
+            why = f"a `for` over a type of {n:,} values is too long to be written out for TLA+ (at most {MAX_ITERATIONS})"
             raise ExportError(self.numbers.place + why)
         domain = ir.Local(s.domain.type, fresh("domain"))
         out: list[ir.Stmt] = [ir.LetStmt(domain.name, s.domain)]

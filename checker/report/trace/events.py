@@ -1,4 +1,4 @@
-"""Who does what in a behaviour, and which step sent the message that another receives or loses."""
+"""The events of a behaviour: the process of each step, and the step that sent each received or lost message."""
 
 from __future__ import annotations
 

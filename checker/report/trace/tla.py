@@ -7,7 +7,7 @@ from typing import Any
 
 from spectrace.checker.settings import Mistake
 
-BETWEEN = re.compile(r"(?:\s+|\\\*[^\n]*|\(\*.*?\*\))*", re.S)
+SPACE_OR_COMMENT = re.compile(r"(?:\s+|\\\*[^\n]*|\(\*.*?\*\))*", re.S)
 TOKEN = re.compile(r'-?\d+|"(?:[^"\\\n]|\\.)*"|\w+|<<|>>|\|->|:>|@@|\.\.|[{}()\[\],]')
 EQUALS = re.compile(r"(?:/\\\s*)?([A-Za-z_]\w*)\s*=(?![=>])")
 MAX_INTERVAL = 100_000  # numbers in an interval
@@ -26,7 +26,7 @@ class TlaReader:
         return Mistake(f"{self.name}:{line}: {what}: `{seen}`" if seen else f"{self.name}:{line}: the text ends within a value")
 
     def skip(self) -> None:
-        found = BETWEEN.match(self.text, self.at)
+        found = SPACE_OR_COMMENT.match(self.text, self.at)
         assert found
         self.at = found.end()
 

@@ -10,7 +10,7 @@ import re
 from typing import Any
 
 from spectrace.checker.report.trace.tla import TlaReader
-from spectrace.checker.report.trace.values import WRONG, Row, integer
+from spectrace.checker.report.trace.values import DECODING_ERRORS, Row, integer
 from spectrace.checker.settings import Mistake
 
 STATE = re.compile(
@@ -107,7 +107,7 @@ def _counterexample(found: Any, name: str) -> dict[str, Any]:
         first = rows[0][0] if rows else 1
         loop = next((to - first for start, _, to in steps if to <= start), None)
         states = [{"#meta": {"index": i, **_label(labels.get(n, ""))}, **_named(s)} for i, (n, s) in enumerate(rows)]
-    except WRONG:
+    except DECODING_ERRORS:
         raise Mistake(f"{name} is not a trace of TLC: it has no list of numbered states") from None
     return _trace(states, loop)
 

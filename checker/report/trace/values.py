@@ -33,7 +33,7 @@ class DoesNotFit(ValueError):
     """A value does not fit a type, for a reason worth reporting."""
 
 
-WRONG = (KeyError, TypeError, ValueError, IndexError, AttributeError, Mistake)
+DECODING_ERRORS = (KeyError, TypeError, ValueError, IndexError, AttributeError, Mistake)
 
 
 class Itf:
@@ -89,7 +89,7 @@ class Itf:
             return self._decode(t, j)
         except DoesNotFit as why:
             raise Mistake(f"`{_short(j)}` is no value of type {types.show(t)}: {why}", self._names(t)) from None
-        except WRONG:
+        except DECODING_ERRORS:
             raise Mistake(f"`{_short(j)}` is no value of type {types.show(t)}", self._names(t)) from None
         except RecursionError:
             raise Mistake(f"a value of type {types.show(t)} is nested too deep") from None
@@ -158,7 +158,7 @@ class Itf:
         if tag not in ("None", "Some"):
             try:
                 return self._decode(t.elem, j)  # an enum or record is a variant, too
-            except WRONG:
+            except DECODING_ERRORS:
                 if isinstance(t.elem, types.Enum | types.Union):
                     raise
         empty = tag == "None" or (tag != "Some" and is_unit(value))
@@ -168,7 +168,7 @@ class Itf:
             return None
         try:
             return self._decode(t.elem, value)
-        except WRONG:
+        except DECODING_ERRORS:
             (only,) = _expect(value, dict).values()  # a record with one field
             return self._decode(t.elem, only)
 
@@ -197,7 +197,7 @@ class Itf:
         """The content of a variant: a record, its single value, or its values in order."""
         try:
             return self._record(t, j)
-        except WRONG:
+        except DECODING_ERRORS:
             if not t.fields:
                 raise
         parts = [j] if len(t.fields) == 1 else _items(j)
@@ -213,7 +213,7 @@ class Itf:
 
     def _map(self, t: types.MapOf, j: Any) -> Map:
         if types.is_vast(t):
-            pairs = self._pairs(t.key, t.val, j[KEYS] if KEYS in j else {"#map": j["#map"]})  # older files have no KEYS
+            pairs = self._pairs(t.key, t.val, j[KEYS] if KEYS in j else {"#map": j["#map"]})  # KEYS is optional
             return Sparse(self._decode(t.val, j[ELSE]), pairs)
         pairs = self._pairs(t.key, t.val, j)
         if len(pairs) != types.card(t.key) or not all(types.member(k, t.key) for k in pairs):
@@ -304,7 +304,7 @@ def _tla_key(text: str) -> Any:
 
 
 def integer(j: Any) -> int:
-    """A number: `{"#bigint": "7"}`, or plain in older files."""
+    """A number: `{"#bigint": "7"}`, or a plain JSON integer."""
     if isinstance(j, dict):
         j = j["#bigint"]
         if isinstance(j, str) and re.fullmatch("-?[0-9]+", j):

@@ -1,4 +1,4 @@
-# Properties, a bound and an end that say the same of every state.
+# Properties, a bound and a `terminal` that are constant.
 protocol constant
 
 param low: bool = true

@@ -1,4 +1,4 @@
-# Collections of nothing and of one thing, and types that have a single value.
+# Empty and one-element collections, and types that have a single value.
 protocol empty
 
 sort One

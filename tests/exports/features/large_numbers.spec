@@ -1,4 +1,4 @@
-# Ranges beyond 32 bits, of which only values that TLC has are reached.
+# Ranges beyond 32 bits, in which only 32-bit values are reached.
 protocol large_numbers
 
 type Purses = 0..1

@@ -1,4 +1,4 @@
-# Step properties look at every step, also at one that changes nothing, and may have no value.
+# Step properties apply to every step, also to one that changes nothing, and may be undefined.
 protocol steps
 
 param rest: bool = false

@@ -21,18 +21,18 @@ NUMBERS = {"add": "__add__", "sub": "__sub__", "mul": "__mul__"}
 ORDERS = {"lt": "__lt__", "le": "__le__", "gt": "__gt__", "ge": "__ge__", "eq": "__eq__", "ne": "__ne__"}
 
 
-def meetings(model: Model) -> list[tuple[str, str]]:
+def intersecting_pairs(model: Model) -> list[tuple[str, str]]:
     """The pairs of families whose quorums intersect: majorities with themselves, others as declared."""
     halves = [(n, n) for n, d in model.quorums.items() if d.majority]
     return halves + [(n, other) for n, d in model.quorums.items() for other in d.meets if not (n == other and d.majority)]
 
 
-class _Unclear(Exception):
+class _NotArithmetic(Exception):
     """The condition is not only about numbers."""
 
 
 @dataclass(frozen=True)
-class _Counting:
+class _SizeTerms:
     """Translates conditions on sizes into terms.  `params`: the values of bool and enum parameters.  `binder`: the name of the
     counted set; `size`: its size."""
 
@@ -58,7 +58,7 @@ class _Counting:
                 return self.size
             case Apply(_, op, args):
                 return self._applied(op, [self.term(a) for a in args])
-        raise _Unclear
+        raise _NotArithmetic
 
     def _applied(self, op: str, xs: list[Any]) -> Any:
         if op == "not":
@@ -67,7 +67,7 @@ class _Counting:
             return xs[0] / xs[1] if op == "div" else xs[0] % xs[1]
         name = {**NUMBERS, **ORDERS}.get(op)
         if name is None:
-            raise _Unclear
+            raise _NotArithmetic
         return getattr(xs[0], name)(xs[1])
 
 
@@ -76,8 +76,8 @@ def _assumed(model: Model, params: dict[str, Any]) -> list[Any]:
     found = [z3.Int(names.size(s)) >= 1 for s in model.sorts]
     for a in model.assumes:
         try:
-            found.append(_Counting(params).term(a.expr))
-        except _Unclear:
+            found.append(_SizeTerms(params).term(a.expr))
+        except _NotArithmetic:
             continue
     return found
 
@@ -86,17 +86,17 @@ def _members(model: Model, params: dict[str, Any], name: str, size: Any) -> list
     """Does the family contain sets of this size?"""
     q = model.quorums[name]
     assert q.predicate is not None
-    return [size >= 0, size <= z3.Int(names.size(q.sort)), _Counting(params, q.binder, size).term(q.predicate)]
+    return [size >= 0, size <= z3.Int(names.size(q.sort)), _SizeTerms(params, q.binder, size).term(q.predicate)]
 
 
-def _misses(model: Model, params: dict[str, Any], one: str, other: str) -> dict[str, int] | bool | None:
+def _disjoint_at(model: Model, params: dict[str, Any], one: str, other: str) -> dict[str, int] | bool | None:
     """Small sizes at which two quorums are disjoint; False if there are none; None if unknown."""
     i, j, n = z3.Int("one"), z3.Int("other"), z3.Int(names.size(model.quorums[one].sort))
     solver = z3.Optimize()
     solver.set("timeout", TIMEOUT_MS)
     try:
         asked = [*_members(model, params, one, i), *_members(model, params, other, j), i + j <= n]
-    except _Unclear:
+    except _NotArithmetic:
         return None
     solver.add(*_assumed(model, params), *asked)
     solver.minimize(n)
@@ -116,7 +116,7 @@ def never_empty(model: Model, params: dict[str, Any], name: str) -> bool:
     k = z3.Int("members")
     try:
         no_set = z3.ForAll([k], z3.Not(z3.And(_members(model, params, name, k))))
-    except _Unclear:
+    except _NotArithmetic:
         return False
     solver = z3.Solver()
     solver.set("timeout", TIMEOUT_MS)
@@ -127,10 +127,10 @@ def never_empty(model: Model, params: dict[str, Any], name: str) -> bool:
 def size_assumptions(model: Model, params: dict[str, Any]) -> list[str]:
     """The assumptions of a proof about sizes, in words."""
     out = [f"where {a.text}, as is assumed" for a in model.assumes]
-    for one, other in meetings(model):
+    for one, other in intersecting_pairs(model):
         if model.quorums[one].majority and one == other:
             continue
-        missed = _misses(model, params, one, other) if not any(model.quorums[x].majority for x in (one, other)) else None
+        missed = _disjoint_at(model, params, one, other) if not any(model.quorums[x].majority for x in (one, other)) else None
         pair = f"every {one} and every {other} have a member in common" if one != other else f"every two {one} meet"
         if missed is False:
             out.append(f"{pair}, whatever the sizes")

@@ -81,7 +81,7 @@ def _values(u: Unbounded) -> Iterator[Edge]:
     for look in u.symbols.lookups:
         var = u.model.vars.get(re.split(r"[:\[?]", look.name)[0])
         for k in look.keys:
-            if _counts(k) and _counts(look.sort):
+            if _is_unbounded(k) and _is_unbounded(look.sort):
                 why = f"`{look.name.replace(':', '.')}` has a value for every key"
                 yield Edge(_name(k), _name(look.sort), VALUE, why, _place(u, var) if var else None)
 
@@ -95,8 +95,8 @@ def _contents(u: Unbounded) -> Iterator[Edge]:
         fields = [t for (_, t), tag in zip(u.w.relations.fields(message), pattern, strict=True) if tag == "_"]
         hidden = [s for t in fields for _, sorts, _ in u.w.alternatives(t) for s in sorts]
         asked = ", ".join("_" if tag == "_" else n for (n, _), tag in zip(u.w.relations.fields(message), pattern, strict=True))
-        for a in filter(_counts, known):
-            for b in filter(_counts, hidden):
+        for a in filter(_is_unbounded, known):
+            for b in filter(_is_unbounded, hidden):
                 yield Edge(_name(a), _name(b), CONTENT, f"`sent {message}({asked})` stands for a whole message", _place(u, d))
 
 
@@ -104,7 +104,7 @@ def _place(u: Unbounded, node: Node) -> str | None:
     return u.model.place(node) if node.span else None
 
 
-def _counts(sort: Any) -> bool:
+def _is_unbounded(sort: Any) -> bool:
     """Is it a sort without a size?"""
     return sort.kind() in (z3.Z3_UNINTERPRETED_SORT, z3.Z3_INT_SORT)
 
@@ -122,14 +122,14 @@ def _pairs(f: Any, asserted: bool, outer: tuple[Needs, ...] = ()) -> Iterator[tu
         sorts = [f.var_sort(i) for i in range(f.num_vars())]
         if f.is_exists() == asserted:
             needs: Needs = frozenset().union(*(outer[-1 - i] for i in _free(f.body(), len(sorts))))
-            yield from ((a, _name(s), EXISTS) for a in sorted(needs) for s in sorts if _counts(s))
+            yield from ((a, _name(s), EXISTS) for a in sorted(needs) for s in sorts if _is_unbounded(s))
             yield from _pairs(f.body(), asserted, (*outer, *(needs for _ in sorts)))
         else:
-            own = (frozenset({_name(s)} if _counts(s) else ()) for s in sorts)
+            own = (frozenset({_name(s)} if _is_unbounded(s) else ()) for s in sorts)
             yield from _pairs(f.body(), asserted, (*outer, *own))
         return
-    if z3.is_app(f) and f.decl().kind() == z3.Z3_OP_UNINTERPRETED and _counts(f.sort()):
-        yield from ((_name(a.sort()), _name(f.sort()), FUNCTION) for a in f.children() if _counts(a.sort()))
+    if z3.is_app(f) and f.decl().kind() == z3.Z3_OP_UNINTERPRETED and _is_unbounded(f.sort()):
+        yield from ((_name(a.sort()), _name(f.sort()), FUNCTION) for a in f.children() if _is_unbounded(a.sort()))
     if z3.is_not(f):
         yield from _pairs(f.arg(0), not asserted, outer)
     elif z3.is_implies(f):
@@ -143,7 +143,7 @@ def _pairs(f: Any, asserted: bool, outer: tuple[Needs, ...] = ()) -> Iterator[tu
 
 
 def _free(f: Any, bound: int) -> set[int]:
-    """The de Bruijn indices of the free variables of a formula.  `bound`: the number of quantified ones."""
+    """The de Bruijn indices of the free variables of a formula.  `bound`: the number of bound variables."""
     if z3.is_var(f):
         i = z3.get_var_index(f)
         return {i - bound} if i >= bound else set()

@@ -44,7 +44,7 @@ from spectrace.checker.engines.smt.unbounded.state import Net
 from spectrace.checker.fast_dataclass import dataclass
 
 Env = dict[str, Value]
-COUNTING = "say it with a quorum: `quorum Majority of NODE`, and `exists q: Majority. forall a in q. …`"
+COUNTING_HINT = "say it with a quorum: `quorum Majority of NODE`, and `exists q: Majority. forall a in q. …`"
 ARITHMETIC = {"mul": "*", "div": "//"}
 
 
@@ -111,7 +111,7 @@ class Evaluator(Operators):
                 ident = self.w.model.processes[e.process].ident
                 return FALSE if ident is None else Members(ident, lambda _: FALSE)
             case ir.Size():
-                raise Refused(f"len({e.sort}): sizes are not known here", COUNTING, e)
+                raise Refused(f"len({e.sort}): sizes are not known here", COUNTING_HINT, e)
             case ir.Enabled():
                 return self.value(enabled(self.w.model, self.w.stopping, e), env)
             case ir.InFlight():
@@ -217,7 +217,7 @@ class Evaluator(Operators):
         if e.kind == "concat":
             return self._listed(e, env)
         if e.kind == "sum" or not isinstance(e.type, types.Int):
-            raise Refused(f"a {e.kind} over a set", COUNTING if e.kind == "sum" else "")
+            raise Refused(f"a {e.kind} over a set", COUNTING_HINT if e.kind == "sum" else "")
         sort = self.w.sort(e.type)
         kind, join_ = ("exists", both) if e.kind == "max" else ("forall", implies)
 
@@ -289,7 +289,7 @@ class Evaluator(Operators):
             case "all":
                 return Members(e.attr, lambda x: self.w.is_one(e.attr, x))
             case "len" if not isinstance(e.args[0].type, types.Seq):
-                raise Refused("len(…): sizes are not known here", COUNTING, e)
+                raise Refused("len(…): sizes are not known here", COUNTING_HINT, e)
         rule = getattr(self, f"_op_{e.op}", None)
         if e.op in ARITHMETIC:
             raise Refused(f"`{ARITHMETIC[e.op]}` of numbers", "only +, - and (where it goes round once) % can be encoded", e)

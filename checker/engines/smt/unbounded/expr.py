@@ -83,7 +83,7 @@ class Expressions(Evaluator):
         return self.stored(t, self.value(e, env))
 
     def stored(self, t: types.Type, v: Value) -> F:
-        """Does the value fit type t?  The type of its expression does not tell: inference gives it the expected type."""
+        """Does the value fit type t?  The expression's type is no evidence: inference assigns the expected type."""
         there = lifted(v).present if isinstance(v, Opt) and not isinstance(t, types.Option) else TRUE
         return both(there, self.w.fits(t, v))
 

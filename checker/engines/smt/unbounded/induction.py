@@ -73,7 +73,7 @@ class Unbounded:
         self.model = addressed(self.model)
         self.w = Theory(self.model, self.params, self.numbers)
         self.symbols = Symbols(self.w, names.VARIABLE)
-        self.state = self._located()
+        self.state = self._symbolic_state()
         self.net = of(self.w.relations)
         self.steps = steps(self.model, self.decl)
         self.w.stopping = frozenset(s.process for s in self.steps if s.kind == "stop")
@@ -90,13 +90,13 @@ class Unbounded:
         self._then: dict[tuple[str, int], F] = {}
         self.good = {n: self._good(self.props[n], self.here) for n in (*self.plan.lemmas, *self.plan.invariants)}
         self.initially = self._initially()
-        self.still = self._still()
+        self.still = self._unwritten_conditions()
         self.assumed = list(self._assumptions()) if self.numbers else []
         for q in (*(self.plan.implied(n, frozenset()) for n in self.plan.invariants), *self.plan.rest(frozenset())):
             for _ in self.cases(q):  # raises Refused now, not in the middle of the proof
                 pass
 
-    def _located(self) -> dict[str, Value]:
+    def _symbolic_state(self) -> dict[str, Value]:
         state = {}
         for v in self.model.vars.values():
             try:
@@ -173,7 +173,7 @@ class Unbounded:
             with suppress(Refused):
                 yield implies(self.here.defined(a.expr, {}), self.here.formula(a.expr, {})).pos
 
-    def _still(self) -> list[Any]:
+    def _unwritten_conditions(self) -> list[Any]:
         """The initial conditions of variables that no action writes, without those with alternating quantifiers."""
         runner = Runner(self.w, self.model, self.decl, self.state, self.net)
         crashing = {s.process for s in self.steps if s.kind == "crash"}
@@ -186,13 +186,13 @@ class Unbounded:
                 changed.add(v.name)
                 continue
             try:
-                rule = skolem(self._as_at_first(v, start).pos)
+                rule = skolem(self._has_initial_value(v, start).pos)
             except (Refused, NeedsNumbers):
                 continue
             out += [] if alternates(rule) else [rule]
         return out
 
-    def _as_at_first(self, v: VarDecl, start: Expressions) -> F:
+    def _has_initial_value(self, v: VarDecl, start: Expressions) -> F:
         """The condition that the variable has one of its initial values."""
         if not v.choice:
             return self.w.equal(self.state[v.name], start.state[v.name])
@@ -287,7 +287,7 @@ class Unbounded:
         short = long / 5
         some = self.formulas(case)
         if kind == p.POSSIBLE:
-            return _word(attempt(some, long, 0))
+            return _status_of(attempt(some, long, 0))
         if needed is not None:
             few = self.formulas(self._only(case, needed))
             for seed in range(SEEDS):
@@ -301,9 +301,9 @@ class Unbounded:
                 continue
             answer = attempt(formulas, limit, seed)
             if answer == z3.unsat or (answer == z3.sat and formulas is everything):
-                return _word(answer)
+                return _status_of(answer)
             found = z3.sat if answer == z3.sat else found
-        return _word(found)
+        return _status_of(found)
 
     def _only(self, case: list[F], needed: tuple[str, ...]) -> list[F]:
         """The case without the lemmas that are not needed."""
@@ -320,13 +320,13 @@ class Unbounded:
             few = self.formulas(case if needed is None else self._only(case, needed))
             everything = [*few, *self.everywhere]
             for formulas in (few, everything):
-                if self._impossible(formulas):
+                if self._is_unsat(formulas):
                     yield formulas, "unsat"
                     break
             else:
                 yield everything, "unknown"
 
-    def _impossible(self, formulas: list[Any]) -> bool:
+    def _is_unsat(self, formulas: list[Any]) -> bool:
         """Does the solver prove it unsatisfiable in the remaining time?"""
         with suppress(Late):
             return any(self._check(formulas, TIMEOUT, seed) == z3.unsat for seed in range(SEEDS))
@@ -413,7 +413,7 @@ class Unbounded:
         return out + size_assumptions(self.model, self.params)
 
 
-def _word(answer: Any) -> str:
+def _status_of(answer: Any) -> str:
     return "proved" if answer == z3.unsat else "refuted" if answer == z3.sat else "unknown"
 
 

@@ -102,7 +102,7 @@ class Loops(Writer):
         def fine(k: Value) -> F:
             e = each.env(k)
             places = (here.defined(p, e) for p in b.path[1:] if isinstance(p, ir.Expr))
-            reached = self._reached(old.at(k), t.val, b.path[1:], here, e)
+            reached = self._indices_valid(old.at(k), t.val, b.path[1:], here, e)
             return all_of([*places, reached, here.defined(b.value, e), here.stored(at, here.value(b.value, e))])
 
         way = self._safe_all(each, way, fine)

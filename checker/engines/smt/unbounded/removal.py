@@ -118,10 +118,10 @@ class Useless(Kind):
         self.ident = self.w.model.processes[handler.process].ident
         self.addressed = self.w.model.messages[message].to is not None
 
-    def so(self, vs: list[Value]) -> F:
+    def is_discarded(self, vs: list[Value]) -> F:
         return self._receivers(vs, lambda env: self.here.formula(self.what, env))
 
-    def unclear(self, vs: list[Value]) -> F:
+    def is_undefined(self, vs: list[Value]) -> F:
         """The `discard` condition is undefined for some receiver."""
         return negation(self._receivers(vs, lambda env: self.here.defined(self.what, env)))
 

@@ -9,7 +9,7 @@ from spectrace.checker.core.types import Type
 from spectrace.checker.engines.smt.unbounded.formula import FALSE, TRUE, F
 from spectrace.checker.fast_dataclass import dataclass
 
-ONE_BY_ONE = "tell what is in it one by one: a message, an element or a name for each"
+ELEMENTS_HINT = "tell what is in it one by one: a message, an element or a name for each"
 
 
 class Refused(Exception):
@@ -80,7 +80,7 @@ class OneOf:
 
 @dataclass(frozen=True, eq=False)
 class Members:
-    """A set.  `has` takes only values of type `elem`; for others use `World.contains`."""
+    """A set.  `has` takes only values of type `elem`; for others use `Comparisons.contains`."""
 
     elem: Type
     has: Callable[[Any], F]

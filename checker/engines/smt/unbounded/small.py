@@ -89,10 +89,10 @@ class Small:
             found = {x.decl().name() for x in solver.unsat_core()}
             return [n for n in names if use[n].decl().name() in found]
 
-        return _least(core, sorted(given, key=lambda n: -self.weight[n]))
+        return _minimal_core(core, sorted(given, key=lambda n: -self.weight[n]))
 
 
-def _least(core: Callable[[list[str]], list[str] | None], names: list[str]) -> tuple[str, ...] | None:
+def _minimal_core(core: Callable[[list[str]], list[str] | None], names: list[str]) -> tuple[str, ...] | None:
     """A minimal unsat core among `names`, or None.  core: an unsat core of some names; None if the solver finds none."""
     if core(names) is None:
         return None

@@ -20,7 +20,7 @@ from spectrace.checker.engines.smt.unbounded.formula import (
     unknown,
 )
 from spectrace.checker.engines.smt.unbounded.shapes import (
-    ONE_BY_ONE,
+    ELEMENTS_HINT,
     NeedsNumbers,
     Opt,
     Parts,
@@ -75,7 +75,7 @@ class Sorts:
                     name = self._ranges[lo, hi] = names.ordered(t, self.ordered)
                     self.ordered[name] = t, z3.DeclareSort(name)
                 return self.ordered[self._ranges[lo, hi]][1]
-        raise Refused(f"a value of type {types.show(t)} cannot be looked up here", ONE_BY_ONE)
+        raise Refused(f"a value of type {types.show(t)} cannot be looked up here", ELEMENTS_HINT)
 
     def member(self, t: types.Enum, name: str) -> Any:
         self.sort(t)
@@ -144,7 +144,9 @@ class Sorts:
                 return self._product([f for _, f in fs], t)
             case types.Tuple(es):
                 return self._product(list(es), t)
-        raise Refused(f"a value of type {types.show(t)} cannot stand in a message, in a set, or under a quantifier", ONE_BY_ONE)
+        raise Refused(
+            f"a value of type {types.show(t)} cannot stand in a message, in a set, or under a quantifier", ELEMENTS_HINT
+        )
 
     def sequences(self, elem: types.Type) -> tuple[Any, Callable[[Any], Sequence]]:
         """The sort of sequences of such elements, and a function that turns its terms into Sequences."""

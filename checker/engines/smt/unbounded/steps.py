@@ -39,7 +39,7 @@ class Runner(Loops):
         ends = (
             self._crash(step)
             if step.kind == "crash"
-            else self._befalls(step)
+            else self._fault_paths(step)
             if step.action is None
             else self._action(step.action)
         )
@@ -48,8 +48,8 @@ class Runner(Loops):
     def _discard(self, step: Step, way: ActionPath) -> ActionPath:
         """The path with useless messages removed.  An undefined `discard` condition is a spec fault."""
         for useless in self.discarded.useless(self._here(way), step):
-            way = self._unless_fault(way, negation(useless.exists(way.net, useless.unclear)))
-            way = replace(way, net=useless.without(way.net, useless.so))
+            way = self._unless_fault(way, negation(useless.exists(way.net, useless.is_undefined)))
+            way = replace(way, net=useless.without(way.net, useless.is_discarded))
         return way
 
     def _action(self, a: Action) -> Iterator[ActionPath]:
@@ -98,7 +98,7 @@ class Runner(Loops):
         kind = Kind(self.w, message)
         return replace(way, net=kind.without(way.net, kind.is_one(vs)))
 
-    def _befalls(self, step: Step) -> Iterator[ActionPath]:
+    def _fault_paths(self, step: Step) -> Iterator[ActionPath]:
         """A message is lost or duplicated, or a process stops."""
         if step.kind == "stop":
             yield ActionPath((), self.state, self.net, {})
@@ -139,12 +139,12 @@ class Runner(Loops):
 
     def _step(self, s: ir.Stmt, way: ActionPath) -> Iterator[ActionPath]:
         try:
-            yield from self._stepped(s, way)
+            yield from self._statement(s, way)
         except Refused as why:
             why.node = why.node or s
             raise
 
-    def _stepped(self, s: ir.Stmt, way: ActionPath) -> Iterator[ActionPath]:
+    def _statement(self, s: ir.Stmt, way: ActionPath) -> Iterator[ActionPath]:
         match s:
             case ir.Require():
                 way = self._safe(way, s.cond)
@@ -205,14 +205,14 @@ class Runner(Loops):
         """Resets a variable; one path for each kind of initial value."""
         if not v.choice:
             here = self._here(way)
-            yield self._begun(v, way, here.fit(v.cell, here.value(v.init, way.env)))
+            yield self._with_value(v, way, here.fit(v.cell, here.value(v.init, way.env)))
             return
         for drawn in self._with(way, [(v.name + "#reset", v.cell)]):
             value = drawn.env[v.name + "#reset"]
             inside = self._here(drawn)._inside(v.init, drawn.env)(value)
-            yield self._begun(v, replace(drawn, guards=add(drawn.guards, inside)), value)
+            yield self._with_value(v, replace(drawn, guards=add(drawn.guards, inside)), value)
 
-    def _begun(self, v: VarDecl, way: ActionPath, value: Value) -> ActionPath:
+    def _with_value(self, v: VarDecl, way: ActionPath, value: Value) -> ActionPath:
         me = way.env.get("self")
         if me is None:
             return replace(way, state={**way.state, v.name: value})

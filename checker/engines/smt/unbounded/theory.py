@@ -13,7 +13,7 @@ from spectrace.checker.core.rooms import Open
 from spectrace.checker.core.subtyping import variants
 from spectrace.checker.engines.smt.unbounded import names, sequences
 from spectrace.checker.engines.smt.unbounded.arithmetic import LINEAR
-from spectrace.checker.engines.smt.unbounded.claims import meetings, never_empty
+from spectrace.checker.engines.smt.unbounded.claims import intersecting_pairs, never_empty
 from spectrace.checker.engines.smt.unbounded.definitions import Definitions
 from spectrace.checker.engines.smt.unbounded.formula import (
     FALSE,
@@ -81,7 +81,7 @@ class Theory(World):
     def quorum_axioms(self) -> list[Any]:
         """Quorums of families that intersect have a common member."""
         out = []
-        for one, other in meetings(self.model):
+        for one, other in intersecting_pairs(self.model):
             if {one, other} <= self.quorums:
                 (s, inside), (t, there) = self.quorum(one), self.quorum(other)
                 a, q, r = unknown(self.sort(types.Sort(self.model.quorums[one].sort))), unknown(s), unknown(t)

@@ -99,13 +99,13 @@ class World(Comparisons):
         sort = self.sort_of(a, b) if not (isinstance(a, Lit) and isinstance(b, Lit)) else z3.IntSort()
         a, b = self.settle(a, sort), self.settle(b, sort)
         self._comparable(a, b)
-        if isinstance(a, Term) and isinstance(b, Term) and (a.term.eq(b.term) or (c.plain and self._free(sort))):
+        if isinstance(a, Term) and isinstance(b, Term) and (a.term.eq(b.term) or (c.plain and self._allows_terms(sort))):
             return a if a.term.eq(b.term) else Term(z3.If(c.pos, a.term, b.term))
         if sort.name() in self.ordered or sort == z3.IntSort():
             return Cut(sort, lambda x: choose(c, self.ge(a, x), self.ge(b, x)), lambda x: choose(c, self.gt(a, x), self.gt(b, x)))
         return Pick(sort, lambda x: choose(c, self.is_(a, x), self.is_(b, x)))
 
-    def _free(self, sort: Any) -> bool:
+    def _allows_terms(self, sort: Any) -> bool:
         """May a term of this sort occur under a quantifier without new edges in the quantifier graph?"""
         return bool(sort == z3.IntSort() or sort.kind() != z3.Z3_UNINTERPRETED_SORT)
 

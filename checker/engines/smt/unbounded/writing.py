@@ -31,7 +31,7 @@ from spectrace.checker.engines.smt.unbounded.ways import ActionPath, add
 
 @dataclass
 class Writer:
-    """Writes to states.  `faults`: the ways that end in a spec fault."""
+    """Writes to states.  `faults`: the paths that end in a spec fault."""
 
     w: Theory
     model: Model
@@ -60,7 +60,7 @@ class Writer:
         way = self._safe(way, s.value, *(p for p in s.path if isinstance(p, ir.Expr)))
         here, t = self._here(way), type_at(self.model.vars[s.var].type, s.path)
         value = here.value(s.value, way.env)
-        reached = self._reached(way.state[s.var], self.model.vars[s.var].type, s.path, here, way.env)
+        reached = self._indices_valid(way.state[s.var], self.model.vars[s.var].type, s.path, here, way.env)
         way = self._unless_fault(way, both(reached, here.stored(t, value)))
         new = self._put(way.state[s.var], self.model.vars[s.var].type, s.path, here.fit(t, value), here, way.env)
         return replace(way, state={**way.state, s.var: new})
@@ -86,7 +86,7 @@ class Writer:
     def _item(self, here: Expressions, s: Sequence, t: Seq, i: Value) -> Value:
         return here.junk(t.elem) if s.items is None else sequences.at(self.w, s, i)
 
-    def _reached(self, old: Value, t: Type, path: tuple[ir.Expr | str, ...], here: Expressions, env: Env) -> F:
+    def _indices_valid(self, old: Value, t: Type, path: tuple[ir.Expr | str, ...], here: Expressions, env: Env) -> F:
         """Every position in the path of an assignment is inside its sequence."""
         if not any(isinstance(u, Seq) for u in list(_types_on(t, path))[:-1]):
             return TRUE
@@ -94,13 +94,13 @@ class Writer:
         if isinstance(at, str):
             assert isinstance(t, Record)
             i = t.index(at)
-            return self._reached(old.values[i], t.fields[i][1], path[1:], here, env)
+            return self._indices_valid(old.values[i], t.fields[i][1], path[1:], here, env)
         v = here.value(at, env)
         if isinstance(t, Seq):
-            below = self._reached(self._item(here, old, t, v), t.elem, path[1:], here, env)
+            below = self._indices_valid(self._item(here, old, t, v), t.elem, path[1:], here, env)
             return both(here.within_sequence(old, v), below)
         assert isinstance(t, MapOf)
-        return self._reached(old.at(here.fit(t.key, v)), t.val, path[1:], here, env)
+        return self._indices_valid(old.at(here.fit(t.key, v)), t.val, path[1:], here, env)
 
     def _sent(self, s: ir.Send, way: ActionPath, env: Env, old: Net) -> Net:
         """The network with this message."""
