@@ -12,6 +12,7 @@ import pytest
 import spectrace
 from spectrace.checker.core.model import Count, Expect
 from spectrace.checker.report.expectations import problems
+from spectrace.checker.report.named_values import unnamed
 from spectrace.checker.verdict import Result, Verdict
 
 

@@ -6,6 +6,7 @@ import pytest
 
 import spectrace
 from spectrace.checker.report.explain import Explainer
+from spectrace.checker.report.named_values import unnamed
 from spectrace.checker.report.stuck import Stuck
 from spectrace.checker.verdict import Trace
 
@@ -37,7 +38,7 @@ def as_tuples(parts):
 def why(cli):
     """The instance, and the states of its first two steps."""
     instance = spectrace.bind("why.spec")
-    found = spectrace.simulate(instance, traces=1, depth=0, deadlock=False).traces[0]
+    found = unnamed(spectrace.simulate(instance, traces=1, depth=0, deadlock=False).traces[0])
     from spectrace.checker.core.meaning import successors
     from spectrace.checker.engines.python.explore import as_step
 
