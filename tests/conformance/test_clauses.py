@@ -52,6 +52,7 @@ PROPERTIES = {
     "counted": "invariant P: forall a: Node. EACH i < done[a] implies {b for b in Node if i < len(log[b])"
     " and log[b][i] == log[a][i]} != {a}",
     "kept": "step P: forall a: Node. up[a] implies log'[a][0:min(len(log[a]), len(log'[a]))] == log[a]",
+    "partial_prefix": "invariant P: forall a: Node. up[a] and done[a] < 4 implies log[a][0:done[a] - 1] == log[a][0:done[a] - 1]",
     "moves": "step P_moves: forall a: Node. done'[a] != done[a] or up[a]",
     "step": "step P: forall a: Node. up[a] implies len(log[a]) <= len(log'[a]) and EACH log'[a][i] == log[a][i]",
 }
@@ -93,7 +94,7 @@ def test_they_say_what_the_definition_says(instance: Instance) -> None:
         try:
             want = bool(evaluate(p.expr, {}, World(instance, at, then)))
         except Fault:
-            want = True
+            want = False
         last = before if seen[True] % 3 or p.kind == "step" else None  # now and then as if nothing were known
         found = properties.breach(last, after)
         if want or last is None or p.kind == "step":

@@ -79,7 +79,9 @@ class Coverage:
         calls = {c for k in used for plan in k.plans for item in plan for c in item.calls}
         named = bool(self.result.binding.text)  # logs of states need not name the process of a step
         nobody = sorted({base_name(c.action.name) for c in calls if named and _lacks_self(c)})
+        place, without_room = self.result.instance.model.place, self.result.search.properties.without_room
         return [
+            *(f"{name} was not checked in every state: {f.text} ({place(f.node)})" for name, f in without_room.items()),
             *([f"which process takes {', '.join(nobody)} is not read from the log: give `self` in [names]"] if nobody else []),
             *(f"`{text}` was never compared: the field was never there" for text, x in self.comparisons.items() if not x.seen),
         ]

@@ -197,7 +197,10 @@ class Reasons:
         told = ", ".join(f"{k} = {self.value(v)}" for k, v in breach.env)
         at = f" ({self._place(p)})"
         who = f"{self._label(n.call, {})}: " if n.call else ""
-        return f"{who}the {p.kind} {p.name}{at} is false after it" + (f" for {told}" if told else "")
+        case = f" for {told}" if told else ""
+        if fault := breach.fault:
+            return f"{who}{p.name}{case}: the spec has a fault here: {fault.text} ({self._place(fault.node)})"
+        return f"{who}the {p.kind} {p.name}{at} is false after it{case}"
 
     # ── values and places ──
 

@@ -20,7 +20,6 @@ from spectrace.checker.conformance.following.shared import Shared
 from spectrace.checker.conformance.following.shared import common_prefix as shared_prefix
 from spectrace.checker.core import ir
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.meaning import Fault
 from spectrace.checker.core.model import Property
 from spectrace.checker.core.sequences import common as compared
 from spectrace.checker.core.traversal import free, parts
@@ -83,9 +82,9 @@ class Prefix:
         return a, _length(a) if m is None else m, b, _length(b) if n is None else n
 
     def same(self, row: dict[str, Value], found: tuple[Any, ...]) -> bool | None:
-        """Are the prefixes equal?  None: a sequence is shorter than its prefix."""
+        """Are the prefixes equal?  None: a length is outside of its sequence."""
         a, m, b, n = found
-        if m > (a.n if type(a) is Shared else len(a)) or n > (b.n if type(b) is Shared else len(b)):
+        if not (0 <= m <= (a.n if type(a) is Shared else len(a)) and 0 <= n <= (b.n if type(b) is Shared else len(b))):
             return None
         if m != n or a is b:
             return bool(m == n)
@@ -118,14 +117,6 @@ class Clause:
     rows: list[dict[str, Value]] = field(default_factory=list)
     by: dict[tuple[str, Value], list[dict[str, Value]]] = field(default_factory=dict)  # the rows with this value of a binder
 
-    def holds(self, row: dict[str, Value], value: Evaluate) -> bool:
-        """Does it hold in a row?  Raises Fault."""
-        try:
-            found = value(self.look(), row)
-        except Fault:
-            return self.holds_without_frame(row, value)
-        return self.holds_given(row, found, value)
-
     def look(self) -> ir.Expr:
         """The expression to evaluate first: the frame, or else the body."""
         return self.body if self.frame is None else self.frame
@@ -141,11 +132,10 @@ class Clause:
 
     def holds_without_frame(self, row: dict[str, Value], value: Evaluate) -> bool:
         """Evaluates the clause without the frame, which raised a fault; the body may stop before the expression that faults."""
-        if self.scan is None:
-            return bool(value(self.look(), row))
-        scan = self.scan
         if self.guard is not None and not value(self.guard, row):
             return True
+        if (scan := self.scan) is None:
+            return bool(value(self.body, row))
         return all(value(self.body, {**row, scan.name: i}) for i in range(len(value(scan.over, row))))
 
     def _scanned(self, scan: Scan, row: dict[str, Value], found: tuple[Any, ...], value: Evaluate) -> bool:

@@ -21,6 +21,7 @@ from spectrace.checker.conformance.following.shared import root
 from spectrace.checker.conformance.following.steps import Valuations
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance
+from spectrace.checker.core.ir import Node
 from spectrace.checker.core.local import IN_FLIGHT
 from spectrace.checker.core.meaning import Fault, State
 from spectrace.checker.core.model import Property
@@ -93,11 +94,12 @@ class MessageLog:
 
 @dataclass(frozen=True)
 class Finding:
-    """A violated property.  kind: "invariant" | "step" | "fault"."""
+    """A violated property.  kind: "invariant" | "step" | "fault".  `node`: where the spec has the fault."""
 
     kind: str
     name: str
     text: str = ""
+    node: Node | None = None
 
 
 class NotEnabled(Exception):
@@ -131,7 +133,7 @@ class Follower:
             self.logged = set(instance.messages)
         self.discarded = DiscardedMessages(instance, self.logged)
         self.open = [p for p in self.compiled.predicates if p.property.kind == "reachable"]
-        self.cheap_properties = Properties(values, costly, strict=True)
+        self.cheap_properties = Properties(values, costly)
         names = {c.property.name for c in self.cheap_properties.clauses}
         rest = [p for p in self.compiled.predicates if p.property.name not in names]
         self.invariants = [p for p in rest if p.property.kind in ("invariant", "lemma")]
@@ -248,20 +250,35 @@ class Follower:
         return self._check(before, {*step.writes, *messages})
 
     def _check(self, before: State, written: set[str] | None) -> Finding | None:
-        try:
-            for p in self.invariants:
-                if self._is_due(p, written) and not p.holds(self.state, self.state, self.log):
-                    return Finding("invariant", p.property.name)
-            for q in self.steps_kept if written is not None else ():
-                if not q.holds(before, self.state, self.earlier):
-                    return Finding("step", q.property.name)
-            breach = self.cheap_properties.breach(None if written is None else before, self.state)
-            if breach:
-                return Finding("step" if breach.property.kind == "step" else "invariant", breach.property.name)
-            self._witness(written)
-        except Fault as fault:
-            return Finding("fault", "a property", fault.text)
+        for p in self.invariants:
+            if self._is_due(p, written) and (found := self._evaluate(p, self.state, self.log)):
+                return found
+        for p in self.steps_kept if written is not None else ():
+            if found := self._evaluate(p, before, self.earlier):
+                return found
+        if breach := self.cheap_properties.breach(None if written is None else before, self.state):
+            return _finding(breach.property, breach.fault)
+        for p in self.open:
+            if self._is_due(p, written) and (found := self._evaluate(p, self.state, self.log)):
+                return found
         return None
+
+    def _evaluate(self, p: Predicate, before: State, log: MessageLog) -> Finding | None:
+        """The violation or fault of a property, if any.  A `reachable` property that is true is noted in `witnesses`."""
+        try:
+            holds = p.holds(before, self.state, log)
+        except Fault as fault:
+            return _finding(p.property, fault) if self.cheap_properties.is_spec_fault(p.property, fault) else None
+        if p.property.kind != "reachable":
+            return None if holds else _finding(p.property, None)
+        if holds:
+            self.witnesses[p.property.name] = self.taken
+            self.open = [q for q in self.open if q is not p]
+        return None
+
+    def unchecked(self) -> list[str]:
+        """The properties that go through too many values, or that lacked room in some state."""
+        return [*(p.name for p, _ in self.compiled.skipped), *self.cheap_properties.without_room]
 
     def _is_due(self, p: Predicate, written: set[str] | None) -> bool:
         """Is a state property to be checked after a step that wrote these variables?"""
@@ -275,12 +292,11 @@ class Follower:
         self.relevant_steps.clear()
         return self._check(self.state, None) if len(self.started) == self.processes else None
 
-    def _witness(self, written: set[str] | None) -> None:
-        """Notes `reachable` properties that have come true."""
-        for q in self.open:
-            if self._is_due(q, written) and q.holds(self.state, self.state, self.log):
-                self.witnesses[q.property.name] = self.taken
-        self.open = [q for q in self.open if q.property.name not in self.witnesses]
+
+def _finding(p: Property, fault: Fault | None) -> Finding:
+    if fault:
+        return Finding("fault", p.name, fault.text, fault.node)
+    return Finding("step" if p.kind == "step" else "invariant", p.name)
 
 
 def _changed(network: Value, m: Rec, n: int) -> Value:

@@ -1,6 +1,6 @@
 """Checks the properties of a spec after each step, and only those cases of `forall p, q: P` that the step can have changed.
 
-A property is skipped where it faults, as the spec then says nothing.  `clauses` limits the cost of each case.
+A property does not hold where it has a spec fault.  `clauses` limits the cost of each case.
 """
 
 from __future__ import annotations
@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from spectrace.checker.conformance.following.clauses import Clause, Evaluate, clauses, reads_at
-from spectrace.checker.conformance.following.steps import Valuation, Valuations
+from spectrace.checker.conformance.following.steps import Valuation, Valuations, lacks_room
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Expr, base_name
 from spectrace.checker.core.meaning import Fault, State
@@ -26,25 +26,27 @@ MAX_PLANS = 1000  # cached plans
 
 @dataclass(frozen=True)
 class Breach:
-    """A violated property, with the values of its quantified variables."""
+    """A property that is false or has a `fault`, with the values of its quantified variables."""
 
     property: Property
     env: tuple[tuple[str, Value], ...]
+    fault: Fault | None = None
 
 
 class Properties:
-    """Checks what a step can have changed.  `strict`: raises Fault where a property faults."""
+    """Checks what a step can have changed."""
 
-    def __init__(self, values: Valuations, skip: Iterable[str], strict: bool = False) -> None:
-        self.values, self.strict, skipped = values, strict, set(skip)
+    def __init__(self, values: Valuations, skip: Iterable[str]) -> None:
+        self.values, skipped = values, set(skip)
         kept = [p for p in values.instance.properties if p.kind != "reachable" and p.name not in skipped]
         self.clauses = [c for p in kept for c in clauses(values.instance, p)]
         self.last: State | None = None  # the last state that was checked and found correct
         self.plans: dict[Changed | None, Plan] = {}
         self.pending: dict[int, Rows] = {}  # clause of a step property → rows to check again, even if unchanged
+        self.without_room: dict[str, Fault] = {}  # properties that could not be evaluated in some state, for lack of room
 
     def breach(self, before: State | None, after: State) -> Breach | None:
-        """The first property that is false after a step; `before` is None for an initial state."""
+        """The first property that does not hold after a step; `before` is None for an initial state."""
         if before is None or before is not self.last:
             self.pending.clear()
         self.last = None
@@ -62,37 +64,41 @@ class Properties:
         for c, look, rows in plan:
             if c.property.kind == "step":
                 if before is not None and (rows := self._step_rows(c, rows)):
-                    bad = self._false(c, look, rows, before, after, then)
+                    bad = self._first_breach(c, look, rows, before, after, then)
                 else:
                     continue
             else:
-                bad = self._false(c, look, rows, after, None, now)
+                bad = self._first_breach(c, look, rows, after, None, now)
             if bad is not None:
-                return Breach(c.property, tuple((base_name(n), v) for n, v in bad.items()))
+                return bad
         self.last = after
         return None
 
-    def _false(
+    def _first_breach(
         self, c: Clause, look: Valuation, rows: Rows, state: State, after: State | None, value: Evaluate
-    ) -> dict[str, Value] | None:
-        """The first of `rows` in which a clause is false."""
+    ) -> Breach | None:
+        """The first of `rows` in which a clause does not hold."""
         for row in rows:
             try:
                 found = look(state, after, row)
                 if found is not True and found is not None and not c.holds_given(row, found, value):
-                    return row
+                    return _breach(c, row)
             except Fault:
-                if not self._holds_without_frame(c, row, value):
-                    return row
+                if breach := self._breach_without_frame(c, row, value):
+                    return breach
         return None
 
-    def _holds_without_frame(self, c: Clause, row: dict[str, Value], value: Evaluate) -> bool:
+    def _breach_without_frame(self, c: Clause, row: dict[str, Value], value: Evaluate) -> Breach | None:
         try:
-            return c.holds_without_frame(row, value)
-        except Fault:
-            if self.strict:
-                raise
-            return True
+            return None if c.holds_without_frame(row, value) else _breach(c, row)
+        except Fault as fault:
+            return _breach(c, row, fault) if self.is_spec_fault(c.property, fault) else None
+
+    def is_spec_fault(self, p: Property, fault: Fault) -> bool:
+        """False if the property lacks room, now or earlier: a clause that was not evaluated may be the guard of later ones."""
+        if lacks_room(fault):
+            self.without_room.setdefault(p.name, fault)
+        return p.name not in self.without_room
 
     def _step_rows(self, c: Clause, rows: Rows) -> Rows:
         """The rows of a step property that this step or the previous step changed.  In the latter, even a step that changes
@@ -125,6 +131,10 @@ class Properties:
             for b in binders:
                 touched.setdefault(b, set()).update(keys)
         return _merged([c.by[n, k] for n, keys in touched.items() for k in keys])
+
+
+def _breach(c: Clause, row: dict[str, Value], fault: Fault | None = None) -> Breach:
+    return Breach(c.property, tuple((base_name(n), v) for n, v in row.items()), fault)
 
 
 def _changes(before: State, after: State) -> Changed:

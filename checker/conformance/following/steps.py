@@ -15,8 +15,10 @@ from typing import Any
 
 from spectrace.checker.conformance.following.layered import MIN_LAYERED_KEYS, layered
 from spectrace.checker.core.instance import Instance, Message, Transition
-from spectrace.checker.core.ir import Expr, Require, base_name
+from spectrace.checker.core.ir import Expr, Fit, Require, base_name
 from spectrace.checker.core.meaning import Env, Fault, Outcome, State
+from spectrace.checker.core.rooms import with_room
+from spectrace.checker.core.subtyping import within
 from spectrace.checker.core.types import card, values
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.engines.python.compiled import Compiled
@@ -39,6 +41,13 @@ class TooOpen(Exception):
             f"`{action.name}` can be taken in {n:,} ways, as the event does not give its parameter `{base_name(name)}`"
         )
         self.name = base_name(name)
+
+
+def lacks_room(fault: Fault) -> bool:
+    """Does a value only exceed a size that the spec leaves out?  That is a limit of this program, and no fault of the spec.
+    Compiled code does not set `needs`, so the types decide."""
+    e = fault.node
+    return bool(fault.needs) or (isinstance(e, Fit) and within(e.value.type, with_room(e.type, e.value.type)))
 
 
 class Valuations:

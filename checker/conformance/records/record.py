@@ -93,7 +93,7 @@ def validated(model: Model, logs: list[Log]) -> Validated:
     out.steps, out.counts = replay.follower.taken, replay.counts
     out.served = replay.clients.process is not None
     out.unknown = replay.unknown
-    out.unchecked = [p.name for p, _ in replay.follower.compiled.skipped]
+    out.unchecked = replay.follower.unchecked()
     return out
 
 

@@ -43,7 +43,7 @@ class Run(Answer):
     property: the violated property.
     place: file and line of a spec fault.
     trace: the last steps before a violation.
-    unchecked: properties that would go through too many values."""
+    unchecked: properties that would go through too many values, or compute numbers that are too large."""
 
     verdict: str
     property: str | None
@@ -127,13 +127,16 @@ def result_of(plan: Plan, outcome: Outcome, shadow: Shadow | None, bug: str | No
     finding, fault = outcome.finding, outcome.fault
     verdict = "spec_fault" if fault else VERDICTS[finding.kind] if finding else "nothing_found"
     in_spec = fault or (finding and finding.kind in ("invariant", "step", "fault"))
+    message, node = (str(fault), fault.fault.node) if fault else (None, None)
+    if finding and not fault:
+        message, node = f"{finding.name}: {finding.text}" if finding.node else finding.text or None, finding.node
     return Run(
         verdict,
         property=finding.name if finding and verdict == "violated" else None,
-        message=str(fault) if fault else (finding.text or None) if finding else None,
-        place=plan.nodes.instance.model.place(fault.fault.node) if fault else None,
+        message=message,
+        place=plan.nodes.instance.model.place(node) if node else None,
         trace=Namer(plan.nodes.instance).trace(shadow.behaviour()) if shadow and in_spec else None,
-        unchecked=[p.name for p, _ in shadow.compiled.skipped] if shadow else [],
+        unchecked=shadow.unchecked() if shadow else [],
         bug=bug,
         recorded=recorded,
         plan=plan,
