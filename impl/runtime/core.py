@@ -14,6 +14,7 @@ from collections.abc import Callable, Iterable, Iterator
 from itertools import islice
 from typing import Any
 
+from spectrace.checker.conformance.following.start import no_initial_state
 from spectrace.checker.core.meaning import Fault
 from spectrace.checker.core.types import Sort, Type
 from spectrace.checker.core.values import Bag, Id, Map, Rec, Value
@@ -77,10 +78,14 @@ class Core:
         self.waiting_since: dict[str, int] = {}  # message id → value of `changes` when it was first left in the inbox
 
     def boot(self, stored: State | None, boots: int, clock: dict[str, int] | None = None) -> Ready:
-        """Starts with the initial values, or with the stored ones after a crash.  `boots` counts the starts of this node."""
+        """Starts with the initial values, or with the stored ones after a crash.  `boots` counts the starts of this node.  Raises
+        SpecFault, or Mistake if the spec has no initial state."""
         self.boots, self.clock = boots, dict(clock or {})
         action = self.process.start if stored is None else self.process.restart
         ready = self._run(action, stored, (), None)
+        if ready is None and stored is None:
+            blocked = next(w for w in action.ways(None, self.address.identity, (), (), None) if isinstance(w, Blocked))
+            raise no_initial_state(self.plan.nodes.instance, blocked.node)
         if ready is None:
             raise SpecFault(self.address.name, action.action.name, Fault(action.action, "it cannot start: a `require` is false"))
         return ready

@@ -25,9 +25,9 @@ from spectrace.checker.conformance.explaining.rules import EventRule, Rules
 from spectrace.checker.conformance.explaining.search import Search
 from spectrace.checker.conformance.following.layered import layered
 from spectrace.checker.conformance.following.properties import Properties, reads_network
+from spectrace.checker.conformance.following.start import start_states
 from spectrace.checker.conformance.following.steps import Machine
 from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import World, evaluate
 from spectrace.checker.core.model import Model
@@ -181,7 +181,7 @@ class Validation:
     def start(self, search: Search) -> list[Config]:
         """The configurations before the first event."""
         used = (0,) * len(search.rules.silent_rules)
-        states = islice(initial_states(self.instance), self.binding.states + 1)
+        states = islice(start_states(self.instance), self.binding.states + 1)
         found = [Config(layered(s), InFlight(), used) for s in states]
         if len(found) > self.binding.states:
             raise Mistake(f"{self.instance.model.name} has more than {self.binding.states:,} initial states here")

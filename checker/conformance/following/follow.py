@@ -18,8 +18,8 @@ from spectrace.checker.conformance.following.clauses import clauses, is_cheap
 from spectrace.checker.conformance.following.discarded import DiscardedMessages
 from spectrace.checker.conformance.following.properties import Properties
 from spectrace.checker.conformance.following.shared import root
+from spectrace.checker.conformance.following.start import start_states
 from spectrace.checker.conformance.following.steps import Valuations
-from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Node
 from spectrace.checker.core.local import IN_FLIGHT
@@ -119,7 +119,7 @@ class Follower:
         self.empty = root()
         cells = {n: v.type.val if v.keyed and isinstance(v.type, MapOf) else v.type for n, v in instance.vars.items()}
         self.sequences = frozenset(n for n, t in cells.items() if isinstance(t, Seq))
-        self.state: State = self._shared(next(initial_states(instance)), self.sequences)
+        self.state: State = self._shared(next(start_states(instance)), self.sequences)
         self.log = MessageLog()
         self.logged = {name for p in self.compiled.predicates for name in p.asks}  # messages that a property asks about
         read = [m for m in instance.messages.values() if any(p.depends({m.var}) for p in self.compiled.predicates)]

@@ -19,12 +19,12 @@ from spectrace.checker.conformance.events.expressions import MISSING
 from spectrace.checker.conformance.events.values import Decoder, Unreadable
 from spectrace.checker.conformance.following.clauses import reads_at
 from spectrace.checker.conformance.following.properties import expressions
+from spectrace.checker.conformance.following.start import start_states
 from spectrace.checker.conformance.following.steps import TooOpen, lacks_room
 from spectrace.checker.conformance.objects.histories import Operation
 from spectrace.checker.conformance.objects.queue import Queue
 from spectrace.checker.conformance.objects.single_value import OTHER, NamedValues, Overwriting, SingleValue
 from spectrace.checker.core.bind import bind
-from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import Assign, Choose, Node, Require, base_name
 from spectrace.checker.core.meaning import Fault, State
@@ -93,7 +93,7 @@ class SpecObject:
         self.named: NamedValues | None = None
         self.other = -1  # the state for all values that no operation names
         self.is_queue = False  # first in, first out: see `Queue`
-        self.initial = [self._number(s) for s in initial_states(self.instance)]
+        self.initial = [self._number(s) for s in start_states(self.instance)]
         every = [x for o in operations for x in (o.given, o.answer)]
         longest = 2 * sum(len(x) if isinstance(x, list | str) else 1 for x in (*every, *initial))
         self.single_value = SingleValue.of(self.instance, self.shown, longest)

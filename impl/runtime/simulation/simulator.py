@@ -110,12 +110,12 @@ class Simulation:
         self.end = duration
         if self.recorder:
             self.recorder.begin(0.0)
-        for node in self.nodes.values():
-            self.start(node)
-        self._arm_faults()
-        for client in self.clients:
-            self.after(0.0, client.begin)
         try:
+            for node in self.nodes.values():
+                self.start(node)
+            self._arm_faults()
+            for client in self.clients:
+                self.after(0.0, client.begin)
             while self.queue and not self.outcome.finding:
                 at, _, act, args = heapq.heappop(self.queue)
                 if at > self.end:
