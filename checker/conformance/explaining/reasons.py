@@ -15,7 +15,7 @@ from spectrace.checker.conformance.explaining.plans import Call
 from spectrace.checker.conformance.explaining.rules import Comparison, EventRule
 from spectrace.checker.conformance.explaining.search import Search
 from spectrace.checker.conformance.explaining.validate import Stopped
-from spectrace.checker.conformance.following.steps import Machine, TooOpen
+from spectrace.checker.conformance.following.steps import Machine, TooOpen, fault_text
 from spectrace.checker.core import model as m
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance, Transition
@@ -78,8 +78,7 @@ class Reasons:
             case "blocked" if n.call and n.state:
                 yield from self._blocked(n.call, n.what[0], n.what[1], n.state)
             case "fault" if n.call:
-                fault = n.what[2]
-                yield f"{self._label(n.call, n.what[0])}: the spec has a fault here: {fault.text} ({self._place(fault.node)})"
+                yield f"{self._label(n.call, n.what[0])}: {fault_text(self.instance, n.what[2])}"
             case "received":
                 yield self._received(n)
             case "astray":
@@ -198,8 +197,8 @@ class Reasons:
         at = f" ({self._place(p)})"
         who = f"{self._label(n.call, {})}: " if n.call else ""
         case = f" for {told}" if told else ""
-        if fault := breach.fault:
-            return f"{who}{p.name}{case}: the spec has a fault here: {fault.text} ({self._place(fault.node)})"
+        if breach.fault:
+            return f"{who}{p.name}{case}: {fault_text(self.instance, breach.fault)}"
         return f"{who}the {p.kind} {p.name}{at} is false after it{case}"
 
     # ── values and places ──

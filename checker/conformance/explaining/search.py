@@ -23,7 +23,7 @@ from spectrace.checker.conformance.explaining.plans import Call, Item
 from spectrace.checker.conformance.explaining.rules import Comparison, DecodedEvent, EventRule, Rules, SilentRule
 from spectrace.checker.conformance.explaining.unlogged import after_unlogged_send, with_restart
 from spectrace.checker.conformance.following.properties import Properties
-from spectrace.checker.conformance.following.steps import Machine, TooOpen, lacks_room
+from spectrace.checker.conformance.following.steps import Machine, TooOpen, fault_text, lacks_room
 from spectrace.checker.core.meaning import Fault, Outcome, State
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.settings import Mistake
@@ -321,7 +321,7 @@ class Search:
                 if out.state is None:
                     self._note(Note("fault", c, call, p.state, (args, message, out.fault)))
                     if out.fault and lacks_room(out.fault):
-                        self.statistics.cut = f"{out.fault.text} ({self.instance.model.place(out.fault.node)}): there is no room"
+                        self.statistics.cut = fault_text(self.instance, out.fault)
                     continue
                 state = out.state
                 if not self._breaks(c, p.state, state, call):

@@ -21,7 +21,6 @@ from spectrace.checker.conformance.following.shared import root
 from spectrace.checker.conformance.following.start import start_states
 from spectrace.checker.conformance.following.steps import Valuations
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.ir import Node
 from spectrace.checker.core.local import IN_FLIGHT
 from spectrace.checker.core.meaning import Fault, State
 from spectrace.checker.core.model import Property
@@ -94,12 +93,12 @@ class MessageLog:
 
 @dataclass(frozen=True)
 class Finding:
-    """A violated property.  kind: "invariant" | "step" | "fault".  `node`: where the spec has the fault."""
+    """A violated property.  kind: "invariant" | "step" | "fault".  `fault`: set for the last kind."""
 
     kind: str
     name: str
     text: str = ""
-    node: Node | None = None
+    fault: Fault | None = None
 
 
 class NotEnabled(Exception):
@@ -295,7 +294,7 @@ class Follower:
 
 def _finding(p: Property, fault: Fault | None) -> Finding:
     if fault:
-        return Finding("fault", p.name, fault.text, fault.node)
+        return Finding("fault", p.name, fault.text, fault)
     return Finding("step" if p.kind == "step" else "invariant", p.name)
 
 

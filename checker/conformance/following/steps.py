@@ -50,6 +50,12 @@ def lacks_room(fault: Fault) -> bool:
     return bool(fault.needs) or (isinstance(e, Fit) and within(e.value.type, with_room(e.type, e.value.type)))
 
 
+def fault_text(instance: Instance, fault: Fault) -> str:
+    """A fault with its place, for a diagnosis."""
+    what = "a value is too large for this program" if lacks_room(fault) else "the spec has a fault here"
+    return f"{what}: {fault.text} ({instance.model.place(fault.node)})"
+
+
 class Valuations:
     """Expressions over the states of an instance, each compiled once."""
 

@@ -20,7 +20,7 @@ from spectrace.checker.conformance.events.values import Decoder, Unreadable
 from spectrace.checker.conformance.following.clauses import reads_at
 from spectrace.checker.conformance.following.properties import expressions
 from spectrace.checker.conformance.following.start import start_states
-from spectrace.checker.conformance.following.steps import TooOpen, lacks_room
+from spectrace.checker.conformance.following.steps import TooOpen, fault_text, lacks_room
 from spectrace.checker.conformance.objects.histories import Operation
 from spectrace.checker.conformance.objects.queue import Queue
 from spectrace.checker.conformance.objects.single_value import OTHER, NamedValues, Overwriting, SingleValue
@@ -360,8 +360,8 @@ class SpecObject:
         for out in self.compiled.successors(action, self.states[s], given):
             if out.state is None:
                 assert isinstance(out.fault, Fault)
-                what = f"{self.model.name}: `{action.name}` in {self.state(s)}: {out.fault} ({self.model.place(out.fault.node)})"
-                raise Mistake(what, "there is no room for it" if lacks_room(out.fault) else "an object answers every call")
+                what = f"{self.model.name}: `{action.name}` in {self.state(s)}: {fault_text(self.instance, out.fault)}"
+                raise Mistake(what, None if lacks_room(out.fault) else "an object answers every call")
             yield self._next(out.state)
 
     def look_at(self, c: int) -> None:

@@ -18,6 +18,7 @@ from typing import Any
 
 from spectrace.checker.conformance.events.event import Event
 from spectrace.checker.conformance.following.follow import Finding, Follower, NotEnabled
+from spectrace.checker.conformance.following.steps import fault_text
 from spectrace.checker.conformance.logs.lines import Line
 from spectrace.checker.conformance.objects.transactions import served
 from spectrace.checker.conformance.records.checks import LineChecks, Node, Rejected, same
@@ -26,7 +27,6 @@ from spectrace.checker.conformance.records.partial import EarlierMessages, witho
 from spectrace.checker.conformance.records.sent_messages import SentMessage, SentMessages
 from spectrace.checker.conformance.records.values import PlainReader
 from spectrace.checker.conformance.records.versions import as_written, known_format, read_sizes
-from spectrace.checker.core import ir
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import base_name
 from spectrace.checker.core.local import bind_local
@@ -340,11 +340,8 @@ class Replay(LineChecks):
 
     def _check_finding(self, finding: Finding | None) -> None:
         if finding:
-            text = f": {self._fault_text(finding.text, finding.node)}" if finding.node else " is violated after this step"
+            text = f": {fault_text(self.instance, finding.fault)}" if finding.fault else " is violated after this step"
             raise Rejected("property", f"{finding.name}{text}", property=finding.name)
-
-    def _fault_text(self, text: str, node: ir.Node) -> str:
-        return f"the spec has a fault here: {text} ({self.instance.model.place(node)})"
 
     def finish(self) -> None:
         """Checks after the last line.  Raises Rejected."""
@@ -368,7 +365,7 @@ class Replay(LineChecks):
             except NotEnabled as why:
                 reasons += self._explain(step, node, params, received, why)
             except Fault as fault:
-                reasons.append(f"{a.name}: {self._fault_text(fault.text, fault.node)}")
+                reasons.append(f"{a.name}: {fault_text(self.instance, fault)}")
         raise Rejected("behaviour", *reasons)
 
     def _params(self, given: Any, step: Step) -> tuple[Value, ...]:

@@ -129,7 +129,9 @@ def result_of(plan: Plan, outcome: Outcome, shadow: Shadow | None, bug: str | No
     in_spec = fault or (finding and finding.kind in ("invariant", "step", "fault"))
     message, node = (str(fault), fault.fault.node) if fault else (None, None)
     if finding and not fault:
-        message, node = f"{finding.name}: {finding.text}" if finding.node else finding.text or None, finding.node
+        message = finding.text or None
+        if finding.fault:
+            message, node = f"{finding.name}: {message}", finding.fault.node
     return Run(
         verdict,
         property=finding.name if finding and verdict == "violated" else None,

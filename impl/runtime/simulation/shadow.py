@@ -47,7 +47,7 @@ class Shadow(Follower):
         try:
             sent = self.take(step, me, ready.params, received, lambda site: next(choices)[1])
         except Fault as fault:
-            return Finding("fault", action.name, fault.text, fault.node)
+            return Finding("fault", action.name, fault.text, fault)
         except NotEnabled:
             raise Divergence(f"{ready.node}: {action.name} is not enabled in the spec") from None
         self.recent.append((before, ready, received, sent, self.state))
