@@ -476,6 +476,7 @@ def test_a_last_line_that_is_cut_off_is_left_out(run: Any, tmp_path: Path) -> No
 
 
 def test_a_clock_goes_on(run: Any) -> None:
+    assert run([up("a", 1, **clock(-1, 0))], RULES, "[order]\nby = 'clock'\n").exit == 0  # it may begin anywhere
     lines = [up("a", 1, **clock(1, 0)), up("b", 1, **clock(0, 1)), up("b", 2, **clock(0, 1))]
     assert line(run(lines, IDS, RULES, "[order]\nby = 'clock'\n")) == 3
 

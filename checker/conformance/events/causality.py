@@ -98,7 +98,7 @@ class CausalOrder:
         """Checks an event's clock against its node's previous clock and the received message's, then wakes the waiting events."""
         node, count = str(e.node), e.clock[str(e.node)]
         _top(self.own[node])
-        if count <= self.last.get(node, -1):
+        if node in self.last and count <= self.last[node]:
             e.clock_error = f"the vector clock of {node} does not go on: it is {count}, and was {self.last[node]} before"
         elif (before := self.last.get(node)) is not None and count > before + 1:
             self.gaps.append(f"{e.place}: the vector clock of {node} is {count}, and was {before} in its line before")

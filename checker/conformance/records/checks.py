@@ -96,6 +96,8 @@ class LineChecks:
         """The message that a line says was received.  Raises Rejected if that is wrong."""
         if d is None:
             return None
+        if type(d) is not dict:
+            raise Rejected("message", "`received` should be a message")
         if self.earlier and (before := self._from_before(d, node, clock)):
             return before
         m = self._message(d.get("id"))
@@ -162,7 +164,7 @@ class LineChecks:
         if before[1] and mid == f"{node.name}.{before[0]}.{before[1] + 1}":
             self.last_sent[node.name] = before[0], before[1] + 1
             return
-        start, number = (int(x) if x.isdecimal() else 0 for x in (*str(mid).split(".")[-2:], "", "")[:2])
+        start, number = (int(x) if x.isdecimal() and len(x) < 20 else 0 for x in (*str(mid).split(".")[-2:], "", "")[:2])
         holds_given = number == before[1] + 1 if start == before[0] else start > before[0] and number == 1
         if not holds_given or mid != f"{node.name}.{start}.{number}":
             raise Rejected(

@@ -36,7 +36,8 @@ class Stream:
         line = self.head
         sent = line.data.get("sent") if line.data.get("event") != "resume" else ()
         for m in sent if isinstance(sent, list) else ():
-            self.last = max(self.last, number_of(m.get("id"))[1])
+            if isinstance(m, dict):
+                self.last = max(self.last, number_of(m.get("id"))[1])
         self.head = self._next()
         return line
 

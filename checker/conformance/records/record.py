@@ -83,7 +83,7 @@ def validated(model: Model, logs: list[Log]) -> Validated:
             last = e.lines[0]
             out.lines += 1
             replay.line(e)
-            if "action" in last.data:
+            if isinstance(last.data.get("action"), str):
                 out.actions[last.data["action"]] += 1
         replay.finish()
     except Rejected as why:

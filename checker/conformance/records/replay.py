@@ -13,7 +13,6 @@ from collections import Counter
 from collections.abc import Iterator
 from copy import copy
 from dataclasses import replace
-from functools import lru_cache
 from typing import Any
 
 from spectrace.checker.conformance.events.event import Event
@@ -22,20 +21,17 @@ from spectrace.checker.conformance.following.steps import fault_text
 from spectrace.checker.conformance.logs.lines import Line
 from spectrace.checker.conformance.objects.transactions import served
 from spectrace.checker.conformance.records.checks import LineChecks, Node, Rejected, same
-from spectrace.checker.conformance.records.clients import Clients, Unexplained
+from spectrace.checker.conformance.records.clients import Unexplained
+from spectrace.checker.conformance.records.header import clients_of, instance_of, nodes_of
 from spectrace.checker.conformance.records.partial import EarlierMessages, without_the_past
 from spectrace.checker.conformance.records.sent_messages import SentMessage, SentMessages
 from spectrace.checker.conformance.records.values import PlainReader
-from spectrace.checker.conformance.records.versions import as_written, known_format, read_sizes
-from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import base_name
-from spectrace.checker.core.local import bind_local
 from spectrace.checker.core.meaning import Fault, State, World
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.engines.python.compiled import Step
 from spectrace.checker.engines.python.module import TooLarge
-from spectrace.checker.fast_dataclass import Same
 from spectrace.checker.report.display import Display
 from spectrace.checker.report.explain import Explainer
 from spectrace.checker.report.stuck import obstacle, run
@@ -59,33 +55,22 @@ def is_header(line: Line) -> bool:
     return "header" in line.data and "event" not in line.data
 
 
-@lru_cache(maxsize=4)
-def _instance(model: Same[Model], name: str | None, sizes: str) -> Instance:
-    """Binds an instance; cached, as many records share it.  `sizes`: as JSON."""
-    return bind_local(model.it, name, json.loads(sizes))
-
-
 class Replay(LineChecks):
     """Checks the lines of a record one by one."""
 
     def __init__(self, model: Model, about: Line) -> None:
         d = about.data
-        if d["spec"] != model.name:
-            raise Mistake(f"{about.place}: this is a run of {d['spec']}, not of {model.name}")
-        known_format(d, about.file)
-        model = as_written(model, d, about.file)
-        instance = d.get("instance") if d.get("instance") in model.instances else None
+        self.instance = instance_of(model, about)
         try:
-            self.instance = _instance(Same(model), instance, json.dumps(read_sizes(model, d["sizes"])))
             self.earlier = EarlierMessages() if d.get("part") else None
             self.unknown: list[str] = []  # properties that depend on what happened before the record
             if self.earlier:
                 self.instance, self.unknown = without_the_past(self.instance)
             self.follower = Follower(self.instance, len(d["nodes"]))
         except TooLarge as why:
-            raise Mistake(f"{model.place(why.node)}: {why}") from None
+            raise Mistake(f"{self.instance.model.place(why.node)}: {why}") from None
         self.plain_reader, self.display = PlainReader(self.instance), Display(self.instance)
-        self.nodes = {name: self._node(name, *who) for name, who in d["nodes"].items()}
+        self.nodes = nodes_of(about, self.plain_reader)
         self.steps: dict[tuple[str | None, str], list[Step]] = {}
         self._index_steps()
         self.handlers: dict[str, set[str | None]] = {}
@@ -102,18 +87,13 @@ class Replay(LineChecks):
         self.channels: dict[tuple[str, str], list[str]] = {}  # fifo: ids in flight, in order
         self.redelivers = self.instance.network == "set"
         self.numbers: dict[str, int] = {}
-        self.clients = Clients(d.get("service"), bool(self.earlier))
+        self.clients = clients_of(about, self.plain_reader)
         self.requests: str | None = d.get("clients")  # the action that takes requests of clients
         self.last_sent: dict[str, tuple[int, int]] = {}  # node → (start, number) of its last message
         self.simulated = d.get("at") == 0
         self.lossy = not self.simulated and not d.get("format")
         self.times: dict[tuple[str, Any], float] = {}
         self.counts: Counter[str] = Counter()
-
-    def _node(self, name: str, process: str, identity: Any) -> Node:
-        own = next((a for a in self.instance.actions if a.process == process), None)
-        ident = dict(own.params).get("self") if own else None
-        return Node(name, process, self.plain_reader.read(ident, identity) if ident else None)
 
     def copy(self) -> Replay:
         """An independent copy."""
@@ -152,6 +132,8 @@ class Replay(LineChecks):
             return
         if e.clock_error:
             raise Rejected("order", e.clock_error)
+        if (node := d.get("node")) is not None and type(node) is not str:
+            raise Rejected("behaviour", "`node` should be a name")
         self._check_number(line)
         self._check_time(line)
         if (what := str(d.get("event"))) in OUTSIDE_EVENTS:
@@ -171,7 +153,7 @@ class Replay(LineChecks):
                 if what == "lost" and not self.redelivers:
                     raise Rejected("message", f"a {self.instance.network} network loses nothing")
             case "resume":
-                self._resume(d, self._node_called(d["node"]))
+                self._resume(d, self._node_called(d.get("node")))
             case "partition":
                 self._check_sides(d["sides"])
             case "invoke" | "return":
@@ -191,6 +173,8 @@ class Replay(LineChecks):
                 told = {n: self._variable(n, x, {}) for n, x in state.items()}
             case _:
                 raise Rejected("state", f"`resume` should give {node.name}'s variables, its clock and its last message")
+        if any(type(k) is not int for k in clock.values()):
+            raise Rejected("order", "the vector clock should have a number for each node")
         if missing := [v for v in own if self.instance.vars[v].durable and v not in told]:
             raise Rejected("state", f"`{missing[0]}` is missing")
         if not self.earlier.begin(node.name, (start, number)):
@@ -212,12 +196,13 @@ class Replay(LineChecks):
 
     def _check_sides(self, sides: Any) -> None:
         """Checks that each node is on one side."""
-        if sorted(str(x) for side in sides for x in side) != sorted(self.nodes):
+        are_lists = isinstance(sides, list) and all(isinstance(side, list) for side in sides)
+        if not are_lists or sorted(str(x) for side in sides for x in side) != sorted(self.nodes):
             raise Rejected("behaviour", f"the sides of a partition are all of {', '.join(self.nodes)}")
 
     def _client(self, d: dict[str, Any], what: str) -> None:
         """A client sends a request or gets an answer."""
-        if (d.get("client") or d.get("node")) in self.nodes:
+        if str(d.get("client") or d.get("node")) in self.nodes:
             raise Rejected("behaviour", f"{d.get('client') or d.get('node')} is a node, and no client")
         if self.simulated and self.clients.process and what == "invoke" and not served(d["op"], d["args"]):
             # a real node accepts any request, and answers unknown ones with None

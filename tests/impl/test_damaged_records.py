@@ -1,0 +1,74 @@
+"""A record with a field of the wrong type is refused or rejected, with its file and line."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import Any
+
+import pytest
+from shipped import load
+
+from spectrace import Error
+from spectrace.checker.conformance.logs.lines import Log
+from spectrace.checker.conformance.records.record import Validated, validated
+
+Lines = list[dict[str, Any]]
+SERVICE = {"process": "TM", "param": "v", "log": "ready", "until": None, "part": None}
+
+
+@pytest.fixture(scope="module")
+def lines(simulate: Any) -> Lines:
+    return [json.loads(x) for x in simulate("two_phase_commit", faults="", seconds=0.2)[1].splitlines()]
+
+
+def validated_lines(file: Path, lines: Lines) -> Validated:
+    file.write_text("".join(json.dumps(x) + "\n" for x in lines))
+    return validated(load("two_phase_commit"), [Log(str(file))])
+
+
+@pytest.mark.parametrize(
+    "damage",
+    [
+        {"format": None},
+        {"instance": []},
+        *({"sizes": x} for x in (None, {"RM": "x"}, {"RM": None})),
+        *({"nodes": x} for x in (None, "x", {"a": 1}, {"a": [[], 1]}, {"a": ["RM", None]})),
+        {"service": SERVICE},
+    ],
+    ids=str,
+)
+def test_a_damaged_first_line_is_an_error(lines: Lines, tmp_path: Path, damage: dict[str, Any]) -> None:
+    with pytest.raises(Error, match=r"record:1\b"):
+        validated_lines(tmp_path / "record", [lines[0] | damage, *lines[1:]])
+
+
+@pytest.mark.parametrize(
+    "damage",
+    [
+        {"node": []},
+        {"received": []},
+        {"sent": [[]], "state": None},
+        {"sent": [{"id": "RM1.1." + "9" * 5000, "to": "TM", "message": "Prepared", "rm": "RM1"}]},
+    ],
+    ids=lambda damage: next(iter(damage)),
+)
+def test_a_damaged_step_is_rejected(lines: Lines, tmp_path: Path, damage: dict[str, Any]) -> None:
+    at = next(i for i, x in enumerate(lines) if (x.get("node"), x.get("action")) == ("RM1", "Prepare"))
+    found = validated_lines(tmp_path / "record", [lines[0] | {"part": True}, *lines[1:at], lines[at] | damage])
+    assert found.verdict == "reject" and found.place.endswith(f"record:{at + 1}")
+
+
+@pytest.mark.parametrize(
+    "event",
+    [
+        {"event": "partition", "sides": None},
+        {"event": "invoke", "node": "c", "client": [1], "number": 1, "op": "get", "args": ["a"]},
+        {"event": "resume", "state": {}, "clock": {}, "sent": [1, 0]},
+        {"event": "resume", "node": "RM1", "state": {"rm_state": "working"}, "clock": {"RM1": None}, "sent": [1, 0]},
+    ],
+    ids=lambda event: event["event"],
+)
+def test_another_damaged_event_is_rejected(lines: Lines, tmp_path: Path, event: dict[str, Any]) -> None:
+    found = validated_lines(tmp_path / "record", [lines[0] | {"part": True}, {"n": 2, "at": 0, **event}])
+    assert found.verdict == "reject" and found.place.endswith("record:2")
