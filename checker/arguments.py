@@ -47,8 +47,8 @@ def checked(function: Callable[P, R]) -> Callable[P, R]:
     """Decorates a public function, so that a mistake of its caller raises an `Error`.
 
     Each argument is converted to the type of its annotation (see `_convert`), or raises WrongArgument.  `None` stands for the
-    default.  An OSError becomes an `Error` that is still an OSError.  Annotations are only evaluated for arguments that differ
-    from their defaults."""
+    default, unless that is True or the annotation allows None.  An OSError becomes an `Error` that is still an OSError.
+    Annotations are only evaluated for arguments that differ from their defaults."""
     signature = cache(lambda: inspect.signature(function))
 
     @wraps(function)
@@ -244,22 +244,9 @@ def _evaluated(function: Callable[..., Any], annotation: Any) -> Any:
 def check_numbers(least: int, most: int = MAX_COUNT, **given: int | None) -> None:
     """Raises WrongArgument unless each argument lies from `least` to `most`."""
     for name, value in given.items():
-        if value is not None and not least <= converted(name, value, int) <= most:
+        if value is not None and not least <= value <= most:
             range_ = f"x>={least}" if value < least and most == MAX_COUNT else f"{least}<=x<={most}"
             raise WrongArgument(f"invalid value for '{_flag(name)}': {value} is not in the range {range_}")
-
-
-def integers(least: int, **given: float | None) -> list[int | None]:
-    """The arguments as integers, also from floats such as 1e6.  Raises WrongArgument."""
-    found = {name: converted(name, value, int | None) for name, value in given.items()}
-    check_numbers(least, **found)
-    return list(found.values())
-
-
-def check_switches(**given: object) -> None:
-    """Raises WrongArgument unless each argument is True or False."""
-    for name, value in given.items():
-        converted(name, value, bool)
 
 
 def check_choices(known: Iterable[str], **given: str) -> None:
@@ -284,10 +271,10 @@ def seconds(over: bool = False, **given: float | None) -> float | None:
 def paths(**given: str | Path | Iterable[str | Path]) -> list[str]:
     """The value of a single argument that is one file or several, as a list of names.  Raises WrongArgument."""
     ((name, value),) = given.items()
-    found = converted(name, value, str | Path | Iterable[str | Path])
-    if found == []:
+    found = [value] if isinstance(value, str | Path) else list(value)
+    if not found:
         raise WrongArgument(f"{name}={value!r}: it takes the path of a file, or a list of paths")
-    return [str(x) for x in ([found] if isinstance(found, str | Path) else found)]
+    return [str(x) for x in found]
 
 
 def seed_of(seed: int | None) -> int:

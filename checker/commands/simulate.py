@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-import math
+import sys
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
@@ -159,7 +159,7 @@ class Simulation(Answer):
 def _numbered(path: Path, n: int) -> Path:
     """`walk.itf.json` → `walk-3.itf.json`"""
     stem, dot, end = path.name.partition(".")
-    return path.with_name(f"{stem}-{n}{dot}{end}")
+    return path.with_name(f"{stem}-{n}{dot}{end}") if path.name else path  # `write` reports that this is a folder
 
 
 @arguments.checked
@@ -186,9 +186,9 @@ def simulate(
 
     The same seed gives the same walks.  First an action is chosen among those that can change something, then one of its steps.
     weights: how often actions are chosen, by their names; 1 for the others, so {"Timeout": 0.1} makes time-outs rare.
-    max_memory is in bytes, time_limit in seconds (or both in `limits`).  faults: as for `check`.  engine: "python"
-    walks by the slow definition, as "native" does for instances that machine code cannot represent.  Raises what `bind` does;
-    Late or Full if a limit comes before the first step."""
+    max_memory is in bytes, time_limit in seconds (or both in `limits`).  faults: as for `check`.  engine: "python" walks by the
+    slow definition, as "native" does for instances that machine code cannot represent.  Raises what `bind` does; Late or
+    Full if a limit comes before the first step."""
     arguments.check_numbers(0, traces=traces, depth=depth, max_memory=max_memory)
     arguments.check_numbers(-arguments.MAX_COUNT, seed=seed)
     limits = limits or Limits()
@@ -220,7 +220,7 @@ def _weights(instance: Instance, given: Mapping[str, float]) -> dict[str, float]
             raise Mistake(
                 f"{instance.model.name} has no action `{name}`", nearest(name, known) or f"it has {', '.join(sorted(known))}"
             )
-        if not 0 <= weight < math.inf:
+        if not 0 <= weight <= sys.float_info.max:
             raise Mistake(f"the weight of {name} is {weight!r}", "a number from 0 on; the other actions have 1")
     return dict(given)
 

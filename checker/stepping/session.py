@@ -279,6 +279,7 @@ class Explorer:
     @arguments.checked
     def replay(self, data: dict[str, Any]) -> Explorer:
         """Takes the steps of an ITF object.  Raises Mistake if the instance has no such behaviour."""
+        arguments.converted('data["states"]', data.get("states"), list[dict[str, Any]])
         states = states_from_itf(self.instance, data)
         labels = [meta.get("label") if isinstance(meta := s.get("#meta"), dict) else None for s in data["states"]]
         self._begin(states[0] if states else {})

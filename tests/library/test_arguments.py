@@ -36,7 +36,7 @@ def assert_refuses_wrong_values(function: Callable[..., Any]) -> None:
                 function(value) if p.kind is p.VAR_POSITIONAL else function(**{**valid, p.name: value})
 
 
-@pytest.mark.parametrize("name", [name for name in PUBLIC if name != "test"])
+@pytest.mark.parametrize("name", PUBLIC)
 def test_every_parameter_of_every_function(name: str) -> None:
     assert_refuses_wrong_values(getattr(s, name))
 
@@ -68,6 +68,8 @@ MESSAGES: dict[str, Callable[[], Any]] = {
     "pass the spec instead": lambda: s.graph(s.bind(LOCK), sizes={"Client": 3}),
     "faults cannot change": lambda: s.explorer(s.bind(LOCK), faults="loss"),
     "is it of another spec": lambda: s.explorer("die_hard", start=s.explorer(LOCK).trace),
+    'data["states"]=None': lambda: s.explorer(LOCK).replay({}),
+    "cannot write /": lambda: s.simulate(LOCK, traces=2, depth=0, engine="python").save("/"),
     "this is the text of a spec": lambda: s.load("protocol p\nvar x: bool = true\n"),
     "to=3: it takes a string, a path or an open file": lambda: s.EventLog("n1", 3),
     "it takes the header": lambda: s.EventLog("n1", os.devnull).step("receive", received={"term": 1}),
