@@ -132,6 +132,8 @@ class Bounded(Answer):
                     return "no initial state is within the bound of the instance, so nothing was looked at"
                 missing = ", ".join(report.unwitnessed(i, r))
                 return f"{missing} was not reached within the bound of the instance; nothing was looked at beyond"
+            case Verdict.UNKNOWN if r.stopped_by is None:
+                return report.unknown(i, r)
             case Verdict.UNKNOWN:
                 why = "" if r.stopped_by == "depth" else f" ({report.STOPS.get(r.stopped_by or '', 'stopped')} came first)"
                 if r.depth < 0:
@@ -374,7 +376,10 @@ def _with_lemmas(asked: ProveArguments, instance: Instance, attempt: type[Attemp
     end = settings.end or time.perf_counter() + SECONDS
     limit = max(end - time.perf_counter(), 0.0)
     plain = attempt(instance, replace(settings, end=end - limit * (1 - FIRST_PROOF_SHARE)))
-    if plain.ask() and plain.proof.verdict is Verdict.HOLDS:
+    encoded = plain.ask()
+    if encoded and plain.proof.vacuous:
+        return Inductive(asked, plain.proof)
+    if encoded and plain.proof.verdict is Verdict.HOLDS:
         return Inductive(asked, plain.proof, Found(proof=plain.proof))
     left = end - time.perf_counter()
     found = Finder(instance, replace(settings, end=None), asked.unbounded, left - min(EXPLAIN_SECONDS, left / 3)).run()

@@ -109,13 +109,14 @@ class Simulation(Answer):
 
     @property
     def exit(self) -> int:
-        return self.report.exit if self.wrong or self.result.stopped_by else 0
+        return self.report.exit if self.wrong or self.result.stopped_by or not self.traces else 0
 
     def lines(self) -> list[str]:
         instance, r, files = self.report.instance, self.result, self.files
         seen = f"{report.count(len(self.traces), 'random walk')}, {report.count(self.steps, 'step')}, seed {self.seed}"
         lines = [report.title(instance)]
         lines += report.found(r, seen) if self.wrong else report.nothing_found(seen, r, instance)
+        lines += [] if self.traces or self.wrong or r.stopped_by else [Text("  there is no initial state to begin a walk in")]
         lines += [Text(f"  wrote {files[0]}" + (f" … {files[-1]}" if len(files) > 1 else ""))] if files else []
         if r.trace is not None:
             lines += [Text(""), *report.trace(instance, r.trace)]

@@ -11,13 +11,13 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from itertools import pairwise
 
-from spectrace.checker.core import ir
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Refinement, Transition, Var
 from spectrace.checker.core.liveness import FairnessCondition, Graph, endless, graph, kept
 from spectrace.checker.core.meaning import Outcome, State, World, evaluate, successors
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.rooms import TooNarrow
+from spectrace.checker.core.traversal import without
 from spectrace.checker.core.values import Value
 from spectrace.checker.fast_dataclass import replace
 
@@ -26,22 +26,10 @@ def without_properties(spec: Model) -> Model:
     """The spec without properties and ghosts, which do not influence its steps."""
     ghosts = {name for name, v in spec.vars.items() if v.ghost}
 
-    def without(body: tuple[ir.Stmt, ...]) -> Iterator[ir.Stmt]:
-        for s in body:
-            match s:
-                case ir.Assign() if s.var in ghosts:
-                    continue
-                case ir.IfStmt():
-                    yield replace(s, then=tuple(without(s.then)), orelse=tuple(without(s.orelse)))
-                case ir.ForAll():
-                    yield replace(s, body=tuple(without(s.body)))
-                case _:
-                    yield s
-
     return replace(
         spec,
         vars={name: v for name, v in spec.vars.items() if not v.ghost},
-        actions=tuple(replace(a, body=tuple(without(a.body))) for a in spec.actions),
+        actions=tuple(replace(a, body=without(a.body, ghosts)) for a in spec.actions),
         properties=(),
         terminal=None,
         temporal=(),

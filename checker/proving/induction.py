@@ -253,9 +253,9 @@ def stages(proof: Proof, **works: Callable[[], None]) -> None:
         proof.cut_short()
 
 
-def ask_all(proof: Proof, ask: Ask, progress: Callable[[Answered], None] | None = None, late: float = 1.0) -> None:
+def ask_all(proof: Proof, ask: Ask, progress: Callable[[Answered], None] | None = None) -> None:
     """Answers every query of the plan that has no answer yet, IMPLIED ones first.  Both rounds count against the time-out of a
-    query.  late: after how many time-outs a child process is killed."""
+    query."""
     settings, plan = proof.settings, proof.plan
     known = {a.query for a in proof.answered}
     asked = {q.target for q in known if q.kind == p.IMPLIED}
@@ -271,7 +271,7 @@ def ask_all(proof: Proof, ask: Ask, progress: Callable[[Answered], None] | None 
             except Late:
                 return Answered(q, "unknown", 0.0)
 
-        limit = None if seconds is None else seconds * late * MAX_FACTOR
+        limit = None if seconds is None else seconds * MAX_FACTOR
         for a in answers(list(spent), in_time, settings.jobs, limit, settings.end, settings.memory):
             if a.status == "unknown" and seconds != settings.timeout:
                 spent[a.query] = a.seconds

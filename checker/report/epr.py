@@ -51,6 +51,7 @@ class Epr(Answer):
         """The graph as data."""
         found = [{"sorts": c, "changes": self._changes(list(pairwise(c)))} for c in cycles(self.edges)]
         return {
+            "verdict": self.verdict,
             "spec": self.instance.model.name,
             "file": self.instance.model.source.name,
             "edges": [asdict(e) for e in self.edges],

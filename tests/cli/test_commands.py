@@ -153,7 +153,6 @@ def test_walks_are_behaviours(cli):
     instance = spectrace.bind("shapes.spec")
     simulation = spectrace.simulate(instance, traces=3, depth=12, seed=1)
     from spectrace.checker.core.meaning import successors
-    from spectrace.checker.report.named_values import unnamed
 
     for trace in map(unnamed, simulation.traces):
         before = trace.initial

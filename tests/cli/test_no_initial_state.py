@@ -58,3 +58,9 @@ def test_weaken_refuses_it(cli, spec):
 @pytest.mark.parametrize("form", ["html", "svg", "dot"])
 def test_the_state_graph_says_why_it_is_empty(spec, form):
     assert "there is no initial state" in spectrace.graph(spec).draw(form)
+
+
+@pytest.mark.parametrize("engine", ["native", "python"])
+def test_simulate(spec, engine):
+    found = spectrace.simulate(spec, engine=engine)
+    assert found.exit == 20 and "there is no initial state" in str(found)

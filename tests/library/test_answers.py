@@ -88,7 +88,7 @@ def test_an_answer_is_that_of_the_command(name: str, capsys: pytest.CaptureFixtu
     command_line([*line.split(), "--json"])
     printed = json.loads(capsys.readouterr().out)
     assert answer.data().keys() == printed.keys()
-    assert answer.data().get("verdict", answer.verdict) == answer.verdict
+    assert answer.data()["verdict"] == answer.verdict
 
 
 def test_the_data_has_the_verdict() -> None:

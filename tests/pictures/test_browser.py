@@ -129,20 +129,20 @@ def test_colours_have_contrast(opened: Callable[..., Browser]) -> None:
 
 
 def test_five_hundred_steps(opened: Callable[..., Browser], chromium: Browser) -> None:
-    """Opening the page and stepping are fast.  The limits are in processor seconds, about five times what is needed."""
-    chromium.ask("Performance.enable", timeDomain="threadTicks")
+    """A long page is slow if it is laid out again for each step that it shows."""
+    chromium.ask("Performance.enable")
 
-    def spent() -> float:
+    def layouts() -> float:
         found = chromium.ask("Performance.getMetrics")["metrics"]
-        return next(float(m["value"]) for m in found if m["name"] == "TaskDuration")
+        return next(float(m["value"]) for m in found if m["name"] == "LayoutCount")
 
     chromium.open(Path(__file__).with_name("conftest.py"))
-    start = spent()
+    start = layouts()
     opened(behaviour(7, 500))
-    shown = spent()
+    shown = layouts()
     chromium.run("(async () => { for (let i = 0; i < 50; i++) { next(); await new Promise(requestAnimationFrame); } })()")
     assert chromium.run(CURRENT) == "50"
-    assert shown - start < 1.5 and (spent() - shown) / 50 < 0.1
+    assert shown - start < 20 and layouts() - shown <= 3 * 50
 
 
 def test_print(opened: Callable[..., Browser], tmp_path: Path) -> None:

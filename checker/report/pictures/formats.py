@@ -14,6 +14,6 @@ FORMATS = {"html": html, "svg": svg, "mermaid": mermaid, "plantuml": plantuml}
 
 def drawn(b: Behaviour, form: str) -> str:
     """The text of a picture.  Raises Mistake if there is no such format."""
-    if form not in FORMATS:
+    if not isinstance(form, str) or form not in FORMATS:
         raise Mistake(f"no picture is called `{form}`", nearest(str(form), FORMATS) or f"there are {', '.join(FORMATS)}")
     return FORMATS[form](b)
