@@ -55,7 +55,7 @@ def reopened(folder: Folder, words: int, places: str, count: int) -> Levels:
 
 @dataclass
 class Found:
-    """What a share found in a level.  events: the least state for each entry of BEST (see fields.py)."""
+    """What a share found in a level.  events: the least state for each entry of EVENT_STATES (see fields.py)."""
 
     stopped: str | None = None
     new: int = 0

@@ -33,9 +33,9 @@ def strained_loops(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(survey, "FIRST_CAP", 1)
     monkeypatch.setattr(survey, "FIRST_ROOM", 1)
     for module in (survey, edges, endless):
-        monkeypatch.setattr(module, "LOOPS", TypedKernels("graph"))
+        monkeypatch.setattr(module, "GRAPH_KERNELS", TypedKernels("graph"))
     for module in (endless, lassos):
-        monkeypatch.setattr(module, "CYCLES", TypedKernels("cycles"))
+        monkeypatch.setattr(module, "CYCLE_KERNELS", TypedKernels("cycles"))
     monkeypatch.setattr(search, "PARALLEL_LEVEL", 2)  # so that threads share small levels, too
 
 

@@ -40,4 +40,4 @@ def test_counters_in_wide_rows_spread_over_the_table(words, shift):
     for digit, word in enumerate((0, words // 2, words - 1)):
         rows[:, word] = (np.arange(len(rows)) >> 5 * digit & 31).astype(np.uint64) << np.uint64(shift)
     partition = holding(rows)
-    assert partition.count == len(rows) and partition.far <= 8
+    assert partition.count == len(rows) and partition.max_probe <= 8

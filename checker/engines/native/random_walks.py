@@ -28,9 +28,9 @@ from spectrace.checker.engines.native.searching.memory import address_of
 from spectrace.checker.engines.native.searching.search import Event, Search
 from spectrace.checker.verdict import Limits, Result, Trace, Verdict
 
-LOOPS = kernels("random_steps")
-EVENTS = {k.PREDICATE: "predicate", k.FAULT: "fault", k.STEP: "step", k.STUCK: "deadlock"}
-COUNTED = (k.TAKEN, k.EVER, k.BEST)  # the buffers with results
+KERNELS = kernels("random_steps")
+EVENTS = {k.PREDICATE: "predicate", k.FAULT: "fault", k.STEP: "step", k.DEADLOCKED: "deadlock"}
+COUNTED = (k.TAKEN, k.STATS_UNION, k.LEAST_STEPS)  # the buffers with results
 FIRST_CAP = 1 << 8  # initial capacity for the successors of one state
 CHUNK = 1 << 14  # most walks per call of the kernel; the first calls take fewer, since walks may be long
 HEAD_START = 0.1  # the draft runs for this share of `Compiled.worthwhile` first: most violations are found at once
@@ -81,7 +81,7 @@ class Walker(Exploration):
             if not len(self.initial):
                 return result, 0
             loop = Loop(self, 0)
-        LOOPS.load()  # now, not within the time limit
+        KERNELS.load()  # now, not within the time limit
         halt, status = Halt(), k.DONE
         halt.others |= set(self.compiled.halts)
         loop.q[k.HALT] = address_of(halt.cell)
@@ -105,9 +105,9 @@ class Walker(Exploration):
             result.stopped_by = "interrupt" if halt.interrupted else "time"
         for a, n in zip(self.program.actions, loop.buffers[k.TAKEN], strict=False):
             result.fired[a.name] += int(n)
-        for a, ever in zip(self.program.actions, loop.buffers[k.EVER], strict=False):
+        for a, ever in zip(self.program.actions, loop.buffers[k.STATS_UNION], strict=False):
             result.fired[a.name] = result.fired[a.name] or int(ever >> 32 != 0)  # a step that changes nothing counts as fired
-        least = zip(self.program.predicates, loop.buffers[k.BEST], strict=False)
+        least = zip(self.program.predicates, loop.buffers[k.LEAST_STEPS], strict=False)
         result.witnesses = {p.name: int(n) for p, n in least if n < NEVER}
         result.transitions, result.depth = int(loop.q[k.STEPS]), int(loop.q[k.LONGEST])
         walk, at = int(loop.q[k.WALK]), int(loop.q[k.AT])
@@ -181,9 +181,9 @@ class Loop:
         self._keep(k.ROW, np.zeros(self.words, np.uint64))
         self._keep(k.BEFORE, np.zeros(self.words, np.uint64))
         self._keep(k.EVENT, np.zeros(4, np.int64))
-        for field in (k.STATS, k.SUMS, k.TAKEN, k.EVER):
+        for field in (k.STATS, k.SUMS, k.TAKEN, k.STATS_UNION):
             self._keep(field, np.zeros(max(1, actions), np.int64))
-        self._keep(k.BEST, np.full(64, NEVER, np.int64))
+        self._keep(k.LEAST_STEPS, np.full(64, NEVER, np.int64))
         self._room(FIRST_CAP)
         given = {
             k.WORDS: self.words,
@@ -196,7 +196,7 @@ class Loop:
             k.SEED: (walker.seed + (1 << 63)) % (1 << 64) - (1 << 63),
             k.WALK: number,
             k.AT: -1,
-            k.WORST: NEVER,
+            k.MAX_LEAST: NEVER,
         }
         for field, value in given.items():
             self.q[field] = value
@@ -215,7 +215,7 @@ class Loop:
 
     def run(self, last: int) -> int:
         """Runs the walks up to number `last`; returns why it stopped."""
-        while (status := LOOPS.wander(self.q, last)) == k.NARROW:
+        while (status := KERNELS.run_walks(self.q, last)) == k.BUFFER_FULL:
             self._room(2 * int(self.q[k.NEED]))
         return status
 

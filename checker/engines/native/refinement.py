@@ -102,8 +102,8 @@ class Check:
         for state in initial[self._wrong_starts(self.images(part, f, initial))][:1]:
             return int(state) * n + part.me, True
         at = np.array([0, 0, 0, part.source], np.int64)
-        while status := LOOPS.follow(part.p, f.q, f.slots, at):
-            if status == k.WRONG:
+        while status := LOOPS.check_steps(part.p, f.q, f.slots, at):
+            if status == k.VIOLATED:
                 return int(at[0]) * n + part.me, False
             self.search.check_halt(status != k.HALTED)
             f.enlarge(status, at, part)
@@ -157,15 +157,15 @@ class Functions:
 
     def enlarge(self, status: int, at: Any, part: Partition) -> None:
         """Makes room for what did not fit."""
-        if status == k.NARROW:
+        if status == k.BUFFER_FULL:
             self._room(k.OUT, k.CAP, self.words, 2 * int(at[2]))
-        elif status == k.ABSTRACT_NARROW:
+        elif status == k.ABSTRACT_FULL:
             self._room(k.ABSTRACT_OUT, k.ABSTRACT_CAP, self.width, 2 * int(at[2]))
         else:
             steps = self.buffers[k.STEPS]
             self._keep(k.STEPS, np.concatenate([steps, np.zeros(3 * len(steps), np.uint64)]))
             self.slots = np.zeros(4 * len(self.slots), np.int32)
-            LOOPS.enter(part.p, self.q, self.slots, at)
+            LOOPS.rehash(part.p, self.q, self.slots, at)
 
 
 def mapping(program: Program, r: Refinement) -> tuple[Program, StateLayout]:

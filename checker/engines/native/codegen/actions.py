@@ -24,7 +24,7 @@ from spectrace.checker.engines.native.codegen.filters import is_filter, write_fi
 from spectrace.checker.engines.native.codegen.module import Module
 from spectrace.checker.engines.native.codegen.operands import Mem, Val
 from spectrace.checker.engines.native.codegen.unaffected import unaffected
-from spectrace.checker.engines.native.kernels.fields import NARROW
+from spectrace.checker.engines.native.kernels.fields import NARROW_WORDS
 
 
 class Actions(Expressions):
@@ -189,8 +189,8 @@ class Actions(Expressions):
         at = self.fn.load(self.counter)
         row = self.fn.new(f"call i64 @llvm.umin.i64(i64 {at}, i64 %cap)")
         to = self.fn.word("%out", self.fn.bin("mul", row, self.state.words))
-        self.fn.copy(to, self.cur, self.state.words, NARROW)
-        if self.memo and NARROW < self.state.words <= UNROLLED_WORDS:  # LLVM cannot see values through a copy of many words
+        self.fn.copy(to, self.cur, self.state.words, NARROW_WORDS)
+        if self.memo and NARROW_WORDS < self.state.words <= UNROLLED_WORDS:  # LLVM cannot see values through a copy of many words
             for word in self._narrow_words(self.state.types):
                 self.fn.store(self.fn.load(self.cur, word), to, word)
         self.cur, self.dirty = to, True
@@ -311,7 +311,9 @@ class Actions(Expressions):
             self.fn.label(keep)
         new = self.fn.fresh("new")
         kept = self._differs() if self.walking else self._is_kept(new) if self.memo else True
-        if self.state.words > NARROW and kept is not True:  # with a branch, the next successor has no data dependency on this one
+        if (
+            self.state.words > NARROW_WORDS and kept is not True
+        ):  # with a branch, the next successor has no data dependency on this one
             self.fn.branch(kept, new, done)
             self.fn.label(new)
             self.fn.line("call void @llvm.sideeffect()")  # or LLVM would remove the jump
@@ -336,7 +338,7 @@ class Actions(Expressions):
         first = self._narrow_words(assigned(self.body))
         different = fn.zext(fn.new("icmp eq ptr %memo, null"))
         for i, word in enumerate([*first, *(word for word in written if word not in first)]):
-            if i == len(first) > 0 and len(written) > NARROW:
+            if i == len(first) > 0 and len(written) > NARROW_WORDS:
                 fn.branch(fn.icmp("ne", different, 0), new, rest := fn.fresh("rest"))
                 fn.label(rest)
             different = fn.bin("or", different, fn.differ(self.cur, "%src", word))

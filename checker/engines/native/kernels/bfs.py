@@ -11,17 +11,19 @@ import numpy as np
 from numba import njit
 
 from . import fields as f
-from .insertion import MASK_ROWS, W1, W2, W3, W4, hash_all, note_expansion, settle
+from .insertion import MASK_ROWS, W1, W2, W3, W4, hash_all, insert_batch, record_expansion
 from .instructions import call3, call5, call6, fill32, fold, get, get32, load, lowest, prefetch, put, put32, store
 from .kernel_code import kernel
-from .table import HELPER, MULTIPLIER, PART, SEED, copy, digest, group_of, less, owner, unlike
+from .table import CALLED, INLINED, MULTIPLIER, SEED, copy, differ, digest, group_of, less, owner
 
-TOP = np.uint64(65 - f.RECENT_ROWS.bit_length())  # the shift that keeps the upper bits of a product, which are the best mixed
+TOP_SHIFT = np.uint64(65 - f.RECENT_ROWS.bit_length())  # keeps the upper bits of a product, which are the best mixed
 
 
 @kernel("int64(int64[::1], int64, int64, int64, int64)")
 def sweep(p, check, want, first, last):
-    """Union of what `check` hits in the states first..last-1; ends early when all wanted bits are hit."""
+    """The mask of the predicates that `check` finds true in some of the states first..last-1.  Ends early once all of
+    `want` are found.
+    """
     hit = 0
     for state in range(first, last):
         if load(p[f.HALT], 0):
@@ -35,59 +37,61 @@ def sweep(p, check, want, first, last):
 # -- the search ------------------------------------------------------------------------------------------------------------
 
 
-@njit(**HELPER)
-def place_of(recent, mask, row, words):
-    """The place of a row in the cache `recent`, by a hash that is cheaper than `digest`.  `mask`: the greatest index."""
+@njit(**INLINED)
+def cache_slot(recent, mask, row, words):
+    """The address of a row's slot in the cache `recent`, by a hash that is cheaper than `digest`.  `mask`: the greatest
+    index.
+    """
     mixed = get(row, words - 1) if words & 1 else SEED
     for i in range(0, words - 1, 2):
         mixed ^= fold(get(row, i) ^ MULTIPLIER, get(row, i + 1) ^ SEED + np.uint64(i))
-    return recent + (np.int64(mixed * MULTIPLIER >> TOP) & mask) * 8 * words
+    return recent + (np.int64(mixed * MULTIPLIER >> TOP_SHIFT) & mask) * 8 * words
 
 
-@njit(**HELPER)
+@njit(**INLINED)
 def is_new(place, row, words):
-    """0 if the row is at this place of a cache, else 1; puts it there."""
-    new = np.int64(unlike(row, place, words) != 0)
+    """0 if this slot of a cache holds the row, else 1.  Writes the row to the slot."""
+    new = np.int64(differ(row, place, words) != 0)
     copy(row, place, words)
     return new
 
 
-@njit(**PART)
+@njit(**CALLED)
 def canonise(p, out, n):
     """Replace the rows at `out` by canonical ones, without recent duplicates; returns how many are left."""
-    words, mask, kept = p[f.WORDS], p[f.REMEMBERED], 0
+    words, mask, kept = p[f.WORDS], p[f.RECENT_MASK], 0
     for k in range(n):
         if load(p[f.HALT], 0):
             break
         row = out + k * 8 * words
-        if is_new(place_of(p[f.RECENT_RAW], mask, row, words), row, words):
+        if is_new(cache_slot(p[f.RECENT_RAW], mask, row, words), row, words):
             call3(p[f.CANON], row, out + kept * 8 * words, p[f.PLAN])
             kept += 1
     return kept
 
 
-@njit(**HELPER)
-def name_parent(parents, first, n, parent):
-    """The parent of `n` rows of the batch, and of some beyond them: the end of a short loop could not be predicted."""
+@njit(**INLINED)
+def set_parents(parents, first, n, parent):
+    """Sets the parent of `n` rows of the batch.  Also writes beyond them, to avoid a short loop with an unpredictable end."""
     fill32(parents, first, parent)
-    for k in range(f.AT_ONCE, n, f.AT_ONCE):
+    for k in range(f.PARENTS_AT_ONCE, n, f.PARENTS_AT_ONCE):
         fill32(parents, first + k, parent)
 
 
-@njit(**HELPER)
+@njit(**INLINED)
 def drop_recent(p, rows, parents, n, first, last, words):
     """Drop recent duplicates among the `n` rows of the batch, and hash the others; returns how many are left.
 
-    The sources first..last-1 are put into the cache before, so that a step that changes nothing is a duplicate.  There are three
-    short loops, as a load may have to wait until the addresses of all earlier stores are known.
+    The sources first..last-1 are put into the cache first, so that a step that changes nothing is a duplicate.  The work is
+    split into three short loops, because a load may have to wait until the addresses of all earlier stores are known.
     """
-    hashes, places, recent, mask = p[f.HASHES], p[f.PLACES], p[f.RECENT], p[f.REMEMBERED]
+    hashes, places, recent, mask = p[f.HASHES], p[f.PLACES], p[f.RECENT], p[f.RECENT_MASK]
     width, arena, table, fill = 8 * words, p[f.ARENA], p[f.TABLE], 0
-    bits = p[f.BITS] if p[f.PARTS] == 1 else 1  # or most requests would be for rows of other partitions
+    bits = p[f.BITS] if p[f.PARTS] == 1 else 1  # with several partitions, most prefetches would be wasted
     for source in range(first, last):
-        copy(arena + source * width, place_of(recent, mask, arena + source * width, words), words)
+        copy(arena + source * width, cache_slot(recent, mask, arena + source * width, words), words)
     for k in range(n):
-        store(places, k, place_of(recent, mask, rows + k * width, words))
+        store(places, k, cache_slot(recent, mask, rows + k * width, words))
     for start in range(0, n, MASK_ROWS):
         new = 0
         for k in range(start, start + MASK_ROWS if start + MASK_ROWS < n else n):
@@ -104,9 +108,9 @@ def drop_recent(p, rows, parents, n, first, last, words):
     return fill
 
 
-@njit(**PART)
-def sift(p, rows, parents, n, first, last):
-    """`drop_recent`, for this size of rows."""
+@njit(**CALLED)
+def drop_recent_sized(p, rows, parents, n, first, last):
+    """Calls a version of `drop_recent` that is specialised for the row size."""
     if p[f.WORDS] == 1:
         return drop_recent(p, rows, parents, n, first, last, W1)
     if p[f.WORDS] == 2:
@@ -118,16 +122,16 @@ def sift(p, rows, parents, n, first, last):
     return drop_recent(p, rows, parents, n, first, last, p[f.WORDS])
 
 
-@njit(**PART)
+@njit(**CALLED)
 def route(p, n):
     """Move the `n` rows of the batch to the lanes of their partitions; those of this partition stay, at the front."""
     words, hashes, lanes, parts, me = p[f.WORDS], p[f.HASHES], p[f.LANES], p[f.PARTS], p[f.ME]
-    own = lanes + 8 * f.LANE * me
+    own = lanes + 8 * f.LANE_WORDS * me
     rows, parents = load(own, 0), load(own, 1)
     for j in range(n):
         mixed = get(hashes, j)
         target = owner(mixed, parts)
-        lane = lanes + 8 * f.LANE * target
+        lane = lanes + 8 * f.LANE_WORDS * target
         fill = load(lane, 2)
         put(hashes, load(own, 2), mixed)
         prefetch(p[f.TABLE] + (group_of(mixed, p[f.BITS]) & -np.int64(target == me)))
@@ -139,63 +143,63 @@ def route(p, n):
     return fill
 
 
-@njit(**HELPER)
-def keep_counters(p):
-    """Remember the counters of this moment, the end of a level."""
-    kept = p[f.KEPT]
+@njit(**INLINED)
+def save_counters(p):
+    """Saves the counters at the end of a level."""
+    kept = p[f.LEVEL_COUNTERS]
     store(kept, 0, p[f.TRANSITIONS])
     store(kept, 1, load(p[f.EVENT], 0))
     for action in range(p[f.ACTIONS]):
         store(kept, 2 + action, load(p[f.STATS], action))
 
 
-@njit(**PART)
-def advance(p):
+@njit(**CALLED)
+def next_level(p):
     """At the end of a level: start the next one, unless Python has to act first."""
-    if p[f.PARTS] > 1 or p[f.NOTED] or p[f.COUNT] == p[f.END] or p[f.DEPTH] == p[f.LAST] or p[f.ENDED] == f.MAX_ENDS:
-        return f.LEVEL
-    keep_counters(p)
+    if p[f.PARTS] > 1 or p[f.HAS_EVENT] or p[f.COUNT] == p[f.END] or p[f.DEPTH] == p[f.LAST] or p[f.ENDED] == f.MAX_ENDS:
+        return f.LEVEL_DONE
+    save_counters(p)
     store(p[f.ENDS], p[f.ENDED], p[f.COUNT])
     p[f.ENDED] += 1
     p[f.DEPTH] += 1
     p[f.END] = p[f.COUNT]
-    return f.GOING
+    return f.RUNNING
 
 
-@njit(**PART)
-def crowded(p):
+@njit(**CALLED)
+def lane_may_overflow(p):
     """Might the next batch overflow a lane to another partition?"""
     fullest = 0
     for part in range(p[f.PARTS]):
-        fill = load(p[f.LANES], f.LANE * part + 2)
+        fill = load(p[f.LANES], f.LANE_WORDS * part + 2)
         if part != p[f.ME] and fill > fullest:
             fullest = fill
-    return fullest + p[f.GATHER] + p[f.CAP] > p[f.LANE_ROOM]
+    return fullest + p[f.BATCH_ROWS] + p[f.CAP] > p[f.LANE_ROOM]
 
 
 @kernel("int64(int64[::1])")
 def explore(p):
     """Expand sources of this partition, insert the successors it owns, route the others. Returns why it stopped."""
     width, cap, event, me, parts = 8 * p[f.WORDS], p[f.CAP], p[f.EVENT], p[f.ME], p[f.PARTS]
-    expand, memo, stats, batch = p[f.SUCCESSORS], p[f.MEMO], p[f.STATS], p[f.GATHER]
-    direct = parts == 1 and (p[f.WORDS] > f.NARROW or p[f.COMPARED] < p[f.WORDS])
-    own = p[f.LANES] + 8 * f.LANE * me
+    expand, memo, stats, batch = p[f.SUCCESSORS], p[f.MEMO], p[f.STATS], p[f.BATCH_ROWS]
+    direct = parts == 1 and (p[f.WORDS] > f.NARROW_WORDS or p[f.COMPARED] < p[f.WORDS])
+    own = p[f.LANES] + 8 * f.LANE_WORDS * me
     rows, parents = load(own, 0), load(own, 1)
-    source, budget, status = p[f.SOURCE], p[f.BUDGET], f.GOING
-    while status == f.GOING:
+    source, budget, status = p[f.SOURCE], p[f.BUDGET], f.RUNNING
+    while status == f.RUNNING:
         if source == p[f.END]:
-            status = advance(p)
+            status = next_level(p)
             continue
         if budget <= 0 or load(p[f.HALT], 0):
-            status = f.SLICE
+            status = f.BUDGET_SPENT
         elif p[f.COUNT] + batch + cap > p[f.ROOM]:
-            status = f.GROW
-        elif parts > 1 and crowded(p):
-            status = f.ROUTE
-        if status != f.GOING:
+            status = f.ARENA_FULL
+        elif parts > 1 and lane_may_overflow(p):
+            status = f.LANE_FULL
+        if status != f.RUNNING:
             break
         fill, end, transitions, work, first = np.int64(0), p[f.END], 0, 0, source
-        while source < end and fill < batch and work < f.WORK:
+        while source < end and fill < batch and work < f.BATCH_WORK:
             row, out = p[f.ARENA] + source * width, rows + fill * width
             cut = load(event, 0)
             store(event, 1, 0)
@@ -204,43 +208,44 @@ def explore(p):
             n = call6(expand, row, out, cap, stats, event, memo)
             if n > cap:
                 p[f.NEED] = n
-                status = f.ENLARGE
+                status = f.BUFFER_FULL
                 break
             cut, steps = load(event, 0) - cut, n + load(memo, 0)
             transitions += steps + cut
             work += steps + 1
             if steps == 0 or (load(event, 1) | load(event, 2)) != 0:
-                note_expansion(p, source, steps, cut)
+                record_expansion(p, source, steps, cut)
             if p[f.CANON]:
-                copy(row, place_of(p[f.RECENT_RAW], p[f.REMEMBERED], row, p[f.WORDS]), p[f.WORDS])
+                copy(row, cache_slot(p[f.RECENT_RAW], p[f.RECENT_MASK], row, p[f.WORDS]), p[f.WORDS])
                 n = canonise(p, out, n)
-            name_parent(parents, fill, n, source * parts + me)
+            set_parents(parents, fill, n, source * parts + me)
             fill += n
             source += 1
             if load(p[f.HALT], 0):
                 break
         if load(p[f.HALT], 0):
-            source, status = first, f.SLICE
+            source, status = first, f.BUDGET_SPENT
             break
         if direct:
             hash_all(p, rows, fill, p[f.WORDS], p[f.COMPARED])
-        else:  # optimised code leaves out the steps that change nothing
-            fill = sift(p, rows, parents, fill, first if expand == p[f.EXPAND] or p[f.CANON] else source, source)
+        else:  # optimised code has already dropped the steps that change nothing
+            fill = drop_recent_sized(p, rows, parents, fill, first if expand == p[f.EXPAND] or p[f.CANON] else source, source)
         if parts > 1:
             fill = route(p, fill)
-        settle(p, rows, parents, fill)
+        insert_batch(p, rows, parents, fill)
         budget -= work
         p[f.TRANSITIONS] += transitions
         if p[f.FULL]:
-            status = f.STATES
+            status = f.STATE_LIMIT
     p[f.SOURCE], p[f.BUDGET] = source, budget
     return status
 
 
 @kernel("int64(int64[::1], int64, int64)")
 def predecessor(p, n, target):
-    """The first of the rows 0..n-1 with a step to the row `target`; -1: there is none, or the search was halted; -2: a state has
-    more successors than fit."""
+    """The first of the rows 0..n-1 with a step to the row `target`.  -1: there is none, or the search was halted.  -2: the
+    successor buffer is too small.
+    """
     words, out, cap = p[f.WORDS], p[f.OUT], p[f.CAP]
     for state in range(n):
         if load(p[f.HALT], 0):
@@ -252,15 +257,16 @@ def predecessor(p, n, target):
         if p[f.CANON]:
             found = canonise(p, out, found)
         for i in range(found):
-            if not unlike(out + 8 * words * i, target, words):
+            if not differ(out + 8 * words * i, target, words):
                 return state
     return -1
 
 
 @kernel("int64(int64[::1], int64, int64, int64, int64)")
 def least_predecessor(p, first, last, target, least):
-    """The least of the rows first..last-1 that are less than the row `least` and have a step to the row `target`.  Otherwise as
-    `predecessor`."""
+    """The least of the rows first..last-1 that are less than the row `least` and have a step to the row `target`.  -1 and
+    -2 mean the same as for `predecessor`.
+    """
     words, out, found = p[f.WORDS], p[f.OUT], -1
     for state in range(first, last):
         row = p[f.ARENA] + 8 * words * state
@@ -276,7 +282,7 @@ def least_predecessor(p, first, last, target, least):
                 call3(p[f.CANON], after, after, p[f.PLAN])
             if load(p[f.HALT], 0):
                 return -1
-            if not unlike(after, target, words):
+            if not differ(after, target, words):
                 found, least = state, row
                 break
     return found
@@ -284,44 +290,44 @@ def least_predecessor(p, first, last, target, least):
 
 @kernel("int64(int64[::1], int64)")
 def absorb(p, lane):
-    """Insert the rows of a lane to this partition, from CURSOR on.  Returns GOING when the lane is empty."""
-    width, fill, batch = 8 * p[f.WORDS], load(lane, 2), p[f.GATHER]
+    """Inserts the rows of an incoming lane, from CURSOR on.  Returns RUNNING when the lane is empty."""
+    width, fill, batch = 8 * p[f.WORDS], load(lane, 2), p[f.BATCH_ROWS]
     while p[f.CURSOR] < fill:
         if load(p[f.HALT], 0):
-            return f.SLICE
+            return f.BUDGET_SPENT
         if p[f.COUNT] + batch > p[f.ROOM]:
-            return f.GROW
+            return f.ARENA_FULL
         n = fill - p[f.CURSOR] if fill - p[f.CURSOR] < batch else batch
         rows = load(lane, 0) + p[f.CURSOR] * width
         hash_all(p, rows, n, p[f.WORDS], p[f.COMPARED])
-        settle(p, rows, load(lane, 1) + 4 * p[f.CURSOR], n)
+        insert_batch(p, rows, load(lane, 1) + 4 * p[f.CURSOR], n)
         p[f.CURSOR] += n
         if p[f.FULL]:
-            return f.STATES
+            return f.STATE_LIMIT
     store(lane, 2, 0)
     p[f.CURSOR] = 0
-    return f.GOING
+    return f.RUNNING
 
 
 @kernel("int64(int64[::1], int64, int64, int64[::1], int64)")
-def deal(p, first, last, dealt, names):
-    """Distribute the states first..last-1 of the only partition to `len(dealt)` new ones, in order.
+def distribute(p, first, last, counts, new_ids):
+    """Distributes the states first..last-1 of the only partition to `len(counts)` new partitions, in order.
 
-    `dealt` counts the states of each new partition; `names` is the address of the new number of every old state.
-    Returns the first state that was not moved, as its lane was full.
+    `counts`: the number of states in each new partition.  `new_ids`: the address of an array with the new id of every old
+    state.  Returns `last`, or the first state whose lane was full.
     """
-    words, parts = p[f.WORDS], len(dealt)
+    words, parts = p[f.WORDS], len(counts)
     for state in range(first, last):
         row = p[f.ARENA] + 8 * words * state
         target = owner(digest(row, words), parts)
-        lane = p[f.LANES] + 8 * f.LANE * target
+        lane = p[f.LANES] + 8 * f.LANE_WORDS * target
         fill = load(lane, 2)
         if fill == p[f.LANE_ROOM]:
             return state
         parent = get32(p[f.PARENTS], state)
         copy(row, load(lane, 0) + 8 * words * fill, words)
-        put32(load(lane, 1), fill, parent if parent == f.NO_PARENT else get32(names, parent))
+        put32(load(lane, 1), fill, parent if parent == f.NO_PARENT else get32(new_ids, parent))
         store(lane, 2, fill + 1)
-        put32(names, state, dealt[target] * parts + target)
-        dealt[target] += 1
+        put32(new_ids, state, counts[target] * parts + target)
+        counts[target] += 1
     return last

@@ -2,4 +2,4 @@
 
 DIGITS = 256
 SHORT_RUN = 24  # up to this many rows are sorted by insertion
-OFFSET, BYTES, ROWS = range(3)  # the last words of an entry of the index
+OFFSET, BYTES, ROWS = range(3)  # the last words of an index entry

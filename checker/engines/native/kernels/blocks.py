@@ -1,8 +1,8 @@
-"""Sorted rows of words, and their blocks on disk: the inner loops of the search from disk (external.py).
+"""Sorted rows of words, and their blocks on disk: the inner loops of the search from disk (searching/external.py).
 
 Rows are sorted lexicographically by words.  A block stores each word as its XOR with the same word of the previous row, without
-leading zero bytes: first all lengths, in half a byte each, then the bytes.  For each block, the index has its first and last row,
-its offset in the file, its size in bytes, and its number of rows.
+leading zero bytes: first all lengths, in half a byte each, then the bytes.  For each block, the index has its first and
+last row, its offset in the file, its size in bytes, and its number of rows.
 """
 
 import numpy as np
@@ -11,32 +11,32 @@ from numba import njit
 from .block_fields import BYTES, DIGITS, OFFSET, ROWS, SHORT_RUN
 from .instructions import get, load, put, store
 from .kernel_code import kernel
-from .table import HELPER, PART, copy, less, unlike
+from .table import CALLED, INLINED, copy, differ, less
 from .unaligned import bytes_of, get_byte, get_word, put_byte, put_word
 
 ONE, ZERO = np.uint64(1), np.uint64(0)
-DENSE = 16  # up to this ratio of new rows to stored ones, both lists are merged; above it, each stored row is searched
+MERGE_RATIO = 16  # up to this ratio of new rows to stored ones, both lists are merged; above it, each stored row is searched
 
 
 # -- order -----------------------------------------------------------------------------------------------------------------
 
 
-@njit(**HELPER)
+@njit(**INLINED)
 def digit_of(row, digit):
     """Byte number `digit` of a row, from the most significant one on."""
     return np.int64(get(row, digit >> 3) >> np.uint64(56 - 8 * (digit & 7)) & np.uint64(255))
 
 
-@njit(**HELPER)
-def exchange(a, b, words):
+@njit(**INLINED)
+def swap_rows(a, b, words):
     for i in range(words):
         word = get(a, i)
         put(a, i, get(b, i))
         put(b, i, word)
 
 
-@njit(**PART)
-def insert_each(rows, n, words, spare):
+@njit(**CALLED)
+def insertion_sort(rows, n, words, spare):
     """Sort a few rows."""
     width = 8 * words
     for i in range(1, n):
@@ -49,9 +49,9 @@ def insert_each(rows, n, words, spare):
             copy(spare, rows + j * width, words)
 
 
-@njit(**PART)
-def deal_digit(rows, n, words, digit, ends, places):
-    """Groups rows in place by one byte, and writes the ends of the groups to `ends`.  False if that byte never differs."""
+@njit(**CALLED)
+def group_by_digit(rows, n, words, digit, ends, places):
+    """Groups rows in place by one byte, and writes the ends of the groups to `ends`.  False if all rows agree in it."""
     width = 8 * words
     for d in range(DIGITS):
         ends[d] = 0
@@ -69,7 +69,7 @@ def deal_digit(rows, n, words, digit, ends, places):
             row = rows + places[d] * width
             other = digit_of(row, digit)
             if other != d:
-                exchange(row, rows + places[other] * width, words)
+                swap_rows(row, rows + places[other] * width, words)
             places[other] += 1
     return True
 
@@ -86,9 +86,9 @@ def sort(rows, n, words, spare, groups, todo):
         first, size, digit = todo[left, 0], todo[left, 1], todo[left, 2]
         start = rows + first * width
         if size <= SHORT_RUN:
-            insert_each(start, size, words, spare)
+            insertion_sort(start, size, words, spare)
             continue
-        while digit < width and not deal_digit(start, size, words, digit, groups[0], groups[1]):
+        while digit < width and not group_by_digit(start, size, words, digit, groups[0], groups[1]):
             digit += 1
         if digit == width:
             continue
@@ -99,13 +99,13 @@ def sort(rows, n, words, spare, groups, todo):
                 todo[left, 0], todo[left, 1], todo[left, 2] = first + begin, end - begin, digit + 1
                 left += 1
             elif end - begin > 1:
-                insert_each(start + begin * width, end - begin, words, spare)
+                insertion_sort(start + begin * width, end - begin, words, spare)
             begin = end
     return 0
 
 
-@njit(**PART)
-def position(rows, first, last, words, row):
+@njit(**CALLED)
+def lower_bound(rows, first, last, words, row):
     """The first of the sorted rows first..last-1 that is not less than `row`; `last` if there is none."""
     while first < last:
         middle = (first + last) >> 1
@@ -117,9 +117,9 @@ def position(rows, first, last, words, row):
 
 
 @kernel("int64(int64, int64, int64, int64)")
-def place_of(rows, n, words, row):
-    """`position`, for Python."""
-    return position(rows, 0, n, words, row)
+def count_less(rows, n, words, row):
+    """`lower_bound` as a kernel that Python can call."""
+    return lower_bound(rows, 0, n, words, row)
 
 
 @kernel("int64(int64, int64, int64, int64, int64, int64)")
@@ -156,9 +156,9 @@ def merge(a, n, b, m, words, out):
 # -- blocks ----------------------------------------------------------------------------------------------------------------
 
 
-@njit(**PART)
+@njit(**CALLED)
 def pack_block(rows, n, words, out):
-    """Write a block; returns where it ends.  Up to 8 bytes behind the end are overwritten."""
+    """Write a block; returns where it ends.  Up to 8 bytes after the end are overwritten."""
     at = out + (n * words + 1) // 2
     for k in range(n * words):
         word = get(rows, k) ^ (get(rows, k - words) if k >= words else ZERO)
@@ -172,28 +172,28 @@ def pack_block(rows, n, words, out):
     return at
 
 
-@njit(**HELPER)
-def piece(sizes, k, at):
+@njit(**INLINED)
+def unpack_word(sizes, k, at):
     """Word number k of a block, and how many bytes it has."""
     size = get_byte(sizes + (k >> 1)) >> (k & 1) * 4 & 15
     half = np.uint64(4 * size)
     return get_word(at) & ((ONE << half << half) - ONE), size
 
 
-@njit(**PART)
+@njit(**CALLED)
 def unpack_block(block, n, words, out):
-    """Write the rows of a block to `out`.  Up to 8 bytes behind the block are read."""
+    """Write the rows of a block to `out`.  Up to 8 bytes after the block are read."""
     at = block + (n * words + 1) // 2
     if words == 1:
         before = ZERO
         for k in range(n):
-            word, size = piece(block, k, at)
+            word, size = unpack_word(block, k, at)
             before ^= word
             put(out, k, before)
             at += size
         return
     for k in range(n * words):
-        word, size = piece(block, k, at)
+        word, size = unpack_word(block, k, at)
         put(out, k, word ^ (get(out, k - words) if k >= words else ZERO))
         at += size
 
@@ -226,28 +226,28 @@ def unpack(data, start, index, blocks, words, out):
 
 
 @kernel("int64(int64, int64, int64, int64, int64, int64)")
-def touched(index, blocks, words, rows, n, found):
+def candidate_blocks(index, blocks, words, rows, n, found):
     """Write the numbers of the blocks that can contain some of these sorted rows to `found`; returns how many there are."""
     count, width = 0, 8 * words
     for block in range(blocks):
         first = index + block * (2 * width + 24)
         if less(first + width, rows, words) or less(rows + (n - 1) * width, first, words):
             continue
-        place = position(rows, 0, n, words, first)
+        place = lower_bound(rows, 0, n, words, first)
         if place < n and not less(first + width, rows + place * width, words):
             store(found, count, block)
             count += 1
     return count
 
 
-@njit(**PART)
+@njit(**CALLED)
 def mark(rows, i, last, words, known, n, marks):
     """Mark those of the sorted rows i..last-1 that are among the `n` sorted rows at `known`."""
     width, j = 8 * words, 0
-    if last - i > DENSE * n:
+    if last - i > MERGE_RATIO * n:
         for j in range(n):
-            i = position(rows, i, last, words, known + j * width)
-            if i < last and not unlike(rows + i * width, known + j * width, words):
+            i = lower_bound(rows, i, last, words, known + j * width)
+            if i < last and not differ(rows + i * width, known + j * width, words):
                 marks[i] = 1
     elif words == 1:
         while i < last and j < n:
@@ -273,7 +273,7 @@ def mark_known(data, start, index, blocks, words, rows, n, marks, room):
     for _ in range(blocks):
         size = load(index + 2 * width, ROWS)
         unpack_block(data + load(index + 2 * width, OFFSET) - start, size, words, room)
-        first, last = position(rows, 0, n, words, index), position(rows, 0, n, words, index + width)
+        first, last = lower_bound(rows, 0, n, words, index), lower_bound(rows, 0, n, words, index + width)
         mark(rows, first, last + 1 if last < n else n, words, room, size, marks)
         index += 2 * width + 24
     return 0

@@ -7,7 +7,7 @@ quotient of two leaves with the same image.  Colours are hashes that only order 
 exactness.  Invariant: each step depends on the state only up to renaming.  Numbers of elements break ties only between equivalent
 branches.
 
-`canonical(row, out, plan)` is a C function (`out` may be `row`); a `Plan` holds its arguments and scratch, one per thread.
+`canonical(row, out, plan)` is a C function (`out` may be `row`).  Each thread has its own plan (searching/plan.py).
 """
 
 import numpy as np
@@ -22,19 +22,19 @@ _MULTIPLIER = np.uint64(0xD6E8FEB86659FD93)
 ZERO, ONE = np.int64(0), np.int64(1)  # typed, or Numba would compile a function for each literal
 _SALT = np.uint64(0x9E3779B97F4A7C15)
 
-_part = {"no_cpython_wrapper": True, "no_cfunc_wrapper": True, "error_model": "numpy"}
-_helper = {"forceinline": True, **_part}
+_CALLED = {"no_cpython_wrapper": True, "no_cfunc_wrapper": True, "error_model": "numpy"}
+_INLINED = {"forceinline": True, **_CALLED}
 
 
-@njit(**_helper)
+@njit(**_INLINED)
 def mix(word):
     word = (word ^ (word >> _HALF)) * _MULTIPLIER
     word = (word ^ (word >> _HALF)) * _MULTIPLIER
     return word ^ (word >> _HALF)
 
 
-@njit(**_helper)
-def order_rows(a, b, words):
+@njit(**_INLINED)
+def compare_rows(a, b, words):
     """-1, 0 or 1, as row a is less than, equal to or greater than row b."""
     for i in range(words):
         if get(a, i) != get(b, i):
@@ -42,7 +42,7 @@ def order_rows(a, b, words):
     return 0
 
 
-@njit(**_helper)
+@njit(**_INLINED)
 def copy_words(source, target, n):
     for i in range(n):
         put(target, i, get(source, i))
@@ -51,9 +51,9 @@ def copy_words(source, target, n):
 # -- colours and cells -----------------------------------------------------------------------------------------------------
 
 
-@njit(**_part)
+@njit(**_CALLED)
 def sort_cells(plan, colours, order):
-    """Sort the elements of each sort by colour (`order` holds some order of them); returns the number of cells."""
+    """Sorts the elements of each sort by colour, in `order`, which may start in any order.  Returns the number of cells."""
     cells = 0
     for s in range(load(plan, f.SORTS)):
         first, last = load(load(plan, f.OFFSETS), s), load(load(plan, f.OFFSETS), s + 1)
@@ -69,9 +69,9 @@ def sort_cells(plan, colours, order):
     return cells
 
 
-@njit(**_part)
+@njit(**_CALLED)
 def refine(plan, row, colours, order, cells):
-    """Refine the colouring until the number of cells, now `cells`, no longer grows; returns it."""
+    """Refines the colouring until the number of cells stops growing, and returns that number.  `cells`: the current one."""
     n, signs = load(plan, f.ELEMENTS), load(plan, f.SIGNATURES)
     while cells < n:
         for e in range(n):
@@ -86,9 +86,9 @@ def refine(plan, row, colours, order, cells):
     return cells
 
 
-@njit(**_helper)
+@njit(**_INLINED)
 def cell_end(plan, depth, first, last):
-    """Where the cell that starts at `first` ends, in the order of this depth, before `last`."""
+    """The end of the cell that starts at `first` in the order of this depth; at most `last`."""
     n = load(plan, f.ELEMENTS)
     colours, order = load(plan, f.COLOURS) + 8 * n * depth, load(plan, f.ORDER) + 8 * n * depth
     colour, end = get(colours, load(order, first)), first + 1
@@ -97,21 +97,21 @@ def cell_end(plan, depth, first, last):
     return end
 
 
-@njit(**_part)
+@njit(**_CALLED)
 def are_twins(plan, row, a, b, offset):
-    """Does exchanging two elements (of the sort that starts at `offset`) leave the state as it is?  `PERM` changes nothing."""
+    """Is the state unchanged if two elements of the sort at `offset` are swapped?  PERM is the identity before and after."""
     perm = load(plan, f.PERM)
     store(perm, a, b - offset)
     store(perm, b, a - offset)
     call3(load(plan, f.PERMUTE), row, perm, load(plan, f.IMAGE))
     store(perm, a, a - offset)
     store(perm, b, b - offset)
-    return order_rows(row, load(plan, f.IMAGE), load(plan, f.WORDS)) == 0
+    return compare_rows(row, load(plan, f.IMAGE), load(plan, f.WORDS)) == 0
 
 
-@njit(**_part)
+@njit(**_CALLED)
 def find_twins(plan, row):
-    """For each element, the first one of its cell at the root with which it can be exchanged."""
+    """Sets TWIN: for each element, the first one in its root cell that it can be swapped with without changing the state."""
     twin, order = load(plan, f.TWIN), load(plan, f.ORDER)
     for s in range(load(plan, f.SORTS)):
         for e in range(load(load(plan, f.OFFSETS), s), load(load(plan, f.OFFSETS), s + 1)):
@@ -132,9 +132,9 @@ def find_twins(plan, row):
             first = end
 
 
-@njit(**_part)
+@njit(**_CALLED)
 def choose_cell(plan, depth):
-    """Target of this node: the first smallest cell that is not all twins. False if there is none: a leaf."""
+    """Chooses the target cell of this node: the first smallest cell that is not all twins.  False if the node is a leaf."""
     n, best = load(plan, f.ELEMENTS), load(plan, f.ELEMENTS) + 1
     order, twin = load(plan, f.ORDER) + 8 * n * depth, load(plan, f.TWIN)
     for s in range(load(plan, f.SORTS)):
@@ -155,14 +155,14 @@ def choose_cell(plan, depth):
 # -- orbits: at each depth, a forest of elements known to be equivalent with the choices above fixed ------------------------
 
 
-@njit(**_helper)
+@njit(**_INLINED)
 def root_of(orbit, e):
     while load(orbit, e) != e:
         e = load(orbit, e)
     return e
 
 
-@njit(**_part)
+@njit(**_CALLED)
 def seen_before(plan, depth, i):
     """Is the element at position i of the target cell equivalent to one before it?"""
     n = load(plan, f.ELEMENTS)
@@ -174,9 +174,9 @@ def seen_before(plan, depth, i):
     return j < i
 
 
-@njit(**_part)
+@njit(**_CALLED)
 def join_orbits(plan, depth, leaf):
-    """The current leaf has the image of a kept one: record the automorphism.  Returns the depth at which the search continues."""
+    """Records the automorphism between the current leaf and a stored one with the same image; returns the depth to go on at."""
     n, perm, inverse = load(plan, f.ELEMENTS), load(plan, f.PERM), load(plan, f.INVERSE)
     kept = load(plan, f.LEAF_PERM) + 8 * n * leaf
     for s in range(load(plan, f.SORTS)):
@@ -201,9 +201,9 @@ def join_orbits(plan, depth, leaf):
 # -- the tree --------------------------------------------------------------------------------------------------------------
 
 
-@njit(**_part)
-def label(plan, order):
-    """The permutation that puts the elements in this order; False if it changes nothing."""
+@njit(**_CALLED)
+def set_permutation(plan, order):
+    """Sets PERM to the permutation that puts the elements in this order.  False if that is the identity."""
     moved = 0
     for s in range(load(plan, f.SORTS)):
         first = load(load(plan, f.OFFSETS), s)
@@ -213,35 +213,35 @@ def label(plan, order):
     return moved != 0
 
 
-@njit(**_part)
-def keep_leaf(plan, leaf):
+@njit(**_CALLED)
+def store_leaf(plan, leaf):
     n, words = load(plan, f.ELEMENTS), load(plan, f.WORDS)
     copy_words(load(plan, f.PERM), load(plan, f.LEAF_PERM) + 8 * n * leaf, n)
     copy_words(load(plan, f.IMAGE), load(plan, f.LEAF_IMAGE) + 8 * words * leaf, words)
 
 
-@njit(**_part)
+@njit(**_CALLED)
 def visit_leaf(plan, row, depth, leaves):
-    """Compare a leaf with the kept ones; returns the depth at which the search continues.  `leaves`: the number of earlier
+    """Compare a leaf with the stored ones; returns the depth at which the search continues.  `leaves`: the number of earlier
     leaves."""
     words, image, kept = load(plan, f.WORDS), load(plan, f.IMAGE), load(plan, f.LEAF_IMAGE)
-    label(plan, load(plan, f.ORDER) + 8 * load(plan, f.ELEMENTS) * depth)
+    set_permutation(plan, load(plan, f.ORDER) + 8 * load(plan, f.ELEMENTS) * depth)
     call3(load(plan, f.PERMUTE), row, load(plan, f.PERM), image)
     if leaves == 0:
-        keep_leaf(plan, ZERO)
-        keep_leaf(plan, ONE)
+        store_leaf(plan, ZERO)
+        store_leaf(plan, ONE)
         return depth - 1
-    if order_rows(image, kept, words) == 0:
+    if compare_rows(image, kept, words) == 0:
         return join_orbits(plan, depth, ZERO)
-    least = order_rows(image, kept + 8 * words, words)
+    least = compare_rows(image, kept + 8 * words, words)
     if least == 0:
         return join_orbits(plan, depth, ONE)
     if least < 0:
-        keep_leaf(plan, 1)
+        store_leaf(plan, 1)
     return depth - 1
 
 
-@njit(**_part)
+@njit(**_CALLED)
 def descend(plan, row, depth):
     """Individualise the next element of the target cell that is not equivalent to an earlier one; False if none is left."""
     n, i = load(plan, f.ELEMENTS), load(load(plan, f.NEXT), depth)
@@ -262,9 +262,9 @@ def descend(plan, row, depth):
     return True
 
 
-@njit(**_part)
-def start(plan, row):
-    """The root: elements coloured by sort, refined.  Returns the number of cells."""
+@njit(**_CALLED)
+def refine_root(plan, row):
+    """Sets up the root: colours the elements by sort, and refines.  Returns the number of cells."""
     order = load(plan, f.ORDER)
     for s in range(load(plan, f.SORTS)):
         for e in range(load(load(plan, f.OFFSETS), s), load(load(plan, f.OFFSETS), s + 1)):
@@ -273,9 +273,9 @@ def start(plan, row):
     return refine(plan, row, load(plan, f.COLOURS), order, ZERO)
 
 
-@njit(**_part)
+@njit(**_CALLED)
 def search_tree(plan, row):
-    """Depth first from the root; leaves the least image in the second leaf."""
+    """Searches depth first from the root.  Afterwards the second stored leaf has the least image."""
     find_twins(plan, row)
     copy_words(load(plan, f.TWIN), load(plan, f.ORBIT), load(plan, f.ELEMENTS))
     depth, leaves = ZERO, ZERO
@@ -308,19 +308,19 @@ def canonical(row, out, plan):
             store(load(plan, f.ORDER), e, e)
         call2(load(plan, f.KEY), row, load(plan, f.COLOURS))
         sort_cells(plan, load(plan, f.COLOURS), load(plan, f.ORDER))
-    elif start(plan, row) < n:
+    elif refine_root(plan, row) < n:
         search_tree(plan, row)
         copy_words(load(plan, f.LEAF_PERM) + 8 * n, load(plan, f.PERM), n)
         copy_words(load(plan, f.LEAF_IMAGE) + 8 * words, out, words)
         return 0
-    if label(plan, load(plan, f.ORDER)):
+    if set_permutation(plan, load(plan, f.ORDER)):
         call3(load(plan, f.PERMUTE), row, load(plan, f.PERM), image)
         row = image
     copy_words(row, out, words)
     return 0
 
 
-@njit(**_part)
-def renaming(plan):
+@njit(**_CALLED)
+def last_permutation(plan):
     """The address of the permutation that `canonical` applied last."""
     return load(plan, f.PERM)

@@ -13,12 +13,12 @@ from .fields import HALT, WORDS
 from .graph import entry_of, expand
 from .instructions import load
 from .kernel_code import kernel
-from .table import HELPER, PART, unlike
+from .table import CALLED, INLINED, differ
 
-NIBBLES = 16  # a permutation of up to this many elements fits in a word
+MAX_PACKED = 16  # a permutation of up to this many elements fits in a word
 
 
-@njit(**HELPER)
+@njit(**INLINED)
 def node_after(targets, turns, moves, edge, case):
     """The node to which an edge leads; -1 if it leaves the graph."""
     target = np.int64(targets[edge])
@@ -30,8 +30,8 @@ def node_after(targets, turns, moves, edge, case):
 # -- components ------------------------------------------------------------------------------------------------------------
 
 
-@njit(**PART)
-def is_looped(ends, targets, turns, moves, node):
+@njit(**CALLED)
+def has_self_loop(ends, targets, turns, moves, node):
     """Does an edge lead from a node to itself?"""
     state, case = node // moves.shape[1], node % moves.shape[1]
     found = False
@@ -44,11 +44,11 @@ def is_looped(ends, targets, turns, moves, node):
     "int64(int64[::1], int32[::1], int32[::1], int32[:, ::1], int32[::1], int32, int32[::1], int32[::1], int32[::1], int32[::1],"
     " int64[::1], int32[::1], int32[::1], int64[::1])"
 )
-def components(ends, targets, turns, moves, zone, here, todo, low, pending, members, bounds, path, born, following):
+def components(ends, targets, turns, moves, zone, here, todo, low, pending, members, bounds, path, indices, next_edges):
     """Finds the strongly connected components that have an edge, among the nodes `todo`, whose `zone` is `here`.
 
     Component i is members[bounds[i]:bounds[i + 1]]; returns how many there are.  Afterwards `low` identifies a node's component.
-    `path`, `born`, `following`: the stack of the depth-first search, with a node, its index and its next edge.
+    `path`, `indices`, `next_edges`: the stack of the depth-first search.
     D. J. Pearce, A space-efficient algorithm for finding strongly connected components, 2016."""
     steps, waiting, found, filled, index, number, cases = 0, 0, 0, 0, 1, len(zone), moves.shape[1]
     for node in todo:
@@ -57,18 +57,18 @@ def components(ends, targets, turns, moves, zone, here, todo, low, pending, memb
     for start in todo:
         if low[start]:
             continue
-        path[0], born[0], following[0], steps = start, index, ends[start // cases], 1
+        path[0], indices[0], next_edges[0], steps = start, index, ends[start // cases], 1
         low[start] = index
         index += 1
         while steps:
-            node, edge, deeper = np.int64(path[steps - 1]), following[steps - 1], False
+            node, edge, deeper = np.int64(path[steps - 1]), next_edges[steps - 1], False
             state, case = (node, np.int64(0)) if cases == 1 else (node // cases, node % cases)
             while edge < ends[state + 1] and not deeper:
                 target = node_after(targets, turns, moves, edge, case)
                 if target >= 0 and zone[target] == here:
                     if low[target] == 0:  # this edge is visited again after the target
-                        following[steps - 1] = edge
-                        path[steps], born[steps], following[steps] = target, index, ends[target // cases]
+                        next_edges[steps - 1] = edge
+                        path[steps], indices[steps], next_edges[steps] = target, index, ends[target // cases]
                         low[target] = index
                         index += 1
                         steps += 1
@@ -79,7 +79,7 @@ def components(ends, targets, turns, moves, zone, here, todo, low, pending, memb
             if deeper:
                 continue
             steps -= 1
-            if low[node] != born[steps]:
+            if low[node] != indices[steps]:
                 pending[waiting] = node
                 waiting += 1
                 continue
@@ -94,7 +94,7 @@ def components(ends, targets, turns, moves, zone, here, todo, low, pending, memb
                 low[members[i]] = number
             index -= filled - first
             number -= 1
-            if filled - first == 1 and not (len(turns) and is_looped(ends, targets, turns, moves, node)):
+            if filled - first == 1 and not (len(turns) and has_self_loop(ends, targets, turns, moves, node)):
                 filled = first
             else:
                 found += 1
@@ -104,18 +104,19 @@ def components(ends, targets, turns, moves, zone, here, todo, low, pending, memb
 
 # -- fairness --------------------------------------------------------------------------------------------------------------
 #
-# With symmetry, each edge renames the identities in a way.  `frames` maps the identities of each node of a component to those of
-# its first node.  Around a cycle, a way may come back as another one.  Such ways form a class, and fairness treats them alike.
+# A way is an action with the values of its parameters.  With symmetry, each edge renames the identities in it.  `frames` maps the
+# identities of each node of a component to those of its first node.  A cycle may rename one way to another.  Such ways form a
+# class, and fairness treats them alike.
 
 
-@njit(**HELPER)
+@njit(**INLINED)
 def reset(facts, way, component):
     """Resets the facts about a way for a new component."""
-    facts[way, g.ROUND], facts[way, g.CLASS], facts[way, g.SEEN] = component, way, -1
-    facts[way, g.SIZE], facts[way, g.POSSIBLE], facts[way, g.TAKEN] = 1, 0, 0
+    facts[way, g.COMPONENT], facts[way, g.CLASS], facts[way, g.SEEN] = component, way, -1
+    facts[way, g.SIZE], facts[way, g.ENABLED], facts[way, g.TAKEN] = 1, 0, 0
 
 
-@njit(**HELPER)
+@njit(**INLINED)
 def class_of(facts, way):
     while facts[way, g.CLASS] != way:
         facts[way, g.CLASS] = facts[facts[way, g.CLASS], g.CLASS]
@@ -123,7 +124,7 @@ def class_of(facts, way):
     return way
 
 
-@njit(**PART)
+@njit(**CALLED)
 def as_swaps(names, scratch, swaps):
     """Writes a permutation to `swaps` as adjacent transpositions; returns their number."""
     n, count = len(names), 0
@@ -139,7 +140,7 @@ def as_swaps(names, scratch, swaps):
     return count
 
 
-@njit(**HELPER)
+@njit(**INLINED)
 def renamed(exchanged, way, swaps, count):
     """The number of a way after the first `count` transpositions of `swaps`."""
     for i in range(count):
@@ -147,8 +148,8 @@ def renamed(exchanged, way, swaps, count):
     return way
 
 
-@njit(**PART)
-def join(facts, exchanged, swaps, count):
+@njit(**CALLED)
+def merge_classes(facts, exchanged, swaps, count):
     """Merges the classes of ways that a permutation maps to each other; returns the number of merges."""
     fewer = 0
     for way in range(len(facts)):
@@ -159,21 +160,21 @@ def join(facts, exchanged, swaps, count):
     return fewer
 
 
-@njit(**PART)
-def was_joined(names, loops, component):
-    """Was `join` already called for this permutation in this component?  Adds it to the cache `loops`."""
-    if len(names) > NIBBLES:
+@njit(**CALLED)
+def was_merged(names, merged, component):
+    """Was `merge_classes` already called for this permutation in this component?  Adds it to the cache `merged`."""
+    if len(names) > MAX_PACKED:
         return False
     packed = np.uint64(0)
     for x in names:
         packed = packed << np.uint64(4) | np.uint64(x)
-    slot = np.int64((packed * np.uint64(0x9E3779B97F4A7C15)) >> np.uint64(40)) & (len(loops) - 1)
-    known = loops[slot, 0] == component and loops[slot, 1] == np.int64(packed)
-    loops[slot, 0], loops[slot, 1] = component, np.int64(packed)
+    slot = np.int64((packed * np.uint64(0x9E3779B97F4A7C15)) >> np.uint64(40)) & (len(merged) - 1)
+    known = merged[slot, 0] == component and merged[slot, 1] == np.int64(packed)
+    merged[slot, 0], merged[slot, 1] = component, np.int64(packed)
     return known
 
 
-@njit(**PART)
+@njit(**CALLED)
 def find_classes(
     ends,
     targets,
@@ -188,7 +189,7 @@ def find_classes(
     queue,
     facts,
     exchanged,
-    loops,
+    merged,
     component,
     scratch,
 ):
@@ -220,21 +221,21 @@ def find_classes(
             elif classes > fewest:
                 for x in range(n):
                     names[frames[node, x]] = frames[target, permutations[turn, x]]
-                if not was_joined(names, loops, component):
-                    classes -= join(facts, exchanged, swaps, as_swaps(names, sorting, swaps))
+                if not was_merged(names, merged, component):
+                    classes -= merge_classes(facts, exchanged, swaps, as_swaps(names, sorting, swaps))
     for way in range(len(facts)):
         facts[way, g.SIZE] = 0
     for way in range(len(facts)):
         facts[class_of(facts, way), g.SIZE] += 1
 
 
-@njit(**PART)
+@njit(**CALLED)
 def count_enabled(
     parts, firsts, q, zone, low, ends, targets, turns, moves, nodes, ways, slots, strong, frames, facts, exchanged, scratch, at
 ):
-    """For each class of ways, counts the nodes of a component where it is enabled, and notes whether it is taken.  Returns why it
-    ended.  Without strong fairness, it stops as soon as every class is taken, or disabled somewhere."""
-    cases, words, component, missed = moves.shape[1], parts[0, WORDS], at[g.WEIGHED], 0
+    """For each class of ways, counts the nodes of a component where it is enabled, and notes whether it is taken.  Returns
+    a status.  Without strong fairness, it stops as soon as every class is taken, or disabled somewhere."""
+    cases, words, component, missed = moves.shape[1], parts[0, WORDS], at[g.EXAMINED], 0
     named, sorting, swaps, count = frames.shape[1] > 1, scratch[1], scratch[2], 0
     at[g.CLASSES] = 0
     for i in range(len(nodes)):
@@ -248,36 +249,36 @@ def count_enabled(
         n = expand(p, q, state - firsts[k], 0)
         if n > q[g.CAP]:
             at[g.NEED] = n
-            return g.NARROW
+            return g.BUFFER_FULL
         if named:
             count = as_swaps(frames[node, : frames.shape[1] - 1], sorting, swaps)
         edge = ends[state] - 1
         for row in range(q[g.OUT], q[g.OUT] + 8 * q[g.WIDTH] * n, 8 * q[g.WIDTH]):
-            if not unlike(row, q[g.ROW], words):
+            if not differ(row, q[g.ROW], words):
                 continue
             edge += 1
             fair = load(row, q[g.FAIR])
             if not fair:
                 continue
             way = renamed(exchanged, entry_of(row + 8 * q[g.WAY], q[g.WAY_WORDS], ways, slots, len(ways)), swaps, count)
-            if facts[way, g.ROUND] != component:
+            if facts[way, g.COMPONENT] != component:
                 reset(facts, way, component)
             mine = class_of(facts, way)
-            if facts[mine, g.TAKEN] or (fair == 1 and facts[mine, g.POSSIBLE] < facts[mine, g.SIZE] * i):
+            if facts[mine, g.TAKEN] or (fair == 1 and facts[mine, g.ENABLED] < facts[mine, g.SIZE] * i):
                 continue
-            if facts[mine, g.POSSIBLE] == 0:
+            if facts[mine, g.ENABLED] == 0:
                 facts[mine, g.FAIRNESS] = fair
                 facts[at[g.CLASSES], g.FOUND] = mine
                 at[g.CLASSES] += 1
             if facts[way, g.SEEN] != node:
                 facts[way, g.SEEN] = node
-                facts[mine, g.POSSIBLE] += 1
+                facts[mine, g.ENABLED] += 1
             target = node_after(targets, turns, moves, edge, case)
             facts[mine, g.TAKEN] = target >= 0 and zone[target] == zone[node] and low[target] == low[node]
         kept = 0
         for j in range(at[g.CLASSES] if i == 0 else missed):
             mine = facts[j, g.FOUND] if i == 0 else facts[j, g.LISTED]
-            if facts[mine, g.POSSIBLE] == facts[mine, g.SIZE] * (i + 1) and not facts[mine, g.TAKEN]:
+            if facts[mine, g.ENABLED] == facts[mine, g.SIZE] * (i + 1) and not facts[mine, g.TAKEN]:
                 facts[kept, g.LISTED] = mine
                 kept += 1
         missed = kept
@@ -287,9 +288,9 @@ def count_enabled(
     return g.DONE
 
 
-@njit(**PART)
-def leave_out(parts, firsts, q, zone, moves, nodes, ways, slots, frames, facts, exchanged, scratch, following, again, at):
-    """Removes the nodes of a component that enable a strongly fair class which is never taken.  Lists the others in `again`."""
+@njit(**CALLED)
+def remove_unfair(parts, firsts, q, zone, moves, nodes, ways, slots, frames, facts, exchanged, scratch, next_zone, remaining, at):
+    """Removes the nodes of a component that enable a strongly fair class that is never taken; lists the rest in `remaining`."""
     cases, words = moves.shape[1], parts[0, WORDS]
     named, sorting, swaps, count = frames.shape[1] > 1, scratch[1], scratch[2], 0
     for i in range(len(nodes)):
@@ -301,13 +302,13 @@ def leave_out(parts, firsts, q, zone, moves, nodes, ways, slots, frames, facts, 
         if named:
             count = as_swaps(frames[node, : frames.shape[1] - 1], sorting, swaps)
         for row in range(q[g.OUT], q[g.OUT] + 8 * q[g.WIDTH] * n, 8 * q[g.WIDTH]):
-            if load(row, q[g.FAIR]) == 2 and unlike(row, q[g.ROW], words):
+            if load(row, q[g.FAIR]) == 2 and differ(row, q[g.ROW], words):
                 way = entry_of(row + 8 * q[g.WAY], q[g.WAY_WORDS], ways, slots, len(ways))
                 broken |= facts[class_of(facts, renamed(exchanged, way, swaps, count)), g.TAKEN] == 0
-        zone[node] = -1 if broken else following
+        zone[node] = -1 if broken else next_zone
         if not broken:
-            again[at[g.AGAIN]] = node
-            at[g.AGAIN] += 1
+            remaining[at[g.REMAINING]] = node
+            at[g.REMAINING] += 1
 
 
 @kernel(
@@ -315,7 +316,7 @@ def leave_out(parts, firsts, q, zone, moves, nodes, ways, slots, frames, facts, 
     " int32[:, ::1], int32[:, ::1], int32[::1], int64[::1], int64, int32, int64[:, ::1], int64[::1], int64, int64,"
     " uint8[:, ::1], int32[::1], int64[:, ::1], int32[:, ::1], int64[:, ::1], int32[:, ::1], int32[::1], int64[::1])"
 )
-def sift(
+def mark_fair(
     parts,
     firsts,
     q,
@@ -330,7 +331,7 @@ def sift(
     members,
     bounds,
     count,
-    following,
+    next_zone,
     ways,
     slots,
     strong,
@@ -339,15 +340,16 @@ def sift(
     queue,
     facts,
     exchanged,
-    loops,
+    merged,
     scratch,
-    again,
+    remaining,
     at,
 ):
-    """Decides which components a fair behaviour can stay in for ever.  Their nodes get the mark ENDLESS and a new negative zone.
+    """Finds the components that a fair behaviour can stay in for ever.  Their nodes get the mark ENDLESS and a negative zone.
 
-    If only strong fairness rules a component out, a part of it may still do: its nodes are listed in `again`, with the zone
-    `following`.  `strong`: some action is strongly fair."""
+    If only strong fairness rules a component out, a part of it may still be fair: its nodes are listed in `remaining`, with
+    the zone `next_zone`.  `strong`: some action is strongly fair.
+    """
     for number in range(at[g.AT], count):
         at[g.AT] = number
         nodes, visited = members[bounds[number] : bounds[number + 1]], False
@@ -355,7 +357,7 @@ def sift(
             visited |= marks[node] & g.VISITS != 0
         if not visited:
             continue
-        at[g.WEIGHED] += 1
+        at[g.EXAMINED] += 1
         if frames.shape[1] > 1:
             find_classes(
                 ends,
@@ -371,8 +373,8 @@ def sift(
                 queue,
                 facts,
                 exchanged,
-                loops,
-                at[g.WEIGHED],
+                merged,
+                at[g.EXAMINED],
                 scratch,
             )
         status = count_enabled(
@@ -403,7 +405,9 @@ def sift(
         for i in range(at[g.CLASSES]):
             broken |= facts[facts[i, g.FOUND], g.FAIRNESS] == 2 and not facts[facts[i, g.FOUND], g.TAKEN]
         if broken:
-            leave_out(parts, firsts, q, zone, moves, nodes, ways, slots, frames, facts, exchanged, scratch, following, again, at)
+            remove_unfair(
+                parts, firsts, q, zone, moves, nodes, ways, slots, frames, facts, exchanged, scratch, next_zone, remaining, at
+            )
             continue
         at[g.MARKED] += 1
         for node in nodes:

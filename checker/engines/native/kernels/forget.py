@@ -1,7 +1,7 @@
 """Replaces a row by the representative of all rows with the same future (see core/forgetting.py).
 
 For each process, a hash table maps its local state to a representative, and to the messages that it can still use.  Messages that
-no process can use are removed.  forget_tables.py builds the tables.
+no process can use are removed.  The tables are built in ../forget_tables.py.
 """
 
 import numpy as np
@@ -11,7 +11,7 @@ from . import forget_fields as f
 from .fields import ARENA, CANON, CAP, EXPAND, HALT, OUT, PLAN, WORDS
 from .instructions import call3, call5, get, load, put
 from .kernel_code import kernel
-from .table import HELPER, unlike
+from .table import INLINED, differ
 
 _HALF = np.uint64(32)
 _MULTIPLIER = np.uint64(f.MULTIPLIER)
@@ -19,9 +19,9 @@ _ALL = np.uint64(0xFFFFFFFFFFFFFFFF)
 _NONE = np.uint64(0)
 
 
-@njit(**HELPER)
-def shorten(out, kept, p):
-    """Removes messages from a network that is a list: those without a bit in `kept`."""
+@njit(**INLINED)
+def filter_list(out, kept, p):
+    """Removes the messages without a bit in `kept` from a network that is stored as a list."""
     per, bits, size = load(p, f.PER_WORD), load(p, f.ELEMENT_BITS), load(p, f.ELEMENT_WORDS)
     ones = _ALL >> np.uint64(64 - bits) if per else _ALL
     count, left = get(out, load(p, f.LENGTH_WORD)) >> np.uint64(load(p, f.LENGTH_SHIFT)), 0
@@ -103,12 +103,12 @@ def forget(row, out, tables):
     for w in range(words):
         put(out, w, get(out, w) & (get(kept, w) | ~get(load(tables, f.REMOVABLE), w)))
     for i in range(load(tables, f.LISTS) if sure else 0):
-        shorten(out, kept + 8 * words, load(tables, f.LIST_RECORDS) + 8 * f.LIST_FIELDS * i)
+        filter_list(out, kept + 8 * words, load(tables, f.LIST_RECORDS) + 8 * f.LIST_FIELDS * i)
     return 0
 
 
 @kernel("int64(int64[::1], int64, int64, int64, int64, int64)")
-def stuck(p, first, last, terminal, stats, event):
+def first_stuck(p, first, last, terminal, stats, event):
     """The first of the states first..last-1 that no step changes and that is not terminal; -1: there is none, -2: halted.
 
     It is only a candidate for a deadlock: the reduction may have removed a step that changes nothing.
@@ -124,7 +124,7 @@ def stuck(p, first, last, terminal, stats, event):
             if moves:
                 break
             call3(p[CANON], out + 8 * words * k, form, p[PLAN])
-            moves = unlike(form, row, words) != 0
+            moves = differ(form, row, words) != 0
         if not moves and call3(terminal, row, 0, 1) == 0:
             return state
     return -1

@@ -1,4 +1,4 @@
-"""The fields of the tables that forget_tables.py builds and the kernels in forget.py read."""
+"""The fields of the tables that ../forget_tables.py builds and the kernels in forget.py read."""
 
 # fmt: off
 (  # the fields of the tables
@@ -22,7 +22,7 @@
 (
     LENGTH_WORD, LENGTH_SHIFT, LENGTH_BITS,
     FIRST_WORD, FIRST_SHIFT,  # where the elements begin
-    PER_WORD, ELEMENT_BITS, ELEMENT_WORDS,  # the first is 0 if an element takes several words
+    PER_WORD, ELEMENT_BITS, ELEMENT_WORDS,  # PER_WORD is 0 if an element takes several words
     MESSAGE_SLOTS, MESSAGE_TABLE,
     LIST_FIELDS,
 ) = range(11)

@@ -1,8 +1,9 @@
 """Kernels that build the state graph for liveness checking.  The search keeps only states, so successors are computed again.
 
-`q` describes the labelled program (edges.py).  After each successor it writes the way of the action that was taken, and its
-fairness (0: none, 1: weak, 2: strong).  Every step that changes a state is an edge.  The edges of state n are
-targets[ends[n]:ends[n + 1]], in the order of the successors; the target -1 is outside the graph.
+`q` describes the labelled program (liveness/edges.py).  After each successor, that program writes the way that was taken
+(the action with its parameter values), and its fairness (0: none, 1: weak, 2: strong).  Every step that changes a state is
+an edge.  The edges of state n are targets[ends[n]:ends[n + 1]], in the order of the successors; the target -1 is outside
+the graph.
 
 With symmetry, a state stands for its orbit.  turns[edge] is the number of the permutation that made the target canonical: the
 identity x of the source is permutations[turn, x] in the target.
@@ -12,17 +13,17 @@ import numpy as np
 from numba import njit
 
 from . import graph_fields as g
-from .canon import renaming
+from .canon import last_permutation
 from .fields import ARENA, BITS, CANON, HALT, NO_PARENT, PLAN, TABLE, WORDS
 from .instructions import call3, call5, get, load, lowest, prefetch, put, store, tagged
 from .kernel_code import kernel
-from .table import HELPER, LOW, PART, copy, digest, group_of, owner, seek, unlike
+from .table import CALLED, INLINED, LOW, copy, differ, digest, group_of, owner, seek
 
 # -- what is true in the states --------------------------------------------------------------------------------------------
 
 
 @kernel("int64(int64[::1], int64, int64, int64, int64, int64[:, ::1], uint8[:, ::1])")
-def truths(p, check, bit, row, place, cases, found):
+def evaluate_cases(p, check, bit, row, place, cases, found):
     """Evaluates two predicates, bits `bit` and `bit + 1` of `check`, for each state of a partition and each case.  Returns the
     number of states done.  A case is written into a copy of the state, at word `place`.  `row`: the address for that copy."""
     for state in range(len(found)):
@@ -39,7 +40,7 @@ def truths(p, check, bit, row, place, cases, found):
 # -- edges -----------------------------------------------------------------------------------------------------------------
 
 
-@njit(**PART)
+@njit(**CALLED)
 def expand(p, q, state, filled):
     """Writes the successors of a state of this partition to OUT, after `filled` rows; returns their number."""
     copy(p[ARENA] + 8 * p[WORDS] * state, q[g.ROW], p[WORDS])
@@ -49,28 +50,28 @@ def expand(p, q, state, filled):
 
 @kernel("int64(int64[::1], int64[::1], int64)")
 def successors(p, q, state):
-    """`expand`, for Python."""
+    """`expand` as a kernel that Python can call."""
     return expand(p, q, state, 0)
 
 
-@njit(**HELPER)
+@njit(**INLINED)
 def mix(mixed, word):
     mixed = (mixed ^ np.uint64(word)) * np.uint64(0x9E3779B97F4A7C15)
     return mixed ^ (mixed >> np.uint64(29))
 
 
-@njit(**PART)
+@njit(**CALLED)
 def slot_of(rows, number, slots):
-    """Where `entry_of` begins to look for a row."""
+    """The slot at which `entry_of` starts probing for a row."""
     mixed = np.uint64(0)
     for i in range(rows.shape[1]):
         mixed = mix(mixed, rows[number, i])
     return np.int64(mixed & np.uint64(len(slots) - 1))
 
 
-@njit(**PART)
+@njit(**CALLED)
 def entry_of(key, words, rows, slots, known):
-    """The number of a key in a table of rows; a new key is added.  -1 if the table is full.  `known`: its rows so far."""
+    """The number of a key in a table of rows; a new key is added.  -1 if the table is full.  `known`: the rows in use."""
     mixed = np.uint64(0)
     for i in range(words):
         mixed = mix(mixed, load(key, i))
@@ -91,7 +92,7 @@ def entry_of(key, words, rows, slots, known):
 
 
 @kernel("int64(int64[:, ::1], int64[:, ::1], int64[::1])")
-def enter(old, rows, slots):
+def rehash(old, rows, slots):
     """Copies the rows of a full table into a larger one."""
     for number in range(len(old)):
         for i in range(old.shape[1]):
@@ -112,19 +113,19 @@ def merge(first, rows, slots, known, numbers):
     return known
 
 
-@njit(**PART)
+@njit(**CALLED)
 def canonise(p, q, row, edge, slot, turns, permutations, turn_slots, at):
     """The address of the canonical form of a successor.  0: an earlier edge has the same successor, and ROWS refers to that edge.
     -1: the table of permutations is full."""
     words = p[WORDS]
-    recent = q[g.RECENT] + (np.int64(digest(row, words)) & q[g.REMEMBERED]) * 8 * (words + 1)
+    recent = q[g.RECENT] + (np.int64(digest(row, words)) & q[g.RECENT_MASK]) * 8 * (words + 1)
     known = load(recent, words) - 1
-    if 0 <= known < edge and not unlike(row, recent, words):
+    if 0 <= known < edge and not differ(row, recent, words):
         store(q[g.ROWS], slot, -1 - known)
         return 0
     form = q[g.FORMS] + 8 * words * slot
     call3(p[CANON], row, form, p[PLAN])
-    turn = entry_of(renaming(p[PLAN]), permutations.shape[1], permutations, turn_slots, at[g.TURNS])
+    turn = entry_of(last_permutation(p[PLAN]), permutations.shape[1], permutations, turn_slots, at[g.TURNS])
     if turn < 0:
         return -1
     at[g.TURNS] = max(at[g.TURNS], turn + 1)
@@ -134,7 +135,7 @@ def canonise(p, q, row, edge, slot, turns, permutations, turn_slots, at):
     return form
 
 
-@njit(**PART)
+@njit(**CALLED)
 def find_targets(parts, firsts, q, first, last, targets, turns):
     """Looks up the targets of the edges first..last-1, whose hashes and rows are in the buffers."""
     words = parts[0, WORDS]
@@ -159,9 +160,9 @@ def find_targets(parts, firsts, q, first, last, targets, turns):
     "int64(int64[:, ::1], int64[::1], int64[::1], int64, int64[::1], int32[::1], int32[::1], uint8[::1], int64[:, ::1],"
     " int64[::1], int64[:, ::1], int64[::1], int64[::1])"
 )
-def survey(parts, firsts, q, k, ends, targets, turns, idle, ways, way_slots, permutations, turn_slots, at):
+def find_edges(parts, firsts, q, k, ends, targets, turns, idle, ways, way_slots, permutations, turn_slots, at):
     """Computes the edges from the states of partition k.  Marks in `idle` the states without a fair step, and collects the ways
-    of fair actions.  Returns why it ended."""
+    of fair actions.  Returns a status."""
     p, begin = parts[k], firsts[k]
     words, width, symmetric = p[WORDS], 8 * q[g.WIDTH], p[CANON] != 0
     state = at[g.AT]
@@ -175,21 +176,21 @@ def survey(parts, firsts, q, k, ends, targets, turns, idle, ways, way_slots, per
                 if filled:
                     break
                 at[g.NEED] = n
-                return g.NARROW
+                return g.BUFFER_FULL
             for row in range(q[g.OUT] + width * filled, q[g.OUT] + width * (filled + n), width):
-                if not unlike(row, q[g.ROW], words):
+                if not differ(row, q[g.ROW], words):
                     continue
                 if load(row, q[g.FAIR]):
                     free = False
                     way = entry_of(row + 8 * q[g.WAY], q[g.WAY_WORDS], ways, way_slots, at[g.WAYS])
                     if way < 0:
-                        return g.MANY_WAYS
+                        return g.WAYS_FULL
                     at[g.WAYS] = max(at[g.WAYS], way + 1)
                 form = row
                 if symmetric:
                     form = canonise(p, q, row, edge, edge - first, turns, permutations, turn_slots, at)
                     if form < 0:
-                        return g.MANY_TURNS
+                        return g.TURNS_FULL
                 if form:
                     mixed = digest(form, words)
                     put(q[g.HASHES], edge - first, mixed)
@@ -210,7 +211,7 @@ def survey(parts, firsts, q, k, ends, targets, turns, idle, ways, way_slots, per
 
 
 @kernel("int64(int64[::1], int64[::1], int64[::1], int32[::1])")
-def distances(parents, firsts, heads, depth):
+def find_depths(parents, firsts, heads, depth):
     """Computes the depth of all states.  `heads`: the next state of each partition; their states are sorted by depth."""
     left = len(depth)
     while left:
@@ -229,7 +230,7 @@ def distances(parents, firsts, heads, depth):
 
 
 @kernel("int64(int64[::1], int32[::1], uint8[::1], int64[::1], int32[::1], int32[::1])")
-def returning(ends, targets, marks, starts, sources, queue):
+def mark_reaching(ends, targets, marks, starts, sources, queue):
     """Marks as ENDLESS each state that can reach one marked VISITS; returns their number.  The reversed edges are built in
     `starts` and `sources`."""
     n = len(marks)

@@ -1,5 +1,7 @@
-"""Inserts a batch of rows into a partition, and records what the properties say of the new ones.  The kernels in bfs.py call
-these functions; `p` is as there."""
+"""Inserts a batch of rows into a partition, and evaluates the properties in the new ones.
+
+The kernels in bfs.py call these functions; `p` holds the fields of the partition (fields.py).
+"""
 
 import numpy as np
 from numba import njit
@@ -9,6 +11,7 @@ from .instructions import (
     BLOCK_WORDS,
     call2,
     call4,
+    differ_block,
     get,
     get32,
     load,
@@ -19,58 +22,59 @@ from .instructions import (
     store,
     tagged,
     tagged_or_vacant,
-    unlike_block,
     vacant,
 )
-from .table import HELPER, HIGH, LOW, PART, copy, digest, group_of, less, unlike
+from .table import CALLED, HIGH, INLINED, LOW, copy, differ, digest, group_of, less
 
 # Common row sizes, for which the innermost loop is specialised.  Typed, or Numba would compile a function for each literal.
 W1, W2, W3, W4 = (np.int64(n) for n in (1, 2, 3, 4))
 
-MASK_ROWS = 60  # rows of a batch that have a bit each in one word
+MASK_ROWS = 60  # rows of a batch that are handled together, with one bit each in a mask
 
 
 # -- events ----------------------------------------------------------------------------------------------------------------
 
 
-@njit(**HELPER)
-def note(p, place, state):
+@njit(**INLINED)
+def record_event(p, place, state):
     """Record an event.  The least row of a level represents it, so the result does not depend on the order of the search."""
-    words, arena, best = p[f.WORDS], p[f.ARENA], p[f.BEST]
+    words, arena, best = p[f.WORDS], p[f.ARENA], p[f.EVENT_STATES]
     kept = load(best, place) - 1
     if kept < 0 or less(arena + 8 * words * state, arena + 8 * words * kept, words):
         store(best, place, state + 1)
-    p[f.NOTED] = 1
+    p[f.HAS_EVENT] = 1
 
 
-@njit(**HELPER)
-def note_bits(p, place, bits, state):
+@njit(**INLINED)
+def record_events(p, place, bits, state):
     while bits:
         if bits & 1:
-            note(p, place, state)
+            record_event(p, place, state)
         bits >>= 1
         place += 1
 
 
-@njit(**PART)
-def note_expansion(p, source, successors, cut):
+@njit(**CALLED)
+def record_expansion(p, source, successors, cut):
     """Record the events of one expansion: violated step properties, a fault, or a deadlock."""
     event = p[f.EVENT]
     fault = load(event, 1)
-    note_bits(p, f.STEPS, load(event, 2), source)
+    record_events(p, f.STEPS, load(event, 2), source)
     if fault:
-        note(p, f.FAULTS + (fault - 1 if fault <= f.MAX_FAULTS else f.MAX_FAULTS - 1), source)
+        record_event(p, f.FAULTS + (fault - 1 if fault <= f.MAX_FAULTS else f.MAX_FAULTS - 1), source)
     elif successors == 0 and cut == 0 and load(event, 3) == 0 and p[f.DEADLOCK]:
-        note(p, f.DEADLOCKS, source)
+        record_event(p, f.DEADLOCKS, source)
 
 
 # -- new states ------------------------------------------------------------------------------------------------------------
 
 
-@njit(**HELPER)
-def before(p, parent):
-    """The address of the row from which a new one was made; 0 if there is none, or if symmetry hides what the step changed.
-    No wanted predicate is true in it, or the search would have ended there."""
+@njit(**INLINED)
+def parent_row(p, parent):
+    """The address of a parent's row; 0 if there is none, or if symmetry hides what the step changed.
+
+    No wanted predicate is true in the parent, or the search would have ended there.
+    """
     if p[f.TOUCHED] == 0 or parent == f.NO_PARENT:
         return np.int64(0)
     if p[f.PARTS] == 1:  # without a division
@@ -79,11 +83,11 @@ def before(p, parent):
     return arena + np.int64(parent) // p[f.PARTS] * 8 * p[f.WORDS] if arena else np.int64(0)
 
 
-@njit(**HELPER)
+@njit(**INLINED)
 def hash_all(p, rows, n, words, compared):
-    """Put the hashes of `n` rows into HASHES, and request their groups from memory."""
+    """Puts the hashes of `n` rows into HASHES, and prefetches their groups."""
     hashes, table, bits = p[f.HASHES], p[f.TABLE], p[f.BITS]
-    if f.NARROW < compared <= BLOCK_WORDS:  # here LLVM removes the branches and loops of `digest`
+    if f.NARROW_WORDS < compared <= BLOCK_WORDS:  # here LLVM removes the branches and loops of `digest`
         for j in range(n):
             put(hashes, j, digest(rows + j * 8 * words, compared))
     else:
@@ -93,10 +97,10 @@ def hash_all(p, rows, n, words, compared):
         prefetch(table + group_of(get(hashes, j), bits))
 
 
-@njit(**PART)
-def fetch(p, n):
+@njit(**CALLED)
+def prefetch_rows(p, n):
     """For each of the `n` hashes in HASHES, put into SLOTS the first slot of its group that has its tag or is vacant, and into
-    PLACES the row of that slot, or the address of the arena.
+    PLACES the address of that slot's row (of the arena, if the slot is vacant).
 
     The caller has prefetched the groups; this prefetches the rows.  Prefetches belong in short loops: each waits for the
     translation of its address, and the processor translates several at once only if they follow each other closely.
@@ -113,54 +117,54 @@ def fetch(p, n):
         store(slots, j, slot)
         row = arena + (number - np.int64(number != 0)) * width
         store(places, j, row)
-        prefetch(row)  # it may lie in several cache lines
+        prefetch(row)  # a row may span several cache lines
         prefetch(row + (width >> 1))
         prefetch(row + width - 8)
 
 
-@njit(**PART)
-def vacancy(p, row, mixed):
+@njit(**CALLED)
+def free_slot(p, row, mixed):
     """The address of the slot for a new row; 0 if the table has the row."""
     table, width, mask = p[f.TABLE], 8 * p[f.WORDS], (f.GROUP_BYTES << p[f.BITS]) - 1
     offset, away = group_of(mixed, p[f.BITS]), 0
     while True:
         alike = tagged(table + offset, mixed)
         while alike:
-            if not unlike(p[f.ARENA] + (np.int64(get(table + offset, lowest(alike)) & LOW) - 1) * width, row, p[f.COMPARED]):
+            if not differ(p[f.ARENA] + (np.int64(get(table + offset, lowest(alike)) & LOW) - 1) * width, row, p[f.COMPARED]):
                 return np.int64(0)
             alike &= alike - 1
         free = vacant(table + offset)
         if free:
-            p[f.FAR] = away if away > p[f.FAR] else p[f.FAR]
+            p[f.MAX_PROBE] = away if away > p[f.MAX_PROBE] else p[f.MAX_PROBE]
             return table + offset + 8 * lowest(free)
         offset = (offset + f.GROUP_BYTES) & mask
         away += 1
 
 
-@njit(**HELPER)
+@njit(**INLINED)
 def insert(p, rows, parents, n, words, compared):
-    """Insert the `n` rows whose hashes are in HASHES, after `fetch`.
+    """Insert the `n` rows whose hashes are in HASHES, after `prefetch_rows`.
 
-    Known rows are sorted out first, without a branch, which could not be predicted.  Groups fill from the front, so if the slot
-    of a row is still vacant, its group has not changed and the row is new.
+    Known rows are filtered out first, without branches, which would be mispredicted.  Groups fill from the front, so if the
+    slot of a row is still vacant, its group has not changed and the row is new.
     """
     arena, count, quota, width = p[f.ARENA], p[f.COUNT], p[f.QUOTA], 8 * words
     hashes, places, slots, stored = p[f.HASHES], p[f.PLACES], p[f.SLOTS], p[f.PARENTS]
     for start in range(0, n, MASK_ROWS):
         new, last = 0, (start + MASK_ROWS if start + MASK_ROWS < n else n) - 1
-        if f.NARROW < compared <= BLOCK_WORDS:  # the same, without the branches of `unlike`
+        if f.NARROW_WORDS < compared <= BLOCK_WORDS:  # the same, without the branches of `differ`
             for j in range(last, start - 1, -1):
-                new += new + (np.int64(load(places, j) == arena) | unlike_block(load(places, j), rows + j * width, compared))
+                new += new + (np.int64(load(places, j) == arena) | differ_block(load(places, j), rows + j * width, compared))
         else:
             for j in range(start, last + 1):
                 likely = load(places, j)
-                new |= np.int64((likely == arena) | (unlike(likely, rows + j * width, compared) != 0)) << (j - start)
+                new |= np.int64((likely == arena) | (differ(likely, rows + j * width, compared) != 0)) << (j - start)
         while new:
             j = start + lowest(new)
             new &= new - 1
             mixed, row, slot = get(hashes, j), rows + j * width, load(slots, j)
             if load(slot, 0):
-                slot = vacancy(p, row, mixed)
+                slot = free_slot(p, row, mixed)
                 if slot == 0:
                     continue
             if count == quota:
@@ -173,9 +177,9 @@ def insert(p, rows, parents, n, words, compared):
     p[f.COUNT] = count
 
 
-@njit(**HELPER)
+@njit(**INLINED)
 def evaluate(p, first):
-    """Evaluate the wanted predicates in the states from `first` on.  A screen calls `touched` by itself."""
+    """Evaluates the wanted predicates in the states from `first` on.  A SCREEN other than CHECK calls TOUCHED itself."""
     width = 8 * p[f.WORDS]
     for start in range(first, p[f.COUNT], MASK_ROWS):
         n = MASK_ROWS if start + MASK_ROWS < p[f.COUNT] else p[f.COUNT] - start
@@ -183,18 +187,18 @@ def evaluate(p, first):
         while suspects:
             state = start + lowest(suspects)
             suspects &= suspects - 1
-            row, old = p[f.ARENA] + state * width, before(p, get32(p[f.PARENTS], state))
+            row, old = p[f.ARENA] + state * width, parent_row(p, get32(p[f.PARENTS], state))
             want = p[f.WANT] & call2(p[f.TOUCHED], row, old) if old and p[f.SCREEN] == p[f.CHECK] else p[f.WANT]
             hits = call4(p[f.SCREEN], row, old, want, p[f.MEMO]) if want else 0
             if hits:
-                note_bits(p, f.PREDICATES, hits, state)
+                record_events(p, f.PREDICATES, hits, state)
 
 
-@njit(**PART)
-def settle(p, rows, parents, n):
-    """`insert`, and `evaluate` the rows that were new."""
+@njit(**CALLED)
+def insert_batch(p, rows, parents, n):
+    """Inserts a batch of rows, and evaluates the predicates in those that were new."""
     first = p[f.COUNT]
-    fetch(p, n)
+    prefetch_rows(p, n)
     if p[f.WORDS] > 3 or p[f.COMPARED] < p[f.WORDS]:
         insert(p, rows, parents, n, p[f.WORDS], p[f.COMPARED])
     elif p[f.WORDS] == 1:

@@ -1,5 +1,6 @@
-"""The instructions by which compiled loops use raw memory, as Numba intrinsics: loads, stores, prefetch, comparisons of several
-words at once, a 128-bit multiplication, and calls of C functions by their address."""
+"""Numba intrinsics for raw memory: loads, stores, prefetch, comparisons of several words at once, a 128-bit multiplication,
+and calls of C functions by their address.
+"""
 
 from __future__ import annotations
 
@@ -12,10 +13,10 @@ from llvmlite import ir
 from numba import types
 from numba.extending import intrinsic
 
-from .fields import AT_ONCE
+from .fields import PARENTS_AT_ONCE
 
 _I8, _I32, _I64, _I128 = (ir.IntType(bits) for bits in (8, 32, 64, 128))
-BLOCK_WORDS = 12  # that are compared or hashed without a loop
+BLOCK_WORDS = 12  # most words that are compared or hashed without a loop
 _NH_KEY = list(struct.unpack("<24i", shake_128(b"spectrace").digest(8 * BLOCK_WORDS)))  # the same on every machine
 
 
@@ -84,8 +85,8 @@ def put32(_context: Any, base: Any, index: Any, value: Any) -> Any:
     return types.void(types.int64, types.int64, types.int64), emit
 
 
-def _every(builder: Any, value: Any, n: int) -> Any:
-    """A vector of n times this value."""
+def _splat(builder: Any, value: Any, n: int) -> Any:
+    """A vector with n copies of a value."""
     vector = ir.VectorType(value.type, n)
     one = builder.insert_element(ir.Constant(vector, ir.Undefined), value, ir.Constant(_I32, 0))
     return builder.shuffle_vector(one, one, ir.Constant(ir.VectorType(_I32, n), [0] * n))
@@ -93,17 +94,17 @@ def _every(builder: Any, value: Any, n: int) -> Any:
 
 @intrinsic
 def fill32(_context: Any, base: Any, index: Any, value: Any) -> Any:
-    """`put32`, to AT_ONCE places in a row."""
+    """`put32` to PARENTS_AT_ONCE consecutive places."""
 
     def emit(context: Any, builder: Any, _s: Any, args: Any) -> Any:
-        every = _every(builder, builder.trunc(args[2], _I32), AT_ONCE)
+        every = _splat(builder, builder.trunc(args[2], _I32), PARENTS_AT_ONCE)
         builder.store(every, builder.bitcast(_pointer(builder, args[0], args[1], _I32), every.type.as_pointer()), align=4)
         return context.get_dummy_value()
 
     return types.void(types.int64, types.int64, types.int64), emit
 
 
-def _wide(builder: Any, base: Any, words: int) -> Any:
+def _load_vector(builder: Any, base: Any, words: int) -> Any:
     """The words at `base` as one vector (not aligned)."""
     vector = ir.VectorType(_I64, words)
     return builder.load(builder.inttoptr(base, vector.as_pointer()), typ=vector, align=8)
@@ -112,7 +113,7 @@ def _wide(builder: Any, base: Any, words: int) -> Any:
 def _copy(words: int) -> Any:
     def emit(context: Any, builder: Any, _s: Any, args: Any) -> Any:
         target = builder.inttoptr(args[1], ir.VectorType(_I64, words).as_pointer())
-        builder.store(_wide(builder, args[0], words), target, align=8)
+        builder.store(_load_vector(builder, args[0], words), target, align=8)
         return context.get_dummy_value()
 
     return types.void(types.int64, types.int64), emit
@@ -131,11 +132,11 @@ def copy4(_context: Any, source: Any, target: Any) -> Any:
 
 
 @intrinsic
-def unlike2(_context: Any, a: Any, b: Any) -> Any:
+def differ2(_context: Any, a: Any, b: Any) -> Any:
     """0 if the 2 words at these addresses are equal."""
 
     def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
-        different = builder.icmp_unsigned("!=", _wide(builder, args[0], 2), _wide(builder, args[1], 2))
+        different = builder.icmp_unsigned("!=", _load_vector(builder, args[0], 2), _load_vector(builder, args[1], 2))
         return builder.zext(builder.bitcast(different, ir.IntType(2)), _I64)
 
     return types.int64(types.int64, types.int64), emit
@@ -145,11 +146,11 @@ def _covering(builder: Any, base: Any, words: Any) -> list[Any]:
     """Three vectors of four words that cover 4 to BLOCK_WORDS words at `base`; they may overlap."""
     last = builder.sub(words, _I64(4))
     starts = (_I64(0), builder.lshr(last, _I64(1)), last)
-    return [_wide(builder, builder.add(base, builder.shl(start, _I64(3))), 4) for start in starts]
+    return [_load_vector(builder, builder.add(base, builder.shl(start, _I64(3))), 4) for start in starts]
 
 
 @intrinsic
-def unlike_block(_context: Any, a: Any, b: Any, words: Any) -> Any:
+def differ_block(_context: Any, a: Any, b: Any, words: Any) -> Any:
     """0 if the 4 to BLOCK_WORDS words at these addresses are equal, else 1."""
 
     def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
@@ -181,7 +182,7 @@ def hash_block(_context: Any, base: Any, words: Any) -> Any:
 
 @intrinsic
 def prefetch(_context: Any, address: Any) -> Any:
-    """Ask for the cache line at `address`; any address is allowed."""
+    """Prefetches the cache line at `address`; any address is allowed."""
 
     def emit(context: Any, builder: Any, _s: Any, args: Any) -> Any:
         kind = ir.FunctionType(ir.VoidType(), [_I8.as_pointer(), _I32, _I32, _I32])
@@ -210,7 +211,7 @@ def _with_tag(builder: Any, base: Any, mixed: Any) -> Any:
     vector = ir.VectorType(_I32, 16)
     halves = builder.load(builder.inttoptr(base, vector.as_pointer()), typ=vector, align=64)
     tags = builder.shuffle_vector(halves, halves, ir.Constant(ir.VectorType(_I32, 8), list(range(1, 16, 2))))  # little-endian
-    return builder.icmp_unsigned("==", tags, _every(builder, builder.trunc(builder.lshr(mixed, _I64(32)), _I32), 8))
+    return builder.icmp_unsigned("==", tags, _splat(builder, builder.trunc(builder.lshr(mixed, _I64(32)), _I32), 8))
 
 
 def _mask(builder: Any, bits: Any) -> Any:

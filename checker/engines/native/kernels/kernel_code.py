@@ -29,13 +29,13 @@ from spectrace.checker.exits import Error
 
 HERE = Path(__file__).parent
 IMPORT = re.compile(rb"^from (?:\. import |\.|spectrace\.checker\.engines\.native\.kernels\.)?(\w+)", re.MULTILINE)
-NOT_COMPILED = {b"kernel_code"}  # files of which kernels use nothing
-MADE_FROM = "; made from "  # and a hash of the sources: the first line of a generated file
+NOT_COMPILED = {b"kernel_code"}  # imported files that do not affect the compiled code
+MADE_FROM = "; made from "  # starts the first line of a generated file; a hash of the sources follows
 
 
-# How Numba is called: it must not use what only this machine's processor has.
+# The environment for Numba, which must not use features of this machine's processor.
 SETTINGS = {"NUMBA_OPT": "0", "NUMBA_CPU_NAME": "generic", "NUMBA_CPU_FEATURES": "", "PYTHONHASHSEED": "0"}
-WORK = """
+CHILD_SCRIPT = """
 import gc, sys
 gc.disable()
 sys.path[:] = sys.argv[2:]
@@ -46,7 +46,7 @@ sys.stdout.write(ir_of(sys.argv[1]))
 
 @dataclass(frozen=True)
 class Kernel:
-    """A function that Numba can compile, and the types for which it does."""
+    """A function for Numba to compile, and its signature."""
 
     function: Callable[..., Any]
     signature: str
@@ -64,7 +64,7 @@ class Kernels:
         self._source = source
 
     def __getattr__(self, name: str) -> Callable[..., int]:
-        """Arrays are passed as address and shape.  Python's lock is released while a kernel runs."""
+        """Arrays are passed as address and shape.  The GIL is released while a kernel runs."""
         function = ctypes.CFUNCTYPE(ctypes.c_int64)(self.address(name))
 
         def call(*args: Any) -> int:
@@ -89,13 +89,13 @@ class Kernels:
     def _engine(self) -> Any:
         made_from = hash_of(self._source)
         key = f"{self._source.stem} {made_from} {machine_key()}"
-        engine = self._kept(key)
+        engine = self._cached(key)
         if engine is None:
             with cache.alone(key):
-                engine = self._kept(key) or self._compiled(key, made_from)
+                engine = self._cached(key) or self._compiled(key, made_from)
         return engine
 
-    def _kept(self, key: str) -> Any:
+    def _cached(self, key: str) -> Any:
         known = cache.read(key)
         return engine_of(known) if known else None
 
@@ -131,10 +131,10 @@ def generated(source: Path, made_from: str) -> str | None:
 
 
 def by_numba(source: Path) -> str:
-    """The LLVM IR of a file with kernels, made now.  Raises Error if Numba is not installed."""
+    """Compiles a file with kernels to LLVM IR.  Raises Error if Numba is not installed."""
     if importlib.util.find_spec("numba") is None:
         raise Error(f"{source} was changed, and only Numba can compile it: python -m pip install numba")
-    command = [sys.executable, "-P", "-c", WORK, str(source), *sys.path]
+    command = [sys.executable, "-P", "-c", CHILD_SCRIPT, str(source), *sys.path]
     return subprocess.run(command, env={**os.environ, **SETTINGS}, stdout=subprocess.PIPE, check=True).stdout.decode()
 
 

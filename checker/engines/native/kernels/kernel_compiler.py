@@ -1,10 +1,11 @@
 """Kernels → LLVM IR for any processor, by Numba.  Only developers need it: the IR is in the repository (kernel_code.py).
 
 In Numba's own calling convention a function takes a result pointer, an exception pointer, and seven words for each array.  A
-wrapper turns each kernel into a C function of 64-bit integers.  All other functions become internal, and unused ones are removed.
+wrapper turns each kernel into a C function of 64-bit integers.  All other functions become internal, and unused ones are
+removed.
 
-Numba must not optimise for the processor of this machine, so it needs the environment that kernel_code.py gives it.  What remains
-to be done on the user's machine is to choose instructions: more passes there make nothing faster.
+Numba must not optimise for the processor of this machine, so it needs the environment that kernel_code.py gives it.  On the
+user's machine only instruction selection remains; more passes there give no speed-up.
 """
 
 from __future__ import annotations
@@ -63,7 +64,7 @@ def _module(source: Path) -> Any:
 
 
 def versions() -> str:
-    """What the generated text depends on beside the sources."""
+    """The versions of the tools that the generated IR depends on."""
     python = ".".join(map(str, sys.version_info[:2]))
     return f"Numba {version('numba')}, llvmlite {version('llvmlite')}, Python {python}"
 
@@ -75,7 +76,7 @@ def _without_python(ir: str) -> str:
 
 
 def _optimise(module: Any) -> None:
-    """All that LLVM can do without knowing the processor, and that does not make the code longer."""
+    """Runs the optimisations that need no knowledge of the processor and do not make the code longer."""
     llvm.initialize_native_target()
     target = llvm.Target.from_default_triple().create_target_machine(cpu="generic", features="")
     options = llvm.create_pipeline_tuning_options(speed_level=2)
@@ -91,7 +92,7 @@ def _optimise(module: Any) -> None:
 
 
 def _wrapper(name: str, native: str, kinds: Sequence[Any]) -> str:
-    """`name`, which calls the function that Numba calls `native`.  An array comes as its address and its shape."""
+    """The IR of a C function `name` that calls Numba's function `native`.  An array is passed as its address and shape."""
     from numba import types
 
     params: list[str] = []

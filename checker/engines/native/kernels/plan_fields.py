@@ -1,4 +1,4 @@
-"""The fields of a plan (plan.py)."""
+"""The fields of a plan (searching/plan.py), which canon.py reads."""
 
 # fmt: off
 # Fields of a plan: sizes and functions, then addresses of scratch memory for one state, for two leaves, and for each depth.
@@ -10,4 +10,4 @@
     FIELDS,
 ) = range(25)
 # fmt: on
-LEAVES = 2  # kept leaves of the search tree: the first, to find automorphisms, and the least
+LEAVES = 2  # stored leaves of the search tree: the first, to find automorphisms, and the least

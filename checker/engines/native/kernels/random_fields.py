@@ -2,26 +2,32 @@
 
 # fmt: off
 FIELDS = (
-    # the compiled spec: words of a state, addresses of its functions, its actions; masks of predicates: those that end a walk,
-    # and those that are only recorded; whether a deadlock ends the walks
-    "WORDS", "EXPAND", "CHECK", "TOUCHED", "ACTIONS", "STOP", "WATCH", "DEADLOCK",
-    # the initial states, and how many they are; most steps of a walk; the seed; a weight for each action; the halt flag
-    "INITIAL", "INITIALS", "DEPTH", "SEED", "WEIGHTS", "HALT",
-    # buffers: the state, the one before, its successors, how many fit, how many there were, statistics and event of one call;
-    # for each action, the sums of the weights and of the successors before it
-    "ROW", "BEFORE", "OUT", "CAP", "NEED", "STATS", "EVENT", "SUMS",
-    # the current walk: its number, its steps (-1: it has not begun), the random number, the recorded predicates that it has not
-    # reached; where its states are stored (0: nowhere)
-    "WALK", "AT", "DRAWN", "UNREACHED", "RECORD",
-    # results: for each action its steps, and the bitwise or of its statistics; steps of all walks, and of the longest;
-    # least steps to each predicate, and the greatest of these numbers; what has ended the walk
-    "TAKEN", "EVER", "STEPS", "LONGEST", "BEST", "WORST", "WHICH",
+    # the compiled spec
+    "WORDS", "EXPAND", "CHECK", "TOUCHED", "ACTIONS",  # words of a state; addresses of functions; the number of actions
+    "STOP", "WATCH",  # masks of predicates that end the walks, and of those that are only recorded
+    "DEADLOCK",  # whether a deadlock ends the walks
+    # settings
+    "INITIAL", "INITIALS",  # the initial states, and their number
+    "DEPTH", "SEED", "WEIGHTS", "HALT",  # most steps of a walk; the seed; a weight for each action; the halt flag
+    # buffers
+    "ROW", "BEFORE",  # the current state, and the previous one
+    "OUT", "CAP", "NEED",  # the successors; how many fit; how many there were, if they did not fit
+    "STATS", "EVENT",  # the statistics and the event of one expansion
+    "SUMS",  # for each action, the sums of the weights and of the successors of the actions before it
+    # the current walk
+    "WALK", "AT", "RANDOM",  # its number; its steps so far (-1: not begun); the state of the random generator
+    "UNREACHED", "RECORD",  # the WATCH predicates that it has not reached; where its states are stored (0: nowhere)
+    # results
+    "TAKEN", "STATS_UNION",  # for each action: its steps; the bitwise or of its statistics
+    "STEPS", "LONGEST",  # steps of all walks, and of the longest
+    "LEAST_STEPS", "MAX_LEAST",  # for each predicate, the fewest steps that reached it; the maximum of these
+    "WHICH",  # the predicate, fault site or step property that ended the walks
 )
 (
     WORDS, EXPAND, CHECK, TOUCHED, ACTIONS, STOP, WATCH, DEADLOCK, INITIAL, INITIALS, DEPTH, SEED, WEIGHTS, HALT,
-    ROW, BEFORE, OUT, CAP, NEED, STATS, EVENT, SUMS, WALK, AT, DRAWN, UNREACHED, RECORD,
-    TAKEN, EVER, STEPS, LONGEST, BEST, WORST, WHICH,
+    ROW, BEFORE, OUT, CAP, NEED, STATS, EVENT, SUMS, WALK, AT, RANDOM, UNREACHED, RECORD,
+    TAKEN, STATS_UNION, STEPS, LONGEST, LEAST_STEPS, MAX_LEAST, WHICH,
 ) = range(len(FIELDS))
 # fmt: on
 
-DONE, HALTED, NARROW, PREDICATE, FAULT, STEP, STUCK = range(7)  # why the kernel returned; NARROW: too few successors fit
+DONE, HALTED, BUFFER_FULL, PREDICATE, FAULT, STEP, DEADLOCKED = range(7)  # why the kernel returned

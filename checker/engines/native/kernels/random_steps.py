@@ -1,7 +1,7 @@
 """The hot loop of `simulate`: random walks by the compiled functions of a spec.
 
-First an action is chosen among those that can change the state, by weight, then one of its steps that do.  So an action with many
-parameters is not more frequent.  The walk with number n depends on the seed and n alone.
+First an action is chosen among those that can change the state, by weight, then one of its steps that do.  So an action
+with many parameter values is not chosen more often.  The walk with number n depends on the seed and n alone.
 """
 
 import numpy as np
@@ -10,40 +10,41 @@ from numba import njit
 from . import random_fields as f
 from .instructions import call2, call3, call5, get, load, lowest, put, store
 from .kernel_code import kernel
-from .table import HALF, HELPER, LOW, PART, copy, scatter
+from .table import CALLED, HALF, INLINED, LOW, copy, mix_bits
 from .table import SEED as GOLDEN
 
 
-@njit(**HELPER)
-def below(bits, n):
+@njit(**INLINED)
+def random_below(bits, n):
     """A number from 0 to n - 1, from 32 random bits."""
     return np.int64((bits * np.uint64(n)) >> HALF)
 
 
-@njit(**PART)
-def note_reached(q, seen):
+@njit(**CALLED)
+def record_reached(q, seen):
     """Records predicates that this walk has reached, and in how few steps."""
     q[f.UNREACHED] &= ~seen
     while seen:
         k = lowest(seen)
         seen &= seen - 1
-        if load(q[f.BEST], k) > q[f.AT]:
-            store(q[f.BEST], k, q[f.AT])
+        if load(q[f.LEAST_STEPS], k) > q[f.AT]:
+            store(q[f.LEAST_STEPS], k, q[f.AT])
     worst, rest = np.int64(0), q[f.WATCH]
     while rest:
         k = lowest(rest)
         rest &= rest - 1
-        if load(q[f.BEST], k) > worst:
-            worst = load(q[f.BEST], k)
-    q[f.WORST] = worst
+        if load(q[f.LEAST_STEPS], k) > worst:
+            worst = load(q[f.LEAST_STEPS], k)
+    q[f.MAX_LEAST] = worst
 
 
-@njit(**HELPER)
+@njit(**INLINED)
 def choose(q):
     """The index of a random successor; -1 if there is none, or all have the weight 0.  Counts the step for its action.
 
-    No branch depends on which actions are possible: in a random walk the processor could not predict it."""
-    actions, stats, weights, sums, ever = q[f.ACTIONS], q[f.STATS], q[f.WEIGHTS], q[f.SUMS], q[f.EVER]
+    No branch depends on which actions are enabled: in a random walk it would be mispredicted.
+    """
+    actions, stats, weights, sums, ever = q[f.ACTIONS], q[f.STATS], q[f.WEIGHTS], q[f.SUMS], q[f.STATS_UNION]
     total = np.uint64(0)  # the sum of the weights in the upper half, of the successors in the lower one
     for i in range(actions):
         put(sums, i, total)
@@ -52,18 +53,18 @@ def choose(q):
         total += steps | (get(weights, i) & ((np.uint64(0) - steps) >> HALF)) << HALF
     if total >> HALF == 0:
         return np.int64(-1)
-    drawn = scatter(np.uint64(q[f.DRAWN]) + GOLDEN)
-    q[f.DRAWN] = np.int64(drawn)
-    point, action = np.uint64(below(drawn >> HALF, total >> HALF)) << HALF | LOW, np.int64(-1)
+    drawn = mix_bits(np.uint64(q[f.RANDOM]) + GOLDEN)
+    q[f.RANDOM] = np.int64(drawn)
+    point, action = np.uint64(random_below(drawn >> HALF, total >> HALF)) << HALF | LOW, np.int64(-1)
     for i in range(actions):
         action += np.int64(get(sums, i) <= point)
     store(q[f.TAKEN], action, load(q[f.TAKEN], action) + 1)
-    return np.int64(get(sums, action) & LOW) + below(drawn & LOW, get(stats, action) & LOW)
+    return np.int64(get(sums, action) & LOW) + random_below(drawn & LOW, get(stats, action) & LOW)
 
 
 @kernel("int64(int64[::1], int64)")
-def wander(q, last):
-    """Goes on with the current walk, and with the next ones up to number `last`.  Returns why it stopped."""
+def run_walks(q, last):
+    """Continues the current walk, and runs the following ones before number `last`.  Returns a status."""
     words, row, out, event, stats = q[f.WORDS], q[f.ROW], q[f.OUT], q[f.EVENT], q[f.STATS]
     while True:
         if load(q[f.HALT], 0):
@@ -71,20 +72,20 @@ def wander(q, last):
         if q[f.AT] < 0:
             if q[f.WALK] == last:
                 return f.DONE
-            drawn = scatter(np.uint64(q[f.SEED]) + np.uint64(q[f.WALK] + 1) * GOLDEN)
-            copy(q[f.INITIAL] + 8 * words * below(drawn >> HALF, q[f.INITIALS]), row, words)
-            q[f.DRAWN], q[f.AT] = np.int64(drawn), 0
+            drawn = mix_bits(np.uint64(q[f.SEED]) + np.uint64(q[f.WALK] + 1) * GOLDEN)
+            copy(q[f.INITIAL] + 8 * words * random_below(drawn >> HALF, q[f.INITIALS]), row, words)
+            q[f.RANDOM], q[f.AT] = np.int64(drawn), 0
         if q[f.RECORD]:
             copy(row, q[f.RECORD] + 8 * words * q[f.AT], words)
         if q[f.AT]:  # the wanted predicates were false in the previous state
-            wanted = q[f.STOP] | q[f.UNREACHED] if q[f.AT] < q[f.WORST] else q[f.STOP]
+            wanted = q[f.STOP] | q[f.UNREACHED] if q[f.AT] < q[f.MAX_LEAST] else q[f.STOP]
             seen = call2(q[f.TOUCHED], row, q[f.BEFORE]) & wanted
             seen = call3(q[f.CHECK], row, q[f.BEFORE], seen) if seen else seen
         else:
             q[f.UNREACHED] = q[f.WATCH]
             seen = call3(q[f.CHECK], row, 0, q[f.STOP] | q[f.WATCH])
         if seen & q[f.WATCH]:
-            note_reached(q, seen & q[f.WATCH])
+            record_reached(q, seen & q[f.WATCH])
         if seen & q[f.STOP]:
             q[f.WHICH] = lowest(seen & q[f.STOP])
             return f.PREDICATE
@@ -95,7 +96,7 @@ def wander(q, last):
         n = call5(q[f.EXPAND], row, out, q[f.CAP], stats, event)
         if n > q[f.CAP]:
             q[f.NEED] = n
-            return f.NARROW
+            return f.BUFFER_FULL
         if load(event, 1):
             q[f.WHICH] = load(event, 1) - 1
             return f.FAULT
@@ -103,7 +104,7 @@ def wander(q, last):
             q[f.WHICH] = lowest(load(event, 2))
             return f.STEP
         if n == 0 and load(event, 0) == 0 and load(event, 3) == 0 and q[f.DEADLOCK]:
-            return f.STUCK
+            return f.DEADLOCKED
         chosen = choose(q)
         if chosen < 0:
             q[f.AT], q[f.WALK] = -1, q[f.WALK] + 1

@@ -11,26 +11,26 @@ from . import simulation_fields as f
 from .fields import ARENA, HALT, WORDS
 from .instructions import call5, get
 from .kernel_code import kernel
-from .table import MULTIPLIER, PART, copy, digest, unlike
+from .table import CALLED, MULTIPLIER, copy, differ, digest
 
 
-@njit(**PART)
+@njit(**CALLED)
 def image(p, q, row, which):
-    """The address of the abstract row of a row; `which`: the place in IMAGES."""
+    """Maps a row to its abstract row, and returns the address of that.  `which`: the slot of IMAGES to use."""
     found = q[f.IMAGES] + 16 * q[f.WIDTH] * which
     copy(row, q[f.ROW], p[WORDS])
     call5(q[f.MAP], q[f.ROW], found, 1, q[f.STATS], q[f.EVENT])
     return found + 8 * p[WORDS]
 
 
-@njit(**PART)
+@njit(**CALLED)
 def slot_of(q, slots, before, after, words):
     """The slot of an abstract step, or the empty one where it belongs."""
     mixed = digest(before, words) * MULTIPLIER ^ digest(after, words)
     slot = np.int64(mixed >> np.uint64(20)) & (len(slots) - 1)
     while slots[slot]:
         step = q[f.STEPS] + 16 * words * (slots[slot] - 1)
-        if not unlike(step, before, words) and not unlike(step + 8 * words, after, words):
+        if not differ(step, before, words) and not differ(step + 8 * words, after, words):
             break
         slot = (slot + 1) & (len(slots) - 1)
     return slot
@@ -48,7 +48,7 @@ def images(p, q, states, found):
 
 
 @kernel("int64(int64[::1], int64[::1], int32[::1], int64[::1])")
-def enter(p, q, slots, at):
+def rehash(p, q, slots, at):
     """Fills an empty hash table with all known abstract steps."""
     words = q[f.WIDTH] - p[WORDS]
     for i in range(at[1]):
@@ -58,9 +58,9 @@ def enter(p, q, slots, at):
 
 
 @kernel("int64(int64[::1], int64[::1], int32[::1], int64[::1])")
-def follow(p, q, slots, at):
-    """Looks for a step that maps to no abstract step; returns why it ended.  `at`: the next state, the number of known abstract
-    steps, the successors that did not fit, and the number of states."""
+def check_steps(p, q, slots, at):
+    """Looks for a step that maps to no abstract step; returns a status.  `at`: the next state, the number of known abstract
+    steps, the buffer size needed, and the number of states."""
     words, width = p[WORDS], q[f.WIDTH] - p[WORDS]
     for state in range(at[0], at[3]):
         at[0] = state
@@ -70,7 +70,7 @@ def follow(p, q, slots, at):
         n = call5(q[f.EXPAND], row, q[f.OUT], q[f.CAP], q[f.STATS], q[f.EVENT])
         if n > q[f.CAP]:
             at[2] = n
-            return f.NARROW
+            return f.BUFFER_FULL
         for i in range(n):
             after, changed = q[f.OUT] + 8 * words * i, np.uint64(0)
             for word in range(words):
@@ -80,21 +80,21 @@ def follow(p, q, slots, at):
             if before == 0:
                 before = image(p, q, row, 0)
             then = image(p, q, after, 1)
-            if not unlike(before, then, width):
+            if not differ(before, then, width):
                 continue
             slot = slot_of(q, slots, before, then, width)
             if slots[slot]:
                 continue
             if 2 * at[1] >= len(slots):
-                return f.FULL
+                return f.TABLE_FULL
             m, same = call5(q[f.ABSTRACT], before, q[f.ABSTRACT_OUT], q[f.ABSTRACT_CAP], q[f.STATS], q[f.EVENT]), False
             if m > q[f.ABSTRACT_CAP]:
                 at[2] = m
-                return f.ABSTRACT_NARROW
+                return f.ABSTRACT_FULL
             for j in range(m):
-                same |= not unlike(q[f.ABSTRACT_OUT] + 8 * width * j, then, width)
+                same |= not differ(q[f.ABSTRACT_OUT] + 8 * width * j, then, width)
             if not same:
-                return f.WRONG
+                return f.VIOLATED
             step = q[f.STEPS] + 16 * width * at[1]
             copy(before, step, width)
             copy(then, step + 8 * width, width)

@@ -5,4 +5,4 @@
 # known abstract steps, each as two rows.
 (EXPAND, OUT, CAP, ABSTRACT, ABSTRACT_OUT, ABSTRACT_CAP, MAP, ROW, IMAGES, WIDTH, READ, STEPS, STATS, EVENT) = range(14)
 
-DONE, HALTED, NARROW, ABSTRACT_NARROW, FULL, WRONG = range(6)  # why the loop ended; NARROW: too few successors fit
+DONE, HALTED, BUFFER_FULL, ABSTRACT_FULL, TABLE_FULL, VIOLATED = range(6)  # why the kernel returned

@@ -9,8 +9,8 @@ Invariant: each row is in the arena once, and the table finds it.  Rows are equa
 import numpy as np
 from numba import njit
 
-from .fields import ARENA, BITS, COMPARED, FAR, GROUP, GROUP_BYTES, NARROW, TABLE, WORDS
-from .instructions import BLOCK_WORDS, copy2, copy4, fold, get, hash_block, lowest, put, tagged, unlike2, unlike_block, vacant
+from .fields import ARENA, BITS, COMPARED, GROUP, GROUP_BYTES, MAX_PROBE, NARROW_WORDS, TABLE, WORDS
+from .instructions import BLOCK_WORDS, copy2, copy4, differ2, differ_block, fold, get, hash_block, lowest, put, tagged, vacant
 from .kernel_code import kernel
 
 HALF = np.uint64(32)
@@ -18,68 +18,68 @@ LOW = np.uint64(0xFFFFFFFF)
 HIGH = np.uint64(0xFFFFFFFF00000000)
 SEED = np.uint64(0x9E3779B97F4A7C15)
 MULTIPLIER = np.uint64(0xD6E8FEB86659FD93)
-TAGGED = np.uint64(1 << 32)
+TAG_BIT = np.uint64(1 << 32)
 EMPTY = np.uint64(0)
 
-# options of functions that kernels call
-PART = {"no_cpython_wrapper": True, "no_cfunc_wrapper": True, "error_model": "numpy"}
-HELPER = {"forceinline": True, **PART}
+# Numba's options for functions that kernels call
+CALLED = {"no_cpython_wrapper": True, "no_cfunc_wrapper": True, "error_model": "numpy"}
+INLINED = {"forceinline": True, **CALLED}
 
 
 # -- rows ------------------------------------------------------------------------------------------------------------------
 
 
-@njit(**HELPER)
-def scatter(word):
-    """A permutation of 64-bit words that spreads every bit over all (multiply, shift, xor)."""
+@njit(**INLINED)
+def mix_bits(word):
+    """A bijection on 64-bit words in which each input bit affects all output bits (multiply, shift, xor)."""
     word = (word ^ (word >> HALF)) * MULTIPLIER
     word = (word ^ (word >> HALF)) * MULTIPLIER
     return word ^ (word >> HALF)
 
 
-@njit(**HELPER)
+@njit(**INLINED)
 def digest(row, words):
     """The hash of a row; its upper half, the tag, is never 0."""
     mixed = SEED
-    if words > NARROW:
+    if words > NARROW_WORDS:
         last = words - BLOCK_WORDS if words > BLOCK_WORDS else 0  # the last block may overlap the one before
         i = 0
         while i < last:
             mixed = fold(mixed ^ hash_block(row + 8 * i, BLOCK_WORDS), MULTIPLIER)
             i += BLOCK_WORDS
-        return fold(mixed ^ hash_block(row + 8 * last, words - last), MULTIPLIER) | TAGGED
+        return fold(mixed ^ hash_block(row + 8 * last, words - last), MULTIPLIER) | TAG_BIT
     for i in range(0, words - 1, 2):
         mixed = fold(get(row, i) ^ MULTIPLIER, get(row, i + 1) ^ mixed)
     if words & 1:
         mixed ^= get(row, words - 1)
-    return scatter(mixed) | TAGGED
+    return mix_bits(mixed) | TAG_BIT
 
 
-@njit(**HELPER)
+@njit(**INLINED)
 def owner(mixed, parts):
     """The partition of a hash, by its lower half: independent of the group in the table."""
     return np.int64(((mixed & LOW) * np.uint64(parts)) >> HALF)
 
 
-@njit(**HELPER)
-def unlike(a, b, words):
+@njit(**INLINED)
+def differ(a, b, words):
     """0 if two rows are equal."""
     different, i = np.int64(0), 0
     if words >= 4:
         last = words - BLOCK_WORDS if words > BLOCK_WORDS else 0  # the last block may overlap the one before
         while i < last:
-            different |= unlike_block(a + 8 * i, b + 8 * i, BLOCK_WORDS)
+            different |= differ_block(a + 8 * i, b + 8 * i, BLOCK_WORDS)
             i += BLOCK_WORDS
-        return different | unlike_block(a + 8 * last, b + 8 * last, words - last)
+        return different | differ_block(a + 8 * last, b + 8 * last, words - last)
     if words & 2:
-        different |= unlike2(a, b)
+        different |= differ2(a, b)
         i += 2
     if words & 1:
         different |= np.int64(get(a, i) != get(b, i))
     return different
 
 
-@njit(**HELPER)
+@njit(**INLINED)
 def copy(source, target, words):
     i = 0
     while i + 4 <= words:
@@ -92,7 +92,7 @@ def copy(source, target, words):
         put(target, i, get(source, i))
 
 
-@njit(**HELPER)
+@njit(**INLINED)
 def less(a, b, words):
     for i in range(words):
         if get(a, i) != get(b, i):
@@ -100,15 +100,15 @@ def less(a, b, words):
     return False
 
 
-@njit(**HELPER)
+@njit(**INLINED)
 def group_of(mixed, bits):
     """Offset in the table of the group where a search for this hash begins; the table has 2**bits groups."""
     return np.int64(mixed >> np.uint64(64 - bits)) * GROUP_BYTES
 
 
-@njit(**PART)
-def place(table, bits, entry):
-    """Enter a new row; returns the distance to its group."""
+@njit(**CALLED)
+def add_entry(table, bits, entry):
+    """Adds the entry of a new row.  Returns how many groups it lies beyond its home group."""
     offset, mask, away = group_of(entry, bits), (GROUP_BYTES << bits) - 1, 0
     free = vacant(table + offset)
     while free == 0:
@@ -119,30 +119,31 @@ def place(table, bits, entry):
     return away
 
 
-@njit(**HELPER)
-def fill_of(group):
+@njit(**INLINED)
+def entry_count(group):
     """Entries in the group at this address."""
     return lowest(vacant(group) | 1 << GROUP)
 
 
-@njit(**PART)
+@njit(**CALLED)
 def split_group(table, bits, group):
-    """Move the entries of a group of the old table to the two groups of the new one, which has 2**bits; returns the
-    greatest distance of an entry from its group."""
+    """Moves the entries of a group of the old table to two groups of the new one, which has 2**bits groups.  Returns the
+    greatest probe distance.
+    """
     farthest = 0
     old, even = table + group * GROUP_BYTES, table + 2 * group * GROUP_BYTES
-    in_even, in_odd = fill_of(even), fill_of(even + GROUP_BYTES)
+    in_even, in_odd = entry_count(even), entry_count(even + GROUP_BYTES)
     for i in range(GROUP):
         entry = get(old, i)
         if entry == 0:
             break
         put(old, i, EMPTY)
         odd = np.int64(entry >> np.uint64(64 - bits)) - 2 * group
-        fill = in_even + (in_odd - in_even) * (odd & 1)  # without a branch, which could not be predicted
+        fill = in_even + (in_odd - in_even) * (odd & 1)  # a branch would be mispredicted
         if odd < 0 or odd > 1 or fill == GROUP:  # overflowed from another group, or into the next
-            away = place(table, bits, entry)
+            away = add_entry(table, bits, entry)
             farthest = away if away > farthest else farthest
-            in_even, in_odd = fill_of(even), fill_of(even + GROUP_BYTES)
+            in_even, in_odd = entry_count(even), entry_count(even + GROUP_BYTES)
         else:
             put(even + odd * GROUP_BYTES, fill, entry)
             in_odd += odd
@@ -151,14 +152,14 @@ def split_group(table, bits, group):
 
 
 @kernel("int64(int64[::1], int64, int64)")
-def widen(p, held, room):
-    """Double the table in place, from its end: an entry of group g moves to about 2g, where only moved entries are.
+def double_table(p, held, room):
+    """Doubles the table in place, from its end: an entry of group g moves to about 2g, which holds only moved entries.
 
-    That fails only for g < 2 * (the greatest distance of an entry from its group), and for entries that wrapped around: these are
-    first moved to `held`, and entered last.  Returns 0, or how many words `held` needs.
+    That fails only for g < 2 * MAX_PROBE, and for entries that wrapped around.  These are first moved to `held`, and
+    inserted last.  Returns 0, or the words that `held` needs if its `room` is too small.
     """
     table, bits = p[TABLE], p[BITS]
-    groups, far, farthest = 1 << bits, p[FAR], 0
+    groups, far, farthest = 1 << bits, p[MAX_PROBE], 0
     low = 2 * far + 2 if 2 * far + 2 < groups else groups
     if low * GROUP > room:
         return low * GROUP
@@ -170,13 +171,13 @@ def widen(p, held, room):
         farthest = away if away > farthest else farthest
     for slot in range(low * GROUP):
         if get(held, slot):
-            away = place(table, bits + 1, get(held, slot))
+            away = add_entry(table, bits + 1, get(held, slot))
             farthest = away if away > farthest else farthest
-    p[BITS], p[FAR] = bits + 1, farthest
+    p[BITS], p[MAX_PROBE] = bits + 1, farthest
     return 0
 
 
-@njit(**PART)
+@njit(**CALLED)
 def seek(table, bits, arena, words, compared, row, mixed):
     """The local number of the row with this hash, or -1."""
     mask, offset = (GROUP_BYTES << bits) - 1, group_of(mixed, bits)
@@ -184,7 +185,7 @@ def seek(table, bits, arena, words, compared, row, mixed):
         alike = tagged(table + offset, mixed)
         while alike:
             state = np.int64(get(table + offset, lowest(alike)) & LOW) - 1
-            if not unlike(arena + 8 * words * state, row, compared):
+            if not differ(arena + 8 * words * state, row, compared):
                 return state
             alike &= alike - 1
         if vacant(table + offset):
@@ -192,7 +193,7 @@ def seek(table, bits, arena, words, compared, row, mixed):
         offset = (offset + GROUP_BYTES) & mask
 
 
-@njit(**PART)
+@njit(**CALLED)
 def find(p, row):
     """The local number of a row, or -1."""
     return seek(p[TABLE], p[BITS], p[ARENA], p[WORDS], p[COMPARED], row, digest(row, p[COMPARED]))
@@ -200,5 +201,5 @@ def find(p, row):
 
 @kernel("int64(int64[::1], int64)")
 def lookup(p, row):
-    """`find`, for Python."""
+    """`find` as a kernel that Python can call."""
     return find(p, row)

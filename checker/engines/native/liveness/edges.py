@@ -28,7 +28,7 @@ from spectrace.checker.core.values import Id, Rec
 from spectrace.checker.deadline import Full
 from spectrace.checker.engines.native.codegen.compile import compile_program
 from spectrace.checker.engines.native.kernels import fields as k
-from spectrace.checker.engines.native.liveness.survey import FAIR, LOOPS, WAY, Array, Caller, Survey
+from spectrace.checker.engines.native.liveness.survey import FAIR, GRAPH_KERNELS, WAY, Array, Caller, Survey
 from spectrace.checker.engines.native.run import Exploration
 
 DEGREE = types.Int(0, 2)
@@ -182,7 +182,7 @@ class Edges:
         if len(self.partitions) == 1:
             return np.arange(self.count, dtype=np.int32), np.array(self.search.level_ends, np.int64)
         depth = np.zeros(self.count, np.int32)
-        LOOPS.distances(self.parents, self.firsts, self.firsts[:-1].copy(), depth)
+        GRAPH_KERNELS.find_depths(self.parents, self.firsts, self.firsts[:-1].copy(), depth)
         return np.argsort(depth, kind="stable").astype(np.int32), np.cumsum(np.bincount(depth))
 
     # ── identities and ways ──
@@ -227,7 +227,7 @@ class Edges:
     def steps(self, state: int) -> Iterator[tuple[int, Rec | None]]:
         """The edges from a state, each with the fair way that it takes."""
         part, local = self.place(state)
-        count = LOOPS.successors(self.partitions[part].p, self.caller.q, local)
+        count = GRAPH_KERNELS.successors(self.partitions[part].p, self.caller.q, local)
         fair, way = self.places.slots[FAIR].word, self.places.slots[WAY].word
         rows = self.caller.out.reshape(-1, self.places.words)[:count]
         changed = rows[(rows[:, : self.words] != self.caller.row[: self.words]).any(axis=1)]  # a copy

@@ -24,7 +24,7 @@ from spectrace.checker.engines.native.kernels import graph_fields as g
 from spectrace.checker.engines.native.kernels.fields import NO_PARENT
 from spectrace.checker.engines.native.liveness.edges import Edges, TooManyNames, bare
 from spectrace.checker.engines.native.liveness.lassos import ONE, Lassos
-from spectrace.checker.engines.native.liveness.survey import CYCLES, LOOPS, Array
+from spectrace.checker.engines.native.liveness.survey import CYCLE_KERNELS, GRAPH_KERNELS, Array
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.engines.native.searching.memory import address_of
 from spectrace.checker.verdict import Result, Trace
@@ -115,7 +115,9 @@ class Judge:
         function, bit = functions[f"truths{2 * n // MAX_PREDICATES}"], 2 * n % MAX_PREDICATES
         for part, first in zip(self.edges.partitions, self.edges.firsts, strict=False):
             mine = truth[first : first + part.count]
-            self.search.check_halt(LOOPS.truths(part.p, function, bit, address_of(row), place, values, mine) == part.count)
+            self.search.check_halt(
+                GRAPH_KERNELS.evaluate_cases(part.p, function, bit, address_of(row), place, values, mine) == part.count
+            )
         if t.kind == "recoverable":
             return np.where(truth & 1, g.STAYS | g.VISITS, g.STAYS).astype(np.uint8)
         shape, marks = SHAPES[t.kind], np.zeros(4, np.uint8)
@@ -140,7 +142,7 @@ class Judge:
         for orbit in orbits(numbers):
             moves = np.zeros((len(self.edges.permutations), len(orbit)), np.int32)
             exchanged = np.searchsorted(orbit, np.array([numbers[n] for n in orbit])).astype(np.int32)
-            CYCLES.rename_all(self.edges.permutations, exchanged, self.edges.scratch, moves)
+            CYCLE_KERNELS.rename_all(self.edges.permutations, exchanged, self.edges.scratch, moves)
             yield [envs[found[n]] for n in orbit], moves
 
     def _violation(self, t: Temporal) -> Trace | None:
@@ -165,7 +167,7 @@ class Judge:
         edges, marks = self._own_edges, self.marks(t, [{}]).reshape(-1)
         starts, sources = np.zeros(edges.count + 1, np.int64), np.empty(len(edges.targets), np.int32)
         queue = np.empty(edges.count, np.int32)
-        if LOOPS.returning(edges.ends, edges.targets, marks, starts, sources, queue) == edges.count:
+        if GRAPH_KERNELS.mark_reaching(edges.ends, edges.targets, marks, starts, sources, queue) == edges.count:
             return None
         order, _ = edges.order
         return self.exploration.trace(edges.search_id(int(order[np.flatnonzero(marks[order] & g.ENDLESS == 0)[0]])))

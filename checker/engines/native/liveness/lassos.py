@@ -12,7 +12,7 @@ from spectrace.checker.core.renaming import orbits
 from spectrace.checker.engines.native.kernels import graph_fields as g
 from spectrace.checker.engines.native.kernels.fields import NO_PARENT
 from spectrace.checker.engines.native.liveness.edges import Edges
-from spectrace.checker.engines.native.liveness.survey import CYCLES, Array
+from spectrace.checker.engines.native.liveness.survey import CYCLE_KERNELS, Array
 from spectrace.checker.engines.native.liveness.walk import Walk
 from spectrace.checker.engines.native.searching.memory import Region
 
@@ -81,22 +81,22 @@ class Lassos:
         edges.need((NODE_BYTES + width) * n)
         memory = Region(n * width, n * width)
         frames = memory.view(np.uint8, n * width).reshape(n, width)
-        facts, loops = np.zeros((len(exchanged), g.COLUMNS), np.int64), np.zeros((g.LOOPS, 2), np.int64)
-        todo, here, at = np.flatnonzero(zone == 1).astype(np.int32), 1, np.zeros(g.PLACES, np.int64)
+        facts, loops = np.zeros((len(exchanged), g.COLUMNS), np.int64), np.zeros((g.MERGED_ROWS, 2), np.int64)
+        todo, here, at = np.flatnonzero(zone == 1).astype(np.int32), 1, np.zeros(g.AT_FIELDS, np.int64)
         while len(todo):
-            count = CYCLES.components(
+            count = CYCLE_KERNELS.components(
                 edges.ends, targets, edges.turns, moves, zone, here, todo, low, pending, members, bounds, *scratch
             )
             again = np.empty(len(todo), np.int32)
-            at[g.AT] = at[g.AGAIN] = 0
-            while status := CYCLES.sift(
+            at[g.AT] = at[g.REMAINING] = 0
+            while status := CYCLE_KERNELS.mark_fair(
                 edges.parts, edges.firsts, edges.caller.q, marks, zone, low, edges.ends, targets, edges.turns, moves,
                 edges.permutations, members, bounds, count, here + 1, edges.ways.rows, edges.ways.slots, strong, fewest, frames,
                 pending, facts, exchanged, loops, edges.scratch, again, at,
             ):  # fmt: skip
-                self.search.check_halt(status == g.NARROW)
+                self.search.check_halt(status == g.BUFFER_FULL)
                 edges.caller.enlarge(2 * int(at[g.NEED]))
-            todo, here = again[: at[g.AGAIN]], here + 1
+            todo, here = again[: at[g.REMAINING]], here + 1
 
     # ── stems ──
 
@@ -106,7 +106,7 @@ class Lassos:
         if not (marks & (g.STOPS | g.ENDLESS)).any():
             return
         before, queue, found = np.zeros(n, np.int32), np.empty(n, np.int32), np.zeros(MAX_STEMS, np.int64)
-        count = CYCLES.nearest(edges.ends, targets, edges.turns, moves, marks, *edges.order, before, queue, found)
+        count = CYCLE_KERNELS.nearest(edges.ends, targets, edges.turns, moves, marks, *edges.order, before, queue, found)
         for end in found[:count]:
             node, way = int(end), list[int]()  # edges
             while before[node] > 0:

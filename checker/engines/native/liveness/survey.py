@@ -12,7 +12,7 @@ from spectrace.checker.engines.native.kernels import graph_fields as g
 from spectrace.checker.engines.native.kernels.kernel_code import kernels
 from spectrace.checker.engines.native.searching.memory import Region, address_of
 
-LOOPS, CYCLES = kernels("graph"), kernels("cycles")
+GRAPH_KERNELS, CYCLE_KERNELS = kernels("graph"), kernels("cycles")
 
 FAIR, WAY = "fair#", "way#"  # variables of a labelled program (see edges.py)
 FIRST_CAP = 4 * g.BATCH  # initial capacity of the successor buffer
@@ -36,14 +36,14 @@ class Table:
         """Makes more room.  `used`: the rows in use, if not all are."""
         old = self.rows[:used]
         self.rows, self.slots = self._room(4 * len(self.rows))
-        LOOPS.enter(old, self.rows, self.slots)
+        GRAPH_KERNELS.rehash(old, self.rows, self.slots)
 
     def merge(self, other: Table) -> Array:
         """Enters the rows of another table; returns the numbers that they have here."""
         while len(self.rows) < self.count + other.count:
             self.grow(self.count)
         numbers = np.zeros(other.count, np.int32)
-        self.count = LOOPS.merge(address_of(other.rows), self.rows, self.slots, self.count, numbers)
+        self.count = GRAPH_KERNELS.merge(address_of(other.rows), self.rows, self.slots, self.count, numbers)
         return numbers
 
 
@@ -53,10 +53,10 @@ class Caller:
 
     def __init__(self, expand: int, actions: int, places: StateLayout, words: int, symmetric: bool) -> None:
         self.places, self.words, self.symmetric = places, words, symmetric
-        self.q = q = np.zeros(g.CALLER, np.int64)
+        self.q = q = np.zeros(g.Q_FIELDS, np.int64)
         self.row, self.stats = np.zeros(places.words, np.uint64), np.zeros(max(1, actions), np.int64)
         self.event, self.recent = np.zeros(4, np.int64), np.zeros(RECENT * (words + 1), np.uint64)
-        q[g.EXPAND], q[g.WIDTH], q[g.REMEMBERED] = expand, places.words, RECENT - 1
+        q[g.EXPAND], q[g.WIDTH], q[g.RECENT_MASK] = expand, places.words, RECENT - 1
         q[g.ROW], q[g.STATS], q[g.EVENT], q[g.RECENT] = map(address_of, (self.row, self.stats, self.event, self.recent))
         q[g.FAIR], q[g.WAY] = places.slots[FAIR].word, places.slots[WAY].word
         q[g.WAY_WORDS] = places.words - places.slots[WAY].word
@@ -84,21 +84,21 @@ class Survey:
 
     def run(self, parts: Array, firsts: Array, part: int, idle: Array) -> None:
         """Ends early if the search is halted."""
-        at = np.zeros(g.PLACES, np.int64)
+        at = np.zeros(g.AT_FIELDS, np.int64)
         at[g.AT] = firsts[part]
-        while status := LOOPS.survey(
+        while status := GRAPH_KERNELS.find_edges(
             parts, firsts, self.caller.q, part, self.ends, self.targets, self.turns, idle,
             self.ways.rows, self.ways.slots, self.permutations.rows, self.permutations.slots, at,
         ):  # fmt: skip
             if status == g.HALTED:
                 return
-            if status == g.NARROW:
+            if status == g.BUFFER_FULL:
                 self.caller.enlarge(2 * int(at[g.NEED]))
             else:
-                (self.ways if status == g.MANY_WAYS else self.permutations).grow()
+                (self.ways if status == g.WAYS_FULL else self.permutations).grow()
         self.ways.count, self.permutations.count = int(at[g.WAYS]), int(at[g.TURNS])
         last = self.ends[firsts[part + 1]]
         self.targets, self.turns = self.targets[:last], self.turns[:last]
 
 
-__all__ = ["FAIR", "LOOPS", "WAY", "Array", "Caller", "Survey", "Table"]
+__all__ = ["FAIR", "GRAPH_KERNELS", "WAY", "Array", "Caller", "Survey", "Table"]

@@ -21,7 +21,7 @@ from spectrace.checker.engines.native.kernels.kernel_code import kernels
 from spectrace.checker.engines.native.searching.memory import address_of
 from spectrace.checker.engines.native.searching.partition import Rows
 
-BLOCKS = kernels("blocks")
+BLOCK_KERNELS = kernels("blocks")
 
 BLOCK_ROWS = 1 << 11  # rows of a block; fewer if they are wide
 BLOCK_BYTES = 1 << 20  # upper limit on the unpacked size of a block
@@ -44,7 +44,7 @@ def sort(rows: Rows) -> None:
         rows[:, 0].sort()
         return
     spare, groups = np.zeros(words, np.uint64), np.zeros((2, b.DIGITS), np.int64)
-    BLOCKS.sort(address_of(rows), n, words, address_of(spare), groups, np.empty((n // b.SHORT_RUN + 1, 3), np.int64))
+    BLOCK_KERNELS.sort(address_of(rows), n, words, address_of(spare), groups, np.empty((n // b.SHORT_RUN + 1, 3), np.int64))
 
 
 def merged(pieces: Iterable[Rows], words: int) -> Rows:
@@ -53,14 +53,14 @@ def merged(pieces: Iterable[Rows], words: int) -> Rows:
     while len(todo) > 1:
         first, second = todo.pop(0), todo.pop(0)
         out = np.empty((len(first) + len(second), words), np.uint64)
-        n = BLOCKS.merge(address_of(first), len(first), address_of(second), len(second), words, address_of(out))
+        n = BLOCK_KERNELS.merge(address_of(first), len(first), address_of(second), len(second), words, address_of(out))
         todo.append(out[:n])
     return todo[0] if todo else np.empty((0, words), np.uint64)
 
 
-def place_of(rows: Rows, row: Rows) -> int:
+def count_less(rows: Rows, row: Rows) -> int:
     """How many of the sorted rows are less than this one."""
-    return BLOCKS.place_of(address_of(rows), len(rows), rows.shape[1], address_of(row))
+    return BLOCK_KERNELS.count_less(address_of(rows), len(rows), rows.shape[1], address_of(row))
 
 
 def opened(path: Path) -> int:
@@ -81,7 +81,7 @@ def packed(rows: Rows) -> tuple[NDArray[np.uint8], Index]:
     (n, words), most = rows.shape, block_rows(rows.shape[1])
     index = np.empty((-(-n // most), 2 * words + 3), np.uint64)
     data = np.empty(n * words * 8 + n * words // 2 + len(index) + SLACK, np.uint8)
-    size = BLOCKS.pack(address_of(rows), n, words, most, address_of(data), address_of(index)) + SLACK
+    size = BLOCK_KERNELS.pack(address_of(rows), n, words, most, address_of(data), address_of(index)) + SLACK
     return data[:size], index
 
 
@@ -124,17 +124,19 @@ class BlockFile:
         n = 0
         for data, start, some in self._spans(index):
             to = address + 8 * self.words * n
-            n += BLOCKS.unpack(address_of(data), start, address_of(some), len(some), self.words, to)
+            n += BLOCK_KERNELS.unpack(address_of(data), start, address_of(some), len(some), self.words, to)
         return n
 
     def mark(self, index: Index, rows: Rows, marks: NDArray[np.uint8]) -> None:
         """Sets `marks` for each of the sorted rows that occurs in these blocks.  Raises OSError."""
         found = np.empty(len(index), np.int64)
         given = address_of(rows), len(rows)
-        count = BLOCKS.touched(address_of(index), len(index), self.words, *given, address_of(found))
+        count = BLOCK_KERNELS.candidate_blocks(address_of(index), len(index), self.words, *given, address_of(found))
         room = np.empty((self.most, self.words), np.uint64)
         for data, start, some in self._spans(index[found[:count]]):
-            BLOCKS.mark_known(address_of(data), start, address_of(some), len(some), self.words, *given, marks, address_of(room))
+            BLOCK_KERNELS.mark_known(
+                address_of(data), start, address_of(some), len(some), self.words, *given, marks, address_of(room)
+            )
 
     def _spans(self, index: Index) -> Iterator[tuple[NDArray[np.uint8], int, Index]]:
         """Reads nearby blocks together.  Yields the bytes, their offset in the file, and the index of their blocks."""
@@ -167,4 +169,4 @@ class BlockFile:
         os.close(self._file)
 
 
-__all__ = ["BLOCKS", "BlockFile", "Index", "block_rows", "merged", "opened", "packed", "place_of", "sort", "write"]
+__all__ = ["BLOCK_KERNELS", "BlockFile", "Index", "block_rows", "count_less", "merged", "opened", "packed", "sort", "write"]

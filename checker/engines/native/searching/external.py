@@ -21,7 +21,15 @@ from typing import Any
 import numpy as np
 
 from spectrace.checker.engines.native.kernels import fields as k
-from spectrace.checker.engines.native.searching.blockfile import BLOCKS, BlockFile, Index, block_rows, merged, place_of, sort
+from spectrace.checker.engines.native.searching.blockfile import (
+    BLOCK_KERNELS,
+    BlockFile,
+    Index,
+    block_rows,
+    count_less,
+    merged,
+    sort,
+)
 from spectrace.checker.engines.native.searching.findings import Findings, Known
 from spectrace.checker.engines.native.searching.levels import Levels
 from spectrace.checker.engines.native.searching.memory import address_of
@@ -66,7 +74,7 @@ class InMemory:
 
     def split(self, bounds: Rows) -> list[Callable[[], Rows]]:
         """Splits the list at the bounds; returns a reader for each range."""
-        places = [0, *(place_of(self.rows, bound) for bound in bounds), len(self.rows)]
+        places = [0, *(count_less(self.rows, bound) for bound in bounds), len(self.rows)]
         return [partial(self.rows.__getitem__, slice(a, b)) for a, b in pairwise(places)]
 
 
@@ -84,10 +92,10 @@ class InFile:
         return [partial(self._between, a, b) for a, b in pairwise([None, *bounds, None])]
 
     def _between(self, low: Rows | None, high: Rows | None) -> Rows:
-        first = 0 if low is None else max(0, place_of(self.firsts, low) - 1)
-        last = len(self.firsts) if high is None else place_of(self.firsts, high)
+        first = 0 if low is None else max(0, count_less(self.firsts, low) - 1)
+        last = len(self.firsts) if high is None else count_less(self.firsts, high)
         rows = self.file.rows(self.index[first:last])
-        return rows[0 if low is None else place_of(rows, low) : None if high is None else place_of(rows, high)]
+        return rows[0 if low is None else count_less(rows, low) : None if high is None else count_less(rows, high)]
 
 
 class External(States):
@@ -235,10 +243,10 @@ class External(States):
     def _explore(self, part: Partition, n: int) -> None:
         """Expands the first `n` rows of a partition."""
         part.put(SOURCE=0, END=n)
-        while (status := part.explore(SLICE)) != k.LEVEL:
-            if status == k.GROW:
+        while (status := part.explore(SLICE)) != k.LEVEL_DONE:
+            if status == k.ARENA_FULL:
                 self._write(part)
-            elif status == k.ENLARGE and not part.enlarge():
+            elif status == k.BUFFER_FULL and not part.enlarge():
                 raise Stopped("memory")
             self._check()
         self._note(part)
@@ -302,7 +310,7 @@ class External(States):
         if len(rows):
             marks = np.zeros(len(rows), np.uint8)
             file.mark(self.levels.index, rows, marks)
-            rows = rows[: BLOCKS.drop(address_of(rows), len(rows), file.words, marks)]
+            rows = rows[: BLOCK_KERNELS.drop(address_of(rows), len(rows), file.words, marks)]
         with self._lock:
             self._merged += len(rows)
         return file.put(rows)
@@ -465,7 +473,7 @@ class External(States):
                 index = self.levels.level(level)
                 for i in range(0, len(index), self._blocks):
                     n = self.levels.file.read(index[i : i + self._blocks], part.arena.address)
-                    found = FORGET_KERNELS.stuck(part.p, 0, n, terminal_address, address_of(stats), address_of(event))
+                    found = FORGET_KERNELS.first_stuck(part.p, 0, n, terminal_address, address_of(stats), address_of(event))
                     self.check_halt(found != -2)
                     if found >= 0:
                         return True

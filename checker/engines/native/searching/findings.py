@@ -52,7 +52,7 @@ class Findings:
         self.want &= ~sum(1 << which for which in witnesses)
 
     def add(self, place: int, state: int, level: int) -> None:
-        """Adds the event or witness that the kernels recorded at this index of BEST while they expanded `level`."""
+        """Adds the event or witness that the kernels recorded at this index of EVENT_STATES while they expanded `level`."""
         kind, which = next((kind, place - first) for kind, first in _PLACES if place >= first)
         if kind != "predicate":
             self.events.append(Event(kind, which, state, level))

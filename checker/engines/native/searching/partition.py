@@ -105,17 +105,17 @@ class Partition:
         self.parents = Region(min(memory, ids * 4), scattered=True)
         self.table = Region(max(min(memory, k.GROUP_BYTES << MAX_BITS), k.GROUP_BYTES << FIRST_BITS), scattered=True)
         self.batch = max(8, min(k.BATCH, BATCH_BYTES // (8 * self.words)))
-        self.put(ME=me, PARTS=parts, WORDS=kernel.words, COMPARED=kernel.compared or kernel.words, GATHER=self.batch)
+        self.put(ME=me, PARTS=parts, WORDS=kernel.words, COMPARED=kernel.compared or kernel.words, BATCH_ROWS=self.batch)
         self._use(kernel)
         self.put(DEADLOCK=kernel.check_deadlock, QUOTA=NO_LIMIT, BITS=FIRST_BITS, LAST=NO_LIMIT)
-        self.put(STATS=address_of(self.stats), EVENT=address_of(self.event), BEST=address_of(self.best))
+        self.put(STATS=address_of(self.stats), EVENT=address_of(self.event), EVENT_STATES=address_of(self.best))
         self.put(ENDS=address_of(self.ends), ARENAS=address_of(self.arenas))
-        self.put(KEPT=address_of(self.kept), ACTIONS=len(self.stats))
+        self.put(LEVEL_COUNTERS=address_of(self.kept), ACTIONS=len(self.stats))
         if kernel.merges:
             self.plan = Plan(kernel.words, kernel.sorts, kernel.refine, kernel.permute, kernel.key, kernel.forget)
             self.put(CANON=kernels("canon").address("canonical"), PLAN=self.plan.address)
         self.recent = np.zeros((2, remembered(self.words), self.words), np.uint64)
-        self.put(RECENT=address_of(self.recent[0]), RECENT_RAW=address_of(self.recent[1]), REMEMBERED=len(self.recent[0]) - 1)
+        self.put(RECENT=address_of(self.recent[0]), RECENT_RAW=address_of(self.recent[1]), RECENT_MASK=len(self.recent[0]) - 1)
         self.halt = np.zeros(1, np.int64) if halt is None else halt
         self.put(HALT=address_of(self.halt))
         self.table.grow(k.GROUP_BYTES << FIRST_BITS)
@@ -155,11 +155,11 @@ class Partition:
 
     def make_lanes(self, parts: int, cap: int = 0) -> None:
         """Allocates an empty outgoing buffer (lane) for each partition; the lane to itself is the batch."""
-        self.lanes = np.zeros((parts, k.LANE), np.int64)
+        self.lanes = np.zeros((parts, k.LANE_WORDS), np.int64)
         room = max(LANE_BYTES // self._row_bytes, 2 * (self.batch + cap))
         rooms = [self.batch + cap if cap and t == self.me else room for t in range(parts)]
         self.lane_rows = [np.zeros(n * self.words, np.uint64) for n in rooms]
-        self.lane_parents = [np.zeros(n + k.AT_ONCE, np.uint32) for n in rooms]
+        self.lane_parents = [np.zeros(n + k.PARENTS_AT_ONCE, np.uint32) for n in rooms]
         for t in range(parts):
             self.lanes[t] = address_of(self.lane_rows[t]), address_of(self.lane_parents[t]), 0
         self.put(LANES=address_of(self.lanes), LANE_ROOM=room)
@@ -231,7 +231,7 @@ class Partition:
     def forget(self, first: int, bits: int) -> None:
         """Drops all rows; new ones are stored from index `first` on.  bits: log2 of the number of groups in the table."""
         self.table.view(np.uint8, k.GROUP_BYTES << self.bits)[:] = 0
-        self.put(COUNT=first, FAR=0, BITS=bits)
+        self.put(COUNT=first, MAX_PROBE=0, BITS=bits)
         self._place()
         self.grow(self.batch + self.cap)
 
@@ -241,7 +241,7 @@ class Partition:
 
     def _widen(self) -> None:
         held = np.zeros(HELD_ENTRIES, np.uint64)
-        while need := TABLE_KERNELS.widen(self.p, address_of(held), len(held)):
+        while need := TABLE_KERNELS.double_table(self.p, address_of(held), len(held)):
             held = np.zeros(need, np.uint64)
 
     def _may_widen(self, want: int) -> bool:
@@ -249,21 +249,21 @@ class Partition:
         rows = self._affordable(self.bits + 1)
         return self.bits < MAX_BITS and rows >= want and rows > self._room(self.bits, MAX_LAST_LOAD)
 
-    # -- phases: each returns the kernel's code (GROW only if the partition cannot grow)
+    # -- phases: each returns the kernel's code (ARENA_FULL only if the partition cannot grow)
 
     def explore(self, budget: int) -> int:
         """Expand states until the level ends, the kernel needs something, or after `budget` transitions."""
         self.put(BUDGET=budget)
-        before = self.best.copy(), self.noted
-        while (status := KERNELS.explore(self.p)) == k.GROW:
+        before = self.best.copy(), self.has_event
+        while (status := KERNELS.explore(self.p)) == k.ARENA_FULL:
             if not self.grow(self.batch + self.cap):
                 break
         return self._sound(status, *before)
 
     def absorb(self, lane: int) -> int:
         """Insert the rows of the lane at this address."""
-        before = self.best.copy(), self.noted
-        while (status := KERNELS.absorb(self.p, lane)) == k.GROW:
+        before = self.best.copy(), self.has_event
+        while (status := KERNELS.absorb(self.p, lane)) == k.ARENA_FULL:
             if not self.grow(self.batch):
                 break
         return self._sound(status, *before)
@@ -272,7 +272,7 @@ class Partition:
         """Discards the events of this call if the spec's functions were halted: their results are invalid."""
         if self.halt[0]:
             self.best[:] = best
-            self.put(NOTED=noted)
+            self.put(HAS_EVENT=noted)
             self._new_memo()
         return status
 
@@ -300,14 +300,14 @@ class Partition:
 
     def put_best(self, place: int, state: int) -> None:
         self.best[place] = state + 1
-        self.put(NOTED=1)
+        self.put(HAS_EVENT=1)
 
     def take_best(self) -> dict[int, int]:
         """The events noted since the last call: place -> local number of the state."""
-        if not self.noted:
+        if not self.has_event:
             return {}
         places = np.flatnonzero(self.best)
         found = {int(place): int(self.best[place]) - 1 for place in places}
         self.best[places] = 0
-        self.put(NOTED=0)
+        self.put(HAS_EVENT=0)
         return found

@@ -55,7 +55,7 @@ RESTORE_CHUNK = 1 << 20  # states that are read at once
 MAX_RETRACED = 1 << 20  # most states that are searched again to find a path through carried levels
 ROUND = 1 << 19  # transitions per thread and round
 
-_LIMITS = {k.GROW: "memory", k.STATES: "states"}
+_LIMITS = {k.ARENA_FULL: "memory", k.STATE_LIMIT: "states"}
 
 
 @dataclass
@@ -91,7 +91,7 @@ class _Totals:
 
 
 def _enlarged(part: Partition) -> int:
-    return k.SLICE if part.enlarge() else k.GROW
+    return k.BUDGET_SPENT if part.enlarge() else k.ARENA_FULL
 
 
 def memory_of(limits: Limits) -> int:
@@ -234,7 +234,7 @@ class Search(States):
             self._found.events.append(Event("fault", int(event[1]) - 1, -1, 0))
         parents = np.full(len(rows), k.NO_PARENT, np.uint32)
         lane = np.array([address_of(rows), address_of(parents), len(rows)], np.int64)
-        if (status := part.absorb(address_of(lane))) != k.GOING:
+        if (status := part.absorb(address_of(lane))) != k.RUNNING:
             return _LIMITS.get(status) or self._halted()
         part.recent[:] = rows[0] if len(rows) else 0  # a known state; a row of zeros might be a new state
         return self._end_level(-1)
@@ -284,7 +284,7 @@ class Search(States):
         part.put(WANT=0)
         for rows, parents in pieces:
             lane = np.array([address_of(rows), address_of(parents), len(rows)], np.int64)
-            if (status := part.absorb(address_of(lane))) != k.GOING:
+            if (status := part.absorb(address_of(lane))) != k.RUNNING:
                 return _LIMITS.get(status) or self._halted()
         if part.count:
             part.recent[:] = part.rows()[0]
@@ -354,7 +354,7 @@ class Search(States):
             if self.threads > 1 and len(self._parts) == 1 and self._frontier >= PARALLEL_LEVEL:
                 self._deal()
             status = self._round() if len(self._parts) == 1 else self._shared_round()
-            stopped = _LIMITS.get(status) or (self._end_level(self._depth) if status == k.LEVEL else None)
+            stopped = _LIMITS.get(status) or (self._end_level(self._depth) if status == k.LEVEL_DONE else None)
             stopped = stopped or self._halted()
             if stopped:
                 return stopped
@@ -409,7 +409,7 @@ class Search(States):
         for part in self._parts:
             part.put(WANT=self._found.want)
 
-    # -- rounds: each returns LEVEL (the level is finished), SLICE (it is not), or the code of a limit
+    # -- rounds: each returns LEVEL_DONE (the level is finished), BUDGET_SPENT (it is not), or the code of a limit
 
     def _round(self) -> int:
         """With one partition, a kernel may finish several levels."""
@@ -419,17 +419,17 @@ class Search(States):
             part.put(LAST=part.depth if self._checkpoint.due() else self._last_level)
         status = self._explore(part)
         self._ends += part.take_ends()
-        return _enlarged(part) if status == k.ENLARGE else status
+        return _enlarged(part) if status == k.BUFFER_FULL else status
 
     def _shared_round(self) -> int:
         """With several partitions: expand states, then empty the lanes."""
         statuses = self._each(self._explore)
         statuses += self._each(self._absorb)
-        statuses += [_enlarged(part) for part, status in zip(self._parts, statuses) if status == k.ENLARGE]
+        statuses += [_enlarged(part) for part, status in zip(self._parts, statuses) if status == k.BUFFER_FULL]
         for code in _LIMITS:
             if code in statuses:
                 return code
-        return k.LEVEL if self._frontier == 0 else k.SLICE
+        return k.LEVEL_DONE if self._frontier == 0 else k.BUDGET_SPENT
 
     def _absorb(self, part: Partition) -> int:
         """Insert the states in the lanes from other partitions."""
@@ -447,9 +447,9 @@ class Search(States):
             status = part.explore(budget)
             self._adapt(budget, time.perf_counter() - begun)
             left -= budget - part.budget
-            if status != k.SLICE or self.threads == 1 or self._halted():
+            if status != k.BUDGET_SPENT or self.threads == 1 or self._halted():
                 return status
-        return k.SLICE
+        return k.BUDGET_SPENT
 
     def _adapt(self, budget: int, seconds: float) -> None:
         if seconds > 2 * SLICE_SECONDS:
@@ -468,7 +468,7 @@ class Search(States):
 
     def _nearly_full(self) -> bool:
         """Might this round reach max_states?"""
-        most = sum(ROUND + k.WORK + part.cap for part in self._parts)
+        most = sum(ROUND + k.BATCH_WORK + part.cap for part in self._parts)
         return self.limits.max_states is not None and self._distinct + most > self.limits.max_states
 
     def _limited(self, part: Partition, careful: bool) -> Partition:
@@ -513,9 +513,9 @@ class Search(States):
                 p, last = old.p.copy(), first + len(rows)  # the fields of a partition whose arena is this piece
                 p[k.ARENA], p[k.PARENTS] = address_of(rows) - first * rows.strides[0], address_of(parents) - 4 * first
                 while first < last:
-                    first = KERNELS.deal(p, first, last, dealt, address_of(names))
+                    first = KERNELS.distribute(p, first, last, dealt, address_of(names))
                     for status in list((pool.map if len(rows) >= PARALLEL_LEVEL else map)(absorb, parts)):
-                        if status != k.GOING:
+                        if status != k.RUNNING:
                             return _LIMITS.get(status) or self._halted() or "memory"
         return None
 

@@ -90,7 +90,7 @@ class States:
         with self.halting():
             for part in self._parts:
                 to = part.source if last is None else min(part.source, last)
-                found = FORGET_KERNELS.stuck(part.p, 0, to, terminal_address, address_of(stats), address_of(event))
+                found = FORGET_KERNELS.first_stuck(part.p, 0, to, terminal_address, address_of(stats), address_of(event))
                 self.check_halt(found != -2)
                 if found >= 0:
                     return True

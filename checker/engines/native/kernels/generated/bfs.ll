@@ -1,4 +1,4 @@
-; made from f0670e5eae546ca34fb0d95ace50886a14a0dc0ce78d6781d9b1b64a7e777ba0
+; made from 7410b259aabfe12eca6311a0c87154f7432c17a10ae69933824a2ea108e0179b
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4
@@ -5098,7 +5098,7 @@ define i64 @absorb(ptr %0, i64 %1, i64 %2) nounwind {
   %292 = phi i64 [ 0, %279 ], [ 6, %282 ], [ 1, %27 ], [ 3, %33 ]
   ret i64 %292
 }
-define i64 @deal(ptr readonly %0, i64 %1, i64 %2, i64 %3, ptr %4, i64 %5, i64 %6) nounwind {
+define i64 @distribute(ptr readonly %0, i64 %1, i64 %2, i64 %3, ptr %4, i64 %5, i64 %6) nounwind {
   %8 = load i64, ptr %0, align 8
   %9 = sub i64 %3, %2
   %10 = icmp slt i64 %9, 1

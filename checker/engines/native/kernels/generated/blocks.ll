@@ -1,4 +1,4 @@
-; made from 7e1dfec0dde001392d2b81770edfb82faeb5325a9b1107058df56aaece761fb3
+; made from 3faf1024cbf0fbcef1773a56ff6a74ce9781236702df65ec18e830db0104e7f6
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = shl nsw i64 %3, 3
@@ -444,7 +444,7 @@ define noundef i64 @sort(i64 %0, i64 %1, i64 %2, i64 %3, ptr %4, i64 %5, i64 %6,
 87:
   ret i64 0
 }
-define i64 @place_of(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
+define i64 @count_less(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = icmp sgt i64 %1, 0
   br i1 %5, label %6, label %39
 6:
@@ -1137,7 +1137,7 @@ define i64 @unpack(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %31 = phi i64 [ 0, %6 ], [ %27, %13 ]
   ret i64 %31
 }
-define i64 @touched(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
+define i64 @candidate_blocks(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = shl nsw i64 %2, 3
   %8 = icmp slt i64 %1, 1
   br i1 %8, label %115, label %9

@@ -1,4 +1,4 @@
-; made from 25043cdce35d09369a5fcb5bb454d8f00e174d327ca0643a85ff7e50addfb047
+; made from b63aff6421bde17d78e419703b0c42e02cc311f064eb5a568480f973b6cedb0d
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 8

@@ -1,4 +1,4 @@
-; made from 4c0e1375f168ae8685e4df19aaa771960ade08034345f8759783ec689730a0dc
+; made from 4f73c3347649963341411a1de2131ea67fbeefebf95682057eebe8f064e5d1f0
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null
@@ -2797,7 +2797,7 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, ptr readonly %1
   %61 = icmp eq i64 %2, %57
   br i1 %61, label %9, label %55
 }
-define i64 @sift(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr readonly %5, i64 %6, ptr %7, i64 %8, ptr %9, i64 %10, ptr readonly %11, i64 %12, ptr readonly %13, i64 %14, ptr readonly %15, i64 %16, ptr readonly %17, i64 %18, ptr readonly %19, i64 %20, i64 %21, ptr readonly %22, i64 %23, i64 %24, ptr readonly %25, i64 %26, ptr readonly %27, i64 %28, i64 %29, i64 %30, ptr %31, i64 %32, i64 %33, ptr %34, i64 %35, i64 %36, i64 %37, ptr %38, i64 %39, i64 %40, ptr %41, i64 %42, ptr %43, i64 %44, i64 %45, ptr readonly %46, i64 %47, i64 %48, ptr %49, i64 %50, i64 %51, ptr %52, i64 %53, i64 %54, ptr writeonly %55, i64 %56, ptr %57, i64 %58) nounwind {
+define i64 @mark_fair(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr readonly %5, i64 %6, ptr %7, i64 %8, ptr %9, i64 %10, ptr readonly %11, i64 %12, ptr readonly %13, i64 %14, ptr readonly %15, i64 %16, ptr readonly %17, i64 %18, ptr readonly %19, i64 %20, i64 %21, ptr readonly %22, i64 %23, i64 %24, ptr readonly %25, i64 %26, ptr readonly %27, i64 %28, i64 %29, i64 %30, ptr %31, i64 %32, i64 %33, ptr %34, i64 %35, i64 %36, i64 %37, ptr %38, i64 %39, i64 %40, ptr %41, i64 %42, ptr %43, i64 %44, i64 %45, ptr readonly %46, i64 %47, i64 %48, ptr %49, i64 %50, i64 %51, ptr %52, i64 %53, i64 %54, ptr writeonly %55, i64 %56, ptr %57, i64 %58) nounwind {
   %60 = alloca i64, align 8
   %61 = alloca ptr, align 8
   %62 = trunc i64 %30 to i32

@@ -1,4 +1,4 @@
-; made from a9ed16f9a29d19edbeab137e36b00995746499750f46c897b539fd34866c7609
+; made from 7631524fb62b8fe64e1a4173de71dce84ec87eb56217de59b70ca5752b883011
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr
@@ -554,7 +554,7 @@ define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
 476:
   ret i64 0
 }
-define i64 @stuck(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
+define i64 @first_stuck(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = load i64, ptr %0, align 8
   %9 = getelementptr i8, ptr %0, i64 208
   %10 = load i64, ptr %9, align 8

@@ -1,6 +1,6 @@
-; made from 5041f8c91cd6500580ba0b67fbcc821cc9eeb87cf5a29242bdda3c7c5d4952ca
+; made from 2f987b42976ee26cfc4da828196493779e05d0e0ba245546871a1bd70056c3e8
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
-define i64 @truths(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr writeonly %9, i64 %10, i64 %11) nounwind {
+define i64 @evaluate_cases(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr writeonly %9, i64 %10, i64 %11) nounwind {
   %13 = icmp slt i64 %10, 1
   br i1 %13, label %97, label %14
 14:
@@ -182,7 +182,7 @@ define i64 @successors(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, i64 %4)
   %64 = tail call i64 %63(i64 %55, i64 %57, i64 %59, i64 %61, i64 %62)
   ret i64 %64
 }
-define i64 @enter(ptr readonly %0, i64 returned %1, i64 %2, ptr %3, i64 %4, i64 %5, ptr %6, i64 %7) nounwind {
+define i64 @rehash(ptr readonly %0, i64 returned %1, i64 %2, ptr %3, i64 %4, i64 %5, ptr %6, i64 %7) nounwind {
   %9 = icmp slt i64 %1, 1
   br i1 %9, label %72, label %10
 10:
@@ -401,7 +401,7 @@ define i64 @merge(i64 %0, ptr %1, i64 %2, i64 %3, ptr %4, i64 %5, i64 %6, ptr wr
 }
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
-define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr readonly %5, i64 %6, i64 %7, ptr %8, i64 %9, ptr %10, i64 %11, ptr %12, i64 %13, ptr writeonly %14, i64 %15, ptr %16, i64 %17, i64 %18, ptr %19, i64 %20, ptr %21, i64 %22, i64 %23, ptr %24, i64 %25, ptr %26, i64 %27) nounwind {
+define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr readonly %5, i64 %6, i64 %7, ptr %8, i64 %9, ptr %10, i64 %11, ptr %12, i64 %13, ptr writeonly %14, i64 %15, ptr %16, i64 %17, i64 %18, ptr %19, i64 %20, ptr %21, i64 %22, i64 %23, ptr %24, i64 %25, ptr %26, i64 %27) nounwind {
   %29 = icmp slt i64 %7, 0
   %30 = select i1 %29, i64 %1, i64 0
   %31 = add i64 %30, %7
@@ -1815,7 +1815,7 @@ define i64 @survey(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr
   %1280 = phi i64 [ -3, %387 ], [ 0, %1251 ], [ -2, %188 ], [ -4, %820 ], [ -4, %701 ], [ -4, %703 ], [ -4, %755 ], [ -3, %332 ], [ -3, %330 ], [ -1, %190 ], [ -1, %115 ]
   ret i64 %1280
 }
-define noundef i64 @distances(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5, ptr %6, i64 %7) nounwind {
+define noundef i64 @find_depths(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5, ptr %6, i64 %7) nounwind {
   %9 = icmp eq i64 %7, 0
   br i1 %9, label %72, label %10
 10:
@@ -1896,7 +1896,7 @@ define noundef i64 @distances(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, 
 72:
   ret i64 0
 }
-define i64 @returning(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5, ptr %6, i64 %7, ptr %8, i64 %9, ptr %10, i64 %11) nounwind {
+define i64 @mark_reaching(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5, ptr %6, i64 %7, ptr %8, i64 %9, ptr %10, i64 %11) nounwind {
   %13 = icmp slt i64 %5, 0
   %14 = select i1 %13, i64 %1, i64 0
   %15 = getelementptr i64, ptr %0, i64 %5

@@ -1,7 +1,7 @@
-; made from ad14ab180b2d0062392b841a9e3af47e16ced5c7b0ce2933402e9dc434839867
+; made from 7d1a59e953b26d3d6b3d3c1fc873cba4e166ab2c925ef0875bb33ebd07668ee4
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
-define i64 @wander(ptr %0, i64 %1, i64 %2) nounwind {
+define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = load i64, ptr %0, align 8
   %5 = getelementptr i8, ptr %0, i64 112
   %6 = load i64, ptr %5, align 8

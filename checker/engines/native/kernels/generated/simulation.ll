@@ -1,4 +1,4 @@
-; made from 1316bc0e0a1fff1e43a379bc687a1c81cbc76f3527e23f26de661d13658e2db2
+; made from 445f718162a4f0a039c9d26749085dfde59b8519c1a6a4d88a1421d851d5a246
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, i64 %6) nounwind {
   %8 = getelementptr i8, ptr %2, i64 72
@@ -695,7 +695,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %517 = icmp eq i64 %516, 0
   br i1 %517, label %297, label %288
 }
-define i64 @enter(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5, ptr readonly %6, i64 %7) nounwind {
+define i64 @rehash(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5, ptr readonly %6, i64 %7) nounwind {
   %9 = alloca i64, align 8
   %10 = getelementptr i8, ptr %2, i64 72
   %11 = load i64, ptr %10, align 8
@@ -736,7 +736,7 @@ define i64 @enter(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 
   %39 = phi i64 [ %22, %21 ], [ %15, %8 ]
   ret i64 %39
 }
-define i64 @follow(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5, ptr %6, i64 %7) nounwind {
+define i64 @check_steps(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5, ptr %6, i64 %7) nounwind {
   %9 = alloca i64, align 8
   %10 = load i64, ptr %0, align 8
   %11 = getelementptr i8, ptr %2, i64 72

@@ -1,7 +1,7 @@
-; made from 1ecdb78e3861838aa8bf214fc9d377e9e3d9d253a8f0f644e4fffac13cef428d
+; made from 29a4c308dbaa7c9b7b38bfd8d5c017ef04acef6719416ec12c236dc6f0e8640a
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
-define i64 @widen(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
+define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = getelementptr i8, ptr %0, i64 104
   %6 = load i64, ptr %5, align 8
   %7 = getelementptr i8, ptr %0, i64 112
