@@ -6,7 +6,7 @@ import os
 import sys
 from importlib import import_module
 
-from spectrace.checker.distributed.cluster import MISSING, without_reports
+from spectrace.checker.distributed.cluster import RAY_MISSING, without_reports
 from spectrace.checker.errors import Mistake
 
 
@@ -16,7 +16,7 @@ def main() -> None:
         with without_reports(import_module("ray._private.node").Node):
             import_module("ray.scripts.scripts").main()
     except ImportError:
-        sys.exit(f"error: {MISSING.text}\n  hint: {MISSING.hint}")
+        sys.exit(f"error: {RAY_MISSING.text}\n  hint: {RAY_MISSING.hint}")
     except Mistake as why:
         sys.exit(f"error: {why.text}\n  hint: {why.hint}")
 

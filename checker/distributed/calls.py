@@ -10,8 +10,8 @@ from typing import Any
 
 from spectrace.checker.distributed.cluster import Cluster
 
-GRACE = 60.0  # seconds after the time limit of a call until it is given up; a process may have to start first
-LOOK_SECONDS = 0.5  # between checks of the time limits
+GRACE = 60.0  # extra seconds after a call's time limit, since its process may have to start first
+POLL_SECONDS = 0.5  # between checks of the time limits
 
 
 @dataclass(frozen=True)
@@ -50,7 +50,7 @@ class Calls:
                 while waiting and len(self.running) < self.most:
                     call = waiting.popleft()
                     self.running[remote.remote(call.function, *call.args)] = call, time.monotonic()
-                done, _ = ray.wait(list(self.running), timeout=LOOK_SECONDS)
+                done, _ = ray.wait(list(self.running), timeout=POLL_SECONDS)
                 for ref in done:
                     call, since = self.running.pop(ref)
                     yield call.key, self._result(ref, since)

@@ -20,13 +20,13 @@ from spectrace.checker.distributed import installed
 from spectrace.checker.errors import Mistake
 
 LOCAL = "local"
-HERE = "127.0.0.1"
+LOOPBACK = "127.0.0.1"
 MIN_WORKERS = 2  # minimum number of workers in a private cluster
 STORE_BYTES = 256 << 20  # bytes in the object store of a private cluster
-ANSWER_SECONDS = 10.0  # timeout for connecting to a cluster
+CONNECT_SECONDS = 10.0  # timeout for connecting to a cluster
 READY_SECONDS = 60.0  # timeout for its machines to respond
-MISSING = Mistake("Ray is not installed", "python -m pip install 'spectrace[ray]'")
-LEFT_OUT = ("start_api_server", "start_monitor")  # the dashboard with its reports, and the autoscaler
+RAY_MISSING = Mistake("Ray is not installed", "python -m pip install 'spectrace[ray]'")
+DISABLED_METHODS = ("start_api_server", "start_monitor")  # the dashboard with its reports, and the autoscaler
 
 
 @dataclass(frozen=True)
@@ -85,7 +85,7 @@ def _start(ray: Any, address: str, workers: int, folder: str | None) -> None:
             return
         settings = {"num_cpus": workers, "num_gpus": 0, "include_dashboard": False, "object_store_memory": STORE_BYTES}
         with without_reports(import_module("ray._private.node").Node):
-            ray.init(LOCAL, _node_ip_address=HERE, _temp_dir=folder, **settings, **quiet)
+            ray.init(LOCAL, _node_ip_address=LOOPBACK, _temp_dir=folder, **settings, **quiet)
     except ConnectionError as why:
         raise Mistake(f"no Ray cluster answers at {address}: {_line(why)}") from None
     except RuntimeError as why:
@@ -103,16 +103,16 @@ def _line(why: Exception) -> str:
 
 
 def _ray(address: str) -> Any:
-    """The module, imported with settings for this address.  Raises Mistake."""
+    """Imports Ray with the settings for this address.  Raises Mistake."""
     host, _, port = address.rpartition(":")
     if address != LOCAL and (not host or not port.isdigit() or "/" in host):
         raise Mistake(f"{address!r} is no address of a Ray cluster", "it is HOST:PORT, or `local`")
     os.environ["RAY_USAGE_STATS_ENABLED"] = "0"
-    if address == LOCAL or host in (HERE, "localhost"):  # else Ray looks for an address that others can reach
+    if address == LOCAL or host in (LOOPBACK, "localhost"):  # else Ray looks for an address that others can reach
         os.environ["RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER"] = "0"
     if address != LOCAL:
         try:
-            socket.create_connection((host.strip("[]"), int(port)), ANSWER_SECONDS).close()
+            socket.create_connection((host.strip("[]"), int(port)), CONNECT_SECONDS).close()
         except (OSError, OverflowError) as why:
             raise Mistake(
                 f"nothing answers at {address}: {why}", "`spectrace docs several-machines` says how to start a cluster"
@@ -120,16 +120,16 @@ def _ray(address: str) -> Any:
     try:
         return import_module("ray")
     except ImportError:
-        raise MISSING from None
+        raise RAY_MISSING from None
 
 
 @contextmanager
 def without_reports(node: Any) -> Iterator[None]:
     """A context in which Ray starts no dashboard.  Raises Mistake if that cannot be prevented in this version of Ray."""
-    kept = {name: getattr(node, name, None) for name in LEFT_OUT}
+    kept = {name: getattr(node, name, None) for name in DISABLED_METHODS}
     if not all(kept.values()):
         raise Mistake("this version of Ray cannot be started without its usage reports", "python -m pip install ray==2.61")
-    for name in LEFT_OUT:
+    for name in DISABLED_METHODS:
         setattr(node, name, _nothing)
     try:
         yield
@@ -167,4 +167,4 @@ def _checked(ray: Any, workers: int) -> Cluster:
     return cluster
 
 
-__all__ = ["LOCAL", "MISSING", "READY_SECONDS", "Cluster", "Place", "connected", "without_reports"]
+__all__ = ["LOCAL", "RAY_MISSING", "READY_SECONDS", "Cluster", "Place", "connected", "without_reports"]

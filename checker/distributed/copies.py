@@ -13,14 +13,14 @@ from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 
-from spectrace.checker.distributed.share import dealt, reopened
+from spectrace.checker.distributed.share import reopened, split_by_owner
 from spectrace.checker.engines.native.searching.checkpoint import Folder
 from spectrace.checker.engines.native.searching.levels import Levels
 from spectrace.checker.engines.native.searching.partition import Rows
 from spectrace.checker.files import flush, replace
 
-GROWING = ("sorted", "index")  # append-only files
-HEAD = "checkpoint.json"  # records how much of each is valid
+APPEND_ONLY = ("sorted", "index")
+MANIFEST = "checkpoint.json"  # records how much of the append-only files is valid
 BLOCKS_PER_READ = 512  # blocks that are read at once
 
 
@@ -29,7 +29,7 @@ class Copy:
 
     def __init__(self, folder: Path, me: int, owners: int) -> None:
         self.path = folder / f"{me}-of-{owners}"
-        self._copied = dict.fromkeys(GROWING, 0)
+        self._copied = dict.fromkeys(APPEND_ONLY, 0)
 
     def update(self, source: Path) -> None:
         """Copies what was added since the last call.  Raises OSError."""
@@ -43,21 +43,23 @@ class Copy:
                 self._copied[name] = new.tell()
                 new.flush()
                 flush(new.fileno())
-        replace(self.path / HEAD, (source / HEAD).read_bytes())
+        replace(self.path / MANIFEST, (source / MANIFEST).read_bytes())
 
     def fetch(self, target: Path) -> None:
         """Copies all files to `target`.  Raises OSError."""
-        for name in (*GROWING, HEAD):
+        for name in (*APPEND_ONLY, MANIFEST):
             shutil.copyfile(self.path / name, target / name)
 
 
-def again(folder: Path, before: int, words: int, places: str, count: int, me: int, owners: int) -> Iterator[Iterator[Rows]]:
+def repartitioned(
+    folder: Path, before: int, words: int, places: str, count: int, me: int, owners: int
+) -> Iterator[Iterator[Rows]]:
     """Repartitions copies saved by `before` shares: for each of the first `count` levels, the states that now belong to share
     `me` out of `owners`.  Raises Unusable, OSError."""
     old = [reopened(_folder(folder / f"{k}-of-{before}"), words, places, count) for k in range(before)]
     try:
         for level in range(count):
-            yield _dealt(old, level, me, owners)
+            yield _owned_rows(old, level, me, owners)
     finally:
         for levels in old:
             levels.close()
@@ -67,11 +69,11 @@ def _folder(path: Path) -> Folder:
     return Folder(path, True, {}, {}, "")
 
 
-def _dealt(old: list[Levels], level: int, me: int, owners: int) -> Iterator[Rows]:
+def _owned_rows(old: list[Levels], level: int, me: int, owners: int) -> Iterator[Rows]:
     for levels in old:
         index = levels.level(level)
         for i in range(0, len(index), BLOCKS_PER_READ):
-            yield dealt(levels.file.rows(index[i : i + BLOCKS_PER_READ]), owners)[me].copy()
+            yield split_by_owner(levels.file.rows(index[i : i + BLOCKS_PER_READ]), owners)[me].copy()
 
 
 def tidy(folder: Path, owners: int | None = None) -> None:
@@ -79,9 +81,9 @@ def tidy(folder: Path, owners: int | None = None) -> None:
     for path in folder.glob("*-of-*"):
         if (found := re.fullmatch(r"\d+-of-(\d+)", path.name)) and int(found[1]) != owners:
             with suppress(OSError):  # a folder that also holds the user's files stays
-                for name in (HEAD, *GROWING):
+                for name in (MANIFEST, *APPEND_ONLY):
                     (path / name).unlink(missing_ok=True)
                 path.rmdir()
 
 
-__all__ = ["Copy", "again", "tidy"]
+__all__ = ["Copy", "repartitioned", "tidy"]

@@ -46,27 +46,27 @@ class Distributed(Exploration):
         saved = folder.read(self._places()) if folder else None
         clock = Clock(time.perf_counter(), time.process_time(), self.end)
         if saved:
-            initial = self._begun(limits, threads, None)
-            return self._shared(limits, progress, folder, clock, initial, saved[1])
+            initial = self._local_search(limits, threads, None)
+            return self._on_cluster(limits, progress, folder, clock, initial, saved[1])
         if folder:
             tidy(folder.path)
         few = limits.max_states is not None and limits.max_states <= LOCAL_STATES
-        first = self._begun(limits if few else replace(limits, max_states=LOCAL_STATES), threads, progress)
+        first = self._local_search(limits if few else replace(limits, max_states=LOCAL_STATES), threads, progress)
         outcome = first.run()
         if few or outcome.stopped_by != "states":
             return outcome
-        if not first.known_levels:  # the initial states alone exceed LOCAL_STATES
-            first = self._begun(replace(limits, max_depth=0), threads, progress)
+        if not first.has_levels:  # the initial states alone exceed LOCAL_STATES
+            first = self._local_search(replace(limits, max_depth=0), threads, progress)
             if (outcome := first.run()).stopped_by != "depth":
                 return outcome
-        return self._shared(limits, progress, folder, clock, first)
+        return self._on_cluster(limits, progress, folder, clock, first)
 
-    def _begun(self, limits: Limits, threads: int, progress: Callable[[Progress], None] | None) -> Search:
+    def _local_search(self, limits: Limits, threads: int, progress: Callable[[Progress], None] | None) -> Search:
         """A search on this machine."""
         self.search = search = Search(self._kernel(), limits, threads, progress, (self.compiled.worthwhile, self._improved))
         return search
 
-    def _shared(
+    def _on_cluster(
         self,
         limits: Limits,
         progress: Callable[[Progress], None] | None,
@@ -81,12 +81,12 @@ class Distributed(Exploration):
         rows = first.initial_states() if saved else next(first.states())
         assert rows is not None
         task = Task.of(self, rows[0].copy(), count, limits.max_memory, folder.path.resolve() if folder else None)
-        keep = partial(self._keep, folder) if folder else None
+        keep = partial(self._write_checkpoint, folder) if folder else None
         try:
             self.workers = Workers(self.cluster, task, len(sizes), saved["owners"] if saved else 0)
             search = Spread(first.kernel, limits, self.workers, known, clock, progress, sizes, keep)
             self.search = search
-            outcome = search.run(() if saved else first.given_up())
+            outcome = search.run(() if saved else first.hand_over())
         except Lost as why:
             said = str(why) or "a worker ended before it had saved anything"
             raise StatesLost(said, "if their memory was full: --max-memory SIZE is for each worker") from None
@@ -94,7 +94,7 @@ class Distributed(Exploration):
             self._saved = folder.path
         return outcome
 
-    def _keep(self, folder: Folder, sizes: list[int], known: Known) -> None:
+    def _write_checkpoint(self, folder: Folder, sizes: list[int], known: Known) -> None:
         """Writes the checkpoint metadata needed to resume."""
         owners = len(self.cluster.places)
         for me, place in enumerate(self.cluster.places):
@@ -104,7 +104,7 @@ class Distributed(Exploration):
         tidy(folder.path, owners)
 
     def _result(self, o: Outcome) -> Result:
-        found, name = super()._result(o), self._all_at_once
+        found, name = super()._result(o), self._graph_property
         if self.in_memory or name is None or found.verdict is not Verdict.HOLDS:
             return found
         why = f"{name} is asked of all states at once, which takes one machine, without --ray"

@@ -15,7 +15,7 @@ from typing import Any, Protocol
 
 import numpy as np
 
-from spectrace.checker.distributed.share import Found, Load, dealt
+from spectrace.checker.distributed.share import Found, Load, split_by_owner
 from spectrace.checker.engines.native.kernels import fields as k
 from spectrace.checker.engines.native.searching.blockfile import packed, sort
 from spectrace.checker.engines.native.searching.external import Clock
@@ -88,9 +88,9 @@ class Spread(States):
         self.limits, self.shares, self.clock, self.progress = limits, shares, clock, progress
         self._end = clock.end
         self._found = Findings(kernel.stop, kernel.watch)
-        self._named: list[tuple[Rows, int]] = []  # states that have an id, with their depths
-        witnesses = {which: (self._name(row, depth), depth) for which, (row, depth) in known.witnesses.items()}
-        self._found.know(witnesses)
+        self._rows_by_id: list[tuple[Rows, int]] = []  # states that have an id, with their depths
+        witnesses = {which: (self._new_id(row, depth), depth) for which, (row, depth) in known.witnesses.items()}
+        self._found.restore(witnesses)
         self._now = Rollback(list(sizes), known.transitions, known.cut, known.outside, np.array(known.stats, np.int64), witnesses)
         self._saved = copy.deepcopy(self._now)
         self._exhausted = False
@@ -107,14 +107,14 @@ class Spread(States):
         """Explores.  first: levels to begin with; their rows may be sorted in place."""
         try:
             for level in first:
-                self._give(level)
+                self._distribute(level)
             self._save()
             stopped = self._levels()
         except Stopped as limit:
             stopped = str(limit)
             with suppress(Lost, OSError):  # what was saved before is still valid
                 if self._now.sizes:
-                    self._judge(self.shares.all("noted"), len(self._now.sizes) - 1)
+                    self._collect_events(self.shares.all("noted"), len(self._now.sizes) - 1)
                 self._save()
         except KeyboardInterrupt:
             stopped = "interrupt"
@@ -122,11 +122,11 @@ class Spread(States):
             stopped = "disk"
         return self._outcome(stopped)
 
-    def _give(self, level: Iterable[Rows]) -> None:
+    def _distribute(self, level: Iterable[Rows]) -> None:
         """Distributes an already explored level to the owners of its states."""
         for rows in level:
             sort(rows)
-            for owner, some in enumerate(dealt(rows, self.shares.count)):
+            for owner, some in enumerate(split_by_owner(rows, self.shares.count)):
                 if len(some):
                     self.shares.one(owner, "receive", packed(some))
         self._now.sizes.append(sum(found.new for found in self._each("end_level")))
@@ -138,7 +138,7 @@ class Spread(States):
                 if stopped or time.perf_counter() - self._last > self._pause:
                     self._save()
             except Lost:
-                self._go_back()
+                self._roll_back()
             else:
                 if stopped:
                     return stopped
@@ -157,7 +157,7 @@ class Spread(States):
         now.transitions += sum(one.transitions for one in found)
         now.cut += sum(one.cut for one in found)
         now.stats = now.stats + np.sum([one.stats for one in found], axis=0)
-        self._judge(found, level)
+        self._collect_events(found, level)
         now.witnesses = dict(self._found.witnesses)
         new = sum(one.new for one in found)
         self._exhausted = not new
@@ -176,16 +176,16 @@ class Spread(States):
             raise Stopped(next(filter(None, whys)))
         return found
 
-    def _judge(self, found: list[Found], level: int) -> None:
+    def _collect_events(self, found: list[Found], level: int) -> None:
         """Turns what the shares recorded in this level into events and witnesses."""
         for place in sorted({place for one in found for place in one.events}):
             row = min(one.events[place] for one in found if place in one.events)
             new = place < k.STEPS  # a predicate of a state that was found in this level
-            self._found.add(place, self._name(row, level + int(new)), level)
+            self._found.add(place, self._new_id(row, level + int(new)), level)
 
-    def _name(self, row: Iterable[int], depth: int) -> int:
-        self._named.append((np.array(tuple(row), np.uint64), depth))
-        return len(self._named) - 1
+    def _new_id(self, row: Iterable[int], depth: int) -> int:
+        self._rows_by_id.append((np.array(tuple(row), np.uint64), depth))
+        return len(self._rows_by_id) - 1
 
     # -- checkpoints and recovery
 
@@ -201,10 +201,10 @@ class Spread(States):
 
     def _known(self) -> Known:
         now = self._now
-        witnesses = {which: ([int(w) for w in self._named[i][0]], depth) for which, (i, depth) in now.witnesses.items()}
+        witnesses = {which: ([int(w) for w in self._rows_by_id[i][0]], depth) for which, (i, depth) in now.witnesses.items()}
         return Known(now.transitions, [int(n) for n in now.stats], now.cut, now.outside, witnesses)
 
-    def _go_back(self) -> None:
+    def _roll_back(self) -> None:
         """Rolls back to the last saved level.  Raises Lost if this level has failed too often."""
         self.lost += 1
         level = len(self._now.sizes)
@@ -213,7 +213,7 @@ class Spread(States):
             raise Lost(f"workers end again and again in level {level}")
         self._now = copy.deepcopy(self._saved)
         self._found, self._exhausted = Findings(self.kernel.stop, self.kernel.watch), False
-        self._found.know(self._now.witnesses)
+        self._found.restore(self._now.witnesses)
         self.shares.restore(len(self._now.sizes))
 
     # -- what was found
@@ -221,7 +221,7 @@ class Spread(States):
     def _outcome(self, stopped: str) -> Outcome:
         now, distinct, most = self._now, self._distinct, self.limits.max_states
         if stopped != "interrupt":
-            self._loads = self._asked("load")
+            self._loads = self._query("load")
         return Outcome(
             distinct=distinct if most is None else min(distinct, most),
             transitions=now.transitions,
@@ -270,16 +270,16 @@ class Spread(States):
 
     def path(self, state_id: int) -> Rows:
         def least(level: int, row: Rows) -> Rows:
-            found: list[Rows] = [one for one in self._asked("source", level, row) if one is not None]
+            found: list[Rows] = [one for one in self._query("source", level, row) if one is not None]
             return min(found, key=tuple)
 
         self._halt.clear()
-        return path_backwards(self.kernel, memory_of(self.limits), self.level_sizes, *self._named[state_id], least)
+        return path_backwards(self.kernel, memory_of(self.limits), self.level_sizes, *self._rows_by_id[state_id], least)
 
     def row(self, state_id: int) -> Rows:
-        return self._named[state_id][0]
+        return self._rows_by_id[state_id][0]
 
-    def _asked(self, question: str, *args: Any) -> list[Any]:
+    def _query(self, question: str, *args: Any) -> list[Any]:
         """Queries all shares.  All levels are saved by now, so a lost share can be restored and asked again."""
         while True:
             try:
@@ -289,8 +289,8 @@ class Spread(States):
 
     def find(self, row: Rows) -> int | None:
         wanted = self._canonical(np.array(row, np.uint64).reshape(1, -1))[0]
-        depths = [depth for depth in self._asked("depth", wanted) if depth is not None]
-        return self._name(wanted, depths[0]) if depths else None
+        depths = [depth for depth in self._query("depth", wanted) if depth is not None]
+        return self._new_id(wanted, depths[0]) if depths else None
 
     def states(self) -> Iterator[Rows]:
         for owner in range(self.shares.count):

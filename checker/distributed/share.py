@@ -30,7 +30,7 @@ Packet = tuple[NDArray[np.uint8], Index]  # sorted states in blocks, and their i
 Send = Callable[[int, Packet], None]  # (owner, packet)
 
 
-def dealt(rows: Rows, owners: int) -> list[Rows]:
+def split_by_owner(rows: Rows, owners: int) -> list[Rows]:
     """Splits rows by owner, keeping their order."""
     if owners == 1:
         return [rows]
@@ -55,7 +55,7 @@ def reopened(folder: Folder, words: int, places: str, count: int) -> Levels:
 
 @dataclass
 class Found:
-    """What a share found in a level.  events: the least state for each entry of EVENT_STATES (see fields.py)."""
+    """What a share found in a level.  events: the least state for each entry of EVENT_STATES (kernels/fields.py)."""
 
     stopped: str | None = None
     new: int = 0
@@ -101,7 +101,7 @@ class Share(External):
         self._counted = self._counters()
         for part in self._parts:
             part.recent[:] = known
-            part.forget(self._chunk, FIRST_BITS)
+            part.clear(self._chunk, FIRST_BITS)
 
     def _counters(self) -> Cells:
         """The counts of all transitions, of those cut by the bound, and of each action's."""
@@ -132,16 +132,16 @@ class Share(External):
 
     def exchange(self, seconds: float | None) -> str | None:
         """Sends the successors to their owners, without duplicates."""
-        stopped = self._within(seconds, lambda: self._in_ranges(self._lists(), self._deal))
+        stopped = self._within(seconds, lambda: self._in_ranges(self._lists(), self._send_range))
         self._runs.cut()
         for part in self._parts:
-            part.forget(self._chunk, FIRST_BITS)
+            part.clear(self._chunk, FIRST_BITS)
         return stopped
 
-    def _deal(self, pieces: tuple[Callable[[], Rows], ...]) -> None:
-        self._check()
+    def _send_range(self, pieces: tuple[Callable[[], Rows], ...]) -> None:
+        self._check_halt()
         rows = merged((read() for read in pieces), self.kernel.words)
-        for owner, some in enumerate(dealt(rows, self.owners)):
+        for owner, some in enumerate(split_by_owner(rows, self.owners)):
             if len(some):
                 self.send(owner, packed(some))
 
@@ -160,7 +160,7 @@ class Share(External):
         if not stopped:
             self.levels.add(index[0])
         now, before = self._counters(), self._counted
-        events, self._best, self._counted = self._best, {}, now
+        events, self._event_rows, self._counted = self._event_rows, {}, now
         transitions, cut, *_ = (int(n) for n in now - before)
         new = 0 if stopped else self.levels.sizes[-1]
         return Found(stopped, new, transitions, cut, (now - before)[2:], events)
@@ -168,8 +168,8 @@ class Share(External):
     def noted(self) -> Found:
         """The events found so far in a level that a limit interrupted."""
         for part in self._parts:
-            self._note(part)
-        return Found(events=self._best)
+            self._take_events(part)
+        return Found(events=self._event_rows)
 
     def save(self) -> None:
         """Commits all levels to a checkpoint.  Raises OSError."""
@@ -189,12 +189,12 @@ class Share(External):
         if not self.levels.sizes[level]:
             return None
         with self.halting():
-            return self._source(level, row)
+            return self._predecessor(level, row)
 
     def depth(self, row: Rows) -> int | None:
         """The level of a state, if it is here."""
         found = self.find(row)
-        return None if found is None else self._named[found][1]
+        return None if found is None else self._rows_by_id[found][1]
 
     def piece(self, number: int) -> Rows | None:
         """The chunk of states with this index, or None after the last."""
@@ -207,4 +207,4 @@ class Share(External):
         super().close()
 
 
-__all__ = ["Found", "Load", "Packet", "Send", "Share", "dealt", "reopened"]
+__all__ = ["Found", "Load", "Packet", "Send", "Share", "reopened", "split_by_owner"]

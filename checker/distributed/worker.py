@@ -14,7 +14,7 @@ from typing import Any
 
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.distributed.cluster import READY_SECONDS, Cluster, Place
-from spectrace.checker.distributed.copies import Copy, again
+from spectrace.checker.distributed.copies import Copy, repartitioned
 from spectrace.checker.distributed.search import Lost
 from spectrace.checker.distributed.sent import packed, unpacked
 from spectrace.checker.distributed.share import Packet, Send, Share, reopened
@@ -27,11 +27,11 @@ from spectrace.checker.engines.native.searching.temporary import beside_the_cach
 from spectrace.checker.errors import Error, Mistake
 
 MEMORY_SHARE = 0.85  # of what is available, if no limit is given
-LEAST_MEMORY = 256 << 20
-UNDER_WAY = 8  # most packets that a worker may have in flight
-LOOK_SECONDS = 0.2  # between polls of a running step
-LAST_SECONDS = 10.0  # for the workers to clean up
-KEEP = "--save FOLDER, on a disk that all machines reach, keeps copies"
+MIN_MEMORY = 256 << 20
+MAX_IN_FLIGHT = 8  # most packets that a worker may have in flight
+POLL_SECONDS = 0.2  # between polls of a running step
+CLEANUP_SECONDS = 10.0  # timeout for the workers' clean-up
+SAVE_HINT = "--save FOLDER, on a disk that all machines reach, keeps copies"
 ATTEMPTS = 3  # to replace a worker
 POST, WATCH = "post", "watch"  # concurrency groups for calls that must not wait for the running step
 
@@ -87,13 +87,13 @@ class Worker:
         self.exploration = Part(instance, task.symmetry, task.deadlock)
         self.threads = place.threads
         free = available_memory() - place.store
-        self.memory = task.max_memory or max(LEAST_MEMORY, int(free * MEMORY_SHARE / place.sharing))
+        self.memory = task.max_memory or max(MIN_MEMORY, int(free * MEMORY_SHARE / place.sharing))
         self.share: Share | None = None
         self.folder: Folder | None = None
         self.copy: Copy | None = None
         self.held = ExitStack()
         self.peers: list[Any] = []
-        self.meeting = 0
+        self.epoch = 0
         self.sent: deque[Any] = deque()
 
     def open(self, path: str | None, levels: int, before: int) -> str:
@@ -122,13 +122,13 @@ class Worker:
             return str(folder.path)
         self.share = self.exploration.share(folder, 0, self, self._send)
         words, places = self.exploration.compiled.layout.words, self.exploration.places
-        if stopped := self.share.take(again(self.task.copies, before, words, places, levels, self.me, self.task.owners)):
+        if stopped := self.share.take(repartitioned(self.task.copies, before, words, places, levels, self.me, self.task.owners)):
             raise Unusable(f"the levels in {self.task.copies} could not be read: {stopped}")
         return str(folder.path)
 
-    def meet(self, peers: list[Any], meeting: int) -> None:
-        """Sets the peers and starts a new epoch (`meeting`).  Packets from earlier epochs are dropped."""
-        self.peers, self.meeting, self.sent = peers, meeting, deque()
+    def set_peers(self, peers: list[Any], epoch: int) -> None:
+        """Sets the peers and starts a new epoch.  Packets from earlier epochs are dropped."""
+        self.peers, self.epoch, self.sent = peers, epoch, deque()
 
     def step(self, name: str, *args: Any) -> Any:
         """Calls a method of the share."""
@@ -140,10 +140,10 @@ class Worker:
 
     def _send(self, owner: int, packet: Packet) -> None:
         if owner == self.me:
-            self.receive(packet, self.meeting)
+            self.receive(packet, self.epoch)
             return
-        self.sent.append(self.peers[owner].receive.options(concurrency_group=POST).remote(packet, self.meeting))
-        self._wait(UNDER_WAY)
+        self.sent.append(self.peers[owner].receive.options(concurrency_group=POST).remote(packet, self.epoch))
+        self._wait(MAX_IN_FLIGHT)
 
     def _wait(self, most: int) -> None:
         """Waits until at most `most` packets are in flight.  Thread-safe."""
@@ -151,9 +151,9 @@ class Worker:
             with suppress(IndexError):
                 self.ray.get(self.sent.popleft())
 
-    def receive(self, packet: Packet, meeting: int) -> None:
+    def receive(self, packet: Packet, epoch: int) -> None:
         assert self.share
-        if meeting == self.meeting:
+        if epoch == self.epoch:
             self.share.receive(packet)
 
     def load(self) -> Any:
@@ -178,7 +178,7 @@ class Worker:
 
 
 class StatesLost(Error):
-    """The states of a worker are gone with its machine."""
+    """A worker's states were lost together with its machine."""
 
 
 @dataclass
@@ -191,19 +191,19 @@ class Workers:
     before: int = 0
     actors: list[Any] = field(default_factory=list)
     paths: list[str] = field(default_factory=list)
-    meetings: int = 0
+    epochs: int = 0
 
     def __post_init__(self) -> None:
-        self.actors = [self._made(me, place.threads) for me, place in enumerate(self.cluster.places)]
+        self.actors = [self._start_actor(me, place.threads) for me, place in enumerate(self.cluster.places)]
         self._check_started()
         self.paths = self._answers([actor.open.remote(None, self.levels, self.before) for actor in self.actors])
-        self._introduce()
+        self._start_epoch()
 
     @property
     def count(self) -> int:
         return len(self.cluster.places)
 
-    def _made(self, me: int, cores: int) -> Any:
+    def _start_actor(self, me: int, cores: int) -> Any:
         """Starts worker `me` on its machine, or elsewhere if that machine is lost."""
         place = self.cluster.places[me]
         settings = {"num_cpus": cores, "max_restarts": 0, "concurrency_groups": {POST: 4, WATCH: 1}}
@@ -218,25 +218,25 @@ class Workers:
             name = self.cluster.places[asked[waiting[0]]].name
             raise Mistake(f"{name} has not started a worker within a minute", "`ray status` shows what uses its processors")
 
-    def _introduce(self) -> None:
-        self.meetings += 1
-        self._answers([actor.meet.remote(self.actors, self.meetings) for actor in self.actors])
+    def _start_epoch(self) -> None:
+        self.epochs += 1
+        self._answers([actor.set_peers.remote(self.actors, self.epochs) for actor in self.actors])
 
     def _answers(self, asked: list[Any], meanwhile: Callable[[], None] | None = None) -> list[Any]:
-        """Waits for answers.  Raises Lost as soon as a worker has ended."""
+        """Waits for the results of remote calls.  Raises Lost as soon as a worker has died."""
         ray, waiting = self.cluster.ray, list(asked)
         try:
             while waiting:
-                done, waiting = ray.wait(waiting, num_returns=len(waiting), timeout=LOOK_SECONDS)
+                done, waiting = ray.wait(waiting, num_returns=len(waiting), timeout=POLL_SECONDS)
                 ray.get(done)
                 if waiting and meanwhile:
                     meanwhile()
             return list(ray.get(asked))
         except ray.exceptions.RayTaskError as why:
-            if isinstance(why.cause, _lost(ray)):
+            if isinstance(why.cause, _loss_errors(ray)):
                 raise Lost from None
             raise why.cause from None
-        except _lost(ray):
+        except _loss_errors(ray):
             raise Lost from None
 
     def all(self, step: str, *args: Any, meanwhile: Callable[[], None] | None = None) -> list[Any]:
@@ -252,12 +252,12 @@ class Workers:
         return self._answers([actor.ask.remote(question, *args) for actor in self.actors])
 
     def restore(self, levels: int) -> None:
-        """Raises StatesLost if a folder is gone."""
+        """Replaces dead workers, and rolls all back to their first `levels` levels.  Raises StatesLost if a folder is gone."""
         for actor in self.actors:
             actor.halt.options(concurrency_group=WATCH).remote()
         for me, path in enumerate(self.paths):
             self.paths[me] = self._reopened(me, path, levels)
-        self._introduce()
+        self._start_epoch()
 
     def _reopened(self, me: int, path: str, levels: int) -> str:
         name = self.cluster.places[me].name
@@ -266,9 +266,9 @@ class Workers:
                 return str(self._answers([self.actors[me].open.remote(path, levels, self.count)])[0])
             except Lost:
                 self.cluster.ray.kill(self.actors[me])
-                self.actors[me] = self._made(me, 0)
+                self.actors[me] = self._start_actor(me, 0)
             except (Unusable, OSError) as why:
-                raise StatesLost(f"the states that {name} had are lost: {why}", KEEP) from None
+                raise StatesLost(f"the states that {name} had are lost: {why}", SAVE_HINT) from None
         raise StatesLost(f"no worker stays alive in place of the one on {name}")
 
     def close(self) -> None:
@@ -276,12 +276,12 @@ class Workers:
         for actor in self.actors:
             actor.halt.options(concurrency_group=WATCH).remote()
         with suppress(Exception):  # an unresponsive worker leaves its folder; the next search on that machine removes it
-            ray.get([actor.end.remote() for actor in self.actors], timeout=LAST_SECONDS)
+            ray.get([actor.end.remote() for actor in self.actors], timeout=CLEANUP_SECONDS)
         for actor in self.actors:
             ray.kill(actor)
 
 
-def _lost(ray: Any) -> tuple[type[Exception], ...]:
+def _loss_errors(ray: Any) -> tuple[type[Exception], ...]:
     """What Ray raises when a worker or its machine has ended."""
     return ray.exceptions.RayActorError, ray.exceptions.ObjectLostError, ray.exceptions.NodeDiedError
 

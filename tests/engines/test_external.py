@@ -41,7 +41,7 @@ def begun(kernel: Kernel, path: Path, threads: int, **limits: Any) -> tuple[Exte
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(partition, "MAX_IDS", 3000)
         search = External(kernel, Limits(**limits), threads, threads << 24, levels, first.known(), now)
-        assert search.take(first.given_up()) is None
+        assert search.take(first.hand_over()) is None
         return search, search.run()
 
 

@@ -93,7 +93,7 @@ instance main: N = 2
 
 def test_a_long_module_is_compiled_aside(monkeypatch: pytest.MonkeyPatch, tmp_path: object) -> None:
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
-    monkeypatch.setattr(aside, "OWN_PROCESS", 0)
+    monkeypatch.setattr(aside, "SUBPROCESS_LINES", 0)
     monkeypatch.delattr(aside, "compile_ir")  # the fallback, if the other process fails
     assert run(WIDE, Limits()).distinct_states == 3
 

@@ -79,7 +79,7 @@ def essence(outcome: Outcome) -> tuple[Any, ...]:
 def threads(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> int:
     """Numbers of threads, with levels dealt out however narrow they are, and rounds that end early."""
     monkeypatch.setattr(native, "PARALLEL_LEVEL", 2)
-    monkeypatch.setattr(native, "ROUND", 1 << 12)
+    monkeypatch.setattr(native, "ROUND_TRANSITIONS", 1 << 12)
     return int(request.param)
 
 

@@ -14,9 +14,9 @@ import pytest
 from test_search import lattice, successors, two_phase_kernel
 
 from spectrace.checker.distributed import search as distributed
-from spectrace.checker.distributed.copies import Copy, again
+from spectrace.checker.distributed.copies import Copy, repartitioned
 from spectrace.checker.distributed.search import Lost, Spread
-from spectrace.checker.distributed.share import Share, dealt, reopened
+from spectrace.checker.distributed.share import Share, reopened, split_by_owner
 from spectrace.checker.engines.native.searching import blockfile, external, partition
 from spectrace.checker.engines.native.searching.checkpoint import Folder
 from spectrace.checker.engines.native.searching.external import Clock
@@ -89,7 +89,7 @@ def spread(
     known, now = first.known(), Clock(time.perf_counter(), time.process_time(), None)
     shares = Here(kernel, path, count, next(first.states())[0].copy(), iter(losses))
     search = Spread(kernel, Limits(**limits), shares, known, now, record=record)
-    return search, search.run(first.given_up())
+    return search, search.run(first.hand_over())
 
 
 def told(search: Any, outcome: Outcome) -> tuple[Any, ...]:
@@ -144,7 +144,7 @@ def test_rows_are_dealt_evenly() -> None:
     for words in (1, 3):
         rows = np.zeros((10_000, words), np.uint64)
         rows[:, -1] = np.arange(10_000)
-        parts = dealt(rows, 7)
+        parts = split_by_owner(rows, 7)
         assert sorted(np.concatenate(parts)[:, -1].tolist()) == list(range(10_000))
         assert all(np.all(np.diff(part[:, -1].astype(int)) > 0) and 1200 < len(part) < 1700 for part in parts)
 
@@ -184,7 +184,7 @@ def test_a_later_search_goes_on_with_copies(tmp_path: Path) -> None:
                 Copy(kept, me, 2).fetch(shares.folders[me].path)
                 shares.shares[me] = shares._made(me, reopened(shares.folders[me], 1, "", len(sizes)))
             else:
-                assert share.take(again(kept, 2, 1, "", len(sizes), me, count)) is None
+                assert share.take(repartitioned(kept, 2, 1, "", len(sizes), me, count)) is None
         now = Clock(time.perf_counter(), time.process_time(), None)
         search = Spread(kernel, Limits(), shares, known, now, sizes=sizes)
         assert told(search, search.run(())) == whole(kernel)

@@ -1,7 +1,7 @@
 """Carries the finished levels of a search over to an instance with more room: machine code that converts their rows.
 
-No step from an earlier level and no property in a finished one has met a value without room.  So these levels are those of the
-wider instance, too (core/rooms.py).
+No value has outgrown its room in a step from an earlier level, or in a property of a finished one.  So these levels are those of
+the wider instance, too (core/rooms.py).
 """
 
 from __future__ import annotations
@@ -19,8 +19,8 @@ from spectrace.checker.engines.native.jit.machine import extracts
 from spectrace.checker.engines.native.jit.objects import load
 from spectrace.checker.engines.native.searching.finished import Carried, Finished
 
-MIN_TRANSITIONS = 1 << 18  # transitions; fewer are made again in less time than the conversion takes to compile
-OPTIMISE_FROM_STATES = 1 << 21  # states from which on it pays to optimise it
+MIN_TRANSITIONS = 1 << 18  # fewer are recomputed in less time than it takes to compile the conversion
+OPTIMISE_FROM_STATES = 1 << 21  # from this many states on, it pays to optimise the conversion
 CONVERT = [("ptr", "rows"), ("i64", "n"), ("ptr", "out"), ("ptr", "canonical"), ("i64", "plan"), ("ptr", "halted")]
 
 
@@ -33,11 +33,11 @@ class Earlier:
     layout: StateLayout
 
     def carried(self, program: Program, layout: StateLayout) -> Carried | None:
-        """The same for the program of an instance with more room; None if it is better to begin again."""
+        """These levels for the program of an instance with more room; None if it is better to start over."""
         saved = self.levels.saved
         if saved.transitions < MIN_TRANSITIONS or [a.name for a in program.actions] != [a.name for a in self.program.actions]:
             return None
-        bits = {(p.kind, p.name): bit for bit, p in enumerate(program.predicates)}  # what can fault depends on the rooms
+        bits = {(p.kind, p.name): bit for bit, p in enumerate(program.predicates)}  # fault predicates depend on the rooms
         old = self.program.predicates
         witnesses = {bits[old[bit].kind, old[bit].name]: found for bit, found in saved.witnesses.items()}
         engine, _ = load(_conversion(self.layout, layout), draft=saved.ends[-1] < OPTIMISE_FROM_STATES)
@@ -62,7 +62,7 @@ def _conversion(old: StateLayout, new: StateLayout) -> str:
         fn.zero(out, new.words)
         for name, t in new.types.items():
             v = Val(old.types[name], mem=Mem(row, old.slots[name].word, old.slots[name].shift))
-            if v.type != t:  # a set of few possible elements had no room, and has one now that they are many
+            if v.type != t:  # a set that was a mask may now have a capacity
                 unless(gen.fits(v, t))
             gen.store(Mem(out, new.slots[name].word, new.slots[name].shift), gen.convert(v, t))
         fn.branch(fn.new("icmp ne ptr %canonical, null"), merged := fn.fresh("merged"), more)

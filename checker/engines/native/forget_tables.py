@@ -1,4 +1,4 @@
-"""Builds from a Forgetting the tables with which forget.py finds the representative of a row."""
+"""Builds from a Forgetting the tables with which kernels/forget.py finds the representative of a row."""
 
 from __future__ import annotations
 
@@ -37,16 +37,16 @@ class Tables:
         fields = (
             places.words,
             len(found),
-            self._kept(np.array(found, np.int64)),
-            self._kept(np.array(keeps, np.uint64)),
-            self._kept(np.array(network, np.uint64)),
+            self._keep_alive(np.array(found, np.int64)),
+            self._keep_alive(np.array(keeps, np.uint64)),
+            self._keep_alive(np.array(network, np.uint64)),
             room,
             len(lists),
-            self._kept(np.array(lists, np.int64)),
+            self._keep_alive(np.array(lists, np.int64)),
         )
-        self.address = self._kept(np.array(fields, np.int64))
+        self.address = self._keep_alive(np.array(fields, np.int64))
 
-    def _kept(self, array: NDArray[np.generic]) -> int:
+    def _keep_alive(self, array: NDArray[np.generic]) -> int:
         self._arrays.append(array)
         return address_of(array)
 
@@ -92,7 +92,7 @@ class Tables:
             _enter(table, number + 1, pack(t.elem, x))
         count = place.word + length.word, place.shift + length.shift, t.cap.bit_length()
         first = place.word + array.slot.word, place.shift + array.slot.shift
-        return *count, *first, array.per, array.bits, size, slots, self._kept(table)
+        return *count, *first, array.per, array.bits, size, slots, self._keep_alive(table)
 
     # processes
 
@@ -128,7 +128,7 @@ class Tables:
             keep = self._masks.setdefault(frozenset(m for m in useful if m.name in self.kinds), len(self._masks))
             _enter(table, keep + 1, mine, *(a ^ b for a, b in zip(mine, key(other), strict=True)))
         positions, bits = np.array(at, np.int64), np.array([masks[w] for w in at], np.uint64)
-        return len(at), self._kept(positions), self._kept(bits), size, self._kept(table)
+        return len(at), self._keep_alive(positions), self._keep_alive(bits), size, self._keep_alive(table)
 
 
 def _enter(table: NDArray[np.uint64], number: int, key: list[int], *rest: int) -> None:
@@ -140,7 +140,7 @@ def _enter(table: NDArray[np.uint64], number: int, key: list[int], *rest: int) -
 
 
 def _hash(key: list[int]) -> int:
-    """The hash that forget.py computes."""
+    """The hash that kernels/forget.py computes."""
     mixed = MULTIPLIER
     for word in key:
         mixed = (mixed ^ word) * MULTIPLIER & _ALL

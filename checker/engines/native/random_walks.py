@@ -1,4 +1,4 @@
-"""Random walks by machine code (random_steps.py), for instances that are too large to explore.
+"""Random walks by machine code (kernels/random_steps.py), for instances that are too large to explore.
 
 Only a walk's number is kept.  To show a walk, it is run again and replayed by the definition.
 """
@@ -30,14 +30,14 @@ from spectrace.checker.verdict import Limits, Result, Trace, Verdict
 
 KERNELS = kernels("random_steps")
 EVENTS = {k.PREDICATE: "predicate", k.FAULT: "fault", k.STEP: "step", k.DEADLOCKED: "deadlock"}
-COUNTED = (k.TAKEN, k.STATS_UNION, k.LEAST_STEPS)  # the buffers with results
+RESULT_FIELDS = (k.TAKEN, k.STATS_UNION, k.LEAST_STEPS)  # the buffers with results
 FIRST_CAP = 1 << 8  # initial capacity for the successors of one state
 CHUNK = 1 << 14  # most walks per call of the kernel; the first calls take fewer, since walks may be long
 HEAD_START = 0.1  # the draft runs for this share of `Compiled.worthwhile` first: most violations are found at once
 TOTAL_WEIGHT = 1 << 20  # the weights of all actions are scaled to this sum
 SHORTENING_STATES = 100_000  # states that are searched for a shorter counterexample
 
-LISTED_BYTES = 1 << 28  # for the initial states
+LISTED_BYTES = 1 << 28  # memory limit for listing the initial states
 NEVER = 1 << 62  # steps to a predicate that was not reached
 
 Rows = NDArray[np.uint64]
@@ -165,7 +165,7 @@ class Walker(Exploration):
 
 
 class Loop:
-    """The fields and buffers of the kernel, from the walk with this number on."""
+    """The fields and buffers of the kernel.  `number`: the first walk."""
 
     def __init__(self, walker: Walker, number: int) -> None:
         compiled, program = walker.compiled, walker.program
@@ -230,11 +230,11 @@ class Loop:
             self._room(2 * n)
 
     def results(self) -> tuple[NDArray[Any], ...]:
-        """What was counted so far."""
-        return self.q.copy(), *(self.buffers[field].copy() for field in COUNTED)
+        """A copy of the counters, for `restore`."""
+        return self.q.copy(), *(self.buffers[field].copy() for field in RESULT_FIELDS)
 
     def restore(self, kept: tuple[NDArray[Any], ...]) -> None:
-        for array, before in zip((self.q, *(self.buffers[field] for field in COUNTED)), kept, strict=True):
+        for array, before in zip((self.q, *(self.buffers[field] for field in RESULT_FIELDS)), kept, strict=True):
             array[:] = before
 
 

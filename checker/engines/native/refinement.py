@@ -1,4 +1,4 @@
-"""Checks refinements over the states that a search has found (see simulation.py).
+"""Checks refinements over the states that a search has found (see kernels/simulation.py).
 
 The refinement mapping is compiled to a function that appends the abstract state to a concrete one.  Abstract steps are computed
 only from the abstract states that occur.  With symmetry, the steps from one state of each orbit suffice, because the mapping
@@ -42,7 +42,7 @@ FIRST_CAP, FIRST_STEPS = 1 << 8, 1 << 10
 
 
 def judge(exploration: Exploration, result: Result, limits: Limits | None) -> Result:
-    """The result of a search, after the refinements were checked, too."""
+    """Checks the refinements after a search, and updates its result."""
     started, seconds = time.perf_counter(), rest(result, limits).time_limit
 
     def within() -> Result:
@@ -125,7 +125,7 @@ class Check:
 
 
 class Functions:
-    """The functions of both specs and their buffers, as the loop uses them."""
+    """The functions of both specs and their buffers, as the kernels use them."""
 
     def __init__(self, check: Check) -> None:
         exploration, abstract, mapping = check.exploration, check.abstract, check.mapping
@@ -156,7 +156,7 @@ class Functions:
         self.q[cap] = successors
 
     def enlarge(self, status: int, at: Any, part: Partition) -> None:
-        """Makes room for what did not fit."""
+        """Enlarges the buffer or table that `status` reports as full."""
         if status == k.BUFFER_FULL:
             self._room(k.OUT, k.CAP, self.words, 2 * int(at[2]))
         elif status == k.ABSTRACT_FULL:

@@ -1,7 +1,7 @@
 """Instance → Result by native exploration: compile, search, and replay the counterexample.
 
-The search stores rows of words.  A trace is built from the rows on the way to a state: from an initial state on, `meaning` gives
-the successors, and one whose packed (with symmetry: canonical) row is the next is taken.  So every trace is a behaviour of the
+The search stores rows of words.  A trace is replayed from the rows on the path to a state: `meaning` computes the successors, and
+the replay takes one that has the next row (with symmetry: as its canonical form).  So every trace is a behaviour of the
 definition, whatever the machine code did.
 """
 
@@ -64,8 +64,8 @@ MAX_INITIAL = 10_000  # initial states that are searched for the first state of 
 class Exploration:
     """One native exploration of an instance.  It keeps the states until closed."""
 
-    walking = False  # see compile.prepare
-    in_memory = True  # can properties of all states at once be judged?
+    walking = False  # see `prepare` in codegen/compile.py
+    in_memory = True  # are the states available for liveness and refinement checks?
 
     def __init__(
         self,
@@ -77,23 +77,23 @@ class Exploration:
     ) -> None:
         self.instance, self.deadlock, self.shortcuts = instance, deadlock, shortcuts
         self.forgetting = forgetting
-        self.guesses = deadlock and forgetting is not None and not forgetting.exact
+        self.inexact_deadlocks = deadlock and forgetting is not None and not forgetting.exact
         self.symmetry = symmetry and any(n > 1 for n in instance.sorts.values())
         self.compile_seconds = 0.0
         self.search: States | None = None
         self._held = ExitStack()  # the folders that are in use
-        self._saved: Path | None = None  # where a later search can go on
+        self._saved: Path | None = None  # the folder from which a later search can resume
         self.outcome: SearchOutcome | None = None
-        self.earlier: Earlier | None = None  # what a search with less room has found: `run` goes on with it
+        self.earlier: Earlier | None = None  # the levels of a search with less room, from which `run` continues
 
     @property
     def seconds(self) -> float:
-        """That the search took."""
+        """The duration of the search."""
         return self.outcome.seconds if self.outcome else 0.0
 
     @cached_property
     def _kept(self) -> kept.Kept | None:
-        """What an earlier exploration of the same kind found out."""
+        """The cached program and recipe for this instance and these settings."""
         return None if self.forgetting else kept.read(self.instance, self._settings)
 
     @property
@@ -106,7 +106,7 @@ class Exploration:
 
     @cached_property
     def antecedents(self) -> list[tuple[str, Expr]]:
-        """What must be true in some state, or an invariant holds vacuously: (its name, the condition)."""
+        """For each invariant `A implies B`, its name and the condition A: it holds vacuously if A is never true."""
         return self._kept.antecedents if self._kept else list(antecedents(self.instance, self.program))
 
     @cached_property
@@ -114,7 +114,7 @@ class Exploration:
         """The machine code.  Raises TooWide, Unsupported."""
         started, symmetry = time.perf_counter(), self.symmetry
 
-        def write() -> list[str]:  # with the symmetry of now, which may be switched off between two runs
+        def write() -> list[str]:  # uses the current `symmetry`, which may be switched off between two runs
             return self._prepared(symmetry=symmetry)[1]
 
         found = self._kept.recipe.kept(write) if self._kept else None
@@ -131,7 +131,7 @@ class Exploration:
 
         symmetry = self.symmetry if symmetry is None else symmetry
         extra = {"antecedents": [e for _, e in self.antecedents]} if self.antecedents else {}
-        if self.guesses:
+        if self.inexact_deadlocks:
             extra["terminal"] = [self.program.terminal]
         if self.forgetting and not self.forgetting.exact and self.program.steps:
             extra["idle"] = [_false_of_no_change(p) for p in self.program.steps]
@@ -154,8 +154,8 @@ class Exploration:
         folder: Folder | None = None,
         disk: Callable[[], Folder] | None = None,
     ) -> Result:
-        """Explores; the result has traces and warnings.  folder: where finished levels are saved.  disk: gives the folder where
-        the search goes on when memory is full.  Raises TooWide, Unsupported, Unusable."""
+        """Explores; the result has traces and warnings.  folder: where finished levels are saved.  disk: gives the folder in
+        which the search continues when memory is full.  Raises TooWide, Unsupported, Unusable."""
         self.limits = limits = limits or Limits()
         started = time.perf_counter()
         self.end = None if limits.time_limit is None else started + limits.time_limit
@@ -184,14 +184,14 @@ class Exploration:
         return found
 
     def left(self) -> Earlier | None:
-        """What a search with more room can go on with, if this one has its states in memory.  It outlasts `close`."""
+        """The finished levels for a search with more room, if the states are in memory.  They stay valid after `close`."""
         from spectrace.checker.engines.native.carry import Earlier
 
         levels = self.search.finished() if isinstance(self.search, Search) else None
         return Earlier(levels, self.program, self.compiled.layout) if levels else None
 
     @property
-    def _all_at_once(self) -> str | None:
+    def _graph_property(self) -> str | None:
         """A property that needs all states in memory, if there is one."""
         names = [t.name for t in self.instance.temporal] + [r.name for r in self.instance.refinements]
         return names[0] if names else None
@@ -231,8 +231,8 @@ class Exploration:
             carried.levels.close()
             search.close()
             self._held.close()
-            return self._searched(replace(limits, time_limit=self._rest()), threads, progress, folder, disk, None)
-        if outcome.stopped_by != "memory" or disk is None or self._all_at_once or not search.known_levels:
+            return self._searched(replace(limits, time_limit=self._seconds_left()), threads, progress, folder, disk, None)
+        if outcome.stopped_by != "memory" or disk is None or self._graph_property or not search.has_levels:
             return outcome
         settings = search.kernel, limits, threads, search.memory
         try:
@@ -240,9 +240,9 @@ class Exploration:
             if place is not folder:
                 self._held.callback(place.hold())
             external = self._external(place, None, search.known(), settings, (progress, search.better))
-        except OSError:  # there is no disk to go on from
+        except OSError:  # no usable folder on disk
             return outcome
-        if stopped := external.take(search.given_up()):
+        if stopped := external.take(search.hand_over()):
             external.close()
             if place.temporary:
                 self._held.callback(place.remove)
@@ -250,7 +250,7 @@ class Exploration:
         later = self._from_disk(external)
         return replace(later, peak_memory_bytes=max(outcome.peak_memory_bytes, later.peak_memory_bytes))
 
-    def _rest(self) -> float | None:
+    def _seconds_left(self) -> float | None:
         """The seconds until the time limit."""
         return None if self.end is None else max(0.0, self.end - time.perf_counter())
 
@@ -283,7 +283,7 @@ class Exploration:
         return self._kernel()
 
     def _places(self) -> str:
-        """A hash of where a row has which variable, and of which row stands for an orbit."""
+        """A hash of the state layout and of the version of canonical forms."""
         layout, forms = self.compiled.layout, [CANONICAL_VERSION] if self.symmetry and not self.compiled.addresses["key"] else []
         return hashlib.sha256(repr((layout.words, layout.slots, layout.types, *forms)).encode()).hexdigest()
 
@@ -305,7 +305,7 @@ class Exploration:
             stop,
             watch,
             self.compiled.sorts if self.symmetry else (),
-            check_deadlock=self.deadlock and not self.guesses,
+            check_deadlock=self.deadlock and not self.inexact_deadlocks,
             touched=at["touched"] if self.shortcuts.touched else 0,
             successors=at.get("successors", 0),
             screen=at.get("screen", 0),
@@ -334,16 +334,16 @@ class Exploration:
         self._witness_ids = {predicates[k].name: state for k, (state, _) in o.witnesses.items()}
         if o.stopped_by not in (None, "event") and self._saved:
             result.message = f"--resume {self._saved} goes on from there"
-        elif o.stopped_by == "memory" and self._all_at_once:
-            result.message = f"{self._all_at_once} is asked of all states at once, so they have to fit"
+        elif o.stopped_by == "memory" and self._graph_property:
+            result.message = f"{self._graph_property} is asked of all states at once, so they have to fit"
         if site := next((self.compiled.sites[e.which] for e in o.events if e.state_id < 0), None):
             if NO_ROOM not in site.text:
-                raise self._no_start(site)
-            return result.with_(verdict=Verdict.SPEC_FAULT, message=site.text, growing=self._needed_to_start())
+                raise self._initial_fault(site)
+            return result.with_(verdict=Verdict.SPEC_FAULT, message=site.text, growing=self._initial_rooms())
         found = [self._finding(e) for e in o.events]
         if found:
-            return self._report(result, min(found, key=lambda f: (NO_ROOM not in f.text, f.key)))  # room may show more
-        if o.exhausted and o.distinct and not self.forgetting:  # what is forgotten might make them false
+            return self._report(result, min(found, key=lambda f: (NO_ROOM not in f.text, f.key)))  # lack of room comes first
+        if o.exhausted and o.distinct and not self.forgetting:  # reduction might falsify the warnings
             with suppress(Late), until(self.end):
                 result.warnings = self.warnings(result)
         return result.concluded(p.name for p in predicates if p.kind == "reachable")
@@ -376,7 +376,7 @@ class Exploration:
         return f"{name}:{span.line}" if span else name
 
     def _report(self, result: Result, f: Finding) -> Result:
-        if NO_ROOM in f.text:  # nobody will see a behaviour: the search goes on with more room
+        if NO_ROOM in f.text:  # no trace is shown: the search will continue with more room
             found = Trace(self.compiled.layout.unpack([int(w) for w in self.last(f.state)]))
             return result.with_(verdict=Verdict.SPEC_FAULT, message=f.text, place=f.place, trace=found)
         trace = self.trace(f.state)
@@ -391,15 +391,15 @@ class Exploration:
             )
         return self._faulty(result, trace, last, f)
 
-    def _no_start(self, site: Site) -> BindError:
+    def _initial_fault(self, site: Site) -> BindError:
         """The error that an initial value faults; the variable is the last one declared before the place of the fault."""
         line = site.span.line if site.span else 0
         declared = [v for v in self.instance.vars.values() if v.span]
         v = max(declared, key=lambda v: (v.span.line <= line, v.span.line))  # type: ignore[union-attr]
         return no_value(self.instance, v, site.text)
 
-    def _needed_to_start(self) -> dict[str, int]:
-        """The rooms that are too small for an initial value; empty if the first initial states do not tell."""
+    def _initial_rooms(self) -> dict[str, int]:
+        """The rooms that are too small for an initial value; empty if the first MAX_INITIAL states fit."""
         try:
             deque(islice(initial_states(self.instance), MAX_INITIAL), 0)
         except NoRoom as why:
@@ -417,15 +417,15 @@ class Exploration:
         raise AssertionError("the native engine and the definition disagree about a step property")
 
     def _faulty(self, result: Result, trace: Trace, last: State, f: Finding) -> Result:
-        """The fault with the message of the definition, which has its values."""
+        """The result for a spec fault, with the definition's message, which shows the values involved."""
         found = self._faults(last, f.index)
-        same = [x for x in found if NO_ROOM in x[0]] or [x for x in found if x[1] == f.place] or found  # room may show more
+        same = [x for x in found if NO_ROOM in x[0]] or [x for x in found if x[1] == f.place] or found  # lack of room comes first
         text, place = same[0] if same else (f.text, f.place)
         return result.with_(verdict=Verdict.SPEC_FAULT, message=text, place=place, trace=Trace(trace.initial, trace.steps, text))
 
     def _faults(self, state: State, index: int) -> list[tuple[str, str]]:
-        """Text and place of the spec faults in a state.  index: of a finding (0: actions, from 2000 on: step properties, else: a
-        property of states)."""
+        """The text and place of each spec fault in a state.  index: that of a `Finding`; 0 for actions, 2000 + i for step
+        property i, otherwise a state property."""
         if index == 0:
             return faults(self.instance, state)
         if 2000 <= index < 3000:
@@ -477,7 +477,7 @@ class Exploration:
         return found or self.compiled.layout.unpack([int(w) for w in np.frombuffer(row, np.uint64)])
 
     def way_through(self, states: list[State]) -> Trace | None:
-        """A shortest behaviour to the first of these states, if it was found, and on through the others.  With symmetry,
+        """A shortest behaviour to the first of these states, if it was found, continued through the others.  With symmetry,
         identities may be renamed."""
         assert self.search
         found = self.search.find(np.array(self.compiled.layout.pack(states[0]), dtype=np.uint64))
@@ -486,7 +486,7 @@ class Exploration:
         return self._replayed([*(r.tobytes() for r in self.search.path(found)), *map(self.row, states[1:])])
 
     def merged(self, rows: NDArray[np.uint64]) -> int:
-        """How many states are left of these packed ones."""
+        """The number of distinct canonical forms of these rows."""
         search = Search(self._kernel(), Limits())
         try:
             return len({search.canonical(row).tobytes() for row in rows})
@@ -494,13 +494,13 @@ class Exploration:
             search.close()
 
     def needs_idle_steps(self, depth: int | None) -> bool:
-        """Do steps that change nothing matter, which a search leaves out that forgets and is not exact?  They keep a state from
-        being a deadlock (at this depth or before), and a step property may be false of them."""
+        """Could stuttering steps change the verdict?  An inexact reduction drops them, but they keep a state (up to this
+        depth) from being a deadlock, and a step property may be false of them."""
         assert self.search
         at = self.compiled.addresses
         if "idle" in at and self.search.sweep(at["idle"], (1 << len(self.program.steps)) - 1):
             return True
-        return self.guesses and self.search.has_stuck(at["terminal"], depth)
+        return self.inexact_deadlocks and self.search.has_stuck(at["terminal"], depth)
 
     def states(self) -> Iterator[State]:
         """Every state found (one of each orbit, under symmetry); none if a limit came before the search."""
@@ -518,7 +518,7 @@ class Exploration:
         dead = [name for name in never if name not in result.switched_off]
         assert self.search
         guards = false_guards(self.program, dead, self.true_somewhere) if dead else {}
-        out = [_dead(name, guards.get(name), within) for name in dead]
+        out = [_dead_action_warning(name, guards.get(name), within) for name in dead]
         if self.antecedents:
             hit = self.true_antecedents()
             for k, (name, _) in enumerate(self.antecedents):
@@ -528,7 +528,7 @@ class Exploration:
         return out
 
     def true_somewhere(self, conditions: list[Expr]) -> set[Expr]:
-        """Those that are true in some state found."""
+        """The conditions that are true in some state found."""
         assert self.search
         return true_somewhere(self.search, self.program, conditions)
 
@@ -538,14 +538,14 @@ class Exploration:
         return self.search.sweep(self.compiled.addresses["antecedents"], (1 << len(self.antecedents)) - 1)
 
     def close(self) -> None:
-        """Gives the memory back."""
+        """Frees the memory, and releases the folders."""
         if self.search:
             self.search.close()
         self._held.close()
 
 
 def _false_of_no_change(p: StepCheck) -> Expr:
-    """Is a step property false, or without a value, of a step from a state to itself?"""
+    """The condition that a step property is false or undefined for a step from a state to itself."""
     found = apply("not", p.expr)
     for c in reversed(p.checks):
         found = If(BOOL, c.cond, found, TRUE)
@@ -556,7 +556,7 @@ def _has_vast(t: Type) -> bool:
     return (isinstance(t, MapOf) and is_vast(t)) or any(map(_has_vast, children(t)))
 
 
-def _dead(action: str, guard: Guard | None, within: str) -> str:
+def _dead_action_warning(action: str, guard: Guard | None, within: str) -> str:
     """The warning about an action that never happened.  within: what kept the search from some states, if anything did."""
     line = f" (line {line_name(guard.line)})" if guard and guard.line else ""
     if not within:

@@ -52,8 +52,8 @@ def _antecedent(e: Expr) -> Expr | None:
 
 
 def false_guards(program: Program, actions: Sequence[str], some_true: Callable[[list[Expr]], set[Expr]]) -> dict[str, Guard]:
-    """For each of these actions the first guard that is true in no state found, if there is one.  some_true: tells which of up to
-    MAX_PREDICATES conditions are true in some state."""
+    """For each of these actions the first guard that is true in no state found, if there is one.  some_true: returns which of up
+    to MAX_PREDICATES conditions are true in some state."""
     guards = {name: list(_guards(program.instance, name)) for name in actions}
     conditions = list(dict.fromkeys(g.possible for found in guards.values() for g in found))
     true: set[Expr] = set()

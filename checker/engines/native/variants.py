@@ -1,8 +1,8 @@
-"""Explores an instance again and again with a few of its actions changed.
+"""Explores many variants of an instance, each with a few actions changed.
 
-For each variant only the functions of the changed actions are compiled, and without optimisation, which takes milliseconds: small
-state spaces need no fast code.  They call the functions of the original by their addresses.  So the layout of the state, the
-properties and the initial states must be those of the original.
+For each variant only the changed actions are compiled, without optimisation, which takes milliseconds: small state spaces need
+no fast code.  The other functions are those of the original, called by their addresses.  So the state layout, the properties
+and the initial states must be those of the original.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from spectrace.checker.core.program import Program, Site
 from spectrace.checker.core.rooms import NO_ROOM
 from spectrace.checker.deadline import Late
 from spectrace.checker.engines.native.codegen.compile import Compiler
-from spectrace.checker.engines.native.codegen.costs import STEP_BUDGET, judging
+from spectrace.checker.engines.native.codegen.costs import STEP_BUDGET, step_costs
 from spectrace.checker.engines.native.jit.compiled import Compiled
 from spectrace.checker.engines.native.jit.machine import compile_ir, engine_of
 from spectrace.checker.engines.native.jit.objects import load
@@ -40,7 +40,7 @@ SHARED = ("initial", "check", "touched", "refine", "permute", "key")  # function
 
 @dataclass
 class Observed:
-    """What a whole exploration has seen.
+    """The findings of a whole exploration.
 
     false: the properties that are false somewhere, `reachable` ones without a witness, "deadlock" and "spec fault".  stopped: the
     limit that ended it early, if any."""
@@ -51,7 +51,7 @@ class Observed:
 
 
 class Variant(Exploration):
-    """One variant, or the original.  Unlike other explorations it goes on after a violation, to see what else is false."""
+    """One variant, or the original.  Unlike other explorations it continues after a violation, to find all false properties."""
 
     def __init__(
         self, instance: Instance, deadlock: bool, program: Program, compiled: Compiled, changed: frozenset[int] = frozenset()
@@ -72,7 +72,7 @@ class Variant(Exploration):
         narrow = [e for e in found.events if self._lacks_room(e)]
         false = [self._false(e) for e in found.events if e not in narrow]
         for k, p in enumerate(self.program.predicates):
-            if p.kind == "fault" and k in found.witnesses and self._asks_beyond_room(found.witnesses[k][0]):
+            if p.kind == "fault" and k in found.witnesses and self._property_lacks_room(found.witnesses[k][0]):
                 return Observed(found.distinct, [], "size")
             missing = k not in found.witnesses and found.stopped_by is None
             if missing if p.kind == "reachable" else k in found.witnesses:
@@ -81,7 +81,7 @@ class Variant(Exploration):
         return Observed(found.distinct, list(dict.fromkeys(false)), stopped)
 
     def _lacks_room(self, event: Event) -> bool:
-        """Has a value only outgrown a size that the spec leaves out?  That is no fault of the spec."""
+        """Has a value merely outgrown its room?  That is not a fault of the spec."""
         if event.kind != "fault":
             return False
         if event.state_id < 0:  # in an initial value
@@ -89,7 +89,7 @@ class Variant(Exploration):
         found = faults(self.instance, self.compiled.layout.unpack([int(w) for w in self.last(event.state_id)]))
         return bool(found) and all(NO_ROOM in text for text, _ in found)
 
-    def _asks_beyond_room(self, state_id: int) -> bool:
+    def _property_lacks_room(self, state_id: int) -> bool:
         """Does a property fault in this state only for lack of room?"""
         world = World(self.instance, self.compiled.layout.unpack([int(w) for w in self.last(state_id)]))
         try:
@@ -100,7 +100,7 @@ class Variant(Exploration):
         return False
 
     def _false(self, event: Event) -> str:
-        """The name of what ended a search."""
+        """The name of the step property, fault or deadlock that ended a search."""
         return (
             self.program.steps[event.which].name if event.kind == "step" else {"fault": "spec fault"}.get(event.kind, event.kind)
         )
@@ -118,16 +118,16 @@ class _Functions(Compiler):
 
     def __init__(self, program: Program, symmetry: bool, places: StateLayout | None = None) -> None:
         super().__init__(program, symmetry, places=places, draft=True)
-        self.settled = frozenset()  # what holds of all actions need not hold of the changed ones
+        self.settled = frozenset()  # the analysis of the original's actions need not hold for the changed ones
 
     def original(self) -> list[str]:
-        """All modules, with names for the functions of actions."""
+        """All modules, with the functions of actions exported."""
         main, *rest = self.build()
-        return [_named(main), *rest]
+        return [_exported(main), *rest]
 
     def changed(self, numbers: Collection[int], addresses: dict[str, int]) -> str:
         """A module with the changed actions, and `expand` for all actions."""
-        if judging(self.program.steps, self.costs) > STEP_BUDGET:
+        if step_costs(self.program.steps, self.costs) > STEP_BUDGET:
             self._judge()
         for i in numbers:
             self._action(f"act{i}", self.program.actions[i].body, True)
@@ -137,11 +137,11 @@ class _Functions(Compiler):
             known = addresses[f"act{found[1]}"]
             return found[0] if int(found[1]) in numbers else f"call i64 inttoptr (i64 {known} to ptr)("
 
-        return ACTION.sub(called, _named(self._text()))
+        return ACTION.sub(called, _exported(self._text()))
 
 
-def _named(text: str) -> str:
-    """A module whose actions can be found by their names."""
+def _exported(text: str) -> str:
+    """Exports the functions of actions, so that they can be found by name."""
     return text.replace("define internal i64 @act", "define i64 @act")
 
 
@@ -167,7 +167,7 @@ class Variants:
         return Compiled(functions.layout, addresses, sites, tuple(functions.sorts.values()), engines, halts)
 
     def fits(self, instance: Instance) -> bool:
-        """Has the instance the same state, and as many actions?"""
+        """Does the instance have the same variables, types and action names?"""
         types = {n: v.type for n, v in instance.vars.items()}
         same = types == {n: v.type for n, v in self.instance.vars.items()}
         return same and [a.name for a in instance.actions] == [a.name for a in self.instance.actions]
@@ -192,11 +192,11 @@ class Variants:
         return next((i for row, i in variant.rows.items() if row not in known), None)
 
     def misses(self, variant: Variant) -> bool:
-        """Does the variant not reach a state that the original does?"""
+        """Does the original reach a state that the variant does not?"""
         return not self.original.rows.keys() <= variant.rows.keys()
 
     def same_steps(self, variant: Variant) -> bool:
-        """Has the variant the same steps from all states of the original?  Steps that change nothing do not count."""
+        """Does the variant have the same steps from all states of the original?  Steps that change nothing do not count."""
         actions = [f"act{i}" for i in variant.changed]
         doubtful = {row for name in actions for row in self._different(name, variant, self.original.rows)}
         return not any(self._different("expand", variant, doubtful))
@@ -234,7 +234,7 @@ class _Successors:
 
 
 def _load(ir: str) -> Any:
-    """An engine with the machine code of a module, made quickly.  It is not kept between runs."""
+    """An engine with the unoptimised machine code of a module.  It is not cached."""
     engine = engine_of(compile_ir(ir, thorough=False))
     assert engine is not None
     return engine

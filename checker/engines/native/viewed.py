@@ -42,13 +42,13 @@ from spectrace.checker.engines.native.searching.partition import Kernel, Rows
 from spectrace.checker.engines.native.searching.plan import Plan
 from spectrace.checker.engines.native.searching.search import Search
 
-DEFINED = "defined"  # a part of the view: has it a value?
+DEFINED = "defined"  # an extra part of the view: false if evaluating the view faults
 IMPROVED_AFTER = 2.0  # seconds of a search, at most, after which the code for the view is optimised
 CANON = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 3)
 
 
 class ViewedSearch(Search):
-    """A search in which `look(row, out, how)` completes each row, where a canonical form would be made."""
+    """A search that calls `look(row, out, how)` in place of `canonical`, to write the view into each row."""
 
     def use_view(self, look: int, how: int, halts: tuple[int, ...]) -> None:
         self.partition.put(CANON=look, PLAN=how)
@@ -64,7 +64,7 @@ class ViewedSearch(Search):
         return found
 
     def path(self, state_id: int) -> Rows:
-        """By the parents: a step from another state may lead to the same view, but not to the same state."""
+        """Follows the parents: a step from another predecessor may lead to the same view, but not to the same state."""
         parents, ids = self.partition.parent_ids(), [state_id]
         while (parent := int(parents[ids[-1]])) != k.NO_PARENT:
             ids.append(parent)
@@ -85,7 +85,7 @@ class Viewed(Exploration):
 
     @cached_property
     def _view(self) -> StateLayout:
-        """Where the parts of the view are."""
+        """The layout of the view's parts."""
         return state_layout({DEFINED: BOOL, **{name: e.type for name, e in self._seen.items()}})
 
     def _places_of_variables(self) -> StateLayout:
@@ -130,14 +130,14 @@ class Viewed(Exploration):
         return super()._improved()
 
     def _loaded(self, layout: StateLayout, draft: bool) -> int:
-        """The address of `look`."""
+        """Compiles `look`, and returns its address."""
         engine, optimised = load(self._look_text(layout), draft)
         self._engines.append(engine)
         self._drafts = not optimised
         return int(engine.get_function_address("look"))
 
     def _look_text(self, layout: StateLayout) -> str:
-        """`look(src, out, how)` writes the state of a row to `out`, which may be the same place, after its view."""
+        """The IR of `look(src, out, how)`, which writes the view and then the state of `src` to `out`.  Both may be equal."""
         fn, module = Fn("look", [("ptr", "src"), ("ptr", "out"), ("ptr", "how")], "i64", "nounwind"), Module(extracts=extracts())
         gen, low, first = Expressions(fn, module, layout, Costs()), Lowering(self.instance), self._view.words
         row, ready, rename, done = fn.alloca(layout.words), fn.fresh("ready"), fn.fresh("rename"), fn.fresh("done")
@@ -147,7 +147,7 @@ class Viewed(Exploration):
         def put(name: str, v: Val) -> None:
             gen.store(Mem(row, self._view.slots[name].word, self._view.slots[name].shift), v)
 
-        for check in low.uncertain(view.defined(self.instance)):  # all states without a view are alike: one reports the fault
+        for check in low.uncertain(view.defined(self.instance)):  # states without a view are merged; one reports the fault
             gen.branch(check.cond, fine := fn.fresh("fine"), ready, {})
             fn.label(fine)
         put(DEFINED, gen.constant(BOOL, True))

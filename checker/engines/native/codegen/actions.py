@@ -16,7 +16,7 @@ from spectrace.checker.core.packing import StateLayout
 from spectrace.checker.core.program import Site, StepCheck
 from spectrace.checker.core.traversal import assigned, reads, statements
 from spectrace.checker.engines.native.codegen import filter_memos, memos
-from spectrace.checker.engines.native.codegen.costs import ACTION_BUDGET, STEP_BUDGET, Costs, judging
+from spectrace.checker.engines.native.codegen.costs import ACTION_BUDGET, STEP_BUDGET, Costs, step_costs
 from spectrace.checker.engines.native.codegen.differences import Differences
 from spectrace.checker.engines.native.codegen.emit import UNROLLED_WORDS, Bit, Fn, Num, signed
 from spectrace.checker.engines.native.codegen.expressions import Env, Expressions
@@ -347,21 +347,21 @@ class Actions(Expressions):
     def _judge(self) -> None:
         """Checks the step properties from the source to the new row.  Short ones are inlined, so that LLVM can remove what the
         action does not affect; otherwise all actions call one shared function."""
-        if judging(self.steps, self.costs) > STEP_BUDGET:
+        if step_costs(self.steps, self.costs) > STEP_BUDGET:
             look, after = self.fn.fresh("look"), self.fn.fresh("after")
             self.fn.branch(self._changed(self._judged) if self._judged is not None else True, look, after)
             self.fn.label(look)
             self.fn.line(f"call void @judge(ptr %src, ptr {self.cur}, ptr %event)")
             self.fn.label(after)
             return
-        row, self.after, self.cur, self.foreseen = self.cur, self.cur, "%src", True
+        row, self.after, self.cur, self.state_known = self.cur, self.cur, "%src", True
         self.judge()
-        self.cur, self.foreseen = row, False
+        self.cur, self.state_known = row, False
 
     @cached_property
     def _judged(self) -> set[str] | None:
         """The variables that the step properties read and the action writes, if the properties hold of every step that leaves
-        these unchanged.  Only optimised code asks."""
+        these unchanged.  Used only in optimised code."""
         if not (self.memo and all(unaffected(p, set()) for p in self.steps)):
             return None
         return {v for p in self.steps for e in (p.expr, *(c.cond for c in p.checks)) for v in reads(e)} & assigned(self.body)

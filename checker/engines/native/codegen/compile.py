@@ -1,4 +1,4 @@
-"""Program → machine code: the functions that the search calls.  Their ABI: see `partition.Kernel`."""
+"""Program → machine code: the functions that the search calls.  Their ABI: see `Kernel` in searching/partition.py."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from spectrace.checker.core.program import Program, Site
 from spectrace.checker.core.traversal import reads, statements
 from spectrace.checker.engines.native.codegen import memos
 from spectrace.checker.engines.native.codegen.actions import Actions
-from spectrace.checker.engines.native.codegen.costs import PREDICATE_BUDGET, STEP_BUDGET, Costs, judging
+from spectrace.checker.engines.native.codegen.costs import PREDICATE_BUDGET, STEP_BUDGET, Costs, step_costs
 from spectrace.checker.engines.native.codegen.differences import Differences
 from spectrace.checker.engines.native.codegen.emit import Fn
 from spectrace.checker.engines.native.codegen.expressions import Expressions
@@ -75,7 +75,7 @@ class Compiler:
         p = self.program
         if len(p.predicates) > MAX_PREDICATES or len(p.steps) > MAX_PREDICATES:
             raise Unsupported(f"more than {MAX_PREDICATES} properties")
-        if judging(p.steps, self.costs) > STEP_BUDGET:
+        if step_costs(p.steps, self.costs) > STEP_BUDGET:
             self._judge()
         lines = self._check("check", [q.expr for q in p.predicates])
         if memo := not (self.draft or self.walking):
@@ -246,7 +246,7 @@ class Compiler:
         self.functions.append(fn)
 
     def add_predicates(self, name: str, exprs: list[Expr]) -> None:
-        """One more function like `check`, over other expressions."""
+        """Adds a function like `check` for other expressions."""
         self._check(name, exprs)
 
     def _symmetry(self) -> None:

@@ -91,6 +91,6 @@ class Costs:
         return types.card(domain.type.elem)  # type: ignore[attr-defined]
 
 
-def judging(steps: Any, costs: Costs) -> int:
+def step_costs(steps: Any, costs: Costs) -> int:
     """The cost of all step properties."""
     return sum(costs(p.expr) + sum(costs(c.cond) for c in p.checks) for p in steps)

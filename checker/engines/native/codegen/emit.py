@@ -10,9 +10,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
-UNROLLED_WORDS = 16  # more are handled in a loop
+UNROLLED_WORDS = 16  # more words are handled in a loop
 
-HALF = 1 << 63  # signed numbers of 64 bits are less
+HALF = 1 << 63  # the upper bound of signed 64-bit numbers
 Num = int | str
 Bit = bool | str
 
@@ -84,7 +84,7 @@ class Fn:
 
     def bin(self, op: str, a: Num, b: Num, bits: int = 64) -> Num:
         """An operation on two numbers of `bits` bits."""
-        if isinstance(a, str) and (isinstance(b, str) or (1 < b < HALF and bits == 64)):  # most often, and nothing to simplify
+        if isinstance(a, str) and (isinstance(b, str) or (1 < b < HALF and bits == 64)):  # the common case: nothing to simplify
             return self.new(f"{op} i{bits} {a}, {b}")
         if isinstance(a, int):
             a = signed(a, bits)

@@ -60,7 +60,7 @@ class Expressions(Values):
         self.state, self.costs = state, costs
         self.cur = "%src"
         self.after = "%src"
-        self.foreseen = False  # LLVM knows enough of the state to remove most branches
+        self.state_known = False  # does LLVM know enough of the state to remove most branches?
 
     # values
 
@@ -74,7 +74,7 @@ class Expressions(Values):
             case ir.Read():
                 slot = self.state.slots[e.var]
                 return Val(e.type, mem=Mem(self.after if e.primed else self.cur, slot.word, slot.shift))
-            case ir.Apply() if (other := _one_more(e)) is not None:
+            case ir.Apply() if (other := _fits_after_adding(e)) is not None:
                 return self.value(other, env)
             case ir.Apply():
                 return self.apply(e, [self.value(a, env) for a in e.args])
@@ -84,7 +84,7 @@ class Expressions(Values):
                 return self.convert(self.value(e.value, env), e.type)
             case ir.If() if isinstance(e.type, types.Bool) and self.simple(e):
                 c, a, b = (self.bit(self.value(x, env)) for x in (e.cond, e.then, e.orelse))
-                return Val(e.type, self._lazy(c, a, b))
+                return Val(e.type, self._select(c, a, b))
             case ir.If() | ir.Quant() if isinstance(e.type, types.Bool):
                 return self._by_jumps(e, env)
             case ir.If():
@@ -108,7 +108,7 @@ class Expressions(Values):
             raise
         return out if isinstance(out, Val) else Val(e.type, out)
 
-    def _lazy(self, c: Bit, a: Bit, b: Bit) -> Bit:
+    def _select(self, c: Bit, a: Bit, b: Bit) -> Bit:
         """A select, not an `and`: the side that is not chosen may be poison (a shift out of range)."""
         return a if a is b else self.fn.select1(c, a, b)
 
@@ -125,7 +125,7 @@ class Expressions(Values):
                 )
                 return safe and not any(in_memory(a.type) for a in e.args) and all(map(self.simple, e.args))
             case ir.Fit():
-                return self.simple(e.value) and _plain(e.type) and _plain(e.value.type)
+                return self.simple(e.value) and _is_single_number(e.type) and _is_single_number(e.value.type)
         return False
 
     def _by_jumps(self, e: ir.Expr, env: Env) -> Val:
@@ -280,7 +280,7 @@ class Expressions(Values):
                         self.branch(side, yes, no, env)
             case ir.Apply(op="not"):
                 self.branch(e.args[0], no, yes, env)
-            case ir.Apply() if (other := _one_more(e)) is not None:
+            case ir.Apply() if (other := _fits_after_adding(e)) is not None:
                 self.branch(other, yes, no, env)
             case ir.Let():
                 inner = {**env, e.name: self.loaded(self.value(e.value, env))}
@@ -303,11 +303,11 @@ class Expressions(Values):
 
     def without_jumps(self, e: ir.Quant, env: Env) -> Bit | None:
         """A quantifier without jumps, or None if that takes more code."""
-        if self.foreseen or e.name in self.module.stuck or not self.module.shortcuts.lanes:
+        if self.state_known or e.name in self.module.needs_jumps or not self.module.shortcuts.lanes:
             return None
         bit = self._over_sets(e, env) if over_sets(e) else self._in_lanes(e, env)
         if bit is None:
-            self.module.stuck.add(e.name)
+            self.module.needs_jumps.add(e.name)
         return bit
 
     def lanes(self, rows: Rows) -> Lanes:
@@ -341,7 +341,7 @@ class Expressions(Values):
                 return None if inner is None else self.fn.not1(inner)
             case ir.If():
                 found = [self.flat(x, env) for x in (e.cond, e.then, e.orelse)]
-                return None if None in found else self._lazy(*found)  # type: ignore[arg-type]
+                return None if None in found else self._select(*found)  # type: ignore[arg-type]
             case ir.Let() if self.simple(e.value):
                 return self.flat(e.body, {**env, e.name: self.loaded(self.value(e.value, env))})
         return self.bit(self.value(e, env)) if self.simple(e) else None
@@ -374,7 +374,7 @@ class Expressions(Values):
         elif is_long_filter(domain) and not stable:
             self._each_kept(domain, cost, budget, env, body, rounds)
         elif self.costs.unrolls(domain, cost, budget):
-            self._written_out(domain, env, body, stable)
+            self._unrolled(domain, env, body, stable)
         elif isinstance(domain, ir.Apply) and domain.op == "all" and rankable(domain.attr):
             with self.fn.loop(types.card(domain.attr)) as (i, more, _):
                 body(self.unrank(i, domain.attr), more)
@@ -454,7 +454,7 @@ class Expressions(Values):
         self.module.halts = True
         return self.fn.icmp("ne", self.fn.new("load volatile i64, ptr @halt, align 8"), 0)
 
-    def _written_out(self, domain: ir.Expr, env: Env, body: Body, stable: bool) -> None:
+    def _unrolled(self, domain: ir.Expr, env: Env, body: Body, stable: bool) -> None:
         t: types.Type = domain.type.elem  # type: ignore[attr-defined]
         if isinstance(domain, ir.Apply) and domain.op == "all":
             self._for_constants(t, list(types.values(t)), body)
@@ -491,7 +491,7 @@ class Expressions(Values):
             body(x, more)
 
 
-def _one_more(e: ir.Apply) -> ir.Expr | None:
+def _fits_after_adding(e: ir.Apply) -> ir.Expr | None:
     """`fits(s | {x})` for a set with a capacity, as a condition that does not build the union."""
     match e:
         case ir.Apply(
@@ -511,6 +511,6 @@ def _is(e: ir.Expr, value: bool) -> bool:
     return isinstance(e, ir.Const) and e.value is value
 
 
-def _plain(t: types.Type) -> bool:
+def _is_single_number(t: types.Type) -> bool:
     """Are values of this type single numbers?"""
     return is_number(t) if isinstance(t, types.Option) else types.is_scalar(t)

@@ -22,7 +22,7 @@ from spectrace.checker.engines.native.searching.memory import CACHE_LINE
 from spectrace.checker.fast_dataclass import dataclass
 
 PARAMETERS = [("ptr noalias", "row"), ("ptr noalias", "memo")]
-MAX_TABLE_BYTES = FILTER_MEMO_BYTES // 2  # of one filter
+MAX_TABLE_BYTES = FILTER_MEMO_BYTES // 2  # for the tables of one filter
 MASK_WORDS = 3  # most words of a bit set whose filtering is memoised
 MIN_SLOT_BITS = 7  # a word of narrower slots has too many to look them up one by one
 DROPPED, KEPT = 1, 3  # the verdict on one element as a byte: bit 0 says that it is known
@@ -95,7 +95,7 @@ def _writable(fn: Fn, offset: Num) -> str:
     return fn.new(f"select i1 {fn.new('icmp ne ptr %memo, null')}, ptr {_address(fn, offset)}, ptr {fn.alloca()}")
 
 
-def beside(gen: Expressions, role: str, returns: str, *more: str) -> Expressions:
+def helper_function(gen: Expressions, role: str, returns: str, *more: str) -> Expressions:
     """A further function of a filter, which is never inlined.  more: the names of parameters after PARAMETERS."""
     params = [*PARAMETERS, *(("i64", name) for name in more)]
     fn = Fn(f"{gen.fn.name}_{role}", params, returns, "nounwind noinline", "internal")
@@ -107,7 +107,7 @@ def beside(gen: Expressions, role: str, returns: str, *more: str) -> Expressions
 
 def _on_miss(gen: Expressions, body: Callable[[Expressions], Num], *more: str) -> str:
     """Writes the function for a miss and returns its name."""
-    inner = beside(gen, "miss", "i64", *more)
+    inner = helper_function(gen, "miss", "i64", *more)
     inner.fn.ret(f"i64 {inner.fn.num(body(inner))}")
     return inner.fn.name
 
@@ -220,7 +220,7 @@ def _clear_bits(gen: Expressions, e: ir.SetOf, place: Val, tables: Tables) -> Nu
 # sets in slots
 
 
-def united(gen: Expressions, receivers: Receivers, masks: Callable[[Expressions], list[Num]]) -> Num | None:
+def memoised_union(gen: Expressions, receivers: Receivers, masks: Callable[[Expressions], list[Num]]) -> Num | None:
     """The union of the receivers' `masks`, memoised; None if it cannot be.  An entry is a mask and a word that is 1 once the
     mask is known."""
     fn, tables = gen.fn, reserved(gen, receivers, 4)
@@ -321,4 +321,4 @@ def _fields_read(e: ir.SetOf, x: ir.Expr) -> Iterator[str | None]:
             yield from _fields_read(e, part)
 
 
-__all__ = ["PARAMETERS", "Verdicts", "beside", "by_element", "filter_bit_set", "lowest_bits", "united"]
+__all__ = ["PARAMETERS", "Verdicts", "by_element", "filter_bit_set", "helper_function", "lowest_bits", "memoised_union"]

@@ -9,7 +9,7 @@ from spectrace.checker.core.traversal import binds, free, rewrite
 from spectrace.checker.engines.native.codegen import filter_memos
 from spectrace.checker.engines.native.codegen.emit import Num, ones
 from spectrace.checker.engines.native.codegen.expressions import Expressions
-from spectrace.checker.engines.native.codegen.lanes import LANES, Rows, Stuck
+from spectrace.checker.engines.native.codegen.lanes import LANES, NotInLanes, Rows
 from spectrace.checker.engines.native.codegen.receivers import Receivers, divisions, field_read, over_receivers
 from spectrace.checker.fast_dataclass import dataclass
 
@@ -59,13 +59,13 @@ def _mask(gen: Expressions, e: ir.SetOf, cond: ir.Expr, rows: Rows, memo: bool) 
     fn, mark = gen.fn, len(gen.fn.body)
     try:
         found = gen.lanes(rows).mask(cond, rows)
-    except Stuck:
+    except NotInLanes:
         del fn.body[mark:]
         return None
     if not memo or len(fn.body) - mark < MIN_LINES:
         return found
     receivers = divisions(gen.state, e)[0]  # if it is memoised, LLVM removes the code above
-    memoised = filter_memos.united(gen, receivers, lambda inner: _masks(inner, e, cond, rows, receivers))
+    memoised = filter_memos.memoised_union(gen, receivers, lambda inner: _masks(inner, e, cond, rows, receivers))
     return found if memoised is None else memoised
 
 

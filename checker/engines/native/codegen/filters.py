@@ -64,27 +64,27 @@ def write_filter(gen: Expressions, e: Expr, place: Val, memo: bool) -> None:
         if memo and filter_memos.filter_bit_set(gen, e, place):
             return
         if how.wide:
-            _cleared(gen, e, place)
+            _clear_failing(gen, e, place)
         else:
             gen.store(place.mem, gen.value(e, {}))
         return
     assert how.array
     if not (how.array.per and how.array.bits):
-        _moved(gen, e, place)
+        _compact_slots(gen, e, place)
         return
     table = table_of(gen, e, memo)
-    sieve = _Sieve(e, how.array, table, filter_memos.by_element(gen, e, how.array) if memo and not table else None, memo)
+    by_word = _WordFilter(e, how.array, table, filter_memos.by_element(gen, e, how.array) if memo and not table else None, memo)
     if not how.wide:
         shift = how.array.slot.shift
-        slots, left = sieve(gen, gen.fn.bin("lshr", gen.num(place), shift), gen.length(place))
+        slots, left = by_word(gen, gen.fn.bin("lshr", gen.num(place), shift), gen.length(place))
         gen.store(place.mem, Val(e.type, gen.join([(left, how.parts[0].shift), (slots, shift)])))
-    elif sieve.is_straight(gen):
-        _mostly_one_word(gen, place, sieve)
+    elif by_word.is_straight(gen):
+        _mostly_one_word(gen, place, by_word)
     else:
-        _by_words(gen, place, sieve)
+        _by_words(gen, place, by_word)
 
 
-def _cleared(gen: Expressions, e: SetOf, place: Val) -> None:
+def _clear_failing(gen: Expressions, e: SetOf, place: Val) -> None:
     """Clears the bits of the elements that fail the condition."""
     fn = gen.fn
     with fn.bits(fn.load(words := gen.address(place)), layout(e.type).words, words) as (i, more, _):
@@ -94,7 +94,7 @@ def _cleared(gen: Expressions, e: SetOf, place: Val) -> None:
 
 
 @dataclass(frozen=True)
-class _Sieve:
+class _WordFilter:
     """Filters a word of slots: by a table of the condition, by memoised verdicts on its elements, or by evaluating it."""
 
     e: SetOf
@@ -131,7 +131,7 @@ class _Sieve:
             if kept is not None:
                 bit: Num | None = fn.bin("and", fn.bin("lshr", kept, shift), 1)
             else:
-                bit = bit_of(gen, self.table, raw) if self.table else _straight(gen, self.e.where, env)
+                bit = bit_of(gen, self.table, raw) if self.table else _without_jumps(gen, self.e.where, env)
             if bit is None:
                 stay, bit = fn.fresh("stay"), 1
                 gen.branch(self.e.where, stay, more, env)
@@ -142,7 +142,7 @@ class _Sieve:
         return fn.load(out), fn.load(left)
 
 
-def _straight(gen: Expressions, cond: Expr, env: dict[str, Val]) -> Num | None:
+def _without_jumps(gen: Expressions, cond: Expr, env: dict[str, Val]) -> Num | None:
     """A condition without jumps, or None if that takes too much code."""
     mark = len(gen.fn.body)
     bit = gen.flat(cond, env)
@@ -152,28 +152,28 @@ def _straight(gen: Expressions, cond: Expr, env: dict[str, Val]) -> Num | None:
     return gen.fn.zext(bit)
 
 
-def _mostly_one_word(gen: Expressions, place: Val, sieve: _Sieve) -> None:
+def _mostly_one_word(gen: Expressions, place: Val, by_word: _WordFilter) -> None:
     """Filters a set that fills only its first word, as most do.  Longer ones go to a function of their own, which needs more
     registers."""
     fn, words, n = gen.fn, gen.address(place), gen.length(place)
-    inner = filter_memos.beside(gen, "long", "void", "mask")
-    _by_words(inner, place, replace(sieve, table=sieve.table and replace(sieve.table, mask="%mask")))
+    inner = filter_memos.helper_function(gen, "long", "void", "mask")
+    _by_words(inner, place, replace(by_word, table=by_word.table and replace(by_word.table, mask="%mask")))
     inner.fn.ret("void")
     one, several, done = (fn.fresh(x) for x in ("one", "several", "done"))
-    fn.branch(fn.likely(fn.icmp("ule", n, sieve.array.per)), one, several)
+    fn.branch(fn.likely(fn.icmp("ule", n, by_word.array.per)), one, several)
     fn.label(one)
-    slots, left = sieve(gen, fn.load(words), n)
+    slots, left = by_word(gen, fn.load(words), n)
     fn.store(slots, words)
     gen.set_length(place, left)
     fn.jump(done)
     fn.label(several)
-    fn.line(f"call void @{inner.fn.name}(ptr %row, ptr %memo, i64 {fn.num(sieve.table.mask if sieve.table else 0)})")
+    fn.line(f"call void @{inner.fn.name}(ptr %row, ptr %memo, i64 {fn.num(by_word.table.mask if by_word.table else 0)})")
     fn.label(done)
 
 
-def _by_words(gen: Expressions, place: Val, sieve: _Sieve) -> None:
+def _by_words(gen: Expressions, place: Val, by_word: _WordFilter) -> None:
     """Filters the used words one by one, and compacts the surviving slots."""
-    fn, array, words, n = gen.fn, sieve.array, gen.address(place), gen.length(place)
+    fn, array, words, n = gen.fn, by_word.array, gen.address(place), gen.length(place)
     w, rest, left, to, filled = cells = [fn.alloca() for _ in range(5)]  # `filled` slots of word `to` are written
     for cell in cells:
         fn.store(n if cell == rest else 0, cell)
@@ -183,7 +183,7 @@ def _by_words(gen: Expressions, place: Val, sieve: _Sieve) -> None:
     fn.branch(fn.icmp("slt", 0, fn.load(rest)), body, done)
     fn.label(body)
     used = fn.select(fn.icmp("slt", fn.load(rest), array.per), fn.load(rest), array.per)
-    slots, count = sieve(gen, fn.load(words, fn.load(w)), used)
+    slots, count = by_word(gen, fn.load(words, fn.load(w)), used)
     fn.store(fn.bin("add", fn.load(left), count), left)
     fn.branch(fn.icmp("eq", fn.load(w), 0), first, append)
     fn.label(first)
@@ -211,7 +211,7 @@ def _by_words(gen: Expressions, place: Val, sieve: _Sieve) -> None:
     gen.set_length(place, fn.load(left))
 
 
-def _moved(gen: Expressions, e: SetOf, place: Val) -> None:
+def _compact_slots(gen: Expressions, e: SetOf, place: Val) -> None:
     """Moves the slots that stay to the front, one by one."""
     fn = gen.fn
     n, left = gen.length(place), fn.alloca()

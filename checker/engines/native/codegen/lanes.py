@@ -25,10 +25,10 @@ from spectrace.checker.core.values import Value
 from spectrace.checker.engines.native.codegen.emit import Bit, Fn, Num, ones, signed
 
 LANES = 64
-MAX_LINES = 300  # of code for one quantifier
-MAX_NODES = 1000  # that are visited for one quantifier
+MAX_LINES = 300  # most lines of code for one quantifier
+MAX_NODES = 1000  # most nodes visited for one quantifier
 DRAFT_SPLITS = 1  # nesting depth of tabulations in a draft, which must be generated quickly
-MAX_VALUES = 16  # of a part of the state over which a condition is tabulated
+MAX_VALUES = 16  # most values of a part of the state over which a condition is tabulated
 
 UNDEFINED: Value = object()
 
@@ -36,7 +36,7 @@ Source = tuple[bool, int, int] | bool  # a bit of the state (primed?, word, bit)
 Rows = dict[str, list[Value]]  # what each name stands for, lane by lane
 
 
-class Stuck(Exception):
+class NotInLanes(Exception):
     """A condition cannot be evaluated in lanes, or only with too much code."""
 
 
@@ -52,7 +52,7 @@ def in_lanes(make: Callable[[Rows], Lanes], q: Quant, known: dict[str, Value], l
             bit = fn.icmp("eq", found, lanes.full) if kind == "forall" else fn.icmp("ne", found, 0)
             if best is None or len(fn.body) - mark < len(best[0]):
                 best = fn.body[mark:], bit
-        except Stuck:
+        except NotInLanes:
             pass
         del fn.body[mark:]
     if best is None or len(best[0]) > limit:
@@ -103,7 +103,7 @@ def _domain(d: Expr, known: dict[str, Value]) -> list[Value] | None:
     return None
 
 
-def _masked(t: types.Type) -> bool:
+def _is_mask_set(t: types.Type) -> bool:
     return isinstance(t, types.Set) and is_mask(t)
 
 
@@ -127,7 +127,7 @@ class Lanes:
         """In which lanes a condition is true.  Raises Stuck."""
         self.work += 1
         if self.work > MAX_NODES or len(self.fn.body) - self.start > MAX_LINES:
-            raise Stuck
+            raise NotInLanes
         if self.closed(e, rows):
             return self.constant(e, rows)
         match e:
@@ -141,7 +141,7 @@ class Lanes:
                 return self.mask(subst(e.body, {e.name: e.value}), rows)
             case Quant():
                 return self.quantified(e, rows)
-            case Apply(op="in_set", args=(x, s)) if self.closed(x, rows) and self.known(s, rows) and _masked(s.type):
+            case Apply(op="in_set", args=(x, s)) if self.closed(x, rows) and self.known(s, rows) and _is_mask_set(s.type):
                 return self.gather([self.inside(s, x, i, rows) for i in range(self.n)])
             case Apply(op="eq", args=(a, b)) if a.type == b.type and self.known(a, rows) and self.known(b, rows):
                 if not layout(a.type).wide:
@@ -150,7 +150,7 @@ class Lanes:
                         differ = self.fn.bin("or", differ, self.fn.bin("xor", p, q))
                     return self.flip(differ)
         if not self.splits:
-            raise Stuck
+            raise NotInLanes
         self.splits -= 1
         found = self.split(e, rows)
         self.splits += 1
@@ -227,7 +227,7 @@ class Lanes:
     def elements(self, d: Expr, rows: Rows) -> Iterator[tuple[Value, Num]]:
         """The values that may be in a domain, and in which lanes they are."""
         if not isinstance(d.type, types.Set) or (isinstance(d, Apply) and d.op == "all" and types.card(d.attr) > LANES):
-            raise Stuck
+            raise NotInLanes
         if isinstance(d, Apply) and d.op == "all":
             for v in types.values(d.attr):
                 yield v, self.full
@@ -235,11 +235,11 @@ class Lanes:
             sets: list[frozenset[Value]] = [frozenset() if s is UNDEFINED else s for s in self.evaluated(d, rows)]
             for v in sorted(frozenset().union(*sets), key=lambda v: pack(d.type.elem, v)):  # type: ignore[attr-defined]
                 yield v, _lanes(i for i, s in enumerate(sets) if v in s)
-        elif self.known(d, rows) and _masked(d.type) and types.card(d.type.elem) <= LANES:
+        elif self.known(d, rows) and _is_mask_set(d.type) and types.card(d.type.elem) <= LANES:
             for v in types.values(d.type.elem):
                 yield v, self.gather([self.inside(d, Const(d.type.elem, v), i, rows) for i in range(self.n)])
         else:
-            raise Stuck
+            raise NotInLanes
 
     # the state
 
@@ -301,7 +301,7 @@ class Lanes:
         """Tabulates a condition over the values of a small part of the state that it reads, and selects the entry."""
         part = next(self.parts(e, rows), None)
         if part is None:
-            raise Stuck
+            raise NotInLanes
         planes = self.planes(part, rows)
         table: list[Num | None] = [None] * (1 << len(planes))
         name = Local(part.type, f"part {len(rows)}")
@@ -314,7 +314,7 @@ class Lanes:
         """The small parts of the state in an expression, largest first."""
         if self.known(e, rows):
             if layout(e.type).wide or types.card(e.type) > MAX_VALUES:
-                raise Stuck
+                raise NotInLanes
             yield e
         else:
             for x in parts(e):
@@ -374,7 +374,7 @@ class Lanes:
         shifts: dict[int, int] = {}
         for i, b in pairs:
             shifts[i - b] = shifts.get(i - b, 0) | 1 << i
-        runs = _rising(pairs)
+        runs = _increasing_runs(pairs)
         out: Num = 0
         if not self.extract or 3 * len(shifts) <= 4 * len(runs):
             for by, where in shifts.items():
@@ -402,7 +402,7 @@ def _lanes(found: Iterable[int]) -> int:
     return signed(sum(1 << i for i in found))
 
 
-def _rising(pairs: list[tuple[int, int]]) -> list[list[tuple[int, int]]]:
+def _increasing_runs(pairs: list[tuple[int, int]]) -> list[list[tuple[int, int]]]:
     """Splits the pairs into as few runs as possible in which both lane and bit increase."""
     runs: list[list[tuple[int, int]]] = []
     for i, b in pairs:
@@ -414,4 +414,4 @@ def _rising(pairs: list[tuple[int, int]]) -> list[list[tuple[int, int]]]:
     return runs
 
 
-__all__ = ["Lanes", "Stuck", "in_lanes", "over_sets"]
+__all__ = ["Lanes", "NotInLanes", "in_lanes", "over_sets"]

@@ -1,7 +1,7 @@
 """Memoises results that depend on a small part of the state: guards, and the fact that properties hold.
 
-Each thread of a search has a memo, with a direct-mapped cache for each such place in the code, and a larger one for properties.
-A key has all the bits that the result depends on, so a hit is exact.  Word 0 is not part of a table (see `partition.Kernel`).
+Each thread of a search has a memo, with a direct-mapped cache for each memoised guard, and a larger one for properties.
+A key has all the bits that the result depends on, so a hit is exact.  Word 0 is not part of a table (searching/partition.py).
 """
 
 from __future__ import annotations
@@ -24,13 +24,13 @@ from spectrace.checker.engines.native.kernels.fields import MEMO_WORDS
 from spectrace.checker.fast_dataclass import dataclass
 
 TABLE_WORDS = 1 << 12
-SCREEN_WORDS = 1 << 17  # of the table for properties, at the end of the memo
+SCREEN_WORDS = 1 << 17  # size of the table for properties, at the end of the memo
 KEY_WORDS, KEY_BITS = 6, 63  # most words and bits of a state in a key
 MAX_KEY_SHARE = 0.5  # largest fraction of a state's bits in a key
 MIN_COST = 150  # least cost of a guard that is worth a look-up
 SCREEN_LINES = 100  # least lines of code for properties that are worth one more look-up in every state
-MAX_GROUPS = 100  # of footprints in a screen
-MAX_CASES = 64  # combinations of the parameters of a guard
+MAX_GROUPS = 100  # most footprints in a screen
+MAX_CASES = 64  # most combinations of the parameters of a guard
 MULTIPLIER = 0x9E3779B97F4A7C15
 
 Footprint = tuple[int, ...]
@@ -91,7 +91,7 @@ def key_of(fn: Fn, module: Module, row: str, where: Footprint) -> list[Num]:
     return [key]
 
 
-def remembered(gen: Expressions, key: list[Num], compute: Callable[[], Num]) -> Num:
+def memoised(gen: Expressions, key: list[Num], compute: Callable[[], Num]) -> Num:
     """The memoised result of `compute` for this key.  `%memo` may be null."""
     fn = gen.fn
     cell, found = fn.alloca(), entry(fn, gen.module, key, 1)
@@ -117,7 +117,7 @@ def bit_count(where: Footprint) -> int:
 
 
 def _is_small(state: StateLayout, where: Footprint) -> bool:
-    """Will many states agree in these bits?"""
+    """Is the footprint small enough for a key, so that many states agree in it?"""
     return (
         bit_count(where) <= min(KEY_BITS, bit_count(state.mask(state.types)) * MAX_KEY_SHARE)
         and sum(map(bool, where)) <= KEY_WORDS
@@ -145,7 +145,7 @@ def guard(gen: Expressions, cond: ir.Expr, env: Env) -> Bit | None:
     for name, t in varying.items():
         case = fn.bin("add", fn.bin("mul", case, types.card(t)), gen.rank(env[name]))
     key = [fn.bin("and", fn.load(gen.cur, w), fn.load(gen.module.constant(masks), case)) for w, masks in columns.items()]
-    true = remembered(gen, [*key, fn.bin("add", case, 1)], lambda: fn.zext(gen.bit(gen.value(cond, env))))
+    true = memoised(gen, [*key, fn.bin("add", case, 1)], lambda: fn.zext(gen.bit(gen.value(cond, env))))
     return fn.icmp("ne", true, 0)
 
 
@@ -178,8 +178,8 @@ def _entries(fn: Fn, module: Module, row: str, found: dict[Footprint, int]) -> l
 
 
 def suspects(fn: Fn, module: Module, found: dict[Footprint, int], words: int) -> None:
-    """The body of a function that returns a bit for each of `%n` <= 64 rows: might `screen` call `check`?  A first loop requests
-    the entries and a second one reads them, so the cache misses of all rows overlap."""
+    """The body of a function that returns a bit for each of `%n` <= 64 rows: might `screen` call `check`?  A first loop
+    prefetches the entries and a second one reads them, so the cache misses of all rows overlap."""
     with fn.loop("%n") as (i, _, _):
         entries = _entries(fn, module, fn.word("%rows", fn.bin("mul", i, words)), found)
         each = 1 + len(entries[0].key)

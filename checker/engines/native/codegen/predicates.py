@@ -33,14 +33,14 @@ class Predicates(Expressions):
         """Evaluates a short predicate without jumps, even if it is not wanted: a mispredicted jump costs more.  False if it is
         too long."""
         mark = len(self.fn.body)
-        bit = self.flat(self.sunk(e), {})
+        bit = self.flat(self.miniscoped(e), {})
         if bit is None or len(self.fn.body) - mark > ALWAYS_LINES:
             del self.fn.body[mark:]
             return False
         self.fn.store(self.fn.bin("or", self.fn.load(self.found), self.fn.select(bit, 1 << k, 0)), self.found)
         return True
 
-    def sunk(self, e: Expr) -> Expr:
+    def miniscoped(self, e: Expr) -> Expr:
         return miniscope(e) if self.module.shortcuts.sinking else e
 
     def note(self, k: int) -> None:
@@ -48,7 +48,7 @@ class Predicates(Expressions):
 
     def ask(self, e: Expr, hit: str) -> None:
         """Jumps to `hit` if the predicate is true."""
-        e, mark = self.sunk(e), len(self.fn.body)
+        e, mark = self.miniscoped(e), len(self.fn.body)
         bit = self.flat(e, {})
         if bit is not None and len(self.fn.body) - mark <= STRAIGHT_LINES:
             after = self.fn.fresh("next")

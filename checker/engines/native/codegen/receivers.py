@@ -1,7 +1,7 @@
 """Divides the condition of a filter among the processes that may receive an element.
 
-Whether a message is of use depends on the variables of all processes, but each receiver decides by its own.  These are few bits,
-so its verdicts fit in a table (filter_memos.py).
+Whether a message can be discarded depends on the variables of all processes, but each receiver's verdict depends only on its own.
+ These are few bits, so the verdicts fit in a table (filter_memos.py).
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from spectrace.checker.engines.native.codegen.memos import Footprint, bit_count
 from spectrace.checker.fast_dataclass import dataclass
 
 MAX_RECEIVERS = 9
-UNDIVIDED_BITS = 12  # a condition that reads no more of the state is not divided
+UNDIVIDED_BITS = 12  # a condition that reads at most this many bits is not divided
 
 
 @dataclass(frozen=True)
@@ -44,14 +44,14 @@ def divisions(state: StateLayout, e: ir.SetOf) -> list[Receivers]:
     return sorted([whole, *_addressed(state, e), *_broadcast(state, e)], key=lambda found: max(found.key_bits))
 
 
-def _is_few(t: types.Type) -> bool:
+def _is_small_sort(t: types.Type) -> bool:
     return isinstance(t, types.Sort) and 1 < types.card(t) <= MAX_RECEIVERS
 
 
 def _addressed(state: StateLayout, e: ir.SetOf) -> Iterator[Receivers]:
     if isinstance(e.body.type, types.Record) and not binds(e.where, e.name):
         for name, t in e.body.type.fields:
-            if _is_few(t):
+            if _is_small_sort(t):
                 yield Receivers([footprint(state, _with_field(e, name, ir.Const(t, v))) for v in types.values(t)], field=name)
 
 
@@ -74,7 +74,7 @@ def _broadcast(state: StateLayout, e: ir.SetOf) -> Iterator[Receivers]:
 def over_receivers(cond: ir.Expr) -> ir.Quant | None:
     """The quantifier of a condition `not forall receiver. …`."""
     match cond:
-        case ir.Apply(op="not", args=(ir.Quant(kind="forall", domain=ir.Apply(op="all", attr=t)) as q,)) if _is_few(t):
+        case ir.Apply(op="not", args=(ir.Quant(kind="forall", domain=ir.Apply(op="all", attr=t)) as q,)) if _is_small_sort(t):
             return q
     return None
 

@@ -1,4 +1,4 @@
-"""Upper bounds on the iterations of nested loops.  Loops that may take long check whether they should stop (see halt.py)."""
+"""Upper bounds on the iterations of nested loops.  Loops that may take long poll the halt flag (searching/halt.py)."""
 
 from __future__ import annotations
 

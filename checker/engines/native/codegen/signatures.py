@@ -1,8 +1,8 @@
-"""`refine` in machine code: adds to the signature of each element a hash of its role in the state (see canon.py).
+"""`refine` in machine code: adds to the signature of each element a hash of its role in the state (see kernels/canon.py).
 
 It reads the cheap variables first, and returns as soon as all signatures differ.  In most states the variables of the processes
 suffice, so the messages are not read.  Invariant: renaming the state and its colours renames the signatures.  Drafts and
-optimised code compute the same signatures; if you change them, raise `CANONICAL_VERSION` in compiled.py.
+optimised code compute the same signatures; if you change them, raise `CANONICAL_VERSION` in jit/compiled.py.
 """
 
 from __future__ import annotations
@@ -76,12 +76,12 @@ class Signatures(Identities):
                 me, seen = Val(sort, i), list[Num]()
                 for k, v in enumerate(self.var(name, "%src") for name in variables):
                     if isinstance(v.type, types.MapOf) and v.type.key == sort:
-                        seen.append(self.seen(self.element(v, i), me, _factor(2, k)))
+                        seen.append(self.sketch_of(self.element(v, i), me, _factor(2, k)))
                     elif sort in types.sorts_in(v.type):
-                        seen.append(self.seen(v, me, _factor(2, k)))
+                        seen.append(self.sketch_of(v, me, _factor(2, k)))
                 self._add(self.element_of(me), self._sum(3, *seen))
 
-    def seen(self, v: Val, me: Val, salt: int) -> Num:
+    def sketch_of(self, v: Val, me: Val, salt: int) -> Num:
         """A hash of the cheap features of a value.  An identity contributes only whether it is `me`."""
         t, fn = v.type, self.fn
         if not has_identities(t) and not layout(t).wide:
@@ -90,21 +90,21 @@ class Signatures(Identities):
             case types.Sort():
                 return fn.zext(self.equal(v, me)) if t == me.type else 0
             case types.Option():
-                return fn.select(self.present(v), self._sum(salt, 1, self.seen(self.payload(v), me, _factor(salt, 2))), 0)
+                return fn.select(self.present(v), self._sum(salt, 1, self.sketch_of(self.payload(v), me, _factor(salt, 2))), 0)
             case types.Record() | types.Tuple():
                 n = len(part_types(t))
-                return self._sum(salt, *(self.seen(self.part(v, i), me, _factor(salt, n + i)) for i in range(n)))
+                return self._sum(salt, *(self.sketch_of(self.part(v, i), me, _factor(salt, n + i)) for i in range(n)))
             case types.Union():
                 return self.tag(v)
             case types.MapOf(key, _) if isinstance(key, types.Sort) and types.card(key) <= MAX_UNROLLED:
                 out: Num = 0
                 for i in range(types.card(key)):
-                    entry = self.seen(self.element(v, i), me, _factor(salt, 2))
-                    out = fn.bin("add", out, self.mixed(self._sum(salt, self.seen(Val(key, i), me, 0), entry)))
+                    entry = self.sketch_of(self.element(v, i), me, _factor(salt, 2))
+                    out = fn.bin("add", out, self.mixed(self._sum(salt, self.sketch_of(Val(key, i), me, 0), entry)))
                 return out
             case types.MapOf(key, _) if not has_identities(key) and types.card(key) <= MAX_UNROLLED:
                 n = types.card(key)
-                return self._sum(salt, *(self.seen(self.element(v, i), me, _factor(salt, n)) for i in range(n)))
+                return self._sum(salt, *(self.sketch_of(self.element(v, i), me, _factor(salt, n)) for i in range(n)))
             case types.Set(elem, _) if elem == me.type and is_mask(t):
                 return self._sum(salt, self.length(v), fn.zext(self.set_member(me, v)))
             case types.Seq() | types.Set() | types.BagOf():

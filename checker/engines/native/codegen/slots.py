@@ -28,7 +28,7 @@ class Slots(Ranks):
         return self.fn.and1(inside, hit)
 
     def _rank_in(self, x: Val, elem: types.Type) -> tuple[Bit, Num]:
-        """(is it of the element type?, its rank there): only numbers can be outside."""
+        """Whether x is of the element type, and its rank in that type.  Only numbers can be outside."""
         return self.offset(x, elem) if isinstance(elem, types.Int) else (True, self.rank(x))
 
     def mask_bit(self, s: Val, at: Num) -> Bit:
@@ -133,7 +133,7 @@ class Slots(Ranks):
         name = self._helper(what, s.type)
         how = layout(s.type)
         arg = f"ptr {self.address(x if layout(x.type).wide else self.copied(x))}"
-        if how.wide or (s.mem.shift == 0 and how.words == 1 and s.mem.word == 0 and self._alone(s)):
+        if how.wide or (s.mem.shift == 0 and how.words == 1 and s.mem.word == 0 and self._on_stack(s)):
             self.fn.line(f"call void @{name}(ptr {self.fn.word(s.mem.ptr, s.mem.word)}, {arg})")
             return
         own = self.copied(s)
@@ -141,7 +141,7 @@ class Slots(Ranks):
         self.fn.line(f"call void @{name}(ptr {own.mem.ptr}, {arg})")
         self.store(s.mem, self.force(own))
 
-    def _alone(self, s: Val) -> bool:
+    def _on_stack(self, s: Val) -> bool:
         return bool(s.mem) and s.mem.ptr.startswith("%a")  # type: ignore[union-attr]
 
     def _helper(self, what: str, t: types.Type) -> str:

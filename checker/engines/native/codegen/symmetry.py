@@ -1,4 +1,4 @@
-"""Symmetry in machine code: the functions of a spec from which canon.py computes canonical forms.
+"""Symmetry in machine code: the functions of a spec from which kernels/canon.py computes canonical forms.
 
 The elements of all sorts are numbered consecutively.  `permute` renames them.  `key` gives the exact local state of each element,
 if no fact mentions two elements; otherwise `refine` is needed (signatures.py).  All three are derived from the types alone, which

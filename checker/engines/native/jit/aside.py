@@ -8,9 +8,9 @@ import sys
 
 from spectrace.checker.engines.native.jit.machine import compile_ir
 
-OWN_PROCESS = 15_000  # lines of IR from which a module is optimised in a subprocess
+SUBPROCESS_LINES = 15_000  # lines of IR from which a module is optimised in a subprocess
 DRAFT_FACTOR = 10  # the threshold is this many times higher for unoptimised drafts
-WORK = """
+CHILD_SCRIPT = """
 import sys
 sys.path[:] = sys.argv[2:]
 from spectrace.checker.engines.native.jit.aside import work
@@ -20,9 +20,9 @@ work(sys.argv[1] == "thorough")
 
 def compiled(ir: str, thorough: bool) -> bytes:
     """Object code for a module."""
-    if ir.count("\n") < OWN_PROCESS * (1 if thorough else DRAFT_FACTOR):
+    if ir.count("\n") < SUBPROCESS_LINES * (1 if thorough else DRAFT_FACTOR):
         return compile_ir(ir, thorough)
-    command = [sys.executable, "-P", "-c", WORK, "thorough" if thorough else "quick", *sys.path]
+    command = [sys.executable, "-P", "-c", CHILD_SCRIPT, "thorough" if thorough else "quick", *sys.path]
     try:
         done = subprocess.run(command, input=ir.encode(), capture_output=True, check=True)
     except subprocess.CalledProcessError as failure:

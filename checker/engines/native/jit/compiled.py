@@ -12,12 +12,12 @@ from spectrace.checker.engines.native.jit.objects import kept, load
 from spectrace.checker.fast_dataclass import dataclass
 
 MAX_PREDICATES = 62
-CANONICAL_VERSION = 2  # version of the hashes in signatures.py; saved states are canonical only under the version that saved them
+CANONICAL_VERSION = 2  # version of the hashes in codegen/signatures.py; saved states are canonical only under their own version
 # The functions that are swapped during a search.
 IMPROVED = ("expand", "successors", "check", "screen", "suspects", "touched", "refine", "permute", "key")
 SECONDS_PER_LINE = 50e-6  # approximate time that LLVM takes to optimise a line of IR
 OPTIMISATION_GAIN = 0.4  # fraction of the search time that optimisation saves
-UNROLLED = 1.5  # length of the IR written for optimisation, relative to a draft
+UNROLL_FACTOR = 1.5  # length of the IR written for optimisation, relative to a draft
 
 
 @dataclass
@@ -62,7 +62,7 @@ class Recipe:
     @property
     def optimising(self) -> float:
         """About how many seconds it takes to optimise the modules."""
-        return SECONDS_PER_LINE * self.lines * (UNROLLED if self.draft else 1)
+        return SECONDS_PER_LINE * self.lines * (UNROLL_FACTOR if self.draft else 1)
 
     def drafted(self, seconds: float = 0.0) -> bool:
         """For this running time, would optimisation cost more than it saves?"""
@@ -70,7 +70,7 @@ class Recipe:
 
     def compiled(self, loaded: list[tuple[Any, bool]], write: Callable[[], list[str]]) -> Compiled:
         engines = [engine for engine, _ in loaded]
-        addresses = {n: max(e.get_function_address(n) for e in engines) for n in self.functions}  # 0: it is not in there
+        addresses = {n: max(e.get_function_address(n) for e in engines) for n in self.functions}  # other modules give 0
         worthwhile = math.inf if all(thorough for _, thorough in loaded) else self.optimising / OPTIMISATION_GAIN
         halts = _halts(engines)
         return Compiled(self.layout, addresses, self.sites, self.sorts, engines, halts, worthwhile, write, self.modules)

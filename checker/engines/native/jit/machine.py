@@ -31,7 +31,7 @@ def machine(opt: int = 2) -> Any:
 
 
 def can_extract() -> bool:
-    """Has this processor instructions that extract and deposit bits (BMI2)?"""
+    """Does this processor have instructions that extract and deposit bits (BMI2)?"""
     return "+bmi2" in _processor()[1].split(",")
 
 
@@ -70,7 +70,7 @@ def engine_of(code: bytes) -> Any:
     target, empty = _target().create_target_machine(), llvm.parse_assembly("")  # it only links, so any processor will do
     try:
         engine = llvm.create_mcjit_compiler(empty, target)
-        engine.remove_module(empty)  # to compile it would take longer than to link
+        engine.remove_module(empty)  # compiling it would take longer than linking
         engine.add_object_file(llvm.ObjectFileRef.from_data(code))
         engine.finalize_object()
     except RuntimeError:

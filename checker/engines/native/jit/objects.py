@@ -48,7 +48,7 @@ def kept(name: str, draft: bool) -> tuple[Any, bool] | None:
 
 
 def _key(name: str, thorough: bool) -> str:
-    """The name of optimised code may be that of its draft, which does not tell how this version would write it."""
+    """Optimised code may be named after its draft, which other versions may optimise differently: its key has the version."""
     return f"{machine_key()} {thorough and code_version()} {name}"
 
 

@@ -26,9 +26,10 @@ from spectrace.checker.verdict import Limits, Result, Trace
 
 
 def judge(exploration: Exploration, result: Result, limits: Limits | None) -> Result:
-    """The result of a search that found nothing wrong, after the fairness of the abstract specs was checked, too.
+    """Checks the fairness of the abstract specs after a search that found no violation, and updates its result.
 
-    A fairness condition may refer to a single identity, so the states are needed without symmetry reduction."""
+    A fairness condition may refer to a single identity, so the states are needed without symmetry reduction.
+    """
     plain = Exploration(exploration.instance, symmetry=False, deadlock=False) if exploration.symmetry else exploration
 
     def look() -> Result:
@@ -55,7 +56,7 @@ class Fairness:
     """Checks the fairness of one abstract spec."""
 
     def __init__(self, edges: Edges, r: Refinement) -> None:
-        self.edges, self.promises = edges, AbstractFairness(r)
+        self.edges, self.conditions = edges, AbstractFairness(r)
         check = Check(edges.exploration, r)
         f = Functions(check)
         found = [check.images(part, f, np.arange(part.count, dtype=np.int64)) for part in edges.partitions]
@@ -67,9 +68,9 @@ class Fairness:
 
     def counterexample(self) -> Trace | None:
         """A short fair behaviour that breaks a fairness condition of the abstract spec."""
-        possible = [self.promises.possible(s) for s in self.states]
+        possible = [self.conditions.possible(s) for s in self.states]
         steps = [divmod(int(x), len(self.states)) for x in self.pairs]
-        met = [self.promises.met(self.states[a], self.states[b]) if a != b else frozenset() for a, b in steps]
+        met = [self.conditions.met(self.states[a], self.states[b]) if a != b else frozenset() for a, b in steps]
         for p in sorted(filter(self._is_first, frozenset[FairnessCondition]().union(*possible)), key=lambda p: p.order):
             trace = self._lasso(p, np.array([p in x for x in possible]), np.array([p in x for x in met], bool))
             if trace is not None:

@@ -1,4 +1,4 @@
-"""The state graph for liveness checking, rebuilt from the states that a search has found.  Its kernels are in graph.py.
+"""The state graph for liveness checking, rebuilt from the states that a search has found.  See kernels/graph.py.
 
 Fairness refers to a "way" of an action: the action with the values of its parameters.  So the actions are compiled again as a
 labelled program, which writes the way into extra variables after each successor's state.
@@ -70,7 +70,7 @@ def bare(program: Program, places: StateLayout, actions: tuple[ProgramAction, ..
 
 
 class Edges:
-    """The graph of the states that a search has found.  See graph.py for what the arrays mean."""
+    """The graph of the states that a search has found.  See kernels/graph.py for what the arrays mean."""
 
     def __init__(self, exploration: Exploration, own: bool = False) -> None:
         """own: only with the steps of the protocol, without faults."""
@@ -94,7 +94,7 @@ class Edges:
         expand = self.compile(program, self.places)["expand"]
         callers = [Caller(expand, len(program.actions), self.places, self.words, self.symmetric) for _ in self.partitions]
         self.caller = callers[0]
-        self._survey(callers, exploration.outcome.transitions * max([1, *(len(a.fair) for a in self.instance.actions)]))
+        self._build(callers, exploration.outcome.transitions * max([1, *(len(a.fair) for a in self.instance.actions)]))
 
     def compile(self, program: Program, places: StateLayout, extra: dict[str, list[ir.Expr]] | None = None) -> dict[str, int]:
         """The addresses of the functions of a program."""
@@ -103,7 +103,7 @@ class Edges:
         self.exploration.compiled.engines += found.engines  # kept alive: the search writes to their halt flags
         return found.addresses
 
-    # ── the survey ──
+    # ── building the edges ──
 
     @property
     def symmetric(self) -> bool:
@@ -116,7 +116,7 @@ class Edges:
             raise Full
         self.peak = max(self.peak, size)
 
-    def _survey(self, callers: list[Caller], most: int) -> None:
+    def _build(self, callers: list[Caller], most: int) -> None:
         """Builds the edges.  most: an upper bound on their number."""
         several = len(callers) > 1
         self.need((9 + 8 * several) * self.count + 4 * (1 + self.symmetric) * (1 + several) * most)
@@ -156,7 +156,7 @@ class Edges:
         return part, state - int(self.firsts[part])
 
     def search_id(self, state: int) -> int:
-        """The number that the search has for a state."""
+        """The id of a state in the search."""
         part, local = self.place(state)
         return local * len(self.partitions) + part
 
@@ -203,7 +203,7 @@ class Edges:
         return [{a: b, b: a} if a.sort == b.sort else {} for a, b in pairs]
 
     def way(self, row: Array) -> Rec:
-        """What a row of the table of ways stands for."""
+        """Decodes a row of the table of ways."""
         key = row.tobytes()
         if key not in self._ways:
             self._ways[key] = read(np.frombuffer(key, np.uint64).tolist(), 0, 0, self.places.types[WAY])
@@ -218,7 +218,7 @@ class Edges:
             raise TooManyNames
         return ways, np.array(numbers, np.int32).reshape(len(ways), len(self.neighbours))
 
-    def promise(self, way: Rec) -> FairnessCondition:
+    def condition(self, way: Rec) -> FairnessCondition:
         """The fairness condition that a step of this way fulfils."""
         n, f = self.kinds[int(way.name.split()[1])]
         a = self.instance.actions[n]

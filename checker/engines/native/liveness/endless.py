@@ -23,7 +23,7 @@ from spectrace.checker.engines.native.jit.compiled import MAX_PREDICATES
 from spectrace.checker.engines.native.kernels import graph_fields as g
 from spectrace.checker.engines.native.kernels.fields import NO_PARENT
 from spectrace.checker.engines.native.liveness.edges import Edges, TooManyNames, bare
-from spectrace.checker.engines.native.liveness.lassos import ONE, Lassos
+from spectrace.checker.engines.native.liveness.lassos import NO_MOVES, Lassos
 from spectrace.checker.engines.native.liveness.survey import CYCLE_KERNELS, GRAPH_KERNELS, Array
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.engines.native.searching.memory import address_of
@@ -105,7 +105,7 @@ class Judge:
         return places, self.edges.compile(bare(self.exploration.program, places), places, functions)
 
     def marks(self, t: Temporal, envs: list[Env]) -> Array:
-        """The marks (BEGINS, STAYS, VISITS; see graph_fields.py) of each state, for each valuation of the outer `forall`."""
+        """The marks (kernels/graph_fields.py) of each state, for each valuation of the outer `forall`."""
         (places, functions), n = self._truths, self.instance.temporal.index(t)
         names = [f"{name} of {t.name}" for name, _ in t.binders]
         given = [[w for var, v in zip(names, env.values(), strict=True) for w in pack(places.types[var], v)] for env in envs]
@@ -132,10 +132,10 @@ class Judge:
     # ── liveness ──
 
     def cases(self, t: Temporal) -> Iterator[tuple[list[Env], Array]]:
-        """The valuations of the outer `forall`, and how permutations map them to each other (see cycles.py).  With symmetry,
-        each orbit is checked as a whole; without, one representative of it."""
+        """The valuations of the outer `forall`, and how permutations map them to each other (see kernels/cycles.py).  With
+        symmetry, each orbit is checked as a whole; without, one representative of it."""
         if not self.exploration.symmetry:
-            yield from (([env], ONE) for env in representatives(t))
+            yield from (([env], NO_MOVES) for env in representatives(t))
             return
         envs = {tuple(env.values()): env for env in cases(t)}
         found, numbers = exchanges(envs, self.edges.neighbours)

@@ -17,7 +17,7 @@ from spectrace.checker.engines.native.liveness.walk import Walk
 from spectrace.checker.engines.native.searching.memory import Region
 
 NODE_BYTES = 40  # approximate memory per node
-ONE = np.zeros((1, 1), np.int32)  # the moves of a property without cases
+NO_MOVES = np.zeros((1, 1), np.int32)  # `moves` for a property without an outer `forall`
 
 
 class Lassos:
@@ -26,19 +26,19 @@ class Lassos:
     def __init__(self, edges: Edges) -> None:
         self.edges, self.search = edges, edges.search
 
-    def find(self, marks: Array, moves: Array = ONE, left_out: Array | None = None) -> tuple[Lasso, Walk] | None:
+    def find(self, marks: Array, moves: Array = NO_MOVES, left_out: Array | None = None) -> tuple[Lasso, Walk] | None:
         """A short lasso that starts in a node marked BEGINS, then stays in nodes marked STAYS, and visits a node marked VISITS
         infinitely often.
 
-        `marks`: one for each node; modified in place.  `moves`: see cycles.py.  `left_out`: for each edge, whether the lasso must
-        avoid it once it has begun.  Such an edge still counts as enabled for fairness.
+        `marks`: one for each node; modified in place.  `moves`: see kernels/cycles.py.  `left_out`: for each edge, whether the
+        lasso must avoid it once it has begun.  Such an edge still counts as enabled for fairness.
         """
         edges = self.edges
         targets = edges.targets if left_out is None else np.where(left_out, np.int32(-1), edges.targets)
         idle = edges.idle if moves.shape[1] == 1 else np.repeat(edges.idle, moves.shape[1])
         marks[(idle != 0) & (marks & (g.STAYS | g.VISITS) == g.STAYS | g.VISITS)] |= g.STOPS
         zone = np.where(marks & g.STAYS, np.int32(1), np.int32(-1))
-        self._sift(marks, zone, targets, moves)
+        self._mark_fair(marks, zone, targets, moves)
         walk = Walk(edges, targets, moves)
 
         def cycle(start: int) -> Cycle:
@@ -69,7 +69,7 @@ class Lassos:
                 return exchanged, fewest
         return np.zeros((self.edges.ways.count, 0), np.int32), self.edges.ways.count
 
-    def _sift(self, marks: Array, zone: Array, targets: Array, moves: Array) -> None:
+    def _mark_fair(self, marks: Array, zone: Array, targets: Array, moves: Array) -> None:
         """Marks the nodes that a fair behaviour can visit infinitely often, by refining strongly connected components."""
         edges, n = self.edges, len(zone)
         exchanged, fewest = self._exchanged
@@ -111,7 +111,9 @@ class Lassos:
             node, way = int(end), list[int]()  # edges
             while before[node] > 0:
                 last = int(before[node]) - 1
-                way.append(next(e for e in self._between(last // cases, node // cases, targets) if walk.leads(last, e) == node))
+                way.append(
+                    next(e for e in self._between(last // cases, node // cases, targets) if walk.node_after(last, e) == node)
+                )
                 node = last
             state, case = divmod(node, cases)
             while (parent := int(edges.parents[state])) != NO_PARENT:

@@ -1,4 +1,4 @@
-"""Recomputes the outgoing edges of the states of one partition (see graph.py).  Each partition can have its own thread."""
+"""Recomputes the outgoing edges of the states of one partition (kernels/graph.py).  Each partition can have its own thread."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ GRAPH_KERNELS, CYCLE_KERNELS = kernels("graph"), kernels("cycles")
 FAIR, WAY = "fair#", "way#"  # variables of a labelled program (see edges.py)
 FIRST_CAP = 4 * g.BATCH  # initial capacity of the successor buffer
 FIRST_ROOM = 1 << 10  # initial capacity of the tables of ways and of permutations
-RECENT = 1 << 12  # size of a cache of successors, to avoid canonising one repeatedly
+RECENT_ROWS = 1 << 12  # size of a cache of successors, to avoid canonising one repeatedly
 
 Array = NDArray[Any]
 
@@ -33,7 +33,7 @@ class Table:
         return np.zeros((rows, self.words), np.int64), np.zeros(4 * rows, np.int64)
 
     def grow(self, used: int | None = None) -> None:
-        """Makes more room.  `used`: the rows in use, if not all are."""
+        """Enlarges the table.  `used`: the rows in use, if not all are."""
         old = self.rows[:used]
         self.rows, self.slots = self._room(4 * len(self.rows))
         GRAPH_KERNELS.rehash(old, self.rows, self.slots)
@@ -55,8 +55,8 @@ class Caller:
         self.places, self.words, self.symmetric = places, words, symmetric
         self.q = q = np.zeros(g.Q_FIELDS, np.int64)
         self.row, self.stats = np.zeros(places.words, np.uint64), np.zeros(max(1, actions), np.int64)
-        self.event, self.recent = np.zeros(4, np.int64), np.zeros(RECENT * (words + 1), np.uint64)
-        q[g.EXPAND], q[g.WIDTH], q[g.RECENT_MASK] = expand, places.words, RECENT - 1
+        self.event, self.recent = np.zeros(4, np.int64), np.zeros(RECENT_ROWS * (words + 1), np.uint64)
+        q[g.EXPAND], q[g.WIDTH], q[g.RECENT_MASK] = expand, places.words, RECENT_ROWS - 1
         q[g.ROW], q[g.STATS], q[g.EVENT], q[g.RECENT] = map(address_of, (self.row, self.stats, self.event, self.recent))
         q[g.FAIR], q[g.WAY] = places.slots[FAIR].word, places.slots[WAY].word
         q[g.WAY_WORDS] = places.words - places.slots[WAY].word
@@ -83,7 +83,7 @@ class Survey:
         self.ways, self.permutations = Table(int(caller.q[g.WAY_WORDS])), Table(max(1, elements))
 
     def run(self, parts: Array, firsts: Array, part: int, idle: Array) -> None:
-        """Ends early if the search is halted."""
+        """Computes the edges.  Ends early if the search is halted."""
         at = np.zeros(g.AT_FIELDS, np.int64)
         at[g.AT] = firsts[part]
         while status := GRAPH_KERNELS.find_edges(

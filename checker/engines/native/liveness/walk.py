@@ -25,13 +25,13 @@ Place = tuple[int, tuple[int, ...], int]  # (state, the walk's name for each ide
 
 
 class Walk:
-    """Numbers the places that were visited.  `targets`, `moves`: see graph.py and cycles.py."""
+    """Numbers the places that were visited.  `targets`, `moves`: see kernels/graph.py and kernels/cycles.py."""
 
     def __init__(self, edges: Edges, targets: Array, moves: Array) -> None:
         self.edges, self.targets, self.moves, self.cases = edges, targets, moves, int(moves.shape[1])
         self.places, self.numbers = list[Place](), dict[Place, int]()
         self.known: dict[int, list[tuple[int | None, frozenset[FairnessCondition]]]] = {}
-        self.promises: dict[tuple[Rec, tuple[int, ...]], frozenset[FairnessCondition]] = {}
+        self.conditions: dict[tuple[Rec, tuple[int, ...]], frozenset[FairnessCondition]] = {}
         self.states: dict[int, State] = {}
         self.inverses: dict[int, list[int]] = {}  # of permutations, by their numbers
 
@@ -61,7 +61,7 @@ class Walk:
     def case_before(self, edge: int, case: int) -> int:
         return next(x for x in range(self.cases) if self.case_after(edge, x) == case)
 
-    def leads(self, node: int, edge: int) -> int:
+    def node_after(self, node: int, edge: int) -> int:
         """The node to which an edge leads from a node."""
         return int(self.edges.targets[edge]) * self.cases + self.case_after(edge, node % self.cases)
 
@@ -86,23 +86,23 @@ class Walk:
     def _steps(self, n: int) -> Iterator[tuple[int | None, frozenset[FairnessCondition]]]:
         state, names, _ = self.places[n]
         for edge, way in self.edges.steps(state):
-            yield None if self.targets[edge] < 0 else self.after(n, edge), self._kept(way, names)
+            yield None if self.targets[edge] < 0 else self.after(n, edge), self._fulfilled(way, names)
 
-    def _kept(self, way: Rec | None, names: tuple[int, ...]) -> frozenset[FairnessCondition]:
+    def _fulfilled(self, way: Rec | None, names: tuple[int, ...]) -> frozenset[FairnessCondition]:
         if way is None:
             return frozenset()
-        if (way, names) not in self.promises:
-            self.promises[way, names] = frozenset([self.edges.promise(renamed(way, self._called(names)))])
-        return self.promises[way, names]
+        if (way, names) not in self.conditions:
+            self.conditions[way, names] = frozenset([self.edges.condition(renamed(way, self._renaming(names)))])
+        return self.conditions[way, names]
 
-    def _called(self, names: tuple[int, ...]) -> dict[Id, Id]:
+    def _renaming(self, names: tuple[int, ...]) -> dict[Id, Id]:
         return {x: self.edges.elements[i] for x, i in zip(self.edges.elements, names, strict=True)}
 
     def state(self, n: int) -> State:
         state, names, _ = self.places[n]
         if state not in self.states:
             self.states[state] = self.edges.state(state)
-        how = self._called(names)
+        how = self._renaming(names)
         return {var: renamed(v, how) for var, v in self.states[state].items()} if how else self.states[state]
 
     def same(self, a: int, b: int) -> bool:

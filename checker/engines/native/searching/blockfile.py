@@ -1,4 +1,4 @@
-"""Append-only files of sorted rows, in blocks that can be read independently (see blocks.py).
+"""Append-only files of sorted rows, in blocks that can be read independently (see kernels/blocks.py).
 
 Invariant: an index that `put` returned stays valid.  Several threads may read and add at the same time.
 """
@@ -26,8 +26,8 @@ BLOCK_KERNELS = kernels("blocks")
 BLOCK_ROWS = 1 << 11  # rows of a block; fewer if they are wide
 BLOCK_BYTES = 1 << 20  # upper limit on the unpacked size of a block
 READ_BYTES = 4 << 20  # bytes that are read at once
-GAP = 1 << 16  # bytes between two blocks that are read rather than skipped
-SLACK = 8  # padding after each block, which kernels may read and write
+MAX_GAP = 1 << 16  # a gap of up to this many bytes between two blocks is read, not skipped
+PADDING = 8  # padding after each block, which kernels may read and write
 
 Index = NDArray[np.uint64]  # an entry for each block
 
@@ -63,8 +63,8 @@ def count_less(rows: Rows, row: Rows) -> int:
     return BLOCK_KERNELS.count_less(address_of(rows), len(rows), rows.shape[1], address_of(row))
 
 
-def opened(path: Path) -> int:
-    """The descriptor of a file that can be read and written; it is made if it is missing.  Raises OSError."""
+def open_file(path: Path) -> int:
+    """Opens a file for reading and writing, creating it if necessary.  Returns its descriptor.  Raises OSError."""
     return os.open(path, os.O_RDWR | os.O_CREAT, 0o666)
 
 
@@ -80,8 +80,8 @@ def packed(rows: Rows) -> tuple[NDArray[np.uint8], Index]:
     """Packs sorted rows into blocks.  Returns the bytes, and an index with offsets relative to their start."""
     (n, words), most = rows.shape, block_rows(rows.shape[1])
     index = np.empty((-(-n // most), 2 * words + 3), np.uint64)
-    data = np.empty(n * words * 8 + n * words // 2 + len(index) + SLACK, np.uint8)
-    size = BLOCK_KERNELS.pack(address_of(rows), n, words, most, address_of(data), address_of(index)) + SLACK
+    data = np.empty(n * words * 8 + n * words // 2 + len(index) + PADDING, np.uint8)
+    size = BLOCK_KERNELS.pack(address_of(rows), n, words, most, address_of(data), address_of(index)) + PADDING
     return data[:size], index
 
 
@@ -90,7 +90,7 @@ class BlockFile:
 
     def __init__(self, path: Path, words: int, size: int = 0, spare: int = 0) -> None:
         self.path, self.words, self.size, self.spare, self.most = path, words, size, spare, block_rows(words)
-        self._file = opened(path)
+        self._file = open_file(path)
         self._lock = threading.Lock()
         os.ftruncate(self._file, size)
 
@@ -103,7 +103,7 @@ class BlockFile:
         return self.add(*packed(rows))
 
     def add(self, data: NDArray[np.uint8], index: Index) -> Index:
-        """Adds what `packed` made; returns the index of these blocks.  Raises OSError."""
+        """Adds the result of `packed`; returns the index of these blocks.  Raises OSError."""
         if self.spare and shutil.disk_usage(self.path.parent).free < self.spare + len(data):
             raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC), str(self.path))
         with self._lock:
@@ -142,13 +142,13 @@ class BlockFile:
         """Reads nearby blocks together.  Yields the bytes, their offset in the file, and the index of their blocks."""
         starts = index[:, 2 * self.words + b.OFFSET].astype(np.int64)
         ends = starts + index[:, 2 * self.words + b.BYTES].astype(np.int64)
-        apart = (starts[1:] < ends[:-1]) | (starts[1:] > ends[:-1] + GAP)
+        apart = (starts[1:] < ends[:-1]) | (starts[1:] > ends[:-1] + MAX_GAP)
         first = 0
         for last in (*(np.flatnonzero(apart) + 1).tolist(), len(index)):
             while first < last:
                 start = int(starts[first])
                 stop = first + max(1, int(np.searchsorted(ends[first:last], start + READ_BYTES)))
-                yield self._bytes(start, int(ends[stop - 1]) + SLACK), start, index[first:stop]
+                yield self._bytes(start, int(ends[stop - 1]) + PADDING), start, index[first:stop]
                 first = stop
 
     def _bytes(self, start: int, end: int) -> NDArray[np.uint8]:
@@ -169,4 +169,4 @@ class BlockFile:
         os.close(self._file)
 
 
-__all__ = ["BLOCK_KERNELS", "BlockFile", "Index", "block_rows", "count_less", "merged", "opened", "packed", "sort", "write"]
+__all__ = ["BLOCK_KERNELS", "BlockFile", "Index", "block_rows", "count_less", "merged", "open_file", "packed", "sort", "write"]

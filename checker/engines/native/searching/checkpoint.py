@@ -1,8 +1,8 @@
-"""Finished levels of a search in a folder, so that a later search can go on from there.
+"""Finished levels of a search in a folder, so that a later search can resume from them.
 
-Files: `states`, the rows, level by level; `parents`, for each row the number of its parent; and `checkpoint.json`,
-which says how much of them is valid.  The first two only grow, and the third is replaced as a whole after they have reached the
-disk.  So whatever ends the search, the folder holds the last levels that were committed.
+Files: `states`, the rows, level by level; `parents`, the number of each row's parent; and `checkpoint.json`, which records how
+much of both is valid.  The first two are append-only; the third is replaced atomically after they have been synced.  So
+however the search ends, the folder holds the last levels that were committed.
 """
 
 from __future__ import annotations
@@ -29,10 +29,10 @@ from spectrace.checker.engines.native.searching.partition import Partition, Rows
 from spectrace.checker.exits import Error
 from spectrace.checker.files import flush, replace
 
-FORMAT, SORTED, SHARED = FORMATS = 1, 2, 3  # states as they were found; sorted (levels.py); on several machines
-NEW = ".new"  # ends the names of files that will replace those of a search with less room
+FORMAT, SORTED, SHARED = FORMATS = 1, 2, 3  # states in the order found; sorted (levels.py); on several machines
+NEW_SUFFIX = ".new"  # suffix of files that will replace those of a search with less room
 FILES = ("checkpoint.json", "states", "parents", "states.new", "parents.new", "sorted", "index", "runs", "received", "lock")
-MARK = b"spectrace\n"  # in the file `lock`: the files of these names are ours
+LOCK_CONTENT = b"spectrace\n"  # content of the file `lock`: shows that spectrace wrote the FILES in this folder
 FIRST_SAVE_SECONDS = 0.1  # seconds until the first levels are saved
 CHUNK = 1 << 20  # states that are read, or renumbered, at once
 
@@ -41,7 +41,7 @@ Ids = NDArray[np.uint32]
 
 @dataclass
 class Saved:
-    """What a search has to know to go on: the ends of its levels, its counters, and its witnesses."""
+    """What a search needs to resume: the ends of its levels, its counters, and its witnesses."""
 
     ends: list[int] = field(default_factory=list)
     transitions: int = 0
@@ -52,19 +52,20 @@ class Saved:
 
     @staticmethod
     def of(search: dict[str, Any]) -> Saved:
-        """What `vars` gave."""
+        """The inverse of `vars`."""
         return Saved(**{**search, "witnesses": {which: (state, depth) for which, (state, depth) in search["witnesses"].items()}})
 
 
 class Unusable(Error):
-    """A folder in which no search can begin, or that this one cannot go on with."""
+    """A folder in which this search can neither begin nor resume."""
 
 
 @dataclass(frozen=True)
 class Folder:
-    """Where a search saves its levels.  goes_on: from those that are there.
+    """Where a search saves its levels.  goes_on: the search starts from the levels that are there.
 
-    about: what is explored, by name; same: hashes of what is too long to show.  Both have to be equal when a search goes on."""
+    about: the settings of the search, by name.  same: hashes of what is too long to show.  Both must be unchanged to resume.
+    """
 
     path: Path
     goes_on: bool
@@ -73,20 +74,19 @@ class Folder:
     version: str
     spare: int = 0  # bytes on the disk that are left free
     temporary: bool = False  # are the files removed when there is a verdict?
-    made: bool = False  # and the folder, too?
-    resumable: bool = True  # can a later search go on from there?
-    shared: bool = False  # is it of a search on several machines?
-    rooms: dict[str, int] = field(default_factory=dict)  # the sizes that the spec leaves out, as the states are stored
-    replaces: bool = False  # does it hold the same search with less room?  That stays valid until levels are committed
+    made: bool = False  # is the folder itself removed, too?
+    resumable: bool = True  # can a later search resume from it?
+    shared: bool = False  # is the search distributed over several machines?
+    rooms: dict[str, int] = field(default_factory=dict)  # the sizes that the spec leaves out, as used for the stored states
+    replaces: bool = False  # it holds the same search with less room, which stays valid until the next commit
 
     @property
     def file(self) -> Path:
         return self.path / "checkpoint.json"
 
     def read(self, places: str) -> tuple[int, dict[str, Any]] | None:
-        """The format of what was saved, and what a search has to know to go on; None if a new one begins.
-
-        places: a hash of where a row has which variable.  Raises Unusable, OSError."""
+        """The format and the data of the saved search; None if a new search begins.  places: a hash of the state layout.
+        Raises Unusable, OSError."""
         if self.replaces:
             return None
         if not self.goes_on:
@@ -125,7 +125,7 @@ class Folder:
             raise Unusable(f"{self.path} holds a saved search", hint)
 
     def remove(self) -> None:
-        """Removes what searches have written, and maybe the folder."""
+        """Removes the files of the search, and the folder if `made` is set."""
         with suppress(OSError):
             for name in FILES:
                 (self.path / name).unlink(missing_ok=True)
@@ -140,7 +140,7 @@ class Folder:
         self._mark()
         file = os.open(self.path / "lock", os.O_RDWR | os.O_CREAT, 0o666)
         try:
-            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)  # it ends with the process
+            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)  # the lock is released when the process ends
         except BlockingIOError:
             os.close(file)
             raise Unusable(f"another search uses {self.path}") from None
@@ -149,20 +149,20 @@ class Folder:
         return partial(os.close, file)
 
     def _mark(self) -> None:
-        """Marks the folder as one of a search.  Raises Unusable if that would replace a file of the user, OSError."""
+        """Marks the folder as belonging to a search.  Raises OSError, or Unusable if a file of the user would be replaced."""
         lock = self.path / "lock"
         size = lock.stat().st_size if lock.is_file() else None
-        if size == len(MARK) and lock.read_bytes() == MARK:
+        if size == len(LOCK_CONTENT) and lock.read_bytes() == LOCK_CONTENT:
             return
         if self.goes_on and not self.file.exists():
             raise Unusable(f"{self.path} holds no saved search", "--save FOLDER makes one")
         for name in ("lock",) if self.goes_on else FILES:
             if os.path.lexists(self.path / name) and (name, size) != ("lock", 0):
                 raise Unusable(f"a search would replace {self.path / name}", "name a new or empty folder")
-        lock.write_bytes(MARK)
+        lock.write_bytes(LOCK_CONTENT)
 
     def write(self, version: int, places: str, search: dict[str, Any]) -> None:
-        """Replaces what the next search has to know.  Raises OSError."""
+        """Replaces checkpoint.json.  Raises OSError."""
         data = {"format": version, "version": self.version, "about": self.about, "same": self._same(places), "search": search}
         replace(self.file, json.dumps({**data, "rooms": self.rooms}))
 
@@ -179,9 +179,10 @@ def saved_rooms(path: Path) -> dict[str, Any]:
 
 @dataclass(frozen=True)
 class Numbers:
-    """Saved numbers of the last level's states in one partition: `first` is the first of them, and has the number `start`.
+    """The numbers in the checkpoint of one partition's states in the last level.  Local state `first` has the number `start`.
 
-    After a partition was split they are listed, as they are in no order."""
+    listed: all the numbers, if they are not consecutive because a partition was split.
+    """
 
     first: int
     start: int
@@ -192,18 +193,19 @@ class Numbers:
 
 
 class Checkpoint:
-    """An open folder with finished levels.  saved: what was there.
+    """An open folder with finished levels.  saved: its content when it was opened.
 
-    A thread of its own writes, while the search goes on.  Its errors are raised by the next call of `due`, `add` or `commit`."""
+    A background thread writes while the search continues.  Its errors are raised by the next call of `due`, `add` or `commit`.
+    """
 
     def __init__(self, folder: Folder, words: int, places: str, saved: Saved | None = None) -> None:
         self.folder, self.words, self.places, self.saved = folder, words, places, saved
-        self.committed = saved is not None or (folder.replaces and folder.file.exists())  # can a later search go on from here?
+        self.committed = saved is not None or (folder.replaces and folder.file.exists())  # can a later search resume from here?
         self.written = saved.ends[-1] if saved else 0
         self.witnesses = dict(saved.witnesses) if saved else {}
         self._numbers: list[Numbers] = []  # in each partition
         self._last, self._pause = time.perf_counter(), FIRST_SAVE_SECONDS
-        names = [folder.path / (name + NEW * folder.replaces) for name in ("states", "parents")]
+        names = [folder.path / (name + NEW_SUFFIX * folder.replaces) for name in ("states", "parents")]
         self._new = names if folder.replaces else []
         self._files = [open(name, "r+b" if saved else "wb") for name in names]  # noqa: SIM115
         for file, width in zip(self._files, (8 * words, 4), strict=True):
@@ -227,7 +229,7 @@ class Checkpoint:
             yield (self.read(at, min(at + CHUNK, last))[0] for at in range(first, last, CHUNK))
 
     def known(self) -> Known:
-        """What was known at the end of the last saved level."""
+        """The counters and witnesses at the end of the last saved level."""
         s = self.saved or Saved()
         witnesses = {
             which: ([int(w) for w in self.read(state, state + 1)[0][0]], at) for which, (state, at) in s.witnesses.items()
@@ -245,34 +247,34 @@ class Checkpoint:
         """Writes the levels that are finished and not yet written.  With several partitions call it at the end of each level."""
         if len(parts) == 1:
             new = slice(self.written, ends[-1])
-            self._later(self._append, parts[0].rows()[new], parts[0].parent_ids()[new])
+            self._in_background(self._append, parts[0].rows()[new], parts[0].parent_ids()[new])
             self.written = ends[-1]
         else:
             numbers = []
             for part in parts:
                 new = slice(part.source, part.end)
-                for at in range(new.start, new.stop, CHUNK):  # the arrays made on the way are as long
+                for at in range(new.start, new.stop, CHUNK):  # in chunks, to keep temporary arrays small
                     some = slice(at, min(at + CHUNK, new.stop))
-                    self._later(self._append_renumbered, part.rows()[some], part.parent_ids()[some], self._numbers)
+                    self._in_background(self._append_renumbered, part.rows()[some], part.parent_ids()[some], self._numbers)
                 numbers.append(Numbers(part.source, self.written))
                 self.written += part.end - part.source
             self._numbers = numbers
         for which, (state, depth) in witnesses.items():
-            if which not in self.witnesses:  # it is in the last level that was written, or there is one partition
+            if which not in self.witnesses:  # its state is in the level just written, or there is one partition
                 number = state if len(parts) == 1 else self._numbers[state % len(parts)].of(state // len(parts))
                 self.witnesses = {**self.witnesses, which: (number, depth)}
 
     def take(self, pieces: Iterator[tuple[Rows, Ids]], witnesses: dict[int, tuple[int, int]]) -> Iterator[tuple[Rows, Ids]]:
-        """Writes the first levels as they pass, in pieces.  witnesses: among them."""
+        """Writes the first levels piece by piece, and yields the pieces again.  witnesses: those in these levels."""
         self.witnesses = dict(witnesses)
         for rows, parents in pieces:
             self._append(rows, parents)
             self.written += len(rows)
             yield rows, parents
 
-    def dealt(self, names: Ids, first: int, last: int, parts: int) -> None:
-        """The states have moved from one partition to several.  names: their new ids; first, last: the latest level."""
-        latest = names[first:last]
+    def renumber(self, new_ids: Ids, first: int, last: int, parts: int) -> None:
+        """Records that one partition was split.  new_ids: of all states.  first, last: the bounds of the latest level."""
+        latest = new_ids[first:last]
         owners, places = latest % parts, latest // parts
         self._numbers = []
         for me in range(parts):
@@ -280,7 +282,7 @@ class Checkpoint:
             self._numbers.append(Numbers(int(places[mine[0]]) if len(mine) else 0, 0, (first + mine).astype(np.uint32)))
 
     def _append_renumbered(self, rows: Rows, parents: Ids, numbers: list[Numbers]) -> None:
-        """The same for ids of parents, which are in the level before."""
+        """Like `_append`, but translates the ids of parents, which are in the previous level, to their saved numbers."""
         n = len(numbers)
         places = parents // np.uint32(n)
         owners = parents - places * np.uint32(n)
@@ -296,9 +298,9 @@ class Checkpoint:
             file.write(np.ascontiguousarray(data).data)
 
     def commit(self, ends: list[int], known: Known) -> None:
-        """Makes what was written valid, with the counters of the end of its last level.  Raises OSError."""
+        """Makes the written levels valid, with the counters at the end of the last one.  Raises OSError."""
         saved = Saved(list(ends), known.transitions, known.stats, known.cut, known.outside, self.witnesses)
-        self._later(self._commit, saved)
+        self._in_background(self._commit, saved)
 
     def _commit(self, saved: Saved) -> None:
         began = time.perf_counter()
@@ -314,12 +316,12 @@ class Checkpoint:
         self._last = time.perf_counter()
         self._pause = max(FIRST_SAVE_SECONDS, self._last - began)
 
-    def _later(self, work: Callable[..., None], *args: Any) -> None:
+    def _in_background(self, work: Callable[..., None], *args: Any) -> None:
         self._raise_errors()
         self._todo.append(self._writer.submit(self._unless_broken, work, *args))
 
     def _unless_broken(self, work: Callable[..., None], *args: Any) -> None:
-        """What comes after an error would build on what was not written."""
+        """Skips all work after an error, since it would build on data that was not written."""
         if not self._broken:
             self._broken = True
             work(*args)
@@ -333,7 +335,7 @@ class Checkpoint:
         """Waits until everything is written."""
         self._writer.shutdown()
         for file in self._files:
-            with suppress(OSError):  # what the disk did not take was not committed either
+            with suppress(OSError):  # data that could not be written was not committed either
                 file.close()
         for name in self._new:
             name.unlink(missing_ok=True)

@@ -1,7 +1,7 @@
 """The search from disk, for states that do not fit into memory.
 
 Each finished level is sorted and stored in blocks (levels.py).  Threads read the last level in chunks.  Each inserts successors
-into a partition of its own, which holds nothing else, and writes them sorted to a file when its memory is full.  At the end of
+into its own partition, which holds nothing else, and writes them sorted to a file when its memory is full.  At the end of
 the level all these lists are merged, and states of earlier levels are dropped.
 
 Invariant: counts, events and paths are those of a search in memory.  A path is found backwards, level by level.
@@ -41,8 +41,8 @@ from spectrace.checker.limits import Limits, Progress
 CHUNK = 1 << 16  # states that a thread reads at once; fewer with little memory
 MERGE_STATES = 1 << 21  # states that a thread merges at once; fewer with little memory
 SUCCESSOR_SHARE = 0.75  # fraction of the memory for successors; the rest is for merging
-BUFFERS = 4  # a thread needs this many times the size of its buffers; with less memory, fewer threads run
-SLICE = 1 << 20  # transitions between checks of the limits
+BUFFER_FACTOR = 4  # a thread needs this many times the size of its buffers; with less memory, fewer threads run
+SLICE_TRANSITIONS = 1 << 20  # transitions between checks of the limits
 PARALLEL_LEVEL = 1 << 16  # level size from which several threads are faster
 
 
@@ -116,7 +116,7 @@ class External(States):
         better: tuple[float, Callable[[], Kernel]] | None = None,
     ) -> None:
         super().__init__(kernel, int(SUCCESSOR_SHARE * memory))
-        threads = max(1, min(threads, int(SUCCESSOR_SHARE * memory) // (BUFFERS * self._parts[0].buffer_bytes)))
+        threads = max(1, min(threads, int(SUCCESSOR_SHARE * memory) // (BUFFER_FACTOR * self._parts[0].buffer_bytes)))
         self._share = self._parts[0].memory = int(SUCCESSOR_SHARE * memory) // threads
         self.limits, self.threads, self.levels, self.progress, self.clock = limits, threads, levels, progress, clock
         self._end, self._cpu, self.better = clock.end, clock.cpu, better
@@ -124,25 +124,25 @@ class External(States):
         words, rows = kernel.words, block_rows(kernel.words)
         self._blocks = max(1, min(CHUNK, self._share // (256 * words)) // rows)  # in a chunk
         self._chunk = self._blocks * rows
-        self._together = max(rows, min(MERGE_STATES, int(memory - SUCCESSOR_SHARE * memory) // threads // (64 * words)))
+        self._merge_rows = max(rows, min(MERGE_STATES, int(memory - SUCCESSOR_SHARE * memory) // threads // (64 * words)))
         self._runs = BlockFile(levels.folder.path / "runs", words, 0, levels.folder.spare)
-        self._filed: list[Index] = []
-        self._before, self._known = known, known  # known: at the end of the last level
+        self._run_indices: list[Index] = []
+        self._before, self._known = known, known  # counters at the start, and after the last finished level
         self._found = Findings(kernel.stop, kernel.watch)
-        self._named: list[tuple[Rows, int]] = []  # states that have an id, with their depths
-        witnesses = {which: (self._name(row, depth), depth) for which, (row, depth) in known.witnesses.items()}
-        self._found.know(witnesses)
-        self._best: dict[int, tuple[int, ...]] = {}  # the least state for each event in this level
+        self._rows_by_id: list[tuple[Rows, int]] = []  # states that have an id, with their depths
+        witnesses = {which: (self._new_id(row, depth), depth) for which, (row, depth) in known.witnesses.items()}
+        self._found.restore(witnesses)
+        self._event_rows: dict[int, tuple[int, ...]] = {}  # the least state for each event in this level
         self._lock = threading.Lock()
         self._pool = ThreadPoolExecutor(threads)
         self._todo: Iterator[Index] = iter(())
-        self._left = self._merged = 0  # states of this level to be expanded, and new ones found
+        self._left = self._merged = 0  # states of this level still to expand; new states found
         self._exhausted, self._peak, self._reported = False, 0, time.perf_counter()
 
     # -- running
 
     def take(self, levels: Iterable[Iterable[Rows]]) -> str | None:
-        """Stores the levels to begin with.  Their rows may be sorted in place.  Returns what stopped it, if anything did."""
+        """Stores the first levels.  Their rows may be sorted in place.  Returns the reason if it was stopped."""
         with self._halt(self._end):
             return self._unless_stopped(partial(self._take, levels))
 
@@ -151,7 +151,7 @@ class External(States):
         with self._halt(self._end):
             stopped = self._unless_stopped(self._search)
         if stopped not in ("done", "event"):
-            self._judge(len(self.levels.sizes) - 1)
+            self._collect_events(len(self.levels.sizes) - 1)
             self._save()
         self._runs.cut()
         return self._outcome(stopped)
@@ -169,7 +169,7 @@ class External(States):
     def _search(self) -> str:
         for part in self._parts:
             part.recent[:] = self.levels.file.rows(self.levels.level(0)[:1])[0]  # any known state
-            part.forget(self._chunk, FIRST_BITS)
+            part.clear(self._chunk, FIRST_BITS)
         while True:
             level = len(self.levels.sizes) - 1
             if self.limits.max_depth is not None and level >= self.limits.max_depth:
@@ -183,13 +183,13 @@ class External(States):
                 return stopped
 
     def _end_level(self, level: int, index: Index) -> str | None:
-        self._judge(level)
+        self._collect_events(level)
         self._exhausted = not len(index)
         if len(index):
             self.levels.add(index)
-        self._known = self._now()
+        self._known = self._current_counters()
         for part in self._parts:
-            part.forget(self._chunk, FIRST_BITS)
+            part.clear(self._chunk, FIRST_BITS)
         if self._found.events:
             return "event"
         if self._exhausted:
@@ -231,7 +231,7 @@ class External(States):
             return next(self._todo, None)
 
     def _work(self, part: Partition) -> None:
-        """Finds the successors of one chunk after the other."""
+        """Expands chunks until none is left."""
         try:
             while (chunk := self._next()) is not None:
                 self._explore(part, self.levels.file.read(chunk, part.arena.address))
@@ -243,54 +243,54 @@ class External(States):
     def _explore(self, part: Partition, n: int) -> None:
         """Expands the first `n` rows of a partition."""
         part.put(SOURCE=0, END=n)
-        while (status := part.explore(SLICE)) != k.LEVEL_DONE:
+        while (status := part.explore(SLICE_TRANSITIONS)) != k.LEVEL_DONE:
             if status == k.ARENA_FULL:
                 self._write(part)
             elif status == k.BUFFER_FULL and not part.enlarge():
                 raise Stopped("memory")
-            self._check()
-        self._note(part)
+            self._check_halt()
+        self._take_events(part)
         with self._lock:
             self._left -= n
 
-    def _check(self) -> None:
+    def _check_halt(self) -> None:
         """Raises Stopped if the search has to end."""
         if self._halt.interrupted:
             raise Stopped("interrupt")
         if self._halt.cell[0]:
             raise Stopped("time")
 
-    def _note(self, part: Partition) -> None:
+    def _take_events(self, part: Partition) -> None:
         """Keeps the events that the kernels recorded, before their rows are overwritten."""
-        for place, state in part.take_best().items():
+        for place, state in part.take_events().items():
             row = tuple(int(word) for word in part.rows()[state])
             with self._lock:
-                self._best[place] = min(row, self._best.get(place, row))
+                self._event_rows[place] = min(row, self._event_rows.get(place, row))
 
     def _write(self, part: Partition) -> None:
-        """Writes the successors in a partition to the file, and makes room for others."""
-        self._note(part)
+        """Writes the successors in a partition to the file, and empties the partition."""
+        self._take_events(part)
         rows = part.rows()[self._chunk :]
         if not len(rows):
             raise Stopped("memory")
         sort(rows)
-        self._filed.append(self._put(self._runs, rows))
-        part.forget(self._chunk, part.bits)
+        self._run_indices.append(self._put(self._runs, rows))
+        part.clear(self._chunk, part.bits)
 
     def _put(self, file: BlockFile, rows: Rows) -> Index:
-        return np.concatenate([file.put(rows[i : i + self._together]) for i in range(0, len(rows), self._together)])
+        return np.concatenate([file.put(rows[i : i + self._merge_rows]) for i in range(0, len(rows), self._merge_rows)])
 
     # -- merging
 
     def _lists(self) -> list[InMemory | InFile]:
         """The sorted lists of all successors."""
-        lists: list[InMemory | InFile] = [InFile(self._runs, index) for index in self._filed]
-        self._filed = []
+        lists: list[InMemory | InFile] = [InFile(self._runs, index) for index in self._run_indices]
+        self._run_indices = []
         return lists + [InMemory(part.rows()[self._chunk :]) for part in self._parts]
 
     def _merge(self, lists: list[InMemory | InFile]) -> Index:
         """Adds the new states of these lists to the file; returns the index of their blocks."""
-        found = self._in_ranges(lists, self._new)
+        found = self._in_ranges(lists, self._store_new)
         self._runs.cut()
         return np.concatenate(found)
 
@@ -300,11 +300,11 @@ class External(States):
         distance = self.levels.file.most
         samples = np.concatenate([one.samples(distance) for one in lists])
         sort(samples)
-        bounds = samples[self._together // distance :: self._together // distance]
+        bounds = samples[self._merge_rows // distance :: self._merge_rows // distance]
         return self._each(work, zip(*(one.split(bounds) for one in lists), strict=True))
 
-    def _new(self, share: tuple[Callable[[], Rows], ...]) -> Index:
-        self._check()
+    def _store_new(self, share: tuple[Callable[[], Rows], ...]) -> Index:
+        self._check_halt()
         file = self.levels.file
         rows = merged((read() for read in share), file.words)
         if len(rows):
@@ -319,33 +319,34 @@ class External(States):
         """Stores levels that are known already."""
         for pieces in levels:
             for rows in pieces:
-                self._check()
+                self._check_halt()
                 if not len(rows):
                     continue
                 sort(rows)
-                self._filed.append(self._put(self._runs, rows))
+                self._run_indices.append(self._put(self._runs, rows))
             self.levels.add(self._merge(self._lists()))
             del pieces, rows  # so that their memory can be freed
 
     # -- what was found
 
-    def _judge(self, level: int) -> None:
+    def _collect_events(self, level: int) -> None:
         """Turns what the kernels recorded in this level into events and witnesses."""
         for part in self._parts:
-            self._note(part)
-        for place, row in sorted(self._best.items()):
+            self._take_events(part)
+        for place, row in sorted(self._event_rows.items()):
             new = place < k.STEPS  # a predicate of a state that was found in this level
-            self._found.add(place, self._name(row, level + int(new)), level)
-        self._best = {}
+            self._found.add(place, self._new_id(row, level + int(new)), level)
+        self._event_rows = {}
 
-    def _name(self, row: Iterable[int], depth: int) -> int:
-        self._named.append((np.array(tuple(row), np.uint64), depth))
-        return len(self._named) - 1
+    def _new_id(self, row: Iterable[int], depth: int) -> int:
+        self._rows_by_id.append((np.array(tuple(row), np.uint64), depth))
+        return len(self._rows_by_id) - 1
 
-    def _now(self) -> Known:
-        """The counters of this moment."""
+    def _current_counters(self) -> Known:
         parts, before = self._parts, self._before
-        witnesses = {which: ([int(w) for w in self._named[i][0]], depth) for which, (i, depth) in self._found.witnesses.items()}
+        witnesses = {
+            which: ([int(w) for w in self._rows_by_id[i][0]], depth) for which, (i, depth) in self._found.witnesses.items()
+        }
         return Known(
             before.transitions + sum(part.transitions for part in parts),
             [int(n) for n in sum((part.stats for part in parts), np.array(before.stats, np.int64))],
@@ -356,7 +357,7 @@ class External(States):
 
     def _outcome(self, stopped: str | None) -> Outcome:
         self._note_peak()
-        now, distinct, most = self._now(), self.levels.distinct, self.limits.max_states
+        now, distinct, most = self._current_counters(), self.levels.distinct, self.limits.max_states
         return Outcome(
             distinct=distinct if most is None else min(distinct, most),
             transitions=now.transitions,
@@ -410,17 +411,17 @@ class External(States):
     def path(self, state_id: int) -> Rows:
         def least(level: int, row: Rows) -> Rows:
             with self._halt(None):  # no time limit: a violation always gets its path
-                found = self._source(level, row)
+                found = self._predecessor(level, row)
             assert found is not None, "a state has no predecessor"
             return found
 
         self._halt.clear()
-        return path_backwards(self.kernel, self._share, self.levels.sizes, *self._named[state_id], least)
+        return path_backwards(self.kernel, self._share, self.levels.sizes, *self._rows_by_id[state_id], least)
 
     def row(self, state_id: int) -> Rows:
-        return self._named[state_id][0]
+        return self._rows_by_id[state_id][0]
 
-    def _source(self, level: int, row: Rows) -> Rows | None:
+    def _predecessor(self, level: int, row: Rows) -> Rows | None:
         """The first state of a level with a step to this one, if there is one."""
         for part in self._parts:
             part.recent[:] = self.levels.file.rows(self.levels.level(level)[:1])[0]  # any known state other than `row`
@@ -446,7 +447,7 @@ class External(States):
             mark = np.zeros(1, np.uint8)
             self.levels.file.mark(self.levels.level(depth), wanted, mark)
             if mark[0]:
-                return self._name(wanted[0], depth)
+                return self._new_id(wanted[0], depth)
         return None
 
     def states(self) -> Iterator[Rows]:
@@ -465,7 +466,7 @@ class External(States):
         return hit
 
     def has_stuck(self, terminal_address: int, depth: int | None) -> bool:
-        part = max(self._parts, key=lambda part: part.cap)  # has room for the successors of each state
+        part = max(self._parts, key=lambda part: part.cap)  # its buffer is large enough for the successors of any state
         stats, event = np.zeros_like(part.stats), np.zeros(4, np.int64)
         expanded = len(self.levels.sizes) - (not self._exhausted)
         with self.halting():

@@ -18,7 +18,7 @@ _PLACES = (
 class Event:
     """Why a search stopped: kind "predicate" | "deadlock" | "fault" | "step"; `which` is the bit, or the site of the fault.
 
-    `state_id` is the state hit, or the source of the step; -1 for a fault while the initial states were made.
+    `state_id` is the state, or the source of the step; -1 for a fault in an initial value.
     """
 
     kind: str
@@ -46,8 +46,8 @@ class Findings:
         self.events: list[Event] = []
         self.witnesses: dict[int, tuple[int, int]] = {}
 
-    def know(self, witnesses: dict[int, tuple[int, int]]) -> None:
-        """Witnesses that an earlier search has found."""
+    def restore(self, witnesses: dict[int, tuple[int, int]]) -> None:
+        """Takes over the witnesses of an earlier search."""
         self.witnesses = dict(witnesses)
         self.want &= ~sum(1 << which for which in witnesses)
 

@@ -1,4 +1,4 @@
-"""The finished levels of a search that has ended, for one that goes on with them and stores states in other rows.
+"""The finished levels of a search that has ended, for a later search that continues from them with another state layout.
 
 States are numbered as in a checkpoint: level by level, and within a level partition by partition.
 """
@@ -21,19 +21,19 @@ from spectrace.checker.engines.native.searching.memory import address_of
 from spectrace.checker.engines.native.searching.partition import Partition, Rows
 
 CONVERT = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 6)
-PIECE_BYTES = 1 << 22  # of the rows that are converted at once
+PIECE_BYTES = 1 << 22  # size of the rows that are converted at once
 OVERHEAD_BYTES = 40  # bytes for a state beside its row, at most: its parent, its share of the table, its new id
 
 
 class NotCarried(Exception):
-    """A search cannot go on with the states of the earlier one, so it has to begin again."""
+    """A search cannot continue from the states of the earlier one, so it has to start over."""
 
 
 class Finished:
-    """The rows and parents of some partitions, without their tables.  shares: the states in each, up to the end of each level."""
+    """The rows and parents of some partitions, without their tables.  shares: each one's states up to the end of each level."""
 
     def __init__(self, parts: list[Partition], shares: list[list[int]], known: Saved, took: tuple[float, float]) -> None:
-        """known: with the ids of the witnesses, without the ends of levels.  took: seconds, and those of the processor."""
+        """known: has the ids of the witnesses, but no ends of levels.  took: wall-clock and CPU seconds."""
         self.took = took
         self.rows, self.parents = [part.rows() for part in parts], [part.parent_ids() for part in parts]
         self.shares = shares
@@ -45,11 +45,11 @@ class Finished:
         return sum(rows.nbytes + parents.nbytes for rows, parents in zip(self.rows, self.parents, strict=True))
 
     def close(self) -> None:
-        """Gives the memory back, whoever still knows of these levels."""
+        """Frees the memory, even if this object is still referenced."""
         self.rows, self.parents = [], []
 
     def _offsets(self, level: int) -> list[int]:
-        """For each partition, the number of one of its states in this level less its place."""
+        """For each partition, what to add to the local number of a state in this level to get its global number."""
         lasts, firsts = self.shares[level], self.shares[level - 1] if level else [0] * len(self.rows)
         return [sum(lasts[:me]) + sum(firsts[me + 1 :]) for me in range(len(lasts))]
 
@@ -60,7 +60,7 @@ class Finished:
     def pieces(self, most: int) -> Iterator[tuple[Rows, Ids]]:
         """All rows in the order of their numbers, with the numbers of their parents; in chunks of limited size."""
         n = len(self.rows)
-        spans = self.shares if n > 1 else self.shares[-1:]  # in one partition, ids are numbers
+        spans = self.shares if n > 1 else self.shares[-1:]  # with one partition, ids need no renumbering
         for level, (firsts, lasts) in enumerate(pairwise([[0] * n, *spans])):
             offsets = np.array(self._offsets(level - 1), np.uint32) if level else None
             for rows, parents, first, last in zip(self.rows, self.parents, firsts, lasts, strict=True):
@@ -72,7 +72,7 @@ class Finished:
 
 @dataclass
 class Carried:
-    """Finished levels as a later search takes them.  saved: theirs, with the witnesses under the new numbers of their predicates.
+    """Finished levels, and the code that converts them.  saved: their counters, with witnesses under the new predicate numbers.
 
     convert(rows, n, out, canonical, plan, halt): writes n new rows, with `canonical(row, row, plan)` applied unless it is 0;
     returns how many it has written before one did not fit or the cell `halt` was set.  code: keeps that function alive."""
@@ -87,7 +87,7 @@ class Carried:
         return self.levels.used_bytes + self.saved.ends[-1] * (8 * words + OVERHEAD_BYTES) < memory
 
     def pieces(self, parts: list[Partition]) -> Iterator[tuple[Rows, Ids]]:
-        """As those of the levels, converted by a thread for each of these partitions; fewer after a halt.  Raises NotCarried."""
+        """The pieces of `levels`, converted by one thread per partition.  Ends early on a halt.  Raises NotCarried."""
         words, convert = parts[0].words, CONVERT(self.convert)
 
         def converted(part: Partition, rows: Rows, out: Rows) -> bool:

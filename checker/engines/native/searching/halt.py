@@ -27,8 +27,8 @@ class Halt:
     def __init__(self) -> None:
         self.cell: NDArray[np.int64] = np.zeros(1, np.int64)  # for the search
         self.others: set[int] = set()  # addresses of cells in the machine code of specs
-        self.raised = False  # has Python's signal handler run?
-        self.pressed = False  # has the watching thread seen an interrupt?
+        self.handled = False  # has Python's signal handler run?
+        self.signalled = False  # has the watching thread seen an interrupt?
         self._previous: object = None
         self._wakeup = -1
         self._watcher: threading.Thread | None = None
@@ -39,7 +39,7 @@ class Halt:
 
     def __enter__(self) -> Self:
         self._set(0)
-        self.raised = self.pressed = False
+        self.handled = self.signalled = False
         self._read, self._write = os.pipe()
         os.set_blocking(self._write, False)
         self._listen()
@@ -59,13 +59,13 @@ class Halt:
         os.close(self._write)
 
     def clear(self) -> None:
-        """Lets functions run again, after a block."""
+        """Clears the cells after a block, so that compiled functions run again."""
         self._set(0)
 
     @property
     def interrupted(self) -> bool:
         """Was there an interrupt?  Other threads may see one before the main thread does."""
-        return self.raised or self.pressed
+        return self.handled or self.signalled
 
     def _listen(self) -> None:
         """Makes Ctrl-C set a flag instead of raising in the middle of an update.  The signal also writes a byte to a pipe,
@@ -78,9 +78,9 @@ class Halt:
             self._wakeup = signal.set_wakeup_fd(self._write, warn_on_full_buffer=False)
 
     def _handle(self, *_: object) -> None:
-        if self.raised:  # pressed twice
+        if self.handled:  # pressed twice
             raise KeyboardInterrupt
-        self.raised = True
+        self.handled = True
         self._set(1)  # in case the watching thread was not ready yet
 
     def _watch(self) -> None:
@@ -91,7 +91,7 @@ class Halt:
             if b"\0" in got:
                 return
             if not ready or signal.SIGINT in got:
-                self.pressed = bool(ready)
+                self.signalled = bool(ready)
                 self._set(1)
                 self._end = None
 

@@ -13,7 +13,7 @@ from typing import Any
 import numpy as np
 
 from spectrace.checker.engines.native.kernels import block_fields as b
-from spectrace.checker.engines.native.searching.blockfile import BlockFile, Index, opened, write
+from spectrace.checker.engines.native.searching.blockfile import BlockFile, Index, open_file, write
 from spectrace.checker.engines.native.searching.checkpoint import SORTED, Folder, Unusable
 from spectrace.checker.files import flush
 
@@ -37,15 +37,15 @@ class Levels:
             if len(found) < self._count * self._index.shape[1] or (folder.path / "sorted").stat().st_size < saved["bytes"]:
                 raise Unusable(f"{folder.path} is not complete", "it was changed, or copied incompletely")
             self._index[: self._count] = found.reshape(-1, self._index.shape[1])
-        self._index_file = opened(path)
-        self._bytes = saved["bytes"] if saved else 0  # of all levels, in the file
+        self._index_file = open_file(path)
+        self._bytes = saved["bytes"] if saved else 0  # size of the finished levels in the file
         self.file = BlockFile(folder.path / "sorted", words, self._bytes, folder.spare)
         self.committed = saved is not None  # can a later search resume from here?
         self._last, self._pause = time.perf_counter(), 0.0
 
     @property
     def index(self) -> Index:
-        """Of all blocks."""
+        """The index of all blocks."""
         return self._index[: self._count]
 
     def level(self, number: int) -> Index:
@@ -58,11 +58,11 @@ class Levels:
 
     @property
     def used_bytes(self) -> int:
-        """On the disk."""
+        """The bytes used on disk."""
         return self.file.size + self.index.nbytes
 
     def add(self, index: Index) -> None:
-        """A new level, whose blocks are in the file."""
+        """Adds a level whose blocks are already in the file."""
         if self._count + len(index) > len(self._index):
             grown = np.empty((2 * (self._count + len(index)), self._index.shape[1]), np.uint64)
             grown[: self._count] = self.index

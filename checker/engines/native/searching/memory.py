@@ -16,7 +16,7 @@ from numpy.typing import NDArray
 
 HUGE_PAGE = 2 << 20  # size from which a randomly accessed region uses huge pages
 CACHE_LINE = 64
-UNLIMITED = 1 << 62  # version 1 of control groups writes no limit as a number above this
+UNLIMITED = 1 << 62  # cgroup v1 reports "no limit" as a number above this
 
 
 class Region:
@@ -85,7 +85,7 @@ def _reserve(size: int, huge_pages: bool) -> mmap.mmap | None:
 
 
 def available_memory() -> int:
-    """Bytes this process may still take: what the machine has free, or its control groups allow, if that is less."""
+    """The bytes that this process may still allocate: the machine's free memory, or less if a cgroup limits it."""
     return max(0, min([_machine_memory(), *_group_memory()]))
 
 
@@ -93,7 +93,7 @@ def _machine_memory() -> int:
     with suppress(OSError, KeyError, ValueError):
         fields = dict(line.split(":", 1) for line in Path("/proc/meminfo").read_text().splitlines())
         return int(fields["MemAvailable"].split()[0]) << 10
-    with suppress(AttributeError, OSError, ValueError):  # not Linux: half of what is there
+    with suppress(AttributeError, OSError, ValueError):  # not Linux: half of the physical memory
         return os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") // 2
     return 4 << 30
 
@@ -105,7 +105,7 @@ _GROUP_FILES = (  # root, limit, usage, reclaimable part of the usage
 
 
 def _group_memory() -> list[int]:
-    """Room left in every control group around this process (both versions of the interface)."""
+    """The memory left in each cgroup that contains this process (v1 and v2)."""
     try:
         lines = Path("/proc/self/cgroup").read_text().splitlines()
     except OSError:

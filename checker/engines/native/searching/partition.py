@@ -28,7 +28,7 @@ FIRST_BYTES = 1 << 20  # upper limit on the size of that buffer
 BATCH_BYTES = 1 << 14  # upper limit on a batch, which should stay in the L1 cache
 RECENT_BYTES = 1 << 17  # upper limit on the cache of recent successors, which should stay in the CPU cache
 LANE_BYTES = 1 << 20
-HELD_ENTRIES = 1 << 10  # entries set aside while the table is doubled: usually enough
+HELD_ENTRIES = 1 << 10  # entries set aside while the table is doubled; usually enough
 MAX_IDS = k.NO_PARENT - 1
 NO_LIMIT = (1 << 62) - 1
 INDICES = {name.lower(): index for index, name in enumerate(k.FIELDS)}
@@ -40,11 +40,11 @@ class Kernel:
 
     stop, watch: masks of predicates; a `stop` predicate ends the search, a `watch` predicate has its first witness recorded.
     touched: a function that says which predicates may differ between two rows.
-    successors, screen: `expand` and `check` with a memo as last argument (memos.py).  The first may leave out successors that
-    equal their source, and writes their number to word 0 of the memo.
+    successors, screen: `expand` and `check` with a memo as last argument (codegen/memos.py).  The first may leave out successors
+    that equal their source, and writes their number to word 0 of the memo.
     suspects: a function that says for which of some rows `screen` has to be called.
     sorts: the sizes of the symmetric sorts; empty: no symmetry.  faults: the number of fault sites.
-    forget: the address of the tables that say what may be forgotten of a row (forget_tables.py).
+    forget: the address of the tables for kernels/forget.py.
     halts: addresses of cells that make the functions return at once (see halt.py).
     compared: rows with the same first `compared` words are one state; this needs a single partition.  0: all words.
     """
@@ -81,7 +81,7 @@ def first_cap(words: int) -> int:
     return max(16, min(FIRST_CAP, FIRST_BYTES // (8 * words)))
 
 
-def remembered(words: int) -> int:
+def recent_rows(words: int) -> int:
     """The size of the cache of recent successors: a power of 2, smaller for wide states."""
     return min(k.RECENT_ROWS, 1 << max(2, (RECENT_BYTES // (8 * words)).bit_length() - 1))
 
@@ -97,9 +97,9 @@ class Partition:
         self.p = np.zeros(len(k.FIELDS), np.int64)
         self.stats = np.zeros(max(1, kernel.actions), np.int64)
         self.event = np.zeros(4, np.int64)
-        self.best = np.zeros(k.FAULTS + min(kernel.faults, k.MAX_FAULTS) + 1, np.uint64)
+        self.event_states = np.zeros(k.FAULTS + min(kernel.faults, k.MAX_FAULTS) + 1, np.uint64)
         self.ends = np.zeros(k.MAX_ENDS, np.uint64)
-        self.kept = np.zeros(2 + len(self.stats), np.int64)
+        self.level_counters = np.zeros(2 + len(self.stats), np.int64)
         ids = MAX_IDS // parts + 1
         self.arena = Region(min(memory, ids * 8 * self.words), scattered=True)
         self.parents = Region(min(memory, ids * 4), scattered=True)
@@ -108,19 +108,19 @@ class Partition:
         self.put(ME=me, PARTS=parts, WORDS=kernel.words, COMPARED=kernel.compared or kernel.words, BATCH_ROWS=self.batch)
         self._use(kernel)
         self.put(DEADLOCK=kernel.check_deadlock, QUOTA=NO_LIMIT, BITS=FIRST_BITS, LAST=NO_LIMIT)
-        self.put(STATS=address_of(self.stats), EVENT=address_of(self.event), EVENT_STATES=address_of(self.best))
+        self.put(STATS=address_of(self.stats), EVENT=address_of(self.event), EVENT_STATES=address_of(self.event_states))
         self.put(ENDS=address_of(self.ends), ARENAS=address_of(self.arenas))
-        self.put(LEVEL_COUNTERS=address_of(self.kept), ACTIONS=len(self.stats))
+        self.put(LEVEL_COUNTERS=address_of(self.level_counters), ACTIONS=len(self.stats))
         if kernel.merges:
             self.plan = Plan(kernel.words, kernel.sorts, kernel.refine, kernel.permute, kernel.key, kernel.forget)
             self.put(CANON=kernels("canon").address("canonical"), PLAN=self.plan.address)
-        self.recent = np.zeros((2, remembered(self.words), self.words), np.uint64)
+        self.recent = np.zeros((2, recent_rows(self.words), self.words), np.uint64)
         self.put(RECENT=address_of(self.recent[0]), RECENT_RAW=address_of(self.recent[1]), RECENT_MASK=len(self.recent[0]) - 1)
         self.halt = np.zeros(1, np.int64) if halt is None else halt
         self.put(HALT=address_of(self.halt))
         self.table.grow(k.GROUP_BYTES << FIRST_BITS)
         self.make_buffers(first_cap(self.words))
-        self._place()
+        self._resize()
 
     def put(self, **fields: int) -> None:
         if fields.get("WANT", 0) & ~int(self.p[k.WANT]):  # the memo covers only the predicates wanted so far
@@ -173,17 +173,17 @@ class Partition:
         self.make_lanes(self.p[k.PARTS], cap)
 
     def enlarge(self) -> bool:
-        """Larger buffers, for a state of many successors, if the memory allows them."""
+        """Enlarges the buffers for a state with many successors.  False if the memory does not allow it."""
         cap = 2 * self.need
         if cap * self._buffer_row_bytes > self.memory // 2:
             return False
         self.make_buffers(cap)
-        self._place()
+        self._resize()
         return True
 
     @property
     def _buffer_row_bytes(self) -> int:
-        """The bytes that one more successor takes in the buffers, about."""
+        """The approximate bytes that one more successor takes in the buffers."""
         return 16 * self.words + 36 + (len(self.lanes) - 1) * 2 * self._row_bytes
 
     @property
@@ -201,15 +201,15 @@ class Partition:
 
     def _room(self, bits: int, load: float) -> int:
         """Rows that fit with a table of this size."""
-        return min(int(load * (k.GROUP << bits)), self._affordable(bits))
+        return min(int(load * (k.GROUP << bits)), self._max_rows(bits))
 
-    def _affordable(self, bits: int) -> int:
+    def _max_rows(self, bits: int) -> int:
         """Rows that the memory and the range of state numbers allow with a table of this size."""
         memory = self.memory - self.buffer_bytes - (k.GROUP_BYTES << bits)
         return max(0, min(memory // self._row_bytes, MAX_IDS // self.parts))
 
-    def _place(self, load: float = MAX_LOAD) -> None:
-        """Sets the fields for addresses and sizes of the memory."""
+    def _resize(self, load: float = MAX_LOAD) -> None:
+        """Resizes the arena and the parents for the current table, and updates the fields with their addresses."""
         room = self._room(self.bits, load)
         self.arena.grow(room * 8 * self.words)
         self.parents.grow(room * 4)
@@ -219,34 +219,34 @@ class Partition:
     def grow(self, rows: int) -> bool:
         """Make room for `rows` more; False if the memory or the range of state numbers does not allow that."""
         want = self.count + rows
-        while self.room < want and self._may_widen(want):
+        while self.room < want and self._may_double(want):
             self.table.grow(2 * k.GROUP_BYTES << self.bits)
             self.put(TABLE=self.table.address)
-            self._widen()
-            self._place()
+            self._double_table()
+            self._resize()
         if self.room < want:
-            self._place(MAX_LAST_LOAD)
+            self._resize(MAX_LAST_LOAD)
         return self.room >= want
 
-    def forget(self, first: int, bits: int) -> None:
+    def clear(self, first: int, bits: int) -> None:
         """Drops all rows; new ones are stored from index `first` on.  bits: log2 of the number of groups in the table."""
         self.table.view(np.uint8, k.GROUP_BYTES << self.bits)[:] = 0
         self.put(COUNT=first, MAX_PROBE=0, BITS=bits)
-        self._place()
+        self._resize()
         self.grow(self.batch + self.cap)
 
     def keep_rows(self) -> None:
         """Frees the hash table and the parents.  From now on the rows can only be read."""
         del self.table, self.parents
 
-    def _widen(self) -> None:
+    def _double_table(self) -> None:
         held = np.zeros(HELD_ENTRIES, np.uint64)
         while need := TABLE_KERNELS.double_table(self.p, address_of(held), len(held)):
             held = np.zeros(need, np.uint64)
 
-    def _may_widen(self, want: int) -> bool:
+    def _may_double(self, want: int) -> bool:
         """Is a table of twice the size possible, and does it hold more rows than this one when full?"""
-        rows = self._affordable(self.bits + 1)
+        rows = self._max_rows(self.bits + 1)
         return self.bits < MAX_BITS and rows >= want and rows > self._room(self.bits, MAX_LAST_LOAD)
 
     # -- phases: each returns the kernel's code (ARENA_FULL only if the partition cannot grow)
@@ -254,24 +254,24 @@ class Partition:
     def explore(self, budget: int) -> int:
         """Expand states until the level ends, the kernel needs something, or after `budget` transitions."""
         self.put(BUDGET=budget)
-        before = self.best.copy(), self.has_event
+        before = self.event_states.copy(), self.has_event
         while (status := KERNELS.explore(self.p)) == k.ARENA_FULL:
             if not self.grow(self.batch + self.cap):
                 break
-        return self._sound(status, *before)
+        return self._unless_halted(status, *before)
 
     def absorb(self, lane: int) -> int:
         """Insert the rows of the lane at this address."""
-        before = self.best.copy(), self.has_event
+        before = self.event_states.copy(), self.has_event
         while (status := KERNELS.absorb(self.p, lane)) == k.ARENA_FULL:
             if not self.grow(self.batch):
                 break
-        return self._sound(status, *before)
+        return self._unless_halted(status, *before)
 
-    def _sound(self, status: int, best: Rows, noted: int) -> int:
-        """Discards the events of this call if the spec's functions were halted: their results are invalid."""
+    def _unless_halted(self, status: int, best: Rows, noted: int) -> int:
+        """Returns `status`.  If the spec's functions were halted, discards the events of this call: they are invalid."""
         if self.halt[0]:
-            self.best[:] = best
+            self.event_states[:] = best
             self.put(HAS_EVENT=noted)
             self._new_memo()
         return status
@@ -298,16 +298,16 @@ class Partition:
         self.put(ENDED=0)
         return ends
 
-    def put_best(self, place: int, state: int) -> None:
-        self.best[place] = state + 1
+    def put_event(self, place: int, state: int) -> None:
+        self.event_states[place] = state + 1
         self.put(HAS_EVENT=1)
 
-    def take_best(self) -> dict[int, int]:
-        """The events noted since the last call: place -> local number of the state."""
+    def take_events(self) -> dict[int, int]:
+        """The events recorded since the last call: index in EVENT_STATES -> local number of the state."""
         if not self.has_event:
             return {}
-        places = np.flatnonzero(self.best)
-        found = {int(place): int(self.best[place]) - 1 for place in places}
-        self.best[places] = 0
+        places = np.flatnonzero(self.event_states)
+        found = {int(place): int(self.event_states[place]) - 1 for place in places}
+        self.event_states[places] = 0
         self.put(HAS_EVENT=0)
         return found

@@ -1,4 +1,4 @@
-"""What the canonical form of a state is computed from: the functions of a spec, the sizes of its sorts, and scratch memory."""
+"""The input of kernels/canon.py: the functions of a spec, the sizes of its sorts, and scratch memory."""
 
 from collections.abc import Sequence
 
@@ -9,12 +9,12 @@ from spectrace.checker.engines.native.kernels.kernel_code import kernels
 from spectrace.checker.engines.native.kernels.plan_fields import FIELDS, KEY, LEAVES, OFFSETS, REFINE
 from spectrace.checker.engines.native.searching.memory import Region, address_of
 
-LIST_MASK_WORDS = 64  # words for the messages in networks that are lists: see forget_tables.py
+LIST_MASK_WORDS = 64  # words for the messages in networks that are lists: see ../forget_tables.py
 
 
 class Plan:
     """What `canonical` needs: the functions of the spec (addresses; 0 if absent), the sizes of the sorts, scratch.  `forget`: the
-    address of the tables for forget.py.
+    address of the tables for kernels/forget.py.
 
     Raises ValueError if the sorts cannot be canonicalised with the functions given.
     """

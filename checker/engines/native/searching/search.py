@@ -5,10 +5,10 @@ Invariant: the `Outcome` is the same for any number of threads, unless a limit e
 of a level, and of equal events the one with the least row is reported.
 
 Each thread owns a partition of the states, by their hash.  A level is explored in rounds without locks: each thread expands
-states of its partition, inserts the successors that belong there and puts the others into lanes; then each empties the lanes to
-it.  A search starts with one partition, which is split when a level is wide enough for threads to pay.
+states of its partition, inserts the successors that belong there and puts the others into lanes; then each empties its incoming
+lanes.  A search starts with one partition, which is split when a level is wide enough for threads to pay.
 
-Up to that level a path follows the parents.  Later ones depend on the threads, so there a path takes the least predecessor.
+Up to that level a path follows the parents.  Later parents depend on the threads, so there a path takes the least predecessor.
 """
 
 from __future__ import annotations
@@ -50,10 +50,10 @@ PARALLEL_LEVEL = 1 << 14  # least states of a level for which several threads ar
 MEMORY_SHARE = 0.85  # of the available memory, if no limit is given
 SLICE_SECONDS = 0.04  # about how long a kernel runs before it returns
 PROGRESS_SECONDS = 0.2
-REPORTED_LEVELS = 8  # levels whose sizes a progress report has
+REPORTED_LEVELS = 8  # levels whose sizes are in a progress report
 RESTORE_CHUNK = 1 << 20  # states that are read at once
 MAX_RETRACED = 1 << 20  # most states that are searched again to find a path through carried levels
-ROUND = 1 << 19  # transitions per thread and round
+ROUND_TRANSITIONS = 1 << 19  # transitions per thread and round
 
 _LIMITS = {k.ARENA_FULL: "memory", k.STATE_LIMIT: "states"}
 
@@ -107,7 +107,7 @@ def narrow_levels(sizes: list[int]) -> int:
 def path_backwards(
     kernel: Kernel, memory: int, sizes: list[int], row: Rows, depth: int, least: Callable[[int, Rows], Rows]
 ) -> Rows:
-    """The path that a `Search` has to a row, for those who store no parents.  least: the least predecessor in a level."""
+    """The same path to a row as `Search.path`, for searches without parents.  least: finds the least predecessor in a level."""
     path, narrow = [row], min(depth, narrow_levels(sizes))
     for level in reversed(range(narrow, depth)):
         path.append(least(level, path[-1]))
@@ -120,7 +120,7 @@ def path_backwards(
 
 
 def _first_path(kernel: Kernel, memory: int, row: Rows, depth: int) -> Rows | None:
-    """The path that a new search has to a row at this depth; None if the memory is too small for it."""
+    """The path to a row at this depth, found by a new search; None if that does not fit into memory."""
     again = Search(kernel, Limits(max_depth=depth, max_memory=memory))
     if again.run().stopped_by == "interrupt":
         raise KeyboardInterrupt
@@ -143,9 +143,9 @@ class Search(States):
         checkpoint: Checkpoint | None = None,
         carried: Carried | None = None,
     ) -> None:
-        """better: (seconds, function): after this CPU time the function returns the same spec with faster
-        functions.  checkpoint: where finished levels are saved; if it has some already, the search goes on from there.  carried:
-        levels to go on with, if the memory allows it."""
+        """better: (seconds, function); after this CPU time, the function is called for a faster version of the kernel.
+        checkpoint: where finished levels are saved; if it has some already, the search resumes from them.
+        carried: levels of an earlier search to continue from, if the memory allows it."""
         if threads < 1:
             raise ValueError("a search needs a thread")
         self.memory = memory_of(limits)
@@ -154,7 +154,7 @@ class Search(States):
         self._carried = carried if carried and carried.fit(kernel.words, self.memory) else None
         if carried and not self._carried:
             carried.levels.close()
-        self.carried_states = 0  # that were not explored again
+        self.carried_states = 0  # states taken over from an earlier search
         super().__init__(kernel, self.memory)
         self.limits, self.threads, self.progress = limits, threads, progress
         KERNELS.load()  # now, not within the time limit
@@ -163,7 +163,7 @@ class Search(States):
         self._found = Findings(kernel.stop, kernel.watch)
         self._exhausted = False
         self._outside = 0  # initial states that the bound excludes
-        self._dealt = _Totals(0, np.zeros_like(self._parts[0].stats), 0)  # counters of the partition that was split
+        self._base_totals = _Totals(0, np.zeros_like(self._parts[0].stats), 0)  # counters of the partition that was split
         self._shares: list[list[int]] = []  # states in each of several partitions, up to the end of each finished level
         self._peak = 0
         self._slice = 1 << 14  # transitions of a slice, adapted to SLICE_SECONDS
@@ -192,7 +192,7 @@ class Search(States):
         if stopped not in ("done", "event"):  # events of an unfinished level are valid, too
             if stopped != "disk":
                 self._save_all()
-            self._judge(self._depth if self._ends else -1)
+            self._collect_events(self._depth if self._ends else -1)
         self._took = time.perf_counter() - self._began, time.process_time() - self._cpu
         return self._outcome(stopped, *self._took)
 
@@ -240,7 +240,7 @@ class Search(States):
         return self._end_level(-1)
 
     def _restore(self, checkpoint: Checkpoint, saved: Saved) -> str | None:
-        """Puts the saved states into memory again, in the same order.  Raises Unusable if they are not those of this version."""
+        """Loads the saved states in their original order.  Raises Unusable if another version has stored them differently."""
         rows, _ = self._initial()
         if rows is None:
             return self._halted() or "memory"
@@ -248,10 +248,10 @@ class Search(States):
             raise Unusable(f"{checkpoint.folder.path} was saved by a version that stores states in another way")
         end = saved.ends[-1]
         pieces = (checkpoint.read(at, min(end, at + RESTORE_CHUNK)) for at in range(0, end, RESTORE_CHUNK))
-        return self._fill(pieces) or self._go_on(saved)
+        return self._fill(pieces) or self._resume(saved)
 
     def _carry(self, carried: Carried) -> str | None:
-        """Puts the states of a search with less room into memory, at once in several partitions if they will be needed."""
+        """Loads the states of a search with less room, directly into several partitions if these will be needed."""
         saved, old = carried.saved, self._parts[0]
         self._began -= carried.levels.took[0]  # the time of the earlier search counts
         self._cpu -= carried.levels.took[1]
@@ -261,16 +261,16 @@ class Search(States):
         pieces = carried.pieces(parts)
         if self._checkpoint:
             pieces = self._checkpoint.take(pieces, saved.witnesses)
-        names = np.zeros(saved.ends[-1] if shared else 0, np.uint32)
-        stopped = (self._spread(pieces, parts, names) if shared else self._fill(pieces)) or self._halted()
+        new_ids = np.zeros(saved.ends[-1] if shared else 0, np.uint32)
+        stopped = (self._distribute(pieces, parts, new_ids) if shared else self._fill(pieces)) or self._halted()
         if stopped == "memory":
             raise NotCarried
         if stopped:
             return stopped
-        stopped = self._go_on(saved)
+        stopped = self._resume(saved)
         if shared:
             old.recent[:] = next(part.rows()[0] for part in parts if part.count)
-            self._adopt(old, parts, names)
+            self._adopt(old, parts, new_ids)
         self.carried_states = saved.ends[-1]
         self._note_peak(carried.levels.used_bytes)
         carried.levels.close()
@@ -279,7 +279,7 @@ class Search(States):
         return stopped
 
     def _fill(self, pieces: Iterable[tuple[Rows, Ids]]) -> str | None:
-        """Puts states and their parents into the only partition.  Their properties were judged before."""
+        """Puts states and their parents into the only partition, without checking their properties again."""
         part = self._parts[0]
         part.put(WANT=0)
         for rows, parents in pieces:
@@ -290,12 +290,12 @@ class Search(States):
             part.recent[:] = part.rows()[0]
         return None
 
-    def _go_on(self, saved: Saved) -> str | None:
+    def _resume(self, saved: Saved) -> str | None:
         """Makes the last of these levels the next one to expand."""
         part, first, end = self._parts[0], saved.ends[-2] if len(saved.ends) > 1 else 0, saved.ends[-1]
         self._ends, self._outside = list(saved.ends), saved.outside
-        self._found.know(saved.witnesses)
-        self._dealt = _Totals(saved.transitions, np.array(saved.stats, np.int64), saved.cut)
+        self._found.restore(saved.witnesses)
+        self._base_totals = _Totals(saved.transitions, np.array(saved.stats, np.int64), saved.cut)
         part.put(WANT=self._found.want, SOURCE=first, END=end, DEPTH=len(saved.ends) - 1, LAST=self._last_level)
         return "depth" if self._last_level < len(saved.ends) - 1 else None
 
@@ -305,7 +305,7 @@ class Search(States):
         return NO_LIMIT if self.limits.max_depth is None else self.limits.max_depth - 1
 
     def _save(self) -> None:
-        """Saves the finished levels at the end of one, if it is time."""
+        """At the end of a level, saves the finished levels if a checkpoint is due."""
         c = self._checkpoint
         if c and ((due := c.due()) or len(self._parts) > 1):
             c.add(self._parts, self._ends, self._found.witnesses)
@@ -352,7 +352,7 @@ class Search(States):
     def _levels(self) -> str:
         while True:
             if self.threads > 1 and len(self._parts) == 1 and self._frontier >= PARALLEL_LEVEL:
-                self._deal()
+                self._split()
             status = self._round() if len(self._parts) == 1 else self._shared_round()
             stopped = _LIMITS.get(status) or (self._end_level(self._depth) if status == k.LEVEL_DONE else None)
             stopped = stopped or self._halted()
@@ -379,7 +379,7 @@ class Search(States):
 
     def _end_level(self, level: int) -> str | None:
         """Handle the events of the level, and start the next one.  Returns what stopped the search, or None."""
-        self._judge(level)
+        self._collect_events(level)
         distinct = self._distinct
         self._exhausted = distinct == (self._ends[-1] if self._ends else 0)
         if not self._exhausted:
@@ -390,18 +390,18 @@ class Search(States):
             return "done"
         for part in self._parts:
             part.put(END=part.count, DEPTH=level + 1)
-            part.kept[:] = part.counters
+            part.level_counters[:] = part.counters
         if len(self._parts) > 1:
             self._shares.append([part.count for part in self._parts])
         last = level + 1 == self.limits.max_depth
         self._save()
         return "depth" if last else None
 
-    def _judge(self, level: int) -> None:
+    def _collect_events(self, level: int) -> None:
         """Turn the events that the kernels recorded in `level` into events and witnesses."""
         found: dict[int, list[tuple[tuple[int, ...], int]]] = {}
         for part in self._parts:
-            for place, state in part.take_best().items():
+            for place, state in part.take_events().items():
                 row = tuple(int(word) for word in part.rows()[state])
                 found.setdefault(place, []).append((row, state * len(self._parts) + part.me))
         for place, candidates in sorted(found.items()):
@@ -415,7 +415,7 @@ class Search(States):
         """With one partition, a kernel may finish several levels."""
         part = self._parts[0]
         part.put(QUOTA=self._quota(part))
-        if self._checkpoint:  # the kernel goes on by itself at the end of a level, unless it is the last one
+        if self._checkpoint:  # the kernel continues into the next level unless this one is LAST
             part.put(LAST=part.depth if self._checkpoint.due() else self._last_level)
         status = self._explore(part)
         self._ends += part.take_ends()
@@ -436,29 +436,29 @@ class Search(States):
         return max(part.absorb(other.lane_to(part.me)) for other in self._parts if other is not part)
 
     def _explore(self, part: Partition) -> int:
-        """Expand up to ROUND transitions, in slices.
+        """Expand up to ROUND_TRANSITIONS transitions, in slices.
 
         With one thread each slice is a round.  With more the length of a round must not depend on time, or the order of states
         would.
         """
-        left = ROUND
+        left = ROUND_TRANSITIONS
         while left > 0:
             begun, budget = time.perf_counter(), min(left, self._slice)
             status = part.explore(budget)
-            self._adapt(budget, time.perf_counter() - begun)
+            self._adapt_slice(budget, time.perf_counter() - begun)
             left -= budget - part.budget
             if status != k.BUDGET_SPENT or self.threads == 1 or self._halted():
                 return status
         return k.BUDGET_SPENT
 
-    def _adapt(self, budget: int, seconds: float) -> None:
+    def _adapt_slice(self, budget: int, seconds: float) -> None:
         if seconds > 2 * SLICE_SECONDS:
             self._slice = max(1 << 8, budget // 2)
         elif seconds < SLICE_SECONDS / 2 and budget == self._slice:
             self._slice = min(1 << 24, budget * 2)
 
     def _each(self, phase: Callable[[Partition], int]) -> list[int]:
-        """Run a phase for every partition, in threads.  Near max_states, and in narrow levels, one after the other."""
+        """Runs a phase for every partition: in threads, or one by one near max_states and in narrow levels."""
         careful = self._nearly_full()
         if careful or self._frontier < PARALLEL_LEVEL // 4:
             return [phase(self._limited(part, careful)) for part in self._parts]
@@ -468,7 +468,7 @@ class Search(States):
 
     def _nearly_full(self) -> bool:
         """Might this round reach max_states?"""
-        most = sum(ROUND + k.BATCH_WORK + part.cap for part in self._parts)
+        most = sum(ROUND_TRANSITIONS + k.BATCH_WORK + part.cap for part in self._parts)
         return self.limits.max_states is not None and self._distinct + most > self.limits.max_states
 
     def _limited(self, part: Partition, careful: bool) -> Partition:
@@ -481,7 +481,7 @@ class Search(States):
             return NO_LIMIT
         return part.count + max(0, self.limits.max_states - self._distinct)
 
-    def _deal(self) -> None:
+    def _split(self) -> None:
         """Split the only partition into one for each thread.  The ids of states change."""
         (old,) = self._parts
         if old.used_bytes > self.memory // 4:  # not enough memory for both
@@ -489,20 +489,20 @@ class Search(States):
             return
         if self._checkpoint:
             self._checkpoint.add(self._parts, self._ends, self._found.witnesses)
-        parts, names = self._new_parts(), np.zeros(old.count, np.uint32)
-        if self._spread([(old.rows(), old.parent_ids())], parts, names):
+        parts, new_ids = self._new_parts(), np.zeros(old.count, np.uint32)
+        if self._distribute([(old.rows(), old.parent_ids())], parts, new_ids):
             self.threads = 1
             old.make_buffers(old.cap)
             return
-        self._adopt(old, parts, names)
+        self._adopt(old, parts, new_ids)
 
     def _new_parts(self) -> list[Partition]:
         n, arenas = self.threads, np.zeros(self.threads, np.int64)
         return [Partition(self.kernel, me, n, self.memory // n, arenas, self._halt.cell) for me in range(n)]
 
-    def _spread(self, pieces: Iterable[tuple[Rows, Ids]], parts: list[Partition], names: Ids) -> str | None:
-        """Puts states, whose parents are given by their order, into new partitions.  names: gets their ids."""
-        old, dealt, first = self._parts[0], np.zeros(len(parts), np.int64), 0
+    def _distribute(self, pieces: Iterable[tuple[Rows, Ids]], parts: list[Partition], new_ids: Ids) -> str | None:
+        """Distributes states to new partitions; parents are given as positions in `pieces`.  Writes the ids to `new_ids`."""
+        old, counts, first = self._parts[0], np.zeros(len(parts), np.int64), 0
         old.make_lanes(len(parts))
 
         def absorb(part: Partition) -> int:
@@ -513,32 +513,32 @@ class Search(States):
                 p, last = old.p.copy(), first + len(rows)  # the fields of a partition whose arena is this piece
                 p[k.ARENA], p[k.PARENTS] = address_of(rows) - first * rows.strides[0], address_of(parents) - 4 * first
                 while first < last:
-                    first = KERNELS.distribute(p, first, last, dealt, address_of(names))
+                    first = KERNELS.distribute(p, first, last, counts, address_of(new_ids))
                     for status in list((pool.map if len(rows) >= PARALLEL_LEVEL else map)(absorb, parts)):
                         if status != k.RUNNING:
                             return _LIMITS.get(status) or self._halted() or "memory"
         return None
 
-    def _adopt(self, old: Partition, parts: list[Partition], names: Ids) -> None:
-        """Goes on with these partitions, which have all states.  names: their ids there."""
-        owners, ends = names % len(parts), pairwise([0, *self._ends])
+    def _adopt(self, old: Partition, parts: list[Partition], new_ids: Ids) -> None:
+        """Switches to these partitions, which have all states.  new_ids: the ids of the states in them."""
+        owners, ends = new_ids % len(parts), pairwise([0, *self._ends])
         self._shares = np.cumsum([np.bincount(owners[a:b], minlength=len(parts)) for a, b in ends], axis=0).tolist()
         for part in parts:
             part.make_buffers(old.cap)
             source = int(np.count_nonzero(owners[: old.source] == part.me))
             part.put(WANT=old.want, DEPTH=old.depth, LAST=old.last, SOURCE=source, END=self._shares[-1][part.me])
             part.recent[:] = old.recent
-        for place, state in old.take_best().items():
-            name = int(names[state])
-            parts[name % len(parts)].put_best(place, name // len(parts))
+        for place, state in old.take_events().items():
+            new_id = int(new_ids[state])
+            parts[new_id % len(parts)].put_event(place, new_id // len(parts))
         witnesses = self._found.witnesses
-        self._found.witnesses = {bit: (int(names[state]), depth) for bit, (state, depth) in witnesses.items()}
-        parts[0].kept[:] = old.kept - old.counters  # with `_dealt`, these are the counters at the end of the last level
-        self._dealt = self._totals()
+        self._found.witnesses = {bit: (int(new_ids[state]), depth) for bit, (state, depth) in witnesses.items()}
+        parts[0].level_counters[:] = old.level_counters - old.counters  # with `_base_totals`: the counters after the last level
+        self._base_totals = self._totals()
         if self._checkpoint:
-            self._checkpoint.dealt(names, self._ends[-2] if len(self._ends) > 1 else 0, self._ends[-1], len(parts))
+            self._checkpoint.renumber(new_ids, self._ends[-2] if len(self._ends) > 1 else 0, self._ends[-1], len(parts))
         self._parts = parts
-        self._note_peak(old.used_bytes + names.nbytes)
+        self._note_peak(old.used_bytes + new_ids.nbytes)
 
     # -- paths
 
@@ -553,7 +553,7 @@ class Search(States):
                 if level >= narrow:
                     state_id = self._least_predecessor(path[-1], state_id, ends[level - 1] if level else [0] * n, ends[level])
                 path.append(rows[state_id % n][state_id // n])
-        self._halt.clear()  # a replay needs canonical rows, also after a limit
+        self._halt.clear()  # a replay needs `canonical` to run, also after a limit
         first = min(depth, narrow)
         if self.carried_states and sum(ends[min(first, len(ends) - 1)]) <= MAX_RETRACED:
             # These parents come from the earlier search, which had another layout and so another order of states.
@@ -562,7 +562,7 @@ class Search(States):
         return np.array(path[::-1], np.uint64).reshape(-1, self.kernel.words)
 
     def _least_predecessor(self, row: Rows, known: int, firsts: list[int], lasts: list[int]) -> int:
-        """The least state of a level with a step to a row; at a limit, any.  known: one of them."""
+        """The id of the least predecessor of a row in a level; of any predecessor if halted.  known: the id of one."""
         for part, first, last in zip(self._parts, firsts, lasts, strict=True):
             least = self.row(known)
             look = partial(KERNELS.least_predecessor, part.p, first, last, address_of(row), address_of(least))
@@ -576,15 +576,15 @@ class Search(States):
         """For each finished level, the states in each partition up to its end."""
         return self._shares if len(self._parts) > 1 else [[end] for end in self._ends]
 
-    # -- going on elsewhere
+    # -- handing the states over to another search
 
     @property
-    def known_levels(self) -> bool:
+    def has_levels(self) -> bool:
         """Is there a finished level?"""
         return bool(self._ends) or bool(self._checkpoint and self._checkpoint.saved)
 
-    def given_up(self) -> Iterator[Iterable[Rows]]:
-        """The states of each finished level, in several pieces.  Then the memory is given back."""
+    def hand_over(self) -> Iterator[Iterable[Rows]]:
+        """Yields the states of each finished level, in pieces.  Then frees the memory."""
         if self._ends:
             self._keep_rows()
             yield from self._levels_in_memory()
@@ -603,10 +603,10 @@ class Search(States):
             yield [part.rows()[a:b] for part, a, b in zip(self._parts, first, last, strict=True)]
 
     def known(self) -> Known:
-        """What was known at the end of the last finished level."""
+        """The counters and witnesses at the end of the last finished level."""
         if not self._ends and self._checkpoint:
             return self._checkpoint.known()
-        kept, n, depth = self._kept(), len(self._parts), len(self._ends) - 1
+        kept, n, depth = self._level_counters(), len(self._parts), len(self._ends) - 1
         witnesses = {
             which: ([int(w) for w in self._parts[state % n].rows()[state // n]], at)
             for which, (state, at) in self._found.witnesses.items()
@@ -615,18 +615,18 @@ class Search(States):
         return Known(kept[0], kept[2:], kept[1], self._outside, witnesses)
 
     def finished(self) -> Finished | None:
-        """The levels up to the one that was expanded last, and what was known before that; None if there is no such level."""
+        """The levels up to the last expanded one, with the counters from before its expansion; None if there is none."""
         if not any(part.end for part in self._parts):
             return None
-        kept, depth = self._kept(), self._depth
+        kept, depth = self._level_counters(), self._depth
         witnesses = {which: found for which, found in self._found.witnesses.items() if found[1] <= depth}
         known = Saved([], kept[0], kept[2:], kept[1], self._outside, witnesses)
         return Finished(self._parts, self._ends_by_partition[: depth + 1], known, self._took)
 
-    def _kept(self) -> list[int]:
+    def _level_counters(self) -> list[int]:
         """The counters of all partitions before the level that was expanded last."""
-        kept = np.sum([part.kept for part in self._parts], axis=0)
-        return [int(n) for n in kept + np.array([self._dealt.transitions, self._dealt.cut, *self._dealt.stats])]
+        kept = np.sum([part.level_counters for part in self._parts], axis=0)
+        return [int(n) for n in kept + np.array([self._base_totals.transitions, self._base_totals.cut, *self._base_totals.stats])]
 
     # -- sums
 
@@ -639,7 +639,7 @@ class Search(States):
         return self._parts[0].depth
 
     def _totals(self) -> _Totals:
-        totals = self._dealt
+        totals = self._base_totals
         for part in self._parts:
             totals = _Totals(totals.transitions + part.transitions, totals.stats + part.stats, totals.cut + int(part.event[0]))
         return totals

@@ -1,6 +1,6 @@
 """The states of a search, in one partition or one for each thread: reading them, and finding one.
 
-A state's id is a number below 2**32: its place in its partition times their number, plus the partition's number.
+A state's id is below 2**32: local number * number of partitions + number of its partition.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from spectrace.checker.engines.native.searching.halt import Halt
 from spectrace.checker.engines.native.searching.memory import address_of
 from spectrace.checker.engines.native.searching.partition import FORGET_KERNELS, KERNELS, TABLE_KERNELS, Kernel, Partition, Rows
 
-SWEEP_ROWS = 1 << 20  # states between two looks at the limits
+SWEEP_ROWS = 1 << 20  # states between two checks of the limits
 
 
 class States:
@@ -64,12 +64,12 @@ class States:
         return None
 
     def states(self) -> Iterator[Rows]:
-        """All stored states, as views (n, words): in breadth-first order within each."""
+        """All stored states, as one view (n, words) per partition, each in breadth-first order."""
         for part in self._parts:
             yield part.rows()
 
     def sweep(self, check_address: int, want: int) -> int:
-        """Union of what `check` hits over all stored states; ends early when every wanted bit is hit.  Raises Late."""
+        """The mask of the `want` predicates that `check` finds true in some stored state.  Raises Late."""
         hit = 0
         with self._halt(self._end):
             for part in self._parts:
@@ -84,7 +84,7 @@ class States:
         return hit
 
     def has_stuck(self, terminal_address: int, depth: int | None) -> bool:
-        """Is there a state, expanded and at this depth or before, that no step changes and that is not terminal?  Raises Late."""
+        """Is there an expanded state up to this depth that no step changes and that is not terminal?  Raises Late."""
         stats, event = np.zeros_like(self._parts[0].stats), np.zeros(4, np.int64)
         last = None if depth is None or depth >= len(self._ends) or len(self._parts) > 1 else self._ends[depth]
         with self.halting():
@@ -111,12 +111,12 @@ class States:
         return found
 
     def _improve(self) -> None:
-        """Takes faster functions of the spec, once the search has run long enough to pay for making them."""
+        """Switches to the optimised functions of the spec, once the search has run long enough to pay for compiling them."""
         if self.better and time.process_time() - self._cpu > self.better[0] * self.threads:
             try:
                 with until(self._end):
                     kernel = self.better[1]()
-            except (Late, KeyboardInterrupt):  # the search will see to that
+            except (Late, KeyboardInterrupt):  # the search notices the limit by itself
                 return
             self.halt_with(kernel.halts)
             self.kernel = kernel
@@ -128,7 +128,7 @@ class States:
 
     @property
     def partitions(self) -> list[Partition]:
-        """Where the states are.  Partition k of n has those with the ids local number * n + k."""
+        """The partitions.  Number k of n has the states with the ids local number * n + k."""
         return self._parts
 
     @property
@@ -138,7 +138,7 @@ class States:
 
     @property
     def partition(self) -> Partition:
-        """Where all states are, after a search with one thread."""
+        """The only partition, after a search with one thread."""
         (part,) = self._parts
         return part
 
@@ -149,7 +149,7 @@ class States:
 
     @property
     def finished_levels(self) -> list[int]:
-        """States per level, but for one that is unfinished."""
+        """States per level, without an unfinished last level."""
         return [b - a for a, b in pairwise([0, *self._ends])]
 
     def halting(self) -> AbstractContextManager[object]:
@@ -157,7 +157,7 @@ class States:
         return self._halt(self._end)
 
     def halt_with(self, cells: Iterable[int]) -> None:
-        """More functions of the spec that have to return at once then."""
+        """Adds the halt flags of more compiled functions."""
         self._halt.others.update(cells)
 
     def check_halt(self, done: bool) -> None:
@@ -168,5 +168,5 @@ class States:
             raise Late
 
     def close(self) -> None:
-        """Give the memory back (as far as no view of it is alive)."""
+        """Frees the memory, unless a view of it is still alive."""
         self._parts = []

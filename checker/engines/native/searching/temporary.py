@@ -1,4 +1,4 @@
-"""The temporary folder of a search that goes on from disk, if the user names none."""
+"""The temporary folder of a search that continues from disk, if the user names none."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ SPARE_DISK = 0.5  # fraction of the free disk space that a search in the cache f
 
 def beside_the_cache(name: str, about: dict[str, Any], same: dict[str, str], version: str) -> Folder:
     """A new temporary folder beside the cache.  Also removes the folders that dead searches have left there."""
-    around = _made([base / "spectrace" / "searches" for base in (cache.base(), Path(tempfile.gettempdir())) if base])
+    around = _first_writable([base / "spectrace" / "searches" for base in (cache.base(), Path(tempfile.gettempdir())) if base])
     for path in filter(_is_orphan, around.iterdir()):
         left = Folder(path, False, {}, {}, version, made=True)
         with suppress(Unusable, OSError):
@@ -32,14 +32,14 @@ def _is_orphan(path: Path) -> bool:
     """Has the process that made this folder ended?  A new folder is not locked yet, so the lock alone cannot tell."""
     try:
         os.kill(int(path.name.split("-")[-2]), 0)
-    except PermissionError:  # that of another user
+    except PermissionError:  # the process belongs to another user
         return False
     except (OSError, ValueError, IndexError, OverflowError):
         return True
     return False
 
 
-def _made(folders: list[Path]) -> Path:
+def _first_writable(folders: list[Path]) -> Path:
     """The first of these folders that can be written.  Raises OSError."""
     for folder in folders[:-1]:
         with suppress(OSError):
