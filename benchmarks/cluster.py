@@ -2,10 +2,9 @@
 
     python benchmarks/cluster.py [--seconds 20] [--clients 4] [--simulated | --real]
 
-Simulated: seconds of simulated time and steps in a second of this CPU, with clients that do one thing after the other, first
-without checks and recorded, in turn several times, of which the median is said, then followed by the spec with all its
-properties.  Real: three nodes of each kind on this machine, answers in a second and how long they take, without and with
-recording, measured in the same way, as machines are never quiet.
+Simulated: simulated time and steps per unit of CPU time, with sequential clients.  Runs with and without recording alternate, and
+the median is printed.  A last run checks all properties of the spec.  Real: three nodes of each kind on this machine; throughput
+and latency, again in alternating runs to even out noise.
 """
 
 from __future__ import annotations
@@ -29,8 +28,8 @@ from spectrace.impl.runtime.store.client import Session
 
 PROTOCOLS = ("raft", "zab", "multi_paxos", "paxos")
 FAULTS = "crash=3,partition=5,loss,duplicate,drift,delay"
-SHORT = 5.0  # simulated seconds with all properties
-ROUNDS = 7  # so often a run is made without and with recording, in turn
+CHECKED_SECONDS = 5.0  # simulated seconds of the run that checks all properties
+ROUNDS = 7  # pairs of runs without and with recording
 
 
 def simulated(name: str, seconds: float, clients: int, faults: str) -> None:
@@ -51,17 +50,17 @@ def simulated(name: str, seconds: float, clients: int, faults: str) -> None:
             recorded.append(took(seconds, Recorder(plan, file.write), None)[0])
     costs = statistics.median(b / r - 1 for b, r in zip(bare, recorded, strict=True))
     each = statistics.median(bare)
-    followed, _ = took(SHORT, None, Shadow(plan))
+    followed, _ = took(CHECKED_SECONDS, None, Shadow(plan))
     answers = outcome.counts["return"]
     speed = (
         f"{60 * seconds / each:9,.0f} simulated s a minute {outcome.steps / each:8,.0f} steps/s {answers / each:7,.0f} answers/s"
     )
-    more = f"recorded {costs:+5.0%}, followed by the spec {60 * SHORT / followed:,.0f} s a minute"
+    more = f"recorded {costs:+5.0%}, followed by the spec {60 * CHECKED_SECONDS / followed:,.0f} s a minute"
     print(f"{name:12} {'faults' if faults else '':7} {speed}   {more}", flush=True)
 
 
 def measured(name: str, seconds: float, clients: int, record: bool) -> list[float]:
-    """The times of all answers in so many seconds."""
+    """Runs a real cluster for some seconds; returns the latency of each request."""
     plan = make_plan(load(name), None, 3)
     times: list[float] = []
     with tempfile.TemporaryDirectory() as made:

@@ -2,7 +2,7 @@
 
     python benchmarks/lemmas.py [SPEC …] [--repeat N]
 
-Each run is a process of its own, started anew; the least of N is printed, CPU seconds (user and system) and wall seconds.
+Each run is a new process.  Prints the least CPU seconds (user and system) and wall seconds of N runs.
 """
 
 from __future__ import annotations

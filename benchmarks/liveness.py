@@ -1,4 +1,4 @@
-"""What liveness under fairness costs: beside the search of the same states, and beside TLC.
+"""The cost of checking liveness under fairness, compared with the plain search of the same states and with TLC.
 
     python benchmarks/liveness.py [peterson] [two_phase_commit] [--only cost|tlc]
 
@@ -34,7 +34,7 @@ def explore(spec: str, instance: str, size: str, liveness: bool) -> dict[str, fl
 
     name, number = size.split("=")
     bound = library.bind(spec, instance, {name: int(number)})
-    library.explore(library.bind(spec, instance))  # loads the program
+    library.explore(library.bind(spec, instance))  # a warm-up
     started = time.process_time()
     result = library.explore(bound if liveness else replace(bound, temporal=()), symmetry=False)
     return {
@@ -47,14 +47,14 @@ def explore(spec: str, instance: str, size: str, liveness: bool) -> dict[str, fl
 
 
 def measured(spec: str, instance: str, size: str, liveness: bool) -> dict[str, float | str]:
-    """`explore` in a process of its own."""
+    """Runs `explore` in a new process."""
     command = [sys.executable, __file__, "--one", spec, instance, size, str(int(liveness))]
     found: dict[str, float | str] = json.loads(subprocess.run(command, check=True, capture_output=True).stdout)
     return found
 
 
 def tlc(spec: str, instance: str, size: str, folder: Path) -> tuple[float, bool]:
-    """The CPU seconds of TLC on the exported module, and whether all holds."""
+    """The CPU seconds of TLC on the exported module, and whether it found no error."""
     export = [*spectrace(), "export", spec, "-i", instance, "-D", size, "--to", "tla", "-o", str(folder)]
     subprocess.run(export, check=True, capture_output=True)
     java = ["java", "-XX:+UseSerialGC", "-cp", str(tlc_jar(folder)), "tlc2.TLC", "-workers", "1", "-deadlock", spec]

@@ -1,9 +1,9 @@
-"""What proofs cost: each command runs as a user would start it, and is measured from outside.
+"""The cost of proofs: each command runs as a separate process, and is measured from outside.
 
     python benchmarks/prove.py [--repeat N]
 
-Prints the wall and CPU seconds of the whole process (the least of the runs) and what it answered; a proof that fails ends with
-exit code 1.
+Prints the wall and CPU seconds of the whole process (the least of the runs) and its verdict.  The exit code is 1 if a verdict is
+not the expected one.
 """
 
 from __future__ import annotations

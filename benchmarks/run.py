@@ -2,9 +2,8 @@
 
     python benchmarks/run.py [INSTANCE …] [--tools c,spin,…] [--repeat N] [--symmetry] [--slow] [--timeout SECONDS]
 
-What lives here: running the commands of tools.py in turn, measuring them from outside, comparing. What must not:
-anything that knows one tool. Invariant: every number printed was measured in this run, and a ratio is printed only
-between tools that explored the same graph.
+Runs the commands of tools.py in turn, measures them from outside, and compares.  Code for a single tool belongs in tools.py.
+Invariant: every number printed was measured in this run, and a ratio is printed only between tools that explored the same graph.
 """
 
 from __future__ import annotations
@@ -43,15 +42,15 @@ class Sample:
 
 @dataclass
 class Row:
-    """One tool on one instance: the command that explores, a sample for each run of it, or a note why there are none."""
+    """One tool on one instance: the command that explores, and a sample for each run or a note why there are none."""
 
     tool: str
     command: list[str] = field(default_factory=list)
-    build: float = 0.0  # wall seconds, from the model to the command
+    build: float = 0.0  # wall seconds to build the command from the model
     samples: list[Sample] = field(default_factory=list)
     note: str = ""
     failed: bool = False
-    least_cpu: float = 0.0  # of one that was stopped
+    least_cpu: float = 0.0  # CPU seconds of a run that was stopped
 
     @property
     def counts(self) -> Counts:
@@ -66,7 +65,7 @@ class Row:
 
 
 class Stopped(Exception):
-    """It took too long: what it had printed, and CPU seconds until then."""
+    """A run exceeded the timeout.  text: its output so far.  cpu: its CPU seconds."""
 
     def __init__(self, text: str, cpu: float) -> None:
         super().__init__(f"stopped after {cpu:.0f} s of CPU time")
@@ -102,7 +101,7 @@ def prepare(name: str, job: Job, slow: bool) -> Row:
 
 
 def measure(command: list[str], folder: Path, timeout: float) -> tuple[str, float, float, int]:
-    """Runs a command: what it printed, CPU seconds, wall seconds, peak bytes. RuntimeError if it fails is too slow (Stopped)."""
+    """Runs a command; returns its output, CPU seconds, wall seconds and peak bytes.  Raises RuntimeError, Stopped."""
     with tempfile.TemporaryFile("w+") as output, tempfile.TemporaryFile("w+") as errors:
         start = time.perf_counter()
         process = subprocess.Popen(command, cwd=folder, stdout=output, stderr=errors)
@@ -137,7 +136,7 @@ def sample(row: Row, folder: Path, timeout: float) -> None:
 
 
 def disagreement(rows: list[Row], job: Job) -> list[str]:
-    """What the tools disagree about: with the known number of states, and with each other."""
+    """Lists the counts that differ from the known number of states, or between tools."""
     counted = [(row.tool, sample.counts) for row in rows for sample in row.samples]
     states = {(tool, counts.states) for tool, counts in counted if counts.states != job.states}
     wrong = {f"{tool}: {count:,} states instead of {job.states:,}" for tool, count in states}
@@ -181,8 +180,8 @@ def show(rows: list[Row]) -> None:
     print(flush=True)
 
 
-def with_everything(job: Job, options: argparse.Namespace) -> None:
-    """Prints the time to the verdict with symmetry and `--reduce`.  That is other work, so it gets no ratio."""
+def with_reductions(job: Job, options: argparse.Namespace) -> None:
+    """Prints the time to the verdict with symmetry and `--reduce`.  That is a different workload, so it gets no ratio."""
     row = Row("spectrace", [*TOOLS["spectrace"].build(replace(job, symmetry=True)), "--reduce"])
     for _ in range(1 + options.repeat):
         sample(row, job.folder, options.timeout)
@@ -199,13 +198,13 @@ def compare(name: str, options: argparse.Namespace, folder: Path) -> bool:
         if TOOLS[row.tool].warm:
             sample(row, jobs[row.tool].folder, options.timeout)
             row.samples.clear()
-    for _ in range(options.repeat):  # in turn, so that a noisy moment of the machine meets all
+    for _ in range(options.repeat):  # tools alternate, so that noise affects all alike
         for row in rows:
             sample(row, jobs[row.tool].folder, options.timeout)
     print(f"{name}{' up to symmetry' if options.symmetry else ''}")
     show(rows)
     if "spectrace" in jobs and not options.symmetry:
-        with_everything(jobs["spectrace"], options)
+        with_reductions(jobs["spectrace"], options)
     wrong = disagreement(rows, jobs[options.tools[0]])
     for line in wrong:
         print(f"DISAGREEMENT  {line}")

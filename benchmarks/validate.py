@@ -1,9 +1,9 @@
-"""How fast a record of a run is held against its spec, all invariants included, and how much memory that takes.
+"""The time and memory that it takes to validate a recorded run against its spec, including all invariants.
 
     python benchmarks/validate.py [PROTOCOL] [LINES...] [--clients N]        (default: raft 10000 100000 --clients 0)
 
 With clients the logs of the nodes grow; without, they only send heartbeats.  Each record is simulated (seed 1), validated in a
-process of its own, and thrown away.  Seconds are those of the processor.
+separate process, and deleted.  Times are CPU seconds.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ SPECTRACE = [sys.executable, "-m", "spectrace"]
 
 
 def record(protocol: str, lines: int, clients: int, file: Path) -> int:
-    """Records a run of about so many lines; how many there are."""
+    """Records a run of at least this many lines; returns their number."""
     seconds = 10.0
     while True:
         argv = ["run", protocol, "--simulate", "--seed", "1", "--no-check", "--duration", f"{seconds}s", "--record", str(file)]
@@ -33,7 +33,7 @@ def record(protocol: str, lines: int, clients: int, file: Path) -> int:
 
 
 def measured(argv: list[str]) -> tuple[float, float]:
-    """Processor seconds and peak megabytes of a child."""
+    """CPU seconds and peak megabytes of a child process."""
     child = os.fork()
     if child == 0:
         os.dup2(os.open(os.devnull, os.O_WRONLY), 1)

@@ -32,7 +32,7 @@ def ours(spec: str, walks: int) -> tuple[int, float]:
 
 
 def tlc(spec: str, walks: int, folder: Path) -> tuple[int, float]:
-    """States and CPU seconds, less those of a run with a single walk."""
+    """States and CPU seconds, minus those of a run with a single walk."""
     subprocess.run([*spectrace(), "export", spec, "--to", "tla", "-o", str(folder)], check=True, capture_output=True)
     java = ["java", "-XX:+UseSerialGC", "-cp", str(tlc_jar(folder)), "tlc2.TLC", "-workers", "1", "-deadlock", "-seed", "1"]
     found = []

@@ -1,7 +1,7 @@
-"""What it means that the oracle and the native engine agree on a spec: `agree(text)` raises AssertionError where they do not.
+"""Compares the native engine with the oracle on a spec: `agree(text)` raises AssertionError if they differ.
 
-The oracle (`meaning`) is the definition.  A space too large for it is explored to the depth that it manages, by both.
-Renamings of identities are worked out here by brute force, independently of the native canonical form.
+The oracle (`meaning`) is the definition.  If a state space is too large for it, both explore to the depth that it reaches.
+Renamings of identities are computed here by brute force, independently of the native canonical form.
 """
 
 from __future__ import annotations
@@ -23,32 +23,32 @@ from spectrace.checker.source import Source
 from spectrace.checker.verdict import Finding, Limits, Result, Trace, Verdict
 
 MAX_STATES = 300
-MAX_STEPS = 30_000  # of 800 random specs two take more (one of them millions, in its first level), the others up to 15,000
+MAX_STEPS = 30_000  # of 800 random specs, two take more (one of them millions in its first level), the others up to 15,000
 
 
 class TooLarge(Exception):
-    """To finish its level, the oracle would take more steps than it has patience for."""
+    """The oracle would exceed its step limit before it finishes its level."""
 
 
 class Oracle(Explorer):
-    """The oracle, with an end to its patience; whoever is asked for a number in its place would be the one under test."""
+    """The reference engine with a limit on its steps."""
 
-    patience: float = MAX_STEPS
+    max_steps: float = MAX_STEPS
 
     def _check_step(self, state: State, action: Transition, outcome: Outcome) -> None:
-        if self.transitions > self.patience:
+        if self.transitions > self.max_steps:
             raise TooLarge
         super()._check_step(state, action, outcome)
 
     def _find(self, *found: Any) -> None:
-        if len(self.findings) > self.patience:
+        if len(self.findings) > self.max_steps:
             raise TooLarge
         super()._find(*found)
 
 
 @dataclass
-class Seen:
-    """What a comparison went over."""
+class Comparison:
+    """The result of a comparison, and the states and orbits that it covered."""
 
     result: Result
     states: int
@@ -59,8 +59,8 @@ def instance_of(text: str) -> Instance:
     return bind(load_model(Source("random", text)))
 
 
-def agree(text: str, max_states: int = MAX_STATES) -> Seen:
-    """Holds every number, state, verdict and trace of the engines against each other; may raise TooLarge."""
+def agree(text: str, max_states: int = MAX_STATES) -> Comparison:
+    """Compares all counts, states, verdicts and traces of the engines.  Raises TooLarge."""
     instance = instance_of(text)
     deadlock = "deadlock: off" not in text.split("\n")[0]
     oracle, result, limits = explored(instance, deadlock, max_states)
@@ -75,11 +75,11 @@ def agree(text: str, max_states: int = MAX_STATES) -> Seen:
             orbits = compare_symmetric(native, oracle, result, limits)
     finally:
         native.close()
-    return Seen(result, len(oracle.states), orbits)
+    return Comparison(result, len(oracle.states), orbits)
 
 
 def explored(instance: Instance, deadlock: bool, max_states: int) -> tuple[Explorer, Result, Limits]:
-    """The oracle's exploration, to the end of a level, and the limits under which it is what there is."""
+    """Explores with the oracle to the end of a level.  Also returns the limits that make another engine stop there."""
     oracle = Oracle(instance, Limits(max_states=max_states), deadlock)
     result = oracle.run()
     limits = Limits()
@@ -109,7 +109,7 @@ def assert_equal(found: dict[str, Any], expected: dict[str, Any], what: str) -> 
 
 
 def numbers(r: Result) -> dict[str, Any]:
-    """Everything of a result that is determined."""
+    """The deterministic parts of a result."""
     return {
         "verdict": r.verdict,
         "property": r.property,
@@ -138,7 +138,7 @@ def assert_same_end(native: Exploration, oracle: Explorer, found: Result) -> Non
 
 
 def assert_behaviour(instance: Instance, trace: Trace) -> None:
-    """Does the trace start where the instance starts, and is each step one of the definition?"""
+    """Asserts that the trace starts in an initial state, and that each step is one of the definition."""
     assert key(trace.initial) in {key(s) for s in initial_states(instance)}
     state = trace.initial
     for step in trace.steps:
@@ -158,7 +158,7 @@ def holds(instance: Instance, name: str, state: dict[str, Any], after: dict[str,
 
 
 def assert_end(instance: Instance, oracle: Explorer, found: Result) -> None:
-    """Does the trace end in what the verdict says?"""
+    """Asserts that the end of the trace matches the verdict."""
     trace = found.trace
     assert trace is not None
     end = last(trace)
@@ -175,7 +175,7 @@ def assert_end(instance: Instance, oracle: Explorer, found: Result) -> None:
 
 
 def faults(oracle: Explorer, steps: int) -> set[tuple[str, str | None]]:
-    """The spec faults that the oracle found after so many steps."""
+    """The spec faults that the oracle found after this number of steps."""
     return {(f.text, f.place) for f in oracle.findings if f.rank == Finding.RANKS["fault"] and f.steps == steps}
 
 
@@ -188,20 +188,20 @@ def compare_symmetric(native: Exploration, oracle: Explorer, expected: Result, l
     assert found.distinct_states == orbits, f"{found.distinct_states} orbits, {orbits} by brute force"
     same = ("verdict", "property", "depth", "stopped by", "exhaustive", "witnesses", "length")
     assert_equal({k: numbers(found)[k] for k in same}, {k: numbers(expected)[k] for k in same}, "with symmetry")
-    assert has_fixed(native.instance) or {key(s) for s in native.states()} <= set(oracle.states)
+    assert has_sort_param(native.instance) or {key(s) for s in native.states()} <= set(oracle.states)
     assert_same_end(native, oracle, found)
     native.close()
     assert_equal(numbers(native.run(limits, threads=2)), numbers(found), "with symmetry and 2 threads")
     return orbits
 
 
-def has_fixed(instance: Instance) -> bool:
-    """Is there a `param` of a sort?  Then states with another identity in its place are alike, but not reachable."""
+def has_sort_param(instance: Instance) -> bool:
+    """Is there a `param` of a sort?  Then a renaming of a reachable state may be unreachable."""
     return any(v.constant for v in instance.model.vars.values())
 
 
 def count_orbits(instance: Instance, oracle: Explorer) -> int:
-    """How many states there are up to renaming; every renaming of a state must be one."""
+    """The number of states up to renaming.  Asserts that every renaming of a state is reachable."""
     seen: set[Any] = set()
     orbits = 0
     for k, (_, _, state) in oracle.states.items():
@@ -209,7 +209,7 @@ def count_orbits(instance: Instance, oracle: Explorer) -> int:
             continue
         orbits += 1
         images = {key({v: renamed(x, how) for v, x in state.items()}) for how in renamings(instance.sorts)}
-        assert has_fixed(instance) or images <= set(oracle.states), "a renamed state is not reachable"
+        assert has_sort_param(instance) or images <= set(oracle.states), "a renamed state is not reachable"
         seen |= images
     return orbits
 
@@ -237,4 +237,4 @@ def renamed(v: Any, how: dict[Id, Id]) -> Any:
     return v
 
 
-__all__ = ["Fault", "Seen", "TooLarge", "agree", "instance_of"]
+__all__ = ["Comparison", "Fault", "TooLarge", "agree", "instance_of"]

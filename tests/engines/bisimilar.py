@@ -1,4 +1,4 @@
-"""What it means that a state stands for others: `check(instance, forgetting)` raises AssertionError where it does not."""
+"""Checks that a reduction is a bisimulation: `check(instance, forgetting)` raises AssertionError if it is not."""
 
 from __future__ import annotations
 
@@ -12,19 +12,19 @@ MAX_STATES, MAX_STEPS = 400, 4000
 
 
 class TooLarge(Exception):
-    """A state has more steps than there is patience for."""
+    """A state has more than MAX_STEPS steps."""
 
 
 def check(instance: Instance, forgetting: Forgetting, most: int = MAX_STATES) -> tuple[int, int]:
-    """Each state and the one that stands for it agree about all properties, and have steps to states with the same stand-ins.
-    Returns the number of states and of stand-ins, among those that were looked at."""
+    """Asserts that each state and its representative agree on all properties, and that their successors have the same
+    representatives.  Returns the numbers of states and of representatives that were visited."""
     seen: dict[frozenset, State] = {}
     todo = list(initial_states(instance))
     stands, known = set(), {}
 
     def shows(state: State) -> tuple[set, list[State]]:
         if key(state) not in known:
-            known[key(state)] = shown(instance, forgetting, state)
+            known[key(state)] = observations(instance, forgetting, state)
         return known[key(state)]
 
     while todo and len(seen) < most:
@@ -38,14 +38,14 @@ def check(instance: Instance, forgetting: Forgetting, most: int = MAX_STATES) ->
         mine, after = shows(state)
         theirs, _ = shows(other)
         assert mine == theirs, f"{state}\nis not like\n{other}\n{mine ^ theirs}"
-        if forgetting.exact and other != state and not any(stops(instance, x) for x in (state, other)):
+        if forgetting.exact and other != state and not any(terminal_faults(instance, x) for x in (state, other)):
             assert is_stuck(instance, state) == is_stuck(instance, other), f"{state}\nis stuck, or\n{other}"
         todo += after
     return len(seen), len(stands)
 
 
-def stops(instance: Instance, state: State) -> bool:
-    """Does asking for a deadlock fault?"""
+def terminal_faults(instance: Instance, state: State) -> bool:
+    """Does evaluating `terminal` fault?"""
     return isinstance(value(instance, instance.terminal, state), Fault)
 
 
@@ -60,8 +60,8 @@ def value(instance: Instance, e: object, state: State, after: State | None = Non
         return fault
 
 
-def shown(instance: Instance, forgetting: Forgetting, state: State) -> tuple[set, list[State]]:
-    """What can be seen of a state: properties, faults, and steps that change the stand-in.  And the states after it."""
+def observations(instance: Instance, forgetting: Forgetting, state: State) -> tuple[set, list[State]]:
+    """The observations of a state (properties, faults, and steps that change the representative), and its successors."""
     found, after = set(), []
     for p, index in instance.asked():
         x = value(instance, p.expr, state)
@@ -78,13 +78,13 @@ def shown(instance: Instance, forgetting: Forgetting, state: State) -> tuple[set
             found.add((a.name, "fault"))
             continue
         after.append(o.state)
-        if inside(instance, o.state):
+        if within_bound(instance, o.state):
             there = key(forgetting.light(o.state))
             judged = tuple(isinstance(x := value(instance, p.expr, state, o.state), Fault) or x for p in steps)
             if there != here or (forgetting.exact and not all(judged)):
                 found.add((a.name, there, judged))
-    return found, [s for s in after if inside(instance, s)]
+    return found, [s for s in after if within_bound(instance, s)]
 
 
-def inside(instance: Instance, state: State) -> bool:
+def within_bound(instance: Instance, state: State) -> bool:
     return instance.bound is None or value(instance, instance.bound, state) is True

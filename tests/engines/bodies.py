@@ -1,6 +1,7 @@
-"""Random bodies of actions, as text: every kind of statement, kept to the rules of the language by construction.
+"""Random bodies of actions, as text: every kind of statement, valid by construction.
 
-The rules: what is assigned twice on a path is looked at in between, the runs of a `for` commute, and a process keeps to its own.
+The rules of the language: a variable assigned twice on a path is read in between, the iterations of a `for` commute, and a
+process accesses only its own variables.
 """
 
 from __future__ import annotations
@@ -8,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from phrases import Impossible, Phrases, Place, is_kin, literal, parts
+from phrases import Impossible, Phrases, Place, differ_in_capacity, literal, parts
 
 from spectrace.checker.core.subtyping import shapes
 from spectrace.checker.core.types import BagOf, Int, MapOf, Option, Record, Seq, Set, Type
@@ -22,8 +23,7 @@ def indent(lines: list[str]) -> list[str]:
 
 
 class Body:
-    """The statements of one action.  `pending`: plain variables assigned on this path (assigning them again needs a look
-    first)."""
+    """The statements of one action.  `pending`: variables assigned on this path, which must be read before another assignment."""
 
     def __init__(self, writer: Writer, process: Process | None, places: list[Place]) -> None:
         self.w, self.dice, self.world, self.process = writer, writer.dice, writer.world, process
@@ -57,7 +57,7 @@ class Body:
 
     def statement(self) -> list[str]:
         d = self.dice
-        often = [self.assign] * 4 + [self.gain] * 2 + [self.mix] * 2
+        often = [self.assign] * 4 + [self.increment] * 2 + [self.merge_collections] * 2
         kinds = [*often, self.branch, self.let, self.choose, self.require, self.loop]
         return d.pick(kinds)()  # type: ignore[no-any-return]
 
@@ -65,7 +65,7 @@ class Body:
         return [f"require {self.phrases.condition(2)}"]
 
     def target(self, places: list[Place]) -> tuple[str, Type, Place, bool]:
-        """Somewhere to write: text, type, the variable, and whether it is all of it."""
+        """A target of an assignment: its text, its type, its variable, and whether it is the whole variable."""
         d, p = self.dice, self.dice.pick(places)
         text, t = p.text, p.type
         while d.chance(70):
@@ -86,7 +86,7 @@ class Body:
             raise Impossible
         text, t, p, whole = self.target(places)
         value = self.phrases.value(t, 2)
-        if value == text:  # something new, rather
+        if value == text:  # avoid `x := x`
             value = self.phrases.other(t)
         if whole and p.text in self.pending:
             value = f"{value} if {p.text} == {self.phrases.value(p.type, 0)} else {self.phrases.value(t, 1)}"
@@ -94,19 +94,20 @@ class Body:
             self.pending.add(p.text)
         return [f"{text} := {value}"]
 
-    def mix(self) -> list[str]:
-        """A set or sequence gets elements of one of another capacity, if there are two such."""
+    def merge_collections(self) -> list[str]:
+        """Adds to a set or sequence the elements of one with another capacity, if there is such a pair."""
         found = [
             (p, path, t)
             for p in self.writable
             for path, t in parts(p.type, 2)
-            if isinstance(t, Set | Seq) and any(is_kin(t, x) for q in self.phrases.places for _, x in parts(q.type, 2))
+            if isinstance(t, Set | Seq)
+            and any(differ_in_capacity(t, x) for q in self.phrases.places for _, x in parts(q.type, 2))
         ]
         found = [f for f in found if self.phrases.reached(f[1]) and not any(str(s).startswith("[") for s in f[1])]
         if not found:
             return self.assign()
         p, path, t = self.dice.pick(found)
-        text, other = self.phrases.read((p, path)), self.phrases.some(lambda x: is_kin(t, x))
+        text, other = self.phrases.read((p, path)), self.phrases.some(lambda x: differ_in_capacity(t, x))
         if other is None:
             raise Impossible
         if not path:
@@ -121,7 +122,7 @@ class Body:
         line = f"{text} := {value}"
         return [line] if t.cap is None or self.phrases.risky() else [f"if {fits}", f"    {line}"]
 
-    def gain(self) -> list[str]:
+    def increment(self) -> list[str]:
         """x += e, x -= e"""
         d = self.dice
         if not self.writable:
@@ -155,7 +156,7 @@ class Body:
 
     def let(self) -> list[str]:
         t, name = self.w.types.small(64, 1), self.world.fresh("y")
-        # `none`, `{}` and `[]` have no type of their own, and one of several records has its own
+        # `none`, `{}` and `[]` have no type of their own, and a record of a union has a narrower type
         says_little = isinstance(t, Set | Seq | BagOf | Option) or bool(shapes(t))
         value = self.phrases.of(t) if says_little else self.phrases.value(t, 2)
         if value is None:
@@ -195,16 +196,16 @@ class Body:
         return lines
 
     def loop(self) -> list[str]:
-        """A `for` whose runs commute: it writes at its own index, or gathers into a set or sum that it does not read."""
+        """A `for` whose iterations commute: it writes at its own index, adds to a set that it does not read, or sends."""
         d, name = self.dice, self.world.fresh("e")
         domain, of = self.phrases.domain(1)
         own = [p for p in self.writable if isinstance(p.type, MapOf) and p.type.key == of]
         sums = [p for p in self.writable if isinstance(p.type, Set)]
         with self.phrases.knowing():
-            lines = self._runs(d.upto(2), name, of, own, sums)
+            lines = self._loop_body(d.upto(2), name, of, own, sums)
         return [f"for {name} in {domain}", *indent(lines)]
 
-    def _runs(self, kind: int, name: str, of: Type, own: list[Place], sums: list[Place]) -> list[str]:
+    def _loop_body(self, kind: int, name: str, of: Type, own: list[Place], sums: list[Place]) -> list[str]:
         if kind == 0 and own:
             return self._loop_own(name, self.dice.pick(own))
         if kind == 1 and sums:

@@ -1,7 +1,8 @@
-"""The encoding without sizes held against single states and steps of small instances: each must be one that it allows.
+"""Checks the encoding without sizes against single states and steps of small instances: it must allow each of them.
 
-The instance's sizes and a state are said to the solver as they are; then a step that the definition takes must be possible, and
-each property must have the truth that the definition gives it.  What is impossible here would be excluded from a proof, too.
+The instance's sizes and a state are given to the solver as constraints.  Then each step of the definition must be satisfiable,
+and each property must have the truth value that the definition gives it.  A step that is impossible here would be excluded
+from a proof, too.
 """
 
 from __future__ import annotations
@@ -59,13 +60,13 @@ from spectrace.checker.engines.smt.unbounded.shapes import Members, Opt, Parts, 
 from spectrace.checker.engines.smt.unbounded.state import Net
 from spectrace.checker.errors import BindError
 
-STATES, STEPS = 40, 600  # that are looked at, of each instance
-SECONDS = 0.5  # of a question
+MAX_STATES, MAX_STEPS = 40, 600  # most states and steps that are visited in an instance
+QUERY_SECONDS = 0.5  # time limit of a query
 
 
 @dataclass(frozen=True)
 class Event:
-    """Something that happens in an instance.  `action`: its name; `after`: None for a fault."""
+    """An initial state, step or fault of an instance.  `before`: None for an initial state.  `after`: None for a fault."""
 
     where: Instance = field(repr=False)
     before: State | None
@@ -74,11 +75,11 @@ class Event:
 
 
 def events(instance: Instance) -> Iterator[Event]:
-    """Starts, steps and faults of an instance, as many as are found soon."""
-    frontier = list(initial_states(instance))[:STATES]
+    """The initial states, steps and faults of an instance, up to the limits MAX_STATES and MAX_STEPS."""
+    frontier = list(initial_states(instance))[:MAX_STATES]
     yield from (Event(instance, None, None, s) for s in frontier)
     seen, taken = {key(s) for s in frontier}, 0
-    while frontier and len(seen) < STATES and taken < STEPS:
+    while frontier and len(seen) < MAX_STATES and taken < MAX_STEPS:
         state = frontier.pop(0)
         for a in instance.actions:
             for after in _outcomes(instance, a, state):
@@ -90,7 +91,7 @@ def events(instance: Instance) -> Iterator[Event]:
 
 
 def _outcomes(instance: Instance, a: Transition, state: State) -> Iterator[State | None]:
-    """The states after an action; None for a fault, but that a network is full.  Steps that the bound cuts do not happen."""
+    """The successors by an action; None for a fault.  Leaves out full networks and steps that the bound cuts."""
     for o in successors(instance, a, state):
         cut = o.state is not None and o.state.get(BEYOND)
         if not cut and (o.fault is None or not o.fault.text.endswith(FULL)):
@@ -112,7 +113,7 @@ def instances(model: Model, sizes: list[str], rng: random.Random, most: int) -> 
 
 
 class Concrete:
-    """The values of an instance, said in the terms of an encoding without sizes."""
+    """The values of an instance, as terms of an encoding without sizes."""
 
     def __init__(self, u: Unbounded, instance: Instance) -> None:
         self.u, self.w, self.instance = u, u.w, instance
@@ -171,15 +172,15 @@ class Concrete:
 
         return Table(k, at)
 
-    def says(self, said: dict[str, Value], net: Net, state: State) -> Iterator[F]:
-        """The encoding's state is this one."""
+    def equals_state(self, said: dict[str, Value], net: Net, state: State) -> Iterator[F]:
+        """Formulas that make the encoding's state equal to this one."""
         for v in self.u.model.vars.values():
             yield self.w.equal(said[v.name], self.value(v.type, state[v.name]))
         for name in self.u.model.messages:
             yield self._sent(name, net, state)
 
     def _sent(self, name: str, net: Net, state: State) -> F:
-        """Of one kind these messages are in the network."""
+        """The formula that the network has exactly this state's messages of one kind."""
         m, fields = self.instance.messages[name], self.w.relations.fields(name)
         known = [n for n, _ in m.full.fields]
         rows = [dict(zip(known, x.values, strict=True)) for x in in_network(World(self.instance, state), name)]
@@ -197,33 +198,36 @@ class Concrete:
         return all_of(out)
 
     def possible(self, said: list[F]) -> bool:
-        """Can this be, as far as the solver knows?"""
+        """Are the formulas satisfiable, or undecided within the time limit?"""
         formulas = [skolem(f.pos) for f in said]
-        return self.u._check([*formulas, *self.u.background(formulas), *self.u.everywhere, *self.known], SECONDS, 0) != z3.unsat  # type: ignore[no-any-return]
+        known = [*self.u.background(formulas), *self.u.everywhere, *self.known]
+        return self.u._check([*formulas, *known], QUERY_SECONDS, 0) != z3.unsat  # type: ignore[no-any-return]
 
 
 def excluded(u: Unbounded, e: Event) -> str | None:
-    """What of an event the encoding does not allow."""
+    """The part of an event that the encoding excludes; None if it allows the event."""
     c = Concrete(u, e.where)
     if e.before is None:
         assert e.after is not None
         here, rules = u.initially
-        return None if c.possible([*rules, *c.says(here.state, here.net, e.after)]) else "the start"
-    before = list(c.says(u.state, u.net, e.before))
-    judged = {x.name: (u.good[x.name], bool(_true(x.expr, e.where, e.before))) for x in e.where.properties if x.name in u.good}
+        return None if c.possible([*rules, *c.equals_state(here.state, here.net, e.after)]) else "the start"
+    before = list(c.equals_state(u.state, u.net, e.before))
+    judged = {
+        x.name: (u.good[x.name], bool(_truth_value(x.expr, e.where, e.before))) for x in e.where.properties if x.name in u.good
+    }
     for x in (x for x, _ in e.where.asked() if x.name not in judged and x.name not in u.unread):
-        judged[x.name] = u.defined.get(x.name, TRUE), _true(x.expr, e.where, e.before) is not None
+        judged[x.name] = u.defined.get(x.name, TRUE), _truth_value(x.expr, e.where, e.before) is not None
     steps = [i for i, s in enumerate(u.steps) if s.name == e.action]
     ways = [w for i in steps for w in u.ways[i][e.after is None]]
     for w in ways:
-        said = [*before, *(_judgement(*j) for j in judged.values()), *w.guards]
+        said = [*before, *(_literal(*j) for j in judged.values()), *w.guards]
         if e.after is not None:
-            said += c.says(w.state, w.net, e.after)
-            said += [_judgement(u._afterwards(n, w), t) for n, t in _of_step(e)]
+            said += c.equals_state(w.state, w.net, e.after)
+            said += [_literal(u._afterwards(n, w), t) for n, t in _of_step(e)]
         if c.possible(said):
             return None
     for name, (f, true) in judged.items():
-        if not c.possible([*before, _judgement(f, true)]):
+        if not c.possible([*before, _literal(f, true)]):
             return f"that {name} is {true}"
     if not any(c.possible([*before, *w.guards]) for w in ways):
         return f"that {e.action} happens"
@@ -231,17 +235,17 @@ def excluded(u: Unbounded, e: Event) -> str | None:
 
 
 def _of_step(e: Event) -> list[tuple[str, bool]]:
-    """The truth of step properties."""
+    """The truth value of each step property."""
     assert e.before is not None
-    return [(x.name, bool(_true(x.expr, e.where, e.before, e.after))) for x in e.where.properties if x.kind == "step"]
+    return [(x.name, bool(_truth_value(x.expr, e.where, e.before, e.after))) for x in e.where.properties if x.kind == "step"]
 
 
-def _judgement(f: F, true: bool) -> F:
+def _literal(f: F, true: bool) -> F:
     return f if true else negation(f)
 
 
-def _true(e: Expr, where: Instance, state: State, after: State | None = None) -> bool | None:
-    """None: it has no value."""
+def _truth_value(e: Expr, where: Instance, state: State, after: State | None = None) -> bool | None:
+    """The truth value of an expression; None if it faults."""
     try:
         return bool(evaluate(e, {}, World(where, state, after)))
     except Fault:

@@ -1,4 +1,4 @@
-"""The machine code of small specs is a draft, which is not optimised.  Slow tests and tests of the compiler optimise it."""
+"""Small specs run as unoptimised drafts.  In slow tests and in tests of the compiler, the code is optimised."""
 
 from __future__ import annotations
 

@@ -1,5 +1,7 @@
-"""Mistakes that an encoding could have, each as what to put in the place of something right: the solver would exclude what is
-possible, and prove what is false.  To see that the random specs would show it."""
+"""Injected bugs for the solver's encodings, to check that the random specs would detect them.
+
+Each makes the solver exclude a possible step, so that it could prove a false property.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +24,7 @@ from spectrace.checker.engines.smt.unbounded.ways import steps
 
 @dataclass(frozen=True)
 class Defect:
-    """`seed`: of the first random spec that shows it; `places`: of whom, what, and what is there instead."""
+    """`seed`: that of the first random spec that detects it.  `places`: the patches, as (object, attribute, replacement)."""
 
     seed: int
     places: tuple[tuple[Any, str, Any], ...]

@@ -1,7 +1,7 @@
-"""Random whole specs, as text, so that the front end takes part: `write(dice)` and the Hypothesis strategy `specs()`.
+"""Random whole specs, as text, so that the front end is tested too: `write(dice)` and the Hypothesis strategy `specs()`.
 
-A spec is well-formed by construction (a text that the front end refuses is a bug in one of the two) and has few reachable
-states as a rule.  A comment in its first line says whether deadlocks are looked for: `# deadlock: on`.
+A spec is well-formed by construction: if the front end rejects one, either the generator or the front end has a bug.  Most
+have few reachable states.  A comment in the first line says whether deadlocks are checked: `# deadlock: on`.
 """
 
 from __future__ import annotations
@@ -16,16 +16,16 @@ from typing import Any
 from bodies import Body, indent
 from hypothesis import reject
 from hypothesis import strategies as st
-from phrases import LANDMARKS, Dice, Impossible, Phrases, Place, Types, World
+from phrases import BOUNDARIES, Dice, Impossible, Phrases, Place, Types, World
 
 from spectrace.checker.core.types import BOOL, BagOf, Enum, Int, MapOf, Record, Seq, Set, Sort, Type, card
 
-ANY = Int(-9, 9)  # what is given for a parameter of type `int`
+ANY = Int(-9, 9)  # the range of arguments for a parameter of type `int`
 
 
 @dataclass
 class Process:
-    """`ident` None: a single process."""
+    """`ident`: the type of its identities; None for a single process."""
 
     name: str
     ident: Type | None
@@ -34,7 +34,7 @@ class Process:
 
 @dataclass
 class Message:
-    """`senders`: names of processes ("" for global actions).  `addressed`: sent with `to`; `asked`: some handler says `from`."""
+    """`senders`: names of processes ("" for global actions).  `addressed`: sent with `to`; `asked`: some handler has `from`."""
 
     name: str
     fields: list[tuple[str, Type]]
@@ -58,8 +58,8 @@ class Writer:
         self.ghosts: list[Place] = []
         self.network = "set"
         self.shared: set[str] = set()  # names of variables of more than one process
-        self.own: list[Place] = []  # definitions of the process at hand
-        self.filters: list[str] = []  # with which the actions at hand end
+        self.own: list[Place] = []  # definitions of the current process
+        self.filters: list[str] = []  # statements that end the current actions
 
     def text(self) -> str:
         d = self.dice
@@ -84,7 +84,7 @@ class Writer:
         self._properties()
         self._instance()
         if any((m.asked or m.addressed) and not any(f"send {m.name}" in x for x in self.lines) for m in self.messages):
-            raise Impossible  # nobody sends it, so `from` and `to` have no type
+            raise Impossible  # no action sends it, so `from` and `to` have no type
         deadlock = "off" if d.chance(40) else "on"
         return "\n".join([f"# deadlock: {deadlock}", *self.lines, ""])
 
@@ -105,13 +105,13 @@ class Writer:
             w.params.append(Place("top", Int(self.sizes["top"], self.sizes["top"])))
             self.lines.append("param top: int")
         if d.chance(w.big):
-            n = d.pick(LANDMARKS) - 1 + d.upto(2)
+            n = d.pick(BOUNDARIES) - 1 + d.upto(2)
             w.params.append(Place("inf", Int(n, n)))
             self.lines.append(f"param inf: int = {n}")
             w.aliases[Int(0, n)] = "Far"
             self.lines.append("type Far = 0..inf")
         if d.chance(20):
-            lo = d.pick([0, 0, 0, 1, -1, *LANDMARKS])
+            lo = d.pick([0, 0, 0, 1, -1, *BOUNDARIES])
             w.row = Int(lo, lo + d.pick([62, 63, 63, 64]))
             w.aliases[w.row] = "Slot"
             self.lines.append(f"type Slot = {w.row.lo}..{w.row.hi}")
@@ -249,7 +249,7 @@ class Writer:
                 w.defs.append((name, tuple(a.type for a in args), result))
 
     def _recursive(self, name: str, result: Type) -> None:
-        """A definition that calls itself with another argument: it may go on for ever."""
+        """A recursive definition, which may not terminate."""
         d, w = self.dice, self.world
         arg = Place(w.fresh("a"), self.types.small(5, 1))
         phrases = Phrases(d, w, [arg, *w.params])
@@ -271,7 +271,7 @@ class Writer:
             self.lines.append(self.dice.pick([f"quorum Some of {sort.name}", f"quorum Some(q) of {sort.name} where len(q) >= 1"]))
 
     def _filters(self, places: list[Place]) -> list[str]:
-        """Statements that keep some elements of sets, each for reasons that others may change, now and then."""
+        """Sometimes, statements that filter sets by conditions on other variables."""
         d, found = self.dice, list[str]()
         sets = [p for p in places if isinstance(p.type, Set)]
         if not sets or not d.chance(40):
@@ -285,7 +285,7 @@ class Writer:
         return found
 
     def _kept_by(self, x: str, p: Place, others: list[Place]) -> str:
-        """What other sets say of an element, which may be filtered as well."""
+        """A condition on an element that reads other sets, which may be filtered too."""
         assert isinstance(p.type, Set)
         inside = Phrases(self.dice, self.world, [*others, *self.world.params, Place(x, p.type.elem)])
         kin = [q.text for q in others if isinstance(q.type, Set) and q.type.elem == p.type.elem]
@@ -310,7 +310,7 @@ class Writer:
         for m in self.messages:
             for _ in range((p in m.receivers) * d.pick([1, 1, 1, 1, 2])):
                 inside += ["", *self._handler(p, m)]
-        for m in self.messages:  # whoever may send does
+        for m in self.messages:  # each possible sender gets an action that sends
             if p.name in m.senders:
                 inside += ["", *self._action(p, m)]
         for _ in range(d.upto(1) if self.messages else 1 + d.upto(2)):
@@ -322,7 +322,7 @@ class Writer:
         return [f"single {head}" if p.ident is None else head, *indent(inside)]
 
     def _own_definition(self, p: Process) -> list[str]:
-        """A definition that looks at the variables of the process, now and then: it is read like one of them."""
+        """Sometimes, a definition that reads the variables of the process; expressions use it like a variable."""
         self.own = []
         if not self.dice.chance(20):
             return []
@@ -408,7 +408,7 @@ class Writer:
             self.lines.append(f"{head}: true")
 
     def _invariant(self, phrases: Phrases) -> str:
-        """Something that is true in most states, as a rule."""
+        """A condition that is usually true in most states."""
         d = self.dice
         if d.chance(15):
             return phrases.condition(3)
@@ -434,12 +434,12 @@ class Writer:
         return "not (" + " and ".join(f"({c})" for c in parts_) + ")"
 
     def sent(self, phrases: Phrases) -> str:
-        """`sent M(…)`, asked of the network."""
+        """A random `sent M(…)` expression."""
         d, m = self.dice, self.dice.pick(self.messages)
         text = f"sent {m.name}"
         if m.fields and not d.chance(15):
             shown = [phrases.value(t, 1) if phrases.makes(t) and d.chance(60) else "_" for _, t in m.fields]
-            if d.chance(30):  # a number that may be none of the field's
+            if d.chance(30):  # a number that may be outside the field's range
                 shown = [phrases.beside(t, 0) if isinstance(t, Int) else x for x, (_, t) in zip(shown, m.fields, strict=True)]
             text += f"({', '.join(shown)})"
         if m.addressed and d.chance(50) and phrases.makes(m.receivers[0].ident):  # type: ignore[arg-type]
@@ -479,7 +479,7 @@ class Writer:
         if d.chance(20):
             yield f"fault stop({name}) <= {1 + d.upto(1)}"
         contents = [card(Record(m.name, tuple(m.fields))) for m in self.messages if p.name in m.senders]
-        if contents and max(contents) <= 12 and d.chance(25):  # each content is a transition, and many are many
+        if contents and max(contents) <= 12 and d.chance(25):  # each possible content is a transition
             yield f"fault byzantine({name}) <= {d.upto(1) + 1}"
         for v in p.vars:
             if d.chance(15):
@@ -492,15 +492,18 @@ def write(dice: Dice) -> str:
 
 
 def specs() -> st.SearchStrategy[str]:
-    """Random specs of every kind, each from a seed.  The seed is drawn bit by bit: as an integer Hypothesis would also try the
-    constants of all loaded modules, and the same test would draw other specs when it runs alone."""
+    """Random specs of every kind, each from a seed.
+
+    The seed is drawn bit by bit.  For an integer, Hypothesis would also try the constants of all loaded modules, so a test
+    would draw other specs when it runs alone.
+    """
     seeds = st.tuples(*[st.booleans()] * 32).map(lambda bits: sum(bit << i for i, bit in enumerate(bits)))
     return seeds.map(lambda seed: attempted(random.Random(seed).randint))
 
 
 @st.composite
 def shrinking_specs(draw: Any) -> str:
-    """Random specs that Hypothesis can shrink: every throw of the dice is its own (and the plain ones come more often)."""
+    """Random specs that Hypothesis can shrink: it draws every random choice itself, and prefers the simple ones."""
     return attempted(lambda low, high: draw(st.integers(low, high)))
 
 

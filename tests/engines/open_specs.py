@@ -1,8 +1,8 @@
-"""Random small specs whose sizes are open, as text: parameters in bounds, types that differ only in them, every kind of value,
-message, process, fault and loop.
+"""Random small specs with open sizes, as text: parameters in bounds, types that differ only in their bounds, and every kind of
+value, message, process, fault and loop.
 
-What is written is of the right types, and else as it comes: it may run into spec faults, and most of its properties are false
-at some size.  Names are those that solvers and their language use themselves.
+A spec is well-typed but otherwise arbitrary: it may have spec faults, and most of its properties are false at some size.  Its
+names are keywords of SMT-LIB and names used by the encodings, to provoke clashes.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ import random
 from contextlib import suppress
 from dataclasses import dataclass, field
 
-TEXT = (
+NAMES_TEXT = (
     "Int Real Bool String Array Set Seq List BitVec RoundingMode Unicode select store concat extract member members "
     "distinct ite par assert one other size use sat unsat check Const insert head tail nil pair first second x y k v i q a "
     "junk few start ask seen goal clause param params least greatest top quorum find xor div mod rem abs to_int to_real is "
@@ -19,9 +19,9 @@ TEXT = (
     "empty reset push pop there domain range_ array_ext card complement union intersection difference singleton under over "
     "when present item length "
 )
-WORDS = TEXT.split()
+WORDS = NAMES_TEXT.split()
 
-LARGE = [2**31, 2**32, 2**53, 2**63, 2**64]  # where machines have their ends
+LARGE = [2**31, 2**32, 2**53, 2**63, 2**64]  # limits of machine number types
 
 
 @dataclass(frozen=True)
@@ -40,22 +40,22 @@ def option(t: T) -> T:
     return T("opt", f"{t.text}?", (t,))
 
 
-def kin(a: T, b: T) -> bool:
-    """May values of the two be compared?"""
+def comparable(a: T, b: T) -> bool:
+    """Can values of these two types be compared?"""
     if "opt" in (a.kind, b.kind):
-        return kin(a.parts[0] if a.kind == "opt" else a, b.parts[0] if b.kind == "opt" else b)
+        return comparable(a.parts[0] if a.kind == "opt" else a, b.parts[0] if b.kind == "opt" else b)
     if a.kind != b.kind or len(a.parts) != len(b.parts):
         return False
     if a.kind == "map":
-        return a.parts[0] == b.parts[0] and kin(a.parts[1], b.parts[1])
+        return a.parts[0] == b.parts[0] and comparable(a.parts[1], b.parts[1])
     if a.kind in ("set", "seq", "bag", "tup"):
-        return all(map(kin, a.parts, b.parts))
+        return all(map(comparable, a.parts, b.parts))
     return a.kind == "int" or a.text == b.text
 
 
 @dataclass
 class Known:
-    """Something that can be read."""
+    """A readable expression in scope, with its type."""
 
     text: str
     type: T
@@ -63,7 +63,7 @@ class Known:
 
 @dataclass
 class Spec:
-    """What was written: the text, and what has a size."""
+    """A generated spec: its text, and the names of its sorts and numeric parameters."""
 
     text: str
     sorts: list[str]
@@ -71,7 +71,7 @@ class Spec:
 
 
 class Impossible(Exception):
-    """There is nothing of this type at hand."""
+    """No value of the required type is in scope."""
 
 
 @dataclass
@@ -85,14 +85,14 @@ class Writer:
     scope: list[Known] = field(default_factory=list)
     messages: dict[str, tuple[T, ...]] = field(default_factory=dict)
     addressed: dict[str, T] = field(default_factory=dict)
-    asks: bool = False  # may it be asked what was sent?
+    asks: bool = False  # is `sent` allowed here?
     primed: bool = False
     network: str = "set"
-    bounds: dict[str, str] = field(default_factory=dict)  # of types of numbers
+    bounds: dict[str, str] = field(default_factory=dict)  # the range of each numeric type, by its name
 
     def __post_init__(self) -> None:
         self.free = self.rng.sample(WORDS, len(WORDS))
-        self.sums = self.chance(60)  # is there arithmetic?  Without it types of numbers are told apart
+        self.sums = self.chance(60)  # is there arithmetic?  Without it, the encoding separates numeric types
 
     # ── names and dice ──
 
@@ -108,7 +108,7 @@ class Writer:
     # ── declarations ──
 
     def spec(self) -> Spec:
-        rng, say = self.rng, self.lines.append
+        say = self.lines.append
         say(f"protocol {self.name()}")
         self.sorts = [T("sort", self.name()) for _ in range(self.pick([1, 1, 2]))]
         say("sort " + ", ".join(t.text for t in self.sorts))
@@ -141,11 +141,10 @@ class Writer:
         if self.chance(15):
             self.scope, self.asks = list(self.variables), False
             say(f"    bound {self.attempt(lambda: self.condition(1))}")
-        del rng
         return Spec("\n".join([*self.lines, ""]), [t.text for t in self.sorts], self.numbers)
 
     def _ranges(self) -> list[T]:
-        """Types of numbers, some of them alike but for their names or bounds."""
+        """Numeric types, some of which differ only in their names or bounds."""
         found = [f"0..{n}" for n in self.numbers]
         rest = ["0..2", "0..1"]
         for n in self.numbers:
@@ -169,7 +168,7 @@ class Writer:
         return self.pick([*self.sorts, *self.sorts, self.pick(self.ranges), self.pick(self.ranges), self.enum, BOOL])
 
     def small(self) -> T:
-        """What can be an element, a field or a parameter."""
+        """A type for an element, a field or a parameter."""
         t = self.scalar()
         if self.chance(25):
             return option(t)
@@ -415,7 +414,7 @@ class Writer:
         return other
 
     def places(self, fits) -> list[Known]:  # type: ignore[no-untyped-def]
-        """What can be read of such types, with the cells of maps, fields and what is under an option."""
+        """The readable expressions whose type satisfies `fits`, including items of maps and sequences, and fields."""
         found = []
         for x in self.scope:
             text = f"{x.text}'" if self.primed and x in self.variables and self.chance(50) else x.text
@@ -434,10 +433,10 @@ class Writer:
         return found
 
     def value(self, t: T, depth: int) -> str:
-        """Something that can stand where this type is expected; numbers may not fit."""
+        """An expression of this type; numbers may be out of range."""
         if t.kind == "bool" and self.asks and self.chance(35):
             return self.question()
-        here = self.places(lambda u: u.kind != "opt" and kin(t, u) if t.kind != "opt" else kin(t, u))
+        here = self.places(lambda u: u.kind != "opt" and comparable(t, u) if t.kind != "opt" else comparable(t, u))
         if here and self.chance(55):
             return str(self.pick(here).text)
         if depth > 0 and self.chance(8):
@@ -470,7 +469,7 @@ class Writer:
         return f"max({self.pick(sets).text} | {{0}})" if sets else a
 
     def _a_sort(self, t: T, depth: int) -> str:
-        here = self.places(lambda u: kin(t, u))
+        here = self.places(lambda u: comparable(t, u))
         if not here:
             raise Impossible
         x = self.pick(here)
@@ -512,18 +511,18 @@ class Writer:
         return self.pick(["{}", f"{{{self.value(e, depth - 1)}}}", f"{{{self.value(e, depth - 1)}}}"])
 
     def _a_seq(self, t: T, depth: int) -> str:
-        rows = self.places(lambda u: kin(t, u) and u.kind == "seq")
+        rows = self.places(lambda u: comparable(t, u) and u.kind == "seq")
         if rows and self.chance(50):
             s = self.pick(rows).text
             return self.pick([f"{s} + [{self.value(t.parts[0], depth - 1)}]", f"{s}[0:len({s})]", f"{s}[1:len({s})]"])
         return self.pick(["[]", f"[{self.value(t.parts[0], depth - 1)}]"])
 
     def _a_bag(self, t: T, depth: int) -> str:
-        bags = self.places(lambda u: kin(t, u) and u.kind == "bag")
+        bags = self.places(lambda u: comparable(t, u) and u.kind == "bag")
         return f"add({self.pick(bags).text}, {self.value(t.parts[0], depth - 1)})" if bags else "{}"
 
     def condition(self, depth: int) -> str:
-        """Something that is true or false."""
+        """A boolean expression."""
         if depth > 0:
             kind = self.pick(["forall", "forall", "exists", "and", "or", "implies", "not", "quorum", "plain", "plain"])
             if kind in ("forall", "exists"):
@@ -555,7 +554,7 @@ class Writer:
             self.scope = before
 
     def question(self, among: list[str] | None = None) -> str:
-        """Was something sent?"""
+        """A `sent` expression."""
         m = self.pick(among or list(self.messages))
         args = ", ".join("_" if self.chance(40) else self.value(t, 0) for t in self.messages[m])
         return f"sent {m}({args})" if args else f"sent {m}"
@@ -577,7 +576,7 @@ class Writer:
         t = x.type
         if t.kind == "bool" and self.chance(70):
             return str(x.text)
-        near = [y for y in self.places(lambda u: kin(u, t)) if y.text != x.text]
+        near = [y for y in self.places(lambda u: comparable(u, t)) if y.text != x.text]
         near += 2 * [y for y in near if y.type.text != t.text]
         other = self.pick(near).text if near and self.chance(65) else self.value(self.loosened(t), depth)
         if t.kind == "set" and self.chance(60):
@@ -589,7 +588,7 @@ class Writer:
 
 
 def write(seed: int, counted: bool = True) -> Spec:
-    """A random spec; some seeds have none."""
+    """A random spec.  Raises Impossible for some seeds."""
     rng = random.Random(seed)
     for _ in range(20):
         try:

@@ -1,8 +1,8 @@
-"""Random types and expressions, as text: the words that random specs (models.py) are made of.
+"""Random types and expressions, as text, for the random specs of models.py.
 
-Everything written here is well-formed by construction: of the type that was asked for, and readable where it stands.  A `Dice`
-decides; a throw of zero is the plainest choice as a rule, so that Hypothesis shrinks towards short texts.  Partial operations
-stand under a guard, but for a share of `risk` percent.
+Each expression is well-formed by construction: it has the requested type, and uses only names in scope.  A `Dice` makes all
+choices; zero is usually the simplest one, so that Hypothesis shrinks towards short texts.  Partial operations are guarded,
+except in `risk` percent of the cases.
 """
 
 from __future__ import annotations
@@ -33,15 +33,15 @@ from spectrace.checker.core.types import (
     sorts_in,
 )
 
-LANDMARKS = tuple(1 << n for n in (31, 32, 53, 63, 64, 127))  # where numbers have wrapped or lost digits somewhere
+BOUNDARIES = tuple(1 << n for n in (31, 32, 53, 63, 64, 127))  # where machine numbers wrap or lose digits
 
 
 class Impossible(Exception):
-    """There is no way to write this here: no identity of a sort is at hand."""
+    """The expression cannot be written here, because no identity of a sort is in scope."""
 
 
 class Dice:
-    """Decisions, all made by `throw(low, high)`."""
+    """Random choices, all made by `throw(low, high)`."""
 
     def __init__(self, throw: Callable[[int, int], int]) -> None:
         self.throw = throw
@@ -58,7 +58,7 @@ class Dice:
 
 @dataclass(frozen=True)
 class Place:
-    """Something that can be read: its text and type, and the variable it belongs to (None: a bound name)."""
+    """A readable expression: its text, its type, and the variable that it belongs to (None: a bound name)."""
 
     text: str
     type: Type
@@ -67,7 +67,7 @@ class Place:
 
 @dataclass
 class World:
-    """What a spec declares for expressions to use."""
+    """The declarations of a spec that expressions can use."""
 
     sorts: list[Sort] = field(default_factory=list)
     enums: list[Enum] = field(default_factory=list)
@@ -77,7 +77,7 @@ class World:
     defs: list[tuple[str, tuple[Type, ...], Type]] = field(default_factory=list)
     quorums: list[tuple[str, Sort]] = field(default_factory=list)
     risk: int = 0
-    big: int = 0  # percentage of ranges and literals that are near a landmark
+    big: int = 0  # percentage of ranges and literals that are near one of the BOUNDARIES
     row: Int | None = None  # a type of 63, 64 or 65 values, if there is one
     count: int = 0
 
@@ -126,7 +126,7 @@ class Types:
 
     def __init__(self, dice: Dice, world: World) -> None:
         self.dice, self.world = dice, world
-        self.theme: Type | None = None  # what most variables are relatives of
+        self.theme: Type | None = None  # a type that most variables' types are derived from
 
     def small(self, limit: int = 64, depth: int = 2) -> Type:
         """A type with at most `limit` values."""
@@ -137,7 +137,7 @@ class Types:
         return BOOL
 
     def stored(self, others: Sequence[Type] = ()) -> Type:
-        """A variable's type: small as a rule, now and then one that needs slots or several words, or a relative of another."""
+        """A variable's type: usually small, sometimes one that needs slots or several words, or one derived from `others`."""
         others = [self.theme] * 3 if self.theme else others
         if others and self.dice.chance(80 if self.theme else 30) and (t := self.relative(self.dice.pick(others))):
             return t
@@ -149,7 +149,7 @@ class Types:
         return self.large()
 
     def relative(self, t: Type) -> Type | None:
-        """A type whose values meet those of another: of another capacity, inside something, or what is inside it."""
+        """A type whose values can be combined with those of `t`: with another capacity, as its container, or as its content."""
         d = self.dice
         if isinstance(t, Option | MapOf):
             return self.relative(t.elem if isinstance(t, Option) else t.val)
@@ -178,15 +178,15 @@ class Types:
         return self.dice.pick(made)  # type: ignore[no-any-return]
 
     def near(self) -> Int:
-        """A few numbers around a landmark."""
+        """A small range around one of the BOUNDARIES."""
         d = self.dice
-        lo = d.pick(LANDMARKS) * d.pick([1, 1, 1, -1]) - 2 + d.upto(3)
+        lo = d.pick(BOUNDARIES) * d.pick([1, 1, 1, -1]) - 2 + d.upto(3)
         return Int(lo, lo + d.upto(3))
 
     def far(self) -> Int:
-        """All numbers as far as a landmark."""
+        """A range that extends up to one of the BOUNDARIES."""
         d = self.dice
-        hi = d.pick(LANDMARKS) - 2 + d.upto(3)
+        hi = d.pick(BOUNDARIES) - 2 + d.upto(3)
         return Int(d.pick([0, 0, 1, -hi, -hi - 1]), hi)
 
     def scalar(self) -> Type:
@@ -237,14 +237,14 @@ class Types:
 
 
 class Phrases:
-    """Random expressions over the places in scope.  `asks`: how `sent` can be asked for here (properties and global actions)."""
+    """Random expressions over the places in scope.  `asks`: writes a `sent` expression, if that is allowed here."""
 
     def __init__(self, dice: Dice, world: World, places: list[Place], asks: Callable[[Phrases], str] | None = None) -> None:
         self.dice, self.world, self.places, self.asks = dice, world, list(places), asks
 
     @contextmanager
     def knowing(self, *places: Place) -> Iterator[None]:
-        """With some more names in scope."""
+        """A block with more names in scope."""
         before = list(self.places)
         self.places += places
         try:
@@ -305,7 +305,7 @@ class Phrases:
         return MAKERS[type(t)](self, t, depth)
 
     def beside(self, t: Type, depth: int) -> str:
-        """Something to compare a t with: a number in it may be one that no t has."""
+        """An expression to compare a t with; its numbers may be outside t's range."""
         d = self.dice
         match t:
             case Int(int(lo), int(hi)) if d.chance(50):
@@ -320,12 +320,12 @@ class Phrases:
         return self.value(t, depth)
 
     def landmark(self) -> int:
-        """A number near a landmark, or one more plain."""
+        """A number near one of the BOUNDARIES, or a small one."""
         d = self.dice
-        return d.pick(LANDMARKS) * d.pick([1, 1, -1]) - 1 + d.upto(2) if d.chance(self.world.big) else d.upto(5) - 2  # type: ignore[no-any-return]
+        return d.pick(BOUNDARIES) * d.pick([1, 1, -1]) - 1 + d.upto(2) if d.chance(self.world.big) else d.upto(5) - 2  # type: ignore[no-any-return]
 
     def unwrapped(self, t: Type, depth: int) -> str | None:
-        """What an option or a sequence holds."""
+        """A t taken from a set, a union, an option or a sequence, if there is one."""
         d = self.dice
         among = self.some(lambda x: isinstance(x, Set) and x.elem == t) if ordered(t) else None
         if among and not isinstance(t, Bool) and d.chance(50):
@@ -349,7 +349,7 @@ class Phrases:
         return self.guarded(f"len({seq}) > 0", at, self.value(t, depth - 1))
 
     def other(self, t: Type) -> str:
-        """A value that is made, not read."""
+        """A newly constructed value, not a name."""
         return f"(not {self.of(BOOL)})" if t == BOOL and self.of(BOOL) else MAKERS[type(t)](self, t, 2)
 
     def plain(self, t: Type) -> str:
@@ -358,7 +358,7 @@ class Phrases:
         return self.dice.pick(named_) if named_ and self.dice.chance(70) else MAKERS[type(t)](self, t, -1)
 
     def call(self, t: Type, depth: int) -> str | None:
-        """A definition whose result is a t."""
+        """A call of a definition that returns a t."""
         fit = [x for x in self.world.defs if x[2] == t]
         if not fit or depth <= 0:
             return None
@@ -457,7 +457,7 @@ class Phrases:
         return self.guarded(f"len({text}) > 1", f"{text}[{d.pick(['0:1', '1:2', '0:len(' + text + ') - 1', '1:1'])}]", "[]")
 
     def _selected(self, text: str, t: Seq, depth: int) -> str:
-        """Some items of a sequence, perhaps others in their places."""
+        """A comprehension over a sequence, or the sequence reversed or sorted."""
         x, d = self.world.fresh("x"), self.dice
         if d.chance(25):
             return f"reversed({text})"
@@ -473,7 +473,7 @@ class Phrases:
         return f"[{body} for {names} in {f'enumerate({text})' if ',' in names else text}{where}]"
 
     def guarded(self, guard: str, text: str, otherwise: str) -> str:
-        """A partial operation: under its guard, or not."""
+        """A partial operation, with its guard unless the dice omit it."""
         return f"({text})" if self.risky() else f"({text} if {guard} else {otherwise})"
 
     def bag_(self, t: BagOf, depth: int) -> str:
@@ -507,12 +507,12 @@ class Phrases:
         return self._comprehension(t, depth) if depth > 0 else "{}"
 
     def _kin(self, t: Set | Seq) -> str | None:
-        """A set or sequence of the same elements and of another capacity, more often than not, if there is one."""
+        """Sometimes, a set or sequence with the same element type and another capacity."""
         if not self.dice.chance(60):
             return None
         if isinstance(t, Set) and self.dice.chance(30) and (text := self.some(lambda x: isinstance(x, Seq) and x.elem == t.elem)):
             return f"elems({text})"
-        return self.some(lambda x: is_kin(t, x))
+        return self.some(lambda x: differ_in_capacity(t, x))
 
     def _gathered(self, t: Set) -> str | None:
         """The elements of another collection."""
@@ -629,7 +629,7 @@ class Phrases:
         text = f"{kind}({body} for {x} in {domain} if {where})"
         if kind == "sum":
             return text
-        return self.guarded(f"(exists {x}q in {domain}. {where_at(where, x)})", text, "0")
+        return self.guarded(f"(exists {x}q in {domain}. {with_suffix(where, x)})", text, "0")
 
     def _extreme(self) -> str:
         text = self.some(lambda x: isinstance(x, Set) and isinstance(x.elem, Int))
@@ -719,7 +719,7 @@ class Phrases:
             return f"({kind} {x}{by} {domain}. {inner})"
 
     def _partly_settled(self, x: str, of: Type, depth: int) -> str:
-        """A condition on an element that may be known to hold, or not to, whatever the rest of it says."""
+        """A condition on an element, one side of which may be constant and decide the result."""
         d = self.dice
         sides = [self._constant_on(x, of), self._about(x, of, depth)]
         text = f"({sides[d.upto(1)]} {d.pick(['and', 'or', 'implies'])} {sides[d.upto(1)]})"
@@ -731,7 +731,7 @@ class Phrases:
         return f"{x} {self.dice.pick(['<', '<=', '>', '>=', '==', '!='])} {self.beside(of, 0)}"
 
     def _about(self, x: str, of: Type, depth: int) -> str:
-        """What the state says of an element."""
+        """A condition on an element that reads the state."""
         found = self.some(lambda t: isinstance(t, Set) and (t.elem == of or (isinstance(t.elem, Int) and isinstance(of, Int))))
         mapped = self.some(lambda t: isinstance(t, Set) and isinstance(t.elem, Int)) if isinstance(of, Int) else None
         if found and self.dice.chance(70):
@@ -764,7 +764,7 @@ def parts(t: Type, depth: int) -> list[tuple[tuple[Any, ...], Type]]:
     return out
 
 
-def is_kin(t: Type, other: Type) -> bool:
+def differ_in_capacity(t: Type, other: Type) -> bool:
     """Two sets or two sequences that differ in their capacity only."""
     return isinstance(t, Set | Seq) and type(t) is type(other) and t.elem == other.elem and t.cap != other.cap  # type: ignore[attr-defined]
 
@@ -773,8 +773,8 @@ def literal(n: int) -> str:
     return str(n) if n >= 0 else f"({n})"
 
 
-def where_at(where: str, x: str) -> str:
-    """A condition on x as one on x with a q behind."""
+def with_suffix(where: str, x: str) -> str:
+    """The condition with the name x replaced by x + "q"."""
     return re.sub(rf"\b{x}\b", f"{x}q", where)
 
 

@@ -5,7 +5,7 @@ import random
 import re
 from contextlib import contextmanager
 
-from open_specs import BOOL, Impossible, Known, T, Writer, kin
+from open_specs import BOOL, Impossible, Known, T, Writer, comparable
 
 
 class RichWriter(Writer):
@@ -13,7 +13,7 @@ class RichWriter(Writer):
         super().__post_init__()
         self.free = [f"name{i}" for i in range(300)] + self.free
         self.sums = self.chance(85)
-        self.shapes, self.union = {}, None  # the name of each record: its field
+        self.shapes, self.union = {}, None  # the field of each record, by the record's name
         self.recursive = []  # name, type of the argument, type of the result
         self.actions = []  # name, types of the arguments
         self.in_property = False
@@ -75,7 +75,7 @@ class RichWriter(Writer):
         name = re.match(r"action (\w+)", lines[first])[1]
         params = [x.type for x in self.scope if x.text == "self" or re.search(rf"[( ]{x.text}: ", lines[first])]
         self.actions.append((name, params))
-        if self.chance(25):  # it reads what was assigned
+        if self.chance(25):  # a guard after the assignments
             lines.append(f"    require {self.attempt(lambda: self.condition(1))}")
         if self.chance(15):
             self.scope, self.asks = [*variables, *(me or [])], False
@@ -116,7 +116,7 @@ class RichWriter(Writer):
         if rows and self.chance(85):
             s, other = self.pick(rows), self.pick(rows)
             (item,) = s.type.parts
-            if kin(item, e) and item.kind == e.kind and self.chance(40):
+            if comparable(item, e) and item.kind == e.kind and self.chance(40):
                 return f"{self.pick(['reversed', 'sorted'] if e.kind in ('int', 'enum') else ['reversed'])}({s.text})"
             pairs = [(f"enumerate({s.text})", [number, item]), (f"zip({s.text}, {other.text})", [item, *other.type.parts])]
             over, types = self.pick([(s.text, [item])] * 3 + pairs)

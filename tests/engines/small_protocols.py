@@ -1,4 +1,4 @@
-"""Random protocols of few local states, so that thousands can be gone through state by state."""
+"""Random protocols with few local states, so that thousands can be checked state by state."""
 
 import random
 

@@ -21,8 +21,8 @@ from spectrace.checker.verdict import Limits, Result, Verdict
 
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
 DEPTH = 3
-MAX_STATES = 400  # of the oracle, within that depth
-PATIENCE = 1500  # steps; a few specs take a hundred times as long as the others together
+MAX_STATES = 400  # most states of the oracle within that depth
+MAX_STEPS = 1500  # a few specs would take a hundred times as long as all others together
 
 
 def compare(text: str) -> None:
@@ -32,7 +32,7 @@ def compare(text: str) -> None:
         reject()
     deadlock = "deadlock: off" not in text.split("\n")[0]
     oracle = Oracle(instance, Limits(max_depth=DEPTH + 1, max_states=MAX_STATES), deadlock)
-    oracle.patience = PATIENCE
+    oracle.max_steps = MAX_STEPS
     try:
         expected = oracle.run()
     except agreement.TooLarge:
@@ -55,7 +55,7 @@ def agree(instance: Instance, oracle: Explorer, expected: Result, found: Result)
     if not within:
         assert found.trace is None, f"{found.verdict} {found.property or found.message}, {expected.verdict} expected"
         assert {n: d for n, d in expected.witnesses.items() if d <= found.depth} == found.witnesses
-        if found.stopped_by == "bound":  # nothing is inside; or what was not reached may lie beyond
+        if found.stopped_by == "bound":  # no initial state is within the bound, or a witness may lie beyond it
             assert expected.cut + expected.excluded and expected.verdict != Verdict.HOLDS
         elif found.stopped_by is None:
             assert (expected.verdict, expected.property) == (found.verdict, found.property)
@@ -97,7 +97,7 @@ SHIPPED = [
 
 
 @pytest.mark.parametrize(("spec", "name"), SHIPPED)
-def test_what_check_finds(spec: str, name: str) -> None:
+def test_bmc_agrees_with_check(spec: str, name: str) -> None:
     instance, _ = tried(spectrace.bind(spec, name))
     explored, found = spectrace.explore(instance), check(instance, 20)
     assert found.trace is not None and explored.trace is not None
@@ -105,14 +105,14 @@ def test_what_check_finds(spec: str, name: str) -> None:
 
 
 def test_all_behaviours_without_idle_steps() -> None:
-    """Two-phase commit ends: its longest behaviour has ten steps that change something."""
+    """Two-phase commit terminates: its longest behaviour has ten steps that change the state."""
     instance = spectrace.bind("two_phase_commit", "three")
     assert (check(instance, 10).verdict, check(instance, 10).stopped_by) == (Verdict.UNKNOWN, "depth")
     found = check(instance, 11)
     assert (found.verdict, found.exhaustive, found.witnesses) == (Verdict.HOLDS, True, {"Committed": 10})
 
 
-def test_a_witness_is_a_behaviour_to_it() -> None:
+def test_a_witness_trace_ends_in_the_witness() -> None:
     instance = spectrace.bind("lamport_paxos", "small")
     found = check(instance, 6)
     assert holds(instance, "SomethingChosen", last(found.witness_traces["SomethingChosen"]))
@@ -163,7 +163,7 @@ instance one: Node = 3
 
 
 @pytest.mark.parametrize("text", IDENTITIES)
-def test_identities_that_come_in_their_order_are_enough(text: str) -> None:
+def test_symmetry_breaking_keeps_counterexamples(text: str) -> None:
     instance = instance_of(text)
     explored, found = spectrace.explore(instance), check(instance, 8)
     assert explored.trace is not None and found.trace is not None
@@ -177,8 +177,8 @@ def test_what_a_choice_of_identities_demands(chosen: list[int], demanded: tuple[
     assert demand([Id("Node", i) for i in chosen]) == demanded
 
 
-def test_what_every_step_keeps_is_not_asked_for_again() -> None:
-    """A step that changes nothing can break a step property; it is not taken for kept because of that."""
+def test_a_stuttering_step_can_violate_a_step_property() -> None:
+    """A step that changes nothing can violate a step property, so such a step must not be skipped."""
     text = """protocol t
 var n: 0..3 = 0
 var said: bool = false

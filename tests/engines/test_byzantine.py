@@ -1,4 +1,4 @@
-"""Byzantine processes: what they may do, what it is called, what is refused.  (That the engines agree: test_constructs.py.)"""
+"""Byzantine processes: their steps, the labels of these, and errors.  test_constructs.py compares the engines on them."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def gossip(network: str, budget: int = 1, field: str = "0..1") -> Instance:
     return instance_of(SPEC.format(network=network, budget=budget, field=field))
 
 
-def lies(instance: Instance, who: frozenset[int]) -> list[tuple[Step, dict[str, Any]]]:
+def byzantine_steps(instance: Instance, who: frozenset[int]) -> list[tuple[Step, dict[str, Any]]]:
     """The first steps of Byzantine processes, and the state before."""
     state = next(s for s in initial_states(instance) if s["byzantine Node"] == who)
     steps = [as_step(a, o) for a in instance.actions if a.kind == "byzantine" for o in successors(instance, a, state)]
@@ -52,22 +52,22 @@ def lies(instance: Instance, who: frozenset[int]) -> list[tuple[Step, dict[str, 
 
 
 @pytest.mark.parametrize(("budget", "sets"), [(0, 1), (1, 4), (2, 7), (5, 8)])
-def test_at_most_so_many_are_byzantine(budget: int, sets: int) -> None:
+def test_the_budget_limits_the_byzantine_sets(budget: int, sets: int) -> None:
     assert len(list(initial_states(gossip("set", budget)))) == sets
 
 
-def test_on_a_set_network_they_send_anything() -> None:
+def test_any_message_can_be_sent_on_a_set_network() -> None:
     instance = gossip("set")
-    told = {Display(instance).label(s, before) for s, before in lies(instance, frozenset({2}))}
+    told = {Display(instance).label(s, before) for s, before in byzantine_steps(instance, frozenset({2}))}
     words = {f"Byzantine Node 2 sends Word({n}, {of})" for n in (0, 1) for of in (1, 2, 3)}
     assert told == words | {f"Byzantine Node 2 sends Ack to Node {to}" for to in (1, 2, 3)}
-    assert not lies(instance, frozenset())
+    assert not byzantine_steps(instance, frozenset())
 
 
 @pytest.mark.parametrize("network", ["bag capacity 1", "fifo capacity 1"])
-def test_on_other_networks_it_is_received_at_once(network: str) -> None:
+def test_messages_arrive_at_once_on_other_networks(network: str) -> None:
     instance = gossip(network)
-    steps = lies(instance, frozenset({2}))
+    steps = byzantine_steps(instance, frozenset({2}))
     told = {Display(instance).label(s, before) for s, before in steps}
     words = {
         f"Node {p} receives Word({n}, {of}) from Byzantine Node 2, choosing lucky = {lucky}"
@@ -78,7 +78,7 @@ def test_on_other_networks_it_is_received_at_once(network: str) -> None:
     }
     assert told == words | {f"Node {p} receives Ack from Byzantine Node 2" for p in (1, 3)}
     sent = {m.name for s, _ in steps for m in s.sent}
-    assert sent == {"Ack"}  # of the receiver
+    assert sent == {"Ack"}  # sent by the receiver
 
 
 def test_all_byzantine_and_nothing_can_happen() -> None:

@@ -1,4 +1,4 @@
-"""Recursive definitions with compiled bodies, against those that the definition evaluates."""
+"""Recursive definitions with compiled bodies give the same results as the definition (`meaning`)."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ instance i: Node = 2
 """
 
 
-def test_they_have_the_same_values_and_faults(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_compiled_calls_have_the_same_values_and_faults(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(called, "MAX_DIRECT_DEPTH", 3)
     monkeypatch.setattr(called, "CACHED_CALLS", 4)
     for module in (called, functions):

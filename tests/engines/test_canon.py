@@ -1,8 +1,8 @@
-"""Canonical forms against brute force and against the known numbers of graphs.
+"""Canonical forms, compared with brute force and with the known numbers of graphs.
 
-A state is a directed graph, one word of edges per node, whose nodes are one sort (or two, in a given proportion). That is as
-awkward as symmetry gets: two elements per fact. Each orbit must have one form, which is a member of the orbit, and highly
-symmetric graphs must not cost what their symmetric group would.
+A state is a directed graph, with one word of edges per node, whose nodes form one sort or several.  That is the hard case for
+symmetry: each fact mentions two elements.  Each orbit must have one form, which is a member of the orbit, and highly symmetric
+graphs must not take n! permutations.
 """
 
 import itertools
@@ -100,7 +100,7 @@ def test_all_graphs_on_four_nodes_against_all_permutations() -> None:
     assert len(forms) == 3044
 
 
-# -- awkward and large -----------------------------------------------------------------------------------------------------
+# -- hard and large --------------------------------------------------------------------------------------------------------
 
 
 def cycles(*lengths: int) -> Graph:
@@ -126,7 +126,7 @@ PETERSEN = undirected(10, [(i, (i + 1) % 5) for i in range(5)] + [(i, i + 5) for
 ROOK = undirected(16, [(a, b) for a, b in itertools.combinations(range(16), 2) if a // 4 == b // 4 or a % 4 == b % 4])
 SHRIKHANDE = undirected(16, [(a, (a // 4 + i) % 4 * 4 + (a + j) % 4) for a in range(16) for i, j in ((0, 1), (1, 0), (1, 1))])
 
-AWKWARD = {
+HARD_GRAPHS = {
     "empty": (0,) * 12,
     "complete": tuple((1 << 12) - 1 for _ in range(12)),
     "loops on half": tuple(1 << i if i % 2 else 0 for i in range(12)),
@@ -143,9 +143,9 @@ AWKWARD = {
 }
 
 
-@pytest.mark.parametrize("name", AWKWARD)
-def test_symmetric_graphs_have_one_form_at_a_modest_price(name: str) -> None:
-    graph, rng = AWKWARD[name], random.Random(7)
+@pytest.mark.parametrize("name", HARD_GRAPHS)
+def test_symmetric_graphs_have_one_form_with_few_permutations(name: str) -> None:
+    graph, rng = HARD_GRAPHS[name], random.Random(7)
     n = len(graph)
     forms = set()
     for _ in range(40):
@@ -157,7 +157,7 @@ def test_symmetric_graphs_have_one_form_at_a_modest_price(name: str) -> None:
 
 
 def test_what_refinement_cannot_tell_apart_has_different_forms() -> None:
-    """Pairs of regular graphs with the same colours everywhere."""
+    """Pairs of regular graphs in which colour refinement gives all nodes the same colour."""
     assert form(cycles(6)) != form(cycles(3, 3))
     assert form(cycles(12)) != form(cycles(3, 3, 3, 3))
     assert form(ROOK) != form(SHRIKHANDE)

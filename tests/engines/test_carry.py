@@ -1,4 +1,4 @@
-"""A search that outgrows a size goes on with its finished levels, and finds what one with enough room finds."""
+"""A search that outgrows a room continues from its finished levels, and gives the same result as one with enough room."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from spectrace.checker.verdict import Limits, Result
 
 @pytest.fixture
 def carried(monkeypatch: pytest.MonkeyPatch) -> list[int]:
-    """How many states each search has taken over.  Rooms are tiny at first, and small searches behave like large ones."""
+    """Records how many states each search takes over.  Makes the first rooms tiny, and small searches act like large ones."""
     monkeypatch.setattr("spectrace.checker.core.rooms.FIRST_ELEMENTS", 1)
     monkeypatch.setattr("spectrace.checker.core.rooms.FIRST_MAGNITUDE", 2)
     monkeypatch.setattr(carry, "MIN_TRANSITIONS", 0)
@@ -46,7 +46,7 @@ def facts(r: Result) -> tuple[object, ...]:
 
 
 def agree(text: str, **settings) -> Result:
-    """The result, which is the same if the search begins with the rooms that it had in the end."""
+    """Explores, and asserts that a search that starts with the final rooms gives the same result."""
     found = explored(text, witnesses=["Soon"], **settings)
     again = explored(text, dict(found.reporter.instance.model.rooms), symmetry=settings.get("symmetry", True))
     assert facts(found) == facts(again), text
@@ -132,7 +132,7 @@ def test_nothing_but_the_last_level_is_explored_again(carried: list[int], thread
     assert (found.property, len(found.trace)) == ("Little", 8) and carried[1] == sum(found.levels[:7])
 
 
-def test_it_begins_again_if_both_do_not_fit(carried: list[int], monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_search_restarts_if_memory_is_short(carried: list[int], monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(finished, "OVERHEAD_BYTES", 1 << 40)
     assert agree(LATE, symmetry=False).property == "Little" and not any(carried)
 

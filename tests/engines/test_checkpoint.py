@@ -1,4 +1,4 @@
-"""A search that goes on from saved levels ends like one that was never interrupted."""
+"""A search that resumes from saved levels gives the same result as an uninterrupted one."""
 
 from __future__ import annotations
 
@@ -24,18 +24,18 @@ def outcome(r: spectrace.Result) -> dict[str, object]:
 
 
 LARGE = {"spec": "two_phase_commit", "sizes": {"RM": 7}, "symmetry": False}
-LITTLE = 3_000_000  # bytes, less than its states take
+LITTLE_MEMORY = 3_000_000  # bytes; too few for the states of LARGE
 
 
 @pytest.fixture(scope="module")
 def whole() -> spectrace.Result:
-    """Of LARGE, in memory; so its machine code is there, too."""
+    """The result of LARGE, explored in memory.  This also caches its machine code."""
     return spectrace.check(**LARGE, witnesses=["Committed"])
 
 
 @pytest.fixture
 def eager(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Levels are saved at once, and threads share small levels, too."""
+    """Saves every level, and uses several threads for small levels, too."""
     monkeypatch.setattr(checkpoint, "FIRST_SAVE_SECONDS", 0.0)
     monkeypatch.setattr(checkpoint, "CHUNK", 100)
     monkeypatch.setattr(levels, "SYNC_SHARE", 1e9)
@@ -46,7 +46,7 @@ def eager(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.mark.parametrize("before, after", [(1, 1), (1, 2), (2, 1), (3, 2)])
 @pytest.mark.parametrize("symmetry", [True, False])
 def test_other_numbers_of_threads(tmp_path: Path, before: int, after: int, symmetry: bool) -> None:
-    """Stopped at a depth, then at a number of states, then not."""
+    """The search is stopped at a depth, then at a number of states, and then finishes."""
     given = {"spec": "two_phase_commit", "sizes": {"RM": 4}, "symmetry": symmetry}
     spectrace.check(**given, threads=before, max_depth=5, save=tmp_path)
     spectrace.check(**given, threads=after, max_states=150 if symmetry else 900, resume=tmp_path)
@@ -91,7 +91,7 @@ def test_a_search_that_is_refused_changes_nothing(tmp_path: Path) -> None:
 
 
 @pytest.mark.usefixtures("eager")
-def test_what_differs_is_named(tmp_path: Path) -> None:
+def test_a_changed_setting_is_named(tmp_path: Path) -> None:
     folder = tmp_path / "levels"
     spectrace.check("two_phase_commit", max_depth=3, save=folder)
     for changed, said in (
@@ -131,7 +131,7 @@ def test_damaged_folders(tmp_path: Path) -> None:
 @pytest.mark.usefixtures("eager")
 @pytest.mark.parametrize("most", [100, 700, 3000])
 def test_a_full_disk_keeps_what_was_saved(tmp_path: Path, most: int, whole: spectrace.Result) -> None:
-    """A limit on the size of files stands for it."""
+    """A limit on the size of files simulates the full disk."""
     before = resource.getrlimit(resource.RLIMIT_FSIZE)
     resource.setrlimit(resource.RLIMIT_FSIZE, (most, before[1]))
     try:
@@ -146,7 +146,7 @@ def test_a_full_disk_keeps_what_was_saved(tmp_path: Path, most: int, whole: spec
 @pytest.mark.slow
 @pytest.mark.parametrize("memory", ["1G", "8M"])
 def test_kill_at_any_moment(tmp_path: Path, memory: str) -> None:
-    """Again and again, a while after the process has saved something; in memory, and from disk."""
+    """Kills the process repeatedly, at varying times after a checkpoint; in memory, and from disk."""
     given = [sys.executable, "-m", "spectrace", "check", "two_phase_commit", "-D", "RM=8", "--no-symmetry", "--json"]
     given += ["--max-memory", memory]
     folder = tmp_path / "levels"
@@ -174,20 +174,20 @@ def test_kill_at_any_moment(tmp_path: Path, memory: str) -> None:
 @pytest.mark.usefixtures("eager")
 @pytest.mark.parametrize("before, after", [("disk", 1), ("save", 2)])
 def test_a_search_that_went_on_from_disk(tmp_path: Path, before: str, after: int, whole: spectrace.Result) -> None:
-    """Stopped there twice, and ended with more memory than it needs."""
+    """The search is stopped twice on disk, and finishes with more memory than it needs."""
     folder = tmp_path / "levels"
     given = {"disk": folder} if before == "disk" else {"disk": True, "save": folder}
-    found = spectrace.check(**LARGE, max_memory=LITTLE, max_depth=14, **given)
+    found = spectrace.check(**LARGE, max_memory=LITTLE_MEMORY, max_depth=14, **given)
     assert found.stopped_by == "depth" and f"--resume {folder} goes on" in str(found)
     assert {path.name for path in folder.iterdir()} == {"checkpoint.json", "sorted", "index", "lock"}
-    spectrace.check(**LARGE, max_memory=LITTLE, max_states=200_000, threads=after, resume=folder)
+    spectrace.check(**LARGE, max_memory=LITTLE_MEMORY, max_states=200_000, threads=after, resume=folder)
     assert outcome(spectrace.check(**LARGE, resume=folder)) == outcome(whole)
 
 
 def test_a_folder_is_removed_with_a_verdict(tmp_path: Path, whole: spectrace.Result) -> None:
-    found = spectrace.check(**LARGE, max_memory=LITTLE, disk=tmp_path / "levels")
+    found = spectrace.check(**LARGE, max_memory=LITTLE_MEMORY, disk=tmp_path / "levels")
     assert outcome(found) == outcome(whole) and not list(tmp_path.iterdir())
-    spectrace.check(**LARGE, max_memory=LITTLE, disk=tmp_path)
+    spectrace.check(**LARGE, max_memory=LITTLE_MEMORY, disk=tmp_path)
     assert tmp_path.exists() and not list(tmp_path.iterdir())
 
 
@@ -204,17 +204,17 @@ def test_saved_states_that_no_longer_fit_into_memory(
 ) -> None:
     monkeypatch.setattr(checkpoint, "CHUNK", 10_000)
     spectrace.check(**LARGE, save=tmp_path, max_depth=16)
-    found = spectrace.check(**LARGE, resume=tmp_path, max_memory=LITTLE, disk=True)
+    found = spectrace.check(**LARGE, resume=tmp_path, max_memory=LITTLE_MEMORY, disk=True)
     assert outcome(found) == outcome(whole)
 
 
 def test_a_behaviour_that_was_found_on_disk(tmp_path: Path, whole: spectrace.Result) -> None:
-    part = spectrace.check(**LARGE, max_memory=LITTLE, disk=tmp_path / "levels", witnesses=["Committed"])
+    part = spectrace.check(**LARGE, max_memory=LITTLE_MEMORY, disk=tmp_path / "levels", witnesses=["Committed"])
     (memory,), (disk,) = whole.witness_traces.values(), part.witness_traces.values()
     assert len(disk) == len(memory) == 22 and disk.states == memory.states
 
 
-def test_one_search_uses_a_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_only_one_search_can_use_a_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("spectrace.checker.engines.native.searching.search.PROGRESS_SECONDS", 0.0)
     seen = []
 
@@ -227,12 +227,12 @@ def test_one_search_uses_a_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatc
     assert seen
 
 
-def test_equal_futures_on_disk(tmp_path: Path, whole: spectrace.Result, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Of this spec none are equal, but every state is looked up.  A search that was stopped leaves nothing behind."""
+def test_reduction_on_disk(tmp_path: Path, whole: spectrace.Result, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The reduction merges no states of this spec, but still looks each one up.  A stopped search leaves no files."""
     monkeypatch.setattr("spectrace.checker.reduction.explore.room", lambda _: None)
     given = {**LARGE, "reduce": True}
-    spectrace.check(**given, max_depth=1)  # its machine code takes more memory to make
-    given |= {"max_memory": LITTLE, "disk": tmp_path / "levels"}
+    spectrace.check(**given, max_depth=1)  # compiling takes more memory than the limit below
+    given |= {"max_memory": LITTLE_MEMORY, "disk": tmp_path / "levels"}
     found = spectrace.check(**given, witnesses=["Committed"])
     assert outcome(found) == outcome(whole) and len(found.witness_traces["Committed"]) == 22
     assert spectrace.check(**given, max_depth=15).stopped_by == "depth" and not list(tmp_path.iterdir())

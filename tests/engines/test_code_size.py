@@ -1,4 +1,4 @@
-"""LLVM takes time for each line, so code must not grow with the words of a value."""
+"""LLVM's time grows with the lines of IR, so the code must not grow with the words of a value."""
 
 from __future__ import annotations
 
@@ -49,13 +49,13 @@ instance i: Node = 3
 
 
 def test_optimised_code_does_what_the_draft_does() -> None:
-    """Loops are unrolled in one and not in the other; places of faults have the same numbers."""
+    """Only optimised code unrolls loops, but fault sites must have the same numbers in both."""
     draft = Exploration(bind(load_model(Source("faulty.spec", FAULTY))))
     first = draft.run()
     draft.compiled.improve()
     better = Exploration(draft.instance)
     better.__dict__["compiled"] = draft.compiled
-    for again in (better, Exploration(draft.instance)):  # the other one finds the optimised code in the cache
+    for again in (better, Exploration(draft.instance)):  # the second finds the optimised code in the cache
         second = again.run()
         assert again.compiled.worthwhile == math.inf
         assert (first.verdict, first.message, first.place) == (second.verdict, second.message, second.place)

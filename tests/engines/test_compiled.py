@@ -30,12 +30,12 @@ from spectrace.checker.library import shipped
 from spectrace.checker.source import Source
 from spectrace.checker.verdict import Limits
 
-STEPS = 2_000  # of a random spec
+STEPS = 2_000  # most steps in a random spec
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
 
 
-def seen(o: Outcome) -> Any:
-    """What must agree of an outcome: not which fault of several comes first, nor in which order a `for` sends."""
+def comparable(o: Outcome) -> Any:
+    """The parts of an outcome that must agree: not which of several faults comes first, nor the order in which a `for` sends."""
     after = None if o.state is None else frozenset(o.state.items())
     return o.choices, o.received, frozenset(Counter(o.sent).items()) if after is not None else (), after
 
@@ -48,13 +48,13 @@ def value(ask: Any, *args: Any) -> Any:
 
 
 def agree(instance: Instance, states: list[State]) -> int:
-    """Holds the compiled form against the definition in these states; how many outcomes there were."""
+    """Compares the compiled form with the definition in these states; returns the number of outcomes."""
     compiled, n = Compiled(instance), 0
     for state in states:
         world = World(instance, state)
         for action in instance.actions:
-            expected = [seen(o) for o in successors(instance, action, state)]
-            found = [seen(o) for o in compiled.successors(action, state)]
+            expected = [comparable(o) for o in successors(instance, action, state)]
+            found = [comparable(o) for o in compiled.successors(action, state)]
             assert Counter(found) == Counter(expected), action.name
             n += len(found)
         for p in compiled.predicates:
@@ -65,9 +65,9 @@ def agree(instance: Instance, states: list[State]) -> int:
 
 
 def reached(instance: Instance, most: int, steps: float = math.inf) -> list[State]:
-    """Raises TooLarge if it takes more steps."""
+    """Up to `most` reachable states.  Raises TooLarge if that takes more than `steps`."""
     explorer = Oracle(instance, Limits(max_states=most))
-    explorer.patience = steps
+    explorer.max_steps = steps
     explorer.run()
     return [state for _, _, state in explorer.states.values()][:most]
 
@@ -88,7 +88,8 @@ def check(text: str, most: int) -> None:
 
 
 def local_agree(instance: Instance, states: list[State]) -> int:
-    """A step of one process, as its node executes it, is the instance's step: the same choices, cells and messages."""
+    """Asserts that each step of a process, executed by its node, has the same choices, variables and messages as in the
+    instance."""
     nodes, compiled, n = Nodes(bind_local(instance.model)), Compiled(instance), 0
     whole = {a.name: a for a in instance.actions}
     for action in nodes.actions:
@@ -107,7 +108,7 @@ def local_agree(instance: Instance, states: list[State]) -> int:
 
 
 def outcome(nodes: Nodes, action: LocalAction, state: State, o: Outcome) -> Any:
-    """The local step that is this outcome; None if there is none."""
+    """The local step that matches this outcome; None if there is none."""
     a, given = action.action, dict(o.choices)
     me = given.get("self")
     mine = {v: cell(nodes, v, state[v], me) for v in nodes.processes[a.process or ""].vars}
@@ -122,7 +123,7 @@ def outcome(nodes: Nodes, action: LocalAction, state: State, o: Outcome) -> Any:
     for way in ways:
         if isinstance(way, Taken) and o.state is not None:
             after = {v: cell(nodes, v, o.state[v], me) for v in mine}
-            if way.state == after and Counter(r for s in way.sent for r in arrived(nodes, s, me)) == Counter(o.sent):
+            if way.state == after and Counter(r for s in way.sent for r in messages_of(nodes, s, me)) == Counter(o.sent):
                 return way
     return None
 
@@ -131,7 +132,7 @@ def cell(nodes: Nodes, var: str, value: Any, me: Any) -> Any:
     return value[me] if nodes.instance.vars[var].keyed else value
 
 
-def arrived(nodes: Nodes, s: Sending, me: Any) -> list[Rec]:
+def messages_of(nodes: Nodes, s: Sending, me: Any) -> list[Rec]:
     """The messages in the network that one `send` stands for."""
     m = nodes.instance.messages[s.message]
     to = [()] if m.to is None else [(s.to,)] if s.to is not None else [(v,) for v in values(m.to)]
@@ -168,7 +169,7 @@ def test_shipped_specs(name: str) -> None:
     assert agree(instance, reached(instance, 30))
 
 
-def test_what_is_known_narrows_what_is_tried() -> None:
+def test_given_parameters_restrict_the_successors() -> None:
     instance = bind(load("two_phase_commit"))
     compiled = Compiled(instance)
     (state,) = compiled.initial()
@@ -213,8 +214,8 @@ def check_nodes(text: str) -> None:
         raise AssertionError(f"{type(failure).__name__}: {failure}\n\n{text}") from failure
 
 
-def test_huge_bounds_do_not_bound() -> None:
-    """No domain is listed: ballots, values and sequence lengths may be what a machine can hold."""
+def test_nodes_run_with_huge_bounds() -> None:
+    """No domain is enumerated, so ballots, values and sequence lengths can have huge bounds."""
     nodes = Nodes(bind_local(load("paxos"), None, {"rounds": 2**60, "Value": 2**80}))
     proposer, acceptor = nodes.processes["Proposer"], nodes.processes["Acceptor"]
     started = proposer.start.first(None, 1)
@@ -246,7 +247,7 @@ instance small: Node = 2
 
 
 def test_a_node_has_no_ghosts() -> None:
-    """A step whose ghost has no such key is a fault of the spec, and one that a node takes all the same."""
+    """A missing key in a ghost variable is a spec fault, but a node still takes the step."""
     instance = bind(load_model(Source("ghosts", GHOSTS)))
     states = reached(instance, 20)
     assert any(o.fault for s in states for o in Compiled(instance).successors("Count", s))
@@ -255,7 +256,7 @@ def test_a_node_has_no_ghosts() -> None:
     assert isinstance(process.spontaneous["Count"].first({"n": 0}, process.identities[0], (-2,)), Taken)
 
 
-def test_a_global_action_is_nobodys() -> None:
+def test_a_global_action_cannot_run_on_a_node() -> None:
     model = load("die_hard")
     with pytest.raises(NotRunnable, match="global") as why:
         bind_local(model)
@@ -296,8 +297,8 @@ instance small: P = 2
 """
 
 
-def test_what_is_the_same_in_a_loop_is_computed_once() -> None:
-    """And faults where it would, or not at all."""
+def test_loop_invariants_are_hoisted() -> None:
+    """A hoisted expression must fault exactly when the original would."""
     instance = bind(load_model(Source("loops", LOOPS)))
     compiled, rng = Compiled(instance), Random(1)
     (first,) = compiled.initial()
@@ -319,8 +320,8 @@ def test_what_is_the_same_in_a_loop_is_computed_once() -> None:
 
 
 @pytest.mark.parametrize("name", ["paxos", "multi_paxos"])
-def test_what_no_message_carries_need_not_be_looked_at(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Properties over a log of messages go through what matters only, and say the same; of any messages, right or wrong."""
+def test_properties_over_an_indexed_message_log(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Properties over a message log visit only the messages that matter, with the same results for arbitrary messages."""
     monkeypatch.setattr("spectrace.checker.engines.python.loops.MAX_TRIED", 0)
     instance, rng = bind(load(name)), Random(1)
     compiled, says = Compiled(instance, log=True), set[Any]()

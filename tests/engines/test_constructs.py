@@ -1,6 +1,6 @@
-"""One dense spec for each corner of the language, on which both engines, symmetry and threads must agree.
+"""One dense spec for each rare feature of the language, on which both engines must agree, with symmetry and threads.
 
-Random models visit these corners seldom; each spec here is full of what its name says. What is expected is what the oracle finds.
+Random specs seldom have these features.  The oracle gives the expected results.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""The solver and the machine code judge the same states of random specs alike; and where they do not, it is said."""
+"""The solver and the machine code agree on the states of random specs, and any disagreement is reported."""
 
 from __future__ import annotations
 
@@ -53,8 +53,8 @@ def test_many_random_specs() -> None:
     run()
 
 
-def test_what_is_left_out_is_told(monkeypatch: pytest.MonkeyPatch) -> None:
-    """No time to write the actions; no time for the last states; no time at all."""
+def test_skipped_parts_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Three cases: no time to encode the actions, no time for the last states, no time at all."""
     instance = spectrace.bind("two_phase_commit", "three")
     rules = Template._ruled
 
@@ -75,13 +75,13 @@ def test_what_is_left_out_is_told(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_no_time_for_machine_code(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Then no state is found, and whoever asks for states gets none."""
+    """No state is found, and the sample of states is empty."""
 
     def late(*_: Any, **__: Any) -> Any:
         raise Late
 
     monkeypatch.setattr("spectrace.checker.engines.native.codegen.compile.prepare", late)
-    instance = replace(spectrace.bind("two_phase_commit", "three"))  # for a copy nothing is cached
+    instance = replace(spectrace.bind("two_phase_commit", "three"))  # a copy has nothing cached
     found = crosscheck(instance)
     assert (found.states, found.chosen) == (0, 0)
     assert "not cross-checked: there was no time" in str(found.lines(instance)[0])
@@ -89,7 +89,7 @@ def test_no_time_for_machine_code(monkeypatch: pytest.MonkeyPatch) -> None:
     assert explored(instance, Settings(), 100, 10.0) == ([], True, False)
 
 
-def test_agreement_is_told() -> None:
+def test_agreement_is_reported() -> None:
     found = CliRunner().invoke(app, ["check", "two_phase_commit", "--crosscheck", "--json"])
     said = json.loads(found.stdout)
     assert said["crosscheck"]["agrees"] is True and said["crosscheck"]["states"] == 80
@@ -97,7 +97,7 @@ def test_agreement_is_told() -> None:
 
 
 def test_a_wrong_term_is_found(monkeypatch: pytest.MonkeyPatch) -> None:
-    """With one property turned around the solver says the opposite in every state."""
+    """With one property negated, the solver disagrees in every state."""
     right = Template.predicate
 
     def wrong(self: Template, p: Any) -> Any:

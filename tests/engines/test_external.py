@@ -1,4 +1,4 @@
-"""The search from disk finds what the search in memory finds, from the first level on, with almost no memory."""
+"""The search from disk, started at the first level with almost no memory, gives the same results as the search in memory."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from typing import Any
 
 import numpy as np
 import pytest
-from test_search import LATTICE, essence, lattice, successors, two_phase, two_phase_kernel
+from test_search import LATTICE, lattice, successors, summary, two_phase, two_phase_kernel
 
 from spectrace.checker.engines.native.searching import blockfile, external, partition
 from spectrace.checker.engines.native.searching.checkpoint import Folder
@@ -33,7 +33,7 @@ def threads(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> 
     return int(request.param)
 
 
-def begun(kernel: Kernel, path: Path, threads: int, **limits: Any) -> tuple[External, Outcome]:
+def from_disk(kernel: Kernel, path: Path, threads: int, **limits: Any) -> tuple[External, Outcome]:
     first = Search(kernel, Limits(max_depth=0))
     first.run()
     now = Clock(time.perf_counter(), time.process_time(), None)
@@ -45,7 +45,7 @@ def begun(kernel: Kernel, path: Path, threads: int, **limits: Any) -> tuple[Exte
         return search, search.run()
 
 
-def whole(kernel: Kernel, **limits: Any) -> tuple[Search, Outcome]:
+def in_memory(kernel: Kernel, **limits: Any) -> tuple[Search, Outcome]:
     search = Search(kernel, Limits(**limits))
     return search, search.run()
 
@@ -53,8 +53,8 @@ def whole(kernel: Kernel, **limits: Any) -> tuple[Search, Outcome]:
 @pytest.mark.parametrize("symmetry", ["", "key", "refine"])
 def test_two_phase_commit(tmp_path: Path, threads: int, symmetry: str) -> None:
     kernel = two_phase_kernel(6, symmetry, watch=6)
-    (memory, expected), (disk, outcome) = whole(kernel), begun(kernel, tmp_path, threads)
-    assert essence(outcome) == essence(expected)
+    (memory, expected), (disk, outcome) = in_memory(kernel), from_disk(kernel, tmp_path, threads)
+    assert summary(outcome) == summary(expected)
     assert disk.level_sizes == memory.level_sizes
     stored = [np.sort(np.concatenate(list(search.states()))[:, 0]) for search in (disk, memory)]
     assert np.array_equal(*stored)
@@ -75,21 +75,21 @@ def test_everything_that_ends_a_search(tmp_path: Path, threads: int) -> None:
         with lattice(**settings) as kernel:
             results = []
             for search, outcome in (
-                whole(kernel(**changes), **limits),
-                begun(kernel(**changes), tmp_path / str(n), threads, **limits),
+                in_memory(kernel(**changes), **limits),
+                from_disk(kernel(**changes), tmp_path / str(n), threads, **limits),
             ):
                 ids = [e.state_id for e in outcome.events] + [i for i, _ in outcome.witnesses.values()]
                 paths = [search.path(i) for i in ids]
                 assert all(np.abs(b.astype(int) - a.astype(int)).sum() == 1 for p in paths for a, b in itertools.pairwise(p))
-                results.append((essence(outcome), [p.tolist() for p in paths]))
+                results.append((summary(outcome), [p.tolist() for p in paths]))
                 search.close()
             assert results[0] == results[1]
 
 
-def test_paths_and_questions(tmp_path: Path, threads: int) -> None:
+def test_path_find_and_sweep(tmp_path: Path, threads: int) -> None:
     kernel = two_phase_kernel(5)
-    memory, _ = whole(kernel)
-    disk, _ = begun(kernel, tmp_path, threads)
+    memory, _ = in_memory(kernel)
+    disk, _ = from_disk(kernel, tmp_path, threads)
     for row in next(memory.states())[::700]:
         found, known = disk.find(row), memory.find(row)
         assert found is not None and known is not None
@@ -102,7 +102,7 @@ def test_paths_and_questions(tmp_path: Path, threads: int) -> None:
 
 
 def test_more_states_than_allowed(tmp_path: Path, threads: int) -> None:
-    search, outcome = begun(two_phase_kernel(5), tmp_path, threads, max_states=5000)
+    search, outcome = from_disk(two_phase_kernel(5), tmp_path, threads, max_states=5000)
     assert (outcome.distinct, outcome.stopped_by, outcome.exhausted) == (5000, "states", False)
     search.close()
 

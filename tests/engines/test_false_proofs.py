@@ -1,5 +1,8 @@
-"""Nothing false is proved.  Random specs are explored at small sizes by the definition: what happens there must be possible for
-every solver, and what is wrong there is no proof by any method."""
+"""Nothing false is proved.
+
+The definition explores random specs at small sizes.  Every encoding must allow the steps found there, and no method may prove
+a property that is violated there.
+"""
 
 from __future__ import annotations
 
@@ -31,9 +34,10 @@ from spectrace.checker.sizing.widening import unlimited
 from spectrace.checker.source import Source
 from spectrace.checker.verdict import Limits, Result, Verdict
 
-MOST = 3  # events of an instance
-STATES = 60  # of an instance in which something wrong is looked for
-EARLY = 0.2  # of what is wrong at the start is kept; else the property is left out, and what is wrong later is found
+MAX_EVENTS = 3  # events that are checked in an instance
+MAX_STATES = 60  # most states that are searched for a violation
+# The share of violations in an initial state that are used.  For the others the property is dropped, to find later violations.
+INITIAL_SHARE = 0.2
 
 
 def model_of(text: str) -> Model | None:
@@ -43,8 +47,8 @@ def model_of(text: str) -> Model | None:
         return None
 
 
-def false_claim(seed: int, write=write) -> str | None:
-    """What an encoding without sizes excludes, though it happens at small ones; None: nothing that was looked at."""
+def excluded_event(seed: int, write=write) -> str | None:
+    """Describes an event of a small instance that the encoding without sizes excludes; None if there is none in the sample."""
     spec, rng = write(seed, counted=False), random.Random(seed)
     if (model := model_of(spec.text)) is None:
         return None
@@ -53,39 +57,39 @@ def false_claim(seed: int, write=write) -> str | None:
     except Refused:
         return None
     for instance in instances(replace(model, rooms=UNLIMITED_ROOMS), [*spec.sorts, *spec.numbers], rng, 3):
-        for e in some(list(events(instance)), rng):
+        for e in sample(list(events(instance)), rng):
             if (what := excluded(encoded, e)) is not None:
                 return f"{what} at {instance.sizes}, from {e.before} to {e.after}\n\n{spec.text}"
     return None
 
 
-def some(happened: list[Event], rng: random.Random) -> list[Event]:
-    """A few events: one of them any, the others the last of their kinds, before which most has happened."""
+def sample(happened: list[Event], rng: random.Random) -> list[Event]:
+    """A sample of events: a random one, and the last ones of some actions, which have the longest histories."""
     last = list({(e.action, e.after is None): e for e in happened}.values())
-    return [*rng.sample(happened, min(1, len(happened))), *rng.sample(last, min(MOST - 1, len(last)))]
+    return [*rng.sample(happened, min(1, len(happened))), *rng.sample(last, min(MAX_EVENTS - 1, len(last)))]
 
 
-def wrong(seed: int, write) -> tuple[Instance, Result] | None:
-    """An instance of a random spec in which the definition finds something wrong, other than a full network."""
+def violated_instance(seed: int, write) -> tuple[Instance, Result] | None:
+    """An instance of a random spec in which the definition finds a violation or a fault, other than a full network."""
     spec, rng = write(seed), random.Random(seed)
     if (model := model_of(spec.text)) is None:
         return None
     for _ in range(len(model.properties)):
         for instance in instances(model, [*spec.sorts, *spec.numbers], rng, 3):
-            result = Explorer(instance, Limits(max_states=STATES), deadlock=False).run()
+            result = Explorer(instance, Limits(max_states=MAX_STATES), deadlock=False).run()
             if result.trace is not None and not result.message.endswith(FULL) and NO_ROOM not in result.message:
                 break
         else:
             return None
-        if len(result.trace) or result.property is None or rng.random() < EARLY:
+        if len(result.trace) or result.property is None or rng.random() < INITIAL_SHARE:
             return instance, result
         model = replace(model, properties=tuple(p for p in model.properties if p.name != result.property))
     return None
 
 
 def false_proof(seed: int, write=write) -> str | None:
-    """A method that proves what is wrong, or finds something else."""
-    found = wrong(seed, write)
+    """Describes a method that proves a violated property or finds a different counterexample; None if there is none."""
+    found = violated_instance(seed, write)
     if found is None:
         return None
     instance, result = found
@@ -105,8 +109,8 @@ def false_proof(seed: int, write=write) -> str | None:
     return None
 
 
-def other_states(seed: int, write) -> str | None:
-    """How the native search, which makes room and unfolds calls, differs from the definition, which does neither."""
+def native_difference(seed: int, write) -> str | None:
+    """Describes how the native search, which uses rooms and unfolds calls, differs from the definition; None if it does not."""
     if (model := model_of(write(seed).text)) is None:
         return None
     for instance in instances(model, [], random.Random(seed), 1):
@@ -123,34 +127,34 @@ def other_states(seed: int, write) -> str | None:
 
 @pytest.mark.parametrize("first", range(0, 12, 3))
 def test_what_happens_at_small_sizes_is_possible_without_sizes(first: int) -> None:
-    assert [x for x in map(false_claim, range(first, first + 3)) if x] == []
+    assert [x for x in map(excluded_event, range(first, first + 3)) if x] == []
 
 
 @pytest.mark.parametrize("first", range(0, 12, 4))
-def test_what_is_wrong_is_not_proved(first: int) -> None:
+def test_violated_properties_are_not_proved(first: int) -> None:
     assert [x for x in map(false_proof, range(first, first + 4)) if x] == []
 
 
 @pytest.mark.parametrize("what", [*ANY_SIZE, *ONE_SIZE])
 def test_each_mistake_in_an_encoding_is_found(monkeypatch: pytest.MonkeyPatch, what: str) -> None:
-    """If other specs are drawn now, the next seed from 0 that shows it has to be looked for."""
-    defect, look = (ANY_SIZE[what], false_claim) if what in ANY_SIZE else (ONE_SIZE[what], false_proof)
+    """If the generator changes, search from 0 for the first seed that detects the defect."""
+    defect, look = (ANY_SIZE[what], excluded_event) if what in ANY_SIZE else (ONE_SIZE[what], false_proof)
     for where, name, wrong_ in defect.places:
         monkeypatch.setattr(where, name, wrong_)
     try:
         assert look(defect.seed) is not None
     except (Disagreement, ValueError):
-        assert what in ONE_SIZE  # what the solver found is no behaviour
+        assert what in ONE_SIZE  # the solver's counterexample cannot be replayed
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", range(5))
 def test_many_false_specs(chunk: int) -> None:
     seeds = range(80 * chunk + 100, 80 * chunk + 180)
-    assert [x for seed in seeds for x in (false_claim(seed), false_proof(seed)) if x] == []
+    assert [x for seed in seeds for x in (excluded_event(seed), false_proof(seed)) if x] == []
 
 
-@pytest.mark.parametrize("look", [false_claim, false_proof, other_states])
+@pytest.mark.parametrize("look", [excluded_event, false_proof, native_difference])
 @pytest.mark.parametrize("seeds", [range(3), pytest.param(range(3, 40), marks=pytest.mark.slow)], ids=["few", "many"])
 def test_specs_with_the_whole_language(look, seeds) -> None:
     assert [x for seed in seeds if (x := look(seed, write_rich))] == []

@@ -1,5 +1,6 @@
-"""Filters of sets in slots: random shapes of slots and random conditions, at the end of every action or of one alone, with and
-without a machine that extracts bits, against the definition.
+"""Filters of sets in slots, compared with the definition.
+
+Slot layouts and conditions are random; the filter ends every action or only one; the code is made with and without BMI2.
 """
 
 from __future__ import annotations
@@ -131,7 +132,7 @@ USELESS = (
     "len(l) < 2",
     "b and n in l",
 )
-SHAPES = (  # what else an element holds, and with what the rest of it is filled
+SHAPES = (  # an extra field of an element, and its value
     ("", ""),
     (", pad: 0..1000", ", 999"),
     (", wide: map Key -> 0..15", ", {i: i % 16 for i in Key}"),
@@ -201,7 +202,7 @@ def discards(draw: st.DrawFn) -> str:
 
 @st.composite
 def in_a_row(draw: st.DrawFn) -> str:
-    """Filters of what others look at: a message may become useless by them alone."""
+    """Filters of sets that `discard` conditions read: a filter alone may make a message useless."""
     lines = [f"        {f}" for f in draw(st.lists(st.sampled_from(FILTERS), min_size=1, max_size=3))]
     first, second = draw(st.sampled_from(USELESS)), draw(st.sampled_from(USELESS[:-1]))
     after = lines[0] if draw(st.booleans()) else ""
@@ -238,11 +239,11 @@ def test_filters_are_what_the_definition_says(extracts: None) -> None:
 def test_many_filters_are_what_the_definition_says(extracts: None) -> None:
     seen: list[Any] = []
     compare_many(30, seen)
-    assert {once for _, once in seen} == {True, False}  # some need not be looked at in every step
+    assert {once for _, once in seen} == {True, False}  # some filters need not run in every step
 
 
 @pytest.mark.parametrize("examples", [4, pytest.param(40, marks=pytest.mark.slow)])
-def test_filters_of_what_others_look_at(examples: int) -> None:
+def test_filters_of_sets_that_other_filters_read(examples: int) -> None:
     @settings(COMMON, max_examples=examples)
     @given(in_a_row())
     def run(text: str) -> None:

@@ -1,4 +1,4 @@
-"""What a search that was stopped says of the states still to come."""
+"""The forecast of the remaining states after a search was stopped."""
 
 from __future__ import annotations
 
@@ -8,17 +8,17 @@ import spectrace
 from spectrace.checker.report.forecast import forecast
 
 
-def test_nothing_is_said_of_small_or_few_levels() -> None:
+def test_no_forecast_from_small_or_few_levels() -> None:
     assert forecast([]) is None and forecast([5000, 9000]) is None and forecast([10, 20, 40]) is None
 
 
-def test_while_levels_grow_nobody_knows() -> None:
+def test_no_estimate_while_levels_grow_steadily() -> None:
     found = forecast([1000, 2000, 4000])
     assert found and found.left is None and "2.0 times" in str(found) and found.short == "levels ×2.0, end unknown"
 
 
 def test_levels_that_grow_less_and_less() -> None:
-    """Half of the states are still to come, and that is told with what they take."""
+    """Half of the states remain; the forecast gives their number and memory."""
     levels = spectrace.check("two_phase_commit", sizes={"RM": 7}, symmetry=False).levels
     half = next(i for i in range(len(levels)) if 2 * sum(levels[:i]) > sum(levels))
     found, left = forecast(levels[:half], 20.0), sum(levels[half:])
@@ -26,13 +26,13 @@ def test_levels_that_grow_less_and_less() -> None:
     assert "or a few times as many; they would take" in str(found) and "MB)" in found.short
 
 
-def test_an_end_that_is_far_away_is_not_told() -> None:
+def test_no_estimate_if_the_end_is_far_away() -> None:
     found = forecast([1000 * 3**i - i for i in range(9)])
     assert found and found.left is None
 
 
 def test_a_search_that_was_stopped_near_its_end() -> None:
-    """The number is not too small, and not twice as large as all states."""
+    """The forecast total is at least the true one, and less than twice as large."""
     whole = spectrace.check("two_phase_commit", sizes={"RM": 7}, symmetry=False)
     part = spectrace.check("two_phase_commit", sizes={"RM": 7}, symmetry=False, max_depth=18)
     found = forecast(part.levels)
@@ -42,7 +42,7 @@ def test_a_search_that_was_stopped_near_its_end() -> None:
 
 
 @pytest.mark.parametrize("threads", [1, 2])
-def test_progress_tells_the_last_levels(threads: int, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_progress_reports_the_last_levels(threads: int, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("spectrace.checker.engines.native.searching.search.PROGRESS_SECONDS", 0.0)
     seen = []
     spectrace.check("two_phase_commit", sizes={"RM": 7}, symmetry=False, threads=threads, progress=seen.append)

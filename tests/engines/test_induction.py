@@ -1,4 +1,4 @@
-"""Induction by solver against brute force: over all states of a tiny model, reachable or not, every query has the same answer."""
+"""Induction by the solver, compared with brute force over all states of a tiny model, reachable or not."""
 
 from __future__ import annotations
 
@@ -35,11 +35,11 @@ from spectrace.checker.proving.induction import Proof, Settings, ask_all, prove
 from spectrace.checker.verdict import Verdict
 
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
-MOST = 1200  # states of a tiny model
+MAX_STATES = 1200  # most states of a tiny model
 
 
-class Brute:
-    """Every query by trying all states."""
+class BruteForce:
+    """Answers queries by trying all states."""
 
     def __init__(self, instance: Instance, induction: Induction) -> None:
         self.instance, self.plan = instance, induction.plan
@@ -56,7 +56,7 @@ class Brute:
             yield dict(zip(names, row, strict=True))
 
     def may_be(self, s: dict[str, Any]) -> bool:
-        """Has what no action assigns a value that it has at the start, and have no more stopped than may?"""
+        """Do the variables that no action assigns have initial values, and is the budget of stopped processes respected?"""
         done = [x for a in self.instance.actions for x in statements(a.body)]
         sent = {self.instance.messages[x.message].var for x in done if isinstance(x, Send)}
         assigned = sent | {x.var for x in done if isinstance(x, Assign)}
@@ -71,7 +71,7 @@ class Brute:
         return all(judged(self.instance, self.props[n], s) is True for n in names)
 
     def possible(self, q: Query) -> bool:
-        """Is what the query asks for possible?"""
+        """Is the query satisfiable?"""
         prop = self.props.get(q.target or "")
         outcomes = self.after.get(-1 if q.action is None else q.action, [])
         match q.kind:
@@ -102,11 +102,11 @@ def compare(text: str, note: Callable[[str], object] = event) -> None:
         instance = instance_of(text)
     except BindError:
         reject()
-    if prod(card(v.type) for v in instance.vars.values()) > MOST:
+    if prod(card(v.type) for v in instance.vars.values()) > MAX_STATES:
         reject()
     try:
         induction = Induction(instance)
-        brute = Brute(instance, induction)
+        brute = BruteForce(instance, induction)
         plan = induction.plan
         queries = [plan.implied(n, frozenset()) for n in plan.invariants] + plan.rest(frozenset())
         for q in queries:
@@ -149,7 +149,7 @@ instance one: Node = 1
         "forall a: Node. not sent M(g[a])",
     ],
 )
-def test_the_order_of_slots_means_nothing(said: str) -> None:
+def test_the_order_of_slots_does_not_matter(said: str) -> None:
     compare(SLOTS.format(said), note=lambda _: None)
 
 
@@ -186,7 +186,7 @@ instance main: N = 3
 
 
 def test_the_smallest_counterexample() -> None:
-    """One element in s is needed before the step, and it is the first; a stays as low as it can."""
+    """Before the step, s needs one element, which is the first identity; a is as low as possible."""
     induction = Induction(instance_of(RING), deadlock=False)
     put = next(i for i, a in enumerate(induction.instance.actions) if a.name == "Put")
     cti = find(induction, Query(p.PRESERVED, "Low", put))
@@ -208,7 +208,7 @@ def test_processes_answer_everything_once(jobs: int) -> None:
 
 
 def test_terms_made_without_z3py_are_its_terms_and_are_released() -> None:
-    """Z3 gives the number of a released term to a later one."""
+    """Z3 reuses the id of a released term."""
     kept = variable("größe 1")
     assert len({variable(f"dropped {i}").get_id() for i in range(1000)}) < 10
     assert kept.eq(z3.Bool("größe 1"))
@@ -234,7 +234,7 @@ def test_a_child_that_takes_too_much_memory_is_ended() -> None:
 
 
 def test_children_end_with_a_parent_that_is_killed() -> None:
-    """Whoever can still write into a pipe keeps it open: it ends when nobody is left."""
+    """A pipe stays open while any process can write to it, so EOF shows that all children have ended."""
     context = get_context("fork")
     ours, theirs = context.Pipe(duplex=False)
 
@@ -295,7 +295,7 @@ instance two: Node = 2
 """
 
 
-def test_messages_stand_in_their_channels() -> None:
+def test_counterexamples_with_channels_can_be_replayed() -> None:
     induction = Induction(instance_of(CHANNELS), k=2, deadlock=False)
     for q in induction.plan.rest(frozenset()):
         if q.kind != p.POSSIBLE and induction.ask(q).status == "refuted":
@@ -304,7 +304,7 @@ def test_messages_stand_in_their_channels() -> None:
 
 
 @pytest.mark.parametrize("refuted", [False, True])
-def test_what_takes_long_is_asked_again_unless_something_is_refuted(refuted: bool) -> None:
+def test_slow_queries_are_retried_unless_one_is_refuted(refuted: bool) -> None:
     instance = spectrace.bind(spectrace.load("two_phase_commit"), "three")
     plan, asked = Induction(instance, 1, True).plan, []
     proof = Proof(instance, Settings(timeout=60), plan, distinct(instance.actions), [])

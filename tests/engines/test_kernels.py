@@ -1,4 +1,4 @@
-"""The generated LLVM IR of kernels belongs to their sources, and no other Python function is needed at run time."""
+"""The generated LLVM IR of the kernels matches their sources."""
 
 import runpy
 import sys

@@ -32,7 +32,7 @@ DECIDED = "eventually forall r: RM. rm_state[r] in {committed, aborted}"
 RMS = "fair on Prepared, fair Prepare, fair on Commit, fair on Abort"
 RAFT = "Node = 3, max_term = 2, fair Timeout, fair Grant, fair BecomeLeader"
 QUEUE = "Thread = 6, producers = 3, capacity = 2, notify = other_kind, fair Put, fair Take"
-KNOWN = [  # spec, sizes and fairness, property, states of TLC's counterexample (0: it holds), does all come to rest?
+KNOWN = [  # spec, sizes and fairness, property, states of TLC's counterexample (0: it holds), does it end in stuttering?
     ("peterson", "Thread = 2, fair First, fair Second, fair Pass, fair Leave", PETERSON, 0, False),
     ("peterson", "Thread = 2", PETERSON, 8, True),
     ("ewd840", "nodes = 3, fair InitiateProbe, fair PassToken", "terminated() leads_to detected()", 0, False),

@@ -1,5 +1,7 @@
-"""Quantifiers in straight code: random conditions over a state with everything that lanes can gather from, in random states, with
-and without a machine that extracts bits, against the definition.
+"""Branch-free quantifiers, compared with the definition.
+
+Random conditions are evaluated in random states, with and without BMI2.  The state has every kind of variable that lanes can
+gather bits from.
 """
 
 from __future__ import annotations
@@ -105,7 +107,7 @@ def conditions(draw: st.DrawFn, scope: Scope, depth: int = 3) -> str:
 
 @st.composite
 def closed(draw: st.DrawFn) -> str:
-    """A condition in which nothing is free."""
+    """A condition without free names."""
     binders = draw(st.permutations(["a: A", "c: A", "b: B", "d: B", "i: 0..2"]))
     kinds = [draw(st.sampled_from(("forall", "exists"))) for _ in binders]
     inner = draw(conditions({"A": ["a", "c"], "B": ["b", "d"], "i": ["i"]}))
@@ -113,7 +115,7 @@ def closed(draw: st.DrawFn) -> str:
 
 
 def some_value(t: Type, random: Random) -> Value:
-    """A value of a type; sets and maps part by part, so that none is rare."""
+    """A random value of a type.  Sets and maps are drawn element by element, so that sparse and dense ones both occur."""
     match t:
         case Set():
             dense = random.choice((0.1, 0.5, 0.9))
@@ -128,7 +130,7 @@ def compare(condition: str, other: str, seed: int) -> None:
 
 
 def compare_text(text: str, seed: int) -> None:
-    """Holds the machine code of invariants, the first of which are the guards, against the definition, in random states."""
+    """Compares the machine code of the invariants and guards with the definition, in random states."""
     instance = instance_of(text)
     exploration = Exploration(instance, symmetry=False)
     judge, random = Judge(exploration), Random(seed)
@@ -142,7 +144,7 @@ def compare_text(text: str, seed: int) -> None:
         assert judged.enabled == [evaluate(guard, {}, world) for guard in guards], f"{text}\n{state}"
 
 
-# as many values as a word has bits, one fewer and one more; what is said of them, and numbers beside them
+# ranges of 63, 64 and 65 values; conditions on their elements, with numbers in and outside the range
 
 ROWS = ((0, 62), (0, 63), (0, 63), (0, 64), (-1, 62), (-64, -1), (9223372036854775800, 9223372036854775863))
 OF_ROWS = (
@@ -161,7 +163,7 @@ OF_ROWS = (
 
 def about_rows(random: Random, lo: int, hi: int, depth: int = 2) -> str:
     n = f"({random.choice((lo - 9, lo - 1, lo, lo + 5, hi, hi + 1, hi + 9))})"
-    if depth == 2 and random.random() < 0.5:  # what is the same for all of them, or nearly so, beside what is not
+    if depth == 2 and random.random() < 0.5:  # combines a (nearly) constant condition with one that varies
         sides = [random.choice(OF_ROWS[:4]), random.choice(OF_ROWS[4:])]
         random.shuffle(sides)
         return f"{random.choice(('', 'not '))}({sides[0]} {random.choice(('and', 'or', 'implies'))} {sides[1]})".format(n=n)
@@ -211,7 +213,7 @@ def own_cache(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.Monk
 
 @pytest.fixture
 def tried(monkeypatch: pytest.MonkeyPatch) -> list[object]:
-    """What came of each quantifier."""
+    """Records the result of `in_lanes` for each quantifier."""
     found: list[object] = []
 
     def in_lanes(*args: Any, **how: Any) -> Any:
@@ -232,11 +234,11 @@ def compare_many(examples: int) -> None:
     run()
 
 
-def test_straight_code_is_what_the_definition_says(extracts: None, tried: list[object]) -> None:
+def test_lanes_agree_with_the_definition(extracts: None, tried: list[object]) -> None:
     compare_many(4)
-    assert sum(bit is not None for bit in tried) > 10  # it was used
+    assert sum(bit is not None for bit in tried) > 10  # lanes were used
 
 
 @pytest.mark.slow
-def test_much_straight_code_is_what_the_definition_says(extracts: None) -> None:
+def test_many_lanes_agree_with_the_definition(extracts: None) -> None:
     compare_many(40)

@@ -1,4 +1,4 @@
-"""Lassos that must not take some steps: fairness asks for these steps all the same."""
+"""Lassos that must avoid some steps; these steps still count as enabled for fairness."""
 
 from __future__ import annotations
 
@@ -28,10 +28,10 @@ instance main:
     ("tick", "back", "without", "steps"),
     [
         ("fair ", "", None, 2),  # Tick and Back
-        ("fair ", "", "Tick", None),  # Tick is possible all the time, but never taken
-        ("", "", "Tick", 0),  # nothing has to happen
+        ("fair ", "", "Tick", None),  # Tick is always enabled, but never taken
+        ("", "", "Tick", 0),  # no fairness, so it may stutter
         ("fair ", "", "Back", 4),
-        ("fair ", "fair ", "Back", 4),  # Back is not possible all the time
+        ("fair ", "fair ", "Back", 4),  # Back is not always enabled
         ("fair ", "strongly fair ", "Back", None),
     ],
 )

@@ -1,4 +1,4 @@
-"""Lemmas that are found: they parse, they prove what was to be proved, and where there are none that is said."""
+"""The search for lemmas: those that it finds parse and complete the proof, and a failure is reported."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def without_lemmas(spec: str) -> Source:
     return Source(source.name, "\n".join(lines))
 
 
-def look(source: Source, instance: str | None, unbounded: bool, seconds: float = 100.0) -> tuple[Instance, Found]:
+def find_lemmas(source: Source, instance: str | None, unbounded: bool, seconds: float = 100.0) -> tuple[Instance, Found]:
     bound = bind(load_model(source), instance)
     return bound, Finder(bound, Settings(deadlock=not unbounded), unbounded, seconds).run()
 
@@ -51,7 +51,7 @@ ANY = ["two_phase_commit", *(pytest.param(s, marks=pytest.mark.slow) for s in ("
 @pytest.mark.parametrize("spec", ANY)
 def test_lemmas_for_any_size_are_found(spec: str) -> None:
     source = without_lemmas(spec)
-    bound, found = look(source, None, True)
+    bound, found = find_lemmas(source, None, True)
     assert found.proof is not None and found.lemmas, found.why
     assert prove_any(bound, Settings()).verdict is not Verdict.HOLDS
     assert prove_any(pasted(source, found, bound), Settings()).verdict is Verdict.HOLDS
@@ -83,7 +83,7 @@ instance three: Node = 3
 
 def test_lemmas_of_an_instance_are_found_and_can_be_pasted() -> None:
     source = Source("tokens.spec", TEXT)
-    bound, found = look(source, None, False)
+    bound, found = find_lemmas(source, None, False)
     assert found.proof is not None, found.why
     assert prove(pasted(source, found, bound), Settings()).verdict is Verdict.HOLDS
 
@@ -114,7 +114,7 @@ instance three: Node = 3
 
 @pytest.mark.parametrize("unbounded", [False, True])
 def test_actions_of_the_same_name_are_told_apart(unbounded: bool) -> None:
-    _, found = look(Source("handlers.spec", HANDLERS), None, unbounded)
+    _, found = find_lemmas(Source("handlers.spec", HANDLERS), None, unbounded)
     assert found.proof is not None, found.why
 
 
@@ -180,7 +180,7 @@ instance two: Replica = 2, most = 2
 
 @pytest.mark.parametrize("text", [LOCK, ANSWERS, COPIES], ids=["four names", "words of the spec", "bag"])
 def test_lemmas_of_other_shapes_are_found(text: str) -> None:
-    _, found = look(Source("shapes.spec", text), None, True)
+    _, found = find_lemmas(Source("shapes.spec", text), None, True)
     assert found.proof is not None, found.why
 
 
@@ -188,7 +188,7 @@ def test_lemmas_of_other_shapes_are_found(text: str) -> None:
 @pytest.mark.parametrize(("spec", "instance"), [("peterson", "two"), ("german", "two"), ("two_phase_commit", "seven")])
 def test_lemmas_of_shipped_instances_are_found(spec: str, instance: str) -> None:
     source = read(spec) if spec == "peterson" else without_lemmas(spec)
-    bound, found = look(source, instance, False)
+    bound, found = find_lemmas(source, instance, False)
     assert found.proof is not None, found.why
     assert prove(pasted(source, found, bound), Settings()).verdict is Verdict.HOLDS
 
@@ -203,19 +203,19 @@ instance one:
 """
 
 
-def test_what_no_lemma_can_say_is_not_found() -> None:
-    _, found = look(Source("odd.spec", ODD), None, False)
+def test_an_inexpressible_lemma_is_not_found() -> None:
+    _, found = find_lemmas(Source("odd.spec", ODD), None, False)
     assert found.proof is None and "no such lemma" in found.why
     assert found.tried.bad > 0 and found.tried.states == 4
 
 
-def test_nothing_is_looked_for_where_what_is_to_be_proved_is_false() -> None:
-    _, found = look(without_lemmas("two_phase_commit"), "hasty", True)
+def test_no_search_if_the_goal_is_false() -> None:
+    _, found = find_lemmas(without_lemmas("two_phase_commit"), "hasty", True)
     assert found.proof is None and found.tried.bad == 0
 
 
-def test_the_time_is_kept() -> None:
-    _, found = look(without_lemmas("two_phase_commit"), None, True, 0.001)
+def test_the_time_limit_ends_the_search() -> None:
+    _, found = find_lemmas(without_lemmas("two_phase_commit"), None, True, 0.001)
     assert found.proof is None and found.why == "the time was over"
 
 
@@ -230,7 +230,7 @@ def tables(draw: st.DrawFn) -> tuple[np.ndarray, np.ndarray]:
 @given(tables())
 @settings(max_examples=200, deadline=None)
 def test_covers_are_all_smallest_covers(table: tuple[np.ndarray, np.ndarray]) -> None:
-    """All sets of columns of the least size in which the row differs from every other, and only such sets of up to three."""
+    """The covers include all smallest sets of columns in which the row differs from every other, and no invalid set."""
     rows, bad = table
 
     def tells(columns: tuple[int, ...]) -> bool:

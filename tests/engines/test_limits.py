@@ -1,4 +1,4 @@
-"""Limits hold whatever the machine code is doing: while it is made, in the initial states, inside of a single condition."""
+"""Limits apply in every phase: during compilation, in the initial states, and inside a single condition."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ instance main:
 
 
 def run(text: str, limits: Limits, compiled: bool = False) -> Result:
-    """compiled: the machine code is made before the limits begin, so that a short time is spent in the search."""
+    """compiled: compile before the limits start, so that a short time limit expires in the search."""
     exploration = Exploration(instance_of(text))
     try:
         if compiled:
@@ -75,7 +75,7 @@ def test_thousands_of_identities() -> None:
     assert run(text, Limits()).distinct_states == 2
 
 
-def test_a_state_that_no_memory_holds() -> None:
+def test_a_state_that_is_too_wide_is_refused() -> None:
     text = """network bag capacity 1000000000
 sort N
 type K = 0..19
@@ -91,7 +91,7 @@ instance main: N = 2
         run(text, Limits())
 
 
-def test_a_long_module_is_compiled_aside(monkeypatch: pytest.MonkeyPatch, tmp_path: object) -> None:
+def test_a_long_module_is_compiled_in_a_subprocess(monkeypatch: pytest.MonkeyPatch, tmp_path: object) -> None:
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
     monkeypatch.setattr(aside, "SUBPROCESS_LINES", 0)
     monkeypatch.delattr(aside, "compile_ir")  # the fallback, if the other process fails
@@ -113,8 +113,8 @@ instance main:
     assert result.trace.initial in list(initial_states(instance_of(text)))
 
 
-def test_walks_from_none_of_many_initial_states() -> None:
-    """Drawing one by chance that the bound allows would not end."""
+def test_walks_end_if_the_bound_excludes_all_initial_states() -> None:
+    """Sampling until an initial state is within the bound would never end."""
     text = "type Byte = 0..199\nvar a: Byte in Byte\nvar b: Byte in Byte\naction Go\n    a := 0\ninstance main:\n"
     assert simulate(instance_of(text), traces=2, depth=1, seed=1).traces
     assert not simulate(instance_of(text + "    bound a + b > 500\n"), traces=2, seed=1).traces

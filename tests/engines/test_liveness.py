@@ -1,4 +1,4 @@
-"""Properties of endless behaviours: the native engine, the definition, and a judge of single counterexamples agree."""
+"""Liveness: the native engine, the definition, and a validator of single counterexamples agree."""
 
 from __future__ import annotations
 
@@ -28,8 +28,8 @@ from spectrace.checker.source import Source
 
 
 @pytest.fixture(autouse=True)
-def strained_loops(monkeypatch: pytest.MonkeyPatch) -> None:
-    """The loops refuse arrays with the wrong type of items, which machine code cannot tell, and soon ask for more room."""
+def strict_kernels(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Checks the item types of the arrays passed to kernels, and makes buffers tiny so that they have to grow."""
     monkeypatch.setattr(survey, "FIRST_CAP", 1)
     monkeypatch.setattr(survey, "FIRST_ROOM", 1)
     for module in (survey, edges, endless):
@@ -44,7 +44,7 @@ KINDS = ["eventually {p}", "always eventually {p}", "eventually always {p}", "{p
 
 
 def random_text(number: int) -> str:
-    """A random spec whose properties are made into ones of endless behaviours, and some of whose actions are fair."""
+    """A random spec whose properties are turned into liveness properties, and some of whose actions are fair."""
     rng = random.Random(number)
     while True:
         with suppress(Impossible):
@@ -61,7 +61,7 @@ def random_text(number: int) -> str:
 
 
 def circling_text(number: int) -> str:
-    """A small spec that goes round in circles: two counters, one for each process, and messages."""
+    """A small spec with many cycles: two global counters, one for each process, and messages."""
     rng = random.Random(number)
     network = rng.choice(["set", "bag capacity 2", "fifo capacity 1"])
 
@@ -110,7 +110,7 @@ def circling_text(number: int) -> str:
 
 
 def passing_text(number: int) -> str:
-    """A small spec whose state is about who has what: with symmetry, identities change their names from step to step."""
+    """A small spec whose state holds identities, so that symmetry renames them from step to step."""
     rng = random.Random(number)
     others = rng.random() < 0.3  # a second sort
 
@@ -151,13 +151,13 @@ def passing_text(number: int) -> str:
 
 
 def small(instance: Instance) -> bool:
-    """Can the definition look at it, without a fault on the way?"""
+    """Can the definition explore it completely, without a fault?"""
     found = Explorer(instance, Limits(max_states=150), deadlock=False).run()
     return found.verdict is Verdict.HOLDS
 
 
 def agree(text: str, threads: int = 1) -> dict[str, bool] | None:
-    """Holds the engines against each other.  Says of each property whether it holds; None if the spec is too large."""
+    """Compares the engines.  Returns whether each property holds; None if the spec is too large."""
     try:
         instance = bind(load_model(Source("random", text)))
     except BindError:

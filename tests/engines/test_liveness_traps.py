@@ -1,4 +1,4 @@
-"""Small specs on which other checkers of liveness were wrong once: each with the verdict that follows from the definition."""
+"""Small specs on which other liveness checkers were once wrong, each with the verdict that follows from the definition."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ TRAPS = {
 
 
 def result(text: str, engine: str, limits: Limits | None = None) -> Result:
-    """Each spec also has a sort, so that symmetry has a say."""
+    """Adds a sort to the spec, so that symmetry reduction applies, and checks it."""
     head, _, instance = text.partition("instance main:")
     named = "sort P\nvar last: P? = none\naction Name(p: P)\n    require last == none\n    last := p"
     text = f"protocol trap\n{named}\n{head.rstrip()}\ninstance main: P = 2{instance}\n"

@@ -1,4 +1,4 @@
-"""Optimised code remembers results and leaves out idle steps.  With tiny tables for everything, no result changes."""
+"""Optimised code memoises results and drops stuttering steps.  With tiny tables for everything, no result changes."""
 
 import random
 from contextlib import suppress
@@ -149,7 +149,7 @@ instance main: A = 3
 BY_FIELDS = {"useless": "n == m + 1 and a in seen", "most": 3, "filling": "999", "capacity": " capacity 3"}
 BY_ELEMENTS = {**BY_FIELDS, "useless": "b and a in seen or n == m + 30", "most": 31}
 BITS = {**BY_ELEMENTS, "useless": "b and a in seen or a == self", "pad": "0..0", "filling": "0", "capacity": " capacity 30"}
-SHAPES = {  # of the sets that filter_memos.py knows; a long one has two messages in a word
+SHAPES = {  # the kinds of sets in filter_memos.py; a long one has two messages in a word
     "bits": {**BITS, "most": 2},
     "words of bits": {**BITS, "most": 9},
     "fields": {**BY_FIELDS, "pad": "0..1000"},
@@ -160,8 +160,8 @@ SHAPES = {  # of the sets that filter_memos.py knows; a long one has two message
 QUICK = {("words of bits", True, True), ("fields, long", False, True), ("elements, long", True, True)}
 
 
-def as_the_draft(shape, addressed):
-    """Optimised code finds what a draft finds, which has no memo."""
+def assert_like_draft(shape, addressed):
+    """Asserts that optimised code gives the same results as a draft, which has no memo."""
     instance = instance_of(MESSAGES.format(**SHAPES[shape], to=" to a" * addressed) + "reachable Last: forall a: A. m[a] == 3")
     exploration = Exploration(instance, symmetry=False, deadlock=False)
     found = []
@@ -183,7 +183,7 @@ def as_the_draft(shape, addressed):
 def test_each_receiver_has_its_own_table(small_tables, shape, addressed, extracts, monkeypatch):
     made, reserved = [], filter_memos.reserved
     monkeypatch.setattr(filter_memos, "reserved", lambda *args: made.append(reserved(*args)) or made[-1])
-    as_the_draft(shape, addressed)
+    assert_like_draft(shape, addressed)
     (tables,) = made
     by_elements = shape.startswith("elements")
     assert (tables.size > 6, len(tables.starts)) == (by_elements, 1 if by_elements and not addressed else 3)
@@ -196,14 +196,14 @@ def test_a_table_for_too_few_bits_is_noticed(small_tables, shape, addressed, mon
     footprint = receivers.footprint
     monkeypatch.setattr(receivers, "footprint", lambda *a: tuple(mask & 0x5555555555555555 for mask in footprint(*a)))
     with pytest.raises(AssertionError):
-        as_the_draft(shape, addressed)
+        assert_like_draft(shape, addressed)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("shape", SHAPES)
 def test_filters_whose_tables_do_not_fit(small_tables, shape, monkeypatch):
     monkeypatch.setattr(filter_memos, "MAX_TABLE_BYTES", 0)
-    as_the_draft(shape, True)
+    assert_like_draft(shape, True)
 
 
 @pytest.mark.parametrize("examples", [2, pytest.param(40, marks=pytest.mark.slow)])

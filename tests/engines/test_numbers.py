@@ -1,4 +1,4 @@
-"""Numbers of any size: what is stored, sent, gathered and compared beyond 64 bits is what the definition says."""
+"""Numbers beyond 64 bits are stored, sent, summed and compared as the definition says."""
 
 from __future__ import annotations
 

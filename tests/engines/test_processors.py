@@ -1,4 +1,4 @@
-"""The machine code can be made for ARM too.  LLVM ends the process at what a target lacks, so it runs in another one."""
+"""The machine code can be compiled for ARM too.  LLVM aborts on an unsupported instruction, so it runs in a subprocess."""
 
 import subprocess
 import sys

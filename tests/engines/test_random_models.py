@@ -1,7 +1,7 @@
-"""Random whole specs: the native engine finds exactly what the oracle finds, with and without symmetry, whatever the threads.
+"""Random whole specs: the native engine finds exactly what the oracle finds, with and without symmetry and threads.
 
-The default run is the same every time, and so are the slow ones (`-m slow`): 700 specs in chunks that can run side by side.
-Another SPECTRACE_SEED (a number) takes others. The spec that fails is printed.
+The default and the slow tests (`-m slow`) draw the same specs every time.  Set SPECTRACE_SEED to another number for other slow
+ones.  A failing spec is printed.
 """
 
 from __future__ import annotations
@@ -23,14 +23,14 @@ COMMON = settings(deadline=None, database=None, suppress_health_check=list(Healt
 
 @pytest.fixture(scope="module", autouse=True)
 def own_cache(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
-    """Thousands of specs that nobody needs again stay out of the user's cache of machine code."""
+    """Keeps the machine code of random specs out of the user's cache."""
     compile_search()
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path_factory.mktemp("cache")))
         yield
 
 
-MAY_BE = (
+ALLOWED_ERRORS = (
     "has no initial value",
     "calls itself too often",
     "are nested too deeply",
@@ -43,11 +43,11 @@ def compare(text: str) -> None:
     try:
         seen = agree(text)
     except BindError as error:
-        if not any(text in error.text for text in MAY_BE):
+        if not any(text in error.text for text in ALLOWED_ERRORS):
             raise AssertionError(f"{error.text}\n\n{text}") from error
         reject()
     except TooLarge:
-        reject()  # and another is drawn in its place
+        reject()  # Hypothesis draws another spec
     except Exception as failure:
         raise AssertionError(f"{type(failure).__name__}: {failure}\n\n{text}") from failure
     event(f"verdict {seen.result.verdict}")

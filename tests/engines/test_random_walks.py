@@ -1,4 +1,4 @@
-"""Random walks by machine code are behaviours of the definition, and what they find is there."""
+"""Random walks by machine code are behaviours of the definition, and their findings are real."""
 
 from __future__ import annotations
 
@@ -40,11 +40,11 @@ def compare(text: str) -> None:
         for trace in found.traces[:3]:
             assert all(key(state) in explorer.states for state in trace.states), text
             assert all(key(a) != key(b) for a, b in pairwise(trace.states)), text
-            if len(trace) < 8 and instance.bound is None:  # it ends only where nothing can change
+            if len(trace) < 8 and instance.bound is None:  # a walk ends early only where no step changes the state
                 last = trace.states[-1]
                 assert all(o.state == last for a in instance.actions for o in successors(instance, a, last)), text
     elif found.verdict != "nothing_found" and whole.trace is not None and found.result.trace is not None:
-        assert len(found.result.trace) >= len(whole.trace), text  # that one is as short as can be
+        assert len(found.result.trace) >= len(whole.trace), text  # that of the full search is a shortest one
 
 
 def test_random_specs() -> None:
@@ -56,7 +56,7 @@ def test_many_random_specs() -> None:
     settings(COMMON, max_examples=SPECS)(seed(1000 + SEED)(given(specs())(compare)))()
 
 
-LOPSIDED = """type Choice = 0..9
+UNEVEN_ACTIONS = """type Choice = 0..9
 var many: 0..1000 = 0
 var few: 0..1000 = 0
 action Many(c: Choice)
@@ -73,15 +73,15 @@ instance main:
 
 @pytest.mark.parametrize("engine", ["native", "python"])
 def test_actions_are_chosen_evenly(engine: str) -> None:
-    """And not by the number of their parameters."""
-    instance = instance_of(LOPSIDED)
+    """The number of parameter values must not matter."""
+    instance = instance_of(UNEVEN_ACTIONS)
     fired = spectrace.simulate(instance, traces=3, depth=100, seed=3, engine=engine).result.fired
     assert fired["Many"] + fired["Few"] == 300 and 110 < fired["Few"] < 190 and fired["Never"] == 0
 
 
 @pytest.mark.parametrize("engine", ["native", "python"])
 def test_weights(engine: str) -> None:
-    instance = instance_of(LOPSIDED)
+    instance = instance_of(UNEVEN_ACTIONS)
     fired = spectrace.simulate(instance, traces=3, depth=100, seed=3, engine=engine, weights={"Few": 0.25}).result.fired
     assert 35 < fired["Few"] < 90
     alone = spectrace.simulate(instance, traces=1, depth=100, seed=3, engine=engine, weights={"Few": 0}).result.fired
@@ -106,7 +106,7 @@ instance main:
 
 @pytest.mark.parametrize(("engine", "last"), [("native", 0), ("native", 199), ("python", 0)])
 def test_steps_that_change_nothing_are_left_out(engine: str, last: int) -> None:
-    """They do not make their action rarer, do not end a walk, are no deadlock, and are not counted."""
+    """Such steps do not make their action rarer, do not end a walk, are no deadlock, and are not counted."""
     instance = instance_of(IDLE.replace("LAST", str(last)))
     fired = spectrace.simulate(instance, traces=1, depth=100, seed=3, engine=engine).result.fired
     assert fired["Rare"] + fired["Plain"] == 100 and 30 < fired["Rare"] < 70 and fired["Idle"] == 1
@@ -130,9 +130,9 @@ def test_a_state_that_only_stutters_is_no_shorter_counterexample() -> None:
 
 
 def test_the_code_is_optimised_if_many_walks_are_left(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
-    """And the walks are the same."""
+    """The walks stay the same."""
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
-    instance, improved = instance_of(LOPSIDED.replace("1000", "999")), []
+    instance, improved = instance_of(UNEVEN_ACTIONS.replace("1000", "999")), []
     improve = compiled.Compiled.improve
     monkeypatch.setattr(compiled.Compiled, "improve", lambda self: improved.append(improve(self)))
     monkeypatch.setattr(compiled, "SECONDS_PER_LINE", 1e3)
@@ -143,14 +143,14 @@ def test_the_code_is_optimised_if_many_walks_are_left(monkeypatch: pytest.Monkey
     assert len(improved) == 1
 
 
-def test_a_small_share_is_a_chance() -> None:
-    """However large the other weights are."""
-    fired = spectrace.simulate(instance_of(LOPSIDED), traces=40_000, depth=100, seed=3, weights={"Many": 1e12}).result.fired
+def test_an_action_with_a_tiny_weight_is_still_chosen() -> None:
+    """A positive weight is never rounded to 0, however large the others are."""
+    fired = spectrace.simulate(instance_of(UNEVEN_ACTIONS), traces=40_000, depth=100, seed=3, weights={"Many": 1e12}).result.fired
     assert 0 < fired["Few"] < 100 < fired["Many"]
 
 
 def test_wrong_weights() -> None:
-    instance = instance_of(LOPSIDED)
+    instance = instance_of(UNEVEN_ACTIONS)
     with pytest.raises(spectrace.Error, match="no action `Fewer`"):
         spectrace.simulate(instance, weights={"Fewer": 1})
     with pytest.raises(spectrace.Error, match="the weight of Few is -1"):

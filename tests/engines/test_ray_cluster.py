@@ -1,4 +1,4 @@
-"""Workers of a real cluster on 127.0.0.1 find what one process finds, and one of them is killed."""
+"""Workers of a real cluster on 127.0.0.1 give the same results as one process, also if one of them is killed."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from spectrace.checker.distributed.worker import Workers
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.verdict import Limits
 
-KILLED = 5  # level in which a worker is killed
+KILL_LEVEL = 5  # level in which a worker is killed
 
 
 @pytest.mark.slow
@@ -28,7 +28,7 @@ def test_one_process_and_several_find_the_same(monkeypatch: pytest.MonkeyPatch) 
 
     def all_of(workers: Workers, name: str, *args: Any, **settings: Any) -> list[Any]:
         steps.append(name)
-        if name == "expand" and steps.count(name) == KILLED:
+        if name == "expand" and steps.count(name) == KILL_LEVEL:
             pids = [actor["Pid"] for actor in ray._private.state.actors().values() if actor["State"] == "ALIVE"]
             os.kill(pids[0], signal.SIGKILL)
         return step(workers, name, *args, **settings)

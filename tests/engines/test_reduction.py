@@ -1,4 +1,4 @@
-"""What is forgotten never mattered: each state and the one that stands for it have the same future."""
+"""The reduction is sound: each state and its representative have the same future."""
 
 from __future__ import annotations
 
@@ -33,10 +33,10 @@ from spectrace.checker.source import Source
 from spectrace.checker.verdict import Limits
 
 SEED = int(os.environ.get("SPECTRACE_SEED", "0")) * 1_000_000
-SPECS = int(os.environ.get("SPECTRACE_SPECS", "8"))  # random ones in each part of the slow run
+SPECS = int(os.environ.get("SPECTRACE_SPECS", "8"))  # random specs in each chunk of the slow run
 
 
-class Talkative(Writer):
+class ProcessWriter(Writer):
     """Writes specs that have processes."""
 
     def _processes(self) -> None:
@@ -44,33 +44,33 @@ class Talkative(Writer):
             super()._processes()
 
     def everywhere(self) -> list[Place]:
-        """Only a process changes its variables, or there is nothing to merge."""
+        """Makes the variables of processes read-only for global actions; otherwise nothing could be merged."""
         return [replace(x, var=None) for x in super().everywhere()]
 
 
 def spec(seed: int) -> Instance | None:
-    """A random spec; None if the dice led nowhere."""
+    """A random spec; None if the generator fails for this seed."""
     try:
-        return roomy(instance_of(Talkative(Dice(random.Random(seed).randint)).text()))
+        return without_capacities(instance_of(ProcessWriter(Dice(random.Random(seed).randint)).text()))
     except (Impossible, BindError, SpecErrors):
         return None
 
 
-def roomy(instance: Instance) -> Instance:
-    """With room for all messages of a set network: those that nobody can use take none."""
+def without_capacities(instance: Instance) -> Instance:
+    """Removes the capacity of set networks, since messages that the reduction drops would not count towards it."""
     sets = {n: v for n, v in instance.vars.items() if v.hidden == "network" and isinstance(v.type, Set)}
     return replace(instance, vars={**instance.vars, **{n: replace(v, type=Set(v.type.elem)) for n, v in sets.items()}})
 
 
-def judge(seeds: Iterable[int]) -> int:
-    """How many of these specs have states that are merged."""
+def check_reductions(seeds: Iterable[int]) -> int:
+    """Checks the reduction of random specs; returns how often it merged states."""
     merged = 0
     for seed in seeds:
         if (instance := spec(seed)) is not None:
             for exact in (False, True):
                 found, _ = forgetting(instance, exact)
                 if not found.kinds and all(s == t for p in found.processes for s, (t, _) in p.states.items()):
-                    continue  # each state stands for itself
+                    continue  # each state is its own representative
                 try:
                     states, stands = check(instance, found)
                 except TooLarge:
@@ -82,14 +82,14 @@ def judge(seeds: Iterable[int]) -> int:
 
 
 def test_random_specs() -> None:
-    assert judge([0, 7, 11, 14, 26, 44]) >= 9
+    assert check_reductions([0, 7, 11, 14, 26, 44]) >= 9
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", range(4))
 def test_many_random_specs(chunk: int) -> None:
     first = SEED + 1000 + SPECS * chunk
-    judge(range(first, first + SPECS))
+    check_reductions(range(first, first + SPECS))
 
 
 @pytest.mark.slow
@@ -103,7 +103,7 @@ def test_thousands_of_small_protocols(chunk: int) -> None:
         except AssertionError as why:
             raise AssertionError(f"seed {seed}: {why}\n\n{protocol(seed)}") from None
         merged += stands < states
-    assert merged > 20  # or the comparison would say little
+    assert merged > 20  # otherwise the test would check little
 
 
 @pytest.mark.parametrize(
@@ -120,7 +120,7 @@ def test_thousands_of_small_protocols(chunk: int) -> None:
         pytest.param("pbft", "four", 6_700, marks=pytest.mark.slow),
     ],
 )
-def test_so_few_states_are_left(name: str, instance: str, most: int) -> None:
+def test_reduced_state_counts(name: str, instance: str, most: int) -> None:
     result = spectrace.check(load(name), instance, reduce=True)
     assert result.verdict == "holds" and result.exhaustive and result.reduced
     assert result.distinct_states <= most
@@ -141,8 +141,8 @@ def test_the_native_engine_forgets_what_the_definition_does(name: str) -> None:
     every.close(), few.close()
 
 
-def compared(name: str, decl: str) -> None:
-    """The verdict, the property, the length of the counterexample and the depth of witnesses are those without reduction."""
+def assert_same_verdict(name: str, decl: str) -> None:
+    """Asserts that the reduction changes neither verdict, property, length of the counterexample, nor depths of witnesses."""
     instance, limits = bind(load(name), decl), Limits(max_states=100_000)
     every = Exploration(instance)
     full = every.run(limits)
@@ -150,10 +150,10 @@ def compared(name: str, decl: str) -> None:
     few, reduced = explored(instance, limits, True, True, 1, None)
     few.close()
     if full.stopped_by in (None, "event"):
-        assert [told(reduced), reduced.distinct_states <= full.distinct_states] == [told(full), True]
+        assert [summary(reduced), reduced.distinct_states <= full.distinct_states] == [summary(full), True]
 
 
-def told(r: spectrace.Result) -> tuple:
+def summary(r: spectrace.Result) -> tuple:
     return r.verdict, r.property, len(r.trace.steps) if r.trace else None, r.witnesses
 
 
@@ -161,17 +161,17 @@ def told(r: spectrace.Result) -> tuple:
     ("name", "instance"), [("paxos", "amnesia"), ("primary_backup", "hasty"), ("two_phase_commit", "blocking")]
 )
 def test_wrong_variants_stay_wrong(name: str, instance: str) -> None:
-    compared(name, instance)
+    assert_same_verdict(name, instance)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", sorted(NAMES))
 def test_shipped_specs(name: str) -> None:
-    """The first instance, which holds, and two that do not; all with SPECTRACE_SPECS."""
+    """The first instance, which holds, and two that do not; a larger SPECTRACE_SPECS adds more."""
     quick = [d for d in load(name).instances.values() if not d.slow]
     failing = [d for d in quick if d.expect and d.expect.verdict != "holds"]
     for decl in [*quick[:1], *failing, *quick[1:]][: max(3, SPECS - 6)]:
-        compared(name, decl.name)
+        assert_same_verdict(name, decl.name)
 
 
 IDLE = """protocol idle
@@ -193,11 +193,11 @@ instance one:
 """
 
 
-def test_steps_that_change_nothing_can_be_wrong(tmp_path: Path) -> None:
-    """Nobody uses the message, but receiving it is a step of which the property is false."""
+def test_stuttering_steps_can_violate_step_properties(tmp_path: Path) -> None:
+    """Receiving the message changes nothing, but that step violates the property."""
     file = tmp_path / "idle.spec"
     file.write_text(IDLE)
-    assert told(spectrace.check(file, reduce=True)) == told(spectrace.check(file)) == ("violated", "Moves", 2, {})
+    assert summary(spectrace.check(file, reduce=True)) == summary(spectrace.check(file)) == ("violated", "Moves", 2, {})
 
 
 def test_identities_are_renamed_in_maps_with_vast_ranges_of_keys() -> None:
@@ -207,7 +207,7 @@ def test_identities_are_renamed_in_maps_with_vast_ranges_of_keys() -> None:
 
 
 def broken(found: Forgetting) -> Forgetting:
-    """The analysis with a mistake: no message is of any use."""
+    """The analysis with an injected bug: every message counts as useless."""
     processes = tuple(replace(p, states={s: (t, frozenset()) for s, (t, _) in p.states.items()}) for p in found.processes)
     return replace(found, processes=processes)
 
@@ -220,7 +220,7 @@ def test_a_mistake_of_the_analysis_is_noticed() -> None:
         check(instance, broken(found))
 
 
-def test_what_stands_in_the_way_is_told(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_obstacles_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     result = spectrace.check(load("lease_clock"), "margin", reduce=True)
     assert result.obstacles == ["ServiceTick changes variables of Service", "ClientTick changes variables of Client"]
     assert "  not reduced further: ServiceTick changes variables of Service" in result.lines()
@@ -253,7 +253,7 @@ def test_a_list_that_only_others_keep_short_is_given_up_early(monkeypatch: pytes
     assert obstacles == ["too much can get into `jobs` if Worker receives messages in any order and again"]
 
 
-def test_liveness_looks_at_all_states() -> None:
+def test_liveness_disables_the_reduction() -> None:
     result = spectrace.check(load("two_phase_commit"), "decided", reduce=True)
     assert (result.verdict, result.reduced, result.obstacles) == ("holds", False, ["Decided is asked of all states"])
 

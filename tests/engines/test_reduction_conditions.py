@@ -1,4 +1,4 @@
-"""Each condition of the analysis behind `--reduce` matters: without it states are merged that are not alike."""
+"""Each condition of the analysis behind `--reduce` is needed: without it, states with different futures are merged."""
 
 from __future__ import annotations
 
@@ -137,13 +137,13 @@ invariant Small: P.y == 0
 
 
 def without(name: str) -> Callable[..., Any]:
-    """What surrounds a process, but for one part."""
+    """A replacement for `surroundings` that leaves one part empty."""
     whole = build.surroundings
     return lambda *args: replace(whole(*args), **{name: frozenset()})
 
 
-def silent(self: Classes, n: int, old: int, whole: Any = Classes._counted) -> Any:
-    """The steps, without what they send."""
+def without_sends(self: Classes, n: int, old: int, whole: Any = Classes._counted) -> Any:
+    """A replacement for `_counted` that ignores what steps send."""
     return ((name, received, 0, to) for name, received, _, to in whole(self, n, old) if to != self.of[n])
 
 
@@ -158,7 +158,7 @@ def silent(self: Classes, n: int, old: int, whole: Any = Classes._counted) -> An
         pytest.param(SENT_BY_OTHERS, build, "_unknown", lambda *_: set(), id="messages of others"),
         pytest.param(RESTART, local, "OWN_KINDS", ("action", "handler"), id="crashes"),
         pytest.param(DISCARDED, build, "_discarded", lambda _, graphs, __: [[None] * len(g.of) for g in graphs], id="discard"),
-        pytest.param(SENT, Classes, "_counted", silent, id="what a step sends"),
+        pytest.param(SENT, Classes, "_counted", without_sends, id="what a step sends"),
     ],
 )
 def test_each_condition_matters(text: str, place: Any, name: str, other: Any, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -52,8 +52,8 @@ def spec(name: str, variables: list[str], actions: list[Action], rest: list[str]
 
 
 def pair(number: int, fair: bool = False) -> tuple[str, str]:
-    """A random spec that refines another, which was made from it: some guards are gone or new, some variables are not seen, and
-    some are mapped to something else.  If `fair`, the steps are nearly always right, and there is fairness in both."""
+    """A random spec, and an abstract one derived from it: some guards are dropped or added, some variables are hidden, and
+    some are mapped differently.  With `fair`, the steps nearly always refine, and both specs have fairness."""
     rng = random.Random(number)
     changed = 0.2 * (not fair)
     names = rng.sample(list(VARIABLES), rng.randint(2, 5))
@@ -88,7 +88,7 @@ def load(folder: Path, concrete: str, abstract: str) -> Instance:
 
 
 def agree(instance: Instance, **options: bool) -> bool:
-    """Is the refinement violated?  The engines have to say the same."""
+    """Asserts that the engines agree; returns whether the refinement is violated."""
     (r,) = instance.refinements
     meant = violation(instance, r)
     unfair = meant is None and neglected(instance, r) is not None
@@ -143,7 +143,7 @@ COUNTER = "protocol counter\nvar n: 0..4 = 0\naction Up\n    require n < 4\n    
 
 @pytest.mark.parametrize(("by", "n", "asked"), [(1, "x", "Low"), (2, "x", "counter"), (1, "0 if x < 3 else 2", "counter")])
 def test_a_refinement_that_is_asked_for_is_reported_first(tmp_path: Path, by: int, n: str, asked: str) -> None:
-    """If its wrong step comes no later than what else is wrong."""
+    """This applies if its counterexample is no longer than that of another property."""
     (tmp_path / "counter.spec").write_text(COUNTER, encoding="utf-8")
     for name, expected in (("plain", "Low"), ("asked", asked)):
         text = STEPS.format(by=by, n=n).replace("    asks counter\n" if name == "plain" else "\0", "")

@@ -1,4 +1,4 @@
-"""Small specs on which the engines once went wrong: each with the numbers that it must give, and on which both must agree."""
+"""Small specs on which the engines were once wrong, each with its expected verdict and number of states."""
 
 from __future__ import annotations
 

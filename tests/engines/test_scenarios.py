@@ -1,4 +1,4 @@
-"""Scenarios: both engines say the same as a search for the printed texts of steps; printed behaviours are possible."""
+"""Scenarios: both engines agree with a search over the printed steps, and printed behaviours are possible."""
 
 from __future__ import annotations
 
@@ -63,7 +63,7 @@ def model(kind: str) -> spectrace.Model:
 
 @cache
 def steps(kind: str, state: frozenset[tuple[str, object]]) -> list[tuple[str, State]]:
-    """What can happen in a state, as it is printed."""
+    """The steps from a state: their printed text, and the successor."""
     i, before = instance(kind), dict(state)
     found = [as_step(a, o) for a, o in outcomes(i, before) if o.state is not None]
     return [(Display(i).label(s, before), s.state) for s in found]
@@ -102,7 +102,7 @@ def possible(kind: str, lines: list[str]) -> bool:
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_printed_steps_are_possible(kind: str) -> None:
-    """And the behaviour that is found prints the same steps."""
+    """The behaviour that is found also prints the same steps."""
     rnd, display, seen = random.Random(1), Display(instance(kind)), set[str]()
     for _ in range(4):
         told = walk(kind, rnd, 7)
@@ -130,7 +130,7 @@ def test_other_orders() -> None:
     assert len(set(verdicts)) == 2
 
 
-def test_the_native_engine_says_the_same(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_native_engine_agrees(monkeypatch: pytest.MonkeyPatch) -> None:
     spec = "two_phase_commit"
     for lines in (
         ["RM1: Prepare", "...", "TM: DecideCommit", "_ receives Commit"],
@@ -166,7 +166,7 @@ instance two: Client = {ann, bob}
 
 
 def test_a_scenario_is_a_property() -> None:
-    """Of `check` and `test`, which name the guard."""
+    """`check` and `test` evaluate scenarios, and name the guard that blocks one."""
     holds = spectrace.check(load_model(Source("lock.spec", LOCK)))
     assert holds.verdict == "holds" and "handed_over possible; stolen impossible" in str(holds)
     wrong = LOCK.replace("impossible scenario", "scenario")
@@ -179,11 +179,11 @@ def test_a_scenario_is_a_property() -> None:
     expected = load_model(Source("lock.spec", wrong.replace("bob}", "bob}, expect violates stolen")))
     assert "as the spec expects" in str(spectrace.check(expected))
     sizes = spectrace.check(load_model(Source("lock.spec", wrong)), sizes={"Client": 3})
-    assert sizes.verdict == "holds"  # it is about ann and bob, who are in `two`
+    assert sizes.verdict == "holds"  # the scenario names ann and bob, who exist only in `two`
 
 
-def test_a_fault_elsewhere(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Is no reason to give up."""
+def test_a_fault_in_another_action_is_ignored(monkeypatch: pytest.MonkeyPatch) -> None:
+    """A spec fault in another action does not end the search for the scenario."""
     text = LOCK.replace(
         "terminal", "action Break\n    require holder != none\n    holder := (none if 1 // 0 == 1 else none)\nterminal"
     )
@@ -202,7 +202,7 @@ def test_all_scenarios_of_a_spec() -> None:
 
 
 def test_a_pasted_behaviour() -> None:
-    """Of the text that `check` prints only the steps count."""
+    """In the output of `check`, all lines but the steps are ignored."""
     printed = str(spectrace.check("lease_lock", "is_no_lock"))
     found = spectrace.scenario("lease_lock", printed)
     assert found.verdict == "possible" and len(found.trace or ()) == 7
@@ -228,6 +228,6 @@ def test_scenarios_notice_changes_of_a_spec() -> None:
 
 
 def test_the_picture() -> None:
-    """The behaviour as far as it goes, and below it what forbids the next line."""
+    """The page shows the behaviour as far as it is possible, and then why the next line is not."""
     page = spectrace.scenario(load_model(Source("lock.spec", LOCK)), "stolen").html()
     assert "Take(ann)" in page and '<div class="why">`Take(bob)` is not possible then: line 6' in page

@@ -1,7 +1,7 @@
-"""The native search against systems whose state spaces are known: counts, events, limits, threads, paths.
+"""The native search on systems with known state spaces: counts, events, limits, threads, paths.
 
-The systems are in tests/support/systems.py: two-phase commit packed in one word, and a lattice of three words whose every
-behaviour is set by dials. The same counts must come out whatever the threads, the buffers and the memory.
+The systems are in tests/support/systems.py: two-phase commit packed in one word, and a configurable lattice of three words.
+The counts must not depend on threads, buffers or memory.
 """
 
 import _thread
@@ -18,7 +18,7 @@ from typing import Any
 import numpy as np
 import pytest
 from machine import System
-from system_fields import ABORTED, DIALS, MANAGERS
+from system_fields import ABORTED, LATTICE_SETTINGS, MANAGERS
 
 from spectrace.checker.engines.native.searching import partition
 from spectrace.checker.engines.native.searching import search as native
@@ -52,10 +52,10 @@ LATTICE = System()
 
 @contextmanager
 def lattice(**settings: int) -> Iterator[Callable[..., Kernel]]:
-    """A lattice of side 5 with some dials turned; gives a maker of kernels."""
+    """A lattice of side 5, with some parameters changed.  Yields a function that makes its `Kernel`."""
     defaults = {"SIDE": 5, "FAULT_SUM": OFF, "STEP_SUM": OFF, "BOUND": OFF, "COPIES": 1, "FIRST": 1, "MAY_END": OFF}
-    for name, value in {**dict.fromkeys(DIALS, 0), **defaults, **settings}.items():
-        LATTICE.memory[DIALS.index(name)] = value
+    for name, value in {**dict.fromkeys(LATTICE_SETTINGS, 0), **defaults, **settings}.items():
+        LATTICE.memory[LATTICE_SETTINGS.index(name)] = value
     functions = [LATTICE.address(f"lattice_{name}") for name in ("expand", "initial", "check")]
     yield lambda **changes: Kernel(3, 3, *functions, **{"stop": 0, "watch": 0, "check_deadlock": False, "faults": 64, **changes})
 
@@ -67,8 +67,8 @@ def explore(kernel: Kernel, threads: int = 1, **limits: Any) -> Outcome:
     return outcome
 
 
-def essence(outcome: Outcome) -> tuple[Any, ...]:
-    """What must not depend on threads: all but ids, times and memory."""
+def summary(outcome: Outcome) -> tuple[Any, ...]:
+    """The parts of an outcome that must not depend on threads: all but ids, times and memory."""
     events = [(e.kind, e.which, e.depth) for e in outcome.events]
     witnesses = {bit: depth for bit, (_, depth) in outcome.witnesses.items()}
     counts = outcome.distinct, outcome.transitions, outcome.cut, outcome.depth, tuple(outcome.stats)
@@ -77,7 +77,7 @@ def essence(outcome: Outcome) -> tuple[Any, ...]:
 
 @pytest.fixture(params=[1, pytest.param(2, marks=pytest.mark.slow), 4])
 def threads(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> int:
-    """Numbers of threads, with levels dealt out however narrow they are, and rounds that end early."""
+    """Numbers of threads.  Even narrow levels are split among them, and rounds are short."""
     monkeypatch.setattr(native, "PARALLEL_LEVEL", 2)
     monkeypatch.setattr(native, "ROUND_TRANSITIONS", 1 << 12)
     return int(request.param)
@@ -129,7 +129,7 @@ def test_more_initial_states_than_the_buffer_holds(threads: int) -> None:
     assert (outcome.distinct, outcome.transitions, outcome.stopped_by) == (first, 0, "depth")
 
 
-def test_no_initial_state_is_an_explored_space() -> None:
+def test_without_initial_states_the_search_is_exhaustive() -> None:
     with lattice(FIRST=0) as kernel:
         outcome = explore(kernel())
     assert (outcome.distinct, outcome.depth, outcome.exhausted, outcome.stopped_by) == (0, 0, True, None)
@@ -180,14 +180,14 @@ def test_high_bits_and_several_predicates_at_once(threads: int) -> None:
 
 
 @pytest.mark.parametrize("stop", [0, 1, 2, 8, 1 << 61])
-def test_only_predicates_that_a_step_has_touched_are_asked_again(threads: int, stop: int) -> None:
+def test_skipping_untouched_predicates_changes_nothing(threads: int, stop: int) -> None:
     watch = (1 | 2 | 4 | 8 | 1 << 61) & ~stop
     with lattice() as kernel:
         all_asked, some_asked = (
             explore(kernel(stop=stop, watch=watch, touched=touched), threads)
             for touched in (0, LATTICE.address("lattice_touched"))
         )
-    assert essence(some_asked) == essence(all_asked)
+    assert summary(some_asked) == summary(all_asked)
 
 
 def test_an_initial_state_that_hits_a_stopping_predicate_is_not_expanded(threads: int) -> None:
@@ -206,7 +206,7 @@ def test_a_deadlock_is_found_at_its_depth(threads: int) -> None:
     assert outcome.exhausted  # nothing was left to expand
 
 
-def test_a_state_that_may_end_is_no_deadlock(threads: int) -> None:
+def test_a_terminal_state_is_no_deadlock(threads: int) -> None:
     with lattice(MAY_END=15) as kernel:
         outcome = explore(kernel(check_deadlock=True), threads)
     assert (outcome.events, outcome.distinct, outcome.stopped_by) == ([], 216, None)
@@ -246,7 +246,7 @@ def test_max_states_is_exact(threads: int, most: int) -> None:
     assert (outcome.distinct, outcome.stopped_by, outcome.exhausted) == (most, "states", False)
 
 
-def test_as_many_states_as_allowed_is_all(threads: int) -> None:
+def test_exactly_max_states_is_exhaustive(threads: int) -> None:
     outcome = explore(two_phase_kernel(5), threads, max_states=8832)
     assert (outcome.distinct, outcome.stopped_by, outcome.exhausted) == (8832, None, True)
 
@@ -270,7 +270,7 @@ def test_memory_ends_the_search_within_its_limit(threads: int) -> None:
     assert outcome.stopped_by == "memory"
     assert not outcome.exhausted
     assert outcome.peak_memory_bytes <= limit
-    assert outcome.distinct * 12 > limit / 6  # it made use of what it had
+    assert outcome.distinct * 12 > limit / 6  # a good part of the memory holds states
     assert outcome.distinct > 10_000
 
 
@@ -285,7 +285,7 @@ def test_a_state_whose_successors_do_not_fit_the_memory_ends_the_search() -> Non
     assert (outcome.distinct, outcome.transitions, outcome.stopped_by) == (1, 0, "memory")
 
 
-def test_the_supply_of_state_numbers_is_a_memory_limit(monkeypatch: pytest.MonkeyPatch, threads: int) -> None:
+def test_running_out_of_ids_is_a_memory_limit(monkeypatch: pytest.MonkeyPatch, threads: int) -> None:
     monkeypatch.setattr(partition, "MAX_IDS", 20_000)
     outcome = explore(two_phase_kernel(6), threads)
     assert outcome.stopped_by == "memory"
@@ -299,7 +299,7 @@ def test_time_ends_the_search(threads: int) -> None:
 
 
 def test_ctrl_c_ends_the_search_and_the_counts_stay_true(threads: int) -> None:
-    before = signal.signal(signal.SIGINT, signal.default_int_handler)  # in the background of a shell it would be ignored
+    before = signal.signal(signal.SIGINT, signal.default_int_handler)  # background jobs of a shell ignore SIGINT
     explore(two_phase_kernel(9), threads, max_depth=3)  # everything is compiled
     search = Search(two_phase_kernel(9), Limits(), threads)
 
@@ -329,7 +329,7 @@ def test_an_interrupted_level_still_shows_what_it_found() -> None:
 
 
 def successors(kernel: Kernel, row: Any) -> set[int]:
-    """By the spec itself."""
+    """The successors of a row, by the system's own function."""
     source, out = np.array(row, np.uint64), np.zeros(200, np.uint64)
     stats, event = np.zeros(8, np.int64), np.zeros(4, np.int64)
     n = two_phase(5).two_phase_expand(*map(address_of, (source, out)), 199, *map(address_of, (stats, event)))
@@ -352,7 +352,7 @@ def test_every_path_is_a_shortest_behaviour(threads: int, monkeypatch: pytest.Mo
             assert path[-1].tolist() == row.tolist()
             for a, b in itertools.pairwise(path):
                 assert int(b[0]) in successors(kernel, a)
-    monkeypatch.setattr(native, "PARALLEL_LEVEL", 1 << 30)  # by the parents alone
+    monkeypatch.setattr(native, "PARALLEL_LEVEL", 1 << 30)  # paths then only follow the parents
     for rows in search.states():
         for row in rows:
             path = search.path(search.find(row))
@@ -360,7 +360,7 @@ def test_every_path_is_a_shortest_behaviour(threads: int, monkeypatch: pytest.Mo
     assert lengths.tolist() == levels
 
 
-def test_find_knows_what_was_reached(threads: int) -> None:
+def test_find_returns_only_reached_states(threads: int) -> None:
     search = Search(two_phase_kernel(5), Limits(), threads)
     search.run()
     for rows in search.states():
@@ -377,7 +377,7 @@ def test_find_takes_any_member_of_an_orbit() -> None:
     assert search.find(one_aborted[0]) is not None
 
 
-def test_sweep_asks_all_states(threads: int) -> None:
+def test_sweep_checks_all_states(threads: int) -> None:
     search = Search(two_phase_kernel(5), Limits(), threads)
     search.run()
     check = two_phase(5).address("two_phase_check")
@@ -402,29 +402,29 @@ def test_progress_is_reported_from_the_calling_thread(monkeypatch: pytest.Monkey
     assert all(p.transitions <= outcome.transitions and p.depth <= outcome.depth for p in seen)
 
 
-def test_better_functions_take_over_once(threads: int) -> None:
+def test_optimised_functions_are_installed_once(threads: int) -> None:
     kernel, calls = two_phase_kernel(5, watch=6), list[Kernel]()
 
     def better() -> Kernel:
         calls.append(kernel)
         return kernel
 
-    lame = replace(kernel, check=0)  # where nothing is watched yet, it is not called
-    search = Search(replace(lame, watch=0), Limits(), threads, better=(0.0, better))
+    without_check = replace(kernel, check=0)  # never called, since nothing is watched yet
+    search = Search(replace(without_check, watch=0), Limits(), threads, better=(0.0, better))
     search._slice = 300
     outcome = search.run()
     assert len(calls) == 1
     assert (search.kernel.check, search.kernel.expand) == (kernel.check, kernel.expand)
-    assert essence(outcome) == essence(explore(two_phase_kernel(5), threads))
+    assert summary(outcome) == summary(explore(two_phase_kernel(5), threads))
 
 
 @pytest.mark.parametrize("run", range(2))
 def test_a_search_is_the_same_every_time(run: int, threads: int) -> None:
-    """Even the ids are, for the same number of threads: rounds do not depend on the clock."""
+    """With the same number of threads even the ids are equal, because rounds do not depend on time."""
     first, second = (Search(two_phase_kernel(5, watch=6), Limits(), threads) for _ in range(2))
     second._slice = 300
     a, b = first.run(), second.run()
-    assert essence(a) == essence(b)
+    assert summary(a) == summary(b)
     assert a.witnesses == b.witnesses
     for rows, others in zip(first.states(), second.states(), strict=True):
         assert np.array_equal(rows, others)
@@ -446,7 +446,7 @@ def test_threads_agree_on_everything_but_ids(monkeypatch: pytest.MonkeyPatch) ->
                 outcome = search.run()
                 rows = [search.path(e.state_id)[-1].tolist() for e in outcome.events]
                 rows += [search.path(i)[-1].tolist() for i, _ in outcome.witnesses.values()]
-                results.append((essence(outcome), rows))
+                results.append((summary(outcome), rows))
             assert all(result == results[0] for result in results)
 
 

@@ -1,4 +1,4 @@
-"""The machine code takes shortcuts; without any one of them a whole exploration finds the same."""
+"""Switching off any shortcut of the machine code does not change the result of an exploration."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ WITHOUT = {f.name: replace(ALL, **{f.name: False}) for f in fields(Shortcuts)}
 NONE = Shortcuts(*(False for _ in fields(Shortcuts)))
 LIMITS = Limits(max_depth=4, time_limit=60)
 
-# each shortcut is taken here: see test_every_shortcut_changes_the_code
+# uses every shortcut: see test_every_shortcut_changes_the_code
 SPEC = """# deadlock: off
 sort A
 type Row = 0..63
@@ -53,7 +53,7 @@ instance main: A = 2
 
 
 def found(instance: Instance, shortcuts: Shortcuts) -> tuple[object, list[bytes]]:
-    """All that is determined of an exploration, and every state."""
+    """The deterministic parts of the result, and all states."""
     exploration = Exploration(instance, shortcuts=shortcuts)
     try:
         result = exploration.run(LIMITS)
@@ -74,7 +74,7 @@ def compare(text: str, every: bool) -> None:
 def test_every_shortcut_changes_the_code() -> None:
     instance = instance_of(SPEC)
     code = {s: tuple(Compiler(lower(instance, s.certain), True, s).build()) for s in (ALL, *WITHOUT.values())}
-    del code[WITHOUT["touched"]]  # of this one the search knows
+    del code[WITHOUT["touched"]]  # this one changes the search, not the code
     assert len(set(code.values())) == len(code)
 
 

@@ -33,22 +33,22 @@ VARIABLES = {
 }
 
 
-def some(t, rng):
+def random_value(t, rng):
     """A random value, mostly with few different parts, so that identities are hard to tell apart."""
     match t:
         case types.Option(e):
-            return some(e, rng) if rng.random() < 0.5 else None
+            return random_value(e, rng) if rng.random() < 0.5 else None
         case types.Record(name, fields):
-            return Rec(name, tuple(some(f, rng) for _, f in fields))
+            return Rec(name, tuple(random_value(f, rng) for _, f in fields))
         case types.Tuple(elems):
-            return tuple(some(e, rng) for e in elems)
+            return tuple(random_value(e, rng) for e in elems)
         case types.Union(variants):
-            return some(rng.choice(variants), rng)
+            return random_value(rng.choice(variants), rng)
         case types.MapOf(key, value):
-            usual = some(value, rng)
-            return Map((k, usual if rng.random() < 0.6 else some(value, rng)) for k in types.values(key))
+            usual = random_value(value, rng)
+            return Map((k, usual if rng.random() < 0.6 else random_value(value, rng)) for k in types.values(key))
         case types.Set(e, cap) | types.Seq(e, cap) | types.BagOf(e, cap):
-            found = [some(e, rng) for _ in range(rng.choice((0, 1, rng.randint(0, cap or 4))))]
+            found = [random_value(e, rng) for _ in range(rng.choice((0, 1, rng.randint(0, cap or 4))))]
             if isinstance(t, types.BagOf):
                 return Bag({x: found.count(x) for x in found})
             return frozenset(found) if isinstance(t, types.Set) else tuple(found)
@@ -66,7 +66,7 @@ def test_an_orbit_has_one_form(shapes, optimised):
             code.improve()
         plans.append(Plan(code.layout.words, code.sorts, *(code.addresses[name] for name in ("refine", "permute", "key"))))
     for _ in range(300 if optimised else 40):
-        state = {name: some(t, rng) for name, t in program.vars.items()}
+        state = {name: random_value(t, rng) for name, t in program.vars.items()}
         orbit = {tuple(code.layout.pack({n: renamed(v, how) for n, v in state.items()})) for how in renamings(instance.sorts)}
         (form,) = {tuple(map(int, plan(np.array(row, np.uint64)))) for row in orbit for plan in plans}
         assert form in orbit

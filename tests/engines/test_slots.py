@@ -1,6 +1,6 @@
 """Sets and bags in slots that fill several words, or share one: insertion, loops and filters against the definition.
 
-Each spec has a single behaviour that puts elements in at scattered places until the collection is full, and filters on the way.
+Each spec has one behaviour, which inserts elements at scattered positions until the collection is full, and filters on the way.
 """
 
 import pytest
@@ -35,7 +35,7 @@ action Add
     b := add(b, t * t % 5 * {most} // 4)
 instance main:
 """
-CONDITIONS = ("e.k != t % 4", "(e.n + e.k + t) % 3 != 0")  # in a table; remembered
+CONDITIONS = ("e.k != t % 4", "(e.n + e.k + t) % 3 != 0")  # one is tabulated, the other memoised
 SHAPES = [  # bits of `n`, capacity
     (5, 3),  # beside other variables in one word
     (7, 14),  # two full words of slots, and one for the length

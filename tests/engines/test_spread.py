@@ -1,4 +1,4 @@
-"""A search whose states are shared finds what one search finds, whatever is lost.  Here all shares are in this process."""
+"""A distributed search gives the same results as a single one, also if shares are lost.  All shares run in this process."""
 
 from __future__ import annotations
 
@@ -33,8 +33,8 @@ def few_narrow_levels(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("spectrace.checker.engines.native.searching.search.PARALLEL_LEVEL", 6)
 
 
-class Here:
-    """Shares in this process.  losses: after how many calls of a step one of them is lost, each time."""
+class LocalShares:
+    """Shares in this process.  losses: the number of calls before each loss of a share."""
 
     def __init__(self, kernel: Kernel, path: Path, count: int, known: Any, losses: Iterator[int]) -> None:
         self.kernel, self.count, self.known, self.losses = kernel, count, known, losses
@@ -87,22 +87,22 @@ def spread(
     first = Search(kernel, Limits(max_depth=0))
     first.run()
     known, now = first.known(), Clock(time.perf_counter(), time.process_time(), None)
-    shares = Here(kernel, path, count, next(first.states())[0].copy(), iter(losses))
+    shares = LocalShares(kernel, path, count, next(first.states())[0].copy(), iter(losses))
     search = Spread(kernel, Limits(**limits), shares, known, now, record=record)
     return search, search.run(first.hand_over())
 
 
-def told(search: Any, outcome: Outcome) -> tuple[Any, ...]:
-    """All that has to be the same."""
+def summary(search: Any, outcome: Outcome) -> tuple[Any, ...]:
+    """The parts of a result that must be equal."""
     ends = [(e.kind, e.which, e.depth, search.path(e.state_id).tolist()) for e in outcome.events]
     ends += [(which, depth, search.path(state).tolist()) for which, (state, depth) in sorted(outcome.witnesses.items())]
     counts = outcome.distinct, outcome.transitions, outcome.cut, outcome.depth, outcome.stats.tolist()
     return counts, outcome.exhausted, outcome.stopped_by, ends, search.level_sizes
 
 
-def whole(kernel: Kernel, **limits: Any) -> tuple[Any, ...]:
+def single_search(kernel: Kernel, **limits: Any) -> tuple[Any, ...]:
     search = Search(kernel, Limits(**limits))
-    found = told(search, search.run())
+    found = summary(search, search.run())
     search.close()
     return found
 
@@ -112,7 +112,7 @@ def whole(kernel: Kernel, **limits: Any) -> tuple[Any, ...]:
 def test_two_phase_commit(tmp_path: Path, symmetry: str, count: int, losses: tuple[int, ...]) -> None:
     kernel = two_phase_kernel(5, symmetry, watch=6)
     search, outcome = spread(kernel, tmp_path, count, losses)
-    assert told(search, outcome) == whole(kernel)
+    assert summary(search, outcome) == single_search(kernel)
     assert search.lost == len(losses)
     rows = np.concatenate(list(search.states()))
     assert len(np.unique(rows, axis=0)) == outcome.distinct
@@ -136,11 +136,11 @@ def test_everything_that_ends_a_search(tmp_path: Path) -> None:
     for n, (settings, changes, limits) in enumerate(cases):
         with lattice(**settings) as kernel:
             search, outcome = spread(kernel(**changes), tmp_path / str(n), losses=(13,), **limits)
-            assert told(search, outcome) == whole(kernel(**changes), **limits)
+            assert summary(search, outcome) == single_search(kernel(**changes), **limits)
             search.close()
 
 
-def test_rows_are_dealt_evenly() -> None:
+def test_rows_are_split_evenly() -> None:
     for words in (1, 3):
         rows = np.zeros((10_000, words), np.uint64)
         rows[:, -1] = np.arange(10_000)
@@ -167,8 +167,8 @@ def test_an_event_of_a_level_that_a_limit_has_ended(tmp_path: Path, monkeypatch:
 
 
 @pytest.mark.usefixtures("narrow")
-def test_a_later_search_goes_on_with_copies(tmp_path: Path) -> None:
-    """With as many shares, after their own folders are gone, or with others."""
+def test_a_later_search_resumes_from_copies(tmp_path: Path) -> None:
+    """The original folders are gone; the number of shares is the same, or different."""
     kernel, kept = two_phase_kernel(5, watch=6), tmp_path / "kept"
     records: list[tuple[list[int], Known]] = []
     search, _ = spread(kernel, tmp_path / "first", 2, max_depth=9, record=lambda *what: records.append(what))
@@ -177,7 +177,7 @@ def test_a_later_search_goes_on_with_copies(tmp_path: Path) -> None:
     search.close()
     sizes, known = records[-1]
     for count in (2, 3):
-        shares = Here(kernel, tmp_path / str(count), count, np.zeros((1, 1), np.uint64), iter(()))
+        shares = LocalShares(kernel, tmp_path / str(count), count, np.zeros((1, 1), np.uint64), iter(()))
         for me, share in enumerate(shares.shares):
             if count == 2:
                 share.close()
@@ -187,5 +187,5 @@ def test_a_later_search_goes_on_with_copies(tmp_path: Path) -> None:
                 assert share.take(repartitioned(kept, 2, 1, "", len(sizes), me, count)) is None
         now = Clock(time.perf_counter(), time.process_time(), None)
         search = Spread(kernel, Limits(), shares, known, now, sizes=sizes)
-        assert told(search, search.run(())) == whole(kernel)
+        assert summary(search, search.run(())) == single_search(kernel)
         search.close()

@@ -1,6 +1,6 @@
 """With symmetry a state stands for its orbit, and the same name can mean another identity after each step.
 
-Who looks for fair cycles among orbits and does not follow the names gets these verdicts wrong.
+A search for fair cycles among orbits that does not track the renamings gets these verdicts wrong.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
 
-# The one who has the token may always stop, but passes it on before it must: nobody is able to stop all the time.
+# The holder of the token can stop, but may pass it on instead: no process has Stop enabled all the time.
 PASSED_ON = """protocol passed_on
 sort P
 var holder: P in P
@@ -30,7 +30,7 @@ action Pass(q: P)
 liveness Done: eventually done
 instance main: P = 2
 """
-# Among orbits there is one state, in which always the same one has the token.
+# There is only one orbit, and in its representative the same process always holds the token.
 TURNS = """protocol turns
 sort P
 var holder: P in P
@@ -40,7 +40,7 @@ fair action Pass(q: P)
 liveness Served: forall p: P. always eventually holder == p
 instance main: P = 2
 """
-# The same with three, where the token never goes straight back.
+# The same with three processes, where the token never goes straight back.
 RING = """protocol ring
 sort P
 var holder: P in P
@@ -72,7 +72,7 @@ instance main: Client = 2
 
 
 def verdict_without_names(instance: Instance) -> bool:
-    """Whether the property seems to hold if each name always means the same identity."""
+    """Whether the property seems to hold if the renamings are ignored."""
     exploration = Exploration(instance, deadlock=False)
     try:
         exploration.run()
@@ -85,7 +85,7 @@ def verdict_without_names(instance: Instance) -> bool:
 
 
 @pytest.mark.parametrize(("text", "holds"), [(PASSED_ON, False), (TURNS, True), (RING, True), (LOCK, True)])
-def test_names_are_followed(text: str, holds: bool) -> None:
+def test_renamings_are_tracked(text: str, holds: bool) -> None:
     instance = bind(load_model(Source("spec", text)))
     for symmetry in (False, True):
         result = explore(instance, symmetry=symmetry, deadlock=False)
@@ -93,8 +93,8 @@ def test_names_are_followed(text: str, holds: bool) -> None:
     assert verdict_without_names(instance) != holds
 
 
-def test_too_many_names_to_follow() -> None:
-    """Then the states are searched once more, without symmetry."""
+def test_too_many_identities_to_track() -> None:
+    """The states are then searched again, without symmetry."""
     text = "sort N\nvar x: N? = none\nfair action Take(n: N)\n    require x == none\n    x := n\nterminal: true\n"
     for asked, verdict in (("forall n: N. x == none leads_to x == n", "violated"), ("eventually x != none", "holds")):
         instance = bind(load_model(Source("spec", f"{text}liveness L: {asked}\ninstance main: N = 300\n")))

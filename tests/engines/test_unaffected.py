@@ -1,4 +1,4 @@
-"""Step properties that are not looked at after an action are true of all its steps."""
+"""A step property that is skipped after an action holds for all steps of that action."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ action Move(a: Node)
 instance small: Node = 2
 """
 
-PROPERTIES = {  # which actions cannot make it false
+PROPERTIES = {  # for each property, the actions that cannot violate it
     "n <= n'": {"Hold", "Log", "Move"},
     "n < n' + 1": set(),
     "held subset held'": {"Count", "Log", "Move"},

@@ -1,4 +1,4 @@
-"""Proofs for any size: of the shipped specs; what breaks them; agreement with the proofs of small instances."""
+"""Proofs for any size: shipped specs, broken variants, and agreement with the proofs of small instances."""
 
 from __future__ import annotations
 
@@ -67,7 +67,7 @@ def test_a_broken_variant_is_shown_at_a_small_size(spec: str, name: str, broken:
     ("spec", "name", "broken"), [("raft_election", "forgetful", "OneLeader"), ("flexible_paxos", "mixed_up", "Agreement")]
 )
 def test_a_broken_variant_is_shown_by_a_behaviour_of_its_instance(spec: str, name: str, broken: str) -> None:
-    """Where the small sizes show only a step that cannot be excluded, the instance itself is looked at."""
+    """If small sizes give only a counterexample to induction, the instance itself is explored."""
     found = prove_any(spectrace.bind(spec, name), Settings())
     assert found.verdict is Verdict.VIOLATED and found.found is not None
     assert found.found.result.property == broken and found.found.result.trace is not None
@@ -90,7 +90,7 @@ AGREE = [
 
 @pytest.mark.parametrize(("spec", "name", "sizes"), AGREE)
 def test_what_is_proved_for_any_size_is_proved_for_a_small_one(spec: str, name: str, sizes: dict[str, int]) -> None:
-    """With all lemmas and with none: no query that is proved has a counterexample at any size."""
+    """With all lemmas and with none: no proved query has a counterexample at the small size."""
     whole = spectrace.bind(spec, name)
     small = bind(whole.model, name, {**whole.sizes, **sizes})
     for instance in (small, without(small, None)):
@@ -146,7 +146,7 @@ def test_what_cannot_be_encoded_is_refused_with_its_place(case: str) -> None:
 
 
 @pytest.mark.parametrize("word", ["and", "or", "implies"])
-def test_a_chain_is_as_long_as_it_is_written(word: str) -> None:
+def test_a_chain_of_connectives_has_linear_size(word: str) -> None:
     chain = f" {word} ".join(f"{x} in s" for x in "abcdefghijkl")
     text = f"var s: set[Node] = {{}}\ninvariant I: forall a, b, c, d, e, f, g, h, i, j, k, l: Node. {chain}"
 
@@ -211,8 +211,8 @@ def test_small_mistakes_are_found(case: str) -> None:
     assert found.verdict in (Verdict.VIOLATED, Verdict.SPEC_FAULT)
 
 
-def test_what_a_proof_assumes_of_sizes_is_said() -> None:
-    """Two sets of two need not meet among four; two of more than two thirds always do."""
+def test_assumptions_about_sizes_are_reported() -> None:
+    """Two sets of two need not intersect among four nodes; two sets of more than two thirds always do."""
     text = "quorum Pair(q) of Node where len(q) >= 2 meets Pair\n"
     text += "quorum Most(q) of Node where 3 * len(q) > 2 * len(Node) meets Most\nvar s: set[Node] = {}\ninvariant I: s == {}"
     said = encoded(model_of(text)).scope()
@@ -229,8 +229,8 @@ REMAINDERS = {
 
 
 @pytest.mark.parametrize("case", REMAINDERS)
-def test_a_remainder_may_go_round_any_number_of_times(case: str) -> None:
-    """What it is beyond the first time is left open where the divisor is; so an action may be possible, and is."""
+def test_a_remainder_may_wrap_any_number_of_times(case: str) -> None:
+    """With an open divisor, the remainder is unconstrained after the first wrap-around, so the action stays possible."""
     said, holds = REMAINDERS[case]
     text = "param m: int\nassume m > 0\nvar n: 5..9 = 5\naction Go\n    n := 7\n"
     text += f"invariant I: {said}\ninstance one: Node = 1, m = 2\n"
@@ -244,8 +244,8 @@ def test_full_networks_are_not_claimed() -> None:
     assert "no spec fault but for full networks" in str(found.lines()[1])
 
 
-def test_a_full_network_at_a_small_size_is_not_what_was_asked() -> None:
-    """The counterexample is at two nodes, where the capacity that is declared for one does not suffice."""
+def test_a_full_network_does_not_count_as_a_counterexample() -> None:
+    """The counterexample needs two nodes, for which the capacity declared for one is too small."""
     text = "network bag capacity 3\nmessage M(k: Node)\nvar c: map Node -> bool = {a: false for a in Node}\naction S(k: Node)\n"
     text += (
         "    require not c[k]\n    c[k] := true\n    send M(k)\nprocess Node\n    var g: bool = false\n    var h: bool = false\n"
@@ -272,7 +272,7 @@ def test_what_stays_in_range_is_proved(case: str) -> None:
 
 
 def compare(text: str) -> None:
-    """No query about a random spec is proved for any size that has a counterexample at its own."""
+    """Asserts that no query is proved for any size that has a counterexample at the spec's own size."""
     try:
         instance = instance_of(text)
         unbounded, finite = encoded(instance), Induction(instance, deadlock=False)
@@ -285,7 +285,7 @@ def compare(text: str) -> None:
             *(unbounded.plan.implied(n, frozenset()) for n in unbounded.plan.invariants),
             *unbounded.plan.rest(frozenset()),
         ]:
-            if q.kind == p.FAULT and instance.model.limited:  # that a network is full is not looked at
+            if q.kind == p.FAULT and instance.model.limited:  # full networks are not checked
                 continue
             known = q.action is None or q.action < len(instance.model.actions)
             action = q.action if known else names.index(unbounded.steps[q.action or 0].name)

@@ -1,5 +1,7 @@
-"""Sequences, what is discarded, bags and channels in proofs for any size: what is false is refuted, what is true is proved, and
-no query is proved that has a counterexample at a small size."""
+"""Sequences, `discard`, bags and channels in proofs for any size.
+
+False properties are refuted, true ones are proved, and no proved query has a counterexample at a small size.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +33,7 @@ def encoded(instance: Instance) -> Unbounded:
 
 
 def disagreements(instance: Instance) -> list[p.Query]:
-    """What is proved for any size, without asking a small instance first, and refuted at a small one."""
+    """The queries that are proved for any size, but refuted at the size of the instance."""
     unbounded, finite = encoded(instance), Induction(instance, deadlock=False)
     names = [a.name for a in finite.instance.actions]
     asked = [*(unbounded.plan.implied(n, frozenset()) for n in unbounded.plan.invariants), *unbounded.plan.rest(frozenset())]
@@ -39,7 +41,7 @@ def disagreements(instance: Instance) -> list[p.Query]:
     for q in asked:
         known = q.action is None or q.action < len(instance.model.actions)
         here = q if known else replace(q, action=names.index(unbounded.steps[q.action or 0].name))
-        full = q.kind == p.FAULT and instance.model.limited  # that a network is full is not looked at
+        full = q.kind == p.FAULT and instance.model.limited  # full networks are not checked
         if q.kind != p.POSSIBLE and not full and finite.ask(here).status == "refuted" and unbounded.ask(q, 1).status == "proved":
             wrong.append(q)
     return wrong
@@ -662,7 +664,7 @@ invariant Right: forall r: 0..3. sent Ask(r) implies exists n: Node. seen[n] <= 
 }
 
 
-# `sent` of what has been received, who receives, how often, who sends, what is lost
+# false claims about: `sent` after receipt, the receiver, duplicates, the sender, lost messages
 FALSE_OF_NETWORKS = {
     "still there": """
 network NET
@@ -810,7 +812,7 @@ NETWORKS = ("bag capacity 3", "fifo capacity 3")
 
 
 def over(texts: dict[str, str]) -> dict[str, str]:
-    """Each over a bag and over channels."""
+    """Each spec with a bag network and with a fifo network."""
     return {f"{n.split()[0]}: {k}": t.replace("NET", n) for k, t in texts.items() for n in NETWORKS}
 
 
@@ -843,7 +845,7 @@ def test_a_register_of_any_length_is_proved() -> None:
     assert forgetful.verdict is Verdict.VIOLATED
 
 
-def test_what_is_not_looked_at_is_said() -> None:
+def test_the_scope_names_the_network_abstractions() -> None:
     said = encoded(model_of(RIGHT["bag: faults"])).scope()
     assert {"any number of messages lost", "any number of messages doubled"} < set(said)
     assert "whatever the order of messages in the network, and however often each is there" in said

@@ -1,4 +1,4 @@
-"""Values of several shapes in proofs for any size: random claims get the answers that they have at a small size."""
+"""Unions of records in proofs for any size: random claims get the same answers as at a small size."""
 
 import os
 import random

@@ -1,4 +1,4 @@
-"""Choices among very many possible values, few of which are elements: compiled code looks at them one by one."""
+"""Choices from sets with few elements but very many possible ones: compiled code visits only the elements."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ var edges: set[Edge] in subsets(Edge) where forall a, b: Node. (a, b) in edges i
 
 
 def test_graphs() -> None:
-    """Of the 2^25 sets of pairs of five nodes 1,024 are undirected graphs, and 34 of these differ by more than names."""
+    """Of the 2^25 sets of pairs of five nodes, 1,024 are undirected graphs; 34 up to isomorphism."""
     graphs = instance(GRAPHS, Node=5)
     assert spectrace.explore(graphs, symmetry=False).distinct_states == 1024
     assert spectrace.explore(graphs).distinct_states == 34
@@ -62,7 +62,7 @@ def test_no_initial_value(text: str, engine: str) -> None:
 
 @pytest.mark.parametrize("elem", ["0..99", "0..999", "0..99999", "int"])
 def test_subsets_of_a_set_of_many_possible_elements(elem: str) -> None:
-    """They can be gone through, though a set of them is too large for a value."""
+    """The subsets can be iterated, although the set of all of them is too large for a value."""
     text = LOOPS.replace("len({s for s in subsets(x) if 2 * total(s) > total(x)})", "max(total(s) % 8 for s in subsets(x))")
     found = instance(text.replace("set[0..7]", f"set[{elem}]"))
     native, slow = spectrace.explore(found), spectrace.explore(instance(text), engine="python")

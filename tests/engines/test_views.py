@@ -28,7 +28,7 @@ def check(text: str, **settings) -> Result:
     return spectrace.check(load_model(Source("view.spec", text)), **settings)
 
 
-def test_clocks_without_end_have_few_views() -> None:
+def test_unbounded_clocks_have_few_views() -> None:
     found = [check(CLOCKS, symmetry=False), check(CLOCKS, engine="python"), check(CLOCKS, threads=2)]
     assert [(r.verdict, r.distinct_states, r.exhaustive) for r in found] == [("holds", n, False) for n in (152, 152, 36)]
     assert found[2].data()["view"].startswith("view, {n: clock[n] - ") and "one thread" in found[2].warnings[0]
@@ -94,24 +94,24 @@ def test_an_identity_of_a_parameter_stays_apart() -> None:
 
 
 @pytest.mark.parametrize("flag", ["reduce", "save", "resume", "disk", "ray"])
-def test_what_does_not_go_with_a_view_is_refused(flag: str, tmp_path: Path) -> None:
+def test_incompatible_flags_are_refused(flag: str, tmp_path: Path) -> None:
     with pytest.raises(Mistake, match=f"--{flag} does not go with the `view`"):
         check(CLOCKS, **{flag: {"reduce": True, "ray": "local"}.get(flag, tmp_path)})
 
 
-def test_others_ignore_it() -> None:
+def test_simulate_and_prove_ignore_the_view() -> None:
     model = load_model(Source("view.spec", COUNTED + "invariant I: laps < 3\ninstance i: view x, q[0]\n"))
     assert spectrace.simulate(model, seed=0).verdict == spectrace.prove(model, method="bmc", depth=4).verdict == "violated"
 
 
-def test_view_is_a_name() -> None:
+def test_view_can_be_an_identifier() -> None:
     text = "param view: int\nvar x: 0..view = 0\naction A\n    x := view - x\ninstance i: view = 2, view x + view\n"
     assert check(text).distinct_states == 2
 
 
 @pytest.mark.parametrize("seeds", [range(2), pytest.param(range(2, 40), marks=pytest.mark.slow)], ids=["few", "many"])
 def test_a_view_of_everything_changes_nothing(seeds: range) -> None:
-    """With symmetry this holds the orbits of views against those of states."""
+    """With symmetry, this compares the orbits of views with those of states."""
     for seed in seeds:
         try:
             model = replace(load_model(Source("random.spec", write_rich(seed).text)), properties=())

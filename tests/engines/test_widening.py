@@ -1,4 +1,4 @@
-"""Sizes that a spec leaves out: an exploration finds what one with large enough sizes finds, and says what was needed."""
+"""Sizes that a spec leaves out: the result equals that with large enough sizes, and reports the sizes needed."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ def instance_of(text: str, name: str | None = None) -> Instance:
     return bind(load_model(Source("open.spec", text)), name)
 
 
-def given(text: str) -> str:
+def with_sizes(text: str) -> str:
     """The same spec with sizes that are large enough."""
     for old, new in GIVEN.items():
         text = re.sub(rf"{re.escape(old)}\b" if old[-1].isalnum() else re.escape(old), new, text)
@@ -73,7 +73,7 @@ def counts(r: Result) -> tuple[object, ...]:
 
 @pytest.mark.parametrize("name", ["one", "cut"])
 def test_same_states_as_with_large_sizes(narrow: None, name: str) -> None:
-    wanted, found = (counts(spectrace.explore(instance_of(text, name))) for text in (given(OPEN), OPEN))
+    wanted, found = (counts(spectrace.explore(instance_of(text, name))) for text in (with_sizes(OPEN), OPEN))
     assert found == wanted and found[0] == "holds"
 
 
@@ -118,7 +118,7 @@ def test_names_what_grows_without_end() -> None:
 
 def test_a_value_outside_of_a_given_range_is_still_a_fault() -> None:
     text = OPEN.replace("words: seq[int]", "words: seq[-100..100]")
-    for spec in (text, given(text)):
+    for spec in (text, with_sizes(text)):
         found = spectrace.explore(instance_of(spec))
         assert (found.verdict, len(found.trace or ())) == ("spec_fault", 1) and "[-70, 70]" not in found.message
 
@@ -134,7 +134,7 @@ def test_the_second_run_begins_with_what_was_needed(tmp_path: object, monkeypatc
 
 
 @pytest.mark.parametrize("listed", ["forall x: Log. x == x", "Log == Log", "forall s: seq[Node]. s == s"])
-def test_what_has_no_size_cannot_be_listed(listed: str) -> None:
+def test_a_type_without_a_size_cannot_be_enumerated(listed: str) -> None:
     with pytest.raises((SpecErrors, BindError)):
         instance_of(
             f"protocol t\nsort Node\ntype Log = seq[Node]\nvar x: Log = []\ninvariant I: {listed}\ninstance one: Node = 2\n"
@@ -192,7 +192,7 @@ def test_numbers_are_large_without_limits(narrow: None) -> None:
     assert [(r.verdict, r.distinct_states) for r in found] == [("holds", 2)] * 2
 
 
-def test_what_grows_is_named_if_a_limit_comes_just_after_a_new_beginning() -> None:
+def test_growing_sizes_are_named_if_a_limit_follows_a_restart() -> None:
     counter = instance_of("var n: int = 0\naction Up\n    n += 1\n")
 
     def explore(instance: Instance, limits: Limits, again: bool) -> Result:
@@ -211,7 +211,7 @@ def test_a_proof_takes_no_more_room_than_is_needed(claim: str, verdict: str) -> 
 
 @pytest.mark.parametrize("guard, claim, verdict", [("true", 18, "unknown"), ("len(q) < 9", 10, "holds")])
 def test_a_proof_does_not_rest_on_the_room(guard: str, claim: int, verdict: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    """The first claim is true of every sequence that there is room for, and false."""
+    """The first claim is false, although it holds for every sequence that fits the room."""
     monkeypatch.setattr(trial, "SIZING_LIMITS", Limits(max_states=3))
     text = f"var q: seq[bool] = []\naction Put\n    require {guard}\n    q += [true]\ninvariant I: len(q) < {claim}\n"
     assert spectrace.prove(load_model(Source("open.spec", text)), deadlock=False).verdict == verdict
@@ -234,7 +234,7 @@ def test_walks_make_room() -> None:
     assert walks.verdict == "nothing_found" and len(walks.traces[0]) == 20
 
 
-def test_lack_of_room_notices_no_change() -> None:
+def test_weaken_does_not_count_lack_of_room_as_noticed() -> None:
     found = spectrace.weaken(load_model(Source("open.spec", GROWS)), kinds=["require", "assignment"])
     assert [(t.verdict, t.by) for t in found.trials] == [("undecided", []), *[("noticed", ["Even"])] * 2]
 
@@ -254,7 +254,7 @@ def test_sizes_near_their_room_grow_together() -> None:
     assert widening.explored(instance, Limits(), explore)[1].distinct_states == 10 and len(searched) == 2
 
 
-BEGINS = """var seed: int in 0..200 where seed > 198
+CHOSEN_STARTS = """var seed: int in 0..200 where seed > 198
 var n: int = 1000 * seed
 var q: seq[int] in {[n for k in 0..20], [1]} where len(q) > 1
 action Up
@@ -267,13 +267,13 @@ terminal: true
 
 @pytest.mark.parametrize("settings", [{}, {"engine": "python"}, {"reduce": True}], ids=str)
 def test_initial_values_that_are_chosen_or_depend_on_others_make_room(settings) -> None:
-    found = spectrace.explore(instance_of(BEGINS), **settings)
+    found = spectrace.explore(instance_of(CHOSEN_STARTS), **settings)
     assert (found.verdict, found.distinct_states) == ("holds", 6)
 
 
-def test_so_they_do_in_walks_and_for_changes() -> None:
-    assert spectrace.simulate(instance_of(BEGINS), traces=1, seed=0).verdict == "nothing_found"
-    assert [t.by for t in spectrace.weaken(load_model(Source("open.spec", BEGINS)), kinds=["require"]).trials] == [["I"]]
+def test_initial_values_make_room_in_simulate_and_weaken() -> None:
+    assert spectrace.simulate(instance_of(CHOSEN_STARTS), traces=1, seed=0).verdict == "nothing_found"
+    assert [t.by for t in spectrace.weaken(load_model(Source("open.spec", CHOSEN_STARTS)), kinds=["require"]).trials] == [["I"]]
 
 
 @pytest.mark.parametrize("engine", ["native", "python"])
@@ -300,7 +300,7 @@ def test_a_given_capacity_around_sizes_that_are_left_out_is_a_fault() -> None:
 
 
 def test_lack_of_room_cuts_no_step(narrow: None) -> None:
-    """In the middle of the step the bound is false."""
+    """The bound is false in the middle of the step, where the room overflows."""
     text = "var a: int = 0\nvar b: 0..9 = 0\naction Both\n    require b < 9\n    a += 1\n    b += 1\nterminal: true\n"
     found = spectrace.explore(instance_of(text + "instance i: bound a <= b\n"))
     assert (found.distinct_states, found.exhaustive) == (10, True)

@@ -19,7 +19,7 @@ KEYS = {"ArrowRight": 39, "ArrowLeft": 37, "ArrowDown": 40, "ArrowUp": 38, "Home
 
 
 class Browser:
-    """One browser with one page.  requests: the addresses that the page asked for.  errors: what its scripts raised."""
+    """One browser with one page.  requests: the URLs that the page requested.  errors: the exceptions of its scripts."""
 
     def __init__(self, folder: Path) -> None:
         assert CHROMIUM
@@ -57,7 +57,7 @@ class Browser:
             self.rest += found
 
     def _until(self, wanted: Any) -> dict[str, Any]:
-        """Reads on until a message is the wanted one."""
+        """Reads messages until one satisfies `wanted`, and returns it."""
         for m in self._messages():
             match m.get("method"):
                 case "Network.requestWillBeSent":
@@ -113,14 +113,10 @@ class Browser:
             self.ask("Input.dispatchMouseEvent", type=kind, x=x, y=y, button="left", clickCount=1)
 
     def look(self, width: int = 1280, height: int = 800, dark: bool = False, media: str = "") -> None:
-        """The size of the window, the colours that the user prefers, and screen or print."""
+        """Sets the size of the window, the colour scheme, and the media type (screen or print)."""
         self.ask("Emulation.setDeviceMetricsOverride", width=width, height=height, deviceScaleFactor=1, mobile=False)
         scheme = {"name": "prefers-color-scheme", "value": "dark" if dark else "light"}
         self.ask("Emulation.setEmulatedMedia", media=media, features=[scheme])
-
-    def picture(self, file: Path) -> None:
-        """Writes what the window shows as PNG."""
-        file.write_bytes(base64.b64decode(self.ask("Page.captureScreenshot")["data"]))
 
     def paper(self, file: Path) -> None:
         """Writes the printed page as PDF."""

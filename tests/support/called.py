@@ -1,4 +1,4 @@
-"""How tests call the command line as a process of its own, and what came of a command."""
+"""Runs the command line as a subprocess, and holds the result of a command."""
 
 from __future__ import annotations
 
@@ -24,14 +24,14 @@ class Outcome:
 
     @property
     def json(self) -> dict[str, Any]:
-        """The one object on stdout; anything else there is an error."""
+        """The JSON object on stdout, which must hold nothing else."""
         found = json.loads(self.out)
         assert isinstance(found, dict)
         return found
 
     @property
     def text(self) -> str:
-        """stdout without what no two runs share: times, rates, memory."""
+        """stdout without the line that differs between runs: times, rates, memory."""
         return "\n".join(line for line in self.out.splitlines() if ": compiled in " not in line) + "\n"
 
 

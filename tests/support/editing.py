@@ -1,4 +1,4 @@
-"""An editor that speaks to the language server as a process."""
+"""A client for the language server, which runs as a subprocess."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ CAPABILITIES = {"workspace": {"codeLens": {"refreshSupport": True}}, "window": {
 
 
 class Editor:
-    """Sends messages, and keeps what the server says of its own accord."""
+    """Sends messages, and collects the server's notifications and requests."""
 
     def __init__(self, folder: Path) -> None:
         call = [*command("lsp", "--stdio")]
@@ -47,7 +47,7 @@ class Editor:
         self._send(method=method, params=params)
 
     def answer(self, method: str, **params: Any) -> dict[str, Any]:
-        """The whole answer of a request."""
+        """The whole response to a request."""
         self.count += 1
         self._send(id=self.count, method=method, params=params)
         while (found := self._read()).get("id") != self.count or "method" in found:
@@ -60,7 +60,7 @@ class Editor:
         return found["result"]
 
     def leave(self) -> tuple[int, str]:
-        """Ends the server: its exit code, and what it has said on stderr."""
+        """Shuts the server down; returns its exit code and stderr."""
         self.ask("shutdown")
         self.tell("exit")
         assert self.process.stderr
@@ -85,7 +85,7 @@ class File:
         editor.tell("textDocument/didOpen", textDocument=document)
 
     def problems(self) -> list[dict[str, Any]]:
-        """What is published next about this file."""
+        """The next diagnostics that are published for this file."""
         while (found := self.editor.wait("textDocument/publishDiagnostics"))["uri"] != self.uri:
             pass
         return list(found["diagnostics"])

@@ -1,6 +1,6 @@
-"""Judges a counterexample to a property of endless behaviours: is it a behaviour, is it fair, is the property false on it?
+"""Validates a counterexample to a liveness property: is it a behaviour, is it fair, is the property false on it?
 
-Shares nothing with those who look for counterexamples but the definition of steps and of promises.
+It shares only the definitions of steps and of fairness conditions with the engines.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ def is_counterexample(instance: Instance, t: Temporal, trace: Trace) -> bool:
 
 
 def is_fair(instance: Instance, trace: Trace, cycle: list[State]) -> bool:
-    """Is every promise kept on the cycle?"""
+    """Does the cycle fulfil every fairness condition?"""
     assert trace.loop is not None
     possible = []
     for s in cycle:

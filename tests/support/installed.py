@@ -1,7 +1,7 @@
-"""spectrace as people have it: a wheel of this checkout, installed in an environment of its own.
+"""spectrace as users install it: a wheel of this checkout, in a separate environment.
 
-The packages that it needs are those of the running Python, so nothing is fetched.  Their folders come last on the path, and
-what `.pth` files there say does not count, so another spectrace there is not seen.
+Its dependencies come from the running Python, so nothing is downloaded.  Their folders come last on the path and their `.pth`
+files are ignored, so another spectrace there is not seen.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ ROOT = Path(__file__).resolve().parents[2]
 
 
 def environment() -> dict[str, str]:
-    """Without what leads to the checkout."""
+    """The environment variables, without those that could lead Python to the checkout."""
     return {name: value for name, value in os.environ.items() if not name.startswith("PYTHON")}
 
 
@@ -28,7 +28,7 @@ def wheel(folder: Path) -> Path:
 
 
 def fresh(folder: Path) -> Path:
-    """A new environment without spectrace; its Python."""
+    """Creates an environment without spectrace; returns its Python."""
     subprocess.run([sys.executable, "-m", "venv", "--without-pip", str(folder)], check=True)
     others = [path for path in sys.path if Path(path).name in ("site-packages", "dist-packages")]
     (packages(folder) / "zz_others.pth").write_text("".join(f"{path}\n" for path in others))
@@ -36,18 +36,18 @@ def fresh(folder: Path) -> Path:
 
 
 def packages(folder: Path) -> Path:
-    """Where an environment has its packages."""
+    """The site-packages folder of an environment."""
     return next(folder.glob("lib/python*/site-packages"))
 
 
 def install(python: Path, *wheels: Path) -> None:
-    """With the pip of the running Python, which may have a spectrace installed, too."""
+    """Installs wheels with the pip of the running Python, ignoring a spectrace that is installed there."""
     command = [str(python), "-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--no-deps", "--no-index"]
     subprocess.run([*command, "--ignore-installed", "--no-compile", *map(str, wheels)], check=True, env=environment())
 
 
 def shared(folder: Path) -> Path:
-    """The Python of an environment with spectrace; made once for all test processes, which give the same folder."""
+    """The Python of an environment with spectrace.  It is created once for all test processes that pass the same folder."""
     with open(folder / "installed.lock", "w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         python, ready = folder / "installed" / "bin" / "python", folder / "installed.ready"

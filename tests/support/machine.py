@@ -57,6 +57,6 @@ class TypedKernels:
 
 
 def compile_search() -> None:
-    """Compiles the kernels of the search before a test takes a cache of its own."""
+    """Compiles the kernels of the search; call it before a test switches to an empty cache."""
     for name in ("table", "bfs", "canon"):
         kernels(name).load()

@@ -1,4 +1,4 @@
-"""Made-up behaviours to draw, texts that mean something in some format, and what a page consists of."""
+"""Synthetic behaviours to draw, strings with a special meaning in some output format, and an HTML parser."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The shipped specs, each read once in a process: many tests ask for the same ones, and parsing is a good part of their time."""
+"""The shipped specs, each loaded once per process: many tests use the same ones, and parsing takes much of their time."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ NAMES = frozenset(shipped())
 
 @cache
 def _shipped(name: str) -> Model:
-    with alone(f"shipped {name}"):  # all test processes ask at the same time: one parses, and the others read the cache
+    with alone(f"shipped {name}"):  # all test processes start together: one parses, and the others read the cache
         return spectrace.load(name)
 
 

@@ -1,14 +1,14 @@
-"""Numbers that tests share with the functions of systems.py: words of their memory, and roles in two-phase commit."""
+"""Constants shared by tests and systems.py: indices into a system's memory, and the states of two-phase commit."""
 
-WORDS = 32  # of memory
+WORDS = 32  # size of a system's memory
 
 # two-phase commit: the number of resource managers
 (MANAGERS,) = range(1)
 WORKING, PREPARED, COMMITTED, ABORTED = range(4)
 
-# the lattice: its dials
-DIALS = ("SIDE", "FAULT_SUM", "STEP_SUM", "BOUND", "COPIES", "FIRST", "FIRST_FAULT", "FIRST_CUT", "MAY_END")
-SIDE, FAULT_SUM, STEP_SUM, BOUND, COPIES, FIRST, FIRST_FAULT, FIRST_CUT, MAY_END = range(len(DIALS))
+# the parameters of the lattice
+LATTICE_SETTINGS = ("SIDE", "FAULT_SUM", "STEP_SUM", "BOUND", "COPIES", "FIRST", "FIRST_FAULT", "FIRST_CUT", "MAY_END")
+SIDE, FAULT_SUM, STEP_SUM, BOUND, COPIES, FIRST, FIRST_FAULT, FIRST_CUT, MAY_END = range(len(LATTICE_SETTINGS))
 
-# graphs: how often refine and permute were called; bits per row of a packed graph, nodes, and for each node the first of its sort
+# graphs: calls of refine and of permute; bits per row of a packed graph; nodes; for each node, the first node of its sort
 REFINED, PERMUTED, ROW_BITS, NODES, SORT_STARTS = range(5)

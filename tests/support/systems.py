@@ -1,6 +1,6 @@
 """Systems with known state spaces, as kernels: `python tests/generate_kernels.py` compiles them, and machine.py loads them.
 
-They read how large they are, and what else tests choose, from a memory of their own (system_fields.py).
+Tests set their sizes and other parameters in a shared array (system_fields.py).
 """
 
 import numpy as np
@@ -106,7 +106,7 @@ def two_phase_expand(source, out, cap, stats, event):
 @kernel(SUCCESSORS)
 def two_phase_initial(source, out, cap, stats, event):
     put(out, 0, np.uint64(0))
-    put(out, min(1, cap), np.uint64(0))  # twice: repeated initial states are one
+    put(out, min(1, cap), np.uint64(0))  # a duplicate, which must count once
     return 2
 
 
@@ -157,30 +157,30 @@ def two_phase_permute(row, perm, out):
 
 @kernel(SUCCESSORS)
 def lattice_expand(source, out, cap, stats, event):
-    dials, k, cut, steps, moved = memory(), 0, 0, 0, 0
+    settings, k, cut, steps, moved = memory(), 0, 0, 0, 0
     total = load(source, 0) + load(source, 1) + load(source, 2)
     for axis in range(3):
-        if load(source, axis) == load(dials, SIDE):
+        if load(source, axis) == load(settings, SIDE):
             continue
-        if load(source, axis) == load(dials, BOUND):
+        if load(source, axis) == load(settings, BOUND):
             cut += 1
             continue
-        if total == load(dials, STEP_SUM):
+        if total == load(settings, STEP_SUM):
             steps |= 1 << axis
         moved |= 1 << axis
-        for _ in range(load(dials, COPIES)):
+        for _ in range(load(settings, COPIES)):
             for other in range(3):
                 store(out, min(k, cap) * 3 + other, load(source, other) + int(other == axis))
             k += 1
     if k > cap:
         return k
     for axis in range(3):
-        store(stats, axis, load(stats, axis) + load(dials, COPIES) * (moved >> axis & 1))
+        store(stats, axis, load(stats, axis) + load(settings, COPIES) * (moved >> axis & 1))
     store(event, 0, load(event, 0) + cut)
     store(event, 2, load(event, 2) | steps)
-    if k == 0 and total == load(dials, MAY_END):
+    if k == 0 and total == load(settings, MAY_END):
         store(event, 3, 1)
-    if total == load(dials, FAULT_SUM):
+    if total == load(settings, FAULT_SUM):
         store(event, 1, 1 + load(source, 0))
         return 0
     return k
@@ -188,13 +188,13 @@ def lattice_expand(source, out, cap, stats, event):
 
 @kernel(SUCCESSORS)
 def lattice_initial(source, out, cap, stats, event):
-    dials = memory()
-    for k in range(load(dials, FIRST)):
+    settings = memory()
+    for k in range(load(settings, FIRST)):
         for axis in range(3):
             store(out, min(k, cap) * 3 + axis, k if axis == 0 else 0)
-    store(event, 0, load(dials, FIRST_CUT))
-    store(event, 1, load(dials, FIRST_FAULT))
-    return load(dials, FIRST)
+    store(event, 0, load(settings, FIRST_CUT))
+    store(event, 1, load(settings, FIRST_FAULT))
+    return load(settings, FIRST)
 
 
 @kernel(CHECK)
@@ -207,7 +207,7 @@ def lattice_check(row, old, want):
 
 @kernel(TOUCHED)
 def lattice_touched(row, old):
-    """The predicates that look at a coordinate in which two rows differ."""
+    """The predicates that read a coordinate in which two rows differ."""
     hits = 0
     if get(row, 0) != get(old, 0):
         hits |= 1 | 8 | 1 << 61
@@ -258,7 +258,7 @@ def graph_permute(row, perm, out):
 
 @kernel(SUCCESSORS)
 def toggle_edge(source, out, cap, stats, event):
-    """Graphs packed in a word: every edge appears or disappears."""
+    """Graphs packed in a word: each step adds or removes one edge."""
     bits = load(memory(), NODES) ** 2
     for bit in range(bits):
         store(out, min(bit, cap), load(source, 0) ^ 1 << bit)
@@ -273,7 +273,7 @@ def no_edges(source, out, cap, stats, event):
     return 1
 
 
-# -- eight elements of two sorts, a byte of the word each --------------------------------------------------------------------
+# -- eight elements of two sorts, one byte of the word each ------------------------------------------------------------------
 
 
 @kernel(VOID2)

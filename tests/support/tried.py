@@ -1,4 +1,4 @@
-"""Tests of random values: few in the default run, many in the slow one."""
+"""Hypothesis tests with few examples in the default run and many in the slow one."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ Test = Callable[..., None]
 
 
 def tried(few: int, many: int, *strategies: Any) -> Callable[[Test], Test]:
-    """Calls a function with so many examples of the strategies."""
+    """A decorator that runs a test with `few` examples of the strategies, and with `many` as a slow test."""
     return partial(_test, few, many, strategies)
 
 

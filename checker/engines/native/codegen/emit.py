@@ -63,7 +63,6 @@ class Fn:
         self.body: list[str] = []
         self.count = 0
         self.open = True
-        self.size = 0
 
     def text(self) -> str:
         return "\n".join([self.head, "entry:", *self.entry, "  br label %start", "start:", *self.body, "}"])
