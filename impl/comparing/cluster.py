@@ -37,7 +37,7 @@ SYNC = (0.05, 0.75)  # bounds of the time of one disk sync
 TIMEOUT = (30.0, 60.0)  # bounds of the election timeout
 WARM_UP = 50.0  # from the first answer to the start of the measurement
 LOSS = 0.05
-SLOWER = 10.0
+SLOWDOWN = 10.0
 PARTITION = 200.0
 MAX_START = 10_000.0  # without an answer by then, nothing is measured
 DRAIN_TIME = 500.0  # how long to wait for answers after the measurement
@@ -50,17 +50,17 @@ class Cluster(Simulation):
 
     def __init__(self, plan: Plan, seed: int, condition: str) -> None:
         super().__init__(_same_timers(plan), seed, Faults(loss=LOSS if condition == "loss" else 0.0, delay=DELAY))
-        self.condition, self.exact = condition, condition == "one_client"
+        self.condition, self.equal_delays = condition, condition == "one_client"
         self.machines: dict[str, list[Node]] = {}
         for node in self.nodes.values():
             self.machines.setdefault(self._machine(node), []).append(node)
         self.machine = {node.address.name: name for name, nodes in self.machines.items() for node in nodes}
         self.slow: str | None = None  # a machine
-        self.served: str | None = None  # the machine that answered last
+        self.last_server: str | None = None  # the machine that answered last
         self.begun: float | None = None  # when the measurement began
-        self.costly: set[str] = set()  # the nodes whose last step served a user request
-        self.due: set[str] = set()  # ids of the messages sent for user requests
-        self.messages = self.bytes = self.syncs = self.others = 0
+        self.for_request: set[str] = set()  # the nodes whose last step served a user request
+        self.request_messages: set[str] = set()  # ids of the messages sent for user requests
+        self.messages = self.bytes = self.syncs = self.other_messages = 0
         self.handled: Counter[str] = Counter()  # machine → messages for user requests that it sent or received
         self.types = {m.name: [t for _, t in m.payload.fields] for m in plan.nodes.instance.messages.values()}
 
@@ -81,39 +81,40 @@ class Cluster(Simulation):
 
     def trip(self, *machines: str) -> float:
         """Seconds that a message between these machines takes."""
-        if self.exact:
+        if self.equal_delays:
             return DELAY
-        slower = SLOWER if self.slow in machines else 1.0
+        slower = SLOWDOWN if self.slow in machines else 1.0
         return DELAY * slower * (FIXED_DELAY_SHARE + self.rng.expovariate(1 / (1 - FIXED_DELAY_SHARE)))
 
     def sync_time(self, node: Node) -> float:
-        if self.exact:
+        if self.equal_delays:
             return 0.0
-        return DELAY * self.rng.uniform(*SYNC) * (SLOWER if self.machine[node.address.name] == self.slow else 1.0)
+        return DELAY * self.rng.uniform(*SYNC) * (SLOWDOWN if self.machine[node.address.name] == self.slow else 1.0)
 
     # ── costs ──
 
     def _take(self, node: Node, ready: Ready, work: bool = True) -> None:
         name = node.address.name
         if ready.received:
-            costly = ready.received.id in self.due
+            for_request = ready.received.id in self.request_messages
         elif ready.request or ready.name in self.begins:
-            costly = True
+            for_request = True
         else:
-            costly = not work and name in self.costly  # a timer's step is overhead; an eager step counts like the step before it
-        (self.costly.add if costly else self.costly.discard)(name)
-        if self.begun is not None and costly and ready.persist:
+            # A timer's step is overhead; an eager step counts like the step before it
+            for_request = not work and name in self.for_request
+        (self.for_request.add if for_request else self.for_request.discard)(name)
+        if self.begun is not None and for_request and ready.persist:
             self.syncs += 1
         super()._take(node, ready, work)
 
     def send(self, e: Envelope) -> None:
-        costly = e.source in self.costly
-        if costly:
-            self.due.add(e.id)
+        for_request = e.source in self.for_request
+        if for_request:
+            self.request_messages.add(e.id)
         if self.begun is not None and not self.is_local(e):
-            self.messages += costly
-            self.others += not costly
-            if costly and self.exact:
+            self.messages += for_request
+            self.other_messages += not for_request
+            if for_request and self.equal_delays:
                 self.handled.update((self.machine[e.source], self.machine[e.target]))
                 self.bytes += len(ENCODER.encode([pack(v, t) for v, t in zip(e.fields, self.types[e.message], strict=True)]))
         super().send(e)
@@ -123,15 +124,15 @@ class Cluster(Simulation):
     def leader(self) -> str:
         """The machine that leads.  If several or none do: the one that answered last."""
         found = {self.machine[n.address.name] for n in self.nodes.values() if self.leads(n)}
-        return found.pop() if len(found) == 1 else self.served or self.rng.choice(list(self.machines))
+        return found.pop() if len(found) == 1 else self.last_server or self.rng.choice(list(self.machines))
 
     def other(self) -> str:
         """A machine that does not lead, preferably one whose failure the spec can report."""
         leader = self.leader()
         found = [m for m in self.machines if m != leader] or [leader]
-        return self.rng.choice([m for m in found if any(map(self._reports, self.machines[m]))] or found)
+        return self.rng.choice([m for m in found if any(map(self._reports_failure, self.machines[m]))] or found)
 
-    def _reports(self, node: Node) -> bool:
+    def _reports_failure(self, node: Node) -> bool:
         """Is the action by which the spec reports a failure enabled at this node?"""
         action = node.core.process.spontaneous.get(str(self.plan.protocol.fails)) if node.core else None
         assert node.core or not action
@@ -157,7 +158,7 @@ class Cluster(Simulation):
         if ready.name == self.plan.protocol.fails and node.core:
             self.stop(node)
 
-    def strike(self) -> None:
+    def inject_fault(self) -> None:
         """Injects the fault of this condition."""
         match self.condition:
             case "node_stops" | "leader_stops":

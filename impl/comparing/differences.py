@@ -20,13 +20,13 @@ Pair = tuple[Any, str, str]  # a row, and the protocols with the lower and with 
 
 
 @cache
-def _deals(first: int, second: int) -> Any:
+def _random_splits(first: int, second: int) -> Any:
     """A 0/1 matrix in which each row selects `first` of `first + second` runs at random."""
     rng = np.random.default_rng(0)
     return (rng.random((SHUFFLES, first + second), dtype=np.float32).argsort(axis=1) < first).astype(np.float32)
 
 
-def chance(a: Sequence[float], b: Sequence[float]) -> float:
+def p_value(a: Sequence[float], b: Sequence[float]) -> float:
     """The p-value: the probability of a difference of means at least this large, if `a` and `b` have the same distribution."""
     if len(a) < 2 or len(b) < 2:
         return 1.0
@@ -34,8 +34,8 @@ def chance(a: Sequence[float], b: Sequence[float]) -> float:
     pooled -= pooled.mean()
     seen = abs(pooled[: len(a)].sum())
     width = float(np.abs(pooled).sum())
-    dealt = np.abs(_deals(len(a), len(b)) @ pooled.astype(np.float32))
-    return float(1 + np.count_nonzero(dealt >= seen - 1e-5 * width)) / (1 + SHUFFLES)
+    shuffled = np.abs(_random_splits(len(a), len(b)) @ pooled.astype(np.float32))
+    return float(1 + np.count_nonzero(shuffled >= seen - 1e-5 * width)) / (1 + SHUFFLES)
 
 
 def supported(rows: Mapping[Any, Mapping[str, Sequence[float]]]) -> set[Pair]:
@@ -44,7 +44,7 @@ def supported(rows: Mapping[Any, Mapping[str, Sequence[float]]]) -> set[Pair]:
     for row, values in rows.items():
         for one, other in combinations([name for name, found in values.items() if found], 2):
             low, high = sorted((one, other), key=lambda name: float(np.mean(values[name])))
-            tested.append((chance(values[one], values[other]), (row, low, high)))
+            tested.append((p_value(values[one], values[other]), (row, low, high)))
     found = set[Pair]()
     for n, (p, pair) in enumerate(sorted(tested, key=lambda t: t[0])):
         if p * (len(tested) - n) > SIGNIFICANCE:
@@ -68,4 +68,4 @@ def order(names: Iterable[str], below: set[tuple[str, str]]) -> str:
     return "; ".join(f"{a} < {', '.join(bs)}" for a, bs in higher.items() if bs)
 
 
-__all__ = ["chance", "order", "supported"]
+__all__ = ["order", "p_value", "supported"]

@@ -28,7 +28,7 @@ FIGURES = (
     Figure("proof", "proved for any size"),
     Figure("tolerates", "tolerated faults"),
 )
-LOSSES = ("unanswered",)  # figures whose row is omitted if it is all zeros
+OMITTED_IF_ZERO = ("unanswered",)  # figures whose row is omitted if it is all zeros
 SPEC = "spec"  # the condition of the run that measures the spec itself
 SIGNIFICANCE = 0.05  # significance level, for all tables together
 NOTE = (
@@ -38,10 +38,10 @@ NOTE = (
 )
 LABELS = {figure.name: figure.label for figure in FIGURES}
 Cell = tuple[str, str, str]  # the label of a row, its condition and its figure
-EACH = ("rounds", "messages", "busiest", "bytes", "syncs", "other_messages")
+COSTS = ("rounds", "messages", "busiest", "bytes", "syncs", "other_messages")
 
 
-def _under(figure: str) -> tuple[Cell, ...]:
+def _by_condition(figure: str) -> tuple[Cell, ...]:
     """A row for each condition."""
     return tuple((label, name, figure) for name, label in CONDITIONS.items() if name not in ("one_client", "full_load", "stops"))
 
@@ -50,18 +50,18 @@ TABLES: tuple[tuple[str, tuple[Cell, ...]], ...] = (
     (
         "Costs",
         (
-            *((LABELS[name], "one_client", name) for name in EACH),
+            *((LABELS[name], "one_client", name) for name in COSTS),
             (LABELS["throughput"], "full_load", "throughput"),
             (LABELS["survived"], "stops", "survived"),
             (LABELS["read_latency"], "normal", "read_latency"),
             (LABELS["write_latency"], "normal", "write_latency"),
         ),
     ),
-    ("Median latency, in delays", _under("latency")),
-    ("99th percentile of the latency, in delays", _under("latency_99")),
-    ("Longest time without any answer, in delays", _under("silence")),
-    ("Part of the requests without an answer", _under("unanswered")),
-    ("Part of the transactions that commit", _under("committed")),
+    ("Median latency, in delays", _by_condition("latency")),
+    ("99th percentile of the latency, in delays", _by_condition("latency_99")),
+    ("Longest time without any answer, in delays", _by_condition("silence")),
+    ("Part of the requests without an answer", _by_condition("unanswered")),
+    ("Part of the transactions that commit", _by_condition("committed")),
 )
 
-__all__ = ["FIGURES", "LABELS", "LOSSES", "NOTE", "SIGNIFICANCE", "SPEC", "TABLES"]
+__all__ = ["FIGURES", "LABELS", "NOTE", "OMITTED_IF_ZERO", "SIGNIFICANCE", "SPEC", "TABLES"]

@@ -75,9 +75,9 @@ class Operations(Cluster):
             key = node.address.name, name
             if key in self.open and (result := o.result(ready.state)) is not None:
                 self.holder = node.address.name if name == "acquire" else None if name == "release" else self.holder
-                self._over(name, self.open.pop(key), result)
+                self._finished(name, self.open.pop(key), result)
 
-    def _over(self, name: str, began: float, result: Any) -> None:
+    def _finished(self, name: str, began: float, result: Any) -> None:
         if self.begun is not None and began >= self.begun and name != "release":
             since = max(self.last_end, min([began, *(t for (_, n), t in self.open.items() if n != "release")]))
             self.silence, self.last_end = max(self.silence, self.now - since), self.now
@@ -88,11 +88,11 @@ class Operations(Cluster):
         if name not in self.asks or self.begun is None or self.accepts():
             super()._expire(node, name, number)
 
-    def strike(self) -> None:
+    def inject_fault(self) -> None:
         if self.condition == "node_stops" and "acquire" in self.watched and self.holder is None:
-            self.after(DELAY, self.strike)
+            self.after(DELAY, self.inject_fault)
         else:
-            super().strike()
+            super().inject_fault()
 
     def other(self) -> str:
         """For locks the client that holds the lock; for registers a server."""
@@ -109,12 +109,12 @@ class Operations(Cluster):
             del self.open[key]
 
     def _begin(self) -> None:
-        if self.exact and self.open:  # start between two operations, so that none is counted in part
+        if self.equal_delays and self.open:  # start between two operations, so that none is counted in part
             self.after(DELAY, self._begin)
             return
         self.open.clear()
         self.begun = self.last_end = self.now
-        self.strike()
+        self.inject_fault()
 
     def measure(self) -> dict[str, Any]:
         """Runs, and returns the figures."""
@@ -141,7 +141,7 @@ def figures(waits: list[float], late: int, runs: list[Any]) -> dict[str, Any]:
     if runs[0].condition == "full_load":
         return {**found, "throughput": done / LENGTH}
     found |= {"latency": median(waits) / DELAY, "latency_99": quantile(waits, 0.99) / DELAY}
-    if runs[0].exact and done:
+    if runs[0].equal_delays and done:
         busiest = max(sum(r.handled[m] for r in runs) for m in runs[0].machines)
         costs = {"messages": "messages", "bytes": "bytes", "syncs": "syncs"}
         found |= {name: sum(getattr(r, of) for r in runs) / done for name, of in costs.items()}
@@ -161,7 +161,7 @@ class Transaction(Operations):
         for node in self.nodes.values():
             if o.begins[0] in plan.process(node.address).spontaneous:
                 self.after(0.0, self._ask, node, o.begins[0])
-        self.after(self.rng.uniform(0, FAULT_WINDOW) * DELAY, self.strike)
+        self.after(self.rng.uniform(0, FAULT_WINDOW) * DELAY, self.inject_fault)
 
     def _ask(self, node: Node, action: str) -> None:
         """Makes a node begin the transaction, once it is not waiting for its disk."""
@@ -179,13 +179,13 @@ class Transaction(Operations):
         if node.address.process == o.process and (result := o.result(ready.state)) is not None:
             self.done.add(node.address.name)
             self.results.append(result)
-            self._look()
+            self._end_if_decided()
 
     def stop(self, node: Node) -> None:
         super().stop(node)
-        self._look()
+        self._end_if_decided()
 
-    def _look(self) -> None:
+    def _end_if_decided(self) -> None:
         """Ends the run soon if the transaction is over."""
         (o,) = self.watched.values()
         up = [n for n in self.nodes.values() if n.core and n.address.process == o.process]

@@ -21,9 +21,9 @@ from spectrace.impl.runtime.store.kv import Command
 KEYS = ("a", "b", "c")
 KINDS = {"read_latency": "get", "write_latency": "put"}
 VALUE = "x" * 50  # the beginning of every value that is written
-MEASURED = {"one_client": 300.0, "full_load": 100.0}  # how long requests arrive, in delays
+ARRIVAL_TIMES = {"one_client": 300.0, "full_load": 100.0}  # how long requests arrive, in delays
 STOP_INTERVAL = 400.0  # delays between two machines that stop; without an answer in this time, the service has ended
-ARRIVAL_TIME = 500.0  # how long requests arrive under conditions not in MEASURED
+ARRIVAL_TIME = 500.0  # how long requests arrive under conditions not in ARRIVAL_TIMES
 CLIENTS = {"one_client": 1, "full_load": 16}
 USUAL_CLIENTS = 8  # clients under other conditions
 RETRY = 20.0  # delays until a client asks another machine
@@ -55,16 +55,16 @@ class Client:
         s, self.tries = self.cluster, self.tries + 1
         tries, command = self.tries, Command(self.name, self.number, self.current.op, self.current.args)
         for role, machine in enumerate(self.machines):
-            answer = partial(self._later, machine, self._answered, command.number, machine)
-            refuse = partial(self._later, machine, self._again, tries, role)
+            answer = partial(self._after_trip, machine, self._answered, command.number, machine)
+            refuse = partial(self._after_trip, machine, self._retry, tries, role)
             s.after(s.trip(machine), s.serve, machine, command, answer, refuse)
-        s.after(RETRY * DELAY, self._again, tries, None)
+        s.after(RETRY * DELAY, self._retry, tries, None)
 
-    def _later(self, machine: str, act: Callable[..., None], *args: Any) -> None:
+    def _after_trip(self, machine: str, act: Callable[..., None], *args: Any) -> None:
         """Calls `act` after the network delay from a machine."""
         self.cluster.after(self.cluster.trip(machine), act, *args)
 
-    def _again(self, tries: int, role: int | None) -> None:
+    def _retry(self, tries: int, role: int | None) -> None:
         """Asks another machine of a role (None: of all), unless the command was answered or sent again."""
         if self.current is None or tries != self.tries:
             return
@@ -93,8 +93,8 @@ class Store(Cluster):
                            for has in (service.accepts, service.executes))  # fmt: skip
         self.roles = [accept] if set(execute) <= set(accept) else [accept, execute]
         self.queues: dict[str, deque[Callable[[], None]]] = {name: deque() for name in self.nodes}
-        self.closed = condition in CLIENTS  # closed loop: a client asks again at once
-        self.length = MEASURED.get(condition, ARRIVAL_TIME) * DELAY
+        self.closed_loop = condition in CLIENTS  # closed loop: a client asks again at once
+        self.length = ARRIVAL_TIMES.get(condition, ARRIVAL_TIME) * DELAY
         self.idle: deque[Client] = deque()
         self.arrived: deque[float] = deque()  # arrival times of the requests that wait for a free client
         self.warm = False
@@ -129,12 +129,12 @@ class Store(Cluster):
             "silence": silence / DELAY,
         }
         found |= {name: median(self.waits[op]) / DELAY for name, op in KINDS.items() if self.waits[op]}
-        if self.exact:
+        if self.equal_delays:
             busiest = max(self.handled.values(), default=0)
             costs = {"messages": self.messages, "busiest": busiest, "bytes": self.bytes, "syncs": self.syncs}
             found |= {name: n / len(waits) for name, n in costs.items()}
             found["rounds"] = found["latency"]
-            found["other_messages"] = self.others * 100 * DELAY / self.length
+            found["other_messages"] = self.other_messages * 100 * DELAY / self.length
         return found
 
     def _waiting(self) -> list[float]:
@@ -147,14 +147,14 @@ class Store(Cluster):
 
     def free(self, client: Client) -> None:
         """A client has nothing to do."""
-        if self.exact and self.begun is None and self.warm:
+        if self.equal_delays and self.begun is None and self.warm:
             self._begin()  # start between two requests, so that none is counted in part
         if self.arrived:
             self._ask(client, self.arrived.popleft())
         elif self.begun is not None and self.now >= self.begun + self.length:
             if not self._waiting():
                 self.end = self.now
-        elif self.closed or self.begun is None:
+        elif self.closed_loop or self.begun is None:
             self._ask(client, self.now)
         else:
             self.idle.append(client)
@@ -176,20 +176,20 @@ class Store(Cluster):
 
     def _warmed_up(self) -> None:
         self.warm = True
-        if not self.exact:
+        if not self.equal_delays:
             self._begin()
 
     def _begin(self) -> None:
         """Starts the measurement and injects the fault."""
         self.begun = self.last_answer = self.now
-        if not self.closed:
+        if not self.closed_loop:
             self._arrival()
         self.end = self.now + self.length + DRAIN_TIME * DELAY
         if self.condition == "stops":
             self.length, self.end = MAX_START * DELAY, MAX_START * DELAY
             self._stop_next()
         else:
-            self.strike()
+            self.inject_fault()
 
     def _stop_next(self) -> None:
         """Stops another machine if a request that arrived after the last stop was answered; otherwise ends the run."""
@@ -204,9 +204,9 @@ class Store(Cluster):
 
     def answered(self, client: Client, o: Operation, machine: str) -> None:
         """A client got an answer."""
-        if self.served is None:
+        if self.last_server is None:
             self.after(WARM_UP * DELAY, self._warmed_up)
-        self.served, self.served_since = machine, self.served_since or client.arrived >= self.stopped
+        self.last_server, self.served_since = machine, self.served_since or client.arrived >= self.stopped
         if self.begun is not None:
             if self.now <= self.begun + self.length:
                 self.answers += 1

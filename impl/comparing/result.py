@@ -15,7 +15,7 @@ from spectrace.checker.sweeps.kind import FAILED
 from spectrace.checker.sweeps.result import Sweep
 from spectrace.checker.sweeps.table import aligned, mean, number, quantity
 from spectrace.impl.comparing.differences import order, supported
-from spectrace.impl.comparing.figures import LABELS, LOSSES, NOTE, SPEC, TABLES
+from spectrace.impl.comparing.figures import LABELS, NOTE, OMITTED_IF_ZERO, SPEC, TABLES
 from spectrace.impl.comparing.spec import Tolerance, tolerances_of
 
 DIFFERENCES = "differences"  # heading of the column of differences
@@ -87,7 +87,7 @@ class Comparison(Sweep):
     def _lines(self, family: str, cells: Iterable[tuple[str, str, str]]) -> Iterator[list[str]]:
         for label, condition, figure in cells:
             values = self.measured(family, condition, figure)
-            if any(values.values()) and (figure not in LOSSES or any(map(any, values.values()))):
+            if any(values.values()) and (figure not in OMITTED_IF_ZERO or any(map(any, values.values()))):
                 means = [mean(found) for found in values.values()]
                 claim = [self.claimed(family, condition, figure)] if len(values) > 1 else []
                 yield [label, *(quantity(m, "") if m else "" for m in means), *claim]

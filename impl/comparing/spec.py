@@ -57,7 +57,7 @@ def lines_of(model: Model) -> int:
     return count
 
 
-def holding(model: Model, asks: str | None = None, wanted: str | None = None) -> str | None:
+def holding_instance(model: Model, asks: str | None = None, wanted: str | None = None) -> str | None:
     """The first instance that is expected to hold and, if `asks` is given, asks for that property.  `wanted`: tried first."""
     found = [d for d in model.instances.values() if not d.expect or (d.expect.verdict == "holds" and not d.slow)]
     found.sort(key=lambda d: d.name != wanted)
@@ -75,12 +75,12 @@ class Search:
     def tolerances(self) -> Iterator[Tolerance]:
         model = self.model
         on_request = {name for d in model.instances.values() for name in d.asks}
-        asked = {t.name: holding(model, t.name, self.wanted) for t in model.temporal if t.name in on_request}
+        asked = {t.name: holding_instance(model, t.name, self.wanted) for t in model.temporal if t.name in on_request}
         always = [p.name for p in model.properties if p.kind in ("invariant", "step")]
         always += [t.name for t in model.temporal if t.name not in asked]
         if always:
             for fault in ("stop", "crash"):
-                yield from self._tolerated(bind(model, holding(model, None, self.wanted)), fault, always)
+                yield from self._tolerated(bind(model, holding_instance(model, None, self.wanted)), fault, always)
         for name, instance in asked.items():
             if instance:
                 yield from self._tolerated(bind(model, instance), "stop", [name])
@@ -152,7 +152,7 @@ def measure(model: Model, instance: str | None = None) -> dict[str, Any]:
     """The figures of a spec."""
     until = time.perf_counter() + TOTAL_SECONDS
     found: dict[str, Any] = {"lines": lines_of(model), "proof": proved(model)}
-    first = explore(bind(model, holding(model, None, instance)), Limits(time_limit=EXPLORE_SECONDS))
+    first = explore(bind(model, holding_instance(model, None, instance)), Limits(time_limit=EXPLORE_SECONDS))
     if first.verdict == "holds":
         found["orbits"] = first.distinct_states
     tolerances = list(Search(model, until, instance).tolerances())

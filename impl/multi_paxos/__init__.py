@@ -9,7 +9,7 @@ from spectrace.checker.conformance.records.clients import Entries
 from spectrace.checker.core.values import Id
 from spectrace.impl.runtime.protocol import COMMANDS, Protocol, Service, Snapshot, Timer
 
-SENT_AGAIN = 64  # open proposals that a leader repeats at once
+MAX_RESENT = 64  # open proposals that a leader repeats at once
 
 
 def pulse(state: dict[str, Any]) -> int | None:
@@ -26,7 +26,7 @@ def open_slots(state: dict[str, Any]) -> Any:
 
 def open_proposals(state: dict[str, Any], ids: tuple[Any, ...], rng: Random) -> list[dict[str, Any]]:
     """Parameters of `Again` for the first open slots."""
-    return [{"s": s} for s in open_slots(state)[:SENT_AGAIN]]
+    return [{"s": s} for s in open_slots(state)[:MAX_RESENT]]
 
 
 def executed(pulses: dict[Any, Any]) -> int | None:
@@ -51,7 +51,7 @@ def progressing(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
     return not (slots and same)
 
 
-def told(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
+def log_unchanged(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
     """Has this replica executed nothing for one interval?"""
     return before is not None and len(before.state["log"]) == len(now.state["log"])
 
@@ -78,7 +78,7 @@ PROTOCOL = Protocol(
         "Begin": Timer(0.5, 1.5, resets=("Begin", "on Promise"), unless=has_leader),
         "Again": Timer(0.05, 0.1, given=open_proposals, unless=progressing),
         "Resign": Timer(0.05, 0.1, unless=lambda now, me, before: not superseded(now)),
-        "Report": Timer(0.05, 0.1, unless=told),
+        "Report": Timer(0.05, 0.1, unless=log_unchanged),
         "Miss": Timer(0.05, 0.1, unless=up_to_date),
     },
     sizes={"ballots": 1 << 40, "slots": 1 << 40, "reported": 1 << 40, "told": 64, "repeats": True, "Command": COMMANDS},

@@ -33,7 +33,7 @@ RESTART_DELAY = 1.0  # seconds until a killed node is started again
 POLL_INTERVAL = 0.2  # seconds
 
 # The process of a node imports modules from where this process does, never from the working directory.
-NODE = """
+NODE_PROGRAM = """
 import gc, sys
 gc.disable()  # until the node has its plan
 sys.path[:] = sys.argv.pop(1).split({!r})
@@ -44,7 +44,7 @@ sys.exit(main())
 
 def spawn(folder: Path, name: str) -> subprocess.Popen[bytes]:
     """Starts one node.  It ends when this process does, and does not get its Ctrl-C."""
-    command = [sys.executable, "-P", "-c", NODE.format(os.pathsep), os.pathsep.join(sys.path), str(folder), name]
+    command = [sys.executable, "-P", "-c", NODE_PROGRAM.format(os.pathsep), os.pathsep.join(sys.path), str(folder), name]
     return subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, start_new_session=True)
 
 

@@ -72,7 +72,7 @@ class Core:
         self.inbox: list[Envelope] = []
         self.dropped: list[Envelope] | None = None  # messages that will never be handled; set by a driver that has them on disk
         self.boots = self.sent = 0
-        self.tried = 0  # messages at the start of the inbox that no handler accepts in the current state
+        self.refused_count = 0  # messages at the start of the inbox that no handler accepts in the current state
         self.changes = 0  # steps so far that changed the state
         self.next_drop = 0  # value of `changes` at which old messages are dropped again
         self.waiting_since: dict[str, int] = {}  # message id → value of `changes` when it was first left in the inbox
@@ -97,24 +97,24 @@ class Core:
     def poll(self) -> Ready | None:
         """Handles the first message that a handler accepts; None if there is none."""
         blocked, fifo = set[str](), self.plan.network == "fifo"
-        for at in range(0 if fifo else self.tried, len(self.inbox)):
+        for at in range(0 if fifo else self.refused_count, len(self.inbox)):
             e = self.inbox[at]
-            if at >= self.tried and e.source not in blocked:
+            if at >= self.refused_count and e.source not in blocked:
                 ready = self._handle(e)
                 if ready is not None:
                     self.inbox.remove(e) if self.inbox[at] is not e else self.inbox.pop(at)
-                    self.tried = 0 if ready.changed else at
+                    self.refused_count = 0 if ready.changed else at
                     return ready
                 if self._discarded(e):
                     self._drop([self.inbox.pop(at)])
-                    self.tried = at
+                    self.refused_count = at
                     return self.poll()
             if fifo:
                 blocked.add(e.source)
         limit = ALWAYS_KEPT if self.changes >= self.next_drop else 2 * MAX_KEPT
         if len(self.inbox) > limit and self.plan.network == "set":
             self._drop_old()
-        self.tried = len(self.inbox)
+        self.refused_count = len(self.inbox)
         return None
 
     def _drop_old(self) -> None:
@@ -137,7 +137,7 @@ class Core:
         for params in action.assignments(self.rng, known or {}, self._candidates):
             ready = self._run(action, self.state, params, None)
             if ready is not None:
-                self.tried = 0 if ready.changed else self.tried
+                self.refused_count = 0 if ready.changed else self.refused_count
                 return ready
         return None
 

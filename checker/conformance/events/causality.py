@@ -61,9 +61,9 @@ class CausalOrder:
 
     def _head(self, e: Event) -> None:
         heappush(self.heads, (e.seq, e.seq, e))
-        self._file(e)
+        self._register(e)
 
-    def _file(self, e: Event) -> None:
+    def _register(self, e: Event) -> None:
         """Registers the head of a queue as ready, or under the message or count that it waits for."""
         if self.by == "pairs" and self.received:
             got = self.received(e.data)
@@ -92,7 +92,7 @@ class CausalOrder:
             for mid in self.sent(e.data):
                 self.ids.add(mid)
                 for other in self.for_id.pop(mid, ()):
-                    self._file(other)
+                    self._register(other)
 
     def _clock(self, e: Event) -> None:
         """Checks an event's clock against its node's previous clock and the received message's, then wakes the waiting events."""
@@ -103,15 +103,17 @@ class CausalOrder:
         elif (before := self.last.get(node)) is not None and count > before + 1:
             self.gaps.append(f"{e.place}: the vector clock of {node} is {count}, and was {before} in its line before")
         if not self.forgets:
-            e.clock_error = e.clock_error or _lacking(e.clock, self.clocks.get(node, {}), "as before")
+            e.clock_error = e.clock_error or _clock_behind(e.clock, self.clocks.get(node, {}), "as before")
         self.last[node], self.clocks[node] = count, e.clock
         if self.sent and self.received:
             mid = self.received(e.data)
-            e.clock_error = e.clock_error or _lacking(e.clock, self.message_clocks.pop(mid, {}), "as where the message was sent")
+            e.clock_error = e.clock_error or _clock_behind(
+                e.clock, self.message_clocks.pop(mid, {}), "as where the message was sent"
+            )
             self.message_clocks.update(dict.fromkeys(self.sent(e.data), e.clock))
         waiting = self.for_count.get(node)
         while waiting and waiting[0][0] <= count:
-            self._file(heappop(waiting)[2])
+            self._register(heappop(waiting)[2])
 
     def first(self) -> Event | None:
         """The next event that is ready: the earliest, if there are times, else the one that was read first."""
@@ -153,7 +155,7 @@ def _top(heap: Heap) -> Event | None:
     return heap[0][2] if heap else None
 
 
-def _lacking(clock: dict[str, int], known: dict[str, int], how: str) -> str:
+def _clock_behind(clock: dict[str, int], known: dict[str, int], how: str) -> str:
     """An error message if `clock` is behind `known` in some component, else ""."""
     for n, k in known.items():
         if clock.get(n, 0) < k:

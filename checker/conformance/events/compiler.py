@@ -110,7 +110,7 @@ class Formula:
     def __init__(self, text: str, tree: ast.expr, names: Names, functions: Iterable[str]) -> None:
         self.text, self.names, self.functions = text, names, list(functions)
         self.bound: dict[str, str] = {}  # variables of the comprehensions around the current node → their new names
-        self.made = 0
+        self.renamed_variables = 0
         keys = keys_of(tree, names, self.bound)
         self.body = _indexing(keys) if keys is not None else self.expr(tree)
         calls = {n.func.id for n in ast.walk(self.body) if isinstance(n, ast.Call) and isinstance(n.func, ast.Name)}
@@ -258,8 +258,8 @@ class Formula:
         """The target of a comprehension: names only, each replaced by a new one."""
         match e:
             case ast.Name():
-                self.made += 1
-                self.bound[e.id] = f"v{self.made}"
+                self.renamed_variables += 1
+                self.bound[e.id] = f"v{self.renamed_variables}"
                 return ast.Name(self.bound[e.id], ast.Store())
             case ast.Tuple() | ast.List():
                 return ast.Tuple([self.target(x) for x in e.elts], ast.Store())

@@ -36,7 +36,7 @@ class Event:
 
 
 @dataclass
-class _Open:
+class _OpenGroup:
     """A group that may still grow."""
 
     key: Any
@@ -61,15 +61,15 @@ class Grouping:
             for line in lines:
                 yield Event([line], line.data)
             return
-        waiting: deque[_Open] = deque()
-        current: dict[Any, _Open] = {}
+        waiting: deque[_OpenGroup] = deque()
+        current: dict[Any, _OpenGroup] = {}
         for line in lines:
             self._add(line, waiting, current)
             while waiting and waiting[0].done:
                 yield _event(waiting.popleft())
         yield from map(_event, waiting)
 
-    def _add(self, line: Line, waiting: deque[_Open], current: dict[Any, _Open]) -> None:
+    def _add(self, line: Line, waiting: deque[_OpenGroup], current: dict[Any, _OpenGroup]) -> None:
         node = hashable(self.per(line.data))
         group = current.get(node)
         key = hashable(self.by(line.data)) if self.by else None
@@ -77,7 +77,7 @@ class Grouping:
         if group is None or starts:
             if group is not None:
                 group.done = True
-            group = _Open(key, [line])
+            group = _OpenGroup(key, [line])
             waiting.append(group)
             inside = key is not None if self.by else starts
             if inside:
@@ -91,7 +91,7 @@ class Grouping:
             current.pop(node).done = True
 
 
-def _event(group: _Open) -> Event:
+def _event(group: _OpenGroup) -> Event:
     datas = [x.data for x in group.lines]
     return Event(group.lines, {**datas[0], "lines": datas, "first": datas[0], "last": datas[-1]})
 

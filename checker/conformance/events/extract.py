@@ -31,19 +31,19 @@ ROTATED = re.compile(r"(?P<log>.+?)(?:\.(?P<n>\d{1,4})|[-.](?P<date>\d{4}-?\d\d-
 
 
 @dataclass
-class Found:
+class ExtractedEvent:
     """An event: its fields and time, and the event that must come before it."""
 
     fields: dict[str, Any]
     time: float
-    after: Found | None = None
+    after: ExtractedEvent | None = None
     done: bool = field(default=False)
 
 
 def extract(rules: Rules, paths: list[Path]) -> Iterator[dict[str, Any]]:
     """The events of some logs in one order, after a header line.  `-` is standard input.  Raises Mistake."""
     names = _log_names(paths)
-    readers = [_Reading(rules, path, name) for path, name in zip(paths, names, strict=True)]
+    readers = [_LogReader(rules, path, name) for path, name in zip(paths, names, strict=True)]
     with limited_searches():
         logs = [[e for r in pieces for e in r.events()] for pieces in _rotated(readers)]
         if not any(r.lines for r in readers):
@@ -65,10 +65,10 @@ def _log_names(paths: list[Path]) -> list[str]:
     return ["/".join(x[-n:]) if len({y for y in known if y[-1] == x[-1]}) > 1 else x[-1] for x in known]
 
 
-def _rotated(readers: list[_Reading]) -> list[list[_Reading]]:
+def _rotated(readers: list[_LogReader]) -> list[list[_LogReader]]:
     """Groups rotated files by log, oldest first: `app.log.2.gz`, `app.log.1`, `app.log`.  They share the tables of `learn`."""
     given = {r.path.absolute(): r for r in readers}
-    pieces: dict[Path, list[tuple[tuple[int, str], _Reading]]] = {path: [((1, ""), r)] for path, r in given.items()}
+    pieces: dict[Path, list[tuple[tuple[int, str], _LogReader]]] = {path: [((1, ""), r)] for path, r in given.items()}
     for path, reader in given.items():
         found = ROTATED.fullmatch(path.name)
         whole = path.with_name(found["log"]) if found else path
@@ -81,7 +81,7 @@ def _rotated(readers: list[_Reading]) -> list[list[_Reading]]:
     return [[r for _, r in sorted(found, key=lambda x: x[0])] for found in pieces.values()]
 
 
-class _Reading:
+class _LogReader:
     """One log while it is read."""
 
     def __init__(self, rules: Rules, path: Path, name: str) -> None:
@@ -93,7 +93,7 @@ class _Reading:
         self.lines, self.time = 0, 0.0
         self.sample: list[tuple[int, str]] = []  # the first lines, for `mismatch`
 
-    def events(self) -> Iterator[Found]:
+    def events(self) -> Iterator[ExtractedEvent]:
         named = self._file_groups()
         for number, text in enumerate(self._text(), 1):
             if not text or text.isspace():
@@ -111,7 +111,7 @@ class _Reading:
             finally:
                 WATCHDOG.pattern = ""
 
-    def _event(self, number: int, groups: dict[str, Any]) -> Found | None:
+    def _event(self, number: int, groups: dict[str, Any]) -> ExtractedEvent | None:
         """The event in a line, if there is one."""
         for rule, parts in self.kinds:
             fields = dict(groups)
@@ -125,7 +125,7 @@ class _Reading:
                     return self._fields_of(rule, fields, groups, number)
         return None
 
-    def _fields_of(self, rule: Rule, fields: dict[str, Any], groups: dict[str, Any], number: int) -> Found | None:
+    def _fields_of(self, rule: Rule, fields: dict[str, Any], groups: dict[str, Any], number: int) -> ExtractedEvent | None:
         given = {k: _copied(g(fields)) for k, g in (self.rules.give | rule.give).items()} if rule.give else {}
         for table, key, value in [(t, key_of(k(fields)), _copied(v(fields))) for t, (k, v) in rule.learn.items()]:
             self.known[table][key] = value
@@ -135,7 +135,7 @@ class _Reading:
             raise Mistake("standard input has no name, and `node` is made of it", "give the log as a file")
         time = {} if self.rules.time is None else {"ts": self._time(groups, number)}
         kept = {k: v for k, v in given.items() if v is not MISSING}
-        return Found({**time, **kept, "at": f"{self.name}:{number}"}, self.time)
+        return ExtractedEvent({**time, **kept, "at": f"{self.name}:{number}"}, self.time)
 
     def _time(self, groups: dict[str, Any], number: int) -> float:
         rules = self.rules
@@ -178,11 +178,11 @@ def _copied(x: Any) -> Any:
     return deepcopy(x) if isinstance(x, dict) else [_copied(y) for y in x] if isinstance(x, list) else x
 
 
-def _pair_messages(rules: Rules, events: list[Found]) -> None:
+def _pair_messages(rules: Rules, events: list[ExtractedEvent]) -> None:
     """Gives each message and its receipt the same `mid`."""
     n = 0
     for pair in rules.pairs:
-        sent: dict[Any, deque[Found]] = defaultdict(deque)
+        sent: dict[Any, deque[ExtractedEvent]] = defaultdict(deque)
         for e in sorted((e for e in events if pair.send(e.fields)), key=lambda e: e.time):
             sent[key_of(pair.sent(e.fields))].append(e)
         for e in sorted((e for e in events if pair.receive(e.fields)), key=lambda e: e.time):
@@ -193,7 +193,7 @@ def _pair_messages(rules: Rules, events: list[Found]) -> None:
                 e.fields["mid"] = e.after.fields["mid"] = f"m{n}"
 
 
-def _merged(logs: list[list[Found]]) -> Iterator[Found]:
+def _merged(logs: list[list[ExtractedEvent]]) -> Iterator[ExtractedEvent]:
     """Merges the logs: each keeps its own order, sends come before their receives, and otherwise time decides."""
     queues = [deque(events) for events in logs]
     while any(queues):
@@ -211,4 +211,4 @@ def packed(events: list[dict[str, Any]], name: str) -> bytes:
     return gzip.compress(text, mtime=0) if name.endswith(".gz") else text
 
 
-__all__ = ["Found", "extract", "packed", "read_rules"]
+__all__ = ["ExtractedEvent", "extract", "packed", "read_rules"]

@@ -17,8 +17,8 @@ from spectrace.checker.settings import Mistake
 
 MAX_LINES = 8  # lines that are compared with every rule
 MAX_SHOWN = 50  # characters of a pattern or line in a message
-HEAD = re.compile(r"\((?:\?(?P<kind>P<\w+>|:|=|!|<=|<!|>|[aiLmsux]+\)|[aiLmsux-]+:|P=\w+\)|#[^)]*\)|\(\w+\)))?")
-TIMES = re.compile(r"(?:[*+?]|\{\d*,?\d*\})[?+]?")
+GROUP_START = re.compile(r"\((?:\?(?P<kind>P<\w+>|:|=|!|<=|<!|>|[aiLmsux]+\)|[aiLmsux-]+:|P=\w+\)|#[^)]*\)|\(\w+\)))?")
+QUANTIFIER = re.compile(r"(?:[*+?]|\{\d*,?\d*\})[?+]?")
 
 Sample = list[tuple[int, str]]  # lines with their numbers
 
@@ -36,7 +36,7 @@ class Fit:
     """How far a regular expression matches a text: the length of the prefix, the prefix, the rest of the pattern, the rest of the
     text."""
 
-    far: int
+    length: int
     head: str = field(compare=False)
     then: str = field(compare=False)
     rest: str = field(compare=False)
@@ -56,7 +56,7 @@ def cuts(pattern: str) -> list[tuple[int, int]]:
     i = 0
     while i < len(pattern):
         c = pattern[i]
-        if c == "(" and (head := HEAD.match(pattern, i)):
+        if c == "(" and (head := GROUP_START.match(pattern, i)):
             i, kind = head.end(), head["kind"] or ""
             if not kind.endswith(")"):
                 open_.append(_Group(len(found), kind in ("=", "!", "<=", "<!", ">") or kind.startswith("(")))
@@ -75,7 +75,7 @@ def cuts(pattern: str) -> list[tuple[int, int]]:
                 i = end + 1
         else:
             i += 2 if c == "\\" else 1
-        times = TIMES.match(pattern, i)
+        times = QUANTIFIER.match(pattern, i)
         i = times.end() if times else i
         if c == ")" and open_:
             group = open_.pop()
@@ -139,18 +139,18 @@ class Mismatch:
                 f"{at}: no line matches `line` ({place}).  This one comes closest: {best.describe()}",
                 f"it is `{short(text)}`",
             )
-        tries = [x for at, text, m in matched[:MAX_LINES] for x in self._tries(at, text, m)]
+        tries = [x for at, text, m in matched[:MAX_LINES] for x in self._rule_fits(at, text, m)]
         _, _, described, at, text = max(tries, key=lambda x: x[:2])
         return Mistake(f"{at}: no line is an event.  This one comes closest: {described}", f"it is `{short(text)}`")
 
-    def _tries(self, at: str, text: str, groups: Fields) -> Iterator[tuple[int, int, str, str, str]]:
+    def _rule_fits(self, at: str, text: str, groups: Fields) -> Iterator[tuple[int, int, str, str, str]]:
         """For each rule: how many parts of a line match, how far the first failing part matches, an explanation, and the line."""
         for rule in self.rules.events:
             which = f"the [[event]] at {self.rules.name}:{rule.at}"
             fits = [(fit(p, as_text(lookup(groups, part)), False), part) for part, p in rule.match]
             if bad := [x for x in fits if x[0].then]:
                 closest, part = bad[0]
-                yield len(fits) - len(bad), closest.far, f"for `{part}` of {which}, {closest.describe()}", at, text
+                yield len(fits) - len(bad), closest.length, f"for `{part}` of {which}, {closest.describe()}", at, text
             else:
                 yield (
                     len(fits) + 1,

@@ -144,7 +144,7 @@ class Ordering:
         return self.slack is not None and f.time - e.time > self.binding.order.uncertainty + self.slack
 
     def disorder(self, logs: Sequence[Iterable[Line]]) -> float:
-        """The largest step back in time between consecutive events."""
+        """The most by which the time of an event lies before that of an earlier one."""
         last = worst = 0.0
         for e in self.events(logs):
             worst, last = max(worst, last - e.time), max(last, e.time)
@@ -165,7 +165,7 @@ class Agreement:
         self.rules = [(a, reader.read(a.of), reader.read(a.field)) for a in binding.agree]
         self.ignored = [reader.read(x) for x in binding.ignore] if self.rules else []
 
-    def says(self, data: Fields) -> list[tuple[Any, Any]]:
+    def content(self, data: Fields) -> list[tuple[Any, Any]]:
         """The key and the value that each rule reads from a line."""
         return [(key_of(of(data)), field_(data)) for _, of, field_ in self.rules]
 
@@ -173,7 +173,7 @@ class Agreement:
         """How an event contradicts an earlier one, "" if it does not.  Adds what the event says to `statements`."""
         if not self.rules or any(x(e.data) is True for x in self.ignored):
             return ""
-        for n, (key, value) in enumerate(self.says(e.data)):
+        for n, (key, value) in enumerate(self.content(e.data)):
             if key is MISSING or value is MISSING:
                 continue
             before, place = statements.setdefault((n, key), (value, e.place))

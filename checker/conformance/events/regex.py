@@ -1,7 +1,7 @@
 """Regular expressions from users' files: errors in them become Mistakes, and a search that takes too long is stopped.
 
 `(a+)+b` needs exponential time on some lines.  Inside `limited_searches`, a timer of CPU time stops a search after
-SEARCH_SECONDS. That needs the main thread and a system with such timers; elsewhere nothing stops it.
+SEARCH_SECONDS.  That needs the main thread and a system with such timers; elsewhere nothing stops it.
 """
 
 from __future__ import annotations

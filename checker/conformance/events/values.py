@@ -45,15 +45,15 @@ class Decoder:
 
     def __init__(self, instance: Instance, written: dict[str, dict[str, str]]) -> None:
         self.written = written
-        self.quick: dict[int, tuple[types.Type, Callable[[Any], Value]]] = {}
-        self.legible: set[str] = set()  # fields that were readable at least once
+        self.readers: dict[int, tuple[types.Type, Callable[[Any], Value]]] = {}
+        self.readable_fields: set[str] = set()  # fields that were readable at least once
         self.identities = {s: {name: Id(s, i) for i, name in enumerate(_names(instance, s))} for s in instance.model.sorts}
 
     def read(self, t: types.Type, j: Any) -> Value:
         """The value of type t.  Ranges are not checked.  Raises Unreadable."""
-        known = self.quick.get(id(t))  # keyed by id, as hashing a type is slow
+        known = self.readers.get(id(t))  # keyed by id, as hashing a type is slow
         if known is None:
-            known = self.quick[id(t)] = t, self._quick(t)
+            known = self.readers[id(t)] = t, self._reader(t)
         return known[1](j)
 
     def field(self, at: Any, t: types.Type, j: Any, text: str) -> Value:
@@ -61,12 +61,12 @@ class Decoder:
         try:
             found = self.read(t, j)
         except Unreadable as why:
-            kind = Foreign if text in self.legible else Mistake
+            kind = Foreign if text in self.readable_fields else Mistake
             raise kind(f"{at.place}: `{text}`: {why}", why.hint) from None
-        self.legible.add(text)
+        self.readable_fields.add(text)
         return found
 
-    def _quick(self, t: types.Type) -> Callable[[Any], Value]:
+    def _reader(self, t: types.Type) -> Callable[[Any], Value]:
         """A reader for values of one type, which handles the common cases without looking at the type."""
         if getattr(t, "name", None) in self.written:
             return lambda j: self._read(t, j)
@@ -77,17 +77,17 @@ class Decoder:
                 known = self.identities[s] if isinstance(t, types.Sort) else {m: m for m in t.members}
                 return lambda j: known[j] if type(j) is str and j in known else self._read(t, j)
             case types.Option(e) if getattr(e, "name", None) not in self.written:
-                inner = self._quick(e)
+                inner = self._reader(e)
                 return lambda j: None if j is None else inner(j)
             case types.Record(name, fields):
-                inside = [(n, self._quick(f)) for n, f in fields]
+                inside = [(n, self._reader(f)) for n, f in fields]
                 return lambda j: (
                     Rec(name, tuple([f(x) for (_, f), x in zip(inside, j, strict=True)]))
                     if type(j) is list and len(j) == len(inside)
                     else self._read(t, j)
                 )
             case types.Seq(e, _):
-                each = self._quick(e)
+                each = self._reader(e)
                 return lambda j: tuple([each(x) for x in j]) if type(j) is list else self._read(t, j)
         return lambda j: self._read(t, j)
 

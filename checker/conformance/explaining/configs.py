@@ -26,7 +26,7 @@ class KilledProcess:
     used: tuple[int, ...]
     restart: DecodedEvent
     after: State | None
-    spent: frozenset[Any] = frozenset()  # ids of messages that its last step is known to have sent
+    sent_ids: frozenset[Any] = frozenset()  # ids of messages that its last step is known to have sent
 
 
 @dataclass(slots=True)
@@ -48,14 +48,14 @@ class Progress:
     sent: dict[Rec, int] = field(default_factory=dict)  # message → how often it was sent
     taken: bool = False
     actions: tuple[str, ...] = ()
-    discarded: tuple[Rec, ...] = ()  # discarded messages
+    discarded: tuple[Rec, ...] = ()
 
 
 @dataclass
 class Note:
     """Why a step does not explain an event.  Only kept for a diagnosis."""
 
-    kind: str  # before, blocked, fault, after, sent, twice, property, received, early, late, foreign
+    kind: str  # before, blocked, fault, after, sent, twice, property, received, astray, early, late, foreign
     config: Config
     call: Call | None = None
     state: State | None = None  # after the step, or where it was tried

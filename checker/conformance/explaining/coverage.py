@@ -16,11 +16,11 @@ class Coverage:
     def __init__(self, result: Result) -> None:
         self.result = result
         self.rules = result.rules
-        looks: dict[str, Comparison] = {}
+        comparisons: dict[str, Comparison] = {}
         for k in self.rules.kinds:
             for x in (*k.before, *k.after):
-                looks.setdefault(f"{x.text} = {x.field}" if x.field else x.text, x)
-        self.comparisons = looks
+                comparisons.setdefault(f"{x.text} = {x.field}" if x.field else x.text, x)
+        self.comparisons = comparisons
 
     def actions(self) -> dict[str, int]:
         taken = self.result.search.statistics.actions
@@ -78,11 +78,15 @@ class Coverage:
             return ["nothing was held against the spec: no event of the binding has steps to `do`, and nothing is compared"]
         calls = {c for k in used for plan in k.plans for item in plan for c in item.calls}
         named = bool(self.result.binding.text)  # logs of states need not name the process of a step
-        nobody = sorted({base_name(c.action.name) for c in calls if named and _lacks_self(c)})
+        without_process = sorted({base_name(c.action.name) for c in calls if named and _lacks_self(c)})
         place, without_room = self.result.instance.model.place, self.result.search.properties.without_room
         return [
             *(f"{name} was not checked in every state: {f.text} ({place(f.node)})" for name, f in without_room.items()),
-            *([f"which process takes {', '.join(nobody)} is not read from the log: give `self` in [names]"] if nobody else []),
+            *(
+                [f"which process takes {', '.join(without_process)} is not read from the log: give `self` in [names]"]
+                if without_process
+                else []
+            ),
             *(f"`{text}` was never compared: the field was never there" for text, x in self.comparisons.items() if not x.seen),
         ]
 

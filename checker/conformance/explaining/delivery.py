@@ -155,7 +155,7 @@ class Delivery:
         to = m.values[len(decl.payload.fields)] if decl.to else None
         return m if m in self.machine.deliverable(c.state, decl, to) else None
 
-    def _with_ends(self, c: Config, o: DecodedEvent, add: MessagesById) -> MessagesById:
+    def _with_addresses(self, c: Config, o: DecodedEvent, add: MessagesById) -> MessagesById:
         """Adds receivers and sender from the log to messages.  A message with several lines collects the receivers of all."""
         assert o.sent is not None
         me, known = o.env.get("self"), dict[Any, Identities]()
@@ -187,7 +187,7 @@ class Delivery:
             return
         any_way = False
         for add in matchings(o.sent, p.sent, self.binding.send.complete, self.set_network):
-            any_way, add = True, self._with_ends(c, o, add) if self.rules.messages.with_addresses else add
+            any_way, add = True, self._with_addresses(c, o, add) if self.rules.messages.with_addresses else add
             twice = next((i for i, m in add.items() if i != gone and self._with_id(c, i) not in (None, m)), MISSING)
             if twice is MISSING:
                 yield self._updated(c.in_flight, add, gone)

@@ -77,7 +77,7 @@ class Diagnoser:
             reasons,
             different,
             self.reasons.enabled(self.configs[0], s.event),
-            self._last(),
+            self._last_events(),
             related,
             [r[0] for r in remedies],
             next((n.what[0].property.name for n in broken), None),
@@ -85,12 +85,12 @@ class Diagnoser:
 
     def _reasons(self) -> tuple[list[Note], list[Note]]:
         """Why steps do not explain the event; and the properties violated by steps that would."""
-        looked = self.search.properties, self.search.broken
-        self.search.properties, self.search.broken = NoProperties(), False  # type: ignore[assignment]
+        saved = self.search.properties, self.search.start_violates
+        self.search.properties, self.search.start_violates = NoProperties(), False  # type: ignore[assignment]
         try:
             notes, found = self._notes()
         finally:
-            self.search.properties, self.search.broken = looked
+            self.search.properties, self.search.start_violates = saved
         if not found:
             return notes, []
         broken = [n for n in self._notes()[0] if n.kind == "property"]
@@ -124,7 +124,7 @@ class Diagnoser:
 
     # ── context ──
 
-    def _last(self) -> list[str]:
+    def _last_events(self) -> list[str]:
         """The last events of the same node, or of all nodes if the binding names none."""
         node = self.stopped.event.node
         own = [p for p in self.stopped.past if node is None or p.event.node == node]
@@ -157,7 +157,7 @@ class Diagnoser:
         for i, f in enumerate(after[:8]):
             rest = [*after[:i], *after[i + 1 :]]
             if self._follow(self.configs, [f, e, *rest[:LATER_EVENTS]]) >= 2 + min(LATER_EVENTS, len(rest)):
-                yield f"{f.place} happening before it", _apart(f, [e, *after[:i]])
+                yield f"{f.place} happening before it", _on_other_nodes(f, [e, *after[:i]])
                 return
 
     def _earlier(self, e: Event) -> Iterator[tuple[str, bool]]:
@@ -165,7 +165,7 @@ class Diagnoser:
         for i in range(1, min(8, len(past)) + 1):
             between = [p.event for p in past[-i:]]
             if self._follow(past[-i].before[:MAX_STATES], [e, *between]) == i + 1:
-                yield f"this happening before {between[0].place}", _apart(e, between)
+                yield f"this happening before {between[0].place}", _on_other_nodes(e, between)
                 return
 
     def _missing(self, e: Event, after: list[Event]) -> Iterator[tuple[str, bool]]:
@@ -181,7 +181,7 @@ class Diagnoser:
             yield f"this line not being there: the next {min(2 * LATER_EVENTS, len(after))} are explained without it", False
 
 
-def _apart(e: Event, others: list[Event]) -> bool:
+def _on_other_nodes(e: Event, others: list[Event]) -> bool:
     """Could a log have misordered e relative to `others`?  Not if one is from e's node, as a node logs in its own order."""
     return e.node is None or all(o.node != e.node for o in others)
 

@@ -27,7 +27,7 @@ from spectrace.checker.errors import BindError
 from spectrace.checker.settings import nearest
 
 UNLIMITED = 1 << 30  # larger than any capacity that is needed
-BOUND = Recent[Instance]()
+INSTANCE_CACHE = Recent[Instance]()
 
 
 def instance_for(model: Model, binding: Binding, logs: list[Log], reader: Reader, name: str | None = None) -> Instance:
@@ -52,7 +52,7 @@ def instance_for(model: Model, binding: Binding, logs: list[Log], reader: Reader
         return bind(replace(without_capacity(model), instances={decl.name: decl}), decl.name, sizes)
 
     try:
-        return BOUND.get(model, (name, sizes, names, binding.faults, binding.volatile, binding.durable), bound)
+        return INSTANCE_CACHE.get(model, (name, sizes, names, binding.faults, binding.volatile, binding.durable), bound)
     except BindError as why:
         if why.span or not sizes:
             raise
@@ -80,7 +80,7 @@ def _fault(model: Model, binding: Binding, text: str) -> Fault:
 def _sizes(model: Model, binding: Binding, logs: list[Log], reader: Reader) -> tuple[dict[str, Any], dict[str, tuple[str, ...]]]:
     sizes: dict[str, Any] = {}
     names: dict[str, tuple[str, ...]] = {}
-    found = _found(binding, logs, reader)
+    found = _sizes_from_logs(binding, logs, reader)
     for key, v in binding.sizes.items():
         if key in superfluous(model):
             continue
@@ -101,7 +101,7 @@ def _sizes(model: Model, binding: Binding, logs: list[Log], reader: Reader) -> t
     return sizes, names
 
 
-def _found(binding: Binding, logs: list[Log], reader: Reader) -> dict[str, Any]:
+def _sizes_from_logs(binding: Binding, logs: list[Log], reader: Reader) -> dict[str, Any]:
     """Finds the sizes given by `from` and `max`, in one pass through the logs."""
     wanted: dict[str, tuple[str, list[Any]]] = {}
     for key, v in binding.sizes.items():

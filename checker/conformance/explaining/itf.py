@@ -31,13 +31,13 @@ from spectrace.checker.report.trace import begins_log, is_trace, loop_of, names_
 from spectrace.checker.settings import Mistake
 from spectrace.checker.verdict import State
 
-LINE = 1 << 20  # bytes of the first line to look at
+MAX_FIRST_LINE = 1 << 20  # bytes of the first line to look at
 
 
 def is_itf(log: Log) -> bool:
     """Is the file one JSON object with a list of states, or a trace of TLC?"""
     with contextlib.suppress(OSError, EOFError), log.open() as f:
-        if begins_log(f.readline(LINE)) and f.read(64).strip():
+        if begins_log(f.readline(MAX_FIRST_LINE)) and f.read(64).strip():
             return False  # it is a log of lines; no need to read the rest
     name = log.path.name.removesuffix(".gz")
     return name.endswith((".itf.json", ".itf")) or is_trace(log.bytes(), name.endswith(".json"))
@@ -59,16 +59,16 @@ class ItfRules(Rules):
         self.states, self.loop = states, loop
         there = {v: n for n, v in names.items()}
         vars = [v for v in instance.vars.values() if any(v.name in s for s in states)]
-        self.comparisons = {v.name: self._look(v, there.get(v.name, v.name)) for v in vars}
+        self.comparisons = {v.name: self._comparison(v, there.get(v.name, v.name)) for v in vars}
         after = list(self.comparisons.values())
         self.first = EventRule(Rule("the initial state"), lambda _: True, [[]], [], after, [])
         self.any = self._step("a step", list(instance.actions), after)
-        self.idle = replace(self.any, plans=[*self.any.plans, []])
+        self.step_or_stutter = replace(self.any, plans=[*self.any.plans, []])
         actions = dict.fromkeys(a.name for a in instance.actions)
         self.named = {n: self._step(base_name(n), [a for a in instance.actions if a.name == n], after) for n in actions}
         self.kinds = [self.first, self.any]
 
-    def _look(self, v: Var, name: str) -> Comparison:
+    def _comparison(self, v: Var, name: str) -> Comparison:
         return Comparison(v.name, Read(v.type, v.name), v.type, frozenset(), name, itemgetter(name))
 
     def _step(self, name: str, actions: list[Any], after: list[Comparison]) -> EventRule:
@@ -79,7 +79,7 @@ class ItfRules(Rules):
         if e.seq == 0:
             return self.first
         if self.loop is not None and e.seq > self.loop and self.states[e.seq] == self.states[e.seq - 1]:
-            return self.idle  # a behaviour that never ends may stutter
+            return self.step_or_stutter  # a behaviour that never ends may stutter
         meta = e.data.get("#meta")
         told = meta.get("action") if isinstance(meta, dict) else None
         action = told or e.data.get("mbt::actionTaken")  # as Quint calls it
@@ -123,9 +123,9 @@ class ItfValidation(Validation):
             loop = loop_of(states.data)
         except Mistake as why:
             raise Mistake(f"{log.name}: {why.text}", why.hint) from None
-        if (silent := next((n for n, s in enumerate(self.states) if not s), None)) is not None:
+        if (empty := next((n for n, s in enumerate(self.states) if not s), None)) is not None:
             there = ", ".join(dict.fromkeys(k for s in states.data["states"] for k in s if k[:1] != "#")) or "none"
-            what = f"state {silent} has no variable of the spec" if any(self.states) else "there is nothing to compare"
+            what = f"state {empty} has no variable of the spec" if any(self.states) else "there is nothing to compare"
             raise Mistake(f"{log.name}: {what}: its variables are {there}; {model.name} has {', '.join(self.instance.vars)}")
         self.loop = states.back = loop
         if loop is not None:

@@ -133,7 +133,7 @@ class Messages:
         patterns = self._patterns(e, self.message(e.data), self.binding.receive.message)
         if self.sender is not None:
             for p in patterns:
-                self._end(e, p, p.message.sender, -1, self.sender(e.data), str(self.binding.receive.sender))
+                self._add_address(e, p, p.message.sender, -1, self.sender(e.data), str(self.binding.receive.sender))
         mid = key_of(self.id(e.data)) if self.id else MISSING
         sender = (
             self._identities(self.all_parties, self.sender(e.data))
@@ -159,7 +159,7 @@ class Messages:
             if self.sent_to is not None:
                 for p in patterns:
                     at = len(p.message.payload.fields)
-                    self._end(e, p, p.message.to, at, self.sent_to(data), str(self.binding.send.to))
+                    self._add_address(e, p, p.message.to, at, self.sent_to(data), str(self.binding.send.to))
                 if self.paired and not any(p.message.to for p in patterns):
                     to = self._identities(set().union(*(self.parties[p.message.name] for p in patterns)), self.sent_to(data))
             mid = key_of(self.sent_id(data)) if self.sent_id else MISSING
@@ -197,7 +197,7 @@ class Messages:
                 known[i] = self._read(e, t, raw, f"{text} of {name}")
         return known
 
-    def _end(self, e: Event, p: Pattern, t: Type | None, at: int, raw: Any, text: str) -> None:
+    def _add_address(self, e: Event, p: Pattern, t: Type | None, at: int, raw: Any, text: str) -> None:
         if t is not None and raw is not MISSING:
             p.known[at % len(p.message.full.fields)] = self._read(e, t, raw, text)
 

@@ -132,7 +132,7 @@ class PhraseReader:
 
 
 def overlap(a: Type, b: Type) -> bool:
-    """Can one value belong to both types?  So `self = "Node = node"` does not apply to other processes."""
+    """Can one value belong to both types?  If not, a name such as `self = "Node = node"` does not apply to a parameter."""
     a, b = (t.elem if isinstance(t, Option) else t for t in (a, b))
     return type(a) is type(b) and (not isinstance(a, Sort | Enum | Record) or a.name == b.name)  # type: ignore[attr-defined]
 

@@ -21,7 +21,7 @@ from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import Const, base_name
 from spectrace.checker.core.meaning import Fault, State, World, in_order, take
-from spectrace.checker.core.types import INT, Type, member, show, values
+from spectrace.checker.core.types import INT, Type, member, values
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.errors import BindError
 from spectrace.checker.fast_dataclass import Same
@@ -101,24 +101,24 @@ class Reasons:
     # ── one method for each kind of note ──
 
     def _differs(self, n: Note, different: list[dict[str, Any]]) -> str:
-        look, want, got = n.what
+        comparison, want, got = n.what
         when = "after the step" if n.kind == "after" else "before the step"
         if isinstance(got, Fault):
-            return f"{when} `{look.text}` has no value: {got.text}"
-        told = self.value(got, look.type)
-        if look.want is None:
-            return f"{when} `{look.text}` is false{self._operands(look, n)}"
+            return f"{when} `{comparison.text}` has no value: {got.text}"
+        told = self.value(got, comparison.type)
+        if comparison.want is None:
+            return f"{when} `{comparison.text}` is false{self._operands(comparison, n)}"
         if want is MISSING:
-            return f"{when} `{look.text}` is {told}, but the log says that it did not change"
-        log = self.value(want, look.type)
-        if isinstance(look.expr, Const):
-            return f"`{look.field}` is {log}, and has to be {told}"
-        different.append({"expression": look.text, "when": n.kind, "spec": told, "log": log, "field": look.field})
-        return f"{when} `{look.text}` is {told} in the spec, but {log} in the log (`{look.field}`)"
+            return f"{when} `{comparison.text}` is {told}, but the log says that it did not change"
+        log = self.value(want, comparison.type)
+        if isinstance(comparison.expr, Const):
+            return f"`{comparison.field}` is {log}, and has to be {told}"
+        different.append({"expression": comparison.text, "when": n.kind, "spec": told, "log": log, "field": comparison.field})
+        return f"{when} `{comparison.text}` is {told} in the spec, but {log} in the log (`{comparison.field}`)"
 
-    def _operands(self, look: Comparison, n: Note) -> str:
+    def _operands(self, comparison: Comparison, n: Note) -> str:
         env = self.search.rules.phrase_reader.env(self._event) if self._event else {}
-        pairs = self.explainer.values(look.expr, env, World(self.instance, n.state or {}))
+        pairs = self.explainer.values(comparison.expr, env, World(self.instance, n.state or {}))
         return ": " + ", ".join(f"{a} = {b}" for a, b in pairs) if pairs else ""
 
     _event: Event | None = None
@@ -261,13 +261,13 @@ class Reasons:
         """Steps after crashes and losses that the binding does not declare."""
         try:
             other = _with_other_faults(Same(self.instance))
-            words = Reasons(self.search, other)
-            words.machine = Machine(other, self.search.machine.network_outside)
+            with_faults = Reasons(self.search, other)
+            with_faults.machine = Machine(other, self.search.machine.network_outside)
         except (BindError, Mistake):
             return
         extra = {v.name: v.init.value for v in other.vars.values() if v.name not in c.state and isinstance(v.init, Const)}
         inside = replace(c, state={**c.state, **extra})
-        for label, d in words.steps(inside, e, [a for a in other.actions if a.kind in ("crash", "loss")]):
+        for label, d in with_faults.steps(inside, e, [a for a in other.actions if a.kind in ("crash", "loss")]):
             yield label, replace(d, state={k: v for k, v in d.state.items() if k in c.state})
 
     def _messages(self, action: Transition, c: Config, me: Value) -> list[Rec | None]:
@@ -302,4 +302,4 @@ class Reasons:
             return
 
 
-__all__ = ["Reasons", "show"]
+__all__ = ["Reasons"]

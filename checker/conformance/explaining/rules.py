@@ -6,7 +6,6 @@ before the first line is read.
 
 from __future__ import annotations
 
-import ast
 from collections import Counter
 from collections.abc import Iterable
 from dataclasses import field
@@ -120,7 +119,7 @@ class Rules:
         self.kinds = [self._kind(r) for r in binding.event]
         if binding.receive.when != "false":
             self.kinds.append(self._kind(Rule("receive", binding.receive.when, "receive")))
-        self.silent_rules = [self._quiet(s) for s in binding.silent]
+        self.silent_rules = [self._silent_rule(s) for s in binding.silent]
         self.unlogged = self._unlogged(binding.unlogged) if binding.unlogged.do else None
         logged = [p for k in self.kinds for p in k.plans] + [q.plan for q in self.silent_rules]
         self.unlogged_only = _actions(self.unlogged.plans if self.unlogged else []) - _actions(logged)
@@ -138,7 +137,7 @@ class Rules:
         sets = [Setting(self.phrase_reader.path(lhs), str(rhs), self.reader.read(rhs)) for lhs, rhs in r.set.items()]
         return EventRule(r, self.reader.read(r.when), plans, before, after, sets)
 
-    def _quiet(self, s: SilentSteps) -> SilentRule:
+    def _silent_rule(self, s: SilentSteps) -> SilentRule:
         if not s.do:
             raise self.binding.mistake("[[silent]] needs `do`: the steps that leave no line", s.at)
         return SilentRule(s, self.reader.read(s.when), self.planner.plan(s.do, s.args, s.at))
@@ -191,22 +190,22 @@ class Rules:
             e, kind, env, self._wanted(e, kind.before, env), self._wanted(e, kind.after, env), received, sent, sets
         )
 
-    def _wanted(self, e: Event, looks: list[Comparison], env: dict[str, Value]) -> list[tuple[Comparison, Value]]:
+    def _wanted(self, e: Event, comparisons: list[Comparison], env: dict[str, Value]) -> list[tuple[Comparison, Value]]:
         out: list[tuple[Comparison, Value]] = []
-        for look in looks:
-            if not look.names <= env.keys():
+        for comparison in comparisons:
+            if not comparison.names <= env.keys():
                 continue
-            if look.want is None:
-                out.append((look, True))
+            if comparison.want is None:
+                out.append((comparison, True))
                 continue
-            raw = look.want(e.data)
+            raw = comparison.want(e.data)
             if raw is not MISSING:
-                out.append((look, self.read(e, look.type, raw, look.field)))
-            elif look.as_before:
-                out.append((look, MISSING))
+                out.append((comparison, self.read(e, comparison.type, raw, comparison.field)))
+            elif comparison.as_before:
+                out.append((comparison, MISSING))
         return out
 
-    def arguments(self, o: DecodedEvent, call: Call, i: int, given: Fields | None = None) -> dict[str, Value]:
+    def arguments(self, o: DecodedEvent, call: Call, i: int) -> dict[str, Value]:
         """The arguments of one step, without those that the event does not give."""
         out: dict[str, Value] = {}
         data = o.event.data if not call.indexed else Round(o.event.data, i)
@@ -232,4 +231,4 @@ def _shown(data: Fields) -> str:
     return text if len(text) <= 100 else text[:98] + " …"
 
 
-__all__ = ["Call", "Comparison", "DecodedEvent", "EventRule", "Item", "Rules", "Setting", "SilentRule", "ast"]
+__all__ = ["Call", "Comparison", "DecodedEvent", "EventRule", "Item", "Rules", "Setting", "SilentRule"]

@@ -42,7 +42,7 @@ class Search:
         self.statistics = Statistics(silent=[0] * len(rules.silent_rules))
         self.notes: list[Note] | None = None
         self.acted: set[Any] = set()
-        self.broken = False  # all initial states violate a property, and no line has set another one yet
+        self.start_violates = False  # all initial states violate a property, and no line has set another one yet
         self.frontier: list[Config] = []  # the configurations where the search ended
         self.delivery = Delivery(rules, machine, self._note)
         self.reorders, self.lazy = order.kind == "time", rules.binding.order.lazy
@@ -62,14 +62,14 @@ class Search:
         if e.clock_error or e.conflict:
             self._note(Note("early", frontier[0]))
             return []
-        if self.broken and not o.sets and all(self._breaks(c, None, c.state, None) for c in frontier):
+        if self.start_violates and not o.sets and all(self._violates(c, None, c.state, None) for c in frontier):
             return []
         if self.order.slack is not None:
             frontier = self._past_due(frontier, e)
         if not self.thorough:
             found = [c for f in frontier if not f.waiting for c in self.explain(f, o)]
             if found:
-                return self._settled(frontier, found)
+                return self._distinct(found)
             found = self._distinct([c for f in self.after_silent_steps(frontier, o, False) for c in self.explain(f, o)])
             found = found or self._distinct(list(self._after_unlogged(frontier, o)))
             if found or not self.reorders:
@@ -79,9 +79,6 @@ class Search:
         if self.reorders and not (self.lazy and found):
             found += [c for f in start for c in self._postponed(f, e, kind)]
         return self._distinct(found)
-
-    def _settled(self, frontier: list[Config], found: list[Config]) -> list[Config]:
-        return found if len(found) == 1 else self._distinct(found)
 
     def _distinct(self, configs: list[Config]) -> list[Config]:
         """Removes duplicates.  Of configurations that differ only in the silent steps used, keeps those with the fewest."""
@@ -221,22 +218,22 @@ class Search:
         state = c.state
         for s, v in o.sets:
             state = put(self.machine, state, s.path, o.env, v)
-        if self._compare(c, o.after, o, state, "after") and not self._breaks(c, None, state, None):
-            self.broken = False
+        if self._compare(c, o.after, o, state, "after") and not self._violates(c, None, state, None):
+            self.start_violates = False
             yield Config(state, c.in_flight, c.used, (), c.killed)
 
     def _compare(self, c: Config, wanted: list[tuple[Comparison, Value]], o: DecodedEvent, state: State, kind: str) -> bool:
-        for look, want in wanted:
+        for comparison, want in wanted:
             try:
-                got = self.machine.value(look.expr, o.env, state)
-                due = self.machine.value(look.expr, o.env, c.state) if want is MISSING else want
+                got = self.machine.value(comparison.expr, o.env, state)
+                due = self.machine.value(comparison.expr, o.env, c.state) if want is MISSING else want
             except Fault as fault:
-                self._note(Note(kind, c, None, state, (look, want, fault)))
+                self._note(Note(kind, c, None, state, (comparison, want, fault)))
                 return False
             if got != due:
-                self._note(Note(kind, c, None, state, (look, want, got)))
+                self._note(Note(kind, c, None, state, (comparison, want, got)))
                 return False
-            look.seen += 1
+            comparison.seen += 1
         return True
 
     def _run_plan(self, c: Config, p: Progress, plan: list[Item], at: int, o: DecodedEvent, quiet: bool) -> Iterator[Progress]:
@@ -252,7 +249,7 @@ class Search:
         rounds = self._rounds(item, o)
         for i in range(rounds):
             rows = [r for q in rows for r in self._calls(c, q, item, i, o, quiet)]
-            rows = self._as_reported(_different(rows), o, quiet) if len(rows) > 1 else rows
+            rows = self._as_reported(_distinct_progress(rows), o, quiet) if len(rows) > 1 else rows
             if not rows:
                 return
             if item.kind == "*":
@@ -324,7 +321,7 @@ class Search:
                         self.statistics.cut = fault_text(self.instance, out.fault)
                     continue
                 state = out.state
-                if not self._breaks(c, p.state, state, call):
+                if not self._violates(c, p.state, state, call):
                     self._count(call, out)
                     sent = {**p.sent, **{m: p.sent.get(m, 0) + out.sent.count(m) for m in out.sent}} if out.sent else p.sent
                     discarded = (
@@ -339,7 +336,7 @@ class Search:
     def _count(self, call: Call, out: Outcome) -> None:
         self.statistics.actions[call.action.name] = self.statistics.actions.get(call.action.name, 0) + 1
 
-    def _breaks(self, c: Config, before: State | None, after: State, call: Call | None) -> bool:
+    def _violates(self, c: Config, before: State | None, after: State, call: Call | None) -> bool:
         breach = self.properties.breach(before, after)
         if breach:
             self._note(Note("property", c, call, after, (breach, before)))
@@ -354,5 +351,5 @@ def _at_most(a: tuple[int, ...], b: tuple[int, ...]) -> bool:
     return all(x <= y for x, y in zip(a, b, strict=True))
 
 
-def _different(rows: list[Progress]) -> list[Progress]:
+def _distinct_progress(rows: list[Progress]) -> list[Progress]:
     return list({(tuple(r.state.values()), frozenset(r.sent.items()), r.taken): r for r in rows}.values())

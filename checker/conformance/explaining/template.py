@@ -27,8 +27,8 @@ SENDERS = ("from", "src", "sender", "source")
 MESSAGES = ("msg", "message", "header", "meta")
 RECEIVERS = ("to", "dst", "dest", "receiver", "target")
 IDS = ("mid", "msg_id", "message_id", "msgId", "id")
-ARRIVALS = re.compile(r"recv|receive[sd]?|deliver(?:s|ed)?|handle[sd]?|receiv", re.I)
-RETURNS = re.compile(r"restart|recover|reboot", re.I)
+RECEIVE_EVENT = re.compile(r"recv|receive[sd]?|deliver(?:s|ed)?|handle[sd]?|receiv", re.I)
+RESTART_EVENT = re.compile(r"restart|recover|reboot", re.I)
 DEFAULT_NUMBER = 100  # a value for parameters that the log does not give
 MAX_LINES, MAX_LISTED, MAX_REMEMBERED = 200_000, 12, 48  # lines read; values listed per field; values kept per field
 
@@ -87,7 +87,7 @@ class Fields:
 
     def _receiving(self) -> set[str]:
         """The kinds of events that receive a message."""
-        got = {ev for ev in self.events() if ARRIVALS.fullmatch(ev.strip('"'))}
+        got = {ev for ev in self.events() if RECEIVE_EVENT.fullmatch(ev.strip('"'))}
         if self.sent and self.sent.id and self.event:
             rows = [(_text(_at(r, self.event)), self.sent.id in r) for r in self.rows]
             with_id, without = {ev for ev, has in rows if has}, {ev for ev, has in rows if not has}
@@ -120,7 +120,7 @@ def _best_named(paths: list[str], names: tuple[str, ...]) -> str | None:
     return min(known, key=lambda p: (_subject(p) in ("pid", "id"), p.count("."), names.index(_subject(p))), default=None)
 
 
-def _words(name: str) -> str:
+def _snake_case(name: str) -> str:
     """Converts to snake case: `currentTerm` and `CurrentTerm` become `current_term`."""
     return re.sub(r"(?<=[a-z0-9])(?=[A-Z])", "_", name).lower()
 
@@ -128,7 +128,7 @@ def _words(name: str) -> str:
 def _subject(path: str) -> str:
     """The subject of a field: `x.nodeId`, `x.node_name` and `node.id` all name a `node`."""
     parent, _, last = path.rpartition(".")
-    word = _words(last)
+    word = _snake_case(last)
     if word in ("id", "name") and parent and _subject(parent) in NODES:
         return _subject(parent)
     for end, names in (("_id|_name|_node|_server", NODES + SENDERS), ("_name|_type|_kind", KINDS)):
@@ -172,7 +172,7 @@ def _crashing(f: Fields, model: Model) -> list[str]:
     """The processes of nodes that restart in the log."""
     known = {_key(n): n for n, p in model.processes.items() if p.ident is None}
     other = [n for n, p in model.processes.items() if p.ident is not None]
-    rows = [r for r in f.rows if f.event and isinstance(ev := _at(r, f.event), str) and RETURNS.match(ev)]
+    rows = [r for r in f.rows if f.event and isinstance(ev := _at(r, f.event), str) and RESTART_EVENT.match(ev)]
     nodes = {_key(str(_at(r, f.node))) for r in rows} if f.node else set()
     return sorted({p for n in nodes for p in ([known[n]] if n in known else other)})
 
@@ -189,7 +189,7 @@ def _fields(f: Fields) -> list[str]:
 def _sizes(f: Fields, model: Model | None) -> list[str]:
     out, alone = ["[sizes]"], _single_processes(f, model)
     for name in model.sorts if model else []:
-        close = _close(name, f)
+        close = _similar_field(name, f)
         source = f.node if name in model.processes and f.node else close  # type: ignore[union-attr]
         if source and source == f.node and alone:
             others = [n for n in f.words(source) if n not in alone]
@@ -197,15 +197,15 @@ def _sizes(f: Fields, model: Model | None) -> list[str]:
         else:
             out.append(f'{name} = {{ from = "{source}" }}  # ?' if source else f"{name} = 1  # ? how many; or their names")
     for name, param in model.params.items() if model else ():
-        close = _close(name.removeprefix("max_"), f, MESSAGES) or _close(name.removeprefix("max_"), f)
+        close = _similar_field(name.removeprefix("max_"), f, MESSAGES) or _similar_field(name.removeprefix("max_"), f)
         most = f"len({close})" if close and f.kinds[close]["list"] else close
         if most and isinstance(param.type, types.Int):
             out.append(f'{name} = {{ max = "{most}", plus = 1 }}  # ?')
         else:
-            needed = f"{name} = {_any(param.type)}  # ? the log does not say it"
+            needed = f"{name} = {_some_value(param.type)}  # ? the log does not say it"
             out.append(needed if param.default is None else f"# {name} = …")
-    process = _self(model)
-    node = f.node or (_close(process, f) if process else None)
+    process = _self_process(model)
+    node = f.node or (_similar_field(process, f) if process else None)
     which = f"{node} if {node} not in {_listed(alone)} else null" if alone else node
     names = [f'self = "{process} = {which}"' + ("" if f.node and not alone else "  # ?")] if process and node else []
     names += _parameters(f, model) if model else []
@@ -228,15 +228,15 @@ def _field_of(name: str, t: types.Type, f: Fields) -> str | None:
     kind = types.show(t)
     same = [p for p in like if _key(p) == _key(kind)] if not isinstance(t, types.Sort) else []
     first = sorted(p for p in like if len(name) == 1 and p[0] == name)
-    return name if name in like else next(iter([*same, *first]), _close(name, f) if len(name) > 1 else None)
+    return name if name in like else next(iter([*same, *first]), _similar_field(name, f) if len(name) > 1 else None)
 
 
-def _any(t: types.Type) -> str:
+def _some_value(t: types.Type) -> str:
     """A value for a parameter without a default."""
     return "false" if isinstance(t, types.Bool) else _text(t.members[0]) if isinstance(t, types.Enum) else str(DEFAULT_NUMBER)
 
 
-def _self(model: Model | None) -> str | None:
+def _self_process(model: Model | None) -> str | None:
     """The process that `self` stands for."""
     return next((p for p in model.processes if p in model.sorts), None) if model else None
 
@@ -263,12 +263,12 @@ def _after(f: Fields, model: Model | None) -> list[str]:
         if v.ghost:
             continue
         left = f"{name}[self]" if v.process and v.process in model.sorts else name  # type: ignore[union-attr]
-        close, t = _close(name, f, MESSAGES), v.type.val if isinstance(v.type, types.MapOf) else v.type
-        other = left != name and v.process != _self(model)  # `self` does not stand for its process
+        close, t = _similar_field(name, f, MESSAGES), v.type.val if isinstance(v.type, types.MapOf) else v.type
+        other = left != name and v.process != _self_process(model)  # `self` does not stand for its process
         if close and (other or not _fits(f.kinds[close], t if left != name else v.type)):
             close = None
         if isinstance(t, types.Enum):
-            close = close or _valued(f, t.members)
+            close = close or _field_with_members(f, t.members)
             same = {_key(m): m for m in t.members}
             others = {w: same[_key(w)] for w in (f.words(close) if close else []) if _key(w) in same and w not in t.members}
             written.setdefault(t.name, {}).update(others)
@@ -306,7 +306,7 @@ def _fits(kinds: Counter[str], t: types.Type) -> bool:
     return kinds.keys() <= able
 
 
-def _valued(f: Fields, members: tuple[str, ...]) -> str | None:
+def _field_with_members(f: Fields, members: tuple[str, ...]) -> str | None:
     """The field whose values are mostly members of an enumeration."""
     known = {_key(m) for m in members}
     hits = {p: [_key(w) in known for w in f.words(p)] for p in f.count if p not in (f.node, f.event)}
@@ -386,7 +386,7 @@ def _receive_section(f: Fields, model: Model) -> list[str]:
     path, hits = max(found, key=lambda x: len(x[1]))
     where, kind = path.rsplit(".", 1)
     inside = [p.removeprefix(where + ".") for p in f.count if p.startswith(where + ".")]
-    arrivals = [ev.replace('"', "'") for ev in f.events() if ARRIVALS.match(ev.strip('"'))]
+    arrivals = [ev.replace('"', "'") for ev in f.events() if RECEIVE_EVENT.match(ev.strip('"'))]
     when = f"{f.event} in [{', '.join(arrivals)}]" if arrivals else f"has({where})"
     doubt = "" if arrivals else " if such lines receive it; what they send belongs into [send]"
     out = ["[receive]", f'when = "{when}"  # ?{doubt}', f'message = "{where}"', *_sender(f, where, inside)]
@@ -423,7 +423,7 @@ def _events(f: Fields, model: Model | None) -> list[str]:
             do = received
         elif arrivals:
             do = " | ".join(x for x in do.split(" | ") if x != "receive")
-        if model and _key(ev) not in steps and RETURNS.match(ev.strip('"')):
+        if model and _key(ev) not in steps and RESTART_EVENT.match(ev.strip('"')):
             do = " | ".join(f"crash {p}" for p in _crashing(f, model))
         out += ["[[event]]", f"# {n:,} lines", f'when = "{when}"', f'do = "{do}"  # ?' if do else '# do = "…"', ""]
     if not f.event:
@@ -434,7 +434,7 @@ def _events(f: Fields, model: Model | None) -> list[str]:
     return out
 
 
-def _close(name: str, f: Fields, but: tuple[str, ...] = ()) -> str | None:
+def _similar_field(name: str, f: Fields, but: tuple[str, ...] = ()) -> str | None:
     """The field with the most similar name, ignoring fields nested in one of `but`."""
     ends: dict[str, str] = {}
     for p in sorted(f.count, key=lambda p: p.count("."), reverse=True):
@@ -443,7 +443,7 @@ def _close(name: str, f: Fields, but: tuple[str, ...] = ()) -> str | None:
     found = get_close_matches(_key(name), ends, 1, 0.75)
     if found:
         return ends[found[0]]
-    return next((p for p in ends.values() if _words(p.rsplit(".", 1)[-1]).endswith("_" + _words(name))), None)
+    return next((p for p in ends.values() if _snake_case(p.rsplit(".", 1)[-1]).endswith("_" + _snake_case(name))), None)
 
 
 def _key(name: str) -> str:

@@ -35,19 +35,19 @@ def after_unlogged_send(c: Config, o: DecodedEvent, kinds: Unlogged, steps: Step
     r = o.received
     if r is None or r.id is MISSING or c.in_flight.get(r.id) is not None:
         return
-    for i, g in enumerate([*c.killed, *_silenced(c, o)]):
-        if r.id in g.spent or _later(o.event, g):
+    for i, g in enumerate([*c.killed, *_senders_with_truncated_log(c, o)]):
+        if r.id in g.sent_ids or _is_after_restart(o.event, g):
             continue
         said = {
             m: None for p in _last_steps(c, g, o, kinds, steps, explain) for m in p.sent if any(x.fits(m) for x in r.patterns)
         }
-        spent = replace(g, spent=g.spent | {r.id})
-        killed = (*c.killed[:i], spent, *c.killed[i + 1 :])
+        updated = replace(g, sent_ids=g.sent_ids | {r.id})
+        killed = (*c.killed[:i], updated, *c.killed[i + 1 :])
         for m in said:
             yield replace(c, in_flight=c.in_flight.changed({r.id: m}), killed=killed)
 
 
-def _later(e: Event, g: KilledProcess) -> bool:
+def _is_after_restart(e: Event, g: KilledProcess) -> bool:
     """Does the event's clock count steps of this process after its restart?"""
     n = str(g.node)
     return n in g.restart.event.clock and e.clock.get(n, 0) > g.restart.event.clock[n]
@@ -68,7 +68,7 @@ def _merged(restart: Event, e: Event) -> Event:
     return replace(restart, data={**e.data, **restart.data})
 
 
-def _silenced(c: Config, o: DecodedEvent) -> Iterator[KilledProcess]:
+def _senders_with_truncated_log(c: Config, o: DecodedEvent) -> Iterator[KilledProcess]:
     """The sender, if its log is truncated before the step that the event's clock counts."""
     assert o.received
     senders = {p.known.get(len(p.message.full.fields) - 1) for p in o.received.patterns if p.message.sender}

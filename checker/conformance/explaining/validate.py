@@ -29,7 +29,6 @@ from spectrace.checker.conformance.following.start import start_states
 from spectrace.checker.conformance.following.steps import Machine
 from spectrace.checker.conformance.logs.lines import Log
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.meaning import World, evaluate
 from spectrace.checker.core.model import Model
 from spectrace.checker.exits import VERDICTS
 from spectrace.checker.language import Phrases
@@ -141,11 +140,11 @@ class Validation:
         result = Result("accept", self.instance, self.binding, search.rules, search, thorough=thorough)
         started = time.perf_counter()
         try:
-            return self._through(search, result)
+            return self._explain_events(search, result)
         finally:
             result.seconds = time.perf_counter() - started
 
-    def _through(self, search: Search, result: Result) -> Result:
+    def _explain_events(self, search: Search, result: Result) -> Result:
         """Explains all events in turn."""
         frontier, past = self.start(search), deque[PastEvent](maxlen=DIAGNOSIS_EVENTS)
         events = self.events(search, result)
@@ -186,7 +185,7 @@ class Validation:
         if len(found) > self.binding.states:
             raise Mistake(f"{self.instance.model.name} has more than {self.binding.states:,} initial states here")
         right = [c for c in found if search.properties.breach(None, c.state) is None]
-        search.broken = not right
+        search.start_violates = not right
         return right or found
 
     def events(self, search: Search, result: Result) -> Iterator[tuple[Event, EventRule]]:
@@ -258,4 +257,4 @@ def _matching_binding(file: Path, trace: str) -> Path | None:
     return None
 
 
-__all__ = ["Result", "Stopped", "Validation", "World", "binding_beside", "evaluate"]
+__all__ = ["Result", "Stopped", "Validation", "binding_beside"]

@@ -60,13 +60,12 @@ class Scan:
     over: ir.Expr
     inputs: list[Input]
     rest: ir.Expr
-    known: dict[int, tuple[tuple[Any, ...], int]] = field(
-        default_factory=dict
-    )  # row → the inputs, and the index up to which the body held
+    # Row → the inputs, and the index up to which the body held
+    known: dict[int, tuple[tuple[Any, ...], int]] = field(default_factory=dict)
 
     def exprs(self) -> tuple[ir.Expr, ...]:
         """The sequence and the inputs."""
-        return self.over, *(_with(x.expr, x.names) for x in self.inputs)
+        return self.over, *(_with_lets(x.expr, x.names) for x in self.inputs)
 
 
 @dataclass
@@ -115,20 +114,20 @@ class Clause:
     frame: ir.Expr | None = None
     cells: dict[str, frozenset[str] | None] = field(default_factory=dict)
     rows: list[dict[str, Value]] = field(default_factory=list)
-    by: dict[tuple[str, Value], list[dict[str, Value]]] = field(default_factory=dict)  # the rows with this value of a binder
+    rows_by_binder: dict[tuple[str, Value], list[dict[str, Value]]] = field(default_factory=dict)  # by a binder and its value
 
-    def look(self) -> ir.Expr:
+    def first_expr(self) -> ir.Expr:
         """The expression to evaluate first: the frame, or else the body."""
         return self.body if self.frame is None else self.frame
 
     def holds_given(self, row: dict[str, Value], found: Any, value: Evaluate) -> bool:
-        """Does it hold, given the value of `look`?  Raises Fault."""
+        """Does it hold, given the value of `first_expr`?  Raises Fault."""
         if self.frame is None or found is None:
             return found is None or bool(found)
         if self.prefix is not None:
             same = self.prefix.same(row, found)
             return bool(value(self.body, row)) if same is None else same
-        return self.scan is None or self._scanned(self.scan, row, found, value)
+        return self.scan is None or self._scan_holds(self.scan, row, found, value)
 
     def holds_without_frame(self, row: dict[str, Value], value: Evaluate) -> bool:
         """Evaluates the clause without the frame, which raised a fault; the body may stop before the expression that faults."""
@@ -138,7 +137,7 @@ class Clause:
             return bool(value(self.body, row))
         return all(value(self.body, {**row, scan.name: i}) for i in range(len(value(scan.over, row))))
 
-    def _scanned(self, scan: Scan, row: dict[str, Value], found: tuple[Any, ...], value: Evaluate) -> bool:
+    def _scan_holds(self, scan: Scan, row: dict[str, Value], found: tuple[Any, ...], value: Evaluate) -> bool:
         over, start = found[0], 0
         n = over.n if type(over) is Shared else len(over)
         before = scan.known.get(id(row))
@@ -182,7 +181,7 @@ def clauses(instance: Instance, p: Property) -> Iterator[Clause]:
         c.rows = [dict(zip(names, row, strict=True)) for row in product(*(list(values(t)) for _, t in binders))]
         for row in c.rows:
             for item in row.items():
-                c.by.setdefault(item, []).append(row)
+                c.rows_by_binder.setdefault(item, []).append(row)
         yield c
 
 
@@ -191,18 +190,18 @@ def _frame(guard: ir.Expr | None, of: Scan | Prefix | None) -> ir.Expr | None:
     if of is None:
         return None
     exprs = of.exprs()
-    all_ = _shared_prefix(exprs)
+    all_ = _as_tuple(exprs)
     t = Option(all_.type)
     return ir.If(t, guard, all_, ir.Const(t, None)) if guard is not None else all_
 
 
-def _shared_prefix(exprs: tuple[ir.Expr, ...]) -> ir.Expr:
+def _as_tuple(exprs: tuple[ir.Expr, ...]) -> ir.Expr:
     """The expressions as a tuple, with a `let` that all of them share hoisted out."""
     first = exprs[0]
     if isinstance(first, ir.Let):
         inner = [e.body for e in exprs if isinstance(e, ir.Let) and (e.name, e.value) == (first.name, first.value)]
         if len(inner) == len(exprs):
-            body = _shared_prefix(tuple(inner))
+            body = _as_tuple(tuple(inner))
             return replace(first, type=body.type, body=body)
     return ir.Apply(Tuple(tuple(e.type for e in exprs)), "tuple", exprs)
 
@@ -211,7 +210,7 @@ def _length(s: ir.Expr) -> ir.Expr:
     return ir.Apply(Int(0, None), "len", (s,))
 
 
-def _with(e: ir.Expr, names: tuple[tuple[str, Value], ...]) -> ir.Expr:
+def _with_lets(e: ir.Expr, names: tuple[tuple[str, Value], ...]) -> ir.Expr:
     """Wraps an expression in `let`s that bind `names`."""
     for n, v in names:
         e = ir.Let(e.type, n, ir.Const(e.type, v), e)

@@ -1,7 +1,7 @@
 """Follows one run of an unbounded spec step by step: `Follower` holds the global state and checks the properties.
 
 The network is not part of the state.  A separate log keeps the kinds of messages that properties read: with a set network all
-that were sent and can still be used, otherwise those in flight.  An invariant is checked after each step that can affect it. If
+that were sent and can still be used, otherwise those in flight.  An invariant is checked after each step that can affect it.  If
 it cannot be split into cheap `clauses`, it is checked less and less often as the run grows, and once more at the end.  The caller
 (a simulation or a recorded run) provides the steps and compares the results.
 """
@@ -124,19 +124,19 @@ class Follower:
         read = [m for m in instance.messages.values() if any(p.depends({m.var}) for p in self.compiled.predicates)]
         self.networks = {m.name: m.var for m in read}  # kept in the state, as `enabled` of a handler reads them there
         self.logged |= self.networks.keys()
-        self.earlier = MessageLog()  # the log before the last step, of the messages that step properties ask about
-        self.lagging = {name for p in self.compiled.predicates if p.property.kind == "step" for name in p.asks}
-        self.changes: tuple[tuple[Rec, int], ...] = ()  # from `earlier` to `log`
-        self.counts = IN_FLIGHT in instance.vars
-        if self.counts:
+        self.previous_log = MessageLog()  # the log before the last step, of the messages that step properties ask about
+        self.read_by_step_properties = {name for p in self.compiled.predicates if p.property.kind == "step" for name in p.asks}
+        self.changes: tuple[tuple[Rec, int], ...] = ()  # from `previous_log` to `log`
+        self.counts_in_flight = IN_FLIGHT in instance.vars
+        if self.counts_in_flight:
             self.logged = set(instance.messages)
         self.discarded = DiscardedMessages(instance, self.logged)
-        self.open = [p for p in self.compiled.predicates if p.property.kind == "reachable"]
+        self.unreached = [p for p in self.compiled.predicates if p.property.kind == "reachable"]
         self.cheap_properties = Properties(values, costly)
         names = {c.property.name for c in self.cheap_properties.clauses}
         rest = [p for p in self.compiled.predicates if p.property.name not in names]
         self.invariants = [p for p in rest if p.property.kind in ("invariant", "lemma")]
-        self.steps_kept = [p for p in rest if p.property.kind == "step"]
+        self.step_properties = [p for p in rest if p.property.kind == "step"]
         self.relevant_steps: Counter[str] = Counter()  # invariant → steps that could have affected it
         self.started: set[Value] = set()
         self.owned: dict[str, list[tuple[str, bool]]] = {}  # process → its variables, and whether they are indexed by the process
@@ -152,8 +152,8 @@ class Follower:
         """An independent copy."""
         other = copy(self)
         other.log, other.relevant_steps, other.started = self.log.copy(), self.relevant_steps.copy(), set(self.started)
-        other.open, other.witnesses, other.discarded = list(self.open), dict(self.witnesses), self.discarded.copy()
-        other.earlier = self.earlier.copy()
+        other.unreached, other.witnesses, other.discarded = list(self.unreached), dict(self.witnesses), self.discarded.copy()
+        other.previous_log = self.previous_log.copy()
         return other
 
     def own(self, process: str, me: Value) -> State:
@@ -192,7 +192,7 @@ class Follower:
         state, sent = result
         self.state = self._shared(state, step.writes & self.sequences)
         for m, n in self.changes:
-            self.earlier.add(m, n)
+            self.previous_log.add(m, n)
         self.changes = ()
         if received is not None and self.instance.network != "set" and received.name in self.logged:
             self._count(received, -1)
@@ -202,14 +202,14 @@ class Follower:
         if self.discarded:
             for m in self.discarded.after(self.state, step.writes, [m for m in sent if m in self.log.all]):
                 self._count(m, -1)
-        if self.counts:
+        if self.counts_in_flight:
             self.state = {**self.state, IN_FLIGHT: self.log.total}
         return list(sent)
 
     def _count(self, m: Rec, n: int) -> None:
         """A message enters the network (1), or leaves it (-1)."""
         self.log.add(m, n)
-        if m.name in self.lagging:
+        if m.name in self.read_by_step_properties:
             self.changes += ((m, n),)
         if var := self.networks.get(m.name):
             self.state = {**self.state, var: _changed(self.state[var], m, n)}
@@ -245,19 +245,19 @@ class Follower:
         """Checks the properties after a step."""
         self.taken += 1
         messages = {*(m.name for m in sent), *([received.name] if received else []), *self.networks.values(), IN_FLIGHT}
-        self.earlier.after = self.log
+        self.previous_log.after = self.log
         return self._check(before, {*step.writes, *messages})
 
     def _check(self, before: State, written: set[str] | None) -> Finding | None:
         for p in self.invariants:
             if self._is_due(p, written) and (found := self._evaluate(p, self.state, self.log)):
                 return found
-        for p in self.steps_kept if written is not None else ():
-            if found := self._evaluate(p, before, self.earlier):
+        for p in self.step_properties if written is not None else ():
+            if found := self._evaluate(p, before, self.previous_log):
                 return found
         if breach := self.cheap_properties.breach(None if written is None else before, self.state):
             return _finding(breach.property, breach.fault)
-        for p in self.open:
+        for p in self.unreached:
             if self._is_due(p, written) and (found := self._evaluate(p, self.state, self.log)):
                 return found
         return None
@@ -272,7 +272,7 @@ class Follower:
             return None if holds else _finding(p.property, None)
         if holds:
             self.witnesses[p.property.name] = self.taken
-            self.open = [q for q in self.open if q is not p]
+            self.unreached = [q for q in self.unreached if q is not p]
         return None
 
     def unchecked(self) -> list[str]:

@@ -50,10 +50,10 @@ class Properties:
         if before is None or before is not self.last:
             self.pending.clear()
         self.last = None
-        moved = None if before is None else _changes(before, after)
-        plan = self.plans.get(moved)
+        changed = None if before is None else _changes(before, after)
+        plan = self.plans.get(changed)
         if plan is None:
-            plan = self._plan(moved)
+            plan = self._plan(changed)
 
         def now(e: Expr, row: dict[str, Value]) -> Value:
             return self.values.value(e, row, after)
@@ -61,26 +61,26 @@ class Properties:
         def then(e: Expr, row: dict[str, Value]) -> Value:
             return self.values.value(e, row, before or after, after)
 
-        for c, look, rows in plan:
+        for c, first_value, rows in plan:
             if c.property.kind == "step":
                 if before is not None and (rows := self._step_rows(c, rows)):
-                    bad = self._first_breach(c, look, rows, before, after, then)
+                    bad = self._first_breach(c, first_value, rows, before, after, then)
                 else:
                     continue
             else:
-                bad = self._first_breach(c, look, rows, after, None, now)
+                bad = self._first_breach(c, first_value, rows, after, None, now)
             if bad is not None:
                 return bad
         self.last = after
         return None
 
     def _first_breach(
-        self, c: Clause, look: Valuation, rows: Rows, state: State, after: State | None, value: Evaluate
+        self, c: Clause, first_value: Valuation, rows: Rows, state: State, after: State | None, value: Evaluate
     ) -> Breach | None:
         """The first of `rows` in which a clause does not hold."""
         for row in rows:
             try:
-                found = look(state, after, row)
+                found = first_value(state, after, row)
                 if found is not True and found is not None and not c.holds_given(row, found, value):
                     return _breach(c, row)
             except Fault:
@@ -111,26 +111,27 @@ class Properties:
 
     # ── which rows to check ──
 
-    def _plan(self, moved: Changed | None) -> Plan:
+    def _plan(self, changed: Changed | None) -> Plan:
         """The clauses to check after these variables changed, with their rows; None: all."""
         found = [
-            (c, self.values.function(c.look()), c.rows if moved is None else self._rows(c, dict(moved))) for c in self.clauses
+            (c, self.values.function(c.first_expr()), c.rows if changed is None else self._rows(c, dict(changed)))
+            for c in self.clauses
         ]
         if len(self.plans) >= MAX_PLANS:
             self.plans.clear()
-        plan = self.plans[moved] = [x for x in found if x[2] or x[0].property.kind == "step"]
+        plan = self.plans[changed] = [x for x in found if x[2] or x[0].property.kind == "step"]
         return plan
 
-    def _rows(self, c: Clause, moved: dict[str, tuple[Value, ...] | None]) -> Rows:
+    def _rows(self, c: Clause, changed: dict[str, tuple[Value, ...] | None]) -> Rows:
         """The rows whose binders include a process with a changed cell, or all rows."""
         touched: dict[str, set[Value]] = {}
-        for var in moved.keys() & c.cells.keys():
-            binders, keys = c.cells[var], moved[var]
+        for var in changed.keys() & c.cells.keys():
+            binders, keys = c.cells[var], changed[var]
             if binders is None or keys is None or not c.binders:
                 return c.rows
             for b in binders:
                 touched.setdefault(b, set()).update(keys)
-        return _merged([c.by[n, k] for n, keys in touched.items() for k in keys])
+        return _merged([c.rows_by_binder[n, k] for n, keys in touched.items() for k in keys])
 
 
 def _breach(c: Clause, row: dict[str, Value], fault: Fault | None = None) -> Breach:

@@ -15,7 +15,7 @@ NUMBER = re.compile(r"[+-]?\d+(\.\d+)?", re.ASCII)
 MAX_SECONDS = 1e11  # a larger number is in a smaller unit
 DAY = 86_400.0
 DEFAULT_YEAR = 1972  # for dates without a year; a leap year
-USUAL = (
+USUAL_FORMATS = (
     "%Y/%m/%d %H:%M:%S",  # Go
     "%Y/%m/%d %H:%M:%S.%f",
     "%d/%b/%Y:%H:%M:%S %z",  # web servers
@@ -84,18 +84,18 @@ class Times:
 
     def _date(self, text: str) -> float | None:
         found = date(text)
-        return None if found is None else self._since(found)
+        return None if found is None else self._seconds(found)
 
     def _parsed(self, text: str) -> float | None:
         text, form = re.sub(r"(?<=[.,]\d{6})\d+", "", text), self.format  # %f has six digits
         if self.yearless:
             text, form = f"{DEFAULT_YEAR} {text}", f"%Y {form}"
         try:
-            return self._since(datetime.strptime(text, form))
+            return self._seconds(datetime.strptime(text, form))
         except ValueError:
             return None
 
-    def _since(self, t: datetime) -> float | None:
+    def _seconds(self, t: datetime) -> float | None:
         if t.tzinfo is None and self.zone is not None:
             t = t.replace(tzinfo=self.zone)
         try:
@@ -108,11 +108,11 @@ class AnyTimes:
     """Times in one of several formats: the first that fits.  Without a format, the usual ones are tried."""
 
     def __init__(self, formats: list[str], zone: str = "") -> None:
-        self.every = [Times(f, zone) for f in (("", *USUAL) if formats == [""] else formats)]
+        self.every = [Times(f, zone) for f in (("", *USUAL_FORMATS) if formats == [""] else formats)]
         self.format = " or ".join(formats)
 
     def after(self, x: Any, last: float) -> float | None:
-        if len(self.every) > len(USUAL) and isinstance(x, str):
+        if len(self.every) > len(USUAL_FORMATS) and isinstance(x, str):
             x = x.replace(",", ".")
         for each in self.every:
             if (t := each.after(x, last)) is not None:

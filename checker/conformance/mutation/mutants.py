@@ -16,7 +16,7 @@ from spectrace.checker.fast_dataclass import dataclass
 
 KINDS = ("field", "drop", "duplicate", "swap")
 MAX_VALUES = 64  # values remembered for each field
-TRIES = 20  # draws for each mutant
+DRAWS_PER_MUTANT = 20
 
 Path = tuple[str | int, ...]
 
@@ -121,7 +121,7 @@ class Sampler:
                 elif len(seen) < MAX_VALUES:
                     seen.setdefault(repr(v), v)
         out: dict[str, Mutant] = {}
-        for _ in range(TRIES * limit if self.lines else 0):
+        for _ in range(DRAWS_PER_MUTANT * limit if self.lines else 0):
             m = self._field(*self.random.choice(self.lines))
             if m:
                 out.setdefault(repr(m), m)

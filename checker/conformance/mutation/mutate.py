@@ -23,7 +23,7 @@ from spectrace.checker.conformance.mutation.mutants import Mutant
 from spectrace.checker.conformance.mutation.validators import Validator
 from spectrace.checker.settings import Mistake
 
-NEVER = "\0"  # a value that no field has
+UNUSED_VALUE = "\0"  # a value that no field has
 NEAR_EVENTS = 3  # a rejection within this many events of the change is near
 
 
@@ -128,7 +128,7 @@ class Differences:
     def of(self, m: Mutant) -> Difference:
         lines = self.files[m.file]
         new = m.applied(lines)
-        if m.kind == "field" and self.single and self._says(new[0]) != self._says(lines[m.at]):
+        if m.kind == "field" and self.single and self._contents(new[0]) != self._contents(lines[m.at]):
             return self._ordered(m, [*lines[: m.at], *new, *lines[m.at + m.span :]])
         if self.simple:
             at = self.position[id(lines[m.at])]
@@ -141,8 +141,8 @@ class Differences:
                 return Difference(m, at, 1, [alone])
         return self._ordered(m, [*lines[: m.at], *new, *lines[m.at + m.span :]])
 
-    def _says(self, line: Line) -> list[Any]:
-        return self.order.agreement.says(line.data)
+    def _contents(self, line: Line) -> list[Any]:
+        return self.order.agreement.content(line.data)
 
     def _event(self, line: Line, seq: int) -> Event:
         (e,) = self.order.events([[line]])
@@ -240,7 +240,7 @@ class Mutation:
     def _run(self, validator: Validator, checkpoints: list[Validator] | None, p: Difference) -> tuple[int, Event, str] | None:
         """The event that rejects a mutant, its distance from the first change, and the limit that was reached; None if it is
         accepted."""
-        mine, start, look = validator.copy(), p.at + p.removed, 0
+        mine, start, next_comparison = validator.copy(), p.at + p.removed, 0
         original = None if checkpoints else validator.copy()
         for n, e in enumerate(p.added):
             if not mine.take(e):
@@ -249,11 +249,11 @@ class Mutation:
             original = original if original and original.take(e) else None
         rest = self.events[start : start + self.horizon]
         for n, e in enumerate(rest):
-            if n == look:
+            if n == next_comparison:
                 there = checkpoints[start + n] if checkpoints and start + n < len(checkpoints) else original
                 if there and mine.same(there):
                     return None
-                look = 2 * look + 1
+                next_comparison = 2 * next_comparison + 1
             if not mine.take(e):
                 return len(p.added) + n, e, mine.cut
             original = original if original and original.take(e) else None
@@ -263,18 +263,18 @@ class Mutation:
 
     def _accepted(self, validator: Validator, p: Difference) -> str:
         """The kind of an accepted mutant."""
-        m, old = p.mutant, self._says(validator, self.events[p.at : p.at + p.removed])
-        if self._says(validator, p.added) != old:
+        m, old = p.mutant, self._contents(validator, self.events[p.at : p.at + p.removed])
+        if self._contents(validator, p.added) != old:
             return "explained"
         if m.kind != "field":
             return "same"
-        never = self._difference(replace(m, new=NEVER))
-        unread = never is not None and never.at == p.at and self._says(validator, never.added) == old
+        never = self._difference(replace(m, new=UNUSED_VALUE))
+        unread = never is not None and never.at == p.at and self._contents(validator, never.added) == old
         return "unread" if unread else "same"
 
-    def _says(self, validator: Validator, events: list[Event]) -> list[Any]:
+    def _contents(self, validator: Validator, events: list[Event]) -> list[Any]:
         """The decoded contents of the events that are not ignored."""
-        return [x for x in map(validator.says, events) if x is not None]
+        return [x for x in map(validator.content, events) if x is not None]
 
 
 _shared_mutation: Mutation

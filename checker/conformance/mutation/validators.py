@@ -39,7 +39,7 @@ class Validator(Protocol):
     def same(self, other: Any) -> bool:
         """Will both accept the same further events?"""
 
-    def says(self, e: Event) -> Any:
+    def content(self, e: Event) -> Any:
         """The decoded content of an event: equal for two events that mean the same."""
 
     def title(self, e: Event) -> str:
@@ -90,7 +90,7 @@ class LogValidator:
     def same(self, other: LogValidator) -> bool:
         return self.acted == other.acted and _frontier_key(self.frontier) == _frontier_key(other.frontier)
 
-    def says(self, e: Event) -> Any:
+    def content(self, e: Event) -> Any:
         rules = self.search.rules
         try:
             kind = rules.kind(e)
@@ -149,7 +149,7 @@ class RecordValidator:
     def same(self, other: RecordValidator) -> bool:
         return bool(self.replay.position() == other.replay.position())
 
-    def says(self, e: Event) -> Any:
+    def content(self, e: Event) -> Any:
         """The replay's state after the event, which determines everything else in the line."""
         after = self.copy()
         return (after.replay.position(), after.title(e)) if after.take(e) else next(UNREADABLE)

@@ -13,10 +13,10 @@ from spectrace.checker.conformance.objects.fields import FIRST, LAST, LENGTHS, S
 from spectrace.checker.settings import Mistake
 
 NUMBER = re.compile(r"-?\d{1,30}(\.\d{1,30})?(e[+-]?\d\d?)?", re.ASCII | re.IGNORECASE)
-LENGTH = re.compile(r"([0-9]+(?:\.[0-9]+)?) ?([a-zµ]+)")
+DURATION = re.compile(r"([0-9]+(?:\.[0-9]+)?) ?([a-zµ]+)")
 MAX_SECONDS = 1e11  # a larger number is in a smaller unit
 SINCE_1970 = 1e9, 1e10  # seconds in this range are taken as Unix time: 2001 to 2286
-WHICH = "a name can have a unit, as `start_ms` or `duration_us`"
+UNIT_HINT = "a name can have a unit, as `start_ms` or `duration_us`"
 
 
 class Clock:
@@ -54,29 +54,29 @@ class Clock:
             return None
         if (number := _number(x)) is not None:
             if name not in self.units and (not self.dated or (self.places == 9 and number % 1)):
-                raise Mistake(f"{line.place}: which unit has `{name}`?", WHICH)
+                raise Mistake(f"{line.place}: which unit has `{name}`?", UNIT_HINT)
             return _scaled(number, self.units.get(name, self.places or 0))
         if (seconds := length_of(x)) is None:
-            raise Mistake(f"{line.place}: `{name}` should be a duration, not {x!r:.60}", WHICH)
+            raise Mistake(f"{line.place}: `{name}` should be a duration, not {x!r:.60}", UNIT_HINT)
         return round(seconds * 1e9)
 
     def check_unit(self, line: Line, name: str) -> None:
         """For an uncertainty in seconds, the unit of the times must be known.  Raises Mistake."""
         if self.uncertainty and name not in self.units and not self.dated:
-            raise Mistake(f"{line.place}: which unit has `{name}`?  The clocks may differ by {self.uncertainty:g} s", WHICH)
+            raise Mistake(f"{line.place}: which unit has `{name}`?  The clocks may differ by {self.uncertainty:g} s", UNIT_HINT)
 
 
-MEASURES = {name: 10.0**-places for name, places in UNITS.items()} | {"µs": 1e-6, "m": 60.0, "h": 3600.0}
+SECONDS_PER_UNIT = {name: 10.0**-places for name, places in UNITS.items()} | {"µs": 1e-6, "m": 60.0, "h": 3600.0}
 
 
 def length_of(x: Any) -> float | None:
     """A duration in seconds, from a number or a string such as `1.5ms` or `2m3s`.  None for anything else."""
     if (number := _number(x)) is not None:
         return float(number) if math.isfinite(number) else None
-    parts = LENGTH.findall(x) if isinstance(x, str) else []
-    if not parts or any(unit not in MEASURES for _, unit in parts) or LENGTH.sub("", x).strip():
+    parts = DURATION.findall(x) if isinstance(x, str) else []
+    if not parts or any(unit not in SECONDS_PER_UNIT for _, unit in parts) or DURATION.sub("", x).strip():
         return None
-    return float(sum(float(n) * MEASURES[unit] for n, unit in parts))
+    return float(sum(float(n) * SECONDS_PER_UNIT[unit] for n, unit in parts))
 
 
 def _number(x: Any) -> float | int | None:

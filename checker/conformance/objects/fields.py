@@ -13,8 +13,8 @@ from spectrace.checker.conformance.logs.lines import Line
 from spectrace.checker.settings import Mistake
 
 NAMES = ("f", "op", "op_type", "operation", "method", "name", "action", "func", "fn", "function", "command", "cmd")
-WHO = ("process", "client", "clientid", "client_id", "thread", "worker", "session")
-CALLS = ("id", "request_id", "req_id", "call_id", "op_id")  # the same for a call and its answer
+CLIENTS = ("process", "client", "clientid", "client_id", "thread", "worker", "session")
+CALL_IDS = ("id", "request_id", "req_id", "call_id", "op_id")  # the same for a call and its answer
 KINDS = ("type", "kind", "event", "phase")  # is it a call or an answer?
 KEYS = ("key", "k", "register", "resource", "object", "path")
 ARGUMENTS = ("input", "args", "arg", "argument", "arguments", "params", "value", "val", "v", "body", "payload")
@@ -46,7 +46,7 @@ FIRST = tuple(dict.fromkeys(a for a, _ in TIMES))
 LAST = tuple(dict.fromkeys(b for _, b in TIMES))
 LENGTHS = ("duration", "latency", "elapsed", "took", "response_time")
 STAMPS = ("time", "ts", "timestamp")
-KNOWN = {*NAMES, *WHO, *FIRST, *LAST, *LENGTHS, *STAMPS}
+KNOWN = {*NAMES, *CLIENTS, *FIRST, *LAST, *LENGTHS, *STAMPS}
 UNITS = {"s": 0, "sec": 0, "secs": 0, "seconds": 0, "ms": 3, "millis": 3, "us": 6, "micros": 6, "ns": 9, "nanos": 9}
 UNIT = re.compile(rf"(?<=_)({'|'.join(UNITS)})$")
 
@@ -72,20 +72,20 @@ def normalized(d: dict[str, Any]) -> dict[str, Any]:
     return {k.lower() if k[:1].isupper() else k: v for k, v in short.items()}
 
 
-def _words(key: str) -> str:
+def _snake_case(key: str) -> str:
     return re.sub(r"(?<=[a-z])(?=[A-Z])", "_", key).lower()
 
 
 def _known(key: str) -> str:
     """`clientId` as `client_id`, `startTimeMs` as `start`, if that is a key of a history."""
-    words = _words(key)
+    words = _snake_case(key)
     plain = UNIT.sub("", words).rstrip("_")
     return next((x for x in (words, plain, re.sub(r"_(time|ts|at)$", "", plain)) if x in KNOWN), key)
 
 
 def unit_of(key: str) -> dict[str, int]:
     """The known name of a key with a unit, and the decimal places of the unit; empty if it has none."""
-    found = UNIT.search(_words(key))
+    found = UNIT.search(_snake_case(key))
     return {_known(key): UNITS[found[0]]} if found else {}
 
 
@@ -114,7 +114,7 @@ def arguments(d: dict[str, Any], is_cas: bool) -> Any:
 
 def unread(rows: list[dict[str, Any]]) -> list[str]:
     """Unrecognized fields that could be keys: a few distinct strings or numbers recur in many lines."""
-    known = KNOWN.union(KEYS, CALLS, ARGUMENTS, ANSWERS, CHANGED, OLD, NEW, OUTCOMES, ERRORS, KINDS, ("index",))
+    known = KNOWN.union(KEYS, CALL_IDS, ARGUMENTS, ANSWERS, CHANGED, OLD, NEW, OUTCOMES, ERRORS, KINDS, ("index",))
     out = []
     for name in dict.fromkeys(k for d in rows for k in d if k not in known):
         values = [d[name] for d in rows if isinstance(d.get(name), str | int)]

@@ -29,14 +29,14 @@ from spectrace.checker.conformance.objects.clock import Clock, interval, is_time
 from spectrace.checker.conformance.objects.fields import (
     ANSWERS,
     BEGIN,
-    CALLS,
+    CALL_IDS,
     CHANGED,
+    CLIENTS,
     END,
     KEYS,
     KINDS,
     NAMES,
     STAMPS,
-    WHO,
     arguments,
     first,
     normalized,
@@ -134,7 +134,7 @@ def _lines(log: Log) -> Iterator[Line]:
         yield from _array(log, data)
     elif first in (b"{", b"") or separator(data[:4096].decode(errors="replace").split("\n")[0]):
         lines = list(log)
-        whole = len(lines) == 1 and not any(n in lines[0].data for n in WHO)
+        whole = len(lines) == 1 and not any(n in lines[0].data for n in CLIENTS)
         inside = [v for v in lines[0].data.values() if _objects(v)] if whole else []
         if len(inside) == 1:  # `{"history": [...]}`
             yield from (Line(log.name, n, x) for n, x in enumerate(inside[0], 1))
@@ -208,7 +208,7 @@ def _event_kind(d: dict[str, Any]) -> str | None:
     return kind.lower() if isinstance(kind, str) else None
 
 
-def _places(lines: list[Line], clock: Clock, several: bool) -> list[int]:
+def _positions(lines: list[Line], clock: Clock, several: bool) -> list[int]:
     """The position of each line in real time.  That is its timestamp with several files, with clock skew, or if the timestamps
     are out of order and no `index` orders the lines.  Otherwise it is the position in the file."""
     kinds = {*BEGIN, *END}
@@ -228,10 +228,10 @@ def _is_ordered(times: list[int], told: list[Line]) -> bool:
     return times == sorted(times) or any("index" in x.data or "number" in x.data for x in told)
 
 
-def _numbered(lines: list[Line]) -> str:
+def _call_id_field(lines: list[Line]) -> str:
     """The field that says which answer belongs to which call; empty if a client waits for each answer."""
     told = [x.data for x in lines if _event_kind(x.data) in BEGIN or _event_kind(x.data) in END]
-    for name in CALLS:
+    for name in CALL_IDS:
         calls = Counter(d[name] for d in told if isinstance(d.get(name), str | int))
         if told and calls.total() == len(told) and max(calls.values()) == 2:
             return name
@@ -241,10 +241,10 @@ def _numbered(lines: list[Line]) -> str:
 def _events(out: History, lines: list[Line], clock: Clock) -> History:
     open_: dict[Any, Span] = {}
     spans: list[Span] = []
-    number = _numbered(lines)
-    for n, line in zip(_places(lines, clock, out.several), lines, strict=True):
+    number = _call_id_field(lines)
+    for n, line in zip(_positions(lines, clock, out.several), lines, strict=True):
         d = line.data
-        kind, who = _event_kind(d), first(d, (*WHO, "node"))
+        kind, who = _event_kind(d), first(d, (*CLIENTS, "node"))
         if (
             who == "nemesis"
             or {"action", "clock"} <= d.keys()
@@ -262,7 +262,7 @@ def _events(out: History, lines: list[Line], clock: Clock) -> History:
         pair = key_of(d[number] if number else pair)
         pair = (line.file, pair) if out.several else pair
         if kind in BEGIN:
-            open_[pair] = span = Span(_begun(d, line, who), n)
+            open_[pair] = span = Span(_operation(d, line, who), n)
             spans.append(span)
         elif pair in open_:
             span = open_.pop(pair)
@@ -277,7 +277,7 @@ def _events(out: History, lines: list[Line], clock: Clock) -> History:
     return _ranked(out, spans, clock.margin)
 
 
-def _begun(d: dict[str, Any], line: Line, who: Any) -> Operation:
+def _operation(d: dict[str, Any], line: Line, who: Any) -> Operation:
     f, key, given = _asked(d)
     if type(f) is int and 0 <= f < len(CODES):
         f = CODES[f]
@@ -326,7 +326,7 @@ def _complete(out: History, lines: list[Line], names: tuple[str, str, str], cloc
         if took is not None and (begin is None) != (end is None):
             begin, end = (end - took, end) if end is not None else ((begin or 0), (begin or 0) + took)
         d = {k: v for k, v in line.data.items() if k not in names}
-        span = Span(_begun(d, line, first(d, WHO)), begin or 0)
+        span = Span(_operation(d, line, first(d, CLIENTS)), begin or 0)
         span.answered(d, line, outcome_of(d, line), end)
         if begin is None and not span.operation.failed:
             raise Mistake(f"{line.place}: the time of the call (`{call or length}`) is missing", HINT)

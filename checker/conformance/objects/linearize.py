@@ -29,8 +29,8 @@ class Level:
     bit: int
     pending: list[tuple[int, int, int, bool]]
     unanswered: int
-    idle: dict[int, int] = field(default_factory=dict)  # state → bits of the operations that fit there and change nothing
-    hidden: dict[int, int] = field(default_factory=dict)  # class → bits of the operations that are unobservable right before it
+    unchanging: dict[int, int] = field(default_factory=dict)  # state → bits of the operations that fit there and change nothing
+    unobservable: dict[int, int] = field(default_factory=dict)  # class → bits of the operations that it hides
 
 
 @dataclass(slots=True)
@@ -84,7 +84,7 @@ class Sequential(Protocol):
 
 
 @runtime_checkable
-class Foreseeing(Protocol):
+class LookAhead(Protocol):
     """An object that knows which states cannot be reached again once they are left."""
 
     def successor_levels(
@@ -95,7 +95,7 @@ class Foreseeing(Protocol):
         answered.  None: no restriction."""
 
 
-class Rule:
+class SuccessorRule:
     """Which state may follow which other at a level, with a cache."""
 
     def __init__(self, earliest: Callable[[int, int], int]) -> None:
@@ -122,7 +122,7 @@ class Part:
         self.equal: dict[int, int] = {}  # class → bits of its unanswered operations
         for n, i in enumerate(self.unanswered):
             self.equal[self.classes[i]] = self.equal.get(self.classes[i], 0) | 1 << n
-        self.look = any(not obj.hides(c, c) for c in self.equal)  # does an unanswered operation read the state?
+        self.state_is_read = any(not obj.hides(c, c) for c in self.equal)  # by an unanswered operation
         self.answered = {at.number: level for level, at in enumerate(self.levels)}
         self.leads: dict[tuple[int, int], list[tuple[int, list[int]]]] = {}
 
@@ -147,43 +147,43 @@ class Part:
                 out.append(Level(i, bit, pending, len(self.unanswered)))
         return out
 
-    def search(self, most: int) -> Found:
-        """Searches at most `most` configurations.  For a rejection, `level` is that of the first answer that cannot be
+    def search(self, limit: int) -> Found:
+        """Searches at most `limit` configurations.  For a rejection, `level` is that of the first answer that cannot be
         explained."""
         end = len(self.levels)
         rule = self._rule(end)
-        found = self._from_start(most, end, rule)
+        found = self._from_start(limit, end, rule)
         if found.verdict != "reject" or rule is None:
             return found
-        plain = self._from_start(min(most, MAX_RETRY), end, None)  # a rule uses answers of later levels
-        return plain if plain.verdict == "reject" else self._first(most, found.configurations)
+        plain = self._from_start(min(limit, MAX_RETRY), end, None)  # a rule uses answers of later levels
+        return plain if plain.verdict == "reject" else self._first_rejected(limit, found.configurations)
 
-    def _first(self, most: int, configurations: int) -> Found:
+    def _first_rejected(self, limit: int, configurations: int) -> Found:
         """Finds the first answer that cannot be explained, by bisection."""
         low, high = 0, len(self.levels)  # everything up to `low` can be explained, not everything up to `high`
         while high - low > 1:
             middle = (low + high) // 2
-            verdict = self._from_start(most, middle, self._rule(middle)).verdict
+            verdict = self._from_start(limit, middle, self._rule(middle)).verdict
             low, high = (low, middle) if verdict == "reject" else (middle, high)
-        found = self._from_start(most, high, self._rule(low))
+        found = self._from_start(limit, high, self._rule(low))
         if found.level < low or not found.ends:
-            found = self._from_start(most, low, self._rule(low))
+            found = self._from_start(limit, low, self._rule(low))
         found.verdict, found.level, found.configurations = "reject", low, configurations
         return found
 
-    def _from_start(self, most: int, until: int, rule: Rule | None) -> Found:
+    def _from_start(self, limit: int, until: int, rule: SuccessorRule | None) -> Found:
         rows: list[Row] = [(0, (0, 0, 0), s, None, NO_UNANSWERED, False) for s in reversed(self.initial)]
-        return self._search(rows, most, until, rule=rule)
+        return self._search(rows, limit, until, rule=rule)
 
-    def _rule(self, until: int, without: int = -1) -> Rule | None:
+    def _rule(self, until: int, without: int = -1) -> SuccessorRule | None:
         """The rule for the operations that are answered before a level."""
-        if not isinstance(self.object, Foreseeing):
+        if not isinstance(self.object, LookAhead):
             return None
         every = [i for i in range(len(self.operations)) if i != without]
         answered = [level if (level := self.answered.get(i, until)) < until else None for i in every]
         since = [0 if level is None else self.since[i] for i, level in zip(every, answered, strict=True)]
         earliest = self.object.successor_levels([self.classes[i] for i in every], since, answered, self.initial)
-        return Rule(earliest) if earliest else None
+        return SuccessorRule(earliest) if earliest else None
 
     def without(self, found: Found, number: int, start: int, until: int) -> bool:
         """Can the search get from level `start` to level `until` if the operation `number` is left out?"""
@@ -192,7 +192,7 @@ class Part:
         rows: list[Row] = [(start, (live, free & ~out, u), s, None, p, False) for s, p, live, free, u in seen if not live & out]
         return self._search(rows, MAX_RETRY, until, number, self._rule(until, number)).verdict == "accept"
 
-    def _search(self, stack: list[Row], most: int, until: int, without: int = -1, rule: Rule | None = None) -> Found:
+    def _search(self, stack: list[Row], limit: int, until: int, without: int = -1, rule: SuccessorRule | None = None) -> Found:
         """Searches depth first for a configuration at the level `until`."""
         found = Found("reject", 0, seen=[{} for _ in range(until)])
         while stack:
@@ -207,13 +207,13 @@ class Part:
             if at.number == without:
                 stack.append((level + 1, (live & ~at.bit, free & ~at.bit, used), state, link, before, False))
                 continue
-            if idle := self._unchanging(at, state) & ~(live | free | _bit(at, without)):
-                free, before = free | idle, NO_UNANSWERED
+            if unchanging := self._unchanging(at, state) & ~(live | free | _bit(at, without)):
+                free, before = free | unchanging, NO_UNANSWERED
             taken = live, free, used
             if not _add_new(found.seen[level], taken, state, before):
                 continue
             found.configurations += 1
-            if found.configurations > most:
+            if found.configurations > limit:
                 found.verdict = "inconclusive"
                 return found
             if level > found.level:
@@ -225,19 +225,19 @@ class Part:
 
     def _unchanging(self, at: Level, state: int) -> int:
         """The pending operations that fit in a state and change nothing."""
-        bits = at.idle.get(state)
+        bits = at.unchanging.get(state)
         if bits is None:
-            bits = at.idle[state] = sum(bit for bit, c, _, _ in at.pending if state in self.object.after(state, c))
+            bits = at.unchanging[state] = sum(bit for bit, c, _, _ in at.pending if state in self.object.after(state, c))
         return bits
 
     def _unobservable(self, at: Level, c: int) -> int:
         """The pending operations that are unobservable right before one of this class."""
-        bits = at.hidden.get(c)
+        bits = at.unobservable.get(c)
         if bits is None:
-            bits = at.hidden[c] = sum(bit for bit, b, _, _ in at.pending if self.object.hides(c, b))
+            bits = at.unobservable[c] = sum(bit for bit, b, _, _ in at.pending if self.object.hides(c, b))
         return bits
 
-    def _next(self, row: Row, without: int, rule: Rule | None) -> list[Row]:
+    def _next(self, row: Row, without: int, rule: SuccessorRule | None) -> list[Row]:
         """The configurations after one more operation, the most promising last."""
         level, (live, free, used), state, link, before, _ = row
         at = self.levels[level]
@@ -258,20 +258,22 @@ class Part:
                         out.append((level, taken, s, Link(link, i, s, length, level), NO_UNANSWERED, False))
         return out + answered
 
-    def _after_unanswered(self, row: Row, rule: Rule | None) -> list[Row]:
+    def _after_unanswered(self, row: Row, rule: SuccessorRule | None) -> list[Row]:
         """The configurations after one more unanswered operation, if an operation can need it because it reads the state."""
         level, (live, free, used), state, link, before, _ = row
         at = self.levels[level]
         length = link.length + 1 if link else 1
         out: list[Row] = []
         unused = (1 << at.unanswered) - 1 & ~used
-        look = self.look or any(not pure and not live & bit and not self.object.hides(c, c) for bit, c, _, pure in at.pending)
+        state_is_read = self.state_is_read or any(
+            not pure and not live & bit and not self.object.hides(c, c) for bit, c, _, pure in at.pending
+        )
         for equal, leads in self._unanswered_effects(state, before):
             if mine := equal & unused:
                 first = mine & -mine  # the first of equal operations
                 i = self.unanswered[first.bit_length() - 1]
                 done = free | self._unobservable(at, self.classes[i]) & ~live
-                needed = [s for s in leads if look or self._unchanging(at, s) & ~(live | done)]
+                needed = [s for s in leads if state_is_read or self._unchanging(at, s) & ~(live | done)]
                 needed = [s for s in needed if rule is None or rule.allows(level, state, s)]
                 out += [(level, (live, done, used | first), s, Link(link, i, s, length, level), state, False) for s in needed]
         return out

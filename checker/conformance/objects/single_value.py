@@ -47,7 +47,7 @@ class SingleValue:
         held = SingleValue(shown[0], text)
         for a in instance.actions:
             held.sets[a.name] = set()
-            if not all(held._is_comparing(s, a.name, longest) for s in a.body):
+            if not all(held._only_compares(s, a.name, longest) for s in a.body):
                 return None
             match a.body:
                 case (ir.Require(cond=ir.Apply(op="eq", args=(ir.Local(), ir.Read()) | (ir.Read(), ir.Local()))),) if (
@@ -56,14 +56,14 @@ class SingleValue:
                     held.reads.add(a.name)
         return held
 
-    def _is_comparing(self, s: ir.Node, action: str, longest: int) -> bool:
+    def _only_compares(self, s: ir.Node, action: str, longest: int) -> bool:
         match s:
             case ir.Require(cond=ir.Apply(op="le", args=(left, ir.Const(value=int(most))))) if self.text and _is_length(left):
                 return most >= longest
             case ir.Require(cond=cond):
                 return self._compares(cond)
             case ir.IfStmt(cond=cond, then=then, orelse=orelse):
-                return self._compares(cond) and all(self._is_comparing(x, action, longest) for x in (*then, *orelse))
+                return self._compares(cond) and all(self._only_compares(x, action, longest) for x in (*then, *orelse))
             case ir.Assign(var=var, path=(), value=value) if var == self.name:
                 return self._adds_setter(value.value if isinstance(value, ir.Fit) else value, action)
             case ir.Assign(path=(), value=value):
@@ -112,8 +112,8 @@ def _is_length(e: ir.Expr) -> bool:
 class NamedValues:
     """The values that operations name, and all prefixes of named texts."""
 
-    def __init__(self, held: SingleValue, calls: Iterable[Call], blind: set[str]) -> None:
-        found = {v for a, known in calls if a.name not in blind for v in known.values()} | held.constants
+    def __init__(self, held: SingleValue, calls: Iterable[Call], overwriting: set[str]) -> None:
+        found = {v for a, known in calls if a.name not in overwriting for v in known.values()} | held.constants
         self.text = held.text
         self.values: set[Value] = set() if held.text else found
         self.texts = sorted({_bytes(v) for v in found if isinstance(v, tuple)}) if held.text else []
@@ -131,14 +131,14 @@ class Overwriting:
 
     def __init__(self, held: SingleValue, calls: Sequence[Call], since: Sequence[int], first: Iterable[Value]) -> None:
         self.single_value = held
-        makers = Counter(_origin(held, known[n]) for a, known in calls for n in held.sets[a.name] if n in known)
-        makers.update(_origin(held, v) for v in first)
-        makers.update({_origin(held, v): 2 for v in held.constants})
+        writers = Counter(_origin(held, known[n]) for a, known in calls for n in held.sets[a.name] if n in known)
+        writers.update(_origin(held, v) for v in first)
+        writers.update({_origin(held, v): 2 for v in held.constants})
         self.reads: dict[Any, list[tuple[Value, int]]] = {}
         for (a, known), level in zip(calls, since, strict=True):
             if a.name in held.reads and known:
                 (answer,) = known.values()
-                if makers[root := _origin(held, answer)] == 1:
+                if writers[root := _origin(held, answer)] == 1:
                     self.reads.setdefault(root, []).append((answer, level))
         unknown = any(n not in known for a, known in calls for n in held.sets[a.name])
         self.reads = {} if unknown else self.reads

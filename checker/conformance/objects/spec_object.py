@@ -53,7 +53,7 @@ SYNONYMS = (  # synonyms for operations; the first of each row is an action of a
 )
 OBJECTS = ("register", "mutex", "append_register", "counter", "element_set", "fifo_queue")  # in the order in which they are tried
 DONE = ("ok", "done", "success")  # answers that only acknowledge
-ARGUED = "`value`, `arg`, `args` or `input` would"
+ARGUMENT_HINT = "`value`, `arg`, `args` or `input` would"
 NUMBER = re.compile(r"-?(0|[1-9]\d{0,17})", re.ASCII)
 MAX_SHOWN = 60  # characters of a text that are shown
 MAX_ANSWERS = 4096  # values to enumerate for an unknown answer
@@ -185,7 +185,7 @@ class SpecObject:
             if len(given) < len(wanted):
                 told = ", ".join(f"`{k}`" for k in o.at.data)
                 asks = ", ".join(n for n, _ in wanted)
-                raise Mistake(f"{o.at.place}: no field says what `{o.f}` asks for ({asks})", f"{ARGUED}; there are {told}")
+                raise Mistake(f"{o.at.place}: no field says what `{o.f}` asks for ({asks})", f"{ARGUMENT_HINT}; there are {told}")
         if len(wanted) == 1 and not (isinstance(given, dict) and wanted[0][0] in given):
             return {wanted[0][0]: self._read(o, wanted[0][1], given)}
         if isinstance(given, dict):
@@ -325,7 +325,7 @@ class SpecObject:
     def successor_levels(
         self, classes: Sequence[int], since: Sequence[int], answered: Sequence[int | None], first: Sequence[int]
     ) -> Callable[[int, int], int] | None:
-        """The first level at which one state may follow another; see `Foreseeing`."""
+        """The first level at which one state may follow another; see `LookAhead`."""
         calls, name = [self.calls[c] for c in classes], self.shown[0]
         held = [self.states[s][name] for s in first]
         if self.is_queue:

@@ -24,7 +24,7 @@ from spectrace.checker.settings import Mistake
 CHILDREN, BITS = 16, 4  # children of a tree node; bits of a key that select one
 NIL = 0  # a key without a value, or an empty list
 UNOBSERVED = object()  # stands for all values that nobody observed
-FORMS = 'a transaction is [["r", key, null], ["w", key, value], ["append", key, item], …]; see `spectrace docs linearizable`'
+FORMS_HINT = 'a transaction is [["r", key, null], ["w", key, value], ["append", key, item], …]; see `spectrace docs linearizable`'
 NAME = "transactions"
 
 
@@ -51,12 +51,12 @@ class Store:
         self.classes: dict[Call, int] = {}
         self.calls: list[Call] = []
         self.known: list[dict[int, tuple[int, ...]]] = []
-        self.looked: list[int] = []
+        self.shown_keys: list[int] = []
         self.asked = {id(o): self._call(o) for o in operations}
         self.read, self.items = set[tuple[int, int]](), set[tuple[int, int]]()
-        self.refused: set[int] = set()
+        self.keys_of_failed_conditions: set[int] = set()
         steps = [step for c in self.asked.values() for step in c.txn.steps]
-        self.grown = {k for kind_, k, _ in steps if kind_ == "append"}
+        self.appended_keys = {k for kind_, k, _ in steps if kind_ == "append"}
         self.written = {(k, v) for kind_, k, v in steps if kind_ == "w"}
         first = {k: self._value(None if initial is MISSING else initial) for k in self.keys.values()}
         first |= {self.keys[text]: self._value(v) for k, v in keys for text in (_text(k), _text(str(k))) if text in self.keys}
@@ -93,16 +93,16 @@ class Store:
     def _noticed(self, c: Call) -> bool:
         seen = {"w": self.read, "append": self.items, "r": set[tuple[int, int]]()}
         return self._possible(c) and any(
-            (k, v) in seen[kind_] or (kind_ != "r" and k in self.refused) for kind_, k, v in c.txn.steps
+            (k, v) in seen[kind_] or (kind_ != "r" and k in self.keys_of_failed_conditions) for kind_, k, v in c.txn.steps
         )
 
     def _possible(self, c: Call) -> bool:
         """Can the conditions of an operation hold at all?"""
-        return all(v == NIL or k in self.grown or (k, v) in self.written for k, v in c.txn.expects)
+        return all(v == NIL or k in self.appended_keys or (k, v) in self.written for k, v in c.txn.expects)
 
     def _observe(self, c: Call) -> None:
         """Notes the values that an operation read or expected; for lists also their prefixes and items."""
-        self.refused |= {k for k, _ in c.txn.expects} if c.done is False and self._possible(c) else set()
+        self.keys_of_failed_conditions |= {k for k, _ in c.txn.expects} if c.done is False and self._possible(c) else set()
         found = zip((k for _, k, _ in c.txn.steps), c.found, strict=True)
         for key, v in (*c.txn.expects, *((k, v) for k, v in found if v is not None)):
             while (key, v) not in self.read:
@@ -132,9 +132,9 @@ class Store:
         call = self.asked[id(o)]
         if o.known:
             return call
-        blur = self._number(UNOBSERVED, msgspec.Raw(b"?"))
-        seen = self.read | {(k, v) for kind_, k, v in call.txn.steps if kind_ != "w" or k in self.grown}
-        steps = tuple((kind_, k, v if (k, v) in seen else blur) for kind_, k, v in call.txn.steps)
+        unobserved = self._number(UNOBSERVED, msgspec.Raw(b"?"))
+        seen = self.read | {(k, v) for kind_, k, v in call.txn.steps if kind_ != "w" or k in self.appended_keys}
+        steps = tuple((kind_, k, v if (k, v) in seen else unobserved) for kind_, k, v in call.txn.steps)
         return replace(call, txn=replace(call.txn, steps=steps))
 
     # ── operations ──
@@ -170,7 +170,7 @@ class Store:
     def _call(self, o: Operation) -> Call:
         t = _asked(o)
         if t is None:
-            raise Mistake(f"{o.at.place}: `{o.f}` of {_text(o.given)} is no transaction", FORMS)
+            raise Mistake(f"{o.at.place}: `{o.f}` of {_text(o.given)} is no transaction", FORMS_HINT)
         done, found = self._answered(o, t)
         key, value = self._key, self._value
         steps = tuple((k, key(x), value(v) if k != "r" else NIL) for k, x, v in t.steps)
@@ -189,7 +189,7 @@ class Store:
         if kind(o.f) != "txn" or a is MISSING or a is None:
             return True, nothing
         if not isinstance(a, list) or len(a) != len(t.steps):
-            raise Mistake(f"{o.done.place if o.done else o.at.place}: {_text(a)} is no answer to {_text(o.given)}", FORMS)
+            raise Mistake(f"{o.done.place if o.done else o.at.place}: {_text(a)} is no answer to {_text(o.given)}", FORMS_HINT)
         filled = micro(a) if micro(o.given) else None
         read = [v for _, _, v in filled.steps] if filled else a
         return True, tuple(self._value(v) if k == "r" else None for (k, _, _), v in zip(t.steps, read, strict=True))
@@ -273,11 +273,11 @@ class Store:
 
     def look_at(self, c: int) -> None:
         """Selects the keys that `state` shows: those of this operation."""
-        self.looked = list(dict.fromkeys(self.calls[c].txn.keys))
+        self.shown_keys = list(dict.fromkeys(self.calls[c].txn.keys))
 
     def state(self, s: int) -> str:
         names = list(self.keys)
-        return ", ".join(f"{names[k]} = {self._value_text(self.value_of(s, k))}" for k in self.looked)
+        return ", ".join(f"{names[k]} = {self._value_text(self.value_of(s, k))}" for k in self.shown_keys)
 
     def call(self, o: Operation, c: int) -> str:
         """An operation with its arguments and answer, for messages."""

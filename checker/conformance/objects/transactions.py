@@ -18,7 +18,7 @@ KINDS = {
     "r": "r", "read": "r", "get": "r", "w": "w", "write": "w", "put": "w", "set": "w", "append": "append",
     "cas": "cas", "compareandset": "cas", "compare-and-set": "cas", "txn": "txn", "transact": "txn",
 }  # fmt: skip
-LONG = {"r": (2, 3), "w": (3,), "append": (3,)}  # number of items in a micro-operation
+MICRO_OPERATION_LENGTHS = {"r": (2, 3), "w": (3,), "append": (3,)}  # number of items in a micro-operation
 
 
 @dataclass(frozen=True)
@@ -72,7 +72,7 @@ def micro(body: Any) -> Txn | None:
 
 
 def _body(expects: tuple[tuple[Any, Any], ...], body: list[Any]) -> Txn | None:
-    if not all(isinstance(x, list) and x and len(x) in LONG.get(kind(x[0]) or "", ()) for x in body):
+    if not all(isinstance(x, list) and x and len(x) in MICRO_OPERATION_LENGTHS.get(kind(x[0]) or "", ()) for x in body):
         return None
     return Txn(expects, tuple((kind(x[0]) or "", x[1], x[2] if len(x) > 2 else None) for x in body))
 

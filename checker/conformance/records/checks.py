@@ -79,7 +79,7 @@ class LineChecks:
             raise Rejected("message", f"nobody has sent {mid}" + ("" if self.redelivers else ", or it was received before"))
         return m
 
-    def _from_before(self, d: dict[str, Any], node: Node, clock: Any) -> SentMessage | None:
+    def _earlier_message(self, d: dict[str, Any], node: Node, clock: Any) -> SentMessage | None:
         """A received message that no line sends, as the record of its sender begins later."""
         mid, source = str(d.get("id")), str(d.get("from"))
         if (
@@ -98,7 +98,7 @@ class LineChecks:
             return None
         if type(d) is not dict:
             raise Rejected("message", "`received` should be a message")
-        if self.earlier and (before := self._from_before(d, node, clock)):
+        if self.earlier and (before := self._earlier_message(d, node, clock)):
             return before
         m = self._message(d.get("id"))
         was, says = (m.source, m.target, m.message, m.payload), (str(d.get("from")), node.name, *self._content(d))
@@ -165,8 +165,8 @@ class LineChecks:
             self.last_sent[node.name] = before[0], before[1] + 1
             return
         start, number = (int(x) if x.isdecimal() and len(x) < 20 else 0 for x in (*str(mid).split(".")[-2:], "", "")[:2])
-        holds_given = number == before[1] + 1 if start == before[0] else start > before[0] and number == 1
-        if not holds_given or mid != f"{node.name}.{start}.{number}":
+        is_next = number == before[1] + 1 if start == before[0] else start > before[0] and number == 1
+        if not is_next or mid != f"{node.name}.{start}.{number}":
             raise Rejected(
                 "message", f"{mid} is not the id of {node.name}'s next message, after number {before[1]} of its start {before[0]}"
             )
@@ -228,7 +228,7 @@ class LineChecks:
         """The value of a variable in a line, which may give only the changes of a sequence or map."""
         t = self.plain_reader.type(name)
         if isinstance(t, MapOf) and isinstance(j, list):
-            return self._changed(t, j, name, before)
+            return self._changed_map(t, j, name, before)
         if not isinstance(t, Seq) or not isinstance(j, dict):
             return self.value(t, j, name)
         old, keep, add = before.get(name), j.get("keep"), j.get("add")
@@ -236,7 +236,7 @@ class LineChecks:
             raise Rejected("state", f"`{name}` keeps {keep} of {len(old) if isinstance(old, tuple) else 'no'} items")
         return old[:keep] + tuple(self.value(t.elem, x, name) for x in add)
 
-    def _changed(self, t: MapOf, pairs: list[Any], name: str, before: dict[str, Value]) -> Value:
+    def _changed_map(self, t: MapOf, pairs: list[Any], name: str, before: dict[str, Value]) -> Value:
         """A map with some keys changed."""
         old = before.get(name)
         if not isinstance(old, Map) or not pairs or not all(isinstance(x, list) and len(x) == 2 for x in pairs):

@@ -100,9 +100,8 @@ class Clients:
         self.asked: dict[tuple[Any, Any], Requests] = {}  # (node, client) or (client, None)
         self.executed = 0
         self.pairs: dict[Any, Any] = {}
-        self.sessions: dict[
-            Any, tuple[int, int]
-        ] = {}  # client → number of its last command, and the position of that among all commands
+        # Client → number of its last command, and the position of that among all commands
+        self.sessions: dict[Any, tuple[int, int]] = {}
         self.commands = self.floor = 0
         self.answers: dict[Any, dict[int, Any]] = {}  # client → number → answer
 

@@ -56,12 +56,10 @@ def _reads_messages(e: Expr) -> bool:
 class EarlierMessages:
     """Messages that were sent before their sender's record begins, as their receivers report them."""
 
-    begins: dict[str, tuple[int, int]] = field(
-        default_factory=dict
-    )  # node → start and number of its last message before its record
-    latest: dict[str, tuple[int, int]] = field(
-        default_factory=dict
-    )  # the same for nodes whose record has not begun: the last one received
+    # Node → start and number of its last message before its record
+    begins: dict[str, tuple[int, int]] = field(default_factory=dict)
+    # The same for nodes whose record has not begun: the last one received
+    latest: dict[str, tuple[int, int]] = field(default_factory=dict)
     received: set[str] = field(default_factory=set)
     handled: set[str] = field(default_factory=set)  # ids that may have been received before the record of the receiver
 

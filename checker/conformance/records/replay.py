@@ -91,7 +91,7 @@ class Replay(LineChecks):
         self.requests: str | None = d.get("clients")  # the action that takes requests of clients
         self.last_sent: dict[str, tuple[int, int]] = {}  # node → (start, number) of its last message
         self.simulated = d.get("at") == 0
-        self.lossy = not self.simulated and not d.get("format")
+        self.may_lack_steps = not self.simulated and not d.get("format")
         self.times: dict[tuple[str, Any], float] = {}
         self.counts: Counter[str] = Counter()
 
@@ -255,7 +255,7 @@ class Replay(LineChecks):
         received = self._received(d.get("received"), node, d.get("clock"))
         whole = self._full_message(received) if received else None
         step, messages = self._take(steps, d, node, received, whole)
-        if kind == "restart" and self.lossy and (told := self._unrecorded_state(d, node)):
+        if kind == "restart" and self.may_lack_steps and (told := self._unrecorded_state(d, node)):
             before = self._continue_from(node, told)
             f, step = self.follower, next(s for s in self.steps[node.process, step.action.name])
         if d["action"] == self.requests:

@@ -51,7 +51,7 @@ class SentMessages:
 
     def __init__(self, nodes: Iterable[str]) -> None:
         self.nodes = list(nodes)
-        self.packed = f"{len(self.nodes)}q"
+        self.clock_format = f"{len(self.nodes)}q"
         self.rows: dict[str, Columns] = {}  # NODE.START → its messages
         self.kinds: dict[tuple[str, str], int] = {}  # (message, target) → its number
         self.named: list[tuple[str, str]] = []  # number → (message, target)
@@ -112,9 +112,9 @@ class SentMessages:
     def pack(self, clock: Any) -> bytes:
         """A vector clock as bytes, for `add`; zeros if it is not a valid clock."""
         try:
-            return struct.pack(self.packed, *[clock.get(n, 0) for n in self.nodes])
+            return struct.pack(self.clock_format, *[clock.get(n, 0) for n in self.nodes])
         except (AttributeError, struct.error):
-            return bytes(struct.calcsize(self.packed))
+            return bytes(struct.calcsize(self.clock_format))
 
     def remove(self, mid: str) -> None:
         """Removes a message that is no longer in flight."""

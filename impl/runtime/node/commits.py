@@ -43,7 +43,7 @@ class Commits:
     def _commit(self) -> None:
         batch, self.batch, self.scheduled = self.batch, Batch(), False
         lines = self.recording.lines(batch)
-        if batch.persist or batch.inbox or batch.handled or batch.outbox or self.disk.counted:
+        if batch.persist or batch.inbox or batch.handled or batch.outbox or self.disk.changed_counters:
             self.disk.commit(batch)
         else:
             self.batch.acknowledged = batch.acknowledged  # not worth a sync: defer to the next batch

@@ -86,7 +86,7 @@ class Disk:
             full = getattr(why, "sqlite_errorcode", 0) & 0xFF in DISK_ERRORS
             raise Unreadable(f"{path} cannot be used: {why}", full) from None
         self.counters: dict[str, int] = dict(self.db.execute("select name, value from counters"))
-        self.counted: set[str] = set()  # counters to write with the next batch
+        self.changed_counters: set[str] = set()  # counters to write with the next batch
         self.sequences: dict[str, tuple[Value, ...]] = {}  # sequences as they are on disk
         self.maps: dict[str, Map] = {}  # maps as they are on disk
 
@@ -120,7 +120,7 @@ class Disk:
         new = self.counters.get(name, 0) + 1 if value is None else value
         if new != self.counters.get(name):
             self.counters[name] = new
-            self.counted.add(name)
+            self.changed_counters.add(name)
         return new
 
     def counter(self, name: str) -> int:
@@ -175,8 +175,10 @@ class Disk:
         self.db.executemany("delete from outbox where target = ? and number <= ?", list(batch.acknowledged.items()))
         if batch.lines:
             self.db.execute("insert or replace into recorded values (1, ?, ?, ?)", batch.lines)
-        self.db.executemany("insert or replace into counters values (?, ?)", [(n, self.counters[n]) for n in self.counted])
-        self.counted.clear()
+        self.db.executemany(
+            "insert or replace into counters values (?, ?)", [(n, self.counters[n]) for n in self.changed_counters]
+        )
+        self.changed_counters.clear()
         self.db.execute("commit")
 
     def _write(self, name: str, v: Value) -> bytes:

@@ -26,9 +26,9 @@ class Recording:
 
     def __init__(self, core: Core, recorder: Recorder | None, journal: Journal | None) -> None:
         self.core, self.recorder, self.journal = core, recorder, journal
-        self.repeats = recorder is not None and core.plan.network == "set"
+        self.omits_repeats = recorder is not None and core.plan.network == "set"
         self.unchanged: dict[Any, tuple[Envelope, ...]] = {}  # steps since the last change of the state → their messages
-        self.mark: tuple[dict[str, int], int] = ({}, 0)  # vector clock and message counter after the last recorded step
+        self.last_recorded: tuple[dict[str, int], int] = ({}, 0)  # vector clock and message counter after the last recorded step
 
     def boot(self, disk: Disk) -> tuple[int, State | None]:
         """Opens the record.  Returns the number of starts, and the variables on disk."""
@@ -53,16 +53,16 @@ class Recording:
         """The step as it takes effect, and whether to record it.  A repeated step gets the messages of the first one."""
         if ready.changed:
             self.unchanged.clear()
-        elif self.repeats and ready.request is None and ready.action.action.kind not in ("start", "restart"):
+        elif self.omits_repeats and ready.request is None and ready.action.action.kind not in ("start", "restart"):
             e = ready.received
             key = id(ready.action), ready.params, ready.choices, e and (e.source, e.message, e.fields)
             if (before := self.unchanged.get(key)) is not None:
-                self.core.clock, self.core.sent = self.mark
+                self.core.clock, self.core.sent = self.last_recorded
                 return replace(ready, send=before, clock=self.core.clock), False
             if len(self.unchanged) >= MAX_REMEMBERED:
                 self.unchanged.clear()
             self.unchanged[key] = ready.send
-        self.mark = self.core.clock, self.core.sent
+        self.last_recorded = self.core.clock, self.core.sent
         return ready, True
 
     def lines(self, batch: Batch) -> bytes:

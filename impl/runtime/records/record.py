@@ -49,7 +49,7 @@ BATCH = 32  # steps encoded at a time, while their values are still in the CPU c
 TIMER = '"timer"'
 
 
-class Common(NamedTuple):
+class ConstantParts(NamedTuple):
     """The constant parts of the lines of one action of one node, for one set of persisted variables."""
 
     head: str
@@ -73,7 +73,7 @@ class Recorder:
         types = {n: v.type.val if v.keyed and isinstance(v.type, MapOf) else v.type for n, v in own}
         self.variables = {n: self.encoders.variable(n, t) for n, t in types.items()}
         self.last: dict[str, dict[str, Any]] = {n: {} for n in plan.addresses}  # node → variable → last recorded value
-        self.common: dict[tuple[Any, ...], Common] = {}
+        self.constant_parts: dict[tuple[Any, ...], ConstantParts] = {}
         self.contents: dict[int, tuple[str, str, Any]] = {}  # id of a message's fields → its name, its text, the fields
 
     def begin(self, at: float, **more: Any) -> None:
@@ -130,7 +130,7 @@ class Recorder:
 
     def _step(self, n: int, r: Ready) -> str:
         key = r.node, id(r.action), *r.persist
-        head, varies, spontaneous, persisted, last = self.common.get(key) or self._common(key, r)
+        head, varies, spontaneous, persisted, last = self.constant_parts.get(key) or self._constant_parts(key, r)
         if varies:
             head += self._varying(r, last)
         if e := r.received:
@@ -154,7 +154,7 @@ class Recorder:
             f'"state":{{{state}}}}}\n'
         )
 
-    def _common(self, key: tuple[Any, ...], r: Ready) -> Common:
+    def _constant_parts(self, key: tuple[Any, ...], r: Ready) -> ConstantParts:
         a = r.action.action
         event = a.kind if a.kind in ("start", "restart") else "step"
         head = text({"node": r.node, "event": event, "action": a.name})[1:-1] + ","
@@ -163,8 +163,8 @@ class Recorder:
             head += '"params":{},"choices":[],'
         elif r.params and id(r.action) not in self.params:
             self.params[id(r.action)] = self.encoders.fields(r.action.params)
-        found = Common(head, varies, a.kind == "action", text(sorted(r.persist)), self.last[r.node])
-        self.common[key] = found  # the id of an action stays valid: the plan keeps all actions
+        found = ConstantParts(head, varies, a.kind == "action", text(sorted(r.persist)), self.last[r.node])
+        self.constant_parts[key] = found  # the id of an action stays valid: the plan keeps all actions
         return found
 
     def _varying(self, r: Ready, last: dict[str, Any]) -> str:

@@ -20,7 +20,7 @@ from spectrace.impl.runtime.simulation.clients import LEASE_TIME, Client
 from spectrace.impl.runtime.simulation.simulator import Node, Simulation
 from spectrace.impl.runtime.store.kv import Command, Machine, Replica
 
-OFTEN, SELDOM = 0.3, 0.03  # probabilities of bugs that do not always occur
+HIGH_PROBABILITY, LOW_PROBABILITY = 0.3, 0.03  # probabilities of bugs that do not always occur
 
 # ── the disk ─────────────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -42,7 +42,7 @@ class LostWrite(Simulation):
     def _complete(self, node: Node, ready: Ready, send: bool = True) -> None:
         before = node.disk
         super()._complete(node, ready, send)
-        if before is not None and self.rng.random() < OFTEN:
+        if before is not None and self.rng.random() < HIGH_PROBABILITY:
             node.disk = before
 
 
@@ -118,7 +118,7 @@ class AlteredMessage(Simulation):
 
     def _arrive(self, e: Envelope) -> None:
         at = self.rng.randrange(len(e.fields)) if e.fields else 0
-        if e.source != e.target and self.rng.random() < SELDOM:
+        if e.source != e.target and self.rng.random() < LOW_PROBABILITY:
             e = replace(e, fields=(*e.fields[:at], *map(altered, e.fields[at : at + 1]), *e.fields[at + 1 :]))
         super()._arrive(e)
 
@@ -129,7 +129,7 @@ class WrongNode(Simulation):
     def _arrive(self, e: Envelope) -> None:
         kind = self.plan.addresses[e.target].process
         others = [a.name for a in self.plan.addresses.values() if a.process == kind and a.name not in (e.target, e.source)]
-        if others and self.rng.random() < SELDOM:
+        if others and self.rng.random() < LOW_PROBABILITY:
             e = replace(e, target=self.rng.choice(others))
         super()._arrive(e)
 
@@ -141,7 +141,7 @@ class VoteCountedTwice(Simulation):
         super()._arrive(e)
         kind = self.plan.addresses[e.source].process
         others = [a for a in self.plan.addresses.values() if a.process == kind and a.name not in (e.target, e.source)]
-        if others and self.rng.random() < OFTEN:
+        if others and self.rng.random() < HIGH_PROBABILITY:
             a = self.rng.choice(others)
             super()._arrive(replace(e, source=a.name, sender=a.party))
 
@@ -151,7 +151,7 @@ class DeliveredTwice(Simulation):
 
     def _arrive(self, e: Envelope) -> None:
         super()._arrive(e)
-        if self.plan.reliable and self.rng.random() < SELDOM:
+        if self.plan.reliable and self.rng.random() < LOW_PROBABILITY:
             self.after(self.delay(), super()._arrive, e)
 
 
@@ -173,7 +173,7 @@ class Interleaved(Core):
     before: dict[str, Any] | None = None
 
     def _run(self, action: Any, state: Any, params: Any, e: Envelope | None) -> Ready | None:
-        stale = self.before if e is not None and self.before is not None and self.rng.random() < OFTEN else state
+        stale = self.before if e is not None and self.before is not None and self.rng.random() < HIGH_PROBABILITY else state
         now = self.state
         ready = super()._run(action, stale, params, e)
         self.before = now if ready is not None and now else self.before
@@ -185,7 +185,7 @@ class HalfAStep(Core):
 
     def _ready(self, action: Any, way: Taken, params: Any, e: Envelope | None) -> Ready:
         changed = [v for v, x in way.state.items() if self.state.get(v, x) != x]
-        if e is not None and len(changed) > 1 and self.rng.random() < OFTEN:
+        if e is not None and len(changed) > 1 and self.rng.random() < HIGH_PROBABILITY:
             way = replace(way, state={**way.state, changed[-1]: self.state[changed[-1]]})
         return super()._ready(action, way, params, e)
 
@@ -195,7 +195,7 @@ class FalseGuard(Simulation):
 
     def _expire(self, node: Node, name: str, number: int) -> None:
         core = node.core
-        if core is None or node.writing or self.rng.random() > OFTEN:
+        if core is None or node.writing or self.rng.random() > HIGH_PROBABILITY:
             super()._expire(node, name, number)
             return
         action = self._unguarded(core, name)

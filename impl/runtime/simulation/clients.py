@@ -101,7 +101,7 @@ class Client:
         s = self.simulation
         if self.current is None or self.number != number:
             return
-        self.asked = self.asked or [self.rng.choice(names) for names in self._able()]
+        self.asked = self.asked or [self.rng.choice(names) for names in self._nodes_by_role()]
         for role in range(len(self.asked)):
             self._ask(number, role)
         s.after(RETRY_INTERVAL * self.rng.uniform(0.2, 1.0), self._repeat, number)
@@ -118,7 +118,7 @@ class Client:
             answer, refuse = partial(self._reply, number), partial(self._refuse, number, role, target)
             s.after(s.delay(), s.request, target, self.command(), answer, refuse)
 
-    def _able(self) -> list[list[str]]:
+    def _nodes_by_role(self) -> list[list[str]]:
         """The nodes that execute commands, and those that accept them, if these are different processes."""
         plan = self.simulation.plan
         service = plan.protocol.service
@@ -134,7 +134,7 @@ class Client:
 
     def _refused(self, number: int, role: int, node: str) -> None:
         if self.current is not None and self.number == number and self.asked and self.asked[role] == node:
-            others = [name for name in self._able()[role] if name != node]
+            others = [name for name in self._nodes_by_role()[role] if name != node]
             if others:
                 self.asked[role] = self.rng.choice(others)
                 self._ask(number, role)

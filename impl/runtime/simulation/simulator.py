@@ -102,8 +102,8 @@ class Simulation:
         self.clients = [self.make_client(f"client{i}", self, rng, workload) for i, rng in enumerate(sources, 1)]
         self.monitor = LockMonitor(self.clients, self.violated)
         self.states: States | None = None  # set by a caller that wants all states
-        self.led: set[str] = set()  # the leaders at the last leader crash; cleared when another node leads
-        self.led_until = 0.0  # time of that crash
+        self.former_leaders: set[str] = set()  # the leaders at the last leader crash; cleared when another node leads
+        self.leader_crashed_at = 0.0  # time of that crash
 
     def run(self, duration: float) -> Outcome:
         """Runs for some simulated seconds, or until a property is violated."""
@@ -235,9 +235,9 @@ class Simulation:
             self.outcome.finding = finding
         if self.shadow and self.states:
             self.states.step(ready, self.shadow.state)
-        if self.led and node.address.name not in self.led and self.leads(node):
-            self.led = set()
-            self.outcome.leaderless.append(self.now - self.led_until)
+        if self.former_leaders and node.address.name not in self.former_leaders and self.leads(node):
+            self.former_leaders = set()
+            self.outcome.leaderless.append(self.now - self.leader_crashed_at)
         for name in self.resets.get((node.address.process, ready.name), ()) if node.core else ():
             self._arm(node, name)
         for e in ready.send if send else ():
@@ -376,7 +376,7 @@ class Simulation:
         self.after(self.rng.expovariate(1 / self.faults.leader), self._crash_leader)
         leaders = [n for n in self.nodes.values() if n.disk is not None and self.leads(n)]
         if leaders:
-            self.led, self.led_until = {n.address.name for n in leaders}, self.now
+            self.former_leaders, self.leader_crashed_at = {n.address.name for n in leaders}, self.now
             self.crash(self.rng.choice(leaders))
 
     def leads(self, node: Node) -> bool:

@@ -158,7 +158,7 @@ class Session:
         node.sendall(frame(request))
         while True:
             try:
-                number, done, result = DECODER.decode(_exactly(node, int.from_bytes(_exactly(node, 4), "big")))
+                number, done, result = DECODER.decode(_receive_exactly(node, int.from_bytes(_receive_exactly(node, 4), "big")))
             except (msgspec.DecodeError, ValueError, TypeError):  # another program listens there
                 raise EOFError from None
             if number == request[1]:
@@ -171,7 +171,7 @@ class Session:
         return done, result
 
 
-def _exactly(node: socket.socket, n: int) -> bytes:
+def _receive_exactly(node: socket.socket, n: int) -> bytes:
     data = b""
     while len(data) < n:
         more = node.recv(n - len(data))
