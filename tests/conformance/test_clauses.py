@@ -1,4 +1,4 @@
-"""Properties in clauses say what the definition says, however the states before were."""
+"""Incremental checks of properties agree with the definition, whichever states were checked before."""
 
 from __future__ import annotations
 
@@ -82,7 +82,7 @@ def changes(state: State, rng: random.Random) -> Iterator[State]:
         yield state
 
 
-def test_they_say_what_the_definition_says(instance: Instance) -> None:
+def test_clauses_agree_with_the_definition(instance: Instance) -> None:
     (p,) = instance.properties
     properties = Properties(Valuations(instance), [])
     assert any(c.scan or c.prefix for c in properties.clauses) or "moves" in p.name
@@ -95,7 +95,7 @@ def test_they_say_what_the_definition_says(instance: Instance) -> None:
             want = bool(evaluate(p.expr, {}, World(instance, at, then)))
         except Fault:
             want = False
-        last = before if seen[True] % 3 or p.kind == "step" else None  # now and then as if nothing were known
+        last = before if seen[True] % 3 or p.kind == "step" else None  # sometimes check all rows, as for an initial state
         found = properties.breach(last, after)
         if want or last is None or p.kind == "step":
             assert (found is None) == want
@@ -104,7 +104,7 @@ def test_they_say_what_the_definition_says(instance: Instance) -> None:
     assert seen[True] > 50 and seen[False] > 50
 
 
-def test_an_invariant_with_a_sum_is_not_brief(tmp_path: Path) -> None:
+def test_an_invariant_with_a_sum_is_not_cheap(tmp_path: Path) -> None:
     file = tmp_path / "logs.spec"
     file.write_text(SPEC.format(properties="invariant P: forall a: Node. sum(x for x in {i for i in indices(log[a])}) <= 50"))
     i = bind(load(str(file)), "three")
@@ -114,5 +114,5 @@ def test_an_invariant_with_a_sum_is_not_brief(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("a", "b", "n"), [("", "", 0), ("ab", "ab", 2), ("ab", "abc", 2), ("xbc", "abc", 0), ("abcd", "abxd", 2)]
 )
-def test_common(a: str, b: str, n: int) -> None:
+def test_common_prefix_length(a: str, b: str, n: int) -> None:
     assert common(tuple(a), tuple(b)) == common(tuple(b), tuple(a)) == n

@@ -23,13 +23,13 @@ def test_exit_codes(capsys: Any, tmp_path: Path) -> None:
     assert run(["validate", "two_phase_commit", str(GOOD)]) == 0
     assert run(["validate", "two_phase_commit", str(BAD), "--coverage"]) == 14
     assert "actions taken" in capsys.readouterr().out
-    lonely = tmp_path / "lonely.ndjson"
-    lonely.write_bytes(GOOD.read_bytes())
-    assert run(["validate", "two_phase_commit", str(lonely)]) == 0  # by the binding that is shipped with the spec
-    assert run(["validate", "peterson", str(lonely)]) == 1
+    without_binding = tmp_path / "lonely.ndjson"
+    without_binding.write_bytes(GOOD.read_bytes())
+    assert run(["validate", "two_phase_commit", str(without_binding)]) == 0  # by the binding that is shipped with the spec
+    assert run(["validate", "peterson", str(without_binding)]) == 1
     assert "there is no binding.toml" in capsys.readouterr().err
-    assert run(["validate", "two_phase_commit", str(lonely), "--binding", BINDING]) == 0
-    assert run(["validate", "two_phase_commit", str(lonely), "--binding", BINDING, "-i", "nothing"]) == 1
+    assert run(["validate", "two_phase_commit", str(without_binding), "--binding", BINDING]) == 0
+    assert run(["validate", "two_phase_commit", str(without_binding), "--binding", BINDING, "-i", "nothing"]) == 1
 
 
 def test_json(capsys: Any) -> None:
@@ -56,7 +56,7 @@ def test_standard_input(capsys: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     assert "<stdin>:7" in capsys.readouterr().out
 
 
-def test_an_initial_state_that_violates_an_invariant_is_no_good_beginning(capsys: Any, tmp_path: Path) -> None:
+def test_an_initial_state_that_violates_an_invariant_is_rejected(capsys: Any, tmp_path: Path) -> None:
     spec, states, log, binding = (tmp_path / n for n in ("up.spec", "up.itf.json", "up.ndjson", "binding.toml"))
     spec.write_text("""protocol up
 
@@ -113,7 +113,7 @@ def test_itf(capsys: Any, tmp_path: Path) -> None:
 
 
 def test_itf_of_other_tools(capsys: Any, tmp_path: Path) -> None:
-    """Enums as variants, functions of texts as records, and what a tool tells of itself, as Quint and Apalache write them."""
+    """Quint and Apalache write enums as variants and functions over strings as records, and add variables of their own."""
     file = tmp_path / "walk.itf"
 
     def rms(**other: str) -> dict[str, Any]:

@@ -1,5 +1,4 @@
-"""Events out of text logs: what rules give, what lines teach, pairs and the order between logs, mistakes; ZooKeeper's rules on
-lines of its logs."""
+"""`spectrace extract`: fields, `learn`, pairs of messages, the order between logs, encodings and mistakes."""
 
 from __future__ import annotations
 
@@ -74,7 +73,7 @@ def test_events_of_two_logs(folder: Path) -> None:
     assert told == [
         (2, "a", "Send", 255, "b", "m1", "a.log:3"),  # before its receipt, though b's log comes first
         (3, "b", "Recv", 255, None, "m1", "b.log.gz:1"),
-        (4, "a", "Send", 1, None, None, "a.log:4"),  # nobody has said who 8 is
+        (4, "a", "Send", 1, None, None, "a.log:4"),  # no line has named peer 8
         (5, "b", "Send", 2, "a", "m2", "b.log.gz:3"),
         (6, "a", "Recv", 2, None, "m2", "a.log:5"),
     ]
@@ -114,7 +113,7 @@ def test_mistakes(folder: Path, old: str, new: str, said: str) -> None:
     assert said in why.value.text
 
 
-def test_what_cannot_be_read(folder: Path) -> None:
+def test_a_missing_log(folder: Path) -> None:
     with pytest.raises(Mistake, match="no such file"):
         events(folder, "c.log")
 
@@ -153,7 +152,7 @@ def test_zookeepers_lines(tmp_path: Path) -> None:
     ]
 
 
-# ── logs as they are ──
+# ── encodings, file names and times ──
 
 PLAIN = r"""
 line = '^(?P<time>\S+) (?P<level>[A-Z]+) (?P<text>.*)$'
@@ -170,7 +169,7 @@ LOG = (
 )
 
 
-def plainly(folder: Path, logs: dict[str, bytes], rules: str = PLAIN) -> list[dict[str, Any]]:
+def extracted(folder: Path, logs: dict[str, bytes], rules: str = PLAIN) -> list[dict[str, Any]]:
     (folder / "rules.toml").write_text(rules)
     for name, content in logs.items():
         (folder / name).parent.mkdir(exist_ok=True, parents=True)
@@ -183,7 +182,7 @@ def plainly(folder: Path, logs: dict[str, bytes], rules: str = PLAIN) -> list[di
 @pytest.mark.parametrize("pack", [bytes, gzip.compress])
 def test_encodings(tmp_path: Path, encoding: str, end: str, pack: Any) -> None:
     content = pack(LOG.replace("\n", end).encode(encoding))
-    _, *found = plainly(tmp_path, {"n1.log": content})  # packed or not, whatever it is called
+    _, *found = extracted(tmp_path, {"n1.log": content})  # compression is detected by content, not by name
     assert [(e["node"], e["ts"], e["who"], e["n"], e["at"]) for e in found] == [
         ("1", 1795613711.5, "Müller", 17, "n1.log:1"),
         ("1", 1795613713.0, "Roy", 3, "n1.log:3"),
@@ -202,16 +201,16 @@ def test_encodings_of_the_rules(tmp_path: Path, encoding: str, end: str) -> None
         read_rules(file)
 
 
-def test_an_encoding_that_is_named(tmp_path: Path) -> None:
-    _, *found = plainly(tmp_path, {"n1.log": "1 A user Ørsted has 1\n".encode("cp865")}, 'encoding = "cp865"\n' + PLAIN)
+def test_an_encoding_in_the_rules(tmp_path: Path) -> None:
+    _, *found = extracted(tmp_path, {"n1.log": "1 A user Ørsted has 1\n".encode("cp865")}, 'encoding = "cp865"\n' + PLAIN)
     assert [e["who"] for e in found] == ["Ørsted"]
     with pytest.raises(Mistake, match=r"rules.toml:1: `klingon` is no encoding"):
-        plainly(tmp_path, {}, 'encoding = "klingon"\n' + PLAIN)
+        extracted(tmp_path, {}, 'encoding = "klingon"\n' + PLAIN)
 
 
 def test_folders_that_name_the_node(tmp_path: Path) -> None:
     logs = {f"x/n{i}/raft.log": f"{5 - i} INFO user u has {i}\n".encode() for i in (1, 2)}
-    _, *found = plainly(tmp_path, logs)
+    _, *found = extracted(tmp_path, logs)
     assert [(e["node"], e["at"]) for e in found] == [("2", "n2/raft.log:1"), ("1", "n1/raft.log:1")]
 
 
@@ -228,20 +227,20 @@ def test_a_log_from_standard_input(tmp_path: Path) -> None:
         assert (b"standard input has no name" in done.stderr) if code else (json.loads(done.stdout.splitlines()[1])["node"] == 7)
 
 
-def test_a_time_that_is_made(tmp_path: Path) -> None:
+def test_a_time_from_an_expression(tmp_path: Path) -> None:
     rules = PLAIN.replace("zone =", "time = \"'2026 ' + time\"\ntime_format = '%Y %H:%M:%S'\nzone =")
-    _, e = plainly(tmp_path, {"n1.log": b"13:35:11 INFO user u has 1\n"}, rules)
+    _, e = extracted(tmp_path, {"n1.log": b"13:35:11 INFO user u has 1\n"}, rules)
     assert e["ts"] == 1767274511.0
     rules = PLAIN.replace("zone =", 'time = "int(time, 16) / 1000"\nzone =')
-    assert plainly(tmp_path, {"n1.log": b"ff INFO user u has 1\n"}, rules)[1]["ts"] == 0.255
-    assert "ts" not in plainly(tmp_path, {"n1.log": b"ff INFO user u has 1\n"}, PLAIN.replace("<time>", "<no>"))[1]
+    assert extracted(tmp_path, {"n1.log": b"ff INFO user u has 1\n"}, rules)[1]["ts"] == 0.255
+    assert "ts" not in extracted(tmp_path, {"n1.log": b"ff INFO user u has 1\n"}, PLAIN.replace("<time>", "<no>"))[1]
 
 
 def test_several_patterns(tmp_path: Path) -> None:
-    """`line` may be one of several; of a list in `match` all are looked for, in whatever order they stand."""
+    """One pattern of `line` must match.  All patterns of a list in `match` must, in any order."""
     rules = PLAIN.replace("line = ", r"line = ['^(?P<text>user .*) at (?P<time>\d+)$', ").replace("$'\nfile", "$']\nfile")
     rules = rules.replace("'^user (?P<who>\\w+) has (?P<n>\\d+)'", r"['user (?P<who>\w+)', 'has (?P<n>\d+)']")
-    _, *found = plainly(tmp_path, {"n1.log": b"user a has 1 at 7\n8 INFO has 2, user b\n"}, rules)
+    _, *found = extracted(tmp_path, {"n1.log": b"user a has 1 at 7\n8 INFO has 2, user b\n"}, rules)
     assert [(e["who"], e["n"], e["ts"]) for e in found] == [("a", 1, 7), ("b", 2, 8)]
 
 
@@ -257,17 +256,17 @@ def test_several_patterns(tmp_path: Path) -> None:
 def test_finding_nothing_is_a_mistake(tmp_path: Path, old: str, new: str, said: str) -> None:
     assert old in PLAIN
     with pytest.raises(Mistake, match=said):
-        plainly(tmp_path, {"n1.log": LOG.encode()}, PLAIN.replace(old, new))
+        extracted(tmp_path, {"n1.log": LOG.encode()}, PLAIN.replace(old, new))
 
 
-def test_where_there_is_nothing_nothing_is_found(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_empty_logs_are_a_mistake(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(Mistake, match=r"there is nothing in n1\.log, n2\.log"):
-        plainly(tmp_path, {"n1.log": b"", "n2.log": b"\n \r\n"})
+        extracted(tmp_path, {"n1.log": b"", "n2.log": b"\n \r\n"})
     assert run(["extract", str(tmp_path / "rules.toml"), str(tmp_path / "n1.log")]) == 1
     assert "there is nothing in n1.log" in capsys.readouterr().err
 
 
-def test_a_pattern_that_takes_for_ever(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_slow_pattern_is_stopped(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(regex, "TIMER_SECONDS", 0.025)
     monkeypatch.setattr(regex, "SEARCH_SECONDS", 0.05)
     line = b"1 INFO user u has 1\n1 INFO " + b"a" * 60 + b"!\n"
@@ -276,16 +275,16 @@ def test_a_pattern_that_takes_for_ever(tmp_path: Path, monkeypatch: pytest.Monke
         ("(?P<text>.*)$", "(?P<text>(\\w+ ?)+)$"),
     ):
         with pytest.raises(Mistake, match=r"^n1.log:2: .*rules.toml:\d+: the regular expression `.*` takes too long"):
-            plainly(tmp_path, {"n1.log": line}, PLAIN.replace(old, new, 1))
+            extracted(tmp_path, {"n1.log": line}, PLAIN.replace(old, new, 1))
 
 
-def test_what_lines_teach_costs_the_same_for_each(tmp_path: Path) -> None:
-    """Later lines change a table, and nothing that was given before."""
+def test_learning_does_not_change_earlier_events(tmp_path: Path) -> None:
+    """An event that gives a table of `learn` gets a copy."""
     rules = (
         PLAIN
         + "learn = { all = { key = 'who', value = 'n' } }\n"
         + "[[event]]\nmatch = { text = '^tell' }\ngive = { ev = \"'all'\", all = 'all' }"
     )
     lines = "1 A user a has 1\n2 A tell\n3 A user b has 2\n4 A tell\n"
-    found = [e["all"] for e in plainly(tmp_path, {"n1.log": lines.encode()}, rules) if e["ev"] == "all"]
+    found = [e["all"] for e in extracted(tmp_path, {"n1.log": lines.encode()}, rules) if e["ev"] == "all"]
     assert found == [{"a": "1"}, {"a": "1", "b": "2"}]

@@ -1,4 +1,4 @@
-"""What a binding can say, one thing at a time, on a small spec: nodes with a counter that tell each other."""
+"""The features of bindings, one at a time, on a small spec: nodes that send each other their counters."""
 
 from __future__ import annotations
 
@@ -121,9 +121,9 @@ def recv(node: str, src: str, k: int, mid: int, **more: Any) -> dict[str, Any]:
     return {"ev": "recv", "node": node, "src": src, "k": k, "id": mid, **more}
 
 
-def line(said: Answer) -> int:
-    assert said.result.verdict == "reject" and said.result.stopped
-    return said.result.stopped.event.lines[0].number
+def line(answer: Answer) -> int:
+    assert answer.result.verdict == "reject" and answer.result.stopped
+    return answer.result.stopped.event.lines[0].number
 
 
 def test_partial_observation(run: Any) -> None:
@@ -143,11 +143,11 @@ def test_messages_by_id(run: Any, network: str) -> None:
 
 
 @pytest.mark.parametrize("network", ["set", "bag capacity 2", "fifo capacity 2"])
-def test_an_id_is_that_of_one_message(run: Any, network: str) -> None:
+def test_two_messages_in_flight_cannot_share_an_id(run: Any, network: str) -> None:
     lines = [up("a", 1), tell("a", "b", 1, 7), up("a", 2)]
     other = [*lines, tell("a", "b", 2, 7), recv("b", "a", 2, 7)]
-    said = run(other, IDS, RULES, network=network)
-    assert line(said) == 4 and "the id 7 is that of" in "\n".join(said.lines(False))
+    answer = run(other, IDS, RULES, network=network)
+    assert line(answer) == 4 and "the id 7 is that of" in "\n".join(answer.lines(False))
     again = [*lines, recv("b", "a", 1, 7), tell("a", "b", 2, 7), recv("b", "a", 2, 7)]
     assert run(again, IDS, RULES, network=network).exit == (14 if network == "set" else 0)
     assert run([*lines[:2], tell("a", "b", 1, 7), recv("b", "a", 1, 7)], IDS, RULES, network=network).exit == 0
@@ -163,12 +163,12 @@ def test_an_id_is_received_as_often_as_it_was_sent(run: Any, network: str) -> No
         ([sent, got, sent, got], 0),
         ([sent, sent, got, sent, got, got, got], 7),
     ):
-        said = run(lines, IDS, RULES, network=network)
-        assert (line(said) if said.exit else 0) == wrong
+        answer = run(lines, IDS, RULES, network=network)
+        assert (line(answer) if answer.exit else 0) == wrong
 
 
 @pytest.mark.parametrize("network", ["bag capacity 3", "fifo capacity 3"])
-def test_what_was_doubled_is_received_twice(run: Any, network: str) -> None:
+def test_a_duplicated_message_is_received_twice(run: Any, network: str) -> None:
     twice = "[[silent]]\ndo = 'duplication'\nlimit = 1"
     sent, got = tell("a", "b", 0, 7), recv("b", "a", 0, 7)
     doubled = {"network": network, "faults": '["duplication"]'}
@@ -180,7 +180,7 @@ def test_what_was_doubled_is_received_twice(run: Any, network: str) -> None:
     assert line(run([sent, *other], IDS, RULES, twice, **doubled)) == 3
 
 
-def test_an_id_may_be_anything(run: Any) -> None:
+def test_an_id_may_be_any_json_value(run: Any) -> None:
     for mid in ([1, 2], {"a": 1}, "x", 1.5, True):
         good = [tell("a", "b", 0, mid), recv("b", "a", 0, mid)]  # type: ignore[arg-type]
         assert run(good, IDS, RULES).exit == 0
@@ -210,7 +210,7 @@ def test_several_lines_are_one_event(run: Any) -> None:
     assert line(run(lines, RULES, "[group]\nby = 't'", more)) == 1
 
 
-def test_from_a_line_to_a_line_is_one_event(run: Any) -> None:
+def test_lines_from_begin_to_end_are_one_event(run: Any) -> None:
     lines = [
         {"ev": "up", "node": "a"},
         {"ev": "up", "node": "b"},
@@ -232,15 +232,15 @@ def test_one_line_is_several_steps(run: Any) -> None:
 
 
 def test_a_line_may_send_thousands_of_messages(run: Any) -> None:
-    """To whom is said by the lines alone, and in another order: neither all orders nor all choices are tried."""
+    """Only the log gives the receivers.  The search must not try all their orders or combinations."""
     send = "id = 'id'\n[send]\neach = 'said'\nmessage = \"{ 'type': 'Told', 'n': 0 }\"\nto = 'it'\n"
     rule = "[[event]]\ndo = \"(Tell(to = 'b') | Tell(to = 'c')){len(said)}\"\n"
     assert run([{"node": "a", "said": [*["b"] * 1200, "c", "c", "b"]}], send, rule).exit == 0
     assert line(run([{"node": "a", "said": [*["b"] * 40, "c", "c", "b", "a"]}], send, rule)) == 1
 
 
-def test_what_is_defined_is_worked_out_once_a_line(run: Any) -> None:
-    """Unless it looks at `i`; and keys and sets make it quick."""
+def test_named_fields_with_comprehensions_and_rounds(run: Any) -> None:
+    """A named field is computed once for each line, unless it depends on `i`."""
     fields = "[fields]\nbys = '[2 for x in said if x in {y for y in odd}]'\nodd = '[x for x in said if last[x] % 2 == 1]'\n"
     fields += "last = '{x: k for k, x in enumerate(said)}'\nnow = 'bys[i] - 1'\n"
     rule = "[[event]]\ndo = 'Jump{len(bys)}(by = now)'\n"
@@ -256,17 +256,17 @@ def test_one_of_several_steps(run: Any) -> None:
 
 def test_silent_steps_are_bounded_and_counted(run: Any) -> None:
     quiet = '[[silent]]\ndo = "Up"\nlimit = 2\nrun = 2\n'
-    said = run([up("a", 1), up("a", 4), up("a", 5)], RULES, quiet)
-    assert said.exit == 0 and said.silent() == (2,)
+    answer = run([up("a", 1), up("a", 4), up("a", 5)], RULES, quiet)
+    assert answer.exit == 0 and answer.silent() == (2,)
     assert line(run([up("a", 1), up("a", 3), up("a", 6)], RULES, quiet)) == 3
 
 
-def test_silent_steps_come_before_what_they_are_for(run: Any) -> None:
+def test_a_silent_step_is_tried_before_a_matching_event(run: Any) -> None:
     quiet = '[[silent]]\ndo = "crash Node"\nwhen = "ev == \'recv\'"\n'
     lines = [tell("a", "b", 0, 1), up("a", 1), tell("a", "b", 1, 2), recv("b", "a", 1, 2, heard=1), recv("b", "a", 0, 1, heard=0)]
     assert line(run(lines, IDS, RULES)) == 5
-    said = run(lines, IDS, RULES, quiet, faults='["crash(Node)"]')
-    assert said.exit == 0 and said.silent() == (1,)
+    answer = run(lines, IDS, RULES, quiet, faults='["crash(Node)"]')
+    assert answer.exit == 0 and answer.silent() == (1,)
 
 
 def test_the_first_lines_give_the_initial_state(run: Any) -> None:
@@ -276,28 +276,30 @@ def test_the_first_lines_give_the_initial_state(run: Any) -> None:
     assert line(run([up("a", 1), start], RULES, rule)) == 2
 
 
-def test_what_is_not_updated_stays(run: Any) -> None:
+def test_a_missing_update_means_no_change(run: Any) -> None:
     rule = "[[event]]\nwhen = \"ev == 'maybe'\"\ndo = \"Up?\"\nafter = { 'n[self]' = { update = 'new' } }\nobserve = false\n"
     assert run([{"ev": "maybe", "node": "a", "new": 1}, {"ev": "maybe", "node": "a"}, up("a", 2)], RULES, rule).exit == 0
     assert line(run([{"ev": "maybe", "node": "a"}, up("a", 2)], RULES, rule)) == 2
-    said = run([{"ev": "maybe", "node": "a"}], RULES, rule.replace("Up?", "Up"))
-    assert line(said) == 1 and "`n[self]` is 1, but the log says that it did not change" in "\n".join(said.lines(False))
+    answer = run([{"ev": "maybe", "node": "a"}], RULES, rule.replace("Up?", "Up"))
+    assert line(answer) == 1 and "`n[self]` is 1, but the log says that it did not change" in "\n".join(answer.lines(False))
 
 
-def test_a_line_may_only_look(run: Any) -> None:
+def test_an_event_without_steps_checks_conditions(run: Any) -> None:
     rule = '[[event]]\nwhen = "ev == \'look\'"\nrequire = ["exists q: Node. sent Told(n[self]) to q"]\n'
     lines = [up("a", 1), tell("a", "b", 1, 7), {"ev": "look", "node": "a"}]
     assert run(lines, RULES, rule).exit == 0
     assert line(run([up("a", 1), {"ev": "look", "node": "a"}], RULES, rule)) == 2
 
 
-def test_a_property_is_named(run: Any, tmp_path: Path) -> None:
+def test_a_violated_property_is_named(run: Any, tmp_path: Path) -> None:
     binding = BASE.replace("FAULTS", "[]").replace("top = 50", "top = 50\nbad = 2") + RULES
     spec, log = tmp_path / "counters.spec", tmp_path / "log.ndjson"
     spec.write_text(SPEC.replace("NETWORK", "set"))
     log.write_text("".join(json.dumps(up("a", n)) + "\n" for n in (1, 2)))
-    said = validate(spectrace.load(spec), [str(log)], parse(binding))
-    assert line(said) == 2 and said.diagnosis and (said.diagnosis.about, said.diagnosis.property) == ("property", "NotBad")
+    answer = validate(spectrace.load(spec), [str(log)], parse(binding))
+    assert (
+        line(answer) == 2 and answer.diagnosis and (answer.diagnosis.about, answer.diagnosis.property) == ("property", "NotBad")
+    )
     assert validate(spectrace.load(spec), [str(log)], parse("skip = ['NotBad']\n" + binding)).exit == 0
 
 
@@ -323,25 +325,25 @@ def test_files_are_merged_by_clocks(run: Any) -> None:
 
 def test_a_file_that_contradicts_its_clocks(run: Any) -> None:
     lines = [recv("b", "a", 0, 7, **clock(1, 1)), tell("a", "b", 0, 7, **clock(1, 0))]
-    said = run(lines, IDS, RULES, "[order]\nby = 'clock'\n")
-    assert line(said) == 1 and said.diagnosis.about == "order"
+    answer = run(lines, IDS, RULES, "[order]\nby = 'clock'\n")
+    assert line(answer) == 1 and answer.diagnosis.about == "order"
     assert run(lines, IDS, RULES, "[order]\nby = 'clock'\nshuffled = true\n").exit == 0
 
 
 def test_sends_come_before_receives(run: Any) -> None:
     lines = [recv("b", "a", 0, 7), tell("a", "b", 0, 7)]
-    said = run(lines, IDS, RULES)
-    assert line(said) == 1 and said.diagnosis.about == "order"
+    answer = run(lines, IDS, RULES)
+    assert line(answer) == 1 and answer.diagnosis.about == "order"
     assert run(lines, IDS, RULES, "[order]\nby = 'pairs'\n").exit == 0
 
 
-def test_a_node_knows_the_order_of_its_own_lines(run: Any) -> None:
+def test_lines_of_one_node_are_not_reordered(run: Any) -> None:
     lines = [up("a", 2), up("a", 1), up("b", 1)]
-    said = run(lines, IDS, RULES, "[order]\nby = 'pairs'\n")
-    assert line(said) == 1 and said.diagnosis.about == "behaviour"
+    answer = run(lines, IDS, RULES, "[order]\nby = 'pairs'\n")
+    assert line(answer) == 1 and answer.diagnosis.about == "behaviour"
 
 
-def test_clocks_on_the_wall_are_not_exact(run: Any) -> None:
+def test_events_within_the_uncertainty_are_reordered(run: Any) -> None:
     lines = [recv("b", "a", 0, 7, ts=1.0), tell("a", "b", 0, 7, ts=1.002)]
     assert run(lines, IDS, RULES, "[order]\nby = 'time'\nuncertainty = 0.005\n").exit == 0
     assert run(lines, IDS, RULES, "[order]\nby = 'time'\nuncertainty = 0.001\n").exit == 14
@@ -358,16 +360,16 @@ def test_only_loose_events_may_be_late(run: Any) -> None:
     assert line(run(early, IDS, RULES, LOOSE.replace("'recv'", "'up'"))) == 1
 
 
-def test_what_waits_holds_up_its_node(run: Any) -> None:
-    """b can only go on after its receipt, and a only after it has sent."""
+def test_a_postponed_event_postpones_later_ones_of_its_node(run: Any) -> None:
+    """b's receipt and its next step both wait until a has sent the message."""
     lines = [recv("b", "a", 1, 7, ts=1.0), up("b", 1, ts=1.001), up("a", 1, ts=1.001), tell("a", "b", 1, 7, ts=1.002)]
     assert run(lines, IDS, RULES, LOOSE).exit == 0
     late = [*lines[:3], tell("a", "b", 1, 7, ts=1.009)]
-    said = run(late, IDS, RULES, LOOSE)
-    assert said.exit == 14 and line(said) == 1  # what waited, not what came when it could wait no longer
+    answer = run(late, IDS, RULES, LOOSE)
+    assert answer.exit == 14 and line(answer) == 1  # the postponed line, not the one that ended its wait
 
 
-def test_an_id_that_nobody_has_sent_yet_cannot_wait(run: Any) -> None:
+def test_the_receipt_of_an_unsent_id_is_not_postponed(run: Any) -> None:
     strict = LOOSE + "sent = \"send.id if ev == 'tell' else missing\"\nreceived = \"id if ev == 'recv' else missing\"\n"
     early = [recv("b", "a", 0, 7, ts=1.0), tell("a", "b", 0, 7, ts=1.002)]
     assert line(run(early, IDS, RULES, strict)) == 1
@@ -392,7 +394,7 @@ def test_files_are_merged_by_time_if_the_binding_says_so(run: Any) -> None:
     assert run(untimed[0][:2], IDS, RULES, "[order]\nmerge = true\n", head=head).exit == 0
 
 
-def test_what_clocks_leave_open_goes_by_time_if_the_binding_says_so(run: Any) -> None:
+def test_merge_orders_concurrent_events_by_time(run: Any) -> None:
     files = [[recv("b", "a", 0, 7, ts=3.0, vc={"b": 1})], [tell("a", "b", 0, 7, ts=2.0, vc={"a": 1})]]
     order = "[order]\nby = 'clock'\nmerge = true\n"
     for logs in (files, files[::-1]):
@@ -402,29 +404,29 @@ def test_what_clocks_leave_open_goes_by_time_if_the_binding_says_so(run: Any) ->
     assert run(later, RULES, order).exit == 0  # clocks come first
 
 
-def test_what_lines_say_of_the_same_thing_is_the_same(run: Any) -> None:
+def test_agree_rejects_lines_that_differ(run: Any) -> None:
     agree = "[[agree]]\nof = 'id'\nfield = 'what'\n"
     lines = [tell("a", "b", 0, 7, what=[1]), recv("b", "a", 0, 7), tell("a", "b", 0, 8, what=[2]), recv("b", "a", 0, 8, what=[2])]
     lines[0]["id"] = lines[0]["send"]["id"]
     lines[2]["id"] = lines[2]["send"]["id"]
     assert run(lines, IDS, RULES, agree).exit == 0
     lines[3]["what"] = [1]
-    said = run(lines, IDS, RULES, agree)
-    assert line(said) == 4 and said.diagnosis.about == "behaviour"
-    assert "`what` is [1] here, but [2] at" in said.diagnosis.reasons[0] and "log0.ndjson:3" in said.diagnosis.reasons[0]
+    answer = run(lines, IDS, RULES, agree)
+    assert line(answer) == 4 and answer.diagnosis.about == "behaviour"
+    assert "`what` is [1] here, but [2] at" in answer.diagnosis.reasons[0] and "log0.ndjson:3" in answer.diagnosis.reasons[0]
     lines.insert(2, {"header": 1, "id": 8, "what": [3]})
     assert line(run(lines, IDS, RULES, agree, head="ignore = ['has(header)']\n")) == 5
     with pytest.raises(Mistake, match="has no `fields`"):
         run(lines, IDS, RULES, agree.replace("field", "fields"))
 
 
-# ── what it says ──
+# ── diagnoses and coverage ──
 
 
 def test_a_missing_step_is_guessed(run: Any) -> None:
-    said = run([up("a", 1), up("a", 3), up("a", 4), up("a", 5)], RULES)
-    assert line(said) == 2
-    assert any("a: Up" in r for r in said.diagnosis.remedies)
+    answer = run([up("a", 1), up("a", 3), up("a", 4), up("a", 5)], RULES)
+    assert line(answer) == 2
+    assert any("a: Up" in r for r in answer.diagnosis.remedies)
 
 
 def test_coverage_counts(run: Any) -> None:
@@ -433,27 +435,27 @@ def test_coverage_counts(run: Any) -> None:
     assert data["compared"]["n[self] = n"] == 2 and data["compared"]["heard[self] = heard"] == 0
 
 
-def test_a_value_that_there_is_not_is_rejected_where_others_could_be_read(run: Any) -> None:
-    said = run([up("a", 1), up("b", 1), up("c", "one")], RULES)
-    assert line(said) == 3 and '`n`: "one" is no' in said.diagnosis.reasons[0]
+def test_an_invalid_value_is_rejected_if_earlier_ones_were_valid(run: Any) -> None:
+    answer = run([up("a", 1), up("b", 1), up("c", "one")], RULES)
+    assert line(answer) == 3 and '`n`: "one" is no' in answer.diagnosis.reasons[0]
     with pytest.raises(spectrace.Mistake, match='`n`: "one" is no'):
         run([up("a", "one")], RULES)
 
 
 def test_a_name_is_within_its_range(run: Any) -> None:
     look = "[[event]]\nwhen = \"ev == 'look'\"\nrequire = ['k >= n[self]']\n"
-    said = run([{"ev": "look", "node": "a", "k": k} for k in (1, 51)], look, names="k = 'Count = k'\n")
-    assert line(said) == 2 and "`k`: 51 is no 0..50" in said.diagnosis.reasons[0]
+    answer = run([{"ev": "look", "node": "a", "k": k} for k in (1, 51)], look, names="k = 'Count = k'\n")
+    assert line(answer) == 2 and "`k`: 51 is no 0..50" in answer.diagnosis.reasons[0]
 
 
-def test_what_is_left_open_together_is_not_tried(run: Any) -> None:
+def test_too_many_open_parameters_are_a_mistake(run: Any) -> None:
     rule = "[[event]]\nwhen = \"ev == 'leap'\"\ndo = 'Leap'\nargs = { one = 'a', two = 'b', three = 'c' }"
     assert run([{"ev": "leap", "node": "a", "n": 6, "a": 1}], rule).exit == 0
     with pytest.raises(spectrace.Mistake, match="can be taken in 125,000 ways"):
         run([{"ev": "leap", "node": "a", "n": 6}], rule)
 
 
-def test_a_packed_log_is_the_same(run: Any, tmp_path: Path) -> None:
+def test_a_compressed_log(run: Any, tmp_path: Path) -> None:
     run([up("a", 1)], RULES)
     packed = tmp_path / "log.ndjson.gz"
     packed.write_bytes(gzip.compress((tmp_path / "log0.ndjson").read_bytes()))
@@ -468,14 +470,14 @@ def test_a_last_line_that_is_cut_off_is_left_out(run: Any, tmp_path: Path) -> No
     run([up("a", 1)], RULES)
     log, binding = tmp_path / "log0.ndjson", parse(BASE.replace("FAULTS", "[]") + RULES)
     log.write_text(log.read_text() + '{"ev": "up", "no')
-    said = validate(spectrace.load(tmp_path / "counters.spec"), [str(log)], binding)
-    assert said.exit == 0 and said.data()["warnings"][0].endswith("log0.ndjson:2: this last line is cut off, and left out")
+    answer = validate(spectrace.load(tmp_path / "counters.spec"), [str(log)], binding)
+    assert answer.exit == 0 and answer.data()["warnings"][0].endswith("log0.ndjson:2: this last line is cut off, and left out")
     log.write_text(log.read_text() + "\n")
     with pytest.raises(spectrace.Mistake, match=r"log0\.ndjson:2: not JSON"):
         validate(spectrace.load(tmp_path / "counters.spec"), [str(log)], binding)
 
 
-def test_a_clock_goes_on(run: Any) -> None:
+def test_a_vector_clock_must_advance(run: Any) -> None:
     assert run([up("a", 1, **clock(-1, 0))], RULES, "[order]\nby = 'clock'\n").exit == 0  # it may begin anywhere
     lines = [up("a", 1, **clock(1, 0)), up("b", 1, **clock(0, 1)), up("b", 2, **clock(0, 1))]
     assert line(run(lines, IDS, RULES, "[order]\nby = 'clock'\n")) == 3
@@ -484,27 +486,27 @@ def test_a_clock_goes_on(run: Any) -> None:
 @pytest.mark.parametrize(
     ("a", "b", "wrong"), [((2, 0), (2, 2), 0), ((2, 0), (1, 2), 3), ((1, 1), (1, 3), 4), ((2, 0), (2, 4), 0)]
 )
-def test_a_clock_knows_what_it_knew_and_what_it_was_told(run: Any, a: Any, b: Any, wrong: int) -> None:
+def test_a_vector_clock_includes_its_predecessor_and_the_message(run: Any, a: Any, b: Any, wrong: int) -> None:
     lines = [up("b", 1, **clock(0, 1)), tell("a", "b", 0, 1, **clock(*a)), recv("b", "a", 0, 1, **clock(*b))]
-    if a == (1, 1):  # an event of b that has forgotten what b was told
+    if a == (1, 1):  # a later clock of b lacks the entry for a
         lines = [*lines, up("b", 2, **clock(0, 4))]
-    said = run(lines, IDS, RULES, "[order]\nby = 'clock'\n")
-    assert (line(said) if said.exit else 0) == wrong
-    assert not wrong or said.diagnosis.about == "order"
+    answer = run(lines, IDS, RULES, "[order]\nby = 'clock'\n")
+    assert (line(answer) if answer.exit else 0) == wrong
+    assert not wrong or answer.diagnosis.about == "order"
 
 
 def test_a_crash_or_a_loss_is_guessed(run: Any) -> None:
     lines = [tell("a", "b", 0, 1), up("a", 1), tell("a", "b", 1, 2), recv("b", "a", 1, 2, heard=1), recv("b", "a", 0, 1, heard=0)]
-    said = run([*lines, up("b", 1)], IDS, RULES)
-    assert line(said) == 5
-    assert "a step before it that left no line: b crashes and restarts" in said.diagnosis.remedies
+    answer = run([*lines, up("b", 1)], IDS, RULES)
+    assert line(answer) == 5
+    assert "a step before it that left no line: b crashes and restarts" in answer.diagnosis.remedies
     lines = [tell("a", "b", 0, 1), up("a", 1), tell("a", "b", 1, 2), recv("b", "a", 1, 2), up("b", 1)]
-    said = run(lines, IDS, RULES, network="fifo capacity 2")
-    assert line(said) == 4
-    assert any("the network loses Told(0)" in r for r in said.diagnosis.remedies)
+    answer = run(lines, IDS, RULES, network="fifo capacity 2")
+    assert line(answer) == 4
+    assert any("the network loses Told(0)" in r for r in answer.diagnosis.remedies)
 
 
-def test_a_million_messages_are_kept_cheaply() -> None:
+def test_in_flight_behaves_like_a_dict() -> None:
     from spectrace.checker.conformance.explaining.in_flight import InFlight
     from spectrace.checker.core.values import Rec
 
@@ -520,16 +522,14 @@ def test_a_million_messages_are_kept_cheaply() -> None:
 
 @pytest.mark.parametrize("network", ["set", "bag capacity 3", "fifo capacity 3"])
 @pytest.mark.parametrize(("who", "wrong"), [("b", 0), ("c", 3)])
-def test_a_message_is_received_by_whom_it_was_sent_to_also_if_no_line_says_who_acts(
-    run: Any, network: str, who: str, wrong: int
-) -> None:
+def test_the_receiver_is_inferred_from_the_message(run: Any, network: str, who: str, wrong: int) -> None:
     lines = [up("a", 1), tell("a", "b", 1, 1), {"ev": "recv", "id": 1, "k": 1, "who": who}]
     told = '[[event]]\nwhen = "ev == \'recv\'"\ndo = "receive"\nrequire = ["heard[who] == 1"]\n'
-    said = run(lines, IDS, RULES, told, network=network, names='who = "Node = who"\n')
-    assert (line(said) if said.exit else 0) == wrong
+    answer = run(lines, IDS, RULES, told, network=network, names='who = "Node = who"\n')
+    assert (line(answer) if answer.exit else 0) == wrong
 
 
-def test_who_acts_ought_to_be_said(tmp_path: Path, run: Any) -> None:
+def test_a_binding_without_self_gets_a_warning(tmp_path: Path, run: Any) -> None:
     assert not any("which process" in w for w in run([up("a", 1)], RULES).warnings())
     spec, log = tmp_path / "counters.spec", tmp_path / "log0.ndjson"
     nobody = '[sizes]\nNode = ["a"]\ntop = 9\n[[event]]\nwhen = "ev == \'up\'"\ndo = "Up"\n'
@@ -538,7 +538,7 @@ def test_who_acts_ought_to_be_said(tmp_path: Path, run: Any) -> None:
     )
 
 
-CROWD = """
+BROADCAST = """
 protocol crowd
 sort Node
 network NETWORK
@@ -552,7 +552,7 @@ process Node
 reachable Heard: exists n: Node. heard[n]
 instance three: Node = 3
 """
-CROWD_BINDING = """
+BROADCAST_BINDING = """
 [sizes]
 Node = ["a", "b", "c"]
 [names]
@@ -577,14 +577,14 @@ do = "Call"
 @pytest.mark.parametrize(
     ("node", "by", "wrong"), [("b", "a", 0), ("b", None, 0), ("c", "a", 2), ("b", "c", 2), ("b", "somebody", 0)]
 )
-def test_the_ends_of_a_message_to_all_are_those_of_its_id(
+def test_the_id_of_a_broadcast_fixes_sender_and_receiver(
     tmp_path: Path, network: str, node: str, by: str | None, wrong: int
 ) -> None:
-    (tmp_path / "crowd.spec").write_text(CROWD.replace("NETWORK", network))
+    (tmp_path / "crowd.spec").write_text(BROADCAST.replace("NETWORK", network))
     sent = [{"type": "Hello", "id": n, "to": to} for n, to in enumerate("abc")]
     got = {"type": "Hello", "id": 1, **({"by": by} if by else {})}
     (tmp_path / "log").write_text(json.dumps({"node": "a", "sent": sent}) + "\n" + json.dumps({"node": node, "got": got}))
-    said = validate(spectrace.load(tmp_path / "crowd.spec"), [str(tmp_path / "log")], parse(CROWD_BINDING, "crowd.toml"))
-    assert (line(said) if said.exit else 0) == wrong
-    if wrong and network == "set":  # in a bag each has a copy of its own, and the spec says whose
-        assert ("was sent to b" if node == "c" else "was sent by a") in "\n".join(said.lines(False))
+    answer = validate(spectrace.load(tmp_path / "crowd.spec"), [str(tmp_path / "log")], parse(BROADCAST_BINDING, "crowd.toml"))
+    assert (line(answer) if answer.exit else 0) == wrong
+    if wrong and network == "set":  # in a bag, the spec's copies name their receivers
+        assert ("was sent to b" if node == "c" else "was sent by a") in "\n".join(answer.lines(False))

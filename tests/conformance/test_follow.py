@@ -1,4 +1,4 @@
-"""`validate --follow` on a file that grows, and what `--coverage` says of guards and fields."""
+"""`validate --follow` on a file that grows, and the guards and fields in `--coverage`."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ BAD = TRACES / "two_phase_commit/rejected/early_commit.ndjson"
 COMMAND = ["validate", "two_phase_commit", "-b", str(BINDING), "--follow", "--json"]
 
 
-def test_a_rejection_is_told_at_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any) -> None:
+def test_a_rejection_is_reported_at_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any) -> None:
     log, lines = tmp_path / "log.ndjson", BAD.read_text().splitlines(keepends=True)
     log.write_text("".join(lines[:3]) + lines[3][:10])
     parts = iter([lines[3][10:], "".join(lines[4:7])])
@@ -91,7 +91,7 @@ def test_a_log_that_is_replaced_or_cut_is_no_longer_followed(
     assert "log.ndjson: after line 4: another file has its name now, or it was cut" in capsys.readouterr().out
 
 
-def test_ctrl_c_ends_with_what_is_known(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any) -> None:
+def test_ctrl_c_gives_the_verdict_so_far(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any) -> None:
     log = tmp_path / "log.ndjson"
     log.write_text("".join(GOOD.read_text().splitlines(keepends=True)[:4]) + '{"half')
     monkeypatch.setattr(time, "sleep", lambda _: signal.raise_signal(signal.SIGINT))
@@ -103,7 +103,7 @@ def test_ctrl_c_ends_with_what_is_known(tmp_path: Path, monkeypatch: pytest.Monk
     assert run([*COMMAND, "-"]) == 1
 
 
-def test_a_followed_log_ends_when_it_is_told_to(tmp_path: Path) -> None:
+def test_a_log_ends_when_follow_is_switched_off(tmp_path: Path) -> None:
     file = tmp_path / "log.ndjson"
     file.write_text('{"n":1}\n{"n":2}\n')
     log = Log(str(file))

@@ -1,4 +1,4 @@
-"""The shapes of histories that others write, and the objects that they are about."""
+"""The formats of histories that other tools write, and the choice of their objects."""
 
 from __future__ import annotations
 
@@ -72,7 +72,7 @@ def test_forms_are_read_as_json() -> None:
 
 
 @pytest.mark.parametrize("text", ["{:a 1", "{:a]}", "{:a 1 :b}", '{:a "', "[1 2", "\n\n}"])
-def test_what_is_no_edn_is_said_with_its_line(write: Any, text: str, capsys: Any) -> None:
+def test_invalid_edn_is_reported_with_its_line(write: Any, text: str, capsys: Any) -> None:
     with pytest.raises(NotEdn):
         list(forms(text))
     assert run(["linearizable", write(text)]) == 1
@@ -104,7 +104,7 @@ def test_porcupines_key_value_store(write: Any, names: tuple[str, str], ops: tup
 
 
 @pytest.mark.parametrize(("seen", "said"), [("1", "accept"), ("2", "reject")])
-def test_events_inside_of_an_object_and_what_is_called_as_a_type(write: Any, seen: str, said: str) -> None:
+def test_a_nested_history_with_operations_in_type(write: Any, seen: str, said: str) -> None:
     asked = [{"Type": "put", "Key": "k", "Value": "1"}, {"Type": "get", "Key": "k"}]
     answered = [{"Revision": 2}, {"Value": seen, "Revision": 2}]
     pairs = zip(asked, answered, strict=True)
@@ -150,7 +150,7 @@ def test_names_of_the_two_times(write: Any, begin: str, end: str) -> None:
     ("told", "later"),
     [({"type": "fail"}, "reject"), ({"status": "FAIL"}, "reject"), ({"type": "info"}, "accept"), ({"ok": False}, "accept")],
 )
-def test_what_became_of_an_operation_with_two_times(write: Any, told: dict[str, Any], later: str) -> None:
+def test_outcomes_of_operations_with_two_times(write: Any, told: dict[str, Any], later: str) -> None:
     def read(value: Any, start: int) -> dict[str, Any]:
         return {"process": 1, "f": "read", "value": value, "start": start, "end": start + 1, "type": "ok"}
 
@@ -192,7 +192,7 @@ def test_plain_fields_with_two_times(write: Any) -> None:
     assert verdict(write([{**rows[0], "start": 4, "end": 5}, rows[1]])) == "reject"
 
 
-def test_what_clients_saw_is_read_from_a_record(write: Any) -> None:
+def test_a_record_is_a_history(write: Any) -> None:
     rows: list[dict[str, Any]] = [
         {"n": 1, "event": "run", "spec": "raft", "sizes": {}, "nodes": {}},
         {"n": 2, "event": "invoke", "node": "client1", "number": 1, "op": "put", "args": ["a", "x"]},
@@ -234,7 +234,7 @@ def test_validate_with_history_is_the_same(write: Any, capsys: Any) -> None:
 
 
 @pytest.mark.parametrize("data", [b"", b"\x00\xff\x00", b"hello\n", b"\x1f\x8b\x08\x00rest", b"[1, 2]", b"{", b"5\n", b'["a"'])
-def test_what_is_no_history_is_said_so(tmp_path: Path, data: bytes, capsys: Any) -> None:
+def test_a_file_that_is_no_history_is_an_error(tmp_path: Path, data: bytes, capsys: Any) -> None:
     (tmp_path / "h").write_bytes(data)
     assert run(["linearizable", str(tmp_path / "h")]) == 1
     err = capsys.readouterr().err
@@ -249,11 +249,11 @@ def test_a_text_that_nobody_has_written_is_empty(write: Any, capsys: Any) -> Non
     ]
     file = write(json.dumps(rows))
     assert run(["linearizable", file]) == 0
-    assert run(["linearizable", file, "--object", "register"]) == 14  # where it is null; nothing goes before it
+    assert run(["linearizable", file, "--object", "register"]) == 14  # a register starts as null
     assert "get() → " in capsys.readouterr().out
 
 
-def test_a_kind_of_event_that_there_is_not(write: Any, capsys: Any) -> None:
+def test_an_unknown_kind_of_event(write: Any, capsys: Any) -> None:
     rows = [{"process": 0, "type": t, "f": "write", "value": 1} for t in ("Invoke", "OK")]
     assert run(["linearizable", write("\n".join(map(json.dumps, rows)))]) == 0
     rows[1]["type"] = "okay"
@@ -261,7 +261,7 @@ def test_a_kind_of_event_that_there_is_not(write: Any, capsys: Any) -> None:
     assert ":2: `okay` is no kind of event" in capsys.readouterr().err
 
 
-def test_edn_without_what_is_left_out(write: Any) -> None:
+def test_discarded_edn_forms_are_skipped(write: Any) -> None:
     left_out = """#_{:process 9 :type :ok :f :read :value 4}
     {:process 0 #_#_:time [1 {:a 2}] :type :invoke :f :write :value #_2 1}
     #_ #inst "2026-01-01" {:process 0 :type :ok :f :write :value 1}

@@ -1,4 +1,4 @@
-"""Logs with very many nodes, keys or messages: what keeps them quick says the same as what is plain, and shares what is large."""
+"""The data structures for logs with very many nodes or keys agree with naive ones, and copy little."""
 
 from __future__ import annotations
 
@@ -38,8 +38,8 @@ def test_layered_maps_are_maps() -> None:
     assert quick.image() == plain.image() and {**quick} == {**plain} and Map(quick) == plain and repr(quick) == repr(plain)
 
 
-def test_a_layered_map_shares_what_is_large() -> None:
-    """Of all keys, only so many are copied for one that changes as there are in a root of them."""
+def test_a_layered_map_copies_few_keys() -> None:
+    """An update copies about the square root of the number of keys, on average."""
     n = 10_000
     x: Any = Layered(dict.fromkeys(range(n), 0))
     copied = 0
@@ -50,28 +50,28 @@ def test_a_layered_map_shares_what_is_large() -> None:
     assert copied < 3 * n * n**0.5
 
 
-class Naive:
-    """What can come next, found by a look at all queues."""
+class NaiveOrder:
+    """Finds the next event by scanning all queues."""
 
     def __init__(self, by: str) -> None:
         self.by, self.queues, self.last, self.ids = by, dict[Any, deque[Event]](), dict[str, int](), set[Any]()
 
-    def able(self, e: Event) -> bool:
+    def is_ready(self, e: Event) -> bool:
         if self.by == "pairs":
             return e.data.get("got", MISSING) is MISSING or e.data["got"] in self.ids
         return all(self.last.get(n, 0) >= k or n == str(e.node) for n, k in e.clock.items())
 
     def first(self) -> Event | None:
         heads = [q[0] for q in self.queues.values() if q]
-        return min((e for e in heads if self.able(e)), key=lambda e: (e.time, e.seq), default=None)
+        return min((e for e in heads if self.is_ready(e)), key=lambda e: (e.time, e.seq), default=None)
 
-    def later(self, e: Event) -> bool:
+    def has_queued_cause(self, e: Event) -> bool:
         others = (f for q in self.queues.values() for f in q if f.clock and f.node != e.node)
         return any(f.clock[str(f.node)] <= e.clock.get(str(f.node), 0) for f in others)
 
     def forced(self) -> Event | None:
         heads = sorted((q[0] for q in self.queues.values() if q), key=lambda e: e.seq)
-        return next((e for e in heads if e.clock and not self.later(e)), heads[0] if heads else None)
+        return next((e for e in heads if e.clock and not self.has_queued_cause(e)), heads[0] if heads else None)
 
     def take(self, e: Event) -> None:
         next(q for q in self.queues.values() if q and q[0] is e).popleft()
@@ -80,8 +80,8 @@ class Naive:
             self.last[str(e.node)] = e.clock[str(e.node)]
 
 
-def told(r: random.Random, by: str) -> list[Event]:
-    """What some nodes have done and told each other; a few lines are missing, and they stand in some order."""
+def random_events(r: random.Random, by: str) -> list[Event]:
+    """Events of nodes that exchange messages.  A few are missing, and the rest may be reordered."""
     clocks: dict[int, dict[str, int]] = {n: {} for n in range(r.randint(1, 6))}
     on_way: list[tuple[int, dict[str, int]]] = []
     out = []
@@ -103,12 +103,12 @@ def told(r: random.Random, by: str) -> list[Event]:
     return out if r.random() < 0.3 else sorted(out, key=lambda e: keys[id(e)])
 
 
-def test_what_comes_next_is_what_a_look_at_everything_finds() -> None:
+def test_causal_order_agrees_with_a_naive_scan() -> None:
     forced = 0
     for seed in range(400):
         r = random.Random(seed)
         by = r.choice(["clock", "pairs"])
-        events, naive = told(r, by), Naive(by)
+        events, naive = random_events(r, by), NaiveOrder(by)
         known = CausalOrder(by, lambda d: [d["sent"]] if "sent" in d else [], lambda d: d.get("got", MISSING), True, [])
         while True:
             for _ in range(r.randint(0, 4)):

@@ -1,4 +1,4 @@
-"""Linearizability: the search against every order there is, the shapes of histories, what is said of one that is rejected."""
+"""Linearizability: the search against brute force, the formats of histories, and the report of a rejection."""
 
 from __future__ import annotations
 
@@ -65,7 +65,7 @@ def write(tmp_path: Path) -> Any:
 
 
 def effect(o: Operation, value: Any) -> tuple[bool, Any]:
-    """Does an operation fit, and what is there then?"""
+    """Whether an operation fits a register with this value, and the value after it."""
     if o.f == "read":
         return not o.known or o.answer == value, value
     if o.f == "write":
@@ -77,11 +77,13 @@ def effect(o: Operation, value: Any) -> tuple[bool, Any]:
 
 
 def by_definition(ops: list[Operation], does: Any = effect, first: Any = None) -> bool:
-    """Is there a set of operations, with all that are answered, and an order of it, that respects real time and fits?"""
-    return any(_fits(order, does, first) for n in range(len(ops) + 1) for order in permutations(ops, n) if _whole(order, ops))
+    """Is there an order of the answered operations and some others that respects real time and explains the answers?"""
+    return any(
+        _fits(order, does, first) for n in range(len(ops) + 1) for order in permutations(ops, n) if _has_all_answered(order, ops)
+    )
 
 
-def _whole(order: tuple[Operation, ...], ops: list[Operation]) -> bool:
+def _has_all_answered(order: tuple[Operation, ...], ops: list[Operation]) -> bool:
     return all(any(o is x for x in order) for o in ops if o.known)
 
 
@@ -114,8 +116,8 @@ def test_the_search_finds_an_order_if_there_is_one(ops: list[Operation]) -> None
     assert found.verdict == ("accept" if by_definition(ops) else "reject")
 
 
-def queued(o: Operation, items: Any) -> tuple[bool, Any]:
-    """`effect`, of a queue."""
+def queue_effect(o: Operation, items: Any) -> tuple[bool, Any]:
+    """`effect` for a queue."""
     if o.f == "enqueue":
         return True, (*items, o.given)
     first, rest = (items[0], items[1:]) if items else (None, ())
@@ -124,7 +126,7 @@ def queued(o: Operation, items: Any) -> tuple[bool, Any]:
 
 @st.composite
 def queues(draw: Any) -> list[Operation]:
-    """What clients saw of a queue; mostly they got what can have been there."""
+    """Histories of a queue; most are linearizable."""
     n = draw(st.integers(2, 6))
     times = draw(st.permutations(range(2 * n)))
     calls = [sorted(times[2 * i : 2 * i + 2]) for i in range(n)]
@@ -137,7 +139,7 @@ def queues(draw: Any) -> list[Operation]:
     items: Any = ()
     for o in sorted(ops, key=lambda o: o.call + draw(st.integers(0, 3))):
         o.answer = items[0] if o.f == "dequeue" and items else None
-        _, items = queued(replace(o, ret=NEVER), items)
+        _, items = queue_effect(replace(o, ret=NEVER), items)
     return sorted(ops, key=lambda o: o.call)
 
 
@@ -145,17 +147,17 @@ def queues(draw: Any) -> list[Operation]:
 def test_queues(ops: list[Operation]) -> None:
     obj = command._object("fifo_queue", ops, None, command.Initial())
     (part,) = command._parts(obj, {"": ops}, command.Initial()).values()
-    assert part.search(10**6).verdict == ("accept" if by_definition(ops, queued, ()) else "reject")
+    assert part.search(10**6).verdict == ("accept" if by_definition(ops, queue_effect, ()) else "reject")
 
 
-def written(o: Operation, text: str) -> tuple[bool, str]:
-    """`effect`, of a text to which one appends."""
+def text_effect(o: Operation, text: str) -> tuple[bool, str]:
+    """`effect` for a text with `append`."""
     return (not o.known or o.answer == text, text) if o.f == "get" else (True, o.given if o.f == "put" else text + o.given)
 
 
 @st.composite
 def texts(draw: Any) -> list[Operation]:
-    """What clients saw of a text; mostly they read what can have been there."""
+    """Histories of a text; most are linearizable."""
     n = draw(st.integers(1, 6))
     times = draw(st.permutations(range(2 * n)))
     pieces = draw(st.sampled_from([["a", "b", "c"], ["a", "b", "ab", "aba"]]))
@@ -168,19 +170,19 @@ def texts(draw: Any) -> list[Operation]:
         ops.append(Operation(f, None, given, i, call, Line("h", i, {}), None, True, ret if known else NEVER))
     value = ""
     for o in sorted(ops, key=lambda o: o.call + draw(st.integers(0, 2))):
-        _, value = written(replace(o, ret=NEVER), value)
+        _, value = text_effect(replace(o, ret=NEVER), value)
         o.answer = value if o.f == "get" else None
     return sorted(ops, key=lambda o: o.call)
 
 
 @tried(60, 600, texts())
-def test_a_text_forgets_what_nobody_reads(ops: list[Operation]) -> None:
+def test_merging_unread_texts_keeps_the_verdict(ops: list[Operation]) -> None:
     obj = SpecObject(TEXT, ops)
     assert obj.single_value is not None and obj.single_value.text
-    assert Part(obj, ops).search(10**6).verdict == ("accept" if by_definition(ops, written, "") else "reject")
+    assert Part(obj, ops).search(10**6).verdict == ("accept" if by_definition(ops, text_effect, "") else "reject")
 
 
-def test_an_object_that_tells_how_long_it_is_forgets_nothing(write: Any, tmp_path: Path) -> None:
+def test_states_are_not_merged_if_the_length_is_read(write: Any, tmp_path: Path) -> None:
     (tmp_path / "s.spec").write_text(STACK)
     rows = [
         event(0, t, f, v)
@@ -205,7 +207,7 @@ def test_a_brief_first_try_changes_no_verdict(parts: list[list[Operation]]) -> N
 
 
 def dense(n: int, clients: int, values: int, unknown: float) -> list[Operation]:
-    """What clients of one register saw who ask nearly always, and sometimes get no answer."""
+    """A history of one register with busy clients.  `unknown`: the share of operations without an answer."""
     r, ops, busy, value, at = random.Random(1), list[Operation](), dict[int, Operation](), None, 0
     done: set[int] = set()
     while len(ops) < n or busy:
@@ -228,14 +230,14 @@ def dense(n: int, clients: int, values: int, unknown: float) -> list[Operation]:
 
 
 @pytest.mark.parametrize(("clients", "values"), [(20, 5), (50, 5), (5, 10_000)])
-def test_many_at_the_same_time_are_few_configurations(clients: int, values: int) -> None:
+def test_many_concurrent_operations_need_few_configurations(clients: int, values: int) -> None:
     ops = dense(500, clients, values, 0.05)
     found = Part(SpecObject(REGISTER, ops), ops).search(10_000)
     assert found.verdict == "accept"
 
 
 @tried(50, 500, histories())
-def test_what_would_help_does(ops: list[Operation]) -> None:
+def test_leaving_out_an_operation_agrees_with_the_definition(ops: list[Operation]) -> None:
     part = Part(SpecObject(REGISTER, ops), ops)
     found = part.search(10**6)
     if found.verdict == "reject":
@@ -243,7 +245,7 @@ def test_what_would_help_does(ops: list[Operation]) -> None:
             rest = [o for i, o in enumerate(ops) if i != x.number]
             assert part.without(found, x.number, 0, len(part.levels)) == by_definition(rest)
         way = [ops[x.number] for x in part.order(steps(found.ends[0][1]))]
-        assert _fits(tuple(way)), "the longest order that is explained is one"
+        assert _fits(tuple(way)), "the order in the witness is valid"
 
 
 # ── shapes ──
@@ -253,7 +255,7 @@ def event(process: int, type: str, f: str, value: Any, **more: Any) -> dict[str,
     return {"process": process, "type": type, "f": f, "value": value, **more}
 
 
-OLD = [
+STALE_READ = [
     event(0, "invoke", "write", 1), event(0, "ok", "write", 1),
     event(1, "invoke", "write", 2), event(1, "info", "write", 2),
     event(2, "invoke", "read", None), event(2, "ok", "read", 2),
@@ -261,20 +263,22 @@ OLD = [
 ]  # fmt: skip
 
 
-def test_what_has_an_unknown_outcome_may_happen_late_and_once(write: Any) -> None:
-    assert linearizable(write(OLD), "register").verdict == "reject"
-    assert linearizable(write(OLD[:6]), "register").verdict == "accept"
-    assert linearizable(write([*OLD[:4], *OLD[6:], *OLD[4:6]]), "register").verdict == "accept"
+def test_an_unanswered_operation_takes_effect_late_and_once(write: Any) -> None:
+    assert linearizable(write(STALE_READ), "register").verdict == "reject"
+    assert linearizable(write(STALE_READ[:6]), "register").verdict == "accept"
+    assert linearizable(write([*STALE_READ[:4], *STALE_READ[6:], *STALE_READ[4:6]]), "register").verdict == "accept"
 
 
-def test_what_failed_never_happened(write: Any) -> None:
+def test_a_failed_operation_has_no_effect(write: Any) -> None:
     failed = [event(0, "invoke", "write", 1), event(0, "fail", "write", 1), event(1, "invoke", "read", None)]
     assert linearizable(write([*failed, event(1, "ok", "read", None)]), "register").verdict == "accept"
     assert linearizable(write([*failed, event(1, "ok", "read", 1)]), "register").verdict == "reject"
 
 
 def test_jepsen_with_independent_keys_and_keywords_in_an_array(write: Any) -> None:
-    rows = [{":process": r["process"], ":type": ":" + r["type"], ":f": ":" + r["f"], ":value": ["x", r["value"]]} for r in OLD]
+    rows = [
+        {":process": r["process"], ":type": ":" + r["type"], ":f": ":" + r["f"], ":value": ["x", r["value"]]} for r in STALE_READ
+    ]
     nemesis = {":process": ":nemesis", ":type": ":info", ":f": ":kill", ":value": None}
     said = linearizable(write(json.dumps([nemesis, *rows])), "register")
     assert said.verdict == "reject" and said.history.ignored == 1
@@ -320,7 +324,7 @@ def test_any_spec_of_operations_is_an_object(write: Any, tmp_path: Path) -> None
     assert linearizable(write([*rows, event(1, "ok", "dequeue", "b")]), spec).verdict == "reject"
 
 
-# ── what is said ──
+# ── reports ──
 
 
 def test_a_recorded_history_and_one_with_a_stale_read(capsys: Any, snapshot: Any) -> None:
@@ -334,14 +338,14 @@ def test_a_recorded_history_and_one_with_a_stale_read(capsys: Any, snapshot: Any
 
 
 def test_exit_codes_and_json(capsys: Any, write: Any) -> None:
-    assert run(["linearizable", write(OLD), "--json"]) == 14
+    assert run(["linearizable", write(STALE_READ), "--json"]) == 14
     data = json.loads(capsys.readouterr().out)
     assert data["verdict"] == "reject" and data["witness"]["states"] == ["value = 2"]
-    assert run(["linearizable", write(OLD), "--max-states", "1"]) == 20
+    assert run(["linearizable", write(STALE_READ), "--max-states", "1"]) == 20
     assert "INCONCLUSIVE" in capsys.readouterr().out
     assert run(["linearizable", write([event(0, "ok", "read", 1)])]) == 1
     assert "gets an answer without a call" in capsys.readouterr().err
     assert run(["linearizable", write([event(0, "invoke", "juggle", 1)])]) == 1
     assert "no shipped object has `juggle`" in capsys.readouterr().err
-    assert run(["linearizable", write(OLD), "--object", "paxos"]) == 1
+    assert run(["linearizable", write(STALE_READ), "--object", "paxos"]) == 1
     assert run(["linearizable", "nowhere"]) == 1

@@ -1,4 +1,4 @@
-"""Logs as people have them: in other encodings and shapes, with lines that are empty or cut off, with numbers as texts."""
+"""Logs in other encodings and layouts, with empty or truncated lines, and with numbers as strings."""
 
 from __future__ import annotations
 
@@ -72,12 +72,12 @@ def test_a_binding_that_is_no_text(tmp_path: Path) -> None:
         load(file)
 
 
-def test_what_json_has_not(tmp_path: Path) -> None:
+def test_nan_repeated_fields_and_a_truncated_line(tmp_path: Path) -> None:
     file = tmp_path / "log"
     file.write_text('{"a": NaN, "b": 1}\n{"a": -Infinity, "a": 2}\n{"b": 3')
     log = Log(str(file))
     found = [line.data for line in log]
-    assert [x["b"] for x in found[:1]] == [1] and found[1] == {"a": 2}  # of a field that is there twice the last counts
+    assert [x["b"] for x in found[:1]] == [1] and found[1] == {"a": 2}  # the last of two equal keys counts
     assert len(found) == 2 and log.truncated_line == 3
 
 
@@ -92,7 +92,7 @@ def test_what_json_has_not(tmp_path: Path) -> None:
         ('{"ev": "\udcfc"}\n', "1: not JSON", ""),
     ],
 )
-def test_what_is_no_log(tmp_path: Path, text: str, said: str, hint: str) -> None:
+def test_a_file_that_is_no_log(tmp_path: Path, text: str, said: str, hint: str) -> None:
     file = tmp_path / "log"
     file.write_bytes(text.encode(errors="surrogateescape"))
     with pytest.raises(Mistake, match=said) as why:

@@ -39,7 +39,7 @@ def test_clocks_follow_messages() -> None:
     assert (recv["src"], recv["mid"], recv["vc"]) == ("a", "a.0.1", {"a": 2, "b": 1})
 
 
-def test_a_step_decorates_and_tells_what_failed_and_drops_what_is_nothing() -> None:
+def test_steps_as_decorators_with_errors_and_dropped() -> None:
     out = io.StringIO()
     log = EventLog("a", out)
 
@@ -57,20 +57,20 @@ def test_a_step_decorates_and_tells_what_failed_and_drops_what_is_nothing() -> N
     assert [x["vc"]["a"] for x in (ok, failed)] == [1, 2]
 
 
-def test_it_goes_on_after_a_restart(tmp_path: Path) -> None:
+def test_the_clock_continues_after_a_restart(tmp_path: Path) -> None:
     file = tmp_path / "a.ndjson"
     EventLog("a", file).event("start")
     EventLog("a", file, 1, {"a": 1}).event("restart")
     assert [json.loads(x)["vc"]["a"] for x in file.read_text().splitlines()] == [1, 2]
 
 
-def test_it_needs_nothing_but_python() -> None:
+def test_it_imports_only_the_standard_library() -> None:
     code = "import sys; from spectrace import EventLog; print(*{'msgspec', 'lark', 'numba', 'typer', 'numpy'} & {*sys.modules})"
     said = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, cwd=ROOT, check=True)
     assert said.stdout.strip() == ""
 
 
-# ── PySyncObj, as the package index has it ──
+# ── PySyncObj, installed from the package index ──
 
 
 def recorded(folder: Path, version: str, *options: str) -> Answer:

@@ -1,5 +1,4 @@
-"""Events out of the logs of ordinary programs: JSON and logfmt, also inside of what containers and services put around it, spans,
-rotated files, several formats of time."""
+"""`spectrace extract` on JSON and logfmt, also as containers and services wrap them; spans, rotated files and time formats."""
 
 from __future__ import annotations
 
@@ -66,7 +65,7 @@ def test_parts_of_fields(events: Any) -> None:
 
 
 def test_spans_as_a_history(events: Any, tmp_path: Path) -> None:
-    """As the collector of OpenTelemetry writes them: many in a line."""
+    """The OpenTelemetry collector writes many spans in one line."""
 
     def span(name: str, value: Any, start: int) -> dict[str, Any]:
         told = [{"key": "value", "value": {"intValue": str(value)}}]

@@ -1,4 +1,4 @@
-"""Whoever makes a mistake in a log or a binding is told where; never a traceback, always exit code 1."""
+"""A mistake in a log or a binding is reported with its place."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ BINDINGS = {
 }
 
 
-def said(folder: Path, log: str, binding: str) -> str:
+def error_text(folder: Path, log: str, binding: str) -> str:
     file = folder / "log.ndjson"
     file.write_bytes(log.encode(errors="surrogateescape"))
     with pytest.raises(Mistake) as why:
@@ -69,10 +69,10 @@ def said(folder: Path, log: str, binding: str) -> str:
 @pytest.mark.parametrize("name", LOGS)
 def test_log(name: str, tmp_path: Path) -> None:
     log, text = LOGS[name]
-    assert text in said(tmp_path, log, GOOD)
+    assert text in error_text(tmp_path, log, GOOD)
 
 
-def test_a_mark_before_utf_8(tmp_path: Path) -> None:
+def test_a_byte_order_mark(tmp_path: Path) -> None:
     file = tmp_path / "log.ndjson"
     file.write_text(LINE, "utf-8-sig")
     assert validate(spectrace.load("two_phase_commit"), [str(file)], parse(GOOD, "binding.toml")).exit == 0
@@ -81,7 +81,7 @@ def test_a_mark_before_utf_8(tmp_path: Path) -> None:
 @pytest.mark.parametrize("name", BINDINGS)
 def test_binding(name: str, tmp_path: Path) -> None:
     binding, text = BINDINGS[name]
-    assert text in said(tmp_path, LINE, binding)
+    assert text in error_text(tmp_path, LINE, binding)
 
 
 def test_no_such_file() -> None:

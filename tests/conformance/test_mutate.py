@@ -1,4 +1,4 @@
-"""`spectrace mutate`: what comes of a change of a log is what `validate` says of the changed log, near where it was changed."""
+"""`spectrace mutate` agrees with `validate` on each changed log, and classifies the accepted ones."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def scored(name: str, limit: int = 5, seed: int = 1, kinds: str = "field,drop,du
 
 
 @pytest.mark.parametrize("name", LOGS)
-def test_it_says_what_validation_says(name: str, tmp_path: Path) -> None:
+def test_outcomes_agree_with_validate(name: str, tmp_path: Path) -> None:
     (log,) = (Log(str(TRACES / x)) for x in LOGS[name])
     lines, folder = list(log), log.path.parents[1]
     seen = Counter[str]()
@@ -48,13 +48,13 @@ def test_it_says_what_validation_says(name: str, tmp_path: Path) -> None:
     assert seen["rejected"] >= 5
 
 
-def test_processes_make_no_difference() -> None:
+def test_the_number_of_jobs_changes_no_result() -> None:
     one, two = (scored("pysyncobj", jobs=n).data() for n in (1, 2))
     assert {**one, "seconds": 0} == {**two, "seconds": 0}
     assert one["fields"] != scored("pysyncobj", seed=2).data()["fields"]
 
 
-def test_what_nothing_reads_counts_and_what_means_the_same_does_not(tmp_path: Path) -> None:
+def test_unread_fields_count_against_the_score(tmp_path: Path) -> None:
     binding = tmp_path / "binding.toml"
     binding.write_text((TRACES / "two_phase_commit/binding.toml").read_text())
     rows = [json.loads(x) for x in (TRACES / LOGS["two_phase_commit"][0]).read_text().splitlines()]
@@ -69,7 +69,7 @@ def test_what_nothing_reads_counts_and_what_means_the_same_does_not(tmp_path: Pa
     assert score["rejected_of_not_equivalent"] == round(score["rejected"] / score["not_equivalent"], 4)
 
 
-def test_what_lines_must_agree_on_is_noticed(tmp_path: Path) -> None:
+def test_changes_that_break_an_agree_rule_are_rejected(tmp_path: Path) -> None:
     binding, log = tmp_path / "binding.toml", tmp_path / "log.ndjson"
     binding.write_text((TRACES / "two_phase_commit/binding.toml").read_text() + "\n[[agree]]\nof = 'tx'\nfield = 'what'\n")
     rows = [json.loads(x) for x in (TRACES / LOGS["two_phase_commit"][0]).read_text().splitlines()]
@@ -83,28 +83,27 @@ def test_what_lines_must_agree_on_is_noticed(tmp_path: Path) -> None:
 
 def test_distances_are_counted_from_the_change() -> None:
     answer = scored("pysyncobj", 60)
-    fields = [
-        o for o in answer.outcomes if o.mutant.kind == "field" and "vc" not in o.mutant.path
-    ]  # another clock, another order
+    # A changed clock reorders the events
+    fields = [o for o in answer.outcomes if o.mutant.kind == "field" and "vc" not in o.mutant.path]
     place = {o.place: o for o in fields if o.is_ == "rejected" and o.distance == 0}
     assert len(place) > 20 and all(o.at == p for p, o in place.items())
 
 
-def test_fields_are_named_as_people_write_them() -> None:
+def test_names_of_fields() -> None:
     line = {"a": {"b": 1}, "ops": [["set", 2], ["send", {"x": []}]]}
     assert [named(p) for p, _ in places(line)] == [
         "a.b", "ops[][0]", "ops[][1]", "ops[]", "ops[][0]", "ops[][1].x", "ops[]", "ops"
     ]  # fmt: skip
 
 
-def test_a_time_that_is_none_is_noticed(tmp_path: Path) -> None:
+def test_a_changed_time_counts_as_read(tmp_path: Path) -> None:
     binding = tmp_path / "binding.toml"
     binding.write_text((TRACES / "two_phase_commit/binding.toml").read_text() + "\n[order]\nby = 'time'\n")
     rows = [json.loads(x) for x in (TRACES / LOGS["two_phase_commit"][0]).read_text().splitlines()]
     log = tmp_path / "log.ndjson"
     log.write_text("".join(json.dumps({**r, "ts": n}) + "\n" for n, r in enumerate(rows)))
     outcomes = mutate("two_phase_commit", [str(log)], str(binding), kinds=["field"], limit=200, seed=0, jobs=1).outcomes
-    assert "same" in {o.is_ for o in outcomes if o.mutant.field == "ts"}  # which asks what a time that is none would be
+    assert "same" in {o.is_ for o in outcomes if o.mutant.field == "ts"}  # not "unread": an invalid time would be noticed
 
 
 def test_rows_keep_their_length_and_lists_do_not() -> None:
@@ -116,7 +115,7 @@ def test_rows_keep_their_length_and_lists_do_not() -> None:
 
 
 def test_changed_fields_of_a_trace_of_etcd_are_found() -> None:
-    """Of all changes, those that are rightly explained included."""
+    """The share is of all mutants, equivalent ones included."""
     log = str(TRACES / "etcd_raft/accepted/reconfigured.ndjson")
     score = mutate("etcd_raft", [log], kinds=["field"], limit=60, seed=1, jobs=1).data()["all"]
     assert score["rejected_of_all"] * score["within_3"] >= 0.95

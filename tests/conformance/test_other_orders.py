@@ -1,4 +1,4 @@
-"""Logs merged by clocks that are not exact: every order is looked at that could matter, and none twice."""
+"""With uncertain times, the search tries other orders of events, but each set of events only once."""
 
 from __future__ import annotations
 
@@ -39,18 +39,18 @@ do = "Up"
 """
 
 
-def test_orders_that_come_to_the_same_are_one(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_equivalent_orders_are_tried_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     lines = [{"ts": 1 + i / 100, "node": f"n{i}", "value": 1} for i in range(5)]
     (tmp_path / "log").write_text("\n".join(map(json.dumps, [*lines, {"ts": 1.5, "node": "n7", "value": 5}])))
-    tried = 0
+    calls = 0
 
     def counted(self: Search, *args: Any) -> Any:
-        nonlocal tried
-        tried += 1
+        nonlocal calls
+        calls += 1
         return explain(self, *args)
 
     explain = Search.explain
     monkeypatch.setattr(Search, "explain", counted)
     found = Validation(load_model(Source("steps.spec", SPEC)), parse(BINDING), [Log(str(tmp_path / "log"))]).run()
     assert found.verdict == "reject"
-    assert tried < 1_200  # there are 120 orders of five events, but only 32 sets of them
+    assert calls < 1_200  # there are 120 orders of five events, but only 32 sets of them

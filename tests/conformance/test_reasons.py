@@ -1,5 +1,4 @@
-"""What is said of a rejection is true: the line, what is to blame, and that a message was thrown away; and lines about messages
-that nobody has a use for are no rejection at all."""
+"""A diagnosis names the right line and the right cause.  Receiving a discarded message is no reason to reject."""
 
 from __future__ import annotations
 
@@ -70,15 +69,15 @@ complete = false
 
 
 @pytest.fixture
-def held(tmp_path: Path) -> Any:
-    def held(lines: list[dict[str, Any]], more: str = "") -> Answer:
+def validated(tmp_path: Path) -> Any:
+    def validated(lines: list[dict[str, Any]], more: str = "") -> Answer:
         (tmp_path / "votes.spec").write_text(SPEC)
         (tmp_path / "log.ndjson").write_text("".join(json.dumps(x) + "\n" for x in lines))
         binding = BINDING.replace('from = "src"', 'from = "src"\nid = "id"') if "[send]" in more else BINDING
         log = str(tmp_path / "log.ndjson")
         return validate(spectrace.load(str(tmp_path / "votes.spec")), [log], parse(binding + more, "binding.toml"))
 
-    return held
+    return validated
 
 
 def start(node: str, **more: Any) -> dict[str, Any]:
@@ -92,34 +91,34 @@ def got(node: str, src: str, kind: str, id: str, sent: Any = (), round: int = 1,
 
 
 @pytest.mark.parametrize("ids", ["", IDS])
-def test_a_message_without_use_is_received_and_nothing_happens(held: Any, ids: str) -> None:
+def test_receiving_a_discarded_message_changes_nothing(validated: Any, ids: str) -> None:
     yes = [{"id": "y", "msg": {"type": "Yes", "try": 1, "class": True}}]
     lines = [start("a"), got("b", "a", "Ask", "a1", yes), start("a", round=2)]
     late = got("a", "b", "Yes", "y")  # a is in round 2, where answers of round 1 count no more
-    assert held([*lines, {**late, "round": 2, "yes": 0}, start("a", round=3)], ids).exit == 0
-    said = held([*lines, {**late, "yes": 1}], ids)
-    assert said.exit == 14 and said.diagnosis.place.endswith(":4")
-    assert "discard r < round or not good" in " ".join(said.diagnosis.reasons) or ids
-    nobody = held([*lines[:1], start("a", round=2), got("a", "b", "Yes", "y")], ids)  # b has never said so
+    assert validated([*lines, {**late, "round": 2, "yes": 0}, start("a", round=3)], ids).exit == 0
+    answer = validated([*lines, {**late, "yes": 1}], ids)
+    assert answer.exit == 14 and answer.diagnosis.place.endswith(":4")
+    assert "discard r < round or not good" in " ".join(answer.diagnosis.reasons) or ids
+    nobody = validated([*lines[:1], start("a", round=2), got("a", "b", "Yes", "y")], ids)  # b has not sent it
     assert nobody.exit == 14 and "is on its way here" in " ".join(nobody.diagnosis.reasons)
 
 
 @pytest.mark.parametrize("ids", ["", IDS])
-def test_a_message_that_others_still_need_may_be_received_without_use(held: Any, ids: str) -> None:
+def test_one_receiver_discards_a_message_that_another_needs(validated: Any, ids: str) -> None:
     lines = [start("a"), start("b"), start("b", round=2)]
-    late = got("b", "a", "Ask", "a1")  # a itself is in round 1, so that its question stays in the network
-    assert held([*lines, {**late, "round": 2}, start("b", round=3)], ids).exit == 0
-    assert held([*lines, {**late, "round": 1}], ids).exit == 14
-    assert held([lines[0], {**late, "round": 0}], ids).exit == 14  # b has a use for it
+    late = got("b", "a", "Ask", "a1")  # a is still in round 1, so the message stays in the network
+    assert validated([*lines, {**late, "round": 2}, start("b", round=3)], ids).exit == 0
+    assert validated([*lines, {**late, "round": 1}], ids).exit == 14
+    assert validated([lines[0], {**late, "round": 0}], ids).exit == 14  # b does not discard it, so its round changes
 
 
-def test_a_property_is_to_blame_only_if_a_behaviour_breaks_it(held: Any) -> None:
+def test_a_property_is_named_only_if_a_step_explains_the_line(validated: Any) -> None:
     yes = [{"id": "y", "msg": {"type": "Yes", "try": 1, "class": True}}]
     lines = [start("a"), got("b", "a", "Ask", "a1", yes)]
     many = [got("a", "b", "Yes", "y", yes=n) for n in (1, 2, 3)]
-    broken = held([*lines, *many])
+    broken = validated([*lines, *many])
     assert (broken.diagnosis.about, broken.diagnosis.property, broken.diagnosis.place[-2:]) == ("property", "Few", ":5")
-    wrong = held([*lines, *many[:2], {**many[2], "yes": 5}])  # no step does that, though the one there is would break Few
+    wrong = validated([*lines, *many[:2], {**many[2], "yes": 5}])  # no step gives 5; the only step would violate Few
     assert (wrong.diagnosis.about, wrong.diagnosis.property) == ("behaviour", None)
     assert "`yes[self]` is 3 in the spec, but 5 in the log" in " ".join(wrong.diagnosis.reasons)
 
@@ -134,10 +133,10 @@ uncertainty = 0.5
 
 @pytest.mark.parametrize("lazy", ["", "lazy = true"])
 @pytest.mark.parametrize("at", range(1, 7))
-def test_the_line_is_the_one_that_has_waited_in_vain(held: Any, at: int, lazy: str) -> None:
+def test_the_postponed_line_is_reported(validated: Any, at: int, lazy: str) -> None:
     lines = [{"ev": "start", "node": "ab"[i % 2], "round": i // 2 + 1, "ts": i} for i in range(8)]
-    assert held(lines, ORDER + lazy).exit == 0
+    assert validated(lines, ORDER + lazy).exit == 0
     lines[at] = {**lines[at], "round": 7}
-    said = held(lines, ORDER + lazy)
-    assert said.exit == 14 and said.diagnosis.place.endswith(f":{at + 1}")
-    assert f"the {at + 1}. of votes" in said.lines(False)[0]
+    answer = validated(lines, ORDER + lazy)
+    assert answer.exit == 14 and answer.diagnosis.place.endswith(f":{at + 1}")
+    assert f"the {at + 1}. of votes" in answer.lines(False)[0]

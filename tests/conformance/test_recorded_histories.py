@@ -26,7 +26,7 @@ def row(who: int, op: str, arg: Any, result: Any, start: int, end: int, **more: 
 
 
 def history(seen: Any) -> Rows:
-    """A store that answers with texts; the last read decides."""
+    """A history whose verdict depends on `seen`, the answer to its last read."""
     return [
         row(0, "get", None, None, 0, 900),
         row(0, "set", 7, True, 1000, 2000),
@@ -37,7 +37,7 @@ def history(seen: Any) -> Rows:
 
 
 def table(rows: Rows, named: bool = True) -> str:
-    """As the module csv writes them, or with the numbers of the rows before, as pandas does."""
+    """The rows as CSV.  Without `named`, an unnamed first column has row numbers, as pandas writes it."""
     out = io.StringIO()
     writer = csv.writer(out)
     writer.writerow([*([] if named else [""]), *rows[0]])
@@ -98,7 +98,7 @@ def test_compressed(tmp_path: Path, pack: Any) -> None:
     ],
 )  # fmt: skip
 def test_a_write_whose_outcome_is_not_known(write: Any, told: dict[str, Any], later: str) -> None:
-    """Somebody may read it later, or the value before it."""
+    """A later read may return the new value or the old one."""
     rows = [row(0, "set", 1, "OK", 0, 10, status="ok"), row(0, "set", 2, None, 20, 30, **told)]
     assert verdict(write([*rows, row(1, "get", None, 1, 40, 50)])) == "accept"
     assert verdict(write([*rows, row(1, "get", None, 2, 40, 50)])) == later
@@ -108,13 +108,13 @@ def test_a_write_whose_outcome_is_not_known(write: Any, told: dict[str, Any], la
     ("text", "hint"),
     [('{"client": 1, "what": "write"}', "The first one has `client`, `what`"), ("12:00 INFO write x 1\n", "spectrace extract")],
 )
-def test_what_is_no_history(write: Any, text: str, hint: str) -> None:
+def test_hints_for_a_file_that_is_no_history(write: Any, text: str, hint: str) -> None:
     with pytest.raises(Mistake) as why:
         verdict(write(text))
     assert hint in (why.value.hint or "")
 
 
-def test_what_a_line_does_not_say(write: Any, capsys: Any) -> None:
+def test_missing_or_unclear_fields_are_errors(write: Any, capsys: Any) -> None:
     for bad, said in [
         (row(0, "set", 1, True, 0, 1, status="committed?"), "`status` is 'committed?', which is no outcome"),
         ({k: v for k, v in row(0, "set", 1, True, 0, 1).items() if k != "arg"}, "no field says what `set` asks for"),
@@ -146,7 +146,7 @@ def test_several_files_and_clocks_that_differ(write: Any) -> None:
     assert run(["linearizable", one, two, "--uncertainty", "soon"]) == 1
 
 
-def test_a_store_that_held_something_before(write: Any, capsys: Any) -> None:
+def test_a_store_with_an_unknown_initial_value(write: Any, capsys: Any) -> None:
     rows = [row(0, "get", None, 5, 0, 10), row(0, "set", 6, True, 20, 30), row(1, "set", 5, True, 60, 70)]
     assert run(["linearizable", write(rows)]) == 14
     assert "say --initial x=5, or --any-initial" in capsys.readouterr().out
@@ -199,7 +199,7 @@ def test_a_table_with_columns_for_cas(write: Any) -> None:
 
 @pytest.mark.parametrize(("seen", "said"), [(1, "accept"), (2, "accept"), (3, "reject")])
 def test_a_client_that_does_not_wait(write: Any, seen: int, said: str) -> None:
-    """It has several requests on their way, with a number for each."""
+    """The client has several open requests, each with an id."""
     told = [("start", 7, "set", 1), ("start", 8, "set", 2), ("end", 8, "set", None), ("end", 7, "set", None)]
     told += [("start", 9, "get", None), ("end", 9, "get", seen)]
     rows = [{"type": t, "request_id": f"r{i}", "client": "a", "op": op, "value": v} for t, i, op, v in told]

@@ -1,4 +1,4 @@
-"""Expressions over fields stand in files that people pass on: they can look at a line, and do nothing else, and not for long."""
+"""Expressions over fields are untrusted: they can only read a line, and their time and memory are limited."""
 
 from __future__ import annotations
 
@@ -22,12 +22,12 @@ OPEN = "open('MARKER', 'w').write('x')"
 OBJECTS = "().__class__.__base__.__subclasses__()"
 IMPORT = f"[c for c in {OBJECTS} if c.__name__ == 'catch_warnings'][0]()._module.__builtins__"
 
-# What is known of ways out of evaluators like this one.
+# Known escapes from restricted evaluators of Python.
 ESCAPES = [
     OPEN,
     f"__import__('os').system('touch MARKER') or {OPEN}",
     f"{IMPORT}['open']('MARKER', 'w').write('x')",
-    # what a comprehension binds
+    # targets of comprehensions
     f"[0 for x in [[0]] for x[{IMPORT}['open']('MARKER', 'w').write('x') * 0] in [1]]",
     f"[0 for x.y[{OPEN}] in [1]]",
     f"{{0 for (a, [b, x[{OPEN}]]) in [[1, [2, 3]]]}}",
@@ -35,7 +35,7 @@ ESCAPES = [
     "[_get for _get in [len]]",
     "[_line for _line.__class__ in [1]]",
     "[len(0) for len in [open]]",
-    # other things that bind, or run later
+    # other bindings, and deferred code
     f"(x := {OPEN})",
     f"[y := 1, {OPEN}]",
     f"(lambda: {OPEN})()",
@@ -44,13 +44,13 @@ ESCAPES = [
     "[x async for x in xs]",
     "(yield 1)",
     "await xs",
-    # texts that look at attributes
+    # format strings that read attributes
     f"f'{{{OPEN}}}'",
     "f'{xs.__class__}'",
     "'{0.__class__.__base__}'.format(xs)",
     "'{0.__class__}'.format_map(xs)",
     "str.format('{0.__class__}', xs)",
-    # frames and code of what is at hand
+    # frames and globals of the available functions
     "(x for x in xs).gi_frame.f_back.f_globals",
     "(x for x in xs).gi_frame.f_builtins['open']('MARKER', 'w')",
     "len.__self__.open('MARKER', 'w')",
@@ -61,11 +61,11 @@ ESCAPES = [
     "any.__self__",
     "matches.__wrapped__",
     "[].append.__self__.__class__",
-    # names that Python takes for others
+    # names that Python normalizes (NFKC)
     "x.__ｃlass__.__base__",
     "ｏpen('MARKER', 'w')",
     "__ｉmport__('os')",
-    # words of Python, and what stands around an expression when it is parsed
+    # keywords, injection into the surrounding text, and other syntax
     f"1) or ({OPEN}",
     f"1\n{OPEN}",
     f"1; {OPEN}",
@@ -89,23 +89,23 @@ ESCAPES = [
 ]
 
 
-def harmless(x: Any, depth: int = 0) -> bool:
-    """Is it what JSON can say?"""
+def is_json_like(x: Any, depth: int = 0) -> bool:
+    """Does it consist only of plain data?"""
     if isinstance(x, list | tuple | set):
-        return all(harmless(y, depth + 1) for y in x)
+        return all(is_json_like(y, depth + 1) for y in x)
     if isinstance(x, dict):
-        return all(harmless(k) and harmless(v) for k, v in x.items())
+        return all(is_json_like(k) and is_json_like(v) for k, v in x.items())
     return x is MISSING or x is None or type(x) in (str, int, float, bool)
 
 
 @pytest.mark.parametrize("text", ESCAPES)
-def test_no_way_out(text: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_known_escapes_are_harmless(text: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     try:
         found = Reader({"other": "xs[0]"}).read(text)(dict(LINE))
     except Mistake:
         found = None
-    assert harmless(found), found
+    assert is_json_like(found), found
     assert not list(tmp_path.iterdir())
 
 
@@ -126,8 +126,8 @@ def test_a_binding_runs_nothing(part: str, tmp_path: Path, capsys: pytest.Captur
     assert not marker.exists()
 
 
-class Any_:
-    """Expressions of every kind that Python has, at random."""
+class RandomExpressions:
+    """Generates Python expressions of every kind."""
 
     def __init__(self, seed: int) -> None:
         self.r = random.Random(seed)
@@ -171,13 +171,13 @@ class Any_:
         ])  # fmt: skip
 
 
-def test_whatever_is_written_only_known_names_are_used() -> None:
-    """No attribute, and no name of the text, is in the code that is made."""
+def test_generated_code_uses_only_known_names() -> None:
+    """The generated code has no attribute access and no name from the text."""
     reader = Reader()
     ours = re.compile(r"v\d+")
     taken = 0
     for seed in range(2000):
-        text = ast.unparse(ast.fix_missing_locations(Any_(seed).expr(random.Random(seed).randrange(1, 4))))
+        text = ast.unparse(ast.fix_missing_locations(RandomExpressions(seed).expr(random.Random(seed).randrange(1, 4))))
         try:
             body = Formula(text, parsed(text), Names({}), reader.budget.functions).body
         except Mistake:
@@ -188,7 +188,7 @@ def test_whatever_is_written_only_known_names_are_used() -> None:
             assert (
                 not isinstance(node, ast.Name) or node.id in reader.namespace or node.id == "_line" or ours.fullmatch(node.id)
             ), text
-        assert harmless(reader.read(text)(dict(LINE))), text
+        assert is_json_like(reader.read(text)(dict(LINE))), text
     assert taken > 300
 
 
@@ -213,21 +213,21 @@ COSTLY = [
 
 
 @pytest.mark.parametrize("text", COSTLY)
-def test_what_would_eat_memory_or_time(text: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_costly_expressions_are_stopped(text: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(functions, "MAX_ITEMS", 1_000_000)
     with pytest.raises(Mistake, match=r"takes too much for this line|is not possible"):
         Reader().read(text)(dict(LINE))
 
 
-def test_names_that_double_what_they_stand_for(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_exponential_named_fields_are_stopped(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(functions, "MAX_ITEMS", 1_000_000)
     for first, op in (("xs", "+"), ("n", "*"), ("text", "+")):
         fields = {"f0": first} | {f"f{i}": f"f{i - 1} {op} f{i - 1}" for i in range(1, 60)}
         with pytest.raises(Mistake, match="too"):
             Reader(fields).read("f59")(dict(LINE))
-    turning = {"f0": "i"} | {f"f{i}": f"f{i - 1} - f{i - 1}" for i in range(1, 60)}
+    by_round = {"f0": "i"} | {f"f{i}": f"f{i - 1} - f{i - 1}" for i in range(1, 60)}
     with pytest.raises(Mistake, match="too"):
-        Reader(turning).read("f59 == 0")(Round(dict(LINE), 1))
+        Reader(by_round).read("f59 == 0")(Round(dict(LINE), 1))
 
 
 @pytest.mark.parametrize(
@@ -241,7 +241,7 @@ def test_nested_too_deep(text: str) -> None:
     assert len(why.value.text) < 600
 
 
-def test_a_regular_expression_that_takes_for_ever(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_slow_regular_expression_is_stopped(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(regex, "TIMER_SECONDS", 0.025)
     monkeypatch.setattr(regex, "SEARCH_SECONDS", 0.05)
     with limited_searches(), pytest.raises(Mistake, match=r"the regular expression `\(a\+\)\+b` takes too long"):
@@ -249,13 +249,13 @@ def test_a_regular_expression_that_takes_for_ever(monkeypatch: pytest.MonkeyPatc
 
 
 @pytest.mark.parametrize("pattern", ["(", "a{99999999999}", "(" * 3000 + ")" * 3000, "*", "(?P<a>x)(?P<a>y)"])
-def test_what_is_no_regular_expression(pattern: str) -> None:
+def test_an_invalid_regular_expression(pattern: str) -> None:
     with pytest.raises(Mistake, match="regular expression"):
         Reader().read(f"matches(text, '{pattern}')")
     assert Reader().read("matches(text, pattern)")({"text": "a", "pattern": pattern}) is False
 
 
-# ── what they are for ──
+# ── values of valid expressions ──
 
 
 @pytest.mark.parametrize(
@@ -292,7 +292,7 @@ def test_values(text: str, value: Any) -> None:
     assert found is MISSING if value is MISSING else found == value
 
 
-def test_fields_that_are_called_like_words_of_python() -> None:
+def test_fields_named_like_python_keywords() -> None:
     line = {"try": 1, "class": {"from": [2, {"in": 3}]}, "None": 4, "in": 5, "async": 6, "lambda": "try"}
     for text, value in {
         "try": 1, "class.from[0] + try": 3, "class.from[1].in": 3, "_['in']": 5, "_.None": 4, "async - 1": 5,

@@ -1,4 +1,4 @@
-"""The search against a naive one: the same states explain the same lines, whatever is masked, changed or silent."""
+"""The search agrees with a naive one on logs with masked, changed and missing lines."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from spectrace.checker.report.trace import Plain
 from .walks import Lines, walk, write
 
 CASES: dict[str, tuple[str, str, dict[str, Any], list[str], str, int]] = {
-    # name: spec, instance, sizes, variables that are looked at, silent steps, how many of them
+    # name: spec, instance, sizes, compared variables, silent steps, how many of them
     "commit": ("two_phase_commit", "three", {"RM": 2}, ["tm", "ready", "rm_state"], "ChooseToAbort", 1),
     "bit": ("alternating_bit", "faulty", {"items": 2, "attempts": 2}, ["next", "tried", "expected"], "loss | duplication", 2),
     "stop": ("two_phase_commit", "blocking", {"RM": 2}, ["tm", "rm_state"], "stop TM | on Prepared", 2),
@@ -46,7 +46,7 @@ def binding(case: str) -> str:
 
 
 def matches(instance: Instance, line: dict[str, Any], name: str, choices: dict[str, Any], state: Any) -> bool:
-    """Is a step of the spec what a line says?"""
+    """Does a step of the spec match a line?"""
     plain = Plain(instance)
     if line.get("action") not in (None, name):
         return False
@@ -56,7 +56,7 @@ def matches(instance: Instance, line: dict[str, Any], name: str, choices: dict[s
 
 
 def naive(case: str, instance: Instance, lines: Lines) -> tuple[int, set[Any]]:
-    """How many lines are explained, and the states that explain them: by the definition, without any thought."""
+    """How many lines are explained, and the states that explain them: by brute force over the definition."""
     seen, silent, limit = CASES[case][3:]
     quiet = {s.strip() for s in silent.split("|")}
     key = list(instance.vars)

@@ -1,6 +1,6 @@
-"""A sequence that shares its items is, whatever is done with it, the tuple of them."""
+"""A `Shared` sequence behaves like the tuple of its items."""
 
-# ruff: noqa: RUF005, SIM202 - what is tested is how + and != go
+# ruff: noqa: RUF005, SIM202 - these tests are about + and !=
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from spectrace.checker.core.sequences import _common
 
 
 def grown(rng: random.Random, n: int) -> list[tuple[Any, tuple[Any, ...]]]:
-    """Sequences that come of one another, each with the tuple that it should be."""
+    """Sequences derived from one another, each with the tuple that it should equal."""
     found: list[tuple[Any, tuple[Any, ...]]] = [(root(), ())]
     for _ in range(n):
         s, t = rng.choice(found[-8:])
@@ -54,7 +54,7 @@ def test_it_is_the_tuple_of_its_items(seed: int) -> None:
         assert (s == r) == (t == u) and (s != r) == (t != u) and common(s, r) == _common(t, u, 0)
 
 
-def test_equal_ones_stand_in_one_place_and_those_of_nobody_are_forgotten() -> None:
+def test_equal_sequences_share_a_chain_and_unused_chains_are_freed() -> None:
     empty = root()
     a, b = empty + (1, 2, 3), empty + (1, 2, 4)
     assert (empty + (1, 2) + (4,)).chain is b.chain and (b[:2] + (3, 5)).chain is a.chain

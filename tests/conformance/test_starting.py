@@ -100,7 +100,7 @@ def test_it_reads_names_in_camel_case_and_nested(tmp_path: Path, capsys: Any) ->
     assert {e["when"] for e in found["event"]} == {"eventType == 'sendRequestVote'", "eventType == 'recvRequestVote'"}
 
 
-def test_a_binding_that_says_nothing_is_told_so(tmp_path: Path, capsys: Any) -> None:
+def test_a_binding_that_checks_nothing_gets_a_warning(tmp_path: Path, capsys: Any) -> None:
     log, binding = tmp_path / "log.ndjson", tmp_path / "binding.toml"
     log.write_text("".join(json.dumps(x) + "\n" for x in TWO_PHASE))
     binding.write_text("[sizes]\nRM = ['a']\n[[event]]\nwhen = 'true'\n")
@@ -108,8 +108,8 @@ def test_a_binding_that_says_nothing_is_told_so(tmp_path: Path, capsys: Any) -> 
     assert "nothing was held against the spec" in capsys.readouterr().out
 
 
-def test_what_the_helper_writes_needs_nothing_added(tmp_path: Path, capsys: Any) -> None:
-    """A log of `EventLog`, with a node that is a single process, in which that starts again."""
+def test_the_binding_for_an_event_log_works_unchanged(tmp_path: Path, capsys: Any) -> None:
+    """The log has a single process, which restarts."""
     file, binding = tmp_path / "log.ndjson", tmp_path / "binding.toml"
     with file.open("w") as out:
         tm, rms = EventLog("tm", out), [EventLog(f"rm{i}", out) for i in (1, 2)]
@@ -129,7 +129,7 @@ def test_what_the_helper_writes_needs_nothing_added(tmp_path: Path, capsys: Any)
     assert run(["validate", "two_phase_commit", str(file), "--binding", str(binding)]) == 0
     assert "warning" not in capsys.readouterr().out.replace("warning: `ready", "")
     lines = file.read_text().splitlines(True)
-    file.write_text("".join(lines[:3] + lines[4:5]))  # what the node heard is not told, and not contradicted
+    file.write_text("".join(lines[:3] + lines[4:5]))  # the first receipt is missing; no other line contradicts that
     assert run(["validate", "two_phase_commit", str(file), "--binding", str(binding)]) == 0
     assert "the vector clock of tm is 3, and was 1 in its line before: are lines missing?" in capsys.readouterr().out
     file.write_text("".join(lines))
@@ -139,7 +139,7 @@ def test_what_the_helper_writes_needs_nothing_added(tmp_path: Path, capsys: Any)
 
 
 def test_a_log_that_names_only_the_ids_of_messages(tmp_path: Path, capsys: Any) -> None:
-    """As the guide writes one: what is received is not told again, and events are called as one likes."""
+    """A log as in the guide: lines do not repeat the received message, and events have arbitrary names."""
     logs = {n: EventLog(n, tmp_path / f"{n}.ndjson") for n in ("n1", "n2", "n3")}
     with logs["n1"].step("timeout", term=1, role="candidate") as step:
         asked = {n: step.send(n, {"type": "request_vote", "term": 1, "last_log_index": 0}) for n in ("n2", "n3")}
@@ -155,7 +155,7 @@ def test_a_log_that_names_only_the_ids_of_messages(tmp_path: Path, capsys: Any) 
     whole.write_text("".join(Path(f).read_text() for f in files))
     assert run(["new", "--binding", str(whole), "--spec", "raft", "-o", str(binding)]) == 0
     assert run(["validate", "raft", *files]) == 0, capsys.readouterr().out
-    Path(files[1]).write_text(Path(files[1]).read_text().replace("n1.0.1", "n1.0.2"))  # what n3 was asked
+    Path(files[1]).write_text(Path(files[1]).read_text().replace("n1.0.1", "n1.0.2"))  # the id of the message to n3
     assert run(["validate", "raft", *files]) == 14
 
 
@@ -186,8 +186,8 @@ instance one: Server = 1, mode = fast, clients = 1
 """
 
 
-def test_what_cannot_be_is_no_guess(tmp_path: Path) -> None:
-    """Processes of two kinds, of which `self` is one; a number in the log where the spec has a set; a mode that no line tells."""
+def test_fields_of_the_wrong_process_or_type_are_not_guessed(tmp_path: Path) -> None:
+    """`number` is not a variable of the process of `self`, the log has a number for the set `seen`, and no line has `mode`."""
     spec, file, binding = (tmp_path / n for n in ("others.spec", "log.ndjson", "binding.toml"))
     spec.write_text(OTHERS)
     client, server = (EventLog(n, file) for n in ("c1", "s1"))

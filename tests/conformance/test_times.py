@@ -55,14 +55,14 @@ def test_without_a_zone_it_is_that_of_the_machine() -> None:
     assert Times().read("2026-11-25 13:35:11") == datetime(2026, 11, 25, 13, 35, 11).timestamp()
 
 
-def test_a_unit_stays_what_it_was_at_first() -> None:
+def test_the_first_number_decides_the_unit() -> None:
     times = Times()
     assert [times.read(x) for x in ("99999999999000", "100000000001000")] == [99999999999.0, 100000000001.0]
 
 
-def test_a_new_year_or_day_that_is_not_written() -> None:
+def test_times_without_a_year_or_day_wrap_around() -> None:
     times = Times("%b %d %H:%M:%S", "UTC")
-    last = times.read("Feb 29 12:00:00")  # there is one, as no year is named
+    last = times.read("Feb 29 12:00:00")  # without a year, a leap year is assumed
     assert last is not None
     end = times.after("Dec 31 23:59:59", last)
     assert end is not None and times.after("Jan  1 00:00:01", end) == end + 2

@@ -1,4 +1,4 @@
-"""The logs in traces/: those in accepted/ are, and those in rejected/ are not, at the line that their header names."""
+"""The logs in traces/*/accepted are accepted.  Those in rejected/ are rejected near the line that their header names."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from spectrace.checker.conformance.records.record import is_record
 
 TRACES = Path(__file__).parents[2] / "traces"
 INSTANCES = {"hasty": "hasty"}
-NEAR = 3  # lines from the fault at which a rejection may come
+MAX_DISTANCE = 3  # lines from the fault at which a rejection may come
 
 
 def found(kind: str) -> list[Path]:
@@ -38,7 +38,7 @@ def answer(path: Path) -> Answer | RecordAnswer:
     if is_record(Log(shown)):
         return validate(path.parents[1].name, [shown], None, None)
     file = Path(binding_beside(path.parents[1].name, [shown]))
-    binding = load(file.relative_to(TRACES.parent))  # what is cut off depends on its length
+    binding = load(file.relative_to(TRACES.parent))  # relative, as long lines of a report are cut
     return validate(spectrace.load(binding.spec or path.parents[1].name), [shown], binding, INSTANCES.get(path.stem))
 
 
@@ -54,7 +54,7 @@ def test_accepted(path: Path) -> None:
 
 
 def rejected() -> Iterator[object]:
-    """Of systems with many such logs, whose specs are long, a third; the others are slow."""
+    """The rejected logs.  In folders with more than ten, two of three are marked as slow."""
     for folder in sorted({p.parent for p in found("rejected")}):
         logs = [p for p in found("rejected") if p.parent == folder]
         for i, path in enumerate(logs):
@@ -67,15 +67,15 @@ def test_rejected(path: Path, snapshot: Any) -> None:
     said = answer(path)
     assert said.exit == 14
     at = int(said.data()["diagnosis"]["place"].split(":")[1].split("-")[0])
-    assert abs(at - header(path)["line"]) <= NEAR
+    assert abs(at - header(path)["line"]) <= MAX_DISTANCE
     lines = said.lines(False)
     assert len(lines) <= 40
     told = "\n".join(lines).replace(str(TRACES.parent) + "/", "")
     told = re.sub(r", [\d.]+ s(, [\d,]+ lines/s)?$", "", told, flags=re.M)
-    assert re.sub(r": line \d+: ", ": line N: ", told) == snapshot  # a spec may get another line further up
+    assert re.sub(r": line \d+: ", ": line N: ", told) == snapshot  # edits of a spec shift its line numbers
 
 
-def test_json_says_the_same() -> None:
+def test_the_diagnosis_as_json() -> None:
     data = answer(TRACES / "paxos/rejected/promise_lost.ndjson").data()
     (difference,) = data["diagnosis"]["different"]
     assert difference["expression"] == "promised[acc]"
@@ -84,12 +84,12 @@ def test_json_says_the_same() -> None:
 
 
 @pytest.mark.parametrize(("index", "exit_code"), [(126, 0), (127, 14)])
-def test_a_process_that_does_not_come_back_may_have_said_something(index: int, exit_code: int, tmp_path: Path) -> None:
+def test_a_killed_process_may_have_sent_an_unlogged_message(index: int, exit_code: int, tmp_path: Path) -> None:
     lines = gzip.decompress((TRACES / "pysyncobj/accepted/killed.ndjson.gz").read_bytes()).splitlines()
-    heard = next(i for i, x in enumerate(lines) if b'"mid":"n2.0.83"' in x and b'"ev":"recv"' in x)
-    again = next(i for i, x in enumerate(lines) if b'"ev":"restart"' in x and b'"node":"n2"' in x)
-    before = [x for i, x in enumerate(lines[:heard]) if i < again or b'"node":"n2"' not in x]
+    receipt = next(i for i, x in enumerate(lines) if b'"mid":"n2.0.83"' in x and b'"ev":"recv"' in x)
+    restart = next(i for i, x in enumerate(lines) if b'"ev":"restart"' in x and b'"node":"n2"' in x)
+    before = [x for i, x in enumerate(lines[:receipt]) if i < restart or b'"node":"n2"' not in x]
     log = tmp_path / "log.ndjson"
-    log.write_bytes(b"\n".join([*before, lines[heard].replace(b'"log_idx":126', f'"log_idx":{index}'.encode())]) + b"\n")
+    log.write_bytes(b"\n".join([*before, lines[receipt].replace(b'"log_idx":126', f'"log_idx":{index}'.encode())]) + b"\n")
     binding = load("traces/pysyncobj/binding.toml")
     assert validate(spectrace.load("pysyncobj"), [str(log)], binding).exit == exit_code

@@ -1,4 +1,4 @@
-"""Histories of transactions: the search against every order there is, the forms that are known, what clients of our store saw."""
+"""Histories of transactions: the search against brute force, the known formats, and the store of `spectrace run`."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from spectrace.checker.settings import Mistake
 
 
 def conditional(o: Operation) -> bool:
-    """Is it of the form [what it expects, its parts]?"""
+    """Is it of the form [conditions, steps]?"""
     return not all(part and isinstance(part[0], str) for part in o.given)
 
 
@@ -66,7 +66,7 @@ def values_of(kinds: Sequence[str]) -> list[Any]:
 
 @cache
 def parts(kinds: tuple[str, ...]) -> tuple[Any, Any]:
-    """Strategies for the steps and the conditions of a transaction.  Made once: to make one takes longer than to draw from it."""
+    """Strategies for the steps and the conditions of a transaction.  Cached: building one is slower than drawing from it."""
     what = st.tuples(st.sampled_from(["r", *kinds]), st.sampled_from("xy"), st.sampled_from([1, 2, 3]))
     expects = st.tuples(st.sampled_from("xy"), st.sampled_from(values_of(kinds))).map(list)
     return st.lists(what, min_size=1, max_size=2), st.lists(expects, min_size=1, max_size=2)
@@ -74,7 +74,7 @@ def parts(kinds: tuple[str, ...]) -> tuple[Any, Any]:
 
 @st.composite
 def histories(draw: Any, kinds: list[str], conditions: bool) -> list[Operation]:
-    """Some operations at the same time, with answers that may have been given."""
+    """Four overlapping transactions with plausible answers."""
     events = draw(st.permutations([i for i in range(4) for _ in range(2)]))
     ops: dict[int, Operation] = {}
     values = values_of(kinds)
@@ -141,7 +141,7 @@ def test_list_append_with_a_lost_append(write: Any) -> None:
 
 
 def test_write_skew_is_found(write: Any) -> None:
-    """Two that each read what the other writes: fine at one time for snapshot isolation, and no order explains it."""
+    """Each transaction reads the key that the other writes.  Snapshot isolation allows this, but no order explains it."""
     rows = [
         jepsen(0, "invoke", ["r", "x", None], ["w", "y", 1]),
         jepsen(1, "invoke", ["r", "y", None], ["w", "x", 1]),
@@ -153,28 +153,28 @@ def test_write_skew_is_found(write: Any) -> None:
     assert linearizable(write(rows), None).verdict == "accept"
 
 
-def test_keys_that_no_transaction_connects_are_apart(write: Any) -> None:
+def test_unconnected_keys_are_checked_separately(write: Any) -> None:
     rows = [jepsen(0, t, ["w", k, 1], ["w", k + 1, 2]) for k in (0, 10, 20) for t in ("invoke", "ok")]
     assert [x["key"] for x in linearizable(write(rows), None).data()["keys"]] == [[0, 1], [10, 11], [20, 21]]
     assert len(linearizable(write(rows), None, whole=True).parts) == 1
 
 
-def ours(number: int, event: str, **more: Any) -> dict[str, Any]:
+def store_event(number: int, event: str, **more: Any) -> dict[str, Any]:
     return {"node": "client1", "event": event, "number": number, **more}
 
 
 def test_transactions_of_our_own_store(write: Any) -> None:
     rows = [
-        ours(1, "invoke", op="put", args=["a", "v"]),
-        ours(1, "return", result=True),
-        ours(2, "invoke", op="txn", args=[[["a", "v"]], [["put", "b", "w"], ["get", "a"]]]),
-        ours(2, "return", result=[True, "v"]),
-        ours(3, "invoke", op="cas", args=["b", "no", "x"]),
-        ours(3, "return", result=False),
-        ours(4, "invoke", op="txn", args=[[["b", None]], [["put", "a", "u"]]]),
-        ours(4, "return", result=False),
-        ours(5, "invoke", op="get", args=["a"]),
-        ours(5, "return", result="v"),
+        store_event(1, "invoke", op="put", args=["a", "v"]),
+        store_event(1, "return", result=True),
+        store_event(2, "invoke", op="txn", args=[[["a", "v"]], [["put", "b", "w"], ["get", "a"]]]),
+        store_event(2, "return", result=[True, "v"]),
+        store_event(3, "invoke", op="cas", args=["b", "no", "x"]),
+        store_event(3, "return", result=False),
+        store_event(4, "invoke", op="txn", args=[[["b", None]], [["put", "a", "u"]]]),
+        store_event(4, "return", result=False),
+        store_event(5, "invoke", op="get", args=["a"]),
+        store_event(5, "return", result="v"),
     ]
     assert linearizable(write(rows), None).verdict == "accept"
     for at, wrong in ((3, [True, "u"]), (3, False), (5, True), (7, [True]), (9, "u")):
@@ -183,12 +183,12 @@ def test_transactions_of_our_own_store(write: Any) -> None:
 
 
 @pytest.mark.parametrize("value", [[["r"]], [["x", 1, 2]], "x", [5], {"a": 1}])
-def test_what_is_no_transaction_is_said_with_its_line(write: Any, value: Any) -> None:
+def test_an_invalid_transaction_is_reported_with_its_line(write: Any, value: Any) -> None:
     with pytest.raises(Mistake, match=r"h.ndjson:1: `txn` of .* is no transaction"):
         linearizable(write([{"process": 0, "type": "invoke", "f": "txn", "value": value}]), None)
 
 
-def test_the_store_is_executed_as_it_is_served() -> None:
+def test_execute_answers_like_the_served_store() -> None:
     pairs: dict[str, Any] = {}
     assert execute("put", ["a", 1], pairs) is True and pairs == {"a": 1}
     assert execute("txn", [[["a", 1]], [["put", "b", 2], ["get", "b"], ["put", "a", None]]], pairs) == [True, 2, True]

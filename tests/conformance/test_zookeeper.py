@@ -1,5 +1,4 @@
-"""ZooKeeper itself, as it is installed: three servers on loopback, of which the leader is killed; what they log is accepted, and
-what they could not have logged is not."""
+"""Logs of ZooKeeper: shipped ones, and fresh ones of three installed servers whose leader is killed."""
 
 from __future__ import annotations
 
@@ -61,13 +60,13 @@ def test_what_it_logs_is_accepted(recorded: list[dict[str, Any]], tmp_path: Path
 
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", ["L.Propose", "F.Recv", "L.SelfAck", "Commit", "Apply"])
-def test_a_line_less_is_rejected(recorded: list[dict[str, Any]], tmp_path: Path, kind: str) -> None:
+def test_a_log_with_a_missing_line_is_rejected(recorded: list[dict[str, Any]], tmp_path: Path, kind: str) -> None:
     at = [i for i, e in enumerate(recorded) if e["ev"] == kind and e.get("type") in (None, "PROPOSAL")][3]
     said = answer([*recorded[:at], *recorded[at + 1 :]], tmp_path)
     assert said.result.verdict == "reject"
 
 
-def test_the_system_does_not_hand_out_the_ports_of_the_servers(recorder: ModuleType) -> None:
+def test_server_ports_are_below_the_ephemeral_range(recorder: ModuleType) -> None:
     """Another socket could get one before its server binds it.  Linux hands out ports from 32768 on, macOS from 49152."""
     ports = recorder.free_ports(15)
     assert len(set(ports)) == 15 and max(ports) < 32768
@@ -93,7 +92,7 @@ def test_a_follower_that_does_not_run_yet_forgets_what_it_has_acknowledged(tmp_p
     ]
     then = [{**e, "ts": at + i / 100} for i, e in enumerate(then)]
     assert answer([*events[:known], *then], tmp_path).result.verdict == "accept"
-    then[-1]["last"] = [1, 1]  # what the snapshot had it has
+    then[-1]["last"] = [1, 1]  # it cannot lose what the snapshot has
     assert answer([*events[:known], *then], tmp_path).result.verdict == "reject"
 
 
@@ -107,24 +106,31 @@ def test_phases_may_name_the_mode_of_a_synchronization_that_was_cut_short(tmp_pa
     )
 
 
-def note(src: int, to: int, state: str, vote: int, zxid: list[int], round: int, mine: str = "LOOKING") -> dict[str, Any]:
+def notification_received(
+    src: int, to: int, state: str, vote: int, zxid: list[int], round: int, mine: str = "LOOKING"
+) -> dict[str, Any]:
     fields = {"src": src, "mystate": mine, "srcstate": state, "vote": vote, "zxid": zxid, "round": round, "epoch": 1}
     return {"node": to, "ev": "FLE.Recv", **fields}
 
 
-def notify(src: int, to: int, vote: int) -> dict[str, Any]:
+def notification_sent(src: int, to: int, vote: int) -> dict[str, Any]:
     return {"node": src, "ev": "FLE.Send", "to": to, "vote": vote, "zxid": [1, 9], "round": 2, "epoch": 1}
 
 
 # Leader 3 is killed.  Server 1 has begun an election and asks 2, which still follows 3.
-ASKED = note(1, 2, "LOOKING", 1, [1, 9], 2, mine="FOLLOWING")
+ASKED = notification_received(1, 2, "LOOKING", 1, [1, 9], 2, mine="FOLLOWING")
 ANSWERS = {"node": 2, "ev": "FLE.Reply", "to": 1, "vote": 3, "zxid": [0, 0]}
-LOOKS = [{"node": 2, "ev": "Looking"}, {"node": 2, "ev": "FLE.New", "last": [1, 9]}, notify(2, 1, 2), notify(2, 2, 2)]
+BEGINS_ELECTION = [
+    {"node": 2, "ev": "Looking"},
+    {"node": 2, "ev": "FLE.New", "last": [1, 9]},
+    notification_sent(2, 1, 2),
+    notification_sent(2, 2, 2),
+]
 AGREE = [
-    note(2, 1, "LOOKING", 2, [1, 9], 2),
-    notify(1, 2, 2),
-    note(2, 2, "LOOKING", 2, [1, 9], 2),
-    note(1, 2, "LOOKING", 2, [1, 9], 2),
+    notification_received(2, 1, "LOOKING", 2, [1, 9], 2),
+    notification_sent(1, 2, 2),
+    notification_received(2, 2, "LOOKING", 2, [1, 9], 2),
+    notification_received(1, 2, "LOOKING", 2, [1, 9], 2),
 ]
 LEADS = {"node": 2, "ev": "Phase", "phase": "leading"}
 
@@ -132,12 +138,22 @@ LEADS = {"node": 2, "ev": "Phase", "phase": "leading"}
 @pytest.mark.parametrize(
     ("lines", "verdict"),
     [
-        pytest.param([ASKED, *LOOKS, ANSWERS, note(2, 1, "FOLLOWING", 3, [0, 0], 1)], "reject", id="the role is read last"),
-        pytest.param([ASKED, *LOOKS, ANSWERS, note(2, 1, "LOOKING", 3, [0, 0], 1)], "accept", id="answers late"),
-        pytest.param([ASKED, ANSWERS, *LOOKS, note(2, 1, "LOOKING", 3, [0, 0], 1)], "accept", id="sends late"),
-        pytest.param([ASKED, *LOOKS, *AGREE, LEADS, ANSWERS], "accept", id="answers with the vote of the last election"),
-        pytest.param([ASKED, *LOOKS, {**ANSWERS, "vote": 1}], "reject", id="answers with a vote that it never had"),
-        pytest.param([*LOOKS, ASKED, ANSWERS], "reject", id="answers though it has been looking all along"),
+        pytest.param(
+            [ASKED, *BEGINS_ELECTION, ANSWERS, notification_received(2, 1, "FOLLOWING", 3, [0, 0], 1)],
+            "reject",
+            id="the role is read last",
+        ),
+        pytest.param(
+            [ASKED, *BEGINS_ELECTION, ANSWERS, notification_received(2, 1, "LOOKING", 3, [0, 0], 1)], "accept", id="answers late"
+        ),
+        pytest.param(
+            [ASKED, ANSWERS, *BEGINS_ELECTION, notification_received(2, 1, "LOOKING", 3, [0, 0], 1)], "accept", id="sends late"
+        ),
+        pytest.param(
+            [ASKED, *BEGINS_ELECTION, *AGREE, LEADS, ANSWERS], "accept", id="answers with the vote of the last election"
+        ),
+        pytest.param([ASKED, *BEGINS_ELECTION, {**ANSWERS, "vote": 1}], "reject", id="answers with a vote that it never had"),
+        pytest.param([*BEGINS_ELECTION, ASKED, ANSWERS], "reject", id="answers though it has been looking all along"),
     ],
 )
 def test_the_thread_that_receives_notifications_races_with_the_election(

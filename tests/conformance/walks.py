@@ -1,4 +1,4 @@
-"""Logs made from walks through a spec: a line a step, with everything in it, to be masked and changed."""
+"""Logs made from random walks through a spec: one complete line for each step, for tests to mask and change."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 """Each bug that can be put into the runtime is found by the listed checks, and nothing is found without a bug.
 
-"spec": the spec that follows the run step by step; "record": the validation of what was recorded, of a run that nobody watched;
-or the name of a property: an invariant of the spec, `Linearizable`, or what a lock promises.
+"spec": the spec that follows the run step by step; "record": the validation of the record of an unchecked run;
+or the name of a property: an invariant of the spec, `Linearizable`, or a guarantee of the lock.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ from spectrace.impl.runtime.simulation.shadow import Shadow
 
 
 @dataclass(frozen=True)
-class Scene:
+class Scenario:
     """The settings of a run in which a bug has an effect."""
 
     spec: str = "raft"
@@ -37,11 +37,11 @@ class Scene:
     clients: int = 4
 
 
-RAFT, ZAB = Scene(), Scene("zab")
-LOCK = Scene(workload="lock", faults="loss,drift,delay", seconds=5, clients=3)
-LOSSY = Scene(faults="loss=0.3,delay")
+RAFT, ZAB = Scenario(), Scenario("zab")
+LOCK = Scenario(workload="lock", faults="loss,drift,delay", seconds=5, clients=3)
+LOSSY = Scenario(faults="loss=0.3,delay")
 
-CAUGHT: dict[str, tuple[Scene, set[str]]] = {
+CAUGHT: dict[str, tuple[Scenario, set[str]]] = {
     "unsynced_variable": (RAFT, {"spec", "record"}),
     "lost_write": (RAFT, {"spec", "record"}),
     "sent_before_sync": (RAFT, {"spec", "record"}),
@@ -80,34 +80,36 @@ def plan_of(spec: str) -> Plan:
     return make_plan(load(spec), None, 3)
 
 
-def watched(bug: str | None, scene: Scene, seed: int) -> set[str]:
+def failed_checks(bug: str | None, scenario: Scenario, seed: int) -> set[str]:
     """The checks that fail during a run."""
-    plan = plan_of(scene.spec)
-    run = simulation(bug)(plan, seed, parse_faults(scene.faults), None, Shadow(plan), scene.clients, WORKLOADS[scene.workload])
-    outcome = run.run(scene.seconds)
+    plan = plan_of(scenario.spec)
+    run = simulation(bug)(
+        plan, seed, parse_faults(scenario.faults), None, Shadow(plan), scenario.clients, WORKLOADS[scenario.workload]
+    )
+    outcome = run.run(scenario.seconds)
     assert outcome.fault is None
     if outcome.finding is None:
         return set()
     return {"spec" if outcome.finding.kind == "divergence" else outcome.finding.name}
 
 
-def validated_record(bug: str | None, scene: Scene, seed: int, file: Path) -> set[str]:
+def validated_record(bug: str | None, scenario: Scenario, seed: int, file: Path) -> set[str]:
     """{"record"} if the validation of the record finds the bug."""
-    plan = plan_of(scene.spec)
+    plan = plan_of(scenario.spec)
     with file.open("wb") as out:
-        args: Any = (None, scene.clients, WORKLOADS[scene.workload])
-        simulation(bug)(plan, seed, parse_faults(scene.faults), Recorder(plan, out.write), *args).run(scene.seconds / 2)
+        args: Any = (None, scenario.clients, WORKLOADS[scenario.workload])
+        simulation(bug)(plan, seed, parse_faults(scenario.faults), Recorder(plan, out.write), *args).run(scenario.seconds / 2)
     return {"record"} if validated(plan.nodes.instance.model, [Log(str(file))]).verdict == "reject" else set()
 
 
-def found(bug: str | None, scene: Scene, wanted: set[str], seeds: range, folder: Path) -> set[str]:
+def found(bug: str | None, scenario: Scenario, wanted: set[str], seeds: range, folder: Path) -> set[str]:
     """The checks that find a bug with some seed.  Ends when all `wanted` ones have."""
     out: set[str] = set()
     for seed in seeds:
         if wanted - {"record"} - out:
-            out |= watched(bug, scene, seed)
+            out |= failed_checks(bug, scenario, seed)
         if "record" in wanted - out:
-            out |= validated_record(bug, scene, seed, folder / "record.ndjson")
+            out |= validated_record(bug, scenario, seed, folder / "record.ndjson")
         if wanted <= out:
             break
     return out
@@ -115,20 +117,20 @@ def found(bug: str | None, scene: Scene, wanted: set[str], seeds: range, folder:
 
 @pytest.mark.parametrize("bug", BUGS)
 def test_a_bug_is_found(bug: str, tmp_path: Path) -> None:
-    scene, wanted = CAUGHT[bug]
-    assert wanted <= found(bug, scene, wanted, range(SEEDS), tmp_path)
+    scenario, wanted = CAUGHT[bug]
+    assert wanted <= found(bug, scenario, wanted, range(SEEDS), tmp_path)
 
 
-@pytest.mark.parametrize("scene", [RAFT, ZAB, LOCK, LOSSY], ids=["raft", "zab", "lock", "lossy"])
-def test_without_a_bug_nothing_is_found(scene: Scene, tmp_path: Path) -> None:
-    assert found(None, scene, {"record", "anything"}, range(1), tmp_path) == set()
+@pytest.mark.parametrize("scenario", [RAFT, ZAB, LOCK, LOSSY], ids=["raft", "zab", "lock", "lossy"])
+def test_without_a_bug_nothing_is_found(scenario: Scenario, tmp_path: Path) -> None:
+    assert found(None, scenario, {"record", "anything"}, range(1), tmp_path) == set()
 
 
 @pytest.mark.slow
 @pytest.mark.skipif("SPECTRACE_LONG" not in os.environ, reason="takes very long: set SPECTRACE_LONG")
-@pytest.mark.parametrize("scene", [RAFT, ZAB, LOCK, LOSSY], ids=["raft", "zab", "lock", "lossy"])
-def test_without_a_bug_nothing_is_ever_found(scene: Scene, tmp_path: Path) -> None:
-    assert found(None, scene, {"record", "anything"}, range(100, 400), tmp_path) == set()
+@pytest.mark.parametrize("scenario", [RAFT, ZAB, LOCK, LOSSY], ids=["raft", "zab", "lock", "lossy"])
+def test_without_a_bug_nothing_is_ever_found(scenario: Scenario, tmp_path: Path) -> None:
+    assert found(None, scenario, {"record", "anything"}, range(100, 400), tmp_path) == set()
 
 
 def test_an_unknown_bug_is_refused() -> None:

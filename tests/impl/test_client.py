@@ -23,16 +23,16 @@ ELSEWHERE, ACCEPTED, DONE = (False, None), (False, True), (True, "ok")  # replie
 
 
 class Nodes:
-    """A `cluster.json` and its nodes.  Each replies `says[name]` and adds its name to `asked`."""
+    """A `cluster.json` and its nodes.  Each replies `replies[name]` and adds its name to `asked`."""
 
-    def __init__(self, folder: Path, says: dict[str, Any]) -> None:
-        self.says, self.asked = says, list[str]()
+    def __init__(self, folder: Path, replies: dict[str, Any]) -> None:
+        self.replies, self.asked = replies, list[str]()
         self.executed = 0
-        self.servers = [socketserver.ThreadingTCPServer(("127.0.0.1", 0), self._handler(name)) for name in says]
+        self.servers = [socketserver.ThreadingTCPServer(("127.0.0.1", 0), self._handler(name)) for name in replies]
         for server in self.servers:
             server.daemon_threads, server.block_on_close = True, False
             Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
-        endpoints = dict(zip(says, (server.server_address for server in self.servers), strict=True))
+        endpoints = dict(zip(replies, (server.server_address for server in self.servers), strict=True))
         (folder / "cluster.json").write_bytes(msgspec.json.encode(Cluster("s", None, [], None, endpoints)))
 
     def answer(self, name: str, session: str, number: int) -> Any:
@@ -41,7 +41,7 @@ class Nodes:
             return (True, self.executed) if name == "replica" else ELSEWHERE
         self.asked.append(name)
         expired = name == "replica" and began(session) < self.executed
-        return (False, EXPIRED.why) if expired else self.says[name]
+        return (False, EXPIRED.why) if expired else self.replies[name]
 
     def _handler(nodes, name: str) -> type[socketserver.StreamRequestHandler]:
         class Handler(socketserver.StreamRequestHandler):
@@ -56,7 +56,7 @@ class Nodes:
 
         return Handler
 
-    def for_a_request(self, session: Session) -> str:
+    def asked_for_a_request(self, session: Session) -> str:
         """The nodes that are asked until one answers."""
         self.asked.clear()
         assert session.ask("put", "k", "v") == "ok"
@@ -74,24 +74,24 @@ def nodes(tmp_path: Path) -> Iterator[Nodes]:
 
 def test_the_leader_is_asked_first(nodes: Nodes, tmp_path: Path) -> None:
     session = Session(tmp_path)
-    assert nodes.for_a_request(session) == "follower leader replica"
-    assert nodes.for_a_request(session) == "leader replica"
-    assert nodes.for_a_request(session) == "leader replica"
+    assert nodes.asked_for_a_request(session) == "follower leader replica"
+    assert nodes.asked_for_a_request(session) == "leader replica"
+    assert nodes.asked_for_a_request(session) == "leader replica"
 
 
 def test_a_former_leader_is_not_asked_again(nodes: Nodes, tmp_path: Path) -> None:
     session = Session(tmp_path)
-    nodes.for_a_request(session)
-    nodes.says["leader"] = ELSEWHERE
-    assert nodes.for_a_request(session) == "leader replica"
-    assert nodes.for_a_request(session) == "replica"
+    nodes.asked_for_a_request(session)
+    nodes.replies["leader"] = ELSEWHERE
+    assert nodes.asked_for_a_request(session) == "leader replica"
+    assert nodes.asked_for_a_request(session) == "replica"
 
 
 FULL = (False, "leader takes no more requests")
 
 
 def test_a_refusal_is_final_if_no_node_has_accepted_the_request(nodes: Nodes, tmp_path: Path) -> None:
-    nodes.says["leader"] = FULL
+    nodes.replies["leader"] = FULL
     with pytest.raises(Mistake, match="leader takes no more requests"):
         Session(tmp_path).ask("put", "k", "v")
     assert nodes.asked == ["follower", "leader"]
@@ -99,14 +99,14 @@ def test_a_refusal_is_final_if_no_node_has_accepted_the_request(nodes: Nodes, tm
 
 def test_a_refusal_is_not_final_if_a_node_has_accepted_the_request(nodes: Nodes, tmp_path: Path) -> None:
     """The request may be in the last entry that fits into the log."""
-    nodes.says.update(follower=ACCEPTED, replica=ELSEWHERE)
-    nodes.says["leader"] = FULL
+    nodes.replies.update(follower=ACCEPTED, replica=ELSEWHERE)
+    nodes.replies["leader"] = FULL
     with pytest.raises(Unanswered, match="takes no more requests; the request may have been executed"):
         Session(tmp_path, 0.5).ask("put", "k", "v")
 
 
 def test_a_request_that_no_node_accepted_was_not_executed(nodes: Nodes, tmp_path: Path) -> None:
-    nodes.says["leader"] = nodes.says["replica"] = ELSEWHERE
+    nodes.replies["leader"] = nodes.replies["replica"] = ELSEWHERE
     session = Session(tmp_path, 0.3)
     session.session = "s@0"
     with pytest.raises(Mistake, match="no node takes the request"):
@@ -115,15 +115,15 @@ def test_a_request_that_no_node_accepted_was_not_executed(nodes: Nodes, tmp_path
 
 def test_an_expired_session_is_replaced(nodes: Nodes, tmp_path: Path) -> None:
     session = Session(tmp_path)
-    nodes.for_a_request(session)
+    nodes.asked_for_a_request(session)
     nodes.executed = 9
-    assert nodes.for_a_request(session) == "leader replica leader replica"
+    assert nodes.asked_for_a_request(session) == "leader replica leader replica"
 
 
 def test_a_repeated_request_of_an_expired_session_may_have_been_executed(nodes: Nodes, tmp_path: Path) -> None:
     session = Session(tmp_path)
-    nodes.for_a_request(session)
-    nodes.executed, nodes.says["leader"] = 9, None  # closes the connection without a reply
+    nodes.asked_for_a_request(session)
+    nodes.executed, nodes.replies["leader"] = 9, None  # closes the connection without a reply
     with pytest.raises(Unanswered, match="expired"):
         session.ask("put", "k", "v")
 

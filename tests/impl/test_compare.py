@@ -48,8 +48,9 @@ def figures(spec: str, condition: str, seed: int = 1) -> dict[str, Any]:
 
 @pytest.mark.parametrize(("spec", "messages", "syncs"), [("raft", 8, 3), ("zab", 6, 3), ("multi_paxos", 10, 6)])
 def test_costs_of_a_request(spec: str, messages: int, syncs: int) -> None:
-    """To the leader, to the others and back, and to the client: 4 delays.  Zab sends a proposal, an acknowledgement and a commit
-    for each of 2 followers.  In Raft the commit is acknowledged, too.  Acceptors of Multi-Paxos answer all proposers."""
+    """A request takes 4 delays: to the leader, to the followers, back, and to the client.  Zab needs a proposal, an
+    acknowledgement and a commit for each of 2 followers.  Raft also acknowledges the commit.  Acceptors of Multi-Paxos answer all
+    proposers."""
     found = figures(spec, "one_client")
     assert (found["rounds"], found["messages"], found["syncs"]) == (4, messages, syncs)
     assert 0 < found["busiest"] <= messages and found["bytes"] > 100
@@ -81,7 +82,7 @@ def test_order_as_text() -> None:
 
 
 def test_what_a_spec_tolerates() -> None:
-    """Two-phase commit stays consistent, and waits for whoever stops."""
+    """Two-phase commit stays consistent, but blocks if any process stops."""
     model = load("two_phase_commit")
     found = measure(model)
     assert (found["proof"], found["orbits"]) == ("yes", 80) and lines_of(model) == found["lines"] < 60
@@ -116,7 +117,7 @@ def test_table() -> None:
 
 @pytest.mark.usefixtures("here")
 def test_protocols_of_several_kinds() -> None:
-    """Each kind has tables of its own, and a single protocol no differences."""
+    """Each family has its own tables.  A family of one protocol has no column of differences."""
     several = ["raft", "raft:crash", "zab", "multi_paxos", "viewstamped_replication"]
     found = spectrace.compare(*several, "two_phase_commit", seed=1, condition="one_client")
     (_, (requests, *_)), (title, (transactions, *costs)) = found.tables()
@@ -152,8 +153,8 @@ def own(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return spec
 
 
-def test_a_protocol_of_ones_own(own: Path) -> None:
-    """The figures that the guide tells."""
+def test_the_protocol_of_the_guide(own: Path) -> None:
+    """The figures are those in docs/guides/compare.md."""
     assert not spectrace.load(own).warnings
     model = spectrace.load(own)
     found = {c: measured(model, Run("compare", "", settings={"condition": c})) for c in ("one_client", "leader_stops")}

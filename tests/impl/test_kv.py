@@ -175,7 +175,9 @@ def test_two_checkers_of_histories_agree() -> None:
 FAULTS = "crash=2,partition=3,loss,duplicate,drift,delay"
 
 
-def used(name: str, seed: int, seconds: float, workload: Callable[[Client], Script] = store, watch: bool = True) -> Simulation:
+def checked_run(
+    name: str, seed: int, seconds: float, workload: Callable[[Client], Script] = store, watch: bool = True
+) -> Simulation:
     """A run with clients and all faults, without a violation."""
     plan = make_plan(load(name), None, 3)
     shadow = Shadow(plan) if watch else None
@@ -187,7 +189,7 @@ def used(name: str, seed: int, seconds: float, workload: Callable[[Client], Scri
 
 def answered(name: str, seed: int, seconds: float) -> int:
     """The number of answers in a run, whose history is linearizable."""
-    history = [o for c in used(name, seed, seconds, watch=seed < 2).clients for o in c.history]
+    history = [o for c in checked_run(name, seed, seconds, watch=seed < 2).clients for o in c.history]
     assert linearizable(history), seed
     return sum(o.returned is not None for o in history)
 
@@ -200,7 +202,7 @@ def test_clients_see_one_store_whatever_fails(name: str) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ORDERED)
 def test_clients_always_see_one_store(name: str) -> None:
-    assert sum(used(name, seed, 5, watch=seed < 110).monitor.clients[0].number for seed in range(100, 140)) > 60
+    assert sum(checked_run(name, seed, 5, watch=seed < 110).monitor.clients[0].number for seed in range(100, 140)) > 60
 
 
 # ── transactions ─────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -227,10 +229,10 @@ def moved(simulation: Simulation) -> int:
 
 @pytest.mark.parametrize("name", ORDERED)
 def test_money_is_neither_made_nor_lost(name: str) -> None:
-    assert sum(moved(used(name, seed, 4, bank, watch=False)) for seed in range(6)) > 5
+    assert sum(moved(checked_run(name, seed, 4, bank, watch=False)) for seed in range(6)) > 5
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ORDERED)
 def test_money_is_never_made_nor_lost(name: str) -> None:
-    assert sum(moved(used(name, seed, 5, bank, watch=False)) for seed in range(100, 140)) > 24
+    assert sum(moved(checked_run(name, seed, 5, bank, watch=False)) for seed in range(100, 140)) > 24

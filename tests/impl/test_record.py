@@ -29,7 +29,7 @@ from spectrace.impl.runtime.simulation.simulator import Simulation
 
 EVERYTHING = "crash=1,partition=2,loss,duplicate,drift,delay"
 PROTOCOLS = [n for n in ("paxos", "multi_paxos", "zab", "raft", "two_phase_commit") if n in shipped()]
-HARMLESS = {"two_phase_commit": "loss,duplicate,partition=2,delay"}  # without crashes: it has no durable variables
+TOLERATED_FAULTS = {"two_phase_commit": "loss,duplicate,partition=2,delay"}  # without crashes
 
 
 @pytest.fixture(scope="module")
@@ -39,14 +39,14 @@ def simulate(simulate: Any) -> Any:
 
 
 def recorded(simulate: Any, file: Path, name: str, seed: int, seconds: float = 2) -> list[dict[str, Any]]:
-    faults, clients = HARMLESS.get(name, EVERYTHING), 2 if protocol_of(name).service else 0
+    faults, clients = TOLERATED_FAULTS.get(name, EVERYTHING), 2 if protocol_of(name).service else 0
     outcome, raw, _ = simulate(name, faults=faults, seed=seed, seconds=seconds, clients=clients)
     assert outcome.finding is None and outcome.fault is None
     file.write_bytes(raw)
     return [json.loads(x) for x in raw.splitlines()]
 
 
-def judged(name: str, file: Path) -> Any:
+def validation(name: str, file: Path) -> Any:
     return validated(load(name), [Log(str(file))])
 
 
@@ -54,7 +54,7 @@ def accepts(simulate: Any, tmp_path: Path, name: str, seeds: range) -> None:
     for seed in seeds:
         file = tmp_path / f"{seed}.ndjson"
         lines = recorded(simulate, file, name, seed)
-        found = judged(name, file)
+        found = validation(name, file)
         assert found.verdict == "accept", (seed, found.place, found.rejected)
         assert found.lines == len(lines) > 5
 
@@ -74,7 +74,7 @@ def test_a_single_raft_server_serves_clients(simulate: Any, tmp_path: Path) -> N
     outcome, raw, _ = simulate("raft", faults="crash=1", seconds=2, nodes=1, clients=1)
     assert outcome.finding is None and outcome.fault is None and outcome.counts["return"] > 1
     (tmp_path / "run").write_bytes(raw)
-    assert judged("raft", tmp_path / "run").verdict == "accept"
+    assert validation("raft", tmp_path / "run").verdict == "accept"
 
 
 TWO_KINDS = """protocol kinds
@@ -142,7 +142,7 @@ def test_an_altered_value_is_found(simulate: Any, tmp_path: Path, name: str) -> 
     places = [(i, p) for i, x in enumerate(lines) for p in leaves(x) if p[0] not in free.get(x["event"], p) and p[-1] != "id"]
     for i, path in rng.sample(places, 8):
         bad = [*lines[:i], altered(lines[i], path), *lines[i + 1 :]]
-        found = judged(name, write(tmp_path / "bad", bad))
+        found = validation(name, write(tmp_path / "bad", bad))
         assert found.verdict == "reject", (i + 1, path)
         assert found.place == f"{tmp_path / 'bad'}:{i + 1}", (path, found.rejected)
 
@@ -205,7 +205,7 @@ def test_reasons_for_a_rejection(simulate: Any, tmp_path: Path, change: Change, 
 def test_a_missing_line_is_found(simulate: Any, tmp_path: Path) -> None:
     lines = recorded(simulate, tmp_path / "good", "paxos", 1, 2)
     at = first(lines, event="lost")
-    found = judged("paxos", write(tmp_path / "bad", lines[:at] + lines[at + 1 :], renumber=False))
+    found = validation("paxos", write(tmp_path / "bad", lines[:at] + lines[at + 1 :], renumber=False))
     assert found.rejected and "a line is missing" in found.rejected.reasons[0]
 
 
@@ -213,7 +213,7 @@ def test_a_node_can_crash_during_a_restart(simulate: Any, tmp_path: Path) -> Non
     """The restart was not committed, so it has no line."""
     lines = recorded(simulate, tmp_path / "good", "paxos", 1, 8)
     at = first(lines, event="crash")
-    assert judged("paxos", write(tmp_path / "twice", [*lines[: at + 1], *lines[at:]])).verdict == "accept"
+    assert validation("paxos", write(tmp_path / "twice", [*lines[: at + 1], *lines[at:]])).verdict == "accept"
 
 
 def test_a_broken_property_is_found_in_the_record(simulate: Any, tmp_path: Path) -> None:
@@ -221,7 +221,7 @@ def test_a_broken_property_is_found_in_the_record(simulate: Any, tmp_path: Path)
         outcome, raw, _ = simulate("paxos", "amnesia", seed, "crash=0.3,loss", 20)
         if outcome.finding:
             (tmp_path / "bad").write_bytes(raw)
-            found = judged("paxos", tmp_path / "bad")
+            found = validation("paxos", tmp_path / "bad")
             assert found.rejected and found.rejected.property == outcome.finding.name
             assert found.lines == raw.count(b"\n")
             return
@@ -245,7 +245,7 @@ def test_each_spontaneous_step_has_a_cause(simulate: Any, tmp_path: Path) -> Non
     assert any(x["event"] == "invoke" and (x["node"], x["number"]) == (client, number) for x in lines[:request])
     wrong = [(timer, None), (timer, [client, number]), (request, "timer"), (request, [client, number + 1]), (handler, "timer")]
     for at, cause in wrong:
-        found = judged("raft", write(tmp_path / "bad", caused(lines, at, cause)))
+        found = validation("raft", write(tmp_path / "bad", caused(lines, at, cause)))
         assert found.rejected and "cause" in found.rejected.reasons[0], (at, cause)
         assert found.place == f"{tmp_path / 'bad'}:{at + 1}"
 
@@ -272,7 +272,7 @@ def test_requests_and_answers_are_compared_with_the_steps_of_nodes(
 ) -> None:
     lines = [json.loads(x) for x in simulate("raft", faults="", seconds=2, clients=2)[1].splitlines()]
     at = line(lines, **wanted)
-    found = judged("raft", write(tmp_path / "bad", [*lines[:at], {**lines[at], **change}, *lines[at + 1 :]]))
+    found = validation("raft", write(tmp_path / "bad", [*lines[:at], {**lines[at], **change}, *lines[at + 1 :]]))
     assert found.rejected and found.rejected.about in ("client", "behaviour") and said in found.rejected.reasons[0], (
         found.rejected
     )
@@ -283,7 +283,9 @@ def test_an_answer_before_its_command_is_executed_is_rejected(simulate: Any, tmp
     back = line(lines, event="return")
     asked = max(i for i in range(back) if lines[i]["event"] == "invoke")
     early = {**lines[back], "at": lines[asked]["at"]}
-    found = judged("raft", write(tmp_path / "bad", [*lines[: asked + 1], early, *lines[asked + 1 : back], *lines[back + 1 :]]))
+    found = validation(
+        "raft", write(tmp_path / "bad", [*lines[: asked + 1], early, *lines[asked + 1 : back], *lines[back + 1 :]])
+    )
     assert found.rejected and "no node has executed" in found.rejected.reasons[0]
     assert found.place == f"{tmp_path / 'bad'}:{asked + 2}"
 
@@ -293,12 +295,12 @@ def test_ids_of_messages_are_consecutive(simulate: Any, tmp_path: Path) -> None:
     at = next(i for i, x in enumerate(lines) if len(x.get("sent", ())) > 1)
     for wrong in ("Acceptor1.1.99999", lines[at]["sent"][0]["id"], "x", ""):
         sent = [lines[at]["sent"][0], {**lines[at]["sent"][1], "id": wrong}, *lines[at]["sent"][2:]]
-        found = judged("paxos", write(tmp_path / "bad", [*lines[:at], {**lines[at], "sent": sent}, *lines[at + 1 :]]))
+        found = validation("paxos", write(tmp_path / "bad", [*lines[:at], {**lines[at], "sent": sent}, *lines[at + 1 :]]))
         assert found.rejected and "is not the id of" in found.rejected.reasons[0]
 
 
 @pytest.mark.parametrize(
-    ("news", "said"),
+    ("change_pairs", "said"),
     [
         (lambda x: [], "a list of its changed pairs"),
         (lambda x: [["Server9", x[0][1]]], "should list each changed key once"),
@@ -306,18 +308,20 @@ def test_ids_of_messages_are_consecutive(simulate: Any, tmp_path: Path) -> None:
         (lambda x: [[x[0][0], {"nextIndex": 7, "matchIndex": 5}]], "after the step in the spec"),
     ],
 )
-def test_the_changed_pairs_of_a_map_are_checked(simulate: Any, tmp_path: Path, news: Callable[[Any], Any], said: str) -> None:
+def test_the_changed_pairs_of_a_map_are_checked(
+    simulate: Any, tmp_path: Path, change_pairs: Callable[[Any], Any], said: str
+) -> None:
     lines = [json.loads(x) for x in simulate("raft", faults="", seconds=3, clients=2)[1].splitlines()]
     at = next(i for i, x in enumerate(lines) if isinstance(x.get("state", {}).get("progress"), list))
-    bad = {**lines[at], "state": {**lines[at]["state"], "progress": news(lines[at]["state"]["progress"])}}
-    found = judged("raft", write(tmp_path / "bad", [*lines[:at], bad, *lines[at + 1 :]]))
+    bad = {**lines[at], "state": {**lines[at]["state"], "progress": change_pairs(lines[at]["state"]["progress"])}}
+    found = validation("raft", write(tmp_path / "bad", [*lines[:at], bad, *lines[at + 1 :]]))
     assert found.rejected and said in found.rejected.reasons[0], found.rejected
 
 
 def test_a_record_of_another_spec_is_refused(simulate: Any, tmp_path: Path) -> None:
     recorded(simulate, tmp_path / "good", "paxos", 1, 1)
     with pytest.raises(Mistake, match="a run of paxos, not of zab"):
-        judged("zab", tmp_path / "good")
+        validation("zab", tmp_path / "good")
 
 
 def test_other_logs_are_no_records() -> None:
@@ -332,7 +336,7 @@ def real(name: str, folder: Path, seconds: float) -> None:
     plan = make_plan(load(name), None, None)
     summary = launch(plan, name, None, (), None, seconds, folder / "data", folder / "all.ndjson", False)
     assert summary["exit"] == 0
-    found = judged(name, folder / "all.ndjson")
+    found = validation(name, folder / "all.ndjson")
     assert found.verdict == "accept", (found.place, found.rejected)
     apart = validated(load(name), [Log(str(folder / "data" / f"{a}.ndjson")) for a in plan.addresses])
     assert apart.verdict == "accept", (apart.place, apart.rejected)

@@ -42,7 +42,7 @@ def spectrace(capsys: Any, *argv: str) -> tuple[int, str]:
 def invalid_connections() -> list[bytes]:
     """What other programs or broken nodes may send to a port."""
     hello, me = frame("Acceptor2"), frame("a client")
-    nothing = b"\xdd" + (1 << 24).to_bytes(4, "big") + b"\xc0" * (1 << 24)  # an array that takes eight times its size in memory
+    huge_array = b"\xdd" + (1 << 24).to_bytes(4, "big") + b"\xc0" * (1 << 24)  # takes eight times its size in memory
     return [
         b"GET / HTTP/1.1\r\nHost: here\r\n\r\n",
         b"\xff" * 8,
@@ -50,8 +50,8 @@ def invalid_connections() -> list[bytes]:
         b"\x00\x00\x01\x00half",
         frame([1, 2]),
         frame("nobody"),
-        len(nothing).to_bytes(4, "big") + nothing,
-        hello + len(nothing).to_bytes(4, "big") + nothing,
+        len(huge_array).to_bytes(4, "big") + huge_array,
+        hello + len(huge_array).to_bytes(4, "big") + huge_array,
         hello + frame([1, b"no message"]),
         hello + frame([1, msgspec.msgpack.encode(["x.1.1", "Nothing", [], {}])]),
         hello + frame([1, msgspec.msgpack.encode(["x.1.1", "Prepare", ["text", None], {}])]),
