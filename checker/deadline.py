@@ -134,7 +134,7 @@ def held() -> int:
     return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss * (1 if sys.platform == "darwin" else 1024)
 
 
-def room(memory: int | None) -> int | None:
+def memory_limit(memory: int | None) -> int | None:
     """The limit for the process if it may use `memory` bytes more than now."""
     return None if memory is None else memory + held()
 

@@ -28,7 +28,7 @@ ENDINGS = (".spec", ".spectrace")
 SPEC_BEGINNING = re.compile(r"(?:[\s\u200b-\u200f\u2060\ufeff]|#[^\r\n\x0b\x0c\x85\u2028\u2029]*+)*+protocol\b(?!\s*[=(.])")
 MODULES = "modules"  # the folder of shipped specs that others import
 RUN_FILE = ".run.toml"  # the ending of the file beside a spec that says how to run it
-FOREIGN = ("node_modules", "site-packages", "__pycache__")  # folders of third-party or generated files
+SKIPPED_FOLDERS = ("node_modules", "site-packages", "__pycache__")  # folders of third-party or generated files
 ENVIRONMENT_MARKERS = ("pyvenv.cfg", "conda-meta")  # a folder with one of these is a virtual or conda environment
 TEXT_FOR_PATH = "this is the text of a spec, not the name of its file", "write the text to a file, and pass its path"
 
@@ -148,7 +148,7 @@ class Found:
     others: list[str] = field(default_factory=list)
 
 
-def several(specs: list[str]) -> Found:
+def specs_to_test(specs: list[str]) -> Found:
     """The given specs and those below given folders, each once; without any, the shipped ones.  Raises Mistake."""
     found, known = Found(), shipped()
     for spec in specs:
@@ -186,7 +186,7 @@ def _below(folder: Path) -> Iterator[Path]:
     except OSError:  # e.g. no permission
         return
     for path in inside:
-        if path.name.startswith(".") or path.name in FOREIGN:
+        if path.name.startswith(".") or path.name in SKIPPED_FOLDERS:
             continue
         if path.is_dir():
             if not path.is_symlink() and not any((path / name).exists() for name in ENVIRONMENT_MARKERS):

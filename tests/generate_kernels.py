@@ -11,7 +11,7 @@ from pathlib import Path
 from spectrace.checker.engines.native.kernels.kernel_code import HERE, MADE_FROM, by_numba, generated, generated_file, hash_of
 from spectrace.checker.engines.native.kernels.kernel_compiler import versions
 
-NAMES = ("bfs", "blocks", "canon", "cycles", "forget", "graph", "random_steps", "simulation", "table")
+NAMES = ("bfs", "blocks", "canon", "cycles", "forget", "graph", "random_steps", "refinement", "table")
 SOURCES = [HERE / f"{name}.py" for name in NAMES]
 SOURCES.append(Path(__file__).parent / "support" / "systems.py")
 

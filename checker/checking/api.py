@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal
 
 from spectrace.checker import arguments
-from spectrace.checker.deadline import Full, Late, left, limited, room
+from spectrace.checker.deadline import Full, Late, left, limited, memory_limit
 from spectrace.checker.errors import Mistake
 
 if TYPE_CHECKING:
@@ -100,7 +100,7 @@ def bind_within(
             raise arguments.WrongArgument(text, "pass the spec instead of the instance")
         return spec, limits
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
-    with limited(end, room(limits.max_memory)):
+    with limited(end, memory_limit(limits.max_memory)):
         found = bind(with_faults(model_of(spec), instance, faults) if faults else spec, instance, sizes)
     return found, limits if end is None else replace(limits, time_limit=left(end))
 
@@ -276,7 +276,7 @@ def explore(
         if folder and restarted and not earlier:  # the checkpoint has a narrower layout
             folder.remove()
         rooms = dict(instance.model.rooms)
-        used = folder and replace(folder, goes_on=folder.goes_on and not restarted, rooms=rooms, replaces=bool(earlier))
+        used = folder and replace(folder, resumes=folder.resumes and not restarted, rooms=rooms, replaces=bool(earlier))
         later = None if place is None else lambda: used or replace(place(), rooms=rooms)
         try:
             with representable():
@@ -299,7 +299,7 @@ def explore(
         from spectrace.checker.stepping.scenarios import judge
 
         try:
-            with limited(end, room(limits.max_memory)):
+            with limited(end, memory_limit(limits.max_memory)):
                 result = judge(instance, result, limits if end is None else replace(limits, time_limit=left(end)))
         except (Late, Full) as why:
             result = result.with_(verdict=Verdict.UNKNOWN, stopped_by=why.kind)
@@ -367,7 +367,7 @@ def _explore_natively(
     if instance.refinements:
         from spectrace.checker.engines.native import refinement
 
-        refinement.LOOPS.load()  # load now, outside the time limit
+        refinement.KERNELS.load()  # load now, outside the time limit
     if reduce:
         from spectrace.checker.reduction.explore import explored
 

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 from spectrace.checker.checking.api import bind, explore, load
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Expect, InstanceDecl, Model
-from spectrace.checker.deadline import Full, Late, left, limited, room
+from spectrace.checker.deadline import Full, Late, left, limited, memory_limit
 from spectrace.checker.errors import Diagnostic, Mistake, SpecErrors
 from spectrace.checker.failures import failure
 from spectrace.checker.report import text as report
@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from spectrace.checker.distributed.calls import Failure
 
 ProgressCallback = Callable[[Progress], None]
-REDUCED_FROM = 1 << 18  # from this many states on, `reduce` pays off
+MIN_STATES_TO_REDUCE = 1 << 18  # from this many states on, `reduce` pays off
 NOT_IN_JSON = ("interrupted", "diagnostics", "steps")  # not in the output of --json
 
 
@@ -146,7 +146,7 @@ def read(spec: str, limits: Limits) -> Model | Case:
     """The model of a spec; if it has errors or no instances, a case that reports this."""
     file = "" if spec == "-" else spec
     try:
-        with limited(_end(limits), room(limits.max_memory)):
+        with limited(_end(limits), memory_limit(limits.max_memory)):
             model = load(spec)
     except (Late, Full) as why:
         return Case(spec, "", "unknown", found="unknown", problems=[failure(why).message], file=file)
@@ -183,7 +183,7 @@ def case(
     limits = limits or Limits()
     started, end = time.perf_counter(), _end(limits)
     try:
-        with limited(end, room(limits.max_memory)):
+        with limited(end, memory_limit(limits.max_memory)):
             instance = bind(model, decl.name)
         found.faults, found.bound, found.view = report.faults(instance), report.bound(instance), report.view(instance)
         for symmetry in runs(expect, instance):
@@ -206,10 +206,12 @@ def _explored(
 ) -> Result:
     """Explores an instance.  A large search is restarted with `reduce`, unless counts are expected."""
     end = _end(limits)
-    if instance.view or expect.counts.keys() - {"length"} or (limits.max_states or REDUCED_FROM) < REDUCED_FROM:
+    if instance.view or expect.counts.keys() - {"length"} or (limits.max_states or MIN_STATES_TO_REDUCE) < MIN_STATES_TO_REDUCE:
         return explore(instance, limits, symmetry=symmetry, threads=threads, progress=progress)
-    some = explore(instance, replace(limits, max_states=REDUCED_FROM), symmetry=symmetry, threads=threads, progress=progress)
-    if some.stopped_by != "states" or limits.max_states == REDUCED_FROM:
+    some = explore(
+        instance, replace(limits, max_states=MIN_STATES_TO_REDUCE), symmetry=symmetry, threads=threads, progress=progress
+    )
+    if some.stopped_by != "states" or limits.max_states == MIN_STATES_TO_REDUCE:
         return some
     rest = limits if end is None else replace(limits, time_limit=left(end))
     return explore(instance, rest, symmetry=symmetry, reduce=True, threads=threads, progress=progress)

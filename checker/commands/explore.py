@@ -150,9 +150,9 @@ def command(
         emit(run.data())
         return 0
     if terminal or not (no_open or port or _has_browser()):
-        from spectrace.checker.stepping.terminal import converse
+        from spectrace.checker.stepping.terminal import run_terminal
 
-        converse(run, _read, say)
+        run_terminal(run, _read, say)
         return 0
     from spectrace.checker.stepping.server import Server
 

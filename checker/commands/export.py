@@ -16,7 +16,7 @@ from typer import Option
 from spectrace.checker import arguments, library
 from spectrace.checker.checking.api import bind, explore
 from spectrace.checker.commands import options
-from spectrace.checker.commands.prove import ProveArguments, encodable, instance_of, settings_of, without_sizes
+from spectrace.checker.commands.prove import ProveArguments, instance_of, reporting_refusals, reporting_too_large, settings_of
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
 from spectrace.checker.report.answer import Report
@@ -96,8 +96,8 @@ def questions(asked: ProveArguments) -> dict[str, str]:
     what `prove` does."""
     instance = instance_of(asked)
     if asked.unbounded:
-        return without_sizes(instance, lambda: _questions_any(instance, asked))
-    return encodable(lambda: _questions(instance, asked))
+        return reporting_refusals(instance, lambda: _questions_any(instance, asked))
+    return reporting_too_large(lambda: _questions(instance, asked))
 
 
 def _soon(settings: Settings) -> Settings:
@@ -110,11 +110,11 @@ def _questions(instance: Instance, asked: ProveArguments) -> dict[str, str]:
     from spectrace.checker.engines.smt.plan import distinct
     from spectrace.checker.proving.induction import Proof, ask_all, encoding, questions_of, stages
     from spectrace.checker.report.smt2 import files
-    from spectrace.checker.sizing.trial import tried
+    from spectrace.checker.sizing.trial import with_trial_rooms
 
     settings = settings_of(asked)
     with encoding(settings):
-        instance, enough = tried(instance)
+        instance, enough = with_trial_rooms(instance)
         induction = Induction(instance, 1, asked.deadlock, roomy=enough)
     actions = distinct(instance.actions)
     proof = Proof(instance, _soon(settings), induction.plan, actions, [])

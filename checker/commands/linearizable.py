@@ -22,7 +22,7 @@ from spectrace.checker.conformance.logs.lines import Log
 from spectrace.checker.conformance.objects.clock import length_of
 from spectrace.checker.conformance.objects.histories import History, Operation, canonical, read
 from spectrace.checker.conformance.objects.linearize import Found, Link, Part, steps
-from spectrace.checker.conformance.objects.queue import noticed
+from spectrace.checker.conformance.objects.queue import without_unobserved
 from spectrace.checker.conformance.objects.spec_object import OBJECTS, SpecObject, has_operation, meant, named
 from spectrace.checker.conformance.objects.store import NAME, Store, components
 from spectrace.checker.conformance.objects.transactions import kind
@@ -38,7 +38,7 @@ if TYPE_CHECKING:
 READ_TYPES = {"counter": int, "element_set": list}  # the type that a read of these objects returns
 QUEUE = "fifo_queue"
 MAX_STATES = 2_000_000  # configurations for each key
-FIRST_TRY, RETRY_FACTOR = 5_000, 10  # configurations in the first search of each key, and the factor for each retry
+FIRST_SEARCH_STATES, RETRY_FACTOR = 5_000, 10  # configurations in the first search of each key, and the factor for each retry
 PREFIX_ROWS, CONCURRENT_ROWS, VALUE_ROWS = 8, 6, 6  # rows shown in a witness: of the prefix, concurrent operations, values
 MAX_DRAWN = 40  # linearized operations that a picture shows
 RESPONSES_BEFORE, RESPONSES_AFTER = 40, 100  # for `Witness.without`: responses searched around the operation
@@ -413,7 +413,7 @@ def _raise_no_object(operations: list[Operation]) -> str:
 def _search(parts: dict[str, Part], max_states: int, found: dict[str, Found]) -> None:
     """Searches the parts until one is rejected.  Each gets a short search before any gets a longer one, since one bad key decides
     the verdict."""
-    left, bound = list(parts), FIRST_TRY
+    left, bound = list(parts), FIRST_SEARCH_STATES
     while left:
         bound = min(bound, max_states)
         for k in left:
@@ -486,7 +486,7 @@ def _parts(obj: SpecObject | Store, groups: dict[str, list[Operation]], first: I
     for k, group in groups.items():
         value = first.of(group[0].key)
         if obj.is_queue and value is MISSING:
-            group = noticed(group, {o.f for o in group if "enqueue" in meant(o.f)}, named)
+            group = without_unobserved(group, {o.f for o in group if "enqueue" in meant(o.f)}, named)
         if value is MISSING and first.anything:
             parts[k] = Part(obj, group, obj.anything(group))
         else:

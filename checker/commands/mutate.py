@@ -22,7 +22,7 @@ from spectrace.checker.conformance.logs.lines import Line, Log
 from spectrace.checker.conformance.mutation.mutants import KINDS, Sampler
 from spectrace.checker.conformance.mutation.mutate import NEAR_EVENTS, Mutation, Outcome, Score, run_mutants, scores
 from spectrace.checker.conformance.mutation.validators import LogValidator, RecordValidator, Validator
-from spectrace.checker.conformance.records.record import Replay, beginning, is_header, is_record, ordered
+from spectrace.checker.conformance.records.record import Replay, first_line, is_header, is_record, ordered
 from spectrace.checker.core.model import Model
 from spectrace.checker.errors import Mistake
 from spectrace.checker.settings import nearest
@@ -191,7 +191,7 @@ def _mutation(
     if not binding and all(map(is_record, logs)):
 
         def replays() -> list[Validator]:
-            about = beginning(files[0])
+            about = first_line(files[0])
             assert about is not None
             return [RecordValidator(Replay(model, about), ordered(files))]
 

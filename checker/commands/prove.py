@@ -20,7 +20,7 @@ from spectrace.checker.commands import options
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.types import Int
-from spectrace.checker.deadline import Late, interruptible, limited, room, until
+from spectrace.checker.deadline import Late, interruptible, limited, memory_limit, until
 from spectrace.checker.errors import BindError, Mistake, Unable
 from spectrace.checker.report import text as report
 from spectrace.checker.report.answer import Report
@@ -28,7 +28,7 @@ from spectrace.checker.report.names import Namer
 from spectrace.checker.report.needed import needed
 from spectrace.checker.report.trace import Plain
 from spectrace.checker.settings import Size, defined, duration
-from spectrace.checker.sizing.trial import tried
+from spectrace.checker.sizing.trial import with_trial_rooms
 from spectrace.checker.sizing.widening import explored, rooms_of
 from spectrace.checker.verdict import Limits, Progress, Trace, Verdict
 
@@ -295,9 +295,9 @@ def prove(
         if asked.show:
             found: Inductive | Bounded | Epr = _quantifiers(asked, bound)
         elif asked.method == "bmc":
-            found = encodable(lambda: _bounded(asked, bound, progress))
+            found = reporting_too_large(lambda: _bounded(asked, bound, progress))
         else:
-            found = _any_size(asked, bound) if asked.unbounded else encodable(lambda: _inductive(asked, bound))
+            found = _any_size(asked, bound) if asked.unbounded else reporting_too_large(lambda: _inductive(asked, bound))
     found.total = time.perf_counter() - asked.started
     return found
 
@@ -321,7 +321,7 @@ def _solving(asked: ProveArguments) -> Iterator[None]:
     """Ctrl-C and the memory limit also end solver calls in the block."""
     from spectrace.checker.engines.smt.solve import interrupted_beyond
 
-    with interruptible(), limited(None, room(asked.max_memory)), interrupted_beyond(asked.max_memory):
+    with interruptible(), limited(None, memory_limit(asked.max_memory)), interrupted_beyond(asked.max_memory):
         yield
 
 
@@ -352,7 +352,7 @@ def _bound(asked: ProveArguments) -> Instance:
 def _inductive(asked: ProveArguments, instance: Instance) -> Inductive:
     from spectrace.checker.proving.induction import Attempt, has_room, prove
 
-    instance, enough = tried(instance)
+    instance, enough = with_trial_rooms(instance)
     found = _with_lemmas(asked, instance, Attempt) if asked.find_lemmas else Inductive(asked, prove(instance, settings_of(asked)))
     if not enough and found.proof.verdict is Verdict.HOLDS and not has_room(found.proof):
         found.proof.assumed = needed(instance, rooms_of(instance)) or list(rooms_of(instance))
@@ -393,8 +393,8 @@ def _any_size(asked: ProveArguments, instance: Instance) -> Inductive:
     from spectrace.checker.proving.any_size import AttemptAny, prove_any
 
     if asked.find_lemmas:
-        return without_sizes(instance, lambda: encodable(lambda: _with_lemmas(asked, instance, AttemptAny)))
-    return Inductive(asked, without_sizes(instance, lambda: prove_any(instance, settings_of(asked))))
+        return reporting_refusals(instance, lambda: reporting_too_large(lambda: _with_lemmas(asked, instance, AttemptAny)))
+    return Inductive(asked, reporting_refusals(instance, lambda: prove_any(instance, settings_of(asked))))
 
 
 def _quantifiers(asked: ProveArguments, instance: Instance) -> Epr:
@@ -404,10 +404,10 @@ def _quantifiers(asked: ProveArguments, instance: Instance) -> Epr:
 
     settings = settings_of(asked)
     with encoding(settings):
-        return without_sizes(instance, lambda: epr(instance, prepare(instance, settings)[1]))
+        return reporting_refusals(instance, lambda: epr(instance, prepare(instance, settings)[1]))
 
 
-def without_sizes(instance: Instance, work: Callable[[], T]) -> T:
+def reporting_refusals(instance: Instance, work: Callable[[], T]) -> T:
     from spectrace.checker.engines.smt.unbounded.shapes import Refused
 
     try:
@@ -418,7 +418,7 @@ def without_sizes(instance: Instance, work: Callable[[], T]) -> T:
         raise Unable(f"this cannot be proved for any size: {why.text}{place}", hint) from why
 
 
-def encodable(work: Callable[[], T]) -> T:
+def reporting_too_large(work: Callable[[], T]) -> T:
     from spectrace.checker.engines.smt.terms import TooLarge
 
     try:
@@ -433,7 +433,7 @@ def _bounded(asked: ProveArguments, instance: Instance, progress: Callable[[Prog
 
     if rooms_of(instance):  # unused capacity slows the solver down, so find tight sizes first
         with suppress(Late), until(asked.end):
-            instance = tried(instance)[0]
+            instance = with_trial_rooms(instance)[0]
     left = None if asked.end is None else max(asked.end - time.perf_counter(), 0.001)
     seconds = min((x for x in (asked.timeout, left) if x is not None), default=None)
     instance, result = explored(

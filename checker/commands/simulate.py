@@ -22,7 +22,7 @@ from spectrace.checker.commands import options
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import State
 from spectrace.checker.core.model import Model
-from spectrace.checker.deadline import Full, Late, limited, room
+from spectrace.checker.deadline import Full, Late, limited, memory_limit
 from spectrace.checker.errors import Mistake, Unable
 from spectrace.checker.library import write
 from spectrace.checker.report import text as report
@@ -109,14 +109,14 @@ class Simulation(Answer):
 
     @property
     def exit(self) -> int:
-        return self.report.exit if self.wrong or self.result.stopped_by or not self.traces else 0
+        return self.report.exit if self.wrong or self.result.stopped_by or self.result.message else 0
 
     def lines(self) -> list[str]:
         instance, r, files = self.report.instance, self.result, self.files
         seen = f"{report.count(len(self.traces), 'random walk')}, {report.count(self.steps, 'step')}, seed {self.seed}"
         lines = [report.title(instance)]
         lines += report.found(r, seen) if self.wrong else report.nothing_found(seen, r, instance)
-        lines += [] if self.traces or self.wrong or r.stopped_by else [Text("  there is no initial state to begin a walk in")]
+        lines += [Text(f"  {r.message}")] if r.message and not self.wrong else []
         lines += [Text(f"  wrote {files[0]}" + (f" … {files[-1]}" if len(files) > 1 else ""))] if files else []
         if r.trace is not None:
             lines += [Text(""), *report.trace(instance, r.trace)]
@@ -208,6 +208,8 @@ def simulate(
     found = batches[-1]
     namer = Namer(bound)
     result = found.result.with_(trace=namer.trace(found.result.trace), exhaustive=False)
+    if traces and not found.traces and result.verdict is Verdict.UNKNOWN and not result.stopped_by:
+        result.message = "there is no initial state to begin a walk in"
     walks = Walks(len(found.traces), lambda n: namer.trace(found.traces[n]))
     simulation = partial(Simulation, seed, traces=walks, report=Report(bound, result, deadlock))
     return simulation(result.with_(reporter=simulation))
@@ -261,7 +263,7 @@ def _walk_batch(
     found: list[Trace] = []
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
     try:
-        with limited(end, room(limits.max_memory)):
+        with limited(end, memory_limit(limits.max_memory)):
             walker = Walker(instance, seed, deadlock, weights)
             found = walks(walker, number, depth, result)
     except KeyboardInterrupt:

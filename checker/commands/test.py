@@ -102,7 +102,7 @@ def test(
     arguments.check_numbers(1, arguments.MAX_THREADS, threads=threads)
     arguments.check_numbers(0, max_memory=max_memory)
     limits = Limits(None, None, max_memory, arguments.seconds(over=True, time_limit=time_limit))
-    found = library.several(names)
+    found = library.specs_to_test(names)
     done = list[Case]()
     for case in cases(found.specs, slow, threads, progress, limits, ray):
         done.append(case)
@@ -163,7 +163,7 @@ def command(
     aside = is_stdout(junit, json) or is_stdout(sarif, json)
     if junit and sarif and is_stdout(junit) and is_stdout(sarif):
         raise Mistake("--junit and --sarif both write to standard output", "name a file for one of them")
-    names = library.several(specs or [])
+    names = library.specs_to_test(specs or [])
     ticker, found, limits = Ticker(), list[Case](), Limits(None, None, *options.limits(max_memory, time_limit))
     for case in cases(names.specs, slow, threads, ticker, limits, ray):
         ticker.done()

@@ -267,7 +267,7 @@ class RecordAnswer(Validated):
         if not why and f.counts["return"]:
             told = "linearizable, in the order in which nodes executed it" if f.served else "nothing says where it was executed"
             out.append(f"  {f.counts['invoke']:,} requests of clients, {f.counts['return']:,} answers: {told}")
-        out += [f"  not checked, as it goes through too many values: {', '.join(f.unchecked)}"] if f.unchecked else []
+        out += [f"  not checked, as it needs too many or too large values: {', '.join(f.unchecked)}"] if f.unchecked else []
         late = "not checked, as the record does not begin with the run"
         out += [f"  {late}: {', '.join(f.unknown)}"] if f.unknown else []
         never = sorted({a.name for a in f.instance.actions} - f.actions.keys())

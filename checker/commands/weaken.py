@@ -18,7 +18,7 @@ from spectrace.checker.commands import options
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.sizes import declaration
-from spectrace.checker.deadline import Full, Late, interruptible, limited, room
+from spectrace.checker.deadline import Full, Late, interruptible, limited, memory_limit
 from spectrace.checker.errors import Mistake
 from spectrace.checker.exits import Exit
 from spectrace.checker.report import text as report
@@ -175,7 +175,7 @@ def weaken(
     stopped: str | None = None
     try:
         with (
-            limited(end, room(max_memory)),
+            limited(end, memory_limit(max_memory)),
             interruptible(),
             representable(),
             closing(Trials(bound, sizes or {}, deadlock, max_states, end)) as trials,

@@ -22,7 +22,7 @@ from spectrace.checker.core.operators.table import FALSE
 from spectrace.checker.core.refinement import without_properties
 from spectrace.checker.core.rooms import TooNarrow, wider
 from spectrace.checker.core.sizes import check_assumptions, declaration, sizes_of
-from spectrace.checker.core.subtyping import TypeMismatch, most, trim
+from spectrace.checker.core.subtyping import TypeMismatch, max_elements, trim
 from spectrace.checker.core.traversal import free, reads
 from spectrace.checker.core.typed import elem, fit
 from spectrace.checker.core.values import Value
@@ -195,7 +195,7 @@ class Assembly:
         e = self.binder.expr(decl.init, env)
         if var.choice:
             e = self._as_constant(_without_capacity(e.value if isinstance(e, ir.Fit) else e), decl)
-            t = trim(cell, len(e.value) if isinstance(e, ir.Const) else most(e.type))
+            t = trim(cell, len(e.value) if isinstance(e, ir.Const) else max_elements(e.type))
             e = e if is_all(e) and e.type == t else fit(e, t, f"`{var.name}`", decl.span)
         else:
             e = fit(e, cell, f"`{var.name}`", decl.span)
@@ -233,6 +233,6 @@ class Assembly:
 def _without_capacity(e: ir.Expr) -> ir.Expr:
     """`{x for x in S if P}` without the capacity that S was given, as it is never stored."""
     if isinstance(e, ir.SetOf) and isinstance(d := e.domain, ir.Fit) and isinstance(d.type, types.Set):
-        n = most(d.value.type)  # a small set over a huge type is stored as a list, which needs a capacity
+        n = max_elements(d.value.type)  # a small set over a huge type is stored as a list, which needs a capacity
         return replace(e, domain=replace(d, type=trim(d.type.elem, n if n is not None and n <= MAX_BUILD_COST else None)))
     return e

@@ -20,7 +20,7 @@ from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh, nu
 from spectrace.checker.core.recursion import Unfolding, inlined
 from spectrace.checker.core.rooms import Open, TooNarrow, has_rooms, room, room_for_set, with_room
 from spectrace.checker.core.subsets import premise, sized_subsets
-from spectrace.checker.core.subtyping import TypeMismatch, card_of, join, loose, most, trim
+from spectrace.checker.core.subtyping import TypeMismatch, card_of, join, loose, max_elements, trim
 from spectrace.checker.core.traversal import BINDERS, LEAVES, binds, free, parts, rewrite, subst
 from spectrace.checker.core.typed import build, elem, elem_type, fit
 from spectrace.checker.core.values import Bag, Value
@@ -280,7 +280,7 @@ class Binder:
         where, body = self.expr(e.where, inner), self.expr(e.body, inner)
         if isinstance(elem(body), types.Unknown):
             return empty
-        times, each = most(d.type), most(body.type) if e.kind == "union" else body.type.cap  # type: ignore[attr-defined]
+        times, each = max_elements(d.type), max_elements(body.type) if e.kind == "union" else body.type.cap  # type: ignore[attr-defined]
         t = loose(elem(body), times * each) if e.kind == "union" else types.Seq(elem(body), times * each)
         return replace(e, type=t, domain=d, where=where, body=body)
 

@@ -25,13 +25,13 @@ State = dict[str, ir.Expr]
 def enabled(binder: Any, e: ir.Enabled, args: list[ir.Expr | None]) -> ir.Expr:
     """The condition under which the action can be taken; an argument that is None may be anything."""
     found: ir.Expr = FALSE
-    for a in reversed(meant(binder.model, e)):
+    for a in reversed(actions_named(binder.model, e)):
         guard = Guard(binder, e, a).condition(args)
         found = guard if found == FALSE else either(guard, found)
     return found
 
 
-def meant(model: Model, e: ir.Enabled) -> list[Action]:
+def actions_named(model: Model, e: ir.Enabled) -> list[Action]:
     """The action of this name, or the handlers of this message."""
     return [a for a in model.actions if a.process == e.process and e.action == (a.receive.message if a.receive else a.name)]
 
@@ -205,4 +205,4 @@ def tested_messages(e: ir.Expr) -> set[str]:
     return ({e.message} if isinstance(e, ir.Sent) else set()).union(*map(tested_messages, parts(e)))
 
 
-__all__ = ["Conditions", "enabled", "meant"]
+__all__ = ["Conditions", "actions_named", "enabled"]

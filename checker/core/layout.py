@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from functools import cache
 
-from spectrace.checker.core.tree import kept
+from spectrace.checker.core.tree import memoized_in_tree
 from spectrace.checker.core.types import (
     BagOf,
     Bool,
@@ -91,7 +91,7 @@ class TooWide(Exception):
     span: Span | None = None
 
 
-@kept
+@memoized_in_tree
 @cache
 def layout(t: Type) -> Layout:
     """The layout of a finite type.  Raises TooWide."""
@@ -132,7 +132,7 @@ class _UnionPayload(Type):
     types: tuple[Type, ...]
 
 
-@kept
+@memoized_in_tree
 def is_mask(t: Type) -> bool:
     """Is this set stored as one bit for each possible element?"""
     assert isinstance(t, Set)
@@ -178,7 +178,7 @@ def rankable(t: Type) -> bool:
 TABLE_LIMIT = 1 << 12  # values of a type whose ranks are in a table
 
 
-@kept
+@memoized_in_tree
 def tabled(t: Type) -> bool:
     """Are ranks looked up in a table?  There is no formula for sets with a capacity and for bags."""
     if isinstance(t, Set) and t.cap is None and card(t.elem) <= WORD and rankable(t.elem):
@@ -186,7 +186,7 @@ def tabled(t: Type) -> bool:
     return isinstance(t, Set | BagOf) and card(t) <= TABLE_LIMIT
 
 
-@kept
+@memoized_in_tree
 @cache
 def table(t: Type) -> tuple[tuple[Value, ...], dict[Value, int]]:
     """The values of a tabled type in rank order, and the rank of each."""

@@ -35,7 +35,7 @@ class FairnessCondition:
         return self.process or "", self.action, repr(self.given)
 
 
-def kept(instance: Instance, a: Transition, step: Outcome) -> frozenset[FairnessCondition]:
+def conditions_met(instance: Instance, a: Transition, step: Outcome) -> frozenset[FairnessCondition]:
     """The fairness conditions that this step satisfies."""
     if not a.fair:
         return frozenset()
@@ -77,7 +77,7 @@ def graph(instance: Instance) -> Graph:
         steps = [(a, o) for a in instance.actions for o in successors(instance, a, state) if o.state is not None]
         found.steps.append(
             [
-                (add(o.state) if inside(o.state) else None, kept(instance, a, o), a.kind in ("action", "handler"))
+                (add(o.state) if inside(o.state) else None, conditions_met(instance, a, o), a.kind in ("action", "handler"))
                 for a, o in steps
                 if o.state is not None and o.state != state
             ]
@@ -159,7 +159,7 @@ def components(nodes: set[int], graph: Graph) -> Iterator[set[int]]:
         todo += [ahead - behind, behind - ahead, part - ahead - behind]
 
 
-def endless(nodes: set[int], graph: Graph, visits: set[int]) -> Iterator[set[int]]:
+def fair_components(nodes: set[int], graph: Graph, visits: set[int]) -> Iterator[set[int]]:
     """Sets of states within `nodes` that a fair behaviour can visit infinitely often, each with a state of `visits`."""
     todo = [nodes]
     while todo:
@@ -191,7 +191,7 @@ def violation(instance: Instance, g: Graph, t: Temporal, env: Env) -> tuple[set[
     stays = {n for n, now in enumerate(both) if shape.stays(*now)}
     ahead = reachable_from(begins & stays, lambda n: {x for x, _, _ in g.steps[n] if x in stays and x is not None})
     visits = {n for n, now in enumerate(both) if shape.visits(*now)}
-    found = list(endless(ahead, g, visits))
+    found = list(fair_components(ahead, g, visits))
     return (begins, stays, visits, found) if found else None
 
 

@@ -7,7 +7,7 @@ from functools import lru_cache, partial
 from typing import Any
 
 from spectrace.checker.core.layout import WORD, Slot, TooWide, is_number, layout, place, table, tabled
-from spectrace.checker.core.tree import kept
+from spectrace.checker.core.tree import memoized_in_tree
 from spectrace.checker.core.types import (
     BagOf,
     Bool,
@@ -42,7 +42,7 @@ class _ConversionCache:
         self.encode, self.decode = remembered(_encoded), remembered(_decoded)
 
 
-@kept
+@memoized_in_tree
 @lru_cache(maxsize=256)
 def _conversions(t: Type) -> _ConversionCache:
     return _ConversionCache(t)

@@ -124,7 +124,7 @@ class Unfolding:
         args = [_narrowed(a, self.binder.type(t), n) for a, (n, t) in zip(args, d.params, strict=True)]
         before = self.active.get(d.name)
         begun, most = before or (0, _argument_combinations([self.binder.type(t) for _, t in d.params]))
-        result = types.plainest(self.binder.type(d.body.type))
+        result = types.default_value(self.binder.type(d.body.type))
         t = _smallest_type(self.binder.type(d.body.type), result)
         if self.in_dead_branch or any(_never_fits(a) for a in args):
             body: ir.Expr = ir.Const(t, result)
@@ -243,7 +243,7 @@ def _known_value(a: ir.Expr) -> Value:
         return ()
     if isinstance(a, ir.Const) and types.is_scalar(a.type):
         return a.value
-    return types.plainest(a.type) if types.is_scalar(a.type) and types.card(a.type) == 1 else None
+    return types.default_value(a.type) if types.is_scalar(a.type) and types.card(a.type) == 1 else None
 
 
 def _argument_combinations(params: list[types.Type]) -> int | None:
@@ -259,7 +259,7 @@ def _smallest_type(t: types.Type, v: Value) -> types.Type:
     if isinstance(t, types.Int):
         return types.Int(v, v)
     t = types.rebuild(
-        t, lambda part: _smallest_type(part, types.plainest(part)) if _argument_combinations([part]) is None else part
+        t, lambda part: _smallest_type(part, types.default_value(part)) if _argument_combinations([part]) is None else part
     )
     return replace(t, cap=0) if isinstance(t, types.Seq | types.BagOf) and t.cap is None else t
 

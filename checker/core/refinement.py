@@ -13,7 +13,7 @@ from itertools import pairwise
 
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Refinement, Transition, Var
-from spectrace.checker.core.liveness import FairnessCondition, Graph, endless, graph, kept
+from spectrace.checker.core.liveness import FairnessCondition, Graph, conditions_met, fair_components, graph
 from spectrace.checker.core.meaning import Outcome, State, World, evaluate, successors
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.rooms import TooNarrow
@@ -122,7 +122,9 @@ class AbstractFairness:
         """The steps to other states."""
         key, r = frozenset(state.items()), self.refinement
         if key not in self._known:
-            found = [(o, kept(r.abstract, a, o)) for a, o in _outcomes(r, (a for a in r.abstract.actions if a.fair), state)]
+            found = [
+                (o, conditions_met(r.abstract, a, o)) for a, o in _outcomes(r, (a for a in r.abstract.actions if a.fair), state)
+            ]
             self._known[key] = [(o.state, conditions) for o, conditions in found if o.state not in (None, state)]
         return self._known[key]
 
@@ -159,7 +161,7 @@ def neglected(instance: Instance, r: Refinement) -> FairnessViolation | None:
             )
         enabled = {n for n, found in enumerate(possible) if p in found}
         everything = set(range(len(images)))
-        parts = list(endless(everything if p.strong else enabled, without, enabled))
+        parts = list(fair_components(everything if p.strong else enabled, without, enabled))
         if parts:
             return FairnessViolation(p, concrete, without, parts, enabled)
     return None

@@ -13,7 +13,7 @@ from collections.abc import Iterator, Mapping
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.subtyping import variants
-from spectrace.checker.core.tree import kept
+from spectrace.checker.core.tree import memoized_in_tree
 from spectrace.checker.core.values import Sparse, Value
 from spectrace.checker.fast_dataclass import dataclass, replace
 
@@ -80,7 +80,7 @@ def rooms_in(t: types.Type) -> Iterator[Room]:
         yield from rooms_in(part)
 
 
-@kept
+@memoized_in_tree
 def has_rooms(t: types.Type) -> bool:
     return any(True for _ in rooms_in(t))
 

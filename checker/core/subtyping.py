@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from spectrace.checker.core import types
-from spectrace.checker.core.tree import kept
+from spectrace.checker.core.tree import memoized_in_tree
 from spectrace.checker.source import Span
 
 
@@ -60,7 +60,7 @@ def variants(t: types.Type) -> tuple[types.Record, ...]:
     return t.variants if isinstance(t, types.Union) else (t,) if isinstance(t, types.Record) else ()
 
 
-@kept
+@memoized_in_tree
 def shapes(t: types.Type) -> frozenset[frozenset[str]]:
     """The names of the records in each `A or B` of a type."""
     own = [frozenset(r.name for r in t.variants)] if isinstance(t, types.Union) else []
@@ -80,7 +80,7 @@ def _joined_sets(a: types.Type, b: types.Type, elem: types.Type) -> types.Type:
     assert isinstance(a, types.Set) and isinstance(b, types.Set)
     if (a.cap is None) == (b.cap is None) and (a.cap is not None or elem in (a.elem, b.elem)):
         return types.Set(elem, _max_bound(a.cap, b.cap))
-    return loose(elem, _max_bound(most(a), most(b)))
+    return loose(elem, _max_bound(max_elements(a), max_elements(b)))
 
 
 def _min_bound(a: Any, b: Any) -> Any:
@@ -146,7 +146,7 @@ def trim(elem: types.Type, cap: Any) -> types.Set:
     return types.Set(elem, cap)
 
 
-def most(t: types.Type) -> Any:
+def max_elements(t: types.Type) -> Any:
     """The largest possible number of elements of a set; None if it is not known."""
     if not isinstance(t, types.Set):
         return 0
@@ -167,7 +167,7 @@ def loose(elem: types.Type, cap: Any) -> types.Set:
         return trim(elem, cap)
 
 
-def settled(a: types.Type, t: types.Type) -> types.Type:
+def with_sizes_from(a: types.Type, t: types.Type) -> types.Type:
     """Type t, with missing bounds and capacities taken from type a."""
     if isinstance(t, (types.Sort, types.Bool, types.Enum, types.Record, types.Union)):
         return t
@@ -183,18 +183,18 @@ def settled(a: types.Type, t: types.Type) -> types.Type:
         case types.Int(int(low), _), types.Int(None, int(hi)):
             return types.Int(min(low, hi), hi)
         case types.Option(x), types.Option(y):
-            return types.Option(settled(x, y))
+            return types.Option(with_sizes_from(x, y))
         case x, types.Option(y):
-            return types.Option(settled(x, y))
+            return types.Option(with_sizes_from(x, y))
         case types.Set(x, _), types.Set(y, cap):
-            inner = settled(x, y)
-            return t if inner == y else loose(inner, most(a) if cap is None else cap)
+            inner = with_sizes_from(x, y)
+            return t if inner == y else loose(inner, max_elements(a) if cap is None else cap)
         case (types.Seq(x, c), types.Seq(y, cap)) | (types.BagOf(x, c), types.BagOf(y, cap)):
-            return type(t)(settled(x, y), c if cap is None else cap)  # type: ignore[call-arg]
+            return type(t)(with_sizes_from(x, y), c if cap is None else cap)  # type: ignore[call-arg]
         case types.Tuple(xs), types.Tuple(ys) if len(xs) == len(ys):
-            return types.Tuple(tuple(map(settled, xs, ys)))
+            return types.Tuple(tuple(map(with_sizes_from, xs, ys)))
         case types.MapOf(_, x), types.MapOf(k, y):
-            return types.MapOf(k, settled(x, y))
+            return types.MapOf(k, with_sizes_from(x, y))
     return t
 
 

@@ -41,7 +41,7 @@ T = TypeVar("T")
 R = TypeVar("R")
 
 
-def kept(function: Callable[[T], R]) -> Callable[[T], R]:
+def memoized_in_tree(function: Callable[[T], R]) -> Callable[[T], R]:
     """Memoizes a function of a tree in the tree itself: a cache would hash and compare trees.  None is not memoized."""
     name = sys.intern(f"_{function.__module__}.{function.__name__}")
 

@@ -10,7 +10,7 @@ from typing import Any
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.operators.table import FALSE, number, types_of
-from spectrace.checker.core.subtyping import TypeMismatch, check_keys, fits, join, settled, within
+from spectrace.checker.core.subtyping import TypeMismatch, check_keys, fits, join, with_sizes_from, within
 from spectrace.checker.core.values import Bag, Value
 from spectrace.checker.source import Span
 
@@ -82,7 +82,7 @@ def fit(e: ir.Expr, t: types.Type, what: str = "", span: Span | None = None) -> 
     """`e` as a value of type t, converted by a Fit if necessary.  Missing bounds of t are taken from the type of `e`."""
     if e.type is t:
         return e
-    t = settled(e.type, t)
+    t = with_sizes_from(e.type, t)
     if e.type == t:
         return e
     check_keys(e.type, t, span or e.span)

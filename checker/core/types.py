@@ -13,7 +13,7 @@ from itertools import combinations_with_replacement, product, repeat
 from operator import itemgetter
 from typing import Any
 
-from spectrace.checker.core.tree import Tree, kept
+from spectrace.checker.core.tree import Tree, memoized_in_tree
 from spectrace.checker.core.values import Bag, Id, Map, Rec, Sparse, Value
 from spectrace.checker.fast_dataclass import dataclass, replace
 
@@ -76,7 +76,7 @@ class Record(Type):
         return [f for f, _ in self.fields].index(field)
 
 
-@kept
+@memoized_in_tree
 def positions(t: Record) -> dict[str, int]:
     """The position of each field."""
     return {name: i for i, (name, _) in enumerate(t.fields)}
@@ -183,7 +183,7 @@ class Infinite(Exception):
     """The type does not have finitely many values: an unbounded integer, a sort without a size."""
 
 
-@kept
+@memoized_in_tree
 @cache
 def card(t: Type) -> int:
     """The number of values of a finite type, at most HUGE.  Raises Infinite."""
@@ -259,7 +259,7 @@ def values(t: Type) -> Iterator[Value]:
     return iter(_cached_values(t) or _values(t))
 
 
-@kept
+@memoized_in_tree
 def _cached_values(t: Type) -> tuple[Value, ...]:
     """The values of a small scalar type, which parameters and keys need again and again; empty for other types."""
     try:
@@ -313,7 +313,7 @@ def _values(t: Type) -> Iterator[Value]:
             raise Infinite(t)
 
 
-def plainest(t: Type) -> Value:
+def default_value(t: Type) -> Value:
     """A default value of a type: the lowest, first or empty one."""
     match t:
         case Int(lo, _):
@@ -325,17 +325,17 @@ def plainest(t: Type) -> Value:
         case Option():
             return None
         case Record(name, fs):
-            return Rec(name, tuple(plainest(f) for _, f in fs))
+            return Rec(name, tuple(default_value(f) for _, f in fs))
         case Union(vs):
-            return plainest(vs[0])
+            return default_value(vs[0])
         case Tuple(es):
-            return tuple(map(plainest, es))
+            return tuple(map(default_value, es))
         case Set():
             return frozenset()
         case Seq():
             return ()
         case MapOf(k, v):
-            return Map((x, plainest(v)) for x in values(k))
+            return Map((x, default_value(v)) for x in values(k))
     return next(values(t))
 
 

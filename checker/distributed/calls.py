@@ -10,7 +10,7 @@ from typing import Any
 
 from spectrace.checker.distributed.cluster import Cluster
 
-GRACE = 60.0  # extra seconds after a call's time limit, since its process may have to start first
+GRACE_SECONDS = 60.0  # extra seconds after a call's time limit, since its process may have to start first
 POLL_SECONDS = 0.5  # between checks of the time limits
 
 
@@ -55,7 +55,7 @@ class Calls:
                     call, since = self.running.pop(ref)
                     yield call.key, self._result(ref, since)
                 for ref, (call, since) in list(self.running.items()):
-                    if call.limit is not None and time.monotonic() - since > call.limit * 1.1 + GRACE:
+                    if call.limit is not None and time.monotonic() - since > call.limit * 1.1 + GRACE_SECONDS:
                         self._end(ref)
                         yield call.key, Failure(time.monotonic() - since, True, "it did not end at the time limit")
         finally:

@@ -47,7 +47,7 @@ def split_by_owner(rows: Rows, owners: int) -> list[Rows]:
 
 def reopened(folder: Folder, words: int, places: str, count: int) -> Levels:
     """The first levels that a share has saved in a folder.  Raises Unusable, OSError."""
-    saved = replace(folder, goes_on=True).read(places)
+    saved = replace(folder, resumes=True).read(places)
     assert saved
     known = {**saved[1], "sizes": saved[1]["sizes"][:count], "blocks": saved[1]["blocks"][:count]}
     return Levels(folder, words, places, known)

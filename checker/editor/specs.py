@@ -163,7 +163,7 @@ def specs_below(folder: str) -> Iterator[Path]:
         except OSError:  # no permission, for example
             continue
         for entry in inside:
-            if entry.name.startswith(".") or entry.name in library.FOREIGN:
+            if entry.name.startswith(".") or entry.name in library.SKIPPED_FOLDERS:
                 continue
             if entry.is_dir(follow_symlinks=False):
                 todo.append(here / entry.name)

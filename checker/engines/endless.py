@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.lasso import Lasso
-from spectrace.checker.core.liveness import FairnessCondition, kept
+from spectrace.checker.core.liveness import FairnessCondition, conditions_met
 from spectrace.checker.core.meaning import State
 from spectrace.checker.core.model import Temporal
 from spectrace.checker.engines.replay import Disagreement, as_step, as_text, outcomes
@@ -16,7 +16,7 @@ from spectrace.checker.verdict import Limits, Result, Step, Trace, Verdict
 MIN_TIME_LIMIT = 0.001  # seconds
 
 
-def rest(result: Result, limits: Limits | None) -> Limits:
+def remaining_limits(result: Result, limits: Limits | None) -> Limits:
     """The limits that remain after the search."""
     limits = limits or Limits()
     if limits.time_limit is None:
@@ -51,7 +51,12 @@ def replay_path(instance: Instance, state: State, way: Iterable[tuple[State, fro
     steps: list[Step] = []
     for after, conditions in way:
         found = next(
-            (as_step(a, o) for a, o in outcomes(instance, state) if o.state == after and conditions <= kept(instance, a, o)), None
+            (
+                as_step(a, o)
+                for a, o in outcomes(instance, state)
+                if o.state == after and conditions <= conditions_met(instance, a, o)
+            ),
+            None,
         )
         if found is None:
             raise Disagreement(f"no such step leads from {as_text(state)} to {as_text(after)}")

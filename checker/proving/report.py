@@ -111,7 +111,7 @@ def _scope(proof: Proof) -> list[str]:
     wanted = [x.name for x in proof.instance.properties if x.kind == "reachable"]
     if wanted and not proof.found:
         out.append(f"not asked: {', '.join(wanted)} (induction shows what cannot happen, not what can)")
-    return out + endless.unasked(proof.instance)
+    return out + endless.skipped_lines(proof.instance)
 
 
 def _cost(proof: Proof, total: float) -> str:

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.deadline import Full, Late, left, limited, room
+from spectrace.checker.deadline import Full, Late, left, limited, memory_limit
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.engines.native.searching.checkpoint import Folder
 from spectrace.checker.limits import Limits, Progress
@@ -56,7 +56,7 @@ def explored(
         return exploration, exploration.run(limits, threads, progress).with_(obstacles=[why])
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
     for exact in (False, True):
-        with limited(end, room(limits.max_memory)):
+        with limited(end, memory_limit(limits.max_memory)):
             found, obstacles = forgetting(instance, exact)
         exploration = Exploration(instance, symmetry, deadlock, forgetting=found)
         rest = limits if end is None else replace(limits, time_limit=left(end))

@@ -8,7 +8,7 @@ from itertools import pairwise
 
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import base_name
-from spectrace.checker.core.liveness import FairnessCondition, kept
+from spectrace.checker.core.liveness import FairnessCondition, conditions_met
 from spectrace.checker.core.meaning import successors
 from spectrace.checker.core.model import Fairness, InstanceDecl
 from spectrace.checker.core.values import Rec
@@ -21,7 +21,7 @@ def scope(instance: Instance) -> list[str]:
     return [t.name for t in instance.temporal]
 
 
-def unasked(instance: Instance) -> list[str]:
+def skipped_lines(instance: Instance) -> list[str]:
     """For commands other than `check` and `test`: lines that list the temporal properties, refinements and scenarios they
     skip."""
     m = instance.model
@@ -68,7 +68,8 @@ def excluding_fairness(instance: Instance, t: Trace) -> list[str]:
             continue
         weak = replace(a, fair=(Fairness(),))
         steps = [
-            [(kept(instance, weak, o), o.state) for o in successors(instance, a, s) if o.state not in (None, s)] for s, _ in cycle
+            [(conditions_met(instance, weak, o), o.state) for o in successors(instance, a, s) if o.state not in (None, s)]
+            for s, _ in cycle
         ]
         taken = {p for row, (_, after) in zip(steps, cycle, strict=True) for ways, state in row if state == after for p in ways}
         possible = [{p for promises, _ in row for p in promises} - taken for row in steps]

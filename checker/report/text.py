@@ -351,7 +351,7 @@ def nothing_found(seen: str, r: Result, instance: Instance) -> Lines:
     lines += [Text(f"  never happened: {', '.join(never)}")] if never else []
     missing = unwitnessed(instance, r)
     lines += [Text(f"  not reached: {', '.join(missing)}")] if missing else []
-    return lines + [Text(f"  {line}") for line in endless.unasked(instance)]
+    return lines + [Text(f"  {line}") for line in endless.skipped_lines(instance)]
 
 
 def expectation(e: Expect | None, problems: list[str], r: Result) -> Lines:

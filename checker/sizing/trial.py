@@ -34,7 +34,8 @@ SIZING_LIMITS = Limits(max_states=20_000, time_limit=3.0)
 
 
 def _narrowed(instance: Instance, needed: Rooms) -> tuple[Instance, bool]:
-    """Like `tried`, but starts from rooms just above `needed`.  Values within a step may need more, so it searches again."""
+    """Like `with_trial_rooms`, but starts from rooms just above `needed`.  Values within a step may need more, so it
+    searches again."""
 
     least = {name: needed.get(name, 0) for name in rooms_of(instance)}
     rooms = {
@@ -44,7 +45,7 @@ def _narrowed(instance: Instance, needed: Rooms) -> tuple[Instance, bool]:
         return exploration.instance, result.stopped_by is None
 
 
-def tried(instance: Instance) -> tuple[Instance, bool]:
+def with_trial_rooms(instance: Instance) -> tuple[Instance, bool]:
     """The same instance with the rooms that a short search needs, for an engine that ranges over all values of a type.  Also
     returns whether these rooms suffice for all reachable states."""
 

@@ -19,7 +19,7 @@ from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import Fault, World, evaluate
 from spectrace.checker.core.model import Property
-from spectrace.checker.deadline import Full, Late, limited, room, until
+from spectrace.checker.deadline import Full, Late, limited, memory_limit, until
 from spectrace.checker.engines.replay import as_step, outcomes
 from spectrace.checker.errors import Mistake
 from spectrace.checker.language.load import parse_steps
@@ -136,7 +136,7 @@ class Explorer:
             if len(self._moves_cache) >= CACHED_STATES:
                 self._moves_cache.clear()
             found, complete = list[Move](), False
-            with suppress(Late, Full), limited(time.perf_counter() + EVALUATION_SECONDS, room(MAX_MEMORY)):
+            with suppress(Late, Full), limited(time.perf_counter() + EVALUATION_SECONDS, memory_limit(MAX_MEMORY)):
                 for action, o in islice(outcomes(self.instance, self._state), MAX_LISTED):
                     found.append(self._move(action, o))
                 complete = len(found) < MAX_LISTED
@@ -174,7 +174,7 @@ class Explorer:
     def blocked(self) -> list[Blocked]:
         """Why other steps are not possible: for each action the first guard that is false."""
         found: list[Blocked] = []
-        with suppress(Late, Full), limited(time.perf_counter() + EVALUATION_SECONDS, room(MAX_MEMORY)):
+        with suppress(Late, Full), limited(time.perf_counter() + EVALUATION_SECONDS, memory_limit(MAX_MEMORY)):
             found = self.stuck.blocked(self._state)
         return found
 
@@ -183,7 +183,7 @@ class Explorer:
         """The value of each property here; `step` properties refer to the last step.  A deadlock is listed as a false
         property."""
         found, asked = list[Judged](), list(self.instance.properties)
-        with suppress(Late, Full), limited(time.perf_counter() + EVALUATION_SECONDS, room(MAX_MEMORY)):
+        with suppress(Late, Full), limited(time.perf_counter() + EVALUATION_SECONDS, memory_limit(MAX_MEMORY)):
             while asked:
                 found += [j] if (j := self._judged(asked[0])) else []
                 del asked[0]

@@ -16,7 +16,7 @@ save FILE                              writes them as ITF, for --from
 quit"""
 
 
-def converse(run: Explorer, read: Callable[[str], str], say: Callable[[Iterable[str]], None]) -> None:
+def run_terminal(run: Explorer, read: Callable[[str], str], say: Callable[[Iterable[str]], None]) -> None:
     """Reads commands until `quit` or the end of input.  read: prompts for a line, and raises EOFError at the end."""
     say([*run.lines(), "", "`help` lists what can be typed"])
     while True:

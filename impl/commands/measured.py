@@ -9,7 +9,7 @@ from typing import Any
 
 from spectrace.checker.commands.measured import sizes_of
 from spectrace.checker.core.model import Model
-from spectrace.checker.deadline import limited, room
+from spectrace.checker.deadline import limited, memory_limit
 from spectrace.checker.errors import Mistake
 from spectrace.checker.exits import Exit
 from spectrace.checker.settings import nearest
@@ -70,7 +70,7 @@ def _measure(model: Model, run: Run) -> Row:
     settings["timers"] = parse_timers(run.settings.get("timers", ""))
     started = time.perf_counter()
     end = None if run.time_limit is None else started + run.time_limit
-    with limited(end, room(run.max_memory)):
+    with limited(end, memory_limit(run.max_memory)):
         a = run_cluster(model, run.instance, run.sizes, **settings)
     sizes = sizes_of(a.plan.nodes.instance)
     counts, received = a.outcome.counts, dict[str, int]()

@@ -87,7 +87,7 @@ def test_each_action_says_what_stops_it(cli):
 
 def test_what_cannot_be_received(cli):
     instance = spectrace.bind("lock.spec")
-    initial = spectrace.simulate(instance, traces=1, depth=0).traces[0].initial
+    initial = unnamed(spectrace.simulate(instance, traces=1, depth=0).traces[0]).initial
     rows = {b.action: (b.who, b.why) for b in Stuck(instance).blocked(initial)}
     assert rows["on Ask"] == (["Server"], "no Ask to receive")
     assert rows["Release"] == (["alice", "bob"], "line 36: `phase == holding` is false, as phase = idle")

@@ -49,23 +49,23 @@ def tree(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def test_specs_of_a_folder(tree: Path) -> None:
-    found = library.several(["."])
+    found = library.specs_to_test(["."])
     assert {*found.specs} == {*SPEC_FILES, "gone.spec"}
     assert {*found.others} == {*OTHER_FILES}
 
 
 def test_each_spec_once(tree: Path) -> None:
-    assert library.several(["sub", "./plain.spec", str(tree / "plain.spec"), "sub/commented.spec"]).specs == [
+    assert library.specs_to_test(["sub", "./plain.spec", str(tree / "plain.spec"), "sub/commented.spec"]).specs == [
         "sub/commented.spec",
         "./plain.spec",
     ]
-    assert library.several(["raft", str(library.shipped()["raft"]), "./venv"]).specs == ["raft", "venv/lib/a.spec"]
+    assert library.specs_to_test(["raft", str(library.shipped()["raft"]), "./venv"]).specs == ["raft", "venv/lib/a.spec"]
 
 
 def test_a_folder_without_specs(tree: Path) -> None:
     (tree / "sub" / "commented.spec").write_text("a = 1")
     with pytest.raises(Mistake, match="no specs in it") as why:
-        library.several(["sub"])
+        library.specs_to_test(["sub"])
     assert "commented.spec does not begin with `protocol`" in str(why.value.hint)
 
 

@@ -199,7 +199,7 @@ def test_states_are_not_merged_if_the_length_is_read(write: Any, tmp_path: Path)
 def test_a_brief_first_try_changes_no_verdict(parts: list[list[Operation]]) -> None:
     every = {str(i): Part(SpecObject(REGISTER, ops), ops) for i, ops in enumerate(parts)}
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(command, "FIRST_TRY", 1)
+        patch.setattr(command, "FIRST_SEARCH_STATES", 1)
         found = {k: Found("inconclusive", 0) for k in every}
         command._search(every, 10**6, found)
     good = all(by_definition(ops) for ops in parts)

@@ -16,7 +16,7 @@ from spectrace.checker.engines.smt.bmc import check
 from spectrace.checker.engines.smt.order import demand
 from spectrace.checker.engines.smt.terms import TooLarge
 from spectrace.checker.errors import BindError
-from spectrace.checker.sizing.trial import tried
+from spectrace.checker.sizing.trial import with_trial_rooms
 from spectrace.checker.verdict import Limits, Result, Verdict
 
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
@@ -98,7 +98,7 @@ SHIPPED = [
 
 @pytest.mark.parametrize(("spec", "name"), SHIPPED)
 def test_bmc_agrees_with_check(spec: str, name: str) -> None:
-    instance, _ = tried(spectrace.bind(spec, name))
+    instance, _ = with_trial_rooms(spectrace.bind(spec, name))
     explored, found = spectrace.explore(instance), check(instance, 20)
     assert found.trace is not None and explored.trace is not None
     assert (found.verdict, found.property, len(found.trace)) == (explored.verdict, explored.property, len(explored.trace))

@@ -229,7 +229,7 @@ def test_only_one_search_can_use_a_folder(tmp_path: Path, monkeypatch: pytest.Mo
 
 def test_reduction_on_disk(tmp_path: Path, whole: spectrace.Result, monkeypatch: pytest.MonkeyPatch) -> None:
     """The reduction merges no states of this spec, but still looks each one up.  A stopped search leaves no files."""
-    monkeypatch.setattr("spectrace.checker.reduction.explore.room", lambda _: None)
+    monkeypatch.setattr("spectrace.checker.reduction.explore.memory_limit", lambda _: None)
     given = {**LARGE, "reduce": True}
     spectrace.check(**given, max_depth=1)  # compiling takes more memory than the limit below
     given |= {"max_memory": LITTLE_MEMORY, "disk": tmp_path / "levels"}

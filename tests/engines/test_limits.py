@@ -9,7 +9,7 @@ from machine import compile_search
 from spectrace import simulate
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.layout import TooWide
-from spectrace.checker.engines.native.jit import aside
+from spectrace.checker.engines.native.jit import child_process
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.verdict import Limits, Result, Verdict
 
@@ -93,8 +93,8 @@ instance main: N = 2
 
 def test_a_long_module_is_compiled_in_a_subprocess(monkeypatch: pytest.MonkeyPatch, tmp_path: object) -> None:
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
-    monkeypatch.setattr(aside, "SUBPROCESS_LINES", 0)
-    monkeypatch.delattr(aside, "compile_ir")  # the fallback, if the other process fails
+    monkeypatch.setattr(child_process, "SUBPROCESS_LINES", 0)
+    monkeypatch.delattr(child_process, "compile_ir")  # the fallback, if the other process fails
     assert run(WIDE, Limits()).distinct_states == 3
 
 

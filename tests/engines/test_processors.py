@@ -2,13 +2,13 @@
 
 import subprocess
 import sys
-from pathlib import Path
 
 import pytest
 
 import spectrace
 from spectrace.checker.core.lower import lower
 from spectrace.checker.engines.native.codegen import compile
+from spectrace.checker.engines.native.kernels import kernel_code
 
 pytestmark = pytest.mark.slow
 
@@ -26,7 +26,8 @@ for file in sys.argv[2:]:
 @pytest.mark.parametrize("triple", ["arm64-apple-darwin", "aarch64-unknown-linux-gnu"])
 def test_the_search_of_raft(triple, tmp_path, monkeypatch):
     monkeypatch.setattr(compile, "extracts", lambda: False)
-    files = sorted((Path(compile.__file__).parent / "generated").glob("*.ll"))
+    files = sorted((kernel_code.HERE / "generated").glob("*.ll"))
+    assert files
     for i, module in enumerate(compile.prepare(lower(spectrace.bind("raft", "four_terms")), symmetry=True)[1]):
         files.append(tmp_path / f"{i}.ll")
         files[-1].write_text(module)

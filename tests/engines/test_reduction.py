@@ -266,7 +266,7 @@ def test_a_long_search_says_what_merging_would_save(monkeypatch: pytest.MonkeyPa
 
 
 def test_large_instances_are_merged_if_no_counts_are_expected(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.checker.checking.testing.REDUCED_FROM", 100)
+    monkeypatch.setattr("spectrace.checker.checking.testing.MIN_STATES_TO_REDUCE", 100)
     model = load("paxos")
     found = {d: case(model, replace(model.instances[d], expect=None)) for d in ("small",)}
     assert (found["small"].status, found["small"].orbits) == ("ok", None)

@@ -15,6 +15,7 @@ from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.refinement import allowed, broken, mapped, neglected, violation
 from spectrace.checker.language import load_model
+from spectrace.checker.report.named_values import unnamed
 from spectrace.checker.source import Source
 
 VARIABLES = {
@@ -94,6 +95,7 @@ def agree(instance: Instance, **options: bool) -> bool:
     unfair = meant is None and neglected(instance, r) is not None
     found = explore(instance, **options)  # type: ignore[arg-type]
     assert (found.verdict is Verdict.VIOLATED) == (meant is not None or unfair)
+    found.trace = None if found.trace is None else unnamed(found.trace)
     if unfair:
         assert found.property == r.name and found.trace is not None and found.trace.loop is not None
         cycle = found.trace.states[found.trace.loop :]

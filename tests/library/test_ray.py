@@ -91,7 +91,7 @@ def crash() -> None:
 
 
 def test_calls_that_crash_or_hang(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(calls, "GRACE", 0.0)
+    monkeypatch.setattr(calls, "GRACE_SECONDS", 0.0)
     ray = Ray()
     asked = [Call("a", abs, (-1,)), Call("b", crash, ()), Call("c", hang, (), 0.01), Call("d", abs, (-2,))]
     found = dict(Calls(Cluster(ray, []), 2).results(asked))

@@ -11,7 +11,7 @@ from typing import Any
 
 from spectrace.checker.core.ir import Const, Expr, Fit, Fold, If, Let, Local, Mapping, Quant, Read, SetOf
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh, number
-from spectrace.checker.core.subtyping import join, loose, most
+from spectrace.checker.core.subtyping import join, loose, max_elements
 from spectrace.checker.core.typed import build, elem_type, fit
 from spectrace.checker.core.types import BOOL, BagOf, Int, MapOf, Option, Record, Seq, Set, Sort, Type, card, values
 
@@ -124,7 +124,7 @@ class Maker:
         if isinstance(dom.type, BagOf):
             return self.leaf(kind + "s", scope)
         body = self.make(kind + "s", min(d, 2), inner)
-        t = loose(elem_type(body.type), most(dom.type) * most(body.type))
+        t = loose(elem_type(body.type), max_elements(dom.type) * max_elements(body.type))
         return Fold(t, "union", x.name, dom, self.make("bool", d, inner), body)
 
     def nodes_gathered(self, d: int, scope: Scope) -> Expr:

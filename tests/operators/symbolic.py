@@ -153,7 +153,7 @@ def in_order(ast: int, known: Container[int] = ()) -> list[Node]:
         if parts is not None:
             found[node] = node, direct.operator(node), parts
         elif node not in found:
-            parts = [direct.argument(direct.HERE, node, i) for i in range(direct.arity(direct.HERE, node))]
+            parts = [direct.argument(direct.CONTEXT_ADDRESS, node, i) for i in range(direct.arity(direct.CONTEXT_ADDRESS, node))]
             todo.append((node, parts))
             todo += [(p, None) for p in parts if p not in known and p not in found]
     return list(found.values())

@@ -10,7 +10,7 @@ from xml.etree import ElementTree
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from pictured import NASTY, Page, behaviour
+from pictured import HOSTILE_TEXTS, Page, behaviour
 
 import spectrace
 from spectrace.checker.report.display import Change
@@ -45,7 +45,7 @@ def test_texts_fit(text: str, cells: int) -> None:
 def test_texts_cannot_inject_markup(form: str) -> None:
     """The structure of a picture does not depend on its texts."""
     for seed in range(12):
-        plain, nasty = (drawn(behaviour(4, 30, seed, 10, names), form) for names in ((), NASTY[seed * 4 :]))
+        plain, nasty = (drawn(behaviour(4, 30, seed, 10, names), form) for names in ((), HOSTILE_TEXTS[seed * 4 :]))
         assert _structure(form, plain) == _structure(form, nasty)
 
 
@@ -66,7 +66,7 @@ def _structure(form: str, text: str) -> object:
 
 def test_syntax_characters_are_escaped() -> None:
     """Characters that are syntax in Mermaid or PlantUML are always escaped."""
-    for text in NASTY:
+    for text in HOSTILE_TEXTS:
         assert not re.search(r"[;<>%`$\"~\\\n]|#(?!\d+;)|\bend\b", re.sub(r"#\d+;", "", mermaid.text(text)))
         assert not re.search(r"[;<>%`$\"~\\\n!@'/|*#]", re.sub(r"<U\+[0-9A-F]+>", "", plantuml.text(text)))
 

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 from browser import Browser
-from pictured import NASTY, behaviour
+from pictured import HOSTILE_TEXTS, behaviour
 
 from spectrace.checker.report.pictures import mermaid, plantuml
 from spectrace.checker.report.pictures.behaviour import Behaviour
@@ -83,8 +83,8 @@ def test_stepping_wraps_around_a_cycle(opened: Callable[..., Browser]) -> None:
 
 
 def test_every_text_is_shown_as_it_is(opened: Callable[..., Browser]) -> None:
-    for at in range(0, len(NASTY), 8):
-        b = behaviour(8, 8, names=NASTY[at : at + 8])
+    for at in range(0, len(HOSTILE_TEXTS), 8):
+        b = behaviour(8, 8, names=HOSTILE_TEXTS[at : at + 8])
         found = opened(b, "#8")
         assert found.run("document.querySelector('h1').textContent") == isolated(visible(b.title))
         names = found.run("[...document.querySelectorAll('thead title')].map(x => x.textContent)")
@@ -165,8 +165,10 @@ def test_mermaid_draws_it(chromium: Browser, tmp_path: Path) -> None:
     chromium.open(tmp_path / "page.html")
     chromium.run("mermaid.initialize({startOnLoad: false})")
     for seed in range(20):  # unescaped syntax would break the rest of the diagram
-        assert "again and again" in chromium.run(f"({draw})({json.dumps(mermaid.mermaid(behaviour(4, 30, seed, 10, NASTY)))})")
-    for text in NASTY:
+        assert "again and again" in chromium.run(
+            f"({draw})({json.dumps(mermaid.mermaid(behaviour(4, 30, seed, 10, HOSTILE_TEXTS)))})"
+        )
+    for text in HOSTILE_TEXTS:
         b = behaviour(2, 6, names=(text,))
         assert isolated(visible(text))[:40].strip() in chromium.run(f"({draw})({json.dumps(mermaid.mermaid(b))})")
 
@@ -174,11 +176,11 @@ def test_mermaid_draws_it(chromium: Browser, tmp_path: Path) -> None:
 def test_plantuml_draws_it(tmp_path: Path) -> None:
     if not shutil.which("plantuml"):
         pytest.skip("there is no PlantUML")
-    for n, text in enumerate(NASTY):
+    for n, text in enumerate(HOSTILE_TEXTS):
         (tmp_path / f"{n:02}.puml").write_text(plantuml.plantuml(behaviour(2, 6, names=(text,))), encoding="utf-8")
     files = sorted(tmp_path.glob("*.puml"))
     subprocess.run(["plantuml", "-tsvg", "-charset", "UTF-8", *map(str, files)], capture_output=True, check=True)
-    for text, file in zip(NASTY, files, strict=True):
+    for text, file in zip(HOSTILE_TEXTS, files, strict=True):
         image = file.with_suffix(".svg").read_text(encoding="utf-8")
         shown = re.sub(r"\s", "", html.unescape("".join(re.findall(r">([^<>]*)</text>", image))))
         assert re.sub(r"\s", "", isolated(visible(text)))[:30] in shown, text

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator
 
 import pytest
 from browser import Browser
-from pictured import NASTY
+from pictured import HOSTILE_TEXTS
 
 import spectrace
 from spectrace.checker.report.pictures.text import isolated, visible
@@ -85,7 +85,7 @@ def test_violations_and_unreachable_goals_are_shown(opened: Callable[..., Browse
 def test_text_is_escaped(opened: Callable[..., Browser]) -> None:
     """The name of a log, which labels the first state, is escaped too."""
     run = spectrace.explorer("two_phase_commit")
-    for text in NASTY[:6]:
+    for text in HOSTILE_TEXTS[:6]:
         b = opened(Explorer(run.instance, run.starts, f"after line 1 of {text}"))
         assert isolated(visible(text)).strip()[:20] in b.run("document.querySelector('tr .b').parentElement.textContent")
         assert b.run("document.querySelectorAll('main script, main img, main a').length") == 0

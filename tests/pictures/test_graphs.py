@@ -12,7 +12,7 @@ from xml.etree import ElementTree
 
 import pytest
 from browser import Browser
-from pictured import NASTY, Page
+from pictured import HOSTILE_TEXTS, Page
 
 import spectrace
 from spectrace.checker.report.graph import Drawing, Edge, Graph, Node
@@ -75,7 +75,7 @@ def test_labels_tell_states_apart() -> None:
 
 
 def test_texts_are_escaped() -> None:
-    plain, nasty = drawing(20), drawing(20, texts=NASTY)
+    plain, nasty = drawing(20), drawing(20, texts=HOSTILE_TEXTS)
     ElementTree.fromstring(states.svg(nasty))
     tags = [[t for t, _ in Page(states.html(d)).tags if t not in ("text", "tspan")] for d in (plain, nasty)]
     assert tags[0] == tags[1]

@@ -8,7 +8,7 @@ from typing import Any
 from xml.etree import ElementTree
 
 import pytest
-from pictured import NASTY, Page
+from pictured import HOSTILE_TEXTS, Page
 
 import spectrace
 from spectrace.checker.report.pictures import histories
@@ -103,7 +103,7 @@ def test_a_long_run_is_drawn_from_its_end() -> None:
 
 def test_any_line_can_be_drawn() -> None:
     """Records come from files, so a field can have any JSON type."""
-    lines = run(NASTY)
+    lines = run(HOSTILE_TEXTS)
     html(of_record(lines, title="run"))
     for wrong in (None, 3, "x", [], [[]], {}, {"a": []}):
         html(of_record([{k: wrong if k != "event" else v for k, v in d.items()} for d in lines[:9] + lines[-3:]], title="run"))
@@ -147,7 +147,7 @@ def test_bars_do_not_overlap() -> None:
 
 
 def test_texts_of_a_history_are_escaped() -> None:
-    plain, nasty = history(("a",) * len(NASTY)), history(NASTY)
+    plain, nasty = history(("a",) * len(HOSTILE_TEXTS)), history(HOSTILE_TEXTS)
     ElementTree.fromstring(histories.svg(nasty))
     tags = [[t for t, _ in Page(histories.html(t)).tags if t not in ("text", "path")] for t in (plain, nasty)]
     assert tags[0] == tags[1]

@@ -13,7 +13,7 @@ import spectrace
 from spectrace import cli
 from spectrace.checker.engines.replay import outcomes
 from spectrace.checker.stepping.session import Explorer
-from spectrace.checker.stepping.terminal import converse
+from spectrace.checker.stepping.terminal import run_terminal
 
 TRACES = Path(__file__).parents[2] / "traces"
 
@@ -144,7 +144,7 @@ def test_in_a_terminal(run: Explorer, tmp_path: Path) -> None:
             raise EOFError
         return line
 
-    converse(run, read, said.extend)
+    run_terminal(run, read, said.extend)
     text = "\n".join(said)
     assert "after 2 steps" in text and "7  TM: DecideCommit" in text and "`foo` is not possible here" in text
     assert "what is expected is a number" in text and (tmp_path / "x.itf.json").exists()

@@ -7,13 +7,15 @@ from __future__ import annotations
 
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.liveness import cases, kept
+from spectrace.checker.core.liveness import cases, conditions_met
 from spectrace.checker.core.meaning import State, World, evaluate, successors
 from spectrace.checker.core.model import Temporal
+from spectrace.checker.report.named_values import unnamed
 from spectrace.checker.verdict import Trace
 
 
 def is_counterexample(instance: Instance, t: Temporal, trace: Trace) -> bool:
+    trace = unnamed(trace)
     states = [trace.initial, *(s.state for s in trace.steps)]
     assert trace.initial in initial_states(instance)
     for before, step in zip(states, trace.steps, strict=False):
@@ -35,13 +37,13 @@ def is_fair(instance: Instance, trace: Trace, cycle: list[State]) -> bool:
     possible = []
     for s in cycle:
         steps = [(a, o) for a in instance.actions if a.fair for o in successors(instance, a, s) if o.state not in (None, s)]
-        possible.append({p for a, o in steps for p in kept(instance, a, o)})
+        possible.append({p for a, o in steps for p in conditions_met(instance, a, o)})
     taken = set()
     for before, step in zip(cycle, trace.steps[trace.loop :], strict=False):
         for a in instance.actions:
             if (a.name, a.process) == (step.action, step.process):
                 same = (o for o in successors(instance, a, before) if o.state == step.state and o.choices == step.binders)
-                taken |= {p for o in same if o.received == step.received for p in kept(instance, a, o)}
+                taken |= {p for o in same if o.received == step.received for p in conditions_met(instance, a, o)}
     weak = {p for p in set.intersection(*possible) if not p.strong}
     strong = {p for found in possible for p in found if p.strong}
     return not (weak | strong) - taken

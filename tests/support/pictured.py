@@ -6,9 +6,9 @@ import random
 from html.parser import HTMLParser
 
 from spectrace.checker.report.display import Change
-from spectrace.checker.report.pictures.behaviour import Behaviour, Event, Moment, Passed
+from spectrace.checker.report.pictures.behaviour import Behaviour, DrawnStep, Event, TakenMessage
 
-NASTY = (
+HOSTILE_TEXTS = (
     *(
         "<script>alert(1)</script>",
         "</script><b>",
@@ -37,8 +37,8 @@ def behaviour(lanes: int = 3, steps: int = 12, seed: int = 1, loop: int | None =
         return texts.choice(names) if names else usual
 
     who = [names[i % len(names)] + str(i) if names else f"N{i + 1}" for i in range(lanes)]
-    found: list[Moment] = []
-    waiting: list[Passed] = []
+    found: list[DrawnStep] = []
+    waiting: list[TakenMessage] = []
     for n in range(1, steps + 1):
         kind = r.choice(("action", "action", "crash", "handler", "handler", "loss"))
         if kind in ("handler", "loss") and waiting:
@@ -48,13 +48,13 @@ def behaviour(lanes: int = 3, steps: int = 12, seed: int = 1, loop: int | None =
             e = Event(r.choice(who), "crash", "crash")
         else:
             a, b, text = r.choice(who), r.choice(who), word("Accept(3)")
-            waiting.append(Passed(text, a, b, n))
+            waiting.append(TakenMessage(text, a, b, n))
             e = Event(a, "action", word("Propose"), None, ((text, b),))
         changes = tuple(
             Change(f"{v}[{e.process}]", word("1"), word(str(n))) for v in r.sample(("term", "log", "vote"), r.randrange(3))
         )
         found.append(
-            Moment(f"{e.process}: {word(e.name)}", e, changes if e.process else (), tuple(t for t, _ in e.sent), n == steps)
+            DrawnStep(f"{e.process}: {word(e.name)}", e, changes if e.process else (), tuple(t for t, _ in e.sent), n == steps)
         )
     first = [(f"{v}[{p}]", "0") for v in ("term", "log", "vote") for p in who]
     why = [word("Safe is false"), "    as " + word("x = 3")]

@@ -17,7 +17,7 @@ from spectrace.checker.conformance.explaining.validate import Result
 from spectrace.checker.core.meaning import World, in_network
 from spectrace.checker.core.values import Rec
 from spectrace.checker.report.display import Change, Display
-from spectrace.checker.report.pictures.behaviour import Behaviour, Event, Moment, Passed
+from spectrace.checker.report.pictures.behaviour import Behaviour, DrawnStep, Event, TakenMessage
 from spectrace.checker.settings import Mistake
 
 
@@ -49,7 +49,7 @@ class Rejection:
             processes=self.processes, owners=self.display.owners(), first=first, steps=steps, begin=begin, wrong=True, **told
         )
 
-    def _moment(self, n: int, e: Logged, kind: EventRule, before: Config, after: Config | None) -> Moment:
+    def _moment(self, n: int, e: Logged, kind: EventRule, before: Config, after: Config | None) -> DrawnStep:
         """An event.  after: None if nothing explains it."""
         changes = self.display.changes(before.state, after.state) if after else []
         sent = list(self._new_messages(n, e, before, after)) if after else []
@@ -58,7 +58,7 @@ class Rejection:
         name = passed.text.partition("(")[0] if passed else kind.title
         label = f"{who + ': ' if who else ''}{kind.title}{f' {passed.text}' if passed else ''}  ({self._place(e)})"
         event = Event(who, "handler" if passed else "action", name, passed, tuple(sent))
-        return Moment(label, event, tuple(changes), tuple(text for text, _ in sent), after is None)
+        return DrawnStep(label, event, tuple(changes), tuple(text for text, _ in sent), after is None)
 
     def _place(self, e: Logged) -> str:
         """`line 12`, with the file if there are several."""
@@ -100,19 +100,21 @@ class Rejection:
         world = World(self.result.instance, c.state)
         return Counter(m for name in self.result.instance.messages for m in in_network(world, name))
 
-    def _received(self, e: Logged, before: Config, who: str | None) -> Passed | None:
+    def _received(self, e: Logged, before: Config, who: str | None) -> TakenMessage | None:
         with suppress(Mistake):
             got = self.rules.messages.received(e)
             if got is None or not got.patterns:
                 return None
             if got.id is not MISSING and got.id in self.sent:
                 at = self.sent[got.id]
-                return Passed(self._text(got.patterns[0]), self._sender(at), who, at)
+                return TakenMessage(self._text(got.patterns[0]), self._sender(at), who, at)
             there = (m for p in got.patterns for m in self._network(before) if p.fits(m))
             if (m := next(there, None)) is not None:
                 at = self.sent.get(m, 0)
-                return Passed(self.display.message(m, ends=False), self.display.sender(m) or self._sender(at), who, at or None)
-            return Passed(self._text(got.patterns[0]), None, who)
+                return TakenMessage(
+                    self.display.message(m, ends=False), self.display.sender(m) or self._sender(at), who, at or None
+                )
+            return TakenMessage(self._text(got.patterns[0]), None, who)
         return None
 
     def _sender(self, at: int) -> str | None:

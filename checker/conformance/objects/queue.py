@@ -37,7 +37,7 @@ class Queue:
         return 0
 
 
-def noticed(operations: list[Operation], puts: set[str], key: Any) -> list[Operation]:
+def without_unobserved(operations: list[Operation], puts: set[str], key: Any) -> list[Operation]:
     """Drops unanswered operations that nobody can have observed: enqueues whose item was never dequeued, and all dequeues if the
     answered ones account for every item.  `puts`: the names of enqueue operations.  `key`: makes items comparable."""
     out = Counter(key(o.answer) for o in operations if o.f not in puts and o.known and o.answer is not MISSING)

@@ -25,13 +25,13 @@ from spectrace.checker.settings import Mistake
 def is_record(log: Log) -> bool:
     """Is the log a record of `spectrace run`?"""
     try:
-        first = beginning(log)
+        first = first_line(log)
     except Mistake:
         return False
     return first is not None and first.data.get("event") == "run" and {"spec", "sizes", "nodes"} <= first.data.keys()
 
 
-def beginning(lines: Iterable[Line]) -> Line | None:
+def first_line(lines: Iterable[Line]) -> Line | None:
     """The first line after an optional header."""
     return next((line for line in lines if not is_header(line)), None)
 
@@ -64,10 +64,10 @@ def ordered(logs: Sequence[Iterable[Line]]) -> Ordering:
 
 def in_order(logs: Sequence[Log]) -> tuple[Line, Iterator[Event]]:
     """The first line of a record (or of the records of all nodes of a run), and the events in order."""
-    about = beginning(logs[0])
+    about = first_line(logs[0])
     assert about is not None
     lines: Sequence[Iterable[Line]] = record_lines(logs)
-    if any(line and line.data.get("part") for line in map(beginning, logs)):
+    if any(line and line.data.get("part") for line in map(first_line, logs)):
         about, lines = replace(about, data={**about.data, "part": True}), [merge_lines(lines)]
     return about, ordered(lines).events(lines)
 
@@ -97,4 +97,4 @@ def validated(model: Model, logs: list[Log]) -> Validated:
     return out
 
 
-__all__ = ["Rejected", "Replay", "Validated", "beginning", "in_order", "is_header", "is_record", "ordered", "validated"]
+__all__ = ["Rejected", "Replay", "Validated", "first_line", "in_order", "is_header", "is_record", "ordered", "validated"]

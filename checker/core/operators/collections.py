@@ -23,7 +23,7 @@ from spectrace.checker.core.operators.table import (
     want,
     want_type,
 )
-from spectrace.checker.core.subtyping import TypeMismatch, fits, join, loose, most, ordered
+from spectrace.checker.core.subtyping import TypeMismatch, fits, join, loose, max_elements, ordered
 from spectrace.checker.core.values import Bag, Map
 
 
@@ -178,7 +178,7 @@ def _sorted(args: Args, _: Any) -> types.Type:
     want_type(isinstance(t, types.Set | types.Seq), "a set or sequence", t, 0)
     of = t.elem  # type: ignore[attr-defined]
     want_type(ordered(of), "ordered values", of, 0)
-    return types.Seq(of, most(t) if isinstance(t, types.Set) else t.cap)  # type: ignore[attr-defined]
+    return types.Seq(of, max_elements(t) if isinstance(t, types.Set) else t.cap)  # type: ignore[attr-defined]
 
 
 def _sorted_expand(n: Apply) -> Expr:

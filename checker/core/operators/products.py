@@ -78,7 +78,7 @@ def _endless(_: Apply) -> Any:
 
 
 def _any_value(n: Apply) -> Expr:
-    return Const(n.type, types.plainest(n.type))
+    return Const(n.type, types.default_value(n.type))
 
 
 def _having(t: types.Type, field: str) -> list[types.Record]:
@@ -107,7 +107,7 @@ def _shape_field_meaning(n: Apply, x: Any) -> Any:
 def _shape_field_expand(n: Apply) -> Expr:
     x = n.args[0]
     having = _having(x.type, n.attr)
-    found: Expr | None = None if _all_have(n) else Const(n.type, types.plainest(n.type))
+    found: Expr | None = None if _all_have(n) else Const(n.type, types.default_value(n.type))
     for r in having:
         value = apply("field", apply("project", x, attr=r.name), attr=n.attr)
         value = value if value.type == n.type else Fit(n.type, value)

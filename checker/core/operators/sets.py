@@ -10,11 +10,11 @@ from spectrace.checker.core import types
 from spectrace.checker.core.ir import Apply, Const, Expr, Fold, Local, Quant, SetOf
 from spectrace.checker.core.operators.logic import least_first
 from spectrace.checker.core.operators.table import TRUE, Args, Row, Undefined, apply, both, fresh, is_int, number, want, want_type
-from spectrace.checker.core.subtyping import TypeMismatch, join, loose, most, ordered, trim
-from spectrace.checker.core.tree import kept
+from spectrace.checker.core.subtyping import TypeMismatch, join, loose, max_elements, ordered, trim
+from spectrace.checker.core.tree import memoized_in_tree
 
 
-@kept
+@memoized_in_tree
 def _few(t: types.Type) -> frozenset[Any]:
     """The values of a small type, which quantifiers need repeatedly; empty for a large type."""
     return _listed(t)
@@ -68,7 +68,7 @@ def _merge(args: Args, cap: Any) -> types.Type:
     t = join(*args)
     if isinstance(t, types.Unknown):
         return types.Set(t)
-    return trim(t.elem, cap([most(a) for a in args]))  # type: ignore[attr-defined]
+    return trim(t.elem, cap([max_elements(a) for a in args]))  # type: ignore[attr-defined]
 
 
 def _compare(args: Args, _: Any) -> types.Type:
@@ -79,14 +79,14 @@ def _compare(args: Args, _: Any) -> types.Type:
 def same_elements(args: Args) -> Args:
     """The argument types converted to a common element type; each keeps its capacity."""
     t = element(join(*args))
-    return tuple(trim(t, most(a)) for a in args)
+    return tuple(trim(t, max_elements(a)) for a in args)
 
 
 def with_element(args: Args) -> Args:
     """A set, sequence or bag and a value, converted so that the value has the type of the elements."""
     c: Any = collection(args[0])
     t = join(c.elem, args[1])
-    return trim(t, most(c)) if isinstance(c, types.Set) else type(c)(t, c.cap), t, *args[2:]
+    return trim(t, max_elements(c)) if isinstance(c, types.Set) else type(c)(t, c.cap), t, *args[2:]
 
 
 def _sum(caps: list[Any]) -> Any:
@@ -173,8 +173,8 @@ def _subset_expand(node: Apply) -> Expr:
 
 def _subsets(args: Args, _: Any) -> types.Type:
     of = element(args[0])
-    finite = most(types.Set(of)) is not None and isinstance(most(args[0]), int)
-    return types.Set(loose(of, most(args[0])) if finite else types.Set(of))
+    finite = max_elements(types.Set(of)) is not None and isinstance(max_elements(args[0]), int)
+    return types.Set(loose(of, max_elements(args[0])) if finite else types.Set(of))
 
 
 def _subsets_meaning(_: Apply, s: frozenset[Any]) -> frozenset[Any]:
@@ -196,12 +196,12 @@ def _members(args: Args) -> types.Type:
 
 
 def _union_of(args: Args, _: Any) -> types.Type:
-    of, outer, inner = _members(args), most(args[0]), most(element(args[0]))
+    of, outer, inner = _members(args), max_elements(args[0]), max_elements(element(args[0]))
     return loose(of, outer * inner if isinstance(outer, int) and isinstance(inner, int) else None)
 
 
 def _intersection_of(args: Args, _: Any) -> types.Type:
-    return loose(_members(args), most(element(args[0])))
+    return loose(_members(args), max_elements(element(args[0])))
 
 
 def _intersection_meaning(_: Apply, sets: frozenset[frozenset[Any]]) -> frozenset[Any]:

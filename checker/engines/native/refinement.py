@@ -1,4 +1,4 @@
-"""Checks refinements over the states that a search has found (see kernels/simulation.py).
+"""Checks refinements over the states that a search has found (see kernels/refinement.py).
 
 The refinement mapping is compiled to a function that appends the abstract state to a concrete one.  Abstract steps are computed
 only from the abstract states that occur.  With symmetry, the steps from one state of each orbit suffice, because the mapping
@@ -25,9 +25,9 @@ from spectrace.checker.core.refinement import allowed
 from spectrace.checker.core.total import TotalExpressions
 from spectrace.checker.core.traversal import reads
 from spectrace.checker.deadline import until
-from spectrace.checker.engines.endless import rest
+from spectrace.checker.engines.endless import remaining_limits
 from spectrace.checker.engines.native.codegen.compile import compile_program
-from spectrace.checker.engines.native.kernels import simulation_fields as k
+from spectrace.checker.engines.native.kernels import refinement_fields as k
 from spectrace.checker.engines.native.kernels.fields import NO_PARENT
 from spectrace.checker.engines.native.kernels.kernel_code import kernels
 from spectrace.checker.engines.native.run import Exploration
@@ -37,13 +37,13 @@ from spectrace.checker.engines.refinement import checked, comes_first, due, viol
 from spectrace.checker.engines.replay import Disagreement
 from spectrace.checker.verdict import Limits, Result, Trace, Verdict
 
-LOOPS = kernels("simulation")
+KERNELS = kernels("refinement")
 FIRST_CAP, FIRST_STEPS = 1 << 8, 1 << 10
 
 
 def judge(exploration: Exploration, result: Result, limits: Limits | None) -> Result:
     """Checks the refinements after a search, and updates its result."""
-    started, seconds = time.perf_counter(), rest(result, limits).time_limit
+    started, seconds = time.perf_counter(), remaining_limits(result, limits).time_limit
 
     def within() -> Result:
         with until(None if seconds is None else started + seconds):
@@ -102,7 +102,7 @@ class Check:
         for state in initial[self._wrong_starts(self.images(part, f, initial))][:1]:
             return int(state) * n + part.me, True
         at = np.array([0, 0, 0, part.source], np.int64)
-        while status := LOOPS.check_steps(part.p, f.q, f.slots, at):
+        while status := KERNELS.check_steps(part.p, f.q, f.slots, at):
             if status == k.VIOLATED:
                 return int(at[0]) * n + part.me, False
             self.search.check_halt(status != k.HALTED)
@@ -114,7 +114,7 @@ class Check:
     def images(self, part: Partition, f: Functions, states: Any) -> Any:
         """The abstract rows of these states."""
         rows = np.zeros((len(states), self.abstract.layout.words), np.uint64)
-        self.search.check_halt(LOOPS.images(part.p, f.q, states, address_of(rows)) == len(states))
+        self.search.check_halt(KERNELS.images(part.p, f.q, states, address_of(rows)) == len(states))
         return rows
 
     def _wrong_starts(self, rows: Any) -> Any:
@@ -165,7 +165,7 @@ class Functions:
             steps = self.buffers[k.STEPS]
             self._keep(k.STEPS, np.concatenate([steps, np.zeros(3 * len(steps), np.uint64)]))
             self.slots = np.zeros(4 * len(self.slots), np.int32)
-            LOOPS.rehash(part.p, self.q, self.slots, at)
+            KERNELS.rehash(part.p, self.q, self.slots, at)
 
 
 def mapping(program: Program, r: Refinement) -> tuple[Program, StateLayout]:

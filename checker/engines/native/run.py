@@ -39,7 +39,7 @@ from spectrace.checker.core.types import BOOL, MapOf, Type, children, is_vast
 from spectrace.checker.deadline import Full, Late, held, left, limited, until
 from spectrace.checker.engines.native.codegen.shortcuts import ALL, Shortcuts
 from spectrace.checker.engines.native.forget_tables import Tables
-from spectrace.checker.engines.native.jit import kept
+from spectrace.checker.engines.native.jit import program_cache
 from spectrace.checker.engines.native.jit.compiled import CANONICAL_VERSION, Compiled, Recipe
 from spectrace.checker.engines.native.jit.objects import load
 from spectrace.checker.engines.native.searching.checkpoint import SORTED, Checkpoint, Folder, Saved
@@ -92,9 +92,9 @@ class Exploration:
         return self.outcome.seconds if self.outcome else 0.0
 
     @cached_property
-    def _kept(self) -> kept.Kept | None:
+    def _kept(self) -> program_cache.Kept | None:
         """The cached program and recipe for this instance and these settings."""
-        return None if self.forgetting else kept.read(self.instance, self._settings)
+        return None if self.forgetting else program_cache.read(self.instance, self._settings)
 
     @property
     def _settings(self) -> object:
@@ -122,7 +122,7 @@ class Exploration:
             recipe, modules = self._prepared(draft=True)
             found = recipe.compiled([load(ir, draft=True) for ir in modules], write)
             if not self.forgetting:
-                kept.write(self.instance, self._settings, kept.Kept(self.program, self.antecedents, recipe))
+                program_cache.write(self.instance, self._settings, program_cache.Kept(self.program, self.antecedents, recipe))
         self.compile_seconds = time.perf_counter() - started
         return found
 

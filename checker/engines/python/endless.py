@@ -8,18 +8,18 @@ from spectrace.checker.core import liveness
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.lasso import Cycle, Lasso, least, shortest_paths, stems
 from spectrace.checker.core.model import Temporal
-from spectrace.checker.deadline import Full, Late, limited, room
-from spectrace.checker.engines.endless import behaviour, rest, settled, unfinished, violated
+from spectrace.checker.deadline import Full, Late, limited, memory_limit
+from spectrace.checker.engines.endless import behaviour, remaining_limits, settled, unfinished, violated
 from spectrace.checker.engines.replay import behaviour as replayed
 from spectrace.checker.verdict import Limits, Result
 
 
 def judge(instance: Instance, result: Result, limits: Limits | None = None) -> Result:
     """The result of an exploration, updated by the check of the temporal properties."""
-    left = rest(result, limits)
+    left = remaining_limits(result, limits)
     end = None if left.time_limit is None else time.perf_counter() + left.time_limit
     try:
-        with limited(end, room(left.max_memory)):
+        with limited(end, memory_limit(left.max_memory)):
             return _judge(instance, result)
     except Late:
         return unfinished(result, "time")

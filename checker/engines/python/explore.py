@@ -15,7 +15,7 @@ from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import Expr
 from spectrace.checker.core.meaning import Fault, Outcome, State, World, evaluate, successors
-from spectrace.checker.deadline import Full, Late, limited, room
+from spectrace.checker.deadline import Full, Late, limited, memory_limit
 from spectrace.checker.verdict import Finding, Limits, Result, Step, Trace, Verdict
 
 Key = frozenset[tuple[str, Any]]
@@ -60,7 +60,7 @@ class Explorer:
         seconds = self.limits.time_limit
         stopped: str | None = None
         try:
-            with limited(None if seconds is None else started + seconds, room(self.limits.max_memory)):
+            with limited(None if seconds is None else started + seconds, memory_limit(self.limits.max_memory)):
                 stopped = self._levels()
         except Late:
             stopped = "time"

@@ -17,7 +17,7 @@ from spectrace.checker.core import ir, types
 from spectrace.checker.core.meaning import in_order
 from spectrace.checker.core.operators.table import FALSE, apply, number
 from spectrace.checker.core.traversal import free, parts
-from spectrace.checker.core.tree import kept
+from spectrace.checker.core.tree import memoized_in_tree
 from spectrace.checker.engines.python.carried import Field, Known
 from spectrace.checker.engines.python.module import Module, TooLarge
 from spectrace.checker.engines.python.operators import Operators, condition
@@ -40,7 +40,7 @@ def conjuncts(e: ir.Expr) -> list[ir.Expr]:
     return [e]
 
 
-@kept
+@memoized_in_tree
 def costly(e: ir.Expr) -> bool:
     """Does it take more than a few steps to compute?"""
     if isinstance(e, (ir.Quant, ir.Fold, ir.SetOf, ir.Mapping, ir.Sent)) or (isinstance(e, ir.Apply) and e.op not in CHEAP):

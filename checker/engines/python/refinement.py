@@ -9,9 +9,9 @@ from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.lasso import Cycle, Lasso, least, shortest_paths
 from spectrace.checker.core.liveness import FairnessCondition
 from spectrace.checker.core.refinement import FairnessViolation, neglected, violation
-from spectrace.checker.deadline import limited, room
+from spectrace.checker.deadline import limited, memory_limit
 from spectrace.checker.engines import endless, replay
-from spectrace.checker.engines.endless import rest, settled
+from spectrace.checker.engines.endless import remaining_limits, settled
 from spectrace.checker.engines.refinement import checked, comes_first, due, violated
 from spectrace.checker.verdict import Limits, Result
 
@@ -42,11 +42,11 @@ def judge_fairness(instance: Instance, result: Result, limits: Limits | None = N
 
 
 def _within_limits(instance: Instance, result: Result, limits: Limits | None, look: Callable[[], Result]) -> Result:
-    left = rest(result, limits)
+    left = remaining_limits(result, limits)
     end = None if left.time_limit is None else time.perf_counter() + left.time_limit
 
     def within() -> Result:
-        with limited(end, room(left.max_memory)):
+        with limited(end, memory_limit(left.max_memory)):
             return look()
 
     return checked(instance.refinements, result, within)

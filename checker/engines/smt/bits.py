@@ -11,7 +11,7 @@ from typing import TypeAlias
 import z3
 
 from spectrace.checker.engines.smt import direct
-from spectrace.checker.engines.smt.direct import HERE, boolean, connected
+from spectrace.checker.engines.smt.direct import CONTEXT_ADDRESS, boolean, connected
 
 Bit: TypeAlias = "bool | z3.BoolRef"
 
@@ -49,8 +49,8 @@ def negation(a: Bit) -> Bit:
         return not a
     address = a.ast.value
     if direct.operator(address) == z3.Z3_OP_NOT:
-        return boolean(direct.argument(HERE, address, 0))
-    return boolean(direct.make_not(HERE, address))
+        return boolean(direct.argument(CONTEXT_ADDRESS, address, 0))
+    return boolean(direct.make_not(CONTEXT_ADDRESS, address))
 
 
 def both(a: Bit, b: Bit) -> Bit:
@@ -72,7 +72,7 @@ def same(a: Bit, b: Bit) -> Bit:
     if isinstance(b, bool):
         return a if b else negation(a)
     x, y = a.ast.value, b.ast.value
-    return True if x == y else boolean(direct.make_equal(HERE, x, y))
+    return True if x == y else boolean(direct.make_equal(CONTEXT_ADDRESS, x, y))
 
 
 def chosen(c: Bit, a: Bit, b: Bit) -> Bit:
@@ -84,7 +84,7 @@ def chosen(c: Bit, a: Bit, b: Bit) -> Bit:
     if isinstance(b, bool):
         return either(negation(c), a) if b else both(c, a)
     x, y = a.ast.value, b.ast.value
-    return a if x == y else boolean(direct.make_if(HERE, c.ast.value, x, y))
+    return a if x == y else boolean(direct.make_if(CONTEXT_ADDRESS, c.ast.value, x, y))
 
 
 def exactly_one(bits: list[Bit]) -> Bit:

@@ -17,7 +17,7 @@ import z3
 from z3 import z3core
 
 CONTEXT = z3.main_ctx()
-HERE = CONTEXT.ref().value
+CONTEXT_ADDRESS = CONTEXT.ref().value
 ADDRESS = "Q" if ctypes.sizeof(c_void_p) == 8 else "I"  # the type code of an array
 
 
@@ -47,21 +47,21 @@ _BOOL = z3.BoolSort()
 class Boolean(z3.BoolRef):  # type: ignore[misc]
     """A Boolean term that is released without the checks of z3py, which take longer than making it."""
 
-    def __del__(self, release: Any = _c_function("Z3_dec_ref", None, c_void_p), here: int = HERE) -> None:
+    def __del__(self, release: Any = _c_function("Z3_dec_ref", None, c_void_p), here: int = CONTEXT_ADDRESS) -> None:
         if self.ctx.ctx is not None:  # when Python exits, the context and the globals may go first
             release(here, self.ast)
 
 
 def operator(address: int) -> int:
     """The operator of an application."""
-    return _declaration_kind(HERE, _declaration(HERE, address))  # type: ignore[no-any-return]
+    return _declaration_kind(CONTEXT_ADDRESS, _declaration(CONTEXT_ADDRESS, address))  # type: ignore[no-any-return]
 
 
 def held(kind: Any, address: int | None) -> Any:
     """The term at an address, as an object of this class of z3py."""
     if address is None:
         raise z3.Z3Exception(z3core.Z3_get_error_msg(CONTEXT.ref(), z3core.Z3_get_error_code(CONTEXT.ref())))
-    _hold(HERE, address)
+    _hold(CONTEXT_ADDRESS, address)
     ast, term = z3.Ast.__new__(z3.Ast), object.__new__(kind)
     ast.value, term.ast, term.ctx = address, ast, CONTEXT
     return term
@@ -72,17 +72,17 @@ boolean: Callable[[int | None], z3.BoolRef] = partial(held, Boolean)
 
 def variable(name: str) -> z3.BoolRef:
     """Like `z3.Bool`."""
-    return boolean(_constant(HERE, _symbol(HERE, name.encode()), _BOOL.ast))
+    return boolean(_constant(CONTEXT_ADDRESS, _symbol(CONTEXT_ADDRESS, name.encode()), _BOOL.ast))
 
 
 def formula(address: int) -> z3.BoolRef:
     """Like `boolean`, for a term that may be a quantifier."""
-    return held(z3.QuantifierRef if node_kind(HERE, address) == z3.Z3_QUANTIFIER_AST else Boolean, address)
+    return held(z3.QuantifierRef if node_kind(CONTEXT_ADDRESS, address) == z3.Z3_QUANTIFIER_AST else Boolean, address)
 
 
 def connected(make: Any, addresses: Collection[int]) -> z3.BoolRef:
     """The conjunction or disjunction (`make_and`, `make_or`) of the terms at these addresses."""
-    return boolean(make(HERE, len(addresses), array(ADDRESS, addresses).tobytes()))
+    return boolean(make(CONTEXT_ADDRESS, len(addresses), array(ADDRESS, addresses).tobytes()))
 
 
 def assume(solver: z3.Solver, terms: Iterable[z3.BoolRef]) -> None:

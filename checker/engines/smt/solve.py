@@ -18,7 +18,7 @@ from typing import Any
 
 import z3
 
-from spectrace.checker.deadline import held, paused, room
+from spectrace.checker.deadline import held, memory_limit, paused
 from spectrace.checker.engines.smt.plan import Answered, Query
 
 Ask = Callable[[Query, float | None], Answered]
@@ -114,7 +114,7 @@ def _start(ask: Ask, timeout: float | None, memory: int | None) -> _Child:
 def interrupted_beyond(memory: int | None) -> Iterator[None]:
     """In the block, interrupts the solver when the process has taken `memory` more bytes: signals do not reach a running
     solver."""
-    most, over = room(memory), threading.Event()
+    most, over = memory_limit(memory), threading.Event()
 
     def watch() -> None:
         while not over.wait(POLL_SECONDS):
@@ -132,7 +132,7 @@ def interrupted_beyond(memory: int | None) -> Iterator[None]:
 def ends_with(parent: int, memory: int | None = None) -> None:
     """Ends this process when its parent ends, or when it has grown by `memory` bytes.  A killed parent cannot end its
     children."""
-    most = room(memory)
+    most = memory_limit(memory)
 
     def watch() -> None:
         while os.getppid() == parent and (most is None or held() <= most):

@@ -12,7 +12,7 @@ import msgspec
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.report.display import Change, Display, natural
 from spectrace.checker.report.named_values import unnamed
-from spectrace.checker.report.trace.events import Event, Passed, events
+from spectrace.checker.report.trace.events import Event, TakenMessage, events
 from spectrace.checker.report.trace.frames import Frame, frames
 from spectrace.checker.report.trace.states import loop_of
 from spectrace.checker.verdict import Trace
@@ -23,7 +23,7 @@ REMOVED = "(gone)"  # the new value of a location that has disappeared
 
 
 @dataclass(frozen=True)
-class Moment:
+class DrawnStep:
     """One step.  changes: the new values.  wrong: this step, or the state after it, is the violation."""
 
     label: str
@@ -62,7 +62,7 @@ class Behaviour:
     processes: Sequence[str] = ()
     owners: dict[str, str] = field(default_factory=dict)
     first: Sequence[tuple[str, str]] = ()
-    steps: Sequence[Moment] = ()
+    steps: Sequence[DrawnStep] = ()
     loop: int | None = None
     why: Sequence[str] = ()
     begin: str = "initially"
@@ -119,7 +119,7 @@ def of_trace(instance: Instance, t: Trace, **told: Any) -> Behaviour:
     t = unnamed(t)
     display, states = Display(instance), t.states
     steps = [
-        Moment(
+        DrawnStep(
             display.label(s, before),
             e,
             tuple(display.changes(before, s.state)) if e.kind not in ("loss", "duplication") else (),
@@ -137,7 +137,7 @@ def of_trace(instance: Instance, t: Trace, **told: Any) -> Behaviour:
     )
 
 
-def marked(steps: list[Moment], told: dict[str, Any]) -> list[Moment]:
+def marked(steps: list[DrawnStep], told: dict[str, Any]) -> list[DrawnStep]:
     """The steps, with the last one marked if the picture shows a violation."""
     return [*steps[:-1], replace(steps[-1], wrong=True)] if steps and told.get("wrong") else steps
 
@@ -157,7 +157,7 @@ def of_itf(data: dict[str, Any], name: str) -> Behaviour:
     steps, before = [], found[0].values if found else {}
     for n, f in enumerate(found[1:], 1):
         changes = tuple(_changes(before, f.values))
-        steps.append(Moment(f.label, _event(n, f, changes, states[n]), changes, f.sent))
+        steps.append(DrawnStep(f.label, _event(n, f, changes, states[n]), changes, f.sent))
         before = f.values
     why = _texts(meta.get("why"))
     told: dict[str, Any] = {"title": str(meta.get("description") or name), "wrong": bool(why), "why": why}
@@ -186,7 +186,7 @@ def _labelled(label: str, keys: set[str]) -> Event:
     """Guesses an event from its label.  keys: the map keys of the locations that it changes."""
     if found := RECEIVES.fullmatch(label):
         who, text, sender = found.groups()
-        return Event(who, "handler", text.partition("(")[0], Passed(text, sender, who))
+        return Event(who, "handler", text.partition("(")[0], TakenMessage(text, sender, who))
     if found := ACTS.fullmatch(label):
         return Event(found[1], "action", found[2])
     return Event(next(iter(keys)) if len(keys) == 1 else None, "action", label)
@@ -200,4 +200,4 @@ def _texts(x: Any) -> list[str]:
     return [t for t in x if isinstance(t, str)] if isinstance(x, list) else []
 
 
-__all__ = ["Arrow", "Behaviour", "Event", "Moment", "Passed", "of_itf", "of_trace"]
+__all__ = ["Arrow", "Behaviour", "DrawnStep", "Event", "TakenMessage", "of_itf", "of_trace"]

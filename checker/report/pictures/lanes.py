@@ -7,7 +7,7 @@ import math
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from spectrace.checker.report.pictures.behaviour import Arrow, Moment
+from spectrace.checker.report.pictures.behaviour import Arrow, DrawnStep
 from spectrace.checker.report.pictures.layout import Layout
 from spectrace.checker.report.pictures.text import cut, markup
 
@@ -54,7 +54,7 @@ def shapes(layout: Layout) -> list[Shape]:
     return found + [s for i, step in enumerate(b.steps, 1) for s in _mark(layout, i, step)]
 
 
-def _mark(layout: Layout, i: int, s: Moment) -> Iterator[Shape]:
+def _mark(layout: Layout, i: int, s: DrawnStep) -> Iterator[Shape]:
     row, kind = layout.rows[i], s.event.kind
     x, y, side = layout.x(s.event.process), row.y, layout.side(i)
     if x is None:

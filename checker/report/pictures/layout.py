@@ -12,7 +12,7 @@ from itertools import accumulate
 
 from rich.cells import chop_cells
 
-from spectrace.checker.report.pictures.behaviour import Arrow, Behaviour, Moment
+from spectrace.checker.report.pictures.behaviour import Arrow, Behaviour, DrawnStep
 from spectrace.checker.report.pictures.text import Line, clipped, cut, flow, visible, width
 
 CELL, LANE_CELL = 7.83, 6.63  # the width of a character in the text beside the lanes, and in the lanes
@@ -123,7 +123,7 @@ def _beginning(b: Behaviour, columns: int) -> list[Line]:
     )
 
 
-def beside(s: Moment, columns: int) -> list[Line]:
+def beside(s: DrawnStep, columns: int) -> list[Line]:
     """The text beside a step: what happens, what it sends, and what it changes."""
     most = MAX_LINES * columns  # more of a text is never shown
     out = [flow([("b", clipped(s.label, most))], columns)]

@@ -6,7 +6,7 @@ import re
 from collections.abc import Callable, Iterable
 
 from spectrace.checker.report.display import Change
-from spectrace.checker.report.pictures.behaviour import Behaviour, Moment
+from spectrace.checker.report.pictures.behaviour import Behaviour, DrawnStep
 from spectrace.checker.report.pictures.text import cut, isolated, visible
 
 MAX_DIAGRAM = 50_000  # characters of a diagram that GitHub still draws
@@ -65,7 +65,7 @@ def _diagram(b: Behaviour, steps: list[int]) -> str:
     return "\n".join(lines) + "\n"
 
 
-def _step(n: int, s: Moment, names: dict[str | None, str], over: str) -> Iterable[str]:
+def _step(n: int, s: DrawnStep, names: dict[str | None, str], over: str) -> Iterable[str]:
     """A message that arrives is an arrow; everything else is a note."""
     who, m = names.get(s.event.process), s.event.message
     told = list(map(changed, s.changes))

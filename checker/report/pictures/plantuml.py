@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
-from spectrace.checker.report.pictures.behaviour import Behaviour, Moment
+from spectrace.checker.report.pictures.behaviour import Behaviour, DrawnStep
 from spectrace.checker.report.pictures.mermaid import beginning, changed
 from spectrace.checker.report.pictures.text import cut, isolated, visible
 
@@ -36,7 +36,7 @@ def plantuml(b: Behaviour) -> str:
     return "\n".join([*lines, *_note(over, b.why), "@enduml"]) + "\n"
 
 
-def _step(n: int, s: Moment, names: dict[str | None, str], over: str) -> Iterable[str]:
+def _step(n: int, s: DrawnStep, names: dict[str | None, str], over: str) -> Iterable[str]:
     who, m = names.get(s.event.process), s.event.message
     told = list(map(changed, s.changes))
     if m and m.sender in names and m.receiver in names and s.event.kind != "duplication":

@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import Any
 
 from spectrace.checker.report.display import Change
-from spectrace.checker.report.pictures.behaviour import Behaviour, Event, Moment, Passed
+from spectrace.checker.report.pictures.behaviour import Behaviour, DrawnStep, Event, TakenMessage
 
 MAX_STEPS = 500  # only this many last steps are drawn
 ENVELOPE_FIELDS = ("id", "to", "from", "message")  # fields of a message that are not its content
@@ -18,7 +18,7 @@ class Recorded:
     """Reads lines of a record, and keeps the last steps and the values before them."""
 
     def __init__(self, most: int = MAX_STEPS) -> None:
-        self.steps: deque[tuple[int, Moment]] = deque()
+        self.steps: deque[tuple[int, DrawnStep]] = deque()
         self.most, self.count = most, 0
         self.first: dict[str, str] = {}  # the values before the steps that are kept
         self.now: dict[str, str] = {}
@@ -38,26 +38,26 @@ class Recorded:
             _, gone = self.steps.popleft()
             self.first |= {c.path: c.new for c in gone.changes}
 
-    def _moment(self, d: dict[str, Any], what: str, node: str | None) -> Moment:
+    def _moment(self, d: dict[str, Any], what: str, node: str | None) -> DrawnStep:
         match what:
             case "start" | "restart" | "resume":
-                return Moment(f"{node} {what}s", Event(node, "action", what), self._changes(node, d))
+                return DrawnStep(f"{node} {what}s", Event(node, "action", what), self._changes(node, d))
             case "crash":
-                return Moment(f"{node} crashes", Event(node, "crash", "crash"))
+                return DrawnStep(f"{node} crashes", Event(node, "crash", "crash"))
             case "lost" | "duplicated":
                 m = self._passed(_name(d.get("id")), node)
                 kind, verb = ("loss", "loses") if what == "lost" else ("duplication", "duplicates")
-                return Moment(f"the network {verb} {m.text} to {node}", Event(None, kind, m.text, m))
+                return DrawnStep(f"the network {verb} {m.text} to {node}", Event(None, kind, m.text, m))
             case "partition":
                 sides = " | ".join(", ".join(map(str, s)) for s in _list(d.get("sides")) if isinstance(s, list))
-                return Moment(f"partition: {sides}", Event(None, "partition", "partition"))
+                return DrawnStep(f"partition: {sides}", Event(None, "partition", "partition"))
             case "invoke" | "return":
                 return self._client(d, what, node)
             case "step":
                 return self._step(d, node)
-        return Moment(what, Event(node, "action", what))
+        return DrawnStep(what, Event(node, "action", what))
 
-    def _step(self, d: dict[str, Any], node: str | None) -> Moment:
+    def _step(self, d: dict[str, Any], node: str | None) -> DrawnStep:
         received, cause, action = _dict(d.get("received")), d.get("cause"), str(d.get("action"))
         sent = [(_message(m), _name(m.get("to"))) for m in map(_dict, _list(d.get("sent")))]
         for (text, to), m in zip(sent, map(_dict, _list(d.get("sent"))), strict=True):
@@ -72,24 +72,24 @@ class Recorded:
             label = f"{node} receives {passed.text} from {passed.sender}"
         elif isinstance(cause, list) and len(cause) == 2:
             client, number = map(str, cause)
-            passed = Passed(action, client, node, self.asked.get((client, number)))
+            passed = TakenMessage(action, client, node, self.asked.get((client, number)))
         event = Event(node, "handler" if passed else "action", action.removeprefix("on "), passed, tuple(sent))
-        return Moment(label, event, self._changes(node, d), tuple(f"{text} to {to}" for text, to in sent))
+        return DrawnStep(label, event, self._changes(node, d), tuple(f"{text} to {to}" for text, to in sent))
 
-    def _passed(self, mid: str | None, node: str | None) -> Passed:
+    def _passed(self, mid: str | None, node: str | None) -> TakenMessage:
         """The message with this id."""
         at, text, sender, to = self.sent.get(str(mid), (None, f"message {mid}", None, node))
-        return Passed(text, sender, node or to, at)
+        return TakenMessage(text, sender, node or to, at)
 
-    def _client(self, d: dict[str, Any], what: str, node: str | None) -> Moment:
+    def _client(self, d: dict[str, Any], what: str, node: str | None) -> DrawnStep:
         client, number = _name(d.get("client")) or node, str(d.get("number"))
         if what == "invoke":
             self.asked[str(client), number] = self.count
             op = f"{d.get('op')}({', '.join(map(shown, _list(d.get('args'))))})"
-            return Moment(f"{client} asks {op}", Event(client, "action", str(d.get("op"))))
+            return DrawnStep(f"{client} asks {op}", Event(client, "action", str(d.get("op"))))
         text = shown(d.get("result"))
-        passed = Passed(text, node, client) if node != client else None
-        return Moment(f"{client} is answered {text}", Event(client, "handler", text, passed))
+        passed = TakenMessage(text, node, client) if node != client else None
+        return DrawnStep(f"{client} is answered {text}", Event(client, "handler", text, passed))
 
     def _changes(self, node: str | None, d: dict[str, Any]) -> tuple[Change, ...]:
         """The variables whose values in this line differ from their previous ones."""

@@ -13,7 +13,7 @@ from spectrace.checker.verdict import State, Step, Trace
 
 
 @dataclass(frozen=True)
-class Passed:
+class TakenMessage:
     """A message that a step receives, loses or duplicates.  at: the step that sent it."""
 
     text: str
@@ -30,7 +30,7 @@ class Event:
     process: str | None
     kind: str
     name: str
-    message: Passed | None = None
+    message: TakenMessage | None = None
     sent: tuple[tuple[str, str | None], ...] = ()
 
 
@@ -54,18 +54,18 @@ def events(instance: Instance, t: Trace) -> Iterator[Event]:
 
 def _passed(
     display: Display, step: Step, before: State, in_transit: dict[Rec, list[int]], actors: list[str | None]
-) -> Passed | None:
+) -> TakenMessage | None:
     """The message that a step takes from the network."""
     if step.kind == "byzantine" and display.instance.network != "set":
         message, sender = display.from_byzantine(step)
-        return Passed(display.message(message, ends=False), sender, display.actor(step))
+        return TakenMessage(display.message(message, ends=False), sender, display.actor(step))
     m = display.lost(step, before) if step.kind in ("loss", "duplication") else step.received
     if m is None:
         return None
     at = _sent_at(display.instance.network, step.kind, in_transit.get(m, []))
     sender = display.sender(m) or (actors[at] if at else None)
     receiver = display.actor(step) if step.kind == "handler" else display.receiver(m)
-    return Passed(display.message(m, ends=False), sender, receiver, at)
+    return TakenMessage(display.message(m, ends=False), sender, receiver, at)
 
 
 def _sent_at(network: str, kind: str, sent: list[int]) -> int | None:
@@ -81,4 +81,4 @@ def _sent_at(network: str, kind: str, sent: list[int]) -> int | None:
     return sent.pop(0)
 
 
-__all__ = ["Event", "Passed", "events"]
+__all__ = ["Event", "TakenMessage", "events"]

@@ -71,8 +71,8 @@ class Run(Answer):
         lines += [verdicts[self.verdict], f"  {report.count(o.steps, 'step')}{events}; seed {o.seed}{bug}"]
         lines += [f"  {name} was reached by step {n:,}" for name, n in o.witnesses.items()]
         if self.unchecked:
-            lines.append(f"  not checked, as it goes through too many values: {', '.join(self.unchecked)}")
-        lines += [f"  {line}" for line in endless.unasked(instance)]
+            lines.append(f"  not checked, as it needs too many or too large values: {', '.join(self.unchecked)}")
+        lines += [f"  {line}" for line in endless.skipped_lines(instance)]
         if self.recorded:
             lines.append(f"  recorded in {self.recorded}")
         return styled([*lines, *self._behaviour()])

@@ -7,7 +7,7 @@ from typing import TypeGuard
 from spectrace.checker.core.ir import Apply, Const, Expr, Fit, Local, Quant, SetOf
 from spectrace.checker.core.layout import WORD
 from spectrace.checker.core.operators.table import apply
-from spectrace.checker.core.subtyping import most
+from spectrace.checker.core.subtyping import max_elements
 from spectrace.checker.core.traversal import free
 from spectrace.checker.core.types import Set, card
 
@@ -49,7 +49,7 @@ def of_subsets(e: Expr) -> Expr | None:
         return None
     match e.where:
         case Quant(kind="forall", name=x, domain=Local(name=q), body=Apply(op="in_set", args=(Local(name=y), whole))):
-            fits = whole.type.elem == e.body.type.elem and most(whole.type) <= most(e.body.type)  # type: ignore[attr-defined]
+            fits = whole.type.elem == e.body.type.elem and max_elements(whole.type) <= max_elements(e.body.type)  # type: ignore[attr-defined]
             return whole if fits and q == e.name and x == y and not free(whole) & {q, x} else None
     return None
 

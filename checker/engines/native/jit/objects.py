@@ -10,7 +10,7 @@ from typing import Any
 
 from spectrace.checker.caching import cache
 from spectrace.checker.caching.origin import code_version
-from spectrace.checker.engines.native.jit.aside import compiled
+from spectrace.checker.engines.native.jit.child_process import compiled
 from spectrace.checker.engines.native.jit.machine import engine_of, machine_key
 
 

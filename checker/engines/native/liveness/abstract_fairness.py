@@ -15,7 +15,7 @@ from spectrace.checker.core.liveness import FairnessCondition
 from spectrace.checker.core.refinement import AbstractFairness
 from spectrace.checker.core.renaming import identities, in_order, renamed
 from spectrace.checker.deadline import until
-from spectrace.checker.engines.endless import rest, settled, unfinished
+from spectrace.checker.engines.endless import remaining_limits, settled, unfinished
 from spectrace.checker.engines.native.kernels import graph_fields as g
 from spectrace.checker.engines.native.liveness.edges import Edges
 from spectrace.checker.engines.native.liveness.lassos import Lassos
@@ -33,7 +33,7 @@ def judge(exploration: Exploration, result: Result, limits: Limits | None) -> Re
     plain = Exploration(exploration.instance, symmetry=False, deadlock=False) if exploration.symmetry else exploration
 
     def look() -> Result:
-        again = plain.run(rest(result, limits)) if plain is not exploration else result
+        again = plain.run(remaining_limits(result, limits)) if plain is not exploration else result
         if again.stopped_by is not None:
             return unfinished(result, again.stopped_by)
         assert plain.search

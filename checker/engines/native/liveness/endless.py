@@ -18,7 +18,7 @@ from spectrace.checker.core.renaming import exchanges, orbits
 from spectrace.checker.core.traversal import subst
 from spectrace.checker.core.values import Id
 from spectrace.checker.deadline import Full, Late, until
-from spectrace.checker.engines.endless import rest, settled, unfinished, violated
+from spectrace.checker.engines.endless import remaining_limits, settled, unfinished, violated
 from spectrace.checker.engines.native.jit.compiled import MAX_PREDICATES
 from spectrace.checker.engines.native.kernels import graph_fields as g
 from spectrace.checker.engines.native.kernels.fields import NO_PARENT
@@ -49,7 +49,7 @@ def _without_symmetry(exploration: Exploration, result: Result) -> Result:
     """Falls back to a second search without symmetry reduction."""
     plain = Exploration(exploration.instance, symmetry=False, deadlock=False)
     try:
-        again = plain.run(rest(result, exploration.limits))
+        again = plain.run(remaining_limits(result, exploration.limits))
         return unfinished(result, again.stopped_by) if again.stopped_by is not None else judge(plain, result)
     finally:
         plain.close()

@@ -62,13 +62,13 @@ class Unusable(Error):
 
 @dataclass(frozen=True)
 class Folder:
-    """Where a search saves its levels.  goes_on: the search starts from the levels that are there.
+    """Where a search saves its levels.  resumes: the search starts from the levels that are there.
 
     about: the settings of the search, by name.  same: hashes of what is too long to show.  Both must be unchanged to resume.
     """
 
     path: Path
-    goes_on: bool
+    resumes: bool
     about: dict[str, Any]
     same: dict[str, str]
     version: str
@@ -89,7 +89,7 @@ class Folder:
         Raises Unusable, OSError."""
         if self.replaces:
             return None
-        if not self.goes_on:
+        if not self.resumes:
             self.check_unused()
             return None
         try:
@@ -134,7 +134,7 @@ class Folder:
 
     def hold(self) -> Callable[[], None]:
         """Keeps other searches out of the folder until the returned function is called.  Raises Unusable, OSError."""
-        if self.goes_on and not self.path.exists():
+        if self.resumes and not self.path.exists():
             raise Unusable(f"there is no folder {self.path}")
         self.path.mkdir(parents=True, exist_ok=True)
         self._mark()
@@ -154,9 +154,9 @@ class Folder:
         size = lock.stat().st_size if lock.is_file() else None
         if size == len(LOCK_CONTENT) and lock.read_bytes() == LOCK_CONTENT:
             return
-        if self.goes_on and not self.file.exists():
+        if self.resumes and not self.file.exists():
             raise Unusable(f"{self.path} holds no saved search", "--save FOLDER makes one")
-        for name in ("lock",) if self.goes_on else FILES:
+        for name in ("lock",) if self.resumes else FILES:
             if os.path.lexists(self.path / name) and (name, size) != ("lock", 0):
                 raise Unusable(f"a search would replace {self.path / name}", "name a new or empty folder")
         lock.write_bytes(LOCK_CONTENT)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.enabling import Conditions, meant
+from spectrace.checker.core.enabling import Conditions, actions_named
 from spectrace.checker.core.model import Action, Model
 from spectrace.checker.core.operators.table import FALSE, both, either, fresh
 from spectrace.checker.core.recursion import inlined, recursive
@@ -23,7 +23,7 @@ def enabled(model: Model, stopping: frozenset[str | None], e: ir.Enabled) -> ir.
     # bind the arguments first: the action has its own `self`
     given = [ir.Local(a.type, fresh("given")) if a else None for a in e.args]
     found: ir.Expr = FALSE
-    for a in reversed(meant(model, e)):
+    for a in reversed(actions_named(model, e)):
         found = either(Guard(model, a).whole(given), found)
     for name, value in zip(given, e.args, strict=True):
         found = ir.Let(types.BOOL, name.name, value, found) if name and value else found

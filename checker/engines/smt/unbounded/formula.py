@@ -15,7 +15,7 @@ from typing import Any
 import z3
 
 from spectrace.checker.engines.smt import direct
-from spectrace.checker.engines.smt.direct import HERE
+from spectrace.checker.engines.smt.direct import CONTEXT_ADDRESS
 from spectrace.checker.fast_dataclass import dataclass
 
 
@@ -59,19 +59,19 @@ def _or(*fs: Any) -> Any:
 
 
 def _not(f: Any) -> Any:
-    return direct.boolean(direct.make_not(HERE, f.ast.value))
+    return direct.boolean(direct.make_not(CONTEXT_ADDRESS, f.ast.value))
 
 
 def _kind(f: Any) -> int | None:
     """The operator of a term; None for a quantifier or a bound variable."""
     address = f.ast.value
-    return direct.operator(address) if direct.node_kind(HERE, address) in (z3.Z3_APP_AST, z3.Z3_NUMERAL_AST) else None
+    return direct.operator(address) if direct.node_kind(CONTEXT_ADDRESS, address) in (z3.Z3_APP_AST, z3.Z3_NUMERAL_AST) else None
 
 
 def _operands(f: Any) -> list[Any]:
     """The parts of a conjunction or disjunction."""
     address = f.ast.value
-    parts = (direct.argument(HERE, address, i) for i in range(direct.arity(HERE, address)))
+    parts = (direct.argument(CONTEXT_ADDRESS, address, i) for i in range(direct.arity(CONTEXT_ADDRESS, address)))
     return [direct.formula(part) for part in parts]
 
 
@@ -215,11 +215,11 @@ def _applied(fs: Iterable[Any]) -> Iterator[tuple[int, int]]:
         if address in seen:
             continue
         seen.add(address)
-        if (kind := direct.node_kind(HERE, address)) == z3.Z3_QUANTIFIER_AST:
-            todo.append(direct.body(HERE, address))
+        if (kind := direct.node_kind(CONTEXT_ADDRESS, address)) == z3.Z3_QUANTIFIER_AST:
+            todo.append(direct.body(CONTEXT_ADDRESS, address))
         elif kind == z3.Z3_APP_AST:
-            n = direct.arity(HERE, address)
-            todo += [direct.argument(HERE, address, i) for i in range(n)]
+            n = direct.arity(CONTEXT_ADDRESS, address)
+            todo += [direct.argument(CONTEXT_ADDRESS, address, i) for i in range(n)]
             yield address, n
 
 

@@ -1,4 +1,4 @@
-"""Constants shared by the kernels in simulation.py and their callers (see also fields.py)."""
+"""Constants shared by the kernels in refinement.py and their callers (see also fields.py)."""
 
 # Fields of `q`.  EXPAND writes up to CAP successors to OUT; ABSTRACT does the same for the abstract spec.  MAP copies ROW to
 # IMAGES and appends its abstract row; WIDTH: the words of both.  READ: the bits of a row that the mapping reads.  STEPS: the

@@ -7,7 +7,7 @@ of both specs with their buffers.  Abstract steps that were confirmed are kept i
 import numpy as np
 from numba import njit
 
-from . import simulation_fields as f
+from . import refinement_fields as f
 from .fields import ARENA, HALT, WORDS
 from .instructions import call5, get
 from .kernel_code import kernel

@@ -1,4 +1,4 @@
-; made from 445f718162a4f0a039c9d26749085dfde59b8519c1a6a4d88a1421d851d5a246
+; made from 2bbd3efe8f80dc2fe7be1dfb9c088f1225cc93d5a23e45044a67495e43e15cb9
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, i64 %6) nounwind {
   %8 = getelementptr i8, ptr %2, i64 72

@@ -13,7 +13,7 @@ DRAFT_FACTOR = 10  # the threshold is this many times higher for unoptimised dra
 CHILD_SCRIPT = """
 import sys
 sys.path[:] = sys.argv[2:]
-from spectrace.checker.engines.native.jit.aside import work
+from spectrace.checker.engines.native.jit.child_process import work
 work(sys.argv[1] == "thorough")
 """
 
