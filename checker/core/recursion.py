@@ -255,7 +255,7 @@ def _argument_combinations(params: list[types.Type]) -> int | None:
 
 
 def _smallest_type(t: types.Type, v: Value) -> types.Type:
-    """A finite type for v, the default value of t (`types.plainest`): missing sizes are as small as possible."""
+    """A finite type for v, the default value of t (`types.default_value`): missing sizes are as small as possible."""
     if isinstance(t, types.Int):
         return types.Int(v, v)
     t = types.rebuild(
