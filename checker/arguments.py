@@ -153,6 +153,8 @@ def _convert_to_one(value: Any, kind: Any) -> Any:
     if origin is bool:
         return bool(value) if isinstance(value, int) and value in (0, 1) else _NO_FIT
     if origin in (int, float):
+        if origin is float and not isinstance(value, int | float) and hasattr(value, "as_integer_ratio"):  # Fraction, Decimal
+            return float(value)
         if isinstance(value, bool) or not isinstance(value, int | float):
             return _NO_FIT
         return value if origin is float else int(value) if isinstance(value, int) or value.is_integer() else _NO_FIT
@@ -241,11 +243,11 @@ def _evaluated(function: Callable[..., Any], annotation: Any) -> Any:
 # ── values ──
 
 
-def check_numbers(least: int, most: int = MAX_COUNT, **given: int | None) -> None:
+def check_numbers(least: int, most: int | None = None, **given: int | None) -> None:
     """Raises WrongArgument unless each argument lies from `least` to `most`."""
     for name, value in given.items():
-        if value is not None and not least <= value <= most:
-            range_ = f"x>={least}" if value < least and most == MAX_COUNT else f"{least}<=x<={most}"
+        if value is not None and (value < least or (most is not None and value > most)):
+            range_ = f"x>={least}" if most is None else f"{least}<=x<={most}"
             raise WrongArgument(f"invalid value for '{_flag(name)}': {value} is not in the range {range_}")
 
 

@@ -19,7 +19,7 @@ class Limits:
     def __post_init__(self) -> None:
         for name in ("max_states", "max_depth", "max_memory"):
             count = arguments.converted(name, getattr(self, name), float | None)
-            if isinstance(count, float):  # such as a share of the memory, or infinity
+            if count is not None:  # it may be a share of the memory, infinity, or too large for machine code
                 count = int(max(0, count)) if count < arguments.MAX_COUNT else None
             object.__setattr__(self, name, count)
         object.__setattr__(self, "time_limit", arguments.seconds(over=True, time_limit=self.time_limit))

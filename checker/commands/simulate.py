@@ -191,7 +191,6 @@ def simulate(
     slow definition, as "native" does for instances that machine code cannot represent.  Raises what `bind` does; Late or
     Full if a limit comes before the first step."""
     arguments.check_numbers(0, traces=traces, depth=depth, max_memory=max_memory)
-    arguments.check_numbers(-arguments.MAX_COUNT, seed=seed)
     limits = limits or Limits()
     limits = limits if max_memory is None else replace(limits, max_memory=max_memory)
     limits = limits if time_limit is None else replace(limits, time_limit=time_limit)

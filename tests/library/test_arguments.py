@@ -7,7 +7,9 @@ import inspect
 import math
 import os
 import pickle
+import sys
 from collections.abc import Callable
+from fractions import Fraction
 from pathlib import PurePath
 from typing import Any
 
@@ -136,3 +138,23 @@ def test_an_error_of_the_system_is_both(case: str) -> None:
 def test_the_command_line_says_the_same(capsys: pytest.CaptureFixture[str]) -> None:
     assert command_line(["check", f"protocol {LONG}\n"]) == 1
     assert "this is the text of a spec" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize("seed", [2**64 - 1, 2**128])
+def test_a_seed_may_be_a_hash(seed, tmp_path):
+    record = tmp_path / "run.ndjson"
+    assert s.simulate("two_phase_commit", traces=2, seed=seed).data()["seed"] == seed
+    assert s.run("two_phase_commit", duration=1, seed=seed, record=record).data()["seed"] == seed
+    assert s.validate("two_phase_commit", record).verdict == "accept"
+    assert s.mutate("two_phase_commit", record, limit=2, seed=seed).data()["seed"] == seed
+
+
+def test_a_time_may_be_any_real_number():
+    assert s.check("two_phase_commit", time_limit=Fraction(601, 2)).verdict == "holds"
+
+
+@pytest.mark.parametrize("huge", [sys.maxsize, 10**30])
+def test_a_huge_limit_is_no_limit(huge):
+    assert s.check("two_phase_commit", max_states=huge, max_depth=huge, max_memory=huge).exhaustive
+    short, long = (s.simulate("two_phase_commit", "hasty", seed=1, traces=huge, depth=depth) for depth in (1000, huge))
+    assert long.verdict == "violated" and long.traces == short.traces

@@ -35,6 +35,7 @@ FIRST_CAP = 1 << 8  # initial capacity for the successors of one state
 CHUNK = 1 << 14  # most walks per call of the kernel; the first calls take fewer, since walks may be long
 HEAD_START = 0.1  # the draft runs for this share of `Compiled.worthwhile` first: most violations are found at once
 TOTAL_WEIGHT = 1 << 20  # the weights of all actions are scaled to this sum
+MAX_RESERVED_STEPS = 1 << 16  # to record a walk without knowing its length
 SHORTENING_STATES = 100_000  # states that are searched for a shorter counterexample
 
 LISTED_BYTES = 1 << 28  # memory limit for listing the initial states
@@ -140,8 +141,13 @@ class Walker(Exploration):
         return self._replayed(way)
 
     def _rows(self, number: int) -> Rows:
+        steps = self.depth
+        if steps > MAX_RESERVED_STEPS:  # the walk may be far shorter, so it is measured first
+            loop = Loop(self, number)
+            loop.run(number + 1)
+            steps = int(loop.q[k.LONGEST]) + 1
         loop = Loop(self, number)
-        rows = np.zeros((self.depth + 1, self.compiled.layout.words), np.uint64)
+        rows = np.zeros((steps + 1, self.compiled.layout.words), np.uint64)
         loop.q[k.RECORD] = address_of(rows)
         loop.run(number + 1)
         return rows[: loop.q[k.LONGEST] + 1]
@@ -192,7 +198,7 @@ class Loop:
             k.WATCH: walker._kernel().watch,
             k.DEADLOCK: int(walker.deadlock),
             k.INITIALS: len(walker.initial),
-            k.DEPTH: walker.depth,
+            k.DEPTH: min(walker.depth, NEVER),
             k.SEED: (walker.seed + (1 << 63)) % (1 << 64) - (1 << 63),
             k.WALK: number,
             k.AT: -1,
