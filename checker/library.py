@@ -196,8 +196,8 @@ def _below(folder: Path) -> Iterator[Path]:
 
 
 def is_spec(path: Path) -> bool:
-    """Does a file that is named like a spec begin like one, after comments and blank lines?  An unreadable file counts as a spec,
-    so that the error is reported."""
+    """Is a file that is named like a spec really one?  A `.spec` file must begin with `protocol`, after comments and blank lines.
+    An unreadable file counts as a spec, so that the error is reported."""
     if path.suffix.lower() != ENDINGS[0] or not path.is_file():
         return path.is_file() or path.is_symlink()
     try:
@@ -222,7 +222,7 @@ def as_argument(source: Source) -> str:
 
 
 def _shown(path: Path) -> str:
-    """The path, relative if the file is in the current folder."""
+    """The path, relative if the file is below the current folder."""
     try:
         return str(path.relative_to(Path.cwd()))
     except (ValueError, OSError):

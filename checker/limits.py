@@ -19,7 +19,7 @@ class Limits:
     def __post_init__(self) -> None:
         for name in ("max_states", "max_depth", "max_memory"):
             count = arguments.converted(name, getattr(self, name), float | None)
-            if count is not None:  # it may be a share of the memory, infinity, or too large for machine code
+            if count is not None:  # it may be fractional, infinite, or too large for machine code
                 count = int(max(0, count)) if count < arguments.MAX_COUNT else None
             object.__setattr__(self, name, count)
         object.__setattr__(self, "time_limit", arguments.seconds(over=True, time_limit=self.time_limit))
@@ -28,7 +28,7 @@ class Limits:
 @dataclass(frozen=True)
 class Progress:
     """A running search: `frontier` is the number of states at `depth` that are not expanded yet; `memory` in bytes; `levels`: the
-    sizes of the last finished levels; `disk`: bytes there, once the states no longer fit into memory."""
+    sizes of the last finished levels; `disk`: the bytes on disk, once the states no longer fit into memory."""
 
     distinct: int
     transitions: int

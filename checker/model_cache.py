@@ -62,7 +62,7 @@ def pickled(made: object) -> bytes:
 
 
 def unpickled(data: bytes) -> Any:
-    """What `pickled` was given.  Later fresh names differ from those in it."""
+    """The object that `pickled` was given.  Advances the counter of fresh names past those that the object uses."""
     made, names = pickle.loads(data)
     names_made(at_least=names)
     return made

@@ -1,6 +1,6 @@
 """Name lookup: what a name refers to in its scope, and whether it may be read there.
 
-Every name of an expression is looked up here and nowhere else; so locality, ghosts and primes are checked here, too.
+Every variable that an expression reads is looked up here; so locality, ghosts and primes are checked here, too.
 """
 
 from __future__ import annotations
@@ -240,7 +240,7 @@ class Lookup(Typing):
         )
 
     def _of_process(self, p: Process, e: s.Member) -> ir.Expr:
-        """P.x"""
+        """`P.x`: a variable or definition of the process P."""
         self.names.use(p.name, e.base.place)
         if e.name.name in p.vars:
             v = p.vars[e.name.name]

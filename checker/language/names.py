@@ -94,8 +94,8 @@ class Process:
 
 @dataclass(eq=False)
 class Variable:
-    """`key`: its name in the model.  `type`: of the whole (a map, for a process with identities); `cell`: as declared.  `after`:
-    the variables on which its initial value depends."""
+    """`key`: its name in the model.  `cell`: the declared type.  `type`: the type in the model, which is a map from identities
+    to `cell` if its process has identities.  `after`: the variables on which its initial value depends."""
 
     name: str
     key: str
@@ -194,7 +194,7 @@ class SendSite:
 
 @dataclass
 class SentSite:
-    """One `sent`: are `to` and `from` asked for, and of which type?"""
+    """One `sent`, with the type and place of its `to` and of its `from`; None for one that is left out."""
 
     span: Span
     to: tuple[Type, Span] | None
@@ -203,7 +203,7 @@ class SentSite:
 
 @dataclass
 class Symbol:
-    """A global name.  kind: sort, param, type, enum, member, record, quorum, var, def, process."""
+    """A global name.  kind: sort, param, type, enum, member, record, quorum, var, def, procedure, process."""
 
     kind: str
     name: str
@@ -232,10 +232,11 @@ class Names:
     busy: list[Definition] = field(default_factory=list)  # definitions whose bodies are being typed
     uses: Uses = field(default_factory=Uses)
     properties: dict[str, Span] = field(default_factory=dict)  # where they are declared
-    global_actions: dict[str, s.ActionDecl] = field(default_factory=dict)  # global actions
+    global_actions: dict[str, s.ActionDecl] = field(default_factory=dict)  # those outside of any process
     actions: dict[str, list[Span]] = field(default_factory=dict)  # action name → its declarations
 
-    steps: dict[str, list[tuple[str, str]]] = field(default_factory=dict)  # "action" or "on", and the name of each step
+    # by the name of a `steps` block: its steps, as ("action" or "on", name)
+    steps: dict[str, list[tuple[str, str]]] = field(default_factory=dict)
 
     def fresh(self, name: str) -> str:
         """A binder name that occurs once in the model."""
@@ -261,7 +262,7 @@ class Names:
         return [*self.procedures.values(), *(d for p in self.processes.values() for d in p.procedures.values())]
 
     def declares(self, name: str) -> bool:
-        """Does anything in the file, also in a process, have this name?"""
+        """Is this a global name, a message, or a variable or definition of a process?"""
         own = any(name in p.vars or name in p.defs for p in self.processes.values())
         return own or name in self.symbols or name in self.messages
 

@@ -70,7 +70,7 @@ class Network:
         return self._receiving(msg, first)
 
     def _receiving(self, msg: Message, site: SendSite) -> Type | None:
-        """The process that handles an addressed message must have identities of the type it is sent to."""
+        """The identity type of the receivers.  Checks that every process with a handler has identities of the type of `to`."""
         assert site.to is not None and site.to_span is not None
         at = site.to_span
         for process, handler in msg.handlers:

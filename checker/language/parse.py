@@ -29,7 +29,7 @@ def parse(source: Source) -> s.File:
 
 @contextmanager
 def not_too_deep(source: Source, place: Callable[[], Span | None] = lambda: None) -> Iterator[None]:
-    """Turns RecursionError into SpecErrors.  `place` gives the span being processed; the default is the longest line."""
+    """Turns RecursionError into SpecErrors, located at the span that `place` returns, or else at the longest line."""
     try:
         with at_most(READ_DEPTH):
             yield
@@ -43,7 +43,7 @@ def not_too_deep(source: Source, place: Callable[[], Span | None] = lambda: None
 @dataclass(frozen=True)
 class Parsed:
     """The result of parsing with error recovery.  `unparsed_names`: the names in the parts that did not parse.  `source`: the
-    text with tabs expanded."""
+    text as it was parsed: normalized, and with tabs expanded."""
 
     tree: s.File
     problems: list[Diagnostic]
@@ -52,7 +52,7 @@ class Parsed:
     warnings: tuple[Diagnostic, ...] = ()
 
 
-CleanParse = tuple[s.File, list[tuple[str, Span, str]]]  # a tree and the notes of its Builder
+CleanParse = tuple[s.File, list[tuple[str, Span, str]]]  # a tree and its warnings (text, place, hint)
 
 
 def _parse_cleanly(text: str) -> CleanParse | None:
@@ -67,22 +67,22 @@ def _parse_cleanly(text: str) -> CleanParse | None:
 
 def parse_all(source: Source, parse_cleanly: Callable[[str], CleanParse | None] = _parse_cleanly) -> Parsed:
     """Reads a text, or as much of it as can be read."""
-    typed, tabs = without_tabs(normalized(source))
-    if found := parse_cleanly(typed.text):
-        warnings = tuple(Diagnostic("W606", text, at, typed, None, hint) for text, at, hint in found[1])
-        return Parsed(found[0], tabs, frozenset(), typed, warnings)
+    cleaned, tab_errors = without_tabs(normalized(source))
+    if found := parse_cleanly(cleaned.text):
+        warnings = tuple(Diagnostic("W606", text, at, cleaned, None, hint) for text, at, hint in found[1])
+        return Parsed(found[0], tab_errors, frozenset(), cleaned, warnings)
     from spectrace.checker.language.recover import recover  # only broken texts need it
 
-    tree, problems, unparsed_names = recover(typed, broken=True)
-    return Parsed(tree, tabs + problems, unparsed_names, typed)
+    tree, problems, unparsed_names = recover(cleaned, broken=True)
+    return Parsed(tree, tab_errors + problems, unparsed_names, cleaned)
 
 
 _cached_parse = lru_cache(maxsize=128)(_parse_cleanly)
 
 
 def read_once(source: Source) -> Parsed:
-    """Like `parse_all`, but trees are shared and must not be changed.  A text is needed again for the expressions of a binding,
-    as a module or an abstract spec, and under another name in each record."""
+    """Like `parse_all`, but cached by text, so the tree must not be changed.  The same text is often read again: for the
+    expressions of a binding, as a module or an abstract spec, and under another file name in each record."""
     return parse_all(source, _cached_parse)
 
 

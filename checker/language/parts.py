@@ -17,28 +17,30 @@ from spectrace.checker.language.pasted import normalized, without_tabs
 from spectrace.checker.language.recover import Chunk, chunks
 from spectrace.checker.source import Source, Span
 
-CACHE_SIZE = 4096  # cache size, in declarations
+CACHE_SIZE = 4096  # in declarations
 MAX_BROKEN = 5  # with this many broken declarations, parse the text as a whole
 
 
 def parse_parts(source: Source) -> Parsed:
     """Like `parse_all`, but with a cache of declarations."""
-    typed, tabs = without_tabs(normalized(source))
+    cleaned, tab_errors = without_tabs(normalized(source))
     decls, notes, problems, unparsed_names, broken = list[s.Decl](), list[Diagnostic](), list[Diagnostic](), set[str](), 0
-    for start, lines in chunks(typed.text):
+    for start, lines in chunks(cleaned.text):
         found = _part(start, "\n".join(lines))
         if found:
             decls += found[0]
-            notes += [Diagnostic("W606", text, at, typed, None, hint) for text, at, hint in found[1]]
+            notes += [Diagnostic("W606", text, at, cleaned, None, hint) for text, at, hint in found[1]]
             continue
         broken += 1
         if broken >= MAX_BROKEN:
             return parse_all(source)
-        chunk = Chunk(typed, start, lines)
+        chunk = Chunk(cleaned, start, lines)
         decls += chunk.read()
         problems += chunk.found
         unparsed_names |= chunk.unparsed_names
-    return Parsed(s.File(s.NOWHERE, decls), tabs + problems, frozenset(unparsed_names), typed, () if broken else tuple(notes))
+    return Parsed(
+        s.File(s.NOWHERE, decls), tab_errors + problems, frozenset(unparsed_names), cleaned, () if broken else tuple(notes)
+    )
 
 
 Part = tuple[list[s.Decl], list[tuple[str, Span, str]]]  # declarations and their warnings
@@ -83,7 +85,7 @@ def _moved(x: Any, down: int) -> Any:
     if not isinstance(x, s.Node):
         return x
     copy = object.__new__(kind)
-    for name in FIELD_NAMES.get(kind) or _names(kind):
+    for name in FIELD_NAMES.get(kind) or _field_names(kind):
         setattr(copy, name, _moved(getattr(x, name), down))
     return copy
 
@@ -91,7 +93,7 @@ def _moved(x: Any, down: int) -> Any:
 FIELD_NAMES: dict[type, tuple[str, ...]] = {}  # the field names of each node class
 
 
-def _names(kind: type[s.Node]) -> tuple[str, ...]:
+def _field_names(kind: type[s.Node]) -> tuple[str, ...]:
     FIELD_NAMES[kind] = tuple(f.name for f in fields(kind))
     return FIELD_NAMES[kind]
 

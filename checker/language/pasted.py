@@ -1,7 +1,7 @@
 """Normalizes characters that web pages, PDFs, chats and word processors put into pasted text.
 
-Look-alikes (Unicode spaces, curly quotes, long dashes) become their ASCII forms, invisible characters are dropped, and all line
-ends become newlines.  Strings and comments stay as they are.  A tab is an error, as its width is ambiguous.
+All line ends become newlines.  Outside of strings and comments, look-alikes (Unicode spaces, curly quotes, long dashes) become
+their ASCII forms, and invisible characters are dropped.  A tab is an error, as its width is ambiguous.
 """
 
 from __future__ import annotations

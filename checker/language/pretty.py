@@ -22,7 +22,7 @@ class Text:
 
 @dataclass(frozen=True, slots=True)
 class Break:
-    """`flat` if the group around it is not broken, a new line if it is."""
+    """A possible line break.  It is written as the text `flat` if the group around it stays on one line."""
 
     flat: str = " "
 
@@ -123,7 +123,8 @@ class _Layout:
 
 
 def lead(docs: Sequence[Doc], may_end: bool) -> tuple[int, bool]:
-    """The width up to the first possible line break, and whether there is one.  A nested group can always break."""
+    """The width up to the first possible line break, and whether there is one.  `may_end`: the breaks of `docs` itself count as
+    possible; those of a nested group always do."""
     total = 0
     for d in docs:
         match d:

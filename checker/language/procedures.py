@@ -15,7 +15,8 @@ Running = tuple[Procedure, ...]  # the stack of definitions that are being inlin
 
 
 class Procedures:
-    """Inlines the calls in one action.  `translate` gives the statements of a block, for a stack of definitions."""
+    """Inlines the calls in one action.  `translate(running, body)` translates a block while the definitions in `running`
+    are being inlined."""
 
     def __init__(self, infer: Infer, running: Running, translate: Callable[[Running, list[s.Stmt]], tuple[ir.Stmt, ...]]) -> None:
         self.infer, self.names, self.report = infer, infer.names, infer.report
@@ -50,7 +51,7 @@ class Procedures:
         del self.report.warnings[warnings:]  # reported once, at the definition
 
     def _called(self, call: s.Call) -> Procedure | None:
-        """The definition that is called; an error if there is none."""
+        """The definition that is called.  If there is none, reports an error and returns None."""
         name, own = call.name.name, self.infer.scope.process
         known = own.procedures if own else self.names.procedures
         if name in known:

@@ -122,12 +122,12 @@ class Chunk:
         self.unparsed_names: set[str] = set()
 
     def read(self) -> list[s.Decl]:
-        """Its declarations, after as many repairs as it takes."""
+        """Its declarations, after repairs; none if MAX_REPAIRS attempts are not enough."""
         for attempt in range(MAX_REPAIRS):
             try:
                 tree, builder = run("\n" * (self.start - 1) + "\n".join(self.lines) + "\n")
             except (UnexpectedInput, BadIndent) as e:
-                if attempt or not self._brackets():
+                if attempt or not self._repair_brackets():
                     self._report_and_repair(self._next_builder_problem() or explain(Source(self.source.name, self._text()), e))
                 continue
             assert isinstance(tree, s.File)
@@ -154,7 +154,7 @@ class Chunk:
 
     # ── brackets ──
 
-    def _brackets(self) -> bool:
+    def _repair_brackets(self) -> bool:
         """Reports unmatched brackets and repairs their lines.  True if there were any."""
         wrong = False
         for line in self.logical():
@@ -236,7 +236,7 @@ class Chunk:
             self._replace(line, "")
 
     def _drop_misindented(self, line: LogicalLine, at: int) -> None:
-        """Discards a wrongly indented line.  If it looks like a continuation, the line before it is kept."""
+        """Discards the wrongly indented line with index `at`.  If it was taken as a continuation of `line`, the rest is kept."""
         if line.start == at:
             self._drop(line)
         else:
@@ -246,7 +246,7 @@ class Chunk:
         """Puts a harmless line in the place of a broken one."""
         text = self.lines[line.start].strip()
         number = self.start + line.start
-        inside = self._inside(line)
+        inside = self._enclosing_keyword(line)
         word = re.match(r"\w*", text).group(0)  # type: ignore[union-attr]
         meant = self._intended_keyword(line, word)
         if meant:
@@ -286,14 +286,14 @@ class Chunk:
 
     def _intended_keyword(self, line: LogicalLine, word: str) -> str | None:
         """The keyword that the misspelt first word of a declaration most likely is, if any."""
-        inside = self._inside(line)
+        inside = self._enclosing_keyword(line)
         known = DECLARATIONS if line.indent == 0 else MEMBERS if inside == "process" else []
         if word in known:
             return None
         near = get_close_matches(word, known, 1, 0.7)
         return near[0] if near else None
 
-    def _inside(self, line: LogicalLine) -> str:
+    def _enclosing_keyword(self, line: LogicalLine) -> str:
         """The first word of the innermost line that opens a block around this one."""
         indent = line.indent
         for other in reversed([x for x in self.logical() if x.start < line.start]):

@@ -30,7 +30,7 @@ Load = Callable[[Path, tuple[Path, ...]], m.Model]  # loads an abstract spec, gi
 
 
 class Refinements:
-    """Reads the refinements of one file.  `above`: the chain of specs being loaded, each refining the next."""
+    """Reads the refinements of one file.  `above`: the specs being loaded; each refines the next, and the last this one."""
 
     def __init__(self, names: Names, reader: TypeReader, above: tuple[Path, ...], load: Load) -> None:
         self.names, self.reader, self.report, self.load = names, reader, names.report, load
@@ -163,21 +163,21 @@ class Mapping:
         return found
 
     def translated(self, t: Type) -> Type:
-        """A type of the abstract spec, in terms of this one."""
+        """A type of the abstract spec, in terms of the refining spec."""
         match t:
             case types.Sort(name):
                 return self.sorts[name]
             case types.Int(low, high, name):
-                return types.Int(self._number(low), self._number(high), name)
+                return types.Int(self._translated_bound(low), self._translated_bound(high), name)
             case types.Set(e, cap) | types.Seq(e, cap) | types.BagOf(e, cap):
-                return type(t)(self.translated(e), self._number(cap))
+                return type(t)(self.translated(e), self._translated_bound(cap))
         return types.rebuild(t, self.translated)
 
-    def _number(self, bound: Any) -> Any:
+    def _translated_bound(self, bound: Any) -> Any:
         return rewrite(bound, self._constant) if isinstance(bound, ir.Expr) else bound
 
     def _constant(self, e: ir.Expr) -> ir.Expr:
-        """A parameter or size of the abstract spec, in terms of this one."""
+        """A parameter or size of the abstract spec, in terms of the refining spec."""
         if isinstance(e, Open):  # a size that the abstract spec leaves out stays open
             return e
         if isinstance(e, ir.Param):

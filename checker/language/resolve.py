@@ -66,7 +66,7 @@ class Resolver:
         self._params()
         for name in self.types.decls:
             self.types.declared(name)
-        self._once_each()
+        self._check_duplicates()
         self._messages()
         self._processes()
         for d in each(self.tree, s.VarDecl):
@@ -110,7 +110,7 @@ class Resolver:
                     self._enter("process", d.name)
 
     def _enter(self, kind: str, name: s.Ident) -> bool:
-        """Enters a global name, unless there is one already."""
+        """Enters a global name.  If the name is taken, reports an error and returns False."""
         if name.name in RESERVED and kind == "def":
             self.report.error("E201", f"`{name.name}` is built in", name.span, "another name")
             return False
@@ -157,7 +157,7 @@ class Resolver:
             if self.names.symbols[d.name.name].span == d.name.span:
                 self.names.params[d.name.name] = t
 
-    def _once_each(self) -> None:
+    def _check_duplicates(self) -> None:
         protocols, networks = each(self.tree, s.Protocol), each(self.tree, s.NetworkDecl)
         for what, again in (("protocol", protocols[1:]), ("network", networks[1:])):
             for d in again:
@@ -232,7 +232,8 @@ class Resolver:
             self.report.error("E201", "a second `on restart`", r.span, "one `on restart` in a process")
 
     def _own_name(self, p: Process, name: s.Ident, seen: dict[str, s.Ident]) -> bool:
-        """Is the name of a member free?  Another process may use it too, but it must not be a global name."""
+        """Adds the name of a member to `seen` if it is free, and says whether it was.  Another process may use the name too, but
+        it must not be a global name."""
         before = self.names.symbols.get(name.name)
         if name.name in seen:
             self.report.error(

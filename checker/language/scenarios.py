@@ -116,7 +116,7 @@ class Scenarios:
                 return self._action(e)
             case "crash" | "stop":
                 process, identity = self._who(e.who)
-                chosen = self._chosen(e, [x for name in self._kinds(process) for x in self._reset(name)])
+                chosen = self._chosen(e, [x for name in self._possible_processes(process) for x in self._crash_choices(name)])
                 return made(e.kind, process=process, identity=identity, chosen=chosen)
         return self._message(e)
 
@@ -163,7 +163,7 @@ class Scenarios:
                 return [f"{process} {low if isinstance(low, int) else 1}"]
         return [process]
 
-    def _kinds(self, process: str | None) -> list[str]:
+    def _possible_processes(self, process: str | None) -> list[str]:
         return [process] if process else list(self.names.processes)
 
     # ── actions ──
@@ -255,7 +255,7 @@ class Scenarios:
     # ── values ──
 
     def _given(self, e: s.Event, name: s.Ident, params: list[tuple[str, Type]]) -> tuple[tuple[int, ir.Expr], ...]:
-        """The values of parameters or fields, by position or by name."""
+        """The values that the step gives for parameters or fields, by position or by name, as pairs (position, value)."""
         given = e.args
         if given is None:
             return ()
@@ -275,11 +275,11 @@ class Scenarios:
                     self.report.unknown("E206", "field", a.name, places, f"one of {', '.join(places)}" if places else "no field")
                     continue
                 value, at = a.value, places.index(a.name.name)
-            if at < len(params) and (x := self._compared(value, *params[at])) is not None:
+            if at < len(params) and (x := self._pattern_value(value, *params[at])) is not None:
                 found.append((at, x))
         return tuple(found)
 
-    def _compared(self, e: s.Expr, name: str, t: Type) -> ir.Expr | None:
+    def _pattern_value(self, e: s.Expr, name: str, t: Type) -> ir.Expr | None:
         infer = self.infer()
         infer.maps = dict(_maps(e, t))
         return infer._pattern(e, (name, t))
@@ -291,11 +291,11 @@ class Scenarios:
             if c.name.name not in names:
                 expected = f"one of {', '.join(names)}" if names else "a step without `choosing`"
                 self.report.unknown("E203", "choice", c.name, names, expected)
-            elif (x := self._compared(c.value, c.name.name, names[c.name.name])) is not None:
+            elif (x := self._pattern_value(c.value, c.name.name, names[c.name.name])) is not None:
                 found.append((c.name.name, x))
         return tuple(found)
 
-    def _reset(self, process: str) -> list[tuple[str, Type]]:
+    def _crash_choices(self, process: str) -> list[tuple[str, Type]]:
         """The names and types of the choices that a crash and restart can make."""
         variables = self.names.processes[process].vars.values()
         return [(v.key, v.cell) for v in variables if v.decl.choice] + _choices(self.restarts.get(process, ()))

@@ -49,7 +49,7 @@ class Scope:
     where: str
     process: Process | None = None
     locals: dict[str, LocalName] = field(default_factory=dict)
-    ghosts: bool = False
+    ghosts: bool = False  # ghosts may be read, as in an assignment to a ghost
     self_type: Type | None = None
     footprint: Footprint = field(default_factory=Footprint)
     what: str = ""  # names a constant expression in messages: "an initial value"
@@ -83,7 +83,7 @@ class Typing:
         return found
 
     def fitted(self, e: s.Expr, t: Type, what: str) -> ir.Expr:
-        """An expression where a declared type is wanted."""
+        """Types an expression and converts it to the declared type t."""
         return self.fit(self.expr(e), t, what, e.span)
 
     def fit(self, found: ir.Expr, t: Type, what: str, span: Span) -> ir.Expr:
@@ -141,12 +141,12 @@ class Typing:
 
     def stands_for(self, name: s.Ident, value: ir.Expr, what: str) -> None:
         """Enters a name for an expression."""
-        self._hides(name)
+        self._check_shadowing(name)
         self.names.uses.bound[name.span] = Bound(what, value.type)
         if name.name != "_":
             self.scope.locals[name.name] = LocalName(value, what, name.span)
 
-    def _hides(self, name: s.Ident) -> None:
+    def _check_shadowing(self, name: s.Ident) -> None:
         hidden = None
         if name.name in self.scope.locals:
             hidden = f"{self.scope.locals[name.name].what} `{name.name}` of line {self.scope.locals[name.name].span.line}"
@@ -184,7 +184,7 @@ class Typing:
     # ── operators of the table ──
 
     def apply(self, op: str, args: list[ir.Expr], e: s.Expr, parts: list[s.Expr], attr: Any = None, label: str = "") -> ir.Expr:
-        """An operator of the table, or an error that says what it takes."""
+        """Applies an operator of the table, or reports what it takes.  `parts`: the syntax of `args`, to locate the error."""
         if len(args) == 2:
             a, b = args
             inner = a.type.elem if op in ("count", "bag_add", "bag_remove") and isinstance(a.type, BagOf) else a.type
@@ -281,7 +281,7 @@ def as_members(args: list[ir.Expr]) -> list[ir.Expr]:
 
 
 def retype(e: ir.Expr, t: Type) -> ir.Expr:
-    """Gives an untyped literal (none, {}, []) the type t."""
+    """Like `retype_empty`, and also gives an untyped literal (none, {}, []) the type t."""
     e = retype_empty(e, t)
     if isinstance(e, ir.Const) and not isinstance(e.type, Unknown) and unknown_inside(e.type) and fits(e.type, t):
         return replace(e, type=t)

@@ -242,7 +242,7 @@ class Statements:
         elif isinstance(t, MapOf):
             return self.infer.fitted(e.index, t.key, f"the index of `{self.infer.text(e.base)}`"), t.val
         elif isinstance(t, Seq):
-            return self._position(e), t.elem
+            return self._sequence_index(e), t.elem
         elif isinstance(t, Tuple):
             self.report.error(
                 "E409",
@@ -268,7 +268,7 @@ class Statements:
         else:
             self.infer.no_field(t, e.name, self.infer.text(e.base))
 
-    def _position(self, e: s.Index) -> ir.Expr | None:
+    def _sequence_index(self, e: s.Index) -> ir.Expr | None:
         found = self.infer.expr(e.index)
         if not isinstance(found.type, Int | Unknown):
             self.report.error(

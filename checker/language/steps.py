@@ -41,23 +41,23 @@ def desugar_awaits(tree: s.File) -> s.File:
     taken = {x.name.name for x in (*members, *inside) if isinstance(x, s.ActionDecl | s.MessageDecl)}
     names = (name for n in count(1) if (name := f"Await_{n}" if n > 1 else "Await") not in taken)
 
-    def written(x: Any) -> Any:
+    def desugared(x: Any) -> Any:
         match x:
             case list():
-                return [written(y) for y in x]
+                return [desugared(y) for y in x]
             case s.StepAwait():
                 return s.ActionDecl(x.span, s.Ident(empty_span_after(x.span), next(names)), None, [s.Require(x.span, x.cond)])
             case s.ProcessDecl():
-                return replace(x, members=written(x.members))
+                return replace(x, members=desugared(x.members))
             case s.StepsDecl() | s.StepWhile():
-                return replace(x, body=written(x.body))
+                return replace(x, body=desugared(x.body))
             case s.StepIf():
-                return replace(x, arms=[(c, written(body)) for c, body in x.arms], orelse=written(x.orelse))
+                return replace(x, arms=[(c, desugared(body)) for c, body in x.arms], orelse=desugared(x.orelse))
             case s.StepEither():
-                return replace(x, choices=written(x.choices))
+                return replace(x, choices=desugared(x.choices))
         return x
 
-    return replace(tree, decls=written(tree.decls))
+    return replace(tree, decls=desugared(tree.decls))
 
 
 def desugar_steps(tree: s.File, report: Report) -> s.File:
@@ -77,7 +77,7 @@ def desugar_steps(tree: s.File, report: Report) -> s.File:
 
 
 def steps_by_name(tree: s.File) -> dict[str, list[tuple[str, str]]]:
-    """The steps of each `steps`: "action" or "on", and the name."""
+    """For each `steps` block, by its name: its steps, as ("action" or "on", name)."""
     found = {}
     for d in (x for owner in tree.decls for x in _members(owner) if isinstance(x, s.StepsDecl)):
         steps = [x for x in nodes(d.body) if isinstance(x, s.ActionDecl | s.Handler)]
@@ -99,7 +99,7 @@ def _members(d: s.Decl) -> list[s.Decl]:
 
 
 def _names(d: s.Decl) -> Iterator[str]:
-    """The names that a value of an enum cannot have."""
+    """The names that a declaration takes, so that a generated label cannot have them."""
     match d:
         case s.SortDecl():
             yield from (n.name for n in d.names)
@@ -197,10 +197,10 @@ class Steps:
             match x:
                 case s.ActionDecl() | s.Handler():
                     if id(x) not in self.labels:
-                        self._name([x], [x])
+                        self._add_label([x], [x])
                 case s.StepEither():
                     if id(x) not in self.labels:
-                        self._name([x], list(self._first_steps(x)))
+                        self._add_label([x], list(self._first_steps(x)))
                     for body in x.choices:
                         self._label(body)
                 case s.StepWhile():
@@ -209,7 +209,7 @@ class Steps:
                     for body in [*(body for _, body in x.arms), x.orelse or []]:
                         self._label(body)
 
-    def _name(self, nodes: list[s.Stage], steps: list[s.ActionDecl | s.Handler]) -> None:
+    def _add_label(self, nodes: list[s.Stage], steps: list[s.ActionDecl | s.Handler]) -> None:
         names = [_ident(x) for x in steps]
         found = self._unused_name("_or_".join(dict.fromkeys(n.name for n in names)) or END)
         self.members.append(s.Ident(names[0].span if names else self.here, found))
@@ -264,7 +264,7 @@ class Steps:
     def _walk(
         self, stages: list[s.Stage], after: LazyTarget, loop: dict[str, LazyTarget]
     ) -> Iterator[tuple[s.ActionDecl | s.Handler, LazyTarget]]:
-        """The steps of a block, each with what follows it.  loop: where `break` and `continue` lead."""
+        """The steps of a block, each with the jump target after it.  loop: where `break` and `continue` lead."""
         for i, x in enumerate(stages):
             again, follow = (partial(self._enter, stages, at, after) for at in (i, i + 1))
             match x:

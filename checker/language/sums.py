@@ -34,7 +34,7 @@ def without_fit(x: Any) -> Any:
 
 
 def accumulation_kind(w: ir.Assign) -> str | None:
-    """How `x += e`, `x -= e` change x: "add" (numbers, both ways), "union", "diff"; None for other assignments."""
+    """The kind of `x += e` or `x -= e`: "add" for both on numbers, "union" or "diff" on sets; None for other assignments."""
     value = without_fit(w.value)
     if isinstance(value, ir.Apply) and value.op in ACCUMULATIONS and _is_place(value.args[0], w.var, w.path):
         return ACCUMULATIONS[value.op]
@@ -61,7 +61,7 @@ class Sums:
 
     def __init__(self, names: Names, reads: Callable[[ir.Expr], frozenset[str]]) -> None:
         self.names, self._reads = names, reads
-        self.asks = {d.key for d in names.all_defs() if d.footprint.sent}
+        self.network_defs = {d.key for d in names.all_defs() if d.footprint.sent}
 
     def is_monotonic(self, loop: ir.ForAll, writes: list[ir.Assign]) -> bool:
         """Do all of `writes` add, or all subtract?"""
@@ -72,7 +72,7 @@ class Sums:
 
     def _change(self, w: ir.Assign, loop: ir.ForAll) -> Bounds:
         value = without_fit(w.value)
-        lo, hi = bounds(value.args[1], _known(loop))
+        lo, hi = bounds(value.args[1], _local_bounds(loop))
         return (lo, hi) if value.op == "add" else (None if hi is None else -hi, None if lo is None else -lo)
 
     # the sum as a whole
@@ -96,11 +96,11 @@ class Sums:
         assert isinstance(table.type, MapOf)
         at, key = (ir.Local(table.type.key, self.names.fresh("k")) for _ in range(2))
         everywhere = ir.Apply(Set(at.type), "all", (), at.type)
-        way = ir.ForAll(
+        checks = ir.ForAll(
             at.name, everywhere, tuple(self._range_checks(loop, writes, replace(old, args=(table, at)), at)), span=loop.span
         )
         body = _refit(w.value, replace(old, args=(table, key)), self._total(loop, self._net_change(loop, writes, key)))
-        return [way, replace(w, path=w.path[:-1], value=ir.Mapping(table.type, key.name, body, span=w.span))]
+        return [checks, replace(w, path=w.path[:-1], value=ir.Mapping(table.type, key.name, body, span=w.span))]
 
     def _varies(self, i: int, step: ir.Expr | str, writes: list[ir.Assign], bound: set[str]) -> bool:
         """Does this step of the path differ between iterations or between assignments?"""
@@ -117,9 +117,9 @@ class Sums:
             def part(x: ir.Expr, op: str = op) -> ir.Expr:
                 return ir.Apply(INT, op, (x, ZERO))
 
-            most = self._total(loop, part(self._net_change(loop, writes, key)))
+            extreme = self._total(loop, part(self._net_change(loop, writes, key)))
             if len(writes) == 1:
-                out.append(ir.LetStmt(self.names.fresh("_"), _refit(fitted, old, most), span=writes[0].span))
+                out.append(ir.LetStmt(self.names.fresh("_"), _refit(fitted, old, extreme), span=writes[0].span))
                 continue
             worst = ir.Local(INT, self.names.fresh("worst"))
             run = self.names.fresh(ir.base_name(loop.name))
@@ -134,7 +134,7 @@ class Sums:
                 for w, x in zip(writes, steps, strict=True)
             ]
             out += [
-                ir.LetStmt(worst.name, most, span=loop.span),
+                ir.LetStmt(worst.name, extreme, span=loop.span),
                 ir.ForAll(run, loop.domain, tuple(lets), span=loop.span),
             ]
         return out
@@ -177,15 +177,15 @@ class Sums:
 
     def _before_loop(self, e: ir.Expr, changed: frozenset[str]) -> ir.Expr:
         """`e`, if it has the same value before the loop.  Otherwise raises CannotHoist."""
-        if self._reads(e) & changed or (NETWORK in changed and self._asks(e)):
+        if self._reads(e) & changed or (NETWORK in changed and self._reads_network(e)):
             raise CannotHoist
         return e
 
-    def _asks(self, e: ir.Expr) -> bool:
+    def _reads_network(self, e: ir.Expr) -> bool:
         return (
             isinstance(e, ir.Sent | ir.InFlight)
-            or (isinstance(e, ir.Call) and e.name in self.asks)
-            or any(map(self._asks, children(e)))
+            or (isinstance(e, ir.Call) and e.name in self.network_defs)
+            or any(map(self._reads_network, children(e)))
         )
 
     def _renamed(self, e: ir.Expr, env: dict[str, str]) -> ir.Expr:
@@ -220,7 +220,7 @@ def _locals(e: ir.Expr) -> set[str]:
 # ── interval analysis, before sizes are bound ──
 
 
-def _known(loop: ir.ForAll) -> dict[str, Bounds]:
+def _local_bounds(loop: ir.ForAll) -> dict[str, Bounds]:
     """The bounds of the names in a loop."""
     found: dict[str, Bounds] = {}
     for st in (loop, *statements(loop.body)):
@@ -262,9 +262,9 @@ def bounds(e: Tree, known: dict[str, Bounds]) -> Bounds:
         case ir.Size():
             return 1, None
         case ir.Fit():
-            return _both(bounds(e.value, known), of_type(e.type))
+            return _intersection(bounds(e.value, known), of_type(e.type))
         case ir.If():
-            return _either(bounds(e.then, known), bounds(e.orelse, known))
+            return _hull(bounds(e.then, known), bounds(e.orelse, known))
         case ir.Fold(kind="sum"):
             lo, hi = bounds(e.body, known)
             return 0 if lo is not None and lo >= 0 else None, 0 if hi is not None and hi <= 0 else None
@@ -292,11 +292,11 @@ def _plus(a: Bounds, b: Bounds) -> Bounds:
     return None if a[0] is None or b[0] is None else a[0] + b[0], None if a[1] is None or b[1] is None else a[1] + b[1]
 
 
-def _either(a: Bounds, b: Bounds) -> Bounds:
+def _hull(a: Bounds, b: Bounds) -> Bounds:
     lo = None if a[0] is None or b[0] is None else min(a[0], b[0])
     return lo, None if a[1] is None or b[1] is None else max(a[1], b[1])
 
 
-def _both(a: Bounds, b: Bounds) -> Bounds:
+def _intersection(a: Bounds, b: Bounds) -> Bounds:
     los, his = ([x for x in pair if x is not None] for pair in zip(a, b, strict=True))
     return max(los, default=None), min(his, default=None)

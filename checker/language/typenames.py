@@ -39,7 +39,7 @@ class TypeReader:
     def enumerable(self, t: s.TypeExpr) -> types.Type:
         """A type that is enumerated, as in `forall x: T`.  An omitted size is an error."""
         found = self.read(t)
-        self._finite(found, t)
+        self._check_finite(found, t)
         return found
 
     def declared(self, name: str) -> types.Type | None:
@@ -122,7 +122,7 @@ class TypeReader:
         return found
 
     def _open(self, t: s.TypeExpr, which: str = "") -> Open:
-        """The size that a type leaves out."""
+        """The size that a type leaves out.  `which`: a prefix that tells the lower bound of an `int` from its upper bound."""
         return Open(types.INT, f"{which}{self.names.source.name}:{t.span.line}:{t.span.column}", span=t.span)
 
     def _named(self, t: s.Named) -> types.Type:
@@ -189,17 +189,17 @@ class TypeReader:
                 self.names.use(e.name, e.place)
                 return ir.Param(self.names.params[e.name], e.name, span=e.span)
             case s.Unary(_, "-", x):
-                return self._number("neg", e, x)
+                return self._operation("neg", e, x)
             case s.Binary(_, op, a, b) if op in ARITHMETIC:
-                return self._number(ARITHMETIC[op], e, a, b)
+                return self._operation(ARITHMETIC[op], e, a, b)
             case s.Call(_, name, [s.Name() as x]) if name.name == "len" and isinstance(self.names.types.get(x.name), types.Sort):
                 self.names.use(x.name, x.place)
                 return ir.Size(types.INT, x.name, span=e.span)
             case s.Call(_, name, [a, b]) if name.name in ("min", "max"):
-                return self._number(name.name + "2", e, a, b)
+                return self._operation(name.name + "2", e, a, b)
         return self._no_bound(e)
 
-    def _number(self, op: str, e: s.Expr, *parts: s.Expr) -> ir.Expr:
+    def _operation(self, op: str, e: s.Expr, *parts: s.Expr) -> ir.Expr:
         """An operation, folded if all operands are constants."""
         args = tuple(map(self._bound, parts))
         node = ir.Apply(types.INT, op, args, span=e.span)
@@ -225,7 +225,7 @@ class TypeReader:
 
     # ── enumerable types ──
 
-    def _finite(self, found: types.Type, t: s.TypeExpr) -> None:
+    def _check_finite(self, found: types.Type, t: s.TypeExpr) -> None:
         """Reports the parts of a type expression that cannot be enumerated."""
         match t:
             case s.Named(name="int"):
@@ -243,7 +243,7 @@ class TypeReader:
                 )
             case _:
                 for part, inner in zip(type_parts(t), types.children(found), strict=False):
-                    self._finite(inner, part)
+                    self._check_finite(inner, part)
 
 
 def has_open(t: types.Type) -> bool:

@@ -1,7 +1,8 @@
 """Expressions and types back to text, with as few brackets as precedence allows and places where long lines may break.
 
-The author's brackets between boolean operators (`(a and b) or c`) are kept for readability. `open_` says which open-ended
-expressions need no brackets here: ANYTHING, NO_WITH (a comma follows), NOTHING (an operator follows).
+The author's brackets between boolean operators (`(a and b) or c`) are kept for readability. Quantifiers, `with` and
+`… if … else …` extend as far to the right as they can.  `open_` says which of them need no brackets at a place: ANYTHING (all),
+NO_WITH (all but `with`, as a comma follows), or NOTHING (none, as an operator follows).
 """
 
 from __future__ import annotations

@@ -49,7 +49,7 @@ class Uses:
         self.found[at] = self.fields.get((record.name, name)) or ExternalDecl("", f"{record.name}.{name}")
 
     def mark_external(self, spec: str, source: Source) -> None:
-        """Assigns the external references that have no spec yet to `spec`."""
+        """Marks the references to another file that name no spec yet as references to `spec`."""
         for at, to in self.found.items():
             if to == NOWHERE:
                 self.found[at] = ExternalDecl(spec, source.snippet(at))

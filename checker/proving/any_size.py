@@ -27,9 +27,9 @@ from spectrace.checker.engines.smt.unbounded.small import Small
 from spectrace.checker.errors import BindError
 from spectrace.checker.proving.induction import Attempt, Proof, Settings, ask_all, counterexample, judge, start_timeout
 
-ATTEMPT_SECONDS, ATTEMPTS = 10.0, 12  # the default time-out of a query is enough for so many attempts of this length
-SMALL_SECONDS = 30.0  # for all counterexamples at small sizes
-SMALL_TIMEOUT = 5.0  # seconds: for a query at a small size; for further counterexamples
+ATTEMPT_SECONDS, ATTEMPTS = 10.0, 12  # by default a query gets ATTEMPTS solver runs of at most ATTEMPT_SECONDS each
+SMALL_SECONDS = 30.0  # for the whole search for counterexamples at small sizes
+SMALL_TIMEOUT = 5.0  # seconds for one query at a small size, and for the rest of that search after its first counterexample
 MAX_SORT_SIZE = 4  # the largest size of a sort in the search for counterexamples
 
 
@@ -62,7 +62,7 @@ def prove_any(instance: Instance, settings: Settings, progress: Callable[[Answer
 
 def _find_counterexample(proof: Proof, encoded: Unbounded) -> None:
     """Looks for counterexamples of unproved queries, at small sizes and in the given instance."""
-    if not _open(proof):
+    if not _open_queries(proof):
         return
     for small, q, induction, finite in _refuted(proof, encoded):
         if proof.cti is None:
@@ -93,7 +93,7 @@ def prepare(instance: Instance, settings: Settings) -> tuple[Proof, Unbounded]:
     return proof, encoded
 
 
-def _open(proof: Proof) -> list[Query]:
+def _open_queries(proof: Proof) -> list[Query]:
     """The queries that are neither proved nor refuted at a small size."""
     found = [a.query for a in (*proof.status("refuted"), *proof.status("unknown"))]
     return [q for q in found if q not in proof.confirmed]
@@ -104,18 +104,18 @@ def _refuted(proof: Proof, encoded: Unbounded) -> Iterator[tuple[Instance, Query
     the smallest instance first."""
     end, decided = time.perf_counter() + SMALL_SECONDS, True
     timeout = min(proof.settings.timeout or SMALL_TIMEOUT, SMALL_TIMEOUT)
-    for small in _small(proof.instance):
-        if time.perf_counter() > end or not _open(proof):
+    for small in _small_instances(proof.instance):
+        if time.perf_counter() > end or not _open_queries(proof):
             return
         try:
             induction = Induction(small, deadlock=False, full=False)
         except TooLarge:
             decided = False
             continue
-        for q in _open(proof):
+        for q in _open_queries(proof):
             if time.perf_counter() > end:
                 return
-            finite = _at(q, encoded, induction)
+            finite = _finite_query(q, encoded, induction)
             status = induction.ask(finite, within(proof.settings.end, timeout)).status if finite else "proved"
             decided &= status == "proved"
             if finite and status == "refuted":
@@ -126,7 +126,7 @@ def _refuted(proof: Proof, encoded: Unbounded) -> Iterator[tuple[Instance, Query
 
 
 def _explore(proof: Proof) -> None:
-    """Looks for a counterexample from an initial state in the given instance, if the small ones have none."""
+    """Looks for a counterexample from an initial state in the given instance, by native search."""
     proof.found = counterexample(proof.instance, proof.settings)
 
 
@@ -139,15 +139,15 @@ def _settle(proof: Proof) -> None:
             proof.answered[i] = replace(a, status="unknown")
 
 
-def _at(q: Query, encoded: Unbounded, induction: Induction) -> Query | None:
-    """The same query for an instance."""
+def _finite_query(q: Query, encoded: Unbounded, induction: Induction) -> Query | None:
+    """The same query for the instance of `induction`; None if that instance does not have the query's action."""
     if q.action is None or q.action < len(encoded.model.actions):
         return q
     name = encoded.steps[q.action].name
     return next((replace(q, action=i) for i, a in enumerate(induction.instance.actions) if a.name == name), None)
 
 
-def _small(instance: Instance) -> Iterator[Instance]:
+def _small_instances(instance: Instance) -> Iterator[Instance]:
     """The same model at small sizes, the smallest first."""
     model = instance.model
     numbers = [n for n, d in model.params.items() if isinstance(d.type, Int)]

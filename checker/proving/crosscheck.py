@@ -16,8 +16,8 @@ from spectrace.checker.sizing.exploring import explore_with
 from spectrace.checker.verdict import Limits, State
 
 SAMPLE, EXPLORED = 200, 200_000  # how many states are compared; how many are explored to sample them from
-ENCODING_SECONDS = 5.0  # seconds for the solver's terms
-SECONDS = 10.0  # for everything
+ENCODING_SECONDS = 5.0  # for building the solver's terms
+SECONDS = 10.0  # for the whole comparison
 
 
 def crosscheck(instance: Instance) -> CrossCheck:
@@ -61,21 +61,21 @@ def _compare(instance: Instance, found: CrossCheck, end: float) -> None:
             return
         native = Native(exploration)
         for state in states:
-            mine = native(state)
+            by_native = native(state)
             try:
-                its = solver(state, end)
+                by_solver = solver(state, end)
             except NotAState:
                 found.states += 1
                 found.disagreements.append(("a reachable state is none to the solver", state))
                 continue
             found.states += 1
-            for p, a, b in zip(program.predicates, mine.hits, its.hits, strict=False):
+            for p, a, b in zip(program.predicates, by_native.hits, by_solver.hits, strict=False):
                 what = f"{p.name} {'has no value' if p.kind == 'fault' else 'is hit'}"
                 _note(found, what, a, b, state)
             if actions:
-                for action, a, b in zip(program.actions, mine.enabled, its.enabled, strict=True):
+                for action, a, b in zip(program.actions, by_native.enabled, by_solver.enabled, strict=True):
                     _note(found, f"{action.name} is enabled", a, b, state)
-                _note(found, "some action runs into a spec fault", mine.faulty, its.faulty, state)
+                _note(found, "some action runs into a spec fault", by_native.faulty, by_solver.faulty, state)
 
 
 def _note(found: CrossCheck, what: str, native: bool, solver: bool, state: State) -> None:

@@ -1,7 +1,7 @@
 """Proofs by induction: answers the queries of a plan, and examines the first refuted one.
 
-A counterexample to induction starts in a state that need not be reachable; the native search looks for it.  Invariant: a property
-holds only if all its queries are proved.
+A counterexample to induction starts in a state that need not be reachable; the native search looks for that state.  Invariant: a
+property holds only if all its queries are proved.
 """
 
 from __future__ import annotations
@@ -80,10 +80,10 @@ class Proof:
     scope: tuple[str, ...] | None = None  # in a proof for any size, the description of its scope; None: one instance
     shown: Instance | None = None  # the instance of the counterexample to induction, if it is another one
     confirmed: set[Query] = field(default_factory=set)  # in a proof for any size, the queries refuted at a small size
-    tried: Instance | None = None  # the largest instance without a counterexample to open queries
+    tried: Instance | None = None  # the largest small instance up to which all open queries were proved
     seconds: dict[str, float] = field(default_factory=dict)
     late: bool = False  # did the time limit end the proof?
-    vacuous: str = ""  # why there is no initial state to prove anything about
+    vacuous: str = ""  # the reason, if there is no initial state to prove anything about
     assumed: list[str] = field(default_factory=list)  # sizes that the spec leaves out and that are only assumed to suffice
 
     def status(self, status: str) -> list[Answered]:
@@ -254,8 +254,8 @@ def stages(proof: Proof, **works: Callable[[], None]) -> None:
 
 
 def ask_all(proof: Proof, ask: Ask, progress: Callable[[Answered], None] | None = None) -> None:
-    """Answers every query of the plan that has no answer yet, IMPLIED ones first.  Both rounds count against the time-out of a
-    query."""
+    """Answers every query of the plan that has no answer yet, IMPLIED ones first.  A query may be asked in two rounds
+    (`_rounds`); its time-out is for both together."""
     settings, plan = proof.settings, proof.plan
     known = {a.query for a in proof.answered}
     asked = {q.target for q in known if q.kind == p.IMPLIED}
@@ -286,7 +286,7 @@ def ask_all(proof: Proof, ask: Ask, progress: Callable[[Answered], None] | None 
 
 
 def _rounds(timeout: float | None) -> list[float | None]:
-    """The time-outs of the rounds.  A short first round may refute the proof, and then the slow queries are not needed."""
+    """The time-outs of the rounds.  If a short first round refutes a query, the slow queries need not be answered."""
     return [timeout] if timeout is not None and timeout < TWO_ROUNDS_FROM else [FIRST_TIMEOUT, timeout]
 
 
@@ -359,7 +359,7 @@ def _explained(proof: Proof, result: Result) -> Report:
     return Report(proof.where, result, proof.settings.deadlock).explain()
 
 
-def compiled(instance: Instance, settings: Settings) -> None:
+def precompile(instance: Instance, settings: Settings) -> None:
     """If little time is left, compiles an instance in a process that can be killed, to fill the cache.  Raises Late."""
     if settings.end is None or settings.end - time.perf_counter() > KILLABLE_FROM or "fork" not in get_all_start_methods():
         return
@@ -385,7 +385,7 @@ def _compile(instance: Instance, deadlock: bool, parent: int) -> None:
 def counterexample(instance: Instance, settings: Settings) -> Report | None:
     """A counterexample in an instance, by native search."""
     try:
-        compiled(instance, settings)
+        precompile(instance, settings)
         with explore_with(instance, _limits(settings), settings.deadlock) as (_, r):
             if r.trace is None:
                 return None
@@ -399,10 +399,10 @@ def _limits(settings: Settings) -> Limits:
 
 
 def _label(instance: Instance, cti: Cti, settings: Settings, within_bound: bool) -> tuple[Label, Result | None]:
-    """Is the counterexample reachable?  If so, also a behaviour from an initial state.  within_bound: only states within the
-    bound matter."""
+    """Is the counterexample to induction reachable?  Also returns a counterexample from an initial state, if the search found
+    one.  within_bound: only states within the instance's bound matter."""
     try:
-        compiled(instance, settings)
+        precompile(instance, settings)
         with explore_with(instance, _limits(settings), settings.deadlock) as (search, r):
             if not r.distinct_states and r.stopped_by:
                 return Label(None, why_not="there was no time, or no memory, for that"), None

@@ -45,7 +45,7 @@ def claim(proof: Proof) -> str:
         case Verdict.HOLDS:
             under = report.under(proof.instance)
             where = "of this instance" + (f", {under}" if under else "") if proof.scope is None else "whatever the sizes"
-            return f"{_shown(proof)} — by {method(proof)}, in every reachable state {where}"
+            return f"{_proved_text(proof)} — by {method(proof)}, in every reachable state {where}"
         case Verdict.UNKNOWN if proof.assumed:
             sizes = ", ".join(proof.assumed)
             return f"proved only as long as these sizes are enough: {sizes}; a lemma can limit them, and --unbounded needs none"
@@ -88,7 +88,7 @@ def method(proof: Proof) -> str:
     return name + (f" with {report.count(n, 'lemma')}" if n else "")
 
 
-def _shown(proof: Proof) -> str:
+def _proved_text(proof: Proof) -> str:
     names = [*proof.plan.invariants, *proof.plan.steps]
     parts = [", ".join(names)] if names else []
     faults = "no spec fault" + (" but for full networks" if proof.scope is not None and proof.instance.model.limited else "")
@@ -194,7 +194,7 @@ def _cti(proof: Proof) -> report.Lines:
 
 
 def _repeated(instance: Instance, state: State) -> bool:
-    """Has the network several copies of a message?"""
+    """Does the network hold several copies of a message?"""
     world = World(instance, state)
     found = [m for name in instance.messages for m in in_network(world, name)]
     bags = [content for m in instance.messages.values() if isinstance(content := state[m.var], Bag)]

@@ -19,11 +19,12 @@ from spectrace.checker.reduction.representatives import representatives
 
 @dataclass(frozen=True)
 class Analysis:
-    """The bisimulation classes of each process's local states.  `stands`: their representatives.  `kinds`: the kinds of
-    messages that are dropped once no process can use them.  `obstacles`: reasons that prevent further reduction."""
+    """The bisimulation classes of each process's local states.  `chosen`: for each process, the representative of each class.
+    `kinds`: the kinds of messages that are dropped once no process can use them.  `obstacles`: reasons that prevent further
+    reduction."""
 
     classes: list[Classes]
-    stands: list[dict[int, Local]]
+    chosen: list[dict[int, Local]]
     kinds: frozenset[str]
     obstacles: list[str]
 
@@ -32,7 +33,7 @@ def forgetting(instance: Instance, strict: bool = False) -> tuple[Forgetting, li
     """The reduction, and the reasons that prevent more.  `strict`: keep stuttering steps, so that deadlocks are preserved."""
     strict = strict or instance.network != "set"
     found = analysed(instance, strict)
-    processes = tuple(p for c, stands in zip(found.classes, found.stands, strict=True) for p in _reductions(c, stands))
+    processes = tuple(p for c, chosen in zip(found.classes, found.chosen, strict=True) for p in _reductions(c, chosen))
     networks = frozenset(instance.messages[n].var for n in found.kinds)
     return Forgetting(processes, found.kinds, strict, networks), found.obstacles
 
@@ -42,19 +43,19 @@ def analysed(instance: Instance, strict: bool = False) -> Analysis:
     around, why = surroundings(instance, strict), []
     if not instance.model.processes:
         why.append("its actions belong to no process")
-    alone: dict[str, Process] = {}
+    isolated: dict[str, Process] = {}
     for name in instance.model.processes:
         try:
-            alone[name] = process(instance, name, around)
+            isolated[name] = process(instance, name, around)
         except Obstacle as o:
             why.append(str(o))
     graphs = None
     while graphs is None:
         try:
-            graphs = explored(instance, list(alone.values()), _unknown(instance, alone.keys()))
+            graphs = explored(instance, list(isolated.values()), _unknown(instance, isolated.keys()))
         except TooMany as o:
             why.append(str(o))
-            del alone[o.process]
+            del isolated[o.process]
     removed = assigned(s for a in instance.actions for s in a.body)
     lasting = frozenset(n for n, m in instance.messages.items() if instance.network == "set" and m.var not in removed)
     kinds = frozenset(
@@ -63,16 +64,16 @@ def analysed(instance: Instance, strict: bool = False) -> Analysis:
         if instance.network == "set"
         and n not in around.asked
         and m.var not in around.visible
-        and all(a.process in alone for a in instance.actions if a.receive and a.receive.message == n)
+        and all(a.process in isolated for a in instance.actions if a.receive and a.receive.message == n)
     )
     classes = [Classes(g, strict, lasting) for g in graphs]
     return Analysis(classes, _refine_to_fixpoint(instance, classes, kinds), kinds, why)
 
 
-def _unknown(instance: Instance, alone: Collection[str]) -> set[str]:
-    """The kinds of messages that can also be forged, or sent by a step other than the own steps of the processes in `alone`."""
+def _unknown(instance: Instance, isolated: Collection[str]) -> set[str]:
+    """The kinds of messages that can be forged, or sent by other steps than the own steps of the processes in `isolated`."""
     forgers = {p for p in instance.model.processes if f"byzantine {p}" in instance.vars}
-    others = (a for a in instance.actions if a.process not in alone or a.process in forgers or a.kind not in OWN_KINDS)
+    others = (a for a in instance.actions if a.process not in isolated or a.process in forgers or a.kind not in OWN_KINDS)
     return {s.message for a in others for s in statements(a.body) if isinstance(s, ir.Send)}
 
 
@@ -99,8 +100,11 @@ def _refine_to_fixpoint(instance: Instance, graphs: list[Classes], kinds: frozen
 
 
 def _discarded(instance: Instance, graphs: list[Classes], kinds: frozenset[str]) -> list[list[Hashable]]:
-    """For each local state, the discards that other processes can observe.  A message that no receiver can use is dropped
-    anyway, so discarding it is unobservable, unless the kind is a broadcast of which a useful message is discarded somewhere."""
+    """For each local state, the discards that other processes can observe.
+
+    A message of `kinds` that the state cannot use is dropped anyway, so discarding it is unobservable.  The exception is a kind
+    of broadcast of which some state discards a message that it could still use.
+    """
     lost = {
         x.name
         for g in graphs
@@ -115,10 +119,10 @@ def _discarded(instance: Instance, graphs: list[Classes], kinds: frozenset[str])
     return [[seen(found, g.useful[c]) for c, found in zip(g.of, g.graph.discarded, strict=True)] for g in graphs]
 
 
-def _reductions(c: Classes, stands: dict[int, Local]) -> Iterator[ProcessReduction]:
-    """The reduction for the graph's process, and by renaming for its symmetric copies.  `stands`: class → representative."""
+def _reductions(c: Classes, chosen: dict[int, Local]) -> Iterator[ProcessReduction]:
+    """The reduction for the graph's process, and by renaming for its symmetric copies.  `chosen`: class → representative."""
     g, (me, *others) = c.graph, c.graph.identities
-    states = {s: (stands[n], c.useful[n]) for s, n in zip(g.states, c.of, strict=True)}
+    states = {s: (chosen[n], c.useful[n]) for s, n in zip(g.states, c.of, strict=True)}
     yield ProcessReduction(g.process.variables, me, states)
     for other in others:
         r = exchange(me, other)

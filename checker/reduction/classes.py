@@ -30,24 +30,24 @@ class Classes:
         names: dict[Hashable, int] = {}
         self.steps: list[list[Step]] = [
             [
-                (names.setdefault((e.what, e.received), len(names)), self._set((e.received,)), self._set(e.sent), e.target)
+                (names.setdefault((e.what, e.received), len(names)), self._mask((e.received,)), self._mask(e.sent), e.target)
                 for e in edges
                 if strict or e.sent or e.target != n
             ]
             for n, edges in enumerate(graph.edges)
         ]
-        self.known = self._known(self._set(m for m in [*self.bits] if m.name in lasting))
+        self.known = self._sent_on_all_paths(self._mask(m for m in [*self.bits] if m.name in lasting))
         self.of = _numbers(observations(graph))
         self.useful: list[frozenset[Rec]] = [frozenset()] * (max(self.of) + 1)
 
-    def _set(self, messages: Iterable[Rec | None]) -> Messages:
+    def _mask(self, messages: Iterable[Rec | None]) -> Messages:
         found = 0
         for m in messages:
             if m is not None:
                 found |= self.bits.setdefault(m, 1 << len(self.bits))
         return found
 
-    def _known(self, lasting: Messages) -> list[Messages]:
+    def _sent_on_all_paths(self, lasting: Messages) -> list[Messages]:
         """For each state, the `lasting` messages that were sent on every path to it."""
         found = [lasting] * len(self.steps)
         found[: self.graph.starts] = [0] * self.graph.starts
@@ -70,7 +70,7 @@ class Classes:
     def split(self, seen: Iterable[Hashable], dead: frozenset[Rec]) -> bool:
         """Partition refinement: splits the classes until they are stable.  `seen`: an observation for each state, which must
         be equal within a class; `dead`: messages that no process can use.  Returns whether any class was split."""
-        before, useless = max(self.of), self._set(dead)
+        before, useless = max(self.of), self._mask(dead)
         self.of = _numbers(zip(self.of, seen, strict=True))
         while True:
             old = [-1] * (max(self.of) + 1)  # what has been sent in all states of a class
@@ -94,7 +94,8 @@ class Classes:
                 yield name, received, new, to
 
     def _receivable(self, after: list[set[int]], now: list[Messages]) -> list[frozenset[Rec]]:
-        """For each class, the messages that it or a class reachable from it receives.  `after`: the successors of each class."""
+        """For each class, the messages that it or a class reachable from it receives.  `after`: the successors of each class.
+        `now`: the messages that each class receives itself."""
         before: list[list[int]] = [[] for _ in after]
         for n, targets in enumerate(after):
             for t in targets:

@@ -137,7 +137,8 @@ def _starts(instance: Instance, p: Process) -> list[State]:
 
 
 def _grows(t: Type) -> bool:
-    """Has a type a collection without a size?  Only the other processes may keep it small, and steps cost more as it grows."""
+    """Does the type contain a collection whose size the spec leaves out?  In isolation it may grow without end, as only the other
+    processes keep it small, and steps cost more as it grows."""
     return isinstance(getattr(t, "cap", None), Room) or any(map(_grows, children(t)))
 
 
@@ -162,7 +163,7 @@ class _ProcessExplorer:
         self.inbox: list[Rec] = []
         self.number: dict[Local, int] = {}
         self.received: list[int] = []  # for each state, how many inbox messages were tried; -1: not expanded yet
-        self.count, self.weight = 0, 1  # steps so far; how many one step in the current state counts for
+        self.count, self.weight = 0, 1  # weighted steps so far; the weight of a step from the current state
         self.growing = [v for v in graph.process.variables if _grows(instance.vars[v].type)]
         for s in starts:
             self._add(self._local(s))
@@ -218,7 +219,7 @@ class _ProcessExplorer:
                 send(map(renamed, fresh))
         return new
 
-    def _counted(self, more: int) -> None:
+    def _count_steps(self, more: int) -> None:
         self.count += more * self.weight
         if self.count > MAX_STEPS:
             name = self.graph.process.name
@@ -241,16 +242,17 @@ class _ProcessExplorer:
         return step.run(s, self.own, x.values[: len(receive.fields)], x.values[-1] if receive.sender else None, None)
 
     def _steps(self, s: State, messages: list[Rec], first: bool) -> Iterator[Found]:
-        """The action with its choices, the message, what is sent, and the next state (None: a spec fault)."""
+        """Yields for each step: the action with its choices, the received message, what is sent, and the next state (None: a spec
+        fault).  `first`: include the actions that receive nothing."""
         given = {} if self.graph.me is None else {"self": self.graph.me}
         for step in self.steps:
             a = step.action
             received = [x for x in messages if x.name == a.receive.message] if a.receive else [None] * first
-            self._counted(len(received))
+            self._count_steps(len(received))
             for x in received:
                 if step.chooses or len(a.params) > len(self.own):
                     for o in self.compiled.successors(a, s, given, x):
-                        self._counted(1)
+                        self._count_steps(1)
                         yield (a.name, o.choices), x, o.sent, o.state
                     continue
                 try:

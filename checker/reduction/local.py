@@ -109,7 +109,8 @@ class Surroundings:
 
 
 def surroundings(instance: Instance, forged: bool) -> Surroundings:
-    """`forged`: include the `sent` queries of Byzantine actions, which forge only messages that were not sent yet."""
+    """What is observed of the processes.  `forged`: include the `sent` queries of Byzantine actions, which forge only messages
+    that were not sent yet."""
     steps = [p.expr for p in instance.properties if p.kind == "step"]
     conditions = tuple(plain(p.expr) for p, _ in instance.asked())
     visible = {v for e in steps for v in reads(e)}
@@ -161,7 +162,7 @@ class _Body:
 
     def __init__(self, reader: Reader, action: Transition, notes: dict[str, Message]) -> None:
         self.reader, self.action, self.notes, self.total = reader, action, notes, TotalExpressions(reader.instance)
-        self.unsure = False  # may an earlier ghost assignment have faulted unseen?
+        self.may_have_faulted = False  # may an earlier ghost assignment have faulted unseen?
 
     def block(self, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, ...]:
         return tuple(x for s in body for x in self.statement(s))
@@ -198,12 +199,12 @@ class _Body:
     def _sure(self, s: ir.Stmt) -> None:
         """Refuses a guard after a ghost assignment that may fault: the real action would fault before the guard can disable
         it."""
-        if self.unsure and isinstance(s, ir.Require | ir.Choose):
+        if self.may_have_faulted and isinstance(s, ir.Require | ir.Choose):
             raise Obstacle(f"{self.action.name} has a `require` or `choose` after an assignment to a ghost that may fault")
 
     def _note(self, s: ir.Stmt) -> ir.Stmt:
         """A note with the local values that the statement reads, not counting nested statements."""
-        self.unsure = self.unsure or any(self.total.uncertain(e) for e in expressions(s))
+        self.may_have_faulted = self.may_have_faulted or any(self.total.uncertain(e) for e in expressions(s))
         found = dict.fromkeys(x for e in expressions(s) for x in self.reader.owned(e))
         for e in expressions(s):
             names = free(e) - {"", "self"}

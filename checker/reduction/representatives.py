@@ -16,7 +16,7 @@ MAX_RENAMED = 200_000  # above this many renamed states, only transpositions are
 
 
 def representatives(states: list[Local], of: list[int], sorts: dict[str, int], me: Value) -> dict[int, Local]:
-    """The representative of each class that has one."""
+    """The representative of each class that has one.  `of`: the class of each state.  `me`: the identity of the process."""
     members: dict[int, list[Local]] = {}
     for s, c in zip(states, of, strict=True):
         members.setdefault(c, []).append(s)

@@ -194,18 +194,18 @@ class Report(Answer):
         r, instance = self.result, self.instance
         _, claim, *facts = (line.plain.strip() for line in report.verdict(instance, r, report.Scope(self.deadlock)))
         facts = [report.sizes(instance), *facts[:-1]]  # drop the line with time and memory
-        told: dict[str, Any] = {
+        heading: dict[str, Any] = {
             "title": f"{instance.model.name} · {instance.name}",
             "claim": claim,
             "facts": [f for f in facts if f],
         }
         witness = next((n for n in self.witnesses if n in r.witness_traces), None)
         if r.trace is not None and r.stopped_by == "event":
-            return of_trace(instance, r.trace, **told, wrong=True, why=[line.plain for line in self.why()[1:]])
+            return of_trace(instance, r.trace, **heading, wrong=True, why=[line.plain for line in self.why()[1:]])
         if witness is None:
-            return Behaviour(**told, wrong=r.verdict not in (Verdict.HOLDS, Verdict.UNKNOWN))
-        told["facts"].append(f"{witness} is reached after {report.count(len(r.witness_traces[witness]), 'step')}:")
-        return of_trace(instance, r.witness_traces[witness], **told)
+            return Behaviour(**heading, wrong=r.verdict not in (Verdict.HOLDS, Verdict.UNKNOWN))
+        heading["facts"].append(f"{witness} is reached after {report.count(len(r.witness_traces[witness]), 'step')}:")
+        return of_trace(instance, r.witness_traces[witness], **heading)
 
     # JSON
 

@@ -118,12 +118,12 @@ class Display:
     def receiver(self, m: Rec) -> str | None:
         """The process that a message is for; None if any can receive it."""
         decl, processes = self.instance.messages[m.name], self.receivers.get(m.name, set())
-        return self._end(m.values[len(decl.payload.fields)], processes) if decl.to else self._single(processes)
+        return self._endpoint(m.values[len(decl.payload.fields)], processes) if decl.to else self._single(processes)
 
     def sender(self, m: Rec) -> str | None:
         """The process that sent a message; None if it is not known."""
         processes = self.senders.get(m.name, set())
-        return self._end(m.values[-1], processes) if self.instance.messages[m.name].sender else self._single(processes)
+        return self._endpoint(m.values[-1], processes) if self.instance.messages[m.name].sender else self._single(processes)
 
     def _single(self, processes: set[str | None]) -> str | None:
         """The name of the process, if `processes` holds just one and it is `single`."""
@@ -132,13 +132,13 @@ class Display:
 
     def _to(self, m: Rec) -> str:
         decl = self.instance.messages[m.name]
-        return f" to {self._end(m.values[len(decl.payload.fields)], self.receivers.get(m.name))}" if decl.to else ""
+        return f" to {self._endpoint(m.values[len(decl.payload.fields)], self.receivers.get(m.name))}" if decl.to else ""
 
     def _from(self, m: Rec) -> str:
         decl = self.instance.messages[m.name]
-        return f" from {self._end(m.values[-1], self.senders.get(m.name))}" if decl.sender else ""
+        return f" from {self._endpoint(m.values[-1], self.senders.get(m.name))}" if decl.sender else ""
 
-    def _end(self, v: Value, processes: set[str | None] | None) -> str:
+    def _endpoint(self, v: Value, processes: set[str | None] | None) -> str:
         """The sender or receiver of a message: `RM2`, `Server`, `Node 3`."""
         (process,) = processes if processes and len(processes) == 1 else (None,)
         return self.process(process, v) or self.value(v)
@@ -160,7 +160,7 @@ class Display:
         return [n for names in found.values() for n in names]
 
     def owners(self) -> dict[str, str]:
-        """The process that each variable belongs to, or its kind of processes."""
+        """For each variable of a process, the name under which that process is declared."""
         return {v.name: v.process for v in self.visible if v.process}
 
     def process(self, process: str | None, itself: Value) -> str | None:
@@ -323,7 +323,7 @@ class Display:
             yield path, self.value(v, t)
 
     def _changes(self, path: str, old: Value, new: Value, t: Type | None) -> Iterator[Change]:
-        """The differences between two values.  Maps and records are compared by entry, other values as a whole."""
+        """The differences between two values.  Only maps, and records with several fields, are compared by entry."""
         if old == new:
             return
         if isinstance(t, MapOf):

@@ -29,8 +29,8 @@ def skipped_lines(instance: Instance) -> list[str]:
     names, refined = ", ".join(scope(instance)), ", ".join(r.name for r in m.refinements if m.checks(r.name, here))
     lines = [f"not looked at: {names} (`spectrace check` looks at endless behaviours)"] if names else []
     lines += [f"not looked at: {refined} (`spectrace check` looks at refinements)"] if refined else []
-    told = ", ".join(s.name for s in instance.scenarios)
-    return lines + ([f"not looked at: {told} (`spectrace check` looks at scenarios)"] if told else [])
+    scenarios = ", ".join(s.name for s in instance.scenarios)
+    return lines + ([f"not looked at: {scenarios} (`spectrace check` looks at scenarios)"] if scenarios else [])
 
 
 def by(t: Trace) -> str:
@@ -51,9 +51,9 @@ def _steps(n: int) -> str:
 def why_fair(instance: Instance, t: Trace) -> list[str]:
     """For each fairness condition, why the behaviour satisfies it."""
     d, lines = Display(instance), []
-    for promise, why, at in t.fair:
+    for condition, why, at in t.fair:
         when = f"taken in step {at}" if why == "taken" else f"not possible {f'after step {at}' if at else 'initially'}"
-        lines.append(f"{'strongly ' * promise.strong}fair {way(instance, d, promise)}: {when}")
+        lines.append(f"{'strongly ' * condition.strong}fair {condition_text(instance, d, condition)}: {when}")
     return lines
 
 
@@ -71,8 +71,8 @@ def excluding_fairness(instance: Instance, t: Trace) -> list[str]:
             [(conditions_met(instance, weak, o), o.state) for o in successors(instance, a, s) if o.state not in (None, s)]
             for s, _ in cycle
         ]
-        taken = {p for row, (_, after) in zip(steps, cycle, strict=True) for ways, state in row if state == after for p in ways}
-        possible = [{p for promises, _ in row for p in promises} - taken for row in steps]
+        taken = {p for row, (_, after) in zip(steps, cycle, strict=True) for met, state in row if state == after for p in met}
+        possible = [{p for met, _ in row for p in met} - taken for row in steps]
         if set.intersection(*possible) and not a.fair:
             found.append(f"fair {_declared(a)}")
         elif set.union(*possible) - set.intersection(*possible):
@@ -85,7 +85,7 @@ def _declared(a: Transition) -> str:
     return a.name.split("#")[0] if a.receive else f"action {a.name}"
 
 
-def way(instance: Instance, d: Display, p: FairnessCondition) -> str:
+def condition_text(instance: Instance, d: Display, p: FairnessCondition) -> str:
     """The action and arguments of a fairness condition: `Get(Client1)`, `RM2: Prepare`, `RM1 receives Commit`."""
     a = next(a for a in instance.actions if (a.name, a.process) == (p.action, p.process))
     if p.given is None:
@@ -103,7 +103,7 @@ def way(instance: Instance, d: Display, p: FairnessCondition) -> str:
 
 
 def explained(instance: Instance, r: Result) -> Iterator[str]:
-    """The lines after a counterexample."""
+    """The lines after a liveness counterexample: why it is fair, and which fairness would exclude it."""
     t = r.trace
     if t is None or t.loop is None:
         return

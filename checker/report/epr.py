@@ -33,7 +33,7 @@ class Epr(Answer):
         found = cycles(self.edges)
         out = [Text(f"{self.instance.model.name}, any sizes: which things exist for which", report.BOLD)]
         for pair in dict.fromkeys((e.source, e.target) for e in self.edges):
-            out += [Text(f"  {pair[0]} → {pair[1]}"), *self._places(pair, "      ")]
+            out += [Text(f"  {pair[0]} → {pair[1]}"), *self._causes(pair, "      ")]
         if self.arithmetic:
             out.append(Text("  numbers are whole numbers, with + and -: outside of EPR, whatever the graph"))
         if not found:
@@ -42,7 +42,7 @@ class Epr(Answer):
         for cycle in found:
             out += [Text(""), Text("cycle: " + " → ".join(cycle), report.DOUBT)]
             for pair in pairwise(cycle):
-                out += [Text(f"  {pair[0]} → {pair[1]}"), *self._places(pair, "      ")]
+                out += [Text(f"  {pair[0]} → {pair[1]}"), *self._causes(pair, "      ")]
                 out += [Text(f"      to break it here: {x}") for x in self._changes([pair])]
         end = "on a cycle the solver may make new things for ever; it need not: `spectrace prove` tries"
         return styled([*out, Text(""), Text(end)])
@@ -64,7 +64,7 @@ class Epr(Answer):
         """The changes to the spec that would remove these edges."""
         return list(dict.fromkeys(CHANGES[e.kind] for e in self.edges if (e.source, e.target) in pairs))
 
-    def _places(self, pair: tuple[str, str], pad: str) -> report.Lines:
+    def _causes(self, pair: tuple[str, str], pad: str) -> report.Lines:
         mine = [e for e in self.edges if (e.source, e.target) == pair]
         out = [Text(f"{pad}{e.why}" + (f" ({e.place})" if e.place else "")) for e in mine[:MAX_SHOWN]]
         return out + ([Text(f"{pad}and {len(mine) - MAX_SHOWN} more")] if len(mine) > MAX_SHOWN else [])

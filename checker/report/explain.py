@@ -58,7 +58,7 @@ def snippet(source: Source, span: Span | None) -> str:
 
 @dataclass(frozen=True)
 class Scene:
-    """The context of a condition: the values of names, the state, and the pairs that were already shown."""
+    """The context of a condition: the values of names, the state, and the (name, value) pairs that were already shown."""
 
     env: Env
     world: World
@@ -150,7 +150,7 @@ class Explainer:
             yield root.var + "".join(keys), self.display.value(evaluate(e, env, world), e.type)
 
     def values(self, node: Any, env: Env, world: World) -> Pairs:
-        """The values of a node's parts as (text, value), where the text is not already the value."""
+        """The operands of a node as (text, value), without those whose text is already the value."""
         return tuple(dict(pair for e in operands(node) for pair in self.value(e, env, world)).items())
 
     def value(self, e: ir.Expr, env: Env, world: World) -> Iterator[tuple[str, str]]:
@@ -184,7 +184,7 @@ def _deciding(e: ir.If, cond: bool, truth: bool) -> list[tuple[ir.Expr, bool]]:
 
 
 def _is_membership(e: ir.Expr) -> bool:
-    """`x in S` where x may be of another type than the elements."""
+    """Is this `x in S`, in the form it has if x may be outside the type of the elements?"""
     return isinstance(e, ir.If) and isinstance(e.cond, ir.Apply) and e.cond.op == "fits"
 
 
@@ -224,7 +224,7 @@ def _names(e: Any, wanted: frozenset[str]) -> Iterator[ir.Local]:
 
 
 def leaves(e: ir.Expr) -> list[ir.Expr]:
-    """The variables and names in an arithmetic expression."""
+    """The innermost operands of nested arithmetic, set or sequence operators; empty for any other expression."""
     if isinstance(e, ir.Apply) and e.op in ("add", "sub", "mul", "div", "mod", "neg", "union", "diff", "inter", "concat"):
         return [x for a in e.args for x in (leaves(_without_fit(a)) or [_without_fit(a)])]
     return []

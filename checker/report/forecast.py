@@ -20,11 +20,11 @@ MAX_FACTOR = 9  # no estimate above this multiple of the states seen
 @dataclass(frozen=True)
 class Forecast:
     """growth: the ratio of successive levels, averaged over the last two.  left: the estimated states still to be found, or None.
-    each: bytes per state, if known."""
+    bytes_per_state: 0 if it is not known."""
 
     growth: float
     left: int | None
-    each: float = 0.0
+    bytes_per_state: float = 0.0
 
     def __str__(self) -> str:
         if self.left is None:
@@ -39,27 +39,27 @@ class Forecast:
 
     @property
     def _needed(self) -> str:
-        return f"; they would take {size(self.left * self.each)}" if self.left and self.each else ""
+        return f"; they would take {size(self.left * self.bytes_per_state)}" if self.left and self.bytes_per_state else ""
 
     @property
     def short(self) -> str:
         """For the line of progress."""
         if self.left is None:
             return f"levels ×{self.growth:.1f}, end unknown"
-        needed = f" ({size(self.left * self.each)})" if self.each else ""
+        needed = f" ({size(self.left * self.bytes_per_state)})" if self.bytes_per_state else ""
         return f"{'about' if self.growth >= 1 else '<'} {rounded(self.left):,} to come{needed}"
 
 
-def forecast(levels: Sequence[int], each: float = 0.0) -> Forecast | None:
-    """The forecast from the sizes of the finished levels; None if they are too small.  each: bytes per state."""
+def forecast(levels: Sequence[int], bytes_per_state: float = 0.0) -> Forecast | None:
+    """The forecast from the sizes of the finished levels; None if they are too small."""
     if len(levels) < 3 or min(levels[-3:]) < MIN_LEVEL:
         return None
     growth = (levels[-1] / levels[-3]) ** 0.5
     if growth < 0.95:
-        return Forecast(growth, rounded(levels[-1] * growth / (1 - growth)), each)
+        return Forecast(growth, rounded(levels[-1] * growth / (1 - growth)), bytes_per_state)
     now, before = _fitted(levels), _fitted(levels[:-1])
     agree = now is not None and before is not None and 0.5 < (now + levels[-1]) / before < 2
-    return Forecast(max(growth, 1.0), rounded(now) if agree and now else None, each)
+    return Forecast(max(growth, 1.0), rounded(now) if agree and now else None, bytes_per_state)
 
 
 def _fitted(levels: Sequence[int]) -> float | None:

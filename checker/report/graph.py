@@ -1,8 +1,8 @@
 """The state graph of a small instance: a node for each state, an edge for each step.
 
 The first node shows its whole state, the others their differences from it; nodes also show the messages in the network.  States
-and steps that violate a property and deadlocks are marked, and so is a shortest path to one.  Of a larger instance, states that
-agree in all that the properties read are one node.  Graphs that are too large to read are refused.
+and steps that violate a property and deadlocks are marked, and so is a shortest path to one.  With more than MAX_DRAWN states,
+those that agree in all that the properties read are one node.  With more than MAX_STATES, the graph is refused.
 """
 
 from __future__ import annotations
@@ -38,10 +38,10 @@ RED = ", color=red, fontcolor=red"
 
 
 class Graph:
-    """All states and steps of an instance.  Raises Mistake if there are more than `most` states, or something faults."""
+    """All states and steps of an instance.  Raises Mistake if there are more than `most` states, or at a spec fault."""
 
     def __init__(self, instance: Instance, most: int = MAX_STATES) -> None:
-        self.small, self.most = instance, most
+        self.original, self.most = instance, most
         self.instance = instance = unlimited(instance)
         self.display = Display(instance)
         self.states: dict[Key, State] = {}
@@ -83,10 +83,10 @@ class Graph:
         """The label of a step.  Cached, since most steps occur in many states."""
         if action.kind in ("loss", "duplication"):
             return self.display.label(as_step(action, o), before)
-        same = action.name, action.process, action.kind, o.choices, o.received, o.sent
-        if same not in self.labels:
-            self.labels[same] = self.display.label(as_step(action, o), before)
-        return self.labels[same]
+        cache_key = action.name, action.process, action.kind, o.choices, o.received, o.sent
+        if cache_key not in self.labels:
+            self.labels[cache_key] = self.display.label(as_step(action, o), before)
+        return self.labels[cache_key]
 
     def _check(self) -> None:
         """Checks all states and steps, within SECONDS."""
@@ -131,7 +131,7 @@ class Graph:
 
     def _has_more(self) -> bool:
         """Does the instance have more than `most` states?"""
-        bare = replace(self.small, properties=(), temporal=(), refinements=(), scenarios=(), terminal=TRUE)
+        bare = replace(self.original, properties=(), temporal=(), refinements=(), scenarios=(), terminal=TRUE)
         with suppress(Unable), representable():
             exploration = Exploration(bare, symmetry=False, deadlock=False)
             try:
@@ -147,17 +147,17 @@ class Graph:
 
     def drawing(self, whole: bool = False) -> Drawing:
         """The graph as it is drawn.  whole: with every state, also if there are many."""
-        states, way = list(self.states.values()), self._path_to_violation()
+        states, path = list(self.states.values()), self._path_to_violation()
         merged = not whole and len(states) > MAX_DRAWN and bool(self._read)
         group = self._groups(states) if merged else list(range(len(states)))
         members: dict[int, list[int]] = {}
         for n, g in enumerate(group):
             members.setdefault(g, []).append(n)
         nodes = []
-        for same in members.values():
-            wrong = dict.fromkeys(self.wrong[n,] for n in same if (n,) in self.wrong)
-            told = self._lines_of(same[0], states[0], states[same[0]], merged)
-            nodes.append(Node(told, same[0] < self.initial, ", ".join(wrong), len(same)))
+        for ids in members.values():
+            wrong = dict.fromkeys(self.wrong[n,] for n in ids if (n,) in self.wrong)
+            lines = self._lines_of(ids[0], states[0], states[ids[0]], merged)
+            nodes.append(Node(lines, ids[0] < self.initial, ", ".join(wrong), len(ids)))
         edges: dict[tuple[int, int], Edge] = {}
         for (a, b), labels in self.edges.items():
             wrong_step = self.wrong.get((a, b), "")
@@ -165,7 +165,7 @@ class Graph:
                 continue  # it changes nothing that is shown
             e = edges.setdefault((group[a], group[b]), Edge(group[a], group[b]))
             e.labels |= labels
-            e.wrong, e.marked = e.wrong or wrong_step, e.marked or (a, b) in way
+            e.wrong, e.marked = e.wrong or wrong_step, e.marked or (a, b) in path
         name = f"{self.instance.model.name} · {self.instance.name}"
         return Drawing(name, nodes, list(edges.values()), len(states) if merged else 0, self.checked)
 
@@ -188,14 +188,14 @@ class Graph:
         """The lines of a node.  merged: only what the properties read."""
         shown = [name for name in state if not merged or name in self._read]
         changes = [c for c in self.display.changes(first, state) if c.path.partition("[")[0].partition(".")[0] in shown]
-        told = [f"{c.path} = {c.new}" for c in changes]
+        lines = [f"{c.path} = {c.new}" for c in changes]
         if n == 0:
-            told = [f"{name} = {value}" for name, value in self.display.state({name: state[name] for name in shown})]
+            lines = [f"{name} = {value}" for name, value in self.display.state({name: state[name] for name in shown})]
         if merged:
             kinds = [name for name, m in self.instance.messages.items() if m.var in shown]
-            return *told, *([f"in the network: {self.display.network(state, kinds)}"] if kinds else [])
+            return *lines, *([f"in the network: {self.display.network(state, kinds)}"] if kinds else [])
         before = dict(self.display.hidden(first))
-        return *told, *(f"{name}: {value}" for name, value in self.display.hidden(state) if value != before[name])
+        return *lines, *(f"{name}: {value}" for name, value in self.display.hidden(state) if value != before[name])
 
 
 def _messages(e: Expr) -> Iterator[str]:
@@ -255,14 +255,14 @@ class Drawing:
         ]
         for n, node in enumerate(self.nodes):
             style = (", style=bold" if node.initial else "") + (RED if node.wrong else "")
-            lines.append(f"  s{n} [label={_quoted(chr(10).join(told(node)))}{style}];")
+            lines.append(f"  s{n} [label={_quoted(chr(10).join(node_lines(node)))}{style}];")
         for e in self.edges:
             text = "\n".join([*e.labels, *([e.wrong] if e.wrong else [])])
             lines.append(f"  s{e.source} -> s{e.target} [label={_quoted(text)}{RED if e.wrong or e.marked else ''}];")
         return "\n".join([*lines, "}"]) + "\n"
 
 
-def told(node: Node) -> list[str]:
+def node_lines(node: Node) -> list[str]:
     """All lines of a node."""
     several = [f"({node.count:,} states)"] if node.count > 1 else []
     return [*node.lines, *several, *([node.wrong] if node.wrong else [])]

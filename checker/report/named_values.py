@@ -1,7 +1,8 @@
 """Values for users of the library, which can be read and compared by the names that are printed.
 
-Engines know an identity only as its sort and number.  A named one is equal to that pair too, but it has the hash of its name.  So
-collections of named values search for a pair, and engines get only `unnamed` traces.
+Engines know an identity only as the pair of its sort and number.  A named identity is equal to that pair too, but it has the hash
+of its name, so a hash lookup of the pair misses it.  Therefore collections of named values fall back to a linear search, and
+engines get only `unnamed` traces.
 """
 
 from __future__ import annotations
@@ -104,7 +105,7 @@ class NamedBag(Bag):
 
 
 def _is_called(value: Value, name: object) -> bool:
-    """An identity with a name of its own also keeps the numbered one: `alice` is `Client1`."""
+    """Does `name` denote this value?  An identity with a name of its own also keeps the numbered one: `alice` is `Client1`."""
     if isinstance(value, Id) and isinstance(name, str):
         return name in (repr(value), Id.__repr__(value))
     if type(value) is tuple and isinstance(name, tuple) and len(value) == len(name):

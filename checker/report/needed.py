@@ -17,14 +17,14 @@ MAX_SHOWN = 6  # sizes that are printed
 
 @dataclass(frozen=True)
 class Owner:
-    """A value with an open size.  ends: the names of its Rooms: two for the range of a number, one for a length.  bound: a
-    condition that would limit it, up to and including `<=`; empty if there is no short one."""
+    """A value with an open size.  ends: the names of its Rooms: two for the range of a number, one for a length.  bound: the
+    start of a condition that would limit it, such as `len(log) <= `; empty if there is no short one."""
 
     name: str
     ends: tuple[str, ...] = ()
     bound: str = ""
 
-    def told(self, found: Mapping[str, int]) -> str:
+    def with_size(self, found: Mapping[str, int]) -> str:
         """`log 7`, `count 0..12`"""
         return f"{self.name} {'..'.join(str(found[end]) for end in self.ends if end in found)}"
 
@@ -50,7 +50,8 @@ def _of_variable(instance: Instance, v: Var) -> Iterator[Owner]:
 
 
 def _sizes(name: str, value: str, t: types.Type, around: str) -> Iterator[Owner]:
-    """The owners of the open sizes in type t.  value: the expression for the value; empty inside collections."""
+    """The owners of the open sizes in type t.  value: the expression for the value; empty inside collections and records.
+    around: the quantifier that must precede a condition on it."""
     match t:
         case types.Int(lo, hi) if isinstance(lo, Room) and isinstance(hi, Room):
             yield Owner(name, (lo.name, hi.name), f"{around}{value} <= " if value else "")
@@ -72,13 +73,13 @@ def _sizes(name: str, value: str, t: types.Type, around: str) -> Iterator[Owner]
 
 
 def needed(instance: Instance, found: Mapping[str, int]) -> list[str]:
-    """`log 7`, `count 0..12`, `messages in a channel 3`"""
+    """The sizes that were reached, as texts: `log 7`, `count 0..12`, `messages in a channel 3`."""
     every = owners(instance)
     known = list({id(every[name]): every[name] for name in found if name in every}.values())
     # Omit sizes that stay 0.
     known = [owner for owner in known if len({0, *(found[end] for end in owner.ends if end in found)}) > 1]
     known.sort(key=lambda owner: not owner.bound)  # sizes nested in another value come last
-    return [owner.told(found) for owner in known[:MAX_SHOWN]] + ["…"] * (len(known) > MAX_SHOWN)
+    return [owner.with_size(found) for owner in known[:MAX_SHOWN]] + ["…"] * (len(known) > MAX_SHOWN)
 
 
 def reached(instance: Instance, found: Mapping[str, int]) -> dict[str, int | list[int]]:

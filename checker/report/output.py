@@ -79,7 +79,7 @@ def closing(command: Callable[[], int]) -> int:
         return code
     except Unwritable as why:
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
-        if not why.closed:  # a closed pipe is not an error
+        if not why.closed:  # a closed pipe needs no message
             sys.stderr.write(f"error: cannot write to standard output: {why}\n")
         return Exit.USAGE
 
@@ -117,7 +117,7 @@ def _escaped(data: Any) -> str:
 
 
 def say(lines: Any, aside: bool = False) -> None:
-    """Lines of text on stdout; `aside`: on stderr, if stdout carries the result."""
+    """Prints lines of text on stdout, or with `aside` on stderr, which is for when stdout carries the result."""
     from spectrace.checker.report.text import Printer
 
     try:

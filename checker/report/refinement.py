@@ -14,7 +14,7 @@ from spectrace.checker.core.operators.table import TRUE
 from spectrace.checker.core.refinement import broken, mapped
 from spectrace.checker.deadline import Late
 from spectrace.checker.report.display import Change, Display
-from spectrace.checker.report.endless import way
+from spectrace.checker.report.endless import condition_text
 from spectrace.checker.report.explain import Explainer
 from spectrace.checker.report.stuck import run, stopped_at
 from spectrace.checker.verdict import State, Step, Trace
@@ -35,7 +35,8 @@ class Impossible:
 
 
 def impossible(instance: Instance, name: str, t: Trace) -> Impossible | None:
-    """Why the end of a behaviour violates the refinement of this name; None if there is none."""
+    """Why the end of a behaviour violates the refinement of this name; None if there is no such refinement, or if the behaviour
+    is endless (see `broken_fairness`)."""
     r = next((r for r in instance.refinements if r.name == name), None)
     if r is None or t.loop is not None:
         return None
@@ -52,7 +53,7 @@ def broken_fairness(instance: Instance, name: str, t: Trace) -> str:
     r = next(r for r in instance.refinements if r.name == name)
     p = broken(instance, r, t.states[t.loop :])[0]
     when = "again and again" if p.strong and t.loop != len(t) else "from then on"
-    promised = f"{'strongly ' * p.strong}fair {way(r.abstract, Display(r.abstract), p)}"
+    promised = f"{'strongly ' * p.strong}fair {condition_text(r.abstract, Display(r.abstract), p)}"
     return f"{name} promises `{promised}`: that is possible {when}, and never happens."
 
 
@@ -99,7 +100,7 @@ def _unguarded(body: tuple[ir.Stmt, ...]) -> Iterator[ir.Stmt]:
 
 def _guard(explainer: Explainer, instance: Instance, action: Transition, state: State, chosen: dict[str, object]) -> str:
     """The first guard that forbids an action with these choices, and the values in it; empty if none does."""
-    body = tuple(_with(action.body, chosen))
+    body = tuple(_with_choices(action.body, chosen))
     for stop in run(body, {n: chosen[n] for n, _ in action.params}, World(instance, state)):
         if stop.kind == "blocked" and stop.statement is not None:
             text, values = stopped_at(explainer, stop.statement, stop)
@@ -107,7 +108,7 @@ def _guard(explainer: Explainer, instance: Instance, action: Transition, state: 
     return ""
 
 
-def _with(body: tuple[ir.Stmt, ...], chosen: dict[str, object]) -> Iterator[ir.Stmt]:
+def _with_choices(body: tuple[ir.Stmt, ...], chosen: dict[str, object]) -> Iterator[ir.Stmt]:
     """The statements with each `choose` fixed to its value in `chosen`."""
     for s in body:
         match s:
@@ -115,6 +116,6 @@ def _with(body: tuple[ir.Stmt, ...], chosen: dict[str, object]) -> Iterator[ir.S
                 yield ir.LetStmt(s.name, ir.Const(s.type, chosen[s.name]), span=s.span)
                 yield ir.Require(s.where, span=s.span)
             case ir.IfStmt():
-                yield replace(s, then=tuple(_with(s.then, chosen)), orelse=tuple(_with(s.orelse, chosen)))
+                yield replace(s, then=tuple(_with_choices(s.then, chosen)), orelse=tuple(_with_choices(s.orelse, chosen)))
             case _:
                 yield s

@@ -37,7 +37,7 @@ def name(number: int, q: Query, action: str | None, case: int | None) -> str:
     return "_".join(re.sub(r"\W+", "_", x) for x in parts if x) + ".smt2"
 
 
-def said(formulas: Iterable[Any]) -> tuple[list[str], str]:
+def as_text(formulas: Iterable[Any]) -> tuple[list[str], str]:
     """Formulas as text: the declarations, a line each, and the assertions."""
     solver = z3.Solver()
     solver.add(list(formulas))
@@ -47,8 +47,8 @@ def said(formulas: Iterable[Any]) -> tuple[list[str], str]:
 
 
 def script(title: str, asked: str, shared: tuple[list[str], str], formulas: Iterable[Any], status: str) -> str:
-    """One file.  shared: the common formulas, as `said` returns them.  status: Z3's answer: unsat, sat or unknown."""
-    declared, asserted = said(formulas)
+    """One file.  shared: the common formulas, as `as_text` returns them.  status: Z3's answer: unsat, sat or unknown."""
+    declared, asserted = as_text(formulas)
     known = set(shared[0])
     head = [f"; {title}", f"; {asked} unsat: it cannot be.", "(set-info :smt-lib-version 2.6)", "(set-logic ALL)"]
     body = [*shared[0], *(d for d in declared if d not in known), *(a for a in (shared[1], asserted) if a)]
@@ -61,9 +61,9 @@ Written = Callable[[Query], Iterable[tuple[list[Any], str]]]
 def files(
     title: str, asked: Sequence[Query], actions: Sequence[str], written: Written, shared: Iterable[Any] = ()
 ) -> dict[str, str]:
-    """A file for every case of every query, by name. `shared`: formulas of all files, which are converted to text only once, as
-    they may be large."""
-    always = said(shared)
+    """A file for every case of every query, by name.  `written(query)`: the formulas and Z3's answer for each case.  `shared`:
+    formulas of all files, which are converted to text only once, as they may be large."""
+    always = as_text(shared)
     found: dict[str, str] = {}
     for q in asked:
         action = None if q.action is None else actions[q.action]

@@ -134,9 +134,9 @@ def stopped_at(explainer: Explainer, s: ir.Stmt, stop: Stop) -> tuple[str, str]:
         return f"line {s.span.line}: it is not the next step", ", ".join(f"{n} = {v}" for n, v in places)
     reason = explainer.condition(s.cond, stop.env, stop.world)
     parts = list(reason.leaves())
-    told = ", and ".join(f"`{p.text}` is {'true' if p.truth else 'false'}" for p in parts)
+    text = ", and ".join(f"`{p.text}` is {'true' if p.truth else 'false'}" for p in parts)
     pairs = dict(pair for r in (reason, *parts) for pair in (*r.bindings, *r.values))
-    return f"line {line_name(s.span.line)}: {told}", ", ".join(f"{n} = {v}" for n, v in pairs.items())
+    return f"line {line_name(s.span.line)}: {text}", ", ".join(f"{n} = {v}" for n, v in pairs.items())
 
 
 def obstacle(explainer: Explainer, stop: Stop) -> str:

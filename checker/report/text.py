@@ -126,7 +126,7 @@ def big(n: float) -> str:
 
 @dataclass(frozen=True)
 class Scope:
-    """The options of a request that a verdict has to mention."""
+    """What a verdict has to mention beside the result.  deadlock: deadlocks were looked for.  total: the seconds taken."""
 
     deadlock: bool = True
     total: float = 0.0
@@ -214,11 +214,11 @@ def claim(instance: Instance, r: Result, scope: Scope) -> str:
         case Verdict.VIOLATED if r.trace is None:
             return f"{r.property} — {r.message or 'no reachable state is a witness'}: {_all_of(instance, r)}"
         case Verdict.VIOLATED:
-            return f"{r.property} — {_by(instance, r)}"
+            return f"{r.property} — {_counterexample_summary(instance, r)}"
         case Verdict.DEADLOCK:
-            return f"nothing can happen any more — {_by(instance, r)}"
+            return f"nothing can happen any more — {_counterexample_summary(instance, r)}"
         case Verdict.SPEC_FAULT:
-            return f"{r.message}{f' ({r.place})' if r.place else ''} — {_by(instance, r)}"
+            return f"{r.message}{f' ({r.place})' if r.place else ''} — {_counterexample_summary(instance, r)}"
     return unknown(instance, r)
 
 
@@ -230,7 +230,7 @@ def unknown(instance: Instance, r: Result) -> str:
     return f"stopped by {stopped}; nothing wrong in what was looked at: {_some_of(instance, r)}"
 
 
-def _by(instance: Instance, r: Result) -> str:
+def _counterexample_summary(instance: Instance, r: Result) -> str:
     if r.trace is not None and (r.property in endless.scope(instance) or r.trace.loop is not None):
         return endless.by(r.trace)
     if not r.trace:
@@ -332,7 +332,7 @@ def _cost(r: Result, scope: Scope) -> str:
 
 
 def found(r: Result, seen: str) -> Lines:
-    """The problem that a random walk found."""
+    """The problem that a random walk found.  seen: a summary of the walks."""
     what = r.property or r.message or "nothing can happen any more"
     where = f" ({r.place})" if r.place else ""
     head = Text.assemble(
@@ -379,7 +379,7 @@ def switched_off(instance: Instance, r: Result) -> Lines:
 
 
 def witnesses(r: Result) -> Lines:
-    """The first witness of each `reachable` property."""
+    """After how many steps each `reachable` property was first reached; nothing if the check found a problem."""
     if r.verdict in (Verdict.HOLDS, Verdict.UNKNOWN):
         return [Text(f"  {n} first reached after {count(d, 'step')}") for n, d in r.witnesses.items()]
     return []
@@ -401,9 +401,9 @@ def trace(instance: Instance, t: Trace, head: str | None = None, watched: Watche
         lines += [Text("again and again", BOLD)] if t.loop == n - 1 else []
         lines.append(Text.assemble((f"{n:>{width}}  ", DIM), (d.label(step, before), BOLD)))
         pad = " " * (width + 4)
-        told = step.kind in ("loss", "duplication") or (step.kind == "byzantine" and instance.network == "set")
-        lines += [Text.assemble(pad, ("sends ", DIM), m) for m in d.all_sent(step.sent)] if not told else []
-        lines += changed(d, before, step.state, pad) if not told else []
+        in_label = step.kind in ("loss", "duplication") or (step.kind == "byzantine" and instance.network == "set")
+        lines += [Text.assemble(pad, ("sends ", DIM), m) for m in d.all_sent(step.sent)] if not in_label else []
+        lines += changed(d, before, step.state, pad) if not in_label else []
         for c in watched.changes(before, step.state) if watched else ():
             lines.append(Text.assemble(pad, c.path, (": ", DIM), c.old, (" → ", DIM), (c.new, WATCHED)))
         before = step.state
@@ -475,8 +475,8 @@ def _reason(r: Reason, pad: str, line: int | None) -> Iterator[Text]:
     word = ("true", GOOD) if r.truth else ("false", BAD)
     values = ", ".join(f"{n} = {v}" for n, v in r.values)
     bindings = ", ".join(f"{n} = {v}" for n, v in r.bindings)
-    told = (f" for {bindings}" if bindings else "") + (f", as {values}" if values else "") + (":" if r.parts else "")
-    yield Text.assemble(pad, (r.text, "" if pad else BOLD), (where, DIM), (" is ", DIM), word, told)
+    details = (f" for {bindings}" if bindings else "") + (f", as {values}" if values else "") + (":" if r.parts else "")
+    yield Text.assemble(pad, (r.text, "" if pad else BOLD), (where, DIM), (" is ", DIM), word, details)
     for part in r.parts:
         yield from _reason(part, pad + "    ", r.line or line)
 

@@ -66,7 +66,7 @@ class EnumDecl(Decl):
 
 @dataclass(slots=True)
 class Field(Node):
-    """name: type, of records, messages, actions and definitions"""
+    """`name: type`: a field of a record or message, or a parameter of an action or definition."""
 
     name: Ident
     type: TypeExpr
@@ -109,7 +109,8 @@ class AssumeDecl(Decl):
 
 @dataclass(slots=True)
 class VarDecl(Decl):
-    """kind: "var" | "durable" | "ghost"; choice: `in` instead of `=`, then maybe `where`"""
+    """kind: "var", "durable", "ghost", or "param" for a parameter whose type is a sort.  choice: the initial value is chosen from
+    a set (`in` instead of `=`), perhaps under the condition `where`."""
 
     kind: str
     name: Ident
@@ -121,7 +122,7 @@ class VarDecl(Decl):
 
 @dataclass(slots=True)
 class DefDecl(Decl):
-    """`params` None: no brackets"""
+    """`params` is None if the name has no brackets after it."""
 
     name: Ident
     params: list[Field] | None
@@ -171,7 +172,7 @@ class Restart(Decl):
 
 @dataclass(slots=True)
 class StepsDecl(Decl):
-    """Steps in order.  `name`: the variable that says which is next."""
+    """Steps in order.  `name`: the program counter, the variable that says which step is next."""
 
     name: Ident
     params: list[Field] | None
@@ -236,8 +237,8 @@ class PropertyDecl(Decl):
 
 @dataclass(slots=True)
 class LivenessDecl(Decl):
-    """kind: "eventually" | "eventually always" | "always eventually" (of `first`) | "leads_to" | "leads_to always" (from `first`
-    to `then`), for each value of the binders"""
+    """A property for each value of the binders.  kind: "eventually", "eventually always" or "always eventually", which apply to
+    `first`; or "leads_to" or "leads_to always", which lead from `first` to `then`."""
 
     name: Ident
     binders: list[Binder]
@@ -293,7 +294,7 @@ class ImportDecl(Decl):
 
 
 def stem(path: str) -> str:
-    """The name of a spec, without its folder."""
+    """The name of a spec: its file name without the ending, and with `_` for each character that a name cannot have."""
     return re.sub(r"\W", "_", PurePosixPath(path.replace("\\", "/")).stem)
 
 

@@ -30,7 +30,7 @@ PRECEDENCE: dict[str, int] = {
 }
 COMPARISONS = frozenset(op for op, level in PRECEDENCE.items() if level == PRECEDENCE["=="])
 
-# The keywords that can begin an expression or a type, and the infix operators that are words.
+# The keywords of expressions and types.
 WORDS = words(
     "and or not in implies if elif else for forall exists true false none self sent with subset set seq bag map bool int"
 )
@@ -231,7 +231,7 @@ class Listing(Expr):
 
 @dataclass(slots=True)
 class Sent(Expr):
-    """sent M(a, _) to p from q; `args` None: no brackets"""
+    """sent M(a, _) to p from q; `args` is None if there are no brackets"""
 
     message: Ident
     args: list[Expr] | None

@@ -49,6 +49,8 @@ class ViewItem(Item):
 
 @dataclass(slots=True)
 class CountItem(Item):
+    """An expected count, such as `states 288`.  `witness`: the other tool that computed it."""
+
     what: Ident
     number: int
     witness: str | None

@@ -91,7 +91,7 @@ class AnySize:
     # the solver
 
     def _formulas(self, case: list[F], given: list[Clause]) -> tuple[list[Any], dict[Any, Clause]]:
-        """The assertions, and a literal for each clause."""
+        """The assertions, and the clauses by the assumption literal that enables each."""
         asserted = [skolem(f.pos) for f in case]
         asserted[-1:] = [deepen(f, constants(asserted)) for f in asserted[-1:]]
         names = {z3.Bool(f"given {i}"): c for i, c in enumerate(given)}
@@ -100,18 +100,18 @@ class AnySize:
 
     def _case(self, case: list[F], given: list[Clause]) -> frozenset[Clause] | None:
         """The clauses in the unsat core; None if there is a counterexample.  Raises Undecided if the solver finds neither."""
-        some, names = self._formulas(case, given)
-        core = self._proved(some, names)
+        assertions, names = self._formulas(case, given)
+        core = self._proved(assertions, names)
         if core is None:
-            self._model = self._small([*some, *self.encoded.everywhere], list(names)) or self._model
+            self._model = self._small_model([*assertions, *self.encoded.everywhere], list(names)) or self._model
             if self._model is None:
                 raise Undecided
         return core
 
-    def _proved(self, some: list[Any], names: dict[Any, Clause], timeout: float = TIMEOUT) -> frozenset[Clause] | None:
+    def _proved(self, assertions: list[Any], names: dict[Any, Clause], timeout: float = TIMEOUT) -> frozenset[Clause] | None:
         """The clauses in the unsatisfiable core; None if it is not proved."""
         self._model = None
-        for formulas in (some, [*some, *self.encoded.everywhere]):
+        for formulas in (assertions, [*assertions, *self.encoded.everywhere]):
             answer, found = self._check(formulas, list(names), timeout)
             if answer == z3.unsat:
                 core = {x.get_id() for x in found}
@@ -129,8 +129,8 @@ class AnySize:
         answer = check(solver, min(left, timeout), *names, end=self.end)
         return answer, solver.model() if answer == z3.sat else solver.unsat_core() if answer == z3.unsat else None
 
-    def _small(self, formulas: list[Any], names: list[Any]) -> Any:
-        """A small model."""
+    def _small_model(self, formulas: list[Any], names: list[Any]) -> Any:
+        """A model in which no sort has more elements than one of SIZES; None if none is found."""
         for n in SIZES:
             few = [self._at_most_elements(s, n) for s in self.sorts()]
             answer, model = self._check([*formulas, *few], names)
@@ -139,7 +139,7 @@ class AnySize:
         return None
 
     def sorts(self) -> list[Any]:
-        """The sorts without a size."""
+        """The uninterpreted sorts of the encoding."""
         w = self.encoded.w
         own = [w.sort(Sort(n)) for n in self.encoded.model.sorts]
         return [*own, *(s for _, s in w.ordered.values()), *(w.quorum(n)[0] for n in w.quorums)]
@@ -179,7 +179,8 @@ class AnySize:
     # counterexamples
 
     def bad(self) -> tuple[Tables, list[Bits]]:
-        """The last model.  Raises Undecided if it has whole numbers, whose elements cannot be listed."""
+        """The last counterexample, and the truth table of each atom in it.  Raises Undecided if the encoding uses integers, as
+        they cannot be listed."""
         if self.encoded.numbers:
             raise Undecided
         structure = Structure(self)

@@ -77,7 +77,7 @@ class Atoms:
         self.atoms = self._read([renamed(p, bound) for p in Vocabulary(model, byzantine).atoms()])
 
     def names(self, base: str) -> Iterator[str]:
-        """Unused names that start with this one."""
+        """Unused names: the letters from `base` on, in cyclic order, then the same with a number."""
         letters = "abcdefghijklmnopqrstuvwxyz"
         start = letters.index(base) if base in letters else 0
         for round_ in ["", *map(str, range(2, 100))]:
@@ -87,12 +87,12 @@ class Atoms:
                     yield name
 
     def _read(self, patterns: list[Pattern]) -> list[Atom]:
-        """The expressions of the texts, without those that have errors."""
+        """The atoms for the patterns that type check."""
         source = self.model.source
         first = source.text.count("\n") + 2
         names = [f"slot_{i}" for i in range(9)]
         while patterns:
-            lines = [f"lemma atom_{i}: {_over(p, names)}" for i, p in enumerate(patterns)]
+            lines = [f"lemma atom_{i}: {_quantified(p, names)}" for i, p in enumerate(patterns)]
             try:
                 model = load_model(Source(source.name, "\n".join([source.text, *lines, ""])))
             except SpecErrors as wrong:
@@ -136,7 +136,7 @@ def renamed(p: Pattern, names: dict[str, str]) -> Pattern:
     return replace(p, text=re.sub(r"\b[xq]\b", lambda m: names[m[0]], p.text)) if "(exists q" in p.text else p
 
 
-def _over(p: Pattern, names: list[str]) -> str:
+def _quantified(p: Pattern, names: list[str]) -> str:
     heads = ", ".join(f"{n}: {t}" for n, t in zip(names, p.slots, strict=False))
     body = p.filled(names)
     return f"forall {heads}. {body}" if heads else body

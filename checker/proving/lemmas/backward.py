@@ -2,7 +2,8 @@
 
 A counterexample to a query needs a lemma that excludes its first state: a short clause that is false there, and true in all
 reachable states.  The lemma must then be proved in the same way.  A clause that cannot be proved is banned, and the queries that
-used it are repeated.  Invariant: if every query is decided, a banned clause is in no proof from the remaining clauses.
+used it are repeated.  Invariant: as long as the solver decides every query, no proof from the remaining clauses can use a banned
+one, so banning loses no proof.
 
 An Oracle answers the queries: for one instance (bounded.py), or for any size (anysize.py).
 """
@@ -60,12 +61,12 @@ def named(t: Target, part: str, actions: list[str]) -> Asked:
 
 
 class Oracle(Protocol):
-    """Answers queries.  A clause has a part for every action (by name)."""
+    """Answers queries.  The proof of a clause is split into parts: one for each action, which has the action's name."""
 
     end: float
 
     def goals(self) -> list[Query]:
-        """The final goals."""
+        """The queries of the plan that the lemmas must help to prove."""
 
     def parts(self, t: Target) -> list[str]:
         """The parts of a target, each a query of its own."""
@@ -77,7 +78,8 @@ class Oracle(Protocol):
         """The clauses that the proof used; None: there is a counterexample.  Raises Late, Undecided."""
 
     def bad(self) -> tuple[Tables, list[Bits]]:
-        """The first state of the last counterexample, and maybe of others to the same query."""
+        """The truth tables of the atoms in the first state of the last counterexample, and maybe in those of earlier
+        counterexamples to the same query; and the Tables that builds rows from them."""
 
 
 @dataclass
@@ -171,7 +173,7 @@ class Backward:
         return core is not None
 
     def needed(self) -> Needed:
-        """The clauses that were needed, as hints."""
+        """The clauses that each query needed, as `hints` for a later search."""
         return {self.oracle.asked(t, part): core for (t, part), core in self.proved.items()}
 
     def _excluding_clause(self) -> Clause | None:

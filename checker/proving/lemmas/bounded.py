@@ -74,10 +74,10 @@ class Bounded:
             t = Target(query=self.induction.plan.implied(name, frozenset(q or "" for _, q, _, _ in found)))
             core = self.ask(t, "", clauses)
             if core is not None:
-                found[self.asked(t, "")] = self._least(t, core)
+                found[self.asked(t, "")] = self._minimal_core(t, core)
         return found
 
-    def _least(self, t: Target, core: frozenset[Clause]) -> frozenset[Clause]:
+    def _minimal_core(self, t: Target, core: frozenset[Clause]) -> frozenset[Clause]:
         """A minimal subset of the clauses that suffices."""
         for c in sorted(core, key=lambda c: c.key):
             fewer = self.ask(t, "", [x for x in core if x != c]) if c in core else None

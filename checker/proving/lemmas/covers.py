@@ -20,12 +20,12 @@ class Rows:
     """A growing Boolean matrix, also kept as packed rows and as one bit mask for each column."""
 
     def __init__(self, rows: Bits) -> None:
-        self._add(rows)
+        self._set_rows(rows)
 
     def add(self, more: Bits) -> None:
-        self._add(np.concatenate([self.rows, more]))
+        self._set_rows(np.concatenate([self.rows, more]))
 
-    def _add(self, rows: Bits) -> None:
+    def _set_rows(self, rows: Bits) -> None:
         self.rows, self.packed = rows, packed(rows)
         self.all = (1 << len(rows)) - 1
         self._columns: list[int] | None = None
@@ -74,29 +74,29 @@ class Covers:
             self._masks.append(bits(self.counts == self.levels[len(self._masks)]))
         return self._masks[k]
 
-    def within(self, most: int, budget: int) -> Iterator[tuple[int, ...]]:
-        """The covers with at most `most` columns and a cost of at most `budget`."""
+    def within(self, max_columns: int, budget: int) -> Iterator[tuple[int, ...]]:
+        """The covers with at most `max_columns` columns and a cost of at most `budget`."""
         if self.possible:
-            yield from self._grow(self.reached.all, (), most, budget, frozenset())
+            yield from self._grow(self.reached.all, (), max_columns, budget, frozenset())
 
     def _grow(
-        self, left: int, chosen: tuple[int, ...], most: int, budget: int, without: frozenset[int]
+        self, uncovered: int, chosen: tuple[int, ...], max_columns: int, budget: int, excluded: frozenset[int]
     ) -> Iterator[tuple[int, ...]]:
-        if not left:
+        if not uncovered:
             yield chosen
             return
-        if not most or budget < 1:
+        if not max_columns or budget < 1:
             return
-        for c in np.flatnonzero(self.reached.rows[self._hardest(left)] != self.bad).tolist():
-            if c not in without and self.weights[c] <= budget:
-                rest = left & ~self.columns[c]
-                if not rest or most > 1:
-                    yield from self._grow(rest, (*chosen, c), most - 1, budget - self.weights[c], without)
-                without = without | {c}
+        for c in np.flatnonzero(self.reached.rows[self._hardest(uncovered)] != self.bad).tolist():
+            if c not in excluded and self.weights[c] <= budget:
+                rest = uncovered & ~self.columns[c]
+                if not rest or max_columns > 1:
+                    yield from self._grow(rest, (*chosen, c), max_columns - 1, budget - self.weights[c], excluded)
+                excluded = excluded | {c}
 
-    def _hardest(self, left: int) -> int:
-        """The row among `left` that differs from the bad one in the fewest columns."""
-        here = next(x for k in range(len(self.levels)) if (x := left & self._mask(k)))
+    def _hardest(self, uncovered: int) -> int:
+        """The row among `uncovered` that differs from the bad one in the fewest columns."""
+        here = next(x for k in range(len(self.levels)) if (x := uncovered & self._mask(k)))
         return (here & -here).bit_length() - 1
 
 

@@ -27,7 +27,7 @@ from spectrace.checker.engines.smt.timeouts import Budget
 from spectrace.checker.engines.smt.unbounded.induction import Unbounded
 from spectrace.checker.errors import BindError
 from spectrace.checker.language.load import load_model
-from spectrace.checker.proving.induction import Proof, Settings, compiled, prove
+from spectrace.checker.proving.induction import Proof, Settings, precompile, prove
 from spectrace.checker.proving.lemmas.anysize import AnySize, within_epr
 from spectrace.checker.proving.lemmas.atoms import Atom, Atoms, Clause
 from spectrace.checker.proving.lemmas.backward import Backward, Statistics
@@ -73,7 +73,7 @@ class Finder:
         self.settings = replace(self.settings, end=self.end)
         self.model: Model = self.instance.model
         self.samples: list[tuple[Instance, list[State]]] = []
-        self.fine = True
+        self.no_violation = True
         self.names: dict[str, Clause] = {}
         self.encoded: Unbounded | None = None
         self.wrong: set[Clause] = set()  # lemmas that fail at other sizes
@@ -94,7 +94,7 @@ class Finder:
 
     def _search(self) -> str | None:
         """Returns the reason why there is no proof, or None if one was found."""
-        where = self._first()
+        where = self._main_instance()
         if where is None:
             return "what is to be proved is false at small sizes, or too large to be explored"
         self._sample_other_sizes(where)
@@ -102,7 +102,7 @@ class Finder:
         self.words.atoms = self._encodable(self.words) if self.unbounded else self.words.atoms
         why: str | None = None
         while where is not None:
-            why = self._at(where)
+            why = self._search_at(where)
             if why is None or not self.unbounded:
                 return why
             where = self._larger(where)
@@ -112,8 +112,9 @@ class Finder:
         faults = self.model.instances[self.instance.name].faults if self.instance.name in self.model.instances else ()
         return [f.target for f in faults if f.kind == "byzantine" and f.target]
 
-    def _at(self, where: Instance) -> str | None:
-        """Finds lemmas that prove this instance; for an unbounded proof, then adds those that other sizes need."""
+    def _search_at(self, where: Instance) -> str | None:
+        """Finds lemmas that prove this instance; for an unbounded proof, then adds those that other sizes need.  Returns the
+        reason why there is no proof, or None."""
         judges = [(self._judge(i), states) for i, states in self.samples]
         tried = self.found.tried
         tried.atoms = len(self.words.atoms)
@@ -132,7 +133,7 @@ class Finder:
                 break
         if clauses is None:
             return "there is a counterexample to induction that no such lemma excludes"
-        self._name(clauses)
+        self._name_lemmas(clauses)
         if self.unbounded:
             assert self.encoded
             hints = search.needed() | oracle.implied(clauses)
@@ -141,7 +142,7 @@ class Finder:
             self.wrong |= pool.banned
             if clauses is None:
                 return "what was found is not enough for other sizes"
-            self._name(clauses)
+            self._name_lemmas(clauses)
         proof = self._proof(search)
         self.found.proof = proof if proof.verdict is Verdict.HOLDS else None
         return None if self.found.proof else "with what was found the proof does not go through"
@@ -150,19 +151,19 @@ class Finder:
         left(self.end)
         return Judge(instance, self.words.atoms)
 
-    def _name(self, clauses: list[Clause]) -> None:
-        self.names = dict(zip(self._fresh(), clauses, strict=False))
+    def _name_lemmas(self, clauses: list[Clause]) -> None:
+        self.names = dict(zip(self._lemma_names(), clauses, strict=False))
         self.found.lemmas = [f"lemma {n}: {self.words.text(c)}" for n, c in self.names.items()]
 
     # instances
 
-    def _first(self) -> Instance | None:
-        """The largest instance that can be explored completely, in which lemmas are searched for.  Adds its states to the
-        samples."""
+    def _main_instance(self) -> Instance | None:
+        """The instance in which lemmas are searched for: the first of `_descending` that can be explored completely.  Adds its
+        states to the samples.  None if there is none, or if a property is violated."""
         for small in self._descending():
             if self._sample(small, MAX_STATES):
                 return small
-            if not self.fine:
+            if not self.no_violation:
                 return None
         return None
 
@@ -177,21 +178,21 @@ class Finder:
         sizes = {n: where.sizes[n] for n in self._open_sizes()}
         rows = sorted(product((1, 0), repeat=len(sizes)), key=lambda r: (-sum(r), r))[:-1]
         for row in rows:
-            other = self._bound({n: v + d for (n, v), d in zip(sizes.items(), row, strict=True)})
+            other = self._instance_at({n: v + d for (n, v), d in zip(sizes.items(), row, strict=True)})
             if other is not None and self._sample(other, MAX_STATES):
                 return other
         return None
 
     def _sample(self, instance: Instance, most: int) -> bool:
-        """Adds up to `most` states of an instance to the samples.  True if these are all its states and none violates a
-        property."""
+        """Explores up to `most` states of an instance.  True if these are all its states and none violates a property; then they
+        are added to the samples.  With the limit MAX_OTHER_STATES, an incomplete set without violations is added too."""
         left(self.end)
-        states, fine, whole = explored(instance, self.settings, most, min(EXPLORE_SECONDS, left(self.end)))
-        self.fine = self.fine and fine
-        if fine and states and (whole or most == MAX_OTHER_STATES):
+        states, no_violation, whole = explored(instance, self.settings, most, min(EXPLORE_SECONDS, left(self.end)))
+        self.no_violation = self.no_violation and no_violation
+        if no_violation and states and (whole or most == MAX_OTHER_STATES):
             self.samples.append((instance, states))
             self.found.tried.states += len(states)
-        return fine and whole and bool(states)
+        return no_violation and whole and bool(states)
 
     def _open_sizes(self) -> list[str]:
         """The names of the sorts and integer parameters."""
@@ -204,7 +205,7 @@ class Finder:
         if self.unbounded:
             sizes = {n: min(v, most[n]) for n, v in sizes.items()}
         while True:
-            if (i := self._bound(sizes)) is not None:
+            if (i := self._instance_at(sizes)) is not None:
                 yield i
             large = max(sizes, key=lambda n: sizes[n], default=None)
             if large is None or sizes[large] <= 1:
@@ -219,10 +220,10 @@ class Finder:
         least = dict.fromkeys(sizes, 1)
         wide = [{**least, q.sort: QUORUM_IDENTITIES} for q in self.model.quorums.values()]
         for other in [least, *tried, *wide]:
-            if (i := self._bound(other)) is not None:
+            if (i := self._instance_at(other)) is not None:
                 yield i
 
-    def _bound(self, sizes: dict[str, Any]) -> Instance | None:
+    def _instance_at(self, sizes: dict[str, Any]) -> Instance | None:
         if all(self.instance.sizes[n] == v for n, v in sizes.items()):
             return self.instance
         fixed = {n: v for n, v in self.instance.sizes.items() if isinstance(self._type(n), Bool | Enum)}
@@ -236,7 +237,7 @@ class Finder:
         return d.type if d else None
 
     def _encodable(self, words: Atoms) -> list[Atom]:
-        """The atoms that can be encoded for any size, restricted to their harmless polarities."""
+        """The atoms that can be encoded for any size, restricted to the polarities that stay within EPR."""
         from spectrace.checker.proving.any_size import prepare
 
         _, self.encoded = prepare(self.instance, self.settings)
@@ -245,7 +246,7 @@ class Finder:
 
     # the proof
 
-    def _fresh(self) -> Iterator[str]:
+    def _lemma_names(self) -> Iterator[str]:
         taken = {x.name for x in self.model.properties} | set(self.model.defs) | set(self.model.vars)
         yield from (n for i in range(1, 1000) if (n := f"Found{i}") not in taken)
 
@@ -256,9 +257,9 @@ class Finder:
         instance = bind(model, self.instance.name, {**self.instance.sizes})
         if not self.unbounded:
             return prove(instance, self.settings)
-        return self._any(instance, search)
+        return self._proof_for_any_size(instance, search)
 
-    def _any(self, instance: Instance, search: Backward) -> Proof:
+    def _proof_for_any_size(self, instance: Instance, search: Backward) -> Proof:
         """The proof for any size.  Each query is first tried with only the lemmas that it needed during the search."""
         from spectrace.checker.proving.any_size import prepare
 
@@ -309,11 +310,11 @@ def explored(instance: Instance, settings: Settings, most: int, seconds: float) 
     from spectrace.checker.sizing.exploring import explore_with
 
     try:
-        compiled(instance, settings)
+        precompile(instance, settings)
         limits = Limits(max_states=most, time_limit=seconds)
         with explore_with(instance, limits, settings.deadlock) as (search, result):
-            fine = result.verdict in (Verdict.HOLDS, Verdict.UNKNOWN) or result.trace is None
-            return list(search.states()), fine, result.stopped_by is None
+            no_violation = result.verdict in (Verdict.HOLDS, Verdict.UNKNOWN) or result.trace is None
+            return list(search.states()), no_violation, result.stopped_by is None
     except Unable:
         return [], True, False
 

@@ -25,7 +25,7 @@ class Pool:
     """The clauses that hold in all reachable states.
 
     Only some rows of reachable states are stored.  A clause that they satisfy is then checked in all states, and rows that
-    violate it are added."""
+    violate it are added.  `variables`, `size`: the most variables and literals that a clause may have."""
 
     def __init__(
         self, words: Atoms, samples: list[tuple[Judge, list[State]]], variables: int, size: int, wide: bool = False
@@ -38,7 +38,7 @@ class Pool:
         self._rows: dict[Grid, Rows] = {}
         self.banned: set[Clause] = set()
         self._holds: set[Clause] = set()
-        self.most = size * 2 + variables  # the highest cost of a clause
+        self.max_cost = size * 2 + variables  # of a clause
 
     def rows(self, grid: Grid) -> Rows:
         """The stored rows of reachable states."""
@@ -59,16 +59,16 @@ class Pool:
             self._holds.add(c)
         return not len(found)
 
-    def against(self, judge: Tables, tables: list[Bits], late: Callable[[], None]) -> Clause | None:
+    def against(self, judge: Tables, tables: list[Bits], check_time: Callable[[], None]) -> Clause | None:
         """The cheapest clause that holds in the reachable states and excludes the first state of the tables.  Ties go to the
         clause that excludes most of the other states."""
-        looks = [ClauseSearch(self, judge, tables, grid) for grid in self.grids]
-        for cost in range(1, self.most + 1):
+        searches = [ClauseSearch(self, judge, tables, grid) for grid in self.grids]
+        for cost in range(1, self.max_cost + 1):
             found: dict[Clause, int] = {}
-            for look in looks:
-                late()
-                if cost > len(look.grid.types):
-                    look.within(cost - len(look.grid.types), found)
+            for search in searches:
+                check_time()
+                if cost > len(search.grid.types):
+                    search.within(cost - len(search.grid.types), found)
             if found:
                 return min(found, key=lambda c: (-found[c], self.weight(c), c.key))
         return None
@@ -78,9 +78,9 @@ class Pool:
         return sum(self.words.atoms[a].pattern.cost for a, _, _ in c.literals)
 
     def literal_cost(self, atom: int, sign: bool) -> int:
-        """The cost of a literal; above the limit for clauses if its polarity is forbidden."""
+        """The cost of a literal.  If its polarity is forbidden, it costs more than any clause may."""
         a = self.words.atoms[atom]
-        return max(1, a.pattern.cost) if a.signs[sign] else self.most + 1
+        return max(1, a.pattern.cost) if a.signs[sign] else self.max_cost + 1
 
 
 class ClauseSearch:

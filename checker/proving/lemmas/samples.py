@@ -28,15 +28,15 @@ from spectrace.checker.engines.python.source import Writer
 from spectrace.checker.proving.lemmas.atoms import Atom
 
 Bits = NDArray[np.bool_]
-MAX_CELLS = 1 << 25  # of a block of rows
+MAX_CELLS = 1 << 25  # cells in a block of rows that is built at once
 MAX_CHOICES = 4096  # assignments of the variables of an atom or a clause
 MAX_VIOLATING = 16  # violating rows that are collected for a false clause
 
 
 @dataclass(frozen=True)
 class Grid:
-    """The literals over variables of these types.  `ordered`: variables of one type take only ascending values; other assignments
-    are the same up to renaming."""
+    """The literals over variables of these types.  `wanted`: each literal as an atom and the variables in its slots.  `ordered`:
+    variables of one type take only ascending values; other assignments are the same up to renaming."""
 
     types: tuple[str, ...]
     wanted: tuple[tuple[int, tuple[int, ...]], ...]
@@ -49,7 +49,7 @@ class Tables:
 
     def __init__(self, atoms: list[Atom]) -> None:
         self.atoms = atoms
-        self.domains: list[list[list[Value]]] = []  # of each atom, of each slot
+        self.domains: list[list[list[Value]]] = []  # domains[atom][slot]: the values of that slot
         self._indexes: dict[Grid, NDArray[np.int64]] = {}
 
     def rows(self, tables: list[Bits], grid: Grid) -> Bits:
@@ -105,7 +105,8 @@ class Tables:
 
 
 class Judge(Tables):
-    """The atoms as functions over the states of one instance.  `exprs[i]`: atom i in this instance; None: it is partial."""
+    """The atoms as functions over the states of one instance.  `exprs[i]`: atom i in this instance; None if it may have
+    no value, or is too large."""
 
     def __init__(self, instance: Instance, atoms: list[Atom]) -> None:
         super().__init__(atoms)
@@ -129,7 +130,7 @@ class Judge(Tables):
         self.functions: list[Callable[..., bool]] = [space.get(f"atom_{i}", _never) for i in range(len(atoms))]
 
     def _total(self, a: Atom, types: dict[str, Type]) -> Expr | None:
-        """The atom in this instance, if it always has a value."""
+        """The atom in this instance; None if it may have no value, or its slots have more than MAX_CHOICES assignments."""
         e = expression(self.instance, a.expr, types)
         few = prod(card(t) for t in types.values()) <= MAX_CHOICES
         return e if few and not self.low.checks(e) else None

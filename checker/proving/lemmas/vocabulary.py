@@ -18,13 +18,13 @@ from spectrace.checker.core.tree import Tree
 from spectrace.checker.source import Span
 
 MAX_ATOMS = 400
-MAX_PATTERNS = 24  # of one message
-MAX_ENUM_KEYS = 4  # members of an enum that are each tried as a key
+MAX_PATTERNS = 24  # `sent` atoms for one kind of message
+MAX_ENUM_KEYS = 4  # in a map over an enum with at most so many members, each is tried as a key
 
 
 @dataclass(frozen=True)
 class Pattern:
-    """A text with typed slots.  cost: its length."""
+    """A text with typed slots.  cost: a measure of its complexity; cheaper atoms are preferred."""
 
     text: str
     slots: tuple[str, ...] = ()
@@ -55,12 +55,12 @@ def written(t: types.Type) -> str | None:
         case types.Int(_, _, str(name)):
             return name
         case types.Int(lo, hi, None) if lo is not None and hi is not None:
-            low, high = _number(lo), _number(hi)
+            low, high = _bound_text(lo), _bound_text(hi)
             return f"{low}..{high}" if low and high else None
     return None
 
 
-def _number(b: int | Tree) -> str | None:
+def _bound_text(b: int | Tree) -> str | None:
     """A bound, as text."""
     match b:
         case int() | ir.Const(value=int()):
@@ -70,7 +70,7 @@ def _number(b: int | Tree) -> str | None:
         case ir.Size(sort=sort):
             return f"len({sort})"
         case ir.Apply(op=("add" | "sub" | "mul") as op, args=(x, y)):
-            left, right = _number(x), _number(y)
+            left, right = _bound_text(x), _bound_text(y)
             simple = op != "mul" and isinstance(y, ir.Const | ir.Param | ir.Size)
             return f"{left} {'+' if op == 'add' else '-'} {right}" if simple and left and right else None
     return None
@@ -140,11 +140,11 @@ class Vocabulary:
 
     def _slot_types(self) -> Iterator[types.Type]:
         for t in self._terms():
-            yield from _inside(t.type)
+            yield from _scalar_types(t.type)
         for v in self.model.vars.values():
-            yield from _inside(v.type)
+            yield from _scalar_types(v.type)
         for m in self.model.messages.values():
-            yield from _inside(m.payload)
+            yield from _scalar_types(m.payload)
         for q in self.model.quorums.values():
             yield types.Sort(q.sort)
 
@@ -154,10 +154,10 @@ class Vocabulary:
             case types.Bool():
                 yield Pattern(t.text, t.slots, t.cost + 1)
             case types.Option():
-                yield self._said(t, "== none")
+                yield self._followed_by(t, "== none")
                 yield from self._equal(t, t.type.elem)
             case types.Set(e) | types.Seq(e) | types.BagOf(e):
-                yield self._said(t, "== []" if isinstance(t.type, types.Seq) else "== {}")
+                yield self._followed_by(t, "== []" if isinstance(t.type, types.Seq) else "== {}")
                 for x in self._values(e):
                     yield _joined(x, " in ", t, 1)
                 yield from self._whole(t, e)
@@ -167,10 +167,10 @@ class Vocabulary:
     def _whole(self, t: Term, e: types.Type) -> Iterator[Pattern]:
         """The atoms that a set is its whole type, or is a quorum."""
         if isinstance(t.type, types.Set) and (name := written(e)):
-            yield self._said(t, f"== {name}")
+            yield self._followed_by(t, f"== {name}")
             for q in self.model.quorums.values():
                 if isinstance(e, types.Sort) and q.sort == e.name:
-                    yield self._said(t, f"in {q.name}")
+                    yield self._followed_by(t, f"in {q.name}")
 
     def _equal(self, t: Term, e: types.Type) -> Iterator[Pattern]:
         """Comparisons of a term of type e (or an option of e) with each candidate value."""
@@ -180,7 +180,7 @@ class Vocabulary:
         if isinstance(e, types.Int) and (name := written(e)):
             yield _joined(t, " < ", Pattern("$0", (name,)), 1)
             if isinstance(e.lo, int) and not isinstance(t.type, types.Option):
-                yield self._said(t, f"== {e.lo}")
+                yield self._followed_by(t, f"== {e.lo}")
 
     def _values(self, t: types.Type) -> Iterator[Pattern]:
         """Values to compare with: enum members, a slot, or records and tuples of these."""
@@ -200,7 +200,7 @@ class Vocabulary:
                 if kind := written(t):
                     yield Pattern("$0", (kind,), 0)
 
-    def _said(self, t: Term, what: str) -> Pattern:
+    def _followed_by(self, t: Term, what: str) -> Pattern:
         return Pattern(f"{t.text} {what}", t.slots, t.cost + 1)
 
     def _pairs(self, terms: list[Term]) -> Iterator[Pattern]:
@@ -326,19 +326,19 @@ def _slice(model: Model, span: Span) -> str:
     return " ".join(x.partition("#")[0].strip() for x in lines)
 
 
-def _inside(t: types.Type) -> Iterator[types.Type]:
+def _scalar_types(t: types.Type) -> Iterator[types.Type]:
     """The scalar types that occur in a type, as keys or values."""
     match t:
         case types.MapOf(k, e):
-            yield from (*_inside(k), *_inside(e))
+            yield from (*_scalar_types(k), *_scalar_types(e))
         case types.Option(e) | types.Set(e) | types.Seq(e) | types.BagOf(e):
-            yield from _inside(e)
+            yield from _scalar_types(e)
         case types.Record(_, fs):
             for _, e in fs:
-                yield from _inside(e)
+                yield from _scalar_types(e)
         case types.Tuple(es):
             for e in es:
-                yield from _inside(e)
+                yield from _scalar_types(e)
         case types.Sort() | types.Int() | types.Enum():
             yield t
 

@@ -52,7 +52,7 @@ class Behaviour:
 
     title: the spec or file.  claim: the verdict in one line; facts: further lines about it.  owners: the process, or kind of
     process, of each variable.  first: the initial values.  loop: the step after which the cycle starts.  why: the explanation of
-    the violation.
+    the violation.  wrong: the picture shows a violation.  begin: the label of the first state.
     """
 
     title: str
@@ -114,8 +114,8 @@ def _arrows(steps: list[Event]) -> Iterable[Arrow]:
                 yield Arrow(text, e.process, receiver, n, None, "open")
 
 
-def of_trace(instance: Instance, t: Trace, **told: Any) -> Behaviour:
-    """The picture of a behaviour."""
+def of_trace(instance: Instance, t: Trace, **fields: Any) -> Behaviour:
+    """The picture of a behaviour.  fields: other fields of the Behaviour."""
     t = unnamed(t)
     display, states = Display(instance), t.states
     steps = [
@@ -131,15 +131,15 @@ def of_trace(instance: Instance, t: Trace, **told: Any) -> Behaviour:
         processes=display.processes(),
         owners=display.owners(),
         first=display.cells(t.initial),
-        steps=marked(steps, told),
+        steps=marked(steps, fields),
         loop=t.loop,
-        **told,
+        **fields,
     )
 
 
-def marked(steps: list[DrawnStep], told: dict[str, Any]) -> list[DrawnStep]:
+def marked(steps: list[DrawnStep], fields: dict[str, Any]) -> list[DrawnStep]:
     """The steps, with the last one marked if the picture shows a violation."""
-    return [*steps[:-1], replace(steps[-1], wrong=True)] if steps and told.get("wrong") else steps
+    return [*steps[:-1], replace(steps[-1], wrong=True)] if steps and fields.get("wrong") else steps
 
 
 # ── files ──
@@ -160,10 +160,10 @@ def of_itf(data: dict[str, Any], name: str) -> Behaviour:
         steps.append(DrawnStep(f.label, _event(n, f, changes, states[n]), changes, f.sent))
         before = f.values
     why = _texts(meta.get("why"))
-    told: dict[str, Any] = {"title": str(meta.get("description") or name), "wrong": bool(why), "why": why}
-    told |= {"processes": _texts(meta.get("processes")), "loop": loop, "first": list(found[0].values.items()) if found else ()}
+    fields: dict[str, Any] = {"title": str(meta.get("description") or name), "wrong": bool(why), "why": why}
+    fields |= {"processes": _texts(meta.get("processes")), "loop": loop, "first": list(found[0].values.items()) if found else ()}
     owners = {k: v for k, v in _dict(meta.get("owners")).items() if isinstance(v, str)}
-    return Behaviour(owners=owners, steps=marked(steps, told), **told)
+    return Behaviour(owners=owners, steps=marked(steps, fields), **fields)
 
 
 def _changes(old: dict[str, str], new: dict[str, str]) -> Iterable[Change]:
@@ -175,11 +175,11 @@ def _changes(old: dict[str, str], new: dict[str, str]) -> Iterable[Change]:
 def _event(n: int, f: Frame, changes: Sequence[Change], state: dict[str, Any]) -> Event:
     """The event of step n from the file's metadata.  Without that, it is guessed from the label or the changed variables."""
     try:
-        told = msgspec.convert(_dict(state.get("#meta")).get("event"), Event)
+        event = msgspec.convert(_dict(state.get("#meta")).get("event"), Event)
     except msgspec.ValidationError:
         return _labelled(f.label, {c.path.partition("[")[2].partition("]")[0] for c in changes} - {""})
-    m = told.message
-    return told if m is None or m.at is None or 0 < m.at < n else replace(told, message=replace(m, at=None))
+    m = event.message
+    return event if m is None or m.at is None or 0 < m.at < n else replace(event, message=replace(m, at=None))
 
 
 def _labelled(label: str, keys: set[str]) -> Event:

@@ -18,7 +18,7 @@ LEFT = 16
 @dataclass(frozen=True)
 class Operation:
     """A bar.  start, end: positions in the sequence of events; end is None without a response.  order: its position in the
-    partial linearization, or None.  state: the state after it."""
+    partial linearization, or None.  state: the state after it.  lines: where the history has it, as text."""
 
     process: str
     text: str
@@ -55,13 +55,13 @@ class Chart:
         for e in sorted({*ends, *(o.start for o in t.operations)}):
             last += STEP
             if e in ends:
-                last = max(last, self.x[ends[e].start] + self._room(ends[e]))
+                last = max(last, self.x[ends[e].start] + self._min_width(ends[e]))
             self.x[e] = last
-        self.right = max([last, *(self.x[o.start] + self._room(o) for o in t.operations if o.end is None)]) + 20
+        self.right = max([last, *(self.x[o.start] + self._min_width(o) for o in t.operations if o.end is None)]) + 20
         self.top = 30
         self.height = self.top + ROW * len(self.rows) + 12
 
-    def _room(self, o: Operation) -> float:
+    def _min_width(self, o: Operation) -> float:
         return width(cut(o.text, MAX_CHARACTERS)) * LANE_CELL + 26
 
     def effects(self) -> Iterator[tuple[Operation, float]]:
@@ -88,9 +88,9 @@ class Chart:
         x, y = self.x[o.start], self.top + ROW * self.rows[o.process]
         end = self.right if o.end is None else self.x[o.end]
         look = ("stuck" if o.stuck else "placed" if o.order is not None else "unplaced") + " unanswered" * (o.end is None)
-        told = [o.text, f"{o.process}, {o.lines}", *([f"then {o.state}"] if o.state else [])]
+        tooltip = [o.text, f"{o.process}, {o.lines}", *([f"then {o.state}"] if o.state else [])]
         mark = "" if o.order is None else f' data-n="{o.order}" data-state="{markup(o.state)}"'
-        title = "\n".join(map(markup, told))
+        title = "\n".join(map(markup, tooltip))
         box = f'<rect x="{x:g}" y="{y}" width="{end - x:g}" height="{BAR}" rx="4"/>'
         shown = f'<text x="{x + 13:g}" y="{y + 14}">{markup(cut(o.text, MAX_CHARACTERS))}</text>'
         return f'<g class="op {look}"{mark}><title>{title}</title>{box}{shown}</g>'

@@ -20,7 +20,7 @@ LINE, PAD = 18, 8  # the height of a line, and the space above and below the lin
 COLUMNS = (58, 84)  # minimum and maximum columns of the text beside the lanes
 MIN_COLUMNS = 32  # minimum columns if all lines are short
 SCREEN = 1250  # the target width; the text gets fewer columns to stay within it
-MAX_LINES = 12  # in a row; the page shows the rest for the chosen step
+MAX_LINES = 12  # lines of text beside one step; the page shows the rest when the step is selected
 GUTTER = 46  # for the numbers of the steps
 MAX_ARROW_ROWS = 16  # rows; a message that takes longer is drawn as two ends
 
@@ -107,7 +107,7 @@ def _name(name: str, cells: int) -> list[str]:
 
 
 def _beginning(b: Behaviour, columns: int) -> list[Line]:
-    """The initial state.  Cells with the same value in one line: `phase[…]: idle`."""
+    """The initial state.  If all cells of a variable have the same value, they share a line: `phase[…]: idle`."""
     groups: dict[str, list[tuple[str, str]]] = {}
     for path, value in b.first:
         groups.setdefault(path.partition("[")[0], []).append((path, value))

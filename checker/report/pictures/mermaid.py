@@ -20,7 +20,7 @@ def text(t: str) -> str:
 
 
 def mermaid(b: Behaviour) -> str:
-    """The text between the fences.  Of a long behaviour the middle is left out."""
+    """The diagram, without the Markdown fences around it.  Of a long behaviour the middle is left out."""
     return shortened(b, lambda steps: _diagram(b, steps), MAX_DIAGRAM)
 
 
@@ -68,14 +68,14 @@ def _diagram(b: Behaviour, steps: list[int]) -> str:
 def _step(n: int, s: DrawnStep, names: dict[str | None, str], over: str) -> Iterable[str]:
     """A message that arrives is an arrow; everything else is a note."""
     who, m = names.get(s.event.process), s.event.message
-    told = list(map(changed, s.changes))
+    lines = list(map(changed, s.changes))
     if m and m.sender in names and m.receiver in names and s.event.kind != "duplication":
         arrow = "-x" if s.event.kind == "loss" else "->>"
         yield f"{names[m.sender]}{arrow}{names[m.receiver]}: {text(cut(f'{n} {m.text}', MAX_LINE))}"
     else:
-        told = [f"{n} {s.label}", *told]
-    if told:
-        yield f"Note over {who or over}: {notes(told)}"
+        lines = [f"{n} {s.label}", *lines]
+    if lines:
+        yield f"Note over {who or over}: {notes(lines)}"
 
 
 def notes(lines: Iterable[str]) -> str:
@@ -84,7 +84,7 @@ def notes(lines: Iterable[str]) -> str:
 
 
 def beginning(b: Behaviour) -> Iterable[str]:
-    """The first values; those of all processes in one line if they are the same."""
+    """The initial values.  If all cells of a variable have the same value, they share a line."""
     groups: dict[str, dict[str, str]] = {}
     for path, value in b.first:
         groups.setdefault(path.partition("[")[0], {})[path] = value

@@ -32,9 +32,9 @@ def part(name: str) -> str:
 def html(b: Behaviour) -> str:
     """The page."""
     layout = Layout(b)
-    told = round(layout.columns * CELL) + 28
-    wide = GUTTER + layout.width + told
-    style = f":root{{--told:{told}px;--wide:{wide}px;--foot:{_foot(b)}px}}{printed(wide)}"
+    text_width = round(layout.columns * CELL) + 28
+    wide = GUTTER + layout.width + text_width
+    style = f":root{{--told:{text_width}px;--wide:{wide}px;--foot:{_foot(b)}px}}{printed(wide)}"
     idle = [f"{b.idle} other processes take no step"] if b.idle and b.steps else []
     body = [
         *header(b.title, b.claim, b.wrong, [*b.facts, *idle]),
@@ -54,9 +54,9 @@ def printed(width: float, height: float = 0) -> str:
     return f":root{{--zoom:{scale:.3f}}}@page{{size:{paper};margin:10mm}}"
 
 
-def document(title: str, style: str, body: list[str], told: dict[str, Any], script: str, asks: bool = False) -> str:
-    """An HTML page whose Content Security Policy blocks other scripts and all loading.  asks: allow requests to its own
-    server."""
+def document(title: str, style: str, body: list[str], content: dict[str, Any], script: str, asks: bool = False) -> str:
+    """An HTML page whose Content Security Policy blocks other scripts and all loading.  content: the data for the script.
+    asks: allow requests to its own server."""
     digest = base64.b64encode(hashlib.sha256(script.encode()).digest()).decode()
     policy = f"default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-{digest}'; base-uri 'none'; form-action 'none'"
     policy += "; connect-src 'self'" * asks
@@ -72,7 +72,7 @@ def document(title: str, style: str, body: list[str], told: dict[str, Any], scri
         "</head>",
         "<body>",
         *body,
-        f'<script type="application/json" id="data">{embedded(told)}</script>',
+        f'<script type="application/json" id="data">{embedded(content)}</script>',
         f"<script>{script}</script>",
         "</body>",
         "</html>",
@@ -80,9 +80,9 @@ def document(title: str, style: str, body: list[str], told: dict[str, Any], scri
     return "\n".join(lines) + "\n"
 
 
-def embedded(told: dict[str, Any]) -> str:
+def embedded(content: dict[str, Any]) -> str:
     """JSON that is safe inside a <script> element."""
-    return msgspec.json.encode(told).decode().replace("<", "\\u003c").replace(">", "\\u003e").replace("&", "\\u0026")
+    return msgspec.json.encode(content).decode().replace("<", "\\u003c").replace(">", "\\u003e").replace("&", "\\u0026")
 
 
 def _foot(b: Behaviour) -> int:

@@ -38,16 +38,16 @@ def plantuml(b: Behaviour) -> str:
 
 def _step(n: int, s: DrawnStep, names: dict[str | None, str], over: str) -> Iterable[str]:
     who, m = names.get(s.event.process), s.event.message
-    told = list(map(changed, s.changes))
+    lines = list(map(changed, s.changes))
     if m and m.sender in names and m.receiver in names and s.event.kind != "duplication":
         arrow = "->x" if s.event.kind == "loss" else "->"
         yield f"{names[m.sender]} {arrow} {names[m.receiver]} : {text(cut(f'{n} {m.text}', MAX_LINE))}"
     else:
-        told = [f"{n} {s.label}", *told]
-    yield from _note(who or over, told)
+        lines = [f"{n} {s.label}", *lines]
+    yield from _note(who or over, lines)
 
 
 def _note(over: str, lines: Iterable[str]) -> Iterable[str]:
     """A note of some lines."""
-    if told := [text(cut(line.strip(), MAX_LINE)) for line in lines]:
-        yield f"note over {over} : " + "\\n".join(told)
+    if escaped := [text(cut(line.strip(), MAX_LINE)) for line in lines]:
+        yield f"note over {over} : " + "\\n".join(escaped)

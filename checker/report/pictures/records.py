@@ -32,20 +32,20 @@ class Recorded:
             self.nodes += [n for n in _dict(d.get("nodes")) if n not in self.nodes]
             return
         self.count += 1
-        moment = self._moment(d, str(d.get("event")), _name(d.get("node")))
-        self.steps.append((self.count, moment))
+        step = self._drawn_step(d, str(d.get("event")), _name(d.get("node")))
+        self.steps.append((self.count, step))
         if len(self.steps) > self.most:
             _, gone = self.steps.popleft()
             self.first |= {c.path: c.new for c in gone.changes}
 
-    def _moment(self, d: dict[str, Any], what: str, node: str | None) -> DrawnStep:
+    def _drawn_step(self, d: dict[str, Any], what: str, node: str | None) -> DrawnStep:
         match what:
             case "start" | "restart" | "resume":
                 return DrawnStep(f"{node} {what}s", Event(node, "action", what), self._changes(node, d))
             case "crash":
                 return DrawnStep(f"{node} crashes", Event(node, "crash", "crash"))
             case "lost" | "duplicated":
-                m = self._passed(_name(d.get("id")), node)
+                m = self._taken_message(_name(d.get("id")), node)
                 kind, verb = ("loss", "loses") if what == "lost" else ("duplication", "duplicates")
                 return DrawnStep(f"the network {verb} {m.text} to {node}", Event(None, kind, m.text, m))
             case "partition":
@@ -64,19 +64,19 @@ class Recorded:
             self.sent[str(m.get("id"))] = self.count, text, node, to
         given = [*_dict(d.get("params")).values()]
         label = f"{node}: {action}" + (f"({', '.join(map(shown, given))})" if given else "")
-        passed = None
+        taken = None
         if received:
-            passed = replace(
-                self._passed(str(received.get("id")), node), text=_message(received), sender=_name(received.get("from"))
+            taken = replace(
+                self._taken_message(str(received.get("id")), node), text=_message(received), sender=_name(received.get("from"))
             )
-            label = f"{node} receives {passed.text} from {passed.sender}"
+            label = f"{node} receives {taken.text} from {taken.sender}"
         elif isinstance(cause, list) and len(cause) == 2:
             client, number = map(str, cause)
-            passed = TakenMessage(action, client, node, self.asked.get((client, number)))
-        event = Event(node, "handler" if passed else "action", action.removeprefix("on "), passed, tuple(sent))
+            taken = TakenMessage(action, client, node, self.asked.get((client, number)))
+        event = Event(node, "handler" if taken else "action", action.removeprefix("on "), taken, tuple(sent))
         return DrawnStep(label, event, self._changes(node, d), tuple(f"{text} to {to}" for text, to in sent))
 
-    def _passed(self, mid: str | None, node: str | None) -> TakenMessage:
+    def _taken_message(self, mid: str | None, node: str | None) -> TakenMessage:
         """The message with this id."""
         at, text, sender, to = self.sent.get(str(mid), (None, f"message {mid}", None, node))
         return TakenMessage(text, sender, node or to, at)
@@ -88,24 +88,24 @@ class Recorded:
             op = f"{d.get('op')}({', '.join(map(shown, _list(d.get('args'))))})"
             return DrawnStep(f"{client} asks {op}", Event(client, "action", str(d.get("op"))))
         text = shown(d.get("result"))
-        passed = TakenMessage(text, node, client) if node != client else None
-        return DrawnStep(f"{client} is answered {text}", Event(client, "handler", text, passed))
+        taken = TakenMessage(text, node, client) if node != client else None
+        return DrawnStep(f"{client} is answered {text}", Event(client, "handler", text, taken))
 
     def _changes(self, node: str | None, d: dict[str, Any]) -> tuple[Change, ...]:
         """The variables whose values in this line differ from their previous ones."""
-        told = {f"{name}[{node}]": shown(v) for name, v in _dict(d.get("state")).items()}
-        found = tuple(Change(p, self.now.get(p, ""), v) for p, v in told.items() if self.now.get(p) != v)
-        self.now |= told
+        values = {f"{name}[{node}]": shown(v) for name, v in _dict(d.get("state")).items()}
+        found = tuple(Change(p, self.now.get(p, ""), v) for p, v in values.items() if self.now.get(p) != v)
+        self.now |= values
         return found
 
-    def behaviour(self, **told: Any) -> Behaviour:
+    def behaviour(self, **fields: Any) -> Behaviour:
         """The picture of the last steps, renumbered from 1."""
         before = self.count - len(self.steps)
         steps = [replace(m, event=_shifted(m.event, before)) for _, m in self.steps]
-        if told.get("wrong") and steps:
+        if fields.get("wrong") and steps:
             steps[-1] = replace(steps[-1], wrong=True)
         begin = f"after {before:,} steps" if before else "before the run"
-        return Behaviour(processes=self.nodes, first=list(self.first.items()), steps=steps, begin=begin, **told)
+        return Behaviour(processes=self.nodes, first=list(self.first.items()), steps=steps, begin=begin, **fields)
 
 
 def _shifted(e: Event, before: int) -> Event:
@@ -116,12 +116,12 @@ def _shifted(e: Event, before: int) -> Event:
     return replace(e, message=replace(e.message, at=at if at > 0 else None))
 
 
-def of_record(lines: Iterable[dict[str, Any]], **told: Any) -> Behaviour:
-    """The picture of a record.  told: other fields of the behaviour."""
+def of_record(lines: Iterable[dict[str, Any]], **fields: Any) -> Behaviour:
+    """The picture of a record.  fields: other fields of the Behaviour."""
     found = Recorded()
     for d in lines:
         found.line(d)
-    return found.behaviour(**told)
+    return found.behaviour(**fields)
 
 
 def until(lines: Iterable[Any], file: str, number: int) -> Iterator[dict[str, Any]]:

@@ -13,7 +13,7 @@ from itertools import pairwise
 
 from spectrace.checker.answer import framed
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.report.graph import Drawing, Edge, Graph, told
+from spectrace.checker.report.graph import Drawing, Edge, Graph, node_lines
 from spectrace.checker.report.pictures.layout import CELL, LANE_CELL, LINE
 from spectrace.checker.report.pictures.page import document, header, part, printed
 from spectrace.checker.report.pictures.svg import image, text
@@ -65,15 +65,15 @@ class Places:
             hint = "take a smaller instance (-i) or smaller sizes (-D); --to dot writes it for Graphviz"
             raise Mistake(f"{d.name} has {len(d.nodes):,} states to draw, and more than {MAX_NODES} cannot be read", hint)
         self.drawing = d
-        self.boxes = [self._box(told(node)) for node in d.nodes]
+        self.boxes = [self._box(node_lines(node)) for node in d.nodes]
         self.next: list[list[int]] = [[] for _ in d.nodes]
         for e in d.edges:
             self.next[e.source].append(e.target)
         self.layers = self._layers()
         self._order()
-        self._columns()
+        self._place_columns()
         self.curves = [Curve(e) for e in d.edges if e.source != e.target]
-        self._rows()
+        self._place_rows()
         self.width = max(b.x + b.width / 2 for b in self.boxes) + MARGIN + 40 if self.boxes else 100.0
 
     def _box(self, lines: Sequence[str]) -> Box:
@@ -116,7 +116,7 @@ class Places:
                 layer.sort(key=lambda n: (sum(near[n]) / len(near[n])) if near[n] else place[n])
                 place.update((n, (i + 0.5) / len(layer)) for i, n in enumerate(layer))
 
-    def _columns(self) -> None:
+    def _place_columns(self) -> None:
         """Moves nodes towards the middle of their neighbours, in their order and without overlaps."""
         for layer in self.layers:
             at = 0.0
@@ -152,7 +152,7 @@ class Places:
 
     # ── edges ──
 
-    def _rows(self) -> None:
+    def _place_rows(self) -> None:
         """Places the layers below each other, with room for the texts of the edges between them."""
         down = sum(self.boxes[c.edge.source].layer <= self.boxes[c.edge.target].layer for c in self.curves)
         every = down <= MAX_LABELLED
@@ -170,15 +170,15 @@ class Places:
         for i, layer in enumerate(self.layers):
             for n in layer:
                 self.boxes[n].y = y
-            levels[i] = self._levels(gaps.get(i, []))
+            levels[i] = self._label_lines(gaps.get(i, []))
             far = max((abs(self.boxes[c.edge.source].x - self.boxes[c.edge.target].x) for c in gaps.get(i, [])), default=0.0)
             y += max(self.boxes[n].height for n in layer) + LAYER_GAP + max(levels[i] * (ROW + 2), min(far / 8, 110))
         self.height = max(y - LAYER_GAP, 0) + MARGIN
         for c in self.curves:
             c.points = self._curve(c.edge)
-        self._texts([c for c in self.curves if c.label])
+        self._place_labels([c for c in self.curves if c.label])
 
-    def _levels(self, curves: list[Curve]) -> int:
+    def _label_lines(self, curves: list[Curve]) -> int:
         """How many lines of text a gap needs at least."""
         room = sum(width(c.label) * LANE_CELL + 12 for c in curves if c.label)
         wide = max((b.x for b in self.boxes), default=1.0) + 100
@@ -198,7 +198,7 @@ class Places:
         side = 0.0 if a.layer - b.layer == 1 else 60.0 + abs(a.x - b.x) / 8  # around the layers between
         return start, (start[0] + side, start[1] - reach), (end[0] + side, end[1] + reach), end
 
-    def _texts(self, curves: list[Curve]) -> None:
+    def _place_labels(self, curves: list[Curve]) -> None:
         """Puts each text on its curve, where no other text and no node is."""
         taken: list[tuple[float, float, float]] = []  # left, right, y
         for c in sorted(curves, key=lambda c: (not c.edge.wrong, not c.edge.marked, c.points[0][0])):
@@ -285,7 +285,7 @@ def html(d: Drawing) -> str:
     edges = [(e.source, e.target, [*map(visible, e.labels)], visible(e.wrong)) for e in d.edges]
     drawn = {id(c.edge): i for i, c in enumerate(places.curves)}
     data = {
-        "nodes": [[visible(line) for line in told(node)] for node in d.nodes],
+        "nodes": [[visible(line) for line in node_lines(node)] for node in d.nodes],
         "edges": [(*e, drawn.get(id(edge))) for e, edge in zip(edges, d.edges, strict=True)],
     }
     sizes = ":root{--foot:190px}" + printed(places.width, places.height)
@@ -296,7 +296,7 @@ FORMATS = {"dot": Drawing.dot, "html": html, "svg": svg}
 
 
 class StateGraph:
-    """The state graph of a small instance.  states: how many it has."""
+    """The state graph of a small instance.  states: how many it has.  every: draw each state, without merging any."""
 
     def __init__(self, instance: Instance, every: bool = False) -> None:
         found = Graph(instance)

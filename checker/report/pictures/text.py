@@ -41,7 +41,7 @@ def width(text: str) -> int:
 
 
 def clipped(text: str, most: int) -> str:
-    """The beginning of a very long text."""
+    """The text, with its end cut off if it has more than `most` characters."""
     return text if len(text) <= most else text[: most - 2] + " …"
 
 

@@ -37,16 +37,16 @@ class Fairness(Steps):
             if f.joint:
                 formulas.append(f"{word}({plain[1]})")
                 continue
-            text, domains = self._way(a, name)
+            text, domains = self._with_fair_params(a, name)
             if text != plain[0]:
-                name, (text, domains) = own, self._way(a, own)
+                name, (text, domains) = own, self._with_fair_params(a, own)
                 definitions = [text]
             names = [n for n, _ in domains]
             of = "".join(f"\\A {n} \\in {domain} : " for n, domain in domains)
             formulas.append(f"{of}{word}({name}({', '.join(names)}))" if names else f"{word}({name})")
         return definitions, formulas
 
-    def _way(self, a: Transition, name: str) -> tuple[str, list[tuple[str, str]]]:
+    def _with_fair_params(self, a: Transition, name: str) -> tuple[str, list[tuple[str, str]]]:
         """An action as a definition with the parameters over which fairness is quantified, and their domains."""
         lowered = self.low.action(a)
         chosen = [s for s in lowered.body if isinstance(s, ir.Choose)]

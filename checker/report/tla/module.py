@@ -30,9 +30,9 @@ def _too_large(t: Type) -> bool:
     return (isinstance(t, MapOf) and is_vast(t)) or any(map(_too_large, children(t)))
 
 
-def _reads(e: Expr) -> bool:
+def _reads_state(e: Expr) -> bool:
     """Does a value depend on the state?"""
-    return isinstance(e, Read | Sent) or any(map(_reads, parts(e)))
+    return isinstance(e, Read | Sent) or any(map(_reads_state, parts(e)))
 
 
 class Exporter(Fairness):
@@ -58,7 +58,7 @@ class Exporter(Fairness):
         actions = [self.action(a, name) for a, name in zip(i.actions, self.actions, strict=True)]
         ways, fair = self._fairness(actions)
         init = self.initial()
-        watched = self._steps()
+        step_definitions = self._steps()
         asked = [
             f"Terminal == {self.expr(i.terminal, self.now()) if self.deadlock else 'TRUE'}",
             f"Next ==\n{indent(self._next([call for _, call in actions]), 4)}\n",
@@ -72,7 +72,7 @@ class Exporter(Fairness):
             *(line for r in i.refinements for line in self._refinement(r)),
             *self._symmetry(),
         ]
-        every = ", ".join([*self.names.vars.values(), "fault", *(["broken"] if self.watched else [])])
+        every = ", ".join([*self.names.vars.values(), "fault", *(["broken"] if self.has_step_properties else [])])
         name = module_name(i.model.name)
         body = [
             f"{'-' * 20} MODULE {name} {'-' * 20}",
@@ -82,14 +82,14 @@ class Exporter(Fairness):
             "EXTENDS Integers, Sequences, FiniteSets, TLC",
             "",
             f"CONSTANTS {', '.join(['none', *self.names.identities.values()])}",
-            *(f"{name} == {{{', '.join(self._all(s))}}}" for s, name in self.names.sorts.items()),
+            *(f"{name} == {{{', '.join(self._identities(s))}}}" for s, name in self.names.sorts.items()),
             f"VARIABLES {every}",
             f"vars == <<{every}>>",
             HELPERS,
-            *self._orders(),  # this line and the next hold what the translation above has collected
+            *self._rank_definitions(),  # these and the constants were collected by the translation above
             *(f"{name} == {value}" for value, name in self.constants.items()),
             f"Init ==\n{init}\n",
-            *watched,
+            *step_definitions,
             *(text for text, _ in actions),
             *asked,
             "=" * 60,
@@ -142,11 +142,11 @@ class Exporter(Fairness):
         lines += ["SYMMETRY Symmetry"] if self.symmetry and any(n > 1 for n in self.instance.sorts.values()) else []
         return "\n".join(lines) + "\n"
 
-    def _all(self, sort: str) -> list[str]:
+    def _identities(self, sort: str) -> list[str]:
         """The identities of a sort."""
         return [name for x, name in self.names.identities.items() if x.sort == sort]
 
-    def _orders(self) -> list[str]:
+    def _rank_definitions(self) -> list[str]:
         """The rank of enum members where they are compared."""
         out = []
         for rank, e in self.enums.values():
@@ -161,10 +161,10 @@ class Exporter(Fairness):
         values = f"<<{', '.join(self.expr(e, self.now()) for e in view.seen(self.instance))}>>"
         if defined := self._defined(view.defined(self.instance)):
             values = f"IF {defined} THEN {values} ELSE <<>>"
-        return [f"{self.view} == <<fault, {'broken, ' * bool(self.watched)}{values}>>"]
+        return [f"{self.view} == <<fault, {'broken, ' * bool(self.has_step_properties)}{values}>>"]
 
     def _symmetry(self) -> list[str]:
-        """The definition of Symmetry.  If unused, it is omitted when large, because TLC computes the set anyway."""
+        """The definition of Symmetry.  Without `symmetry` a large one is omitted, because TLC computes the set even if unused."""
         if not self.symmetry and sum(map(factorial, self.instance.sorts.values())) > MAX_ORDERS:
             return []
         return ["Symmetry == " + (" \\cup ".join(f"Permutations({s})" for s in self.names.sorts.values()) or "{}")]
@@ -180,7 +180,7 @@ class Exporter(Fairness):
 
     def _steps(self) -> list[str]:
         """The step properties as formulas, and which of them a step breaks."""
-        if not self.watched:
+        if not self.has_step_properties:
             return []
         out: list[str] = []
         cases: list[str] = []
@@ -216,7 +216,7 @@ class Exporter(Fairness):
                 out.append(f'{self.asked[p.name]} == broken # "{p.name}"')
                 continue
             e = self.expr(p.expr, self.now())
-            if not _reads(p.expr):
+            if not _reads_state(p.expr):
                 e = f"fault \\in BOOLEAN /\\ {e}"  # TLC rejects an invariant that is constantly false
             out.append(f"{self.asked[p.name]} == {f'Bound => ({e})' if self.instance.bound is not None else e}")
         return out

@@ -32,7 +32,7 @@ class Steps(Expressions):
     def __init__(self, instance: Instance) -> None:
         super().__init__(instance)
         self.bound: list[str] = []  # the names that the enclosing statements bind
-        self.watched = any(p.kind == "step" for p in instance.properties)  # if so, the module has the variable `broken`
+        self.has_step_properties = any(p.kind == "step" for p in instance.properties)  # then there is the variable `broken`
 
     def initial(self) -> str:
         return indent(self.block(self.low.block(self.instance.initial), Scope(dict.fromkeys(self.names.vars, "")), start=True), 4)
@@ -53,7 +53,8 @@ class Steps(Expressions):
         return text, quantified + head
 
     def block(self, body: tuple[ir.Stmt, ...], scope: Scope, start: bool = False) -> str:
-        """The rest of a path: a formula over the state before and after."""
+        """The remaining statements of an action as a formula over the state before and after.  `start`: they are those of
+        Init, which has no state before."""
         if not body:
             return self._end(scope, start)
         s, rest = body[0], body[1:]
@@ -101,21 +102,21 @@ class Steps(Expressions):
 
     def _end(self, scope: Scope, start: bool) -> str:
         if start:
-            own = ["/\\ fault = FALSE", *(['/\\ broken = ""'] if self.watched else [])]
+            own = ["/\\ fault = FALSE", *(['/\\ broken = ""'] if self.has_step_properties else [])]
             return "\n".join([f"/\\ {v} = {scope.vars[n]}" for n, v in self.names.vars.items()] + own)
         changed = [f"/\\ {v}' = {scope.vars[n]}" for n, v in self.names.vars.items() if scope.vars[n] not in (v, f"{v}'")]
         same = [v for n, v in self.names.vars.items() if scope.vars[n] == v] + ["fault"]
-        last = ["/\\ broken' = Broken"] if self.watched else []  # last, as it reads the other primed variables
+        last = ["/\\ broken' = Broken"] if self.has_step_properties else []  # last, as it reads the other primed variables
         return "\n".join([*changed, f"/\\ UNCHANGED <<{', '.join(same)}>>", *last])
 
     def _faulty(self, start: bool) -> str:
         if start:
-            own = ["fault = TRUE", *(['broken = ""'] if self.watched else [])]
+            own = ["fault = TRUE", *(['broken = ""'] if self.has_step_properties else [])]
             return " /\\ ".join([*own, *(f"{v} = none" for v in self.names.vars.values())])
-        same = [*self.names.vars.values(), *(["broken"] if self.watched else [])]
+        same = [*self.names.vars.values(), *(["broken"] if self.has_step_properties else [])]
         return f"fault' = TRUE /\\ UNCHANGED <<{', '.join(same)}>>"
 
-    def _new(self, var: str, rest: tuple[ir.Stmt, ...], start: bool) -> str:
+    def _assigned_name(self, var: str, rest: tuple[ir.Stmt, ...], start: bool) -> str:
         """The name for an assigned value: the primed variable, if the step can neither fail nor assign it again."""
         later = list(statements(rest))
         if not start and not any(isinstance(s, ir.Check) or (isinstance(s, ir.Assign) and s.var == var) for s in later):
@@ -125,7 +126,7 @@ class Steps(Expressions):
     def _assign(self, s: ir.Assign, rest: tuple[ir.Stmt, ...], scope: Scope, start: bool) -> str:
         if start and s.path:
             return self._start_cells(s, rest, scope)
-        name = self._new(s.var, rest, start)
+        name = self._assigned_name(s.var, rest, start)
         value = self.expr(s.value, scope)
         if s.path:
             value = f"[{scope.vars[s.var]} EXCEPT {self._path(s, scope)} = {value}]"
@@ -137,7 +138,7 @@ class Steps(Expressions):
         assert isinstance(key, ir.Expr)
         cell = f"({self.expr(key, scope)} :> {self.expr(s.value, scope)})"
         so_far = scope.vars[s.var]
-        name = self._new(s.var, rest, start=True)
+        name = self._assigned_name(s.var, rest, start=True)
         value = f"{so_far} @@ {cell}" if so_far else cell
         return self._let(name, value, self.block(rest, Scope({**scope.vars, s.var: name}), True))
 
@@ -163,7 +164,7 @@ class Steps(Expressions):
         merged, lets = dict(scope.vars), []
         sides = [self._effects(side, scope) for side in (s.then, s.orelse)]
         for var in dict.fromkeys(x.var for x in inner if isinstance(x, ir.Assign)):
-            name = self._new(var, rest, start)
+            name = self._assigned_name(var, rest, start)
             then, orelse = (side.get(var, scope.vars[var]) for side in sides)
             lets.append((name, f"IF {cond} THEN {then} ELSE {orelse}"))
             merged[var] = name
