@@ -13,7 +13,7 @@ from spectrace.checker.answer import Answer, shortened
 from spectrace.checker.errors import BindError, Diagnostic, Error, SpecErrors
 from spectrace.checker.exits import Exit, system_error
 
-BRIEF_MISTAKES = 10  # mistakes in a brief answer
+BRIEF_MISTAKES = 10  # the most mistakes that a brief answer lists
 LIMIT_KINDS = ("time", "memory")  # these kinds have the verdict `unknown`
 
 

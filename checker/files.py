@@ -1,7 +1,8 @@
 """Atomic writes of users' files.
 
 The new content is written to a file in the same folder, synced, and moved over the old file.  So a full disk, a killed process or
-a power cut leaves either the old file or the new one.  Logs are not written here, as they are appended to.
+a power cut leaves either the old file or the new one.  A file that cannot be replaced (IN_PLACE) is overwritten instead, which
+is not atomic.  Logs are not written here, as they are appended to.
 """
 
 from __future__ import annotations

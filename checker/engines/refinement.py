@@ -16,7 +16,8 @@ from spectrace.checker.verdict import Result, Trace, Verdict
 
 
 def due(instance: Instance, result: Result) -> tuple[Refinement, ...]:
-    """The refinements to check after a search: all if it found nothing wrong, else those that the instance asks for."""
+    """The refinements to check after a search: all if it found nothing wrong and ended, or reached the limit of states or depth;
+    after a violation or deadlock those that the instance asks for; else none."""
     if result.verdict is Verdict.HOLDS or result.stopped_by in ("states", "depth"):
         return instance.refinements
     declared = instance.model.instances.get(instance.name)

@@ -69,9 +69,9 @@ class Calls(Gathering):
             return self.enabled(e, e.args[0]) if self.arity(e, name, ["A(x)"], e.args) else self.placeholder(e.span)
         if name in self.names.symbols and self.names.symbols[name].kind == "record":
             return self.record(e)
-        return self._call_elsewhere(e)
+        return self._call_out_of_scope(e)
 
-    def _call_elsewhere(self, e: s.Call) -> ir.Expr:
+    def _call_out_of_scope(self, e: s.Call) -> ir.Expr:
         name = e.name.name
         found = [p.defs[name] for p in self.names.processes.values() if name in p.defs]
         if found and self.scope.process is None:
@@ -439,12 +439,12 @@ class Calls(Gathering):
         if e.args is None and m.fields:
             return ir.Sent(types.BOOL, m.name, (None,) * len(m.fields), to, sender, span=e.span)
         if len(args) != len(m.fields):
-            self._field_count(e, m.name, [f"{n}: {describe(t)}" for n, t in m.fields], len(args))
+            self._report_field_count(e, m.name, [f"{n}: {describe(t)}" for n, t in m.fields], len(args))
             return self.placeholder(e.span)
         found = tuple(self._pattern(a, (n, t)) for a, (n, t) in zip(args, m.fields, strict=True))
         return ir.Sent(types.BOOL, m.name, found, to, sender, span=e.span)
 
-    def _field_count(self, e: s.Sent, name: str, fields: list[str], given: int) -> None:
+    def _report_field_count(self, e: s.Sent, name: str, fields: list[str], given: int) -> None:
         count = f"{len(fields)} field{'s' * (len(fields) != 1)}"
         self.report.error(
             "E209",
@@ -454,7 +454,8 @@ class Calls(Gathering):
         )
 
     def _pattern(self, a: s.Expr, to: tuple[str, types.Type] | None) -> ir.Expr | None:
-        """A field of `sent`: compared, not stored; `_` matches anything."""
+        """Types an argument of `sent`; None for `_`, which matches anything.  to: the name and type of the field.  The value is
+        only compared, so it need not fit that type."""
         if isinstance(a, s.Name) and a.name == "_":
             return None
         found = self.expr(a)

@@ -84,14 +84,14 @@ class Commute:
         sends = [st for st in inside if isinstance(st, ir.Send)]
         if not sends:
             return
-        own = frozenset((loop.name,))
+        loop_names = frozenset((loop.name,))
         places: dict[str, set[int]] = {}  # by message: the positions that hold the loop variable in every send
         for s in sends:
-            at = _loop_variable_positions((*s.args, s.to), own)
+            at = _loop_variable_positions((*s.args, s.to), loop_names)
             places[s.message] = places.get(s.message, at) & at
         for st in inside:
             for e in expressions(st):
-                for look, at in self._network_reads(e, own):
+                for look, at in self._network_reads(e, loop_names):
                     if isinstance(look, ir.InFlight):
                         what = "`in_flight` is read here, and other runs send"
                     elif look.message in places and not places[look.message] & at:
@@ -102,21 +102,22 @@ class Commute:
                     self._error(e if e.span else st, what, hint)
 
     def _network_reads(
-        self, e: ir.Expr, own: frozenset[str], seen: frozenset[str] = frozenset()
+        self, e: ir.Expr, loop_names: frozenset[str], seen: frozenset[str] = frozenset()
     ) -> Iterator[tuple[ir.Sent | ir.InFlight, set[int]]]:
-        """Each read of the network in `e`, with the positions that must equal the loop variable."""
+        """Each read of the network in `e`, with the positions of its arguments that are the loop variable.  loop_names: the names
+        that stand for that variable.  seen: the definitions already entered."""
         match e:
             case ir.InFlight():
                 yield e, set()
             case ir.Sent():
-                yield e, _loop_variable_positions((*e.args, e.to), own)
+                yield e, _loop_variable_positions((*e.args, e.to), loop_names)
             case ir.Call() if e.name in self.defs and self.defs[e.name].footprint.sent:
                 d = self.defs[e.name]
-                inner = frozenset(n for (n, _), a in zip(d.locals, e.args, strict=False) if _is_local(a, own))
+                inner = frozenset(n for (n, _), a in zip(d.locals, e.args, strict=False) if _is_local(a, loop_names))
                 if d.body is not None and e.name not in seen:
                     yield from self._network_reads(d.body, inner, seen | {e.name})
         for c in children(e):
-            yield from self._network_reads(c, own, seen)
+            yield from self._network_reads(c, loop_names, seen)
 
     # variables
 
@@ -165,7 +166,7 @@ class Commute:
 
     def _reads_elsewhere(self, e: ir.Expr, var: str, prefix: AccessPath, user: str, name: str) -> None:
         """Reports every read of `var` outside this iteration's own location, `prefix`."""
-        if _at(e, var, prefix):
+        if _is_part_at(e, var, prefix):
             return
         if isinstance(e, ir.Read) and e.var == var:
             self._error(e, f"`{user}` is read here, and other runs change it", f"`{user}[{name}]`")
@@ -190,8 +191,8 @@ def _is_local(e: ir.Expr | str | None, names: frozenset[str]) -> bool:
     return isinstance(inner, ir.Local) and inner.name in names
 
 
-def _loop_variable_positions(fields: tuple[ir.Expr | None, ...], own: frozenset[str]) -> set[int]:
-    return {i for i, a in enumerate(fields) if _is_local(a, own)}
+def _loop_variable_positions(fields: tuple[ir.Expr | None, ...], loop_names: frozenset[str]) -> set[int]:
+    return {i for i, a in enumerate(fields) if _is_local(a, loop_names)}
 
 
 def _loop_index_position(w: ir.Assign, loop: str) -> int | None:
@@ -203,11 +204,11 @@ def _same(a: AccessPath, b: AccessPath) -> bool:
     return list(map(without_fit, a)) == list(map(without_fit, b))
 
 
-def _at(e: ir.Expr, var: str, prefix: AccessPath) -> bool:
+def _is_part_at(e: ir.Expr, var: str, prefix: AccessPath) -> bool:
     """Is `e` the part of `var` at this path?"""
     if not prefix:
         return isinstance(e, ir.Read) and e.var == var
     if not isinstance(e, ir.Apply) or e.op not in ("index", "field"):
         return False
     step = e.attr if e.op == "field" else e.args[1]
-    return without_fit(step) == without_fit(prefix[-1]) and _at(e.args[0], var, prefix[:-1])
+    return without_fit(step) == without_fit(prefix[-1]) and _is_part_at(e.args[0], var, prefix[:-1])

@@ -219,7 +219,8 @@ def _code_end(text: str) -> int:
 
 
 def _no_block(source: Source, line: int, first: bool) -> Diagnostic:
-    """The error for a missing block.  Its header is the last line with code at or above the error."""
+    """The error for a missing block.  Its header is the last line with code before the error.  first: the error is at the
+    first word of its line."""
     number = line - 1 if first else line
     while number > 1 and not re.sub(r"#.*", "", source.line(number)).strip():
         number -= 1
@@ -291,7 +292,7 @@ def _other(source: Source, token: Token, accepts: frozenset[str]) -> Diagnostic:
         return _unknown_word(source, line, before.group(1), before.start(1) + 1, accepts)
     if token.type in ("_NL", "$END"):
         end = _code_end(text)
-        hint = _unfinished(accepts)
+        hint = _unfinished_line_hint(accepts)
         if "COLONEQUAL" in accepts or any(terminal_text(t) == ":=" for t in accepts if t.startswith("__")):
             word = text.split("#")[0].strip()
             hint = SYNONYMS.get(word) or (f"`{word}()` runs the block of a definition" if word.isidentifier() else hint)
@@ -299,11 +300,13 @@ def _other(source: Source, token: Token, accepts: frozenset[str]) -> Diagnostic:
     at = Span(line, column, token.end_line or line, token.end_column or column + 1)
     if token.type in ("_INDENT", "_DEDENT"):
         return Diagnostic("E104", "the indentation changes here", at, source, words(accepts))
-    hint = _comma(accepts) or (f"`{token}` is a reserved word" if token in s.RESERVED and "NAME" in accepts else None)
+    hint = _missing_comma_hint(accepts) or (
+        f"`{token}` is a reserved word" if token in s.RESERVED and "NAME" in accepts else None
+    )
     return Diagnostic("E103", f"`{token}` cannot stand here", at, source, words(accepts), hint)
 
 
-def _comma(accepts: frozenset[str]) -> str | None:
+def _missing_comma_hint(accepts: frozenset[str]) -> str | None:
     return (
         "two values need something between them: `,` or an operator"
         if {"COMMA", "PLUS"} <= accepts and "RPAR" in accepts
@@ -311,7 +314,7 @@ def _comma(accepts: frozenset[str]) -> str | None:
     )
 
 
-def _unfinished(accepts: frozenset[str]) -> str | None:
+def _unfinished_line_hint(accepts: frozenset[str]) -> str | None:
     if accepts == {"ELSE"}:
         return "`a if c else b` needs its `else`"
     if "FORALL" in accepts and "EQUAL" not in accepts:

@@ -95,7 +95,8 @@ class Flow:
         self.definition_reads = {d.key: frozenset(d.footprint.reads) for d in names.all_defs()}
 
     def check(self, body: tuple[ir.Stmt, ...], inside: Procedure | None = None) -> None:
-        """`inside`: the definition whose body this is.  Only its own assignments are reported: a callee's may be overwritten."""
+        """Reports values that are overwritten unread.  `inside`: the definition whose body this is; None for an action.  Both
+        assignments must stand in this body: overwriting what a called definition assigned is allowed."""
         self.inside = inside
         self._find_overwrites(body, {}, set())
 

@@ -125,7 +125,8 @@ class Formatter:
             self.written = max(self.written, last)
 
     def comments_before(self, line: int, indent: int, blank: bool) -> bool:
-        """Writes the comments above a source line.  True if they touch that line; the blank line then goes above them."""
+        """Writes the comments above a source line.  Returns whether the last one is directly above it.  `blank`: put a blank line
+        before the comments that are directly above it."""
         above = []
         while self.comments and self.comments[0].line < line:
             above.append(self.comments.pop(0))
@@ -140,7 +141,7 @@ class Formatter:
         return bool(above) and above[-1].line == line - 1
 
     def block_end(self, indent: int, outer: int) -> None:
-        """The comments after the last unit of a block that are indented like the block."""
+        """Writes the comments after the last unit of a block that are indented deeper than its head, which is at `outer`."""
         until = next((n for n in self.code if n > self.written), 10**9)
         mine = []
         for c in self.comments:
@@ -244,7 +245,7 @@ class Formatter:
         self.block_end(indent, outer)
 
     def open(self, docs: Sequence[Doc], indent: int, line: int, blank: bool = False) -> None:
-        """The head of a block."""
+        """Writes the head of a block."""
         self.unit(docs, indent, line, blank)
         self.head = self.out[-1]
 
@@ -408,7 +409,7 @@ def with_trailing_comment(text: str, c: Comment) -> str:
 
 
 def with_value(head: str, sign: str, value: s.Expr | None, node: s.Node) -> list[Doc]:
-    """`var x: T = e`: breaks after the sign only if it must."""
+    """`head`, `sign` and the value, as in `var x: T = e`.  Breaks the line after the sign only if it must."""
     return [word(head, node), *(body(f" {sign}", value, value.span.line) if value else [])]
 
 

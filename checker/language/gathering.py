@@ -25,8 +25,10 @@ RANGES = ("range", "span", "indices")  # operators whose sets of numbers are ite
 
 @dataclass
 class Loop:
-    """A typed `for`: the bound name and its domain.  `ordered`: the iteration order is defined.  `sequence`: if set, the name
-    under which `around` binds the expression `named`, which the domain refers to."""
+    """A typed `for`: the bound name and its domain.  `ordered`: the iteration order is defined.
+
+    In a loop over a sequence, `named` is that sequence.  Unless it is a simple expression, the domain refers to it by the name
+    `sequence`, and `around` wraps an expression in the `let` that binds this name."""
 
     name: str
     domain: ir.Expr
@@ -39,7 +41,7 @@ class Loop:
 
 
 def as_set(e: ir.Expr) -> ir.Expr:
-    """The elements of a sequence; anything else as it is."""
+    """For a sequence, the set of its elements.  Any other expression is returned unchanged."""
     return ir.Apply(types.Set(e.type.elem), "elems", (e,), span=e.span) if isinstance(e.type, types.Seq) else e
 
 

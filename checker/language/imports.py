@@ -42,7 +42,7 @@ class Imports:
         self.known = list(source.imported)  # the modules' texts, if a model is being reloaded
         self.found: list[Source] = []
         self.written: list[str] = []  # each module's name as written in its `import`
-        self._own: _Qualified | None = None  # the names of the importer's own imports
+        self._own: _Qualified | None = None  # rewrites `queue.items` for the imports of the outermost file
 
     def expanded(self, tree: s.File) -> s.File:
         """The tree with its imports expanded.  Adds the modules to the report's source."""
@@ -68,21 +68,21 @@ class Imports:
             return tree
         here = set(declared(tree.decls))
         aliases: dict[str, s.ImportDecl] = {}
-        again: list[s.Decl] = []
+        duplicates: list[s.Decl] = []
         for d in imports:
             assert isinstance(d, s.ImportDecl)
             if d.called in here or d.called in aliases:
                 hint = "`import … as NAME` gives it another name"
                 self._error("E201", f"`{d.called}` is already the name of something here", d.spec.span, "another name", hint)
-                again.append(d)
+                duplicates.append(d)
             aliases.setdefault(d.called, d)
         decls: list[s.Decl] = []
         for d in tree.decls:
-            if any(d is x for x in again):
+            if any(d is x for x in duplicates):
                 continue
             if isinstance(d, s.ProcessDecl):
                 members: list[s.Decl] = []
-                for m in (m for m in d.members if not any(m is x for x in again)):
+                for m in (m for m in d.members if not any(m is x for x in duplicates)):
                     if isinstance(m, s.ImportDecl):
                         for x in self._module(m, tree, file, above):
                             (decls if isinstance(x, GLOBAL) else members).append(x)
@@ -193,7 +193,7 @@ class Imports:
             what = " and ".join(f"`{n}`" for n in left)
             text = f"{what} of {d.written} {'is' if len(left) == 1 else 'are'} left open"
             self._error("E704", text, at, ", ".join(f"`{n} = …`" for n in left))
-        # A module's local names must not capture these.
+        # The given values use these names, so a local name of the module that equals one is renamed.
         clash = {n.name for v in values.values() for n in nodes(v) if isinstance(n, s.Name)}
         return [*ranges, *_Module(names, values, clash).copy(kept)]
 
@@ -252,9 +252,9 @@ class Copy:
         return self.node(x) if isinstance(x, s.Node) else x
 
     def node(self, x: s.Node) -> Any:
-        return self.same(x)
+        return self.copy_fields(x)
 
-    def same(self, x: s.Node, *kept: str) -> Any:
+    def copy_fields(self, x: s.Node, *kept: str) -> Any:
         """A deep copy of the node, except that the fields in `kept` are shared."""
         made = object.__new__(type(x))
         for name in parts(x):
@@ -297,13 +297,13 @@ class _Module(Copy):
             case s.Name() | s.Named() | s.Ident():
                 return replace(x, name=self._name(x.name))
             case s.Member() | s.Keyword():
-                return self.same(x, "name")
+                return self.copy_fields(x, "name")
             case s.Update():
-                return self.same(x, *(["key"] if isinstance(x.key, s.Ident) else []))
+                return self.copy_fields(x, *(["key"] if isinstance(x.key, s.Ident) else []))
             case s.RecordDecl():
                 own = [replace(f, type=self.copy(f.type)) for f in x.fields]
                 return s.RecordDecl(x.span, self.copy(x.name), s.Listed(x.span, own))
-        return self.same(x)
+        return self.copy_fields(x)
 
     def _name(self, name: str) -> str:
         if name in self.names:
@@ -329,7 +329,7 @@ class _Qualified(Copy):
             if len(names) == 3 or name in self.known:
                 process = s.Name(x.span, names[0])
                 return s.Member(x.span, process, s.Ident(x.name.span, name), inside=x.inside)  # type: ignore[attr-defined]
-        return self.same(x)
+        return self.copy_fields(x)
 
 
 __all__ = ["Imports"]

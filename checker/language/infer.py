@@ -155,7 +155,8 @@ class Infer(Calls):
     def joined(
         self, left: ir.Expr, right: ir.Expr, at: Span, what: str, e: s.Binary | None = None, hint: str | None = None
     ) -> types.Type | None:
-        """The common type of two values.  Reports an error and returns None if there is none."""
+        """The common type of two values.  Reports an error and returns None if there is none.  e: the comparison, if the
+        values are only compared.  what: the start of the error message."""
         try:
             return comparable(left.type, right.type) if e else join(left.type, right.type)
         except TypeMismatch:

@@ -24,7 +24,8 @@ COUNTS = ("states", "orbits", "transitions", "length", "depth")
 
 
 class Instances:
-    """Reads the instances of one file, once everything else is known."""
+    """Reads the instances of one file, once everything else is known.  defaults: the parameters that have a default.
+    properties: the kind of each property, by its name."""
 
     def __init__(
         self,
@@ -146,7 +147,7 @@ class Instances:
         self.sizes[name] = found
 
     def _names_of(self, sort: str, e: s.SetOf) -> None:
-        """Display names: the size is their number."""
+        """Reads `Node = {a, b, c}`: the names by which the identities are shown.  Their number is the size of the sort."""
         found: list[str] = []
         for x in e.items:
             if not isinstance(x, s.Name):

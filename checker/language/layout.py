@@ -1,7 +1,8 @@
 """Layout: which line breaks are tokens, and where blocks begin and end.
 
-An indented line opens a block if the previous line starts with one of BLOCK_HEADS; otherwise it is a continuation line. Line
-breaks inside brackets are ignored. Tokens are passed on without lookahead, because the lexer depends on the parser's state.
+An indented line opens a block if the previous line starts with one of BLOCK_HEADS, or is a `def` without `=`; otherwise it is a
+continuation line.  Line breaks inside brackets are ignored.  Tokens are passed on without lookahead, because the lexer depends on
+the parser's state.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ SCENARIO_HEADS = frozenset(["SCENARIO", "IMPOSSIBLE"])
 CONTROL_HEADS = frozenset(["IF", "ELIF", "ELSE", "WHILE", "EITHER", "OR"])  # between the actions of `steps`
 OTHER_HEADS = frozenset(["PROTOCOL", "IMPORT", "STEPS", "PROCESS", "SINGLE", "REFINES", "INSTANCE"])
 BLOCK_HEADS = CONTROL_HEADS | (STATEMENT_HEADS - {"DEF"}) | SCENARIO_HEADS | OTHER_HEADS
-NAMING_HEADS = STATEMENT_HEADS | SCENARIO_HEADS  # in their blocks, the first word of a declaration is a name
+NAMING_HEADS = STATEMENT_HEADS | SCENARIO_HEADS  # in their blocks, a keyword of DECLARATION_WORDS starts a line as a plain name
 BRACKETS = {"(": 1, "[": 1, "{": 1, ")": -1, "]": -1, "}": -1}
 DECLARATION_WORDS = frozenset(w.upper() for w in (*DECLARATIONS, *MEMBERS, "await", "break", "continue", "either", "while"))
 

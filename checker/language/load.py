@@ -35,7 +35,7 @@ from spectrace.checker.source import Source, Span
 
 @dataclass
 class Reading:
-    """The result of reading a text, even one with errors.  Then `model` has only the readable parts and is for display only."""
+    """The result of reading a text.  If it has errors, `model` has only the readable parts and is for display only."""
 
     tree: s.File
     source: Source
@@ -138,7 +138,7 @@ class Loader:
         reader = Instances(names, self.types, sorts, defaults, kinds, [a.name for a in self.actions if not a.receive])
         instances = {d.name.name: reader.read(d) for d in each(self.tree, s.InstanceDecl)}
         scenarios = Scenarios(names, self.types, self.actions, self.restarts, messages, instances)
-        told = tuple(scenarios.read(d) for d in each(self.tree, s.ScenarioDecl))
+        declared_scenarios = tuple(scenarios.read(d) for d in each(self.tree, s.ScenarioDecl))
         network = self._network()
         warn_unused(names)
         protocol = next(iter(each(self.tree, s.Protocol)), None)
@@ -172,7 +172,7 @@ class Loader:
             warnings=tuple(sorted(self.report.warnings, key=lambda d: (d.span.line, d.span.column))),
             temporal=temporal,
             refinements=refined,
-            scenarios=told,
+            scenarios=declared_scenarios,
         )
 
     # ── declarations with expressions ──
@@ -239,7 +239,7 @@ class Loader:
         return quorums, defs
 
     def _quorum(self, d: s.QuorumDecl, sort: Sort) -> tuple[m.Quorum, m.Def]:
-        """The quorum's declaration, and a definition whose value is the set of its members."""
+        """The declaration of a family of quorums, and a definition whose value is the set of all its quorums."""
         infer, members = self.infer("constant", what="a quorum"), Set(sort)
         binder = d.binder or s.Ident(d.name.span, "q")
         if (d.binder is None) != (d.predicate is None):
@@ -256,8 +256,8 @@ class Loader:
         if d.predicate:
             where = infer.boolean(d.predicate, "the predicate of a quorum")
         else:
-            half = ir.Apply(INT, "mul", (ir.Const(INT, 2), ir.Apply(INT, "len", (local,))))
-            where = ir.Apply(BOOL, "gt", (half, ir.Size(INT, sort.name)))
+            doubled = ir.Apply(INT, "mul", (ir.Const(INT, 2), ir.Apply(INT, "len", (local,))))
+            where = ir.Apply(BOOL, "gt", (doubled, ir.Size(INT, sort.name)))
         everyone = ir.Apply(Set(members), "subsets", (ir.Apply(Set(sort), "all", (), sort),))
         body = ir.SetOf(Set(members), local.name, everyone, where, local, span=d.span)
         made = m.Quorum(
@@ -347,7 +347,7 @@ class Loader:
         params: list[tuple[str, Type]] = []
         choices: list[ir.Stmt] = []
         for f in d.params or []:
-            if isinstance(f.type, s.Named) and f.type.name in self.names.quorums:  # a choice among the members of the family
+            if isinstance(f.type, s.Named) and f.type.name in self.names.quorums:  # a choice among the quorums of the family
                 domain = infer.symbol(s.Name(f.type.span, f.type.name))
                 local = infer.declare(f.name, element(domain.type), "the parameter")
                 choices.append(ir.Choose(local.name, local.type, domain, TRUE, span=f.span))

@@ -15,7 +15,7 @@ CACHED_CALLS = 32  # cached outermost calls: a step often repeats one, or extend
 
 
 class _Calls:
-    """The context of one outermost call.  known: the memoized results of each definition."""
+    """The context of one outermost call.  known[name][args]: the result of a definition, computed when it is first needed."""
 
     def __init__(self, bodies: dict[str, Callable[..., Value]], state: State) -> None:
         self.state, self.depth = state, 0
@@ -42,10 +42,10 @@ class Called:
 
     def __init__(self, function: Function, names: dict[str, str], space: dict[str, Any]) -> None:
         self.function, self.names, self.space = function, names, space
-        self._latest: dict[Arguments, dict[Arguments, Value]] = {}  # by the values of the variables that are read
+        self._latest: dict[Arguments, dict[Arguments, Value]] = {}  # [values of the variables that are read][args]: result
 
     def __getitem__(self, key: Arguments) -> Value:
-        """Raises Fault."""
+        """The result of a call.  key: the arguments, followed by the values of the variables that are read.  Raises Fault."""
         f = self.function
         params = f.bodies[f.name][0]
         args, cells = key[: len(params)], key[len(params) :]

@@ -40,7 +40,7 @@ Options = Callable[[Iterable[Value]], Iterator[Value]]
 Pick = Callable[[int, Iterable[Value], Options | None], Value]
 Run = Callable[[Pick], Any]
 Assignment = tuple[tuple[Value, ...], tuple[tuple[str, Value], ...], Value]  # parameters, the same with their names, and `self`
-MAX_COMBINATIONS = 4096  # combinations of parameters
+MAX_COMBINATIONS = 4096  # the most combinations of parameters that are cached for an action; also the most rendered messages
 
 
 def chosen(x: Any) -> Value:
@@ -59,7 +59,7 @@ class Paths:
         self.at = 0
 
     def __iter__(self) -> Iterator[tuple[tuple[tuple[int, Value], ...], Any]]:
-        """The choices of each run as (site, value), and its result or Fault."""
+        """The choices of each run as (site, value), and its result, its Fault, or the site of a `choose` without options."""
         while True:
             self.at = 0
             try:
@@ -166,8 +166,8 @@ def write_expression(module: Module, name: str, e: Expr, log: bool) -> Writer:
 
 class Compiled:
     """The functions of an instance.  `log`: the network is not part of the state but an object with `seen` and `having`.
-    Properties over huge types then try only values that messages carry; those that need all values are `skipped`.  Raises
-    TooLarge if an action lists all values of a huge type."""
+    Properties over huge types then try only values that messages carry; properties that need all values are listed in `skipped`.
+    Raises TooLarge if an action lists all values of a huge type."""
 
     def __init__(self, instance: Instance, log: bool = False) -> None:
         self.instance, self.log = instance, log
@@ -239,7 +239,8 @@ class Compiled:
                     yield choices, self.place(result)
 
     def _ways(self, step: Step, state: State, known: Mapping[str, Value], received: Rec | None) -> Iterator[Any]:
-        """The choices, message and result for each combination of parameters, message and choices."""
+        """Runs an action in every possible way.  Yields the named parameters and choices, the received message, and what
+        `Step.run` returns or raises."""
         a = step.action
         for params, env, me in self._assignments(a, known):
             for message in (None,) if a.receive is None else self._messages(a, state, me, known, received):
@@ -254,7 +255,7 @@ class Compiled:
                 yield env, message, result
 
     def _assignments(self, a: Transition, known: Mapping[str, Value]) -> Iterable[Assignment]:
-        """The combinations of parameters.  Those of an action with few are kept."""
+        """The combinations of parameters.  They are cached if no value is given and there are few."""
         if not known and (found := self._cached_assignments.get(id(a))) is not None:
             return found
         names = [n for n, _ in a.params]

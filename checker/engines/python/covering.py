@@ -1,7 +1,7 @@
 """Behaviours of an instance that together take every class of step, to drive an implementation through them.
 
 A class is an action, the branches taken in its body, the variables it changed and the kinds of messages it sent.  `covering`
-explores breadth first and gives each class a shortest behaviour; no behaviour is a prefix of another.
+explores breadth first and finds a shortest behaviour for each class.  It drops a behaviour that is a prefix of another.
 """
 
 from __future__ import annotations
@@ -45,7 +45,7 @@ class Behaviour:
 
 @dataclass(frozen=True)
 class Cover:
-    """Behaviours, and the classes of steps that they take.  `whole`: there are no other classes."""
+    """Behaviours, and the classes of steps that they take.  `whole`: the whole graph was explored, so no class is missing."""
 
     behaviours: list[Behaviour]
     classes: set[StepClass]

@@ -1,7 +1,7 @@
 """The reference for `check`: breadth-first exploration with `meaning`.
 
 It is slow and simple.  Tests compare the native engine with it: states, transitions, verdicts and lengths of counterexamples.
-The search stops only after a complete level, so the numbers do not depend on the order of states.
+After a violation the search still finishes the level, so the numbers do not depend on the order of states.
 """
 
 from __future__ import annotations
@@ -31,8 +31,8 @@ class Explorer:
 
     def __init__(self, instance: Instance, limits: Limits | None = None, deadlock: bool = True, viewed: bool = False) -> None:
         """`viewed`: identify states by the view of the instance, if it has one."""
-        self.seen = view.seen(instance) if viewed and instance.view else []
-        instance = view.watched(instance) if self.seen else instance
+        self.view_parts = view.seen(instance) if viewed and instance.view else []
+        instance = view.watched(instance) if self.view_parts else instance
         self.instance, self.limits, self.deadlock = instance, limits or Limits(), deadlock
         self.states: dict[Key, tuple[Key | None, Step | None, State]] = {}
         self.findings: list[Finding] = []
@@ -41,16 +41,16 @@ class Explorer:
         self.transitions = self.cut = self.excluded = self.depth = 0
         self.exhausted = False
         self.asked = {index: p for p, index in instance.asked()}
-        self.steps = [p for p in instance.properties if p.kind == "step"]
+        self.step_properties = [p for p in instance.properties if p.kind == "step"]
         self.reachable = [p for p in instance.properties if p.kind == "reachable"]
 
     def key(self, state: State) -> Key:
         """The key that identifies a state.  All states with an undefined view share one key; the first of them reports the
         fault."""
-        if not self.seen:
+        if not self.view_parts:
             return key(state)
         try:
-            return frozenset((str(i), evaluate(e, {}, World(self.instance, state))) for i, e in enumerate(self.seen))
+            return frozenset((str(i), evaluate(e, {}, World(self.instance, state))) for i, e in enumerate(self.view_parts))
         except Fault:
             return frozenset()
 
@@ -120,7 +120,7 @@ class Explorer:
                     continue
                 self.transitions += 1
                 self.fired[action.name] += 1
-                if self.steps:
+                if self.step_properties:
                     self._check_step(state, action, outcome)
                 if not self._inside(outcome.state):
                     self.cut += 1
@@ -152,7 +152,7 @@ class Explorer:
 
     def _check_step(self, state: State, action: Transition, outcome: Outcome) -> None:
         world = World(self.instance, state, outcome.state)
-        for i, p in enumerate(self.steps):
+        for i, p in enumerate(self.step_properties):
             try:
                 if not evaluate(p.expr, {}, world):
                     self._find("step", i, self.depth + 1, (state, action, outcome))
@@ -167,8 +167,8 @@ class Explorer:
 
     def _result(self, stopped: str | None, exhaustive: bool, seconds: float) -> Result:
         result = Result(Verdict.HOLDS, engine="python", stopped_by=stopped, depth=self.depth, excluded=self.excluded)
-        result.viewed = bool(self.seen)
-        result.exhaustive = exhaustive and not self.cut and not self.excluded and not self.seen
+        result.viewed = bool(self.view_parts)
+        result.exhaustive = exhaustive and not self.cut and not self.excluded and not self.view_parts
         result.distinct_states, result.transitions, result.cut = len(self.states), self.transitions, self.cut
         result.fired = {a.name: self.fired[a.name] for a in self.instance.actions}
         result.witnesses = {n: d for n, (d, _) in self.witnesses.items()}
@@ -188,7 +188,7 @@ class Explorer:
         if f.rank == Finding.RANKS["step"]:
             _, action, outcome = f.state
             trace = Trace(trace.initial, (*trace.steps, as_step(action, outcome)))
-            return result.with_(verdict=Verdict.VIOLATED, property=self.steps[f.index].name, trace=trace)
+            return result.with_(verdict=Verdict.VIOLATED, property=self.step_properties[f.index].name, trace=trace)
         trace = Trace(trace.initial, trace.steps, f.text)
         return result.with_(verdict=Verdict.SPEC_FAULT, message=f.text, place=f.place, trace=trace)
 

@@ -19,8 +19,8 @@ def both(a: ir.Expr, b: ir.Expr) -> ir.Expr:
 
 
 class Expressions(Loops):
-    """Writes expressions.  `cells`: write the code of one process, which has its own cells instead of the maps over all
-    processes.  `log`: the network is not a variable but a separate log, which only properties read."""
+    """Writes expressions.  `cells`: write the code of one process, in which a variable holds the value of this process
+    alone, not a map over all processes.  `log`: the network is not a variable but a separate log, which only properties read."""
 
     def __init__(self, module: Module, cells: bool = False, log: bool = False) -> None:
         super().__init__(module)

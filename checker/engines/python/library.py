@@ -48,8 +48,8 @@ def places(s: tuple[Any, ...]) -> dict[Any, list[int]]:
     return found
 
 
-MIN_CACHED = 32  # items of a sequence whose set is cached
-MAX_CACHED = 16  # sets
+MIN_CACHED = 32  # the set of items is cached only for sequences of at least this length
+MAX_CACHED = 16  # the most sets in the cache
 SETS: dict[int, tuple[tuple[Any, ...], frozenset[Any]]] = {}  # the cache, by the identity of the sequence, which it keeps alive
 
 

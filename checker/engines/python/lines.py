@@ -23,7 +23,7 @@ class Lines:
         self.written: set[str] = set()
         self.faults = 0  # checks written so far
         self.fresh = 0  # names made so far
-        self.names: dict[str, int] = {}  # every local Python name, with its number
+        self.names: dict[str, int] = {}  # every local Python name, with the value of `fresh` when it was made; 0 for variables
         self.vars: dict[str, str] = {}  # the Python names of the variables
 
     def expr(self, e: ir.Expr) -> str:

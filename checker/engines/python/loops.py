@@ -23,7 +23,7 @@ from spectrace.checker.engines.python.module import Module, TooLarge
 from spectrace.checker.engines.python.operators import Operators, condition
 
 MAX_TRIED = 8  # for types with more values, properties over a log try only values that messages carry
-MAX_LISTED = types.MAX_DENSE_KEYS  # values of a type in one loop
+MAX_LISTED = types.MAX_DENSE_KEYS  # a loop lists all values of a type only if it has at most so many
 
 CHEAP = frozenset({
     "not", "eq", "ne", "lt", "le", "gt", "ge", "add", "sub", "mul", "neg", "min2", "max2", "div", "mod", "len", "index", "field",
@@ -49,7 +49,7 @@ def costly(e: ir.Expr) -> bool:
 
 
 def heavy(e: ir.Expr) -> bool:
-    """Is it so costly that a cache for several elements pays off?"""
+    """Is it so costly that it pays to keep its value in a table, for each element of an inner loop?"""
     if isinstance(e, ir.Quant | ir.Fold | ir.SetOf | ir.Mapping) or (isinstance(e, ir.Apply) and e.op in ("elems", "places")):
         return True
     return any(map(heavy, parts(e)))
@@ -64,8 +64,8 @@ def as_range(d: ir.Expr) -> ir.Expr:
 
 @dataclass
 class Loop:
-    """A loop that is being written.  `heads`: lines before the loop.  `known`: the names of expressions that are computed
-    once."""
+    """A loop that is being written.  `element`: the Python name of its variable.  `heads`: lines to put before the loop.
+    `known`: for each expression that is hoisted out of the loop, the Python name that holds its value."""
 
     element: str
     heads: list[str] = field(default_factory=list)
@@ -130,8 +130,8 @@ class Loops(Operators):
         repeats: bool = True,
         fields: frozenset[Field] | None = None,
     ) -> tuple[str, str, list[str], Any, bool]:
-        """The parts of a loop whose body has an effect only if `where` holds: binder, iterable, lines, result of `body`, and
-        whether the body can fault."""
+        """Prepares a loop whose body has an effect only if `where` holds.  Returns the Python name of its variable, the iterable,
+        the lines that `body` writes, the result of `body`, and whether these lines can fault."""
         domain = as_range(domain)
         over = self.matching(name, domain, where) or self.narrowed(name, domain, where) or self.carried(domain, fields)
         if isinstance(domain, ir.Apply) and domain.op == "indices":
@@ -153,10 +153,10 @@ class Loops(Operators):
                     at = isinstance(x, ir.Apply) and x.op == "index" and x.args[0] == s and x.args[1]
                     if isinstance(at, ir.Local) and at.name == name and name not in free(item):
                         where_ = self._hoisting_level(s)
-                        return "" if where_ is None else self._places(s, item, where_)
+                        return "" if where_ is None else self._positions_of(s, item, where_)
         return ""
 
-    def _places(self, s: ir.Expr, item: ir.Expr, at: int) -> str:
+    def _positions_of(self, s: ir.Expr, item: ir.Expr, at: int) -> str:
         items, before = self.atom(self.expr(s)), self.faults
         index = self._hoisted(("places", s), self._loops_of(s), at, lambda: f"places({items})")
         lines, text = self.inside(lambda: self.expr(item))
@@ -247,7 +247,7 @@ class Loops(Operators):
 
     def domain(self, e: ir.Expr, repeats: bool = False, lazily: bool = False) -> tuple[str, bool]:
         """An iterable over a domain, and whether its order is the same in every run.  `repeats`: elements may occur twice.
-        `lazily`: the domain may be huge."""
+        `lazily`: the caller takes only the elements that it needs, so a huge type does not raise TooLarge."""
         match e:
             case ir.Const(value=v):
                 return (self.module.keep(tuple(in_order(v)), "K", ("order", e.type, v)), True) if v else ("()", True)

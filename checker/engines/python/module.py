@@ -64,7 +64,7 @@ class Module:
         return "\n\n".join(self.parts)
 
     def execute(self) -> dict[str, Any]:
-        """Compiles the module.  Returns its functions by name."""
+        """Compiles and runs the module.  Returns its namespace, which holds the functions."""
         exec(_code(self.source, self.instance.model.name), self.space)
         return self.space
 

@@ -31,7 +31,7 @@ from spectrace.checker.engines.python.source import Writer
 from spectrace.checker.fast_dataclass import dataclass
 
 State = dict[str, Value]
-MAX_TRIED = 64  # values of a parameter; of a larger type only some are tried
+MAX_TRIED = 64  # all values of a parameter are tried only if its type has at most so many
 
 
 class UnstartedState(dict[str, Value]):
@@ -138,8 +138,8 @@ class LocalAction:
     def assignments(
         self, rng: random.Random, known: Mapping[str, Value], ideas: Callable[[Type], Iterable[Value]]
     ) -> Iterator[Any]:
-        """Combinations of values for the parameters, in random order.  Of a large type only the first values and those from
-        `ideas` are tried."""
+        """Combinations of values for the parameters, in random order.  `known`: given values, by name.  Of a large type only
+        the values from `ideas` are tried, and also its first values unless it is a range of numbers or a sort."""
         return product(*(self._candidates(n, t, rng, known, ideas) for n, t in self.params))
 
     def _candidates(self, name: str, t: Type, rng: random.Random, known: Mapping[str, Value], ideas: Any) -> list[Value]:

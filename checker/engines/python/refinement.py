@@ -17,37 +17,37 @@ from spectrace.checker.verdict import Limits, Result
 
 
 def judge(instance: Instance, result: Result, limits: Limits | None = None) -> Result:
-    """The result of an exploration, updated by the check of the steps."""
+    """The result of an exploration, updated by the check that the abstract specs allow every step."""
 
-    def look() -> Result:
+    def check() -> Result:
         for r in due(instance, result):
             states = violation(instance, r)
             if states and comes_first(trace := replay.behaviour(instance, states), result):
                 return violated(result, r, trace)
         return result
 
-    return _within_limits(instance, result, limits, look)
+    return _within_limits(instance, result, limits, check)
 
 
 def judge_fairness(instance: Instance, result: Result, limits: Limits | None = None) -> Result:
     """The result of an exploration, updated by the check of the abstract specs' fairness conditions."""
 
-    def look() -> Result:
+    def check() -> Result:
         for r in instance.refinements:
             if found := neglected(instance, r):
                 return violated(result, r, endless.behaviour(instance, lasso(found), found.whole.states.__getitem__))
         return settled(result)
 
-    return _within_limits(instance, result, limits, look)
+    return _within_limits(instance, result, limits, check)
 
 
-def _within_limits(instance: Instance, result: Result, limits: Limits | None, look: Callable[[], Result]) -> Result:
+def _within_limits(instance: Instance, result: Result, limits: Limits | None, check: Callable[[], Result]) -> Result:
     left = remaining_limits(result, limits)
     end = None if left.time_limit is None else time.perf_counter() + left.time_limit
 
     def within() -> Result:
         with limited(end, memory_limit(left.max_memory)):
-            return look()
+            return check()
 
     return checked(instance.refinements, result, within)
 

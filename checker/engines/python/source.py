@@ -17,7 +17,7 @@ from spectrace.checker.engines.python.module import INDENT, NotLocal
 
 
 class Writer(Expressions):
-    """Writes the statements of one function.  With `cells` it leaves out ghosts and the network."""
+    """Writes the statements of one function.  With `cells` it leaves out assignments to ghosts and to the network."""
 
     def block(self, body: tuple[ir.Stmt, ...]) -> None:
         for s in body:

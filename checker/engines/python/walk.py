@@ -18,7 +18,7 @@ from spectrace.checker.engines.python.explore import as_step
 from spectrace.checker.verdict import Result, Step, Trace, Verdict
 
 Move = tuple[Transition, Outcome]
-MAX_LISTED = 10_000  # initial states; if there are more, each walk draws one at random
+MAX_LISTED = 10_000  # the most initial states that are listed; if there are more, each walk builds one from random choices
 
 
 class Walker:
@@ -77,7 +77,8 @@ class Walker:
         return self.instance.bound is None or bool(evaluate(self.instance.bound, {}, World(self.instance, state)))
 
     def _moves(self, state: State) -> list[Move] | Result:
-        """The possible steps; a Result if one faults, or if there is a deadlock."""
+        """The steps that a walk may take: they change the state, stay within the bound, and have a weight above 0.  A Result
+        instead if any step faults, or if there is a deadlock."""
         moves = [(a, o) for a in self.instance.actions for o in successors(self.instance, a, state)]
         for a in {a.name for a, o in moves if o.state == state}:
             self.fired[a] = self.fired[a] or 1  # a stuttering step counts as fired, but is never chosen

@@ -1,1 +1,1 @@
-"""Z3: finite values and expressions as Boolean terms.  No other engine is imported here."""
+"""Specs as Z3 terms, for bounded model checking and induction.  No other engine is imported here."""

@@ -1,5 +1,5 @@
 """Invariants that every instance has by construction: variables that no action writes keep their initial value, a message is in
-the channel from its sender to its receiver, and no more processes have failed than the faults allow.
+the channel from its sender to its receiver, and no more processes have stopped than the faults allow.
 
 They are part of the hypothesis of every induction, as a spec cannot state them as lemmas.
 """
@@ -20,7 +20,7 @@ from spectrace.checker.engines.smt.terms import Mask, OneOf, Product, Sequence, 
 
 
 def always(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
-    """Conditions on a state."""
+    """These invariants, as conditions on a state."""
     yield from _unwritten(program, state)
     yield from _channels(program.instance, state)
     yield from _budgets(program.instance, state)
@@ -31,15 +31,15 @@ def _unwritten(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
     done = [s for a in program.instance.actions for s in statements(a.body)]
     written = {s.var for s in done if isinstance(s, Assign)}
     written |= {program.instance.messages[s.message].var for s in done if isinstance(s, Send)}
-    still: list[str] = []
+    constant: list[str] = []
     for x in dependent(program.instance.vars.values()):
-        if x.name not in written and reads(x.init) <= set(still):
-            still.append(x.name)
-    if not still:
+        if x.name not in written and reads(x.init) <= set(constant):
+            constant.append(x.name)
+    if not constant:
         return
-    start, rules = initial(program, [s for s in program.initial if _variable_of(s) in still])
+    start, rules = initial(program, [s for s in program.initial if _variable_of(s) in constant])
     yield from rules
-    yield from (equal(state[v], start[v]) for v in still)
+    yield from (equal(state[v], start[v]) for v in constant)
 
 
 def _variable_of(s: object) -> str:
@@ -57,7 +57,7 @@ def _channels(instance: Instance, state: dict[str, Sym]) -> Iterator[Bit]:
             assert isinstance(rows, Table)
             for s, row in rows.cells.items():
                 for r, queue in row.cells.items():
-                    yield from (_between(x, s, r) for x in _items(queue))
+                    yield from (_is_addressed(x, s, r) for x in _items(queue))
 
 
 def _items(queue: Sequence) -> Iterator[tuple[Bit, Sym]]:
@@ -68,7 +68,7 @@ def _items(queue: Sequence) -> Iterator[tuple[Bit, Sym]]:
         yield there, x
 
 
-def _between(item: tuple[Bit, Sym], sender: object, receiver: object) -> Bit:
+def _is_addressed(item: tuple[Bit, Sym], sender: object, receiver: object) -> Bit:
     there, x = item
     variants = x.variants.values() if isinstance(x, OneOf) else [(True, x)]
     out: Bit = True

@@ -1,8 +1,8 @@
 """Bounded model checking: are there counterexamples of 0, 1, 2, … steps?
 
-The queries come in the order of a breadth-first search, so the first counterexample is the one that `check` reports.  All steps
-but the last must change the state, as in every shortest counterexample.  If there are no longer behaviours of this kind, all
-have been checked, and the properties hold.
+The queries come in the order of a breadth-first search, so the first violation is the one that a search reports.  All steps
+but the last must change the state, as in every shortest counterexample.  If no behaviour of this kind has more steps, all have
+been checked, and the properties hold.
 """
 
 from __future__ import annotations
@@ -51,7 +51,7 @@ class Bmc:
         self.bad_steps = [b for b in t.bad_steps if b.when is not False]
         self.solver = z3.SolverFor("QF_FD")
         self.witnesses: dict[str, Trace] = {}
-        self.length = self.asked = 0
+        self.length = self.literals = 0
         self.cut = False  # does the bound exclude a reachable state?
         self.relation = z3.And([term(b) for b in t.relation])
         self.order = Order(t)
@@ -59,7 +59,7 @@ class Bmc:
         self.compiled = time.perf_counter() - self.started
 
     def run(self, depth: int, progress: Callable[[Progress], None] | None = None) -> Result:
-        """Checks behaviours of up to `depth` steps.  Verdict.HOLDS only if there are no longer ones."""
+        """Checks behaviours of up to `depth` steps.  Verdict.HOLDS only if no behaviour has more steps."""
         done, stopped, found, complete = -1, None, None, False
         try:
             with until(self.end):
@@ -104,7 +104,7 @@ class Bmc:
     def _drop_inductive(self) -> None:
         """Drops violations that no step from a good state reaches: they need not be checked at greater lengths.
 
-        Repeatedly removes the violations that occur in a model, until the solver finds no further model."""
+        All violations are candidates at first.  Those that occur in a model are taken off the list, until there is no model."""
         t, solver = self.template, z3.SolverFor("QF_FD")
         solver.set("max_conflicts", MAX_CONFLICTS)
         if self.end is not None:
@@ -123,7 +123,7 @@ class Bmc:
         self.bad_steps = [b for b in self.bad_steps if b not in bad]
 
     def _extend(self, n: int) -> bool:
-        """Adds step n to the path, if n >= 0."""
+        """Adds step n to the path unless it is there already.  Returns whether there is such a step: n >= 0."""
         if n >= self.length:
             self.solver.add(self.template.at(self.relation, n), self.order.at(n))
             self.length = n + 1
@@ -161,8 +161,8 @@ class Bmc:
 
     def _literal_for(self, x: z3.BoolRef) -> z3.BoolRef:
         """A literal that implies a term, to be assumed in a check."""
-        self.asked += 1
-        name = z3.Bool(f"ask {self.asked}")
+        self.literals += 1
+        name = z3.Bool(f"ask {self.literals}")
         self.solver.add(z3.Implies(name, x))
         return name
 

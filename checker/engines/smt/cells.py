@@ -34,8 +34,8 @@ from spectrace.checker.engines.smt.terms import (
     is_flat,
 )
 
-MAX_CASES = 512  # of a number
-MAX_BITS = 1 << 14  # of a state
+MAX_CASES = 512  # the most values of a type that is encoded one-hot: a number, an enum or a sort
+MAX_BITS = 1 << 14  # the most bits of a state
 FACT, CASE = "fact", "case"  # kinds of bits: independent, or one case of a one-hot
 
 
@@ -46,7 +46,7 @@ class Reader:
     bits: Iterator[Bit]
     rules: list[Bit] = field(default_factory=list)
     order: list[Bit] = field(default_factory=list)  # symmetry breaking: sorted slots give each set one encoding
-    origin: dict[int, tuple[Sym, list[Bit]]] = field(default_factory=dict)  # a decoded value → its bits
+    origin: dict[int, tuple[Sym, list[Bit]]] = field(default_factory=dict)  # id of a decoded value → the value and its bits
     used: list[Bit] = field(default_factory=list)
 
     def read(self, t: types.Type, on: Bit = True) -> Sym:
@@ -116,7 +116,7 @@ class Reader:
 
 
 def _at_least(xs: list[Bit], ys: list[Bit]) -> Bit:
-    """Is a >= b, as numbers whose highest bit comes first?"""
+    """Is xs >= ys, as numbers whose highest bit comes first?"""
     out: Bit = True
     for x, y in reversed(list(zip(xs, ys, strict=True))):
         out = either(both(x, negation(y)), both(either(x, negation(y)), out))
@@ -130,7 +130,8 @@ def _length(there: list[Bit]) -> OneHot:
 
 @dataclass
 class Row:
-    """Bits for some variables, their kinds, and the state that they encode."""
+    """Bits for some variables, their kinds, and the state that they encode.  spans: the positions of each variable's bits.
+    rules, order, origin: as collected by `Reader`."""
 
     bits: list[Any]
     kinds: list[str]
@@ -158,7 +159,7 @@ def _changes(t: types.Type, old: Any, new: Any, at: range, row: Row) -> Iterator
             yield from _changes(t.val, x, new.cells[k], at[i * width : (i + 1) * width], row)
         return
     if isinstance(new, Mask) and isinstance(old, Mask):
-        places = _places(t)
+        places = _bit_positions(t)
         for k in (k for k, bit in old.bits.items() if new.bits.get(k) is not bit):
             yield at[places[k]], new.bits.get(k, False)
         return
@@ -168,7 +169,7 @@ def _changes(t: types.Type, old: Any, new: Any, at: range, row: Row) -> Iterator
 
 
 @cache
-def _places(t: types.Set) -> dict[Value, int]:
+def _bit_positions(t: types.Set) -> dict[Value, int]:
     """The position of each possible element's bit."""
     return {v: i for i, v in enumerate(types.values(t.elem))}
 

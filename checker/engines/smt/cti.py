@@ -1,8 +1,8 @@
 """The smallest counterexample to induction (CTI), as states of the spec, replayed by `meaning`.
 
 Smallest means the fewest facts in the first state (elements of sets, options that are not none, true booleans); ties go to the
-earliest values of enums and numbers.  Invariant: by `meaning`, the first state satisfies all lemmas and invariants, and the last
-step or state violates the property.
+earliest values of enums and numbers.  Invariant: by `meaning`, the last step or state shows the failure, and the states that the
+query assumes to be good satisfy all lemmas and invariants.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from spectrace.checker.verdict import Trace
 
 @dataclass(frozen=True)
 class Cti:
-    """trace: from a state in which all lemmas and invariants hold.  minimal: there is none with fewer facts."""
+    """trace: starts in a state that satisfies the query's hypothesis.  minimal: no counterexample has fewer facts."""
 
     query: Query
     trace: Trace

@@ -21,10 +21,10 @@ CONTEXT_ADDRESS = CONTEXT.ref().value
 ADDRESS = "Q" if ctypes.sizeof(c_void_p) == 8 else "I"  # the type code of an array
 
 
-def _c_function(name: str, result: Any, *more: Any) -> Any:
+def _c_function(name: str, result: Any, *params: Any) -> Any:
     """The C function that a z3py function wraps.  Its first parameter is the context."""
     function = getattr(z3core, name).__defaults__[0].f
-    return ctypes.PYFUNCTYPE(result, c_void_p, *more)(ctypes.cast(function, c_void_p).value or 0)
+    return ctypes.PYFUNCTYPE(result, c_void_p, *params)(ctypes.cast(function, c_void_p).value or 0)
 
 
 make_and = _c_function("Z3_mk_and", c_void_p, c_uint, c_void_p)

@@ -43,7 +43,7 @@ class Expressions(Values):
             case ir.Quant():
                 return self._quant(e, env)
             case ir.SetOf():
-                return self.set_of(e.type, self._found(e, env))
+                return self.set_of(e.type, self._guarded_bodies(e, env))
             case ir.Fold():
                 return self._fold(e, env)
             case ir.Mapping():
@@ -69,7 +69,7 @@ class Expressions(Values):
             return all_of(either(negation(g), b) for g, b in bodies)
         return any_of(both(g, b) for g, b in bodies)
 
-    def _found(self, e: ir.SetOf | ir.Fold, env: Env) -> list[tuple[Bit, Sym]]:
+    def _guarded_bodies(self, e: ir.SetOf | ir.Fold, env: Env) -> list[tuple[Bit, Sym]]:
         """(guard, body) for every element that may be in the domain and satisfy `where`."""
         out = []
         domain = self.each(e.domain.type, self.value(e.domain, env))
@@ -87,11 +87,11 @@ class Expressions(Values):
             case "sum":
                 return self._sum(e, env)
             case "union":
-                found = self._found(e, env)
+                found = self._guarded_bodies(e, env)
                 return self.set_of(e.type, ((both(g, h), x) for g, s in found for h, x in self.each(e.body.type, s)))
             case "concat":
                 assert isinstance(e.type, Seq)
-                found = self._found(e, env)
+                found = self._guarded_bodies(e, env)
                 if isinstance(e.body, ir.Apply) and e.body.op == "seq" and len(e.body.args) == 1:
                     return self.seq_of(e.type, [(g, s.items[0]) for g, s in found])
                 out = self.constant(e.type, ())
@@ -103,14 +103,14 @@ class Expressions(Values):
     def _sum(self, e: ir.Fold, env: Env) -> OneHot:
         zero = OneHot({0: True})
         out = zero
-        for g, x in self._found(e, env):
+        for g, x in self._guarded_bodies(e, env):
             out = self.arith("add", out, self.choose(g, x, zero))
         return out
 
     def _extreme(self, e: ir.Fold, env: Env) -> Sym:
         t: Type = e.type
         best, some = junk(t), False  # type: tuple[Sym, Bit]
-        for g, x in self._found(e, env):
+        for g, x in self._guarded_bodies(e, env):
             better = e.kind == "only" or (self.less(t, x, best) if e.kind == "min" else self.less(t, best, x))
             best = self.choose(both(g, either(negation(some), better)), x, best)
             some = either(some, g)

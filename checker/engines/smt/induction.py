@@ -30,8 +30,8 @@ FULL = "the capacity of the network"  # the suffix of the fault message for a fu
 class Induction:
     """The induction queries about one instance.
 
-    k: the induction depth (1: plain induction).  full: a full network is a spec fault (proofs for any size ignore it).  roomy:
-    assume that the sizes which the spec leaves out are large enough; otherwise exceeding one is a fault.
+    k: the induction depth (1: plain induction).  full: count a send into a full network as a spec fault (proofs for any size do
+    not).  roomy: assume that the sizes which the spec leaves out are large enough; otherwise exceeding one is a fault.
     """
 
     def __init__(self, instance: Instance, k: int = 1, deadlock: bool = True, full: bool = True, roomy: bool = True) -> None:
@@ -72,18 +72,18 @@ class Induction:
         t, last = self.template, self.k - 1
         match q.kind:
             case p.INITIALLY:
-                return z3.And(t.at(t.is_initial, 0), t.at(t.inside, 0), t.at(self._of(q), 0))
+                return z3.And(t.at(t.is_initial, 0), t.at(t.inside, 0), t.at(self._violation(q), 0))
             case p.IMPLIED:
-                return z3.And(t.at(self.good(q.given), 0), t.at(t.inside, 0), t.at(self._of(q), 0))
+                return z3.And(t.at(self.good(q.given), 0), t.at(t.inside, 0), t.at(self._violation(q), 0))
             case p.PRESERVED:
-                after = z3.And(t.at(t.inside, self.k), t.at(self._of(q), self.k))
+                after = z3.And(t.at(t.inside, self.k), t.at(self._violation(q), self.k))
                 return z3.And(hypothesis, self.takes(q), after)
             case p.STEP:
-                return z3.And(hypothesis, self.takes(q), t.at(self._of(q), last))
+                return z3.And(hypothesis, self.takes(q), t.at(self._violation(q), last))
             case p.FAULT:
                 return z3.And(hypothesis, t.at(any_of(f.guard for f in self.faults(q)), last))
             case p.DEFINED:
-                return z3.And(hypothesis, t.at(self._of(q), last))
+                return z3.And(hypothesis, t.at(self._violation(q), last))
             case p.DEADLOCK:
                 return z3.And(hypothesis, t.at(t.stuck, last))
             case p.POSSIBLE:
@@ -91,7 +91,7 @@ class Induction:
                 return z3.And(t.at(t.inside, 0), t.at(self.good((*self.plan.lemmas, *self.plan.invariants)), 0), t.at(guards, 0))
         raise AssertionError(q)
 
-    def _of(self, q: Query) -> Bit:
+    def _violation(self, q: Query) -> Bit:
         assert q.target is not None
         if q.kind == p.DEFINED:
             return any_of(b.when for b in self.template.bad_states if b.property == q.target)
@@ -137,7 +137,7 @@ class Induction:
         """Is the query proved without the solver?"""
         if q.kind == p.FAULT:
             return not any(True for _ in self.faults(q))
-        return q.kind in (p.INITIALLY, p.IMPLIED, p.PRESERVED, p.STEP) and self._of(q) is False
+        return q.kind in (p.INITIALLY, p.IMPLIED, p.PRESERVED, p.STEP) and self._violation(q) is False
 
     # answers
 

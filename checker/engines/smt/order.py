@@ -43,7 +43,7 @@ class Order:
         return [z3.Not(b) for b in self._row(0)]
 
     def at(self, step: int) -> z3.BoolRef:
-        """Step `step` of a path chooses used identities or the next ones."""
+        """The constraint on step `step` of a path: each identity that it chooses is in use already, or the least unused one."""
         old = [*self.template.selectors, *self.before.values(), *self.after.values()]
         return Renaming(old, [*self.template.selected(step), *self._row(step), *self._row(step + 1)])(self.relation)
 

@@ -1,6 +1,7 @@
 """The queries of a proof by induction: one for each action and lemma.
 
-A query names what must be impossible, without an encoding.  All lemmas and invariants together are the hypothesis of each.
+A query names what must be impossible, without an encoding.  Its hypothesis is all lemmas and invariants together, except for the
+kinds INITIALLY (none) and IMPLIED (those in `given`).
 """
 
 from __future__ import annotations
@@ -46,7 +47,8 @@ class Answered:
 
 @dataclass(frozen=True)
 class Plan:
-    """The queries of one program."""
+    """The queries of one program.  lemmas, invariants, steps: the names of the properties of each kind.  partial: the names of
+    other predicates that can fault.  actions: indices in the program.  deadlock: whether to ask for deadlocks."""
 
     lemmas: tuple[str, ...]
     invariants: tuple[str, ...]

@@ -53,7 +53,7 @@ class Path:
 
 @dataclass
 class Runner:
-    """Runs statements over a symbolic state.  `faults`: those of all runs, with their conditions."""
+    """Runs statements over a symbolic state.  `faults`: collects the faults of all runs, with their conditions."""
 
     vars: dict[str, Type]
     faults: list[tuple[Bit, Site]] = field(default_factory=list)

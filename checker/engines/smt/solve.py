@@ -75,7 +75,7 @@ def answers(
 def _collect(
     children: list[_Child], ask: Ask, timeout: float | None, end: float | None, memory: int | None
 ) -> Iterator[Answered]:
-    """What has been answered by now; children that are late or dead are replaced."""
+    """Waits briefly, and yields the answers that have arrived.  Children that are late or dead are replaced."""
     busy = [c for c in children if c.query]
     latest = float("inf") if end is None else end + GRACE / 2
     wait([c.pipe for c in busy], 0.5)

@@ -42,7 +42,7 @@ class Renaming:
 
 @dataclass(frozen=True)
 class Bad:
-    """A violation.  rank, index: decide which of several is reported (verdict.Finding)."""
+    """A violation.  rank, index: decide which of several is reported (verdict.Finding).  when: the condition for it to occur."""
 
     rank: str
     index: int
@@ -100,16 +100,16 @@ class Template:
     @cached_property
     def is_initial(self) -> Bit:
         state, rule = initial(self.program)
-        return all_of([*rule, *(self._is(v, state[v]) for v in self.program.vars)])
+        return all_of([*rule, *(self._has_value(v, state[v]) for v in self.program.vars)])
 
-    def _is(self, var: str, value: object) -> Bit:
+    def _has_value(self, var: str, value: object) -> Bit:
         mine = self.pre.spans[var]
         new = self.pre.write(var, self.program.vars[var], value)
         return all_of(same(self.pre.bits[i], b) for i, b in zip(mine, new, strict=True))
 
     @cached_property
     def inside(self) -> Bit:
-        """The bound of the instance."""
+        """The state `pre` is within the bound of the instance."""
         bound = self.program.bound
         return True if bound is None else self._here.value(bound, {})
 
@@ -242,7 +242,7 @@ class Template:
         return self.plain({name: z3.is_true(model.eval(x, model_completion=True)) for name, x in bits})
 
     def plain(self, on: dict[str, bool]) -> State:
-        """The state whose bits are these."""
+        """The state that some bits encode.  on: the value of each bit, by its name."""
         value = _Evaluator(on)
         from spectrace.checker.engines.smt.terms import plain
 

@@ -14,7 +14,7 @@ from spectrace.checker.core.values import Bag, Map, Rec, Value
 from spectrace.checker.engines.smt.bits import Bit, all_of, any_of, both, chosen, either, negation, same
 from spectrace.checker.fast_dataclass import dataclass
 
-MAX_CASES = 1 << 16  # of a value, or pairs of cases in an operation
+MAX_CASES = 1 << 16  # the most cases of a value, and the most pairs of cases in an operation
 MASK_DOMAIN = 256  # sets over a domain up to this size have a bit for each possible element
 
 
@@ -45,7 +45,7 @@ class Maybe:
 
 @dataclass(frozen=True)
 class Product:
-    """A record (by name) or a tuple (None)."""
+    """A record or a tuple.  name: that of the record type; None for a tuple."""
 
     name: str | None
     parts: tuple[Any, ...]
@@ -67,7 +67,7 @@ class Mask:
 
 @dataclass(frozen=True)
 class Slots:
-    """A set over a large domain, or a bag: possible elements with guards.  The elements that are present in a set differ."""
+    """A set over a large domain, or a bag: possible elements with guards.  In a set, no two present elements are equal."""
 
     items: tuple[tuple[Bit, Any], ...]
     bag: bool = False
@@ -358,7 +358,7 @@ def _gathered(v: Slots, xs: list[Value]) -> Value:
 
 
 def plain(holds: Callable[[Bit], bool], v: Any) -> Value:
-    """The plain value, given the true bits.  Raises ValueError if no case is true."""
+    """The plain value of v.  holds: tells whether a bit is true.  Raises ValueError if no case is true."""
     match v:
         case OneHot():
             return _only(k for k, bit in v.cases.items() if _true(holds, bit))

@@ -1,7 +1,7 @@
 """Operations on symbolic values.  The `smt` column of the operator table calls the methods of `Values`.
 
-Numbers, enum members and identities are one-hot; other values consist of parts; constants are folded.  Only this file and
-terms.py use the structure of values.  Operators are total: where one is undefined, its result is arbitrary, and is not used.
+Numbers, enum members and identities are one-hot; other values consist of parts; constants are folded.  The operator table does
+not use this structure.  Operators are total: where one is undefined, its result is arbitrary, and is not used.
 """
 
 from __future__ import annotations
@@ -128,7 +128,7 @@ class Values:
         return within_mask(x, s) if isinstance(s, Mask) else occurs(x, s.items)
 
     def set_merge(self, op: str, t: types.Type, a: Sym, b: Sym) -> Sym:
-        """op: "or", "and", "andnot"."""
+        """The union (op "or"), intersection ("and") or difference ("andnot") of two sets, as a set of type t."""
         x, y = self.convert(a, t), self.convert(b, t)
         if isinstance(x, Mask):
             assert isinstance(y, Mask)
@@ -349,7 +349,7 @@ class Values:
         return v if isinstance(v, bool) else OneHot({v: True})
 
     def declare(self, t: types.Type, name: str) -> tuple[Any, Bit]:
-        """An unconstrained value of a finite type, of new terms, and the rules that valid terms satisfy."""
+        """An arbitrary value of a finite type, made of new variables, and the condition that they encode a valid value."""
         rules: list[Bit] = []
         out = self._declare(t, name, rules)
         return out, all_of(rules)
@@ -404,7 +404,7 @@ class Values:
         return out
 
     def value_of(self, model: Any, v: Sym) -> Value:
-        """The plain value in a model of Z3 (None: for constants)."""
+        """The plain value of v in a model of Z3.  The model may be None if v is constant."""
         return plain(lambda bit: z3.is_true(model.eval(bit, model_completion=True)), v)
 
 

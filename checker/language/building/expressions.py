@@ -169,7 +169,8 @@ class Expressions(Children):
 
 
 def precedence_warnings(items: list[Any]) -> list[tuple[str, Span, str]]:
-    """Warnings for set operators that Python groups differently: there `-` and `+` bind tighter than `&`, and `|` loosest."""
+    """A warning for the first pair of set operators that Python groups differently, if there is one.  In Python, `-` and `+`
+    bind tighter than `&`, and `|` binds loosest."""
     found = []
     seen: dict[str, Token] = {}  # operators since the last one of lower precedence
     for i, x in enumerate(items):
@@ -207,12 +208,12 @@ class _PrecedenceClimber:
         t = self.items[self.at]
         return ("not in", 2) if t == "not" else (str(t), 1)
 
-    def operand(self, least: int) -> s.Expr:
+    def operand(self, min_precedence: int) -> s.Expr:
         x = self.items[self.at]
         self.at += 1
         if not isinstance(x, Token):
             return x  # type: ignore[no-any-return]
-        if x == "not" and least > s.PRECEDENCE["not"]:
+        if x == "not" and min_precedence > s.PRECEDENCE["not"]:
             hint = "put `not …` in brackets"
             self.builder.problems.append(
                 ("E103", "`not` binds looser than the operator before it", span_of(x), "an operand", hint)
@@ -220,10 +221,10 @@ class _PrecedenceClimber:
         inner = self.expression(s.PRECEDENCE["not" if x == "not" else "unary -"])
         return s.Unary(Span(*start_of(x), *end_of(inner)), str(x), inner)
 
-    def expression(self, least: int) -> s.Expr:
-        """Parses the longest expression whose operators have precedence `least` or higher."""
-        left, compared = self.operand(least), None
-        while (op := self.operator())[0] and (level := s.PRECEDENCE[op[0]]) >= least:
+    def expression(self, min_precedence: int) -> s.Expr:
+        """Parses the longest expression whose operators have precedence `min_precedence` or higher."""
+        left, compared = self.operand(min_precedence), None
+        while (op := self.operator())[0] and (level := s.PRECEDENCE[op[0]]) >= min_precedence:
             at = span_over(self.items[self.at : self.at + op[1]])
             self.at += op[1]
             right = self.expression(level if op[0] == "implies" else level + 1)

@@ -16,7 +16,7 @@ from spectrace.checker.core.types import Bool, Int
 from spectrace.checker.engines.smt.unbounded import names
 from spectrace.checker.fast_dataclass import dataclass
 
-TIMEOUT_MS = 1000  # milliseconds
+TIMEOUT_MS = 1000
 NUMBERS = {"add": "__add__", "sub": "__sub__", "mul": "__mul__"}
 ORDERS = {"lt": "__lt__", "le": "__le__", "gt": "__gt__", "ge": "__ge__", "eq": "__eq__", "ne": "__ne__"}
 
@@ -83,14 +83,15 @@ def _assumed(model: Model, params: dict[str, Any]) -> list[Any]:
 
 
 def _members(model: Model, params: dict[str, Any], name: str, size: Any) -> list[Any]:
-    """Does the family contain sets of this size?"""
+    """The conditions under which the family contains sets of this size."""
     q = model.quorums[name]
     assert q.predicate is not None
     return [size >= 0, size <= z3.Int(names.size(q.sort)), _SizeTerms(params, q.binder, size).term(q.predicate)]
 
 
 def _disjoint_at(model: Model, params: dict[str, Any], one: str, other: str) -> dict[str, int] | bool | None:
-    """Small sizes at which two quorums are disjoint; False if there are none; None if unknown."""
+    """Sizes and parameters, by name, at which a quorum of `one` and a quorum of `other` can be disjoint.  False if that cannot
+    happen at any size; None if unknown."""
     i, j, n = z3.Int("one"), z3.Int("other"), z3.Int(names.size(model.quorums[one].sort))
     solver = z3.Optimize()
     solver.set("timeout", TIMEOUT_MS)
@@ -110,7 +111,7 @@ def _disjoint_at(model: Model, params: dict[str, Any], one: str, other: str) -> 
 
 
 def never_empty(model: Model, params: dict[str, Any], name: str) -> bool:
-    """Does the family have a quorum at all sizes?  Majorities always do."""
+    """Is the family known to have a quorum at every size?  Majorities always do."""
     if model.quorums[name].majority:
         return True
     k = z3.Int("members")

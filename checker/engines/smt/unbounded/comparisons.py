@@ -57,7 +57,7 @@ class Comparisons(Sorts):
         return None
 
     def settle(self, v: Value, sort: Any) -> Value:
-        """A literal as a term of a sort."""
+        """If v is a literal and a sort is given, v as a term of that sort; else v unchanged."""
         return Term(self.literal(v.n, sort)) if isinstance(v, Lit) and sort is not None else v
 
     def is_(self, v: Value, x: Any) -> F:

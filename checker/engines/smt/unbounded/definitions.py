@@ -32,7 +32,7 @@ class Definition:
 
 @dataclass(frozen=True)
 class Family:
-    """Integer functions that also take the enclosing bound variables, `around`.  new: they have no axioms yet."""
+    """Integer functions whose first arguments are the enclosing bound variables, `around`.  new: they have no axioms yet."""
 
     definition: Definition
     around: list[Any]
@@ -42,10 +42,10 @@ class Family:
         f = z3.Function(self.definition.prefix + name, *(x.sort() for x in self.around), *[POSITION] * arity, POSITION)
         return lambda *xs: f(*self.around, *xs)
 
-    def axiom(self, xs: list[Any], given: Iterable[Any], *said: Any) -> None:
-        """Adds the axiom: for all xs, `given` implies `said`."""
+    def axiom(self, xs: list[Any], premises: Iterable[Any], *conclusions: Any) -> None:
+        """If the family is new, adds the axiom: for all xs, `premises` imply `conclusions`."""
         if self.new:
-            rule, bound = z3.Implies(z3.And(*given), z3.And(*said)), [*self.around, *xs]
+            rule, bound = z3.Implies(z3.And(*premises), z3.And(*conclusions)), [*self.around, *xs]
             self.definition.axioms.append(z3.ForAll(bound, rule) if bound else rule)
 
 

@@ -17,7 +17,7 @@ HINT = "say the guard in a `def`, for the action and the property"
 
 
 def enabled(model: Model, stopping: frozenset[str | None], e: ir.Enabled) -> ir.Expr:
-    """stopping: the processes that may stop.  Raises Refused."""
+    """The condition under which the action is enabled.  stopping: the processes that may stop.  Raises Refused."""
     if e.process in stopping:
         raise Refused(f"`enabled {e.action}`: which processes have stopped is not known here", HINT, e)
     # bind the arguments first: the action has its own `self`

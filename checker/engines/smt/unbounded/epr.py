@@ -117,7 +117,8 @@ Needs = frozenset[str]  # the sorts of the universal variables that a bound vari
 
 
 def _pairs(f: Any, asserted: bool, outer: tuple[Needs, ...] = ()) -> Iterator[tuple[str, str, str]]:
-    """The edges of a formula.  An existential variable depends on the universal variables in its scope."""
+    """The edges of a formula as (source, target, kind).  An existential variable depends on the enclosing universal variables
+    that its body uses.  asserted: False if the formula is negated.  outer: the Needs of the enclosing bound variables."""
     if z3.is_quantifier(f):
         sorts = [f.var_sort(i) for i in range(f.num_vars())]
         if f.is_exists() == asserted:
@@ -156,7 +157,7 @@ def _free(f: Any, bound: int) -> set[int]:
 
 
 def cycles(found: list[Edge]) -> list[list[str]]:
-    """For every edge on a cycle, a shortest one through it, without duplicates."""
+    """For every edge that lies on a cycle, a shortest cycle through it.  Of cycles through the same sorts only one is kept."""
     after: dict[str, list[str]] = {}
     for e in found:
         after.setdefault(e.source, []).append(e.target)

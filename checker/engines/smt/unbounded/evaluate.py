@@ -156,7 +156,7 @@ class Evaluator(Operators):
         return {n: self.fit(t, self.value(a, env)) for a, (n, t) in zip(e.args, self.w.model.defs[e.name].params, strict=True)}
 
     def _quantified(self, e: ir.Quant | ir.Fold | ir.SetOf, env: Env, body: Any, kind: str | None = None) -> F:
-        """`body` for all or some elements of the domain."""
+        """The formula that `body(env)` holds for all elements of the domain (kind "forall"), or for some ("exists")."""
         kind = kind or getattr(e, "kind", "exists")
         d = e.domain
         if isinstance(d, ir.Call) and d.name in self.w.model.quorums:
@@ -205,7 +205,7 @@ class Evaluator(Operators):
         return Members(t, has)
 
     def _fold(self, e: ir.Fold, env: Env) -> Value:
-        """The union, or the minimum or maximum as a cut."""
+        """A union as a set, a concatenation as a sequence, a minimum or maximum as a cut.  Other folds are refused."""
         if e.kind == "union":
             of = getattr(e.type, "elem", types.Unknown())
 

@@ -72,8 +72,8 @@ class Expressions(Evaluator):
     def _defined_call(self, e: ir.Call, env: Env) -> F:
         d, args = self.w.model.defs[e.name], self.arguments(e, env)
         fine = all_of(both(self.defined(a, env), self.given(t, a, env)) for a, (_, t) in zip(e.args, d.params, strict=True))
-        again = e.name in recursive(self.w.model.defs)
-        return both(fine, called(self, d, [*args.values()])[0] if again else self.defined(d.body, args))
+        is_recursive = e.name in recursive(self.w.model.defs)
+        return both(fine, called(self, d, [*args.values()])[0] if is_recursive else self.defined(d.body, args))
 
     def _fits(self, e: ir.Fit, env: Env) -> F:
         return self.given(e.type, e.value, env)

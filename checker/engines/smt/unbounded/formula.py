@@ -32,7 +32,7 @@ class F:
 
 
 def same(f: Any) -> F:
-    """A formula with the same encoding for both."""
+    """A formula with the same encoding for both polarities."""
     return F(f, f)
 
 
@@ -179,11 +179,12 @@ def skolem(f: Any, asserted: bool = True) -> Any:
     return f
 
 
-MAX_INSTANCES = 40
+MAX_INSTANCES = 40  # `deepen` instantiates a quantifier only if there are at most so many combinations of constants
 
 
 def deepen(f: Any, known: dict[str, list[Any]], asserted: bool = True) -> Any:
-    """The formula, with its `forall x. exists y` instantiated at known constants, and the y replaced by new ones."""
+    """The formula, with instances added to each outer `forall x. exists y`: x is a known constant, and y a new one.  known: the
+    constants, by the name of their sort."""
     if (kind := _kind(f)) in JUNCTORS:
         return JUNCTORS[kind](*(deepen(c, known, asserted) for c in _operands(f)))
     if kind == z3.Z3_OP_NOT:
@@ -206,7 +207,7 @@ def alternates(f: Any, asserted: bool = True) -> bool:
 
 
 def _applied(fs: Iterable[Any]) -> Iterator[tuple[int, int]]:
-    """The addresses of the terms in formulas, each once, with the number of their arguments."""
+    """The addresses of the applications in formulas, each once, with the number of their arguments."""
     seen: set[int] = set()
     kept = list(fs)  # the formulas keep their parts alive
     todo = [f.ast.value for f in kept]
@@ -224,7 +225,7 @@ def _applied(fs: Iterable[Any]) -> Iterator[tuple[int, int]]:
 
 
 def applications(fs: Iterable[Any], functions: bool = True) -> list[Any]:
-    """The uninterpreted constants in formulas, and the applications of uninterpreted `functions`."""
+    """The uninterpreted constants in formulas, and if `functions` is true also the applications of uninterpreted functions."""
     found = (address for address, n in _applied(fs) if functions or not n)
     return [direct.held(z3.ExprRef, address) for address in found if direct.operator(address) == z3.Z3_OP_UNINTERPRETED]
 

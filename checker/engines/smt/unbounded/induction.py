@@ -51,7 +51,7 @@ from spectrace.checker.engines.smt.unbounded.ways import ActionPath, Step, steps
 
 FIRST_TIMEOUT, SEEDS = 0.3, 4  # seconds for the first attempt; the number of random seeds to try
 LONG_SHARE = 1 / 3  # the part of a query's time-out for one long attempt
-TIMEOUT = 2.0  # seconds for a query that is exported
+TIMEOUT = 2.0  # seconds for each attempt at a query that is exported
 MAX_TERMS = 400  # the most key tuples at which the totality of a map is instantiated
 
 
@@ -62,9 +62,9 @@ class Unbounded:
     model: Model
     decl: InstanceDecl
     params: dict[str, Any]
-    numbers: bool = False
+    numbers: bool = False  # encode ordered types as whole numbers
     small: Small | None = None  # a small instance that is asked first
-    end: float | None = None  # the time limit
+    end: float | None = None  # the deadline (time.perf_counter)
     max_attempt: float = inf  # the most seconds for one attempt
     plan: Plan = field(init=False)
     steps: list[Step] = field(init=False)
@@ -87,7 +87,7 @@ class Unbounded:
         self.defined, self.unread = self._partial()
         self.plan = Plan(named("lemma"), named("invariant"), named("step"), tuple(self.defined), numbered, False)
         self.ways = [self._ways(s) for s in self.steps]
-        self._then: dict[tuple[str, int], F] = {}
+        self._afterwards_cache: dict[tuple[str, int], F] = {}
         self.good = {n: self._good(self.props[n], self.here) for n in (*self.plan.lemmas, *self.plan.invariants)}
         self.initially = self._initially()
         self.still = self._unwritten_conditions()
@@ -207,7 +207,7 @@ class Unbounded:
         match q.kind:
             case p.INITIALLY:
                 where, rules = self.initially
-                yield [*rules, negation(self._good(self._of(q), where))]
+                yield [*rules, negation(self._good(self._target(q), where))]
             case p.IMPLIED:
                 yield [*(self.good[n] for n in q.given if n != q.target), negation(self.good[q.target or ""])]
             case p.PRESERVED | p.STEP:
@@ -224,15 +224,15 @@ class Unbounded:
 
     def _afterwards(self, name: str, way: ActionPath) -> F:
         """A property in the state after a step, or a step property of that step.  Memoised."""
-        found = self._then.get((name, id(way)))
+        found = self._afterwards_cache.get((name, id(way)))
         if found is None:
             prop = self.props[name]
             step = Expressions(self.w, self.state, self.net, (way.state, way.net))
             after = step if prop.kind == "step" else Expressions(self.w, way.state, way.net)
-            found = self._then[name, id(way)] = self._good(prop, after)
+            found = self._afterwards_cache[name, id(way)] = self._good(prop, after)
         return found
 
-    def _of(self, q: Query) -> Property:
+    def _target(self, q: Query) -> Property:
         return self.props[q.target or ""]
 
     # answers
@@ -279,25 +279,26 @@ class Unbounded:
         return [*asserted, *self.local(asserted), *self.background(asserted)]
 
     def _decide(self, case: list[F], needed: tuple[str, ...] | None, kind: str, budget: Budget, long: float) -> str:
-        """The answer to one case, by several encodings and random seeds.  long: the seconds of a long attempt."""
+        """The answer to one case, by several encodings and random seeds.  needed: the lemmas that sufficed in the small instance,
+        which are tried alone first.  long: the seconds of a long attempt."""
 
         def attempt(formulas: list[Any], seconds: float, seed: int) -> Any:
             return z3.unknown if budget.spent else self._check(formulas, budget.cap(seconds), seed)
 
         short = long / 5
-        some = self.formulas(case)
+        local_totality = self.formulas(case)
         if kind == p.POSSIBLE:
-            return _status_of(attempt(some, long, 0))
+            return _status_of(attempt(local_totality, long, 0))
         if needed is not None:
             few = self.formulas(self._only(case, needed))
             for seed in range(SEEDS):
                 if attempt(few, short, seed) == z3.unsat:
                     return "proved"
-        everything = [*some, *self.everywhere]
-        tries = [(some, short, 0), (everything, short, 0), (some, long, 1), (everything, long, 1)]
+        everything = [*local_totality, *self.everywhere]
+        tries = [(local_totality, short, 0), (everything, short, 0), (local_totality, long, 1), (everything, long, 1)]
         found = z3.unknown
         for formulas, limit, seed in tries[:2] if kind == p.IMPLIED else tries:
-            if formulas is some and found == z3.sat:
+            if formulas is local_totality and found == z3.sat:
                 continue
             answer = attempt(formulas, limit, seed)
             if answer == z3.unsat or (answer == z3.sat and formulas is everything):
@@ -341,7 +342,7 @@ class Unbounded:
         return check(solver, timeout or None, end=self.end)
 
     def local(self, asserted: list[Any]) -> list[Any]:
-        """Totality at the constants of a query."""
+        """The axioms of `everywhere`, instantiated only at the constants of a query."""
         found = constants(asserted)
         out = []
         for look in self.symbols.lookups:
@@ -426,7 +427,8 @@ def encode(model: Model, decl: InstanceDecl, params: dict[str, Any]) -> Unbounde
 
 
 def addressed(model: Model) -> Model:
-    """The model with explicit receivers.  A message without one is sent to all processes that handle it."""
+    """The model in which a message without a declared receiver has a receiver field, if the process that handles it has
+    identities.  A set network needs none, since receiving removes nothing from it."""
     if model.network.kind == "set":
         return model
     handlers = {a.receive.message: a.process for a in model.actions if a.receive}

@@ -48,13 +48,13 @@ class Loops(Writer):
     def _for_all(self, s: ir.ForAll, way: ActionPath) -> ActionPath:
         """Runs the statements of the body in order, each for all elements at once."""
         way = self._safe(way, s.domain)
-        self._commute(s)
+        self._refuse_reading_sent(s)
         inside = self._here(way)._inside(s.domain, way.env)
         t = getattr(s.domain.type, "elem", None)
         assert t is not None
         return self._each(s.body, Each(s.name, t, inside, lambda k: {**way.env, s.name: k}), way)
 
-    def _commute(self, s: ir.ForAll) -> None:
+    def _refuse_reading_sent(self, s: ir.ForAll) -> None:
         """Refuses bodies in which one element could see what another sends."""
         sent = {b.message for b in statements(s.body) if isinstance(b, ir.Send)}
         for x in used(self.model, s):
@@ -71,7 +71,7 @@ class Loops(Writer):
         return way
 
     def _for_each(self, b: ir.Stmt, each: Each, way: ActionPath) -> tuple[ActionPath, Each]:
-        """Runs one statement for all elements.  Returns the new path and bindings."""
+        """Runs one statement for all elements.  Returns the new path, and `each` with the name that a `let` adds."""
         here, env = self._here(way), each.env
         match b:
             case ir.Assign(path=(ir.Local(name=name), *_)) if name == each.name:

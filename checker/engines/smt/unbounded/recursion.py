@@ -35,9 +35,9 @@ def called(here: Any, d: Def, args: list[Value]) -> tuple[F, Value]:
 def _results(here: Any, d: Def) -> dict[tuple[str, ...], Result]:
     """A function for each case of the arguments.  States share these functions if they agree on all that the definition reads."""
     w, inside = here.w, list(used(here.w.model, d.body))
-    anything = any(isinstance(x, ir.Enabled) for x in inside)
-    read = sorted(here.state if anything else {x.var for x in inside if isinstance(x, ir.Read)})
-    net = here.net if anything or any(isinstance(x, ir.Sent) for x in inside) else None
+    reads_all = any(isinstance(x, ir.Enabled) for x in inside)
+    read = sorted(here.state if reads_all else {x.var for x in inside if isinstance(x, ir.Read)})
+    net = here.net if reads_all or any(isinstance(x, ir.Sent) for x in inside) else None
     definition = w.definitions.of((d.name, net, *(here.state[v] for v in read)))
     if definition.made is None:
         try:
@@ -62,13 +62,13 @@ def _axioms(here: Any, d: Def, case: tuple[Case, ...], result: Result) -> Iterat
         return [x for xs in terms for x in xs], env, all_of(w.fits(t, env[name]) for name, t in d.params)
 
     xs, env, typed = call()
-    ends, value = result(xs).values
-    yield every(xs, implies(typed, equivalent(ends, here.defined(d.body, env))))
-    yield every(xs, implies(both(typed, ends), w.equal(value, here.value(d.body, env))))
+    is_defined, value = result(xs).values
+    yield every(xs, implies(typed, equivalent(is_defined, here.defined(d.body, env))))
+    yield every(xs, implies(both(typed, is_defined), w.equal(value, here.value(d.body, env))))
     for name, t in d.params:
         for end, least in zip(w.bounds(t), (True, False), strict=True) if isinstance(t, types.Int) else ():
             if end is not None:
                 ys, other, fits = call()
                 beyond = w.less(t, env[name], other[name]) if least else w.less(t, other[name], env[name])
                 extreme = all_of((fits, negation(result(ys).values[0]), negation(beyond)))
-                yield every(xs, implies(both(typed, negation(ends)), extreme))
+                yield every(xs, implies(both(typed, negation(is_defined)), extreme))

@@ -1,4 +1,4 @@
-"""Messages that leave the network: when they are received, lost, or useless, as handlers declare with `discard`.
+"""Messages that leave the network: those that are received or lost, and those that a handler's `discard` declares useless.
 
 The network is modelled as a set: the number and order of copies matter only to `in_flight`.  So a receive from a bag or channel
 may or may not remove the last copy.  After a step, a message remains if it was there or was sent, and some possible receiver does
@@ -39,14 +39,14 @@ class Kind:
 
         return net
 
-    def exists(self, net: Net, said: Callable[[list[Value]], F]) -> F:
-        """Is there a message whose fields satisfy `said`?"""
+    def exists(self, net: Net, condition: Callable[[list[Value]], F]) -> F:
+        """Is there a message whose fields satisfy `condition`?"""
         every_kind = self.whole(tuple("_" for _ in self.fields), [])
-        return any_of(some(new, both(net(self.message, p, ys), said(self.values(p, ys)))) for p, new, ys in every_kind)
+        return any_of(some(new, both(net(self.message, p, ys), condition(self.values(p, ys)))) for p, new, ys in every_kind)
 
     def whole(self, pattern: Pattern, xs: list[Any]) -> Iterator[tuple[Pattern, list[Any], list[Any]]]:
-        """The patterns without "_" that refine a pattern, each with the fresh constants for its "_" fields and with all its
-        terms."""
+        """The ways to fill in the "_" fields of a pattern whose terms are xs.  Yields the pattern without "_", the fresh
+        constants for the fields that were filled in, and the terms of all fields."""
         for p in self.w.relations.whole(self.message):
             if p != pattern and not self.w.relations.finer(self.message, p, pattern):
                 continue
@@ -125,14 +125,14 @@ class Useless(Kind):
         """The `discard` condition is undefined for some receiver."""
         return negation(self._receivers(vs, lambda env: self.here.defined(self.what, env)))
 
-    def _receivers(self, vs: list[Value], said: Callable[[dict[str, Value]], F]) -> F:
-        """`said` holds for every process that can receive the message."""
+    def _receivers(self, vs: list[Value], condition: Callable[[dict[str, Value]], F]) -> F:
+        """`condition` holds for every process that can receive the message."""
         env: dict[str, Value] = dict(zip(self.names.fields, vs, strict=False))
         if self.names.sender:
             env[self.names.sender] = vs[-1]
         if self.ident is None:
-            return said(env)
+            return condition(env)
         if self.addressed:
-            return said({**env, "self": vs[len(self.names.fields)]})
+            return condition({**env, "self": vs[len(self.names.fields)]})
         ident = self.ident
-        return self.w.for_all(ident, lambda me: implies(self.w.fits(ident, me), said({**env, "self": me})))
+        return self.w.for_all(ident, lambda me: implies(self.w.fits(ident, me), condition({**env, "self": me})))

@@ -65,7 +65,7 @@ class Opt:
 
 @dataclass(frozen=True, eq=False)
 class Parts:
-    """A record, or without a name a tuple."""
+    """A record, or a tuple if `name` is empty."""
 
     values: tuple[Any, ...]
     name: str = ""

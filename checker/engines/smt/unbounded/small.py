@@ -31,12 +31,12 @@ SECONDS = 2.0  # for a solver call
 
 @dataclass
 class Small:
-    """Queries about a model, for a small instance.  weight: how much a lemma slows down a proof."""
+    """Queries about a model, for a small instance.  weight[name]: how much that lemma slows down a proof."""
 
     instance: Instance
-    names: list[str]  # of the actions, as queries number them
+    names: list[str]  # names[i]: the name of the step that queries for any size call action i
     weight: dict[str, int]
-    end: float | None = None  # the time limit
+    end: float | None = None  # the deadline (time.perf_counter)
 
     @cached_property
     def induction(self) -> Induction | None:
@@ -52,7 +52,7 @@ class Small:
         return None
 
     def at(self, q: Query) -> Query | None:
-        """The same query for the instance."""
+        """The same query for the small instance, which numbers its faults differently; None if it has no such fault."""
         if self.induction is None or q.action is None or q.action < len(self.instance.model.actions):
             return q
         name = self.names[q.action]
@@ -93,7 +93,7 @@ class Small:
 
 
 def _minimal_core(core: Callable[[list[str]], list[str] | None], names: list[str]) -> tuple[str, ...] | None:
-    """A minimal unsat core among `names`, or None.  core: an unsat core of some names; None if the solver finds none."""
+    """A minimal unsat core among `names`, or None.  core(names): an unsat core among these; None if the solver finds none."""
     if core(names) is None:
         return None
     kept = names

@@ -1,4 +1,7 @@
-"""Types of a model as sorts of the solver that have no size; ordered types are sorts with a total order, or whole numbers."""
+"""Translates a model's types to solver sorts without fixing their sizes.
+
+A range of numbers (an ordered type) becomes a sort with a total order, or the whole numbers if the spec needs arithmetic.
+"""
 
 from __future__ import annotations
 
@@ -126,7 +129,7 @@ class Sorts:
         return out
 
     def alternatives(self, t: types.Type) -> list[Case]:
-        """The cases of a type's values."""
+        """The forms that a value of a type can take: an option has none and some, a union has one for each record."""
         match t:
             case types.Bool():
                 return [("", [z3.BoolSort()], lambda xs: same(xs[0]))]
@@ -173,5 +176,5 @@ class Sorts:
         return TRUE
 
     def fits(self, t: types.Type, v: Value) -> F:
-        """Is the value one of this type?"""
+        """Is v a value of type t?"""
         return TRUE

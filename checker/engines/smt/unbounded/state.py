@@ -51,7 +51,7 @@ class Lookup:
 
 @dataclass
 class Symbols:
-    """Makes the symbols of a state, and collects axioms about them.  prefix: of their names."""
+    """Makes the symbols of a state, and collects axioms about them.  prefix: starts the name of each symbol."""
 
     world: World
     prefix: str = ""
@@ -59,7 +59,8 @@ class Symbols:
     lookups: list[Lookup] = field(default_factory=list)
 
     def value(self, name: str, t: types.Type, keys: tuple[Any, ...] = ()) -> Make:
-        """A value of type t for each combination of keys."""
+        """Declares symbols for a value of type t that depends on keys of the sorts `keys`.  Returns a function from the terms of
+        the keys to the value."""
         match t:
             case types.Bool():
                 f = self._function(name, keys, z3.BoolSort())
@@ -211,7 +212,7 @@ class Relations:
         return a != b and all(x == y or y == "_" for x, y in zip(a, b, strict=True))
 
     def project(self, message: str, a: Pattern, b: Pattern, xs: list[Any]) -> list[Any]:
-        """The terms of pattern a that belong to fields of pattern b."""
+        """Of the terms xs of pattern a, those whose fields are not "_" in the coarser pattern b."""
         out, at = [], 0
         for (_, t), tag, coarse in zip(self.fields(message), a, b, strict=True):
             n = len(next((s for name, s, _ in self.world.alternatives(t) if name == tag), []))
@@ -228,7 +229,8 @@ class Relations:
                     yield every(xs, implies(same(f(*xs)), same(g(*self.project(m, a, b, xs))))).pos
 
     def lookups(self) -> Iterator[tuple[tuple[Any, ...], Callable[[list[Any]], Any]]]:
-        """For each pattern with "_": a match implies that there is a whole message."""
+        """For each pattern with "_": the sorts of its terms, and a function from such terms to the axiom that a match implies
+        that there is a whole message."""
         for (m, a), f in list(self.used.items()):
             if "_" in a:
                 yield tuple(self.sorts(m, a)), lambda xs, m=m, a=a, f=f: z3.Implies(f(*xs), self._whole(m, a, xs))  # type: ignore[misc]

@@ -34,7 +34,7 @@ class Runner(Loops):
         self.discarded = Discarded(self.model)
 
     def ways(self, step: Step) -> tuple[list[ActionPath], list[ActionPath]]:
-        """(the paths of a step, those that end in a spec fault)"""
+        """The paths through a step that complete it, and the paths that end in a spec fault."""
         self.faults: list[ActionPath] = []
         ends = (
             self._crash(step)
@@ -54,7 +54,7 @@ class Runner(Loops):
 
     def _action(self, a: Action) -> Iterator[ActionPath]:
         params = [*self._self(a.process), *a.params]
-        for way in self._with(ActionPath((), self.state, self.net, {}), params):
+        for way in self._with_params(ActionPath((), self.state, self.net, {}), params):
             if a.receive is None:
                 yield from self.run(a.body, way)
                 continue
@@ -65,7 +65,7 @@ class Runner(Loops):
         ident = self.model.processes[process].ident if process else None
         return [("self", ident)] if ident is not None else []
 
-    def _with(self, way: ActionPath, params: list[tuple[str, Type]]) -> Iterator[ActionPath]:
+    def _with_params(self, way: ActionPath, params: list[tuple[str, Type]]) -> Iterator[ActionPath]:
         """Adds a new constant for every parameter."""
         if not params:
             yield way
@@ -75,7 +75,7 @@ class Runner(Loops):
             xs = [unknown(s, name.split("#")[0]) for s in sorts]
             v = make(xs)
             grown = replace(way, env={**way.env, name: v}, guards=add(way.guards, self.w.fits(t, v)), chosen=(*way.chosen, *xs))
-            yield from self._with(grown, rest)
+            yield from self._with_params(grown, rest)
 
     def _received(self, a: Action, way: ActionPath) -> Iterator[ActionPath]:
         """The paths on which the handler receives a message from the network."""
@@ -85,10 +85,10 @@ class Runner(Loops):
         fields = self.w.relations.fields(r.message)
         names = [*r.fields, *(["self"] if d.to else []), *([r.sender or "from#message"] if d.sender else [])]
         asked = [(n, t) for n, (_, t) in zip(names, fields, strict=True) if n != "self"]
-        for got in self._with(way, asked):
+        for got in self._with_params(way, asked):
             me = got.env.get("self")
             vs = [got.env.get(n, me) for n in names]
-            got = replace(got, guards=add(got.guards, self._in(r.message, vs)))
+            got = replace(got, guards=add(got.guards, self._in_network(r.message, vs)))
             yield got
             if self.model.network.kind != "set":
                 yield self._without(r.message, vs, got)
@@ -104,14 +104,14 @@ class Runner(Loops):
             yield ActionPath((), self.state, self.net, {})
         for m in step.messages:
             asked = [(f"{n}#fault", t) for n, t in self.w.relations.fields(m)]
-            for got in self._with(ActionPath((), self.state, self.net, {}), asked):
+            for got in self._with_params(ActionPath((), self.state, self.net, {}), asked):
                 vs = [got.env[n] for n, _ in asked]
-                got = replace(got, guards=add(got.guards, self._in(m, vs)))
+                got = replace(got, guards=add(got.guards, self._in_network(m, vs)))
                 yield got
                 if step.kind == "loss":
                     yield self._without(m, vs, got)
 
-    def _in(self, message: str, vs: list[Value]) -> F:
+    def _in_network(self, message: str, vs: list[Value]) -> F:
         """A message of these fields is in the network."""
         tags: list[str] = []
         xs: list[Value] = []
@@ -175,7 +175,7 @@ class Runner(Loops):
             yield from self._chosen_quorum(s, s.domain.name, way)
             return
         way = self._safe(way, s.domain)
-        for got in self._with(way, [(s.name, s.type)]):
+        for got in self._with_params(way, [(s.name, s.type)]):
             inside = self._here(way)._inside(s.domain, way.env)(got.env[s.name])
             got = self._safe(replace(got, guards=add(got.guards, inside)), s.where)
             yield replace(got, guards=add(got.guards, self._here(got).formula(s.where, got.env)))
@@ -190,7 +190,7 @@ class Runner(Loops):
     def _crash(self, step: Step) -> Iterator[ActionPath]:
         """Resets volatile variables, then restarts the process."""
         assert step.process
-        ways = list(self._with(ActionPath((), self.state, self.net, {}), self._self(step.process)))
+        ways = list(self._with_params(ActionPath((), self.state, self.net, {}), self._self(step.process)))
         for v in self.model.beginning:
             if v.process == step.process and not self.durable(v):
                 ways = [after for way in ways for after in self._reset(v, way)]
@@ -202,12 +202,12 @@ class Runner(Loops):
         return v.process is None or v.ghost or (v.durable and v.name not in d.volatile) or v.name in d.durable
 
     def _reset(self, v: VarDecl, way: ActionPath) -> Iterator[ActionPath]:
-        """Resets a variable; one path for each kind of initial value."""
+        """Resets a variable; if its initial value is chosen, one path for each case of its type."""
         if not v.choice:
             here = self._here(way)
             yield self._with_value(v, way, here.fit(v.cell, here.value(v.init, way.env)))
             return
-        for drawn in self._with(way, [(v.name + "#reset", v.cell)]):
+        for drawn in self._with_params(way, [(v.name + "#reset", v.cell)]):
             value = drawn.env[v.name + "#reset"]
             inside = self._here(drawn)._inside(v.init, drawn.env)(value)
             yield self._with_value(v, replace(drawn, guards=add(drawn.guards, inside)), value)

@@ -165,7 +165,7 @@ class Theory(World):
         return [a for *_, symbols in self._sequences.values() for a in symbols.axioms]
 
     def is_one(self, t: types.Type, x: Value) -> F:
-        """As `fits`, also for an x that may be none."""
+        """Is x a value of type t?  Unlike `fits`, this is false if x is none and t is not an option."""
         one, y = self.narrowed(t, x)
         return FALSE if is_false(one) else both(one, self.fits(t, y))
 

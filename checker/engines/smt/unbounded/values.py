@@ -1,8 +1,8 @@
 """Conditional values, and functions of symbolic values.
 
-Looking up a value in a map under a quantifier never gives a function term.  A value of an ordered type is a *cut*: the relations
-x <= v and x < v.  A value of another sort is a *pick*: the relation x = v.  So maps add no edges from their keys to their values
-to the quantifier graph.
+A value v of a sort without a size that is looked up in a map is not a function term.  If the sort is ordered, v is a *cut*: the
+relations x <= v and x < v.  Otherwise it is a *pick*: the relation x = v.  So such maps add no edges from their keys to their
+values to the quantifier graph.
 """
 
 from __future__ import annotations
@@ -53,7 +53,7 @@ class World(Comparisons):
     """Builds values from other values, and applies functions to them."""
 
     def plus(self, a: Value, b: Value, sign: int) -> Value:
-        """a + b, or a - b: of whole numbers."""
+        """a + b if `sign` is 1, a - b if it is -1, as whole numbers."""
         if isinstance(a, Lit) and isinstance(b, Lit):
             return Lit(a.n + sign * b.n)
         return self.whole_numbers([a, b], lambda xs: Term(xs[0] + xs[1] if sign > 0 else xs[0] - xs[1]))

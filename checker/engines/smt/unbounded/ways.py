@@ -1,4 +1,4 @@
-"""The steps of a model of any size (its actions and faults), and the paths through them."""
+"""The steps of a model (its actions and faults), and the paths through them, for proofs at any size."""
 
 from __future__ import annotations
 

@@ -103,7 +103,7 @@ class Writer:
         return self._indices_valid(old.at(here.fit(t.key, v)), t.val, path[1:], here, env)
 
     def _sent(self, s: ir.Send, way: ActionPath, env: Env, old: Net) -> Net:
-        """The network with this message."""
+        """The network `old` with the message of this `send` added."""
         here, d = self._here(way), self.model.messages[s.message]
         fields = self.w.relations.fields(s.message)
         given = [*s.args, *([s.to] if d.to else []), *([s.sender] if d.sender else [])]
