@@ -36,7 +36,7 @@ def simulated(name: str, seconds: float, clients: int, faults: str) -> None:
     plan = make_plan(load(name), None, 3)
     users = clients if plan.protocol.service else 0
 
-    def took(simulated: float, recorder: Recorder | None, shadow: Shadow | None) -> tuple[float, Outcome]:
+    def timed_run(simulated: float, recorder: Recorder | None, shadow: Shadow | None) -> tuple[float, Outcome]:
         run = Simulation(plan, 7, parse_faults(faults), recorder, shadow, users)
         begun = time.process_time()
         outcome = run.run(simulated)
@@ -44,22 +44,20 @@ def simulated(name: str, seconds: float, clients: int, faults: str) -> None:
 
     bare, recorded = [], []
     for _ in range(ROUNDS):
-        spent, outcome = took(seconds, None, None)
+        spent, outcome = timed_run(seconds, None, None)
         bare.append(spent)
         with tempfile.TemporaryFile() as file:
-            recorded.append(took(seconds, Recorder(plan, file.write), None)[0])
+            recorded.append(timed_run(seconds, Recorder(plan, file.write), None)[0])
     costs = statistics.median(b / r - 1 for b, r in zip(bare, recorded, strict=True))
-    each = statistics.median(bare)
-    followed, _ = took(CHECKED_SECONDS, None, Shadow(plan))
+    cpu = statistics.median(bare)
+    followed, _ = timed_run(CHECKED_SECONDS, None, Shadow(plan))
     answers = outcome.counts["return"]
-    speed = (
-        f"{60 * seconds / each:9,.0f} simulated s a minute {outcome.steps / each:8,.0f} steps/s {answers / each:7,.0f} answers/s"
-    )
+    speed = f"{60 * seconds / cpu:9,.0f} simulated s a minute {outcome.steps / cpu:8,.0f} steps/s {answers / cpu:7,.0f} answers/s"
     more = f"recorded {costs:+5.0%}, followed by the spec {60 * CHECKED_SECONDS / followed:,.0f} s a minute"
     print(f"{name:12} {'faults' if faults else '':7} {speed}   {more}", flush=True)
 
 
-def measured(name: str, seconds: float, clients: int, record: bool) -> list[float]:
+def latencies(name: str, seconds: float, clients: int, record: bool) -> list[float]:
     """Runs a real cluster for some seconds; returns the latency of each request."""
     plan = make_plan(load(name), None, 3)
     times: list[float] = []
@@ -91,12 +89,12 @@ def real(name: str, seconds: float, clients: int, rounds: int = 3) -> None:
     times: list[float] = []
     for _ in range(rounds):
         for record in (False, True):
-            found = measured(name, seconds / rounds, clients, record)
+            found = latencies(name, seconds / rounds, clients, record)
             rates[record].append(len(found) * rounds / seconds)
             times += found if not record else []
     bare, recorded = (statistics.median(rates[r]) for r in (False, True))
-    half, most = (sorted(times)[int(len(times) * q)] * 1000 for q in (0.5, 0.99))
-    speed = f"{bare:7,.0f} answers/s, half within {half:.1f} ms, 99% within {most:.1f} ms"
+    median, p99 = (sorted(times)[int(len(times) * q)] * 1000 for q in (0.5, 0.99))
+    speed = f"{bare:7,.0f} answers/s, half within {median:.1f} ms, 99% within {p99:.1f} ms"
     print(f"{name:12} {speed}   recorded {recorded / bare - 1:+5.0%}", flush=True)
 
 

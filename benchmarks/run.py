@@ -50,7 +50,7 @@ class Row:
     samples: list[Sample] = field(default_factory=list)
     note: str = ""
     failed: bool = False
-    least_cpu: float = 0.0  # CPU seconds of a run that was stopped
+    cpu_when_stopped: float = 0.0  # CPU seconds of a run that was stopped
 
     @property
     def counts(self) -> Counts:
@@ -130,7 +130,7 @@ def sample(row: Row, folder: Path, timeout: float) -> None:
     except Stopped as stop:
         found = TOOLS[row.tool].partial(stop.text)
         row.note, row.failed = f"{stop}{f', {found:,} states found' if found else ''}", True
-        row.least_cpu = stop.cpu
+        row.cpu_when_stopped = stop.cpu
     except (RuntimeError, KeyError) as error:
         row.note, row.failed = f"failed: {error}", True
 
@@ -156,7 +156,7 @@ def ratio(row: Row, base: Row | None) -> str:
 
 def cells(row: Row, base: Row | None) -> list[str]:
     if row.note:
-        quotient = f": spectrace/tool below {base.explore / row.least_cpu:.3g}" if base and row.least_cpu else ""
+        quotient = f": spectrace/tool below {base.explore / row.cpu_when_stopped:.3g}" if base and row.cpu_when_stopped else ""
         return [row.tool, row.note + quotient]
     counts = row.counts
     spread = max(sample.explore for sample in row.samples) - row.explore

@@ -35,8 +35,8 @@ class Instance:
     model: str  # two_phase_commit, paxos (3 acceptors, 2 values) or raft (3 servers, a log of one entry)
     size: int  # number of resource managers, highest ballot (the least is 0), or number of terms
     states: int
-    orbits: int  # states up to permutations of the managers, or of the acceptors and of the values
-    slow: str = ""  # tools that need minutes
+    orbits: int  # states up to permutations of the managers, of the acceptors and values, or of the servers
+    slow: str = ""  # the tools that need minutes, separated by spaces
     slow_orbits: str = ""  # the same with symmetry
 
 
@@ -98,7 +98,7 @@ class Counts:
 
 @dataclass(frozen=True)
 class Tool:
-    needs: str  # the programs that must be installed
+    needs: str  # the programs that must be installed, separated by spaces
     build: Callable[[Job], list[str]]
     read: Callable[[str], Counts]
     symmetry: bool = True
@@ -107,7 +107,7 @@ class Tool:
 
 
 class Unavailable(Exception):
-    """The tool is not on this machine; the message says what is missing."""
+    """The tool is not on this machine, or has no model for the job; the message says what is missing."""
 
 
 def number(pattern: str, output: str) -> int:

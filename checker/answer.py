@@ -97,7 +97,7 @@ def framed(page: str) -> str:
 
 
 def styled(lines: Sequence[Text | str]) -> list[str]:
-    """Lines of text, of which some may have colours."""
+    """Converts each Rich text to a `Line`, which keeps its colours.  Plain strings stay as they are."""
     return [line if isinstance(line, str) else Line(line) for line in lines]
 
 

@@ -123,7 +123,7 @@ def _convert(value: Any, kind: Any) -> Any:
         return value if isinstance(value, str | Path) else Path(os.fsdecode(value))
     if type(value) in options:
         return value
-    if isinstance(value, Mapping):  # if there is a choice, it is not taken as the list of its keys
+    if isinstance(value, Mapping):  # prefer a mapping type: an iterable type would accept it as a list of its keys
         options = [x for x in options if get_origin(x) in (Mapping, dict)] or options
     for option in options:
         if (found := _convert_to_one(value, option)) is not _NO_FIT:
@@ -187,7 +187,7 @@ def _is_file_name(path: str | os.PathLike[Any]) -> bool:
 
 
 def _options(kind: Any) -> list[Any]:
-    """The members of a union; of another type, only this."""
+    """The members of a union, or a list of just this type if it is no union."""
     if get_origin(kind) is Annotated:
         return _options(get_args(kind)[0])
     return list(get_args(kind)) if get_origin(kind) in (Union, UnionType) else [kind]
@@ -216,8 +216,8 @@ def _described(kind: Any) -> str:
     return _listed(words, "or")
 
 
-def _listed(words: list[str], last: str) -> str:
-    return f"{', '.join(words[:-1])} {last} {words[-1]}" if words[1:] else "".join(words)
+def _listed(words: list[str], conjunction: str) -> str:
+    return f"{', '.join(words[:-1])} {conjunction} {words[-1]}" if words[1:] else "".join(words)
 
 
 class _NotImported(type):
@@ -225,7 +225,7 @@ class _NotImported(type):
 
 
 class _Names(dict[str, Any]):
-    """The names in the annotations of a module."""
+    """The namespace in which the annotations of a module are evaluated.  An unknown name becomes a `_NotImported` class."""
 
     def __init__(self, module: dict[str, Any]) -> None:
         self.module = module

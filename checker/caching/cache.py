@@ -4,7 +4,8 @@ An attacker who can write here could run code as the user.  So a file is only re
 write to it or to the folders above it, and its checksum, which covers its name, is right.  Without a usable cache everything
 works, but slower, and one line on stderr says so.
 
-The folder is SPECTRACE_CACHE_DIR, else XDG_CACHE_HOME, else ~/.cache, or one in the temporary folder if that cannot be written.
+The cache lies in SPECTRACE_CACHE_DIR, else XDG_CACHE_HOME, else ~/.cache.  If that cannot be written, it lies in the temporary
+folder.
 """
 
 from __future__ import annotations

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 CHECKOUTS = ("GITHUB_WORKSPACE", "CI_PROJECT_DIR")  # variables in which GitHub and GitLab name the checkout
 UNPRINTABLE = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")
 MAX_ANNOTATION = 30_000  # characters of an annotation; GitHub drops what is longer than 64 kB
-OUTCOMES = {
+OUTCOMES = {  # status of a case → the id, level and description of its rule
     "FAIL": ("unexpected", "error", "An instance is not as the spec expects"),
     "unknown": ("no-verdict", "warning", "A limit came before a verdict"),
 }
@@ -41,7 +41,7 @@ def one_line(text: str) -> str:
 
 @dataclass(frozen=True)
 class Finding:
-    """One problem in a spec, and its location.  rule: an error code, or a key of OUTCOMES."""
+    """One problem in a spec, and its location.  rule: an error code, or the id of a rule in OUTCOMES."""
 
     rule: str
     level: str
@@ -56,8 +56,8 @@ def findings(cases: Iterable[Case]) -> Iterator[Finding]:
     """The errors in the specs, and the instances with an unexpected or unknown result."""
     for case in cases:
         for d in case.diagnostics:
-            told = [d.message, *([f"expected: {d.expected}"] if d.expected else []), *([f"hint: {d.hint}"] if d.hint else [])]
-            yield Finding(d.code, "error", case.title, "\n".join(told), d.source.name, d.span)
+            lines = [d.message, *([f"expected: {d.expected}"] if d.expected else []), *([f"hint: {d.hint}"] if d.hint else [])]
+            yield Finding(d.code, "error", case.title, "\n".join(lines), d.source.name, d.span)
         if case.status in OUTCOMES and not case.diagnostics:
             rule, level, _ = OUTCOMES[case.status]
             span = Span(case.line, 1, case.line, 1) if case.line else None
@@ -114,9 +114,9 @@ def sarif(found: Sequence[Case]) -> str:
     """A SARIF 2.1.0 log.  The steps of a counterexample are a code flow, which viewers show beside the spec."""
     import json
 
-    told = list(findings(found))
+    all_findings = list(findings(found))
     texts = {rule: text for rule, _, text in OUTCOMES.values()} | CODES
-    rules = [{"id": rule, "shortDescription": {"text": texts[rule]}} for rule in dict.fromkeys(f.rule for f in told)]
+    rules = [{"id": rule, "shortDescription": {"text": texts[rule]}} for rule in dict.fromkeys(f.rule for f in all_findings)]
     log = {
         "$schema": "https://json.schemastore.org/sarif-2.1.0.json",
         "version": "2.1.0",
@@ -124,7 +124,7 @@ def sarif(found: Sequence[Case]) -> str:
             {
                 "tool": {"driver": {"name": "spectrace", "rules": rules}},
                 "columnKind": "unicodeCodePoints",
-                "results": [_result(f) for f in told],
+                "results": [_result(f) for f in all_findings],
             }
         ],
     }
@@ -166,15 +166,17 @@ def _annotation(f: Finding) -> str:
     place |= {"line": str(f.span.line)} if f.span else {}
     given = {**place, "title": f"spectrace: {f.title}"}
     text = f.text if len(f.text) <= MAX_ANNOTATION else f.text[:MAX_ANNOTATION] + "…"
-    return f"::{f.level} {','.join(f'{name}={_property(value)}' for name, value in given.items())}::{_data(text)}"
+    return (
+        f"::{f.level} {','.join(f'{name}={_escaped_property(value)}' for name, value in given.items())}::{_escaped_message(text)}"
+    )
 
 
-def _data(text: str) -> str:
+def _escaped_message(text: str) -> str:
     return printable(text.replace("%", "%25")).replace("\n", "%0A")
 
 
-def _property(text: str) -> str:
-    return _data(text).replace(":", "%3A").replace(",", "%2C")
+def _escaped_property(text: str) -> str:
+    return _escaped_message(text).replace(":", "%3A").replace(",", "%2C")
 
 
 __all__ = ["github", "junit", "one_line", "printable", "relative", "sarif"]

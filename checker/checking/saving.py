@@ -32,7 +32,7 @@ def folders_of(
     deadlock: bool,
     shared: bool = False,
 ) -> tuple[Folder | None, Callable[[], Folder] | None]:
-    """The checkpoint folder, if one is given, and a function that returns the folder for spilling to disk.
+    """The checkpoint folder, and a function that returns the folder for spilling to disk.  Each is None if it is not wanted.
 
     native: the native engine is used.  shared: the search runs on several machines.  Raises Mistake, Unusable.
     """
@@ -60,14 +60,16 @@ def folders_of(
         "symmetry": symmetry,
         "deadlocks": deadlock,
     }
-    same = {"the text of the spec": hashlib.sha256(instance.model.source.whole.encode()).hexdigest()}
+    must_match = {"the text of the spec": hashlib.sha256(instance.model.source.whole.encode()).hexdigest()}
     version = import_module("spectrace").__version__
     if given is not None:
-        folder = Folder(Path(given), resume is not None, about, same, version, shared=shared)
+        folder = Folder(Path(given), resume is not None, about, must_match, version, shared=shared)
         return folder, (lambda: folder) if disk else None
     if isinstance(disk, bool):
-        return None, lambda: replace(beside_the_cache(instance.model.name, about, same, version), resumable=not reduce)
-    place = Folder(Path(disk), False, about, same, version, temporary=True, made=not Path(disk).exists(), resumable=not reduce)
+        return None, lambda: replace(beside_the_cache(instance.model.name, about, must_match, version), resumable=not reduce)
+    place = Folder(
+        Path(disk), False, about, must_match, version, temporary=True, made=not Path(disk).exists(), resumable=not reduce
+    )
     place.check_unused()
     place.hold()()  # lock and release, to fail now and not when memory is full
     place.remove()

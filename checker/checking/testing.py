@@ -1,7 +1,7 @@
 """Checks every instance of specs against what it expects, for `spectrace test` and for pytest.
 
-An instance without `expect` should hold.  `states`, `transitions` and `depth` are counted without symmetry, `orbits` with it, so
-an instance may be explored twice.  An instance that reaches a limit is neither ok nor wrong: it is unknown.
+An instance without `expect` should hold.  `states` and `transitions` are counted without symmetry, `orbits` with it, so an
+instance may be explored twice.  An instance that reaches the time or memory limit is neither ok nor wrong: it is unknown.
 """
 
 from __future__ import annotations
@@ -29,16 +29,16 @@ if TYPE_CHECKING:
 
 ProgressCallback = Callable[[Progress], None]
 MIN_STATES_TO_REDUCE = 1 << 18  # from this many states on, `reduce` pays off
-NOT_IN_JSON = ("interrupted", "diagnostics", "steps")  # not in the output of --json
+NOT_IN_JSON = ("interrupted", "diagnostics", "steps")  # fields of a Case
 
 
 @dataclass
 class Case:
     """The result of one instance.  status: "ok" | "FAIL" | "unknown" | "skipped".
 
-    file, line: the location to report. counterexample: its text and explanation, if the result is unexpected. steps: the label of
-    each step of it, with the line of the action. diagnostics: the errors of a spec that does not load; `instance` is then
-    empty."""
+    expected, found: the verdicts, as text.  cut: how many transitions the bound left out.  file, line: the location to report.
+    counterexample: its text and explanation, if the result is unexpected.  steps: the label of each step of the counterexample,
+    with the line of the action.  diagnostics: the errors of a spec that does not load; `instance` is then empty."""
 
     spec: str
     instance: str
@@ -118,14 +118,14 @@ def _remote_cases(
             for n, one in enumerate(found)
             if not isinstance(one, Case)
         ]
-        results, after = Calls(cluster, max(1, cluster.threads // threads)).results(asked), 0
-        while after < len(found):
-            if after not in done:
+        results, next_to_yield = Calls(cluster, max(1, cluster.threads // threads)).results(asked), 0
+        while next_to_yield < len(found):
+            if next_to_yield not in done:
                 n, answer = next(results)
                 done[n] = _failed_case(found[n], answer) if isinstance(answer, Failure) else answer
                 continue
-            yield done.pop(after)
-            after += 1
+            yield done.pop(next_to_yield)
+            next_to_yield += 1
 
 
 def _remote_case(model: bytes, instance: str, slow: bool, threads: int, limits: Limits) -> Case:
@@ -143,7 +143,7 @@ def _failed_case(asked: Any, why: Failure) -> Case:
 
 
 def read(spec: str, limits: Limits) -> Model | Case:
-    """The model of a spec; if it has errors or no instances, a case that reports this."""
+    """The model of a spec.  If it has errors or no instances, or a limit is reached, a case that reports this."""
     file = "" if spec == "-" else spec
     try:
         with limited(_end(limits), memory_limit(limits.max_memory)):
@@ -151,9 +151,9 @@ def read(spec: str, limits: Limits) -> Model | Case:
     except (Late, Full) as why:
         return Case(spec, "", "unknown", found="unknown", problems=[failure(why).message], file=file)
     except SpecErrors as why:
-        told, first = why.diagnostics, why.diagnostics[0]
-        problems = [f"{d.source.name}:{d.span.line}: {d.message}" for d in told]
-        return Case(spec, "", "FAIL", problems=problems, file=first.source.name, line=first.span.line, diagnostics=told)
+        diagnostics, first = why.diagnostics, why.diagnostics[0]
+        problems = [f"{d.source.name}:{d.span.line}: {d.message}" for d in diagnostics]
+        return Case(spec, "", "FAIL", problems=problems, file=first.source.name, line=first.span.line, diagnostics=diagnostics)
     except Mistake as why:
         return Case(spec, "", "FAIL", problems=[why.text], file=file)
     except Exception as why:  # the other specs are still tested
@@ -204,15 +204,16 @@ def case(
 def _explored(
     instance: Instance, expect: Expect, limits: Limits, symmetry: bool, threads: int, progress: ProgressCallback | None
 ) -> Result:
-    """Explores an instance.  A large search is restarted with `reduce`, unless counts are expected."""
+    """Explores an instance.  A large search is restarted with `reduce`, unless there is a view or counts of the graph are
+    expected."""
     end = _end(limits)
     if instance.view or expect.counts.keys() - {"length"} or (limits.max_states or MIN_STATES_TO_REDUCE) < MIN_STATES_TO_REDUCE:
         return explore(instance, limits, symmetry=symmetry, threads=threads, progress=progress)
-    some = explore(
+    first_try = explore(
         instance, replace(limits, max_states=MIN_STATES_TO_REDUCE), symmetry=symmetry, threads=threads, progress=progress
     )
-    if some.stopped_by != "states" or limits.max_states == MIN_STATES_TO_REDUCE:
-        return some
+    if first_try.stopped_by != "states" or limits.max_states == MIN_STATES_TO_REDUCE:
+        return first_try
     rest = limits if end is None else replace(limits, time_limit=left(end))
     return explore(instance, rest, symmetry=symmetry, reduce=True, threads=threads, progress=progress)
 
@@ -226,7 +227,7 @@ def _end(limits: Limits) -> float | None:
 
 
 def runs(e: Expect, instance: Instance) -> list[bool]:
-    """Symmetry on or off for each exploration that the expected counts need."""
+    """One item for each exploration that the expected counts need: whether it uses symmetry."""
     plain = bool(e.counts.keys() & {"states", "transitions"})
     return [False] * plain + [True] * ("orbits" in e.counts or not plain)
 
@@ -267,8 +268,8 @@ def _explain(case: Case, instance: Instance, r: Result) -> None:
         case.line = int(r.place.rsplit(":", 1)[1])
     if r.trace is None or case.counterexample:
         return
-    trace, told = unnamed(r.trace), Report(instance, r).explain()
-    case.counterexample = [line.plain.rstrip() for line in (*report.trace(instance, trace), *told.why())]
+    trace, explained = unnamed(r.trace), Report(instance, r).explain()
+    case.counterexample = [line.plain.rstrip() for line in (*report.trace(instance, trace), *explained.why())]
     display, at = Display(instance), {(a.process, a.name): a.span.line for a in instance.actions if a.span}
     case.steps = [
         (display.label(step, before), at.get((step.process, step.action)))

@@ -48,7 +48,8 @@ class Finding:
 
 @dataclass
 class Unused(Answer):
-    """What no instance needs.  `partly`: instances that were not fully explored because of the state or time limit."""
+    """What no instance needs.  `partly`: instances that were not fully explored, because they are marked slow or reached the
+    state or time limit."""
 
     model: Model
     found: list[Finding] = field(default_factory=list)
@@ -80,18 +81,18 @@ def unused(spec: str | Path | Model, *, time_limit: float | None = SECONDS) -> U
     end = time.perf_counter() + (arguments.MAX_SECONDS if seconds is None else seconds)
     answer, unseen = Unused(model), _Unseen(model)
     for decl in model.instances.values():
-        if not unseen.open:
+        if not unseen.any_left:
             break
         if decl.slow or time.perf_counter() > end:
             answer.partly.append(decl.name)
             continue
         with binding(model, False):
             instance = bind(model, decl.name)
-        unseen.read(instance)
+        unseen.mark_needed(instance)
         if unseen.needs_search(instance):
             limits = Limits(max_states=MAX_STATES, time_limit=max(0.1, end - time.perf_counter()))
             with suppress(Unable), explore_with(instance, limits, False) as (exploration, result):
-                unseen.explored(exploration, result.fired)
+                unseen.mark_reached(exploration, result.fired)
                 if result.stopped_by not in (None, "event"):
                     answer.partly.append(decl.name)
     answer.found = sorted([*unseen.found(), *_unneeded_discards(model, end)], key=lambda f: f.line or 0)
@@ -99,29 +100,29 @@ def unused(spec: str | Path | Model, *, time_limit: float | None = SECONDS) -> U
 
 
 class _Unseen:
-    """The declarations not yet seen in use.  `open`: are any left?"""
+    """The declarations not yet seen in use: actions, variables and message fields (`unread`), and enum members."""
 
     def __init__(self, model: Model) -> None:
         self.model = model
-        self.never = {a.name: a for a in model.actions}
+        self.never_fired = {a.name: a for a in model.actions}
         self.unread = {(v,) for v in model.vars} | {(m.name, f) for m in model.messages.values() for f, _ in m.payload.fields}
         self.members: set[tuple[Type, Value]] = {(t, x) for t in model.types.values() if isinstance(t, Enum) for x in t.members}
 
     @property
-    def open(self) -> bool:
-        return bool(self.never or self.unread or self.members)
+    def any_left(self) -> bool:
+        return bool(self.never_fired or self.unread or self.members)
 
-    def read(self, instance: Instance) -> None:
+    def mark_needed(self, instance: Instance) -> None:
         """Marks the variables and fields that this instance depends on as used."""
         self.unread -= _needed(instance)
 
     def needs_search(self, instance: Instance) -> bool:
         """Could exploring this instance show a use of a remaining enum member or action?"""
-        return bool(self.members) or bool(self.never.keys() - switched_off(instance, self.never))
+        return bool(self.members) or bool(self.never_fired.keys() - switched_off(instance, self.never_fired))
 
-    def explored(self, exploration: Exploration, fired: dict[str, int]) -> None:
+    def mark_reached(self, exploration: Exploration, fired: dict[str, int]) -> None:
         """Marks the actions that fired and the enum members that occur in the explored states as used."""
-        self.never = {n: a for n, a in self.never.items() if not fired.get(n)}
+        self.never_fired = {n: a for n, a in self.never_fired.items() if not fired.get(n)}
         where, seen = exploration.compiled.layout, set[tuple[Type, Value]]()
         for name, t in where.types.items():
             if not exploration.search or not any(e in _enums(t) for e, _ in self.members - seen):
@@ -135,7 +136,7 @@ class _Unseen:
 
     def found(self) -> Iterator[Finding]:
         m = self.model
-        for a in self.never.values():
+        for a in self.never_fired.values():
             yield Finding("action", a.name, "never happens", _line(a))
         for node in sorted(self.unread):
             if len(node) == 1:

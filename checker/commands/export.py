@@ -34,9 +34,9 @@ if TYPE_CHECKING:
 Files = dict[str, str]  # name: text
 
 ANSWER_SECONDS = 60.0  # default total seconds for Z3 to answer the exported queries
-PER_QUESTION = 10.0  # seconds for Z3 to answer one query
+QUERY_SECONDS = 10.0  # seconds for Z3 to answer one query
 # Limits the search for the recursion depth; a time limit would make the export depend on the machine.
-DEPTHS = Limits(max_states=1_000_000)
+DEPTH_SEARCH_LIMITS = Limits(max_states=1_000_000)
 
 
 def graph(instance: Instance, form: str, every: bool = False) -> Files:
@@ -47,9 +47,9 @@ def graph(instance: Instance, form: str, every: bool = False) -> Files:
 def _deep_enough(instance: Instance) -> tuple[Instance, bool]:
     """The instance with the recursion depths that a bounded search needs, and whether that search was complete."""
     if not instance.view:
-        with explore_with(instance, DEPTHS, False) as (exploration, result):
+        with explore_with(instance, DEPTH_SEARCH_LIMITS, False) as (exploration, result):
             return exploration.instance, result.stopped_by in (None, "event")
-    result = explore(replace(instance, scenarios=()), DEPTHS, deadlock=False)
+    result = explore(replace(instance, scenarios=()), DEPTH_SEARCH_LIMITS, deadlock=False)
     found: Instance = result.reporter.instance  # type: ignore[union-attr]
     return replace(found, scenarios=instance.scenarios), result.stopped_by in (None, "event", "view")
 
@@ -96,11 +96,11 @@ def questions(asked: ProveArguments) -> dict[str, str]:
     what `prove` does."""
     instance = instance_of(asked)
     if asked.unbounded:
-        return reporting_refusals(instance, lambda: _questions_any(instance, asked))
+        return reporting_refusals(instance, lambda: _questions_any_size(instance, asked))
     return reporting_too_large(lambda: _questions(instance, asked))
 
 
-def _soon(settings: Settings) -> Settings:
+def _with_time_limit(settings: Settings) -> Settings:
     """The settings, with a limit of ANSWER_SECONDS seconds if they have none."""
     return settings if settings.end is not None else replace(settings, end=time.perf_counter() + ANSWER_SECONDS)
 
@@ -117,7 +117,7 @@ def _questions(instance: Instance, asked: ProveArguments) -> dict[str, str]:
         instance, enough = with_trial_rooms(instance)
         induction = Induction(instance, 1, asked.deadlock, roomy=enough)
     actions = distinct(instance.actions)
-    proof = Proof(instance, _soon(settings), induction.plan, actions, [])
+    proof = Proof(instance, _with_time_limit(settings), induction.plan, actions, [])
     stages(proof, solve=lambda: ask_all(proof, induction.ask))
     said = {a.query: {"proved": "unsat", "refuted": "sat"}.get(a.status, "unknown") for a in proof.answered}
 
@@ -128,7 +128,7 @@ def _questions(instance: Instance, asked: ProveArguments) -> dict[str, str]:
     return files(title, questions_of(proof), actions, written, induction.background())
 
 
-def _questions_any(instance: Instance, asked: ProveArguments) -> dict[str, str]:
+def _questions_any_size(instance: Instance, asked: ProveArguments) -> dict[str, str]:
     from spectrace.checker.proving.any_size import prepare
     from spectrace.checker.proving.induction import ask_all, encoding, questions_of, stages
     from spectrace.checker.report.smt2 import files
@@ -136,7 +136,7 @@ def _questions_any(instance: Instance, asked: ProveArguments) -> dict[str, str]:
     settings = settings_of(asked)
     with encoding(settings):
         proof, encoded = prepare(instance, settings)
-    proof.settings = _soon(proof.settings)
+    proof.settings = _with_time_limit(proof.settings)
     encoded.end = proof.settings.end
     stages(proof, solve=lambda: ask_all(proof, encoded.ask))
     return files(f"{instance.model.name}, any sizes", questions_of(proof), proof.actions, encoded.written)
@@ -154,7 +154,7 @@ def smt2(
     seconds: the limit for encoding them and for Z3's answers (None: ANSWER_SECONDS, for the answers only).  Queries without an
     answer by then get the status unknown.
     """
-    return questions(ProveArguments(spec, instance, sizes or {}, timeout=PER_QUESTION, unbounded=unbounded, time_limit=seconds))
+    return questions(ProveArguments(spec, instance, sizes or {}, timeout=QUERY_SECONDS, unbounded=unbounded, time_limit=seconds))
 
 
 GRAPHS = ("dot", "html", "svg")
@@ -189,9 +189,10 @@ def export(
         assert list(files) == ["two_phase_commit.tla", "two_phase_commit.cfg"]
 
     `to` is the format.  "tla": a module and its configuration for TLC.  "itf": the counterexample, the trace to `witness`, or a
-    longest behaviour.  "dot", "svg", "html": the state graph; with `every_state` no states are merged.  "smt2": the queries of a
-    proof by induction, with `unbounded` for any size; `time_limit` is in seconds.  output: the file to write, or the folder if
-    there are several.  Raises what `bind` does, and Mistake if the format cannot represent the instance."""
+    shortest behaviour to one of the farthest states.  "dot", "svg", "html": the state graph; with `every_state` no states are
+    merged.  "smt2": the queries of a proof by induction, with `unbounded` for any size; `time_limit` is in seconds.  output: the
+    file to write, or the folder if there are several.  Raises what `bind` does, and Mistake if the format cannot represent the
+    instance."""
     seconds, file = arguments.seconds(time_limit=time_limit), file_of(output)
     if to not in FORMATS:
         raise Mistake(f"--to {to}: no such format", nearest(to, FORMATS) or f"there are {', '.join(FORMATS)}")

@@ -19,7 +19,7 @@ from spectrace.checker.settings import Mistake
 
 @dataclass(kw_only=True)
 class Formatted(Document):
-    """files: the formatted text of each spec, by the name that was given.  changed: the specs that were not formatted.
+    """files: the formatted text of each spec, by the name that was given.  changed: the specs whose text formatting changes.
 
     The verdict is "unformatted" if there are such specs and they were only checked, else "done"."""
 

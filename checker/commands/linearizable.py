@@ -59,7 +59,8 @@ class Initial:
 
     @staticmethod
     def of_json(x: Json | None, anything: bool = False) -> Initial:
-        """A value for every key, or values by key."""
+        """Reads the argument `initial`: one value for every key, or a dict of values by key, in which None stands for all other
+        keys."""
         if not isinstance(x, Mapping):
             return Initial(anything=anything) if x is None else Initial(canonical(x), (), anything)
         return Initial(
@@ -82,7 +83,8 @@ class Initial:
 
 
 def initials(texts: Iterable[str]) -> dict[object, object]:
-    """The argument `initial` from VALUE or KEY=VALUE, each in JSON or as plain text.  Raises Mistake."""
+    """The values of --initial as the argument `initial`.  Each is VALUE or KEY=VALUE, in JSON or as plain text.  Raises
+    Mistake."""
     found: dict[object, object] = {}
     for text in texts:
         if (value := _decoded(text)) is MISSING and "=" in text:
@@ -110,10 +112,11 @@ def _plain(text: str) -> Any:
 class Witness:
     """Why the operations on a key are not linearizable.
 
-    operation: the one that cannot be linearized.  length, prefix: the length of the longest partial linearization, and its last
-    operations.  without: operations of which removing any one lets the search get further.  first: a value that was read but
-    never written, so it may be the initial value.
-    """
+    operation: the one that cannot be linearized.  of: the number of operations on the key.  length, prefix: the length of the
+    best partial linearization, and its last operations.  concurrent: the other operations that were still pending.  states: the
+    states that the object could have then.  fitted: the last operation of the partial linearization that led to a state in which
+    `operation` was possible.  without: operations of which removing any one lets the search get further.  first: a value that was
+    read but never written, so it may be the initial value."""
 
     key: Any
     operation: dict[str, Any]
@@ -128,7 +131,9 @@ class Witness:
 
 
 class HistoryAnswer(Answer):
-    """The answer for a history.  verdict: "accept" (it is linearizable), "reject", or "inconclusive" (a limit was reached)."""
+    """The answer for a history.  verdict: "accept" (it is linearizable), "reject", or "inconclusive" (a limit was reached).
+
+    max_states: None if the time limit ended the search."""
 
     def __init__(
         self,
@@ -155,7 +160,7 @@ class HistoryAnswer(Answer):
         part, found = self.parts[k], self.found[k]
         at = part.levels[found.level]
         ends = sorted(((s, steps(link)) for s, link in found.ends), key=lambda e: self._rank(part, e[1]))
-        order = self._longest(part, found)
+        order = self._best_order(part, found)
         row = self._row
         self.object.look_at(part.classes[at.number])
         return Witness(
@@ -193,7 +198,7 @@ class HistoryAnswer(Answer):
         return part.operations[0].key
 
     def _last_possible_after(self, part: Part, order: list[Link], number: int) -> dict[str, Any] | None:
-        """The last operation in this order after which the rejected one was still possible."""
+        """The operation in this order that led to the last state in which the rejected one was still possible."""
         c = part.classes[number]
         last = next((n for n in range(len(order) - 1, -1, -1) if self.object.after(order[n].state, c)), None)
         while last and order[last - 1].state == order[last].state:
@@ -239,7 +244,7 @@ class HistoryAnswer(Answer):
         from spectrace.checker.report.pictures.histories import Timeline
 
         part, found = self.parts[self.bad[0]], self.found[self.bad[0]]
-        at, order = part.levels[found.level], self._longest(part, found)
+        at, order = part.levels[found.level], self._best_order(part, found)
         self.object.look_at(part.classes[at.number])
         placed = {link.number: (n, self.object.state(link.state)) for n, link in enumerate(order, 1)}
         shown = {at.number, *(i for _, _, i, _ in at.pending), *(link.number for link in order[-MAX_DRAWN:])}
@@ -249,12 +254,14 @@ class HistoryAnswer(Answer):
             position, state = placed.get(i, (None, ""))
             end = 2 * o.ret + 1 if o.known else None  # an answer and a call at the same time are concurrent
             process = f"process {o.process}"
-            bars.append(Bar(process, row["operation"], _span(row), 2 * o.call, end, None if stuck else position, state, stuck))
+            bars.append(
+                Bar(process, row["operation"], _line_range(row), 2 * o.call, end, None if stuck else position, state, stuck)
+            )
         before = self.object.state(order[-MAX_DRAWN - 1].state) if len(order) > MAX_DRAWN else ""
         return Timeline(self.history.name, claim, [facts[0].strip().rpartition(", ")[0]], bars, facts[2:], before)
 
-    def _longest(self, part: Part, found: Found) -> list[Link]:
-        """The longest partial linearization."""
+    def _best_order(self, part: Part, found: Found) -> list[Link]:
+        """Of the partial linearizations that got furthest, the first by `_rank`."""
         ends = sorted(((s, steps(link)) for s, link in found.ends), key=lambda e: self._rank(part, e[1]))
         return part.order(ends[0][1])
 
@@ -304,7 +311,7 @@ class HistoryAnswer(Answer):
     def _witness_lines(self, w: Witness) -> list[str]:
         out = ["", "the operation that has no place:", *_table([w.operation])]
         if w.fitted:
-            out.append(f"    it would have fitted last right after `{w.fitted['operation']}` of {_span(w.fitted)}")
+            out.append(f"    it would have fitted last right after `{w.fitted['operation']}` of {_line_range(w.fitted)}")
         shown = w.states[:VALUE_ROWS]
         more = f" or {len(w.states) - VALUE_ROWS} others" if len(w.states) > VALUE_ROWS else ""
         out += ["", "possible when it was to take effect:", f"    {' or '.join(shown)}{more}"]
@@ -331,7 +338,7 @@ def _counts(found: Found | None) -> dict[str, Any]:
     return {"verdict": found.verdict, "configurations": found.configurations} if found else {"verdict": None, "configurations": 0}
 
 
-def _span(r: dict[str, Any]) -> str:
+def _line_range(r: dict[str, Any]) -> str:
     file = f"{r['file']} " if "file" in r else ""
     if r["return"] in (None, r["call"]):
         return f"{file}line {r['call']}" + ("" if r["return"] else ", never answered")
@@ -340,9 +347,10 @@ def _span(r: dict[str, Any]) -> str:
 
 def _table(rows: list[dict[str, Any]]) -> list[str]:
     wide = min(60, max(len(r["operation"]) for r in rows))
-    lead = max(len(_span(r)) for r in rows)
+    lead = max(len(_line_range(r)) for r in rows)
     return [
-        f"    {_span(r):{lead}}  process {r['process']!s:4} {r['operation']:{wide}}" + (f"  {r['state']}" if "state" in r else "")
+        f"    {_line_range(r):{lead}}  process {r['process']!s:4} {r['operation']:{wide}}"
+        + (f"  {r['state']}" if "state" in r else "")
         for r in rows
     ]
 
@@ -451,12 +459,12 @@ def linearizable(
     seconds, names = arguments.seconds(time_limit=time_limit), arguments.paths(history=history)
     started = time.perf_counter()
     end = None if seconds is None else started + seconds
-    first, skew = Initial.of_json(initial, any_initial), _seconds(uncertainty)
+    initial_values, skew = Initial.of_json(initial, any_initial), _seconds(uncertainty)
     try:
         with until(end):
             read_history = read([Log(name) for name in names], whole, skew)
-            objects = _objects_of(read_history.operations, object, instance, whole, first)
-            parts = {k: part for obj, groups in objects for k, part in _parts(obj, groups, first).items()}
+            objects = _objects_of(read_history.operations, object, instance, whole, initial_values)
+            parts = {k: part for obj, groups in objects for k, part in _parts(obj, groups, initial_values).items()}
     except Late:
         raise Unanswered("the time was over before the search began") from None
     found = {k: Found("inconclusive", 0) for k in parts}
@@ -464,7 +472,7 @@ def linearizable(
         _search(parts, max_states or arguments.MAX_COUNT, found)
     late = end is not None and time.perf_counter() >= end
     spent = time.perf_counter() - started
-    return HistoryAnswer(read_history, objects[0][0], parts, found, spent, None if late else max_states, first)
+    return HistoryAnswer(read_history, objects[0][0], parts, found, spent, None if late else max_states, initial_values)
 
 
 def _seconds(uncertainty: float | str) -> float:
@@ -475,19 +483,19 @@ def _seconds(uncertainty: float | str) -> float:
     return found
 
 
-def _parts(obj: SpecObject | Store, groups: dict[str, list[Operation]], first: Initial) -> dict[str, Part]:
+def _parts(obj: SpecObject | Store, groups: dict[str, list[Operation]], initial: Initial) -> dict[str, Part]:
     if isinstance(obj, Store):
-        if first.anything:
+        if initial.anything:
             raise Mistake(
                 "--any-initial is for single operations, not for transactions", "--initial KEY=VALUE says what there was"
             )
         return {k: Part(obj, group) for k, group in groups.items()}
     parts = {}
     for k, group in groups.items():
-        value = first.of(group[0].key)
+        value = initial.of(group[0].key)
         if obj.is_queue and value is MISSING:
             group = without_unobserved(group, {o.f for o in group if "enqueue" in meant(o.f)}, named)
-        if value is MISSING and first.anything:
+        if value is MISSING and initial.anything:
             parts[k] = Part(obj, group, obj.anything(group))
         else:
             parts[k] = Part(obj, group, None if value is MISSING else obj.starting(value))

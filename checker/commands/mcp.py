@@ -27,6 +27,7 @@ ABOUT = """Checks specs of distributed protocols.  Call `guide` before you write
 - The verdict `unknown` (exit code 20) means that a limit was hit.  It says nothing about the protocol.
 - A property that `holds` may be one that cannot be false.  Give the spec an instance that `expect violates` it, and `reachable`
   properties for what should happen."""
+# The program of each subprocess: the command line, with the import path of this process.
 COMMAND = """
 import os, sys
 sys.path[:] = sys.argv.pop(1).split(os.pathsep)
@@ -46,7 +47,7 @@ def server(seconds: str = "60s") -> MCPServer[Any]:
     limit = ["--time-limit", seconds]
 
     async def run(command: str, spec: str, *more: str, flags: list[str]) -> subprocess.CompletedProcess[bytes]:
-        given = "\n" in spec
+        is_text = "\n" in spec
         call = [
             sys.executable,
             "-P",
@@ -56,19 +57,19 @@ def server(seconds: str = "60s") -> MCPServer[Any]:
             command,
             *flags,
             "--",
-            "-" if given else spec,
+            "-" if is_text else spec,
             *more,
         ]
-        return await run_process(call, input=spec.encode() if given else b"", check=False)
+        return await run_process(call, input=spec.encode() if is_text else b"", check=False)
 
     async def answer(command: str, spec: str, *more: str, flags: list[str]) -> dict[str, Any]:
         done = await run(command, spec, *more, flags=[*flags, *limit, "--brief", "--json"])
-        told: dict[str, Any] = (
+        data: dict[str, Any] = (
             json.loads(done.stdout) if done.stdout else {"exit": done.returncode, "error": done.stderr.decode()}
         )
-        return told
+        return data
 
-    def chosen(instance: str, sizes: dict[str, int | bool | str] | None, faults: str = "") -> list[str]:
+    def instance_flags(instance: str, sizes: dict[str, int | bool | str] | None, faults: str = "") -> list[str]:
         set_to = [f"{name}={str(v).lower() if isinstance(v, bool) else v}" for name, v in (sizes or {}).items()]
         flags = [*(["-i", instance] if instance else []), *(part for x in set_to for part in ("-D", x))]
         return [*flags, *(["--faults", faults] if faults else [])]
@@ -81,12 +82,12 @@ def server(seconds: str = "60s") -> MCPServer[Any]:
 
         Mistakes in the text come with their places, hints, and `fix`: the text to put in that place.
         instance: by default the first.  sizes: other sizes or parameters, {"Node": 4}.  faults: "crash(P) <= 1, loss"."""
-        return await answer("check", spec, flags=chosen(instance, sizes, faults))
+        return await answer("check", spec, flags=instance_flags(instance, sizes, faults))
 
     @found.tool()
     async def explain(spec: str, instance: str = "", sizes: dict[str, int | bool | str] | None = None, faults: str = "") -> str:
         """A counterexample with all that each step changes and sends, and why the property is false at its end."""
-        done = await run("check", spec, flags=[*chosen(instance, sizes, faults), *limit])
+        done = await run("check", spec, flags=[*instance_flags(instance, sizes, faults), *limit])
         lines = (done.stdout + done.stderr).decode().splitlines()
         return "\n".join(lines[:MAX_LINES] + [f"… {len(lines) - MAX_LINES} lines left out"] * (len(lines) > MAX_LINES))
 
@@ -97,20 +98,20 @@ def server(seconds: str = "60s") -> MCPServer[Any]:
         """Are these steps possible, in this order?  If not, which guard forbids them?
 
         steps: as `check` prints them, without their numbers; "..." stands for any steps, "expect EXPR" for a condition."""
-        return await answer("scenario", spec, *steps, flags=chosen(instance, sizes, faults))
+        return await answer("scenario", spec, *steps, flags=instance_flags(instance, sizes, faults))
 
     @found.tool()
     async def prove(spec: str, instance: str = "", unbounded: bool = False) -> dict[str, Any]:
         """Prove the properties of an instance by induction, without exploring it; unbounded: for every size.
 
         A property that is `not inductive` may still hold: it needs a `lemma`."""
-        return await answer("prove", spec, flags=[*chosen(instance, None), *(["--unbounded"] if unbounded else [])])
+        return await answer("prove", spec, flags=[*instance_flags(instance, None), *(["--unbounded"] if unbounded else [])])
 
     @found.tool()
     async def validate(spec: str, traces: list[str], binding: str = "", instance: str = "") -> dict[str, Any]:
         """Hold logs of an implementation against a spec.  traces: NDJSON files.  binding: the file that says how they meet, by
         default `binding.toml` beside the first."""
-        flags = [*(["-b", binding] if binding else []), *chosen(instance, None)]
+        flags = [*(["-b", binding] if binding else []), *instance_flags(instance, None)]
         return await answer("validate", spec, *traces, flags=flags)
 
     @found.tool()

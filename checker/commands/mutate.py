@@ -156,8 +156,9 @@ def mutate(
         scores = spectrace.mutate("two_phase_commit", "run.ndjson", "binding.toml", kinds=["field"])
         print(scores.data()["all"]["rejected"])
 
-    kinds: of "field" (another value), "drop", "duplicate" and "swap"; at most `limit` changes of each.  horizon: a change counts
-    as accepted if `horizon` events after it are explained.  Raises what `validate` does, and Mistake if the log is rejected."""
+    kinds: any of "field" (another value), "drop", "duplicate" and "swap".  limit: the most changes of each kind.  horizon: a
+    change counts as accepted if this many events after it are explained.  Raises what `validate` does, and Mistake if the log is
+    rejected."""
     for k in kinds:
         if k not in KINDS:
             raise Mistake(f"--kinds {k}: no such mutants", nearest(k, KINDS) or f"there are {', '.join(KINDS)}")

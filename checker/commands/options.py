@@ -47,7 +47,7 @@ Ray = Annotated[
 
 
 def limits(max_memory: str | None, time_limit: str | None) -> tuple[int | None, float | None]:
-    """Bytes and seconds.  Raises Mistake."""
+    """The values of --max-memory and --time-limit, in bytes and seconds.  Raises Mistake."""
     return memory(max_memory) if max_memory else None, duration(time_limit) if time_limit else None
 
 

@@ -143,7 +143,7 @@ class Bounded(Answer):
         return report.claim(i, r, scope)
 
     def _all_behaviours(self) -> str:
-        """The scope of a verdict on all behaviours."""
+        """The text that says why the verdict covers all behaviours: none is longer than the depth that was reached."""
         i, steps = self.report.instance, report.count(self.report.result.depth, "step")
         if i.bound is not None:
             return f"{report.under(i)}: without steps that change nothing, behaviours have at most {steps} there"
@@ -202,7 +202,7 @@ def _common_data(i: Instance, asked: ProveArguments) -> dict[str, Any]:
 
 @dataclass
 class Inductive(Answer):
-    """The answer of a proof by induction."""
+    """The answer of a proof by induction.  found: the result of the search for lemmas, with `find_lemmas`."""
 
     asked: ProveArguments
     proof: Proof
@@ -269,8 +269,9 @@ def prove(
 
     method: "induction", "k-induction" (of `k` states) or "bmc" (counterexamples of up to `depth` steps).  unbounded: for any
     sizes.  find_lemmas: look for the lemmas that the proof needs.  timeout: seconds for each query.  max_states: how many states
-    to search for a counterexample to induction.  show="epr": not the proof for any sizes, but its quantifier graph.  faults: as
-    for `check`.  Raises what `bind` does, and Unable if the solver cannot represent the instance."""
+    to explore to see whether a counterexample to induction is reachable.  show="epr": with `unbounded`, return the quantifier
+    graph instead of proving.  faults: as for `check`.  Raises what `bind` does, and Unable if the solver cannot represent the
+    instance."""
     asked = _checked_arguments(
         ProveArguments(
             with_faults(model_of(spec), instance, faults) if faults else spec,
@@ -293,7 +294,7 @@ def prove(
     with _solving(asked):
         bound = instance_of(asked)
         if asked.show:
-            found: Inductive | Bounded | Epr = _quantifiers(asked, bound)
+            found: Inductive | Bounded | Epr = _quantifier_graph(asked, bound)
         elif asked.method == "bmc":
             found = reporting_too_large(lambda: _bounded(asked, bound, progress))
         else:
@@ -397,7 +398,7 @@ def _any_size(asked: ProveArguments, instance: Instance) -> Inductive:
     return Inductive(asked, reporting_refusals(instance, lambda: prove_any(instance, settings_of(asked))))
 
 
-def _quantifiers(asked: ProveArguments, instance: Instance) -> Epr:
+def _quantifier_graph(asked: ProveArguments, instance: Instance) -> Epr:
     from spectrace.checker.proving.any_size import prepare
     from spectrace.checker.proving.induction import encoding
     from spectrace.checker.report.epr import epr
@@ -408,6 +409,7 @@ def _quantifiers(asked: ProveArguments, instance: Instance) -> Epr:
 
 
 def reporting_refusals(instance: Instance, work: Callable[[], T]) -> T:
+    """Calls `work`.  Raises Unable if the spec has something that a proof for any size cannot encode."""
     from spectrace.checker.engines.smt.unbounded.shapes import Refused
 
     try:
@@ -419,6 +421,7 @@ def reporting_refusals(instance: Instance, work: Callable[[], T]) -> T:
 
 
 def reporting_too_large(work: Callable[[], T]) -> T:
+    """Calls `work`.  Raises Unable if the instance is too large to encode for the solver."""
     from spectrace.checker.engines.smt.terms import TooLarge
 
     try:

@@ -77,8 +77,8 @@ class Walks(Sequence[Trace]):
 
 @dataclass
 class Simulation(Answer):
-    """Random walks.  `result` has the trace that shows something wrong; else its verdict is "unknown".  Its text, data and
-    exit code are those of the simulation.
+    """Random walks.  If one shows something wrong, `result` has its trace; otherwise the verdict of `result` is "unknown".
+    `result` has the same text, data and exit code as the simulation.
 
     traces: all walks, up to the one that found something.  Each is built on access."""
 
@@ -187,9 +187,9 @@ def simulate(
 
     The same seed gives the same walks.  First an action is chosen among those that can change something, then one of its steps.
     weights: how often actions are chosen, by their names; 1 for the others, so {"Timeout": 0.1} makes time-outs rare.
-    max_memory is in bytes, time_limit in seconds (or both in `limits`).  faults: as for `check`.  engine: "python" walks by the
-    slow definition, as "native" does for instances that machine code cannot represent.  Raises what `bind` does; Late or
-    Full if a limit comes before the first step."""
+    max_memory is in bytes, time_limit in seconds (or both in `limits`).  faults: as for `check`.  engine: "python" is the slow
+    reference engine; "native" falls back to it for instances that machine code cannot represent.  Raises what `bind` does; Late
+    or Full if a limit comes before the first step."""
     arguments.check_numbers(0, traces=traces, depth=depth, max_memory=max_memory)
     limits = limits or Limits()
     limits = limits if max_memory is None else replace(limits, max_memory=max_memory)
@@ -251,11 +251,11 @@ def _walk_batch(
     if engine == "native":
         from spectrace.checker.engines.native.random_walks import Walker as Native
 
-        def some() -> list[State]:
+        def sample_initial() -> list[State]:
             return Walker(instance, seed, deadlock).some_initial(INITIAL_SAMPLE)
 
         with suppress(Unable), representable():
-            native = Native(instance, seed, depth, deadlock, weights, some)
+            native = Native(instance, seed, depth, deadlock, weights, sample_initial)
             result, walked = native.explore(number, limits)
             return Batch(result, Walks(walked, native.walk))
     result = Result(Verdict.UNKNOWN, engine="python")

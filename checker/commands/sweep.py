@@ -49,7 +49,7 @@ def sweep(
     jobs: how many runs at the same time (default: one for each core).  store: a SQLite file that keeps the runs, so that only new
     ones are run the next time (default: for a file, the one beside it with the ending .sqlite).  retry: run again what failed.
     ray: the address of a Ray cluster that runs them, or "local".  progress: is called with the number of finished runs, the
-    number of all, and the last one.  Raises Mistake."""
+    number of all, and the title of the last one.  Raises Mistake."""
     arguments.check_numbers(1, arguments.MAX_THREADS, jobs=jobs)
     return run_plan(read(file), jobs, _store(file, store), retry, progress, ray)
 

@@ -94,9 +94,9 @@ def test(
         assert tests.verdict == "as_expected", tests
 
     specs: files, names of shipped protocols, and folders, whose specs are tested; by default all shipped protocols.  slow: also
-    the instances that are marked slow.  The limits are those of each instance.  ray: the address of a Ray cluster that checks
-    several at a time, or "local".  `junit()`, `sarif()` and `github()` of the result are the reports for CI, as text.  Raises
-    Mistake if there is no such file; a spec with errors is a case that fails."""
+    the instances that are marked slow.  The limits apply to each instance separately.  ray: the address of a Ray cluster that
+    checks several at a time, or "local".  `junit()`, `sarif()` and `github()` of the result are the reports for CI, as text.
+    Raises Mistake if there is no such file; a spec with errors is a case that fails."""
     started = time.perf_counter()
     names = arguments.paths(specs=specs) if specs else []
     arguments.check_numbers(1, arguments.MAX_THREADS, threads=threads)
@@ -158,8 +158,8 @@ def command(
 ) -> int:
     """Check every instance against what it expects.
 
-    Of a folder, all specs below it are tested.  The limits are those of each instance.  Exit code 0: all as expected, 1: not,
-    20: a limit came before a verdict."""
+    Of a folder, all specs below it are tested.  The limits apply to each instance separately.  Exit code 0: all as expected,
+    1: not, 20: a limit came before a verdict."""
     aside = is_stdout(junit, json) or is_stdout(sarif, json)
     if junit and sarif and is_stdout(junit) and is_stdout(sarif):
         raise Mistake("--junit and --sarif both write to standard output", "name a file for one of them")

@@ -99,7 +99,7 @@ class LogAnswer(Validated):
 
         if self.result.stopped is None or self.diagnosis is None:
             return super().picture()
-        claim, facts = f"{self.verdict}: {self._scope().partition(', ')[0]}", [f"reads as {self.diagnosis.reads_as}"]
+        claim, facts = f"{self.verdict}: {self._claim().partition(', ')[0]}", [f"reads as {self.diagnosis.reads_as}"]
         if self.result.explanations > 1:
             facts.append(f"{self.result.explanations:,} behaviours explain the events before; the values are those of one")
         return of_log(self.result, title=self._title(), claim=claim, facts=facts, why=self._diagnosis(self.diagnosis)[3:])
@@ -146,7 +146,7 @@ class LogAnswer(Validated):
 
     def lines(self, coverage: bool = False) -> list[str]:
         r = self.result
-        out = [f"{r.verdict.upper()}  {self._scope()}"]
+        out = [f"{r.verdict.upper()}  {self._claim()}"]
         out += [f"  {text}" for text in self._counts()]
         if self.diagnosis:
             out += self._diagnosis(self.diagnosis)
@@ -154,7 +154,7 @@ class LogAnswer(Validated):
         out = out[:MAX_LINES] if self.diagnosis else out
         return [cut(x) for x in out] + (self.coverage.lines() if coverage else [])
 
-    def _scope(self) -> str:
+    def _claim(self) -> str:
         r = self.result
         head = f"{r.instance.model.name}, {', '.join(self.traces)}"
         match r.verdict:

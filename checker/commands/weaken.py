@@ -41,7 +41,7 @@ class Weakening(Answer):
     """The changes of a spec, and the result of each.
 
     verdict: "done", or "unknown" if a limit or Ctrl-C came before the last change (`stopped_by`).  unnoticed: the changes that no
-    property notices, the important ones first."""
+    property notices, first those that reach new states."""
 
     def __init__(self, instance: Instance, trials: list[Trial], changes: int, stopped_by: str | None, seconds: float) -> None:
         self.instance, self.trials, self.changes, self.stopped_by, self.total = instance, trials, changes, stopped_by, seconds
@@ -155,10 +155,10 @@ def weaken(
         for trial in found.unnoticed:
             print(trial.change.edit.span.line, trial.change.edit.text)
 
-    The instance has to hold.  kinds: of "quorum", "durable", "require", "condition", "send", "assignment" and "comparison".
-    max_states: of each changed instance.  max_memory is in bytes, time_limit in seconds, for all changes together.  progress: is
-    called with the number of changes tried, the number of all, and the last one.  Raises what `check` does, and Mistake if the
-    instance does not hold."""
+    The instance has to hold.  kinds: any of "quorum", "durable", "require", "condition", "send", "assignment" and "comparison".
+    max_states: the limit for each changed instance.  max_memory is in bytes, time_limit in seconds, for all changes together.
+    progress: is called with the number of changes tried, the number of all, and the text of the last one.  Raises what `check`
+    does, and Mistake if the instance does not hold."""
     from spectrace.checker.weakening.trials import Trials
 
     started = time.perf_counter()

@@ -19,7 +19,8 @@ Texts = dict[str, Any]
 
 @dataclass
 class Rule:
-    """One kind of event.  `do`: its steps (empty if the event only reports the state).  `set`: the initial values it gives."""
+    """One kind of event.  `do`: its steps (empty if the event only reports the state).  `set`: the initial values it gives.
+    `at`, here and in the other lists of tables: the line of the table in the binding, 0 if unknown."""
 
     name: str = ""
     when: str = "true"
@@ -60,7 +61,8 @@ class UnloggedSteps:
 
 @dataclass
 class Sends:
-    """The messages that an event sent.  `each`: their list.  `as_`: the name of an item.  `complete`: the list omits none."""
+    """The messages that an event sent.  `each`: an expression for their list.  `as_`: the name of one item of it, in the
+    expressions `message`, `id`, `to` and `lost`.  `complete`: the list omits no message."""
 
     each: str = "[]"
     as_: str = "it"
@@ -95,14 +97,15 @@ class Order:
     shuffled: bool = False  # with clocks: a file is ordered only within each node
     lazy: bool = False  # try another order only where nothing else explains an event
     merge: bool = False  # merge several files by `time`; with clocks, `time` orders concurrent events
-    loose: str = "true"  # which events may take effect later than they are logged,
-    sent: str = "missing"  # except those that receive an id (`received`)
-    received: str = "missing"  # that no earlier line has sent (`sent`)
+    loose: str = "true"  # by time: only events that meet this condition may take effect later than they are logged
+    sent: str = "missing"  # by time: the id of the message that an event sends
+    received: str = "missing"  # the id that it receives; if no earlier line has sent that, the event is not postponed
 
 
 @dataclass
 class Agree:
-    """Events with equal `of` must have equal `field`, where present.  For facts that no variable of the spec holds."""
+    """Events on which the expression `of` has equal values must also have equal values of `field`, where both are present.  For
+    facts that no variable of the spec holds."""
 
     of: str = "missing"
     field: str = "missing"
@@ -111,7 +114,8 @@ class Agree:
 
 @dataclass
 class Group:
-    """Lines that form one event: consecutive ones with the same `by`, or those from `begin` to `end`, each `per` node."""
+    """Lines that form one event: consecutive ones with the same `by`, or those from `begin` to `end`.  `per`: the node of a line;
+    the lines of each node are grouped separately."""
 
     by: str | None = None
     begin: str | None = None
@@ -163,8 +167,8 @@ def parse(text: str, file: str = "<binding>") -> Binding:
     return b
 
 
-PARTS: dict[str, type] = {"unlogged": UnloggedSteps, "send": Sends, "receive": Receives, "order": Order, "group": Group}
-ITEMS: dict[str, type] = {"event": Rule, "silent": SilentSteps, "agree": Agree}
+TABLES: dict[str, type] = {"unlogged": UnloggedSteps, "send": Sends, "receive": Receives, "order": Order, "group": Group}
+TABLE_LISTS: dict[str, type] = {"event": Rule, "silent": SilentSteps, "agree": Agree}
 RENAMED = {"as": "as_", "from": "sender"}
 
 
@@ -176,27 +180,27 @@ def _fill(b: Binding, target: Any, data: dict[str, Any], where: str) -> None:
         if name not in known or (key in RENAMED.values()):
             shown = sorted({v: k for k, v in RENAMED.items()}.get(k, k) for k in known)
             raise b.mistake(f"{where} has no `{key}`", key, nearest(key, shown) or f"it has {', '.join(shown)}")
-        if target is b and name in PARTS:
-            _kind(b, value, dict, key, where)
+        if target is b and name in TABLES:
+            _check_type(b, value, dict, key, where)
             _fill(b, getattr(b, name), value, f"[{name}]")
-        elif target is b and name in ITEMS:
-            _kind(b, value, list, key, where)
+        elif target is b and name in TABLE_LISTS:
+            _check_type(b, value, list, key, where)
             setattr(b, name, [_item(b, name, i, v) for i, v in enumerate(value)])
         else:
-            _check(b, target, name, value, key, where)
+            _check_field(b, target, name, value, key, where)
             setattr(target, name, value)
 
 
 def _item(b: Binding, name: str, i: int, data: Any) -> Any:
-    item = ITEMS[name]()
+    item = TABLE_LISTS[name]()
     heads = [n for n, line in enumerate(b.text.split("\n"), 1) if re.match(rf"\s*\[\[\s*{name}\s*\]\]", line)]
     item.at = heads[i] if i < len(heads) else 0
-    _kind(b, data, dict, name, f"[[{name}]]")
+    _check_type(b, data, dict, name, f"[[{name}]]")
     _fill(b, item, data, f"[[{name}]]")
     return item
 
 
-def _check(b: Binding, target: Any, name: str, value: Any, key: str, where: str) -> None:
+def _check_field(b: Binding, target: Any, name: str, value: Any, key: str, where: str) -> None:
     kind = str(target.__dataclass_fields__[name].type)
     wanted: tuple[type, ...] = (str,)
     if kind.startswith(("dict", "Texts")):
@@ -212,22 +216,22 @@ def _check(b: Binding, target: Any, name: str, value: Any, key: str, where: str)
     if name in ("id", "to", "sender", "when", "by", "each", "message", "lost", "node") and kind.startswith("str"):
         wanted = (str,)
     if not isinstance(value, wanted) or (wanted == (int,) and isinstance(value, bool)):
-        raise b.mistake(f"`{key}` of {where} is {_shown(value)}, and should be {_word(wanted[0])}", key)
+        raise b.mistake(f"`{key}` of {where} is {_shown(value)}, and should be {_type_in_words(wanted[0])}", key)
     if isinstance(value, list) and not all(isinstance(x, str) for x in value):
         raise b.mistake(f"`{key}` of {where} is a list of texts", key)
     if name in ("fields", "names") and isinstance(value, dict) and not all(isinstance(x, str) for x in value.values()):
         raise b.mistake(f"`{key}` gives each name a text", key)
     if name in ("values", "message") and isinstance(value, dict):
         for inner in value.values():
-            _kind(b, inner, dict, key, where)
+            _check_type(b, inner, dict, key, where)
 
 
-def _kind(b: Binding, value: Any, kind: type, key: str, where: str) -> None:
+def _check_type(b: Binding, value: Any, kind: type, key: str, where: str) -> None:
     if not isinstance(value, kind):
-        raise b.mistake(f"`{key}` of {where} is {_shown(value)}, and should be {_word(kind)}", key)
+        raise b.mistake(f"`{key}` of {where} is {_shown(value)}, and should be {_type_in_words(kind)}", key)
 
 
-def _word(t: type) -> str:
+def _type_in_words(t: type) -> str:
     words = {str: "a text", dict: "a table", list: "a list", bool: "true or false"}
     return words.get(t, "a number")
 

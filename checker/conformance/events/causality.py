@@ -32,8 +32,8 @@ class CausalOrder:
         gaps: list[str],
     ) -> None:
         self.by, self.sent, self.received, self.forgets, self.gaps = by, sent, received, forgets, gaps
-        self.waiting, self.read = 0, 0
-        self.last: dict[str, int] = {}
+        self.waiting, self.read = 0, 0  # how many events are queued, and how many were ever added
+        self.last: dict[str, int] = {}  # node → its own count in its last event
         self.clocks: dict[str, dict[str, int]] = {}
         self.ids: set[Any] = set()  # by pairs: the ids of messages that were sent
         self.message_clocks: dict[Any, dict[str, int]] = {}  # by clock: the clock of each message in flight
@@ -57,9 +57,9 @@ class CausalOrder:
         if e.clock:
             heappush(self.own[str(e.node)], (e.clock[str(e.node)], e.seq, e))
         if len(queue) == 1:
-            self._head(e)
+            self._add_head(e)
 
-    def _head(self, e: Event) -> None:
+    def _add_head(self, e: Event) -> None:
         heappush(self.heads, (e.seq, e.seq, e))
         self._register(e)
 
@@ -85,16 +85,16 @@ class CausalOrder:
         queue.popleft()
         _top(self.heads)  # drops finished events
         if queue:
-            self._head(queue[0])
+            self._add_head(queue[0])
         if e.clock:
-            self._clock(e)
+            self._advance_clock(e)
         elif self.sent and self.by == "pairs":
             for mid in self.sent(e.data):
                 self.ids.add(mid)
                 for other in self.for_id.pop(mid, ()):
                     self._register(other)
 
-    def _clock(self, e: Event) -> None:
+    def _advance_clock(self, e: Event) -> None:
         """Checks an event's clock against its node's previous clock and the received message's, then wakes the waiting events."""
         node, count = str(e.node), e.clock[str(e.node)]
         _top(self.own[node])
@@ -120,7 +120,8 @@ class CausalOrder:
         return _top(self.ready)
 
     def forced(self) -> Event | None:
-        """The next event when none is ready: one whose missing predecessors are in no log, else the first that was read."""
+        """The next event when none is ready: the first that waits for no queued event (its predecessors are missing from the
+        logs), else the first that was read.  May set its `log_truncated` or `clock_error`."""
         first, passed, found = _top(self.heads), [], None
         while found is None and (e := _top(self.heads)) is not None:
             passed.append(heappop(self.heads))

@@ -26,7 +26,7 @@ class Event:
     conflict: str = ""  # how it contradicts another event
     fixed: bool = False  # it cannot be postponed past later events
     queue: Any = None  # the queue where it waits for its turn
-    finished: bool = False
+    finished: bool = False  # it has left its queue
     log_truncated: bool = False  # its clock counts an event that no log has: a log is truncated
 
     @property

@@ -2,7 +2,7 @@
 
 They are a subset of Python's.  Names are fields of the line (`_["in"]` for a field named like an operator), `.` and `[…]` select
 parts, `null`, `true` and `false` are as in JSON.  A missing field is `missing`; so is anything computed from it, except that
-comparisons with it are false.  `compiler` accepts this subset only, `functions` limits its cost.
+comparisons with it are false (`!=` and `not in`: true).  `compiler` accepts this subset only, `functions` limits its cost.
 """
 
 from __future__ import annotations
@@ -76,7 +76,7 @@ class Reader:
         }
         self.codes = _codes(repr(defined or {}))
         self.getters = {name: self._guarded(self._code(tree, (defined or {})[name], None)[0]) for name, tree in trees.items()}
-        self.by_round = {name for name, uses in self.names.uses.items() if "i" in uses}
+        self.by_round = {name for name, uses in self.names.uses.items() if "i" in uses}  # names that depend on the round
         self.line: Fields | None = None
         self.known: dict[str, Any] = {}
 

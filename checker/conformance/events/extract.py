@@ -32,7 +32,8 @@ ROTATED = re.compile(r"(?P<log>.+?)(?:\.(?P<n>\d{1,4})|[-.](?P<date>\d{4}-?\d\d-
 
 @dataclass
 class ExtractedEvent:
-    """An event: its fields and time, and the event that must come before it."""
+    """An event with its fields and time.  `after`: the event that sent the message it receives.  `done`: it has its place in the
+    merged order."""
 
     fields: dict[str, Any]
     time: float
@@ -71,13 +72,13 @@ def _rotated(readers: list[_LogReader]) -> list[list[_LogReader]]:
     pieces: dict[Path, list[tuple[tuple[int, str], _LogReader]]] = {path: [((1, ""), r)] for path, r in given.items()}
     for path, reader in given.items():
         found = ROTATED.fullmatch(path.name)
-        whole = path.with_name(found["log"]) if found else path
-        if found and whole in given:
+        main_log = path.with_name(found["log"]) if found else path
+        if found and main_log in given:
             age = (-int(found["n"]), "") if found["n"] else (0, found["date"])
-            pieces[whole].append((age, reader))
+            pieces[main_log].append((age, reader))
             del pieces[path]
-            reader.whole = given[whole].path
-            reader.known = given[whole].known
+            reader.main_log = given[main_log].path
+            reader.known = given[main_log].known
     return [[r for _, r in sorted(found, key=lambda x: x[0])] for found in pieces.values()]
 
 
@@ -86,7 +87,7 @@ class _LogReader:
 
     def __init__(self, rules: Rules, path: Path, name: str) -> None:
         self.rules, self.path, self.name = rules, path, name
-        self.whole = path  # for a rotated file: the log that it belongs to
+        self.main_log = path  # for a rotated file: the log that it belongs to
         self.groups = LineGroups(rules)
         self.kinds = [(r, [(part, p.search, p.pattern) for part, p in r.match]) for r in rules.events]
         self.known: dict[str, Any] = defaultdict(dict)  # tables filled by `learn`
@@ -122,10 +123,11 @@ class _LogReader:
                 fields.update({k: v for k, v in found.groupdict().items() if v is not None})
             else:
                 if rule.when(fields):
-                    return self._fields_of(rule, fields, groups, number)
+                    return self._apply_rule(rule, fields, groups, number)
         return None
 
-    def _fields_of(self, rule: Rule, fields: dict[str, Any], groups: dict[str, Any], number: int) -> ExtractedEvent | None:
+    def _apply_rule(self, rule: Rule, fields: dict[str, Any], groups: dict[str, Any], number: int) -> ExtractedEvent | None:
+        """Stores what the rule learns from a line, and returns the event; None if the rule gives no fields."""
         given = {k: _copied(g(fields)) for k, g in (self.rules.give | rule.give).items()} if rule.give else {}
         for table, key, value in [(t, key_of(k(fields)), _copied(v(fields))) for t, (k, v) in rule.learn.items()]:
             self.known[table][key] = value
@@ -153,7 +155,7 @@ class _LogReader:
         """The groups that `file` matches in the file's name, or else in its path with one folder, two folders, and so on."""
         if str(self.path) == "-":
             return dict.fromkeys(self.rules.file.groupindex)
-        parts = Path(os.path.abspath(self.whole)).parts
+        parts = Path(os.path.abspath(self.main_log)).parts
         for n in range(1, len(parts) + 1):
             if found := self.rules.file.search("/".join(parts[-n:]).replace("//", "/")):
                 return found.groupdict()

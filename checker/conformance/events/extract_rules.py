@@ -38,8 +38,9 @@ TIMES = ("time", "ts", "timestamp", "@timestamp", "t", "asctime", "datetime", "e
 
 @dataclass
 class Rule:
-    """One kind of event: the parts of a line that must match, the fields it gives, and what it stores for later lines (table →
-    key and value)."""
+    """One kind of event.  `match`: groups of a line, each with a pattern that it must contain.  `give`: the fields of the event.
+    `learn`: what is stored for later lines, as table → (key, value).  `when`: a further condition.  `at`: its line in the
+    file."""
 
     match: list[tuple[str, Pattern]]
     give: dict[str, Getter]
@@ -50,7 +51,8 @@ class Rule:
 
 @dataclass
 class Pair:
-    """Matches messages with their receipts: those with equal keys, first in first out."""
+    """Matches messages with their receipts: those with equal keys, first in first out.  `send`, `receive`: whether an event sends
+    or receives a message.  `sent`, `received`: the key of that message."""
 
     send: Getter
     receive: Getter
@@ -60,8 +62,12 @@ class Pair:
 
 @dataclass
 class Rules:
-    """A file of rules, compiled.  `line`: empty if the whole line is the group `line`.  `json`, `logfmt`: groups with fields in
-    these notations.  `each`: the objects in a line, if there are several.  `time`: None if lines have no time."""
+    """A file of rules, compiled.
+
+    `line`: the patterns that split a line into groups; without any, the whole line is one group named "line".  `json`, `logfmt`:
+    the groups whose text is parsed in these notations, for more fields.  `each`: the list of objects in a line, if a line has
+    several.  `file`: a pattern for the name of a log, which gives more groups.  `time`: the time of a line as it is written (None
+    if lines have no time), which `times` parses.  `meta`: more fields for the header.  `give`: fields of every event."""
 
     source: TomlFile
     line: list[Pattern]
@@ -88,11 +94,11 @@ class _File:
     def __init__(self, path: str | Path) -> None:
         self.source = TomlFile(str(path), read_toml(path))
         self.data = self.source.data()
-        self.known(self.data, KEYS, "the file", None)
+        self.check_keys(self.data, KEYS, "the file", None)
         self.heads = [n for n, x in enumerate(self.source.text.split("\n"), 1) if re.match(r"\s*\[\[\s*event\s*\]\]", x)]
         self.reader = Reader(self.texts(self.data, "fields"), self.source)
 
-    def known(self, data: Any, keys: tuple[str, ...], where: str, near: Any) -> None:
+    def check_keys(self, data: Any, keys: tuple[str, ...], where: str, near: Any) -> None:
         if not isinstance(data, dict):
             raise self.source.mistake(f"{where} is a table", near)
         for key in data:
@@ -137,7 +143,7 @@ class _File:
         return {name: self.reader.read(text) for name, text in self.table(data, key).items()}
 
     def rule(self, r: Any, at: int) -> Rule:
-        self.known(r, ("match", "give", "learn", "when"), "[[event]]", at)
+        self.check_keys(r, ("match", "give", "learn", "when"), "[[event]]", at)
         learn = {}
         for table, entry in self.table(r, "learn").items():
             if not isinstance(entry, dict) or set(entry) != {"key", "value"}:
@@ -148,7 +154,7 @@ class _File:
 
     def pair(self, p: Any) -> Pair:
         keys = ("send", "receive", "sent", "received")
-        self.known(p, keys, "[[pair]]", "[[pair]]")
+        self.check_keys(p, keys, "[[pair]]", "[[pair]]")
         if lacking := [k for k in keys if k not in p]:
             hint = "conditions `send` and `receive`, and their keys `sent`, `received`"
             raise self.source.mistake(f"[[pair]] needs `{lacking[0]}`", "[[pair]]", hint)

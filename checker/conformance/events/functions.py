@@ -1,7 +1,7 @@
 """Functions and operators of expressions over fields, with limits on memory and time.
 
-Every operation that iterates over a list or builds a large value is charged to a budget; more than MAX_ITEMS for one line raises
-TooCostly.  Nothing here reads attributes, so expressions only ever see JSON values.
+Comprehensions, and operations that can build a large value, are charged to a budget; more than MAX_ITEMS for one expression on
+one line raises TooCostly.  Nothing here reads attributes, so expressions only ever see JSON values.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from typing import Any
 from spectrace.checker.conformance.events.regex import TooCostly, compile_pattern, search
 from spectrace.checker.settings import Mistake
 
-MAX_ITEMS = 20_000_000  # items visited or built for one line
+MAX_ITEMS = 20_000_000  # items visited or built by one expression on one line
 MAX_BITS = 20_000  # of a product
 MAX_DIGITS = 20_000  # of a text that is converted to a number
 SEQUENCES = (list, tuple, str)
@@ -51,7 +51,7 @@ MISSING = Missing()
 
 
 class Budget:
-    """The budget of one line, and the functions and operators that draw on it."""
+    """The budget of one expression on one line, and the functions and operators that draw on it."""
 
     def __init__(self) -> None:
         self.left = MAX_ITEMS

@@ -21,19 +21,19 @@ class LineGroups:
 
     def __init__(self, rules: Rules) -> None:
         self.rules = rules
-        self.whole = [(p.match, p.pattern) for p in rules.line]
+        self.line_patterns = [(p.match, p.pattern) for p in rules.line]
 
     def all(self, text: str, known: Fields) -> Iterator[Fields]:
         """The groups of each object in a line, merged over `known`; nothing if the line does not match."""
         if "\x1b" in text:
             text = COLOUR.sub("", text)
-        for match, pattern in self.whole:
+        for match, pattern in self.line_patterns:
             WATCHDOG.pattern = pattern
             if (found := match(text)) is not None:
                 groups = {**known, **found.groupdict()}
                 break
         else:
-            if self.whole:
+            if self.line_patterns:
                 return
             groups = {**known, "line": text}
         if not self._add_fields(groups):
@@ -56,7 +56,7 @@ class LineGroups:
             pairs = {k: _value(v) for k, v in PAIR.findall(as_text(lookup(groups, name)))}
             groups.update(pairs)
             added |= bool(pairs)
-        return added or bool(self.whole)
+        return added or bool(self.line_patterns)
 
 
 def lookup(groups: Fields, name: str) -> Any:

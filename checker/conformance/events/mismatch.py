@@ -33,19 +33,19 @@ class _Group:
 
 @dataclass(order=True)
 class Fit:
-    """How far a regular expression matches a text: the length of the prefix, the prefix, the rest of the pattern, the rest of the
-    text."""
+    """How far a regular expression matches a text.  `head`: the longest prefix of the pattern that matches, of `length`
+    characters.  `pattern_left`, `text_left`: what remains of the pattern and of the text."""
 
     length: int
     head: str = field(compare=False)
-    then: str = field(compare=False)
-    rest: str = field(compare=False)
+    pattern_left: str = field(compare=False)
+    text_left: str = field(compare=False)
 
     def describe(self) -> str:
         if not self.head:
-            return f"not even its beginning matches, `{_start(self.then)}`"
-        where = f"in `{_start(self.rest)}`" if self.rest else "after that"
-        return f"it matches up to `{_end(self.head)}`, but then `{_start(self.then)}` is not {where}"
+            return f"not even its beginning matches, `{_start(self.pattern_left)}`"
+        where = f"in `{_start(self.text_left)}`" if self.text_left else "after that"
+        return f"it matches up to `{_end(self.head)}`, but then `{_start(self.pattern_left)}` is not {where}"
 
 
 def cuts(pattern: str) -> list[tuple[int, int]]:
@@ -85,9 +85,9 @@ def cuts(pattern: str) -> list[tuple[int, int]]:
     return found
 
 
-def fit(pattern: Pattern, text: str, whole: bool) -> Fit:
-    """How far a pattern matches.  `whole`: from the beginning of the text."""
-    if search(pattern, text, whole):
+def fit(pattern: Pattern, text: str, anchored: bool) -> Fit:
+    """How far a pattern matches.  `anchored`: it must match at the beginning of the text."""
+    if search(pattern, text, anchored):
         return Fit(len(pattern.pattern), pattern.pattern, "", "")
     places = cuts(pattern.pattern)
     low, best = 0, None
@@ -97,7 +97,7 @@ def fit(pattern: Pattern, text: str, whole: bool) -> Fit:
         end, open_ = places[mid]
         try:
             part = re.compile(pattern.pattern[:end] + ")" * open_)
-            found = search(part, text, whole)
+            found = search(part, text, anchored)
         except (re.error, TooCostly, OverflowError, RecursionError):
             found = None
         if found:
@@ -148,7 +148,7 @@ class Mismatch:
         for rule in self.rules.events:
             which = f"the [[event]] at {self.rules.name}:{rule.at}"
             fits = [(fit(p, as_text(lookup(groups, part)), False), part) for part, p in rule.match]
-            if bad := [x for x in fits if x[0].then]:
+            if bad := [x for x in fits if x[0].pattern_left]:
                 closest, part = bad[0]
                 yield len(fits) - len(bad), closest.length, f"for `{part}` of {which}, {closest.describe()}", at, text
             else:

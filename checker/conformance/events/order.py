@@ -49,7 +49,7 @@ class Ordering:
         merge = self.binding.order.merge and len(logs) > 1
         timed = self.kind == "time" or (merge and self.kind == "file")
         self.by_time = merge and self.kind == "clock" and not self.binding.order.shuffled
-        streams = [self._timed(log, timed) for log in logs]
+        streams = [self._events_of(log, timed) for log in logs]
         ordered = self._merged(streams, timed) if timed or self.kind != "file" else (e for s in streams for e in s)
         ids: set[Any] = set()
         statements: Statements = {}
@@ -62,7 +62,8 @@ class Ordering:
                 e.fixed = not self.loose(e.data) or (got is not MISSING and got not in ids)
             yield e
 
-    def _timed(self, log: Iterable[Line], timed: bool) -> Iterator[Event]:
+    def _events_of(self, log: Iterable[Line], timed: bool) -> Iterator[Event]:
+        """The events of one log, with their nodes, clocks and times."""
         last = 0.0
         for e in self.grouping.events(log):
             e.node = hashable(self.node(e.data))
@@ -144,14 +145,14 @@ class Ordering:
         return self.slack is not None and f.time - e.time > self.binding.order.uncertainty + self.slack
 
     def disorder(self, logs: Sequence[Iterable[Line]]) -> float:
-        """The most by which the time of an event lies before that of an earlier one."""
+        """The largest step back in time: the most by which the time of an event lies before that of one yielded earlier."""
         last = worst = 0.0
         for e in self.events(logs):
             worst, last = max(worst, last - e.time), max(last, e.time)
         return worst
 
     def may_follow(self, e: Event, f: Event) -> bool:
-        """May f be postponed too while e is?  Within one node, only if f lies within the uncertainty of e."""
+        """May f be postponed while e is postponed?  Within one node, only if f lies within the uncertainty of e."""
         return e.node != f.node or (self.kind == "time" and f.time - e.time <= self.binding.order.uncertainty)
 
 

@@ -25,19 +25,20 @@ class TooCostly(Exception):
 
 
 class Watchdog:
-    """The search that is running.  Callers that search often set `number` and `pattern` themselves."""
+    """Stops a search that lasts for too many ticks of the timer.  Callers that search often set `number` and `pattern`
+    themselves."""
 
     def __init__(self) -> None:
         self.number, self.pattern = 0, ""  # searches so far; the current pattern, empty between searches
-        self.seen, self.ticks, self.on = -1, 0, False
+        self.number_at_last_tick, self.ticks, self.on = -1, 0, False
 
     def tick(self, *_: object) -> None:
-        if not self.pattern or self.number != self.seen:
-            self.seen, self.ticks = self.number, 0
+        if not self.pattern or self.number != self.number_at_last_tick:
+            self.number_at_last_tick, self.ticks = self.number, 0
             return
         self.ticks += 1
         if self.ticks * TIMER_SECONDS >= SEARCH_SECONDS:
-            self.seen = -1
+            self.number_at_last_tick = -1
             raise TooCostly(f"the regular expression `{short(self.pattern)}` takes too long")
 
 
@@ -62,12 +63,12 @@ def limited_searches() -> Iterator[None]:
         WATCHDOG.on = False
 
 
-def search(pattern: re.Pattern[str], text: str, whole: bool = False) -> re.Match[str] | None:
-    """`pattern.search(text)`, or `match` if `whole`.  Raises TooCostly."""
+def search(pattern: re.Pattern[str], text: str, anchored: bool = False) -> re.Match[str] | None:
+    """`pattern.search(text)`, or `match` if `anchored`.  Raises TooCostly."""
     WATCHDOG.number += 1
     WATCHDOG.pattern = pattern.pattern
     try:
-        return pattern.match(text) if whole else pattern.search(text)
+        return pattern.match(text) if anchored else pattern.search(text)
     finally:
         WATCHDOG.pattern = ""
 

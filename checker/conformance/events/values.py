@@ -57,7 +57,8 @@ class Decoder:
         return known[1](j)
 
     def field(self, at: Any, t: types.Type, j: Any, text: str) -> Value:
-        """The value of a field of an event.  Raises Foreign, or Mistake if the field was never readable."""
+        """The value of a field of the event `at`.  `text`: the field as the binding writes it.  If the value is not of type t,
+        raises Foreign, or Mistake if the field was never readable."""
         try:
             found = self.read(t, j)
         except Unreadable as why:

@@ -18,7 +18,8 @@ Waiting = tuple[tuple[Event, EventRule], ...]
 
 @dataclass(frozen=True, eq=False)
 class KilledProcess:
-    """The last state of a process before it was killed, and its restart (`after` None: it has not restarted)."""
+    """A process that was killed.  `state`, `in_flight`, `used`: the configuration before its restart.  `restart`: the event with
+    which it restarts.  `after`: the state after that event; None if it has not restarted."""
 
     node: Any
     state: State
@@ -35,8 +36,8 @@ class Config:
 
     state: State
     in_flight: InFlight
-    used: tuple[int, ...]
-    waiting: Waiting = ()
+    used: tuple[int, ...]  # for each [[silent]] rule, how many steps were taken by it
+    waiting: Waiting = ()  # events that were postponed
     killed: tuple[KilledProcess, ...] = ()  # processes whose last step may have left no line
 
 
@@ -46,7 +47,7 @@ class Progress:
 
     state: State
     sent: dict[Rec, int] = field(default_factory=dict)  # message → how often it was sent
-    taken: bool = False
+    taken: bool = False  # one of the steps has received a message
     actions: tuple[str, ...] = ()
     discarded: tuple[Rec, ...] = ()
 
@@ -59,8 +60,7 @@ class Note:
     config: Config
     call: Call | None = None
     state: State | None = None  # after the step, or where it was tried
-    what: Any = None
-    depth: int = 0
+    what: Any = None  # details, which depend on the kind: see `Reasons`
 
 
 @dataclass
@@ -68,6 +68,5 @@ class Statistics:
     """Statistics of a search, for the report."""
 
     actions: dict[str, int] = field(default_factory=dict)
-    silent: list[int] = field(default_factory=list)
-    most: int = 1
-    cut: str = ""
+    most: int = 1  # the largest number of configurations at one time
+    cut: str = ""  # the limit that left out configurations, if any; a rejection is then inconclusive

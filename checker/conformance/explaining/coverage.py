@@ -53,7 +53,7 @@ class Coverage:
     def data(self) -> dict[str, Any]:
         return {
             "actions": self.actions(),
-            "rules": self._used(),
+            "rules": self._events_by_rule(),
             "compared": {text: x.seen for text, x in self.comparisons.items()},
             "guards": {text: {"held": held, "refused": n} for text, (held, n) in self.guards().items()},
             "unread": self.unread(),
@@ -62,7 +62,7 @@ class Coverage:
             },
         }
 
-    def _used(self) -> dict[str, int]:
+    def _events_by_rule(self) -> dict[str, int]:
         """The number of events for each rule, summed over rules of one name."""
         out: dict[str, int] = {}
         for k in self.rules.kinds:

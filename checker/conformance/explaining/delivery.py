@@ -28,7 +28,8 @@ class Delivery:
         self.duplicates = any(a.kind == "duplication" for a in self.instance.actions)  # if so, only the state tracks the copies
 
     def fits(self, c: Config, o: DecodedEvent) -> bool:
-        """Is the received message in flight, with this content and between these processes?"""
+        """Is the received message in flight, with this content and between these processes?  If the network is part of the state,
+        only the processes are checked here, and `receivable` checks the rest."""
         r, me = o.received, o.env.get("self")
         assert r
         if r.open or r.id is MISSING:
@@ -48,7 +49,8 @@ class Delivery:
     def receivable(
         self, c: Config, p: Progress, call: Call, args: dict[str, Value], o: DecodedEvent, quiet: bool
     ) -> Iterator[Rec | None]:
-        """The messages that a step can receive; None for an action without a message."""
+        """The messages that a step can receive; None for an action without a message.  `quiet`: the step left no line, so it need
+        not receive the message of the event."""
         action = call.action
         if action.receive is None:
             yield None
@@ -60,16 +62,16 @@ class Delivery:
         patterns = [x for x in r.patterns if x.message is decl] if r else []
         if r and not patterns:
             return
-        there = None if r is None or not r.open else self._incomplete(c, p, decl, patterns, me)
+        there = None if r is None or not r.open else self._completions(c, p, decl, patterns, me)
         if r and r.open and not there:
-            yield from self._complete(decl, patterns, me, o)
+            yield from self._from_outside(decl, patterns, me, o)
             return
-        mine = len(decl.payload.fields)
+        receiver_at = len(decl.payload.fields)
         found = [
             m
             for m in there or self.in_flight(c, p, decl, r.id if r else MISSING, me, patterns)
             if m.name == decl.name
-            and (not decl.to or me is None or m.values[mine] == me)
+            and (not decl.to or me is None or m.values[receiver_at] == me)
             and (not r or any(x.fits(m) for x in patterns))
         ]
         yield from in_order(found)
@@ -91,12 +93,13 @@ class Delivery:
         there = self.machine.deliverable(p.state, decl, me)
         return [m for m in there if m == known] if known is not None else there
 
-    def _incomplete(self, c: Config, p: Progress, decl: Any, patterns: list[Any], me: Value) -> list[Rec]:
-        """The messages in flight that match a partly logged message of an `open` receive."""
-        only_received = all(len(x.known) >= len(decl.full.fields) - (decl.to is not None and me is not None) for x in patterns)
-        return [] if only_received else list(self.in_flight(c, p, decl, MISSING, me, patterns))
+    def _completions(self, c: Config, p: Progress, decl: Any, patterns: list[Any], me: Value) -> list[Rec]:
+        """For an `open` receive: the messages in flight that can supply what the line leaves out; none if the line gives all
+        fields."""
+        is_complete = all(len(x.known) >= len(decl.full.fields) - (decl.to is not None and me is not None) for x in patterns)
+        return [] if is_complete else list(self.in_flight(c, p, decl, MISSING, me, patterns))
 
-    def _complete(self, decl: Any, patterns: list[Any], me: Value, o: DecodedEvent) -> Iterator[Rec]:
+    def _from_outside(self, decl: Any, patterns: list[Any], me: Value, o: DecodedEvent) -> Iterator[Rec]:
         """Builds a message that comes from outside the log.  The line must give all its fields."""
         for x in patterns:
             known = dict(x.known)
@@ -125,10 +128,12 @@ class Delivery:
             found = [m for _, m in c.in_flight.items()]
             if not self.machine.network_outside:  # it is still there for other receivers
                 found += state[decl.var]
-        mine = len(decl.payload.fields)
+        receiver_at = len(decl.payload.fields)
         for m in found:
             fits = (
-                m.name == decl.name and (not decl.to or me is None or m.values[mine] == me) and any(x.fits(m) for x in patterns)
+                m.name == decl.name
+                and (not decl.to or me is None or m.values[receiver_at] == me)
+                and any(x.fits(m) for x in patterns)
             )
             if fits and self.machine.discards(call.action, self.with_receiver(args, m), m, state):
                 return m
@@ -169,15 +174,15 @@ class Delivery:
         old = c.in_flight.get(line.id) if self.set_network else None
         return frozenset() if old is None else old.to if isinstance(old, AddressedMessage) else None
 
-    def _updated(self, pairs: InFlight, add: MessagesById, gone: Any) -> InFlight:
+    def _updated(self, messages: InFlight, add: MessagesById, gone: Any) -> InFlight:
         """The messages in flight after some were sent and one was received."""
-        leaves = gone is not MISSING and gone not in add and pairs.get(gone) is not None
+        leaves = gone is not MISSING and gone not in add and messages.get(gone) is not None
         if self.set_network or self.duplicates:
-            return pairs.changed(add) if add else pairs
-        if leaves and pairs.get(ExtraCopy(gone, 0)) is not None:
-            gone = ExtraCopy(gone, pairs.unused_copy(gone).number - 1)
-        add = {pairs.unused_copy(i) if i != gone and pairs.get(i) == m else i: m for i, m in add.items()}
-        return pairs.changed(add, gone if leaves else None) if add or leaves else pairs
+            return messages.changed(add) if add else messages
+        if leaves and messages.get(ExtraCopy(gone, 0)) is not None:
+            gone = ExtraCopy(gone, messages.unused_copy(gone).number - 1)
+        add = {messages.unused_copy(i) if i != gone and messages.get(i) == m else i: m for i, m in add.items()}
+        return messages.changed(add, gone if leaves else None) if add or leaves else messages
 
     def after(self, c: Config, o: DecodedEvent, p: Progress) -> Iterator[InFlight]:
         """The messages in flight after an event, for each way to assign ids to the messages sent."""
@@ -197,6 +202,6 @@ class Delivery:
             self.note(Note("sent", c, None, p.state, (o.sent, [m for m, n in p.sent.items() for _ in range(n)])))
 
 
-def with_discarded(pairs: InFlight, p: Progress) -> InFlight:
+def with_discarded(messages: InFlight, p: Progress) -> InFlight:
     """Adds discarded messages to those in flight."""
-    return pairs.changed({Discarded(m): m for m in p.discarded}) if p.discarded else pairs
+    return messages.changed({Discarded(m): m for m in p.discarded}) if p.discarded else messages

@@ -27,7 +27,11 @@ LATER_EVENTS = 6  # a remedy counts if it also explains this many later events
 
 @dataclass
 class Diagnosis:
-    """The explanation of a rejection.  `about`: "behaviour", "order" or "property"."""
+    """The explanation of a rejection.
+
+    `reads_as`: the rule of the binding that matches the line.  `about`: "behaviour", "order" or "property".  `different`: the
+    values in which spec and log differ.  `enabled`: steps that were possible instead.  `before`: the last events of the node.
+    `related`: where the received message was sent.  `remedies`: changes of the log that would explain the event."""
 
     place: str
     line: dict[str, Any]
@@ -131,7 +135,7 @@ class Diagnoser:
         return [self.reasons.past(p.event, p.kind) for p in own[-3:]]
 
     def _related(self) -> tuple[list[str], bool]:
-        """The line that sends the received message, and whether it comes after the line that receives it."""
+        """A text that says which line sends the received message, and whether that line comes after the one that receives it."""
         m = self.search.rules.messages
         got = m.received(self.stopped.event) if m.id else None
         if got is None or got.id is MISSING or not m.sends:
@@ -154,6 +158,7 @@ class Diagnoser:
         yield from found[:4]
 
     def _swapped(self, e: Event, after: list[Event]) -> Iterator[tuple[str, bool]]:
+        """Tries to move one of the later events before the rejected one."""
         for i, f in enumerate(after[:8]):
             rest = [*after[:i], *after[i + 1 :]]
             if self._follow(self.configs, [f, e, *rest[:LATER_EVENTS]]) >= 2 + min(LATER_EVENTS, len(rest)):
@@ -161,6 +166,7 @@ class Diagnoser:
                 return
 
     def _earlier(self, e: Event) -> Iterator[tuple[str, bool]]:
+        """Tries to move the rejected event before some of the earlier ones."""
         past = self.stopped.past
         for i in range(1, min(8, len(past)) + 1):
             between = [p.event for p in past[-i:]]
@@ -177,6 +183,7 @@ class Diagnoser:
                 yield f"a step before it that left no line: {label}", False
 
     def _dropped(self, e: Event, after: list[Event]) -> Iterator[tuple[str, bool]]:
+        """Tries to leave out the rejected event."""
         if len(after) >= 2 and self._follow(self.configs, after[: 2 * LATER_EVENTS]) >= min(2 * LATER_EVENTS, len(after)):
             yield f"this line not being there: the next {min(2 * LATER_EVENTS, len(after))} are explained without it", False
 

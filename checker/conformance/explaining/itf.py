@@ -57,9 +57,9 @@ class ItfRules(Rules):
     ) -> None:
         super().__init__(binding, instance, Reader(), phrases)
         self.states, self.loop = states, loop
-        there = {v: n for n, v in names.items()}
+        name_in_file = {v: n for n, v in names.items()}
         vars = [v for v in instance.vars.values() if any(v.name in s for s in states)]
-        self.comparisons = {v.name: self._comparison(v, there.get(v.name, v.name)) for v in vars}
+        self.comparisons = {v.name: self._comparison(v, name_in_file.get(v.name, v.name)) for v in vars}
         after = list(self.comparisons.values())
         self.first = EventRule(Rule("the initial state"), lambda _: True, [[]], [], after, [])
         self.any = self._step("a step", list(instance.actions), after)
@@ -81,8 +81,8 @@ class ItfRules(Rules):
         if self.loop is not None and e.seq > self.loop and self.states[e.seq] == self.states[e.seq - 1]:
             return self.step_or_stutter  # a behaviour that never ends may stutter
         meta = e.data.get("#meta")
-        told = meta.get("action") if isinstance(meta, dict) else None
-        action = told or e.data.get("mbt::actionTaken")  # as Quint calls it
+        named = meta.get("action") if isinstance(meta, dict) else None
+        action = named or e.data.get("mbt::actionTaken")  # as Quint calls it
         return self.named.get(str(action).rsplit("::", 1)[-1], self.any)
 
     def decode(self, e: Event, kind: EventRule) -> DecodedEvent:
@@ -96,7 +96,7 @@ class States(Log):
     def __init__(self, log: Log) -> None:
         self.name, self.path = log.name, log.path
         self.data = read_itf(log.bytes(), log.name)
-        self.back: int | None = None
+        self.back: int | None = None  # the number of the state to which the loop returns
 
     def __iter__(self) -> Iterator[Line]:
         for n, s in enumerate(self.data["states"]):

@@ -12,8 +12,8 @@ from spectrace.checker.core.values import Rec
 
 
 def matchings(lines: list[SentLine], sent: dict[Rec, int], complete: bool, shared: bool) -> Iterator[MessagesById]:
-    """All assignments of messages to lines.  `complete`: each message has a line.  `shared`: one message to several receivers may
-    have several lines."""
+    """All assignments of messages to lines, each as id → message.  `sent`: message → how often it was sent.  `complete`: each
+    message must have a line.  `shared`: one message to several receivers may have several lines."""
     seen: set[Any] = set()
     for found, left in _assign(lines, sent, shared):
         key = tuple(found.items())

@@ -56,7 +56,8 @@ class AddressedMessage(Rec):
 
 @dataclass
 class Received:
-    """What an event says about the message it received.  `sender`: only where the spec's message has none."""
+    """What an event says about the message it received.  `patterns`: one for each kind that it may be.  `open`: it may come from
+    outside the log.  `sender`: set only where the spec's message has no sender."""
 
     patterns: list[Pattern]
     id: Any
@@ -87,8 +88,8 @@ class Messages:
                 what = f"{instance.model.name} has no message `{name}`"
                 raise binding.mistake(what, f"message.{name}", nearest(name, known))
         self.kinds = {n: self._kind(n, m) for n, m in instance.messages.items()}
-        self.parties = {n: self._parties(n) for n in instance.messages}
-        self.all_parties = self._parties(None)
+        self.receiver_types = {n: self._receiver_types(n) for n in instance.messages}
+        self.process_types = self._receiver_types(None)
         s, r = binding.send, binding.receive
         self.each, self.sent_message, self.lost = self.reader.read(s.each), self.reader.read(s.message), self.reader.read(s.lost)
         self.sent_id, self.sent_to = self._optional(s.id), self._optional(s.to)
@@ -98,9 +99,10 @@ class Messages:
             self._optional(r.id),
             self._optional(r.sender),
         )
-        self.sends = s.each != "[]"
-        self.paired = self.sends and s.id is not None and r.id is not None
+        self.sends = s.each != "[]"  # lines report what they send
+        self.paired = self.sends and s.id is not None and r.id is not None  # ids link each receipt to its send
         kinds = instance.messages.values()
+        # The log gives receivers or senders that some messages of the spec do not have.
         self.with_addresses = self.paired and (
             (s.to is not None and not all(m.to for m in kinds)) or (r.sender is not None and not all(m.sender for m in kinds))
         )
@@ -136,7 +138,7 @@ class Messages:
                 self._add_address(e, p, p.message.sender, -1, self.sender(e.data), str(self.binding.receive.sender))
         mid = key_of(self.id(e.data)) if self.id else MISSING
         sender = (
-            self._identities(self.all_parties, self.sender(e.data))
+            self._identities(self.process_types, self.sender(e.data))
             if self.sender and not any(p.message.sender for p in patterns)
             else None
         )
@@ -161,12 +163,14 @@ class Messages:
                     at = len(p.message.payload.fields)
                     self._add_address(e, p, p.message.to, at, self.sent_to(data), str(self.binding.send.to))
                 if self.paired and not any(p.message.to for p in patterns):
-                    to = self._identities(set().union(*(self.parties[p.message.name] for p in patterns)), self.sent_to(data))
+                    to = self._identities(
+                        set().union(*(self.receiver_types[p.message.name] for p in patterns)), self.sent_to(data)
+                    )
             mid = key_of(self.sent_id(data)) if self.sent_id else MISSING
             out.append(SentLine(patterns, mid, bool(self.lost(data)), to))
         return out
 
-    def _parties(self, message: str | None) -> set[Type]:
+    def _receiver_types(self, message: str | None) -> set[Type]:
         """The types of the processes that receive a message (None: of all processes)."""
         actions = [a for a in self.instance.actions if a.params and a.params[0][0] == "self"]
         return {a.params[0][1] for a in actions if message is None or (a.receive and a.receive.message == message)}

@@ -36,14 +36,15 @@ class Path:
 
 @dataclass
 class Name:
-    """A name defined in the binding: its type, and the field that it stands for."""
+    """A name defined in the binding, with its type.  `want` reads the field that it stands for, and `text` is that field as the
+    binding writes it."""
 
     type: Type
     want: Getter
     text: str
 
     def __post_init__(self) -> None:
-        self.ranged = isinstance(self.type.elem if isinstance(self.type, Option) else self.type, Int | Record)
+        self.needs_range_check = isinstance(self.type.elem if isinstance(self.type, Option) else self.type, Int | Record)
 
 
 class PhraseReader:
@@ -126,7 +127,7 @@ class PhraseReader:
             if raw is MISSING or (raw is None and not isinstance(n.type, Option)):
                 continue
             v = out[name] = self.decoder.field(e, n.type, raw, n.text)
-            if n.ranged and not member(v, n.type):
+            if n.needs_range_check and not member(v, n.type):
                 raise Foreign(f"{e.place}: `{n.text}`: {v} is no {show(n.type)}")
         return out
 

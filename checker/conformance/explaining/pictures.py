@@ -33,24 +33,24 @@ class Rejection:
         self.processes = self.display.processes()
         self.sent: dict[Any, int] = {}  # id of a message, or the message → the event that sent it
 
-    def behaviour(self, **told: Any) -> Behaviour:
-        """The picture.  told: other fields of the behaviour."""
+    def behaviour(self, **fields: Any) -> Behaviour:
+        """The picture.  fields: other arguments of `Behaviour`."""
         s = self.stopped
         configs = [*(p.before[0] for p in s.past), s.before[0]]
         steps = [
-            self._moment(n, p.event, p.kind, before, after)
+            self._drawn_step(n, p.event, p.kind, before, after)
             for n, (p, before, after) in enumerate(zip(s.past, configs, configs[1:], strict=False), 1)
         ]
-        steps.append(self._moment(len(steps) + 1, s.event, s.kind, configs[-1], None))
-        left = self.result.explained - len(s.past)
-        begin = f"after the first {left:,} events" if left > 0 else "initially"
+        steps.append(self._drawn_step(len(steps) + 1, s.event, s.kind, configs[-1], None))
+        omitted = self.result.explained - len(s.past)
+        begin = f"after the first {omitted:,} events" if omitted > 0 else "initially"
         first = self.display.cells(configs[0].state)
         return Behaviour(
-            processes=self.processes, owners=self.display.owners(), first=first, steps=steps, begin=begin, wrong=True, **told
+            processes=self.processes, owners=self.display.owners(), first=first, steps=steps, begin=begin, wrong=True, **fields
         )
 
-    def _moment(self, n: int, e: Logged, kind: EventRule, before: Config, after: Config | None) -> DrawnStep:
-        """An event.  after: None if nothing explains it."""
+    def _drawn_step(self, n: int, e: Logged, kind: EventRule, before: Config, after: Config | None) -> DrawnStep:
+        """The event number n as a step of the picture.  after: None if nothing explains it."""
         changes = self.display.changes(before.state, after.state) if after else []
         sent = list(self._new_messages(n, e, before, after)) if after else []
         who = self._process(e, changes)
@@ -64,9 +64,9 @@ class Rejection:
         """`line 12`, with the file if there are several."""
         first = e.lines[0]
         place = f"line {first.number}"
-        return place if len({x.file for x in self._files()}) < 2 else f"{PurePath(first.file).name}, {place}"
+        return place if len({x.file for x in self._first_lines()}) < 2 else f"{PurePath(first.file).name}, {place}"
 
-    def _files(self) -> Iterator[Any]:
+    def _first_lines(self) -> Iterator[Any]:
         yield self.stopped.event.lines[0]
         yield from (p.event.lines[0] for p in self.stopped.past)
 
@@ -128,6 +128,6 @@ class Rejection:
         return self.display.message(m, ends=False) if m else p.message.name
 
 
-def of_log(result: Result, **told: Any) -> Behaviour:
+def of_log(result: Result, **fields: Any) -> Behaviour:
     """The picture of a rejected log."""
-    return Rejection(result).behaviour(**told)
+    return Rejection(result).behaviour(**fields)

@@ -27,7 +27,8 @@ from spectrace.checker.settings import Mistake, nearest
 @dataclass(frozen=True, eq=False)
 class Call:
     """One action with its arguments: name → (type, field, the field's text).  `named`: parameters that take their value from
-    [names].  `only_received`: only for the message that the event received."""
+    [names].  `indexed`: an argument uses the number of the round, `i`.  `only_received`: only for the message that the event
+    received."""
 
     action: Transition
     args: dict[str, tuple[Type, Getter, str]]

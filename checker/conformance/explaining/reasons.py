@@ -32,12 +32,14 @@ from spectrace.checker.settings import Mistake
 from spectrace.checker.source import line_name
 from spectrace.checker.verdict import Step
 
+# The kinds of notes, in the order in which their reasons are shown.
 RANK = ("foreign", "property", "after", "sent", "twice", "fault", "blocked", "astray", "received", "before", "late")
 
 
 @lru_cache(maxsize=8)
 def _with_other_faults(of: Same[Instance]) -> Instance:
-    """The instance with one of each crash and loss that it does not have, instead of its own faults.  Raises BindError."""
+    """The instance with other faults instead of its own: a crash of each kind of process and the loss of a message, unless it
+    declares them already.  Each may happen once.  Raises BindError."""
     instance = of.it
     model, name = instance.model, instance.name
     known = {(f.kind, f.target) for f in model.instances[name].faults}
@@ -54,8 +56,8 @@ class Reasons:
         self.display, self.explainer = Display(self.instance), Explainer(self.instance)
         self.source = self.instance.model.source
 
-    def describe(self, notes: list[Note], s: Stopped, most: int) -> tuple[list[str], list[dict[str, Any]]]:
-        """The distinct reasons, best first; and the values that differ, as data."""
+    def describe(self, notes: list[Note], s: Stopped, limit: int) -> tuple[list[str], list[dict[str, Any]]]:
+        """At most `limit` distinct reasons, best first; and the values that differ, as data."""
         rows: dict[str, int] = {}
         different: list[dict[str, Any]] = []
         for n in notes:
@@ -69,7 +71,7 @@ class Reasons:
             rows["it had to wait for other events, and none of the orders that are possible explains it"] = -1
         best = sorted(rows, key=rows.__getitem__)
         unique = {(d["expression"], d["when"], str(d["spec"])): d for d in different}
-        return best[:most], list(unique.values())[:most]
+        return best[:limit], list(unique.values())[:limit]
 
     def _note(self, n: Note, s: Stopped, different: list[dict[str, Any]]) -> Iterator[str]:
         match n.kind:
@@ -105,16 +107,16 @@ class Reasons:
         when = "after the step" if n.kind == "after" else "before the step"
         if isinstance(got, Fault):
             return f"{when} `{comparison.text}` has no value: {got.text}"
-        told = self.value(got, comparison.type)
+        spec = self.value(got, comparison.type)
         if comparison.want is None:
             return f"{when} `{comparison.text}` is false{self._operands(comparison, n)}"
         if want is MISSING:
-            return f"{when} `{comparison.text}` is {told}, but the log says that it did not change"
+            return f"{when} `{comparison.text}` is {spec}, but the log says that it did not change"
         log = self.value(want, comparison.type)
         if isinstance(comparison.expr, Const):
-            return f"`{comparison.field}` is {log}, and has to be {told}"
-        different.append({"expression": comparison.text, "when": n.kind, "spec": told, "log": log, "field": comparison.field})
-        return f"{when} `{comparison.text}` is {told} in the spec, but {log} in the log (`{comparison.field}`)"
+            return f"`{comparison.field}` is {log}, and has to be {spec}"
+        different.append({"expression": comparison.text, "when": n.kind, "spec": spec, "log": log, "field": comparison.field})
+        return f"{when} `{comparison.text}` is {spec} in the spec, but {log} in the log (`{comparison.field}`)"
 
     def _operands(self, comparison: Comparison, n: Note) -> str:
         env = self.search.rules.phrase_reader.env(self._event) if self._event else {}
@@ -193,10 +195,10 @@ class Reasons:
     def _property(self, n: Note) -> str:
         breach, _ = n.what
         p = breach.property
-        told = ", ".join(f"{k} = {self.value(v)}" for k, v in breach.env)
+        assignment = ", ".join(f"{k} = {self.value(v)}" for k, v in breach.env)
         at = f" ({self._place(p)})"
         who = f"{self._label(n.call, {})}: " if n.call else ""
-        case = f" for {told}" if told else ""
+        case = f" for {assignment}" if assignment else ""
         if breach.fault:
             return f"{who}{p.name}{case}: {fault_text(self.instance, breach.fault)}"
         return f"{who}the {p.kind} {p.name}{at} is false after it{case}"
@@ -224,9 +226,9 @@ class Reasons:
             names = self.search.rules.phrase_reader.env(e)
         except Mistake:
             names = {}
-        told = ", ".join(f"{n} = {self.value(v)}" for n, v in names.items())
+        assignment = ", ".join(f"{n} = {self.value(v)}" for n, v in names.items())
         at = f", {self.search.binding.file}:{kind.rule.at}" if kind.rule.at else ""
-        return f"{kind.title}{at}" + (f", with {told}" if told else "")
+        return f"{kind.title}{at}" + (f", with {assignment}" if assignment else "")
 
     def past(self, e: Event, kind: EventRule) -> str:
         return f"{e.place}  {kind.title}"
@@ -237,15 +239,16 @@ class Reasons:
         """The steps that this process (or any, if unknown) could take: at most two for each action, and one for steps that differ
         only in a choice."""
         found: dict[str, dict[str, str]] = {}
-        told = [a for a in self.instance.actions if a.name not in self.search.rules.unlogged_only]
-        for label, _ in self.steps(c, e, told):
+        logged_actions = [a for a in self.instance.actions if a.name not in self.search.rules.unlogged_only]
+        for label, _ in self.steps(c, e, logged_actions):
             name = label.split(", choosing")[0]
             found.setdefault(name.split("(")[0], {}).setdefault(name, label)
-        some = [label for labels in found.values() for label in list(labels.values())[:2]]
-        return sorted(some, key=lambda x: " receives " not in x)[:8]
+        shown = [label for labels in found.values() for label in list(labels.values())[:2]]
+        return sorted(shown, key=lambda x: " receives " not in x)[:8]
 
     def steps(self, c: Config, e: Event, actions: Iterable[Transition] | None = None) -> Iterator[tuple[str, Config]]:
-        """Steps that are possible in a configuration, for the process of the event."""
+        """The steps that are possible in a configuration for the process of the event, each as its label and the configuration
+        after it."""
         try:
             env = self.search.rules.phrase_reader.env(e)
         except Mistake:
@@ -258,7 +261,7 @@ class Reasons:
                 yield from self._steps(action, c, own, message)
 
     def faults(self, c: Config, e: Event) -> Iterator[tuple[str, Config]]:
-        """Steps after crashes and losses that the binding does not declare."""
+        """The crashes and losses that are possible in a configuration, of the kinds that the binding does not declare."""
         try:
             other = _with_other_faults(Same(self.instance))
             with_faults = Reasons(self.search, other)
@@ -294,8 +297,8 @@ class Reasons:
                     if message is None or self.search.delivery.set_network
                     else next((k for k, m in c.in_flight.items() if m == message), None)
                 )
-                pairs = c.in_flight if gone is None else c.in_flight.changed({}, gone)
-                yield self.display.label(step, c.state), Config(state, pairs, c.used)
+                in_flight = c.in_flight if gone is None else c.in_flight.changed({}, gone)
+                yield self.display.label(step, c.state), Config(state, in_flight, c.used)
                 if count >= 8:
                     return
         except TooOpen:

@@ -36,7 +36,7 @@ class Comparison:
     type: Type
     names: frozenset[str]
     field: str = ""
-    want: Getter | None = None
+    want: Getter | None = None  # reads the field from an event
     as_before: bool = False  # a missing field means that the value did not change
     seen: int = 0  # how often it was compared
 
@@ -60,7 +60,7 @@ class EventRule:
     before: list[Comparison]
     after: list[Comparison]
     sets: list[Setting]
-    seen: int = 0
+    seen: int = 0  # how many events it has explained
 
     @property
     def title(self) -> str:
@@ -86,7 +86,8 @@ class Unlogged:
 
 @dataclass
 class DecodedEvent:
-    """A decoded event: its names, the values to compare before and after it, and its messages."""
+    """A decoded event: the values of its [names] (`env`), the values to compare before and after it, its messages, and the parts
+    of the initial state that it sets."""
 
     event: Event
     kind: EventRule
@@ -96,7 +97,7 @@ class DecodedEvent:
     received: Received | None
     sent: list[SentLine] | None
     sets: list[tuple[Setting, Value]]
-    args: dict[Any, list[dict[str, Value]]] = field(default_factory=dict)
+    args: dict[Any, list[dict[str, Value]]] = field(default_factory=dict)  # a cache: call → its arguments in each round
     line_counts: dict[Rec, int] = field(default_factory=dict)  # message → how many lines may report it
 
 

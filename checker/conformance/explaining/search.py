@@ -39,9 +39,9 @@ class Search:
     def __init__(self, rules: Rules, machine: Machine, properties: Properties, order: Ordering, thorough: bool) -> None:
         self.rules, self.machine, self.properties, self.order, self.thorough = rules, machine, properties, order, thorough
         self.instance, self.binding = machine.instance, rules.binding
-        self.statistics = Statistics(silent=[0] * len(rules.silent_rules))
+        self.statistics = Statistics()
         self.notes: list[Note] | None = None
-        self.acted: set[Any] = set()
+        self.acted: set[Any] = set()  # nodes that have had an event, so their initial state can no longer be set
         self.start_violates = False  # all initial states violate a property, and no line has set another one yet
         self.frontier: list[Config] = []  # the configurations where the search ended
         self.delivery = Delivery(rules, machine, self._note)
@@ -65,7 +65,7 @@ class Search:
         if self.start_violates and not o.sets and all(self._violates(c, None, c.state, None) for c in frontier):
             return []
         if self.order.slack is not None:
-            frontier = self._past_due(frontier, e)
+            frontier = self._resume_due(frontier, e)
         if not self.thorough:
             found = [c for f in frontier if not f.waiting for c in self.explain(f, o)]
             if found:
@@ -108,7 +108,7 @@ class Search:
             else:
                 self.statistics.cut = f"more than {window} events would have to wait"
 
-    def _past_due(self, frontier: list[Config], e: Event) -> list[Config]:
+    def _resume_due(self, frontier: list[Config], e: Event) -> list[Config]:
         """Explains waiting events that cannot wait beyond this event."""
         done: list[Config] = []
         while frontier:
@@ -136,6 +136,7 @@ class Search:
         return done
 
     def _resume_one(self, c: Config) -> Iterator[Config]:
+        """The configurations after explaining any one of the waiting events that may come first."""
         for i, (w, kind) in enumerate(c.waiting):
             if all(self.order.may_wait(earlier, w) for earlier, _ in c.waiting[:i]):
                 rest = (*c.waiting[:i], *c.waiting[i + 1 :])
@@ -144,9 +145,9 @@ class Search:
 
     # ── silent steps ──
 
-    def after_silent_steps(self, frontier: list[Config], o: DecodedEvent, all_of: bool) -> list[Config]:
-        """The configurations after one or more silent steps; with `all_of`, also those in `frontier`."""
-        out, rows = list(frontier) if all_of else [], list(frontier)
+    def after_silent_steps(self, frontier: list[Config], o: DecodedEvent, with_frontier: bool) -> list[Config]:
+        """The configurations after one or more silent steps; with `with_frontier`, also those in `frontier`."""
+        out, rows = list(frontier) if with_frontier else [], list(frontier)
         notes, self.notes = self.notes, None  # a diagnosis is not about silent steps
         able = [(i, q) for i, q in enumerate(self.rules.silent_rules) if q.when(o.event.data)]
         for _ in range(max((q.silent.run for _, q in able), default=0)):
@@ -198,7 +199,7 @@ class Search:
 
     def _explain(self, c: Config, o: DecodedEvent) -> Iterator[Config]:
         if o.sets:
-            yield from self._set(c, o)
+            yield from self._set_initial(c, o)
             return
         if not self._compare(c, o.before, o, c.state, "before"):
             return
@@ -208,10 +209,10 @@ class Search:
             for p in self._run_plan(c, Progress(c.state), plan, 0, o, False):
                 if not self._compare(c, o.after, o, p.state, "after"):
                     continue
-                for pairs in self.delivery.after(c, o, p):
-                    yield Config(p.state, with_discarded(pairs, p), c.used, (), c.killed)
+                for in_flight in self.delivery.after(c, o, p):
+                    yield Config(p.state, with_discarded(in_flight, p), c.used, (), c.killed)
 
-    def _set(self, c: Config, o: DecodedEvent) -> Iterator[Config]:
+    def _set_initial(self, c: Config, o: DecodedEvent) -> Iterator[Config]:
         if o.event.node in self.acted or (o.event.node is None and self.acted):
             self._note(Note("late", c))
             return
@@ -237,7 +238,8 @@ class Search:
         return True
 
     def _run_plan(self, c: Config, p: Progress, plan: list[Item], at: int, o: DecodedEvent, quiet: bool) -> Iterator[Progress]:
-        """All ways through the rest of a plan."""
+        """All ways through a plan from item `at` on.  `quiet`: the steps left no line, so they need not match the messages of the
+        event."""
         if at == len(plan):
             if quiet or p.taken or not self._must_take(plan, o):
                 yield p
@@ -280,6 +282,7 @@ class Search:
         return self.binding.repeat if item.kind == "*" else 1
 
     def _must_take(self, plan: list[Item], o: DecodedEvent) -> bool:
+        """Must this plan receive the message of the event?"""
         return o.received is not None and any(call.action.receive for item in plan for call in item.calls)
 
     def _calls(self, c: Config, p: Progress, item: Item, i: int, o: DecodedEvent, quiet: bool) -> Iterator[Progress]:
@@ -288,8 +291,8 @@ class Search:
                 continue
             args, ways = self._arguments(o, call, i), 0
             for message in self.delivery.receivable(c, p, call, args, o, quiet):
-                foreign = message is not None and not quiet and o.received is not None and o.received.open
-                q = replace(p, state=self.machine.with_message(p.state, message)) if foreign and message is not None else p
+                from_outside = message is not None and not quiet and o.received is not None and o.received.open
+                q = replace(p, state=self.machine.with_message(p.state, message)) if from_outside and message is not None else p
                 for found in self._step(c, q, call, self.delivery.with_receiver(args, message), message):
                     ways += 1
                     yield found
@@ -331,7 +334,7 @@ class Search:
         except TooOpen as why:
             raise Mistake(f"{self.binding.file}: {why}", f"give it: `args = {{ {why.name} = … }}`") from None
         if not ways:
-            self._note(Note("blocked", c, call, p.state, (args, message), len(p.actions)))
+            self._note(Note("blocked", c, call, p.state, (args, message)))
 
     def _count(self, call: Call, out: Outcome) -> None:
         self.statistics.actions[call.action.name] = self.statistics.actions.get(call.action.name, 0) + 1

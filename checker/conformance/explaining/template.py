@@ -98,7 +98,7 @@ class Fields:
         for key, value in x.items():
             p = f"{path}.{key}" if path else key
             self.count[p] += 1
-            self.kinds.setdefault(p, Counter())[_kind(value)] += 1
+            self.kinds.setdefault(p, Counter())[_json_kind(value)] += 1
             seen = self.values.setdefault(p, Counter())
             if not isinstance(value, dict | list) and (len(seen) <= MAX_REMEMBERED or _text(value) in seen):
                 seen[_text(value)] += 1
@@ -126,7 +126,7 @@ def _snake_case(name: str) -> str:
 
 
 def _subject(path: str) -> str:
-    """The subject of a field: `x.nodeId`, `x.node_name` and `node.id` all name a `node`."""
+    """What a field is about, by its name: `x.nodeId`, `x.node_name` and `node.id` all give "node"."""
     parent, _, last = path.rpartition(".")
     word = _snake_case(last)
     if word in ("id", "name") and parent and _subject(parent) in NODES:
@@ -143,7 +143,7 @@ def _at(row: Any, path: str) -> Any:
     return row
 
 
-def _kind(x: Any) -> str:
+def _json_kind(x: Any) -> str:
     names = {bool: "bool", int: "number", float: "number", str: "text", list: "list", dict: "object"}
     return "null" if x is None else names[type(x)]
 
@@ -155,7 +155,7 @@ def _text(x: Any) -> str:
 def template(file: str, model: Model | None) -> str:
     """The text of a binding for a log.  Raises Mistake."""
     f = Fields(Log(file))
-    parts = [_head(f, file, model), _fields(f), _sizes(f, model), _order(f), _after(f, model), _messages(f, model)]
+    parts = [_head(f, file, model), _fields(f), _sizes(f, model), _order(f), _after_section(f, model), _messages(f, model)]
     parts.append(_events(f, model))
     return "\n".join(x for part in parts for x in part) + "\n"
 
@@ -170,10 +170,10 @@ def _head(f: Fields, file: str, model: Model | None) -> list[str]:
 
 def _crashing(f: Fields, model: Model) -> list[str]:
     """The processes of nodes that restart in the log."""
-    known = {_key(n): n for n, p in model.processes.items() if p.ident is None}
+    known = {_normalized(n): n for n, p in model.processes.items() if p.ident is None}
     other = [n for n, p in model.processes.items() if p.ident is not None]
     rows = [r for r in f.rows if f.event and isinstance(ev := _at(r, f.event), str) and RESTART_EVENT.match(ev)]
-    nodes = {_key(str(_at(r, f.node))) for r in rows} if f.node else set()
+    nodes = {_normalized(str(_at(r, f.node))) for r in rows} if f.node else set()
     return sorted({p for n in nodes for p in ([known[n]] if n in known else other)})
 
 
@@ -187,12 +187,12 @@ def _fields(f: Fields) -> list[str]:
 
 
 def _sizes(f: Fields, model: Model | None) -> list[str]:
-    out, alone = ["[sizes]"], _single_processes(f, model)
+    out, singles = ["[sizes]"], _single_processes(f, model)
     for name in model.sorts if model else []:
         close = _similar_field(name, f)
         source = f.node if name in model.processes and f.node else close  # type: ignore[union-attr]
-        if source and source == f.node and alone:
-            others = [n for n in f.words(source) if n not in alone]
+        if source and source == f.node and singles:
+            others = [n for n in f.words(source) if n not in singles]
             out.append(f"{name} = {_text(others)}  # ?")
         else:
             out.append(f'{name} = {{ from = "{source}" }}  # ?' if source else f"{name} = 1  # ? how many; or their names")
@@ -206,8 +206,8 @@ def _sizes(f: Fields, model: Model | None) -> list[str]:
             out.append(needed if param.default is None else f"# {name} = …")
     process = _self_process(model)
     node = f.node or (_similar_field(process, f) if process else None)
-    which = f"{node} if {node} not in {_listed(alone)} else null" if alone else node
-    names = [f'self = "{process} = {which}"' + ("" if f.node and not alone else "  # ?")] if process and node else []
+    which = f"{node} if {node} not in {_listed(singles)} else null" if singles else node
+    names = [f'self = "{process} = {which}"' + ("" if f.node and not singles else "  # ?")] if process and node else []
     names += _parameters(f, model) if model else []
     return [*out, *(["", "[names]", *names] if names else []), ""]
 
@@ -223,10 +223,11 @@ def _parameters(f: Fields, model: Model) -> list[str]:
 
 
 def _field_of(name: str, t: types.Type, f: Fields) -> str | None:
-    """The field for a parameter: of the same name, of the name of its type, or with the same first letter."""
+    """The field for a parameter: one with its name, else with the name of its type, else with a similar name or, for a name of
+    one letter, with that first letter."""
     like = [p for p in f.count if p not in ("i", "at", "ts") and p.isidentifier() and _fits(f.kinds[p], t)]
     kind = types.show(t)
-    same = [p for p in like if _key(p) == _key(kind)] if not isinstance(t, types.Sort) else []
+    same = [p for p in like if _normalized(p) == _normalized(kind)] if not isinstance(t, types.Sort) else []
     first = sorted(p for p in like if len(name) == 1 and p[0] == name)
     return name if name in like else next(iter([*same, *first]), _similar_field(name, f) if len(name) > 1 else None)
 
@@ -243,8 +244,8 @@ def _self_process(model: Model | None) -> str | None:
 
 def _single_processes(f: Fields, model: Model | None) -> list[str]:
     """Nodes that are named like singleton processes.  These have no identity, so `self` does not apply to them."""
-    single = {_key(n) for n, p in (model.processes if model else {}).items() if p.ident is None}
-    return [n for n in (f.words(f.node) if f.node else ()) if _key(n) in single]
+    single = {_normalized(n) for n, p in (model.processes if model else {}).items() if p.ident is None}
+    return [n for n in (f.words(f.node) if f.node else ()) if _normalized(n) in single]
 
 
 def _listed(words: list[str]) -> str:
@@ -256,9 +257,9 @@ def _order(f: Fields) -> list[str]:
     return ["[order]", *by, *([f'node = "{f.node}"'] if f.node else []), ""]
 
 
-def _after(f: Fields, model: Model | None) -> list[str]:
+def _after_section(f: Fields, model: Model | None) -> list[str]:
     """The variables of the spec, with fields of similar names or the same values."""
-    out, written, alone = ["[after]"], dict[str, dict[str, str]](), _single_processes(f, model)
+    out, written, singles = ["[after]"], dict[str, dict[str, str]](), _single_processes(f, model)
     for name, v in (model.vars if model else {}).items():
         if v.ghost:
             continue
@@ -269,10 +270,14 @@ def _after(f: Fields, model: Model | None) -> list[str]:
             close = None
         if isinstance(t, types.Enum):
             close = close or _field_with_members(f, t.members)
-            same = {_key(m): m for m in t.members}
-            others = {w: same[_key(w)] for w in (f.words(close) if close else []) if _key(w) in same and w not in t.members}
+            same = {_normalized(m): m for m in t.members}
+            others = {
+                w: same[_normalized(w)]
+                for w in (f.words(close) if close else [])
+                if _normalized(w) in same and w not in t.members
+            }
             written.setdefault(t.name, {}).update(others)
-        whose = next((n for n in alone if v.process and _key(n) == _key(v.process)), None)
+        whose = next((n for n in singles if v.process and _normalized(n) == _normalized(v.process)), None)
         if (
             close
             and whose
@@ -280,8 +285,10 @@ def _after(f: Fields, model: Model | None) -> list[str]:
         ):
             close = f"{close} if {f.node} == '{whose}' else missing"
         out.append(f'"{left}" = "{close}"  # ?' if close else f'# "{left}" = "…"')
-    single = {_key(n): n for n, p in (model.processes if model else {}).items() if p.ident is None}
-    written |= {single[_key(w)]: {w: single[_key(w)]} for w in _single_processes(f, model) if w != single[_key(w)]}
+    single = {_normalized(n): n for n, p in (model.processes if model else {}).items() if p.ident is None}
+    written |= {
+        single[_normalized(w)]: {w: single[_normalized(w)]} for w in _single_processes(f, model) if w != single[_normalized(w)]
+    }
     for t_name, others in written.items():
         rows = [f'{_text(w)} = "{m}"' for w, m in others.items()]
         out += ["", f"[values.{t_name}]", *rows] if rows else []
@@ -308,8 +315,8 @@ def _fits(kinds: Counter[str], t: types.Type) -> bool:
 
 def _field_with_members(f: Fields, members: tuple[str, ...]) -> str | None:
     """The field whose values are mostly members of an enumeration."""
-    known = {_key(m) for m in members}
-    hits = {p: [_key(w) in known for w in f.words(p)] for p in f.count if p not in (f.node, f.event)}
+    known = {_normalized(m) for m in members}
+    hits = {p: [_normalized(w) in known for w in f.words(p)] for p in f.count if p not in (f.node, f.event)}
     best = max(hits, key=lambda p: sum(hits[p]), default=None)
     return best if best and sum(hits[best]) > 1 and 2 * sum(hits[best]) >= len(hits[best]) else None
 
@@ -327,10 +334,12 @@ def _sent_and_received(f: Fields, model: Model) -> list[str]:
     assert s
     bodies = [x[s.message] for x in s.rows if isinstance(x.get(s.message), dict)] if s.message else []
     with_message = [p for p in f.count if f.kinds[p]["object"] and "." not in p and p not in (f.clock, *CLOCKS)]
-    inside = max(with_message, key=lambda p: len(_kinds([_at(r, p) for r in f.rows if _at(r, p)], model)[1]), default=None)
+    inside = max(
+        with_message, key=lambda p: len(_message_kinds([_at(r, p) for r in f.rows if _at(r, p)], model)[1]), default=None
+    )
     received = [x for r in f.rows if inside and isinstance(x := r.get(inside), dict)]
-    kind, hits = _kinds(bodies + received, model)
-    payload = inside if inside and _kinds(received, model)[1] else None
+    kind, hits = _message_kinds(bodies + received, model)
+    payload = inside if inside and _message_kinds(received, model)[1] else None
     out = ["[send]", f'each = "get({s.path}, [])"', 'as = "s"']
     out += [
         f'message = "s.{s.message}"' if kind else 'message = "missing"  # ? nothing but the id says which',
@@ -349,14 +358,14 @@ def _sent_and_received(f: Fields, model: Model) -> list[str]:
     return [*out, *_message_sections(bodies + received, kind, hits, model), ""]
 
 
-def _kinds(messages: list[Any], model: Model) -> tuple[str | None, dict[str, str]]:
+def _message_kinds(messages: list[Any], model: Model) -> tuple[str | None, dict[str, str]]:
     """The field that names the kind of a message, and which of its values is which message of the spec."""
-    called = {_key(n): n for n in model.messages}
+    called = {_normalized(n): n for n in model.messages}
     found: dict[str, dict[str, str]] = {}
     for m in messages:
         for field, value in m.items():
-            if isinstance(value, str) and _key(value) in called:
-                found.setdefault(field, {})[value] = called[_key(value)]
+            if isinstance(value, str) and _normalized(value) in called:
+                found.setdefault(field, {})[value] = called[_normalized(value)]
     best = max(found, key=lambda field: (len(found[field]), field in KINDS), default=None)
     return best, found[best] if best else {}
 
@@ -368,7 +377,7 @@ def _message_sections(messages: list[dict[str, Any]], kind: str | None, hits: di
         out += ["", f"[message.{name}]", f"when = {_quoted(f'{kind} == {_text(word)}')}"]
         have = dict.fromkeys(k for m in messages if m.get(str(kind)) == word for k in m)
         for n, _ in model.messages[name].payload.fields:
-            close = next((k for k in have if _key(k) == _key(n)), None)
+            close = next((k for k in have if _normalized(k) == _normalized(n)), None)
             out += [] if n in have else [f'{n} = "{close}"  # ?' if close else f'# {n} = "…"']
     return out
 
@@ -379,8 +388,8 @@ def _quoted(text: str) -> str:
 
 def _receive_section(f: Fields, model: Model) -> list[str]:
     """[receive] for lines with an object whose field names a message of the spec."""
-    called = {_key(n): n for n in model.messages}
-    found = [(p, hits) for p in f.count if "." in p and (hits := [w for w in f.words(p) if _key(w) in called])]
+    called = {_normalized(n): n for n in model.messages}
+    found = [(p, hits) for p in f.count if "." in p and (hits := [w for w in f.words(p) if _normalized(w) in called])]
     if not found:
         return []
     path, hits = max(found, key=lambda x: len(x[1]))
@@ -391,9 +400,9 @@ def _receive_section(f: Fields, model: Model) -> list[str]:
     doubt = "" if arrivals else " if such lines receive it; what they send belongs into [send]"
     out = ["[receive]", f'when = "{when}"  # ?{doubt}', f'message = "{where}"', *_sender(f, where, inside)]
     for w in hits:
-        out += ["", f"[message.{called[_key(w)]}]", f"when = \"{kind} == '{w}'\""]
-        for n, _ in model.messages[called[_key(w)]].payload.fields:
-            close = next((p for p in inside if _key(p.rsplit(".", 1)[-1]) == _key(n)), None)
+        out += ["", f"[message.{called[_normalized(w)]}]", f"when = \"{kind} == '{w}'\""]
+        for n, _ in model.messages[called[_normalized(w)]].payload.fields:
+            close = next((p for p in inside if _normalized(p.rsplit(".", 1)[-1]) == _normalized(n)), None)
             out += [] if n in inside else [f'{n} = "{close}"  # ?' if close else f'# {n} = "…"']
     return [*out, ""]
 
@@ -413,17 +422,17 @@ def _events(f: Fields, model: Model | None) -> list[str]:
     steps: dict[str, str] = {}
     arrivals, received = bool(f.receiving), "receive" if not model or model.messages else ""
     for a in model.actions if model else []:
-        steps[_key(a.receive.message if a.receive else a.name)] = "receive" if a.receive else a.name
+        steps[_normalized(a.receive.message if a.receive else a.name)] = "receive" if a.receive else a.name
     for ev, n in f.events().most_common():
         when = f"{f.event} == {ev}".replace('"', "'")
-        named = steps.get(_key(ev), "receive") != "receive"  # further guesses would multiply the states that explain a log
-        close = [_key(ev)] if named else get_close_matches(_key(ev), steps, 3, 0.5)
+        named = steps.get(_normalized(ev), "receive") != "receive"  # further guesses would multiply the states that explain a log
+        close = [_normalized(ev)] if named else get_close_matches(_normalized(ev), steps, 3, 0.5)
         do = " | ".join(dict.fromkeys(steps[c] for c in close))
         if ev in f.receiving:
             do = received
         elif arrivals:
             do = " | ".join(x for x in do.split(" | ") if x != "receive")
-        if model and _key(ev) not in steps and RESTART_EVENT.match(ev.strip('"')):
+        if model and _normalized(ev) not in steps and RESTART_EVENT.match(ev.strip('"')):
             do = " | ".join(f"crash {p}" for p in _crashing(f, model))
         out += ["[[event]]", f"# {n:,} lines", f'when = "{when}"', f'do = "{do}"  # ?' if do else '# do = "…"', ""]
     if not f.event:
@@ -434,17 +443,17 @@ def _events(f: Fields, model: Model | None) -> list[str]:
     return out
 
 
-def _similar_field(name: str, f: Fields, but: tuple[str, ...] = ()) -> str | None:
-    """The field with the most similar name, ignoring fields nested in one of `but`."""
+def _similar_field(name: str, f: Fields, excluded: tuple[str, ...] = ()) -> str | None:
+    """The field with the most similar name, ignoring fields nested in one of `excluded`."""
     ends: dict[str, str] = {}
     for p in sorted(f.count, key=lambda p: p.count("."), reverse=True):
-        if all(part.isidentifier() for part in p.split(".")) and not set(p.split(".")[:-1]) & {*but}:
-            ends[_key(p.rsplit(".", 1)[-1])] = p
-    found = get_close_matches(_key(name), ends, 1, 0.75)
+        if all(part.isidentifier() for part in p.split(".")) and not set(p.split(".")[:-1]) & {*excluded}:
+            ends[_normalized(p.rsplit(".", 1)[-1])] = p
+    found = get_close_matches(_normalized(name), ends, 1, 0.75)
     if found:
         return ends[found[0]]
     return next((p for p in ends.values() if _snake_case(p.rsplit(".", 1)[-1]).endswith("_" + _snake_case(name))), None)
 
 
-def _key(name: str) -> str:
+def _normalized(name: str) -> str:
     return "".join(c for c in name.lower() if c.isalnum())

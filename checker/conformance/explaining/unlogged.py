@@ -30,7 +30,7 @@ def with_restart(c: Config, o: DecodedEvent, after: State) -> tuple[KilledProces
     return (*others, KilledProcess(o.event.node, c.state, c.in_flight, c.used, o, after))
 
 
-def after_unlogged_send(c: Config, o: DecodedEvent, kinds: Unlogged, steps: Steps, explain: Explain) -> Iterator[Config]:
+def after_unlogged_send(c: Config, o: DecodedEvent, unlogged: Unlogged, run_plan: Steps, explain: Explain) -> Iterator[Config]:
     """The configurations in which the received message was sent by a step that left no line."""
     r = o.received
     if r is None or r.id is MISSING or c.in_flight.get(r.id) is not None:
@@ -38,12 +38,15 @@ def after_unlogged_send(c: Config, o: DecodedEvent, kinds: Unlogged, steps: Step
     for i, g in enumerate([*c.killed, *_senders_with_truncated_log(c, o)]):
         if r.id in g.sent_ids or _is_after_restart(o.event, g):
             continue
-        said = {
-            m: None for p in _last_steps(c, g, o, kinds, steps, explain) for m in p.sent if any(x.fits(m) for x in r.patterns)
+        candidates = {
+            m: None
+            for p in _last_steps(c, g, o, unlogged, run_plan, explain)
+            for m in p.sent
+            if any(x.fits(m) for x in r.patterns)
         }
         updated = replace(g, sent_ids=g.sent_ids | {r.id})
         killed = (*c.killed[:i], updated, *c.killed[i + 1 :])
-        for m in said:
+        for m in candidates:
             yield replace(c, in_flight=c.in_flight.changed({r.id: m}), killed=killed)
 
 
@@ -54,11 +57,12 @@ def _is_after_restart(e: Event, g: KilledProcess) -> bool:
 
 
 def _last_steps(
-    c: Config, g: KilledProcess, o: DecodedEvent, kinds: Unlogged, steps: Steps, explain: Explain
+    c: Config, g: KilledProcess, o: DecodedEvent, unlogged: Unlogged, run_plan: Steps, explain: Explain
 ) -> Iterator[Progress]:
+    """The unlogged steps that a killed process may have taken last: those after which its restart leads to the same state."""
     then = replace(c, state=g.state, in_flight=g.in_flight, used=g.used, killed=(), waiting=())
-    for plan in kinds.plans:
-        for p in steps(then, plan, replace(g.restart, event=_merged(g.restart.event, o.event), args={})):
+    for plan in unlogged.plans:
+        for p in run_plan(then, plan, replace(g.restart, event=_merged(g.restart.event, o.event), args={})):
             if g.after is None or any(d.state == g.after for d in explain(replace(then, state=p.state), g.restart)):
                 yield p
 

@@ -50,7 +50,8 @@ class PastEvent:
 
 @dataclass
 class Stopped:
-    """Where the search stopped: the event that nothing explains, and the events around it."""
+    """Where the search stopped: the event that nothing explains, the configurations `before` it, and the events before (`past`)
+    and after it (`ahead`)."""
 
     event: Event
     kind: EventRule
@@ -63,7 +64,11 @@ class Stopped:
 
 @dataclass
 class Result:
-    """verdict: "accept", "reject", "inconclusive"."""
+    """The result of a validation.  verdict: "accept", "reject", "inconclusive".
+
+    events: how many were read and not ignored.  explained: how many of these are explained.  explanations: the number of
+    configurations at the end.  thorough: the second, thorough search gave the verdict.  why: the limit that made it
+    inconclusive."""
 
     verdict: str
     instance: Instance
@@ -126,9 +131,11 @@ class Validation:
     def search(self, thorough: bool) -> Search:
         """A search from the beginning."""
         rules = Rules(self.binding, self.instance, self.reader, self.phrases)
-        asked = reads_network(self.instance, self.binding.skip)
-        doubles = any(a.kind == "duplication" for a in self.instance.actions)
-        network_outside = self.outside and rules.messages.paired and self.instance.network != "fifo" and not asked and not doubles
+        network_is_read = reads_network(self.instance, self.binding.skip)
+        duplicates = any(a.kind == "duplication" for a in self.instance.actions)
+        network_outside = (
+            self.outside and rules.messages.paired and self.instance.network != "fifo" and not network_is_read and not duplicates
+        )
         machine = Machine(self.instance, network_outside)
         properties = Properties(machine, self.binding.skip)
         order = Ordering(self.binding, self.reader)
@@ -184,9 +191,9 @@ class Validation:
         found = [Config(layered(s), InFlight(), used) for s in states]
         if len(found) > self.binding.states:
             raise Mistake(f"{self.instance.model.name} has more than {self.binding.states:,} initial states here")
-        right = [c for c in found if search.properties.breach(None, c.state) is None]
-        search.start_violates = not right
-        return right or found
+        valid = [c for c in found if search.properties.breach(None, c.state) is None]
+        search.start_violates = not valid
+        return valid or found
 
     def events(self, search: Search, result: Result) -> Iterator[tuple[Event, EventRule]]:
         """The events that are not ignored."""

@@ -54,7 +54,8 @@ class Input:
 
 @dataclass
 class Scan:
-    """A body for every index of `over`.  `rest`: the body for the indices from FIRST to END."""
+    """A body for every index of the sequence `over`.  `name`: the variable of the index.  `rest`: the same quantifier, over the
+    indices from FIRST to END only."""
 
     name: str
     over: ir.Expr
@@ -70,7 +71,7 @@ class Scan:
 
 @dataclass
 class Prefix:
-    """Two sequences whose first items are equal, up to given lengths (None: the whole sequence)."""
+    """A comparison of the prefixes of two sequences.  `sides`: each sequence with the length of its prefix (None: all of it)."""
 
     sides: tuple[tuple[ir.Expr, ir.Expr | None], tuple[ir.Expr, ir.Expr | None]]
     known: dict[int, tuple[Any, Any, int]] = field(default_factory=dict)  # row → both sequences, and the length compared so far
@@ -81,7 +82,7 @@ class Prefix:
         return a, _length(a) if m is None else m, b, _length(b) if n is None else n
 
     def same(self, row: dict[str, Value], found: tuple[Any, ...]) -> bool | None:
-        """Are the prefixes equal?  None: a length is outside of its sequence."""
+        """Are the prefixes equal?  `found`: the values of `exprs`.  None if a length is outside of its sequence."""
         a, m, b, n = found
         if not (0 <= m <= (a.n if type(a) is Shared else len(a)) and 0 <= n <= (b.n if type(b) is Shared else len(b))):
             return None
@@ -153,7 +154,7 @@ class Clause:
 
 
 def is_cheap(c: Clause) -> bool:
-    """Does a clause only quantify over sequences and processes, so that it stays cheap in long runs?"""
+    """Does the body of a clause, and its guard, only quantify over small types, so that it stays cheap in long runs?"""
     return not any(map(_is_expensive, (c.body, *((c.guard,) if c.guard else ()))))
 
 
@@ -361,7 +362,7 @@ def _offset(e: ir.Expr, i: str) -> int | None:
 
 
 def _is_expensive(e: ir.Expr) -> bool:
-    """Does it quantify over a set that may grow?"""
+    """Does it quantify over anything but a small type?"""
     if _small_domain(e) is not None:
         return any(map(_is_expensive, _quantified(e)))
     if isinstance(e, ir.Quant | ir.Fold | ir.SetOf | ir.Mapping):

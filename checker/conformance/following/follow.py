@@ -140,8 +140,8 @@ class Follower:
         self.relevant_steps: Counter[str] = Counter()  # invariant → steps that could have affected it
         self.started: set[Value] = set()
         self.owned: dict[str, list[tuple[str, bool]]] = {}  # process → its variables, and whether they are indexed by the process
-        self.witnesses: dict[str, int] = {}
-        self.taken = 0
+        self.witnesses: dict[str, int] = {}  # `reachable` property → the step at which it was found true
+        self.taken = 0  # steps so far, including starts of processes
 
     def keep_messages(self) -> None:
         """Keeps messages of all kinds, even those that no property reads.  Call it before the first step."""
@@ -215,7 +215,7 @@ class Follower:
             self.state = {**self.state, var: _changed(self.state[var], m, n)}
 
     def start(self, who: Value, me: Value, own: State) -> Finding | None:
-        """A process has started with these initial values."""
+        """A process has started with the initial values `own`.  `who`: the name of its node.  `me`: its identity."""
         before = self.state
         for v, x in own.items():
             old = self.state[v]

@@ -15,7 +15,7 @@ from spectrace.checker.core.meaning import State
 from spectrace.checker.core.values import Map, Sparse, Value
 
 MIN_LAYERED_KEYS = 256  # maps with at least this many keys are layered
-MAX_PREDECESSORS = 7  # predecessors that a map remembers
+MAX_PREDECESSORS = 7  # how many a map remembers, besides the direct one
 
 
 class Layered(Map):

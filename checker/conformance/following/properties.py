@@ -55,20 +55,20 @@ class Properties:
         if plan is None:
             plan = self._plan(changed)
 
-        def now(e: Expr, row: dict[str, Value]) -> Value:
+        def state_value(e: Expr, row: dict[str, Value]) -> Value:
             return self.values.value(e, row, after)
 
-        def then(e: Expr, row: dict[str, Value]) -> Value:
+        def step_value(e: Expr, row: dict[str, Value]) -> Value:
             return self.values.value(e, row, before or after, after)
 
         for c, first_value, rows in plan:
             if c.property.kind == "step":
                 if before is not None and (rows := self._step_rows(c, rows)):
-                    bad = self._first_breach(c, first_value, rows, before, after, then)
+                    bad = self._first_breach(c, first_value, rows, before, after, step_value)
                 else:
                     continue
             else:
-                bad = self._first_breach(c, first_value, rows, after, None, now)
+                bad = self._first_breach(c, first_value, rows, after, None, state_value)
             if bad is not None:
                 return bad
         self.last = after
@@ -101,8 +101,8 @@ class Properties:
         return p.name not in self.without_room
 
     def _step_rows(self, c: Clause, rows: Rows) -> Rows:
-        """The rows of a step property that this step or the previous step changed.  In the latter, even a step that changes
-        nothing may now be a violation."""
+        """The rows of a step property to check: those that this step changed, and those that the previous step changed, where
+        even a step that changes nothing may now be a violation."""
         before = self.pending.get(id(c), c.rows)
         self.pending[id(c)] = rows
         if not before or before is rows or rows is c.rows:
@@ -139,8 +139,8 @@ def _breach(c: Clause, row: dict[str, Value], fault: Fault | None = None) -> Bre
 
 
 def _changes(before: State, after: State) -> Changed:
-    """What changed between two states: each variable with the keys that changed, None if it has no keys.  Long sequences other
-    than `Shared` are not compared."""
+    """What changed between two states: each variable with the keys that changed, None if it has no keys.  A plain tuple counts as
+    changed if it is another object, as comparing long ones is slow."""
     out: list[tuple[str, tuple[Value, ...] | None]] = []
     for v, x in after.items():
         if x is not (old := before[v]):

@@ -67,7 +67,7 @@ class Shared(tuple[Any, ...]):
         return c.items[i - c.start]
 
     def prefix(self, n: int) -> Shared:
-        """The first n items, or all if there are fewer."""
+        """The first n items.  n is at most the length."""
         if n == self.n:
             return self
         return _shared(self.chain.at(n - 1), n) if n > 0 else _shared((*self.chain.before, self.chain)[0], 0)

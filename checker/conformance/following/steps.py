@@ -112,7 +112,7 @@ class Machine(Valuations):
             ) from None
         self.steps = {id(s.action): s for s in self.compiled.steps}
         open_ = {id(a): [(n, card(t)) for n, t in a.params] for a in instance.actions}
-        self.large = {a: ways if prod(n for _, n in ways) > MAX_VALUES else [] for a, ways in open_.items()}
+        self.large_params = {a: ways if prod(n for _, n in ways) > MAX_VALUES else [] for a, ways in open_.items()}
         self.discard_guards = {id(a): _guard(a) for a in instance.actions if a.receive and a.receive.discard is not None}
         nets = {instance.messages[a.receive.message].var for a in instance.actions if a.receive and id(a) in self.discard_guards}
         self.discarding = () if network_outside else tuple(nets)  # the network variables from which messages are discarded
@@ -171,7 +171,7 @@ class Machine(Valuations):
 
     def check_open_parameters(self, action: Transition, given: Env) -> None:
         """Raises TooOpen if the parameters that are not given have too many values together."""
-        left = [(n, name) for name, n in self.large[id(action)] if base_name(name) not in given]
+        left = [(n, name) for name, n in self.large_params[id(action)] if base_name(name) not in given]
         if left and prod(n for n, _ in left) > MAX_VALUES:
             raise TooOpen(action, max(left)[1], prod(n for n, _ in left))
 

@@ -20,18 +20,18 @@ ZSTD = b"\x28\xb5\x2f\xfd"
 DAMAGED = (OSError, EOFError, lzma.LZMAError)  # raised while a damaged file is read
 
 
-def _first(path: Path) -> bytes:
+def _first_bytes(path: Path) -> bytes:
     with path.open("rb") as f:
         return f.read(6)
 
 
 def is_packed(path: Path) -> bool:
-    return _first(path).startswith((ZSTD, *PACKED))
+    return _first_bytes(path).startswith((ZSTD, *PACKED))
 
 
 def unpacked(path: Path) -> BinaryIO:
     """Opens a file for reading, and decompresses it if it is compressed.  Raises Mistake."""
-    first = _first(path)
+    first = _first_bytes(path)
     if first.startswith(ZSTD):
         return io.BufferedReader(_zstd(path))
     opener: Any = next((o for mark, o in PACKED.items() if first.startswith(mark)), None)

@@ -105,7 +105,8 @@ class Step(ContextDecorator):
         self.dropped = True
 
     def send(self, to: str, msg: Any = None, field: str = "sent", form: Callable[[str, Any, str], Any] | None = None) -> Header:
-        """Records a message to a node.  Returns its header, which must travel with it, for `step(…, received=…)` there."""
+        """Records a message to a node.  Returns its header, which must travel with it, for `step(…, received=…)` there.  `field`:
+        the list in the line that gets the entry.  `form(to, msg, id)`: builds that entry in another shape."""
         log = self.log
         log.sent += 1
         mid = f"{log.node}.{log.incarnation}.{log.sent}"

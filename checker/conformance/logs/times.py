@@ -49,6 +49,7 @@ class Times:
         self.format, self.zone = format, _zone(zone)
         self.places = UNITS.get(format)  # decimal places of the unit; if None, guessed from the first number
         self.yearless = bool(format) and format not in ("iso", *UNITS) and not re.search(r"%[YyGcx]", format)
+        # Seconds after which times in this format repeat; 0: never.
         self.period = 0 if not self.yearless else 366 * DAY if re.search(r"%[djbBm]", format) else DAY
 
     def read(self, x: Any) -> float | None:

@@ -42,7 +42,7 @@ class Mutant:
         return 2 if self.kind == "swap" else 1
 
     def applied(self, lines: list[Line]) -> list[Line]:
-        """The new lines."""
+        """The lines that replace the `span` lines from `at` on."""
         one = lines[self.at]
         match self.kind:
             case "drop":
@@ -144,7 +144,7 @@ class Sampler:
             return []
         if isinstance(old, list):
             i = self.random.randrange(len(old))
-            # A list of constant length is a tuple: keep its items
+            # A list that has the same length on every line stands for a tuple, so no item is removed
             return [old[:i] + old[i + 1 :]] if len(self._lengths[field]) > 1 else []
         if isinstance(old, bool):
             return [not old]
