@@ -43,10 +43,10 @@ class Actions:
 
     def _fair(self, a: Action) -> tuple[Fairness, ...]:
         """The fairness of an action: as the instance declares it, else as the action does."""
-        mine = [("process", a.process), ("on", a.receive.message) if a.receive else ("action", a.name)]
-        said = [fair for kind, name, fair in self.decl.fair if (kind, name) in mine]
-        last = max((i for i, fair in enumerate(said) if fair is None), default=-1)
-        return tuple(f for f in said[last + 1 :] if f) if said else a.fair
+        selectors = [("process", a.process), ("on", a.receive.message) if a.receive else ("action", a.name)]
+        declared = [fair for kind, name, fair in self.decl.fair if (kind, name) in selectors]
+        last = max((i for i, fair in enumerate(declared) if fair is None), default=-1)
+        return tuple(f for f in declared[last + 1 :] if f) if declared else a.fair
 
     def process_identity(self, process: str) -> tuple[tuple[tuple[str, types.Type], ...], ir.Expr]:
         """The parameter for the identity of a process (none if it has no identities), and the identity itself."""
@@ -59,13 +59,13 @@ class Actions:
 
     def running_guards(self, process: str, me: ir.Expr) -> list[ir.Stmt]:
         """The conditions that the process is neither stopped nor Byzantine."""
-        gone = [v for past in ("stopped", "byzantine") if (v := self.variables.get(f"{past} {process}"))]
-        return [ir.Require(apply("not", apply("in_set", me, ir.Read(v.type, v.name)))) for v in gone]
+        faulty = [v for fault in ("stopped", "byzantine") if (v := self.variables.get(f"{fault} {process}"))]
+        return [ir.Require(apply("not", apply("in_set", me, ir.Read(v.type, v.name)))) for v in faulty]
 
     def begin(self, process: str, me: ir.Expr, durable: bool = True) -> list[ir.Stmt]:
-        """Gives the variables of a process their initial values; without `durable` only those that a crash resets."""
-        mine = [v for v in self.variables.values() if v.process == process and (durable or not v.durable)]
-        return [s for v in dependent(mine) for s in v.begin(me if v.keyed else None, f"{v.name}#reset")]
+        """The statements that initialize the variables of the process `me`; if not `durable`, only those that a crash resets."""
+        own = [v for v in self.variables.values() if v.process == process and (durable or not v.durable)]
+        return [s for v in dependent(own) for s in v.begin(me if v.keyed else None, f"{v.name}#reset")]
 
     def discards(self) -> list[Discard]:
         """The `discard` conditions of the handlers.  Only a message with a single handler can be discarded."""

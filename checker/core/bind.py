@@ -37,7 +37,7 @@ def bind(
     model: Model, name: str | None = None, overrides: dict[str, Value] | None = None, largest: int | None = None
 ) -> Instance:
     """The instance of this name (default: the first).  `overrides`: other sizes and parameters; the counts that the spec expects
-    then no longer apply.  `largest`: the greatest number of identities of a sort.  Raises BindError, AssumptionFails."""
+    then no longer apply.  `largest`: a sort with more identities is refused.  Raises BindError, AssumptionFails."""
     decl = declaration(model, name)
     model = hiding(model.carried(decl), decl.hidden)
     try:
@@ -69,7 +69,8 @@ def expression(instance: Instance, e: ir.Expr, env: dict[str, types.Type]) -> ir
 
 
 class Assembly:
-    """Puts an instance together."""
+    """Puts an instance together.  `overridden`: its sizes are not the declared ones, so its expected counts and its scenarios are
+    dropped."""
 
     abstract = False  # true for the abstract instance of a refinement
 
@@ -129,7 +130,7 @@ class Assembly:
         return self.actions.discards()
 
     def refinements(self, fair: bool) -> Iterator[Refinement]:
-        """The refinements to check.  If this instance has no `fair` action, the fairness of the abstract spec is dropped."""
+        """The refinements to check.  `fair`: this instance has a fair action; if not, the abstract spec's fairness is dropped."""
         for r in self.model.refinements:
             if self._is_checked(r.name):
                 abstract = self._abstract(r)

@@ -28,7 +28,7 @@ from spectrace.checker.errors import BindError
 from spectrace.checker.fast_dataclass import replace
 
 FOLD_LIMIT = 1 << 16  # closed expressions are evaluated once if that takes at most this many steps
-MAX_SHARED_HEIGHT = 30  # a higher body is not shared but bound at each call, so that the limit on nesting holds
+MAX_SHARED_HEIGHT = 30  # a definition that is nested deeper is bound anew at each call, so that the limit on nesting holds
 
 
 class Binder:
@@ -204,7 +204,7 @@ class Binder:
         return empty if empty is not None and not e.value else self.type(e.type)
 
     def identity(self, v: VarDecl) -> ir.Const:
-        """The value of `param v: S` for a sort S: the first one that no earlier parameter has.  Raises BindError."""
+        """The value of `param v: S` for a sort S: the first identity that no earlier parameter has.  Raises BindError."""
         t = self.type(v.cell)
         if len(v.after) >= types.card(t):
             raise BindError(f"{types.show(t)} has no identity left for `{v.name}`", v.span, "each such parameter is another one")
@@ -312,7 +312,7 @@ class Binder:
         return ir.Const(t, v, span=e.span)
 
     def _byzantine(self, e: ir.Byzantine) -> ir.Expr:
-        """The variable with the Byzantine processes; an empty set if the instance has no such fault."""
+        """The set of Byzantine processes, empty if the instance has no such fault.  For a single process: is it Byzantine?"""
         process, name = self.model.processes[e.process], f"byzantine {e.process}"
         t = self.type(process.identities)
         found: ir.Expr = ir.Read(self.vars[name], name) if name in self.vars else ir.Const(trim(t, None), frozenset())

@@ -37,8 +37,8 @@ def cutting_overflows(instance: Instance, binder: Binder, bound: ir.Expr) -> Ins
 class _OverflowCutter:
     """Rewrites the assignments to variables that the bound reads."""
 
-    def __init__(self, binder: Binder, bound: ir.Expr, watched: frozenset[str]) -> None:
-        self.binder, self.bound, self.watched, self.found = binder, bound, watched, False
+    def __init__(self, binder: Binder, bound: ir.Expr, bound_reads: frozenset[str]) -> None:
+        self.binder, self.bound, self.bound_reads, self.found = binder, bound, bound_reads, False
 
     def block(self, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, ...]:
         return tuple(map(self._statement, body))
@@ -49,7 +49,7 @@ class _OverflowCutter:
                 return replace(s, then=self.block(s.then), orelse=self.block(s.orelse))
             case ir.ForAll():
                 return replace(s, body=self.block(s.body))
-            case ir.Assign(value=ir.Fit(value=value, type=t)) if s.var in self.watched:
+            case ir.Assign(value=ir.Fit(value=value, type=t)) if s.var in self.bound_reads:
                 new, t = ir.Local(value.type, fresh("new")), with_room(t, value.type)
                 if within(value.type, t) or (whole := self._new_value(s, new)) is None:
                     return s
@@ -77,7 +77,7 @@ class _OverflowCutter:
         """The bound with this value of the variable."""
         name, before = fresh(var), self.binder.vars
         self.binder.vars = {**before, var: whole.type}
-        asked = self.binder.expr(self.bound, {})
+        typed_bound = self.binder.expr(self.bound, {})
         self.binder.vars = before
-        asked = rewrite(asked, lambda e: ir.Local(whole.type, name) if isinstance(e, ir.Read) and e.var == var else e)
-        return ir.Let(types.BOOL, name, whole, asked)
+        typed_bound = rewrite(typed_bound, lambda e: ir.Local(whole.type, name) if isinstance(e, ir.Read) and e.var == var else e)
+        return ir.Let(types.BOOL, name, whole, typed_bound)

@@ -21,9 +21,9 @@ from spectrace.checker.core.traversal import parts, reads, rebuilt, subst
 from spectrace.checker.core.types import BOOL, Int
 from spectrace.checker.fast_dataclass import dataclass
 
-MAX_NODES = 2000  # of a condition after its names are replaced by their values
+MAX_NODES = 2000  # the most nodes of a condition, after its names are replaced by their values
 MAX_STEPS = 400  # conditions examined for one check
-MAX_ATOM = 60  # nodes of a condition that is remembered although it is not linear
+MAX_ATOM = 60  # a condition that is not linear is remembered as a whole if it has at most this many nodes
 MAX_ROWS = 120  # inequalities in one elimination
 
 Linear = tuple[dict[int, int], int]  # {term: coefficient} and a constant; terms are numbered
@@ -72,7 +72,7 @@ class Known:
 
     def forget(self, variables: set[str]) -> None:
         """Removes the facts about variables that were written."""
-        self.facts = [(looks, f) for looks, f in self.facts if not looks & variables]
+        self.facts = [(read, f) for read, f in self.facts if not read & variables]
         self.names = {n: e for n, e in self.names.items() if not reads(e) & variables}
 
     def implies(self, cond: Expr) -> bool:
@@ -148,11 +148,11 @@ class Prover:
                 return self.proved(e.body, False, facts | self.element(e, facts))
         if facts.atoms and not _has_more_nodes(e, MAX_ATOM) and (e, truth) in facts.atoms:
             return True
-        ways = self.terms.counter_cases(e, truth)
-        return ways is not None and all(self.terms.contradict(facts.rows | rows) for rows in ways)
+        cases = self.terms.counter_cases(e, truth)
+        return cases is not None and all(self.terms.contradict(facts.rows | rows) for rows in cases)
 
     def element(self, q: Quant, facts: Facts) -> Facts:
-        """The facts about the elements of a domain."""
+        """The facts about a quantifier's variable that follow from the filters of its domain."""
         d = q.domain
         if not (isinstance(d, SetOf) and d.body == Local(d.body.type, d.name)):
             return Facts()
@@ -177,7 +177,7 @@ class Prover:
         return Facts(frozenset(rows)) if rows else self._atom(e, truth)
 
     def _assumed_if(self, e: If, truth: bool, facts: Facts) -> Facts:
-        """If one branch would have the other truth value, the condition and the other branch are known."""
+        """If one branch is the constant `not truth`, then the other one is taken and has the value `truth`."""
         for side, other, holds in ((e.then, e.orelse, False), (e.orelse, e.then, True)):
             if side == Const(BOOL, not truth):
                 found = self.assumed(e.cond, holds, facts)

@@ -114,9 +114,9 @@ class Guard(Conditions):
             if a.receive.sender and message.sender:
                 env[a.receive.sender] = message.sender
         found = self.block(self.drawn(binder.block(a.body, env), [] if a.receive else args[len(params) :]), {})
-        for past in ("stopped", "byzantine"):
-            if me is not None and (gone := f"{past} {a.process}") in binder.vars:
-                found = both(apply("not", apply("in_set", me, ir.Read(binder.vars[gone], gone))), found)
+        for fault in ("stopped", "byzantine"):
+            if me is not None and (faulty := f"{fault} {a.process}") in binder.vars:
+                found = both(apply("not", apply("in_set", me, ir.Read(binder.vars[faulty], faulty))), found)
         if a.receive and message:
             found = self.received(message, found, args[len(params) :])
         for (name, t), arg in reversed(list(zip(params, args, strict=False))):
@@ -163,8 +163,8 @@ class Guard(Conditions):
         me: ir.Expr = ir.Const(to, m.receiver) if m.receiver is not None else ir.Local(to, "self")
         queue = apply("index", apply("index", net, sender), me)
         first = apply("index", queue, number(0))
-        some = apply("lt", number(0), apply("len", queue))
-        inside = both(some, self._message(m, first, found, wanted))
+        is_nonempty = apply("lt", number(0), apply("len", queue))
+        inside = both(is_nonempty, self._message(m, first, found, wanted))
         return ir.Quant(types.BOOL, "exists", sender.name, apply("all", attr=sender.type), inside, span=self.e.span)
 
     # statements

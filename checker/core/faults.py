@@ -62,7 +62,7 @@ class Faults:
 
     # processes
 
-    def _count(self, name: str, n: int) -> tuple[ir.Stmt, ir.Stmt]:
+    def _budget_statements(self, name: str, n: int) -> tuple[ir.Stmt, ir.Stmt]:
         """The condition that fewer than n such faults have happened, and the statement that counts one more."""
         t = self.variables[name].type
         used = ir.Read(t, name)
@@ -72,9 +72,9 @@ class Faults:
     def _crash(self, f: Fault, name: str, n: int) -> Transition:
         assert f.target
         params, me = self.actions.process_identity(f.target)
-        less, more = self._count(name, n)
+        within_budget, count = self._budget_statements(name, n)
         alive = self.actions.running_guards(f.target, me)
-        body: list[ir.Stmt] = [*alive, less, more, *self.actions.begin(f.target, me, durable=False)]
+        body: list[ir.Stmt] = [*alive, within_budget, count, *self.actions.begin(f.target, me, durable=False)]
         env = dict(params)
         restart = self.binder.block(self.model.processes[f.target].on_restart, env)
         return Transition(f"crash {f.target}", params, (*body, *restart), f.target, None, "crash", span=f.span)
@@ -82,13 +82,13 @@ class Faults:
     def _stop(self, f: Fault, name: str, n: int) -> Transition:
         assert f.target
         params, me = self.actions.process_identity(f.target)
-        gone = ir.Read(self.variables[name].type, name)
-        few = ir.Require(apply("lt", apply("len", gone), number(n)))
-        more = ir.Assign(name, (), fit(build("union", (gone, apply("set", me))), gone.type))
+        stopped = ir.Read(self.variables[name].type, name)
+        within_budget = ir.Require(apply("lt", apply("len", stopped), number(n)))
+        stop = ir.Assign(name, (), fit(build("union", (stopped, apply("set", me))), stopped.type))
         return Transition(
             f"stop {f.target}",
             params,
-            (*self.actions.running_guards(f.target, me), few, more),
+            (*self.actions.running_guards(f.target, me), within_budget, stop),
             f.target,
             None,
             "stop",
@@ -151,13 +151,13 @@ class Faults:
         if self.model.network.kind == "set":
             hint = "a set network already loses and duplicates at will: leave the fault out"
             raise BindError(f"{f.kind} in a set network", f.span, hint)
-        less, more = self._count(name, n)
+        within_budget, count = self._budget_statements(name, n)
         kind = f"{f.kind} of {f.target}" if f.target else f.kind
         where = {m.var for m in self.binder.messages.values() if f.target in (None, m.name)}
         out = []
         for net in (ir.Read(v.type, v.name) for v in self.variables.values() if v.name in where):
             body = self._bag_fault(f, net) if isinstance(net.type, types.BagOf) else self._fifo_fault(f, net)
-            out.append(Transition(kind, (), (less, *body, more), None, None, f.kind, span=f.span))
+            out.append(Transition(kind, (), (within_budget, *body, count), None, None, f.kind, span=f.span))
         return out
 
     def _is_target(self, f: Fault, m: ir.Expr) -> ir.Expr:

@@ -23,8 +23,8 @@ class ProcessReduction:
 
 @dataclass(frozen=True)
 class Forgetting:
-    """`kinds`: the messages that are removed when no process can use them.  `exact`: steps that change nothing are kept, too, so
-    that a state without steps is a deadlock."""
+    """`kinds`: the types of messages that are removed when no process can use them.  `exact`: the reduction also preserves
+    stuttering steps; only then is a state without steps certainly a deadlock."""
 
     processes: tuple[ProcessReduction, ...]
     kinds: frozenset[str]

@@ -24,7 +24,7 @@ def hiding(m: Model, ghosts: Iterable[str]) -> Model:
         if v.name not in hidden and (read := sorted(hidden.intersection(v.after))):
             raise is_hidden(read[0], v)
 
-    def blind(*es: ir.Expr | None) -> bool:
+    def reads_nothing_hidden(*es: ir.Expr | None) -> bool:
         return not any(isinstance(x, ir.Read) and x.var in hidden for x in used(m, *filter(None, es)))
 
     return replace(
@@ -32,9 +32,9 @@ def hiding(m: Model, ghosts: Iterable[str]) -> Model:
         vars={name: v for name, v in m.vars.items() if name not in hidden},
         actions=tuple(replace(a, body=without(a.body, hidden)) for a in m.actions),
         processes={name: replace(p, on_restart=without(p.on_restart, hidden)) for name, p in m.processes.items()},
-        properties=tuple(p for p in m.properties if blind(p.expr)),
-        temporal=tuple(t for t in m.temporal if blind(t.first, t.then, *(domain for _, domain in t.binders))),
-        refinements=tuple(r for r in m.refinements if blind(*r.mapping.values())),
+        properties=tuple(p for p in m.properties if reads_nothing_hidden(p.expr)),
+        temporal=tuple(t for t in m.temporal if reads_nothing_hidden(t.first, t.then, *(domain for _, domain in t.binders))),
+        refinements=tuple(r for r in m.refinements if reads_nothing_hidden(*r.mapping.values())),
     )
 
 

@@ -22,15 +22,15 @@ class NoRoom(BindError):
 
 
 def initial_states(instance: Instance, pick: Pick | None = None) -> Iterator[State]:
-    """Generates the initial states; there may be too many for a list.  `pick`: selects from the possible values of a variable, or
-    of its cell for one process.  Raises BindError if a value faults."""
+    """Generates the initial states; there may be too many for a list.  `pick(variable, process or None, possible values)` returns
+    the values to use (default: all).  Raises BindError if a value faults."""
     order = dependent(instance.vars.values())
-    once: dict[str, list[list[Value]]] = {}  # the values of variables that depend on no other
+    cached: dict[str, list[list[Value]]] = {}  # the values of variables that depend on no other
     found: State = {}
     if not order:
         yield {}
         return
-    open_ = [_values(instance, order[0], found, once, pick)]  # a stack: the remaining values of each variable so far
+    open_ = [_values(instance, order[0], found, cached, pick)]  # a stack: the remaining values of each variable so far
     while open_:
         value = next(open_[-1], None)
         if value is None:
@@ -38,20 +38,20 @@ def initial_states(instance: Instance, pick: Pick | None = None) -> Iterator[Sta
             continue
         found = {**found, order[len(open_) - 1].name: value[0]}
         if len(open_) < len(order):
-            open_.append(_values(instance, order[len(open_)], found, once, pick))
+            open_.append(_values(instance, order[len(open_)], found, cached, pick))
         else:
             yield {name: found[name] for name in instance.vars}
 
 
 def _values(
-    instance: Instance, v: Var, state: State, once: dict[str, list[list[Value]]], pick: Pick | None
+    instance: Instance, v: Var, state: State, cached: dict[str, list[list[Value]]], pick: Pick | None
 ) -> Iterator[tuple[Value]]:
     """The possible initial values of a variable, given the values of the earlier ones.  The cell of the last process varies
     fastest."""
     keys: list[Value] = list(types.values(v.type.key)) if v.keyed and isinstance(v.type, types.MapOf) else [None]
-    cells = once.get(v.name) or [_cell(instance, v, k, state) for k in keys]
+    cells = cached.get(v.name) or [_cell(instance, v, k, state) for k in keys]
     if not reads(v.init):
-        once[v.name] = cells
+        cached[v.name] = cells
     for chosen in product(*(pick(v, k, found) if pick else found for k, found in zip(keys, cells, strict=True))):
         yield (Map(zip(keys, chosen, strict=True)) if v.keyed else chosen[0],)
 

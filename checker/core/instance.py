@@ -18,9 +18,9 @@ from spectrace.checker.fast_dataclass import dataclass
 
 @dataclass(frozen=True)
 class Var(ir.Node):
-    """A state variable.  `keyed`: a map with one cell for each process; then `init` is for one cell.  `hidden`: not declared in
-    the spec, but made for the "network" or a "fault".  `init` may read the initial values of other variables; a keyed one only
-    those of the same process."""
+    """A state variable.  `choice`: `init` is the set of possible initial values.  `keyed`: a map with one cell for each process;
+    then `init` is for one cell.  `hidden`: empty if the spec declares it, else what it was made for: "network", "fault", "bound"
+    or "scenario".  `init` may read the initial values of other variables; a keyed one only those of the same process."""
 
     name: str
     type: types.Type
@@ -70,7 +70,7 @@ def dependent(variables: Iterable[Var]) -> list[Var]:
 
 
 def hidden_var(name: str, t: types.Type, value: Value, kind: str) -> Var:
-    """A variable for the "network" or a "fault", with its initial value."""
+    """A variable that the spec does not declare, with its initial value.  `kind`: what it is for (`Var.hidden`)."""
     return Var(name, t, ir.Const(t, value), hidden=kind)
 
 
@@ -108,7 +108,7 @@ class Transition(ir.Node):
     receive: Receive | None = None
     kind: str = "action"
     fair: tuple[Fairness, ...] = ()
-    drawn: int = 0
+    drawn: int = 0  # the number of quorum parameters; they are the first choices of the body
 
 
 @dataclass(frozen=True)

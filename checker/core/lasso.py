@@ -23,8 +23,8 @@ Walk = list[tuple[int, frozenset[FairnessCondition]]]  # the states of a path, e
 @dataclass
 class Lasso:
     """`stem`: the states from an initial one to the start of the cycle.  `cycle`: the path back to that state; empty if nothing
-    more happens.  `fair`: why each fairness condition holds: the number of a step of the cycle that meets it, or of a state of
-    the cycle in which no such step is enabled."""
+    more happens.  `fair`: why each fairness condition holds: ("taken", i) if step i of the cycle meets it, ("impossible", i) if
+    no such step is enabled in state i of the cycle."""
 
     stem: list[int]
     cycle: Walk
@@ -40,12 +40,12 @@ def shortest_paths(
     while todo:
         at = todo.popleft()
         if goal(at):
-            way: list[int] = []
+            path: list[int] = []
             here: int | None = at
             while here is not None:
-                way.append(here)
+                path.append(here)
                 here = before[here]
-            yield way[::-1]
+            yield path[::-1]
         for target in steps(at):
             if target not in before:
                 before[target] = at
@@ -65,20 +65,21 @@ def stems(
             if target is not None and (not begun or target in stays):
                 yield 2 * target + begun
 
-    for way in shortest_paths((2 * n for n in initial), phases, lambda node: node % 2 == 1 and node // 2 in ends):
-        states = [node // 2 for node in way]
+    for path in shortest_paths((2 * n for n in initial), phases, lambda node: node % 2 == 1 and node // 2 in ends):
+        states = [node // 2 for node in path]
         yield [n for i, n in enumerate(states) if i == 0 or n != states[i - 1]]
 
 
 def least(stems: Iterable[list[int]], cycle: Callable[[int], Cycle]) -> Lasso | None:
-    """The shortest lasso with one of these stems, which are sorted by length."""
+    """The shortest lasso found within MAX_STEMS and MAX_SEARCH_STEPS.  `stems` are sorted by length; `cycle` finds a cycle from
+    the last state of one.  None if there are no stems."""
     best: Lasso | None = None
-    looked = 0
+    steps_examined = 0
     for stem in islice(stems, MAX_STEMS):
-        if best and (looked > MAX_SEARCH_STEPS or len(stem) > len(best.stem) + len(best.cycle)):
+        if best and (steps_examined > MAX_SEARCH_STEPS or len(stem) > len(best.stem) + len(best.cycle)):
             break
         found = cycle(stem[-1])
-        looked += found.steps_examined
+        steps_examined += found.steps_examined
         if best is None or len(stem) + len(found.path) < len(best.stem) + len(best.cycle):
             best = Lasso(stem, found.path, found.fair())
     return best
@@ -87,8 +88,8 @@ def least(stems: Iterable[list[int]], cycle: Callable[[int], Cycle]) -> Lasso | 
 class Cycle:
     """Finds a fair cycle within a set of states that a fair behaviour can visit infinitely often.
 
-    `targets`: the successors of a state, if they are cheaper to compute than `steps`.  `same`: do two numbers denote the same
-    state?
+    `inside`: is a state in that set?  `visits`: the cycle must have a state for which this is true.  `targets`: the successors of
+    a state, if they are cheaper to compute than `steps`.  `same`: do two numbers denote the same state?
     """
 
     def __init__(
@@ -142,24 +143,24 @@ class Cycle:
                     self.steps_examined += 1
                     if target is None or not self.inside(target):
                         continue
-                    has = sum(test(n, conditions, target) for test in missing)
-                    if has > best[0]:
-                        best = has, n, target, conditions
+                    met = sum(test(n, conditions, target) for test in missing)
+                    if met > best[0]:
+                        best = met, n, target, conditions
                     if target not in before:
                         before[target] = n, conditions
                         following.append(target)
             level = following
-        has, n, target, conditions = best
-        assert has, "no fair behaviour stays in this set of states"
+        met, n, target, conditions = best
+        assert met, "no fair behaviour stays in this set of states"
         self._append_path(before, n)
         self.path.append((target, conditions))
 
     def _append_path(self, before: dict[int, tuple[int, frozenset[FairnessCondition]] | None], to: int) -> None:
-        way: Walk = []
+        path: Walk = []
         while (last := before[to]) is not None:
-            way.append((to, last[1]))
+            path.append((to, last[1]))
             to = last[0]
-        self.path += way[::-1]
+        self.path += path[::-1]
 
     def _close(self) -> None:
         """Extends the path to the start of the cycle."""

@@ -37,8 +37,8 @@ from spectrace.checker.source import Span
 
 WORD = 64
 MASK_BITS = 1 << 16  # the widest mask for a set
-MAX_BITS = 4096  # of a number
-MAX_WORDS = 1 << 23  # of a state
+MAX_BITS = 4096  # the widest number
+MAX_WORDS = 1 << 23  # the largest state
 
 
 @dataclass(frozen=True)
@@ -70,8 +70,9 @@ class Array:
 
 @dataclass(frozen=True)
 class Layout:
-    """kind: "scalar", "mask", "product" (parts in order), "array" (maps), "counted" (parts[0] is the length; sequences, slots).
-    `bits` is the exact width of a narrow value; a wide one has `words` words."""
+    """kind: "scalar"; "mask"; "product", whose `parts` are the positions of its fields; "array", for maps; "counted", for
+    sequences, bags and sets that are no masks: parts[0] is the position of the length, `array` holds the elements.  `bits` is the
+    exact width of a narrow value; a wide one has `words` words."""
 
     kind: str
     bits: int
@@ -206,7 +207,7 @@ def _scalar(n: int) -> Layout:
 
 
 def size(t: Type | int) -> tuple[int, int]:
-    """(bits, words) of a type, of a number of bits, or of an area."""
+    """(bits, words) of a type, of the payload of a union, or of a field of `t` bits."""
     if isinstance(t, int):
         return t, 1
     if isinstance(t, _UnionPayload):
@@ -220,7 +221,7 @@ def size(t: Type | int) -> tuple[int, int]:
 
 def place(parts: list[Type | int], whole_words: bool = False) -> tuple[int, int, tuple[Slot, ...]]:
     """(bits, words, slots) for the parts of a value.  They share one word if they fit.  Otherwise they are placed first-fit, the
-    largest first, and no narrow part spans two words."""
+    largest first, and no narrow part spans two words.  `whole_words`: they are always placed first-fit."""
     sizes = [size(p) for p in parts]
     if sum(b for b, _ in sizes) <= WORD and not whole_words:
         slots, at = [], 0

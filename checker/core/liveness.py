@@ -105,7 +105,7 @@ def cases(t: Temporal) -> Iterator[Env]:
 @dataclass(frozen=True)
 class Shape:
     """The form of a counterexample: from a state with `begins` on, `stays` is true in all states, and `visits` infinitely often.
-    Each is a function of the truth values of both parts of the property."""
+    Each is a function of the truth values of both parts of the property.  `initially`: it must begin in an initial state."""
 
     begins: Callable[[bool, bool], bool]
     stays: Callable[[bool, bool], bool]
@@ -168,11 +168,11 @@ def fair_components(nodes: set[int], graph: Graph, visits: set[int]) -> Iterator
                 continue
             possible = [graph.possible(n) for n in part]
             taken = {p for n in part for t, conditions, _ in graph.steps[n] if t in part for p in conditions}
-            broken = {p for found in possible for p in found if p.strong} - taken
+            never_taken = {p for found in possible for p in found if p.strong} - taken
             if {p for p in frozenset.intersection(*possible) if not p.strong} - taken:
                 continue  # no behaviour that stays in this component is fair
-            if broken:  # a fair behaviour can only visit states in which these are not enabled
-                todo.append({n for n, found in zip(part, possible, strict=True) if not found & broken})
+            if never_taken:  # a fair behaviour can only visit states in which these are not enabled
+                todo.append({n for n, found in zip(part, possible, strict=True) if not found & never_taken})
             else:
                 yield part
 
@@ -203,5 +203,5 @@ def lost(instance: Instance, g: Graph, t: Temporal) -> list[int]:
             if own and target is not None:
                 back[target].add(n)
     good = [n for n, s in enumerate(g.states) if evaluate(t.first, {}, World(instance, s))]
-    saved = reachable_from(good, lambda n: back[n])
-    return [n for n in range(len(g.states)) if n not in saved]
+    can_recover = reachable_from(good, lambda n: back[n])
+    return [n for n in range(len(g.states)) if n not in can_recover]

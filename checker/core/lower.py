@@ -93,7 +93,7 @@ class Lowering(TotalExpressions):
                     yield ir.Require(self.total(s.where), span=s.span)
 
     def _assign(self, s: ir.Assign) -> Iterator[ir.Stmt]:
-        """Equal assignments become the same statements, so that engines can share their code."""
+        """Equal assignments of a set comprehension to a variable become the same statements, so engines can share their code."""
         if isinstance(s.value, ir.SetOf) and not s.path:
             if s not in self.filters:
                 self.filters[s] = tuple(self._lower_assignment(s))
@@ -169,13 +169,13 @@ class Lowering(TotalExpressions):
     def action(self, a: Transition) -> ProgramAction:
         """The action, with choices for its parameters and its message."""
         drawn = [s for s in a.body if isinstance(s, ir.Choose)][: a.drawn]
-        way = [ir.Local(t, n) for n, t in a.params] + [ir.Local(s.type, s.name) for s in drawn]
+        given = [ir.Local(t, n) for n, t in a.params] + [ir.Local(s.type, s.name) for s in drawn]
         if a.receive:
             head, message = self._receive(a)
-            way.append(message)
+            given.append(message)
         else:
             head = [_choose_any(n, t) for n, t in a.params]
-        return ProgramAction(a.name, (*head, *self.block(a.body)), tuple(way))
+        return ProgramAction(a.name, (*head, *self.block(a.body)), tuple(given))
 
     def _receive(self, a: Transition) -> tuple[list[ir.Stmt], ir.Local]:
         """The statements that receive a message, and the local that holds the message (in a fifo network: its sender)."""
@@ -235,7 +235,7 @@ def _choose_any(name: str, t: Type) -> ir.Choose:
 
 
 def lower(instance: Instance, certain: bool = True) -> Program:
-    """The program of an instance.  `certain`: without checks that provably cannot fail."""
+    """The program of an instance.  `certain`: leave out the checks that provably cannot fail."""
     low = Lowering(instance, certain=certain)
     return Program(
         instance,
@@ -259,7 +259,7 @@ def _bound(low: Lowering, instance: Instance) -> ir.Expr | None:
 
 
 def _defined(low: Lowering, e: ir.Expr) -> tuple[ir.Expr, Site | None]:
-    """The condition under which an expression has a value, and the place of the fault (None: it cannot fault)."""
+    """The condition under which an expression has a value, and the first place where it can fault (None: nowhere)."""
     checks = low.uncertain(e)
     defined: ir.Expr = TRUE
     for c in checks:
@@ -276,5 +276,5 @@ def _predicates(low: Lowering, instance: Instance) -> Iterator[Predicate]:
             yield Predicate("fault", p.name, index, apply("not", defined), site)
         if p.kind not in ("bound", "terminal", "temporal"):
             e = low.total(p.expr)
-            good = e if kind == "reachable" else apply("not", e)
-            yield Predicate(kind, p.name, index, good if not site else both(defined, good))
+            is_reported = e if kind == "reachable" else apply("not", e)
+            yield Predicate(kind, p.name, index, is_reported if not site else both(defined, is_reported))

@@ -30,7 +30,7 @@ class ParamDecl(Node):
 class VarDecl(Node):
     """`init`: the initial value, or with `choice` the set of possible ones.  For a process variable `type` is the map, `cell` the
     type of its values, and `init` is for one process and may use Local("self").  `after`: the variables whose initial values it
-    reads."""
+    reads; for a `constant`, the earlier constants of its sort."""
 
     name: str
     type: Type
@@ -207,7 +207,7 @@ class InstanceDecl(Node):
     bound: Expr | None = None
     expect: Expect | None = None
     slow: bool = False
-    fair: tuple[tuple[str, str, Fairness | None], ...] = ()  # "action", "on" or "process"; its name; its fairness
+    fair: tuple[tuple[str, str, Fairness | None], ...] = ()  # ("action", "on" or "process", its name, its fairness or None)
     asks: tuple[str, ...] = ()  # the on-request temporal properties and refinements that this instance checks
     steps: Expr | None = None  # the bound of steps, over the states before and after
     network: str | None = None  # overrides the spec's kind of network

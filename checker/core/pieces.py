@@ -1,6 +1,7 @@
 """Splits a property into pieces, each with its footprint: the bits of the state that it depends on.
 
-After a step the search evaluates only the pieces whose footprint has changed.  For `forall a. P(a)` the pieces are the P(a).
+After a step the search evaluates only the pieces whose footprint has changed.  It looks for the negation of an invariant, so for
+`forall a. P(a)` there is a piece `not P(a)` for each a.
 Invariant: an expression has the same value in all states that agree on its footprint.  A footprint may be too large.
 """
 
@@ -16,7 +17,7 @@ from spectrace.checker.core.traversal import parts, subst
 from spectrace.checker.core.types import MapOf, Option, Record, Set, Type, card, member, values
 
 MAX_PIECES = 16
-MAX_ELEMENTS = 1 << 12  # of a set, for a footprint that consists of single elements
+MAX_ELEMENTS = 1 << 12  # up to this many possible elements, `x in S` depends only on the bits of S that x can select
 
 
 def pieces(e: Expr, most: int = MAX_PIECES) -> list[Expr]:

@@ -51,7 +51,7 @@ class ProgramAction:
 
 @dataclass(frozen=True)
 class Program:
-    """One instance."""
+    """A lowered instance.  `initial`: the statements that make an initial state.  `steps`: the step properties."""
 
     instance: Instance
     vars: dict[str, Type]

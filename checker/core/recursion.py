@@ -29,8 +29,8 @@ from spectrace.checker.errors import BindError
 from spectrace.checker.fast_dataclass import Same, replace
 from spectrace.checker.source import Span
 
-MAX_CALLS = 1000  # unfolded calls of one expression
-MAX_DEPTH = 100  # of unfolded calls
+MAX_CALLS = 1000  # the most calls that are unfolded for one outermost call
+MAX_DEPTH = 100  # the deepest nesting of unfolded calls
 
 
 def calls(e: ir.Expr) -> Iterator[ir.Call]:
@@ -75,7 +75,7 @@ class TooManyCalls(Exception):
 
 
 class Unfolding:
-    """The calls that are being unfolded, and how many there were."""
+    """Unfolds the calls of recursive definitions for a binder.  `names`: these definitions."""
 
     def __init__(self, binder: Any, defs: dict[str, Def]) -> None:
         self.binder, self.names = binder, recursive(defs)
@@ -84,7 +84,7 @@ class Unfolding:
         self.in_dead_branch = False
         self.depths: dict[str, Room] = {}  # the depth limits of definitions that cannot be unfolded completely
         self.room: Room | None = None  # the depth limit of the current outermost call
-        self.bodies: dict[str, Any] | None = None  # of the Function that is being made
+        self.bodies: dict[str, Any] | None = None  # `Function.bodies` while a Function is being made, else None
 
     @contextmanager
     def dead_branch(self) -> Iterator[None]:
@@ -114,30 +114,30 @@ class Unfolding:
 
     def _try_unfolding(self, e: ir.Call, d: Def, args: list[ir.Expr], depth: Room | None) -> ir.Expr | None:
         """An outermost call, unfolded to `depth` (None: completely); None if that takes too many calls."""
-        self.calls, self.room, idle = 0, depth, self.in_dead_branch
+        self.calls, self.room, was_in_dead_branch = 0, depth, self.in_dead_branch
         with suppress(TooManyCalls, RecursionError):
             return self._unfolded(e, d, args)
-        self.active, self.in_dead_branch = {}, idle
+        self.active, self.in_dead_branch = {}, was_in_dead_branch
         return None
 
     def _unfolded(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
         args = [_narrowed(a, self.binder.type(t), n) for a, (n, t) in zip(args, d.params, strict=True)]
         before = self.active.get(d.name)
-        begun, most = before or (0, _argument_combinations([self.binder.type(t) for _, t in d.params]))
+        nesting, most = before or (0, _argument_combinations([self.binder.type(t) for _, t in d.params]))
         result = types.default_value(self.binder.type(d.body.type))
         t = _smallest_type(self.binder.type(d.body.type), result)
         if self.in_dead_branch or any(_never_fits(a) for a in args):
             body: ir.Expr = ir.Const(t, result)
-        elif begun == most:
+        elif nesting == most:
             body = apply("endless", attr=t)
-        elif begun == self.room:
-            deeper = ir.Fit(types.Int(0, self.room), number(begun + 1), f"the calls of `{ir.base_name(d.name)}`", span=e.span)
+        elif nesting == self.room:
+            deeper = ir.Fit(types.Int(0, self.room), number(nesting + 1), f"the calls of `{ir.base_name(d.name)}`", span=e.span)
             body = ir.Let(t, fresh("depth"), deeper, apply("endless", attr=t))
         else:
             self.calls += 1
-            if self.calls > MAX_CALLS or begun > MAX_DEPTH:
+            if self.calls > MAX_CALLS or nesting > MAX_DEPTH:
                 raise TooManyCalls
-            self.active[d.name] = begun + 1, most
+            self.active[d.name] = nesting + 1, most
             body = self._body(d, args)
             del self.active[d.name]
             if before is not None:
@@ -230,7 +230,7 @@ def _max_slice_length(part: ir.Apply) -> int | None:
 
 
 def _never_fits(a: ir.Expr) -> bool:
-    """Is it an argument that never fits?"""
+    """Is it a Fit of a number whose range lies entirely outside the target range?"""
     match a:
         case ir.Fit(type=types.Int(int(lo), int(hi)), value=ir.Expr(type=types.Int(int(low), int(high)))):
             return high < lo or hi < low

@@ -86,11 +86,11 @@ def violation(instance: Instance, r: Refinement) -> list[State] | None:
     if wrong is None:
         return None
     at, last = wrong
-    way = [last]
+    path = [last]
     while at is not None:
-        way.append(at)
+        path.append(at)
         at = parents[at]
-    return [concrete.states[n] for n in reversed(way)]
+    return [concrete.states[n] for n in reversed(path)]
 
 
 # ── fairness ─────────────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -155,8 +155,8 @@ def neglected(instance: Instance, r: Refinement) -> FairnessViolation | None:
         for n, steps in enumerate(concrete.steps):
             without.steps.append(
                 [
-                    (None if t is None or p in fairness.met(images[n], images[t]) else t, own, protocol)
-                    for t, own, protocol in steps
+                    (None if t is None or p in fairness.met(images[n], images[t]) else t, conditions, protocol)
+                    for t, conditions, protocol in steps
                 ]
             )
         enabled = {n for n, found in enumerate(possible) if p in found}

@@ -94,7 +94,8 @@ class TooNarrow(Exception):
 
 
 def wider(rooms: Mapping[str, int], needs: Mapping[str, int], times: float = 1.5) -> dict[str, int]:
-    """The rooms, enlarged to `times` the need: geometric growth reaches any size in few steps."""
+    """The rooms, with those in `needs` enlarged to about `times` the need (a depth: by a third).  Geometric growth reaches any
+    size in few steps."""
     return {**rooms, **{name: _enlarged(name, n, times) for name, n in needs.items()}}
 
 
@@ -116,12 +117,12 @@ def with_room(t: types.Type, a: types.Type) -> types.Type:
             return types.Option(with_room(x, a))
         case types.Int(lo, hi), types.Int(least, most):
             return replace(t, lo=least if isinstance(lo, Room) else lo, hi=most if isinstance(hi, Room) else hi)
-        case types.Seq(x, cap), types.Seq(y, had):
-            return types.Seq(with_room(x, y), had if isinstance(cap, Room) else cap)
-        case types.BagOf(x, cap), types.BagOf(y, had):
-            return types.BagOf(with_room(x, y), had if isinstance(cap, Room) else cap)
-        case types.Set(x, cap), types.Set(y, had):
-            return types.Set(with_room(x, y), had if isinstance(cap, Room) else cap)
+        case types.Seq(x, cap), types.Seq(y, cap_of_a):
+            return types.Seq(with_room(x, y), cap_of_a if isinstance(cap, Room) else cap)
+        case types.BagOf(x, cap), types.BagOf(y, cap_of_a):
+            return types.BagOf(with_room(x, y), cap_of_a if isinstance(cap, Room) else cap)
+        case types.Set(x, cap), types.Set(y, cap_of_a):
+            return types.Set(with_room(x, y), cap_of_a if isinstance(cap, Room) else cap)
         case types.MapOf(k, x), types.MapOf(_, y):
             return types.MapOf(k, with_room(x, y))
         case types.Tuple(xs), types.Tuple(ys):

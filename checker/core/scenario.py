@@ -24,7 +24,7 @@ from spectrace.checker.fast_dataclass import dataclass, replace
 LINES = "lines followed"  # the hidden variable
 FOLLOWS = "follows#scenario"  # the name of the choice whether a step counts as the next line
 GOAL = "goal"
-MAX_LINES = 60  # each line needs a watched condition, and their number is limited
+MAX_LINES = 60  # each line needs a `reachable` property, and the number of these is limited
 
 
 Cases = list[tuple[ir.Expr, tuple[tuple[str, ir.Expr], ...]]]  # pairs of a case and the conditions on choices that apply in it
@@ -68,12 +68,13 @@ def lines(instance: Instance, scenario: Scenario) -> tuple[Line, ...]:
 
 
 def following(instance: Instance, found: tuple[Line, ...], start: State | None = None) -> Instance:
-    """The instance whose invariant GOAL is false where all lines are followed.  start: the state that it begins in."""
+    """The instance whose invariant GOAL is false where all lines in `found` are followed.  `start`: the state that it begins in
+    (None: the initial states)."""
     n = len(found)
     count = ir.Read(types.Int(0, n), LINES)
     loose = [k for k, line in enumerate(found) if line.loose]
-    ways = [(k, w) for k, line in enumerate(found) for w in ways_of(instance, line.event)]
-    actions = [t for i, a in enumerate(instance.actions) if (t := _restricted(i, a, ways, loose, count))]
+    candidates = [(k, w) for k, line in enumerate(found) for w in ways_of(instance, line.event)]
+    actions = [t for i, a in enumerate(instance.actions) if (t := _restricted(i, a, candidates, loose, count))]
     for k, line in enumerate(found):
         if line.event.cond is not None:
             body = (ir.Require(apply("eq", count, number(k))), ir.Require(line.event.cond), _set_counter(count, number(k + 1)))
@@ -104,22 +105,22 @@ def _set_counter(count: ir.Read, value: ir.Expr) -> ir.Assign:
 
 
 def _restricted(
-    index: int, a: Transition, ways: list[tuple[int, tuple[int, Candidate]]], loose: list[int], count: ir.Read
+    index: int, a: Transition, candidates: list[tuple[int, tuple[int, Candidate]]], loose: list[int], count: ir.Read
 ) -> Transition | None:
     """The transition, restricted to steps that match the next line or occur at a `...`; None if there can be none."""
-    mine = [(k, w) for k, (i, w) in ways if i == index]
+    mine = [(k, w) for k, (i, w) in candidates if i == index]
     if not mine and not loose:
         return None
     here = {k: apply("eq", count, number(k)) for k in (*loose, *(k for k, _ in mine))}
-    aside = _any(here[k] for k in loose)
+    at_dots = _any(here[k] for k in loose)
     if not mine:
-        return replace(a, body=(ir.Require(aside), *a.body), fair=(), drawn=0)
+        return replace(a, body=(ir.Require(at_dots), *a.body), fair=(), drawn=0)
     follows: ir.Expr = ir.Local(types.BOOL, FOLLOWS) if loose else TRUE
     head: list[ir.Stmt] = []
     if loose:
         head.append(ir.Choose(FOLLOWS, types.BOOL, apply("all", attr=types.BOOL), TRUE))
     taken = _any(_all([here[k], *w.conds]) for k, w in mine)
-    head.append(ir.Require(ir.If(types.BOOL, follows, taken, aside) if loose else taken))
+    head.append(ir.Require(ir.If(types.BOOL, follows, taken, at_dots) if loose else taken))
     body = _restrict_choices(a.body, [(_all([follows, here[k]]), w.where) for k, w in mine])
     up = ir.Fit(count.type, apply("add", count, number(1)))
     end = _set_counter(count, ir.If(count.type, follows, up, count) if loose else up)
@@ -171,7 +172,7 @@ def equal(a: ir.Expr, b: ir.Expr) -> ir.Expr:
 
 
 def ways_of(instance: Instance, e: Event) -> Iterator[tuple[int, Candidate]]:
-    """The transitions that a line can mean, each with its number."""
+    """The transitions that a line can mean, each with its index in `instance.actions`."""
     for i, a in enumerate(instance.actions):
         if e.process not in (None, a.process):
             continue
@@ -272,16 +273,16 @@ def _event(instance: Instance, e: Event) -> Event:
                 raise BindError(text, x.span or e.span)
         return found
 
-    def some(pairs: tuple[tuple[Value, ir.Expr], ...]) -> tuple[tuple[Value, ir.Expr], ...]:
+    def with_values(pairs: tuple[tuple[Value, ir.Expr], ...]) -> tuple[tuple[Value, ir.Expr], ...]:
         return tuple((at, found) for at, x in pairs if (found := value(x)) is not None)
 
     return replace(
         e,
         identity=value(e.identity),
-        given=some(e.given),
+        given=with_values(e.given),
         to=value(e.to),
         sender=value(e.sender),
-        chosen=some(e.chosen),
+        chosen=with_values(e.chosen),
         cond=value(e.cond),
     )
 

@@ -13,8 +13,8 @@ Items = tuple[Any, ...]
 
 MIN_TRACKED_LENGTH = 32  # shorter sequences are compared each time
 MAX_ANSWERS = 16  # cached results of `common`
-MAX_RECORDS = 512  # of `record_prefix`
-MAX_ITEMS = 1 << 20  # in all recorded sequences, approximately
+MAX_RECORDS = 512  # the most records that `record_prefix` keeps
+MAX_ITEMS = 1 << 20  # about the most items in all recorded sequences
 
 RECENT_ANSWERS: dict[tuple[int, int], tuple[Items, Items, int]] = {}
 PREFIX_RECORDS: dict[int, tuple[Items, Items, int]] = {}

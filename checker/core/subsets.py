@@ -1,6 +1,6 @@
 """Lists only subsets of the right size: for `choose s in subsets(S) where len(s) == 2` the pairs, not all subsets.
 
-The sizes are read from the first conditions.  The conditions themselves remain in the expression.
+The sizes follow from the leading conjuncts of the condition that depend only on `len(s)`.  The condition itself is not changed.
 """
 
 from __future__ import annotations
@@ -49,7 +49,7 @@ def premise(body: Expr) -> Expr:
 
 
 def _sizes(condition: Expr, name: str, most: int) -> Iterator[int]:
-    """The sizes that the first parts of the condition allow."""
+    """The sizes up to `most` that the leading conjuncts of the condition allow for the set `name`."""
     about_size = []
     for c in _conjuncts(condition):
         if not _depends_only_on_size(c, name):

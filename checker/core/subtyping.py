@@ -68,7 +68,7 @@ def shapes(t: types.Type) -> frozenset[frozenset[str]]:
 
 
 def comparable(a: types.Type, b: types.Type) -> types.Type:
-    """The type of two values that may be equal.  Raises TypeMismatch, also for two records of different names."""
+    """The common type of two values that are compared.  Raises TypeMismatch, also for two records of different names."""
     t = join(a, b)
     if shapes(t) - shapes(a) - shapes(b):
         raise TypeMismatch(f"{types.show(a)} and {types.show(b)} have nothing in common")
@@ -147,7 +147,7 @@ def trim(elem: types.Type, cap: Any) -> types.Set:
 
 
 def max_elements(t: types.Type) -> Any:
-    """The largest possible number of elements of a set; None if it is not known."""
+    """The largest possible number of elements of a set; None if it is not known, and 0 if t is no set type."""
     if not isinstance(t, types.Set):
         return 0
     try:

@@ -15,10 +15,11 @@ Conditions = Mapping[Span | None, Expr]  # the conditions of a model, by source 
 
 
 def switched_off(instance: Instance, never: Collection[str]) -> dict[str, tuple[str, ...]]:
-    """The actions among `never` that the parameters of this instance disable, each with the responsible parameters.
+    """The actions that the parameters of this instance disable, each with the responsible parameters.  `never`: the names of the
+    actions to consider, such as those that a search has never taken.
 
-    An action is disabled if they make a `require` false in all states.  A handler is also disabled if they rule out every send of
-    its message.
+    An action is disabled if the parameters make a leading `require` false in all states.  A handler is also disabled if they rule
+    out every send of its message.
     """
     conditions = {s.span: s.cond for a in instance.model.actions for s in statements(a.body) if isinstance(s, Require | IfStmt)}
     actions = [a for a in instance.actions if a.name in never]

@@ -28,8 +28,8 @@ def _is_trivially_true(cond: ir.Expr) -> bool:
 
 
 class TotalExpressions:
-    """Lowers the expressions of one instance.  `expand`: replace derived operators (exports for readers keep them).  `certain`:
-    leave out checks that provably cannot fail."""
+    """Lowers the expressions of one instance.  `expand`: replace derived operators by primitive ones; false for exports that
+    people read.  `certain`: leave out checks that provably cannot fail."""
 
     def __init__(self, instance: Instance, expand: bool = True, certain: bool = True) -> None:
         self.instance, self.expand, self.certain = instance, expand, certain

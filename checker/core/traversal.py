@@ -30,24 +30,24 @@ def assigned(body: Iterable[ir.Stmt]) -> set[str]:
     return {s.var for s in statements(tuple(body)) if isinstance(s, ir.Assign)}
 
 
-def without(body: Iterable[ir.Stmt], taken: set[str]) -> tuple[ir.Stmt, ...]:
+def without(body: Iterable[ir.Stmt], variables: set[str]) -> tuple[ir.Stmt, ...]:
     """The statements without the assignments to these variables."""
     out: list[ir.Stmt] = []
     for st in body:
         match st:
-            case ir.Assign() if st.var in taken:
+            case ir.Assign() if st.var in variables:
                 continue
             case ir.IfStmt():
-                out.append(replace(st, then=without(st.then, taken), orelse=without(st.orelse, taken)))
+                out.append(replace(st, then=without(st.then, variables), orelse=without(st.orelse, variables)))
             case ir.ForAll():
-                out.append(replace(st, body=without(st.body, taken)))
+                out.append(replace(st, body=without(st.body, variables)))
             case _:
                 out.append(st)
     return tuple(out)
 
 
 def parts(e: ir.Expr) -> tuple[ir.Expr, ...]:
-    """The sub-expressions of an expression."""
+    """The direct sub-expressions of an expression.  The arguments of a Call are not included."""
     if type(e) is ir.Apply:
         return e.args
     if type(e) in LEAVES:
@@ -73,7 +73,7 @@ def parts(e: ir.Expr) -> tuple[ir.Expr, ...]:
 
 
 def free(e: ir.Expr) -> frozenset[str]:
-    """The free locals of an expression; "" stands for the state."""
+    """The names of the free locals of an expression, and also "" if it reads the state."""
     found = e._free
     if found is None:
         found = e._free = _free(e)
@@ -164,10 +164,10 @@ def rebuilt(e: ir.Expr, go: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
             return _with(e, go, "value")
         case ir.Sent():
 
-            def some(x: ir.Expr | None) -> ir.Expr | None:
+            def go_optional(x: ir.Expr | None) -> ir.Expr | None:
                 return None if x is None else go(x)
 
-            return replace(e, args=tuple(map(some, e.args)), to=some(e.to), sender=some(e.sender))
+            return replace(e, args=tuple(map(go_optional, e.args)), to=go_optional(e.to), sender=go_optional(e.sender))
         case ir.Enabled():
             return replace(e, args=tuple(None if x is None else go(x) for x in e.args))
     return e

@@ -86,7 +86,7 @@ def fit(e: ir.Expr, t: types.Type, what: str = "", span: Span | None = None) -> 
     if e.type == t:
         return e
     check_keys(e.type, t, span or e.span)
-    if isinstance(e, ir.Const) and _trivially(e.value, e.type, t):
+    if isinstance(e, ir.Const) and _constant_fits(e.value, e.type, t):
         v = Bag() if isinstance(t, types.BagOf) and not isinstance(e.value, Bag) else e.value
         return ir.Const(t, v, span=e.span)
     if not fits(e.type, t) and not isinstance(e.type, types.Option) and not isinstance(t, types.BagOf):
@@ -94,7 +94,7 @@ def fit(e: ir.Expr, t: types.Type, what: str = "", span: Span | None = None) -> 
     return ir.Fit(t, e, what, span=span or e.span)
 
 
-def _trivially(v: Value, a: types.Type, b: types.Type) -> bool:
+def _constant_fits(v: Value, a: types.Type, b: types.Type) -> bool:
     """Is a constant of type a also a value of b?"""
     if isinstance(b, types.BagOf) and isinstance(v, frozenset):
         return not v

@@ -1,4 +1,4 @@
-"""Rounds the rooms of lists to whole words (core/layout.py).
+"""Rounds the rooms of sequences, bags and sets that are stored as lists to whole words (core/layout.py).
 
 A room is rounded up to use the spare bits of its last word, or down if that saves a word and leaves enough headroom.
 """

@@ -16,7 +16,8 @@ POLL_SECONDS = 0.5  # between checks of the time limits
 
 @dataclass(frozen=True)
 class Call:
-    """A module-level function, its arguments (which may be Ray object references), and its time limit in seconds."""
+    """A module-level function, its arguments (which may be Ray object references), and its time limit in seconds.  `key`
+    identifies the call among the results."""
 
     key: Any
     function: Callable[..., Any]

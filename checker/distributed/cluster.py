@@ -31,7 +31,8 @@ DISABLED_METHODS = ("start_api_server", "start_monitor")  # the dashboard with i
 
 @dataclass(frozen=True)
 class Place:
-    """Where a worker runs.  store: bytes of memory there that Ray needs.  sharing: how many workers the machine has."""
+    """Where a worker runs.  node, name: Ray's id of the machine, and its host name.  store: the bytes of memory that Ray's object
+    store takes there.  sharing: how many workers the machine has."""
 
     node: str
     name: str
@@ -42,7 +43,7 @@ class Place:
 
 @dataclass(frozen=True)
 class Cluster:
-    """An open connection.  ray: the module."""
+    """An open connection.  ray: the imported module `ray`.  places: one for each worker."""
 
     ray: Any
     places: list[Place]
@@ -139,8 +140,8 @@ def without_reports(node: Any) -> Iterator[None]:
 
 
 def _checked(ray: Any, workers: int) -> Cluster:
-    """The cluster, after checking that all machines have this version of spectrace.  workers: their number in a private
-    cluster, else 0.  Raises Mistake."""
+    """The cluster, after checking that all machines have this version of spectrace.  workers: the number of workers of a private
+    cluster; 0 for any other, which gets one on each machine.  Raises Mistake."""
     nodes = [node for node in ray.nodes() if node["Alive"] and node["Resources"].get("CPU", 0) >= 1]
     if not nodes:
         raise Mistake("the cluster has no machine with a free processor", "`ray status` shows what it has")

@@ -55,7 +55,7 @@ def repartitioned(
     folder: Path, before: int, words: int, places: str, count: int, me: int, owners: int
 ) -> Iterator[Iterator[Rows]]:
     """Repartitions copies saved by `before` shares: for each of the first `count` levels, the states that now belong to share
-    `me` out of `owners`.  Raises Unusable, OSError."""
+    `me` out of `owners`.  `words`, `places`: the size of a state, and the hash of its layout.  Raises Unusable, OSError."""
     old = [reopened(_folder(folder / f"{k}-of-{before}"), words, places, count) for k in range(before)]
     try:
         for level in range(count):

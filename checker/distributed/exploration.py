@@ -50,10 +50,10 @@ class Distributed(Exploration):
             return self._on_cluster(limits, progress, folder, clock, initial, saved[1])
         if folder:
             tidy(folder.path)
-        few = limits.max_states is not None and limits.max_states <= LOCAL_STATES
-        first = self._local_search(limits if few else replace(limits, max_states=LOCAL_STATES), threads, progress)
+        stays_local = limits.max_states is not None and limits.max_states <= LOCAL_STATES
+        first = self._local_search(limits if stays_local else replace(limits, max_states=LOCAL_STATES), threads, progress)
         outcome = first.run()
-        if few or outcome.stopped_by != "states":
+        if stays_local or outcome.stopped_by != "states":
             return outcome
         if not first.has_levels:  # the initial states alone exceed LOCAL_STATES
             first = self._local_search(replace(limits, max_depth=0), threads, progress)

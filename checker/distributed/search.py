@@ -95,10 +95,10 @@ class Spread(States):
         self._saved = copy.deepcopy(self._now)
         self._exhausted = False
         self._loads: list[Load] = []
-        self._reported = self._last = time.perf_counter()
-        self._pause = 0.0
+        self._reported = self._last_saved = time.perf_counter()
+        self._save_interval = 0.0
         self.record, self.recorded = record, False
-        self.lost = 0  # how many shares had to be replaced
+        self.lost = 0  # how often the search had to roll back because a share was lost
         self._losses: list[int] = []  # the levels of the most recent losses
 
     # -- running
@@ -126,16 +126,16 @@ class Spread(States):
         """Distributes an already explored level to the owners of its states."""
         for rows in level:
             sort(rows)
-            for owner, some in enumerate(split_by_owner(rows, self.shares.count)):
-                if len(some):
-                    self.shares.one(owner, "receive", packed(some))
+            for owner, owned in enumerate(split_by_owner(rows, self.shares.count)):
+                if len(owned):
+                    self.shares.one(owner, "receive", packed(owned))
         self._now.sizes.append(sum(found.new for found in self._each("end_level")))
 
     def _levels(self) -> str:
         while True:
             try:
                 stopped = self._limit() or self._level()
-                if stopped or time.perf_counter() - self._last > self._pause:
+                if stopped or time.perf_counter() - self._last_saved > self._save_interval:
                     self._save()
             except Lost:
                 self._roll_back()
@@ -166,7 +166,7 @@ class Spread(States):
         return "event" if self._found.events else "done" if self._exhausted else None
 
     def _each(self, step: str, *args: Any) -> list[Any]:
-        """Calls a step of each share.  Raises Stopped if a limit ended one of them."""
+        """Calls a method of all shares, with the seconds left as its last argument.  Raises Stopped if a limit ends any call."""
         left = None if self._end is None else self._end - time.perf_counter()
         if left is not None and left <= 0:
             raise Stopped("time")
@@ -196,8 +196,8 @@ class Spread(States):
         if self.record and not self._found.events and not self._exhausted:
             self.record(list(self._now.sizes), self._known())
             self.recorded = True
-        self._last = time.perf_counter()
-        self._pause = (self._last - began) / CHECKPOINT_SHARE
+        self._last_saved = time.perf_counter()
+        self._save_interval = (self._last_saved - began) / CHECKPOINT_SHARE
 
     def _known(self) -> Known:
         now = self._now

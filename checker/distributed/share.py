@@ -46,7 +46,8 @@ def split_by_owner(rows: Rows, owners: int) -> list[Rows]:
 
 
 def reopened(folder: Folder, words: int, places: str, count: int) -> Levels:
-    """The first levels that a share has saved in a folder.  Raises Unusable, OSError."""
+    """The first `count` levels that a share has saved in a folder.  `words`, `places`: the size of a state, and the hash of its
+    layout.  Raises Unusable, OSError."""
     saved = replace(folder, resumes=True).read(places)
     assert saved
     known = {**saved[1], "sizes": saved[1]["sizes"][:count], "blocks": saved[1]["blocks"][:count]}
@@ -78,7 +79,8 @@ class Load:
 
 
 class Share(External):
-    """Share `me` out of `owners`.  known: any state already found, such as an initial one."""
+    """Share `me` out of `owners`.  known: one state that was found already, such as an initial one; the caches of recent states
+    are filled with it at first."""
 
     def __init__(
         self,
@@ -125,7 +127,7 @@ class Share(External):
     # -- a level
 
     def expand(self, want: int, seconds: float | None) -> str | None:
-        """Finds the successors of the last level.  want: the predicates that are looked for."""
+        """Finds the successors of the last level; returns what stopped it, if anything.  want: the predicates to look for."""
         self._found.want = want
         self._improve()
         return self._within(seconds, lambda: self._expand(len(self.levels.sizes) - 1))
@@ -141,9 +143,9 @@ class Share(External):
     def _send_range(self, pieces: tuple[Callable[[], Rows], ...]) -> None:
         self._check_halt()
         rows = merged((read() for read in pieces), self.kernel.words)
-        for owner, some in enumerate(split_by_owner(rows, self.owners)):
-            if len(some):
-                self.send(owner, packed(some))
+        for owner, owned in enumerate(split_by_owner(rows, self.owners)):
+            if len(owned):
+                self.send(owner, packed(owned))
 
     def receive(self, packet: Packet) -> None:
         """Accepts states from any share, including this one.  Thread-safe."""

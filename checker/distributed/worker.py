@@ -26,20 +26,20 @@ from spectrace.checker.engines.native.searching.partition import Rows
 from spectrace.checker.engines.native.searching.temporary import beside_the_cache
 from spectrace.checker.errors import Error, Mistake
 
-MEMORY_SHARE = 0.85  # of what is available, if no limit is given
+MEMORY_SHARE = 0.85  # the fraction of a machine's available memory that its workers use, if no limit is given
 MIN_MEMORY = 256 << 20
 MAX_IN_FLIGHT = 8  # most packets that a worker may have in flight
 POLL_SECONDS = 0.2  # between polls of a running step
 CLEANUP_SECONDS = 10.0  # timeout for the workers' clean-up
 SAVE_HINT = "--save FOLDER, on a disk that all machines reach, keeps copies"
-ATTEMPTS = 3  # to replace a worker
+ATTEMPTS = 3  # how often replacing a dead worker is tried
 POST, WATCH = "post", "watch"  # concurrency groups for calls that must not wait for the running step
 
 
 @dataclass(frozen=True)
 class Task:
-    """The configuration of the workers.  instance: pickled.  known: any state already found.  name: the spec's.  copies: the
-    shared folder for copies of checkpoints."""
+    """The configuration of the workers.  instance: the pickled Instance.  known: one state that was found already (see Share).
+    owners: the number of shares.  name: of the spec.  copies: the shared folder for copies of checkpoints."""
 
     instance: bytes
     symmetry: bool
@@ -169,7 +169,7 @@ class Worker:
         return getattr(self.exploration, question)(*args)
 
     def end(self) -> None:
-        """Removes the folder."""
+        """Closes the share and removes its folder."""
         if self.share:
             self.share.close()
         if self.folder:

@@ -105,9 +105,9 @@ def cursor_context(document: Document, place: Place) -> tuple[Document, CursorCo
     ):
         lines = list(document.source.lines)
         lines[at.line - 1] = " " * (len(at.before) - len(at.before.lstrip())) + "pass"
-        settled = Document(document.path, "\n".join(lines), load=None)
-        if settled.reading:
-            return settled, _context_at(settled, Place(at.line - 1, len(at.before))).with_text(at.before)
+        repaired = Document(document.path, "\n".join(lines), load=None)
+        if repaired.reading:
+            return repaired, _context_at(repaired, Place(at.line - 1, len(at.before))).with_text(at.before)
     return document, at
 
 
@@ -120,9 +120,9 @@ def _context_at(document: Document, place: Place) -> CursorContext:
     block, process, start = "", None, number
     for above in range(number - 1, 0, -1):
         text = code(document.source.line(above))
-        deep = len(text) - len(text.lstrip())
-        if indent and text.strip() and deep < indent:
-            words, indent = text.split(), deep
+        line_indent = len(text) - len(text.lstrip())
+        if indent and text.strip() and line_indent < indent:
+            words, indent = text.split(), line_indent
             block = block or words[0]
             if words[0] in ("process", "single"):
                 process = document.reading.names.processes.get(words[-1])
@@ -224,7 +224,7 @@ def _message(names: Names, name: str) -> Item:
 
 
 def _procedures(document: Document, at: CursorContext) -> Iterator[Item]:
-    """The definitions with a block that can be called here."""
+    """The procedures (definitions whose body is a block of statements) that can be called here."""
     assert document.reading is not None
     for d in (at.process.procedures if at.process else document.reading.names.procedures).values():
         if " " not in d.name:  # skip those that `steps` generates
@@ -276,8 +276,8 @@ def local_names(document: Document, at: CursorContext) -> dict[str, Type]:
     for span, bound in document.reading.names.uses.bound.items():
         if at.start <= span.line < at.line:
             line = document.source.line(span.line)
-            deep = len(line) - len(line.lstrip())
-            if deep <= indent and (bound.what != "the bound name"):
+            line_indent = len(line) - len(line.lstrip())
+            if line_indent <= indent and (bound.what != "the bound name"):
                 found[document.source.snippet(span)] = bound.type
         elif span.line == at.line and span.column <= len(at.before):
             found[document.source.snippet(span)] = bound.type

@@ -29,8 +29,9 @@ NEAR_EVENTS = 3  # a rejection within this many events of the change is near
 
 @dataclass
 class Outcome:
-    """The result of a mutant.  `is_`: rejected, same, explained, unread or inconclusive.  `distance`: events from the change to
-    the rejection."""
+    """The result of a mutant.  `place`, `title`: of the changed line and its event.  `is_`: rejected, same, explained, unread or
+    inconclusive.  For a rejection, `distance` is the number of events since the change, and `at` the place of the rejected
+    event."""
 
     mutant: Mutant
     place: str
@@ -41,9 +42,9 @@ class Outcome:
 
     def data(self) -> dict[str, Any]:
         m = self.mutant
-        told = {"field": m.field, "old": m.old, "new": m.new} if m.kind == "field" else {}
+        change = {"field": m.field, "old": m.old, "new": m.new} if m.kind == "field" else {}
         where = {"rejected_at": self.at, "distance": self.distance} if self.is_ == "rejected" else {}
-        return {"kind": m.kind, "place": self.place, "event": self.title, **told, "outcome": self.is_, **where}
+        return {"kind": m.kind, "place": self.place, "event": self.title, **change, "outcome": self.is_, **where}
 
 
 @dataclass
@@ -105,7 +106,7 @@ def scores(outcomes: Iterable[Outcome], key: Callable[[Outcome], Any]) -> dict[A
 
 @dataclass
 class Difference:
-    """The first event that a mutant changes, how many events it removes there, and the new ones."""
+    """How a mutant changes the list of events: from the index `at` on, `removed` events are replaced by those in `added`."""
 
     mutant: Mutant
     at: int
@@ -178,7 +179,9 @@ class Mutation:
         self.make, self.files, self.horizon = make, files, horizon
         self.differences = Differences(make()[-1], files)
         self.events = self.differences.events
-        self.checkpoints: list[list[Validator]] = []  # for cheap copies: the validator before each event and at the end
+        self.checkpoints: list[
+            list[Validator]
+        ] = []  # for each validator with cheap copies: one before each event, one at the end
 
     def first_rejected(self) -> Event | None:
         """None if the original is accepted, otherwise the event that nothing explains."""
@@ -196,10 +199,10 @@ class Mutation:
         return bad
 
     def outcomes(self, mutants: list[Mutant]) -> list[Outcome]:
-        """The results of mutants, in the order of the log."""
+        """The results of mutants: first of those whose log cannot be ordered, then of the others in the order of the log."""
         found = [(m, self._difference(m)) for m in mutants]
         todo = sorted((p for _, p in found if p), key=lambda p: p.at)
-        out = [self._unreadable(m) for m, p in found if p is None]
+        out = [self._rejected_without_order(m) for m, p in found if p is None]
         validators, at = [] if self.checkpoints else self.make(), 0
         for p in todo:
             if self.checkpoints:  # a cheaper validator may have rejected the log before
@@ -218,7 +221,7 @@ class Mutation:
         except Mistake:
             return None
 
-    def _unreadable(self, m: Mutant) -> Outcome:
+    def _rejected_without_order(self, m: Mutant) -> Outcome:
         line = self.files[m.file][m.at]
         title = self.make()[-1].title(self.events[self.differences.position[id(line)]])
         return Outcome(m, line.place, title, "rejected", 0, line.place)
@@ -238,28 +241,28 @@ class Mutation:
         return Outcome(p.mutant, line.place, title, "rejected", max(0, n - max(len(p.added) - 1, 0)), e.place)
 
     def _run(self, validator: Validator, checkpoints: list[Validator] | None, p: Difference) -> tuple[int, Event, str] | None:
-        """The event that rejects a mutant, its distance from the first change, and the limit that was reached; None if it is
-        accepted."""
-        mine, start, next_comparison = validator.copy(), p.at + p.removed, 0
+        """Validates a mutant.  None if it is accepted; otherwise the number of events from the first change to the rejected one,
+        that event, and the limit that the search reached (empty if none)."""
+        mutated, start, next_comparison = validator.copy(), p.at + p.removed, 0
         original = None if checkpoints else validator.copy()
         for n, e in enumerate(p.added):
-            if not mine.take(e):
-                return n, e, mine.cut
+            if not mutated.take(e):
+                return n, e, mutated.cut
         for e in self.events[p.at : start] if original else ():
             original = original if original and original.take(e) else None
         rest = self.events[start : start + self.horizon]
         for n, e in enumerate(rest):
             if n == next_comparison:
-                there = checkpoints[start + n] if checkpoints and start + n < len(checkpoints) else original
-                if there and mine.same(there):
+                to_compare = checkpoints[start + n] if checkpoints and start + n < len(checkpoints) else original
+                if to_compare and mutated.same(to_compare):
                     return None
                 next_comparison = 2 * next_comparison + 1
-            if not mine.take(e):
-                return len(p.added) + n, e, mine.cut
+            if not mutated.take(e):
+                return len(p.added) + n, e, mutated.cut
             original = original if original and original.take(e) else None
-        if start + len(rest) < len(self.events) or mine.end():
+        if start + len(rest) < len(self.events) or mutated.end():
             return None
-        return len(p.added) + len(rest) - 1, self.events[-1], mine.cut
+        return len(p.added) + len(rest) - 1, self.events[-1], mutated.cut
 
     def _accepted(self, validator: Validator, p: Difference) -> str:
         """The kind of an accepted mutant."""

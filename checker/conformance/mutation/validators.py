@@ -19,14 +19,14 @@ from spectrace.checker.conformance.explaining.validate import Validation
 from spectrace.checker.conformance.records.record import Rejected, Replay
 from spectrace.checker.settings import Mistake
 
-UNREADABLE = count()
+UNREADABLE = count()  # the contents of events that cannot be decoded: each is unequal to all others
 
 
 class Validator(Protocol):
     """Takes events one by one."""
 
     order: Ordering
-    cheap_copies: bool  # copies are cheap
+    cheap_copies: bool  # a copy can be kept for every event of the log
 
     def take(self, e: Event) -> bool:
         """Takes an event; False if nothing explains it."""
@@ -47,11 +47,12 @@ class Validator(Protocol):
 
     @property
     def cut(self) -> str:
-        """Why a rejection may be wrong: the limit that was reached."""
+        """The limit that the search reached, so that a rejection may be wrong; empty if it reached none."""
 
 
 class LogValidator:
-    """Validates a log with a binding.  `frontier`: the configurations that explain the events so far."""
+    """Validates a log with a binding.  `frontier`: the configurations that explain the events so far.  `acted`: the nodes that
+    have had an event, not counting events that set variables."""
 
     cheap_copies = True
 

@@ -14,18 +14,19 @@ from spectrace.checker.settings import Mistake
 
 NUMBER = re.compile(r"-?\d{1,30}(\.\d{1,30})?(e[+-]?\d\d?)?", re.ASCII | re.IGNORECASE)
 DURATION = re.compile(r"([0-9]+(?:\.[0-9]+)?) ?([a-zµ]+)")
-MAX_SECONDS = 1e11  # a larger number is in a smaller unit
+MAX_SECONDS = 1e11  # a larger time without a unit is taken as milliseconds, microseconds or nanoseconds
 SINCE_1970 = 1e9, 1e10  # seconds in this range are taken as Unix time: 2001 to 2286
 UNIT_HINT = "a name can have a unit, as `start_ms` or `duration_us`"
 
 
 class Clock:
-    """Reads times.  units: known field → decimal places of its unit.  uncertainty: seconds by which two clocks may differ."""
+    """Reads times.  `units`: for each field whose name has a unit, the decimal places of that unit (3 for milliseconds).
+    `uncertainty`: the seconds by which two clocks may differ."""
 
     def __init__(self, units: dict[str, int], uncertainty: float = 0.0) -> None:
         self.units, self.uncertainty = units, uncertainty
-        self.margin = round(uncertainty * 5e8)  # half of it, in nanoseconds
-        self.places: int | None = None  # the unit of numbers that name none, guessed from the first
+        self.margin = round(uncertainty * 5e8)  # half of the uncertainty, in nanoseconds
+        self.places: int | None = None  # the unit of times in all other fields, guessed from the first such time
         self.dated = False  # the times are Unix times or dates
 
     def read(self, line: Line, name: str) -> int | None:
@@ -48,7 +49,7 @@ class Clock:
         return self.places
 
     def length(self, line: Line, name: str) -> int | None:
-        """A duration: a number, or a text such as `1.5ms`.  Raises Mistake."""
+        """The duration in a field, which is a number or a text such as `1.5ms`; None if there is none.  Raises Mistake."""
         x = line.data.get(name)
         if x is None or x == "":
             return None

@@ -19,7 +19,7 @@ KINDS = ("type", "kind", "event", "phase")  # is it a call or an answer?
 KEYS = ("key", "k", "register", "resource", "object", "path")
 ARGUMENTS = ("input", "args", "arg", "argument", "arguments", "params", "value", "val", "v", "body", "payload")
 ANSWERS = ("output", "result", "answer", "returned", "return_value", "reply", "response")
-CHANGED = ("succeeded", "success", "swapped", "applied", "acquired")  # the answer of an operation that may change nothing
+CHANGED = ("succeeded", "success", "swapped", "applied", "acquired")  # did the operation change anything?
 OLD = ("old", "expected", "expect", "from", "prev", "previous", "old_value")
 NEW = ("new", "desired", "to", "update", "new_value", "value", "val", "v")
 TIMES = (
@@ -84,7 +84,7 @@ def _known(key: str) -> str:
 
 
 def unit_of(key: str) -> dict[str, int]:
-    """The known name of a key with a unit, and the decimal places of the unit; empty if it has none."""
+    """{known name of the key: decimal places of its unit}, as {"start": 3} for `start_ms`; empty if the key has no unit."""
     found = UNIT.search(_snake_case(key))
     return {_known(key): UNITS[found[0]]} if found else {}
 
@@ -108,8 +108,8 @@ def arguments(d: dict[str, Any], is_cas: bool) -> Any:
         pair = first(d, OLD, MISSING), first(d, NEW, MISSING)
         if MISSING not in pair:
             return list(pair)
-    told = [d[n] for n in (*ARGUMENTS, *NEW[:1]) if n in d]
-    return next((x for x in told if x is not None), None) if told else MISSING
+    given = [d[n] for n in (*ARGUMENTS, *NEW[:1]) if n in d]
+    return next((x for x in given if x is not None), None) if given else MISSING
 
 
 def unread(rows: list[dict[str, Any]]) -> list[str]:

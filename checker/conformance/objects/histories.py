@@ -56,7 +56,8 @@ HINT = "`spectrace docs linearizable` explains histories"
 
 @dataclass
 class Operation:
-    """One operation.  `given`, `answer`: JSON, or MISSING.  `ret` is NEVER if the outcome is unknown."""
+    """One operation.  `f`: its name.  `given`, `answer`: its argument and result as JSON, or MISSING.  `call`, `ret`: the
+    positions of call and answer in real time; `ret` is NEVER if the outcome is unknown.  `at`, `done`: the lines of both."""
 
     f: str
     key: Any
@@ -78,7 +79,8 @@ class Operation:
 
 @dataclass
 class History:
-    """All operations that may have taken effect, in the order of their calls."""
+    """All operations that may have taken effect, in the order of their calls.  `failed`: the number of those that certainly did
+    not, and are left out.  `ignored`: the number of lines that belong to no operation."""
 
     name: str
     operations: list[Operation]
@@ -110,11 +112,11 @@ def read(logs: Log | Sequence[Log], whole: bool = False, uncertainty: float = 0.
         line.data = normalized(line.data)
     clock = Clock(units, uncertainty)
     empty, names = History(name, [], several=several), interval(lines)
-    history = _complete(empty, lines, names, clock) if names else _events(empty, lines, clock)
+    history = _read_complete(empty, lines, names, clock) if names else _read_events(empty, lines, clock)
     if not history.operations and not history.failed:
-        told = ", ".join(f"`{k}`" for k in lines[0].data)
+        fields = ", ".join(f"`{k}`" for k in lines[0].data)
         shapes = "a line has `op`, `start` and `end`; or `op` and `type`, which is `invoke` or `ok`"
-        raise Mistake(f"{name}: there is no operation in it", f"{shapes}.  The first one has {told or 'no fields'}")
+        raise Mistake(f"{name}: there is no operation in it", f"{shapes}.  The first one has {fields or 'no fields'}")
     for o in history.operations:
         o.key, o.given, o.answer = canonical(o.key), canonical(o.given), canonical(o.answer)
     if not whole:
@@ -212,36 +214,36 @@ def _positions(lines: list[Line], clock: Clock, several: bool) -> list[int]:
     """The position of each line in real time.  That is its timestamp with several files, with clock skew, or if the timestamps
     are out of order and no `index` orders the lines.  Otherwise it is the position in the file."""
     kinds = {*BEGIN, *END}
-    told = [x for x in lines if _event_kind(x.data) in kinds]
-    stamp = next((s for s in STAMPS if all(is_time(x.data.get(s)) for x in told)), "")
-    if told and not stamp and (several or clock.uncertainty):
-        raise Mistake(f"{told[0].place}: calls and answers of several clocks or files need a time each (`time`)", HINT)
-    times = {id(x): clock.read(x, stamp) or 0 for x in told} if stamp else {}
-    if clock.uncertainty and told:
-        clock.check_unit(told[0], stamp)
-    elif not several and _is_ordered(list(times.values()), told):
+    events = [x for x in lines if _event_kind(x.data) in kinds]
+    stamp = next((s for s in STAMPS if all(is_time(x.data.get(s)) for x in events)), "")
+    if events and not stamp and (several or clock.uncertainty):
+        raise Mistake(f"{events[0].place}: calls and answers of several clocks or files need a time each (`time`)", HINT)
+    times = {id(x): clock.read(x, stamp) or 0 for x in events} if stamp else {}
+    if clock.uncertainty and events:
+        clock.check_unit(events[0], stamp)
+    elif not several and _is_ordered(list(times.values()), events):
         return list(range(len(lines)))
     return [times.get(id(x), 0) for x in lines]
 
 
-def _is_ordered(times: list[int], told: list[Line]) -> bool:
-    return times == sorted(times) or any("index" in x.data or "number" in x.data for x in told)
+def _is_ordered(times: list[int], events: list[Line]) -> bool:
+    return times == sorted(times) or any("index" in x.data or "number" in x.data for x in events)
 
 
 def _call_id_field(lines: list[Line]) -> str:
-    """The field that says which answer belongs to which call; empty if a client waits for each answer."""
-    told = [x.data for x in lines if _event_kind(x.data) in BEGIN or _event_kind(x.data) in END]
+    """The field that says which answer belongs to which call; empty if there is no such field."""
+    events = [x.data for x in lines if _event_kind(x.data) in BEGIN or _event_kind(x.data) in END]
     for name in CALL_IDS:
-        calls = Counter(d[name] for d in told if isinstance(d.get(name), str | int))
-        if told and calls.total() == len(told) and max(calls.values()) == 2:
+        calls = Counter(d[name] for d in events if isinstance(d.get(name), str | int))
+        if events and calls.total() == len(events) and max(calls.values()) == 2:
             return name
     return ""
 
 
-def _events(out: History, lines: list[Line], clock: Clock) -> History:
+def _read_events(out: History, lines: list[Line], clock: Clock) -> History:
     open_: dict[Any, Span] = {}
     spans: list[Span] = []
-    number = _call_id_field(lines)
+    id_field = _call_id_field(lines)
     for n, line in zip(_positions(lines, clock, out.several), lines, strict=True):
         d = line.data
         kind, who = _event_kind(d), first(d, (*CLIENTS, "node"))
@@ -259,7 +261,7 @@ def _events(out: History, lines: list[Line], clock: Clock) -> History:
             out.ignored += 1
             continue
         pair = d["id"] if "id" in d and "type" not in d else (str(who), str(d["number"])) if "number" in d else who
-        pair = key_of(d[number] if number else pair)
+        pair = key_of(d[id_field] if id_field else pair)
         pair = (line.file, pair) if out.several else pair
         if kind in BEGIN:
             open_[pair] = span = Span(_operation(d, line, who), n)
@@ -268,8 +270,8 @@ def _events(out: History, lines: list[Line], clock: Clock) -> History:
             span = open_.pop(pair)
             if n < span.begin:
                 raise Mistake(f"{line.place}: this answer comes before its call, at {span.operation.at.place}")
-            became = outcome_of(d, line) if END[kind] == "ok" else END[kind]
-            span.answered(d, line, became, n)
+            status = outcome_of(d, line) if END[kind] == "ok" else END[kind]
+            span.answered(d, line, status, n)
         elif END[kind] == "info":  # Jepsen reports other things as `info`, too
             out.ignored += 1
         else:
@@ -278,20 +280,21 @@ def _events(out: History, lines: list[Line], clock: Clock) -> History:
 
 
 def _operation(d: dict[str, Any], line: Line, who: Any) -> Operation:
-    f, key, given = _asked(d)
+    f, key, given = _name_key_and_argument(d)
     if type(f) is int and 0 <= f < len(CODES):
         f = CODES[f]
     if f is None and micro(given):  # some histories leave it out if all operations are transactions
         f = "txn"
     if not isinstance(f, str):
-        told = ", ".join(f"`{k}`" for k in d)
+        fields = ", ".join(f"`{k}`" for k in d)
         raise Mistake(
-            f"{line.place}: this call does not name its operation (`f`)", f"`op`, `operation` or `method` would; there are {told}"
+            f"{line.place}: this call does not name its operation (`f`)",
+            f"`op`, `operation` or `method` would; there are {fields}",
         )
     return Operation(f, key, given, who, 0, line)
 
 
-def _asked(d: dict[str, Any]) -> tuple[Any, Any, Any]:
+def _name_key_and_argument(d: dict[str, Any]) -> tuple[Any, Any, Any]:
     """The operation that is called, its key and its argument."""
     given = d.get("input", MISSING)
     if given is MISSING and isinstance(d.get("value"), dict) and any(n in d["value"] for n in (*NAMES, "Op")):
@@ -313,7 +316,7 @@ def _asked(d: dict[str, Any]) -> tuple[Any, Any, Any]:
 # ── operations with two times ──
 
 
-def _complete(out: History, lines: list[Line], names: tuple[str, str, str], clock: Clock) -> History:
+def _read_complete(out: History, lines: list[Line], names: tuple[str, str, str], clock: Clock) -> History:
     call, back, length = names
     spans: list[Span] = []
     for line in lines:
@@ -344,16 +347,17 @@ class Span:
     begin: int
     end: int | None = None
 
-    def answered(self, d: dict[str, Any], line: Line, became: str, end: int | None) -> None:
+    def answered(self, d: dict[str, Any], line: Line, status: str, end: int | None) -> None:
         o = self.operation
-        o.failed = became == "fail"
+        o.failed = status == "fail"
         o.done, o.answer, o.changed = line, _answer(d), first(d, CHANGED, MISSING)
         o.explicit = any(x in d for x in ANSWERS)
-        self.end = end if became == "ok" and not _is_unknown(d) else None
+        self.end = end if status == "ok" and not _is_unknown(d) else None
 
 
 def _ranked(out: History, spans: list[Span], margin: int) -> History:
-    """Ranks operations by their times.  `margin`: widens the interval of each operation at both ends."""
+    """Fills the history with the operations that did not fail, their times replaced by ranks.  `margin`: the nanoseconds by
+    which the interval of each operation is widened at both ends."""
     out.failed = sum(s.operation.failed for s in spans)
     spans = [s for s in spans if not s.operation.failed]
     times = sorted({s.begin - margin for s in spans} | {s.end + margin for s in spans if s.end is not None})

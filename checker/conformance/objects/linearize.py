@@ -22,8 +22,9 @@ from spectrace.checker.conformance.objects.histories import Operation
 
 @dataclass(slots=True)
 class Level:
-    """The operations that are open when one of them is answered.  `pending`: (bit, class, number, read-only); `unanswered`: how
-    many operations that never get an answer have been called so far."""
+    """The moment of one answer.  `number`, `bit`: the index of the answered operation, and its bit in the bit sets.  `pending`:
+    (bit, class, index, is read-only) of each open operation that gets an answer, now or later.  `unanswered`: how many
+    operations that never get an answer have been called so far, without the read-only ones."""
 
     number: int
     bit: int
@@ -35,8 +36,8 @@ class Level:
 
 @dataclass(slots=True)
 class Link:
-    """A node of a linked list: an operation that took effect, and the state after it.  `open`: the level.  `early`: its
-    linearization point is earlier, at a place where it was unobservable."""
+    """A node of a linked list: the operation with the index `number` took effect at the level `open` and led to `state`.
+    `early`: its linearization point is earlier, at a place where it was unobservable."""
 
     before: Link | None
     number: int
@@ -48,8 +49,8 @@ class Link:
 
 @dataclass(slots=True)
 class Found:
-    """verdict: accept, reject, inconclusive.  `level`: the furthest that was reached; `ends`: (state, operations that took
-    effect) there."""
+    """The result of a search.  `verdict`: accept, reject or inconclusive.  `level`: the furthest that was reached.  `ends`:
+    (state, operations that took effect) of the configurations there.  `seen[level]`: the visited configurations."""
 
     verdict: str
     configurations: int
@@ -91,8 +92,8 @@ class LookAhead(Protocol):
         self, classes: Sequence[int], since: Sequence[int], answered: Sequence[int | None], first: Sequence[int]
     ) -> Callable[[int, int], int] | None:
         """A function that gives the first level at which one state may follow another: a state must last until all operations
-        that read it have been called.  `since`, `answered`: the levels at which the operations in `classes` were called and
-        answered.  None: no restriction."""
+        that read it have been called.  None if there is no such restriction.  `since`, `answered`: the levels at which the
+        operations in `classes` were called and answered.  `first`: the initial states."""
 
 
 class SuccessorRule:
@@ -119,12 +120,12 @@ class Part:
         self.unanswered: list[int] = []
         self.since: dict[int, int] = {}  # operation → the first level at which it is open
         self.levels = self._levels()
-        self.equal: dict[int, int] = {}  # class → bits of its unanswered operations
+        self.unanswered_of_class: dict[int, int] = {}  # class → bits of its unanswered operations
         for n, i in enumerate(self.unanswered):
-            self.equal[self.classes[i]] = self.equal.get(self.classes[i], 0) | 1 << n
-        self.state_is_read = any(not obj.hides(c, c) for c in self.equal)  # by an unanswered operation
+            self.unanswered_of_class[self.classes[i]] = self.unanswered_of_class.get(self.classes[i], 0) | 1 << n
+        self.state_is_read = any(not obj.hides(c, c) for c in self.unanswered_of_class)  # by some unanswered operation
         self.answered = {at.number: level for level, at in enumerate(self.levels)}
-        self.leads: dict[tuple[int, int], list[tuple[int, list[int]]]] = {}
+        self.effects: dict[tuple[int, int], list[tuple[int, list[int]]]] = {}
 
     def _levels(self) -> list[Level]:
         """One level for each answer, in order."""
@@ -133,13 +134,13 @@ class Part:
         open_: dict[int, tuple[int, int, int, bool]] = {}
         bits, out = list[int](), list[Level]()
         for _, i, begins in sorted(events):
-            pure = self.object.reads_only(self.classes[i])
+            read_only = self.object.reads_only(self.classes[i])
             self.since.setdefault(i, len(out))
             if begins and not self.operations[i].known:
-                self.unanswered += [] if pure else [i]
+                self.unanswered += [] if read_only else [i]
             elif begins:
                 bit = bits.pop() if bits else 1 << len(open_)
-                open_[i] = bit, self.classes[i], i, pure
+                open_[i] = bit, self.classes[i], i, read_only
             else:
                 pending = sorted(open_.values(), key=lambda x: self.operations[x[2]].ret)
                 bit = open_.pop(i)[0]
@@ -176,7 +177,7 @@ class Part:
         return self._search(rows, limit, until, rule=rule)
 
     def _rule(self, until: int, without: int = -1) -> SuccessorRule | None:
-        """The rule for the operations that are answered before a level."""
+        """The rule that follows from the answers before the level `until`.  `without`: the index of an operation to leave out."""
         if not isinstance(self.object, LookAhead):
             return None
         every = [i for i in range(len(self.operations)) if i != without]
@@ -186,7 +187,8 @@ class Part:
         return SuccessorRule(earliest) if earliest else None
 
     def without(self, found: Found, number: int, start: int, until: int) -> bool:
-        """Can the search get from level `start` to level `until` if the operation `number` is left out?"""
+        """Can the search get from the configurations that `found` has at level `start` to level `until`, if the operation
+        `number` is left out?"""
         out = _bit(self.levels[start], number)
         seen = ((s, p, *t) for (s, p), every in found.seen[start].items() for t in every)
         rows: list[Row] = [(start, (live, free & ~out, u), s, None, p, False) for s, p, live, free, u in seen if not live & out]
@@ -250,8 +252,8 @@ class Part:
             return answered
         free &= ~at.bit  # from here on it needs an explicit linearization point
         out: list[Row] = [(level, (live, free, used), state, link, before, True)] if at.unanswered else []
-        for bit, c, i, pure in reversed(at.pending):
-            if not pure and not live & bit and i != without:
+        for bit, c, i, read_only in reversed(at.pending):
+            if not read_only and not live & bit and i != without:
                 taken = live | bit, (free | self._unobservable(at, c)) & ~(live | bit), used
                 for s in self._after(state, c, before):
                     if s != state and (rule is None or rule.allows(level, state, s)):
@@ -266,7 +268,7 @@ class Part:
         out: list[Row] = []
         unused = (1 << at.unanswered) - 1 & ~used
         state_is_read = self.state_is_read or any(
-            not pure and not live & bit and not self.object.hides(c, c) for bit, c, _, pure in at.pending
+            not read_only and not live & bit and not self.object.hides(c, c) for bit, c, _, read_only in at.pending
         )
         for equal, leads in self._unanswered_effects(state, before):
             if mine := equal & unused:
@@ -278,10 +280,10 @@ class Part:
                 out += [(level, (live, done, used | first), s, Link(link, i, s, length, level), state, False) for s in needed]
         return out
 
-    def order(self, way: list[Link]) -> list[Link]:
+    def order(self, links: list[Link]) -> list[Link]:
         """The operations from `steps`, with those that took effect unobserved moved to a place where they fit."""
         out: list[Link] = []
-        for x in way:
+        for x in links:
             if x.early:
                 out.insert(*self._earlier(out, x))
             else:
@@ -289,7 +291,7 @@ class Part:
         return out
 
     def _earlier(self, out: list[Link], x: Link) -> tuple[int, Link]:
-        """The last place where an unobserved operation fits."""
+        """The last index in `out` at which the unobserved operation x fits, and x with the state after it there."""
         c = self.classes[x.number]
         for j in range(len(out), -1, -1):
             if self.since[x.number] > (out[j].open if j < len(out) else x.open):
@@ -304,10 +306,12 @@ class Part:
 
     def _unanswered_effects(self, state: int, before: int) -> list[tuple[int, list[int]]]:
         """The effects of unanswered operations in a state: the bits of each class, and the states it leads to."""
-        found = self.leads.get((state, before))
+        found = self.effects.get((state, before))
         if found is None:
-            every = ((equal, [s for s in self._after(state, c, before) if s != state]) for c, equal in self.equal.items())
-            found = self.leads[state, before] = [(equal, states) for equal, states in every if states]
+            every = (
+                (equal, [s for s in self._after(state, c, before) if s != state]) for c, equal in self.unanswered_of_class.items()
+            )
+            found = self.effects[state, before] = [(equal, states) for equal, states in every if states]
         return found
 
     def _after(self, state: int, c: int, before: int) -> Sequence[int]:

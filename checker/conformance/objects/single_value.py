@@ -26,8 +26,9 @@ Call = tuple[Transition, dict[str, Value]]  # the action of an operation, and th
 
 @dataclass
 class SingleValue:
-    """The variable that holds the value.  `constants`: values in the spec itself; `sets`: action → parameters that become the
-    value or a part of it; `reads`: actions that only return the value."""
+    """The variable that holds the value.  `text`: it is a sequence that can grow.  `constants`: the values that the spec itself
+    assigns to it or compares it with.  `sets`: action → its parameters that become the value or a part of it.  `reads`: the
+    actions that only return the value."""
 
     name: str
     text: bool
@@ -37,7 +38,7 @@ class SingleValue:
 
     @staticmethod
     def of(instance: Instance, shown: list[str], longest: int) -> SingleValue | None:
-        """None if the object is not of this kind.  `longest`: an upper bound for the length of the value."""
+        """None if the object is not of this kind.  `shown`: its variables.  `longest`: a bound on the length of the value."""
         if len(shown) != 1:
             return None
         t = instance.vars[shown[0]].type
@@ -110,7 +111,8 @@ def _is_length(e: ir.Expr) -> bool:
 
 
 class NamedValues:
-    """The values that operations name, and all prefixes of named texts."""
+    """The values that the spec or the operations name, and all prefixes of named texts.  The values of the actions in
+    `overwriting` do not count, since these compare nothing."""
 
     def __init__(self, held: SingleValue, calls: Iterable[Call], overwriting: set[str]) -> None:
         found = {v for a, known in calls if a.name not in overwriting for v in known.values()} | held.constants

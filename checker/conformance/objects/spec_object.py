@@ -36,7 +36,7 @@ from spectrace.checker.engines.python.compiled import Compiled
 from spectrace.checker.report.trace import Plain
 from spectrace.checker.settings import Mistake, nearest
 
-SYNONYMS = (  # synonyms for operations; the first of each row is an action of a shipped object
+SYNONYMS = (  # the first name of each row is an action of a shipped object
     ("read", "get", "r", "fetch", "load", "members", "smembers"),
     ("write", "put", "set", "w", "store", "save"),
     ("cas", "compareandset", "compareandswap"),
@@ -69,7 +69,7 @@ class SpecObject:
         if not model.actions or any(a.process for a in model.actions):
             hint = "its operations are global actions; `register` is one, see `spectrace docs linearizable`"
             raise Mistake(f"{model.name} is no sequential object", hint)
-        self.ids: dict[str, int] = {}
+        self.ids: dict[str, int] = {}  # a value of the history, as `named` writes it → the index of its identity
         self.written_texts = {x for x in (*(o.given for o in operations), *initial) if isinstance(x, str) and x}
         self._pattern = self._splitter(model)
         uses = any(base_name(n) == "process" for a in model.actions for n, _ in a.params)
@@ -78,18 +78,18 @@ class SpecObject:
                 self._collect(x)
         for x in initial:
             self._collect(x)
-        self.instance = self._bound(instance)
+        self.instance = self._bind_instance(instance)
         self.compiled = Compiled(replace(self.instance, properties=(), bound=None))
         self.actions = {_key(a.name): a for a in self.instance.actions}
         self.plain, self.decoder = Plain(self.instance), Decoder(self.instance, {})
         self.shown = [n for n, v in self.instance.vars.items() if not v.ghost and not v.hidden]
         self.texts = False  # the history writes sequences as texts
         self.overwriting: dict[str, bool] = {}
-        self.numbers: dict[Any, int] = {}
+        self.numbers: dict[Any, int] = {}  # the values of the variables → the number of the state
         self.states: list[State] = []
         self.classes: dict[Any, int] = {}
         self.calls: list[tuple[Transition, dict[str, Value]]] = []
-        self.known: list[dict[int, tuple[int, ...]]] = []
+        self.known: list[dict[int, tuple[int, ...]]] = []  # known[class][state]: the states after the operation
         self.named: NamedValues | None = None
         self.other = -1  # the state for all values that no operation names
         self.is_queue = False  # first in, first out: see `Queue`
@@ -111,7 +111,7 @@ class SpecObject:
             return re.compile(".", re.DOTALL)
         return re.compile("|".join(map(re.escape, every)) or r"\b\B")
 
-    def _bound(self, name: str | None) -> Instance:
+    def _bind_instance(self, name: str | None) -> Instance:
         m = self.model
         if name is not None and name not in m.instances:
             raise Mistake(f"{m.name} has no instance `{name}`", nearest(name, m.instances))
@@ -146,8 +146,8 @@ class SpecObject:
         if result is not None and o.known:
             answer = self._answered(o, bool(wanted), result)
             if answer is MISSING and not o.explicit and not wanted and self.changes_nothing(action):
-                told = ", ".join(f"`{k}`" for k in (o.done or o.at).data)
-                hint = f"`result`, `value` or `output` would; there are {told}"
+                fields = ", ".join(f"`{k}`" for k in (o.done or o.at).data)
+                hint = f"`result`, `value` or `output` would; there are {fields}"
                 raise Mistake(f"{(o.done or o.at).place}: no field says what `{o.f}` was answered", hint)
             if answer is not MISSING:
                 known["result"] = self._read(o, result, answer)
@@ -183,9 +183,11 @@ class SpecObject:
         if given is MISSING:  # parameters may be fields of the line
             given = {n: o.at.data[n] for n, _ in wanted if n in o.at.data}
             if len(given) < len(wanted):
-                told = ", ".join(f"`{k}`" for k in o.at.data)
+                fields = ", ".join(f"`{k}`" for k in o.at.data)
                 asks = ", ".join(n for n, _ in wanted)
-                raise Mistake(f"{o.at.place}: no field says what `{o.f}` asks for ({asks})", f"{ARGUMENT_HINT}; there are {told}")
+                raise Mistake(
+                    f"{o.at.place}: no field says what `{o.f}` asks for ({asks})", f"{ARGUMENT_HINT}; there are {fields}"
+                )
         if len(wanted) == 1 and not (isinstance(given, dict) and wanted[0][0] in given):
             return {wanted[0][0]: self._read(o, wanted[0][1], given)}
         if isinstance(given, dict):
@@ -271,9 +273,9 @@ class SpecObject:
         """Does an action set every variable and read none?"""
         if (known := self.overwriting.get(action.name)) is None:
             sets = {s.var for s in action.body if isinstance(s, Assign) and not s.path}
-            looks = any(True for e in expressions(action.body) for _ in reads_at(self.instance, e, frozenset()))
+            reads_state = any(True for e in expressions(action.body) for _ in reads_at(self.instance, e, frozenset()))
             plain = not any(isinstance(s, Require | Choose) for s in action.body)
-            known = self.overwriting[action.name] = plain and not looks and sets >= set(self.shown)
+            known = self.overwriting[action.name] = plain and not reads_state and sets >= set(self.shown)
         return known
 
     # ── states ──
@@ -303,7 +305,7 @@ class SpecObject:
 
     def _holding(self, t: Type, x: Any) -> list[int]:
         with suppress(Unreadable, LookupError):
-            return [self._next({**self.states[self.initial[0]], self.shown[0]: self._value(t, x)})]
+            return [self._number_or_other({**self.states[self.initial[0]], self.shown[0]: self._value(t, x)})]
         return []
 
     def _number(self, s: State) -> int:
@@ -313,8 +315,8 @@ class SpecObject:
             self.states.append(s)
         return self.numbers[key]
 
-    def _next(self, s: State) -> int:
-        """The number of the state after an operation."""
+    def _number_or_other(self, s: State) -> int:
+        """The number of a state; `other` for all states whose value no operation names."""
         if self.single_value is None or self.named is None or s[self.single_value.name] in self.named:
             return self._number(s)
         if self.other < 0:
@@ -362,7 +364,7 @@ class SpecObject:
                 assert isinstance(out.fault, Fault)
                 what = f"{self.model.name}: `{action.name}` in {self.state(s)}: {fault_text(self.instance, out.fault)}"
                 raise Mistake(what, None if lacks_room(out.fault) else "an object answers every call")
-            yield self._next(out.state)
+            yield self._number_or_other(out.state)
 
     def look_at(self, c: int) -> None:
         """Does nothing, as states are shown whole."""
@@ -425,5 +427,5 @@ def meant(f: str) -> list[str]:
 
 
 def has_operation(model: Model, f: str) -> bool:
-    """Does an object have an operation of this name?"""
+    """Does an object have an operation of this name, or of a synonym?"""
     return not {_key(a.name) for a in model.actions}.isdisjoint(meant(f))

@@ -39,23 +39,24 @@ class Call:
 
 
 class Store:
-    """The store for the keys and values of some operations.  Raises Mistake."""
+    """The store for the keys and values of some operations.  `initial`: the initial value of all keys.  `keys`: (key, value) for
+    those that begin with another one.  Raises Mistake."""
 
     name = NAME
 
     def __init__(self, operations: list[Operation], initial: Any = MISSING, keys: tuple[tuple[Any, Any], ...] = ()) -> None:
         self.lists = any(k == "append" for o in operations for k in _kinds(o))
         self.values: dict[Any, int] = {None: NIL}
-        self.shown: list[Any] = [None]  # a value, or (the list before, the new item)
+        self.shown: list[Any] = [None]  # by number: a value, or for a list (the list before, the new item)
         self.keys: dict[str, int] = {}
         self.classes: dict[Call, int] = {}
         self.calls: list[Call] = []
         self.known: list[dict[int, tuple[int, ...]]] = []
         self.shown_keys: list[int] = []
-        self.asked = {id(o): self._call(o) for o in operations}
+        self.call_of = {id(o): self._call(o) for o in operations}
         self.read, self.items = set[tuple[int, int]](), set[tuple[int, int]]()
         self.keys_of_failed_conditions: set[int] = set()
-        steps = [step for c in self.asked.values() for step in c.txn.steps]
+        steps = [step for c in self.call_of.values() for step in c.txn.steps]
         self.appended_keys = {k for kind_, k, _ in steps if kind_ == "append"}
         self.written = {(k, v) for kind_, k, v in steps if kind_ == "w"}
         first = {k: self._value(None if initial is MISSING else initial) for k in self.keys.values()}
@@ -63,12 +64,12 @@ class Store:
         self.written |= set(first.items())
         self.needed = self._needed(operations)
         self.required_prefixes = self._longest_lists()
-        self.numbers = {id(o): self._class(self._simplified(o)) for o in operations}
-        self.parts: dict[tuple[int, ...], int] = {}
-        self.rows: list[tuple[int, ...]] = []
-        empty, self.depth = self._part((NIL,) * CHILDREN), 0
+        self.class_of = {id(o): self._class(self._simplified(o)) for o in operations}
+        self.node_numbers: dict[tuple[int, ...], int] = {}
+        self.nodes: list[tuple[int, ...]] = []
+        empty, self.depth = self._node((NIL,) * CHILDREN), 0
         while CHILDREN << BITS * self.depth < len(self.keys):
-            empty, self.depth = self._part((empty,) * CHILDREN), self.depth + 1
+            empty, self.depth = self._node((empty,) * CHILDREN), self.depth + 1
         for k, v in first.items():
             empty = self._put(empty, k, v, self.depth)
         self.initial = [empty]
@@ -83,14 +84,14 @@ class Store:
         """The answered operations and, transitively, those whose writes a needed operation read or expected, or that may have
         made its condition fail."""
         needed, left = set[int](), operations
-        while more := [o for o in left if o.known or self._noticed(self.asked[id(o)])]:
+        while more := [o for o in left if o.known or self._may_be_observed(self.call_of[id(o)])]:
             needed |= set(map(id, more))
             left = [o for o in left if id(o) not in needed]
             for o in more:
-                self._observe(self.asked[id(o)])
+                self._observe(self.call_of[id(o)])
         return needed
 
-    def _noticed(self, c: Call) -> bool:
+    def _may_be_observed(self, c: Call) -> bool:
         seen = {"w": self.read, "append": self.items, "r": set[tuple[int, int]]()}
         return self._possible(c) and any(
             (k, v) in seen[kind_] or (kind_ != "r" and k in self.keys_of_failed_conditions) for kind_, k, v in c.txn.steps
@@ -112,24 +113,24 @@ class Store:
                     self.items.add((key, x[1]))
 
     def _longest_lists(self) -> dict[int, tuple[set[int], int]]:
-        """For keys that are only appended to: the longest list that was read, and all its prefixes.  The value of the key must
-        pass through these."""
-        mixed = {k for c in self.asked.values() for kind_, k, _ in c.txn.steps if kind_ == "w"}
+        """For each key that is only appended to: all prefixes of the longest list that was read, and that list.  The value of the
+        key must pass through these prefixes."""
+        mixed = {k for c in self.call_of.values() for kind_, k, _ in c.txn.steps if kind_ == "w"}
         met, longest = set[tuple[int, int]](), dict[int, list[int]]()
-        for c in self.asked.values():
+        for c in self.call_of.values():
             for (_, key, _), v in zip(c.txn.steps, c.found, strict=True):
                 if v is not None and key not in mixed and (key, v) not in met:
-                    way = [v]
-                    while isinstance(x := self.shown[way[-1]], tuple):
-                        way.append(x[0])
-                    met |= {(key, w) for w in way}
-                    longest[key] = max(way, longest.get(key, []), key=len)
-        return {k: (set(way), way[0]) for k, way in longest.items()}
+                    prefixes = [v]
+                    while isinstance(x := self.shown[prefixes[-1]], tuple):
+                        prefixes.append(x[0])
+                    met |= {(key, w) for w in prefixes}
+                    longest[key] = max(prefixes, longest.get(key, []), key=len)
+        return {k: (set(prefixes), prefixes[0]) for k, prefixes in longest.items()}
 
     def _simplified(self, o: Operation) -> Call:
         """The Call for an operation.  If it is unanswered, all written values that nobody observed are replaced by one value, so
         that there are fewer distinct operations and states."""
-        call = self.asked[id(o)]
+        call = self.call_of[id(o)]
         if o.known:
             return call
         unobserved = self._number(UNOBSERVED, msgspec.Raw(b"?"))
@@ -141,14 +142,14 @@ class Store:
 
     def operation(self, o: Operation) -> int:
         """The class of an operation."""
-        return self.numbers[id(o)]
+        return self.class_of[id(o)]
 
     def reads_only(self, c: int) -> bool:
         return self.calls[c].txn.reads_only
 
     def touched(self, o: Operation) -> list[int]:
         """The keys of an operation, as numbers."""
-        return list(dict.fromkeys(self.calls[self.numbers[id(o)]].txn.keys))
+        return list(dict.fromkeys(self.calls[self.class_of[id(o)]].txn.keys))
 
     def key_values(self, operations: list[Operation]) -> list[Any]:
         """The keys of some operations, as the history writes them."""
@@ -157,7 +158,7 @@ class Store:
         return [msgspec.json.decode(names[k]) for k in found]
 
     def names(self, operations: list[Operation]) -> str:
-        """These keys as text."""
+        """The keys of some operations, as text."""
         return _text(self.key_values(operations))
 
     def _class(self, c: Call) -> int:
@@ -168,7 +169,7 @@ class Store:
         return self.classes[c]
 
     def _call(self, o: Operation) -> Call:
-        t = _asked(o)
+        t = _transaction_of(o)
         if t is None:
             raise Mistake(f"{o.at.place}: `{o.f}` of {_text(o.given)} is no transaction", FORMS_HINT)
         done, found = self._answered(o, t)
@@ -240,8 +241,8 @@ class Store:
             nonlocal contradicts
             before = read(key)
             after = new[key] = self._appended(before, item)
-            way, last = self.required_prefixes.get(key, ((), NIL))
-            contradicts |= before in way and before != last and after not in way
+            prefixes, last = self.required_prefixes.get(key, ((), NIL))
+            contradicts |= before in prefixes and before != last and after not in prefixes
 
         found = c.txn.run(read, new.__setitem__, append)
         if found is None:
@@ -255,19 +256,19 @@ class Store:
     def value_of(self, s: int, key: int) -> int:
         """The value of a key in a state."""
         for level in range(self.depth, -1, -1):
-            s = self.rows[s][key >> BITS * level & CHILDREN - 1]
+            s = self.nodes[s][key >> BITS * level & CHILDREN - 1]
         return s
 
     def _put(self, s: int, key: int, v: int, level: int) -> int:
-        row, i = self.rows[s], key >> BITS * level & CHILDREN - 1
+        row, i = self.nodes[s], key >> BITS * level & CHILDREN - 1
         child = self._put(row[i], key, v, level - 1) if level else v
-        return s if child == row[i] else self._part((*row[:i], child, *row[i + 1 :]))
+        return s if child == row[i] else self._node((*row[:i], child, *row[i + 1 :]))
 
-    def _part(self, row: tuple[int, ...]) -> int:
-        if row not in self.parts:
-            self.parts[row] = len(self.rows)
-            self.rows.append(row)
-        return self.parts[row]
+    def _node(self, row: tuple[int, ...]) -> int:
+        if row not in self.node_numbers:
+            self.node_numbers[row] = len(self.nodes)
+            self.nodes.append(row)
+        return self.node_numbers[row]
 
     # ── messages ──
 
@@ -281,7 +282,7 @@ class Store:
 
     def call(self, o: Operation, c: int) -> str:
         """An operation with its arguments and answer, for messages."""
-        call, names = self.asked[id(o)], list(self.keys)
+        call, names = self.call_of[id(o)], list(self.keys)
         parts = [f"if {names[k]} = {self._value_text(v)}" for k, v in call.txn.expects]
         for (k, key, v), x in zip(call.txn.steps, call.found, strict=True):
             value = self._value_text(v) if k != "r" else "?" if x is None else self._value_text(x)
@@ -319,11 +320,11 @@ def components(store: Store, operations: list[Operation]) -> list[list[Operation
 
 
 def _kinds(o: Operation) -> list[str]:
-    found = _asked(o)
+    found = _transaction_of(o)
     return [k for k, _, _ in found.steps] if found else []
 
 
-def _asked(o: Operation) -> Txn | None:
+def _transaction_of(o: Operation) -> Txn | None:
     match kind(o.f):
         case "txn":
             return micro(o.given) or transaction("txn", o.given)

@@ -89,8 +89,8 @@ class LineChecks:
             or not self.earlier.take(mid, source, not self.redelivers)
         ):
             return None
-        told = {n: k for n, k in clock.items() if n != node.name} if isinstance(clock, dict) else {}
-        return SentMessage(source, node.name, *self._content(d), told)
+        of_others = {n: k for n, k in clock.items() if n != node.name} if isinstance(clock, dict) else {}
+        return SentMessage(source, node.name, *self._content(d), of_others)
 
     def _received(self, d: Any, node: Node, clock: Any) -> SentMessage | None:
         """The message that a line says was received.  Raises Rejected if that is wrong."""
@@ -107,12 +107,12 @@ class LineChecks:
             raise Rejected("message", f"{d['id']} is {sent} where it was sent, but {got} here")
         if not self.redelivers:
             if self.instance.network == "fifo":
-                way = self.channels[m.source, m.target]
-                while self.earlier and way[0] != d["id"] and way[0] in self.earlier.handled:
-                    self.sent.remove(way.pop(0))
-                if way[0] != d["id"]:
-                    raise Rejected("order", f"{way[0]} from {m.source} comes first")
-                way.pop(0)
+                channel = self.channels[m.source, m.target]
+                while self.earlier and channel[0] != d["id"] and channel[0] in self.earlier.handled:
+                    self.sent.remove(channel.pop(0))
+                if channel[0] != d["id"]:
+                    raise Rejected("order", f"{channel[0]} from {m.source} comes first")
+                channel.pop(0)
             self.sent.remove(d["id"])
         return m
 
@@ -145,14 +145,15 @@ class LineChecks:
         """Checks that the line has exactly the messages that the spec sends."""
         items = [x for x in given if isinstance(x, dict)] if isinstance(given, list) else []
         clock = self.sent.pack(d.get("clock")) if items else b""
-        all_, told = [w for m in messages for w in self._copies(m)], [(str(x.get("to")), *self._content(x)) for x in items]
-        if told != all_ and (have := Counter(told)) != (wanted := Counter(all_)):
+        expected, logged = [w for m in messages for w in self._copies(m)], [(str(x.get("to")), *self._content(x)) for x in items]
+        if logged != expected and (have := Counter(logged)) != (wanted := Counter(expected)):
             more = [f"the log has {self._shown_copy(w)}, which the spec does not send here" for w in have - wanted]
             less = [f"the spec sends {self._shown_copy(w)}, which the log does not have" for w in wanted - have]
             raise Rejected("message", *more, *less)
-        if told != all_:
-            all_ = list(map({w: w for w in all_}.__getitem__, told))  # keep the spec's values, which share memory with its state
-        for x, (target, message, payload) in zip(items, all_, strict=True):
+        if logged != expected:
+            # Keep the spec's values, which share memory with its state.
+            expected = list(map({w: w for w in expected}.__getitem__, logged))
+        for x, (target, message, payload) in zip(items, expected, strict=True):
             self._check_id(x.get("id"), node)
             self.sent.add(x["id"], target, message, payload, clock)
             if self.instance.network == "fifo":
@@ -203,8 +204,8 @@ class LineChecks:
                 not self._agrees_with_new_items(v, state[v], before, now[v])
                 and (got := self._variable(v, state[v], before)) != now[v]
             ):
-                want, told = self._shown_value(v, now[v]), self._shown_value(v, got)
-                raise Rejected("state", f"`{v}` is {want} after the step in the spec, but {told} in the log")
+                want, logged = self._shown_value(v, now[v]), self._shown_value(v, got)
+                raise Rejected("state", f"`{v}` is {want} after the step in the spec, but {logged} in the log")
         self.clients.advance(node.process, now)
         durable = sorted(v for v in changed if self.instance.vars[v].durable)
         if d.get("persisted") != durable:
@@ -216,7 +217,7 @@ class LineChecks:
         return text if len(text) < 400 else text[:200] + " … " + text[-190:]
 
     def _agrees_with_new_items(self, name: str, j: Any, before: dict[str, Value], now: Value) -> bool:
-        """Is a sequence given by its new items, and do they agree?  Then the whole sequence need not be built."""
+        """Does the line give a sequence by its new items, and do these agree with `now`?  Then it need not be built in full."""
         match j:
             case {"keep": int(keep), "add": list(add)} if isinstance(now, tuple) and len(now) == keep + len(add) and len(j) == 2:
                 old, t = before.get(name), self.plain_reader.type(name)
@@ -248,7 +249,8 @@ class LineChecks:
         return old.among(new)
 
     def _check_clock(self, d: dict[str, Any], node: Node, received: SentMessage | None, starts: bool) -> None:
-        """Checks that the vector clock merges that of the received message and advances by one."""
+        """Checks that the vector clock merges that of the received message and advances by one.  If the node `starts`, its own
+        entry only has to grow."""
         clock, before = d.get("clock"), node.clock
         if not isinstance(clock, dict) or type(clock.get(node.name)) is not int:
             raise Rejected("order", f"the vector clock has nothing for {node.name} itself")

@@ -40,12 +40,12 @@ class Entries:
     part: int | None
 
     def __call__(self, state: dict[str, Value], after: int) -> list[Value]:
-        """The commands after the first `after`."""
+        """The commands of the executed entries, without the first `after` entries."""
         found = state[self.log][after : self.count(state)]
         return list(found) if self.part is None else [e.values[self.part] for e in found]
 
     def count(self, state: dict[str, Value]) -> int:
-        """The number of commands in the variables of one node."""
+        """The number of entries that a node has executed, given its variables."""
         return len(state[self.log]) if self.until is None else state[self.until]
 
 
@@ -64,7 +64,8 @@ def command(v: Value) -> list[Any] | None:
 
 @dataclass
 class Requests:
-    """The requests of one client (at one node, if the record names it): number → (operation, arguments)."""
+    """The requests of one client (at one node, if the record names it).  `requests`: number → (operation, arguments).  `last`:
+    the number of the latest one.  `open`: that one is not answered yet."""
 
     requests: dict[int, tuple[Any, Any]] = field(default_factory=dict)
     last: int = 0
@@ -97,9 +98,9 @@ class Clients:
                 self.process, self.param, self.entries = p, a, Entries(log, until, part)
                 max_sessions = service.get("sessions")
                 self.max_sessions = max_sessions if type(max_sessions) is int else None
-        self.asked: dict[tuple[Any, Any], Requests] = {}  # (node, client) or (client, None)
-        self.executed = 0
-        self.pairs: dict[Any, Any] = {}
+        self.asked: dict[tuple[Any, Any], Requests] = {}  # by (node, client), or (client, None) if no node is named
+        self.executed = 0  # entries that were replayed, including those without a command
+        self.pairs: dict[Any, Any] = {}  # the store: key → value
         # Client → number of its last command, and the position of that among all commands
         self.sessions: dict[Any, tuple[int, int]] = {}
         self.commands = self.floor = 0
@@ -151,7 +152,7 @@ class Clients:
                               f"and not {_json(d.get('result'))}")  # fmt: skip
 
     def _who(self, d: dict[str, Any]) -> tuple[Any, Any]:
-        """The node and client of a line.  Raises Unexplained."""
+        """(node, client) of a line, or (client, None) if its field `node` names the client.  Raises Unexplained."""
         if type(d["number"]) is not int or not isinstance(d.get("node"), str) or not isinstance(d.get("client"), str | None):
             raise Unexplained("the client or the number of its request is missing")
         return d["node"], d.get("client")
@@ -163,7 +164,7 @@ class Clients:
     # ── nodes ──
 
     def check_command(self, node: str, client: Any, number: Any, value: Value) -> None:
-        """A node takes this command as a request of a client.  Raises Unexplained."""
+        """Checks that `value`, the command that a node takes, is the client's request of this number.  Raises Unexplained."""
         every = [self.asked.get(who) for who in ((node, client), (client, None))] if isinstance(client, str) else []
         what = next((a.requests[number] for a in every if a and type(number) is int and number in a.requests), None)
         known = [n for a in every if a for n in a.requests]
@@ -175,8 +176,8 @@ class Clients:
             return
         found = command(value)
         if found is None or repr(found) != repr([client, number, *what]):
-            told = _json(found[2:]) if found and found[:2] == [client, number] else _json(found) if found else "no command"
-            raise Unexplained(f"{client}'s number {number} is {_json(what)} where it was asked, and {told} where it was taken")
+            taken = _json(found[2:]) if found and found[:2] == [client, number] else _json(found) if found else "no command"
+            raise Unexplained(f"{client}'s number {number} is {_json(what)} where it was asked, and {taken} where it was taken")
 
     def advance(self, process: str, state: dict[str, Value]) -> None:
         """Replays the commands that a node is the first to execute, given its variables after a step."""

@@ -15,7 +15,7 @@ RECORDER_START = b'{"n":1,"at":'  # the beginning of a recorder's first line
 
 
 def last_object(raw: bytes) -> dict[str, Any] | None:
-    """The object in a line, or after a truncated one on the same line; None if there is none."""
+    """The JSON object in a line; if the line begins with a truncated object, the one after that.  None if there is none."""
     for text in (raw, raw[at:] if (at := raw.rfind(RECORDER_START)) > 0 else b""):
         try:
             found = msgspec.json.decode(text)

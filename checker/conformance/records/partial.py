@@ -17,7 +17,7 @@ from spectrace.checker.core.traversal import parts, reads
 
 
 def without_the_past(instance: Instance) -> tuple[Instance, list[str]]:
-    """The instance without ghosts, and the properties that cannot be checked."""
+    """The instance without assignments to ghosts and without the properties that cannot be checked; and the names of these."""
     unknown = {v.name for v in instance.vars.values() if v.ghost} | {IN_FLIGHT}
     actions = tuple(replace(a, body=tuple(_without(a.body, unknown))) for a in instance.actions)
     known = tuple(p for p in instance.properties if unknown.isdisjoint(reads(p.expr)) and not _reads_messages(p.expr))
@@ -29,7 +29,7 @@ def without_the_past(instance: Instance) -> tuple[Instance, list[str]]:
 
 
 def _without(body: Iterable[Stmt], unknown: set[str]) -> Iterator[Stmt]:
-    """The statements without those that write unknown variables, or only serve to do so."""
+    """The statements without assignments to `unknown` variables, `let`s that read them, and blocks that become empty."""
     for s in body:
         match s:
             case Assign(var=name) if name in unknown:
@@ -58,16 +58,17 @@ class EarlierMessages:
 
     # Node → start and number of its last message before its record
     begins: dict[str, tuple[int, int]] = field(default_factory=dict)
-    # The same for nodes whose record has not begun: the last one received
+    # Node whose record has not begun yet → start and number of the latest message that was received from it
     latest: dict[str, tuple[int, int]] = field(default_factory=dict)
     received: set[str] = field(default_factory=set)
-    handled: set[str] = field(default_factory=set)  # ids that may have been received before the record of the receiver
+    handled: set[str] = field(default_factory=set)  # ids that may have been received before their receiver's record begins
 
     def copy(self) -> EarlierMessages:
         return EarlierMessages(dict(self.begins), dict(self.latest), set(self.received), set(self.handled))
 
     def take(self, mid: str, source: str, once: bool) -> bool:
-        """Accepts a message from before the record of its sender.  `once`: no message is received twice."""
+        """Notes that a message was received.  False if it cannot have been sent before its sender's record begins, or if it was
+        received before and may be received only `once`."""
         node, _, rest = mid.rpartition(".")
         node, _, start = node.rpartition(".")
         if node != source or not (start.isdecimal() and rest.isdecimal()) or len(mid) > 200 or (once and mid in self.received):
@@ -83,7 +84,7 @@ class EarlierMessages:
         return True
 
     def begin(self, node: str, last: tuple[int, int]) -> bool:
-        """The record of a node begins after this message.  False if a later message of the node was received before."""
+        """Notes that a node's record begins after its message `last`.  False if a later message of it was received already."""
         self.begins[node] = last
         return self.latest.pop(node, last) <= last
 

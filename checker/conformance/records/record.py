@@ -38,7 +38,8 @@ def first_line(lines: Iterable[Line]) -> Line | None:
 
 @dataclass
 class Validated:
-    """The result for a record."""
+    """The result for a record.  `place`, `line`: of the rejected line.  `counts`, `actions`: the number of lines for each kind of
+    event, and for each action."""
 
     instance: Instance
     verdict: str = "accept"
@@ -51,7 +52,7 @@ class Validated:
     actions: Counter[str] = field(default_factory=Counter)
     unchecked: list[str] = field(default_factory=list)
     unknown: list[str] = field(default_factory=list)  # properties that depend on what happened before the record
-    served: bool = False  # the answers that clients should get were known
+    served: bool = False  # the record says how clients are served, so their answers were checked
 
 
 def ordered(logs: Sequence[Iterable[Line]]) -> Ordering:

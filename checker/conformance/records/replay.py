@@ -86,7 +86,7 @@ class Replay(LineChecks):
         self.sent = SentMessages(self.nodes)
         self.channels: dict[tuple[str, str], list[str]] = {}  # fifo: ids in flight, in order
         self.redelivers = self.instance.network == "set"
-        self.numbers: dict[str, int] = {}
+        self.numbers: dict[str, int] = {}  # file → the number `n` of its last line
         self.clients = clients_of(about, self.plain_reader)
         self.requests: str | None = d.get("clients")  # the action that takes requests of clients
         self.last_sent: dict[str, tuple[int, int]] = {}  # node → (start, number) of its last message
@@ -170,19 +170,19 @@ class Replay(LineChecks):
         own = f.own(node.process, node.identity)
         match d:
             case {"state": dict(state), "sent": [int(start), int(number)], "clock": dict(clock)} if state.keys() <= own.keys():
-                told = {n: self._variable(n, x, {}) for n, x in state.items()}
+                logged = {n: self._variable(n, x, {}) for n, x in state.items()}
             case _:
                 raise Rejected("state", f"`resume` should give {node.name}'s variables, its clock and its last message")
         if any(type(k) is not int for k in clock.values()):
             raise Rejected("order", "the vector clock should have a number for each node")
-        if missing := [v for v in own if self.instance.vars[v].durable and v not in told]:
+        if missing := [v for v in own if self.instance.vars[v].durable and v not in logged]:
             raise Rejected("state", f"`{missing[0]}` is missing")
         if not self.earlier.begin(node.name, (start, number)):
             raise Rejected("message", f"a message that {node.name} sends later was received before")
         self.last_sent[node.name], node.clock, node.running = (start, number), clock, True
         self.sent.skip(node.name, start, number)
-        self.earlier.handled.update(mid for (_, to), way in self.channels.items() if to == node.name for mid in way)
-        finding = f.start(node.name, node.identity, {**own, **told})
+        self.earlier.handled.update(mid for (_, to), channel in self.channels.items() if to == node.name for mid in channel)
+        finding = f.start(node.name, node.identity, {**own, **logged})
         self.clients.advance(node.process, f.own(node.process, node.identity))
         self._check_finding(finding)
 
@@ -255,8 +255,8 @@ class Replay(LineChecks):
         received = self._received(d.get("received"), node, d.get("clock"))
         whole = self._full_message(received) if received else None
         step, messages = self._take(steps, d, node, received, whole)
-        if kind == "restart" and self.may_lack_steps and (told := self._unrecorded_state(d, node)):
-            before = self._continue_from(node, told)
+        if kind == "restart" and self.may_lack_steps and (logged := self._unrecorded_state(d, node)):
+            before = self._continue_from(node, logged)
             f, step = self.follower, next(s for s in self.steps[node.process, step.action.name])
         if d["action"] == self.requests:
             self._check_request(d, node, step)
@@ -272,16 +272,16 @@ class Replay(LineChecks):
             self._check_finding(f.check(before, step, messages, whole))
 
     def _unrecorded_state(self, d: dict[str, Any], node: Node) -> dict[str, Value] | None:
-        """The durable variables of a restarted node, if they differ from its last line.  In format 0, a node could persist a step
-        and be killed before it recorded it."""
+        """The variables in the line of a restart, if they differ from the spec's in durable variables only; otherwise None.  In
+        format 0, a node could persist a step and be killed before it recorded it."""
         now, state = self.follower.own(node.process, node.identity), d.get("state")
         if not isinstance(state, dict) or state.keys() != now.keys():
             return None
-        told = {v: self._variable(v, x, {}) for v, x in state.items()}
-        other = {v for v, x in told.items() if not same(x, now[v])}
-        return told if other and all(self.instance.vars[v].durable for v in other) else None
+        logged = {v: self._variable(v, x, {}) for v, x in state.items()}
+        other = {v for v, x in logged.items() if not same(x, now[v])}
+        return logged if other and all(self.instance.vars[v].durable for v in other) else None
 
-    def _continue_from(self, node: Node, told: dict[str, Value]) -> State:
+    def _continue_from(self, node: Node, logged: dict[str, Value]) -> State:
         """Steps of a node are missing: from here on the record is checked like one that begins in the middle of the run."""
         old = self.follower
         if self.earlier is None:
@@ -294,8 +294,8 @@ class Replay(LineChecks):
         for name, last in self.last_sent.items():
             self.earlier.begins.setdefault(name, last)
         self.earlier.begins[node.name] = self.last_sent.get(node.name, (0, 0))[0], 1 << 62
-        self.earlier.handled.update(mid for (_, to), way in self.channels.items() if to == node.name for mid in way)
-        self.follower.start(node.name, node.identity, told)
+        self.earlier.handled.update(mid for (_, to), channel in self.channels.items() if to == node.name for mid in channel)
+        self.follower.start(node.name, node.identity, logged)
         return self.follower.state
 
     def _index_steps(self) -> None:
@@ -337,7 +337,8 @@ class Replay(LineChecks):
     def _take(
         self, steps: list[Step], d: dict[str, Any], node: Node, received: SentMessage | None, whole: Rec | None
     ) -> tuple[Step, list[Rec]]:
-        """Takes the step with the first handler of this name that is enabled, and returns the messages that the spec sends."""
+        """Takes the first of `steps` that is enabled; returns it and the messages that it sends.  `whole`: the received message
+        with its receiver and sender.  Raises Rejected if none is enabled."""
         reasons: list[str] = []
         for step in steps:
             a = step.action
@@ -388,8 +389,8 @@ class Replay(LineChecks):
             ends = [s for s in run(a.body, env, World(self.instance, self.follower.state)) if s.statement is why.site]
         except Fault:
             ends = []
-        told = obstacle(Explainer(self.instance), ends[0]) if ends else f"not enabled ({self.instance.model.place(why.site)})"
-        yield f"{node.name}: {a.name}: {told}"
+        reason = obstacle(Explainer(self.instance), ends[0]) if ends else f"not enabled ({self.instance.model.place(why.site)})"
+        yield f"{node.name}: {a.name}: {reason}"
 
 
 __all__ = ["Replay", "is_header"]

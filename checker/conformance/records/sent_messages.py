@@ -30,8 +30,8 @@ class SentMessage(NamedTuple):
 
 @dataclass(slots=True, eq=False)
 class Columns:
-    """The messages of one start of a node, as columns: payloads (None: no longer in flight), numbers for kind and receiver, and
-    clocks."""
+    """The messages of one start of a node, in the order of their numbers.  `payloads`: None for one that is no longer in flight.
+    `kinds`: for each, a number that stands for its type and its receiver.  `clocks`: their vector clocks, one after another."""
 
     payloads: list[Payload | None] = field(default_factory=list)
     kinds: array[int] = field(default_factory=lambda: array("L"))
@@ -47,35 +47,35 @@ class Columns:
 
 
 class SentMessages:
-    """The messages that some nodes sent, without those that were removed."""
+    """The messages that the nodes have sent, by id."""
 
     def __init__(self, nodes: Iterable[str]) -> None:
         self.nodes = list(nodes)
         self.clock_format = f"{len(self.nodes)}q"
-        self.rows: dict[str, Columns] = {}  # NODE.START → its messages
+        self.by_start: dict[str, Columns] = {}  # NODE.START → its messages
         self.kinds: dict[tuple[str, str], int] = {}  # (message, target) → its number
-        self.named: list[tuple[str, str]] = []  # number → (message, target)
+        self.kind_names: list[tuple[str, str]] = []  # number → (message, target)
         self.recent: dict[tuple[str, Payload], Payload] = {}
 
     def copy(self) -> SentMessages:
         """A copy with the same messages."""
         other = SentMessages(self.nodes)
-        other.rows = {k: r.copy() for k, r in self.rows.items()}
-        other.kinds, other.named = self.kinds, self.named
+        other.by_start = {k: r.copy() for k, r in self.by_start.items()}
+        other.kinds, other.kind_names = self.kinds, self.kind_names
         return other
 
     def __eq__(self, other: object) -> bool:
-        return isinstance(other, SentMessages) and self.rows == other.rows
+        return isinstance(other, SentMessages) and self.by_start == other.by_start
 
     __hash__ = None  # type: ignore[assignment]
 
     def _at(self, mid: str) -> tuple[str, int]:
-        """The start and the index of an id; the index is -1 if it is unknown."""
+        """The NODE.START of an id, and the index of its message in the columns of that start; -1 if there is no such message."""
         start, _, number = mid.rpartition(".")
-        rows = self.rows.get(start)
-        n = int(number) if rows and number.isdecimal() and len(number) < 20 else 0
-        i = n - rows.before if rows and str(n) == number else 0
-        return start, i - 1 if rows and 0 < i <= len(rows.payloads) else -1
+        columns = self.by_start.get(start)
+        n = int(number) if columns and number.isdecimal() and len(number) < 20 else 0
+        i = n - columns.before if columns and str(n) == number else 0
+        return start, i - 1 if columns and 0 < i <= len(columns.payloads) else -1
 
     def knows(self, mid: str) -> bool:
         """Was a message with this id sent, whether it is still in flight or not?"""
@@ -84,30 +84,30 @@ class SentMessages:
     def get(self, mid: str) -> SentMessage | None:
         """The message with this id, None if there is none."""
         start, i = self._at(mid)
-        if i < 0 or (payload := (rows := self.rows[start]).payloads[i]) is None:
+        if i < 0 or (payload := (columns := self.by_start[start]).payloads[i]) is None:
             return None
-        message, target = self.named[rows.kinds[i]]
+        message, target = self.kind_names[columns.kinds[i]]
         n = len(self.nodes)
-        clock = {name: k for name, k in zip(self.nodes, rows.clocks[i * n : i * n + n], strict=True) if k}
+        clock = {name: k for name, k in zip(self.nodes, columns.clocks[i * n : i * n + n], strict=True) if k}
         return SentMessage(start.rpartition(".")[0], target, message, payload, clock)
 
     def add(self, mid: str, target: str, message: str, payload: Payload, clock: bytes) -> None:
         """Adds a message.  Its id follows the last one of its start.  `clock`: from `pack`."""
         start = mid.rpartition(".")[0]
-        rows = self.rows.get(start) or self.rows.setdefault(start, Columns())
+        columns = self.by_start.get(start) or self.by_start.setdefault(start, Columns())
         if len(self.recent) >= MAX_RECENT:
             self.recent.clear()
-        rows.payloads.append(self.recent.setdefault((message, payload), payload))
+        columns.payloads.append(self.recent.setdefault((message, payload), payload))
         kind = self.kinds.get((message, target))
         if kind is None:
             kind = self.kinds[message, target] = len(self.kinds)
-            self.named.append((message, target))
-        rows.kinds.append(kind)
-        rows.clocks.frombytes(clock)
+            self.kind_names.append((message, target))
+        columns.kinds.append(kind)
+        columns.clocks.frombytes(clock)
 
     def skip(self, node: str, start: int, number: int) -> None:
         """Marks the first `number` messages of a start as sent before the record begins."""
-        self.rows[f"{node}.{start}"] = Columns(before=number)
+        self.by_start[f"{node}.{start}"] = Columns(before=number)
 
     def pack(self, clock: Any) -> bytes:
         """A vector clock as bytes, for `add`; zeros if it is not a valid clock."""
@@ -119,7 +119,7 @@ class SentMessages:
     def remove(self, mid: str) -> None:
         """Removes a message that is no longer in flight."""
         start, i = self._at(mid)
-        self.rows[start].payloads[i] = None
+        self.by_start[start].payloads[i] = None
 
 
 __all__ = ["Payload", "SentMessage", "SentMessages"]

@@ -13,7 +13,7 @@ from spectrace.checker.core.values import REST, Bag, Id, Map, Rec, Sparse, Value
 from spectrace.checker.report.display import Display
 
 READ_ERRORS = TypeError, ValueError, KeyError, AttributeError  # raised where JSON is not a value of the type
-MAX_TABLE = 1000  # values of a type that are tabulated
+MAX_TABLE = 1000  # types with up to this many values are read through a table
 
 Read = Callable[[Any], Value]
 
@@ -50,7 +50,7 @@ class PlainReader:
 
     def __init__(self, instance: Instance) -> None:
         self.instance, self.display = instance, Display(instance)
-        self.numbers = {s: {n: i for i, n in enumerate(names)} for s, names in instance.names.items()}  # of named identities
+        self.numbers = {s: {n: i for i, n in enumerate(names)} for s, names in instance.names.items()}  # sort → name → index
         self.tables: dict[types.Type, dict[str, Value]] = {}
         self.readers: dict[int, tuple[types.Type, Read]] = {}
 

@@ -45,7 +45,7 @@ def _at(n: Apply, c: Any, i: Any) -> Any:
     return c[i]
 
 
-def _inside(n: Apply) -> Expr:
+def _has_index(n: Apply) -> Expr:
     c, i = n.args[:2]
     if isinstance(c.type, types.MapOf):
         return TRUE
@@ -240,7 +240,7 @@ def _concat(args: Args, _: Any) -> types.Type:
     return types.Seq(t.elem, sum(caps) if all(isinstance(c, int) for c in caps) else None)  # type: ignore[attr-defined]
 
 
-def _same_items(args: Args) -> Args:
+def _common_item_type(args: Args) -> Args:
     t = join(*args)
     return tuple(types.Seq(t.elem, a.cap) for a in args)  # type: ignore[attr-defined]
 
@@ -291,7 +291,7 @@ def _remove(_: Apply, b: Bag, x: Any) -> Bag:
     return b.add(x, -1)
 
 
-def _there(n: Apply) -> Expr:
+def _is_in_bag(n: Apply) -> Expr:
     return apply("lt", number(0), apply("count", *n.args))
 
 
@@ -307,7 +307,7 @@ ROWS = [
         _at,
         native=lambda g, n, c, i: g.index(c, i),
         smt=lambda s, n, c, i: s.index(c, i),
-        defined=_inside,
+        defined=_has_index,
         fault="index outside the sequence",
     ),
     Row(
@@ -317,7 +317,7 @@ ROWS = [
         _put,
         native=lambda g, n, c, i, v: g.with_index(c, i, v),
         smt=lambda s, n, c, i, v: s.with_index(c, i, v),
-        defined=_inside,
+        defined=_has_index,
         fault="index outside the sequence",
     ),
     Row(
@@ -394,7 +394,7 @@ ROWS = [
         lambda _, s, t: s[: len(t)] == t,
         expand=_starts_with_expand,
         call="starts_with(s, t)",
-        share=_same_items,
+        share=_common_item_type,
     ),
     Row(
         "seq",
@@ -412,7 +412,7 @@ ROWS = [
         lambda _, a, b: a + b,
         native=lambda g, n, a, b: g.seq_concat(n.type, a, b),
         smt=lambda s, n, a, b: s.seq_concat(n.type, a, b),
-        share=_same_items,
+        share=_common_item_type,
     ),
     Row(
         "slice",
@@ -450,7 +450,7 @@ ROWS = [
         _remove,
         native=lambda g, n, b, x: g.bag_remove(n.type, b, x),
         smt=lambda s, n, b, x: s.bag_remove(n.type, b, x),
-        defined=_there,
+        defined=_is_in_bag,
         fault="removal of an element that is not in the bag",
         call="remove(b, x)",
     ),

@@ -11,7 +11,7 @@ from spectrace.checker.core.operators.table import Args, Row, Undefined, apply, 
 from spectrace.checker.core.subtyping import TypeMismatch
 from spectrace.checker.core.types import Int, Type
 
-MAX_BITS = 14_000  # bits of a number; Python does not print longer ones
+MAX_BITS = 14_000  # the most bits of a number; Python does not print longer ones
 
 
 def _bounds(t: Type) -> tuple[int, int] | None:
@@ -61,7 +61,7 @@ def _nonzero(f: Callable[[int, int], int]) -> Callable[..., int]:
     return meaning
 
 
-def _divisor(node: Apply) -> Expr:
+def _divisor_is_nonzero(node: Apply) -> Expr:
     return apply("ne", node.args[1], number(0))
 
 
@@ -120,7 +120,7 @@ ROWS = [
         _nonzero(lambda a, b: a // b),
         native=lambda g, n, a, b: g.floor_div(n.type, a, b),
         smt=lambda s, _, a, b: s.arith("div", a, b),
-        defined=_divisor,
+        defined=_divisor_is_nonzero,
         fault="division by zero",
     ),
     Row(
@@ -130,7 +130,7 @@ ROWS = [
         _nonzero(lambda a, b: a % b),
         native=lambda g, n, a, b: g.floor_mod(n.type, a, b),
         smt=lambda s, _, a, b: s.arith("mod", a, b),
-        defined=_divisor,
+        defined=_divisor_is_nonzero,
         fault="remainder of a division by zero",
     ),
     Row("neg", "`-a`", _neg, lambda _, a: -a, expand=lambda n: apply("sub", number(0), *n.args)),

@@ -27,8 +27,8 @@ def _order(args: Args, _: Any) -> types.Type:
     return types.BOOL
 
 
-def _alike(args: Args) -> Args:
-    """Both arguments get one type, except numbers."""
+def _common_type(args: Args) -> Args:
+    """The types to convert both arguments to: their join.  Numbers keep their own ranges."""
     t = join(*args)
     return args if isinstance(t, types.Int) else (t, t)
 
@@ -82,9 +82,9 @@ ROWS = [
         lambda _, a, b: a == b,
         native=lambda g, _, a, b: g.equal(a, b),
         smt=lambda s, _, a, b: s.equal(a, b),
-        share=_alike,
+        share=_common_type,
     ),
-    Row("ne", "`a != b`: not the same value", _same, lambda _, a, b: a != b, expand=_negate("eq"), share=_alike),
+    Row("ne", "`a != b`: not the same value", _same, lambda _, a, b: a != b, expand=_negate("eq"), share=_common_type),
     Row(
         "lt",
         "`a < b`: numbers, enums in declared order, tuples and records lexicographically, none below all",
@@ -92,16 +92,16 @@ ROWS = [
         _lt,
         native=lambda g, _, a, b: g.less(a, b),
         smt=lambda s, n, a, b: s.less(n.args[0].type, a, b),
-        share=_alike,
+        share=_common_type,
     ),
-    Row("gt", "`a > b`", _order, lambda n, a, b: _lt(n, b, a), expand=_swap("lt"), share=_alike),
+    Row("gt", "`a > b`", _order, lambda n, a, b: _lt(n, b, a), expand=_swap("lt"), share=_common_type),
     Row(
         "le",
         "`a <= b`",
         _order,
         lambda n, a, b: not _lt(n, b, a),
         expand=lambda n: apply("not", apply("lt", n.args[1], n.args[0])),
-        share=_alike,
+        share=_common_type,
     ),
-    Row("ge", "`a >= b`", _order, lambda n, a, b: not _lt(n, a, b), expand=_negate("lt"), share=_alike),
+    Row("ge", "`a >= b`", _order, lambda n, a, b: not _lt(n, a, b), expand=_negate("lt"), share=_common_type),
 ]

@@ -69,7 +69,7 @@ def _the_meaning(_: Apply, x: Any) -> Any:
     return x
 
 
-def _present(n: Apply) -> Expr:
+def _is_not_none(n: Apply) -> Expr:
     return apply("ne", n.args[0], Const(n.args[0].type, None))
 
 
@@ -81,7 +81,7 @@ def _any_value(n: Apply) -> Expr:
     return Const(n.type, types.default_value(n.type))
 
 
-def _having(t: types.Type, field: str) -> list[types.Record]:
+def _variants_with(t: types.Type, field: str) -> list[types.Record]:
     """The variants of a union that have this field."""
     want_type(isinstance(t, types.Union), "one of several records", t, 0)
     found = [r for r in t.variants if field in dict(r.fields)]  # type: ignore[attr-defined]
@@ -91,7 +91,7 @@ def _having(t: types.Type, field: str) -> list[types.Record]:
 
 def _shape_field(args: Args, attr: str) -> types.Type:
     t: types.Type = types.Unknown()
-    for r in _having(args[0], attr):
+    for r in _variants_with(args[0], attr):
         t = join(t, dict(r.fields)[attr])
     return t
 
@@ -106,7 +106,7 @@ def _shape_field_meaning(n: Apply, x: Any) -> Any:
 
 def _shape_field_expand(n: Apply) -> Expr:
     x = n.args[0]
-    having = _having(x.type, n.attr)
+    having = _variants_with(x.type, n.attr)
     found: Expr | None = None if _all_have(n) else Const(n.type, types.default_value(n.type))
     for r in having:
         value = apply("field", apply("project", x, attr=r.name), attr=n.attr)
@@ -118,14 +118,14 @@ def _shape_field_expand(n: Apply) -> Expr:
 
 def _all_have(n: Apply) -> bool:
     t = n.args[0].type
-    return len(_having(t, n.attr)) == len(t.variants)  # type: ignore[attr-defined]
+    return len(_variants_with(t, n.attr)) == len(t.variants)  # type: ignore[attr-defined]
 
 
 def _has_field(n: Apply) -> Expr:
     x, found = n.args[0], FALSE
     if _all_have(n):
         return TRUE
-    for r in _having(x.type, n.attr):
+    for r in _variants_with(x.type, n.attr):
         found = either(apply("is", x, attr=r.name), found)  # type: ignore[assignment]
     return found
 
@@ -201,7 +201,7 @@ ROWS = [
         _the_meaning,
         native=lambda g, n, x: g.payload(x),
         smt=lambda s, n, x: s.payload(x),
-        defined=_present,
+        defined=_is_not_none,
         fault="the value of none",
         call="the(x)",
     ),

@@ -15,7 +15,7 @@ from spectrace.checker.core.tree import memoized_in_tree
 
 
 @memoized_in_tree
-def _few(t: types.Type) -> frozenset[Any]:
+def _values_if_small(t: types.Type) -> frozenset[Any]:
     """The values of a small type, which quantifiers need repeatedly; empty for a large type."""
     return _listed(t)
 
@@ -26,7 +26,7 @@ def _listed(t: types.Type) -> frozenset[Any]:
 
 
 def _all(t: types.Type) -> frozenset[Any]:
-    return _few(t) or frozenset(types.values(t))
+    return _values_if_small(t) or frozenset(types.values(t))
 
 
 def collection(t: types.Type, position: int = 0) -> types.Type:
@@ -152,7 +152,7 @@ def _extreme_meaning(last: bool) -> Any:
 
 
 def _extreme_expand(kind: str) -> Any:
-    """For `min`, `max` and `only`."""
+    """The expansion of `min`, `max` or `only` of a set into a Fold."""
 
     def expand(node: Apply) -> Expr:
         x = fresh("x")
@@ -211,7 +211,7 @@ def _intersection_meaning(_: Apply, sets: frozenset[frozenset[Any]]) -> frozense
 
 
 def _in_sets(kind: str) -> Any:
-    """The values that are in some (exists) or all (forall) sets of a set."""
+    """The expansion of `union` (kind "exists") or `intersection` ("forall"): the values that are in some or all of the sets."""
 
     def expand(node: Apply) -> Expr:
         if isinstance(element(node.type), types.Unknown):  # of `{}` or `{{}}`
@@ -239,7 +239,7 @@ def _only_meaning(_: Apply, s: frozenset[Any]) -> Any:
     return next(iter(s))
 
 
-def _single(node: Apply) -> Expr:
+def _has_one_element(node: Apply) -> Expr:
     return apply("eq", apply("len", node.args[0]), number(1))
 
 
@@ -267,7 +267,7 @@ def empty(t: types.Type) -> Const:
     return Const(t, frozenset())
 
 
-def _sized(node: Apply, c: Any) -> int:
+def _len_meaning(node: Apply, c: Any) -> int:
     return len(c)
 
 
@@ -323,7 +323,7 @@ ROWS = [
         "len",
         "how many elements (a bag's with multiplicity)",
         _size,
-        _sized,
+        _len_meaning,
         native=lambda g, n, c: g.length(c),
         smt=lambda s, n, c: s.length(c),
         call="len(c)",
@@ -390,7 +390,7 @@ ROWS = [
         lambda a, _: element(a[0]),
         _only_meaning,
         expand=_extreme_expand("only"),
-        defined=_single,
+        defined=_has_one_element,
         fault="the only element of a set of none or several",
         call="only(S)",
     ),

@@ -28,7 +28,9 @@ class Undefined(Exception):
 
 @dataclass(frozen=True)
 class Row:
-    """One operator.  `meaning(node, *values)`: `node` is the Apply, `values` are the arguments."""
+    """One operator.  `type(argument types, attr)` gives the type of the result, or raises TypeMismatch.  `meaning(node, *values)`
+    gives the result: `node` is the Apply, `values` are the arguments.  `defined(node)` builds the condition under which there is
+    one, and `fault` is the message where that is false."""
 
     name: str
     doc: str
@@ -37,7 +39,7 @@ class Row:
     native: Callable[..., Any] | None = None
     smt: Callable[..., Any] | None = None
     expand: Callable[[Apply], Expr] | None = None
-    defined: Callable[[Apply], Expr] | None = None  # uses the node's args (each a Local, Const or Read); None: total
+    defined: Callable[[Apply], Expr] | None = None  # the node's args are each a Local, Const or Read; None: always defined
     fault: str = ""
     call: str = ""  # "count(b, x)", if it is called like a function
     share: Callable[[Args], Args] | None = None  # the types to convert the arguments to, if they need a common type
@@ -105,7 +107,8 @@ def fresh(base: str) -> str:
 
 
 def names_made(at_least: int = 0) -> int:
-    """The number of fresh names so far.  at_least: that of another process whose expressions are now used here."""
+    """The counter of fresh names, first raised to `at_least`.  Pass the counter of another process before using its expressions
+    here, so that new names differ from those in them."""
     global _fresh
     _fresh = max(_fresh, at_least)
     return _fresh
