@@ -63,7 +63,8 @@ def defined(given: Iterable[str]) -> dict[str, Size]:
 
 
 def checked(model: Model, given: Mapping[str, Size]) -> dict[str, Size]:
-    """Sizes and parameters, if the model has them and they are of the right types.  Raises BindError."""
+    """Validates the names and values of sizes and parameters, and returns them without those that only an earlier version of
+    the spec had.  Raises BindError."""
     known = [*model.sorts, *model.params]
     given = {name: value for name, value in given.items() if name not in superfluous(model)}
     for name, value in given.items():

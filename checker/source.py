@@ -64,7 +64,7 @@ def line_name(number: int) -> str:
 
 @dataclass(frozen=True)
 class Source:
-    """The name and the text of a file.  `imported`: the modules of which it imports declarations."""
+    """The name and the text of a file.  imported: the modules from which it imports declarations."""
 
     name: str
     text: str
@@ -103,7 +103,7 @@ class Source:
         return self.imported[there - 1], Span(span.line - up, span.column, span.end_line - up, span.end_column)
 
     def snippet(self, span: Span) -> str:
-        """The text at a span; of several lines only the first."""
+        """The text at a span.  If the span has several lines, only the first, followed by " …"."""
         if span.line == span.end_line:
             return self.line(span.line)[span.column - 1 : span.end_column - 1]
         return self.line(span.line)[span.column - 1 :].rstrip() + " …"

@@ -61,8 +61,8 @@ class Trace:
     """A behaviour from an initial state.
 
     `fault`: the spec fault in the step after the last one.  `loop`: the behaviour is endless, and repeats from the
-    state after this many steps; if that is the last state, nothing more happens.  `fair`: why each fairness condition is met: its
-    action is "taken" in the given step, or "impossible" in the state after that many steps."""
+    state after this many steps; if that is the last state, nothing more happens.  `fair`: why each fairness condition is met:
+    (condition, "taken", n) if step n takes its action, (condition, "impossible", n) if that is disabled after n steps."""
 
     initial: State
     steps: tuple[Step, ...] = ()
@@ -137,15 +137,15 @@ class Result(Reported):
     """The outcome of exploring an instance.
 
     transitions: all successors, duplicates included.  depth: the number of steps to the states that are farthest away.
-    cut: the transitions, and excluded: the initial states, that the bound of the instance left out.
+    cut: the number of transitions that the bound of the instance left out.  excluded: likewise for initial states.
     exhaustive: every reachable state was explored, which a bound, a view or a limit may prevent.
-    viewed: of the states that are equal in the view of the instance only one was explored.
+    viewed: the instance has a view, and of the states that are equal in it only one was explored.
     stopped_by: "event" (a violation, deadlock or fault), "interrupt", a limit ("states", "depth", "memory", "time"), or None;
-    "view" if a `reachable` property has no witness among the states that a view has left.
-    trace: the counterexample.  witnesses: the steps to each `reachable` property.
+    "view" if a `reachable` property has no witness among the states explored under a view.
+    trace: the counterexample.  witnesses: for each `reachable` property, the number of steps to its first witness.
     reduced: states that differ only in what can no longer matter were merged; obstacles: what prevented further merging.
-    advice: a hint on how to shorten the search.  switched_off: actions that the parameters of the instance exclude, with these
-    parameters.  others: the further violations, with `check(every=True)`.  levels: the number of states at each
+    advice: a hint on how to shorten the search.  switched_off: for each action that the instance's parameters disable, the
+    names of those parameters.  others: the further violations, with `check(every=True)`.  levels: the number of states at each
     finished depth."""
 
     verdict: Verdict

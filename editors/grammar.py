@@ -1,6 +1,7 @@
 """Writes the TextMate grammar, which colours specs in editors: `python editors/grammar.py`.
 
-Its words come from the tables of the front end.  A test compares the file with them, and the colours with what the parser reads.
+Its keywords come from the tables of the front end.  Tests check that the file is up to date, and that its colours agree with how
+the parser reads specs.
 """
 
 from __future__ import annotations
@@ -22,9 +23,9 @@ OPERATORS = {"and", "or", "not", "in", "implies", "subset"}
 HEADS = {*DECLARATIONS, *MEMBERS}
 ITEMS = {"fault", "bound", "view", "expect", "volatile", "durable", "hide", "slow", "asks", "by"}
 ITEMS |= {"jointly", "strongly", "fair", "unfair", "on"}
-ASSIGNED = r"(?!\s*(?::=|\+=|-=|[\[.'(]))"  # a variable may be called like a declaration
-BETWEEN = r"(?:^\s+|(?<=[\w)\]}\"] ))"  # two operands never stand side by side, so a word between them is none
-BEFORE = r"(?=\s+(?!(?:and|or|implies|in|not in|subset|if|else|with)\b)[\w(\"{\[])"
+NOT_A_VARIABLE = r"(?!\s*(?::=|\+=|-=|[\[.'(]))"  # not used as a variable, whose name may be a keyword of declarations
+AFTER_OPERAND = r"(?:^\s+|(?<=[\w)\]}\"] ))"  # after an operand; a word between two operands must be a keyword
+BEFORE_OPERAND = r"(?=\s+(?!(?:and|or|implies|in|not in|subset|if|else|with)\b)[\w(\"{\[])"
 
 
 def words() -> set[str]:
@@ -64,7 +65,7 @@ def grammar() -> dict[str, Any]:
                     match(rf"\b(expect)\s+({any_of(VERDICTS)})\b", "keyword.other", "constant.language"),
                     match(rf"\b(fault)\s+({any_of(FAULTS)})\b", "keyword.other", "constant.language"),
                     match(rf"\b({any_of(COUNTS)})(?=\s+\d)", "support.constant"),
-                    match(rf"(?:^\s+|(?<=[,:] ))(view){BEFORE}", "keyword.other"),  # also a common name of a variable
+                    match(rf"(?:^\s+|(?<=[,:] ))(view){BEFORE_OPERAND}", "keyword.other"),  # also a common name of a variable
                     match(rf"(?<![=<>+*/-] )\b(?:{any_of(ITEMS - {'view'})})\b(?!\s*[=<>+*/.-])", "keyword.other"),
                     {"include": "#expression"},
                 ],
@@ -84,7 +85,7 @@ def grammar() -> dict[str, Any]:
             ),
             match(rf"^(network)\s+({any_of(NETWORKS)})\b", "keyword.other", "constant.language"),
             match(r"^\s*(var|durable|ghost|param)\s+(\w+)", "keyword.other", "variable.other"),
-            match(rf"^(?:({any_of(HEADS)})|\s+(expect))\b{ASSIGNED}", "keyword.other", "keyword.other"),
+            match(rf"^(?:({any_of(HEADS)})|\s+(expect))\b{NOT_A_VARIABLE}", "keyword.other", "keyword.other"),
             {"include": "#expression"},
         ],
         "repository": {
@@ -96,8 +97,8 @@ def grammar() -> dict[str, Any]:
                     match(r"\bself\b", "variable.language"),
                     match(rf"\b(?:{any_of(TYPES)})\b", "storage.type"),
                     match(rf"\b(?:{any_of(control)})\b", "keyword.control"),
-                    match(rf"{BETWEEN}({any_of(infix)})\b{BEFORE}", "keyword.other"),
-                    match(rf"(?<=: |\. )(?:always|eventually)\b{BEFORE}", "keyword.other"),
+                    match(rf"{AFTER_OPERAND}({any_of(infix)})\b{BEFORE_OPERAND}", "keyword.other"),
+                    match(rf"(?<=: |\. )(?:always|eventually)\b{BEFORE_OPERAND}", "keyword.other"),
                     match(rf"\b(?:{any_of({*BUILT_IN, *CALLS})})(?=\()", "support.function"),
                     match(r"\b\w+(?=\()", "entity.name.function"),
                     match(r"\b\d+\b", "constant.numeric"),

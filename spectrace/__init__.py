@@ -1,4 +1,4 @@
-"""spectrace checks models of distributed protocols, and holds implementations against them.
+"""spectrace checks models of distributed protocols, and validates implementations against them.
 
     import spectrace
 

@@ -73,10 +73,10 @@ def _command(name: str) -> Any:
     module = import_module(f"{COMMANDS[name][0]}.{name}")
     single = typer.Typer(add_completion=False, rich_markup_mode=None, context_settings=HELP)
     single.command(name)(module.command)
-    return _quick(typer.main.get_command(single), module.command)
+    return _with_fast_conversion(typer.main.get_command(single), module.command)
 
 
-def _quick(command: Any, function: Callable[..., Any]) -> Any:
+def _with_fast_conversion(command: Any, function: Callable[..., Any]) -> Any:
     """Patches a command to bypass typer's conversion for simple values.  That conversion imports pydantic, which takes as long as
     exploring a small spec."""
     types, params_of = get_type_hints(function, include_extras=True), command.get_params
@@ -185,7 +185,7 @@ def _complete(argv: list[str]) -> int:
 
 @cache
 def _top() -> Any:
-    return _quick(typer.main.get_command(app), top)
+    return _with_fast_conversion(typer.main.get_command(app), top)
 
 
 def _dispatch(argv: list[str]) -> int:

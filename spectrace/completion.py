@@ -22,12 +22,12 @@ def candidates(words: list[str], commands: Iterable[str], command: Any) -> list[
     """The completions of the last word.  `command`: looks up a command by its name, and returns None if there is none."""
     *before, word = words or [""]
     if not before:
-        return _like(word, [*commands, "--help", "--version"])
+        return _starting_with(word, [*commands, "--help", "--version"])
     found = command(before[0])
-    return _like(word, _Line(found, before[1:]).possible(word)) if found else []
+    return _starting_with(word, _Line(found, before[1:]).possible(word)) if found else []
 
 
-def _like(word: str, names: Iterable[str]) -> list[str]:
+def _starting_with(word: str, names: Iterable[str]) -> list[str]:
     return [name for name in dict.fromkeys(names) if name.startswith(word)]
 
 

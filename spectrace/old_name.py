@@ -1,8 +1,8 @@
 """Makes `import checker`, the name of the library in spectrace 0.1, work where no other package has this name.
 
 `spectrace.pth` imports this file whenever Python starts, so it imports nothing but `sys` until `checker` is imported.  The
-finder is the first one and asks the others itself: an upgrade leaves cache files in `site-packages/checker/`, and Python would
-take this folder for a package.
+finder comes first in `sys.meta_path` and asks the other finders itself, because an upgrade leaves cache files in
+`site-packages/checker/`, and Python would take this folder for a package.
 """
 
 import sys
@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from types import ModuleType
 
 NAME = "checker"
-HOME = {  # documented module of 0.1: module now
+HOME = {  # documented module of 0.1 → the module that replaces it
     "checker": "spectrace",
     "checker.conformance": "spectrace.checker.conformance",
     "checker.__main__": "",  # `python -m checker`
@@ -22,7 +22,7 @@ HOME = {  # documented module of 0.1: module now
 
 
 class Finder:
-    """Finds `checker` if no other finder does."""
+    """Provides `checker` unless another finder finds a module of that name with source files."""
 
     @staticmethod
     def find_spec(name: str, path: "Sequence[str] | None" = None, target: "ModuleType | None" = None) -> "ModuleSpec | None":

@@ -143,7 +143,8 @@ class Checker:
         self.folder = folder
 
     def check(self, spec: str | Path, instance: str | None = None, sizes: dict[str, Any] | None = None, **options: Any) -> Result:
-        """`spectrace.check`.  The test fails unless the result is what the instance expects; with other sizes: that it holds."""
+        """`spectrace.check`.  The test fails unless the result is what the instance expects.  If `sizes` are given, or the
+        instance has no `expect`, the verdict must be `holds`."""
         import spectrace
         from spectrace.checker.core.model import Expect
         from spectrace.checker.core.sizes import declaration

@@ -1,4 +1,4 @@
-"""Room for Python's frames, so that recursion needs no system calls.
+"""Reserves memory for Python's frames, so that recursion needs no system calls.
 
 CPython keeps frames in blocks of 16 KB.  It maps a new block when a call does not fit, and unmaps it when that call returns.  The
 passes over expressions cross such a border thousands of times a second.  A frame that is too large for one block gets a block of
@@ -9,7 +9,7 @@ from collections.abc import Callable
 from typing import TypeVar
 
 T = TypeVar("T")
-WORDS = 1 << 16  # of the large frame; about as many are left in its block.  Unused pages take no memory.
+WORDS = 1 << 16  # size of the large frame; about as many words remain free in its block.  Unused pages take no memory.
 
 
 def with_room(work: Callable[[], T]) -> T:

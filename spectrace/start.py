@@ -16,7 +16,7 @@ import signal  # noqa: E402
 from typing import NoReturn  # noqa: E402
 
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # NumPy starts threads for linear algebra, which nothing here uses
-gc.set_threshold(400_000, 5, 100)  # trees of hundreds of thousands of objects stay, and need not be searched each time
+gc.set_threshold(400_000, 5, 100)  # collect rarely: syntax trees of hundreds of thousands of objects are long-lived
 
 
 def main() -> NoReturn:

@@ -19,7 +19,7 @@ PYTHON_ENGINE_HINT = "--engine python explores it, slowly"
 
 @contextmanager
 def representable() -> Iterator[None]:
-    """Raises Unable where the native engine cannot represent an instance."""
+    """Converts the errors by which the native engine refuses an instance to Unable."""
     try:
         yield
     except Exception as why:

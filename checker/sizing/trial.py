@@ -47,7 +47,7 @@ def _narrowed(instance: Instance, needed: Rooms) -> tuple[Instance, bool]:
 
 def with_trial_rooms(instance: Instance) -> tuple[Instance, bool]:
     """The same instance with the rooms that a short search needs, for an engine that ranges over all values of a type.  Also
-    returns whether these rooms suffice for all reachable states."""
+    returns whether these rooms are known to suffice for all reachable states."""
 
     if masks := {room.name: MAX_MASK_BITS for v in instance.vars.values() for room in _masks(v.type)}:
         instance = rebound(instance, {**instance.model.rooms, **masks})

@@ -23,26 +23,26 @@ CHUNK = 1 << 16
 
 def used(where: StateLayout, blocks: Sequence[Rows]) -> dict[str, int]:
     """The largest value for each room (the smallest for a lower bound), by name."""
-    look = SizeCollector()
+    collector = SizeCollector()
     for rows in blocks:
         share = MAX_ROWS // 2 // len(blocks)
         step = max(1, (len(rows) - share) // share)
-        for some in (rows[:-share:step], rows[-share:]):
-            for first in range(0, len(some), CHUNK):
+        for sample in (rows[:-share:step], rows[-share:]):
+            for first in range(0, len(sample), CHUNK):
                 for name, t in where.types.items():
                     at = where.slots[name]
-                    own = some[first : first + CHUNK, at.word : at.word + max(1, layout(t).words)]
+                    own = sample[first : first + CHUNK, at.word : at.word + max(1, layout(t).words)]
                     # Column-major, as each column is read many times.
-                    look.at(np.asfortranarray(own) if _is_open(t) else own, t, Slot(0, at.shift))
-    return dict.fromkeys(look.empty - look.filled, 0) | look.found
+                    collector.at(np.asfortranarray(own) if _is_open(t) else own, t, Slot(0, at.shift))
+    return dict.fromkeys(collector.empty - collector.filled, 0) | collector.found
 
 
 class SizeCollector:
-    """Collects sizes.  `found`: the result."""
+    """Collects sizes.  found: by name of the room, the largest value seen (the smallest for a lower bound)."""
 
     def __init__(self) -> None:
         self.found: dict[str, int] = {}
-        # Rooms of bitmask sets; one that is always empty is better stored as a short list.
+        # Rooms of bitmask sets that were seen empty, and not empty.  A set that is always empty is better stored as a list.
         self.empty, self.filled = set[str](), set[str]()
 
     def at(self, rows: Rows, t: types.Type, slot: Slot) -> None:
@@ -81,7 +81,7 @@ class SizeCollector:
                     self._at_selected(rows, length > i, e, inner(how.array.at(i)))
 
     def _at_selected(self, rows: Rows, chosen: NDArray[np.bool_], t: types.Type, slot: Slot) -> None:
-        """`at` for some of the rows.  Only the words of the value are copied."""
+        """`at` for the chosen rows.  Only the words of the value are copied."""
         if _is_open(t):
             own = rows[:, slot.word : slot.word + max(1, layout(t).words)]
             self.at(own if chosen.all() else own.T.compress(chosen, axis=1).T, t, Slot(0, slot.shift))
@@ -93,10 +93,10 @@ class SizeCollector:
                 end.note(self.found, int(values.max()) + least)
 
     def _mask(self, rows: Rows, t: types.Set, slot: Slot) -> None:
-        """A set with one bit for each possible element."""
-        left, empty = types.card(t.elem), True
+        """`at` for a set that is stored with one bit for each possible element."""
+        bits, empty = types.card(t.elem), True
         for word in range(layout(t).words):
-            there = int(np.bitwise_or.reduce(_bits(rows, Slot(slot.word + word, slot.shift), min(WORD, left - word * WORD))))
+            there = int(np.bitwise_or.reduce(_bits(rows, Slot(slot.word + word, slot.shift), min(WORD, bits - word * WORD))))
             for i in (i for i in range(WORD) if there >> i & 1):
                 record_needs(unrank(t.elem, word * WORD + i), t.elem, self.found)
             empty = empty and not there

@@ -43,7 +43,7 @@ Rooms = Mapping[str, int]
 
 
 def rooms_of(instance: Instance) -> dict[str, int]:
-    """The sizes of this instance that its spec leaves out, by name."""
+    """The current room of each size that the spec leaves out, by name."""
     return {room.name: int(room) for v in instance.vars.values() for room in rooms_in(v.type)} | instance.depths
 
 
@@ -175,7 +175,7 @@ def rebound(instance: Instance, rooms: Rooms) -> Instance:
 
 def used(exploration: Exploration, result: Result) -> tuple[dict[str, int], dict[str, int]]:
     """The values that the open sizes have reached and, if a limit ended the search, those that still grow.  A size counts as
-    growing if it does not reach its value within the first quarter of the states."""
+    growing if it does not reach its final value within the first quarter of the states."""
     from spectrace.checker.engines.native.searching.search import Search
     from spectrace.checker.sizing.usage import used
 
@@ -228,7 +228,7 @@ def explored(instance: Instance, limits: Limits, explore: Explore, small: bool =
             instance = (
                 widened(instance, needed, 4.0) if first else widened(instance, _nearly_full(instance, result.needed) | needed)
             )
-        elif first and _ended_early(result, limits):
+        elif first and _hit_trial_limit(result, limits):
             if limits.time_limit == 0:
                 return instance, result.with_(stopped_by="time")
             first, instance = False, _with_larger_rooms(instance, instance.depths, result.needed)
@@ -247,11 +247,11 @@ def _nearly_full(instance: Instance, used: Rooms) -> dict[str, int]:
     return {name: used[name] for name, n in wider({}, used).items() if abs(n) > abs(rooms.get(name, n))}
 
 
-def _ended_early(result: Result, limits: Limits) -> bool:
+def _hit_trial_limit(result: Result, limits: Limits) -> bool:
     """Did a search end at TRIAL, before the given limits?"""
     ends = {"states": (limits.max_states, TRIAL.max_states), "memory": (limits.max_memory, TRIAL.max_memory)}
-    given, few = ends.get(result.stopped_by or "", (0, 0))
-    return few is not None and (given is None or given > few)
+    given, of_trial = ends.get(result.stopped_by or "", (0, 0))
+    return of_trial is not None and (given is None or given > of_trial)
 
 
 def _capped(a: Limits, b: Limits) -> Limits:
@@ -264,7 +264,7 @@ def _capped(a: Limits, b: Limits) -> Limits:
 
 
 def saved(instance: Instance, folder: Path) -> Instance:
-    """The instance with the rooms that its saved states have."""
+    """The instance with the rooms of the search that is saved in `folder`."""
     from spectrace.checker.engines.native.searching.checkpoint import saved_rooms
 
     rooms = {name: n for name, n in saved_rooms(folder).items() if type(n) is int and abs(n) <= MAX_MAGNITUDE}

@@ -51,10 +51,10 @@ def after_line(model: Model, file: str, line: int | None, binding: str | Path | 
             break
         frontier, last = found, number
     states = list({frozenset(c.state.items()): dict(c.state) for c in frontier}.values())
-    return Explorer(validation.instance, states, _begin(log, last, rejected))
+    return Explorer(validation.instance, states, _start_text(log, last, rejected))
 
 
-def _begin(log: Log, last: int, rejected: bool) -> str:
+def _start_text(log: Log, last: int, rejected: bool) -> str:
     where = f"after line {last} of {log.path.name}" if last else f"before the first line of {log.path.name}"
     return where + ", the last one that the spec explains" * rejected
 
@@ -78,19 +78,19 @@ def _after_record(model: Model, log: Log, line: int | None) -> Explorer:
         last = number
     own, data = replay.instance.model, about.data
     name = data.get("instance") if data.get("instance") in own.instances else None
-    instance, state = _small(own, name, read_sizes(own, data["sizes"]), replay)
-    return Explorer(instance, [state], _begin(log, last, rejected))
+    instance, state = _small_instance(own, name, read_sizes(own, data["sizes"]), replay)
+    return Explorer(instance, [state], _start_text(log, last, rejected))
 
 
-def _small(model: Model, name: str | None, sizes: dict[str, Value], replay: Replay) -> tuple[Instance, State]:
+def _small_instance(model: Model, name: str | None, sizes: dict[str, Value], replay: Replay) -> tuple[Instance, State]:
     """The replayed state, and a small instance that contains it.  A cluster's numbers are practically unbounded, so its steps
-    could not be enumerated; such parameters become the least power of two that fits.  Raises Mistake."""
-    told = {n: v for n, v in replay.follower.state.items() if n in model.vars}
-    open_ = [n for n, v in sizes.items() if n in model.params and type(v) is int and v > MAX_PARAMETER]
+    could not be enumerated; parameters above MAX_PARAMETER become the least power of two that fits.  Raises Mistake."""
+    replayed = {n: v for n, v in replay.follower.state.items() if n in model.vars}
+    unbounded = [n for n, v in sizes.items() if n in model.params and type(v) is int and v > MAX_PARAMETER]
     for k in range(2, 12):
         with suppress(BindError, TypeMismatch, types.Infinite):
-            instance = bind(without_capacity(model), name, sizes | dict.fromkeys(open_, 1 << k))
-            there = told | _network(instance, replay)
+            instance = bind(without_capacity(model), name, sizes | dict.fromkeys(unbounded, 1 << k))
+            there = replayed | _network(instance, replay)
             state = next(initial_states(instance)) | {n: _within(v, instance.vars[n].type) for n, v in there.items()}
             if all(types.member(v, instance.vars[n].type) for n, v in state.items()):
                 return instance, state

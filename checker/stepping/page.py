@@ -43,9 +43,9 @@ def page(run: Explorer, token: str, call: str) -> str:
         '<button id="scenario">as scenario</button><button id="save">save</button></nav>',
         '<div id="state"></div><pre id="text" hidden></pre></footer>',
     ]
-    told = {"token": token, "call": visible(call), "name": f"{i.model.name}.itf.json"}
+    for_script = {"token": token, "call": visible(call), "name": f"{i.model.name}.itf.json"}
     style = part("colours.css") + part("page.css") + own("explore.css")
-    return document(title, style, body, told, own("explore.js"), asks=True)
+    return document(title, style, body, for_script, own("explore.js"), asks=True)
 
 
 def view(run: Explorer) -> dict[str, Any]:

@@ -1,4 +1,4 @@
-"""Looks for a behaviour that follows a scenario, and says which guard forbids one."""
+"""Looks for a behaviour that follows a scenario; if there is none, says which guard prevents it."""
 
 from __future__ import annotations
 
@@ -82,9 +82,9 @@ def follow(instance: Instance, scenario: Scenario, limits: Limits | None = None,
             Following(scenario, "unknown", text=first.message) if first and _no_start(first) else Following(scenario, "possible")
         )
     wide, small = following(instance, todo, start), following(narrow, lines(narrow, scenario), start)
-    few = min(COMPILED_FROM, limits.max_states or COMPILED_FROM)
-    search = python_search(wide, replace(limits, max_states=few))
-    if search.result.stopped_by != "states" or few == limits.max_states:
+    python_states = min(COMPILED_FROM, limits.max_states or COMPILED_FROM)
+    search = python_search(wide, replace(limits, max_states=python_states))
+    if search.result.stopped_by != "states" or python_states == limits.max_states:
         return _outcome_of(instance, scenario, todo, search)
     rest = None if limits.time_limit is None else max(0.0, limits.time_limit - (time.perf_counter() - began))
     with explore_with(small, replace(limits, time_limit=rest), False, grows=False) as (exploration, result):
@@ -134,7 +134,7 @@ def _outcome_of(instance: Instance, scenario: Scenario, todo: tuple[Line, ...], 
     at = max((int(name) for name in r.witnesses), default=0)
     event = todo[at].event
     text = " ".join(snippet(instance.model.source, event.span).split())
-    nearest = _nearest(instance, todo[at], at, search)
+    nearest = _furthest_obstacle(instance, todo[at], at, search)
     trace = plain(search.trace(nearest.state)) if nearest else None
     # A condition that never holds has no single reason.
     why = nearest.why if nearest and not (event.cond and todo[at].loose) else ""
@@ -187,14 +187,15 @@ def _plain(state: State) -> State:
 
 @dataclass(order=True)
 class Obstacle:
-    """Why a step is disabled in the state with index `state`.  far: how far the action gets before it is blocked."""
+    """Why a step is disabled in the state with index `state`.  far: a sort key that is larger the further the action gets
+    before it is blocked."""
 
     far: tuple[int, int, int]
     state: int = field(compare=False)
     why: str = field(compare=False)
 
 
-def _nearest(instance: Instance, line: Line, at: int, search: Search) -> Obstacle | None:
+def _furthest_obstacle(instance: Instance, line: Line, at: int, search: Search) -> Obstacle | None:
     """The obstacle in the state where the line gets furthest; the first in case of a tie."""
     blame, best = Blame(instance), None
     with suppress(Late), until(time.perf_counter() + EXPLAIN_SECONDS):
@@ -223,7 +224,7 @@ class Blame:
                     return None
             except Fault as fault:
                 return Obstacle((0, 0, 0), n, fault.text)
-            return Obstacle((0, 0, 0), n, self._false(event.cond, World(self.instance, state)))
+            return Obstacle((0, 0, 0), n, self._why_false(event.cond, World(self.instance, state)))
         found: Obstacle | None = None
         ways = [w for _, w in ways_of(self.instance, event)]
         for way in ways:
@@ -231,12 +232,12 @@ class Blame:
                 if stop.kind != "done":
                     here = self._stopped(way, stop, state, n)
                     found = here if found is None or here > found else found
-        return found if ways else Obstacle((0, 0, 0), n, self._never(event.kind, event.process))
+        return found if ways else Obstacle((0, 0, 0), n, self._undeclared_fault_text(event.kind, event.process))
 
     def _stopped(self, way: Candidate, stop: Stop, state: State, n: int) -> Obstacle:
         s = stop.statement
         if stop.kind == "nothing to receive" or (isinstance(s, ir.Require) and s.cond in way.conds):
-            return Obstacle((0, 0, 0), n, self._nothing(way, state))
+            return Obstacle((0, 0, 0), n, self._no_match_text(way, state))
         if stop.fault:
             return Obstacle((0, 1, 0), n, f"it runs into a fault: {stop.fault.text}")
         if s is None or s.span is None:
@@ -248,7 +249,7 @@ class Blame:
         text, values = stopped_at(self.explainer, stop.statement, stop)
         return text + (f", as {values}" if values else "")
 
-    def _false(self, cond: ir.Expr, world: World) -> str:
+    def _why_false(self, cond: ir.Expr, world: World) -> str:
         """The parts of a condition, and the values, that make it false."""
         reason = self.explainer.condition(cond, {}, world)
         parts = list(reason.leaves())
@@ -256,7 +257,7 @@ class Blame:
         values = dict(pair for r in (reason, *parts) for pair in (*r.bindings, *r.values))
         return ", as ".join(filter(None, [", and ".join(told), ", ".join(f"{n} = {v}" for n, v in values.items())]))
 
-    def _nothing(self, way: Candidate, state: State) -> str:
+    def _no_match_text(self, way: Candidate, state: State) -> str:
         """Explains that no matching message exists, or that no step has these values."""
         if way.action.receive is None:
             return "there is none with these values"
@@ -264,7 +265,7 @@ class Blame:
         there = self.display.network(state, [name])
         return f"there is no {name} to receive" if there == "nothing" else f"there is no such {name} to receive, only {there}"
 
-    def _never(self, kind: str, process: str | None) -> str:
+    def _undeclared_fault_text(self, kind: str, process: str | None) -> str:
         where = f"the instance {self.instance.name}"
         if kind in ("crash", "stop"):
             return f"{where} has no `fault {kind}({process or '…'}) <= …`"

@@ -41,7 +41,8 @@ EVALUATION_SECONDS = 2.0  # time limit, in seconds, for each of: next steps, blo
 
 @dataclass(frozen=True)
 class Move:
-    """An enabled step.  step: None if it runs into the fault that `fault` names.  beyond: it leaves the bound."""
+    """An enabled step.  step: None if it runs into a spec fault, whose text is then in `fault`.  beyond: the next state
+    is outside the instance's bound."""
 
     label: str
     changes: tuple[Change, ...] = ()
@@ -270,7 +271,7 @@ class Explorer:
         return True
 
     def _follow(self, state: State, label: str | None) -> None:
-        """Takes the step to this state."""
+        """Takes a step to a state with these values; of several, the one with this label if there is one.  Raises Mistake."""
         fitting = [n for n, m in enumerate(self.moves) if m.step and all(m.step.state[k] == v for k, v in state.items())]
         if not fitting:
             raise Mistake(f"step {len(self) + 1} of the behaviour is not possible{f': {label}' if label else ''}")

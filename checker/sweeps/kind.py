@@ -37,8 +37,8 @@ class Key:
     """A setting of a command.
 
     flag: None for an internal setting that is derived from the figures to measure.  read: returns the validated value, or raises
-    Mistake.  switch: the flag takes no argument and selects this value.  several: the value is a comma-separated list, and the
-    flag is repeated for each item.  fits: raises Mistake if the value is invalid for the given spec.
+    Mistake.  switch: for a flag without argument, the value that it selects; None for other flags.  several: the value is a
+    comma-separated list, and the flag is repeated for each item.  fits: raises Mistake if the value is invalid for the spec.
     """
 
     flag: str | None
@@ -48,7 +48,7 @@ class Key:
     fits: Callable[[Model, Any], object] | None = None
 
     def words(self, value: Any) -> list[str]:
-        """The setting on the command line."""
+        """The command-line arguments that give the setting this value."""
         if self.flag is None:
             return []
         if self.several:
@@ -65,7 +65,8 @@ def parts(value: str) -> list[str]:
 
 @dataclass(frozen=True)
 class Figure:
-    """A measured quantity.  unit: "s", "B" (bytes), or none.  by_message: `NAME.MESSAGE` gives it for one message name."""
+    """A measured quantity.  unit: "s", "B" (bytes), or none.  by_message: it is also measured for each kind of message,
+    as `NAME.MESSAGE`."""
 
     name: str
     label: str

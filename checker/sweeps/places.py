@@ -59,7 +59,7 @@ class Places:
 
 
 def _lines(text: str) -> dict[Path, int]:
-    """The lines of tables and keys."""
+    """The line number of each table and key, by its path."""
     found: dict[Path, int] = {}
     table: Path = ()
     seen: Counter[str] = Counter()
@@ -81,7 +81,7 @@ def _parts(dotted: str) -> list[str]:
 
 
 def _shown(path: Path) -> str:
-    """`run 2, sizes.RM: `"""
+    """A path as the prefix of a message, such as `run 2, sizes.RM: `."""
     words, number = [str(p) for p in path if isinstance(p, str)], next((p for p in path if isinstance(p, int)), None)
     if number is not None:
         words = [f"{words[0]} {number + 1}", ".".join(words[1:])]

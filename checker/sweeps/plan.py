@@ -33,8 +33,9 @@ TOP_KEYS = ("title", "about", "measure", "run", "plot", *LIMITS)
 
 @dataclass(frozen=True)
 class Plot:
-    """A plot, as the file describes it.  y: one line for each column; in a grid, the vertical axis.  by: one line (or grid)
-    for each value."""
+    """A plot, as the file describes it.  y: the columns to draw, each as a line or bars; in a grid, the column of the vertical
+    axis.  by: columns whose values split the runs into separate lines, bars or grids.  value: the column that a grid's cells
+    show.  log: the logarithmic axes.  width, height: in cm."""
 
     name: str
     x: str = ""
@@ -53,7 +54,7 @@ class Plot:
 
 @dataclass
 class Plan:
-    """The runs and plots of a sweep.  measure: the figures that are wanted (none: all)."""
+    """The runs and plots of a sweep.  measure: the figures that are wanted; empty means all."""
 
     title: str = ""
     about: str = ""
@@ -175,7 +176,7 @@ class Reader:
         return str(beside) if beside.is_file() else spec
 
     def _load(self, at: tuple[Any, ...], spec: str) -> tuple[str, Model] | None:
-        """A spec with the hash of its text; None if it has mistakes."""
+        """The hash of a spec's texts (see `_texts`), and its model; None if it cannot be loaded."""
         if spec not in self.loaded:
             self.loaded[spec] = None
             try:
@@ -263,7 +264,7 @@ class Reader:
                 )
 
     def _value(self, at: tuple[Any, ...], table: Mapping[str, Any], key: str, read: Any, default: Any) -> Any:
-        """A single value."""
+        """The value of a key, validated by `read`; `default` if it is missing or invalid.  Notes the mistake."""
         if key not in table:
             return default
         try:
@@ -295,7 +296,7 @@ class Reader:
         return [value for _, value in found]
 
     def _names(self, at: tuple[Any, ...], given: Any, known: Iterable[str]) -> list[str]:
-        """Names of columns."""
+        """The valid column names in `given`, a name or a list.  Notes a mistake for each other one."""
         found, known = [given] if isinstance(given, str) else given, list(known)
         if not isinstance(found, list | tuple) or not all(isinstance(x, str) for x in found):
             self.places.note(at, f"{shown(given)} is neither a name nor a list of names")
@@ -328,7 +329,7 @@ def _tables(given: Any) -> list[dict[str, Any]]:
 
 
 def _flattened(given: Any) -> Iterator[Any]:
-    """The values of a list and its ranges, such as "1..5"."""
+    """The values in `given`, with lists and ranges such as "1..5" expanded.  Yields a Mistake in place of an invalid range."""
     if isinstance(given, list | tuple | range | set):
         if isinstance(given, range) and len(given) > MAX_RUNS:
             yield Mistake(f"{len(given):,} values, and {MAX_RUNS:,} runs are the most")

@@ -116,7 +116,7 @@ def _series(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
 
 
 def _add(axes: Any, kind: str, name: str, which: tuple[int, int], at: list[Any], means: list[Mean], log: bool) -> None:
-    """Draws one line, or one set of bars.  which: its number, and how many there are."""
+    """Draws one line, or one set of bars.  which: its index, and the number of lines.  at: the x values."""
     n, of = which
     at, means = map(list, zip(*sorted(zip(at, means, strict=True), key=lambda point: point[0]), strict=True))
     values, spread = [m.value for m in means], [m.deviation or 0.0 for m in means]
@@ -158,7 +158,7 @@ def _differing(rows: Sequence[Row], plot: Plot) -> list[str]:
 
 
 def _scales(axes: Any, logs: str, xs: list[Any], numeric: bool, room: int) -> None:
-    """room: how many letters fit below the axis."""
+    """Sets the scales and ticks of both axes.  room: how many characters fit below the x axis."""
     from matplotlib.ticker import MaxNLocator, NullLocator
 
     if "y" in logs:
@@ -285,7 +285,7 @@ def _value(row: Row, name: str) -> str:
 
 
 def _order(values: Iterable[Any]) -> list[Any]:
-    """Numbers by size, and then words in the order of the file."""
+    """The distinct values: numbers in ascending order, then the others in their given order."""
     found = list(dict.fromkeys(values))
     return sorted(filter(_is_number, found)) + [v for v in found if not _is_number(v)]
 

@@ -29,7 +29,7 @@ sys.path[:] = sys.argv.pop(1).split(os.pathsep)
 from spectrace.checker.sweeps.worker import main
 main()
 """
-GRACE = 10.0  # seconds after the time limit of a run until its worker is killed
+GRACE = 10.0  # a worker is killed this many seconds after 1.1 times the time limit of its run
 POLL_INTERVAL = 0.5  # seconds between checks of the time limits
 MEMORY_SHARE = 0.8  # fraction of the free memory shared among runs without a limit of their own
 Task = tuple[str, Run]
@@ -37,10 +37,10 @@ Task = tuple[str, Run]
 
 @dataclass(eq=False)
 class Worker:
-    """A process, and its run."""
+    """A worker process.  task: its current run, assigned at the time `since`.  data: the part of its answer read so far."""
 
     process: subprocess.Popen[bytes]
-    ready: bool = False  # has it started?
+    ready: bool = False  # has it reported that it is ready for requests?
     known: set[str] = field(default_factory=set)  # hashes of the specs already sent to it
     task: Task | None = None
     since: float = 0.0

@@ -46,7 +46,7 @@ COMMIT_INTERVAL = 0.2  # seconds
 
 
 class Store:
-    """The stored runs.  A sweep that is killed loses those of the last COMMIT_INTERVAL."""
+    """The stored runs.  `add` commits at most once per COMMIT_INTERVAL, so a sweep that is killed loses those added since."""
 
     def __init__(self, path: Path | None) -> None:
         """path: None keeps the runs in memory.  Raises Mistake."""

@@ -14,7 +14,7 @@ from spectrace.checker.sweeps.kind import AFTER, BASE, Figure, Row, figure_named
 from spectrace.checker.sweeps.plan import Plan, kind_of
 
 REPEATED = ("seed", "repetition")  # runs that differ only in these are repetitions
-FORMULA = ("=", "+", "-", "@", "\t", "\r")
+FORMULA = ("=", "+", "-", "@", "\t", "\r")  # a spreadsheet reads a cell that starts with one of these as a formula
 UNITS = {
     "s": ((1e-6, "µs"), (1e-3, "ms"), (1.0, "s"), (60.0, "min"), (3600.0, "h")),
     "B": ((1.0, "B"), (1e3, "kB"), (1e6, "MB"), (1e9, "GB")),
@@ -38,7 +38,7 @@ def figures_of(plan: Plan) -> dict[str, Figure]:
 
 
 def columns(rows: Sequence[Row], figures: Iterable[str], wanted: bool) -> dict[str, list[Any]]:
-    """The rows as columns of equal length, each of one type.  wanted: omit figures that are not in `figures`."""
+    """The rows as columns of equal length, each of one type.  wanted: if true, only the figures in `figures` are kept."""
     named: dict[str, None] = {}
     for row in rows:
         named |= dict.fromkeys(row)
@@ -62,7 +62,7 @@ class Mean:
     count: int = 1
 
     def scaled(self, factor: float) -> Mean:
-        """The same in another unit."""
+        """The mean and the deviation divided by `factor`."""
         return Mean(self.value / factor, None if self.deviation is None else self.deviation / factor, self.count)
 
 
@@ -82,7 +82,7 @@ def scale(largest: float, unit: str) -> tuple[float, str]:
 
 
 def quantity(found: Mean, unit: str) -> str:
-    """`1,145`, `12.3 ± 0.4 ms`"""
+    """A mean as text, with its deviation and unit: `1,145`, `12.3 ± 0.4 ms`."""
     factor, name = scale(found.value, unit)
     scaled = found.scaled(factor)
     text = number(scaled.value) + (f" ± {number(float(f'{scaled.deviation:.2g}'))}" if scaled.deviation else "")
@@ -163,7 +163,7 @@ def aligned(cells: list[list[str]]) -> list[str]:
 
 
 def to_csv(found: Mapping[str, list[Any]]) -> str:
-    """Strings that a spreadsheet would read as formulas are prefixed with an apostrophe."""
+    """The columns as CSV.  Strings that a spreadsheet would read as formulas are prefixed with an apostrophe."""
     file = io.StringIO()
     writer = csv.writer(file, lineterminator="\n")
     writer.writerow(found)

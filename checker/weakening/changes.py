@@ -108,7 +108,7 @@ class _Spec:
         return [_used(a.body, self.model.defs) for a in self.model.actions]
 
     def _users(self, d: Def) -> frozenset[int]:
-        """The numbers of the actions that use a definition."""
+        """The indices of the actions that use a definition."""
         return frozenset(i for i, used in enumerate(self._calls) if d.name in used)
 
     def _redefined(self, edit: Edit, d: Def, body: ir.Expr) -> Change:

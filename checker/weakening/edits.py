@@ -20,7 +20,7 @@ Block = tuple[ir.Stmt, ...]
 
 @dataclass(frozen=True)
 class Edit:
-    """A change: one of KINDS, its text, and its place."""
+    """Describes a change.  kind: a key of `changes.KINDS`.  text: the description for the user."""
 
     kind: str
     text: str
@@ -106,7 +106,7 @@ class Editor:
 
 
 def _sizes(e: ir.Expr) -> Iterator[ir.Expr]:
-    """The sizes of sets in a sum or product."""
+    """The subexpressions `len(S)`, for a set S, in a sum or product."""
     if isinstance(e, ir.Apply) and e.op == "len" and isinstance(e.args[0].type, types.Set):
         yield e
     elif isinstance(e, ir.Fit) or (isinstance(e, ir.Apply) and e.op in ("add", "mul")):
@@ -154,7 +154,7 @@ def mapped(body: Block, f: Callable[[ir.Expr], ir.Expr]) -> Block:
 
 
 def _mapped(s: ir.Stmt, f: Callable[[ir.Expr], ir.Expr]) -> ir.Stmt:
-    def some(e: ir.Expr | None) -> ir.Expr | None:
+    def optional(e: ir.Expr | None) -> ir.Expr | None:
         return None if e is None else f(e)
 
     match s:
@@ -171,7 +171,7 @@ def _mapped(s: ir.Stmt, f: Callable[[ir.Expr], ir.Expr]) -> ir.Stmt:
         case ir.ForAll():
             return replace(s, domain=f(s.domain), body=mapped(s.body, f))
         case ir.Send():
-            return replace(s, args=tuple(map(f, s.args)), to=some(s.to), sender=some(s.sender))
+            return replace(s, args=tuple(map(f, s.args)), to=optional(s.to), sender=optional(s.sender))
     return s
 
 

@@ -26,8 +26,8 @@ class Trial:
     """The outcome of a change.
 
     verdict: "noticed", "unnoticed" (all properties hold, but the behaviour differs), "same" (the behaviour is unchanged) or
-    "undecided" (a limit was hit).  by: what noticed it.  more, less: does it reach new states, does it miss old ones?  steps: a
-    shortest behaviour to a new state.
+    "undecided" (a limit was hit).  by: what noticed it.  more, less: does it reach new states, does it miss old ones?  steps: the
+    labels of a shortest behaviour to a new state.
     """
 
     change: Change
@@ -126,7 +126,7 @@ class Trials:
 
 
 def _labels(variant: Variant, state: int) -> list[str]:
-    """The steps to a state."""
+    """The labels of the steps to the state with this index."""
     trace, display = variant.trace(state), Display(variant.instance)
     return [display.label(step, before) for step, before in zip(trace.steps, trace.states, strict=False)]
 

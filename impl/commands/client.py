@@ -50,8 +50,8 @@ def client(request: Sequence[str | int | None], *, data: str | Path, ttl: float 
         assert spectrace.client(["get", "colour"], data="cluster").result == "red"
 
     request: the words of `spectrace client`.  Numbers are sent as text, and None is `none`, the value of an absent key.  data:
-    the folder of `spectrace run --data`.  ttl, wait: for how many seconds a lock is leased, and waited for.  Raises Mistake if
-    the request was not executed, and Unanswered if that is unknown."""
+    the folder of `spectrace run --data`.  ttl: the seconds for which a lock is leased.  wait: the seconds to wait for a lock.
+    Raises Mistake if the request was not executed, and Unanswered if that is unknown."""
     from spectrace.impl.runtime.store.client import Session
     from spectrace.impl.runtime.store.requests import NONE, perform
 
@@ -89,6 +89,6 @@ def command(
     get KEY; put KEY VALUE; cas KEY OLD NEW; txn [if KEY VALUE | held NAME TOKEN]… [get KEY | put KEY VALUE]…;
     lock NAME, which prints a token; renew NAME TOKEN; unlock NAME TOKEN.  `none` is the value of a key that is absent.
 
-    Exit code 1 also if it was not possible: another value, a lock held by another client, a node that refuses; 20 if no node
-    answers, and the request may have been executed."""
+    Exit codes: 1 for a usage error or a refused request (a key has another value, another client holds the lock, a node refuses);
+    20 if no node answers, in which case the request may have been executed."""
     return options.printed(client(request, data=data, ttl=duration(ttl), wait=duration(wait)), json)

@@ -52,10 +52,11 @@ def compare(
         found = spectrace.compare("raft", "zab", seed=range(2), condition=["normal", "leader_stops"])
         print(found)
 
-    protocols: names or paths, also of an instance (`raft:small`).  instance: of the others (default: the first).  nodes: of each
-    kind of process (default: 3).  seed: one run for each, under each condition.  condition: some of those that the command lists
-    (default: all).  sizes: of sorts and parameters, for the protocols that have them.  jobs: how many runs at the same time
-    (default: one for each core).  store: a SQLite file that keeps the runs.  progress: as for `sweep`.  Raises Mistake."""
+    protocols: names or paths of specs, optionally with an instance (`raft:small`).  instance: the instance of the protocols that
+    name none (default: the first).  nodes: the number of nodes of each kind of process (default: 3).  seed: one or more seeds;
+    each gives one run under each condition.  condition: the conditions to measure, named as for `--condition` (default: all).
+    sizes: values of sorts and parameters, for the protocols that have them.  jobs: how many runs at the same time (default: one
+    for each core).  store: a SQLite file that keeps the runs.  progress: as for `sweep`.  Raises Mistake."""
     arguments.check_numbers(1, nodes=nodes)
     arguments.check_numbers(1, arguments.MAX_THREADS, jobs=jobs)
     conditions = [condition] if isinstance(condition, str) else list(condition)
@@ -80,7 +81,7 @@ class Entry:
 
 
 def entry(given: str, instance: str | None, sizes: Mapping[str, Size]) -> Entry:
-    """Raises Mistake."""
+    """Loads the protocol that a command-line argument names.  Raises Mistake."""
     spec, colon, name = given.rpartition(":")
     if not colon or not name.isidentifier() or Path(given).exists():
         spec, name = given, ""

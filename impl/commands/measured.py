@@ -41,19 +41,19 @@ PARTS = {"median": " (median)", "mean": " (mean)", "99": " (99th percentile)", "
 
 
 def _faults(value: Any) -> str:
-    """The value of --faults."""
+    """Validates a value of --faults."""
     faults_of(parse_rates(word(value) if value != "" else ""))
     return str(value)
 
 
 def _timers(value: Any) -> str:
-    """The value of --timers."""
+    """Validates a value of --timers."""
     parse_timers(text(value))
     return str(value)
 
 
 def _fit_timers(model: Model, value: str) -> None:
-    """Raises Mistake if the spec has no such actions."""
+    """Raises Mistake if a timer in `value` names a handler, or an action that the spec does not have."""
     known = [a.name for a in model.actions if not a.receive]
     for name in parse_timers(value):
         if name not in known:
@@ -98,8 +98,13 @@ def _times(name: str, found: Sequence[float]) -> Row:
     """Simulated seconds: median, mean, 99th percentile and maximum."""
     if not found:
         return {}
-    late = quantiles(found, n=100, method="inclusive")[-1] if len(found) > 1 else found[0]
-    return {f"{name}_median": median(found), f"{name}_mean": fmean(found), f"{name}_99": late, f"{name}_most": max(found)}
+    percentile_99 = quantiles(found, n=100, method="inclusive")[-1] if len(found) > 1 else found[0]
+    return {
+        f"{name}_median": median(found),
+        f"{name}_mean": fmean(found),
+        f"{name}_99": percentile_99,
+        f"{name}_most": max(found),
+    }
 
 
 RUN = Kind(
@@ -132,13 +137,13 @@ RUN = Kind(
 
 
 PLANS: dict[tuple[str, ...], Plan] = {}  # cache: compiling a plan takes a quarter of a run's time
-MANY_PLANS = 16
+MAX_PLANS = 16
 
 
 def _planned(model: Model, run: Run, nodes: int | None) -> Plan:
     key = run.source or model.source.text, str(run.instance), str(nodes), repr(run.sizes)
     if key not in PLANS:
-        if len(PLANS) >= MANY_PLANS:
+        if len(PLANS) >= MAX_PLANS:
             PLANS.clear()
         PLANS[key] = planned(model, run.instance, nodes, run.sizes)
     return PLANS[key]

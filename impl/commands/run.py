@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
 
 def planned(model: Model, instance: str | None, nodes: int | None, sizes: Mapping[str, Size], clients: int = 0) -> Plan:
-    """The nodes of the cluster.  `clients`: how many, if they are processes of the spec.  Raises Mistake, BindError."""
+    """The plan of a cluster.  clients: the number of clients, if they are processes of the spec.  Raises Mistake, BindError."""
     from spectrace.checker.engines.python.module import NotLocal, TooLarge
     from spectrace.impl.runtime.plan import make_plan
 
@@ -62,12 +62,12 @@ def run(
 
         assert spectrace.run("raft", faults=["crash", "loss"], duration=10).verdict == "nothing_found"
 
-    The same seed gives the same run.  nodes: of each kind of process.  faults: of "crash", "leader", "partition", "loss",
-    "duplicate", "torn", "delay" and "drift", or a dict with their rates.  timers: after how many seconds nodes try an action:
-    {"Timeout": (0.15, 0.3)}; others keep the times of the protocol.  duration: simulated seconds.  record: a file for the
-    record of the run; with `whole_state` it has all variables after each step.  check: checks the properties of the spec, too.
-    clients: how many use the store that the protocol serves, with the `workload` "store" or "lock".  bug: a known mistake to put
-    into the runtime.  Raises what `bind` does."""
+    The same seed gives the same run.  nodes: the number of nodes of each kind of process.  faults: a list of some of "crash",
+    "leader", "partition", "loss", "duplicate", "torn", "delay" and "drift", or a dict with their rates.  timers: after how many
+    seconds nodes try an action: {"Timeout": (0.15, 0.3)}; other actions keep the times of the protocol.  duration: simulated
+    seconds.  record: a file for the record of the run; with `whole_state` it has all variables after each step.  check: also
+    check the properties of the spec.  clients: how many clients use the store that the protocol serves, with the `workload`
+    "store" or "lock".  bug: a known mistake to put into the runtime.  Raises the same errors as `bind`."""
     from spectrace.impl.runtime.records.record import Recorder
     from spectrace.impl.runtime.records.states import States
     from spectrace.impl.runtime.simulation.bugs import simulation

@@ -30,15 +30,15 @@ CONDITIONS = {  # name: label
     "stops": "one machine after the other stops",
 }
 DIGITS = 6  # figures are rounded to hide floating-point noise
-DELAY = 0.005  # seconds; all times below are in delays
+DELAY = 0.005  # one network delay in seconds; all times below are in delays
 INTERVAL = 2.5  # mean time between two requests
 FIXED_DELAY_SHARE = 0.8  # the constant fraction of a delay; the rest is exponentially distributed
 SYNC = (0.05, 0.75)  # bounds of the time of one disk sync
 TIMEOUT = (30.0, 60.0)  # bounds of the election timeout
 WARM_UP = 50.0  # from the first answer to the start of the measurement
-LOSS = 0.05
-SLOWDOWN = 10.0
-PARTITION = 200.0
+LOSS = 0.05  # probability that a message is lost, under the condition "loss"
+SLOWDOWN = 10.0  # factor for the delays and syncs of a slow machine
+PARTITION = 200.0  # how long a partition lasts
 MAX_START = 10_000.0  # without an answer by then, nothing is measured
 DRAIN_TIME = 500.0  # how long to wait for answers after the measurement
 
@@ -55,7 +55,7 @@ class Cluster(Simulation):
         for node in self.nodes.values():
             self.machines.setdefault(self._machine(node), []).append(node)
         self.machine = {node.address.name: name for name, nodes in self.machines.items() for node in nodes}
-        self.slow: str | None = None  # a machine
+        self.slow: str | None = None  # the machine that is slowed down
         self.last_server: str | None = None  # the machine that answered last
         self.begun: float | None = None  # when the measurement began
         self.for_request: set[str] = set()  # the nodes whose last step served a user request
@@ -127,7 +127,7 @@ class Cluster(Simulation):
         return found.pop() if len(found) == 1 else self.last_server or self.rng.choice(list(self.machines))
 
     def other(self) -> str:
-        """A machine that does not lead, preferably one whose failure the spec can report."""
+        """A machine other than the leader if there is one, preferably one whose failure the spec can report."""
         leader = self.leader()
         found = [m for m in self.machines if m != leader] or [leader]
         return self.rng.choice([m for m in found if any(map(self._reports_failure, self.machines[m]))] or found)
@@ -139,7 +139,7 @@ class Cluster(Simulation):
         return bool(action) and isinstance(action.first(node.core.state, node.address.identity), Taken)  # type: ignore[union-attr]
 
     def halt(self, machine: str) -> None:
-        """A machine stops for good."""
+        """Stops all nodes of a machine permanently."""
         for node in self.machines[machine]:
             self._halt(node)
 

@@ -54,7 +54,8 @@ def supported(rows: Mapping[Any, Mapping[str, Sequence[float]]]) -> set[Pair]:
 
 
 def order(names: Iterable[str], below: set[tuple[str, str]]) -> str:
-    """The supported differences of one row as text, such as `a < b, c`.  names: by their means, the lowest first."""
+    """The supported differences of one row as text, such as `a < b, c`.  names: the protocols, the lowest mean first.  below:
+    the pairs (lower, higher) whose difference is significant."""
     groups: list[list[str]] = []
     for name in names:
         if groups and not any((other, name) in below for other in groups[-1]):

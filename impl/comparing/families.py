@@ -36,7 +36,7 @@ FAMILIES = {  # names of operations → the family of the protocols that have th
 
 
 def family_of(plan: Plan) -> Family:
-    """Raises Mistake if there is nothing to measure."""
+    """The family of a protocol.  Raises Mistake if there is nothing to measure."""
     operations = plan.protocol.operations
     found = next((family for names, family in FAMILIES.items() if any(n in operations for n in names)), None)
     if plan.protocol.service:

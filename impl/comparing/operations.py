@@ -95,7 +95,7 @@ class Operations(Cluster):
             super().inject_fault()
 
     def other(self) -> str:
-        """For locks the client that holds the lock; for registers a server."""
+        """The machine for a fault to hit: for locks, the holder of the lock; for registers, a server."""
         if "acquire" in self.watched and self.holder:
             return self.machine[self.holder]
         if LATENCIES.keys().isdisjoint(self.watched):
@@ -155,7 +155,7 @@ class Transaction(Operations):
     def __init__(self, plan: Plan, seed: int, condition: str) -> None:
         super().__init__(plan, seed, condition)
         self.begun = 0.0
-        self.took: float | None = None
+        self.duration: float | None = None
         (o,) = self.watched.values()
         self.done: set[str] = set()  # the nodes that have had a result
         for node in self.nodes.values():
@@ -189,8 +189,8 @@ class Transaction(Operations):
         """Ends the run soon if the transaction is over."""
         (o,) = self.watched.values()
         up = [n for n in self.nodes.values() if n.core and n.address.process == o.process]
-        if self.took is None and up and all(n.address.name in self.done for n in up):
-            self.took = self.now - (self.first or 0.0)
+        if self.duration is None and up and all(n.address.name in self.done for n in up):
+            self.duration = self.now - (self.first or 0.0)
             self.end = self.now + 10 * DELAY  # for the last messages
 
 
@@ -202,11 +202,11 @@ def transactions(plan: Plan, seed: int, condition: str) -> tuple[dict[str, Any],
         runs[-1].run(DEADLINE * DELAY)
         if runs[-1].outcome.finding or runs[-1].outcome.fault:
             break
-    waits = [DEADLINE * DELAY if r.took is None else r.took for r in runs]
-    late = sum(r.took is None for r in runs)
+    waits = [DEADLINE * DELAY if r.duration is None else r.duration for r in runs]
+    late = sum(r.duration is None for r in runs)
     found = figures(waits, late, runs)
     if "commit" in plan.protocol.operations:
-        found["committed"] = sum(r.took is not None and "committed" in r.results for r in runs) / len(runs)
+        found["committed"] = sum(r.duration is not None and "committed" in r.results for r in runs) / len(runs)
     return _rounded(found), runs[-1]
 
 

@@ -1,7 +1,9 @@
 """Clients that read and write a replicated store, in a cluster that is measured.
 
-The load is open-loop: requests arrive at random times whether or not earlier ones were answered, so every request that arrives
-during an outage waits.  A client asks the machine that answered last.  A machine that does not lead refuses at once.
+Under the conditions "one_client" and "full_load", and during the warm-up, the load is closed-loop: a client asks again as soon as
+it has its answer.  Otherwise it is open-loop: requests arrive at random times whether or not earlier ones were answered, so every
+request that arrives during an outage waits.  A client asks the machine that answered it last.  A machine that does not lead
+refuses at once.
 """
 
 from __future__ import annotations
@@ -22,7 +24,7 @@ KEYS = ("a", "b", "c")
 KINDS = {"read_latency": "get", "write_latency": "put"}
 VALUE = "x" * 50  # the beginning of every value that is written
 ARRIVAL_TIMES = {"one_client": 300.0, "full_load": 100.0}  # how long requests arrive, in delays
-STOP_INTERVAL = 400.0  # delays between two machines that stop; without an answer in this time, the service has ended
+STOP_INTERVAL = 400.0  # delays between two stops of machines; without an answer in this time, the service has ended
 ARRIVAL_TIME = 500.0  # how long requests arrive under conditions not in ARRIVAL_TIMES
 CLIENTS = {"one_client": 1, "full_load": 16}
 USUAL_CLIENTS = 8  # clients under other conditions
@@ -65,7 +67,8 @@ class Client:
         self.cluster.after(self.cluster.trip(machine), act, *args)
 
     def _retry(self, tries: int, role: int | None) -> None:
-        """Asks another machine of a role (None: of all), unless the command was answered or sent again."""
+        """Sends the command again, to another machine in this role (None: in every role).  Does nothing if the command was
+        answered or sent again since try number `tries`."""
         if self.current is None or tries != self.tries:
             return
         for n, machines in enumerate(self.cluster.roles):
@@ -91,6 +94,7 @@ class Store(Cluster):
         assert service
         accept, execute = ([m for m, ns in self.machines.items() if any(has(plan.process(n.address)) for n in ns)]
                            for has in (service.accepts, service.executes))  # fmt: skip
+        # For each role, its machines: those that accept commands, and those that execute them if they are others.
         self.roles = [accept] if set(execute) <= set(accept) else [accept, execute]
         self.queues: dict[str, deque[Callable[[], None]]] = {name: deque() for name in self.nodes}
         self.closed_loop = condition in CLIENTS  # closed loop: a client asks again at once
@@ -146,7 +150,7 @@ class Store(Cluster):
         return self.now - max(self.last_answer, min(self._waiting()))
 
     def free(self, client: Client) -> None:
-        """A client has nothing to do."""
+        """Gives a client without a request its next one, or makes it idle.  Ends the run after the last answer."""
         if self.equal_delays and self.begun is None and self.warm:
             self._begin()  # start between two requests, so that none is counted in part
         if self.arrived:
@@ -203,7 +207,7 @@ class Store(Cluster):
         self.after(STOP_INTERVAL * DELAY, self._stop_next)
 
     def answered(self, client: Client, o: Operation, machine: str) -> None:
-        """A client got an answer."""
+        """Records the answer that a client got, and frees the client."""
         if self.last_server is None:
             self.after(WARM_UP * DELAY, self._warmed_up)
         self.last_server, self.served_since = machine, self.served_since or client.arrived >= self.stopped

@@ -43,7 +43,7 @@ class Comparison(Sweep):
 
     @cached_property
     def families(self) -> dict[str, list[str]]:
-        """The protocols of each family ("requests", "transactions", "locks")."""
+        """The protocols of each family ("requests", "transactions", "decisions", "locks")."""
         found: dict[str, list[str]] = {}
         for row in self.rows:
             if row.get("family") and row["spec"] not in found.setdefault(row["family"], []):

@@ -47,18 +47,19 @@ class Tolerance(msgspec.Struct):
 
 
 def lines_of(model: Model) -> int:
-    """The lines of a spec without instances, comments and empty lines."""
-    count, inside = 0, False
+    """The number of lines of a spec, not counting instances, comments and empty lines."""
+    count, in_instance = 0, False
     for line in model.source.text.splitlines():
         if line and not line[0].isspace():
-            inside = bool(re.match(r"instance\b", line))
+            in_instance = bool(re.match(r"instance\b", line))
         text = line.strip()
-        count += bool(text) and not inside and not text.startswith("#")
+        count += bool(text) and not in_instance and not text.startswith("#")
     return count
 
 
 def holding_instance(model: Model, asks: str | None = None, wanted: str | None = None) -> str | None:
-    """The first instance that is expected to hold and, if `asks` is given, asks for that property.  `wanted`: tried first."""
+    """The first instance that has no `expect`, or expects to hold and is not slow.  asks: a property that the instance must ask
+    for.  wanted: an instance to prefer."""
     found = [d for d in model.instances.values() if not d.expect or (d.expect.verdict == "holds" and not d.slow)]
     found.sort(key=lambda d: d.name != wanted)
     return next((d.name for d in found if asks is None or asks in d.asks), None)
@@ -116,7 +117,7 @@ class Search:
         return None
 
     def _explored(self, instance: str, fault: str, budgets: dict[str, int], names: list[str]) -> Result | None:
-        """Explores with only these properties; None if a limit came first."""
+        """Explores with only these properties and budgets of faults; None after a limit or an error."""
         rest = self.until - time.perf_counter()
         if rest <= 0:
             return None
@@ -160,7 +161,7 @@ def measure(model: Model, instance: str | None = None) -> dict[str, Any]:
 
 
 def tolerances_of(text: str) -> list[Tolerance]:
-    """The value of the figure `tolerates`."""
+    """Decodes the value of the figure `tolerates`."""
     return msgspec.json.decode(text, type=list[Tolerance])
 
 

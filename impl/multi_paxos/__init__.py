@@ -30,7 +30,7 @@ def open_proposals(state: dict[str, Any], ids: tuple[Any, ...], rng: Random) -> 
 
 
 def executed(pulses: dict[Any, Any]) -> int | None:
-    """The longest log of a replica."""
+    """The length of the longest log among the replicas' pulses; None if there are none."""
     return max((n for who, n in pulses.items() if isinstance(who, Id)), default=None)
 
 
@@ -45,7 +45,7 @@ def stuck(now: Snapshot, before: Snapshot | None) -> bool:
 
 
 def progressing(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
-    """Has the first open slot changed?  Then no proposal needs to be repeated."""
+    """Is no slot open, or has the ballot or the first open slot changed?  Then no proposal needs to be repeated."""
     slots = open_slots(now.state)
     same = before and before.state["ballot"] == now.state["ballot"] and open_slots(before.state)[:1] == slots[:1]
     return not (slots and same)
@@ -69,7 +69,7 @@ def superseded(now: Snapshot) -> bool:
 
 
 def has_leader(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
-    """Is there a leader with a higher ballot, or is this proposer one that makes progress?"""
+    """Is there a leader with a higher ballot, or does this proposer lead and make progress?"""
     return superseded(now) or (now.state["phase"] == "leading" and not stuck(now, before))
 
 

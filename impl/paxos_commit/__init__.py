@@ -12,8 +12,8 @@ def outcome(state: dict[str, Any]) -> str | None:
 
 def decided(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
     """Do all resource managers that can be reached know the outcome?"""
-    told = [x for x in now.pulses.values() if x is not None]
-    return bool(told) and all(x in ("committed", "aborted") for x in told)
+    rm_states = [x for x in now.pulses.values() if x is not None]
+    return bool(rm_states) and all(x in ("committed", "aborted") for x in rm_states)
 
 
 PROTOCOL = Protocol(

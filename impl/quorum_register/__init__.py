@@ -6,12 +6,12 @@ from spectrace.impl.runtime.protocol import EAGER, Operation, Protocol, Timer
 
 
 def read(state: dict[str, Any]) -> Any:
-    """What a reader has read."""
+    """What a reader has read; None unless its read is done."""
     return state["seen"] if state["phase"] == "done" else None
 
 
 def written(state: dict[str, Any]) -> Any:
-    """What the writer has written."""
+    """The timestamp of the writer's last write; None while it is writing."""
     return None if state["writing"] else state["time"]
 
 

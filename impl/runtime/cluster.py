@@ -122,7 +122,7 @@ class Supervisor:
         self.reports.put((name, p, None))
 
     def watch(self, seconds: float | None) -> None:
-        """Keeps the nodes running for `seconds` (None: forever), or until a spec fault."""
+        """Keeps the nodes running for `seconds` (None: forever), or until a spec fault or a `failure`."""
         end = time.monotonic() + seconds if seconds is not None else float("inf")
         while (now := time.monotonic()) < end and not self.failure and not self._fault():
             for name in [n for n, at in self.restarts.items() if at <= now]:
@@ -164,7 +164,7 @@ class Supervisor:
             self.failure = why
 
     def _ended(self, name: str, p: subprocess.Popen[bytes]) -> None:
-        """The process of a node has ended."""
+        """Handles the end of a node's process: schedules a restart, unless the node stays down or the cluster has failed."""
         if name in self.down:
             return
         if p.returncode > 0 and name not in self.listening:
@@ -212,7 +212,8 @@ def launch(
     most: int | None = RECORD_BYTES,
 ) -> dict[str, Any]:
     """Runs a cluster for `seconds` (None: forever), or until a spec fault or Ctrl-C, and returns a summary.  `data`: the folder
-    of the cluster (None: a temporary one).  `most`: limit of each node's record in bytes; None: no records."""
+    of the cluster (None: a temporary one).  `record`: a file for the merged records.  `whole`: record all variables in each step.
+    `most`: limit of each node's record in bytes; None: no records."""
     if record:
         check_writable(record)
     with contextlib.ExitStack() as stack:

@@ -132,7 +132,7 @@ class Core:
             self.dropped += messages
 
     def attempt(self, name: str, known: dict[str, Value] | None = None) -> Ready | None:
-        """Tries a spontaneous action, with some of its parameters given; None if it is not enabled."""
+        """Tries a spontaneous action; None if it is not enabled.  known: fixed values for some of its parameters."""
         action = self.process.spontaneous[name]
         for params in action.assignments(self.rng, known or {}, self._candidates):
             ready = self._run(action, self.state, params, None)
@@ -198,7 +198,7 @@ class Core:
         return self._ready(action, ways[0] if len(ways) == 1 else self.rng.choice(ways), params, e)
 
     def _ready(self, action: LocalAction, way: Taken, params: tuple[Value, ...], e: Envelope | None) -> Ready:
-        """Makes an outcome the state of this node."""
+        """Applies an outcome to the state and vector clock of this node, and returns it as a step."""
         me, before = self.address.name, self.state
         clock = dict(self.clock)  # copy, as the messages of earlier steps share the old dict
         for node, n in e.clock.items() if e else ():
@@ -220,7 +220,7 @@ class Core:
 
     def _candidates(self, t: Type) -> Iterable[Value]:
         """Parameter values to try for a huge type: those in this node's variables, and a random one."""
-        found = [v for x in self.state.values() for v in inside(x, t)]
+        found = [v for x in self.state.values() for v in identities_in(x, t)]
         if isinstance(t, Sort) and isinstance(t.size, int):
             found.append(Id(t.name, self.rng.randrange(t.size)))
         return dict.fromkeys(found)
@@ -233,7 +233,7 @@ def differ(old: Value, new: Value) -> bool:
     return (type(old) is tuple and type(new) is tuple and len(old) != len(new)) or bool(old != new)
 
 
-def inside(v: Value, t: Type) -> Iterator[Value]:
+def identities_in(v: Value, t: Type) -> Iterator[Value]:
     """The identities of a sort that occur in a value."""
     if isinstance(v, Id):
         if isinstance(t, Sort) and v.sort == t.name:
@@ -249,4 +249,4 @@ def inside(v: Value, t: Type) -> Iterator[Value]:
     elif isinstance(v, frozenset | Bag):
         parts = sorted(v, key=repr)
     for x in parts:
-        yield from inside(x, t)
+        yield from identities_in(x, t)

@@ -1,6 +1,6 @@
 """The folder of a real cluster.  `cluster.json` has the spec, its text and sizes, and the endpoint of each node.
 
-A folder keeps the text of a shipped spec, even if a later version of spectrace ships another one.  A spec in a file of the user
+A folder keeps the text of a shipped spec, even if a later version of spectrace ships another one.  A user's own spec file
 is read again at each start.
 
 Invariant: a start that fails leaves the folder as it was.

@@ -98,7 +98,8 @@ class Plan:
         return Rec(e.message, (*e.fields, *([receiver] if m.to else []), *([sender] if m.sender else [])))
 
     def exhausted(self, process: str, action: str, state: Mapping[str, Value]) -> str | None:
-        """Names a variable of this action that has reached a limit set by a size; None if there is none."""
+        """A message about a variable that this action writes and that has reached a limit set by a size; None if there is
+        none."""
         p, declared = self.nodes.processes[process], self.nodes.instance.model.vars
         for v in sorted(p.spontaneous[action].writes & p.vars.keys()):
             t, written = p.vars[v], declared[v].cell

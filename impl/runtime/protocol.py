@@ -37,9 +37,9 @@ class Timer:
     `low`, `high`: bounds in seconds of the random delay.  The delay restarts after each attempt, and after each action or
     handler named in `resets`.
     `eager`: no delay; the action is tried after every step.
-    `each`: the action is tried with all values of its parameters, not with one.
-    `given`: computes parameters from the variables of the node, the identities of its process, and a random source; a list if the
-    action is to be tried several times.
+    `each`: the action is tried once for each value of its parameters, instead of until one value succeeds.
+    `given`: computes parameters from the variables of the node, the identities of its process, and a random source.  It returns
+    a list if the action is to be tried several times.
     `unless`: a failure detector.  It gets the current snapshot, the identity of the node, and the snapshot of the previous
     attempt (None at first).  The action is skipped if it returns true.  Safety must not depend on it."""
 
@@ -109,8 +109,11 @@ class Operation:
 
 @dataclass(frozen=True)
 class Protocol:
-    """`timers`: by action name; other actions use `default`.
-    `sizes`: of sorts and parameters that a run need not bound, or functions of the number of nodes (None: as in the instance).
+    """What a cluster needs to know of a protocol besides its spec.
+
+    `timers`: by action name; other actions use `default`.
+    `sizes`: values of sorts and parameters for a run, which override the instance.  A value may be a function of the number of
+    nodes; it is called with None if the instance decides that number.
     `service`: how clients are served.
     `instead`: if the spec cannot serve clients, a hint that says why and what to run instead.
     `compared_as`: the shipped spec of the same protocol that serves clients.  Comparisons use it instead of this one.

@@ -54,7 +54,7 @@ def protocol_for(model: Model, text: str | None = None) -> Protocol:
 
 
 def definition(model: Model, name: str) -> Def | None:
-    """A definition of a process without parameters."""
+    """The definition with this name, if it belongs to a process and has no parameters."""
     found = model.defs.get(name)
     return found if found and found.process and all(n == "self" for n, _ in found.params) else None
 
@@ -66,7 +66,7 @@ def accepting(model: Model, decided: Def, name: str | None) -> tuple[str, str]:
     """The action that takes a command, and the sort of commands.  Raises Mistake."""
     assert isinstance(decided.body.type, Seq)
     held = {t.name for t in _parts(decided.body.type.elem) if isinstance(t, Sort)}
-    able = {a.name: t.name for a in model.actions if (t := _taken(a)) and t.name in held}
+    able = {a.name: t.name for a in model.actions if (t := _parameter_sort(a)) and t.name in held}
     if name is not None:
         able = {n: s for n, s in able.items() if n == name}
     if len(able) != 1:
@@ -75,14 +75,14 @@ def accepting(model: Model, decided: Def, name: str | None) -> tuple[str, str]:
     return next(iter(able.items()))
 
 
-def _taken(a: Action) -> Sort | None:
-    """The type of the only parameter of an action that no message causes."""
+def _parameter_sort(a: Action) -> Sort | None:
+    """The sort of an action's only parameter; None for a handler, or for an action with other parameters."""
     types = [t for n, t in a.params if n != "self"]
     return types[0] if a.receive is None and len(types) == 1 and isinstance(types[0], Sort) else None
 
 
 def _parts(t: Type) -> list[Type]:
-    """An element of a log, or its fields."""
+    """The types of the fields of a record type, or else the type itself; options are replaced by their element types."""
     inner = [f for _, f in t.fields] if isinstance(t, Record) else [t]
     return [x.elem if isinstance(x, Option) else x for x in inner]
 
@@ -141,7 +141,7 @@ class Table:
         return [a.name for a in self.model.actions if a.receive is None]
 
     def protocol(self) -> Protocol:
-        """Raises Mistake."""
+        """`base` with the settings of the file.  Raises Mistake."""
         timers = self.data.get("timers", {})
         if not isinstance(timers, Mapping) or not isinstance(self.data.get("sizes", {}), Mapping):
             raise self.file.mistake("`timers` and `sizes` are tables", None, 'for example [timers] and Timeout = "150ms..300ms"')

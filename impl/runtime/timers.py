@@ -13,7 +13,7 @@ EXAMPLE = "for example Timeout=150ms..300ms"
 
 
 def parse_timers(text: str) -> dict[str, Bounds]:
-    """The value of `--timers`.  Raises Mistake."""
+    """Parses the value of `--timers`.  Raises Mistake."""
     found: dict[str, Bounds] = {}
     for item in filter(None, (part.strip() for part in text.split(","))):
         name, equals, times = (part.strip() for part in item.partition("="))
@@ -30,7 +30,7 @@ def parse_timers(text: str) -> dict[str, Bounds]:
 
 
 def with_timers(plan: Plan, given: Mapping[str, Bounds | float]) -> Plan:
-    """The cluster with these delays.  Raises Mistake."""
+    """The plan with these delays for its timers.  Raises Mistake."""
     if not isinstance(given, Mapping):
         raise Mistake(f"timers={given!r}: it takes a dict", "for example timers={'Timeout': (0.15, 0.3)}")
     timers, known = dict(plan.protocol.timers), _timed(plan)

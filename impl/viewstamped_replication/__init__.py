@@ -14,7 +14,7 @@ def is_primary(state: dict[str, Any], me: Any) -> bool:
 
 
 def progressing(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
-    """Has the first uncommitted operation been waiting for less than one interval?"""
+    """Has `commit` changed in the last interval, or was everything committed at its start?  Then nothing is sent again."""
     return not before or before.state["commit"] != now.state["commit"] or before.state["commit"] == len(before.state["log"])
 
 

@@ -10,8 +10,8 @@ from spectrace.impl.runtime.protocol import COMMANDS, EAGER, Protocol, Service, 
 
 
 def candidate(state: dict[str, Any], servers: tuple[Any, ...], rng: Random) -> dict[str, Any]:
-    """The server to follow.  It depends on the epoch, so servers of the same epoch agree.  After a failed attempt it is
-    random."""
+    """The parameter of `Elect`: the server to follow.  It depends on the epoch, so servers of the same epoch agree.  After a
+    failed attempt it is random."""
     following = servers[state["accepted_epoch"] % len(servers)]
     failed = state["leader"] == following and state["phase"] != "broadcast"
     return {"l": rng.choice(servers) if failed else following}
@@ -24,7 +24,7 @@ def pulse(state: dict[str, Any]) -> list[Any]:
 
 
 def has_leader(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
-    """Is this server in the broadcast phase, and its leader too?  A leader needs a majority of followers."""
+    """Is this server in the broadcast phase, and its leader too?  A leader needs a majority, counting itself."""
     state, pulses = now
     leader, same = state["leader"], pulse(state)
     if state["phase"] != "broadcast":

@@ -1,4 +1,4 @@
-"""`--brief` and `guide`: for programs and people with little room."""
+"""`--brief`, which shortens answers, and `guide`, which prints the language on one page."""
 
 from __future__ import annotations
 
@@ -53,4 +53,4 @@ def test_the_guide_has_all_of_the_language(cli: Command, tmp_path: Path) -> None
     example.write_text(re.sub("^    ", "", block, flags=re.M).rstrip() + "\n")
     assert cli("test", example).code == 0
     assert cli("fmt", "--check", example).code == 0
-    assert len(re.sub(r"(?m)^\| `\w+\(.*\n", "", text)) < 9_500  # but for the table of calls, which grows with each operator
+    assert len(re.sub(r"(?m)^\| `\w+\(.*\n", "", text)) < 9_500  # without the table of calls, which grows with each operator

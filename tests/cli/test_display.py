@@ -1,4 +1,4 @@
-"""Steps and changes in the user's own terms."""
+"""How steps and changes of variables are printed."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def labels(instance):
     return found
 
 
-def test_every_kind_of_step_has_a_label(faults):
+def test_labels_of_actions_handlers_and_faults(faults):
     assert labels(faults) == {
         *(f"Id {i}: Tell({n})" for i in (0, 1) for n in (0, 1)),
         *(f"Id {i} receives Ping({n}) from Id {1 - i}" for i in (0, 1) for n in (0, 1)),
@@ -66,7 +66,7 @@ def test_only_changes_are_shown(cli):
 
 
 def test_long_sets_and_sequences_show_only_the_difference(tmp_path):
-    """Tuples are printed as tuples in parameters, choices, sets and sequences."""
+    """Also checks that tuples are printed as tuples in parameters, choices, sets and sequences."""
     path = tmp_path / "long.spec"
     path.write_text(LONG)
     instance = spectrace.bind(str(path))
@@ -91,7 +91,7 @@ instance one:
 """
 
 
-def test_numbers_in_names_are_in_order():
+def test_numbers_in_names_sort_by_value():
     assert sorted(["RM10", "RM9", "RM", "3", "x2y1"], key=natural) == ["3", "RM", "RM9", "RM10", "x2y1"]
 
 

@@ -1,4 +1,4 @@
-"""Every exit code, in text and as JSON: the verdict alone decides, whatever the instance expects."""
+"""Exit codes of `check`, `simulate` and `test`.  That of `check` depends on the verdict, not on what the instance expects."""
 
 from __future__ import annotations
 

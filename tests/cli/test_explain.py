@@ -36,7 +36,7 @@ def as_tuples(parts):
 
 @pytest.fixture
 def why(cli):
-    """The instance, and the states of its first two steps."""
+    """The instance, and a trace of two steps."""
     instance = spectrace.bind("why.spec")
     found = unnamed(spectrace.simulate(instance, traces=1, depth=0, deadlock=False).traces[0])
     from spectrace.checker.core.meaning import successors

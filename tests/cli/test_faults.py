@@ -27,7 +27,7 @@ def test_a_declared_fault_gets_another_budget() -> None:
     ]
 
 
-def test_other_commands_take_them(cli: Command) -> None:
+def test_simulate_and_prove_take_faults(cli: Command) -> None:
     assert cli("simulate", "two_phase_commit", "--faults", "stop(TM)", "--seed", 1).code == 11
     assert "under stop(RM) <= 1" in cli("prove", "two_phase_commit", "--faults", "stop(RM)", "--jobs", 1).out
 

@@ -122,9 +122,9 @@ REFUSED = {
 
 @pytest.mark.parametrize("case", REFUSED)
 def test_an_invalid_state_is_an_error(validate: Run, case: str) -> None:
-    state, told = REFUSED[case]
+    state, message = REFUSED[case]
     code, out = validate(states(state, state))
-    assert code == 1 and told in out and "t.itf.json: " in out
+    assert code == 1 and message in out and "t.itf.json: " in out
 
 
 def test_two_variants_are_not_one_value(validate: Run) -> None:
@@ -132,7 +132,7 @@ def test_two_variants_are_not_one_value(validate: Run) -> None:
     assert code == 1 and "`Free` and `Broken` would be the same" in out
 
 
-def test_a_variable_of_an_instantiated_module_counts(validate: Run) -> None:
+def test_a_variable_of_an_instantiated_module_is_compared(validate: Run) -> None:
     rows = [{"#meta": {"index": i}, "main::c::x": n(x), "mbt::nondetPicks": {}} for i, x in enumerate((0, 1, 2))]
     assert validate(states(*rows))[0] == 0
     rows[1]["mbt::actionTaken"] = "main::c::Inc"
@@ -191,9 +191,9 @@ BYTES = {
 
 @pytest.mark.parametrize("case", BYTES)
 def test_encodings_and_damaged_files(validate: Run, case: str) -> None:
-    made, code, told = BYTES[case]
+    made, code, message = BYTES[case]
     found = validate(made(json.dumps(states({"x": 0}, {"x": 1}))))
-    assert found[0] == code and told in found[1]
+    assert found[0] == code and message in found[1]
 
 
 PRINTED = """TLC2 Version 2.15 of Day Month 20?? (rev: d5b5a7f)

@@ -11,8 +11,8 @@ GUIDE = REPO / "docs" / "guides" / "from-a-bounded-check-to-a-proof.md"
 
 def plain(text: str) -> list[str]:
     """The lines of an output, without empty lines, timing lines, and the times in tables."""
-    told = (line for line in text.splitlines() if line.strip() and not re.search(r"\d s: (encoded|compiled) in", line))
-    return [re.sub(r" +[\d.]+ s  ", "  ", line) for line in told]
+    kept = (line for line in text.splitlines() if line.strip() and not re.search(r"\d s: (encoded|compiled) in", line))
+    return [re.sub(r" +[\d.]+ s  ", "  ", line) for line in kept]
 
 
 def test_each_command_prints_what_is_shown(cli: Command, tmp_path, monkeypatch) -> None:

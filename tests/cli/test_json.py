@@ -1,5 +1,5 @@
-"""The shape of `--json`: one object on stdout for every command, and for `check` every documented key with its
-type."""
+"""The shape of `--json`: every documented key of `check` with its type, and one object on stdout for `test`, `simulate`,
+`show`, `export` and `new`."""
 
 from __future__ import annotations
 
@@ -133,8 +133,8 @@ def test_witness(cli):
     assert "holding" in found.witness[-1]["state"]["phase"].values()
 
 
-def test_every_command(cli, tmp_path):
-    """One object each, and nothing else."""
+def test_main_keys_of_test_simulate_show_export_and_new(cli, tmp_path):
+    """Each command prints one object, and nothing else."""
     itf = tmp_path / "t.itf.json"
     commands: list[tuple[list[Any], set[str]]] = [
         (["test", "lock.spec"], {"ok", "instances", "seconds"}),

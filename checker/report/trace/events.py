@@ -24,8 +24,8 @@ class TakenMessage:
 
 @dataclass(frozen=True)
 class Event:
-    """One step.  process: the one that takes it.  name: of the action, or of the message.  sent: messages with their receivers,
-    None where anyone can receive them."""
+    """One step.  process: the one that takes it.  name: of the action, or of the message.  sent: pairs of a message and its
+    receiver; the receiver is None if anyone can receive the message."""
 
     process: str | None
     kind: str
@@ -41,18 +41,18 @@ def events(instance: Instance, t: Trace) -> Iterator[Event]:
     actors: list[str | None] = [None]
     for n, step in enumerate(t.steps, 1):
         who = display.actor(step)
-        passed = _passed(display, step, before, in_transit, actors)
-        forwarded = step.kind in ("loss", "duplication")
-        sent = () if forwarded else tuple((display.message(m, ends=False), display.receiver(m)) for m in step.sent)
-        for m in () if forwarded else step.sent:
+        taken = _taken_message(display, step, before, in_transit, actors)
+        by_network = step.kind in ("loss", "duplication")
+        sent = () if by_network else tuple((display.message(m, ends=False), display.receiver(m)) for m in step.sent)
+        for m in () if by_network else step.sent:
             in_transit.setdefault(m, []).append(n)
-        shown = passed.text if passed else sent[0][0] if step.kind == "byzantine" and sent else base_name(step.action)
-        yield Event(who, step.kind, shown.partition("(")[0], passed, sent)
+        shown = taken.text if taken else sent[0][0] if step.kind == "byzantine" and sent else base_name(step.action)
+        yield Event(who, step.kind, shown.partition("(")[0], taken, sent)
         actors.append(who)
         before = step.state
 
 
-def _passed(
+def _taken_message(
     display: Display, step: Step, before: State, in_transit: dict[Rec, list[int]], actors: list[str | None]
 ) -> TakenMessage | None:
     """The message that a step takes from the network."""
@@ -69,8 +69,8 @@ def _passed(
 
 
 def _sent_at(network: str, kind: str, sent: list[int]) -> int | None:
-    """The step that sent a message.  A set network keeps messages, so the last send counts; otherwise the oldest copy is
-    taken."""
+    """The step that sent a message.  sent: the steps that sent its copies in transit; updated in place.  A set network keeps
+    messages, so the last send counts; otherwise the oldest copy is taken."""
     if not sent:
         return None
     if network == "set":

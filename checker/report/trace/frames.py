@@ -1,4 +1,4 @@
-"""ITF files without their spec, for `spectrace show`."""
+"""Reads the states of ITF files without knowing their spec, for `spectrace show`."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ class Frame:
 
 
 def frames(data: dict[str, Any]) -> list[Frame]:
-    """The states of an ITF object, as paths with values as text.  Raises Mistake."""
+    """The states of an ITF object, each flattened to paths (`log[N1].term`) with their values as text.  Raises Mistake."""
     try:
         return _frames(data)
     except RecursionError:

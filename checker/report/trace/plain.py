@@ -43,7 +43,7 @@ class Plain:
         return {"message": r.name, **fields} if r.name in self.instance.messages else fields
 
     def state(self, s: State) -> dict[str, Any]:
-        return {n: self.value(v) for n, v in s.items() if n != BEYOND}  # it is false in every state
+        return {n: self.value(v) for n, v in s.items() if n != BEYOND}  # BEYOND is false in every state of a trace
 
     def step(self, n: int, step: Step, before: State) -> dict[str, Any]:
         return {

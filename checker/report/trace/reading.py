@@ -20,7 +20,7 @@ def text_of(data: bytes, name: str) -> str:
 
 
 def is_trace(data: bytes, named: bool = False) -> bool:
-    """Does a file hold states, and not lines of a log?  `named`: its name says that it is a single JSON text."""
+    """Does a file hold a trace of states rather than a log?  named: the file's name indicates a single JSON document."""
     try:
         text = text_of(data, "").strip()
     except Mistake:
@@ -54,8 +54,8 @@ def read_itf(data: bytes, name: str) -> dict[str, Any]:
         return tlc.from_text(text, name)
     try:
         found = msgspec.json.decode(text)
-        if (told := tlc.from_json(found, name)) is not None:
-            return told
+        if (from_tlc := tlc.from_json(found, name)) is not None:
+            return from_tlc
     except (msgspec.DecodeError, ValueError) as why:
         raise Mistake(f"{name} is not JSON: {why}") from None
     except RecursionError:

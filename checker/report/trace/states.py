@@ -16,18 +16,18 @@ TOOL_PREFIXES = ("mbt::", "q::", "__")  # prefixes of variables that Quint and A
 
 
 def states_from_itf(instance: Instance, data: dict[str, Any]) -> list[State]:
-    """The states of an ITF object as states of an instance, without missing variables and those that tools add (`#meta`,
-    `mbt::actionTaken`).  Raises Mistake."""
+    """The states of an ITF object as states of an instance.  A variable that the file omits is missing from the result too.
+    Entries that tools add (`#meta`, `mbt::actionTaken`) are dropped.  Raises Mistake."""
     itf, states = Itf(instance), data["states"]
     constants = _constants(instance, data)
     _check_constants(instance, itf, {c: states[0][c] for c in constants if states and c in states[0]})
     known = names_in(instance, data)
     fixed = {c: states[0][c] for c in constants if c in instance.vars and c in states[0]} if states else {}
-    inside = {BEYOND: False} if BEYOND in instance.vars else {}  # traces leave it out
+    within_bound = {BEYOND: False} if BEYOND in instance.vars else {}  # traces omit BEYOND, as it is always false there
     out: list[State] = []
     for n, state in enumerate(states):
         own = fixed | {known[k]: v for k, v in state.items() if k in known}
-        out.append({k: _decoded(itf, n, instance.vars[k], v) for k, v in own.items()} | inside)
+        out.append({k: _decoded(itf, n, instance.vars[k], v) for k, v in own.items()} | within_bound)
     return out
 
 
@@ -54,7 +54,7 @@ def _names(data: dict[str, Any], key: str) -> list[str]:
 
 
 def _constants(instance: Instance, data: dict[str, Any]) -> list[str]:
-    """Names of constants: those in `params`, and those that only occur in the first state."""
+    """Names of constants: those in `params`, and names other than variables that only occur in the first state."""
     states = data["states"]
     later = {n for s in states[1:] for n in s}
     listed = [n for n in _names(data, "params") if n not in later or n not in instance.vars]

@@ -15,7 +15,7 @@ ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "f": "\f"}
 
 
 class TlaReader:
-    """A text and the position of the reader."""
+    """Parses TLA+ values in a text.  name: of the file, for messages.  at: the offset of the next character to read."""
 
     def __init__(self, text: str, name: str = "", at: int = 0) -> None:
         self.text, self.name, self.at = text, name, at

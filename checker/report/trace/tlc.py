@@ -35,7 +35,7 @@ def from_text(text: str, name: str) -> dict[str, Any]:
             return _counterexample(TlaReader(text, name, found.end()).value(), name)
         if STATE.search(text):
             return _printed(text, name)
-        return _trace([_named(s) for s in _items(TlaReader(text, name).value())])
+        return _trace([_record(s) for s in _items(TlaReader(text, name).value())])
     except RecursionError:
         raise Mistake(f"{name} is nested too deep") from None
 
@@ -60,7 +60,7 @@ def _trace(states: list[dict[str, Any]], loop: int | None = None) -> dict[str, A
 def _printed(text: str, name: str) -> dict[str, Any]:
     """Reads `State 2: <Inc line 5, …>` with `/\\ x = 1` below it.  With `-difftrace` only changed variables are there."""
     states: list[dict[str, Any]] = []
-    places: dict[int, int] = {}
+    index_of: dict[int, int] = {}
     for found in STATE.finditer(text):
         reader = TlaReader(text, name, found.end())
         label = found["label"] or ""
@@ -68,11 +68,11 @@ def _printed(text: str, name: str) -> dict[str, Any]:
         if label == "Stuttering" and states:
             return _trace(states, len(states) - 1)
         if found["back"] or label.startswith("Back to state"):
-            if number not in places:
+            if number not in index_of:
                 reader.at = found.start()
                 raise reader.mistake("there is no such state")
-            return _trace(states, places[number])
-        if number in places:
+            return _trace(states, index_of[number])
+        if number in index_of:
             reader.at = found.start()
             raise reader.mistake("a second behaviour begins here; give one")
         now: dict[str, Any] = {}
@@ -83,15 +83,15 @@ def _printed(text: str, name: str) -> dict[str, Any]:
                 continue  # Apalache's definition of the constants, if it is empty
             reader.at = found.start()
             raise reader.mistake("this state has no variables")
-        places[number] = len(states)
+        index_of[number] = len(states)
         before = {k: v for k, v in states[-1].items() if k != "#meta"} if states else {}
         states.append({"#meta": {"index": len(states), **_label(label.strip("<>"))}, **before, **now})
     return _trace(states)
 
 
-def _label(told: str) -> dict[str, str]:
+def _label(header: str) -> dict[str, str]:
     """The action's name from `Inc line 5, col 3 to line 9, col 20 of module M`."""
-    action = re.sub(r"(\s|^)line \d+, col .*", "", told).strip()
+    action = re.sub(r"(\s|^)line \d+, col .*", "", header).strip()
     return {"label": action} if action and action != "Initial predicate" else {}
 
 
@@ -102,17 +102,17 @@ def _counterexample(found: Any, name: str) -> dict[str, Any]:
     """Reads `[state |-> {<<1, s>>, …}, action |-> {<<<<1, s>>, a, <<2, t>>>>, …}]`.  A step to an earlier state closes a loop."""
     try:
         rows = sorted(((integer(n), s) for n, s in map(_items, _items(found["state"]))), key=lambda row: row[0])
-        steps = [(_edge(a), b, _edge(c)) for a, b, c in map(_items, _items(found.get("action", [])))]
-        labels = {to: str(_named(told).get("name", "")) for _, told, to in steps}
+        steps = [(_state_number(a), b, _state_number(c)) for a, b, c in map(_items, _items(found.get("action", [])))]
+        labels = {to: str(_record(action).get("name", "")) for _, action, to in steps}
         first = rows[0][0] if rows else 1
         loop = next((to - first for start, _, to in steps if to <= start), None)
-        states = [{"#meta": {"index": i, **_label(labels.get(n, ""))}, **_named(s)} for i, (n, s) in enumerate(rows)]
+        states = [{"#meta": {"index": i, **_label(labels.get(n, ""))}, **_record(s)} for i, (n, s) in enumerate(rows)]
     except DECODING_ERRORS:
         raise Mistake(f"{name} is not a trace of TLC: it has no list of numbered states") from None
     return _trace(states, loop)
 
 
-def _edge(end: Any) -> int:
+def _state_number(end: Any) -> int:
     return integer(_items(end)[0])
 
 
@@ -121,7 +121,7 @@ def _items(j: Any) -> list[Any]:
     return list(j if isinstance(j, list) else j["#tup"] if "#tup" in j else j["#set"])
 
 
-def _named(j: Any) -> dict[str, Any]:
+def _record(j: Any) -> dict[str, Any]:
     """A record, without the field that the Toolbox adds."""
     if not isinstance(j, dict) or any(k.startswith("#") for k in j):
         raise TypeError

@@ -30,7 +30,7 @@ class Row(list[Any]):
 
 
 class DoesNotFit(ValueError):
-    """A value does not fit a type, for a reason worth reporting."""
+    """A value does not fit a type.  Unlike that of the other DECODING_ERRORS, its text is shown to the user."""
 
 
 DECODING_ERRORS = (KeyError, TypeError, ValueError, IndexError, AttributeError, Mistake)
@@ -43,7 +43,8 @@ class Itf:
         self.instance, self.display = instance, Display(instance)
         self.identities: dict[str, dict[str, Id]] = {}  # sort → name → identity, for all names of an identity
         self.variable = ""  # the variable that is being read
-        self.tags: dict[tuple[str, types.Type, bool], str] = {}  # tags of variants that stand for an option
+        # (variable, option type, is the value none?) → the tag of the first variant that stood for it
+        self.tags: dict[tuple[str, types.Type, bool], str] = {}
 
     # writing
 
@@ -95,7 +96,7 @@ class Itf:
             raise Mistake(f"a value of type {types.show(t)} is nested too deep") from None
 
     def _names(self, t: types.Type) -> str | None:
-        """The names of the identities and enums in a type."""
+        """A hint that lists the members of each sort and enum in a type; None if it has neither."""
         called = {x: self._members(x) for x in _parts(t) if isinstance(x, types.Sort | types.Enum)}
         return "; ".join(f"{types.show(x)} is {', '.join(names)}" for x, names in called.items()) or None
 
@@ -149,7 +150,8 @@ class Itf:
         return known[name] if name in known else known[re.sub("_OF_[A-Z_][A-Z0-9_]*$", "", name)]  # Apalache adds a suffix
 
     def _option(self, t: types.Option, j: Any) -> Value:
-        """An option: `None` and `Some`, another pair of variants used for this variable, or the plain value."""
+        """An option, written as the variants `None` and `Some`, as two variants of other names (the same two throughout a
+        variable), or as the plain value."""
         if j is None or (isinstance(j, str) and j.lower() in NONE_NAMES and not self._is_named(t.elem, j)):
             return None
         if not isinstance(j, dict) or not isinstance(j.get("tag"), str):
@@ -194,7 +196,7 @@ class Itf:
         raise DoesNotFit(f"it has no `{missing[0]}`" if missing else f"`{other[0]}` is no field of it")
 
     def _payload(self, t: types.Record, j: Any) -> Rec:
-        """The content of a variant: a record, its single value, or its values in order."""
+        """The content of a variant: a record, the value of its only field, or the values of its fields in order."""
         try:
             return self._record(t, j)
         except DECODING_ERRORS:

@@ -137,7 +137,8 @@ class Disk:
         return {**dict.fromkeys(self.types), **kept}
 
     def _read(self, name: str, data: bytes) -> Value:
-        """A variable.  Items of a sequence and pairs of a map are in tables of their own; `data` has only the length."""
+        """A variable.  Items of a sequence and pairs of a map are in tables of their own; `data` then has only the length, or
+        the default value of a sparse map."""
         t = self.types[name]
         if isinstance(t, MapOf) and isinstance(about := DECODER.decode(data), int | dict):  # older files have the whole map here
             rows = self.db.execute("select key, value from pairs where name = ? order by key", (name,))

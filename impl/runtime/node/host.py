@@ -1,7 +1,7 @@
 """Runs a `Core` with real connections, disk and clock.
 
-A step is persisted and synced before its messages leave.  In a bag or fifo network a message is handled exactly once, in the
-order of its sender, across broken connections and restarts.
+A step is persisted and synced before its messages leave.  In a reliable network (`Plan.reliable`) a message is delivered exactly
+once, in the order in which its sender sent it, across broken connections and restarts.
 """
 
 from __future__ import annotations
@@ -136,7 +136,7 @@ class Host:
         return next((ready for name in self.timers.eager() if (ready := self.core.attempt(name)) is not None), None)
 
     def _fire(self, name: str) -> None:
-        """The timer of an action has expired."""
+        """Tries an action whose timer has expired."""
         for known in self.core.attempts(name, self.plan.protocol.timer(name)):
             ready = self.core.attempt(name, known)
             if ready is not None:
@@ -144,7 +144,7 @@ class Host:
         self._work()
 
     def _accept(self, ready: Ready) -> None:
-        """A step accepts the command of a client."""
+        """Takes a step that accepts the command of a client, and the steps that it enables."""
         self._take(ready)
         self._work()
 
@@ -178,7 +178,7 @@ class Host:
                 batch.outbox.append((e.target, number, body))
 
     def _committed(self, ready: Ready) -> None:
-        """A step is on disk: sends its messages and answers clients."""
+        """Called once a step is on disk: sends its messages and answers clients."""
         for e in ready.send:
             if e.target != self.address.name:
                 link = self.links[e.target]

@@ -1,7 +1,7 @@
 """Connections to other nodes, for sending.  Each is opened again whenever it breaks.
 
-In a set network a message is sent once and may be lost.  In a bag or fifo network it stays in the outbox on disk until the
-receiver has it on its own disk.
+In a reliable network (bag, fifo, or a set network with `Protocol.reliable`) a message stays in the outbox on disk until the
+receiver has it on its own disk.  Otherwise it is sent once and may be lost.
 """
 
 from __future__ import annotations
@@ -73,18 +73,18 @@ class Link:
             self.writer.write(data)
 
     def opened(self) -> None:
-        """There is a new connection."""
+        """Called when a new connection has been opened."""
 
     def due(self) -> list[bytes]:
         """The frames to send now."""
         raise NotImplementedError
 
     def acknowledged(self, number: int) -> None:
-        """The receiver has all messages up to this number on disk."""
+        """Called when the receiver reports that it has all messages up to this number on disk."""
 
 
 class LossyLink(Link):
-    """A link of a set network."""
+    """A link of a network that may lose messages."""
 
     def __init__(self, me: str, target: str, endpoint: Endpoint) -> None:
         super().__init__(me, target, endpoint)
@@ -103,7 +103,7 @@ class LossyLink(Link):
 
 
 class ReliableLink(Link):
-    """A link of a bag or fifo network.  It sends the outbox, again from the start after a reconnect."""
+    """A link of a reliable network.  It sends the outbox, again from the start after a reconnect."""
 
     def __init__(self, me: str, target: str, endpoint: Endpoint, commits: Commits) -> None:
         super().__init__(me, target, endpoint)

@@ -97,7 +97,8 @@ def main() -> int:
 
 
 def _failed(name: str, why: Exception) -> int:
-    """Reports why a node cannot run.  `alone`: the reason is its disk, so the other nodes can go on."""
+    """Reports why a node cannot run, and returns the exit code.  In the report, `alone` says that the reason is the node's disk,
+    so the other nodes can go on."""
     known = isinstance(why, Failed | Unreadable | Mistake)
     disk = isinstance(why, OSError) or (isinstance(why, Unreadable) and why.disk)
     tell({"failed": str(why) if known else f"{name}: {failure(why).message}", "alone": disk})

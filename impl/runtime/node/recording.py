@@ -42,7 +42,7 @@ class Recording:
         return boots, stored
 
     def _begin(self, state: State | None, clock: dict[str, int], sent: tuple[int, int]) -> None:
-        """Begins a record, or a new piece that continues from this state."""
+        """Begins a record, or a new piece that continues from `state`.  sent: as for `Recorder.resume`."""
         assert self.recorder
         piece = {"piece": self.journal.piece} if self.journal else {}
         self.recorder.begin(time.time(), **piece, part=True if state is not None else None)

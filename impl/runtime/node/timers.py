@@ -37,7 +37,7 @@ class Pulses:
             self.timer = asyncio.get_running_loop().call_later(PULSE_INTERVAL, self.send)
 
     def receive(self, source: str, body: bytes) -> None:
-        """Raises BadFrame."""
+        """Keeps the pulse that the node `source` has sent.  Raises BadFrame."""
         try:
             self.received[source] = time.monotonic(), DECODER.decode(body)
         except (msgspec.DecodeError, UnicodeDecodeError) as why:
@@ -72,7 +72,7 @@ class Timers:
             handle.cancel()
 
     def reset(self, done: str) -> None:
-        """Restarts the timers that depend on an action or handler."""
+        """Restarts the timers whose `resets` name the action or handler `done`."""
         for name in self.core.process.spontaneous:
             if done in self.protocol.timer(name).resets:
                 self._arm(name)

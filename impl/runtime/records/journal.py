@@ -40,8 +40,8 @@ class Journal:
         self.file = -1
 
     def open(self, last: Lines | None) -> bool:
-        """Completes the newest piece from the last transaction.  If steps are missing from it, begins a new piece and returns
-        False."""
+        """Opens the newest piece, completes it with `last`, the lines of the last transaction, and returns True.  If there is no
+        such piece or steps are missing from it, begins a new piece and returns False."""
         begun = last is not None and last.offset == 0 and last.text  # the transaction has the first lines of its piece
         self.piece = piece_of(self.path) or (last.piece if last and begun and self.path.exists() else 0)
         if last and self.piece and self._complete(last):

@@ -53,7 +53,7 @@ class ConstantParts(NamedTuple):
     """The constant parts of the lines of one action of one node, for one set of persisted variables."""
 
     head: str
-    varies: bool  # there are parameters, choices, or a start to write
+    varies: bool  # `_varying` is needed: there are parameters or choices, or all variables are written in full
     spontaneous: bool
     persisted: str
     last: dict[str, Any]  # the last recorded value of each variable of the node
@@ -92,15 +92,15 @@ class Recorder:
         self.line(at, None, "run", **about, clients=service.action if service else None, service=served, **more)
 
     def line(self, at: float, node: str | None, event: str, **more: Any) -> None:
-        """Writes any other event."""
+        """Queues the line of an event that is not a step.  Keys whose value is None are left out."""
         given = {"node": node, "event": event, **more}
         if node is None or None in more.values():
             given = {k: v for k, v in given.items() if v is not None}
         self.pending.append((at, text(given)[1:-1]))
 
     def resume(self, at: float, node: str, state: dict[str, Any], clock: dict[str, int], sent: tuple[int, int]) -> None:
-        """Writes the state of a node whose earlier steps are not in this record.  `sent`: the number of its start and that of its
-        last message."""
+        """Writes the state of a node whose earlier steps are not in this record.  `sent`: the two numbers in the id of its last
+        message: how often the node has started, and how many messages it has sent since."""
         self.last[node] = {}
         variables = "{" + COMMA([self.variables[v]({}, x) for v, x in state.items()]) + "}"
         about = text({"node": node, "event": "resume", "clock": clock, "sent": sent})[1:-1]
@@ -168,7 +168,8 @@ class Recorder:
         return found
 
     def _varying(self, r: Ready, last: dict[str, Any]) -> str:
-        """Parameters and choices.  After a start, all variables are written in full."""
+        """The text of parameters and choices.  At a start or restart, and with `whole`, also clears `last`, so that variables are
+        written in full and not as differences."""
         if self.whole or r.action.action.kind in ("start", "restart"):
             last.clear()
         params = self.params[id(r.action)](r.params) if r.params else ""

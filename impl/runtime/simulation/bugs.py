@@ -109,7 +109,7 @@ class KeptAcrossCrash(Simulation):
 
 
 def altered(x: Any) -> Any:
-    """A different number or bool."""
+    """A different number or bool; any other value is returned unchanged."""
     return not x if isinstance(x, bool) else x + 1 if isinstance(x, int) else x
 
 
@@ -168,7 +168,7 @@ class Overtaken(Simulation):
 
 
 class Interleaved(Core):
-    """Two handlers run concurrently: the second one reads the state before the first, and overwrites its changes."""
+    """Two handlers run concurrently: the second one reads the state from before the first, and overwrites its changes."""
 
     before: dict[str, Any] | None = None
 
@@ -322,7 +322,7 @@ class ClockForwards(Client):
 
 
 class NewNumber(Client):
-    """A repeated command gets a new number."""
+    """A repeated command is sent under a new session name, so the store takes it for a new command."""
 
     tries = 0
 

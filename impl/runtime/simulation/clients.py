@@ -212,7 +212,7 @@ class LockMonitor:
     counts: set[int] = field(default_factory=set)
 
     def granted(self, client: Client) -> None:
-        """A client got the lock: its token is new, and no other client has a valid lease."""
+        """Checks, when a client gets the lock, that its token is new and that no other client has a valid lease."""
         assert client.lease
         if client.lease.token in self.tokens:
             self.report("FencingToken", f"the token {client.lease.token} is given twice")
@@ -222,7 +222,7 @@ class LockMonitor:
                 self.report("MutualExclusion", f"{other.name} and {client.name} hold the lock")
 
     def incremented(self, client: Client, count: int) -> None:
-        """A client has written the counter: no other client has written the same number."""
+        """Checks, when a client has written the counter, that this number was not written before."""
         if count in self.counts:
             self.report("NothingLost", f"{client.name} has counted to {count}, and so has another")
         self.counts.add(count)

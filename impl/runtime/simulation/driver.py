@@ -115,7 +115,7 @@ class Driver:
     # messages
 
     def _receive(self, m: Rec, to: Address, where: str) -> Envelope:
-        """The message in transit that the spec delivers."""
+        """The envelope in transit for the message that the spec delivers; removes it unless the network is a set."""
         for e in self.in_transit:
             if e.target == to.name and self._record_of(e) == m:
                 if self.plan.network != "set":

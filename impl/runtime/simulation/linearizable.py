@@ -21,7 +21,7 @@ MAX_CONFIGURATIONS = 200_000  # explored by the search
 
 
 class Store:
-    """The store as `Part` needs it: a table from (state, operation) to states, all of them numbers."""
+    """The store as `Part` needs it: maps a state and an operation to the next states.  States and operations are numbered."""
 
     def __init__(self) -> None:
         self.numbers: dict[bytes, int] = {}

@@ -43,7 +43,7 @@ class Run(Answer):
     property: the violated property.
     place: file and line of a spec fault.
     trace: the last steps before a violation.
-    unchecked: properties that would go through too many values, or compute numbers that are too large."""
+    unchecked: properties that were not checked, as they range over too many values or compute numbers that are too large."""
 
     verdict: str
     property: str | None

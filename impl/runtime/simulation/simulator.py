@@ -2,8 +2,8 @@
 be repeated byte for byte.
 
 A step that changes durable variables occupies its node until the disk has synced; then its messages leave.  A crash in between
-loses the step, or with the probability `torn` only its messages.  In a bag or fifo network a lost message is sent again until
-it arrives, and messages that a node had not handled before a crash are delivered again.
+loses the step, or with the probability `torn` only its messages.  In a reliable network (`Plan.reliable`) a lost message is sent
+again until it arrives, and messages that a node had not handled before a crash are delivered again.
 """
 
 from __future__ import annotations
@@ -204,7 +204,8 @@ class Simulation:
         return None
 
     def _take(self, node: Node, ready: Ready, work: bool = True) -> None:
-        """Persists a step, then completes it.  `work`: further steps follow if there was nothing to persist."""
+        """Persists a step, then completes it.  `work`: if there is nothing to persist, go on at once with the node's next
+        steps (after a sync it always does)."""
         if ready.persist:
             node.writing = ready
             self.after(self.sync_time(node), self._synced, node, ready)
@@ -224,7 +225,7 @@ class Simulation:
             self.work(node)
 
     def _complete(self, node: Node, ready: Ready, send: bool = True) -> None:
-        """A step is on disk: records and checks it, and sends its messages."""
+        """Called once a step is on disk: records and checks it, and sends its messages."""
         node.disk = {**(node.disk or {}), **ready.persist}
         node.clock = ready.clock
         self.outcome.steps += 1

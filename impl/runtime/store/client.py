@@ -50,7 +50,7 @@ class Session:
         self.session: str | None = None  # the name that the nodes know; set by the first command
         # For the current command:
         self.accepted = 0  # nodes that said they accepted it
-        self.unknown = 0  # requests without a reply
+        self.unknown = 0  # times that it was sent without a reply
         self.leader_asked = float("-inf")  # when the leader was asked last
 
     def ask(self, op: str, *args: Any) -> Any:
@@ -114,7 +114,7 @@ class Session:
         self.executor = None
 
     def do(self, script: Script) -> Any:
-        """Runs a generator of locks.py, and returns its result."""
+        """Runs one of the generators in locks.py, and returns its result."""
         answer = None
         while True:
             try:

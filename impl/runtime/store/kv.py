@@ -51,7 +51,7 @@ class Command:
 
 @dataclass(frozen=True)
 class Refused:
-    """Replaces the answer to a command that was not executed."""
+    """The answer to a command that was not executed."""
 
     why: str
 

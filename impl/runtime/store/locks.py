@@ -47,7 +47,7 @@ def fence(name: str, token: int) -> list[Any]:
 
 
 def acquire(name: str, owner: str, ttl: float, clock: Callable[[], float], timeout: float = float("inf")) -> Script:
-    """Returns a Lease, or None if the lock was held until the timeout."""
+    """Takes a lock.  Returns a Lease, or None if another client held the lock until the timeout."""
     begun, seen, since = clock(), None, 0.0
     while True:
         token, lease = yield read(name)
@@ -94,6 +94,6 @@ def renew_token(name: str, token: int, clock: Callable[[], float]) -> Script:
 
 
 def release(name: str, token: int) -> Script:
-    """Returns False if the lock has been granted again since this token."""
+    """Releases a lock.  Returns False if it has been granted again since this token."""
     done = yield "txn", ([fence(name, token)], [["put", f"lease/{name}", None]])
     return done is not False

@@ -24,7 +24,7 @@ Answer = tuple[Any, str]
 
 
 def perform(session: Callable[[], Session], words: list[str], ttl: str, wait: str) -> Answer:
-    """Executes a request.  Returns the answer (False: it was not possible) and its text.  Raises Mistake."""
+    """Executes a request.  Returns the answer (False if the store refused it) and its text.  Raises Mistake."""
     op, *args = words
     if op not in USAGE:
         raise Mistake(f"`{op}` is no request", "; ".join(usage for _, usage in USAGE.values()))
