@@ -36,8 +36,8 @@ if hasattr(providers, "is_local_module_file"):
 
 
 def pytest_runtest_setup(item: pytest.Item) -> None:
-    """Random tests try the same examples each time, so that a red run says something of the change.  With SPECTRACE_RANDOM they
-    try others."""
+    """Random tests try the same examples each time, so that a new failure comes from a change and not from chance.  With
+    SPECTRACE_RANDOM they try others."""
     if "SPECTRACE_RANDOM" not in os.environ:
         core.global_force_seed = zlib.crc32(item.nodeid.encode())
 
@@ -51,7 +51,8 @@ def pytest_runtest_call(item: pytest.Item) -> None:
 
 
 def pytest_runtest_logstart() -> None:
-    """Collected tests and cached specs stay.  To search them for garbage again and again would take a twelfth of the time."""
+    """Excludes long-lived objects, such as collected tests and cached specs, from garbage collection.  Scanning them again and
+    again would take a twelfth of the time."""
     gc.collect()
     gc.freeze()
 

@@ -1,11 +1,11 @@
-"""Mistakes of users get a message and a hint, and never a traceback."""
+"""Mistakes of users get a message, most of them also a hint, and never a traceback."""
 
 from __future__ import annotations
 
 import pytest
 from called import HERE
 
-MISTAKES = {
+MISTAKES = {  # arguments, a part of the message, a part of the hint
     "name of a protocol": (
         ["check", "two_phase_comit"],
         "no file and no shipped protocol",

@@ -32,7 +32,7 @@ def test_letters_that_an_encoding_does_not_have(tmp_path: Path, monkeypatch: pyt
 
 
 def test_closed_streams() -> None:
-    """A file that is opened later must not get the descriptor of a closed stream."""
+    """Output to a closed stdout is an error.  It must not go into a file that is opened later and gets the same descriptor."""
     done = subprocess.run(
         ["sh", "-c", f"{' '.join(command('show', 'lock.spec'))} <&- >&-"],
         capture_output=True, text=True, env=environment(), cwd=HERE / "specs", timeout=60, check=False,
@@ -40,7 +40,7 @@ def test_closed_streams() -> None:
     assert (done.returncode, done.stderr) == (1, "error: cannot write to standard output: bad file descriptor\n")
 
 
-def test_a_dash_is_standard_output(cli: Command) -> None:
+def test_a_dash_as_output_file_is_refused_with_json(cli: Command) -> None:
     for args in (("simulate", "lock.spec", "--traces", 1), ("fmt", "lock.spec")):
         found = cli(*args, "-o", "-", "--json")
         assert found.code == 1 and "standard output" in found.json["error"]["message"]
@@ -48,7 +48,7 @@ def test_a_dash_is_standard_output(cli: Command) -> None:
 
 
 def test_tables_on_standard_output(cli: Command, tmp_path: Path) -> None:
-    """`-` is one csv file, and everything else goes to standard error."""
+    """With `-o -`, standard output has only the table, as CSV.  Everything else goes to standard error."""
     (tmp_path / "small.toml").write_text('measure = ["orbits"]\n[[run]]\nspec = "die_hard"\n')
     found = cli("sweep", tmp_path / "small.toml", "-o", "-")
     head, row = found.out.splitlines()

@@ -1,4 +1,4 @@
-"""Tests that need a subprocess: Ctrl-C, closed pipes, full disks, standard input, and which modules are imported."""
+"""The command as a process: Ctrl-C, terminals, closed pipes, full disks, standard input, and which modules are imported."""
 
 from __future__ import annotations
 
@@ -97,7 +97,7 @@ def test_interrupt_before_a_verdict_is_an_error():
     assert done.returncode == 130 and json.loads(done.stdout)["error"]["kind"] == "interrupted"
 
 
-def test_closed_pipe_is_no_error():
+def test_a_closed_pipe_prints_no_error():
     p = start("show", "two_phase_commit")
     assert p.stdout is not None and p.stderr is not None
     p.stdout.close()

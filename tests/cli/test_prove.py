@@ -132,7 +132,7 @@ def test_a_behaviour_and_a_counterexample_to_induction_of_different_sizes(cli, t
     assert "violated: Never — a shortest behaviour to it has 3 steps, at Node = 2" in said
 
 
-def test_a_witness_with_a_value_is_not_called_reachable(prove, tmp_path):
+def test_a_proof_does_not_claim_that_a_reachable_property_is_reached(prove, tmp_path):
     """`prove` shows that a `reachable` property is defined everywhere, not that it is reached."""
     path = tmp_path / "valued.spec"
     path.write_text("protocol valued\nvar n: 0..3? = 1\nreachable R: the(n) == 2\nterminal: true\ninstance one:\n")
@@ -162,7 +162,8 @@ instance one:
 
 
 def test_what_lies_beyond_a_bound_is_not_called_unreachable(prove, tmp_path):
-    """The state before the counterexample can only be reached beyond the bound, which a proof for any size ignores."""
+    """The counterexample to induction starts in a state that is reachable only by leaving the bound.  A proof for any size
+    ignores the bound."""
     path = tmp_path / "beyond.spec"
     path.write_text(BEYOND)
     assert "unreachable within the bound: there is only the initial one" in prove(path).out
@@ -248,7 +249,7 @@ def test_a_limit_before_the_first_state_leaves_reachability_unknown(prove, monke
     assert found.code == 15 and "whether the first state is reachable was not looked at" in found.out
 
 
-def test_lemmas_that_exclude_everything_are_warned_of(prove, tmp_path):
+def test_an_action_that_the_lemmas_rule_out_gets_a_warning(prove, tmp_path):
     spec = tmp_path / "empty.spec"
     spec.write_text(
         "protocol empty\nvar n: 0..2 = 0\naction Up\n    require n == 1\n    n := 2\n"
@@ -269,7 +270,7 @@ FOUND = {
 
 
 @pytest.mark.parametrize("case", FOUND)
-def test_lemmas_are_found(prove, case):
+def test_exit_codes_and_json_of_find_lemmas(prove, case):
     args, code = FOUND[case]
     found = prove(*args, "--json")
     assert (found.code, found.err) == (code, "")

@@ -140,7 +140,7 @@ def test_text_is_escaped_in_annotations() -> None:
     assert unquote(message).startswith(escaped(NASTY))
 
 
-def test_files_are_named_from_the_checkout(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_paths_are_relative_to_the_checkout(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (tmp_path / "specs").mkdir()
     monkeypatch.chdir(tmp_path / "specs")
     monkeypatch.delenv("CI_PROJECT_DIR", raising=False)

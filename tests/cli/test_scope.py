@@ -32,6 +32,7 @@ ENGINES = pytest.mark.parametrize("engine", ["native", "python"])
 
 
 def scope(folder: Path, instance: str) -> str:
+    """Writes SPEC with an instance of one node, and returns the path.  `instance`: more text for that instance."""
     file = folder / "scope.spec"
     file.write_text(SPEC + f"instance one: Node = 1{instance}\n")
     return str(file)

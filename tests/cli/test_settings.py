@@ -1,4 +1,4 @@
-"""Parsing of flag values, and finding specs by name."""
+"""Parsing of flag values, finding specs by name, and what `load` and `check` of the library return and raise."""
 
 from __future__ import annotations
 

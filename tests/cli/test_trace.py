@@ -1,4 +1,4 @@
-"""ITF and JSON of states: values of every type round-trip, and traces of other tools can be shown."""
+"""States as ITF: values of every type round-trip, and traces of other tools can be shown."""
 
 from __future__ import annotations
 

@@ -51,7 +51,7 @@ def test_every_violation_is_found(spec: Path, engine: str) -> None:
     assert "AtMostOne (line 17) is false" in text and "nothing can happen here" in text
 
 
-def test_the_first_violation_alone(spec: Path) -> None:
+def test_only_the_first_violation_is_reported_by_default(spec: Path) -> None:
     assert spectrace.check(spec).others == ()
 
 

@@ -93,7 +93,7 @@ def test_what_no_property_notices(cli, tmp_path: Path) -> None:
         (12, "without `open := false`", False),
     ]
     assert found["unnoticed_changes"][0]["steps"] == ["Pay", "Pay", "Pay"]
-    assert (found["changes"], found["noticed"], found["same"]) == (6, 2, 1)  # without `require open` a step changes nothing
+    assert (found["changes"], found["noticed"], found["same"]) == (6, 2, 1)  # same: `require open` only forbids a no-op
     assert found["properties"] == [{"name": "Paid", "notices": 1, "alone": 1}, {"name": "Open", "notices": 1, "alone": 1}]
     text = cli("weaken", tmp_path / "gate.spec", "--kinds", "require").out
     assert "gate.spec:6  Pay: without `require coins < 2`" in text and "open := false" not in text
@@ -133,7 +133,7 @@ ALL = [pytest.param(name, 1, marks=pytest.mark.slow) for name in ("everything", 
 
 @pytest.mark.parametrize(("name", "step"), [("everything", 4), *ALL])
 def test_changes_are_judged_as_the_definition_does(name: str, step: int) -> None:
-    """Each changed spec is also explored from scratch by the reference engine."""
+    """The reference engine explores the changed specs from scratch: all of them, or every fourth if `step` is 4."""
     spec = load_model(Source("everything.spec", EVERYTHING)) if name == "everything" else load(name)
     instance = bind(spec)
     _, known = states(instance)

@@ -1,4 +1,4 @@
-"""The command: exit codes, one JSON object, standard input, ITF files."""
+"""`spectrace validate`: exit codes, one JSON object, standard input, ITF files."""
 
 from __future__ import annotations
 

@@ -92,6 +92,9 @@ do = "Tell(to = send.to)"
 
 @pytest.fixture
 def run(tmp_path: Path) -> Any:
+    """A function that validates `lines` (one log, or a list of logs).  The binding is `head`, BASE and `parts`, in this order;
+    `names` is added to its [names]."""
+
     def run(
         lines: Any, *parts: str, network: str = "bag capacity 2", faults: str = "[]", head: str = "", names: str = ""
     ) -> Answer:
@@ -122,6 +125,7 @@ def recv(node: str, src: str, k: int, mid: int, **more: Any) -> dict[str, Any]:
 
 
 def line(answer: Answer) -> int:
+    """The number of the line at which the log is rejected.  Tests that give the expected number use 0 for an accepted log."""
     assert answer.result.verdict == "reject" and answer.result.stopped
     return answer.result.stopped.event.lines[0].number
 
@@ -319,8 +323,8 @@ def test_files_are_merged_by_clocks(run: Any) -> None:
     one[2]["k"] = 1
     for files in ([one, two], [two, one]):
         assert run(files, IDS, RULES, order).exit == 0
-    swapped = run([one[1:], two], IDS, RULES, order)
-    assert swapped.exit == 14
+    incomplete = run([one[1:], two], IDS, RULES, order)
+    assert incomplete.exit == 14
 
 
 def test_a_file_that_contradicts_its_clocks(run: Any) -> None:

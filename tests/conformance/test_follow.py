@@ -114,7 +114,7 @@ def test_a_log_ends_when_follow_is_switched_off(tmp_path: Path) -> None:
     assert [x.data["n"] for x in rows] == [2]
 
 
-def test_coverage_counts_guards_and_names_fields_that_nothing_reads() -> None:
+def test_coverage_counts_guards_and_finds_no_unread_field() -> None:
     answer = validate(spectrace.load("two_phase_commit"), [str(GOOD)], load(BINDING))
     data = answer.coverage.data()
     held = sum(n["held"] or 0 for text, n in data["guards"].items() if "require rm_state == working" in text)

@@ -43,7 +43,7 @@ EDN = """
 
 
 @pytest.mark.parametrize(("seen", "said"), [("1", "accept"), ("2", "accept"), ("3", "reject"), ("nil", "reject")])
-def test_edn_a_map_a_line_or_a_vector(write: Any, seen: str, said: str) -> None:
+def test_edn_as_lines_a_vector_or_a_list(write: Any, seen: str, said: str) -> None:
     text = EDN % seen
     assert verdict(write(text)) == said
     assert verdict(write(f"[{text}]")) == verdict(write(f"({text})")) == said
@@ -151,6 +151,8 @@ def test_names_of_the_two_times(write: Any, begin: str, end: str) -> None:
     [({"type": "fail"}, "reject"), ({"status": "FAIL"}, "reject"), ({"type": "info"}, "accept"), ({"ok": False}, "accept")],
 )
 def test_outcomes_of_operations_with_two_times(write: Any, told: dict[str, Any], later: str) -> None:
+    """`told`: the fields that give the outcome of a write.  `later`: the verdict if a later read returns the written value."""
+
     def read(value: Any, start: int) -> dict[str, Any]:
         return {"process": 1, "f": "read", "value": value, "start": start, "end": start + 1, "type": "ok"}
 
@@ -159,7 +161,7 @@ def test_outcomes_of_operations_with_two_times(write: Any, told: dict[str, Any],
     assert verdict(write([*rows, read(1, 8)])) == later
 
 
-def test_events_of_one_client_after_the_other_are_ordered_by_their_times(write: Any) -> None:
+def test_events_that_are_grouped_by_client_are_ordered_by_their_times(write: Any) -> None:
     def op(who: int, f: str, asked: Any, seen: Any, begin: int, end: int) -> list[dict[str, Any]]:
         first = {"process": who, "type": "invoke", "f": f, "value": asked, "ts": begin}
         return [first, {**first, "type": "ok", "value": seen, "ts": end}]
@@ -205,7 +207,7 @@ def test_a_record_is_a_history(write: Any) -> None:
     answer = {"n": 8, "event": "return", "node": "client1", "number": 2}
     assert verdict(write([*rows, {**answer, "result": "y"}])) == "accept"
     assert verdict(write([*rows, {**answer, "result": "x"}])) == "reject"
-    assert verdict(write([*rows, answer])) == "reject"  # it saw nothing
+    assert verdict(write([*rows, answer])) == "reject"  # a `get` without a result has read null
     assert read(Log(write([*rows, answer]))).ignored == 2
 
 
@@ -224,7 +226,7 @@ def test_locks(write: Any) -> None:
     assert verdict(write([{**x, "f": "lock"} for x in held[:2]])) == "accept"
 
 
-def test_validate_with_history_is_the_same(write: Any, capsys: Any) -> None:
+def test_validate_with_history_checks_linearizability(write: Any, capsys: Any) -> None:
     file = write([lock(0, "invoke", "acquire"), lock(0, "ok", "acquire"), lock(1, "invoke", "acquire"), lock(1, "ok", "acquire")])
     assert run(["validate", "mutex", file, "--history", "--json"]) == 14
     assert json.loads(capsys.readouterr().out)["witness"]["operation"]["return"] == 4
@@ -302,7 +304,7 @@ def test_numbers_that_are_equal_are_one_value(write: Any, capsys: Any) -> None:
     )
 
 
-def test_transactions_that_are_not_named(write: Any, capsys: Any) -> None:
+def test_transactions_without_the_field_f(write: Any, capsys: Any) -> None:
     rows = """{:process 1 :type :invoke :value [[:append 4 1] [:r 4 nil]]}
     {:process 1 :type :ok :value [[:append 4 1] [:r 4 [%s]]]}"""
     assert run(["linearizable", write(rows % 1)]) == 0

@@ -58,7 +58,7 @@ def test_a_text_a_lock_and_a_store(write: Any) -> None:
     assert linearizable(text, "append_register", initial=initials(("a",))).verdict == "accept"
     lock = write(operation("release", None, None))
     assert linearizable(lock, None).verdict == "reject"
-    assert linearizable(lock, None, initial=initials(("0",))).verdict == "accept"  # process 0 has it
+    assert linearizable(lock, None, initial=initials(("0",))).verdict == "accept"  # process 0 holds the lock at first
     reads = [["r", "x", None], ["w", "y", 5]]
     store = write(
         [*operation("txn", reads, [["r", "x", 10], ["w", "y", 5]]), *operation("txn", [["r", "y", None]], [["r", "y", 5]])]
@@ -78,7 +78,7 @@ def test_a_rejection_suggests_an_initial_value(write: Any, capsys: Any) -> None:
     assert "say --initial 0" in capsys.readouterr().out
     assert run(["linearizable", file, "--initial", "0"]) == 0
     assert run(["linearizable", write([*operation("write", 1, 1), *operation("write", 2, 2), *operation("read", None, 1)])]) == 14
-    assert "--initial" not in capsys.readouterr().out  # somebody has written it
+    assert "--initial" not in capsys.readouterr().out  # the stale value comes from a write, so there is no such hint
 
 
 def test_invalid_initial_values(write: Any, capsys: Any) -> None:

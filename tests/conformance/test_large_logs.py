@@ -30,10 +30,10 @@ def test_layered_maps_are_maps() -> None:
         assert isinstance(quick, Layered)
         k = r.choice(keys)
         assert quick[k] == plain[k] == quick.get(k) and k in quick and len(quick) == len(plain) and -1 not in quick
-        other, same = r.choice(past[-12:])
-        assert sorted(quick.new(same)) == sorted(plain.new(other))
-        assert (quick == same) == (plain == other) == (same == quick) and (quick != same) == (plain != other)
-        assert quick != same or hash(quick) == hash(same)
+        other, quick_other = r.choice(past[-12:])
+        assert sorted(quick.new(quick_other)) == sorted(plain.new(other))
+        assert (quick == quick_other) == (plain == other) == (quick_other == quick) and (quick != quick_other) == (plain != other)
+        assert quick != quick_other or hash(quick) == hash(quick_other)
     assert quick == plain and plain == quick and dict(quick) == dict(plain) and list(quick.items()) == list(plain.items())
     assert quick.image() == plain.image() and {**quick} == {**plain} and Map(quick) == plain and repr(quick) == repr(plain)
 
@@ -127,4 +127,4 @@ def test_causal_order_agrees_with_a_naive_scan() -> None:
                 known.take(found)
                 naive.take(found)
         assert not known.waiting
-    assert forced > 500  # also once at each end
+    assert forced > 500  # 400 of these calls only find that no event is left

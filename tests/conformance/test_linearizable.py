@@ -76,10 +76,13 @@ def effect(o: Operation, value: Any) -> tuple[bool, Any]:
     return True, new if value == old else value
 
 
-def by_definition(ops: list[Operation], does: Any = effect, first: Any = None) -> bool:
+def by_definition(ops: list[Operation], effect_of: Any = effect, initial: Any = None) -> bool:
     """Is there an order of the answered operations and some others that respects real time and explains the answers?"""
     return any(
-        _fits(order, does, first) for n in range(len(ops) + 1) for order in permutations(ops, n) if _has_all_answered(order, ops)
+        _fits(order, effect_of, initial)
+        for n in range(len(ops) + 1)
+        for order in permutations(ops, n)
+        if _has_all_answered(order, ops)
     )
 
 
@@ -87,9 +90,9 @@ def _has_all_answered(order: tuple[Operation, ...], ops: list[Operation]) -> boo
     return all(any(o is x for x in order) for o in ops if o.known)
 
 
-def _fits(order: tuple[Operation, ...], does: Any = effect, value: Any = None) -> bool:
+def _fits(order: tuple[Operation, ...], effect_of: Any = effect, value: Any = None) -> bool:
     for i, o in enumerate(order):
-        fits, value = does(o, value)
+        fits, value = effect_of(o, value)
         if not fits or any(later.ret < o.call for later in order[i + 1 :]):
             return False
     return True
@@ -207,7 +210,8 @@ def test_a_brief_first_try_changes_no_verdict(parts: list[list[Operation]]) -> N
 
 
 def dense(n: int, clients: int, values: int, unknown: float) -> list[Operation]:
-    """A history of one register with busy clients.  `unknown`: the share of operations without an answer."""
+    """A linearizable history of `n` overlapping operations on one register.  `clients`, `values`: how many there are.  `unknown`:
+    the share of operations without an answer."""
     r, ops, busy, value, at = random.Random(1), list[Operation](), dict[int, Operation](), None, 0
     done: set[int] = set()
     while len(ops) < n or busy:
@@ -248,7 +252,7 @@ def test_leaving_out_an_operation_agrees_with_the_definition(ops: list[Operation
         assert _fits(tuple(way)), "the order in the witness is valid"
 
 
-# ── shapes ──
+# ── formats of histories ──
 
 
 def event(process: int, type: str, f: str, value: Any, **more: Any) -> dict[str, Any]:

@@ -1,4 +1,4 @@
-"""The log that a program in Python writes, and the recorder of PySyncObj that uses it."""
+"""`EventLog`, with which a Python program writes a log, and the recorder of PySyncObj that uses it."""
 
 from __future__ import annotations
 
@@ -117,7 +117,7 @@ def test_a_fresh_run_of_one_node_is_accepted(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_a_fresh_run_of_the_version_that_forgets_is_rejected(tmp_path: Path) -> None:
+def test_a_fresh_run_of_the_version_that_forgets_its_term_is_rejected(tmp_path: Path) -> None:
     answer = recorded(tmp_path, "0.3.14")
     assert answer.exit == 14 and answer.diagnosis
     assert answer.diagnosis.line["ev"] == "restart"

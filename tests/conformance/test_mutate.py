@@ -83,7 +83,7 @@ def test_changes_that_break_an_agree_rule_are_rejected(tmp_path: Path) -> None:
 
 def test_distances_are_counted_from_the_change() -> None:
     answer = scored("pysyncobj", 60)
-    # A changed clock reorders the events
+    # Changes of clocks are left out, because they reorder the events.
     fields = [o for o in answer.outcomes if o.mutant.kind == "field" and "vc" not in o.mutant.path]
     place = {o.place: o for o in fields if o.is_ == "rejected" and o.distance == 0}
     assert len(place) > 20 and all(o.at == p for p, o in place.items())
@@ -107,6 +107,7 @@ def test_a_changed_time_counts_as_read(tmp_path: Path) -> None:
 
 
 def test_rows_keep_their_length_and_lists_do_not() -> None:
+    """An array with the same length in all lines is taken as a tuple: mutants change its items, but not its length."""
     rows: list[dict[str, Any]] = [{"row": [1, n], "list": [7] * n} for n in range(1, 6)]
     lines = [Line("f", n, r) for n, r in enumerate(rows, 1)]
     drawn = Sampler([lines], 0, lambda _: False).draw("field", 100)

@@ -98,7 +98,7 @@ def test_compressed(tmp_path: Path, pack: Any) -> None:
     ],
 )  # fmt: skip
 def test_a_write_whose_outcome_is_not_known(write: Any, told: dict[str, Any], later: str) -> None:
-    """A later read may return the new value or the old one."""
+    """A later read may return the old value.  It may also return the new one, unless the status says that the write failed."""
     rows = [row(0, "set", 1, "OK", 0, 10, status="ok"), row(0, "set", 2, None, 20, 30, **told)]
     assert verdict(write([*rows, row(1, "get", None, 1, 40, 50)])) == "accept"
     assert verdict(write([*rows, row(1, "get", None, 2, 40, 50)])) == later

@@ -22,7 +22,7 @@ from spectrace.checker.report.trace import Plain
 from .walks import Lines, walk, write
 
 CASES: dict[str, tuple[str, str, dict[str, Any], list[str], str, int]] = {
-    # name: spec, instance, sizes, compared variables, silent steps, how many of them
+    # name: spec, instance, sizes, compared variables, silent steps, most silent steps in a log
     "commit": ("two_phase_commit", "three", {"RM": 2}, ["tm", "ready", "rm_state"], "ChooseToAbort", 1),
     "bit": ("alternating_bit", "faulty", {"items": 2, "attempts": 2}, ["next", "tried", "expected"], "loss | duplication", 2),
     "stop": ("two_phase_commit", "blocking", {"RM": 2}, ["tm", "rm_state"], "stop TM | on Prepared", 2),
@@ -135,7 +135,7 @@ def test_the_same_states_explain_a_log(log: tuple[str, Lines]) -> None:
 
 
 @pytest.mark.parametrize("case", sorted(CASES))
-def test_every_walk_is_accepted(case: str, tmp_path: Path) -> None:
+def test_unchanged_walks_are_accepted(case: str, tmp_path: Path) -> None:
     spec, name, sizes, _, _, _ = CASES[case]
     for seed in range(5):
         file = write(tmp_path / "log.ndjson", walk(spectrace.bind(spec, name, sizes), 30, seed))

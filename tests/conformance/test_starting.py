@@ -109,7 +109,7 @@ def test_a_binding_that_checks_nothing_gets_a_warning(tmp_path: Path, capsys: An
 
 
 def test_the_binding_for_an_event_log_works_unchanged(tmp_path: Path, capsys: Any) -> None:
-    """The log has a single process, which restarts."""
+    """The log includes TM, which the spec declares as a `single process`, and a restart of it."""
     file, binding = tmp_path / "log.ndjson", tmp_path / "binding.toml"
     with file.open("w") as out:
         tm, rms = EventLog("tm", out), [EventLog(f"rm{i}", out) for i in (1, 2)]
@@ -129,7 +129,7 @@ def test_the_binding_for_an_event_log_works_unchanged(tmp_path: Path, capsys: An
     assert run(["validate", "two_phase_commit", str(file), "--binding", str(binding)]) == 0
     assert "warning" not in capsys.readouterr().out.replace("warning: `ready", "")
     lines = file.read_text().splitlines(True)
-    file.write_text("".join(lines[:3] + lines[4:5]))  # the first receipt is missing; no other line contradicts that
+    file.write_text("".join(lines[:3] + lines[4:5]))  # the first receipt is missing; no later line depends on it
     assert run(["validate", "two_phase_commit", str(file), "--binding", str(binding)]) == 0
     assert "the vector clock of tm is 3, and was 1 in its line before: are lines missing?" in capsys.readouterr().out
     file.write_text("".join(lines))

@@ -23,7 +23,7 @@ INSTANCES = {"hasty": "hasty"}
 MAX_DISTANCE = 3  # lines from the fault at which a rejection may come
 
 
-def found(kind: str) -> list[Path]:
+def shipped_logs(kind: str) -> list[Path]:
     return sorted(p for p in TRACES.glob(f"*/{kind}/*") if ".ndjson" in p.name)
 
 
@@ -43,11 +43,11 @@ def answer(path: Path) -> Answer | RecordAnswer:
 
 
 @pytest.fixture(autouse=True)
-def at_the_top(monkeypatch: pytest.MonkeyPatch) -> None:
+def in_the_root_folder(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(TRACES.parent)
 
 
-@pytest.mark.parametrize("path", found("accepted"), ids=lambda p: f"{p.parents[1].name}-{p.name}")
+@pytest.mark.parametrize("path", shipped_logs("accepted"), ids=lambda p: f"{p.parents[1].name}-{p.name}")
 def test_accepted(path: Path) -> None:
     assert answer(path).exit == 0
     assert header(path)["header"]
@@ -55,8 +55,8 @@ def test_accepted(path: Path) -> None:
 
 def rejected() -> Iterator[object]:
     """The rejected logs.  In folders with more than ten, two of three are marked as slow."""
-    for folder in sorted({p.parent for p in found("rejected")}):
-        logs = [p for p in found("rejected") if p.parent == folder]
+    for folder in sorted({p.parent for p in shipped_logs("rejected")}):
+        logs = [p for p in shipped_logs("rejected") if p.parent == folder]
         for i, path in enumerate(logs):
             marks = [pytest.mark.slow] if len(logs) > 10 and i % 3 != 1 else []
             yield pytest.param(path, id=f"{folder.parent.name}-{path.name}", marks=marks)

@@ -74,7 +74,7 @@ def parts(kinds: tuple[str, ...]) -> tuple[Any, Any]:
 
 @st.composite
 def histories(draw: Any, kinds: list[str], conditions: bool) -> list[Operation]:
-    """Four overlapping transactions with plausible answers."""
+    """Four transactions that may overlap, with random answers of the right form; some have no answer."""
     events = draw(st.permutations([i for i in range(4) for _ in range(2)]))
     ops: dict[int, Operation] = {}
     values = values_of(kinds)

@@ -67,13 +67,15 @@ def test_a_log_with_a_missing_line_is_rejected(recorded: list[dict[str, Any]], t
 
 
 def test_server_ports_are_below_the_ephemeral_range(recorder: ModuleType) -> None:
-    """Another socket could get one before its server binds it.  Linux hands out ports from 32768 on, macOS from 49152."""
+    """Another socket could get an ephemeral port before the server binds it.  These ports begin at 32768 on Linux, and at 49152
+    on macOS."""
     ports = recorder.free_ports(15)
     assert len(set(ports)) == 15 and max(ports) < 32768
 
 
 def test_a_follower_that_does_not_run_yet_forgets_what_it_has_acknowledged(tmp_path: Path) -> None:
-    """Its leader is lost between NEWLEADER and UPTODATE: nothing is shut down, so the database is not brought up to the log."""
+    """The follower loses its leader between NEWLEADER and UPTODATE.  Its server has not started, so there is no shutdown that
+    would apply the logged transactions to its database."""
     events = shipped("truncated")
     known = next(i for i, e in enumerate(events) if e.get("phase") == "following - synchronization - snap") + 1
     follower, leader, at = 1, 3, events[known - 1]["ts"]

@@ -1,4 +1,4 @@
-"""The prover that removes checks is sound: random conditions that it proves from random assumptions hold for all values."""
+"""The prover that removes checks is sound: a random condition that it proves holds wherever its assumptions hold."""
 
 from __future__ import annotations
 

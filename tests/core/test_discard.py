@@ -41,6 +41,8 @@ LARGE = "(t: 1..2, pad: 0..100000)"
 
 
 def states(word: str, end: str = "", large: bool = False) -> Explorer:
+    """Explores SPEC with both engines, asserts that they agree, and returns the reference engine.  `word`, `end`: the text before
+    and after the condition of each handler.  `large`: gives the messages a large extra field."""
     text = SPEC.format(word=word, end=end, capacity=" capacity 6" if large else "")
     if large:  # too many possible contents for a bit mask: the message types share one variable
         text = text.replace("Term(t: 1..2)", "Term" + LARGE).replace("Ack(t: 1..2)", "Ack" + LARGE)

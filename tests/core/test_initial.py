@@ -28,7 +28,7 @@ def test_limits_apply_to_initial_states() -> None:
     assert found.stopped_by == "time" and not found.exhaustive
 
 
-def test_a_cell_for_each_process() -> None:
+def test_each_process_chooses_its_own_initial_value() -> None:
     process = "process P\n    var x: 0..2 in {0, 2}\n    action A\n        x := 0\n"
     text = f"protocol cells\nvar y: bool in {{false, true}}\nsort P\n{process}"
     found = list(initial_states(instance(text + "instance i: P = 2\n")))

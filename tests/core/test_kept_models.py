@@ -110,7 +110,7 @@ def test_the_key_of_a_program_includes_the_abstract_spec(tmp_path: Path) -> None
         assert spectrace.check(tmp_path / "p.spec").verdict == verdict
 
 
-def test_a_changed_instance_has_no_name() -> None:
+def test_a_changed_instance_has_no_name_in_the_cache() -> None:
     bound = spectrace.bind("two_phase_commit")
     assert origin.name_of(bound) == origin.name_of(spectrace.bind("two_phase_commit")) is not None
     assert origin.name_of(replace(bound)) is None and origin.name_of(bound.without("Consistent")) is None

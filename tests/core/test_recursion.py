@@ -171,20 +171,20 @@ terminal: true
 
 
 @pytest.mark.parametrize(("ones", "verdict"), [(6, "holds"), (9, "holds"), (10, "violated")])
-def test_calls_in_a_scenario_alone(ones, verdict) -> None:
+def test_recursion_only_in_a_scenario(ones, verdict) -> None:
     text = f"{ONES}scenario s\n    ...\n    expect total(q) == {ones}\ninstance i:\n"
     assert spectrace.check(load_model(Source("t.spec", text))).verdict == verdict
 
 
 @pytest.mark.parametrize(("ones", "verdict"), [(9, "holds"), (8, "violated")])
-def test_calls_in_an_abstract_spec_alone(ones, verdict, tmp_path) -> None:
+def test_recursion_only_in_an_abstract_spec(ones, verdict, tmp_path) -> None:
     (tmp_path / "few.spec").write_text("protocol few" + ONES.replace("len(q) < 9", f"total(q) < {ones}"))
     (tmp_path / "t.spec").write_text(f"{ONES}refines few\ninstance i:\n")
     for engine in ("native", "python"):
         assert spectrace.check(tmp_path / "t.spec", engine=engine).verdict == verdict
 
 
-def test_calls_in_a_mapping_alone(tmp_path) -> None:
+def test_recursion_only_in_a_mapping(tmp_path) -> None:
     (tmp_path / "counter.spec").write_text("protocol counter\nvar n: int = 0\naction Up\n    n += 50\n")
     (tmp_path / "t.spec").write_text(f"{ONES}refines counter\n    n = 50 * total(q)\ninstance i:\n")
     assert spectrace.check(tmp_path / "t.spec").verdict == "holds"
@@ -198,7 +198,7 @@ def test_fairness_applies_to_an_abstract_step_that_exceeds_a_room(tmp_path) -> N
     assert spectrace.check(tmp_path / "t.spec").property == "counter"
 
 
-def test_calls_in_a_property_alone(tmp_path) -> None:
+def test_recursion_only_in_a_property(tmp_path) -> None:
     text = ONES.replace("< 9", "< 6") + "invariant Few: total(q) < {}\ninstance i:\n"
     (path := tmp_path / "t.spec").write_text(text.format(7))
     assert {name for t in spectrace.weaken(path, kinds=["require", "comparison"]).trials for name in t.by} == {"Few"}

@@ -26,7 +26,7 @@ def test_common_agrees_with_a_full_comparison() -> None:
     assert len(sequences.PREFIX_RECORDS) <= sequences.MAX_RECORDS
 
 
-def test_few_long_sequences_are_recorded() -> None:
+def test_only_a_few_long_sequences_are_recorded() -> None:
     old = tuple(range(sequences.MAX_ITEMS // 2))
     for i in range(5):
         record_prefix((*old, i), old, len(old))

@@ -43,7 +43,8 @@ NAMES = ("x", "y", "z")
 
 
 def formulas(bound: tuple[str, ...] = (), depth: int = 4) -> st.SearchStrategy[str]:
-    """Formulas over p, r, s and t.  Their quantifiers range over the sort or over sets that may be empty."""
+    """Formulas over p, r, s and t.  Their quantifiers range over the sort or over sets that may be empty.  `bound`: the names
+    that enclosing quantifiers bind."""
     leaves = ["s == {}"]
     for x in bound:
         leaves += [f"p[{x}]", f"{x} in s", f"Msg({x}, none) in t"]

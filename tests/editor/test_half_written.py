@@ -1,4 +1,4 @@
-"""No request of an editor raises an unexpected exception, for any text and any position of the cursor."""
+"""Hover, completion, signatures, definitions and renaming raise no unexpected exception on randomly damaged specs."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ SPECS = [
 
 @st.composite
 def half_written(draw: st.DrawFn) -> tuple[str, int]:
-    """A shipped spec without some of its words or the rest of a line, and an offset nearby."""
+    """A shipped spec in which up to three random pieces are deleted or replaced, and an offset at the last of these changes."""
     text = draw(st.sampled_from(SPECS))
     offset = draw(st.integers(0, len(text)))
     for _ in range(draw(st.integers(1, 3))):

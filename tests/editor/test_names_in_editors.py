@@ -97,7 +97,7 @@ def specs(tmp_path: Path) -> Specs:
 
 
 def renamed(specs: Specs, folder: Path, file: str, text: str, new: str) -> dict[str, str]:
-    """The files after renaming the name at the `|` in `text`, a part of `file`."""
+    """The new text of each file that changes if a name becomes `new`.  `text`: a part of `file`, with `|` before the name."""
     document = specs.document(str(folder / file))
     offset = document.text.index(text.replace("|", "")) + text.index("|")
     name = document.name_at(document.places.at(offset))

@@ -48,7 +48,7 @@ class Oracle(Explorer):
 
 @dataclass
 class Comparison:
-    """The result of a comparison, and the states and orbits that it covered."""
+    """`result`: that of the oracle.  `states`, `orbits`: how many were compared; `orbits` is None without symmetry."""
 
     result: Result
     states: int
@@ -67,7 +67,7 @@ def agree(text: str, max_states: int = MAX_STATES) -> Comparison:
     native = Exploration(instance, deadlock=deadlock)
     symmetry, orbits = native.symmetry, None
     try:
-        native.compiled  # noqa: B018  # once, with what symmetry needs
+        native.compiled  # noqa: B018  # compiles while symmetry is on, so that the code serves both runs
         native.symmetry = False
         compare_plain(native, oracle, result, limits)
         if symmetry:
@@ -201,7 +201,8 @@ def has_sort_param(instance: Instance) -> bool:
 
 
 def count_orbits(instance: Instance, oracle: Explorer) -> int:
-    """The number of states up to renaming.  Asserts that every renaming of a state is reachable."""
+    """The number of states up to renaming.  Asserts that every renaming of a state is reachable, unless a `param` has a sort as
+    its type."""
     seen: set[Any] = set()
     orbits = 0
     for k, (_, _, state) in oracle.states.items():

@@ -15,33 +15,33 @@ class TooLarge(Exception):
     """A state has more than MAX_STEPS steps."""
 
 
-def check(instance: Instance, forgetting: Forgetting, most: int = MAX_STATES) -> tuple[int, int]:
+def check(instance: Instance, forgetting: Forgetting, max_states: int = MAX_STATES) -> tuple[int, int]:
     """Asserts that each state and its representative agree on all properties, and that their successors have the same
     representatives.  Returns the numbers of states and of representatives that were visited."""
     seen: dict[frozenset, State] = {}
     todo = list(initial_states(instance))
-    stands, known = set(), {}
+    representatives, known = set(), {}
 
-    def shows(state: State) -> tuple[set, list[State]]:
+    def observed(state: State) -> tuple[set, list[State]]:
         if key(state) not in known:
             known[key(state)] = observations(instance, forgetting, state)
         return known[key(state)]
 
-    while todo and len(seen) < most:
+    while todo and len(seen) < max_states:
         state = todo.pop()
         if key(state) in seen:
             continue
         seen[key(state)] = state
         other = forgetting.light(state)
-        stands.add(key(other))
+        representatives.add(key(other))
         assert key(forgetting.light(other)) == key(other)
-        mine, after = shows(state)
-        theirs, _ = shows(other)
+        mine, after = observed(state)
+        theirs, _ = observed(other)
         assert mine == theirs, f"{state}\nis not like\n{other}\n{mine ^ theirs}"
         if forgetting.exact and other != state and not any(terminal_faults(instance, x) for x in (state, other)):
             assert is_stuck(instance, state) == is_stuck(instance, other), f"{state}\nis stuck, or\n{other}"
         todo += after
-    return len(seen), len(stands)
+    return len(seen), len(representatives)
 
 
 def terminal_faults(instance: Instance, state: State) -> bool:
@@ -61,7 +61,8 @@ def value(instance: Instance, e: object, state: State, after: State | None = Non
 
 
 def observations(instance: Instance, forgetting: Forgetting, state: State) -> tuple[set, list[State]]:
-    """The observations of a state (properties, faults, and steps that change the representative), and its successors."""
+    """What a state and its representative must agree on (values of properties, faults, and the steps that lead to another
+    representative), and the state's successors within the bound."""
     found, after = set(), []
     for p, index in instance.asked():
         x = value(instance, p.expr, state)

@@ -27,18 +27,18 @@ class Body:
 
     def __init__(self, writer: Writer, process: Process | None, places: list[Place]) -> None:
         self.w, self.dice, self.world, self.process = writer, writer.dice, writer.world, process
-        asks = writer.sent if process is None and writer.messages else None
-        self.phrases = Phrases(self.dice, self.world, [*places, *self.world.params], asks)
+        write_sent = writer.sent if process is None and writer.messages else None
+        self.phrases = Phrases(self.dice, self.world, [*places, *self.world.params], write_sent)
         self.writable = [p for p in places if p.var]
         self.pending: set[str] = set()
         self.depth = 2
 
-    def block(self, least: int, sends: Message | None = None) -> list[str]:
-        """A guard, some statements, and a message if one is to be sent."""
+    def block(self, average: int, sends: Message | None = None) -> list[str]:
+        """Perhaps a guard, then about `average` statements.  `sends`: a message that one more statement sends, if it can."""
         d, lines = self.dice, list[str]()
         if d.chance(45):
             lines += self.attempt(self.require)
-        n = least - 1 + d.upto(2)
+        n = average - 1 + d.upto(2)
         for i in range(n):
             lines += self.attempt(self.statement)
             if sends and i == n // 2:
@@ -69,7 +69,7 @@ class Body:
         d, p = self.dice, self.dice.pick(places)
         text, t = p.text, p.type
         while d.chance(70):
-            if isinstance(t, MapOf) and self.phrases.makes(t.key):
+            if isinstance(t, MapOf) and self.phrases.can_make(t.key):
                 text, t = f"{text}[{self.phrases.value(t.key, 1)}]", t.val
             elif isinstance(t, Record):
                 f, ft = d.pick(t.fields)
@@ -87,7 +87,7 @@ class Body:
         text, t, p, whole = self.target(places)
         value = self.phrases.value(t, 2)
         if value == text:  # avoid `x := x`
-            value = self.phrases.other(t)
+            value = self.phrases.constructed(t)
         if whole and p.text in self.pending:
             value = f"{value} if {p.text} == {self.phrases.value(p.type, 0)} else {self.phrases.value(t, 1)}"
         if whole:
@@ -103,11 +103,11 @@ class Body:
             if isinstance(t, Set | Seq)
             and any(differ_in_capacity(t, x) for q in self.phrases.places for _, x in parts(q.type, 2))
         ]
-        found = [f for f in found if self.phrases.reached(f[1]) and not any(str(s).startswith("[") for s in f[1])]
+        found = [f for f in found if self.phrases.has_keys(f[1]) and not any(str(s).startswith("[") for s in f[1])]
         if not found:
             return self.assign()
         p, path, t = self.dice.pick(found)
-        text, other = self.phrases.read((p, path)), self.phrases.some(lambda x: differ_in_capacity(t, x))
+        text, other = self.phrases.read((p, path)), self.phrases.pick_place(lambda x: differ_in_capacity(t, x))
         if other is None:
             raise Impossible
         if not path:
@@ -135,7 +135,7 @@ class Body:
             down = [f"{text} -= 1"], f"{text} > {literal(int(t.lo))}"  # type: ignore[arg-type]
             body, guard = d.pick([up, up, down])
             return body if self.phrases.risky() else d.pick([[f"if {guard}", *indent(body)], [f"require {guard}", *body]])
-        if isinstance(t, Set) and self.phrases.makes(t.elem):
+        if isinstance(t, Set) and self.phrases.can_make(t.elem):
             if whole:
                 self.pending.add(p.text)
             x = self.phrases.value(t.elem, 1)
@@ -148,7 +148,7 @@ class Body:
         text, t, p, whole = self.target(self.w.ghosts)
         if whole and p.text in self.pending:
             raise Impossible
-        with self.phrases.knowing(*self.w.ghosts):
+        with self.phrases.in_scope(*self.w.ghosts):
             value = self.phrases.value(t, 1)
         if whole:
             self.pending.add(p.text)
@@ -158,7 +158,7 @@ class Body:
         t, name = self.w.types.small(64, 1), self.world.fresh("y")
         # `none`, `{}` and `[]` have no type of their own, and a record of a union has a narrower type
         says_little = isinstance(t, Set | Seq | BagOf | Option) or bool(shapes(t))
-        value = self.phrases.of(t) if says_little else self.phrases.value(t, 2)
+        value = self.phrases.place_of(t) if says_little else self.phrases.value(t, 2)
         if value is None:
             raise Impossible
         self.phrases.places.append(Place(name, t))
@@ -167,7 +167,7 @@ class Body:
     def choose(self) -> list[str]:
         name, where = self.world.fresh("c"), ""
         domain, of = self.phrases.domain(1)
-        with self.phrases.knowing(Place(name, of)):
+        with self.phrases.in_scope(Place(name, of)):
             if self.dice.chance(40):
                 where = f" where {self.phrases.condition(1)}"
         self.phrases.places.append(Place(name, of))
@@ -200,16 +200,16 @@ class Body:
         d, name = self.dice, self.world.fresh("e")
         domain, of = self.phrases.domain(1)
         own = [p for p in self.writable if isinstance(p.type, MapOf) and p.type.key == of]
-        sums = [p for p in self.writable if isinstance(p.type, Set)]
-        with self.phrases.knowing():
-            lines = self._loop_body(d.upto(2), name, of, own, sums)
+        sets = [p for p in self.writable if isinstance(p.type, Set)]
+        with self.phrases.in_scope():
+            lines = self._loop_body(d.upto(2), name, of, own, sets)
         return [f"for {name} in {domain}", *indent(lines)]
 
-    def _loop_body(self, kind: int, name: str, of: Type, own: list[Place], sums: list[Place]) -> list[str]:
+    def _loop_body(self, kind: int, name: str, of: Type, own: list[Place], sets: list[Place]) -> list[str]:
         if kind == 0 and own:
             return self._loop_own(name, self.dice.pick(own))
-        if kind == 1 and sums:
-            return self._loop_gather(name, of, self.dice.pick(sums))
+        if kind == 1 and sets:
+            return self._loop_gather(name, of, self.dice.pick(sets))
         if self.process is None or not self._sendable(name, of):
             raise Impossible
         return self._loop_send(name, of)
@@ -228,7 +228,7 @@ class Body:
         assert isinstance(p.type, Set)
         self.pending.add(p.text)
         self.phrases.places = [*self._without(p), Place(name, of)]
-        if not self.phrases.makes(p.type.elem) or (p.type.cap is not None and not self.phrases.risky()):
+        if not self.phrases.can_make(p.type.elem) or (p.type.cap is not None and not self.phrases.risky()):
             raise Impossible
         line = f"{p.text} {self.dice.pick(['+=', '-='])} {{{self.phrases.value(p.type.elem, 1)}}}"
         return [f"if {self.phrases.condition(1)}", f"    {line}"] if self.dice.chance(40) else [line]
@@ -242,11 +242,11 @@ class Body:
 
     def _loop_send(self, name: str, of: Type) -> list[str]:
         m = self.dice.pick(self._sendable(name, of))
-        with self.phrases.knowing(Place(name, of)):
+        with self.phrases.in_scope(Place(name, of)):
             return self.send(m, name if m.addressed else None)
 
     def send(self, m: Message, to: str | None = None) -> list[str]:
-        if not all(self.phrases.makes(t) for _, t in m.fields):
+        if not all(self.phrases.can_make(t) for _, t in m.fields):
             raise Impossible
         args = [self.phrases.value(t, 1) for _, t in m.fields]
         text = f"send {m.name}" + (f"({', '.join(args)})" if args else "")

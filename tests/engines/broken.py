@@ -66,7 +66,8 @@ QUERY_SECONDS = 0.5  # time limit of a query
 
 @dataclass(frozen=True)
 class Event:
-    """An initial state, step or fault of an instance.  `before`: None for an initial state.  `after`: None for a fault."""
+    """An initial state, step or fault of the instance `where`.  `before` and `action` are None for an initial state, and `after`
+    is None for a fault."""
 
     where: Instance = field(repr=False)
     before: State | None
@@ -91,7 +92,7 @@ def events(instance: Instance) -> Iterator[Event]:
 
 
 def _outcomes(instance: Instance, a: Transition, state: State) -> Iterator[State | None]:
-    """The successors by an action; None for a fault.  Leaves out full networks and steps that the bound cuts."""
+    """The successors by an action; None for a fault.  Leaves out the faults of a full network, and steps that the bound cuts."""
     for o in successors(instance, a, state):
         cut = o.state is not None and o.state.get(BEYOND)
         if not cut and (o.fault is None or not o.fault.text.endswith(FULL)):
@@ -99,7 +100,7 @@ def _outcomes(instance: Instance, a: Transition, state: State) -> Iterator[State
 
 
 def instances(model: Model, sizes: list[str], rng: random.Random, most: int) -> Iterator[Instance]:
-    """Some instances of small sizes."""
+    """Up to `most` instances, in which the sorts and parameters named in `sizes` have small random values."""
     rows = [{n: rng.choice([1, 1, 2, 2, 3, 4, 5]) for n in sizes} for _ in range(4 * most)]
     for row in [dict(zip(sizes, r, strict=True)) for r in {tuple(r.values()): None for r in rows}]:
         row = {n: min(v, 3) if n in model.sorts else v for n, v in row.items()}
@@ -173,7 +174,7 @@ class Concrete:
         return Table(k, at)
 
     def equals_state(self, said: dict[str, Value], net: Net, state: State) -> Iterator[F]:
-        """Formulas that make the encoding's state equal to this one."""
+        """Formulas that make the encoding's variables (`said`) and network (`net`) equal to those of `state`."""
         for v in self.u.model.vars.values():
             yield self.w.equal(said[v.name], self.value(v.type, state[v.name]))
         for name in self.u.model.messages:
@@ -205,7 +206,7 @@ class Concrete:
 
 
 def excluded(u: Unbounded, e: Event) -> str | None:
-    """The part of an event that the encoding excludes; None if it allows the event."""
+    """A description of the part of an event that the encoding excludes; None if it allows the event."""
     c = Concrete(u, e.where)
     if e.before is None:
         assert e.after is not None

@@ -9,7 +9,7 @@ from spectrace.checker.engines.native.codegen import lanes
 from spectrace.checker.engines.native.jit import compiled, machine
 
 OPTIMISED = {"test_constructs", "test_limits", "test_random_models"}
-DRAFTS = {"test_reduction"}  # all shipped specs, most of them explored in less time than it takes to optimise them
+DRAFTS = {"test_reduction"}  # drafts even in slow tests: most shipped specs take less time to explore than to optimise
 
 
 @pytest.fixture(autouse=True)

@@ -1,6 +1,6 @@
 """Injected bugs for the solver's encodings, to check that the random specs would detect them.
 
-Each makes the solver exclude a possible step, so that it could prove a false property.
+Each makes the solver exclude a possible step or fault, so that it could prove a false property.
 """
 
 from __future__ import annotations
@@ -30,16 +30,16 @@ class Defect:
     places: tuple[tuple[Any, str, Any], ...]
 
 
-def _one_range(w: World, t: Type, right: Any = World.sort) -> Any:
-    return next(iter(w.ordered.values()))[1] if isinstance(t, Int) and w.ordered else right(w, t)
+def _one_range(w: World, t: Type, original: Any = World.sort) -> Any:
+    return next(iter(w.ordered.values()))[1] if isinstance(t, Int) and w.ordered else original(w, t)
 
 
-def _nothing_sent(r: Runner, s: Any, way: Any, env: Any, old: Any, right: Any = Runner._sent) -> Any:
-    return right(r, s, replace(way, net=old), env, old)
+def _nothing_sent(r: Runner, s: Any, way: Any, env: Any, old: Any, original: Any = Runner._sent) -> Any:
+    return original(r, s, replace(way, net=old), env, old)
 
 
-def _first_bit(row: Row, var: str, t: Type, v: Any, right: Any = Row.changes) -> Iterator[Any]:
-    yield from list(right(row, var, t, v))[:1]
+def _first_bit(row: Row, var: str, t: Type, v: Any, original: Any = Row.changes) -> Iterator[Any]:
+    yield from list(original(row, var, t, v))[:1]
 
 
 ANY_SIZE = {

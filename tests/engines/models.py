@@ -158,7 +158,9 @@ class Writer:
         for name in ("Ping", "Pong")[: d.upto(2)]:
             self.messages.append(self._message(name))
         capacity = (
-            f" capacity {d.pick([1, 2, 3, 4, 6])}" if self.network != "set" or any(self._big(m) for m in self.messages) else ""
+            f" capacity {d.pick([1, 2, 3, 4, 6])}"
+            if self.network != "set" or any(self._has_many_values(m) for m in self.messages)
+            else ""
         )
         self.lines.append(f"network {self.network}{capacity}")
         for m in self.messages:
@@ -166,7 +168,7 @@ class Writer:
             own = " capacity 3" if self.network == "set" and d.chance(10) else ""
             self.lines.append((f"message {m.name}({fields})" if fields else f"message {m.name}") + own)
 
-    def _big(self, m: Message) -> bool:
+    def _has_many_values(self, m: Message) -> bool:
         n = card(Record(m.name, tuple(m.fields)))
         for p in self.processes:
             n *= card(p.ident) if p.ident else 1
@@ -210,15 +212,15 @@ class Writer:
         phrases, d = Phrases(self.dice, self.world, [*self.world.params, *known]), self.dice
         if isinstance(t, Set) and d.chance(40):
             return "= {}"
-        if isinstance(t, BagOf) or (phrases.makes(t) and not d.chance(20)):
+        if isinstance(t, BagOf) or (phrases.can_make(t) and not d.chance(20)):
             return f"= {phrases.value(t, 1)}"
-        if card(t) <= 4 and self._names(t):
+        if card(t) <= 4 and self._has_name(t):
             return f"in {self.world.show(t)}"
-        if phrases.makes(t):
+        if phrases.can_make(t):
             return f"in {{{phrases.value(t, 1)}, {phrases.value(t, 1)}}}"
         return f"in {self._made(t)}"
 
-    def _names(self, t: Type) -> bool:
+    def _has_name(self, t: Type) -> bool:
         return t in self.world.aliases or isinstance(t, Sort | Enum | Record) or t == BOOL
 
     def _made(self, t: Type) -> str:
@@ -227,7 +229,9 @@ class Writer:
         sort = next(
             s
             for s in self.world.sorts
-            if Phrases(self.dice, self.world, [Place(x, s)]).makes(t) or len(self.world.sorts) == 1 or s == self.world.sorts[-1]
+            if Phrases(self.dice, self.world, [Place(x, s)]).can_make(t)
+            or len(self.world.sorts) == 1
+            or s == self.world.sorts[-1]
         )
         phrases = Phrases(self.dice, self.world, [Place(x, sort), *self.world.params])
         return f"{{{phrases.value(t, 1)} for {x} in {sort.name}}}"
@@ -242,7 +246,7 @@ class Writer:
             if args and d.chance(40):
                 self._recursive(name, result)
                 continue
-            if phrases.makes(result):
+            if phrases.can_make(result):
                 given = ", ".join(f"{a.text}: {'int' if a.type == ANY else w.show(a.type)}" for a in args)
                 head = f"def {name}({given})" if args else f"def {name}"
                 self.lines.append(f"{head}: {w.show(result)} = {phrases.value(result, 2)}")
@@ -253,12 +257,12 @@ class Writer:
         d, w = self.dice, self.world
         arg = Place(w.fresh("a"), self.types.small(5, 1))
         phrases = Phrases(d, w, [arg, *w.params])
-        if not phrases.makes(result) or not phrases.makes(arg.type):
+        if not phrases.can_make(result) or not phrases.can_make(arg.type):
             return
         simpler = f"({arg.text} - 1)" if isinstance(arg.type, Int) and d.chance(70) else phrases.value(arg.type, 1)
         call = f"{name}({simpler})"
         ends = f"{arg.text} == {phrases.plain(arg.type)}" if d.chance(60) else phrases.condition(1)
-        with phrases.knowing(*[Place(call, result)] * 3):
+        with phrases.in_scope(*[Place(call, result)] * 3):
             goes_on = call if d.chance(30) else phrases.value(result, 1)
         text = f"{phrases.value(result, 1)} if {ends} else {goes_on}"
         self.lines.append(f"def {name}({arg.text}: {w.show(arg.type)}): {w.show(result)} = {text}")
@@ -328,7 +332,7 @@ class Writer:
             return []
         name, t = self.world.fresh("o"), self.types.small(16, 1)
         phrases = Phrases(self.dice, self.world, [*p.vars, *self.world.params])
-        if isinstance(t, BagOf) or not phrases.makes(t):
+        if isinstance(t, BagOf) or not phrases.can_make(t):
             return []
         self.own = [Place(name, t)]
         return [f"def {name}: {self.world.show(t)} = {phrases.value(t, 2)}"]
@@ -376,10 +380,10 @@ class Writer:
 
     def everywhere(self) -> list[Place]:
         """The variables of processes, as seen from outside."""
-        found = [(self._seen(p, v), MapOf(p.ident, v.type) if p.ident else v.type) for p in self.processes for v in p.vars]
+        found = [(self._outer_name(p, v), MapOf(p.ident, v.type) if p.ident else v.type) for p in self.processes for v in p.vars]
         return [Place(name, t, name) for name, t in found]
 
-    def _seen(self, p: Process, v: Place) -> str:
+    def _outer_name(self, p: Process, v: Place) -> str:
         """The name of a process variable outside the process."""
         name = p.name if p.ident is None else self.world.show(p.ident)
         return f"{name}.{v.text}" if v.text in self.shared else v.text
@@ -438,16 +442,16 @@ class Writer:
         d, m = self.dice, self.dice.pick(self.messages)
         text = f"sent {m.name}"
         if m.fields and not d.chance(15):
-            shown = [phrases.value(t, 1) if phrases.makes(t) and d.chance(60) else "_" for _, t in m.fields]
+            shown = [phrases.value(t, 1) if phrases.can_make(t) and d.chance(60) else "_" for _, t in m.fields]
             if d.chance(30):  # a number that may be outside the field's range
-                shown = [phrases.beside(t, 0) if isinstance(t, Int) else x for x, (_, t) in zip(shown, m.fields, strict=True)]
+                shown = [phrases.comparand(t, 0) if isinstance(t, Int) else x for x, (_, t) in zip(shown, m.fields, strict=True)]
             text += f"({', '.join(shown)})"
-        if m.addressed and d.chance(50) and phrases.makes(m.receivers[0].ident):  # type: ignore[arg-type]
+        if m.addressed and d.chance(50) and phrases.can_make(m.receivers[0].ident):  # type: ignore[arg-type]
             text += f" to ({phrases.value(m.receivers[0].ident, 0)})"  # type: ignore[arg-type]
         if m.asked and d.chance(50):
             ident = next(p.ident for p in self.processes if p.name in m.senders)
             assert ident
-            if phrases.makes(ident):
+            if phrases.can_make(ident):
                 text += f" from ({phrases.value(ident, 0)})"
         return f"({text})"
 
@@ -483,7 +487,7 @@ class Writer:
             yield f"fault byzantine({name}) <= {d.upto(1) + 1}"
         for v in p.vars:
             if d.chance(15):
-                yield f"{d.pick(['volatile', 'durable'])} {self._seen(p, v)}"
+                yield f"{d.pick(['volatile', 'durable'])} {self._outer_name(p, v)}"
 
 
 def write(dice: Dice) -> str:
@@ -508,6 +512,7 @@ def shrinking_specs(draw: Any) -> str:
 
 
 def attempted(throw: Callable[[int, int], int]) -> str:
+    """One random spec.  `throw(low, high)` makes the choices.  If they lead to no spec, Hypothesis rejects the example."""
     try:
         return write(Dice(throw))
     except Impossible:

@@ -26,7 +26,7 @@ LARGE = [2**31, 2**32, 2**53, 2**63, 2**64]  # limits of machine number types
 
 @dataclass(frozen=True)
 class T:
-    """A type.  kind: bool, int, sort, enum, opt, set, map, seq, bag, tup or rec."""
+    """A type.  kind: bool, int, sort, enum, opt, set, map, seq, bag, tup, rec, union, or one (a single process)."""
 
     kind: str
     text: str
@@ -76,7 +76,7 @@ class Impossible(Exception):
 
 @dataclass
 class Writer:
-    """Writes one spec.  `counted`: also bags, and sets with a capacity; `scope`: what can be read."""
+    """Writes one spec.  `counted`: may it have bags, and sets with a capacity?  `scope`: what expressions can read here."""
 
     rng: random.Random
     counted: bool = True
@@ -84,20 +84,19 @@ class Writer:
     variables: list[Known] = field(default_factory=list)
     scope: list[Known] = field(default_factory=list)
     messages: dict[str, tuple[T, ...]] = field(default_factory=dict)
-    addressed: dict[str, T] = field(default_factory=dict)
-    asks: bool = False  # is `sent` allowed here?
+    may_use_sent: bool = False
     primed: bool = False
     network: str = "set"
     bounds: dict[str, str] = field(default_factory=dict)  # the range of each numeric type, by its name
 
     def __post_init__(self) -> None:
-        self.free = self.rng.sample(WORDS, len(WORDS))
-        self.sums = self.chance(60)  # is there arithmetic?  Without it, the encoding separates numeric types
+        self.unused_names = self.rng.sample(WORDS, len(WORDS))
+        self.arithmetic = self.chance(60)  # without it, the encoding separates numeric types
 
     # ── names and dice ──
 
     def name(self) -> str:
-        return self.free.pop()
+        return self.unused_names.pop()
 
     def chance(self, percent: int) -> bool:
         return self.rng.randrange(100) < percent
@@ -132,14 +131,14 @@ class Writer:
         self.definition = self._definition()
         for p in self.processes:
             self._process(p)
-        self.variables = globals_ + self.processed
+        self.variables = globals_ + self.process_variables
         for _ in range(1 if self.processes else 2):
             self._action(self.lines, self.variables, True)
         self._properties()
         sizes = [f"{t.text} = 2" for t in self.sorts] + [f"{n} = 2" for n in self.numbers]
         say(f"instance {self.name()}: " + ", ".join([*sizes, *self._faults()]))
         if self.chance(15):
-            self.scope, self.asks = list(self.variables), False
+            self.scope, self.may_use_sent = list(self.variables), False
             say(f"    bound {self.attempt(lambda: self.condition(1))}")
         return Spec("\n".join([*self.lines, ""]), [t.text for t in self.sorts], self.numbers)
 
@@ -153,7 +152,7 @@ class Writer:
         self.large = self.pick(LARGE) if self.chance(20) else 0
         if self.large:
             found.append(f"{self.large - 1}..{self.large + 1}")
-        for text in [*found, *self.rng.sample(rest, 1 + self.sums)]:
+        for text in [*found, *self.rng.sample(rest, 1 + self.arithmetic)]:
             self.bounds[text] = text
             if self.chance(40):
                 name = self.name()
@@ -181,7 +180,7 @@ class Writer:
         return self.pick([*self.sorts, *self.sorts, self.enum, *self.aliases])
 
     def type(self, depth: int = 2) -> T:
-        kinds = ["small"] * 6 + ["set"] * 3 + ["map"] * 3 + ["seq", "seq"] * self.sums + ["bag"] * self.counted
+        kinds = ["small"] * 6 + ["set"] * 3 + ["map"] * 3 + ["seq", "seq"] * self.arithmetic + ["bag"] * self.counted
         kind = self.pick(kinds) if depth else "small"
         if kind == "small":
             return self.small()
@@ -207,7 +206,7 @@ class Writer:
 
     def _network(self) -> None:
         self.processes: list[T] = []
-        self.processed: list[Known] = []
+        self.process_variables: list[Known] = []
         self.receivers: dict[str, T] = {}
         if self.chance(45):
             return
@@ -222,7 +221,7 @@ class Writer:
 
     def _variable(self, lines: list[str], word: str, into: list[Known], t: T) -> None:
         name = self.name()
-        self.scope, self.asks = [], False
+        self.scope, self.may_use_sent = [], False
         start = f"= {self.start(t)}"
         if (self.chance(10) and t.kind in ("sort", "enum")) or (t.kind == "int" and t in self.aliases and self.chance(20)):
             start = f"in {t.text}"
@@ -254,7 +253,7 @@ class Writer:
         if not self.chance(25):
             return None
         name, p, t, r = self.name(), self.name(), self.small(), self.pick([BOOL, self.small()])
-        self.scope, self.asks = [Known(p, t)], False
+        self.scope, self.may_use_sent = [Known(p, t)], False
         try:
             self.lines.append(f"def {name}({p}: {t.text}): {r.text} = {self.value(r, 2)}")
         except Impossible:
@@ -273,7 +272,7 @@ class Writer:
             known = [Known(n, t) for n, t in zip(names, fields, strict=True)]
             body = self.body([*known, *me], mine, False)
             if self.network == "set" and self.chance(15):
-                self.scope, self.asks = [*known, *me, *mine], False
+                self.scope, self.may_use_sent = [*known, *me, *mine], False
                 body = [f"discard {self.attempt(lambda: self.condition(1))}", *body]
             inside += [head, *("    " + x for x in body)]
         self._action(inside, mine, False, me)
@@ -283,7 +282,7 @@ class Writer:
         self.lines += [f"{word} {p.text}", *("    " + x for x in inside)]
         for v in mine:
             whole = v.type if p.kind == "one" else T("map", f"map {p.text} -> {v.type.text}", (p, v.type))
-            self.processed.append(Known(v.text, whole))
+            self.process_variables.append(Known(v.text, whole))
 
     def _faults(self) -> list[str]:
         out = []
@@ -295,7 +294,7 @@ class Writer:
 
     # ── actions ──
 
-    def _action(self, lines: list[str], variables: list[Known], everywhere: bool, me: list[Known] | None = None) -> None:
+    def _action(self, lines: list[str], variables: list[Known], is_global: bool, me: list[Known] | None = None) -> None:
         params, known = [], list(me or [])
         for _ in range(self.pick([0, 1, 1, 2])):
             name, t = self.name(), self.small()
@@ -306,10 +305,10 @@ class Writer:
             params.append(f"{name}: {family}")
             known.append(Known(name, T("set", f"set[{s.text}]", (s,))))
         head = f"action {self.name()}" + (f"({', '.join(params)})" if params else "")
-        lines += [head, *("    " + x for x in self.body(known, variables, everywhere))]
+        lines += [head, *("    " + x for x in self.body(known, variables, is_global))]
 
-    def body(self, known: list[Known], variables: list[Known], everywhere: bool) -> list[str]:
-        self.scope, self.asks = [*known, *variables], everywhere and bool(self.messages)
+    def body(self, known: list[Known], variables: list[Known], is_global: bool) -> list[str]:
+        self.scope, self.may_use_sent = [*known, *variables], is_global and bool(self.messages)
         lines: list[str] = []
         todo = self.rng.sample(variables, min(len(variables), self.pick([1, 1, 2, 3])))
         if self.chance(45):
@@ -318,10 +317,10 @@ class Writer:
             lines += self._let()
         for v in todo:
             try:
-                lines += self.change(v, everywhere)
+                lines += self.change(v, is_global)
             except Impossible:
                 continue
-        if self.messages and self.chance(75 if everywhere else 50) and not (everywhere and self.network == "fifo"):
+        if self.messages and self.chance(75 if is_global else 50) and not (is_global and self.network == "fifo"):
             with suppress(Impossible):
                 lines += self.send()
         return lines or ["pass"]
@@ -339,7 +338,7 @@ class Writer:
         self.scope.append(Known(name, t))
         return [f"let {name} = {value}"]
 
-    def change(self, v: Known, everywhere: bool) -> list[str]:
+    def change(self, v: Known, is_global: bool) -> list[str]:
         """A statement that writes the variable."""
         t, text = v.type, v.text
         if t.kind == "map" and self.chance(25):
@@ -350,7 +349,7 @@ class Writer:
             text, t = f"{text}[{self.value(t.parts[0], 1)}]", t.parts[1]
         if t.kind == "set" and self.chance(60):
             return [f"{text} {self.pick(['+=', '+=', '-='])} {{{self.value(t.parts[0], 1)}}}"]
-        if t.kind == "int" and self.sums and self.chance(40):
+        if t.kind == "int" and self.arithmetic and self.chance(40):
             return [f"{text} {self.pick(['+=', '+=', '-='])} 1"]
         lines = [f"{text} := {self.value(t, 2)}"]
         if self.chance(25):
@@ -386,9 +385,9 @@ class Writer:
 
     def send(self) -> list[str]:
         m = self.pick(list(self.messages))
-        others = [n for n in self.messages if n != m] if self.asks else []
+        others = [n for n in self.messages if n != m] if self.may_use_sent else []
         args = ", ".join(
-            self.question(others) if t == BOOL and others and self.chance(60) else self.value(t, 1) for t in self.messages[m]
+            self.sent(others) if t == BOOL and others and self.chance(60) else self.value(t, 1) for t in self.messages[m]
         )
         return [f"send {m}({args})" if args else f"send {m}"]
 
@@ -397,9 +396,9 @@ class Writer:
     def _properties(self) -> None:
         self.scope = list(self.variables)
         for i in range(3):
-            self.asks = bool(self.messages)
+            self.may_use_sent = bool(self.messages)
             self.lines.append(f"{self.pick(['invariant', 'invariant', 'lemma'])} P{i}: {self.attempt(lambda: self.condition(3))}")
-        self.asks, self.primed = False, True
+        self.may_use_sent, self.primed = False, True
         self.lines.append(f"step S: {self.attempt(lambda: self.condition(2))}")
         self.primed = False
 
@@ -434,8 +433,8 @@ class Writer:
 
     def value(self, t: T, depth: int) -> str:
         """An expression of this type; numbers may be out of range."""
-        if t.kind == "bool" and self.asks and self.chance(35):
-            return self.question()
+        if t.kind == "bool" and self.may_use_sent and self.chance(35):
+            return self.sent()
         here = self.places(lambda u: u.kind != "opt" and comparable(t, u) if t.kind != "opt" else comparable(t, u))
         if here and self.chance(55):
             return str(self.pick(here).text)
@@ -449,7 +448,7 @@ class Writer:
         return f"({self.condition(depth - 1)})" if depth > 0 and self.chance(50) else self.pick(["true", "false"])
 
     def _a_int(self, t: T, depth: int) -> str:
-        if not self.sums:
+        if not self.arithmetic:
             return self.pick(["0", "0", *self.numbers])
         if depth <= 0 or self.chance(40):
             large = [str(self.large), str(self.large + 1)] if self.large else []
@@ -553,7 +552,7 @@ class Writer:
         finally:
             self.scope = before
 
-    def question(self, among: list[str] | None = None) -> str:
+    def sent(self, among: list[str] | None = None) -> str:
         """A `sent` expression."""
         m = self.pick(among or list(self.messages))
         args = ", ".join("_" if self.chance(40) else self.value(t, 0) for t in self.messages[m])
@@ -567,9 +566,9 @@ class Writer:
         return t
 
     def plain(self, depth: int) -> str:
-        """A comparison, membership, or a question about messages."""
-        if self.asks and self.chance(25):
-            return self.question()
+        """A comparison, membership, or a `sent` expression."""
+        if self.may_use_sent and self.chance(25):
+            return self.sent()
         if not self.scope:
             return self.pick(["true", "false"])
         x = self.pick(self.places(lambda _: True))

@@ -37,7 +37,7 @@ BOUNDARIES = tuple(1 << n for n in (31, 32, 53, 63, 64, 127))  # where machine n
 
 
 class Impossible(Exception):
-    """The expression cannot be written here, because no identity of a sort is in scope."""
+    """Nothing of the requested kind can be written here, for example because no identity of a sort is in scope."""
 
 
 class Dice:
@@ -58,7 +58,8 @@ class Dice:
 
 @dataclass(frozen=True)
 class Place:
-    """A readable expression: its text, its type, and the variable that it belongs to (None: a bound name)."""
+    """A readable expression with its text and type.  `var`: the variable that it belongs to; None for what cannot be assigned,
+    such as bound names and parameters."""
 
     text: str
     type: Type
@@ -161,7 +162,7 @@ class Types:
         return d.pick([other, other, MapOf(self.key(), other), Tuple((other, BOOL)), self.within(other)])  # type: ignore[no-any-return]
 
     def within(self, t: Type) -> Type:
-        """A sequence or map of records that hold a value of this type, if there is such a record."""
+        """A sequence or map that holds values of this type, inside records if some record has a field of this type."""
         holders = [r for r in self.world.records if any(f == t for _, f in r.fields)]
         inner = self.dice.pick(holders) if holders else t
         return self.dice.pick([Seq(inner, 2), MapOf(self.key(), Seq(inner, 1)), Seq(MapOf(self.key(), inner), 1)])  # type: ignore[no-any-return]
@@ -237,13 +238,13 @@ class Types:
 
 
 class Phrases:
-    """Random expressions over the places in scope.  `asks`: writes a `sent` expression, if that is allowed here."""
+    """Random expressions over the places in scope.  `write_sent`: writes a `sent` expression, if that is allowed here."""
 
-    def __init__(self, dice: Dice, world: World, places: list[Place], asks: Callable[[Phrases], str] | None = None) -> None:
-        self.dice, self.world, self.places, self.asks = dice, world, list(places), asks
+    def __init__(self, dice: Dice, world: World, places: list[Place], write_sent: Callable[[Phrases], str] | None = None) -> None:
+        self.dice, self.world, self.places, self.write_sent = dice, world, list(places), write_sent
 
     @contextmanager
-    def knowing(self, *places: Place) -> Iterator[None]:
+    def in_scope(self, *places: Place) -> Iterator[None]:
         """A block with more names in scope."""
         before = list(self.places)
         self.places += places
@@ -257,14 +258,16 @@ class Phrases:
 
     # places
 
-    def found(self, wanted: Callable[[Type], bool], deep: int = 2) -> list[tuple[Place, tuple[Any, ...]]]:
-        """Every place, and every part of one, whose type is wanted."""
+    def matching(self, wanted: Callable[[Type], bool], deep: int = 2) -> list[tuple[Place, tuple[Any, ...]]]:
+        """The places and parts of places whose type satisfies `wanted`, each as the place and the path to the part (see
+        `parts`)."""
         out = []
         for p in self.places:
-            out += [(p, path) for path, t in parts(p.type, deep) if wanted(t) and self.reached(path)]
+            out += [(p, path) for path, t in parts(p.type, deep) if wanted(t) and self.has_keys(path)]
         return out
 
-    def reached(self, path: tuple[Any, ...]) -> bool:
+    def has_keys(self, path: tuple[Any, ...]) -> bool:
+        """Is an identity in scope for each map on the path whose keys are a sort?"""
         sorts = {p.type for p in self.places}
         return all(step in sorts for step in path if isinstance(step, Sort))
 
@@ -278,13 +281,13 @@ class Phrases:
                 text = f"{text}{step}"
         return text
 
-    def some(self, wanted: Callable[[Type], bool]) -> str | None:
-        """A place of a wanted type, if there is one."""
-        found = self.found(wanted)
+    def pick_place(self, wanted: Callable[[Type], bool]) -> str | None:
+        """The text of a random place, or part of one, whose type satisfies `wanted`; None if there is none."""
+        found = self.matching(wanted)
         return self.read(self.dice.pick(found)) if found else None
 
-    def of(self, t: Type) -> str | None:
-        return self.some(lambda x: x == t)
+    def place_of(self, t: Type) -> str | None:
+        return self.pick_place(lambda x: x == t)
 
     # values
 
@@ -295,31 +298,31 @@ class Phrases:
             return self.plain(t)
         how = d.upto(9)
         if how >= 8 and depth > 0:
-            first = self.of(t) if isinstance(t, BagOf) else self.value(t, depth - 1)
+            first = self.place_of(t) if isinstance(t, BagOf) else self.value(t, depth - 1)
             if first:
                 return f"({first} if {self.condition(depth - 1)} else {self.value(t, depth - 1)})"
-        if how >= 4 and (text := self.of(t)):
+        if how >= 4 and (text := self.place_of(t)):
             return text
         if how == 3 and (text := self.call(t, depth) or self.unwrapped(t, depth)):
             return text
         return MAKERS[type(t)](self, t, depth)
 
-    def beside(self, t: Type, depth: int) -> str:
+    def comparand(self, t: Type, depth: int) -> str:
         """An expression to compare a t with; its numbers may be outside t's range."""
         d = self.dice
         match t:
             case Int(int(lo), int(hi)) if d.chance(50):
-                return literal(d.pick([lo - 1, hi + 1, lo - 1 - d.upto(70), hi + 1 + d.upto(70), lo, hi, self.landmark()]))
-            case Option(e) if self.makes(e):
-                return self.beside(e, depth)
+                return literal(d.pick([lo - 1, hi + 1, lo - 1 - d.upto(70), hi + 1 + d.upto(70), lo, hi, self.edge_number()]))
+            case Option(e) if self.can_make(e):
+                return self.comparand(e, depth)
             case Tuple(es):
-                return "(" + ", ".join(self.beside(e, depth) for e in es) + ")"
-            case Set(e, _) | Seq(e, _) if self.makes(e) and not isinstance(e, BagOf) and d.chance(50):
-                inner = ", ".join(self.beside(e, depth - 1) for _ in range(1 + d.upto(1)))
+                return "(" + ", ".join(self.comparand(e, depth) for e in es) + ")"
+            case Set(e, _) | Seq(e, _) if self.can_make(e) and not isinstance(e, BagOf) and d.chance(50):
+                inner = ", ".join(self.comparand(e, depth - 1) for _ in range(1 + d.upto(1)))
                 return f"{{{inner}}}" if isinstance(t, Set) else f"[{inner}]"
         return self.value(t, depth)
 
-    def landmark(self) -> int:
+    def edge_number(self) -> int:
         """A number near one of the BOUNDARIES, or a small one."""
         d = self.dice
         return d.pick(BOUNDARIES) * d.pick([1, 1, -1]) - 1 + d.upto(2) if d.chance(self.world.big) else d.upto(5) - 2  # type: ignore[no-any-return]
@@ -327,30 +330,30 @@ class Phrases:
     def unwrapped(self, t: Type, depth: int) -> str | None:
         """A t taken from a set, a union, an option or a sequence, if there is one."""
         d = self.dice
-        among = self.some(lambda x: isinstance(x, Set) and x.elem == t) if ordered(t) else None
+        among = self.pick_place(lambda x: isinstance(x, Set) and x.elem == t) if ordered(t) else None
         if among and not isinstance(t, Bool) and d.chance(50):
             if d.chance(30):
                 return self.guarded(f"len({among}) == 1", f"only({among})", self.value(t, depth - 1))
             return self.guarded(f"{among} != {{}}", f"{d.pick(['min', 'max'])}({among})", self.value(t, depth - 1))
-        having = self.found(lambda x: isinstance(x, Union) and any(f == t for r in x.variants for _, f in r.fields))
+        having = self.matching(lambda x: isinstance(x, Union) and any(f == t for r in x.variants for _, f in r.fields))
         if having and d.chance(60):
             place, path = d.pick(having)
             text = self.read((place, path))
             every = [(r.name, f) for r in dict(parts(place.type, 2))[path].variants for f, ft in r.fields if ft == t]  # type: ignore[attr-defined]
             name, f = d.pick(every)
             return self.guarded(f"{text} in {name}", f"{text}.{f}", self.value(t, depth - 1))
-        option = self.some(lambda x: isinstance(x, Option) and x.elem == t)
+        option = self.pick_place(lambda x: isinstance(x, Option) and x.elem == t)
         if option and d.chance(60):
             return self.guarded(f"{option} != none", f"the({option})", self.value(t, depth - 1))
-        seq = self.some(lambda x: isinstance(x, Seq) and x.elem == t)
+        seq = self.pick_place(lambda x: isinstance(x, Seq) and x.elem == t)
         if seq is None or isinstance(t, BagOf):
             return None
         at = d.pick([f"last({seq})", f"{seq}[0]", f"{seq}[len({seq}) - 1]"])
         return self.guarded(f"len({seq}) > 0", at, self.value(t, depth - 1))
 
-    def other(self, t: Type) -> str:
+    def constructed(self, t: Type) -> str:
         """A newly constructed value, not a name."""
-        return f"(not {self.of(BOOL)})" if t == BOOL and self.of(BOOL) else MAKERS[type(t)](self, t, 2)
+        return f"(not {self.place_of(BOOL)})" if t == BOOL and self.place_of(BOOL) else MAKERS[type(t)](self, t, 2)
 
     def plain(self, t: Type) -> str:
         """A name or a literal."""
@@ -374,7 +377,7 @@ class Phrases:
         assert isinstance(lo, int) and isinstance(hi, int)
         how = d.upto(5) if depth > 0 else 0
         if how <= 2:
-            text = self.some(lambda x: isinstance(x, Int) and lo <= x.lo and x.hi <= hi) if how else None  # type: ignore[operator]
+            text = self.pick_place(lambda x: isinstance(x, Int) and lo <= x.lo and x.hi <= hi) if how else None  # type: ignore[operator]
             return text or literal(lo + d.upto(min(hi - lo, 3)) if not d.chance(15) else hi)
         if self.risky():
             return self.number(depth - 1)
@@ -386,28 +389,28 @@ class Phrases:
         return str(self.dice.pick(t.members))
 
     def sort_(self, t: Sort, depth: int) -> str:
-        text = self.of(t) if depth >= 0 else next((p.text for p in self.places if p.type == t), None)
+        text = self.place_of(t) if depth >= 0 else next((p.text for p in self.places if p.type == t), None)
         if text is None:
             raise Impossible
         return text
 
     def option_(self, t: Option, depth: int) -> str:
-        return "none" if self.dice.chance(40) else self.value(t.elem, depth - 1) if self.makes(t.elem) else "none"
+        return "none" if self.dice.chance(40) else self.value(t.elem, depth - 1) if self.can_make(t.elem) else "none"
 
-    def makes(self, t: Type) -> bool:
+    def can_make(self, t: Type) -> bool:
         """Can a value of this type be written at all?"""
         if isinstance(t, Sort):
-            return bool(self.found(lambda x: x == t))
+            return bool(self.matching(lambda x: x == t))
         if isinstance(t, Union):
-            return any(map(self.makes, t.variants))
+            return any(map(self.can_make, t.variants))
         if isinstance(t, Record | Tuple):
-            return all(self.makes(x) for x in (t.elems if isinstance(t, Tuple) else [f for _, f in t.fields]))
+            return all(self.can_make(x) for x in (t.elems if isinstance(t, Tuple) else [f for _, f in t.fields]))
         if isinstance(t, MapOf):
-            return not isinstance(t.val, BagOf) and (t.key == t.val or self.makes(t.val))
+            return not isinstance(t.val, BagOf) and (t.key == t.val or self.can_make(t.val))
         return True
 
     def record_(self, t: Record, depth: int) -> str:
-        if depth > 0 and self.dice.chance(25) and (text := self.of(t)):
+        if depth > 0 and self.dice.chance(25) and (text := self.place_of(t)):
             f, ft = self.dice.pick(t.fields)
             return f"({text} with {f} = {self.value(ft, depth - 1)})"
         if self.dice.chance(20):
@@ -416,34 +419,34 @@ class Phrases:
 
     def union_(self, t: Union, depth: int) -> str:
         """One of the records that can be made here."""
-        made = [r for r in t.variants if self.makes(r)]
+        made = [r for r in t.variants if self.can_make(r)]
         if not made:
             raise Impossible
         return self.value(self.dice.pick(made), depth - 1)
 
     def tuple_(self, t: Tuple, depth: int) -> str:
-        if depth > 0 and self.dice.chance(20) and (text := self.of(t)):
+        if depth > 0 and self.dice.chance(20) and (text := self.place_of(t)):
             at = self.dice.upto(len(t.elems) - 1)
             return f"({text} with [{at}] = {self.value(t.elems[at], depth - 1)})"
         return "(" + ", ".join(self.value(e, depth - 1) for e in t.elems) + ")"
 
     def map_(self, t: MapOf, depth: int) -> str:
-        if depth > 0 and self.dice.chance(40) and (text := self.of(t)) and self.makes(t.key):
+        if depth > 0 and self.dice.chance(40) and (text := self.place_of(t)) and self.can_make(t.key):
             return f"({text} with [{self.value(t.key, depth - 1)}] = {self.value(t.val, depth - 1)})"
         if isinstance(t.val, BagOf):
             raise Impossible
         k = self.world.fresh("k")
-        with self.knowing(Place(k, t.key)):
+        with self.in_scope(Place(k, t.key)):
             return f"{{{k}: {self.value(t.val, depth - 1)} for {k} in {self.world.show(t.key)}}}"
 
     def seq_(self, t: Seq, depth: int) -> str:
         d = self.dice
         how = d.upto(5) if depth > 0 else 0
-        text = self.of(t) if how > 1 else None
-        if text is None or not self.makes(t.elem):
-            n = min(int(t.cap), d.upto(2)) if self.makes(t.elem) else 0  # type: ignore[arg-type]
+        text = self.place_of(t) if how > 1 else None
+        if text is None or not self.can_make(t.elem):
+            n = min(int(t.cap), d.upto(2)) if self.can_make(t.elem) else 0  # type: ignore[arg-type]
             return "[" + ", ".join(self.value(t.elem, depth - 1) for _ in range(n)) + "]"
-        if other := self._kin(t):
+        if other := self._other_capacity(t):
             more = d.pick([f"{text} + {other}", f"{other}[0:min({t.cap}, len({other}))]", f"{other} + {text}"])
             return self.guarded(f"len({more}) <= {t.cap}", more, text)
         if how == 2:
@@ -463,7 +466,7 @@ class Phrases:
             return f"reversed({text})"
         if ordered(t.elem) and not isinstance(t.elem, Bool) and d.chance(30):
             return f"sorted({text})"
-        with self.knowing(Place(x, t.elem)):
+        with self.in_scope(Place(x, t.elem)):
             body = x if d.chance(60) else self.value(t.elem, depth - 1)
             names = x
             if d.chance(30):
@@ -477,8 +480,8 @@ class Phrases:
         return f"({text})" if self.risky() else f"({text} if {guard} else {otherwise})"
 
     def bag_(self, t: BagOf, depth: int) -> str:
-        text = self.of(t) if depth > 0 else None
-        if text is None or not self.makes(t.elem) or self.dice.chance(20):
+        text = self.place_of(t) if depth > 0 else None
+        if text is None or not self.can_make(t.elem) or self.dice.chance(20):
             return "{}"
         x = self.value(t.elem, depth - 1)
         if self.dice.chance(40):
@@ -490,15 +493,15 @@ class Phrases:
         if t.cap is not None:
             return self._capped(t, depth)
         how = d.upto(8) if depth > 0 else d.upto(1)
-        if how <= 1 and self.makes(t.elem):
+        if how <= 1 and self.can_make(t.elem):
             n = d.upto(2)
             return "{" + ", ".join(self.value(t.elem, depth - 1) for _ in range(n)) + "}"
         if how == 2 and named(t.elem, self.world) and card(t.elem) <= 64:
             return self.world.show(t.elem)
-        if other := self._kin(t):
+        if other := self._other_capacity(t):
             return f"({other} {d.pick(['|', '&', '-', '+'])} {self.value(t, depth - 1)})"
-        if how in (3, 4, 5) and self.of(t):
-            a, b = self.of(t), self.value(t, depth - 1)
+        if how in (3, 4, 5) and self.place_of(t):
+            a, b = self.place_of(t), self.value(t, depth - 1)
             return f"({a} {d.pick(['|', '&', '-', '+'])} {b})"
         if how == 6 and isinstance(t.elem, Set) and t.elem.cap is None and card(t) <= 1 << 8:
             return f"subsets({self.value(t.elem, depth - 1)})"
@@ -506,46 +509,50 @@ class Phrases:
             return text
         return self._comprehension(t, depth) if depth > 0 else "{}"
 
-    def _kin(self, t: Set | Seq) -> str | None:
+    def _other_capacity(self, t: Set | Seq) -> str | None:
         """Sometimes, a set or sequence with the same element type and another capacity."""
         if not self.dice.chance(60):
             return None
-        if isinstance(t, Set) and self.dice.chance(30) and (text := self.some(lambda x: isinstance(x, Seq) and x.elem == t.elem)):
+        if (
+            isinstance(t, Set)
+            and self.dice.chance(30)
+            and (text := self.pick_place(lambda x: isinstance(x, Seq) and x.elem == t.elem))
+        ):
             return f"elems({text})"
-        return self.some(lambda x: differ_in_capacity(t, x))
+        return self.pick_place(lambda x: differ_in_capacity(t, x))
 
     def _gathered(self, t: Set) -> str | None:
         """The elements of another collection."""
-        text = self.some(lambda x: isinstance(x, Seq) and x.elem == t.elem)
+        text = self.pick_place(lambda x: isinstance(x, Seq) and x.elem == t.elem)
         if text:
             return f"elems({text})"
-        text = self.some(lambda x: isinstance(x, MapOf) and isinstance(x.val, Set) and x.val.elem == t.elem)
+        text = self.pick_place(lambda x: isinstance(x, MapOf) and isinstance(x.val, Set) and x.val.elem == t.elem)
         if text:
             return f"{self.dice.pick(['union', 'intersection'])}(values({text}))"
-        text = self.some(lambda x: isinstance(x, MapOf) and t.elem in (x.val, x.key))
-        found = text and next(iter(self.found(lambda x: isinstance(x, MapOf) and x.val == t.elem)), None)
+        text = self.pick_place(lambda x: isinstance(x, MapOf) and t.elem in (x.val, x.key))
+        found = text and next(iter(self.matching(lambda x: isinstance(x, MapOf) and x.val == t.elem)), None)
         return f"values({self.read(found)})" if found else f"keys({text})" if text else None
 
     def _comprehension(self, t: Set, depth: int) -> str:
         x = self.world.fresh("x")
         domain, of = self.domain(depth - 1, t.elem if self.dice.chance(60) and card(t.elem) <= 64 else None)
-        with self.knowing(Place(x, of)):
+        with self.in_scope(Place(x, of)):
             body = x if of == t.elem and self.dice.chance(60) else self.value(t.elem, depth - 1)
             where = f" if {self.condition(depth - 1)}" if self.dice.chance(70) else ""
         first = ""
         if self.dice.chance(30):
-            pairs = self.some(lambda x: isinstance(x, Set | Seq) and isinstance(x.elem, Tuple) and len(x.elem.elems) == 2)
+            pairs = self.pick_place(lambda x: isinstance(x, Set | Seq) and isinstance(x.elem, Tuple) and len(x.elem.elems) == 2)
             first = f" for {x}a, {x}b in {pairs}" if pairs else f" for {x}a in {self.domain(0)[0]}"
         return f"{{{body}{first} for {x} in {domain}{where}}}"
 
     def _capped(self, t: Set, depth: int) -> str:
-        d, text = self.dice, self.of(t)
-        how = d.upto(4) if depth > 0 and text and self.makes(t.elem) else 0
+        d, text = self.dice, self.place_of(t)
+        how = d.upto(4) if depth > 0 and text and self.can_make(t.elem) else 0
         if how == 0:
-            n = min(int(t.cap), d.upto(2)) if self.makes(t.elem) else 0  # type: ignore[arg-type]
+            n = min(int(t.cap), d.upto(2)) if self.can_make(t.elem) else 0  # type: ignore[arg-type]
             return "{" + ", ".join(self.value(t.elem, depth - 1) for _ in range(n)) + "}"
         x = self.value(t.elem, depth - 1)
-        if other := self._kin(t):
+        if other := self._other_capacity(t):
             more = f"{d.pick([text, '{' + x + '}'])} {d.pick(['|', '+', '&', '-'])} {other}"
             return self.guarded(f"len({more}) <= {t.cap}", f"({more})", str(text))
         if how == 1:
@@ -558,7 +565,7 @@ class Phrases:
         """A set to range over, and the type of its elements."""
         d, w = self.dice, self.world
         if wanted is not None:
-            found = self.some(lambda x: isinstance(x, Set) and x.elem == wanted)
+            found = self.pick_place(lambda x: isinstance(x, Set) and x.elem == wanted)
             if found and d.chance(50):
                 return found, wanted
             if named(wanted, w):
@@ -566,12 +573,12 @@ class Phrases:
         if w.row and d.chance(35):
             return w.show(w.row), w.row
         if d.chance(35):
-            sets = self.found(lambda x: isinstance(x, Set))
+            sets = self.matching(lambda x: isinstance(x, Set))
             if sets:
                 place, path = d.pick(sets)
                 t = dict(parts(place.type, 2))[path]
                 return self.read((place, path)), t.elem
-        if d.chance(15) and (seq := self.some(lambda x: isinstance(x, Seq))):
+        if d.chance(15) and (seq := self.pick_place(lambda x: isinstance(x, Seq))):
             return f"indices({seq})", Int(0, 2)
         if d.chance(15):
             return d.pick([f"range({literal(d.upto(2) - 1)}, {d.upto(3)})", f"{literal(d.upto(2) - 1)}..{d.upto(2)}"]), Int(-1, 2)
@@ -584,9 +591,9 @@ class Phrases:
         """Any whole number."""
         d = self.dice
         how = d.upto(11) if depth > 0 else d.upto(1)
-        text = self.some(lambda x: isinstance(x, Int)) if depth >= 0 else None
+        text = self.pick_place(lambda x: isinstance(x, Int)) if depth >= 0 else None
         if how == 0 or (how <= 3 and text is None):
-            return literal(self.landmark())
+            return literal(self.edge_number())
         if how <= 3:
             return str(text)
         if how == 4:
@@ -607,23 +614,23 @@ class Phrases:
         return f"({self.number(depth - 1)} if {self.condition(depth - 1)} else {self.number(depth - 1)})"
 
     def _counted(self) -> str:
-        bag = self.found(lambda x: isinstance(x, BagOf) and self.makes(x.elem))
+        bag = self.matching(lambda x: isinstance(x, BagOf) and self.can_make(x.elem))
         if bag and self.dice.chance(50):
             place, path = self.dice.pick(bag)
             t = dict(parts(place.type, 2))[path]
             return f"count({self.read((place, path))}, {self.value(t.elem, 0)})"
-        text = self.some(lambda x: isinstance(x, Set | Seq | BagOf))
+        text = self.pick_place(lambda x: isinstance(x, Set | Seq | BagOf))
         return f"len({text})" if text else f"len({self.world.sorts[0].name})" if self.world.sorts else "0"
 
     def _fold(self, depth: int) -> str:
         x, d = self.world.fresh("x"), self.dice
         domain, of = self.domain(depth - 1)
-        seqs = self.found(lambda x: isinstance(x, Seq))
+        seqs = self.matching(lambda x: isinstance(x, Seq))
         if seqs and d.chance(30):
             place, path = d.pick(seqs)
             domain, of = self.read((place, path)), dict(parts(place.type, 2))[path].elem
         kind = d.pick(["sum", "sum", "max", "min"])
-        with self.knowing(Place(x, of)):
+        with self.in_scope(Place(x, of)):
             body = self.number(depth - 1)
             where = self.condition(depth - 1) if d.chance(50) else "true"
         text = f"{kind}({body} for {x} in {domain} if {where})"
@@ -632,7 +639,7 @@ class Phrases:
         return self.guarded(f"(exists {x}q in {domain}. {with_suffix(where, x)})", text, "0")
 
     def _extreme(self) -> str:
-        text = self.some(lambda x: isinstance(x, Set) and isinstance(x.elem, Int))
+        text = self.pick_place(lambda x: isinstance(x, Set) and isinstance(x.elem, Int))
         if not text:
             return literal(self.dice.upto(3))
         return self.guarded(f"{text} != {{}}", f"{self.dice.pick(['min', 'max'])}({text})", "0")
@@ -646,7 +653,7 @@ class Phrases:
             return str(d.pick(["false", "true", *(p.text for p in self.places if p.type == BOOL)]))
         how = d.upto(13) if depth > 0 else d.upto(4)
         if how == 0:
-            return self.of(BOOL) or d.pick(["true", "false"])
+            return self.place_of(BOOL) or d.pick(["true", "false"])
         if how <= 2:
             return self.equality(depth)
         if how == 3:
@@ -659,8 +666,8 @@ class Phrases:
             return f"not ({self.condition(depth - 1)})"
         if how <= 9:
             return self.quantified(depth)
-        if how == 10 and self.asks:
-            return self.asks(self)
+        if how == 10 and self.write_sent:
+            return self.write_sent(self)
         if how == 11 and self.world.quorums:
             return self._quorum(depth)
         if how == 12:
@@ -669,33 +676,35 @@ class Phrases:
 
     def equality(self, depth: int) -> str:
         """Some place, compared with a value."""
-        all_ = self.found(lambda x: self.makes(x))
+        all_ = self.matching(lambda x: self.can_make(x))
         if not all_:
             return "true"
         place, path = self.dice.pick(all_)
         t = dict(parts(place.type, 2))[path]
-        if isinstance(t, Option) and self.dice.chance(25) and self.makes(t.elem):
+        if isinstance(t, Option) and self.dice.chance(25) and self.can_make(t.elem):
             text = self.read((place, path))
             return self.guarded(f"{text} != none", f"the({text}) == {self.value(t.elem, depth - 1)}", "false")
         text = self.read((place, path))
         if isinstance(t, Union) and self.dice.chance(50):
             return f"{text} in {self.dice.pick(t.variants).name}"
-        other = self.beside(t, depth - 1) if self.dice.chance(30) else self.value(t, depth - 1)
+        other = self.comparand(t, depth - 1) if self.dice.chance(30) else self.value(t, depth - 1)
         if other == text and self.dice.chance(90):
             other = MAKERS[type(t)](self, t, 0)
         return f"{text} {self.dice.pick(['==', '!='])} {other}"
 
     def _membership(self, depth: int) -> str:
-        found = self.found(lambda x: isinstance(x, Set | Seq | BagOf) and self.makes(x.elem) and not isinstance(x.elem, BagOf))
+        found = self.matching(
+            lambda x: isinstance(x, Set | Seq | BagOf) and self.can_make(x.elem) and not isinstance(x.elem, BagOf)
+        )
         if not found:
             return self.equality(depth)
         place, path = self.dice.pick(found)
         t = dict(parts(place.type, 2))[path]
-        x = self.number(depth - 1) if isinstance(t.elem, Int) and self.dice.chance(50) else self.beside(t.elem, depth - 1)
+        x = self.number(depth - 1) if isinstance(t.elem, Int) and self.dice.chance(50) else self.comparand(t.elem, depth - 1)
         return f"{x} {self.dice.pick(['in', 'not in'])} {self.read((place, path))}"
 
     def _ordered(self, depth: int) -> str:
-        found = self.found(lambda x: isinstance(x, Enum) or (isinstance(x, Option | Tuple) and ordered(x)))
+        found = self.matching(lambda x: isinstance(x, Enum) or (isinstance(x, Option | Tuple) and ordered(x)))
         if not found:
             return self.equality(depth)
         place, path = self.dice.pick(found)
@@ -703,7 +712,7 @@ class Phrases:
         return f"{self.read((place, path))} {self.dice.pick(['<', '<=', '>', '>='])} {self.value(t, depth - 1)}"
 
     def _subset(self, depth: int) -> str:
-        found = self.found(lambda x: isinstance(x, Set))
+        found = self.matching(lambda x: isinstance(x, Set))
         if not found:
             return self.equality(depth)
         place, path = self.dice.pick(found)
@@ -714,7 +723,7 @@ class Phrases:
         x, kind = self.world.fresh("x"), self.dice.pick(["forall", "exists"])
         domain, of = self.domain(depth - 1)
         by = ":" if named(of, self.world) and domain == self.world.show(of) else " in"
-        with self.knowing(Place(x, of)):
+        with self.in_scope(Place(x, of)):
             inner = self._partly_settled(x, of, depth - 1) if self.dice.chance(40) else self.condition(depth - 1)
             return f"({kind} {x}{by} {domain}. {inner})"
 
@@ -728,19 +737,21 @@ class Phrases:
     def _constant_on(self, x: str, of: Type) -> str:
         if not isinstance(of, Int):
             return f"{x} {self.dice.pick(['==', '!='])} {x}"
-        return f"{x} {self.dice.pick(['<', '<=', '>', '>=', '==', '!='])} {self.beside(of, 0)}"
+        return f"{x} {self.dice.pick(['<', '<=', '>', '>=', '==', '!='])} {self.comparand(of, 0)}"
 
     def _about(self, x: str, of: Type, depth: int) -> str:
         """A condition on an element that reads the state."""
-        found = self.some(lambda t: isinstance(t, Set) and (t.elem == of or (isinstance(t.elem, Int) and isinstance(of, Int))))
-        mapped = self.some(lambda t: isinstance(t, Set) and isinstance(t.elem, Int)) if isinstance(of, Int) else None
+        found = self.pick_place(
+            lambda t: isinstance(t, Set) and (t.elem == of or (isinstance(t.elem, Int) and isinstance(of, Int)))
+        )
+        mapped = self.pick_place(lambda t: isinstance(t, Set) and isinstance(t.elem, Int)) if isinstance(of, Int) else None
         if found and self.dice.chance(70):
             return f"{x} in {found}"
         return f"{x} + {self.dice.upto(3)} in {mapped}" if mapped and self.dice.chance(50) else self.condition(depth)
 
     def _quorum(self, depth: int) -> str:
         (name, sort), q, a = self.dice.pick(self.world.quorums), self.world.fresh("q"), self.world.fresh("a")
-        with self.knowing(Place(a, sort), Place(q, Set(sort))):
+        with self.in_scope(Place(a, sort), Place(q, Set(sort))):
             inner = self.condition(depth - 1)
         kinds = self.dice.pick([("exists", "forall"), ("forall", "exists")])
         return f"({kinds[0]} {q}: {name}. {kinds[1]} {a} in {q}. {inner})"

@@ -11,11 +11,11 @@ from open_specs import BOOL, Impossible, Known, T, Writer, comparable
 class RichWriter(Writer):
     def __post_init__(self):
         super().__post_init__()
-        self.free = [f"name{i}" for i in range(300)] + self.free
-        self.sums = self.chance(85)
+        self.unused_names = [f"name{i}" for i in range(300)] + self.unused_names
+        self.arithmetic = self.chance(85)
         self.shapes, self.union = {}, None  # the field of each record, by the record's name
-        self.recursive = []  # name, type of the argument, type of the result
-        self.actions = []  # name, types of the arguments
+        self.recursive = []  # for each recursive definition: name, type of the argument, type of the result
+        self.actions = []  # for each action and handler: name, types of the arguments
         self.in_property = False
 
     @contextmanager
@@ -41,7 +41,7 @@ class RichWriter(Writer):
         return self.union if self.union and self.chance(30) else super().small()
 
     def type(self, depth=2):
-        if self.sums and depth and self.chance(35):
+        if self.arithmetic and depth and self.chance(35):
             e = self.pick([self.small(), self.pick(self.ranges)])
             return T("seq", f"seq[{e.text}{self.pick([', 3', ', 3', ''])}]", (e,))
         return super().type(depth)
@@ -53,8 +53,8 @@ class RichWriter(Writer):
 
     def _definition(self):
         found = super()._definition()
-        if self.sums and self.chance(40):
-            self.scope, self.asks = [] if self.processes else list(self.variables), False
+        if self.arithmetic and self.chance(40):
+            self.scope, self.may_use_sent = [] if self.processes else list(self.variables), False
             self._recursive()
         return found
 
@@ -69,16 +69,16 @@ class RichWriter(Writer):
         self.lines.append(f"def {name}({p}: {t.text}): {result.text} = {body}")
         self.recursive.append((name, t, result))
 
-    def _action(self, lines, variables, everywhere, me=None):
+    def _action(self, lines, variables, is_global, me=None):
         first = len(lines)
-        super()._action(lines, variables, everywhere, me)
+        super()._action(lines, variables, is_global, me)
         name = re.match(r"action (\w+)", lines[first])[1]
         params = [x.type for x in self.scope if x.text == "self" or re.search(rf"[( ]{x.text}: ", lines[first])]
         self.actions.append((name, params))
         if self.chance(25):  # a guard after the assignments
             lines.append(f"    require {self.attempt(lambda: self.condition(1))}")
         if self.chance(15):
-            self.scope, self.asks = [*variables, *(me or [])], False
+            self.scope, self.may_use_sent = [*variables, *(me or [])], False
             wait, leave = (self.attempt(lambda: self.condition(0)) for _ in range(2))
             loop = [*lines[first:], f"if {leave}", f"    {self.pick(['break', 'continue'])}", f"await {wait}"]
             lines[first:] = [f"steps {self.name()}", "    while true", *("        " + x for x in loop)]
@@ -87,10 +87,10 @@ class RichWriter(Writer):
         self.in_property = True
         self.actions += [(m, [*[p][: p.kind != "one"], *self.messages[m]]) for m, p in self.receivers.items()]
         super()._properties()
-        self.asks = bool(self.messages)
+        self.may_use_sent = bool(self.messages)
         before, after = (self.attempt(lambda: self.condition(1)) for _ in range(2))
         self.lines.append(f"step T: {before} implies ({after} and {self.variables[0].text} == {self.variables[0].text})'")
-        self.in_property = self.asks = False
+        self.in_property = self.may_use_sent = False
 
     # expressions
 

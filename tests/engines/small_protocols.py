@@ -15,6 +15,7 @@ EFFECTS = (
     "send N",
     "send M(a % 2){to}",
 )
+# More conditions and effects for the handler of M, in which x is the field and p the sender.
 ON_M = ("x >= a", "x not in s", "o != p", "x == 1"), ("a := max(a, x)", "s += {x}", "o := p", "g := x", "send M(1 - x){to}")
 PROPERTIES = (
     "invariant I: forall p: P. a[p] < 2",

@@ -1,4 +1,4 @@
-"""Bounded model checking against the oracle: the same verdict, property and length, at every depth, on random specs."""
+"""Bounded model checking against the oracle: the same verdict, property and length of the counterexample."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from spectrace.checker.verdict import Limits, Result, Verdict
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
 DEPTH = 3
 MAX_STATES = 400  # most states of the oracle within that depth
-MAX_STEPS = 1500  # a few specs would take a hundred times as long as all others together
+MAX_STEPS = 1500  # most steps of the oracle; without it, a few specs would take a hundred times as long as all others together
 
 
 def compare(text: str) -> None:

@@ -45,7 +45,7 @@ def gossip(network: str, budget: int = 1, field: str = "0..1") -> Instance:
 
 
 def byzantine_steps(instance: Instance, who: frozenset[int]) -> list[tuple[Step, dict[str, Any]]]:
-    """The first steps of Byzantine processes, and the state before."""
+    """The Byzantine steps from an initial state in which the nodes `who` are Byzantine, each paired with that state."""
     state = next(s for s in initial_states(instance) if s["byzantine Node"] == who)
     steps = [as_step(a, o) for a in instance.actions if a.kind == "byzantine" for o in successors(instance, a, state)]
     return [(s, state) for s in steps]

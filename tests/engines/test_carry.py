@@ -55,7 +55,7 @@ def agree(text: str, **settings) -> Result:
 
 
 def shape(rng: random.Random, depth: int) -> tuple[str, str, str]:
-    """A type, a first value, and a value made of the node `n` and the time `t`."""
+    """Three texts: a random type, an initial value of it, and an expression of it that uses the node `n` and the time `t`."""
     number = rng.choice(["t", "-t", "t * t * t", "1 - 40 * t"])
     plain = [
         ("int", "0", number),

@@ -131,7 +131,7 @@ def test_damaged_folders(tmp_path: Path) -> None:
 @pytest.mark.usefixtures("eager")
 @pytest.mark.parametrize("most", [100, 700, 3000])
 def test_a_full_disk_keeps_what_was_saved(tmp_path: Path, most: int, whole: spectrace.Result) -> None:
-    """A limit on the size of files simulates the full disk."""
+    """A limit of `most` bytes on the size of files simulates the full disk."""
     before = resource.getrlimit(resource.RLIMIT_FSIZE)
     resource.setrlimit(resource.RLIMIT_FSIZE, (most, before[1]))
     try:

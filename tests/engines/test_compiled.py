@@ -88,8 +88,8 @@ def check(text: str, most: int) -> None:
 
 
 def local_agree(instance: Instance, states: list[State]) -> int:
-    """Asserts that each step of a process, executed by its node, has the same choices, variables and messages as in the
-    instance."""
+    """Asserts that each step of a process, executed by its node, has the same choices, variables and messages as in the instance.
+    Skips actions that share their name.  Returns the number of steps compared."""
     nodes, compiled, n = Nodes(bind_local(instance.model)), Compiled(instance), 0
     whole = {a.name: a for a in instance.actions}
     for action in nodes.actions:
@@ -108,7 +108,7 @@ def local_agree(instance: Instance, states: list[State]) -> int:
 
 
 def outcome(nodes: Nodes, action: LocalAction, state: State, o: Outcome) -> Any:
-    """The local step that matches this outcome; None if there is none."""
+    """The step of the node that matches the outcome `o`; "fault" if both fault; None if nothing matches."""
     a, given = action.action, dict(o.choices)
     me = given.get("self")
     mine = {v: cell(nodes, v, state[v], me) for v in nodes.processes[a.process or ""].vars}

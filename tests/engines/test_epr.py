@@ -40,7 +40,7 @@ def test_edges_of_a_property(text: str) -> None:
     assert mine == CASES[text]
 
 
-def test_a_map_makes_an_edge_and_back_a_cycle() -> None:
+def test_maps_in_both_directions_make_a_cycle() -> None:
     text = "protocol x\nsort A, B\nvar m: map A -> B? = {a: none for a in A}\nvar n: map B -> A? = {b: none for b in B}\n"
     found = graph(instance_of(text + "action Go(a: A, b: B)\n    m[a] := b\n    n[b] := a" + TAIL))
     assert pairs(found) == {("A", "B"), ("B", "A")}

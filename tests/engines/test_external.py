@@ -23,7 +23,7 @@ from spectrace.checker.engines.native.searching.temporary import beside_the_cach
 
 @pytest.fixture(params=[1, 3])
 def threads(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> int:
-    """Numbers of threads, with small blocks, chunks and shares, and room for few successors."""
+    """The number of threads.  Also shrinks blocks, chunks, buffers and the levels that threads share, to suit small searches."""
     monkeypatch.setattr(blockfile, "BLOCK_ROWS", 8)
     monkeypatch.setattr(external, "CHUNK", 64)
     monkeypatch.setattr(external, "MERGE_STATES", 100)
@@ -61,7 +61,7 @@ def test_two_phase_commit(tmp_path: Path, threads: int, symmetry: str) -> None:
     disk.close()
 
 
-def test_everything_that_ends_a_search(tmp_path: Path, threads: int) -> None:
+def test_violations_faults_and_limits_end_a_search_as_in_memory(tmp_path: Path, threads: int) -> None:
     cases: list[tuple[dict[str, int], dict[str, Any], dict[str, Any]]] = [
         ({}, {"stop": 1, "watch": 2}, {}),
         ({}, {"stop": 1 << 61, "watch": 14, "touched": LATTICE.address("lattice_touched")}, {}),

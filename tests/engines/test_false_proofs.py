@@ -36,7 +36,7 @@ from spectrace.checker.verdict import Limits, Result, Verdict
 
 MAX_EVENTS = 3  # events that are checked in an instance
 MAX_STATES = 60  # most states that are searched for a violation
-# The share of violations in an initial state that are used.  For the others the property is dropped, to find later violations.
+# The probability that a violation in an initial state is used.  Otherwise the property is dropped, to find a later violation.
 INITIAL_SHARE = 0.2
 
 
@@ -88,7 +88,8 @@ def violated_instance(seed: int, write) -> tuple[Instance, Result] | None:
 
 
 def false_proof(seed: int, write=write) -> str | None:
-    """Describes a method that proves a violated property or finds a different counterexample; None if there is none."""
+    """Describes a method that proves a violated property, or gives another verdict or length of counterexample than the
+    definition; None if there is none."""
     found = violated_instance(seed, write)
     if found is None:
         return None

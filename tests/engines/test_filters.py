@@ -218,6 +218,8 @@ def own_cache(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.Monk
 
 
 def compare_many(examples: int, seen: list[Any]) -> None:
+    """Compares the engines on random specs.  For each, appends to `seen` whether it has a filter, and a `settled` one."""
+
     @settings(COMMON, max_examples=examples)
     @given(st.one_of(specs(), discards()))
     def run(text: str) -> None:

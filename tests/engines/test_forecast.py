@@ -18,7 +18,7 @@ def test_no_estimate_while_levels_grow_steadily() -> None:
 
 
 def test_levels_that_grow_less_and_less() -> None:
-    """Half of the states remain; the forecast gives their number and memory."""
+    """After just over half of the states, the forecast gives the number of the rest within a factor of two, and their memory."""
     levels = spectrace.check("two_phase_commit", sizes={"RM": 7}, symmetry=False).levels
     half = next(i for i in range(len(levels)) if 2 * sum(levels[:i]) > sum(levels))
     found, left = forecast(levels[:half], 20.0), sum(levels[half:])

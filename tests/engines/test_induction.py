@@ -45,8 +45,8 @@ class BruteForce:
         self.instance, self.plan = instance, induction.plan
         self.props = {x.name: x for x in (*instance.properties, *(asked for asked, _ in instance.asked()))}
         self.names = [*self.plan.lemmas, *self.plan.invariants]
-        self.all = [s for s in self.states() if self.inside(s) and self.may_be(s)]
-        self.start = [s for s in initial_states(instance) if self.inside(s)]
+        self.all = [s for s in self.states() if self.within_bound(s) and self.is_admissible(s)]
+        self.start = [s for s in initial_states(instance) if self.within_bound(s)]
         self.good = [s for s in self.all if self.holds(self.names, s)]
         self.after = {i: [(s, o) for s in self.good for o in successors(instance, a, s)] for i, a in enumerate(instance.actions)}
 
@@ -55,7 +55,7 @@ class BruteForce:
         for row in product(*(list(values(self.instance.vars[v].type)) for v in names)):
             yield dict(zip(names, row, strict=True))
 
-    def may_be(self, s: dict[str, Any]) -> bool:
+    def is_admissible(self, s: dict[str, Any]) -> bool:
         """Do the variables that no action assigns have initial values, and is the budget of stopped processes respected?"""
         done = [x for a in self.instance.actions for x in statements(a.body)]
         sent = {self.instance.messages[x.message].var for x in done if isinstance(x, Send)}
@@ -64,7 +64,7 @@ class BruteForce:
         few = all(len(s[f"stopped {f.target}"]) <= f.budget.value for f in stops)
         return few and any(all(s[v] == first[v] for v in s if v not in assigned) for first in initial_states(self.instance))
 
-    def inside(self, s: dict[str, Any]) -> bool:
+    def within_bound(self, s: dict[str, Any]) -> bool:
         return self.instance.bound is None or bool(evaluate(self.instance.bound, {}, World(self.instance, s)))
 
     def holds(self, names: Any, s: dict[str, Any]) -> bool:
@@ -81,7 +81,7 @@ class BruteForce:
                 return any(self.holds(q.given, s) and not self.holds([q.target], s) for s in self.all)
             case p.PRESERVED:
                 new = [o.state for _, o in outcomes if o.state is not None]
-                return any(self.inside(s) and not self.holds([q.target], s) for s in new)
+                return any(self.within_bound(s) and not self.holds([q.target], s) for s in new)
             case p.STEP:
                 assert prop
                 return any(o.state is not None and judged(self.instance, prop, s, o.state) is not True for s, o in outcomes)

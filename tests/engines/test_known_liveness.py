@@ -54,7 +54,7 @@ def test_as_tlc_says(spec: str, how: str, asked: str, states: int, rests: bool) 
     text = LOCK if spec == "lock" else read(spec).text
     model = load_model(Source(f"{spec}.spec", f"{text}\nliveness Asked: {asked}\ninstance fairly: {how}\n"))
     instance = bind(model, "fairly")
-    for engine in ("native", "python") if spec != "blocking_queue" else ("native",):  # 8,620 states
+    for engine in ("native", "python") if spec != "blocking_queue" else ("native",):  # its 8,620 states are slow in Python
         result = explore(instance, deadlock=False, engine=engine)
         if not states:
             assert result.verdict is Verdict.HOLDS

@@ -212,7 +212,7 @@ def own_cache(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.Monk
 
 
 @pytest.fixture
-def tried(monkeypatch: pytest.MonkeyPatch) -> list[object]:
+def lane_results(monkeypatch: pytest.MonkeyPatch) -> list[object]:
     """Records the result of `in_lanes` for each quantifier."""
     found: list[object] = []
 
@@ -234,9 +234,9 @@ def compare_many(examples: int) -> None:
     run()
 
 
-def test_lanes_agree_with_the_definition(extracts: None, tried: list[object]) -> None:
+def test_lanes_agree_with_the_definition(extracts: None, lane_results: list[object]) -> None:
     compare_many(4)
-    assert sum(bit is not None for bit in tried) > 10  # lanes were used
+    assert sum(bit is not None for bit in lane_results) > 10  # lanes were used
 
 
 @pytest.mark.slow

@@ -63,7 +63,7 @@ def test_no_time_at_all() -> None:
     assert (result.verdict, result.stopped_by, result.distinct_states) == (Verdict.UNKNOWN, "time", 0)
 
 
-def test_wide_states_take_a_few_times_their_size() -> None:
+def test_states_of_50_kb_are_searched_in_20_mb() -> None:
     result = run(WIDE, Limits(max_memory=20_000_000))
     assert (result.verdict, result.distinct_states) == (Verdict.HOLDS, 3)
     assert result.peak_memory_bytes < 400 * 50_000
@@ -94,7 +94,7 @@ instance main: N = 2
 def test_a_long_module_is_compiled_in_a_subprocess(monkeypatch: pytest.MonkeyPatch, tmp_path: object) -> None:
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
     monkeypatch.setattr(child_process, "SUBPROCESS_LINES", 0)
-    monkeypatch.delattr(child_process, "compile_ir")  # the fallback, if the other process fails
+    monkeypatch.delattr(child_process, "compile_ir")  # this fallback would hide a failure of the subprocess
     assert run(WIDE, Limits()).distinct_states == 3
 
 

@@ -61,7 +61,7 @@ def random_text(number: int) -> str:
 
 
 def circling_text(number: int) -> str:
-    """A small spec with many cycles: two global counters, one for each process, and messages."""
+    """A small spec with many cycles: two global counters, a counter in each process, and messages."""
     rng = random.Random(number)
     network = rng.choice(["set", "bag capacity 2", "fifo capacity 1"])
 
@@ -157,7 +157,7 @@ def small(instance: Instance) -> bool:
 
 
 def agree(text: str, threads: int = 1) -> dict[str, bool] | None:
-    """Compares the engines.  Returns whether each property holds; None if the spec is too large."""
+    """Compares the engines.  Returns whether each property holds; None if the spec is too large, faults, or cannot be bound."""
     try:
         instance = bind(load_model(Source("random", text)))
     except BindError:

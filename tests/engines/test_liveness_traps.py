@@ -18,15 +18,17 @@ FLIP = "var x: 0..1 = 0\n{}action Flip\n    x := 1 - x\n"
 TRAPS = {
     "nothing has to happen": (FLIP.format("") + "liveness L: eventually x == 1", "violated"),
     "something has to": (FLIP.format("fair ") + "liveness L: eventually x == 1", "holds"),
+    # Go(false) changes nothing, so taking it for ever does not satisfy the fairness of Go.
     "a way that changes nothing does not stand for another one": (
         "var x: 0..1 = 0\nfair action Go(to: bool)\n    x := 1 if to else x\nliveness L: eventually x == 1",
         "holds",
     ),
+    # Stay is fair but changes nothing, so it does not force Flip.
     "and nothing that fairness asks for": (
         FLIP.format("") + "fair action Stay\n    x := x\nliveness L: eventually x == 1",
         "violated",
     ),
-    # Both actions lead from the same states to the same states.
+    # Every step of Other is also a step of Flip.
     "a component is judged by its steps": (
         "var y: bool = false\n" + FLIP.format("fair ") + "fair action Other\n    require x == 0\n    x := 1\n"
         "strongly fair action Done\n    require x == 1 and not y\n    y := true\nliveness L: eventually y",
