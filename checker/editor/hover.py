@@ -16,7 +16,7 @@ from spectrace.checker.language.infer import COMPARE, overloaded
 from spectrace.checker.language.wording import describe
 from spectrace.checker.source import Span
 
-MAX_LINES = 8  # lines of a declaration
+MAX_LINES = 8  # most lines of a declaration that are shown
 SYMBOLS = re.compile(r":=|[+\-]=|[<>=!]=|//|[+\-*%|&<>]|\w+")
 
 
@@ -75,7 +75,7 @@ def declared_type(document: Document, declared: Span) -> Type | None:
 
 
 def _operator(document: Document, at: Span, text: str) -> Row | None:
-    """The operator at a span.  Overloads are resolved by the types of the operands."""
+    """The binary operator at a span, if there is one.  Overloads are resolved by the types of the operands."""
     assert document.reading is not None
     types = document.reading.names.uses.types
     for node in nodes(document.reading.tree):

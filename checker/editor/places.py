@@ -26,17 +26,17 @@ class Place(NamedTuple):
 
 
 class Shift:
-    """Offsets in a text before and after replacements."""
+    """Maps offsets between a text and the same text after replacements."""
 
     def __init__(self) -> None:
         self.before, self.after = [0], [0]
 
     def old(self, offset: int) -> int:
-        """The offset in the old text."""
+        """The offset in the old text for one in the new text."""
         return _moved(offset, self.after, self.before)
 
     def new(self, offset: int) -> int:
-        """The offset in the new text."""
+        """The offset in the new text for one in the old text."""
         return _moved(offset, self.before, self.after)
 
 

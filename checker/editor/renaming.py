@@ -69,9 +69,9 @@ def _added_mappings(specs: Specs, there: Document, declared: Span, old: str, new
         if name == old and there.global_place(name) == declared
     ]
     for other in specs.refining(there.path):
-        calls = specs.abstract(other).get(Path(there.path).resolve())
+        imported_as = specs.abstract(other).get(Path(there.path).resolve())
         for d, name in implicit_mappings(other):
-            if (d.written, name) == (calls, old) and there.global_place(name) == declared:
+            if (d.written, name) == (imported_as, old) and there.global_place(name) == declared:
                 found.append((other.path, _line_below(other, d.span.line, f"{new} = {old}")))
     return found
 

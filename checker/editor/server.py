@@ -77,7 +77,7 @@ class Server(LanguageServer):
         self.specs = Specs()
         self.verdicts = Verdicts(self.specs, seconds, self.show_verdicts)
         self.uris: dict[str, str] = {}  # of open files, by path
-        self.waiting: dict[str, asyncio.TimerHandle] = {}
+        self.pending_diagnostics: dict[str, asyncio.TimerHandle] = {}
 
     def report_server_error(self, error: Exception, source: Any) -> None:
         """Reports errors on stderr only, since the connection to the editor may be what failed."""
@@ -87,9 +87,9 @@ class Server(LanguageServer):
     def end(self) -> None:
         """Cancels all running checks and pending diagnostics."""
         self.verdicts.stop()
-        for handle in self.waiting.values():
+        for handle in self.pending_diagnostics.values():
             handle.cancel()
-        self.waiting.clear()
+        self.pending_diagnostics.clear()
 
     # ── files ──
 
@@ -116,16 +116,16 @@ class Server(LanguageServer):
         opened = path not in self.specs.texts
         self.specs.change(path, text)
         self.verdicts.stop(path)
-        if handle := self.waiting.pop(path, None):
+        if handle := self.pending_diagnostics.pop(path, None):
             handle.cancel()
         if opened:
             self.diagnose(path)
         else:
-            self.waiting[path] = asyncio.get_running_loop().call_later(DEBOUNCE_SECONDS, self.diagnose, path)
+            self.pending_diagnostics[path] = asyncio.get_running_loop().call_later(DEBOUNCE_SECONDS, self.diagnose, path)
 
     def diagnose(self, path: str) -> None:
         """Publishes the diagnostics of an open file, and of the open files that refine or import it."""
-        self.waiting.pop(path, None)
+        self.pending_diagnostics.pop(path, None)
         others = [
             name for name in self.specs.texts if name != path and Path(path) in self.specs.abstract(self.specs.document(name))
         ]
@@ -140,7 +140,7 @@ class Server(LanguageServer):
         self.verdicts.stop(path)
         self.specs.close(path)
         self.uris.pop(path, None)
-        if handle := self.waiting.pop(path, None):
+        if handle := self.pending_diagnostics.pop(path, None):
             handle.cancel()
         self.text_document_publish_diagnostics(lsp.PublishDiagnosticsParams(uri=uri, diagnostics=[]))
 
@@ -167,7 +167,8 @@ def span_range(document: Document, span: Span) -> lsp.Range:
 
 
 def diagnostics(server: Server, document: Document) -> list[lsp.Diagnostic]:
-    """The errors and warnings of a text.  Those in an abstract spec are shown at the `refines` line."""
+    """The errors and warnings of a text.  Those in another file are shown at the first `refines` line, or else at the start of
+    the text."""
     found = []
     for d in document.problems:
         if d.source.name == document.path:
@@ -175,9 +176,9 @@ def diagnostics(server: Server, document: Document) -> list[lsp.Diagnostic]:
         else:
             at = next((x.spec.span for x in document.decls if isinstance(x, s.RefinesDecl)), Span(1, 1, 1, 1))
             there = lsp.Location(server.uri(d.source.name), span_range(server.specs.document(d.source.name), d.span))
-            told = _diagnostic(document, d, at)
-            told.related_information = [lsp.DiagnosticRelatedInformation(there, d.message)]
-            found.append(told)
+            shown = _diagnostic(document, d, at)
+            shown.related_information = [lsp.DiagnosticRelatedInformation(there, d.message)]
+            found.append(shown)
     return found
 
 

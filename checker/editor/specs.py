@@ -37,7 +37,7 @@ class Specs:
     # ── texts ──
 
     def change(self, path: str, text: str) -> None:
-        """An open file has this text now."""
+        """Records the new text of an open file."""
         self.texts[path] = text
         self._forget(path)
 
@@ -65,7 +65,7 @@ class Specs:
         return known
 
     def load(self, path: Path, above: tuple[Path, ...]) -> Model:
-        """The model of an abstract spec.  Raises Mistake or SpecErrors."""
+        """The model of an abstract spec.  above: the chain of specs that refine it.  Raises Mistake or SpecErrors."""
         name = str(path.resolve())
         text = self.text(name)
         if (name, text) not in self.models:
@@ -83,9 +83,9 @@ class Specs:
 
     def abstract(self, document: Document) -> dict[Path, str]:
         """The files that a document refines or imports, each with its name as written."""
-        return dict(self._refined(document.path, document.text))
+        return dict(self._dependencies(document.path, document.text))
 
-    def _refined(self, path: str, text: str) -> Iterator[tuple[Path, str]]:
+    def _dependencies(self, path: str, text: str) -> Iterator[tuple[Path, str]]:
         for found in REFINES.finditer(text):
             written = found[1] or found[2]
             if file := library.abstract_spec(path, written):
@@ -99,7 +99,7 @@ class Specs:
                 text = self.text(name)
             except Mistake:
                 continue
-            if ("refines" in text or "import" in text) and any(file == wanted for file, _ in self._refined(name, text)):
+            if ("refines" in text or "import" in text) and any(file == wanted for file, _ in self._dependencies(name, text)):
                 found.append(self.document(name))
         return found
 
@@ -113,7 +113,7 @@ class Specs:
     # ── names across files ──
 
     def origin(self, document: Document, name: Span) -> tuple[Document, Span] | None:
-        """The declaration that a name stands for, perhaps in an abstract spec."""
+        """The declaration that a name stands for, perhaps in a spec that the document refines or imports."""
         found = document.declaration_of(name)
         for _ in range(MAX_SEARCHED):
             if isinstance(found, Span):
@@ -138,14 +138,14 @@ class Specs:
 
     def _references_in(self, other: Document, document: Document, declared: Span) -> list[Span]:
         """The references to the declaration in `other`, which refines or imports the document."""
-        calls = self.abstract(other).get(Path(document.path).resolve())
+        imported_as = self.abstract(other).get(Path(document.path).resolve())
         return sorted(
             (
                 span
                 for row in other.names.values()
                 for span in row
                 if isinstance(to := other.declaration_of(span), ExternalDecl)
-                and to.spec == calls
+                and to.spec == imported_as
                 and document.global_place(to.name) == declared
             ),
             key=lambda span: (span.line, span.column),
@@ -153,7 +153,7 @@ class Specs:
 
 
 def specs_below(folder: str) -> Iterator[Path]:
-    """The specs below a folder, breadth first.  Skips hidden folders and those in library.FOREIGN."""
+    """The specs below a folder, breadth first.  Skips hidden folders and those in library.SKIPPED_FOLDERS."""
     todo = [Path(folder)]
     for seen, here in enumerate(todo):
         if seen >= MAX_SEARCHED:

@@ -31,7 +31,7 @@ class Verdict:
     found: dict[str, Any]
 
     def title(self, current: bool) -> str:
-        """In a few words: `holds, 1,234 states, 0.2 s`."""
+        """The verdict in a few words: `holds, 1,234 states, 0.2 s`.  current: the texts are unchanged since the check."""
         found = self.found
         sizes = [f"{found[what]:,} {what}" for what in ("states", "orbits") if found.get(what)]
         parts = [found["found"] or "no verdict", *sizes[:1], f"{found.get('seconds', 0):.1f} s"]
@@ -44,7 +44,8 @@ class Verdict:
 
 
 class Verdicts:
-    """Checks instances of open specs, one at a time.  changed: called when there is something new to show."""
+    """Checks instances of open specs, one at a time.  seconds: the time limit of a check.  changed: called when there is
+    something new to show."""
 
     def __init__(self, specs: Specs, seconds: float, changed: Callable[[], None]) -> None:
         self.specs, self.seconds, self.changed = specs, seconds, changed
@@ -104,7 +105,7 @@ class Verdicts:
         self.changed()
 
     async def ask(self, key: Key, page: bool = False) -> dict[str, Any]:
-        """Checks an instance in a worker process, and returns its answer."""
+        """Checks an instance in a worker process, and returns its answer.  page: ask for the counterexample as HTML."""
         texts = {path: self.specs.text(path) for path in {key[0], *self.specs.texts}}
         request = {"path": key[0], "texts": texts, "instance": key[1], "seconds": self.seconds, "page": page}
         process = await asyncio.create_subprocess_exec(

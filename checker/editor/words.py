@@ -14,7 +14,7 @@ CODE = re.compile(r"`([^`]+)`")
 
 @cache
 def forms() -> dict[str, list[str]]:
-    """The rows of the tables in the manual, as `form`: meaning, by the first word of each form."""
+    """The rows of the manual's two-column tables, each as the text "`form`: meaning", keyed by the first word of the form."""
     pages = [library.HERE / "docs" / name for name in ("language.md", "expressions.md")]
     found: dict[str, list[str]] = {}
     for line in (line for page in pages if page.is_file() for line in page.read_text(encoding="utf-8").splitlines()):

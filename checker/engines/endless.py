@@ -36,7 +36,7 @@ def violated(result: Result, t: Temporal, trace: Trace) -> Result:
 
 
 def behaviour(instance: Instance, lasso: Lasso, state: Callable[[int], State]) -> Trace:
-    """A lasso, replayed.  Raises Disagreement."""
+    """A lasso as a trace, replayed by the definition.  state: gives the state for a number in the lasso.  Raises Disagreement."""
     start, states = state(lasso.stem[0]), [state(n) for n in lasso.stem[1:]]
     steps = replay_path(instance, start, [(s, frozenset()) for s in states])
     last = steps[-1].state if steps else start
@@ -47,7 +47,8 @@ def behaviour(instance: Instance, lasso: Lasso, state: Callable[[int], State]) -
 
 
 def replay_path(instance: Instance, state: State, way: Iterable[tuple[State, frozenset[FairnessCondition]]]) -> list[Step]:
-    """The steps through these states; each must fulfil the given fairness conditions.  Raises Disagreement."""
+    """The steps from `state` along `way`, which has for each step the next state and the fairness conditions that the step must
+    fulfil.  Raises Disagreement."""
     steps: list[Step] = []
     for after, conditions in way:
         found = next(

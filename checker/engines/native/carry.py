@@ -1,7 +1,7 @@
 """Carries the finished levels of a search over to an instance with more room: machine code that converts their rows.
 
-No value has outgrown its room in a step from an earlier level, or in a property of a finished one.  So these levels are those of
-the wider instance, too (core/rooms.py).
+No value has outgrown its room in a step that led to these levels, or in a property of their states.  So the instance with more
+room has the same first levels (core/rooms.py).
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from spectrace.checker.engines.native.jit.machine import extracts
 from spectrace.checker.engines.native.jit.objects import load
 from spectrace.checker.engines.native.searching.finished import Carried, Finished
 
-MIN_TRANSITIONS = 1 << 18  # fewer are recomputed in less time than it takes to compile the conversion
+MIN_TRANSITIONS = 1 << 18  # a search with fewer is repeated faster than the conversion is compiled
 OPTIMISE_FROM_STATES = 1 << 21  # from this many states on, it pays to optimise the conversion
 CONVERT = [("ptr", "rows"), ("i64", "n"), ("ptr", "out"), ("ptr", "canonical"), ("i64", "plan"), ("ptr", "halted")]
 
@@ -45,25 +45,25 @@ class Earlier:
 
 
 def _conversion(old: StateLayout, new: StateLayout) -> str:
-    """A module with `convert`, which `Carried` describes."""
+    """The LLVM IR of the function `convert`, which is described at `Carried`."""
     fn, module = Fn("convert", CONVERT, "i64", "nounwind"), Module(extracts=extracts())
     gen = Conversions(fn, module)
     with fn.loop("%n") as (i, more, _):
         row, out = fn.word("%rows", fn.bin("mul", i, old.words)), fn.word("%out", fn.bin("mul", i, new.words))
 
-        def unless(fine: Bit) -> None:
+        def return_unless(fine: Bit) -> None:
             stop, go = fn.fresh("stop"), fn.fresh("go")
             fn.branch(fine, go, stop)
             fn.label(stop)
             fn.ret(f"i64 {i}")
             fn.label(go)
 
-        unless(fn.icmp("eq", fn.new("load volatile i64, ptr %halted, align 8"), 0))
+        return_unless(fn.icmp("eq", fn.new("load volatile i64, ptr %halted, align 8"), 0))
         fn.zero(out, new.words)
         for name, t in new.types.items():
             v = Val(old.types[name], mem=Mem(row, old.slots[name].word, old.slots[name].shift))
             if v.type != t:  # a set that was a mask may now have a capacity
-                unless(gen.fits(v, t))
+                return_unless(gen.fits(v, t))
             gen.store(Mem(out, new.slots[name].word, new.slots[name].shift), gen.convert(v, t))
         fn.branch(fn.new("icmp ne ptr %canonical, null"), merged := fn.fresh("merged"), more)
         fn.label(merged)

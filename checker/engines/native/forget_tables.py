@@ -30,10 +30,10 @@ class Tables:
         self.kinds = [n for n in sorted(forgetting.kinds) if self._is_mask(n)]
         network = places.mask(instance.messages[n].var for n in self.kinds)
         self.numbers: dict[Rec, int] = {}
-        lists = [table for name in sorted(forgetting.networks) if (table := self._list(name, forgetting))]
-        found = [self._process(p) for p in forgetting.processes]
+        lists = [table for name in sorted(forgetting.networks) if (table := self._list_record(name, forgetting))]
+        found = [self._process_record(p) for p in forgetting.processes]
         room = places.words + -(-len(self.numbers) // WORD)
-        keeps = [self._bits(messages, room) for messages in self._masks]
+        keeps = [self._message_mask(messages, room) for messages in self._masks]
         fields = (
             places.words,
             len(found),
@@ -58,7 +58,7 @@ class Tables:
         t = self.instance.vars[m.var].type
         return isinstance(t, Set) and t.elem == m.full and is_mask(t)
 
-    def _bits(self, messages: Iterable[Rec], room: int) -> list[int]:
+    def _message_mask(self, messages: Iterable[Rec], room: int) -> list[int]:
         words = [0] * room
         for x in messages:
             if x in self.numbers:
@@ -70,8 +70,9 @@ class Tables:
             words[word + at // WORD] |= 1 << at % WORD
         return words
 
-    def _list(self, name: str, forgetting: Forgetting) -> tuple[int, ...] | None:
-        """The record of a network that is a list, if all its messages may be removed and there is room for their bits."""
+    def _list_record(self, name: str, forgetting: Forgetting) -> tuple[int, ...] | None:
+        """The record (kernels/forget_fields.py) of a network that is stored as a list.  None if it is not a list, if some kind of
+        its messages may not be removed, or if the masks have no room for a bit per message."""
         t, place = self.places.types[name], self.places.slots[name]
         mine = {n for n, m in self.instance.messages.items() if m.var == name}
         if not isinstance(t, Set) or not isinstance(t.cap, int) or is_mask(t) or not mine <= forgetting.kinds:
@@ -107,7 +108,7 @@ class Tables:
                 slot = Slot(slot.word + inner.word, slot.shift + inner.shift)
             yield slot, t
 
-    def _process(self, p: ProcessReduction) -> tuple[int, ...]:
+    def _process_record(self, p: ProcessReduction) -> tuple[int, ...]:
         cells = list(self._cells(p))
         masks: dict[int, int] = {}
         for slot, t in cells:

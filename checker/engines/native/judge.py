@@ -54,7 +54,8 @@ class Judge:
 
 
 def sample(exploration: Exploration, found: int, most: int) -> Iterator[State]:
-    """Up to `most` of the states found, evenly spread over the search; none if a limit was hit before the search began."""
+    """Up to `most` states, evenly spread over the search; none if a limit was hit before the search began.  found: the number of
+    states that the search has found."""
     if exploration.search is None:
         return
     step = max(1, -(-found // most))

@@ -35,7 +35,7 @@ FIRST_CAP = 1 << 8  # initial capacity for the successors of one state
 CHUNK = 1 << 14  # most walks per call of the kernel; the first calls take fewer, since walks may be long
 HEAD_START = 0.1  # the draft runs for this share of `Compiled.worthwhile` first: most violations are found at once
 TOTAL_WEIGHT = 1 << 20  # the weights of all actions are scaled to this sum
-MAX_RESERVED_STEPS = 1 << 16  # to record a walk without knowing its length
+MAX_RESERVED_STEPS = 1 << 16  # up to this depth, a walk is recorded without measuring its length first
 SHORTENING_STATES = 100_000  # states that are searched for a shorter counterexample
 
 LISTED_BYTES = 1 << 28  # memory limit for listing the initial states
@@ -47,7 +47,8 @@ Rows = NDArray[np.uint64]
 class Walker(Exploration):
     """Random walks through one instance, without symmetry.
 
-    drawn: samples initial states if there are too many to list.  weights: relative weights of actions by name (default 1)."""
+    depth: the most steps of a walk.  drawn: returns a sample of the initial states; called if they cannot all be listed.
+    weights: relative weights of actions by name (default 1)."""
 
     walking = True
 
@@ -126,17 +127,17 @@ class Walker(Exploration):
         """The walk with this number."""
         return self._replayed([r.tobytes() for r in self._rows(number)])
 
-    def last(self, state_id: int) -> Rows:
+    def last_row(self, state_id: int) -> Rows:
         found: Rows = self._rows(state_id)[-1]
         return found
 
     def trace(self, state_id: int) -> Trace:
-        """The walk with this number, without detours."""
+        """The walk with this number, shortened: from each state it goes to the latest state of the walk that is a successor."""
         rows = [r.tobytes() for r in self._rows(state_id)]
         at, way = 0, [rows[0]]
         while at < len(rows) - 1:
-            next_ = self._successors(way[-1])
-            at = max(i for i in range(at + 1, len(rows)) if rows[i] in next_)
+            successors_here = self._successors(way[-1])
+            at = max(i for i in range(at + 1, len(rows)) if rows[i] in successors_here)
             way.append(rows[at])
         return self._replayed(way)
 
@@ -157,7 +158,7 @@ class Walker(Exploration):
         return {r.tobytes() for r in loop.successors(np.frombuffer(row, np.uint64).copy())}
 
     def _shorter(self, result: Result) -> Result:
-        """A shorter counterexample from a small search, if it finds one."""
+        """The result with a shorter counterexample if a small search finds one; otherwise the result unchanged."""
         assert result.trace is not None
         search = Exploration(self.instance, symmetry=False, deadlock=self.deadlock)
         search.__dict__["compiled"] = self.compiled
@@ -220,7 +221,7 @@ class Loop:
         self.q[k.CAP] = successors
 
     def run(self, last: int) -> int:
-        """Runs the walks up to number `last`; returns why it stopped."""
+        """Runs the walks before number `last`; returns why it stopped."""
         while (status := KERNELS.run_walks(self.q, last)) == k.BUFFER_FULL:
             self._room(2 * int(self.q[k.NEED]))
         return status

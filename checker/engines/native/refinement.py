@@ -89,17 +89,18 @@ class Check:
         """A shortest behaviour whose last step the abstract spec does not allow."""
         parts = self.search.partitions
         with self.search.halting(), ThreadPoolExecutor(len(parts)) as pool:
-            found = [x for x in pool.map(self._wrong, parts) if x]
+            found = [x for x in pool.map(self._first_violation, parts) if x]
         if not found:
             return None
         way, first = min(((self.exploration.trace(n), first) for n, first in found), key=lambda x: len(x[0]) + (not x[1]))
         return way if first else wrong_step(self.exploration.instance, self.refinement, way)
 
-    def _wrong(self, part: Partition) -> tuple[int, bool] | None:
-        """The id of the first state that violates the refinement, as an initial state (True) or as the source of a step."""
+    def _first_violation(self, part: Partition) -> tuple[int, bool] | None:
+        """The id of the first state of a partition that violates the refinement, with True if it is an initial state that the
+        abstract spec does not allow, and False if it is the source of a forbidden step.  None if there is none."""
         f, n = Functions(self), part.parts
         initial = np.flatnonzero(part.parent_ids() == NO_PARENT).astype(np.int64)
-        for state in initial[self._wrong_starts(self.images(part, f, initial))][:1]:
+        for state in initial[self._not_initial(self.images(part, f, initial))][:1]:
             return int(state) * n + part.me, True
         at = np.array([0, 0, 0, part.source], np.int64)
         while status := KERNELS.check_steps(part.p, f.q, f.slots, at):
@@ -117,7 +118,7 @@ class Check:
         self.search.check_halt(KERNELS.images(part.p, f.q, states, address_of(rows)) == len(states))
         return rows
 
-    def _wrong_starts(self, rows: Any) -> Any:
+    def _not_initial(self, rows: Any) -> Any:
         """For each of these abstract states, whether it is not an initial state."""
         different, of = np.unique(rows, axis=0, return_inverse=True)
         wrong = [not allowed(self.refinement, None, self.abstract.layout.unpack([int(w) for w in row])) for row in different]
@@ -169,7 +170,7 @@ class Functions:
 
 
 def mapping(program: Program, r: Refinement) -> tuple[Program, StateLayout]:
-    """A program whose only action writes the abstract state after the concrete one, and the layout of both."""
+    """A program whose only action writes the abstract state into the words after the concrete one, and the layout of both."""
     total, base = TotalExpressions(program.instance).total, state_layout(program.vars)
     behind = state_layout({f"{name} of {r.name}": v.type for name, v in r.abstract.vars.items()})
     body = tuple(ir.Assign(name, (), total(e)) for name, e in zip(behind.types, r.mapping.values(), strict=True))

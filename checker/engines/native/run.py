@@ -92,7 +92,7 @@ class Exploration:
         return self.outcome.seconds if self.outcome else 0.0
 
     @cached_property
-    def _kept(self) -> program_cache.Kept | None:
+    def _cached(self) -> program_cache.Kept | None:
         """The cached program and recipe for this instance and these settings."""
         return None if self.forgetting else program_cache.read(self.instance, self._settings)
 
@@ -102,22 +102,22 @@ class Exploration:
 
     @cached_property
     def program(self) -> Program:
-        return self._kept.program if self._kept else lower(self.instance, self.shortcuts.certain)
+        return self._cached.program if self._cached else lower(self.instance, self.shortcuts.certain)
 
     @cached_property
     def antecedents(self) -> list[tuple[str, Expr]]:
         """For each invariant `A implies B`, its name and the condition A: it holds vacuously if A is never true."""
-        return self._kept.antecedents if self._kept else list(antecedents(self.instance, self.program))
+        return self._cached.antecedents if self._cached else list(antecedents(self.instance, self.program))
 
     @cached_property
     def compiled(self) -> Compiled:
         """The machine code.  Raises TooWide, Unsupported."""
         started, symmetry = time.perf_counter(), self.symmetry
 
-        def write() -> list[str]:  # uses the current `symmetry`, which may be switched off between two runs
+        def write() -> list[str]:  # keeps this value of `symmetry`; the attribute may be switched off between two runs
             return self._prepared(symmetry=symmetry)[1]
 
-        found = self._kept.recipe.kept(write) if self._kept else None
+        found = self._cached.recipe.kept(write) if self._cached else None
         if found is None:
             recipe, modules = self._prepared(draft=True)
             found = recipe.compiled([load(ir, draft=True) for ir in modules], write)
@@ -136,11 +136,11 @@ class Exploration:
         if self.forgetting and not self.forgetting.exact and self.program.steps:
             extra["idle"] = [_false_of_no_change(p) for p in self.program.steps]
         try:
-            return prepare(self.program, symmetry, extra, self.shortcuts, self._places_of_variables(), self.walking, draft)
+            return prepare(self.program, symmetry, extra, self.shortcuts, self._state_layout(), self.walking, draft)
         except TooWide as why:
-            raise TooWide(f"{why} ({self._place(why.span)})" if why.span else str(why)) from None
+            raise TooWide(f"{why} ({self._file_and_line(why.span)})" if why.span else str(why)) from None
 
-    def _places_of_variables(self) -> StateLayout:
+    def _state_layout(self) -> StateLayout:
         return state_layout(self.program.vars)
 
     def _search(self, *settings: Any) -> Search:
@@ -184,7 +184,8 @@ class Exploration:
         return found
 
     def left(self) -> Earlier | None:
-        """The finished levels for a search with more room, if the states are in memory.  They stay valid after `close`."""
+        """The finished levels that this search leaves for one with more room; None if the states are not in memory.  They stay
+        valid after `close`."""
         from spectrace.checker.engines.native.carry import Earlier
 
         levels = self.search.finished() if isinstance(self.search, Search) else None
@@ -192,7 +193,7 @@ class Exploration:
 
     @property
     def _graph_property(self) -> str | None:
-        """A property that needs all states in memory, if there is one."""
+        """The name of a property or refinement that needs all states in memory, if there is one."""
         names = [t.name for t in self.instance.temporal] + [r.name for r in self.instance.refinements]
         return names[0] if names else None
 
@@ -260,14 +261,15 @@ class Exploration:
         saved: dict[str, Any] | None,
         known: Known,
         settings: tuple[Kernel, Limits, int, int],
-        more: tuple[Callable[[Progress], None] | None, tuple[float, Callable[[], Kernel]] | None],
+        callbacks: tuple[Callable[[Progress], None] | None, tuple[float, Callable[[], Kernel]] | None],
     ) -> External:
-        """A search from disk.  settings, more: its arguments before and after the levels."""
+        """A search from disk.  saved: the data of the checkpoint to resume from, if any.  settings: the kernel, the limits, the
+        number of threads, and the bytes of memory.  callbacks: `progress` and `better`, as for `Search`."""
         from spectrace.checker.engines.native.searching.external import Clock, External
         from spectrace.checker.engines.native.searching.levels import Levels
 
         levels = Levels(folder, self.compiled.layout.words, self._places(), saved)
-        return External(*settings, levels, known, Clock(*self._began, self.end), *more)
+        return External(*settings, levels, known, Clock(*self._began, self.end), *callbacks)
 
     def _from_disk(self, search: External) -> SearchOutcome:
         self.search, folder = search, search.levels.folder
@@ -283,7 +285,8 @@ class Exploration:
         return self._kernel()
 
     def _places(self) -> str:
-        """A hash of the state layout and of the version of canonical forms."""
+        """A hash of the state layout and of the version of canonical forms.  Saved states can be read only under the same
+        hash."""
         layout, forms = self.compiled.layout, [CANONICAL_VERSION] if self.symmetry and not self.compiled.addresses["key"] else []
         return hashlib.sha256(repr((layout.words, layout.slots, layout.types, *forms)).encode()).hexdigest()
 
@@ -357,7 +360,7 @@ class Exploration:
     def _finding(self, e: Any) -> Finding:
         if e.kind == "predicate":
             p = self.program.predicates[e.which]
-            place = self._place(p.site.span) if p.site else None
+            place = self._file_and_line(p.site.span) if p.site else None
             if p.kind == "invariant":
                 return Finding(e.depth, Finding.RANKS["invariant"], p.index, e.state_id)
             text = f"{p.name}: {p.site.text if p.site else ''}"
@@ -368,22 +371,22 @@ class Exploration:
             site = self.compiled.sites[e.which]
             asked = (i for i, p in enumerate(self.program.steps) if site in [Site(c.fault, c.span) for c in p.checks])
             index = next((2000 + i for i in asked), 0)
-            return Finding(e.depth, Finding.RANKS["fault"], index, e.state_id, site.text, self._place(site.span))
+            return Finding(e.depth, Finding.RANKS["fault"], index, e.state_id, site.text, self._file_and_line(site.span))
         return Finding(e.depth, Finding.RANKS["deadlock"], 0, e.state_id)
 
-    def _place(self, span: Any) -> str:
+    def _file_and_line(self, span: Any) -> str:
         name = self.instance.model.source.name
         return f"{name}:{span.line}" if span else name
 
     def _report(self, result: Result, f: Finding) -> Result:
         if NO_ROOM in f.text:  # no trace is shown: the search will continue with more room
-            found = Trace(self.compiled.layout.unpack([int(w) for w in self.last(f.state)]))
+            found = Trace(self.compiled.layout.unpack([int(w) for w in self.last_row(f.state)]))
             return result.with_(verdict=Verdict.SPEC_FAULT, message=f.text, place=f.place, trace=found)
         trace = self.trace(f.state)
         if f.rank == Finding.RANKS["deadlock"]:
             return result.with_(verdict=Verdict.DEADLOCK, trace=trace)
         if f.rank == Finding.RANKS["invariant"]:
-            return result.with_(verdict=Verdict.VIOLATED, property=self._named(f.index), trace=trace)
+            return result.with_(verdict=Verdict.VIOLATED, property=self._property_name(f.index), trace=trace)
         last = trace.steps[-1].state if trace.steps else trace.initial
         if f.rank == Finding.RANKS["step"]:
             return result.with_(
@@ -392,7 +395,8 @@ class Exploration:
         return self._faulty(result, trace, last, f)
 
     def _initial_fault(self, site: Site) -> BindError:
-        """The error that an initial value faults; the variable is the last one declared before the place of the fault."""
+        """The error for a spec fault in an initial value.  It names the last variable that is declared on or before the line of
+        the fault."""
         line = site.span.line if site.span else 0
         declared = [v for v in self.instance.vars.values() if v.span]
         v = max(declared, key=lambda v: (v.span.line <= line, v.span.line))  # type: ignore[union-attr]
@@ -406,7 +410,7 @@ class Exploration:
             return why.needs
         return {}
 
-    def _named(self, index: int) -> str:
+    def _property_name(self, index: int) -> str:
         return next(p.name for p, at in self.instance.asked() if at == index)
 
     def _bad_step(self, trace: Trace, last: State, index: int) -> Trace:
@@ -445,8 +449,8 @@ class Exploration:
         row = np.array(self.compiled.layout.pack(state), dtype=np.uint64)
         return bytes(self.search.canonical(row).tobytes())
 
-    def last(self, state_id: int) -> NDArray[np.uint64]:
-        """The row of a state."""
+    def last_row(self, state_id: int) -> NDArray[np.uint64]:
+        """The row of the state with this id, which is the last state of `trace(state_id)`."""
         assert self.search
         return self.search.row(state_id)
 
@@ -457,7 +461,7 @@ class Exploration:
 
     def _replayed(self, rows: list[bytes]) -> Trace:
         """The behaviour of the definition through these rows."""
-        start = self._start(rows[0])
+        start = self._initial_state(rows[0])
         state, steps = start, list[Step]()
         for wanted in rows[1:]:
             action, outcome = next(
@@ -468,7 +472,7 @@ class Exploration:
             state = outcome.state
         return Trace(start, tuple(steps))
 
-    def _start(self, row: bytes) -> State:
+    def _initial_state(self, row: bytes) -> State:
         """The first initial state with this row; if there are very many, or they take long to find, the unpacked row."""
         initial, vast = initial_states(self.instance), any(map(_has_vast, self.program.vars.values()))
         quick = sum(work(v.init) for v in self.instance.vars.values()) < MAX_INITIAL
@@ -477,8 +481,8 @@ class Exploration:
         return found or self.compiled.layout.unpack([int(w) for w in np.frombuffer(row, np.uint64)])
 
     def way_through(self, states: list[State]) -> Trace | None:
-        """A shortest behaviour to the first of these states, if it was found, continued through the others.  With symmetry,
-        identities may be renamed."""
+        """A shortest behaviour to the first of these states, continued through the others; None if the search has not found the
+        first.  With symmetry, identities may be renamed."""
         assert self.search
         found = self.search.find(np.array(self.compiled.layout.pack(states[0]), dtype=np.uint64))
         if found is None:
@@ -494,8 +498,8 @@ class Exploration:
             search.close()
 
     def needs_idle_steps(self, depth: int | None) -> bool:
-        """Could stuttering steps change the verdict?  An inexact reduction drops them, but they keep a state (up to this
-        depth) from being a deadlock, and a step property may be false of them."""
+        """Could stuttering steps, which an inexact reduction drops, change the verdict?  A step property may be false of such a
+        step, and a state whose only steps are such is no deadlock.  depth: the last level in which to look for such states."""
         assert self.search
         at = self.compiled.addresses
         if "idle" in at and self.search.sweep(at["idle"], (1 << len(self.program.steps)) - 1):
@@ -533,7 +537,7 @@ class Exploration:
         return true_somewhere(self.search, self.program, conditions)
 
     def true_antecedents(self) -> int:
-        """Bit k: number k of `antecedents` is true in some state found."""
+        """A mask with bit k set if antecedents[k] is true in some state found."""
         assert self.search
         return self.search.sweep(self.compiled.addresses["antecedents"], (1 << len(self.antecedents)) - 1)
 

@@ -28,7 +28,7 @@ class Guard:
 
 
 def antecedents(instance: Instance, program: Program) -> Iterator[tuple[str, Expr]]:
-    """For an invariant `forall … . A implies B`: its name and `exists … . A`."""
+    """For each invariant or lemma `forall … . A implies B`: its name and `exists … . A`, unless A is constant or can fault."""
     low = Lowering(instance)
     for p in instance.properties:
         if p.kind not in ("invariant", "lemma"):

@@ -70,7 +70,7 @@ class Variant(Exploration):
         if found.stopped_by == "time":
             raise Late
         narrow = [e for e in found.events if self._lacks_room(e)]
-        false = [self._false(e) for e in found.events if e not in narrow]
+        false = [self._event_name(e) for e in found.events if e not in narrow]
         for k, p in enumerate(self.program.predicates):
             if p.kind == "fault" and k in found.witnesses and self._property_lacks_room(found.witnesses[k][0]):
                 return Observed(found.distinct, [], "size")
@@ -86,12 +86,12 @@ class Variant(Exploration):
             return False
         if event.state_id < 0:  # in an initial value
             return NO_ROOM in self.compiled.sites[event.which].text
-        found = faults(self.instance, self.compiled.layout.unpack([int(w) for w in self.last(event.state_id)]))
+        found = faults(self.instance, self.compiled.layout.unpack([int(w) for w in self.last_row(event.state_id)]))
         return bool(found) and all(NO_ROOM in text for text, _ in found)
 
     def _property_lacks_room(self, state_id: int) -> bool:
         """Does a property fault in this state only for lack of room?"""
-        world = World(self.instance, self.compiled.layout.unpack([int(w) for w in self.last(state_id)]))
+        world = World(self.instance, self.compiled.layout.unpack([int(w) for w in self.last_row(state_id)]))
         try:
             for p, _ in self.instance.asked():
                 evaluate(p.expr, {}, world)
@@ -99,7 +99,7 @@ class Variant(Exploration):
             return bool(fault.needs)
         return False
 
-    def _false(self, event: Event) -> str:
+    def _event_name(self, event: Event) -> str:
         """The name of the step property, fault or deadlock that ended a search."""
         return (
             self.program.steps[event.which].name if event.kind == "step" else {"fault": "spec fault"}.get(event.kind, event.kind)
@@ -126,7 +126,8 @@ class _Functions(Compiler):
         return [_exported(main), *rest]
 
     def changed(self, numbers: Collection[int], addresses: dict[str, int]) -> str:
-        """A module with the changed actions, and `expand` for all actions."""
+        """A module with the actions of these numbers, and `expand` for all actions.  addresses: those of the original's
+        functions, which it calls for the other actions."""
         if step_costs(self.program.steps, self.costs) > STEP_BUDGET:
             self._judge()
         for i in numbers:
@@ -173,7 +174,8 @@ class Variants:
         return same and [a.name for a in instance.actions] == [a.name for a in self.instance.actions]
 
     def variant(self, instance: Instance, changed: Collection[int]) -> Variant:
-        """An instance that `fits`, of which only the actions with these numbers differ."""
+        """The variant for an instance that `fits` and differs from the original only in the actions with the numbers
+        `changed`."""
         lowering = Lowering(instance)
         actions = list(self.program.actions)
         for i in changed:
@@ -202,7 +204,7 @@ class Variants:
         return not any(self._different("expand", variant, doubtful))
 
     def _different(self, name: str, variant: Variant, rows: Iterable[bytes]) -> Iterator[bytes]:
-        """The states whose successors by this function differ."""
+        """Those of the rows whose successors by the function `name` differ between the original and the variant."""
         old, new = (_Successors(v.compiled, name) for v in (self.original, variant))
         return (row for row in rows if old(row) - {row} != new(row) - {row})
 

@@ -48,7 +48,8 @@ CANON = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 3)
 
 
 class ViewedSearch(Search):
-    """A search that calls `look(row, out, how)` in place of `canonical`, to write the view into each row."""
+    """A search that calls `look(row, out, how)` in place of `canonical`, to write the view into each row.  `how` points to the
+    addresses of `canonical` and of its plan."""
 
     def use_view(self, look: int, how: int, halts: tuple[int, ...]) -> None:
         self.partition.put(CANON=look, PLAN=how)
@@ -79,16 +80,16 @@ class Viewed(Exploration):
         super().__init__(view.watched(instance), symmetry, deadlock)
         if name := name_of(instance):
             give_name(self.instance, f"{name} with its view")
-        self._seen = {str(i): e for i, e in enumerate(view.seen(instance))}
+        self._view_parts = {str(i): e for i, e in enumerate(view.seen(instance))}
         self._engines: list[Any] = []
         self._how = np.zeros(2, np.int64)  # the address of `canonical` and that of its plan; 0 without symmetry
 
     @cached_property
     def _view(self) -> StateLayout:
         """The layout of the view's parts."""
-        return state_layout({DEFINED: BOOL, **{name: e.type for name, e in self._seen.items()}})
+        return state_layout({DEFINED: BOOL, **{name: e.type for name, e in self._view_parts.items()}})
 
-    def _places_of_variables(self) -> StateLayout:
+    def _state_layout(self) -> StateLayout:
         own, first = state_layout(self.program.vars), self._view.words
         return StateLayout(first + own.words, {n: Slot(first + at.word, at.shift) for n, at in own.slots.items()}, own.types)
 
@@ -137,7 +138,8 @@ class Viewed(Exploration):
         return int(engine.get_function_address("look"))
 
     def _look_text(self, layout: StateLayout) -> str:
-        """The IR of `look(src, out, how)`, which writes the view and then the state of `src` to `out`.  Both may be equal."""
+        """The IR of `look(src, out, how)`, which writes the view and then the state of `src` to `out`.  `src` and `out` may be
+        the same address."""
         fn, module = Fn("look", [("ptr", "src"), ("ptr", "out"), ("ptr", "how")], "i64", "nounwind"), Module(extracts=extracts())
         gen, low, first = Expressions(fn, module, layout, Costs()), Lowering(self.instance), self._view.words
         row, ready, rename, done = fn.alloca(layout.words), fn.fresh("ready"), fn.fresh("rename"), fn.fresh("done")
@@ -151,7 +153,7 @@ class Viewed(Exploration):
             gen.branch(check.cond, fine := fn.fresh("fine"), ready, {})
             fn.label(fine)
         put(DEFINED, gen.constant(BOOL, True))
-        for name, e in self._seen.items():
+        for name, e in self._view_parts.items():
             put(name, gen.convert(gen.value(low.total(e), {}), e.type))
         fn.label(ready)
         fn.copy("%out", row, layout.words)

@@ -44,15 +44,16 @@ class Actions(Expressions):
         memo: bool = False,
         walking: bool = False,
     ) -> None:
-        """settled: filters that remove nothing from the source state.  starts: the statements build the initial states.  memo:
-        the function has the parameter `%memo`.  walking: successors that equal their source are dropped."""
+        """sites: the number of each fault site; new ones are added.  steps: the step properties to check.  settled: filters that
+        remove nothing from the source state.  starts: the statements build the initial states.  memo: the function has the
+        parameter `%memo`.  walking: successors that equal their source are dropped."""
         super().__init__(fn, module, state, costs)
         self.sites, self.steps, self.bound, self.starts = sites, steps, bound, starts
         self.settled, self.memo, self.walking = settled, memo, walking
         self.body: tuple[ir.Stmt, ...] = ()
         self.written: dict[str, set[str]] = {}  # see _written_beside
-        self.dirty = False
-        self.counter = fn.alloca()
+        self.dirty = False  # is `cur` the copy in the output buffer, which this path may change?
+        self.counter = fn.alloca()  # the number of successors so far
 
     def action(self, body: tuple[ir.Stmt, ...]) -> None:
         """All successors by one action."""
@@ -62,7 +63,8 @@ class Actions(Expressions):
         self.fn.label(end)
 
     def block(self, body: tuple[ir.Stmt, ...], env: Env, fail: str, k: Callable[[Env], None]) -> None:
-        """The statements, then `k`; jumps to `fail` where a path is disabled or done."""
+        """Emits the statements, then calls `k` to emit what follows them.  The code jumps to `fail` where a path is disabled or
+        done."""
         if not body:
             k(env)
             self.fn.jump(fail)
@@ -117,7 +119,7 @@ class Actions(Expressions):
         return halted if not self.starts else self.fn.or1(halted, self.fn.icmp("ult", "%cap", self.fn.load(self.counter)))
 
     def _leave(self) -> None:
-        """Returns the number of successors so far."""
+        """Emits a return; its value, if it has one, is the number of successors so far."""
         if self.fn.returns == "i64":
             self.fn.ret(f"i64 {self.fn.load(self.counter)}")
         else:
@@ -224,7 +226,8 @@ class Actions(Expressions):
         return v
 
     def _in_place(self, s: ir.Assign, env: Env) -> bool:
-        """`x := x | {e}` and similar assignments change x in place, instead of building a new collection."""
+        """`x := x | {e}` and similar assignments change x in place, instead of building a new collection.  False, and no code,
+        for other assignments."""
         e = s.value
         while isinstance(e, ir.Fit) and _collection(e.type) == _collection(e.value.type):
             e = e.value
@@ -233,13 +236,13 @@ class Actions(Expressions):
         old, new = e.args
         while isinstance(old, ir.Fit) and _collection(old.type) == _collection(old.value.type):
             old = old.value
-        if not _reads(old, s.var, s.path):
+        if not _is_read_of(old, s.var, s.path):
             return False
         if e.op in ("union", "diff"):
             while isinstance(new, ir.Fit) and new.type == new.value.type:
                 new = new.value
             if not (isinstance(new, ir.Apply) and new.op == "set") or (
-                isinstance(s.value.type, types.Set) and _mixed(s.value.type, new.type)
+                isinstance(s.value.type, types.Set) and _elements_differ(s.value.type, new.type)
             ):
                 return False
             elements = new.args
@@ -297,7 +300,7 @@ class Actions(Expressions):
     # the end of a path
 
     def _commit(self, end: str) -> None:
-        """Ends a successor: checks step properties and the bound, then counts it."""
+        """Ends a successor: checks step properties and the bound, then counts it unless it is cut or dropped."""
         self._materialise()
         done = self.fn.fresh("done")
         if self.steps:
@@ -349,7 +352,7 @@ class Actions(Expressions):
         action does not affect; otherwise all actions call one shared function."""
         if step_costs(self.steps, self.costs) > STEP_BUDGET:
             look, after = self.fn.fresh("look"), self.fn.fresh("after")
-            self.fn.branch(self._changed(self._judged) if self._judged is not None else True, look, after)
+            self.fn.branch(self._changed(self._step_inputs) if self._step_inputs is not None else True, look, after)
             self.fn.label(look)
             self.fn.line(f"call void @judge(ptr %src, ptr {self.cur}, ptr %event)")
             self.fn.label(after)
@@ -359,15 +362,15 @@ class Actions(Expressions):
         self.cur, self.state_known = row, False
 
     @cached_property
-    def _judged(self) -> set[str] | None:
-        """The variables that the step properties read and the action writes, if the properties hold of every step that leaves
-        these unchanged.  Used only in optimised code."""
+    def _step_inputs(self) -> set[str] | None:
+        """The variables that the step properties read and the action writes: a step that changes none of them needs no check.
+        None if every step is checked: without a memo, or if a property may be false of a step that changes nothing."""
         if not (self.memo and all(unaffected(p, set()) for p in self.steps)):
             return None
         return {v for p in self.steps for e in (p.expr, *(c.cond for c in p.checks)) for v in reads(e)} & assigned(self.body)
 
     def judge(self) -> None:
-        """Notes which step properties are false of the step from `cur` to `after`."""
+        """Sets a bit in word 2 of `%event` for each step property that is false of the step from `cur` to `after`."""
         for i, p in enumerate(self.steps):
             bad, after = self.fn.fresh("bad"), self.fn.fresh("after")
             for c in p.checks:
@@ -378,7 +381,7 @@ class Actions(Expressions):
             self.fn.label(after)
 
 
-def _reads(e: ir.Expr, var: str, path: tuple[Any, ...]) -> bool:
+def _is_read_of(e: ir.Expr, var: str, path: tuple[Any, ...]) -> bool:
     """Is `e` exactly var[path]?"""
     if not path:
         return isinstance(e, ir.Read) and e.var == var and not e.primed
@@ -386,7 +389,7 @@ def _reads(e: ir.Expr, var: str, path: tuple[Any, ...]) -> bool:
     if not isinstance(e, ir.Apply) or e.op != ("field" if isinstance(last, str) else "index"):
         return False
     same = e.attr == last if isinstance(last, str) else e.args[1] == last
-    return same and _reads(e.args[0], var, path[:-1])
+    return same and _is_read_of(e.args[0], var, path[:-1])
 
 
 def _collection(t: types.Type) -> Any:
@@ -394,5 +397,5 @@ def _collection(t: types.Type) -> Any:
     return (type(t), t.elem) if isinstance(t, types.Set | types.BagOf) else t
 
 
-def _mixed(a: types.Type, b: types.Type) -> bool:
+def _elements_differ(a: types.Type, b: types.Type) -> bool:
     return not (isinstance(b, types.Set) and a.elem == b.elem)  # type: ignore[attr-defined]

@@ -29,6 +29,9 @@ from spectrace.checker.engines.native.jit.compiled import IMPROVED, MAX_PREDICAT
 from spectrace.checker.engines.native.jit.machine import extracts
 from spectrace.checker.engines.native.jit.objects import load, name_of
 
+# `event` and `result` have four words.  0: the steps that the bound cut.  1: the number of the first fault site + 1.  2: a bit
+# for each false step property.  3 in `event`: the steps, dropped self-loops included; in `result`: not 0 if a state without
+# successors is no deadlock.
 EXPAND = [("ptr noalias nocapture readonly", "src"), ("ptr noalias", "out"), ("i64", "cap"), ("ptr", "stats"), ("ptr", "result")]
 ACT = [
     ("ptr noalias nocapture readonly", "src"),
@@ -59,7 +62,7 @@ class Compiler:
         places: StateLayout | None = None,
         draft: bool = False,
     ) -> None:
-        """draft: the code will not be optimised."""
+        """places: a state layout to use instead of the default.  draft: the code will not be optimised."""
         self.program, self.module = program, Module(extracts=extracts(), shortcuts=shortcuts, draft=draft)
         self.layout = places or state_layout(program.vars)
         self.costs, self.draft = Costs(draft=draft), draft
@@ -80,7 +83,7 @@ class Compiler:
         lines = self._check("check", [q.expr for q in p.predicates])
         if memo := not (self.draft or self.walking):
             self._screen([q.expr for q in p.predicates], lines)
-            self._without_memo()
+            self._expand_without_memo()
         for i, a in enumerate(p.actions):
             self._action(f"act{i}", a.body, True, memo)
         self._expand("successors" if memo else "expand", [f"act{i}" for i in range(len(p.actions))], memo)
@@ -106,8 +109,8 @@ class Compiler:
         self.functions.append(fn)
 
     def _screen(self, exprs: list[Expr], lines: list[int]) -> None:
-        """Emits `screen` and `suspects`, memoised filters before `check`, if the predicates cost more than the look-ups.
-        lines: the length of each predicate's code."""
+        """Emits `screen` and `suspects`, which use the memo to avoid calls of `check`, if the predicates cost more than the
+        look-ups.  lines: the length of each predicate's code."""
         found = memos.groups(self.layout, exprs)
         covered = [n for k, n in enumerate(lines) if any(bits >> k & 1 for bits in found.values())]
         if sum(covered) > memos.SCREEN_LINES * len(found) and len(found) <= memos.MAX_GROUPS:
@@ -116,7 +119,7 @@ class Compiler:
             self.functions.append(fn := Fn("suspects", [*SUSPECTS, MEMO], "i64", "nounwind"))
             memos.suspects(fn, self.module, found, self.layout.words)
 
-    def _without_memo(self) -> None:
+    def _expand_without_memo(self) -> None:
         self.functions.append(fn := Fn("expand", EXPAND, "i64", "nounwind"))
         fn.ret("i64 " + fn.new("call i64 @successors(ptr %src, ptr %out, i64 %cap, ptr %stats, ptr %result, ptr null) noinline"))
 
@@ -145,7 +148,8 @@ class Compiler:
         self.functions.append(fn)
 
     def _expand(self, name: str, acts: list[str], memo: bool = False) -> None:
-        """Runs all actions; writes the statistics only if the buffer was large enough."""
+        """Emits a function that calls the action functions `acts`.  It writes the statistics and `%result` only if the buffer was
+        large enough."""
         fn = Fn(name, EXPAND + [MEMO] * memo, "i64", "nounwind")
         walking = self.walking and name != "initial"
         event = fn.alloca(4)
@@ -198,26 +202,26 @@ class Compiler:
         fn.label(done)
 
     def _check(self, name: str, exprs: list[Expr]) -> list[int]:
-        """Bit k of the result: expression k is wanted, and true in `src`.  `old`: null, or a predecessor in which the
-        expression was false.  Returns the lines of code of each expression."""
+        """Emits a function whose result has bit k set if expression k is in `want` and true in `src`.  `old` is null, or a
+        predecessor in which the wanted expressions were false.  This method returns the lines of code of each expression."""
         fn = Fn(name, CHECK, "i64", "nounwind")
         gen = Predicates(fn, self.module, self.layout, Costs(PREDICATE_BUDGET, self.draft))
         rest, lines = [], [0] * len(exprs)
         for k, e in enumerate(exprs):
             mark = len(fn.body)
-            rest += [] if gen.always(k, e) else [k]
+            rest += [] if gen.evaluate_if_short(k, e) else [k]
             lines[k] = len(fn.body) - mark
         while rest:
             k, mark = rest.pop(0), len(fn.body)
             look, hit, after = fn.fresh("look"), fn.fresh("hit"), fn.fresh("after")
-            defined = _shared(exprs, k) if k + 1 in rest else None
+            defined = _sharing_condition(exprs, k) if k + 1 in rest else None
             fn.branch(fn.icmp("ne", fn.bin("and", "%want", (3 if defined else 1) << k), 0), look, after)
             fn.label(look)
             if defined:
                 fault = fn.fresh("fault")
-                gen.ask(apply("not", defined.cond), fault)
+                gen.jump_if_true(apply("not", defined.cond), fault)
                 k = rest.pop(0)
-            gen.ask(defined.then if defined else exprs[k], hit)
+            gen.jump_if_true(defined.then if defined else exprs[k], hit)
             fn.jump(after)
             if defined:
                 fn.label(fault)
@@ -232,7 +236,7 @@ class Compiler:
         return lines
 
     def _touched(self, name: str, exprs: list[Expr]) -> None:
-        """Bit k of the result: two states differ in a variable that expression k reads."""
+        """Emits a function whose result has bit k set if two states differ in a variable that expression k reads."""
         fn = Fn(name, [("ptr noalias nocapture readonly", "src"), ("ptr noalias nocapture readonly", "old")], "i64", "nounwind")
         found: Any = 0
         alike: dict[tuple[int, ...], int] = {}
@@ -276,7 +280,7 @@ def _sites(p: Program) -> Iterator[Site]:
         yield from (Site(s.fault, s.span) for s in statements(body) if isinstance(s, Check))
 
 
-def _shared(exprs: list[Expr], k: int) -> If | None:
+def _sharing_condition(exprs: list[Expr], k: int) -> If | None:
     """Expression k + 1, if it is `c and …` and expression k is `not c`: c is then evaluated once for both."""
     e = exprs[k + 1] if k + 1 < len(exprs) else None
     return e if isinstance(e, If) and e.orelse == FALSE and exprs[k] == apply("not", e.cond) else None

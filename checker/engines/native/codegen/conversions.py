@@ -58,7 +58,8 @@ class Conversions(Slots):
         return self.fn.icmp("ne", self.fn.load(flag), 0)
 
     def _each_variant(self, v: Val, names: list[str]) -> Iterator[Val]:
-        """The record in a union, once for each name: the code for it runs only if it has that name."""
+        """Yields the union's value as the record of each name.  The code that the caller then emits runs only for that
+        variant."""
         done = self.fn.fresh("done")
         for name in names:
             here, other = self.fn.fresh("here"), self.fn.fresh("other")

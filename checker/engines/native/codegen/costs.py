@@ -37,7 +37,7 @@ class Costs:
             case ir.Read():
                 return 1
             case ir.Apply():
-                return sum(map(self, e.args)) + self._own(e)
+                return sum(map(self, e.args)) + self._operator_cost(e)
             case ir.If():
                 return 1 + self(e.cond) + self(e.then) + self(e.orelse)
             case ir.Quant():
@@ -66,7 +66,7 @@ class Costs:
                 return 2 + self(e.domain)
         raise AssertionError(e)
 
-    def _own(self, e: ir.Apply) -> int:
+    def _operator_cost(self, e: ir.Apply) -> int:
         if e.op == "all" and types.card(e.attr) > MASK_BITS:  # too large to build as a value, but a loop can iterate over it
             return 2
         if layout(e.type).wide:
@@ -74,7 +74,7 @@ class Costs:
         return 12 if any(layout(a.type).kind == "counted" for a in e.args) else 2
 
     def loop(self, domain: ir.Expr, each: int, budget: int) -> int:
-        """The cost of a loop, unrolled if that fits the budget."""
+        """The cost of a loop whose body costs `each`; it is unrolled if that fits the budget."""
         return self.times(domain) * each if self.unrolls(domain, each, budget) else 10 + each
 
     def unrolls(self, domain: ir.Expr, each: int, budget: float) -> bool:

@@ -16,7 +16,7 @@ class Differences:
         self.known = [fn.differ(a, b, w) for w in range(words)] if words <= UNROLLED_WORDS else []
 
     def among(self, masks: tuple[int, ...]) -> Num:
-        """0 if the states are equal in these bits, given word by word."""
+        """0 if the states are equal in the bits of `masks`, which has one mask for each word."""
         found: Num = 0
         for mask, alike in groupby(range(len(masks)), lambda w: signed(masks[w])):
             first, *more = alike

@@ -41,8 +41,8 @@ def is_long_conversion(e: Expr) -> TypeGuard[Fit]:
 
 
 def of_subsets(e: Expr) -> Expr | None:
-    """S, if the expression is the expansion of `subsets(S)`: all sets q with `forall x in q. x in S`.  None if the set of
-    subsets fits in a word."""
+    """S, if the expression is the expansion of `subsets(S)`: all sets q with `forall x in q. x in S`.  None for other
+    expressions, and if the set of subsets fits in a word."""
     if not (_is_filter(e) and isinstance(e.domain, Apply) and e.domain.op == "all" and isinstance(e.body.type, Set)):
         return None
     if card(e.body.type.elem) < WORD.bit_length():

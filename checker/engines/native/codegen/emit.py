@@ -12,7 +12,7 @@ from contextlib import contextmanager
 
 UNROLLED_WORDS = 16  # more words are handled in a loop
 
-HALF = 1 << 63  # the upper bound of signed 64-bit numbers
+HALF = 1 << 63  # signed 64-bit numbers are less than this
 Num = int | str
 Bit = bool | str
 
@@ -227,7 +227,7 @@ class Fn:
         return self.load(found)
 
     def differ(self, a: str, b: str, word: Num) -> Num:
-        """The bits in which a word differs between two places."""
+        """The bits in which the word of this index differs between the addresses `a` and `b`."""
         return self.bin("xor", self.load(a, word), self.load(b, word))
 
     # control
@@ -260,7 +260,7 @@ class Fn:
         self.open = False
 
     def leave(self) -> None:
-        """Returns nothing, or 0."""
+        """Emits a return, with the value 0 unless the function is void."""
         self.ret("void" if self.returns == "void" else f"{self.returns} 0")
 
     @contextmanager
@@ -281,8 +281,8 @@ class Fn:
 
     @contextmanager
     def bits(self, first: Num, words: int = 1, ptr: str = "") -> Iterator[tuple[Num, str, str]]:
-        """For every set bit of a word, or of several at `ptr`, which must not change meanwhile: yields (its number, label of the
-        next iteration, label after the loop)."""
+        """A loop over the set bits of the word `first` and, if `words` > 1, of the words that follow it at `ptr`.  Words not yet
+        reached must not change.  Yields (number of the bit, label of the next iteration, label after the loop)."""
         rest, base, at = self.alloca(), self.alloca(), self.alloca()
         head, pick, more, nextw, done = (self.fresh(x) for x in ("head", "pick", "more", "next", "done"))
         self.store(first, rest)

@@ -74,7 +74,7 @@ class Expressions(Values):
             case ir.Read():
                 slot = self.state.slots[e.var]
                 return Val(e.type, mem=Mem(self.after if e.primed else self.cur, slot.word, slot.shift))
-            case ir.Apply() if (other := _fits_after_adding(e)) is not None:
+            case ir.Apply() if (other := _fits_without_union(e)) is not None:
                 return self.value(other, env)
             case ir.Apply():
                 return self.apply(e, [self.value(a, env) for a in e.args])
@@ -280,7 +280,7 @@ class Expressions(Values):
                         self.branch(side, yes, no, env)
             case ir.Apply(op="not"):
                 self.branch(e.args[0], no, yes, env)
-            case ir.Apply() if (other := _fits_after_adding(e)) is not None:
+            case ir.Apply() if (other := _fits_without_union(e)) is not None:
                 self.branch(other, yes, no, env)
             case ir.Let():
                 inner = {**env, e.name: self.loaded(self.value(e.value, env))}
@@ -302,7 +302,7 @@ class Expressions(Values):
                 self.fn.branch(self.bit(self.value(e, env)), yes, no)
 
     def without_jumps(self, e: ir.Quant, env: Env) -> Bit | None:
-        """A quantifier without jumps, or None if that takes more code."""
+        """A quantifier without jumps; None if that is impossible or takes too much code."""
         if self.state_known or e.name in self.module.needs_jumps or not self.module.shortcuts.lanes:
             return None
         bit = self._over_sets(e, env) if over_sets(e) else self._in_lanes(e, env)
@@ -351,8 +351,9 @@ class Expressions(Values):
     def each_in(
         self, domain: ir.Expr, cost: int, budget: int, env: Env, body: Body, stable: bool = False, rounds: int = 0
     ) -> None:
-        """`body(element, label of the next iteration)` for every element of a domain.  stable: the body may write to the domain.
-        rounds: the iterations of loops in the body.  Raises TooWide."""
+        """Emits `body(element, label of the next iteration)` for every element of a domain.  cost: the size of the body; the loop
+        is unrolled if that fits `budget`.  stable: loop over a copy, because the body may write to the domain.  rounds: a bound
+        on the iterations of loops in the body.  Raises TooWide."""
         if isinstance(domain, ir.Let):
             v = self.value(domain.value, env)
             env = {**env, domain.name: self.snapshot(v) if stable else self.loaded(v)}
@@ -440,7 +441,7 @@ class Expressions(Values):
         return checked
 
     def _check_stop(self) -> None:
-        """Returns at once if the function should stop."""
+        """Emits code that returns at once if the function should stop."""
         end, go = self.fn.fresh("halt"), self.fn.fresh("go")
         self.fn.branch(self._should_stop(), end, go)
         self.fn.label(end)
@@ -491,8 +492,8 @@ class Expressions(Values):
             body(x, more)
 
 
-def _fits_after_adding(e: ir.Apply) -> ir.Expr | None:
-    """`fits(s | {x})` for a set with a capacity, as a condition that does not build the union."""
+def _fits_without_union(e: ir.Apply) -> ir.Expr | None:
+    """`fits(s | {x})` for a set with a capacity, as a condition that does not build the union; None for other expressions."""
     match e:
         case ir.Apply(
             op="fits",

@@ -51,7 +51,7 @@ class Tables:
         return found
 
     def column(self, fn: Fn, entries: str, word: int, op: str) -> Num:
-        """One word of all these entries, combined by an operation."""
+        """Combines word number `word` of all receivers' entries by the operation `op`.  entries: the result of `entries`."""
         words: list[Num] = [fn.load(_address(fn, fn.load(entries, i)), word) for i in range(len(self.starts))]
         return reduce(lambda a, b: fn.bin(op, a, b), words)
 
@@ -113,8 +113,8 @@ def _on_miss(gen: Expressions, body: Callable[[Expressions], Num], *more: str) -
 
 
 def _looked_up(fn: Fn, look: Callable[[], tuple[Bit, Callable[[], Num]]], on_miss: str, *more: Num) -> Num:
-    """The result of a hit, or that of the function `on_miss`.  `look` writes the look-up; it returns whether that hit, and what
-    writes the code for a hit."""
+    """The result of a hit, or that of the function `on_miss`.  `look` emits the look-up, and returns the condition for a hit and
+    a function that emits the result of a hit.  more: further arguments of `on_miss`."""
     result = fn.alloca()
     there, hit, miss, done = (fn.fresh(x) for x in ("there", "hit", "miss", "done"))
     fn.branch(fn.likely(fn.new("icmp ne ptr %memo, null")), there, miss)
@@ -245,7 +245,8 @@ def memoised_union(gen: Expressions, receivers: Receivers, masks: Callable[[Expr
 
 @dataclass(frozen=True)
 class Verdicts:
-    """Tables whose entries have a byte for each value of the bits `read` of an element."""
+    """Memoised verdicts on single elements.  read: the mask of the bits of an element that the condition reads; an entry has a
+    byte for each value of these bits.  on_miss: the name of the function that computes missing verdicts."""
 
     tables: Tables
     array: Array
@@ -253,7 +254,7 @@ class Verdicts:
     on_miss: str
 
     def staying(self, gen: Expressions, slots: Num, n: Num) -> Num:
-        """The lowest bit of each slot that stays, among the first n > 0 of a word."""
+        """A mask with the lowest bit of each slot whose element stays, among the first n > 0 slots of the word `slots`."""
         fn, array = gen.fn, self.array
 
         def look() -> tuple[Bit, Callable[[], Num]]:
@@ -271,7 +272,8 @@ class Verdicts:
 
 
 def by_element(gen: Expressions, e: ir.SetOf, array: Array) -> Verdicts | None:
-    """None if a word has too many slots, or if the tables would be too large."""
+    """Reserves tables for verdicts on single elements.  None if a word has too many slots, or if the tables would be too
+    large."""
     receivers = next(found for found in divisions(gen.state, e) if not found.broadcast)
     read = _bits_read(e, receivers.field)
     tables = array.bits >= MIN_SLOT_BITS and reserved(gen, receivers, read.bit_count())

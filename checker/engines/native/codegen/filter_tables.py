@@ -25,14 +25,15 @@ class Field:
 
 @dataclass(frozen=True)
 class Table:
-    """The concatenated bits of an element's `fields` are its index in the mask."""
+    """A tabulated condition.  The bits of an element's `fields`, concatenated, select the bit of `mask` that says whether the
+    element stays."""
 
     fields: list[Field]
     mask: Num
 
 
 def table_of(gen: Expressions, e: ir.SetOf, memo: bool) -> Table | None:
-    """None if the condition reads too much of an element, or takes too much code."""
+    """The table of a filter's condition.  None if the condition reads too much of an element, or takes too much code."""
     t = e.body.type
     if not isinstance(t, types.Record) or binds(e.where, e.name):
         return None
@@ -55,7 +56,8 @@ def table_of(gen: Expressions, e: ir.SetOf, memo: bool) -> Table | None:
 
 
 def _mask(gen: Expressions, e: ir.SetOf, cond: ir.Expr, rows: Rows, memo: bool) -> Num | None:
-    """cond: the condition of `e`, with a name in `rows` for each field."""
+    """The mask of the lanes in which the condition is true; None if it cannot be evaluated in lanes.  cond: the condition of `e`,
+    with each field of the element replaced by a name in `rows`."""
     fn, mark = gen.fn, len(gen.fn.body)
     try:
         found = gen.lanes(rows).mask(cond, rows)

@@ -108,7 +108,7 @@ class _WordFilter:
         return self.memo and gen.module.extracts and bool(self.verdicts or (self.table and self.array.per > MAX_SCALAR_SLOTS))
 
     def __call__(self, gen: Expressions, slots: Num, n: Num) -> tuple[Num, Num]:
-        """The slots that stay of the first n, moved together, and their number."""
+        """Filters the first n slots of the word `slots`.  Returns those that stay, moved together, and their number."""
         fn, array = gen.fn, self.array
         kept = self.verdicts.staying(gen, slots, n) if self.verdicts else None
         if not self.is_straight(gen):
@@ -153,8 +153,8 @@ def _without_jumps(gen: Expressions, cond: Expr, env: dict[str, Val]) -> Num | N
 
 
 def _mostly_one_word(gen: Expressions, place: Val, by_word: _WordFilter) -> None:
-    """Filters a set that fills only its first word, as most do.  Longer ones go to a function of their own, which needs more
-    registers."""
+    """Filters a set inline if it fills only its first word, as most do.  For longer ones it calls a separate function, because
+    their code needs more registers."""
     fn, words, n = gen.fn, gen.address(place), gen.length(place)
     inner = filter_memos.helper_function(gen, "long", "void", "mask")
     _by_words(inner, place, replace(by_word, table=by_word.table and replace(by_word.table, mask="%mask")))

@@ -41,8 +41,8 @@ class NotInLanes(Exception):
 
 
 def in_lanes(make: Callable[[Rows], Lanes], q: Quant, known: dict[str, Value], limit: int) -> Bit | None:
-    """The truth value of a quantifier in branch-free code, or None if that takes more than `limit` lines.  `known`: the names
-    bound to constants."""
+    """The truth value of a quantifier in branch-free code, or None if that is impossible or takes more than `limit` lines.
+    `known`: the names bound to constants."""
     best: tuple[list[str], Bit] | None = None
     for rows, body, kind in _nests(_over_all(q), known):
         lanes = make(rows)
@@ -79,7 +79,8 @@ def _over_all(q: Quant) -> Quant:
 
 
 def _nests(q: Quant, known: dict[str, Value]) -> Iterator[tuple[Rows, Expr, str]]:
-    """The lanes for a quantifier alone, then combined with each directly nested one.  The outermost varies fastest."""
+    """Yields (lanes, body, kind) for the quantifier alone, then together with each further directly nested one of the same kind.
+    The outermost variable changes fastest from lane to lane."""
     rows: Rows = {}
     n, e = 1, q
     while isinstance(e, Quant) and e.kind == q.kind:
@@ -94,7 +95,7 @@ def _nests(q: Quant, known: dict[str, Value]) -> Iterator[tuple[Rows, Expr, str]
 
 
 def _domain(d: Expr, known: dict[str, Value]) -> list[Value] | None:
-    """The values of a domain that does not depend on the state, in order."""
+    """The values of a domain, in order; None if it depends on the state or is too large."""
     if isinstance(d, Apply) and d.op == "all":
         return list(types.values(d.attr)) if types.card(d.attr) <= LANES else None
     if isinstance(d.type, types.Set) and free(d) <= known.keys() and most_listed(d) <= FOLD_LIMIT:
@@ -124,7 +125,7 @@ class Lanes:
         self.values: dict[tuple[int, ...], tuple[list[Value], int, list[list[Value]]]] = {}
 
     def mask(self, e: Expr, rows: Rows) -> Num:
-        """In which lanes a condition is true.  Raises Stuck."""
+        """In which lanes a condition is true.  Raises NotInLanes."""
         self.work += 1
         if self.work > MAX_NODES or len(self.fn.body) - self.start > MAX_LINES:
             raise NotInLanes
@@ -311,7 +312,8 @@ class Lanes:
         return self.select(planes, table)
 
     def parts(self, e: Expr, rows: Rows) -> Iterator[Expr]:
-        """The small parts of the state in an expression, largest first."""
+        """The outermost subexpressions that are parts of the state at `known` positions.  Raises NotInLanes at one that has too
+        many values."""
         if self.known(e, rows):
             if layout(e.type).wide or types.card(e.type) > MAX_VALUES:
                 raise NotInLanes
@@ -370,7 +372,7 @@ class Lanes:
         return self.words[primed, word]
 
     def _from_word(self, word: Num, pairs: list[(tuple[int, int])]) -> Num:
-        """Lane i gets bit b of a word, for some pairs (i, b)."""
+        """A mask in which, for each pair (i, b), lane i has bit b of the word."""
         shifts: dict[int, int] = {}
         for i, b in pairs:
             shifts[i - b] = shifts.get(i - b, 0) | 1 << i

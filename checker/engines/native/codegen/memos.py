@@ -64,13 +64,13 @@ def has_room(module: Module) -> bool:
 
 
 def entry(fn: Fn, module: Module, key: Sequence[Num], results: int) -> Entry:
-    """The entry for a key in a new table of `%memo`.  At first all its words are 0."""
+    """The entry for a key in a new table of `%memo`, with `results` words after the key.  At first all its words are 0."""
     module.tables += 1
     return _entry(fn, key, results, module.tables * TABLE_WORDS, TABLE_WORDS)
 
 
 def _entry(fn: Fn, key: Sequence[Num], results: int, first: int, words: int, shift: int = 0) -> Entry:
-    """The entry for a key in the table of `words` words from word `first` on, `shift` slots after its hash."""
+    """The entry for a key in the table of `words` words from word `first` on, `shift` slots after the slot of its hash."""
     size = (len(key) + results - 1).bit_length()
     mixed: Num = 0
     for i, word in enumerate(key):
@@ -82,7 +82,7 @@ def _entry(fn: Fn, key: Sequence[Num], results: int, first: int, words: int, shi
 
 
 def key_of(fn: Fn, module: Module, row: str, where: Footprint) -> list[Num]:
-    """Up to KEY_BITS bits of a row as a key, which is never 0."""
+    """The bits `where` of a row, at most KEY_BITS, as the words of a key.  A key is never 0, which marks an empty entry."""
     if not module.extracts:
         return [fn.bin("or", fn.load(row, word), ~mask) for word, mask in enumerate(where) if mask] or [1]
     key: Num = 1
@@ -194,16 +194,17 @@ def suspects(fn: Fn, module: Module, found: dict[Footprint, int], words: int) ->
     fn.store(0, mask := fn.alloca())
     with fn.loop("%n") as (i, _, _):
         mine, unknown = fn.word(noted, fn.bin("mul", i, each * len(entries))), uncovered
-        for k, counts in enumerate(wanted):
+        for k, is_wanted in enumerate(wanted):
             at, *key = (fn.load(mine, k * each + w) for w in range(each))
             one = Entry(fn, fn.new(f"inttoptr i64 {at} to ptr"), key)
-            unknown = fn.bin("or", unknown, fn.bin("and", one.difference(), counts))
+            unknown = fn.bin("or", unknown, fn.bin("and", one.difference(), is_wanted))
         fn.store(fn.bin("or", fn.load(mask), fn.bin("shl", fn.zext(fn.icmp("ne", unknown, 0)), i)), mask)
     fn.ret(f"i64 {fn.load(mask)}")
 
 
 def screen(fn: Fn, module: Module, found: dict[Footprint, int]) -> None:
-    """The body of a function that calls `check`, but not for predicates that were false in states with the same footprints."""
+    """The body of a function that calls `check`, but not for predicates that were false in earlier states with the same bits in
+    their footprints.  found: the result of `groups`."""
     entries = _entries(fn, module, "%src", found)
     unknown: Num = ~reduce(or_, found.values())
     for one, bits in zip(entries, found.values(), strict=True):

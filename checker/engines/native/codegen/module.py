@@ -13,10 +13,10 @@ from spectrace.checker.fast_dataclass import dataclass
 
 @dataclass
 class Module:
-    """globals: constants too large for a register.  helpers, filters: functions made on demand.  extracts: the processor has fast
-    BMI2.  needs_jumps: names of quantifiers that cannot be evaluated without jumps.  halts: some loop checks whether it should
-    stop.  tables: the number of tables in the memo.  filter_bytes: the size of the tables of filters.  draft: the code will not
-    be optimised."""
+    """globals: the name of each constant that is too large for a register, by its text.  helpers, filters: functions made on
+    demand.  extracts: the processor has fast BMI2.  needs_jumps: the bound variables of the quantifiers that cannot be evaluated
+    without jumps.  halts: some loop checks whether it should stop.  tables: the number of tables in the memo.  filter_bytes: the
+    size of the tables of filters.  draft: the code will not be optimised."""
 
     globals: dict[str, str] = field(default_factory=dict)
     helpers: dict[tuple[str, Any], Fn] = field(default_factory=dict)

@@ -55,7 +55,7 @@ class Numbers:
         return self.fn.bin(op, self.number(a, bits), self.number(b, bits), bits)
 
     def compare(self, how: str, a: Val, b: Val) -> Bit:
-        """Is a == b, or a < b?"""
+        """Compares two numbers.  how: "eq" for a == b, "slt" for a < b."""
         bits = max(width(a.type), width(b.type))
         if bits > WORD:  # the intervals may decide
             (l1, h1), (l2, h2) = interval(a.type), interval(b.type)

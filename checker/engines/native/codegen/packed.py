@@ -89,7 +89,7 @@ class Packed(Numbers):
         self.fn.store(self.fn.bin("or", kept, self.fn.bin("shl", raw, m.shift)), m.ptr, m.word)
 
     def store(self, m: Mem, v: Val) -> None:
-        """Writes a value to a memory location of the same type."""
+        """Writes a value to a memory location that is laid out for its type."""
         how = layout(v.type)
         if how.wide and v.mem is None:
             assert isinstance(v.type, types.Int)
@@ -130,7 +130,7 @@ class Packed(Numbers):
         return out
 
     def loaded(self, v: Val) -> Val:
-        """A narrow value in a register; a wide one as it is."""
+        """The value loaded into a register if it is narrow or a number; otherwise the value as it is."""
         return v if in_memory(v.type) else self.force(v)
 
     def constant(self, t: types.Type, v: Value) -> Val:

@@ -18,7 +18,7 @@ SPLIT_COST = 40  # predicates from this cost on are evaluated in pieces
 
 
 class Predicates(Expressions):
-    """The body of a function that evaluates predicates, given the state before the step, if there is one."""
+    """The body of a function that evaluates predicates in `%src`.  `%old` is the state before the step, or null."""
 
     def __init__(self, fn: Fn, module: Module, state: StateLayout, costs: Costs) -> None:
         super().__init__(fn, module, state, costs)
@@ -26,12 +26,12 @@ class Predicates(Expressions):
         fn.store(0, self.found)
         none = fn.icmp("eq", fn.new("ptrtoint ptr %old to i64"), 0)
         old = fn.new(f"select i1 {fn.bit(none)}, ptr %src, ptr %old")
-        self.new = fn.select(none, -1, 0)
+        self.no_old = fn.select(none, -1, 0)
         self.different = Differences(fn, "%src", old, state.words)
 
-    def always(self, k: int, e: Expr) -> bool:
-        """Evaluates a short predicate without jumps, even if it is not wanted: a mispredicted jump costs more.  False if it is
-        too long."""
+    def evaluate_if_short(self, k: int, e: Expr) -> bool:
+        """Evaluates a short predicate into bit k of the result without jumps, even if it is not wanted: a mispredicted jump costs
+        more.  False if it is too long."""
         mark = len(self.fn.body)
         bit = self.flat(self.miniscoped(e), {})
         if bit is None or len(self.fn.body) - mark > ALWAYS_LINES:
@@ -46,7 +46,7 @@ class Predicates(Expressions):
     def note(self, k: int) -> None:
         self.fn.store(self.fn.bin("or", self.fn.load(self.found), 1 << k), self.found)
 
-    def ask(self, e: Expr, hit: str) -> None:
+    def jump_if_true(self, e: Expr, hit: str) -> None:
         """Jumps to `hit` if the predicate is true."""
         e, mark = self.miniscoped(e), len(self.fn.body)
         bit = self.flat(e, {})
@@ -68,4 +68,4 @@ class Predicates(Expressions):
 
     def changed(self, where: tuple[int, ...]) -> Bit:
         """Do old and new state differ in these bits, or is there no old one?"""
-        return self.fn.icmp("ne", self.fn.bin("or", self.new, self.different.among(where)), 0)
+        return self.fn.icmp("ne", self.fn.bin("or", self.no_old, self.different.among(where)), 0)

@@ -66,9 +66,9 @@ class Ranks(Packed):
                 inner = self.fn.bin("add", self.rank(self.payload(v)), 1)
                 return self.fn.select(self.present(v), inner, 0)
             case types.Record() | types.Tuple():
-                return self._digits([self.part(v, i) for i in range(len(part_types(v.type)))])
+                return self._rank_of_parts([self.part(v, i) for i in range(len(part_types(v.type)))])
             case types.MapOf(k, _):
-                return self._digits([self.element(v, i) for i in range(types.card(k))])
+                return self._rank_of_parts([self.element(v, i) for i in range(types.card(k))])
             case _ if tabled(v.type):
                 return self._looked_up(v)
             case types.Set():
@@ -82,7 +82,7 @@ class Ranks(Packed):
                     base += types.card(t)
                 return out
             case types.Seq(e, int(cap)):
-                digits = self._digits([self.element(v, i) for i in range(cap)])
+                digits = self._rank_of_parts([self.element(v, i) for i in range(cap)])
                 n, base, offset = self.length(v), 0, digits
                 for i in range(cap):
                     base += types.card(e) ** i
@@ -108,7 +108,7 @@ class Ranks(Packed):
         place = Val(t, mem=Mem(ptr, self.fn.bin("mul", i, words)))
         return place if layout(t).wide else self.force(place)
 
-    def _digits(self, parts: list[Val]) -> Num:
+    def _rank_of_parts(self, parts: list[Val]) -> Num:
         out: Num = 0
         stride = 1
         for p in parts:
@@ -136,9 +136,9 @@ class Ranks(Packed):
                 inner = self.wrap(self.unrank(self.fn.bin("sub", i, 1), e), t)
                 return self.choose(self.fn.icmp("ne", i, 0), inner, self.constant(t, None))
             case types.Record() | types.Tuple():
-                return self.product(t, tuple(self._undigits(i, list(part_types(t)))))
+                return self.product(t, tuple(self._parts_of_rank(i, list(part_types(t)))))
             case types.MapOf(k, x):
-                return self.array(t, list(enumerate(self._undigits(i, [x] * types.card(k)))))
+                return self.array(t, list(enumerate(self._parts_of_rank(i, [x] * types.card(k)))))
             case _ if tabled(t):
                 return self._tabled(i, t)
             case types.Set():
@@ -155,13 +155,13 @@ class Ranks(Packed):
                 out = self.constant(t, ())
                 base = 1
                 for n in range(1, cap + 1):
-                    xs = self._undigits(self.fn.bin("sub", i, base), [e] * n)
+                    xs = self._parts_of_rank(self.fn.bin("sub", i, base), [e] * n)
                     out = self.choose(self.fn.icmp("slt", i, base), out, self.seq_literal(t, tuple(xs)))
                     base += types.card(e) ** n
                 return out
         raise AssertionError(t)
 
-    def _undigits(self, i: Num, ts: list[types.Type]) -> list[Val]:
+    def _parts_of_rank(self, i: Num, ts: list[types.Type]) -> list[Val]:
         out = []
         for at, t in enumerate(ts):
             last = at == len(ts) - 1

@@ -1,7 +1,7 @@
 """Divides the condition of a filter among the processes that may receive an element.
 
-Whether a message can be discarded depends on the variables of all processes, but each receiver's verdict depends only on its own.
- These are few bits, so the verdicts fit in a table (filter_memos.py).
+Whether a message can be discarded depends on the variables of all processes, but each receiver's verdict depends only on its
+own variables.  These are few bits, so the verdicts fit in a table (filter_memos.py).
 """
 
 from __future__ import annotations
@@ -61,7 +61,7 @@ def _with_field(e: ir.SetOf, name: str, value: ir.Const) -> ir.Expr:
 
 
 def field_read(e: ir.SetOf, x: ir.Expr) -> str | None:
-    """The name of the field, if `x` reads one of the filter's element."""
+    """If `x` reads a field of the filter's element, the name of that field; otherwise None."""
     return x.attr if isinstance(x, ir.Apply) and x.op == "field" and x.args[0] == e.body else None
 
 

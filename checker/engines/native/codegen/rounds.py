@@ -8,7 +8,7 @@ from spectrace.checker.core import ir
 from spectrace.checker.core.traversal import parts
 from spectrace.checker.core.types import HUGE, BagOf, MapOf, Set, card
 
-INTERRUPTIBLE = 1 << 20  # from this many iterations on, a loop polls the halt flag
+INTERRUPTIBLE = 1 << 20  # a loop that may have more iterations than this polls the halt flag
 
 
 class Rounds:

@@ -157,36 +157,36 @@ class Signatures(Identities):
     def _hash_of_entry(self, key: Val, value: Val, salt: int) -> Num:
         return self._sum(salt, 1, self.hash(key, _factor(salt, 3)), self.hash(value, _factor(salt, 4)))
 
-    def spread(self, v: Val, h: Num, there: Bit, salt: int) -> None:
-        """Adds a hash of `h` and the element's position in `v` to the signature of every element in `v`.  there: false if `v`
-        lies inside a `none`, whose collections are empty."""
+    def spread(self, v: Val, h: Num, present: Bit, salt: int) -> None:
+        """Adds a hash of `h` and the element's position in `v` to the signature of every element in `v`.  present: false if `v`
+        lies inside a `none`; then nothing is added."""
         t, fn = v.type, self.fn
         if not has_identities(t):
             return
         match t:
             case types.Sort():
-                self._add(self.element_of(v), fn.select(there, fn.bin("mul", h, salt), 0))
+                self._add(self.element_of(v), fn.select(present, fn.bin("mul", h, salt), 0))
             case types.Option():
-                self.spread(self.payload_or_any(v), h, fn.and1(there, self.present(v)), _factor(salt, 0))
+                self.spread(self.payload_or_any(v), h, fn.and1(present, self.present(v)), _factor(salt, 0))
             case types.Record() | types.Tuple():
                 for i in range(len(part_types(t))):
-                    self.spread(self.part(v, i), h, there, _factor(salt, i))
+                    self.spread(self.part(v, i), h, present, _factor(salt, i))
             case types.Union():
                 for i, x in self.variants(v):
-                    self.spread(x, h, there, _factor(salt, i))
+                    self.spread(x, h, present, _factor(salt, i))
             case types.MapOf():
                 with fn.loop(types.card(t.key)) as (n, _, _):
                     k, x = self.unrank(n, t.key), self.element(v, n)
                     here = self.mixed(fn.bin("add", h, self._hash_of_entry(k, x, salt)))
-                    self.spread(k, here, there, _factor(salt, 5))
-                    self.spread(x, here, there, _factor(salt, 6))
+                    self.spread(k, here, present, _factor(salt, 5))
+                    self.spread(x, here, present, _factor(salt, 6))
             case types.Seq():
                 with fn.loop(self.length(v)) as (n, _, _):
-                    self.spread(self.element(v, n), self.mixed(fn.bin("add", h, n)), there, _factor(salt, 0))
+                    self.spread(self.element(v, n), self.mixed(fn.bin("add", h, n)), present, _factor(salt, 0))
             case _:
                 with self.each(v) as (x, _):
                     x = self.loaded(x)
-                    self.spread(x, self.mixed(fn.bin("add", h, self.hash(x, _factor(salt, 0)))), there, _factor(salt, 1))
+                    self.spread(x, self.mixed(fn.bin("add", h, self.hash(x, _factor(salt, 0)))), present, _factor(salt, 1))
 
 
 __all__ = ["Signatures"]

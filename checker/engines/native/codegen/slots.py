@@ -51,7 +51,7 @@ class Slots(Ranks):
         fn.store(fn.bin("or", old, bit) if on else fn.bin("and", old, fn.bin("xor", bit, -1)), m.ptr, word)
 
     def insert(self, s: Val, x: Val) -> None:
-        """Adds an element to a set or bag in memory (in separate words, if it has slots)."""
+        """Adds an element to a set or bag in memory."""
         if isinstance(s.type, types.Set) and is_mask(s.type):
             self.set_bit(s, self.rank(x))
         else:
@@ -65,7 +65,7 @@ class Slots(Ranks):
             self._call_slots("remove", s, x)
 
     def append(self, s: Val, x: Val) -> None:
-        """Adds an element that is larger than all others."""
+        """Writes an element after the last one.  For a set it must be larger than all others, so that the slots stay sorted."""
         n = self.length(s)
         self.put(s, n, x)
         self.set_length(s, self.fn.bin("add", n, 1))
@@ -121,7 +121,7 @@ class Slots(Ranks):
         return self.fn.icmp("ne", self.occurrences(s, x), 0)
 
     def occurrences(self, s: Val, x: Val) -> Num:
-        """How often an element is in slots."""
+        """How often `x` occurs in the collection `s`."""
         found = self.fn.alloca()
         self.fn.store(0, found)
         with self.each(s) as (y, _):

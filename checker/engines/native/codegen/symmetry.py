@@ -156,7 +156,7 @@ class Symmetry(Identities):
                 self.fn.store(out, "%keys", self.fn.bin("add", i, self.offsets[s]))
 
     def _local(self, v: Val, t: Type, me: Val) -> list[tuple[int, Num]]:
-        """The part of a variable that concerns one element, as (bits, value) pairs."""
+        """The part of a variable that concerns one element, as (width in bits, value) pairs."""
         match t:
             case MapOf(k, x) if k == me.type:
                 return [(layout(x).bits, self.raw(self.element(v, self.num(me))))]
@@ -180,7 +180,8 @@ class Symmetry(Identities):
 
 
 def unary(types: dict[str, Type], sorts: dict[str, int]) -> bool:
-    """Does every fact in a state mention at most one identity, and do all facts about one fit in a word?"""
+    """Can `key` be used?  Each fact in a state (an entry of a map, an element of a set) must mention at most one identity, and
+    all facts about one identity must fit in a word."""
     widths = dict.fromkeys(sorts, 0)
     for t in types.values():
         found = sorts_in(t)

@@ -64,7 +64,7 @@ class Values(Conversions):
         n, m = self.length(a), self.length(b)
         if not how.wide:
             assert how.array
-            front, back = self._bare(a), self._bare(b)
+            front, back = self._packed_elements(a), self._packed_elements(b)
             shifted = fn.bin("shl", back, fn.bin("mul", n, how.array.bits))
             body = fn.bin("or", front, shifted)
             return Val(t, self.join([(fn.bin("add", n, m), how.parts[0].shift), (body, how.array.slot.shift)]))
@@ -75,11 +75,11 @@ class Values(Conversions):
         return out
 
     def _append(self, out: Val, source: Val, to: Num, start: Num, n: Num) -> None:
-        """Copies n elements from `start` on to position `to`."""
+        """Copies n elements of `source`, beginning at index `start`, into `out`, beginning at index `to`."""
         with self.fn.loop(n) as (i, _, _):
             self.put(out, self.fn.bin("add", to, i), self.element(source, self.fn.bin("add", start, i)))
 
-    def _bare(self, v: Val) -> Num:
+    def _packed_elements(self, v: Val) -> Num:
         """The elements of a narrow sequence, without its length."""
         array = layout(v.type).array
         assert array
@@ -92,7 +92,7 @@ class Values(Conversions):
         if not how.wide:
             assert how.array
             bits = how.array.bits
-            shifted = fn.bin("lshr", self._bare(s), self._clamped(fn.bin("mul", start, bits)))
+            shifted = fn.bin("lshr", self._packed_elements(s), self._clamped(fn.bin("mul", start, bits)))
             keep = fn.bin("sub", fn.bin("shl", 1, fn.bin("mul", n, bits)), 1)
             kept = fn.bin("and", shifted, keep)
             return Val(t, self.join([(n, how.parts[0].shift), (kept, how.array.slot.shift)]))

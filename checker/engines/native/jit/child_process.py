@@ -19,7 +19,7 @@ work(sys.argv[1] == "thorough")
 
 
 def compiled(ir: str, thorough: bool) -> bytes:
-    """Object code for a module."""
+    """Object code for a module.  thorough: optimise it."""
     if ir.count("\n") < SUBPROCESS_LINES * (1 if thorough else DRAFT_FACTOR):
         return compile_ir(ir, thorough)
     command = [sys.executable, "-P", "-c", CHILD_SCRIPT, "thorough" if thorough else "quick", *sys.path]

@@ -13,7 +13,7 @@ from spectrace.checker.fast_dataclass import dataclass
 
 MAX_PREDICATES = 62
 CANONICAL_VERSION = 2  # version of the hashes in codegen/signatures.py; saved states are canonical only under their own version
-# The functions that are swapped during a search.
+# The functions whose drafts are replaced by optimised code during a search.
 IMPROVED = ("expand", "successors", "check", "screen", "suspects", "touched", "refine", "permute", "key")
 SECONDS_PER_LINE = 50e-6  # approximate time that LLVM takes to optimise a line of IR
 OPTIMISATION_GAIN = 0.4  # fraction of the search time that optimisation saves
@@ -65,7 +65,7 @@ class Recipe:
         return SECONDS_PER_LINE * self.lines * (UNROLL_FACTOR if self.draft else 1)
 
     def drafted(self, seconds: float = 0.0) -> bool:
-        """For this running time, would optimisation cost more than it saves?"""
+        """Should drafts be used?  True if, in a run of this many seconds, optimisation would cost more than it saves."""
         return seconds * OPTIMISATION_GAIN < self.optimising
 
     def compiled(self, loaded: list[tuple[Any, bool]], write: Callable[[], list[str]]) -> Compiled:
@@ -76,7 +76,7 @@ class Recipe:
         return Compiled(self.layout, addresses, self.sites, self.sorts, engines, halts, worthwhile, write, self.modules)
 
     def kept(self, write: Callable[[], list[str]]) -> Compiled | None:
-        """The machine code, if it is in the cache."""
+        """The machine code, if it is in the cache.  write: see `Compiled`."""
         loaded = [found for name in self.modules if (found := kept(name, self.drafted()))]
         return self.compiled(loaded, write) if len(loaded) == len(self.modules) else None
 

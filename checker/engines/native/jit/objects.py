@@ -18,8 +18,8 @@ def load(ir: str, draft: bool = False, name: str | None = None) -> tuple[Any, bo
     """An engine with the module's machine code, and whether that is optimised.  Keep the engine as long as its addresses are
     used.
 
-    draft: use optimised code only if it is cached.  name: the cache name, so that optimised code can be stored under the name of
-    its draft.
+    draft: do not optimise; optimised code is still used if it is cached.  name: the cache name, so that optimised code can be
+    stored under the name of its draft.
     """
     name = name or name_of(ir)
     known = kept(name, draft)

@@ -33,16 +33,17 @@ def read(instance: Instance, settings: object) -> Kept | None:
     """The cached data for an instance explored with these settings, if any."""
     name = _name(instance, settings)
     known = cache.read(name) if name else None
-    return _of(instance, pickle.loads(known)) if known else None
+    return _with_instance(instance, pickle.loads(known)) if known else None
 
 
 def write(instance: Instance, settings: object, found: Kept) -> None:
     if name := _name(instance, settings):
         with suppress(RecursionError), at_most(2 * READ_DEPTH):
-            cache.write(name, pickle.dumps(_of(None, found), pickle.HIGHEST_PROTOCOL))  # the instance is kept elsewhere
+            # The instance is kept elsewhere.
+            cache.write(name, pickle.dumps(_with_instance(None, found), pickle.HIGHEST_PROTOCOL))
 
 
-def _of(instance: Any, found: Kept) -> Kept:
+def _with_instance(instance: Any, found: Kept) -> Kept:
     return replace(found, program=replace(found.program, instance=instance))
 
 

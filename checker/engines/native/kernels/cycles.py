@@ -45,7 +45,8 @@ def has_self_loop(ends, targets, turns, moves, node):
     " int64[::1], int32[::1], int32[::1], int64[::1])"
 )
 def components(ends, targets, turns, moves, zone, here, todo, low, pending, members, bounds, path, indices, next_edges):
-    """Finds the strongly connected components that have an edge, among the nodes `todo`, whose `zone` is `here`.
+    """Finds the strongly connected components that have an edge, among the nodes `todo`.  Edges are followed only to nodes with
+    zone[node] == here, which must be exactly those in `todo`.
 
     Component i is members[bounds[i]:bounds[i + 1]]; returns how many there are.  Afterwards `low` identifies a node's component.
     `path`, `indices`, `next_edges`: the stack of the depth-first search.
@@ -345,7 +346,8 @@ def mark_fair(
     remaining,
     at,
 ):
-    """Finds the components that a fair behaviour can stay in for ever.  Their nodes get the mark ENDLESS and a negative zone.
+    """Finds the components that have a node marked VISITS and that a fair behaviour can stay in for ever.  Their nodes get the
+    mark ENDLESS and a negative zone.
 
     If only strong fairness rules a component out, a part of it may still be fair: its nodes are listed in `remaining`, with
     the zone `next_zone`.  `strong`: some action is strongly fair.
@@ -421,7 +423,8 @@ def mark_fair(
 
 @kernel("int64(int32[:, ::1], int32[:, ::1], int32[:, ::1], int32[:, ::1])")
 def rename_all(permutations, exchanged, scratch, moves):
-    """Sets moves[turn, x] to the image of x under each permutation.  `exchanged`: its images under adjacent transpositions."""
+    """Sets moves[turn, x] to the image of case x under permutation number `turn`.  exchanged[x, i]: the image of x when the
+    elements i and i + 1 are swapped."""
     for turn in range(len(permutations)):
         count = as_swaps(permutations[turn], scratch[1], scratch[2])
         for thing in range(len(exchanged)):

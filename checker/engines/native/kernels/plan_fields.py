@@ -1,12 +1,16 @@
 """The fields of a plan (searching/plan.py), which canon.py reads."""
 
 # fmt: off
-# Fields of a plan: sizes and functions, then addresses of scratch memory for one state, for two leaves, and for each depth.
+# From OFFSETS on, each field is the address of an array.
 (
-    WORDS, SORTS, ELEMENTS, REFINE, PERMUTE, KEY, FORGET, TABLES,
-    OFFSETS, SIGNATURES, PERM, INVERSE, IMAGE, TWIN,
-    LEAF_IMAGE, LEAF_PERM,
-    COLOURS, ORDER, ORBIT, CHOSEN, FIRST, LAST, NEXT, REDUCED,
+    WORDS, SORTS, ELEMENTS,  # the number of words in a row, of sorts, and of the elements of all sorts
+    REFINE, PERMUTE, KEY, FORGET, TABLES,  # addresses of functions (0: absent), and of the tables for FORGET
+    OFFSETS,  # the number of each sort's first element, then ELEMENTS
+    SIGNATURES, PERM, INVERSE, IMAGE, TWIN,  # scratch for one state; IMAGE is the state permuted by PERM
+    LEAF_IMAGE, LEAF_PERM,  # IMAGE and PERM of each stored leaf
+    COLOURS, ORDER, ORBIT,  # for each depth of the search tree, an entry per element
+    CHOSEN, FIRST, LAST, NEXT,  # for each depth: the individualised element; the target cell's start, end and next position
+    REDUCED,  # the output of FORGET
     FIELDS,
 ) = range(25)
 # fmt: on

@@ -71,19 +71,20 @@ class Fairness:
         possible = [self.conditions.possible(s) for s in self.states]
         steps = [divmod(int(x), len(self.states)) for x in self.pairs]
         met = [self.conditions.met(self.states[a], self.states[b]) if a != b else frozenset() for a, b in steps]
-        for p in sorted(filter(self._is_first, frozenset[FairnessCondition]().union(*possible)), key=lambda p: p.order):
+        for p in sorted(filter(self._is_canonical, frozenset[FairnessCondition]().union(*possible)), key=lambda p: p.order):
             trace = self._lasso(p, np.array([p in x for x in possible]), np.array([p in x for x in met], bool))
             if trace is not None:
                 return trace
         return None
 
-    def _is_first(self, p: FairnessCondition) -> bool:
+    def _is_canonical(self, p: FairnessCondition) -> bool:
         """Is this the canonical one among conditions that are equal up to renaming?  Only that one needs checking."""
         names = in_order(self.edges.instance.sorts, identities(p.given))
         return bool(renamed(p.given, names) == p.given)
 
     def _lasso(self, p: FairnessCondition, possible: Any, met: Any) -> Trace | None:
-        """A fair behaviour that violates the abstract fairness condition p by never taking a step that fulfils it."""
+        """A fair behaviour that violates the abstract fairness condition p by never taking a step that fulfils it.  possible: for
+        each abstract state, whether p is enabled.  met: for each abstract step, whether it fulfils p."""
         enabled = possible[self.image]
         stays = np.ones(len(enabled), bool) if p.strong else enabled
         marks = (stays * (g.BEGINS | g.STAYS) | enabled * g.VISITS).astype(np.uint8)

@@ -73,7 +73,7 @@ class Edges:
     """The graph of the states that a search has found.  See kernels/graph.py for what the arrays mean."""
 
     def __init__(self, exploration: Exploration, own: bool = False) -> None:
-        """own: only with the steps of the protocol, without faults."""
+        """own: build only the edges of actions and handlers, not those of faults."""
         assert exploration.search and exploration.outcome and not exploration.forgetting
         self.exploration, self.search, self.instance = exploration, exploration.search, exploration.instance
         self.partitions = exploration.search.partitions
@@ -90,7 +90,7 @@ class Edges:
             program = replace(program, actions=actions)
         if len(self.elements) > MAX_ELEMENTS:
             raise TooManyNames
-        self.size = self.peak = 0  # bytes
+        self.size = self.peak = 0  # bytes of the edges; the most bytes in use at one time
         expand = self.compile(program, self.places)["expand"]
         callers = [Caller(expand, len(program.actions), self.places, self.words, self.symmetric) for _ in self.partitions]
         self.caller = callers[0]
@@ -156,7 +156,7 @@ class Edges:
         return part, state - int(self.firsts[part])
 
     def search_id(self, state: int) -> int:
-        """The id of a state in the search."""
+        """The search's id for the state with this number in the graph."""
         part, local = self.place(state)
         return local * len(self.partitions) + part
 

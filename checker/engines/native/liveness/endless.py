@@ -74,7 +74,7 @@ class Judge:
         return settled(result)
 
     def counterexample(self, t: Temporal) -> Trace | None:
-        return self._lost(t) if t.kind == "recoverable" else self._violation(t)
+        return self._unrecoverable(t) if t.kind == "recoverable" else self._violation(t)
 
     @cached_property
     def edges(self) -> Edges:
@@ -132,8 +132,8 @@ class Judge:
     # ── liveness ──
 
     def cases(self, t: Temporal) -> Iterator[tuple[list[Env], Array]]:
-        """The valuations of the outer `forall`, and how permutations map them to each other (see kernels/cycles.py).  With
-        symmetry, each orbit is checked as a whole; without, one representative of it."""
+        """Yields groups of valuations of the outer `forall`, each with its `moves`: how permutations map the valuations to each
+        other (see kernels/cycles.py).  With symmetry a group is a whole orbit; without, one representative of an orbit."""
         if not self.exploration.symmetry:
             yield from (([env], NO_MOVES) for env in representatives(t))
             return
@@ -162,7 +162,7 @@ class Judge:
         own = all(a.kind in ("action", "handler") for a in self.instance.actions)
         return self.edges if own else Edges(self.exploration, own=True)
 
-    def _lost(self, t: Temporal) -> Trace | None:
+    def _unrecoverable(self, t: Temporal) -> Trace | None:
         """A shortest behaviour to a state from which the condition of the `recoverable` property is unreachable."""
         edges, marks = self._own_edges, self.marks(t, [{}]).reshape(-1)
         starts, sources = np.zeros(edges.count + 1, np.int64), np.empty(len(edges.targets), np.int32)

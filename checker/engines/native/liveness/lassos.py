@@ -17,7 +17,7 @@ from spectrace.checker.engines.native.liveness.walk import Walk
 from spectrace.checker.engines.native.searching.memory import Region
 
 NODE_BYTES = 40  # approximate memory per node
-NO_MOVES = np.zeros((1, 1), np.int32)  # `moves` for a property without an outer `forall`
+NO_MOVES = np.zeros((1, 1), np.int32)  # `moves` for a single case, which no edge changes
 
 
 class Lassos:
@@ -81,7 +81,7 @@ class Lassos:
         edges.need((NODE_BYTES + width) * n)
         memory = Region(n * width, n * width)
         frames = memory.view(np.uint8, n * width).reshape(n, width)
-        facts, loops = np.zeros((len(exchanged), g.COLUMNS), np.int64), np.zeros((g.MERGED_ROWS, 2), np.int64)
+        facts, merged = np.zeros((len(exchanged), g.COLUMNS), np.int64), np.zeros((g.MERGED_ROWS, 2), np.int64)
         todo, here, at = np.flatnonzero(zone == 1).astype(np.int32), 1, np.zeros(g.AT_FIELDS, np.int64)
         while len(todo):
             count = CYCLE_KERNELS.components(
@@ -92,7 +92,7 @@ class Lassos:
             while status := CYCLE_KERNELS.mark_fair(
                 edges.parts, edges.firsts, edges.caller.q, marks, zone, low, edges.ends, targets, edges.turns, moves,
                 edges.permutations, members, bounds, count, here + 1, edges.ways.rows, edges.ways.slots, strong, fewest, frames,
-                pending, facts, exchanged, loops, edges.scratch, again, at,
+                pending, facts, exchanged, merged, edges.scratch, again, at,
             ):  # fmt: skip
                 self.search.check_halt(status == g.BUFFER_FULL)
                 edges.caller.enlarge(2 * int(at[g.NEED]))

@@ -33,7 +33,7 @@ class Table:
         return np.zeros((rows, self.words), np.int64), np.zeros(4 * rows, np.int64)
 
     def grow(self, used: int | None = None) -> None:
-        """Enlarges the table.  `used`: the rows in use, if not all are."""
+        """Enlarges the table.  `used`: the number of rows in use; None: all."""
         old = self.rows[:used]
         self.rows, self.slots = self._room(4 * len(self.rows))
         GRAPH_KERNELS.rehash(old, self.rows, self.slots)
@@ -48,8 +48,8 @@ class Table:
 
 
 class Caller:
-    """The actions of a labelled program as the kernels call them, with buffers for one thread.  `symmetric`: successors are
-    made canonical."""
+    """The actions of a labelled program as the kernels call them, with buffers for one thread.  `words`: the words of a state
+    without its labels.  `symmetric`: successors are made canonical."""
 
     def __init__(self, expand: int, actions: int, places: StateLayout, words: int, symmetric: bool) -> None:
         self.places, self.words, self.symmetric = places, words, symmetric

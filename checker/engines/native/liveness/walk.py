@@ -25,7 +25,8 @@ Place = tuple[int, tuple[int, ...], int]  # (state, the walk's name for each ide
 
 
 class Walk:
-    """Numbers the places that were visited.  `targets`, `moves`: see kernels/graph.py and kernels/cycles.py."""
+    """Follows edges from one `Place` to the next, and numbers the places in the order visited.  Its methods take and return
+    places as these numbers.  `targets`, `moves`: see kernels/graph.py and kernels/cycles.py."""
 
     def __init__(self, edges: Edges, targets: Array, moves: Array) -> None:
         self.edges, self.targets, self.moves, self.cases = edges, targets, moves, int(moves.shape[1])
@@ -117,11 +118,11 @@ class Walk:
         seen = [x for s in found for x in identities((tuple(v for _, v in s.binders), s.received))]
         names = in_order(self.edges.instance.sorts, seen)
 
-        def promised(p: FairnessCondition) -> FairnessCondition:
+        def renamed_condition(p: FairnessCondition) -> FairnessCondition:
             return replace(p, given=renamed(p.given, names))
 
-        fair = {promised(p): why for p, why in lasso.fair.items()}
-        cycle = [(n, frozenset(map(promised, promises))) for n, promises in lasso.cycle]
+        fair = {renamed_condition(p): why for p, why in lasso.fair.items()}
+        cycle = [(n, frozenset(map(renamed_condition, conditions_met))) for n, conditions_met in lasso.cycle]
         other = Lasso(lasso.stem, cycle, fair)
         return behaviour(self.edges.instance, other, lambda n: {var: renamed(v, names) for var, v in self.state(n).items()})
 

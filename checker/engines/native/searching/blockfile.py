@@ -27,7 +27,7 @@ BLOCK_ROWS = 1 << 11  # rows of a block; fewer if they are wide
 BLOCK_BYTES = 1 << 20  # upper limit on the unpacked size of a block
 READ_BYTES = 4 << 20  # bytes that are read at once
 MAX_GAP = 1 << 16  # a gap of up to this many bytes between two blocks is read, not skipped
-PADDING = 8  # padding after each block, which kernels may read and write
+PADDING = 8  # bytes after the last of the blocks packed together, which kernels may read and write
 
 Index = NDArray[np.uint64]  # an entry for each block
 
@@ -86,7 +86,7 @@ def packed(rows: Rows) -> tuple[NDArray[np.uint8], Index]:
 
 
 class BlockFile:
-    """A file of blocks.  size: its valid length; the rest is truncated.  spare: bytes to leave free on the disk."""
+    """A file of blocks.  size: its valid length in bytes; the rest is truncated.  spare: bytes to leave free on the disk."""
 
     def __init__(self, path: Path, words: int, size: int = 0, spare: int = 0) -> None:
         self.path, self.words, self.size, self.spare, self.most = path, words, size, spare, block_rows(words)

@@ -29,7 +29,8 @@ from spectrace.checker.engines.native.searching.partition import Partition, Rows
 from spectrace.checker.exits import Error
 from spectrace.checker.files import flush, replace
 
-FORMAT, SORTED, SHARED = FORMATS = 1, 2, 3  # states in the order found; sorted (levels.py); on several machines
+# The formats of a checkpoint: states in the order found; sorted (levels.py); spread over several machines.
+FORMAT, SORTED, SHARED = FORMATS = 1, 2, 3
 NEW_SUFFIX = ".new"  # suffix of files that will replace those of a search with less room
 FILES = ("checkpoint.json", "states", "parents", "states.new", "parents.new", "sorted", "index", "runs", "received", "lock")
 LOCK_CONTENT = b"spectrace\n"  # content of the file `lock`: shows that spectrace wrote the FILES in this folder
@@ -41,7 +42,8 @@ Ids = NDArray[np.uint32]
 
 @dataclass
 class Saved:
-    """What a search needs to resume: the ends of its levels, its counters, and its witnesses."""
+    """What a search needs to resume.  ends: the number of states up to the end of each level.  witnesses: for each predicate, the
+    number of a state and its depth.  The counters are those of `Known`."""
 
     ends: list[int] = field(default_factory=list)
     transitions: int = 0
@@ -64,7 +66,8 @@ class Unusable(Error):
 class Folder:
     """Where a search saves its levels.  resumes: the search starts from the levels that are there.
 
-    about: the settings of the search, by name.  same: hashes of what is too long to show.  Both must be unchanged to resume.
+    about: the settings of the search, by name.  same: hashes of inputs that are too long to show, such as the spec, by name.
+    Both must be unchanged to resume.  version: that of spectrace, for messages.
     """
 
     path: Path
@@ -179,7 +182,8 @@ def saved_rooms(path: Path) -> dict[str, Any]:
 
 @dataclass(frozen=True)
 class Numbers:
-    """The numbers in the checkpoint of one partition's states in the last level.  Local state `first` has the number `start`.
+    """Maps the local numbers of one partition's states in the last level to their numbers in the checkpoint.  The state with the
+    local number `first` has the number `start`.
 
     listed: all the numbers, if they are not consecutive because a partition was split.
     """
@@ -218,7 +222,7 @@ class Checkpoint:
     # -- reading
 
     def read(self, first: int, last: int) -> tuple[Rows, Ids]:
-        """Some saved states and their parents."""
+        """The saved states first..last-1, and their parents."""
         words, path = self.words, self.folder.path
         rows = np.fromfile(path / "states", np.uint64, (last - first) * words, offset=8 * words * first)
         return rows.reshape(-1, words), np.fromfile(path / "parents", np.uint32, last - first, offset=4 * first)
@@ -273,7 +277,8 @@ class Checkpoint:
             yield rows, parents
 
     def renumber(self, new_ids: Ids, first: int, last: int, parts: int) -> None:
-        """Records that one partition was split.  new_ids: of all states.  first, last: the bounds of the latest level."""
+        """Records that the only partition was split into `parts`.  new_ids: the new id of each state, by its old one.  The latest
+        level has the old ids first..last-1."""
         latest = new_ids[first:last]
         owners, places = latest % parts, latest // parts
         self._numbers = []

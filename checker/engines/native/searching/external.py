@@ -41,7 +41,7 @@ from spectrace.checker.limits import Limits, Progress
 CHUNK = 1 << 16  # states that a thread reads at once; fewer with little memory
 MERGE_STATES = 1 << 21  # states that a thread merges at once; fewer with little memory
 SUCCESSOR_SHARE = 0.75  # fraction of the memory for successors; the rest is for merging
-BUFFER_FACTOR = 4  # a thread needs this many times the size of its buffers; with less memory, fewer threads run
+BUFFER_FACTOR = 4  # each thread needs this multiple of its buffers as memory; with less, fewer threads run
 SLICE_TRANSITIONS = 1 << 20  # transitions between checks of the limits
 PARALLEL_LEVEL = 1 << 16  # level size from which several threads are faster
 
@@ -101,7 +101,8 @@ class InFile:
 class External(States):
     """A search from disk.  Call `run` once; then the states can be read until `close`.
 
-    memory: its limit in bytes.  known: the counters and witnesses from before the last level was expanded."""
+    memory: its limit in bytes.  known: the counters and witnesses from before the last level was expanded.  better: as for
+    `Search`."""
 
     def __init__(
         self,
@@ -122,7 +123,7 @@ class External(States):
         self._end, self._cpu, self.better = clock.end, clock.cpu, better
         self._parts += [Partition(kernel, 0, 1, self._share, halt=self._halt.cell) for _ in range(threads - 1)]
         words, rows = kernel.words, block_rows(kernel.words)
-        self._blocks = max(1, min(CHUNK, self._share // (256 * words)) // rows)  # in a chunk
+        self._blocks = max(1, min(CHUNK, self._share // (256 * words)) // rows)  # blocks in a chunk
         self._chunk = self._blocks * rows
         self._merge_rows = max(rows, min(MERGE_STATES, int(memory - SUCCESSOR_SHARE * memory) // threads // (64 * words)))
         self._runs = BlockFile(levels.folder.path / "runs", words, 0, levels.folder.spare)
@@ -142,7 +143,8 @@ class External(States):
     # -- running
 
     def take(self, levels: Iterable[Iterable[Rows]]) -> str | None:
-        """Stores the first levels.  Their rows may be sorted in place.  Returns the reason if it was stopped."""
+        """Stores the first levels.  Their rows may be sorted in place.  Returns the limit or interrupt that stopped it, or
+        None."""
         with self._halt(self._end):
             return self._unless_stopped(partial(self._take, levels))
 
@@ -225,7 +227,7 @@ class External(States):
             self._report()
         return [one.result() for one in todo]
 
-    def _next(self) -> Index | None:
+    def _next_chunk(self) -> Index | None:
         """The next chunk of the level."""
         with self._lock:
             return next(self._todo, None)
@@ -233,7 +235,7 @@ class External(States):
     def _work(self, part: Partition) -> None:
         """Expands chunks until none is left."""
         try:
-            while (chunk := self._next()) is not None:
+            while (chunk := self._next_chunk()) is not None:
                 self._explore(part, self.levels.file.read(chunk, part.arena.address))
             sort(part.rows()[self._chunk :])
         except BaseException:
@@ -428,12 +430,12 @@ class External(States):
         index, size = self.levels.level(level), len(self._parts) * self._blocks
         for first in range(0, len(index), size):
             chunks = [index[i : i + self._blocks] for i in range(first, min(len(index), first + size), self._blocks)]
-            for found in self._pool.map(partial(self._steps_to, row), self._parts, chunks):
+            for found in self._pool.map(partial(self._predecessor_in_chunk, row), self._parts, chunks):
                 if found is not None:
                     return found
         return None
 
-    def _steps_to(self, row: Rows, part: Partition, chunk: Index) -> Rows | None:
+    def _predecessor_in_chunk(self, row: Rows, part: Partition, chunk: Index) -> Rows | None:
         n = self.levels.file.read(chunk, part.arena.address)
         while (found := KERNELS.predecessor(part.p, n, address_of(row))) == -2:
             part.enlarge()

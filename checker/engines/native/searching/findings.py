@@ -16,7 +16,8 @@ _PLACES = (
 
 @dataclass(frozen=True)
 class Event:
-    """Why a search stopped: kind "predicate" | "deadlock" | "fault" | "step"; `which` is the bit, or the site of the fault.
+    """Why a search stopped: kind "predicate" | "deadlock" | "fault" | "step"; `which` is the number of the predicate, step
+    property or fault site.
 
     `state_id` is the state, or the source of the step; -1 for a fault in an initial value.
     """
@@ -29,7 +30,10 @@ class Event:
 
 @dataclass
 class Known:
-    """What a search needs to resume, beside the levels.  witnesses: for each predicate a state and its depth."""
+    """What a search needs to resume, beside the levels.
+
+    stats: the transitions of each action.  cut: the steps that the bound cut.  outside: the initial states that the bound
+    excludes.  witnesses: for each predicate, the row of a state in which it is true, and its depth."""
 
     transitions: int = 0
     stats: list[int] = field(default_factory=list)

@@ -30,15 +30,16 @@ class NotCarried(Exception):
 
 
 class Finished:
-    """The rows and parents of some partitions, without their tables.  shares: each one's states up to the end of each level."""
+    """The rows and parents of the partitions of a search, without their hash tables."""
 
-    def __init__(self, parts: list[Partition], shares: list[list[int]], known: Saved, took: tuple[float, float]) -> None:
-        """known: has the ids of the witnesses, but no ends of levels.  took: wall-clock and CPU seconds."""
+    def __init__(self, parts: list[Partition], ends: list[list[int]], known: Saved, took: tuple[float, float]) -> None:
+        """ends[level][p]: how many states partition p has at the end of that level.  known: the counters and the witnesses, whose
+        states are given by their ids; its own `ends` is ignored.  took: the wall-clock and CPU seconds of the search."""
         self.took = took
         self.rows, self.parents = [part.rows() for part in parts], [part.parent_ids() for part in parts]
-        self.shares = shares
+        self.ends = ends
         witnesses = {which: (self._number(state), depth) for which, (state, depth) in known.witnesses.items()}
-        self.saved = Saved(list(map(sum, shares)), known.transitions, known.stats, known.cut, known.outside, witnesses)
+        self.saved = Saved(list(map(sum, ends)), known.transitions, known.stats, known.cut, known.outside, witnesses)
 
     @property
     def used_bytes(self) -> int:
@@ -50,17 +51,17 @@ class Finished:
 
     def _offsets(self, level: int) -> list[int]:
         """For each partition, what to add to the local number of a state in this level to get its global number."""
-        lasts, firsts = self.shares[level], self.shares[level - 1] if level else [0] * len(self.rows)
+        lasts, firsts = self.ends[level], self.ends[level - 1] if level else [0] * len(self.rows)
         return [sum(lasts[:me]) + sum(firsts[me + 1 :]) for me in range(len(lasts))]
 
     def _number(self, state: int) -> int:
         place, me = divmod(state, len(self.rows))
-        return place + self._offsets(bisect_right(self.shares, place, key=itemgetter(me)))[me]
+        return place + self._offsets(bisect_right(self.ends, place, key=itemgetter(me)))[me]
 
     def pieces(self, most: int) -> Iterator[tuple[Rows, Ids]]:
-        """All rows in the order of their numbers, with the numbers of their parents; in chunks of limited size."""
+        """All rows in the order of their numbers, with the numbers of their parents; in chunks of at most `most` rows."""
         n = len(self.rows)
-        spans = self.shares if n > 1 else self.shares[-1:]  # with one partition, ids need no renumbering
+        spans = self.ends if n > 1 else self.ends[-1:]  # with one partition, ids need no renumbering
         for level, (firsts, lasts) in enumerate(pairwise([[0] * n, *spans])):
             offsets = np.array(self._offsets(level - 1), np.uint32) if level else None
             for rows, parents, first, last in zip(self.rows, self.parents, firsts, lasts, strict=True):
@@ -74,8 +75,9 @@ class Finished:
 class Carried:
     """Finished levels, and the code that converts them.  saved: their counters, with witnesses under the new predicate numbers.
 
-    convert(rows, n, out, canonical, plan, halt): writes n new rows, with `canonical(row, row, plan)` applied unless it is 0;
-    returns how many it has written before one did not fit or the cell `halt` was set.  code: keeps that function alive."""
+    convert: the address of a function (rows, n, out, canonical, plan, halt).  It writes n rows to `out` in the new layout, and
+    calls `canonical(row, row, plan)` on each unless `canonical` is 0.  It returns n, or the number written so far if a value does
+    not fit its new type or the cell `halt` is set.  code: keeps that function alive."""
 
     levels: Finished
     saved: Saved
@@ -83,7 +85,7 @@ class Carried:
     code: object
 
     def fit(self, words: int, memory: int) -> bool:
-        """Is there memory for the old and the new rows?"""
+        """Do the old rows, and new ones of `words` words, fit into `memory` bytes together?"""
         return self.levels.used_bytes + self.saved.ends[-1] * (8 * words + OVERHEAD_BYTES) < memory
 
     def pieces(self, parts: list[Partition]) -> Iterator[tuple[Rows, Ids]]:

@@ -17,17 +17,18 @@ from spectrace.checker.engines.native.searching.blockfile import BlockFile, Inde
 from spectrace.checker.engines.native.searching.checkpoint import SORTED, Folder, Unusable
 from spectrace.checker.files import flush
 
-SYNC_SHARE = 0.05  # of the time that may be spent on syncing to disk
+SYNC_SHARE = 0.05  # fraction of the time that may be spent on syncing to disk
 FIRST_BLOCKS = 1 << 10  # initial capacity of the index
 
 
 class Levels:
-    """Levels in an open folder.  sizes: the states in each; saved: what `commit` wrote there before, if anything."""
+    """Levels in an open folder.  sizes: the number of states in each.  places: a hash of the state layout.  saved: what `commit`
+    wrote there before, if anything."""
 
     def __init__(self, folder: Folder, words: int, places: str, saved: dict[str, Any] | None = None) -> None:
         self.folder, self.words, self.places = folder, words, places
         self.sizes: list[int] = list(saved["sizes"]) if saved else []
-        self._ends: list[int] = list(saved["blocks"]) if saved else []  # the blocks up to the end of each level
+        self._ends: list[int] = list(saved["blocks"]) if saved else []  # number of blocks up to the end of each level
         self._count = self._saved = self._ends[-1] if saved else 0
         self._index = np.empty((FIRST_BLOCKS + self._count, 2 * words + 3), np.uint64)
         folder.path.mkdir(parents=True, exist_ok=True)

@@ -118,7 +118,7 @@ def _group_memory() -> list[int]:
         root, *names = _GROUP_FILES[controllers == "memory"]
         folder = Path(root + path)
         for group in (folder, *folder.parents):
-            room = _room(group, *names)
+            room = _free_in_group(group, *names)
             if room is not None:
                 rooms.append(room)
             if str(group) == root:
@@ -126,7 +126,7 @@ def _group_memory() -> list[int]:
     return rooms
 
 
-def _room(group: Path, limit: str, usage: str, reclaimable: str) -> int | None:
+def _free_in_group(group: Path, limit: str, usage: str, reclaimable: str) -> int | None:
     try:
         if (most := int((group / limit).read_text())) >= UNLIMITED:
             return None

@@ -24,7 +24,7 @@ MAX_LOAD = 5 / 8  # load factor at which the hash table is doubled
 MAX_LAST_LOAD = 7 / 8  # maximum load factor if there is no memory for a larger table
 FIRST_BITS, MAX_BITS = 13, 29  # log2 of the number of groups in the table
 FIRST_CAP = 1 << 10  # initial capacity for the successors of one state
-FIRST_BYTES = 1 << 20  # upper limit on the size of that buffer
+FIRST_BYTES = 1 << 20  # upper limit on the initial size of that buffer
 BATCH_BYTES = 1 << 14  # upper limit on a batch, which should stay in the L1 cache
 RECENT_BYTES = 1 << 17  # upper limit on the cache of recent successors, which should stay in the CPU cache
 LANE_BYTES = 1 << 20
@@ -36,7 +36,7 @@ INDICES = {name.lower(): index for index, name in enumerate(k.FIELDS)}
 
 @dataclass(frozen=True)
 class Kernel:
-    """A compiled spec: the addresses of its C functions (0: absent), and its properties.
+    """A compiled spec: the addresses of its C functions (0: absent), its sizes, and what the search is to look for.
 
     stop, watch: masks of predicates; a `stop` predicate ends the search, a `watch` predicate has its first witness recorded.
     touched: a function that says which predicates may differ between two rows.
@@ -72,7 +72,7 @@ class Kernel:
 
     @property
     def merges(self) -> bool:
-        """Does one row stand for several?"""
+        """Does one row stand for several states, by symmetry or by reduction?"""
         return bool(self.sorts or self.forget)
 
 
@@ -135,15 +135,15 @@ class Partition:
             self.plan.use(kernel.refine, kernel.permute, kernel.key)
 
     def _use(self, kernel: Kernel) -> None:
-        """`touched` needs the rows before canonisation, so it is not used where rows are merged."""
+        """Sets the spec's functions.  `touched` needs the rows before canonisation, so it is not used where rows are merged."""
         self.put(EXPAND=kernel.expand, CHECK=kernel.check, TOUCHED=0 if kernel.merges else kernel.touched)
         self.put(SUCCESSORS=kernel.successors or kernel.expand, SCREEN=kernel.screen or kernel.check, SUSPECTS=kernel.suspects)
         self._new_memo()
 
     def _new_memo(self) -> None:
         size = 8 * k.MEMO_WORDS + k.FILTER_MEMO_BYTES
-        self.tables = Region(size, size)
-        self.put(MEMO=self.tables.address)
+        self.memo = Region(size, size)
+        self.put(MEMO=self.memo.address)
 
     def __getattr__(self, name: str) -> int:
         """The fields, in lower case."""
@@ -268,11 +268,12 @@ class Partition:
                 break
         return self._unless_halted(status, *before)
 
-    def _unless_halted(self, status: int, best: Rows, noted: int) -> int:
-        """Returns `status`.  If the spec's functions were halted, discards the events of this call: they are invalid."""
+    def _unless_halted(self, status: int, event_states: Rows, has_event: int) -> int:
+        """Returns `status`.  If the spec's functions were halted, the events of this call are invalid, so the earlier
+        `event_states` and `has_event` are restored."""
         if self.halt[0]:
-            self.event_states[:] = best
-            self.put(HAS_EVENT=noted)
+            self.event_states[:] = event_states
+            self.put(HAS_EVENT=has_event)
             self._new_memo()
         return status
 
@@ -283,7 +284,7 @@ class Partition:
 
     @property
     def counters(self) -> Cells:
-        """Transitions, those that the bound cut, and those of each action."""
+        """The number of all transitions, of those that the bound cut, and of those of each action."""
         return np.array([self.transitions, self.event[0], *self.stats], np.int64)
 
     def rows(self) -> Rows:

@@ -47,7 +47,7 @@ from spectrace.checker.limits import Limits, Progress
 __all__ = ["Event", "Kernel", "Limits", "Outcome", "Progress", "Search"]
 
 PARALLEL_LEVEL = 1 << 14  # least states of a level for which several threads are faster
-MEMORY_SHARE = 0.85  # of the available memory, if no limit is given
+MEMORY_SHARE = 0.85  # fraction of the available memory that is used if no limit is given
 SLICE_SECONDS = 0.04  # about how long a kernel runs before it returns
 PROGRESS_SECONDS = 0.2
 REPORTED_LEVELS = 8  # levels whose sizes are in a progress report
@@ -60,7 +60,7 @@ _LIMITS = {k.ARENA_FULL: "memory", k.STATE_LIMIT: "states"}
 
 @dataclass
 class Outcome:
-    """The result of a search.  `stopped_by` is None, "event", "states", "depth", "memory", "time" or "interrupt".
+    """The result of a search.  `stopped_by` is None, "event", "states", "depth", "memory", "time", "disk" or "interrupt".
 
     After a limit, `events` may contain events of the unfinished level.
     """
@@ -100,14 +100,15 @@ def memory_of(limits: Limits) -> int:
 
 
 def narrow_levels(sizes: list[int]) -> int:
-    """How many levels come before the first wide one."""
+    """How many levels come before the first one with at least PARALLEL_LEVEL states."""
     return next((level for level, size in enumerate(sizes) if size >= PARALLEL_LEVEL), len(sizes))
 
 
 def path_backwards(
     kernel: Kernel, memory: int, sizes: list[int], row: Rows, depth: int, least: Callable[[int, Rows], Rows]
 ) -> Rows:
-    """The same path to a row as `Search.path`, for searches without parents.  least: finds the least predecessor in a level."""
+    """The same path to a row as `Search.path`, for searches without parents.  sizes: the number of states in each level.
+    least(level, row): finds the least predecessor of a row in that level."""
     path, narrow = [row], min(depth, narrow_levels(sizes))
     for level in reversed(range(narrow, depth)):
         path.append(least(level, path[-1]))
@@ -143,7 +144,7 @@ class Search(States):
         checkpoint: Checkpoint | None = None,
         carried: Carried | None = None,
     ) -> None:
-        """better: (seconds, function); after this CPU time, the function is called for a faster version of the kernel.
+        """better: (seconds, function); after this CPU time per thread, the function is called to get a faster kernel.
         checkpoint: where finished levels are saved; if it has some already, the search resumes from them.
         carried: levels of an earlier search to continue from, if the memory allows it."""
         if threads < 1:
@@ -164,7 +165,7 @@ class Search(States):
         self._exhausted = False
         self._outside = 0  # initial states that the bound excludes
         self._base_totals = _Totals(0, np.zeros_like(self._parts[0].stats), 0)  # counters of the partition that was split
-        self._shares: list[list[int]] = []  # states in each of several partitions, up to the end of each finished level
+        self._partition_ends: list[list[int]] = []  # see `_ends_by_partition`; empty while there is one partition
         self._peak = 0
         self._slice = 1 << 14  # transitions of a slice, adapted to SLICE_SECONDS
         self._pool: ThreadPoolExecutor | None = None
@@ -218,7 +219,7 @@ class Search(States):
         )
 
     def _start(self) -> str | None:
-        """Level 0, or the saved levels.  Returns what stopped the search there, if anything did."""
+        """Stores level 0, or the saved or carried levels.  Returns what stopped the search there, if anything did."""
         if self._checkpoint and self._checkpoint.saved:
             return self._restore(self._checkpoint, self._checkpoint.saved)
         if self._carried:
@@ -392,7 +393,7 @@ class Search(States):
             part.put(END=part.count, DEPTH=level + 1)
             part.level_counters[:] = part.counters
         if len(self._parts) > 1:
-            self._shares.append([part.count for part in self._parts])
+            self._partition_ends.append([part.count for part in self._parts])
         last = level + 1 == self.limits.max_depth
         self._save()
         return "depth" if last else None
@@ -438,8 +439,8 @@ class Search(States):
     def _explore(self, part: Partition) -> int:
         """Expand up to ROUND_TRANSITIONS transitions, in slices.
 
-        With one thread each slice is a round.  With more the length of a round must not depend on time, or the order of states
-        would.
+        With one thread each slice is a round.  With several threads the length of a round must not depend on time, because that
+        would make the order of the states vary from run to run.
         """
         left = ROUND_TRANSITIONS
         while left > 0:
@@ -459,20 +460,20 @@ class Search(States):
 
     def _each(self, phase: Callable[[Partition], int]) -> list[int]:
         """Runs a phase for every partition: in threads, or one by one near max_states and in narrow levels."""
-        careful = self._nearly_full()
-        if careful or self._frontier < PARALLEL_LEVEL // 4:
-            return [phase(self._limited(part, careful)) for part in self._parts]
+        near_limit = self._near_state_limit()
+        if near_limit or self._frontier < PARALLEL_LEVEL // 4:
+            return [phase(self._with_quota(part, near_limit)) for part in self._parts]
         self._pool = self._pool or ThreadPoolExecutor(len(self._parts) - 1)
-        others = [self._pool.submit(phase, self._limited(part, False)) for part in self._parts[1:]]
-        return [phase(self._limited(self._parts[0], False)), *(other.result() for other in others)]
+        others = [self._pool.submit(phase, self._with_quota(part, False)) for part in self._parts[1:]]
+        return [phase(self._with_quota(self._parts[0], False)), *(other.result() for other in others)]
 
-    def _nearly_full(self) -> bool:
+    def _near_state_limit(self) -> bool:
         """Might this round reach max_states?"""
         most = sum(ROUND_TRANSITIONS + k.BATCH_WORK + part.cap for part in self._parts)
         return self.limits.max_states is not None and self._distinct + most > self.limits.max_states
 
-    def _limited(self, part: Partition, careful: bool) -> Partition:
-        part.put(QUOTA=self._quota(part) if careful else NO_LIMIT)
+    def _with_quota(self, part: Partition, near_limit: bool) -> Partition:
+        part.put(QUOTA=self._quota(part) if near_limit else NO_LIMIT)
         return part
 
     def _quota(self, part: Partition) -> int:
@@ -501,7 +502,8 @@ class Search(States):
         return [Partition(self.kernel, me, n, self.memory // n, arenas, self._halt.cell) for me in range(n)]
 
     def _distribute(self, pieces: Iterable[tuple[Rows, Ids]], parts: list[Partition], new_ids: Ids) -> str | None:
-        """Distributes states to new partitions; parents are given as positions in `pieces`.  Writes the ids to `new_ids`."""
+        """Distributes states to new partitions; parents are given as positions in `pieces`.  Writes the ids to `new_ids`.
+        Returns what stopped it, or None."""
         old, counts, first = self._parts[0], np.zeros(len(parts), np.int64), 0
         old.make_lanes(len(parts))
 
@@ -522,11 +524,11 @@ class Search(States):
     def _adopt(self, old: Partition, parts: list[Partition], new_ids: Ids) -> None:
         """Switches to these partitions, which have all states.  new_ids: the ids of the states in them."""
         owners, ends = new_ids % len(parts), pairwise([0, *self._ends])
-        self._shares = np.cumsum([np.bincount(owners[a:b], minlength=len(parts)) for a, b in ends], axis=0).tolist()
+        self._partition_ends = np.cumsum([np.bincount(owners[a:b], minlength=len(parts)) for a, b in ends], axis=0).tolist()
         for part in parts:
             part.make_buffers(old.cap)
             source = int(np.count_nonzero(owners[: old.source] == part.me))
-            part.put(WANT=old.want, DEPTH=old.depth, LAST=old.last, SOURCE=source, END=self._shares[-1][part.me])
+            part.put(WANT=old.want, DEPTH=old.depth, LAST=old.last, SOURCE=source, END=self._partition_ends[-1][part.me])
             part.recent[:] = old.recent
         for place, state in old.take_events().items():
             new_id = int(new_ids[state])
@@ -562,7 +564,8 @@ class Search(States):
         return np.array(path[::-1], np.uint64).reshape(-1, self.kernel.words)
 
     def _least_predecessor(self, row: Rows, known: int, firsts: list[int], lasts: list[int]) -> int:
-        """The id of the least predecessor of a row in a level; of any predecessor if halted.  known: the id of one."""
+        """The id of the least predecessor of a row in a level; of any predecessor if halted.  known: the id of one predecessor.
+        firsts, lasts: where the level begins and ends in each partition."""
         for part, first, last in zip(self._parts, firsts, lasts, strict=True):
             least = self.row(known)
             look = partial(KERNELS.least_predecessor, part.p, first, last, address_of(row), address_of(least))
@@ -573,8 +576,8 @@ class Search(States):
 
     @property
     def _ends_by_partition(self) -> list[list[int]]:
-        """For each finished level, the states in each partition up to its end."""
-        return self._shares if len(self._parts) > 1 else [[end] for end in self._ends]
+        """At [level][p]: how many states partition p has at the end of that finished level."""
+        return self._partition_ends if len(self._parts) > 1 else [[end] for end in self._ends]
 
     # -- handing the states over to another search
 
@@ -615,7 +618,8 @@ class Search(States):
         return Known(kept[0], kept[2:], kept[1], self._outside, witnesses)
 
     def finished(self) -> Finished | None:
-        """The levels up to the last expanded one, with the counters from before its expansion; None if there is none."""
+        """The levels up to the one that was expanded last, with the counters from before that expansion; None if no level was
+        ready for expansion."""
         if not any(part.end for part in self._parts):
             return None
         kept, depth = self._level_counters(), self._depth

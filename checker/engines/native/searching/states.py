@@ -47,7 +47,7 @@ class States:
         return [b - a for a, b in pairwise(ends)]
 
     def path(self, state_id: int) -> Rows:
-        """Rows (steps + 1, words) of a shortest path from an initial state to this one (canonical rows, with symmetry)."""
+        """The rows of a shortest path from an initial state to this one, both included.  With symmetry they are canonical."""
         raise NotImplementedError
 
     def row(self, state_id: int) -> Rows:
@@ -97,7 +97,7 @@ class States:
         return False
 
     def canonical(self, row: Rows) -> Rows:
-        """The row (words) that stands for a state's orbit: the row itself without symmetry."""
+        """The row that stands for this one in the search: the row itself without symmetry and reduction."""
         return np.asarray(self._canonical(row.reshape(1, -1))[0])
 
     def _canonical(self, rows: Rows) -> Rows:
@@ -128,7 +128,7 @@ class States:
 
     @property
     def partitions(self) -> list[Partition]:
-        """The partitions.  Number k of n has the states with the ids local number * n + k."""
+        """The partitions.  With n of them, state i of partition k has the id i * n + k."""
         return self._parts
 
     @property
@@ -161,7 +161,7 @@ class States:
         self._halt.others.update(cells)
 
     def check_halt(self, done: bool) -> None:
-        """Raises KeyboardInterrupt or Late if a loop did not come to its end."""
+        """Raises KeyboardInterrupt after Ctrl-C; raises Late at the time limit, or if `done` is false: a loop was cut short."""
         if self._halt.interrupted:
             raise KeyboardInterrupt
         if not done or self._halt.cell[0]:

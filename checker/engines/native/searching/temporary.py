@@ -16,7 +16,8 @@ SPARE_DISK = 0.5  # fraction of the free disk space that a search in the cache f
 
 
 def beside_the_cache(name: str, about: dict[str, Any], same: dict[str, str], version: str) -> Folder:
-    """A new temporary folder beside the cache.  Also removes the folders that dead searches have left there."""
+    """A new temporary folder beside the cache.  Also removes the folders that ended processes have left there.  about, same,
+    version: see `Folder`."""
     around = _first_writable([base / "spectrace" / "searches" for base in (cache.base(), Path(tempfile.gettempdir())) if base])
     for path in filter(_is_orphan, around.iterdir()):
         left = Folder(path, False, {}, {}, version, made=True)

@@ -1,4 +1,4 @@
-; made from b63aff6421bde17d78e419703b0c42e02cc311f064eb5a568480f973b6cedb0d
+; made from 786befbfee4fdb6a02abf012049af3af1cfa437c2721445e4faf612eb5e5ff22
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 8

@@ -1,4 +1,4 @@
-; made from 4f73c3347649963341411a1de2131ea67fbeefebf95682057eebe8f064e5d1f0
+; made from 45a4a7baf6b78334fd615ca9d53c6b5cf30316eb60ece7288a4e938047532a0b
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null

@@ -1,4 +1,4 @@
-; made from 2f987b42976ee26cfc4da828196493779e05d0e0ba245546871a1bd70056c3e8
+; made from 497daf752e77edb62d3d4dc6d5cef2b3a633999bad68d26f8a12fce4fff84c56
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @evaluate_cases(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr writeonly %9, i64 %10, i64 %11) nounwind {
   %13 = icmp slt i64 %10, 1
