@@ -43,7 +43,7 @@ def _command(name: str, command: Any) -> str:
     usage = " ".join(["spectrace", name, *map(_argument, arguments), *needed, "[FLAGS]"])
     text = "\n\n".join(fill(part, 120, break_on_hyphens=False) for part in command.help.split("\n\n"))
     guide = f"\nGuide: [{name}](guides/{name}.md)\n" if (DOCS / "guides" / f"{name}.md").exists() else ""
-    rows = [f"| `{_escaped(_called(p))}` | {_escaped(p.help)}{_default(p)} |" for p in command.params]
+    rows = [f"| `{_escaped(_as_typed(p))}` | {_escaped(p.help)}{_default(p)} |" for p in command.params]
     return f"### {name}\n\n    {usage}\n\n{text}\n{guide}\n| | |\n|---|---|\n" + "\n".join(rows) + "\n"
 
 
@@ -56,18 +56,18 @@ def _argument(parameter: Any) -> str:
     return name if parameter.required or name.startswith("[") else f"[{name}]"
 
 
-def _called(parameter: Any) -> str:
-    """`-i, --instance NAME`"""
+def _as_typed(parameter: Any) -> str:
+    """A flag or argument as it is typed, such as `-i, --instance NAME`."""
     if not _is_flag(parameter):
         return str(parameter.metavar)
     return ", ".join(sorted(parameter.opts, key=len)) + (f" {parameter.metavar}" if parameter.metavar else "")
 
 
 def _default(parameter: Any) -> str:
-    """The default, where the help text does not say it already."""
+    """A sentence with the default; empty if there is none, or if the help text gives it."""
     value = parameter.default
-    told = value is None or value is False or value == "" or "(default" in parameter.help
-    return "" if told else f" Default: `{value}`."
+    omitted = value is None or value is False or value == "" or "(default" in parameter.help
+    return "" if omitted else f" Default: `{value}`."
 
 
 def _escaped(text: str) -> str:
@@ -102,7 +102,7 @@ def protocols(seconds: Seconds) -> str:
 
 
 def _instances(spec: str, seconds: Seconds) -> Iterator[str]:
-    """The instances of a spec, below a line with its paper."""
+    """The table rows of a spec: one with its description, then one for each instance."""
     model = load(spec)
     yield f"| **[{spec}](../specs/{spec}/README.md)** {' '.join(model.doc.split())} | | | | | | | |"
     for d in model.instances.values():
@@ -130,7 +130,7 @@ def measured_seconds(slow: bool) -> Seconds:
 
 # ── the pages ──
 
-PAGES: dict[str, Callable[[str], str]] = {  # page → its generated part, from the part that is there
+PAGES: dict[str, Callable[[str], str]] = {  # page → a function from its old generated part to the new one
     "commands.md": lambda old: commands(),
     "expressions.md": lambda old: operators(),
     "protocols.md": lambda old: protocols(known_seconds(old)),
@@ -138,7 +138,7 @@ PAGES: dict[str, Callable[[str], str]] = {  # page → its generated part, from 
 
 
 def generated(name: str) -> str:
-    """A page as it should be: its text by hand, and its generated part."""
+    """The text of a page with its generated part brought up to date."""
     head, rest = (DOCS / name).read_text(encoding="utf-8").split(BEGIN)
     old, tail = rest.split(END)
     return head + BEGIN + PAGES[name](old) + END + tail

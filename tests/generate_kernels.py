@@ -1,6 +1,6 @@
 """Writes the LLVM IR of kernels whose sources were changed: `python tests/generate_kernels.py`.  It needs Numba.
 
-`--all`: of all kernels, which is needed only after an update of Numba.
+`--all` writes the IR of all kernels, which is needed only after an update of Numba.
 """
 
 from __future__ import annotations

@@ -40,7 +40,7 @@ def test_every_exit_code_is_explained() -> None:
 
 
 def test_flags_in_examples_exist() -> None:
-    """Of each `spectrace COMMAND …` in the docs."""
+    """Checks the flags of each `spectrace COMMAND …` in the docs."""
     commands: Any = typer.main.get_command(app)
     seen = 0
     for page in PAGES:
@@ -79,7 +79,7 @@ def test_specs_are_valid() -> None:
 
 
 def anchors(page: Path) -> set[str]:
-    """What a link can name after `#`: the headings as Markdown writes them there."""
+    """The anchors of a page's headings, as a link gives them after `#`."""
     heads = re.findall(r"^#+ (.+)$", page.read_text(encoding="utf-8"), flags=re.M)
     return {re.sub(r"[^\w\- ]", "", head.lower()).replace(" ", "-") for head in heads}
 
@@ -94,14 +94,14 @@ def test_links_lead_somewhere(page: Path) -> None:
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda p: str(p.relative_to(ROOT)))
 def test_named_files_and_folders_exist(page: Path) -> None:
-    """Whatever a page names with a folder of this repository: `checker/core/`, `impl/raft/__init__.py`."""
+    """Checks each path in backticks that begins with a top-level folder of this repository, such as `checker/core/`."""
     tops = "|".join(p.name for p in ROOT.iterdir() if p.is_dir() and not p.name.startswith("."))
     for name in re.findall(rf"`((?:{tops})/[\w./-]*)`", page.read_text(encoding="utf-8")):
         assert (ROOT / name).exists(), name
 
 
 def test_every_page_is_in_the_table_of_pages() -> None:
-    """That of the README, which links to all but the single decisions."""
+    """The README links to every page of the docs, except the individual decisions."""
     linked = set(re.findall(r"\]\(([^)#:]+)\)", (ROOT / "README.md").read_text(encoding="utf-8")))
     pages = {str(p.relative_to(ROOT)) for p in DOCS.rglob("*.md")}
     assert {p for p in pages if "/decisions/0" not in p} <= linked

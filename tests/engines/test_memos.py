@@ -1,4 +1,4 @@
-"""Optimised code memoises results and drops stuttering steps.  With tiny tables for everything, no result changes."""
+"""Optimised code memoises results and drops stuttering steps.  Results stay the same, even with tiny memo tables."""
 
 import random
 from contextlib import suppress
@@ -77,7 +77,7 @@ def test_a_key_that_lacks_bits_is_noticed(eager, extracts, place, monkeypatch):
         agree(VOTES)
 
 
-# x = 3 and y = 3 have the same key, with bit extraction and without.  x gets there first.
+# The memo keys of X at x = 3 and of Y at y = 3 are equal, with bit extraction and without.  X stores its result first.
 TWINS = """
 var x: 0..3 = 0
 var y: 0..3 = 0
@@ -91,7 +91,7 @@ invariant Y: y != 3
 """
 
 
-def test_no_footprint_finds_the_keys_of_another(eager, extracts):
+def test_equal_keys_of_different_footprints_are_not_confused(eager, extracts):
     assert agree(TWINS).result.property == "Y"
 
 

@@ -39,7 +39,7 @@ ALLOWED_ERRORS = (
 
 
 def compare(text: str) -> None:
-    """`agree`, with the whole spec in the failure."""
+    """Asserts that the engines agree on a spec.  A failure message includes the spec's text."""
     try:
         seen = agree(text)
     except BindError as error:

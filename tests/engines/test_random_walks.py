@@ -44,7 +44,7 @@ def compare(text: str) -> None:
                 last = trace.states[-1]
                 assert all(o.state == last for a in instance.actions for o in successors(instance, a, last)), text
     elif found.verdict != "nothing_found" and whole.trace is not None and found.result.trace is not None:
-        assert len(found.result.trace) >= len(whole.trace), text  # that of the full search is a shortest one
+        assert len(found.result.trace) >= len(whole.trace), text  # the full search finds a shortest counterexample
 
 
 def test_random_specs() -> None:
@@ -106,7 +106,8 @@ instance main:
 
 @pytest.mark.parametrize(("engine", "last"), [("native", 0), ("native", 199), ("python", 0)])
 def test_steps_that_change_nothing_are_left_out(engine: str, last: int) -> None:
-    """Such steps do not make their action rarer, do not end a walk, are no deadlock, and are not counted."""
+    """Such steps do not make their action rarer, do not end a walk and are no deadlock.  `Idle`, which has no other
+    steps, counts as fired once."""
     instance = instance_of(IDLE.replace("LAST", str(last)))
     fired = spectrace.simulate(instance, traces=1, depth=100, seed=3, engine=engine).result.fired
     assert fired["Rare"] + fired["Plain"] == 100 and 30 < fired["Rare"] < 70 and fired["Idle"] == 1
@@ -130,7 +131,7 @@ def test_a_state_that_only_stutters_is_no_shorter_counterexample() -> None:
 
 
 def test_the_code_is_optimised_if_many_walks_are_left(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
-    """The walks stay the same."""
+    """Optimised code fires each action as often as the draft does."""
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
     instance, improved = instance_of(UNEVEN_ACTIONS.replace("1000", "999")), []
     improve = compiled.Compiled.improve
@@ -157,8 +158,8 @@ def test_wrong_weights() -> None:
         spectrace.simulate(instance, weights={"Few": -1})
 
 
-def test_a_walk_far_beyond_a_search() -> None:
-    """The counterexample is found again without detours."""
+def test_the_counterexample_of_a_long_walk_is_shortened() -> None:
+    """The reported counterexample is shorter than the walk that found the violation."""
     text = """type Far = 0..1000
         var x: Far = 0
         var y: Far = 0

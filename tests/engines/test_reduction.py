@@ -63,7 +63,7 @@ def without_capacities(instance: Instance) -> Instance:
 
 
 def check_reductions(seeds: Iterable[int]) -> int:
-    """Checks the reduction of random specs; returns how often it merged states."""
+    """Checks the reduction of random specs; returns the number of reductions (up to two per spec) that merged states."""
     merged = 0
     for seed in seeds:
         if (instance := spec(seed)) is not None:
@@ -72,12 +72,12 @@ def check_reductions(seeds: Iterable[int]) -> int:
                 if not found.kinds and all(s == t for p in found.processes for s, (t, _) in p.states.items()):
                     continue  # each state is its own representative
                 try:
-                    states, stands = check(instance, found)
+                    states, representatives = check(instance, found)
                 except TooLarge:
                     continue
                 except AssertionError as why:
                     raise AssertionError(f"seed {seed}, exact {exact}: {why}") from None
-                merged += stands < states
+                merged += representatives < states
     return merged
 
 
@@ -99,10 +99,10 @@ def test_thousands_of_small_protocols(chunk: int) -> None:
     for seed in range(SEED + 100 * chunk, SEED + 100 * (chunk + 1)):
         instance = bind(load_model(Source("small", protocol(seed))))
         try:
-            states, stands = check(instance, forgetting(instance, seed % 3 == 0)[0], 20)
+            states, representatives = check(instance, forgetting(instance, seed % 3 == 0)[0], 20)
         except AssertionError as why:
             raise AssertionError(f"seed {seed}: {why}\n\n{protocol(seed)}") from None
-        merged += stands < states
+        merged += representatives < states
     assert merged > 20  # otherwise the test would check little
 
 
@@ -126,29 +126,29 @@ def test_reduced_state_counts(name: str, instance: str, most: int) -> None:
     assert result.distinct_states <= most
 
 
-@pytest.mark.parametrize("name", ["paxos", "viewstamped_replication"])  # networks that are masks, and lists
+@pytest.mark.parametrize("name", ["paxos", "viewstamped_replication"])  # messages stored as a bit mask, and as a list
 def test_the_native_engine_forgets_what_the_definition_does(name: str) -> None:
     instance = bind(load(name), "small")
     found, _ = forgetting(instance)
-    every, few = Exploration(instance, symmetry=False), Exploration(instance, symmetry=False, forgetting=found)
-    every.run(), few.run()
-    stands = {few.search.canonical(row).tobytes() for block in every.search.states() for row in block}
-    assert stands == {bytes(row.tobytes()) for block in few.search.states() for row in block}
-    layout = few.compiled.layout
-    for row in next(every.search.states())[::97]:
+    unreduced, reducing = Exploration(instance, symmetry=False), Exploration(instance, symmetry=False, forgetting=found)
+    unreduced.run(), reducing.run()
+    representatives = {reducing.search.canonical(row).tobytes() for block in unreduced.search.states() for row in block}
+    assert representatives == {bytes(row.tobytes()) for block in reducing.search.states() for row in block}
+    layout = reducing.compiled.layout
+    for row in next(unreduced.search.states())[::97]:
         state = layout.unpack([int(w) for w in row])
-        assert few.row(state) == b"".join(w.to_bytes(8, "little") for w in layout.pack(found.light(state)))
-    every.close(), few.close()
+        assert reducing.row(state) == b"".join(w.to_bytes(8, "little") for w in layout.pack(found.light(state)))
+    unreduced.close(), reducing.close()
 
 
 def assert_same_verdict(name: str, decl: str) -> None:
     """Asserts that the reduction changes neither verdict, property, length of the counterexample, nor depths of witnesses."""
     instance, limits = bind(load(name), decl), Limits(max_states=100_000)
-    every = Exploration(instance)
-    full = every.run(limits)
-    every.close()
-    few, reduced = explored(instance, limits, True, True, 1, None)
-    few.close()
+    unreduced = Exploration(instance)
+    full = unreduced.run(limits)
+    unreduced.close()
+    reducing, reduced = explored(instance, limits, True, True, 1, None)
+    reducing.close()
     if full.stopped_by in (None, "event"):
         assert [summary(reduced), reduced.distinct_states <= full.distinct_states] == [summary(full), True]
 
@@ -167,7 +167,7 @@ def test_wrong_variants_stay_wrong(name: str, instance: str) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("name", sorted(NAMES))
 def test_shipped_specs(name: str) -> None:
-    """The first instance, which holds, and two that do not; a larger SPECTRACE_SPECS adds more."""
+    """Three instances: the first, which holds, and then preferably failing ones.  A larger SPECTRACE_SPECS adds more."""
     quick = [d for d in load(name).instances.values() if not d.slow]
     failing = [d for d in quick if d.expect and d.expect.verdict != "holds"]
     for decl in [*quick[:1], *failing, *quick[1:]][: max(3, SPECS - 6)]:

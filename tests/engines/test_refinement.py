@@ -1,4 +1,4 @@
-"""Refinements: the native engine agrees with the definition, and the step that it reports is wrong."""
+"""Refinements: the native engine agrees with the definition, and the step that it reports really violates the refinement."""
 
 from __future__ import annotations
 
@@ -56,26 +56,26 @@ def pair(number: int, fair: bool = False) -> tuple[str, str]:
     """A random spec, and an abstract one derived from it: some guards are dropped or added, some variables are hidden, and
     some are mapped differently.  With `fair`, the steps nearly always refine, and both specs have fairness."""
     rng = random.Random(number)
-    changed = 0.2 * (not fair)
+    change_rate = 0.2 * (not fair)
     names = rng.sample(list(VARIABLES), rng.randint(2, 5))
 
-    def drawn(lines: list[str], seen: list[str], most: int, least: int = 0) -> list[str]:
-        known = [x for x in lines if mentions(x) <= set(seen)]
+    def drawn(lines: list[str], visible: list[str], most: int, least: int = 0) -> list[str]:
+        known = [x for x in lines if mentions(x) <= set(visible)]
         chosen = rng.sample(known, min(len(known), rng.randint(least, most)))
-        return list({re.split(r"\W", x)[0] if lines is EFFECTS else x: x for x in chosen}.values())  # assigned once
+        return list({re.split(r"\W", x)[0] if lines is EFFECTS else x: x for x in chosen}.values())  # one effect per variable
 
     actions = [(drawn(GUARDS, names, 1), drawn(EFFECTS, names, 3, 1) or ["pass"]) for _ in range(rng.randint(3, 5))]
-    seen = rng.sample(names, rng.randint(1, len(names)))
+    visible = rng.sample(names, rng.randint(1, len(names)))
     abstract = []
     for guards, effects in actions:
-        kept = [g for g in guards if mentions(g) <= set(seen) and rng.random() < (1 if fair else 0.9)]
-        new = drawn(GUARDS, seen, 1) if rng.random() < changed else []
-        abstract.append((kept + new, [e for e in effects if mentions(e) <= set(seen)] or ["pass"]))
-    lines = [f"    {v} = {rng.choice(MAPPINGS[v])}" for v in seen if rng.random() < changed]
+        kept = [g for g in guards if mentions(g) <= set(visible) and rng.random() < (1 if fair else 0.9)]
+        new = drawn(GUARDS, visible, 1) if rng.random() < change_rate else []
+        abstract.append((kept + new, [e for e in effects if mentions(e) <= set(visible)] or ["pass"]))
+    lines = [f"    {v} = {rng.choice(MAPPINGS[v])}" for v in visible if rng.random() < change_rate]
     lines = [line for line in lines if mentions(line.split("=", 1)[1]) <= set(names)]
-    ways = [[rng.choice(FAIR if fair else [""]) for _ in actions] for _ in range(2)]
-    concrete = spec("concrete", names, actions, ["refines abstract", *lines], ways[0])
-    return concrete, spec("abstract", seen, abstract, [], ways[1])
+    fairness = [[rng.choice(FAIR if fair else [""]) for _ in actions] for _ in range(2)]
+    concrete = spec("concrete", names, actions, ["refines abstract", *lines], fairness[0])
+    return concrete, spec("abstract", visible, abstract, [], fairness[1])
 
 
 def mentions(line: str) -> set[str]:
@@ -91,22 +91,22 @@ def load(folder: Path, concrete: str, abstract: str) -> Instance:
 def agree(instance: Instance, **options: bool) -> bool:
     """Asserts that the engines agree; returns whether the refinement is violated."""
     (r,) = instance.refinements
-    meant = violation(instance, r)
-    unfair = meant is None and neglected(instance, r) is not None
+    expected = violation(instance, r)
+    unfair = expected is None and neglected(instance, r) is not None
     found = explore(instance, **options)  # type: ignore[arg-type]
-    assert (found.verdict is Verdict.VIOLATED) == (meant is not None or unfair)
+    assert (found.verdict is Verdict.VIOLATED) == (expected is not None or unfair)
     found.trace = None if found.trace is None else unnamed(found.trace)
     if unfair:
         assert found.property == r.name and found.trace is not None and found.trace.loop is not None
         cycle = found.trace.states[found.trace.loop :]
         assert cycle[0] == cycle[-1] and is_fair(instance, found.trace, cycle) and broken(instance, r, cycle)
-    if meant is not None:
+    if expected is not None:
         assert found.property == r.name and found.trace is not None
         images = [mapped(instance, r, s) for s in found.trace.states]
         steps = list(zip([None, *images], images, strict=False))
         assert [allowed(r, *step) for step in steps] == [True] * (len(steps) - 1) + [False]
-        assert len(found.trace.states) == len(meant)
-    return meant is not None or unfair
+        assert len(found.trace.states) == len(expected)
+    return expected is not None or unfair
 
 
 def compare(folder: Path, numbers: range, fair: bool = False, **options: bool) -> None:
@@ -145,7 +145,7 @@ COUNTER = "protocol counter\nvar n: 0..4 = 0\naction Up\n    require n < 4\n    
 
 @pytest.mark.parametrize(("by", "n", "asked"), [(1, "x", "Low"), (2, "x", "counter"), (1, "0 if x < 3 else 2", "counter")])
 def test_a_refinement_that_is_asked_for_is_reported_first(tmp_path: Path, by: int, n: str, asked: str) -> None:
-    """This applies if its counterexample is no longer than that of another property."""
+    """But only if no other property has a shorter counterexample."""
     (tmp_path / "counter.spec").write_text(COUNTER, encoding="utf-8")
     for name, expected in (("plain", "Low"), ("asked", asked)):
         text = STEPS.format(by=by, n=n).replace("    asks counter\n" if name == "plain" else "\0", "")

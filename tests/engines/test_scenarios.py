@@ -63,7 +63,7 @@ def model(kind: str) -> spectrace.Model:
 
 @cache
 def steps(kind: str, state: frozenset[tuple[str, object]]) -> list[tuple[str, State]]:
-    """The steps from a state: their printed text, and the successor."""
+    """(printed text, successor) for each step from a state.  kind: a key of KINDS, or the name of a shipped spec."""
     i, before = instance(kind), dict(state)
     found = [as_step(a, o) for a, o in outcomes(i, before) if o.state is not None]
     return [(Display(i).label(s, before), s.state) for s in found]
@@ -75,12 +75,12 @@ def instance(kind: str) -> Instance:
 
 
 def walk(kind: str, rnd: random.Random, length: int) -> list[str]:
-    """The steps of a random behaviour."""
-    state, told = rnd.choice(list(initial_states(instance(kind)))), list[str]()
-    while len(told) < length and (found := steps(kind, key(state))):
+    """The printed steps of a random behaviour."""
+    state, labels = rnd.choice(list(initial_states(instance(kind)))), list[str]()
+    while len(labels) < length and (found := steps(kind, key(state))):
         text, state = rnd.choice(found)
-        told.append(text)
-    return told
+        labels.append(text)
+    return labels
 
 
 def possible(kind: str, lines: list[str]) -> bool:
@@ -102,15 +102,15 @@ def possible(kind: str, lines: list[str]) -> bool:
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_printed_steps_are_possible(kind: str) -> None:
-    """The behaviour that is found also prints the same steps."""
+    """The printed steps of a random walk are a possible scenario, and the behaviour that is found prints the same steps."""
     rnd, display, seen = random.Random(1), Display(instance(kind)), set[str]()
     for _ in range(4):
-        told = walk(kind, rnd, 7)
-        found = spectrace.scenario(model(kind), told)
-        assert found.verdict == "possible", f"{found}\n\n{told}"
+        labels = walk(kind, rnd, 7)
+        found = spectrace.scenario(model(kind), labels)
+        assert found.verdict == "possible", f"{found}\n\n{labels}"
         trace = found.found[0].trace
         assert trace
-        assert [display.label(s, before) for s, before in zip(trace.steps, trace.states, strict=False)] == told
+        assert [display.label(s, before) for s, before in zip(trace.steps, trace.states, strict=False)] == labels
         seen |= {s.kind for s in trace.steps}
     assert len(seen) > 2
 
@@ -119,12 +119,12 @@ def test_other_orders() -> None:
     """Steps in another order, or with others between them: possible exactly if the definition says so."""
     kind, rnd, verdicts = "two_phase_commit", random.Random(2), list[bool]()
     for n in range(12):
-        told = walk(kind, rnd, 4)
-        rnd.shuffle(told)
-        told.insert(rnd.randrange(4), "...")
-        expected = possible(kind, told[:4])
-        found = spectrace.scenario(model(kind), told[:4])
-        assert found.verdict == ("possible" if expected else "impossible"), f"{n}: {found}\n\n{told}"
+        labels = walk(kind, rnd, 4)
+        rnd.shuffle(labels)
+        labels.insert(rnd.randrange(4), "...")
+        expected = possible(kind, labels[:4])
+        found = spectrace.scenario(model(kind), labels[:4])
+        assert found.verdict == ("possible" if expected else "impossible"), f"{n}: {found}\n\n{labels}"
         assert expected or found.found[0].why
         verdicts.append(expected)
     assert len(set(verdicts)) == 2
@@ -188,8 +188,8 @@ def test_a_fault_in_another_action_is_ignored(monkeypatch: pytest.MonkeyPatch) -
         "terminal", "action Break\n    require holder != none\n    holder := (none if 1 // 0 == 1 else none)\nterminal"
     )
     model = load_model(Source("lock.spec", text))
-    for few in (300, 0):
-        monkeypatch.setattr(scenarios, "COMPILED_FROM", few)
+    for compiled_from in (300, 0):
+        monkeypatch.setattr(scenarios, "COMPILED_FROM", compiled_from)
         assert spectrace.scenario(model, ["Take(ann)", "...", "expect holder == bob"]).verdict == "possible"
         assert spectrace.scenario(model, ["Take(ann)", "Break"]).verdict == "impossible"
 

@@ -44,7 +44,7 @@ def two_phase_kernel(n: int, symmetry: str = "", **changes: Any) -> Kernel:
     return Kernel(1, 7, expand, initial, check, **{**fields, **changes})
 
 
-# -- the lattice: three words, each counts up to a side; terminal in the corner ----------------------------------------------
+# -- the lattice: three counters of a word each; a step increments one of them, up to SIDE ----------------------------------
 
 OFF = -1
 LATTICE = System()
@@ -68,7 +68,7 @@ def explore(kernel: Kernel, threads: int = 1, **limits: Any) -> Outcome:
 
 
 def summary(outcome: Outcome) -> tuple[Any, ...]:
-    """The parts of an outcome that must not depend on threads: all but ids, times and memory."""
+    """The parts of an outcome that must not depend on threads: everything except ids, times and memory."""
     events = [(e.kind, e.which, e.depth) for e in outcome.events]
     witnesses = {bit: depth for bit, (_, depth) in outcome.witnesses.items()}
     counts = outcome.distinct, outcome.transitions, outcome.cut, outcome.depth, tuple(outcome.stats)
@@ -300,7 +300,7 @@ def test_time_ends_the_search(threads: int) -> None:
 
 def test_ctrl_c_ends_the_search_and_the_counts_stay_true(threads: int) -> None:
     before = signal.signal(signal.SIGINT, signal.default_int_handler)  # background jobs of a shell ignore SIGINT
-    explore(two_phase_kernel(9), threads, max_depth=3)  # everything is compiled
+    explore(two_phase_kernel(9), threads, max_depth=3)  # so that nothing is left to compile in the search below
     search = Search(two_phase_kernel(9), Limits(), threads)
 
     def press() -> None:
@@ -325,11 +325,11 @@ def test_an_interrupted_level_still_shows_what_it_found() -> None:
     assert [e.depth for e in explore(kernel, max_states=14).events] == [1]
 
 
-# -- questions -------------------------------------------------------------------------------------------------------------
+# -- queries after a search ------------------------------------------------------------------------------------------------
 
 
 def successors(kernel: Kernel, row: Any) -> set[int]:
-    """The successors of a row, by the system's own function."""
+    """The successors of a row in two-phase commit with five resource managers, whatever `kernel` is."""
     source, out = np.array(row, np.uint64), np.zeros(200, np.uint64)
     stats, event = np.zeros(8, np.int64), np.zeros(4, np.int64)
     n = two_phase(5).two_phase_expand(*map(address_of, (source, out)), 199, *map(address_of, (stats, event)))

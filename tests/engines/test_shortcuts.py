@@ -52,7 +52,7 @@ instance main: A = 2
 """
 
 
-def found(instance: Instance, shortcuts: Shortcuts) -> tuple[object, list[bytes]]:
+def explored(instance: Instance, shortcuts: Shortcuts) -> tuple[object, list[bytes]]:
     """The deterministic parts of the result, and all states."""
     exploration = Exploration(instance, shortcuts=shortcuts)
     try:
@@ -64,11 +64,11 @@ def found(instance: Instance, shortcuts: Shortcuts) -> tuple[object, list[bytes]
         exploration.close()
 
 
-def compare(text: str, every: bool) -> None:
+def compare(text: str, each_alone: bool) -> None:
     instance = instance_of(text)
-    expected = found(instance, ALL)
-    for name, shortcuts in {**(WITHOUT if every else {}), "all": NONE}.items():
-        assert found(instance, shortcuts) == expected, f"another result without {name}:\n{text}"
+    expected = explored(instance, ALL)
+    for name, shortcuts in {**(WITHOUT if each_alone else {}), "all": NONE}.items():
+        assert explored(instance, shortcuts) == expected, f"another result without {name}:\n{text}"
 
 
 def test_every_shortcut_changes_the_code() -> None:
@@ -79,21 +79,21 @@ def test_every_shortcut_changes_the_code() -> None:
 
 
 def test_each_shortcut_finds_the_same() -> None:
-    compare(SPEC, every=True)
+    compare(SPEC, each_alone=True)
 
 
-def compare_random(seeds: range, every: bool) -> None:
+def compare_random(seeds: range, each_alone: bool) -> None:
     for seed in seeds:
         with suppress(Impossible, BindError):
-            compare(write(Dice(random.Random(seed).randint)), every)
+            compare(write(Dice(random.Random(seed).randint)), each_alone)
 
 
 def test_random_specs_without_shortcuts() -> None:
-    compare_random(range(4), every=False)
+    compare_random(range(4), each_alone=False)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", range(4))
 def test_many_random_specs_without_each_shortcut(chunk: int) -> None:
     start = 100 + 1000 * int(os.environ.get("SPECTRACE_SEED", "0")) + 5 * chunk
-    compare_random(range(start, start + 5), every=True)
+    compare_random(range(start, start + 5), each_alone=True)

@@ -34,23 +34,23 @@ def few_narrow_levels(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 class LocalShares:
-    """Shares in this process.  losses: the number of calls before each loss of a share."""
+    """Shares in this process.  For each n in `losses`, share 0 is lost in the nth call of `all` since the last (re)start."""
 
     def __init__(self, kernel: Kernel, path: Path, count: int, known: Any, losses: Iterator[int]) -> None:
         self.kernel, self.count, self.known, self.losses = kernel, count, known, losses
         self.folders = [Folder(path / str(me), False, {}, {}, "") for me in range(count)]
-        self.shares = [self._made(me, Levels(folder, kernel.words, "")) for me, folder in enumerate(self.folders)]
-        self.until = next(losses, -1)
+        self.shares = [self._new_share(me, Levels(folder, kernel.words, "")) for me, folder in enumerate(self.folders)]
+        self.calls_until_loss = next(losses, -1)
         self.pool = ThreadPoolExecutor(count)
 
-    def _made(self, me: int, levels: Levels) -> Share:
+    def _new_share(self, me: int, levels: Levels) -> Share:
         return Share(
             self.kernel, 1 + me % 2, MEMORY, levels, me, self.count, self.known, lambda to, p: self.shares[to].receive(p)
         )
 
     def all(self, step: str, *args: Any, meanwhile: Callable[[], None] | None = None) -> list[Any]:
-        self.until -= 1
-        if self.until == 0:
+        self.calls_until_loss -= 1
+        if self.calls_until_loss == 0:
             self.shares[0].close()
             raise Lost
         return list(self.pool.map(lambda share: getattr(share, step)(*args), self.shares))
@@ -62,8 +62,8 @@ class LocalShares:
         for me, share in enumerate(self.shares):
             if me:
                 share.close()
-            self.shares[me] = self._made(me, reopened(self.folders[me], self.kernel.words, "", levels))
-        self.until = next(self.losses, -1)
+            self.shares[me] = self._new_share(me, reopened(self.folders[me], self.kernel.words, "", levels))
+        self.calls_until_loss = next(self.losses, -1)
 
     def close(self) -> None:
         self.pool.shutdown()
@@ -73,7 +73,7 @@ class LocalShares:
 
 @pytest.fixture
 def narrow(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Small blocks, chunks and pieces, and room for few successors."""
+    """Makes blocks, chunks, merges and the buffer for successors tiny."""
     monkeypatch.setattr(blockfile, "BLOCK_ROWS", 8)
     monkeypatch.setattr(external, "CHUNK", 64)
     monkeypatch.setattr(external, "MERGE_STATES", 100)
@@ -149,7 +149,7 @@ def test_rows_are_split_evenly() -> None:
         assert all(np.all(np.diff(part[:, -1].astype(int)) > 0) and 1200 < len(part) < 1700 for part in parts)
 
 
-def test_workers_that_always_end_in_the_same_level(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_repeated_losses_in_the_same_level_end_the_search(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(distributed, "CHECKPOINT_SHARE", 1e9)  # after each level
     with pytest.raises(Lost, match="again and again in level 3"):
         spread(two_phase_kernel(3), tmp_path, losses=(11, 2, 2, 2))
@@ -168,7 +168,7 @@ def test_an_event_of_a_level_that_a_limit_has_ended(tmp_path: Path, monkeypatch:
 
 @pytest.mark.usefixtures("narrow")
 def test_a_later_search_resumes_from_copies(tmp_path: Path) -> None:
-    """The original folders are gone; the number of shares is the same, or different."""
+    """It uses only the copies, not the original folders, with the same number of shares and with a different one."""
     kernel, kept = two_phase_kernel(5, watch=6), tmp_path / "kept"
     records: list[tuple[list[int], Known]] = []
     search, _ = spread(kernel, tmp_path / "first", 2, max_depth=9, record=lambda *what: records.append(what))
@@ -182,7 +182,7 @@ def test_a_later_search_resumes_from_copies(tmp_path: Path) -> None:
             if count == 2:
                 share.close()
                 Copy(kept, me, 2).fetch(shares.folders[me].path)
-                shares.shares[me] = shares._made(me, reopened(shares.folders[me], 1, "", len(sizes)))
+                shares.shares[me] = shares._new_share(me, reopened(shares.folders[me], 1, "", len(sizes)))
             else:
                 assert share.take(repartitioned(kept, 2, 1, "", len(sizes), me, count)) is None
         now = Clock(time.perf_counter(), time.process_time(), None)

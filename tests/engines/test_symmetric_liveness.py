@@ -40,7 +40,7 @@ fair action Pass(q: P)
 liveness Served: forall p: P. always eventually holder == p
 instance main: P = 2
 """
-# The same with three processes, where the token never goes straight back.
+# Like TURNS, with three processes; the token never goes straight back.
 RING = """protocol ring
 sort P
 var holder: P in P
@@ -71,7 +71,7 @@ instance main: Client = 2
 """
 
 
-def verdict_without_names(instance: Instance) -> bool:
+def holds_without_renamings(instance: Instance) -> bool:
     """Whether the property seems to hold if the renamings are ignored."""
     exploration = Exploration(instance, deadlock=False)
     try:
@@ -90,7 +90,7 @@ def test_renamings_are_tracked(text: str, holds: bool) -> None:
     for symmetry in (False, True):
         result = explore(instance, symmetry=symmetry, deadlock=False)
         assert result.verdict is (Verdict.HOLDS if holds else Verdict.VIOLATED)
-    assert verdict_without_names(instance) != holds
+    assert holds_without_renamings(instance) != holds
 
 
 def test_too_many_identities_to_track() -> None:

@@ -9,7 +9,7 @@ from spectrace.checker.engines.native.searching.memory import address_of
 from spectrace.checker.engines.native.searching.partition import TABLE_KERNELS, Kernel, Partition
 
 
-def holding(rows):
+def partition_with(rows):
     compile_search()
     partition = Partition(Kernel(rows.shape[1], 1, 0, 0, 0, 0, 0), 0, 1, 1 << 26)
     for first in range(0, len(rows), partition.batch):
@@ -23,7 +23,7 @@ def holding(rows):
 @pytest.mark.parametrize("words", [*range(1, 15), 23, 24, 25, 37])
 def test_every_word_counts(words):
     rows = np.concatenate([np.eye(words, dtype=np.uint64) << np.uint64(bit) for bit in (0, 31, 32, 63)])
-    partition = holding(rows)
+    partition = partition_with(rows)
     entries = partition.table.view(np.uint64, fields.GROUP << partition.bits)
     assert len(set(entries[entries != 0] >> np.uint64(32))) == partition.count == len(rows)
     assert TABLE_KERNELS.lookup(partition.p, address_of(rows[1])) == 1
@@ -39,5 +39,5 @@ def test_counters_in_wide_rows_spread_over_the_table(words, shift):
     rows = np.zeros((1 << 15, words), np.uint64)
     for digit, word in enumerate((0, words // 2, words - 1)):
         rows[:, word] = (np.arange(len(rows)) >> 5 * digit & 31).astype(np.uint64) << np.uint64(shift)
-    partition = holding(rows)
+    partition = partition_with(rows)
     assert partition.count == len(rows) and partition.max_probe <= 8

@@ -31,7 +31,7 @@ action Move(a: Node)
 instance small: Node = 2
 """
 
-PROPERTIES = {  # for each property, the actions that cannot violate it
+PROPERTIES = {  # for each property, the actions after which `unaffected` lets it be skipped
     "n <= n'": {"Hold", "Log", "Move"},
     "n < n' + 1": set(),
     "held subset held'": {"Count", "Log", "Move"},

@@ -106,7 +106,7 @@ def test_a_missing_lemma_gives_a_counterexample_that_is_unreachable() -> None:
     assert found.shown is not None
 
 
-def model_of(text: str) -> Instance:
+def bind_text(text: str) -> Instance:
     instance = "" if "\ninstance" in text else "\ninstance one: Node = 2\n"
     return bind(load_model(Source("refused.spec", "protocol refused\nsort Node\n" + text + instance)))
 
@@ -141,7 +141,7 @@ REFUSED = {
 def test_what_cannot_be_encoded_is_refused_with_its_place(case: str) -> None:
     text, said, line = REFUSED[case]
     with pytest.raises(Refused, match=said) as why:
-        encoded(model_of(text))
+        encoded(bind_text(text))
     assert why.value.node is not None and why.value.node.span.line == line
 
 
@@ -153,7 +153,7 @@ def test_a_chain_of_connectives_has_linear_size(word: str) -> None:
     def size(f: Any) -> int:
         return 1 + size(f.body()) if z3.is_quantifier(f) else 1 + sum(size(c) for c in f.children())
 
-    assert size(encoded(model_of(text)).good["I"].pos) < 100
+    assert size(encoded(bind_text(text)).good["I"].pos) < 100
 
 
 WRONG = {
@@ -207,7 +207,7 @@ WRONG = {
 
 @pytest.mark.parametrize("case", WRONG)
 def test_small_mistakes_are_found(case: str) -> None:
-    found = prove_any(model_of(WRONG[case]), Settings(timeout=60))
+    found = prove_any(bind_text(WRONG[case]), Settings(timeout=60))
     assert found.verdict in (Verdict.VIOLATED, Verdict.SPEC_FAULT)
 
 
@@ -215,7 +215,7 @@ def test_assumptions_about_sizes_are_reported() -> None:
     """Two sets of two need not intersect among four nodes; two sets of more than two thirds always do."""
     text = "quorum Pair(q) of Node where len(q) >= 2 meets Pair\n"
     text += "quorum Most(q) of Node where 3 * len(q) > 2 * len(Node) meets Most\nvar s: set[Node] = {}\ninvariant I: s == {}"
-    said = encoded(model_of(text)).scope()
+    said = encoded(bind_text(text)).scope()
     assert "where every two Pair meet, as is claimed (not at Node = 4)" in said
     assert "every two Most meet, whatever the sizes" in said
 
@@ -234,13 +234,13 @@ def test_a_remainder_may_wrap_any_number_of_times(case: str) -> None:
     said, holds = REMAINDERS[case]
     text = "param m: int\nassume m > 0\nvar n: 5..9 = 5\naction Go\n    n := 7\n"
     text += f"invariant I: {said}\ninstance one: Node = 1, m = 2\n"
-    found = prove_any(model_of(text), Settings(timeout=60))
+    found = prove_any(bind_text(text), Settings(timeout=60))
     assert (found.verdict is Verdict.HOLDS) == holds and found.impossible == []
 
 
 def test_full_networks_are_not_claimed() -> None:
     text = "network set capacity 1\nmessage M(a: Node) capacity 1\naction Go(a: Node)\n    send M(a)\ninvariant I: true"
-    found = Inductive(ProveArguments("x", unbounded=True), prove_any(model_of(text), Settings(timeout=60)))
+    found = Inductive(ProveArguments("x", unbounded=True), prove_any(bind_text(text), Settings(timeout=60)))
     assert "no spec fault but for full networks" in str(found.lines()[1])
 
 
@@ -252,12 +252,12 @@ def test_a_full_network_does_not_count_as_a_counterexample() -> None:
     )
     text += "    on M(k)\n        h := g\n        g := true\n"
     text += "invariant I: forall a, b: Node. h[a] and h[b] implies a == b\ninstance one: Node = 1\n"
-    found = prove_any(model_of(text), Settings(timeout=60))
+    found = prove_any(bind_text(text), Settings(timeout=60))
     assert found.verdict is Verdict.NOT_INDUCTIVE and found.shown is not None and found.shown.sorts == {"Node": 2}
     assert found.label is not None and found.label.reachable is None
 
 
-FINE = {
+IN_RANGE = {
     "a set": "var s: set[0..2] = {0}\naction Up(n: 0..2)\n    require n in s and n < 2\n    s += {n + 1}\ninvariant Fine: true",
     "a map": "var m: map Node -> 0..2 = {a: 0 for a in Node}\naction Up\n    require forall a: Node. m[a] < 2\n"
     "    m := {a: m[a] + 1 for a in Node}\ninvariant Fine: forall a: Node. 0 <= m[a] and m[a] <= 2",
@@ -266,9 +266,9 @@ FINE = {
 }
 
 
-@pytest.mark.parametrize("case", FINE)
+@pytest.mark.parametrize("case", IN_RANGE)
 def test_what_stays_in_range_is_proved(case: str) -> None:
-    assert prove_any(model_of(FINE[case]), Settings(timeout=60)).verdict is Verdict.HOLDS
+    assert prove_any(bind_text(IN_RANGE[case]), Settings(timeout=60)).verdict is Verdict.HOLDS
 
 
 def compare(text: str) -> None:

@@ -811,13 +811,13 @@ lemma Sent: forall b: Node. (exists x: bool. sent Ask(x) from b) implies said[b]
 NETWORKS = ("bag capacity 3", "fifo capacity 3")
 
 
-def over(texts: dict[str, str]) -> dict[str, str]:
+def with_each_network(texts: dict[str, str]) -> dict[str, str]:
     """Each spec with a bag network and with a fifo network."""
     return {f"{n.split()[0]}: {k}": t.replace("NET", n) for k, t in texts.items() for n in NETWORKS}
 
 
-WRONG = FALSE | over(FALSE_OF_NETWORKS)
-RIGHT = TRUE | over(TRUE_OF_NETWORKS)
+WRONG = FALSE | with_each_network(FALSE_OF_NETWORKS)
+RIGHT = TRUE | with_each_network(TRUE_OF_NETWORKS)
 
 
 @pytest.mark.slow

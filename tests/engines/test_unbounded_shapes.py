@@ -1,4 +1,4 @@
-"""Unions of records in proofs for any size: random claims get the same answers as at a small size."""
+"""Unions of records in proofs for any size: no random claim is proved that is refuted at a small size."""
 
 import os
 import random

@@ -1,4 +1,4 @@
-"""`view` in an instance: of the states with equal values only the first is explored, and the verdict says so."""
+"""`view` in an instance: of the states with the same view only the first is explored, and the verdict says so."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Sizes that a spec leaves out: the result equals that with large enough sizes, and reports the sizes needed."""
+"""Sizes that a spec leaves out: the result is the same as with large enough sizes, and reports the sizes needed."""
 
 from __future__ import annotations
 

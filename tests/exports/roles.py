@@ -12,7 +12,7 @@ ROLES = WORDS.split()
 
 
 def rotated(names: Sequence[str], by: int) -> dict[str, list[str]]:
-    """Assigns each name to a role.  Each `by` below the number of roles gives a name a different role."""
+    """The names of each role, dealt out in turn from role number `by` on.  As `by` varies, a name gets every role."""
     roles: dict[str, list[str]] = {r: [] for r in ROLES}
     for n, name in enumerate(names):
         roles[ROLES[(n + by) % len(ROLES)]].append(name)
@@ -20,7 +20,7 @@ def rotated(names: Sequence[str], by: int) -> dict[str, list[str]]:
 
 
 def spec(protocol: str, roles: dict[str, list[str]]) -> str:
-    """A spec that uses every one of these names: its actions use them in turn."""
+    """A spec that declares each name in its role.  Its actions run one after the other and use the names."""
     r = {k: v or [f"Plain_{k}"] for k, v in roles.items()}
     first, enum, record = r["sort"][0], r["enum"][0], r["record"][0]
     member, identity = r["member"][0], r["identity"][0]

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 from roles import ROLES, rotated, spec
-from test_tla import agree, found, run_tlc
+from test_tla import agree, native_result, run_tlc
 from tlc import jar
 
 from spectrace.checker.core.bind import bind
@@ -35,7 +35,7 @@ def top_level_names(text: str) -> list[str]:
     return [*(n for x in lists for n in x.split(", ")), *re.findall(r"^(\w+)(?:\(.*\))? ==", text, re.M)]
 
 
-def bound(text: str) -> set[str]:
+def bound_names(text: str) -> set[str]:
     """The names of parameters and bound variables."""
     given = re.findall(r"^\w+\((.*)\) ==", text, re.M)
     return {n for x in given for n in x.split(", ")} | set(re.findall(r"(?:\\[EA]|\[|\{|CHOOSE) ?(\w+) \\in", text))
@@ -45,8 +45,8 @@ def bound(text: str) -> set[str]:
 def test_every_name_is_free(by: int) -> None:
     text, config = export(instance_with_roles(by))
     names = top_level_names(text)
-    assert len(names) == len(set(names)) > 100 and not bound(text) & set(names)
-    given = (bound(text) | set(names)) - NAMES - OWN
+    assert len(names) == len(set(names)) > 100 and not bound_names(text) & set(names)
+    given = (bound_names(text) | set(names)) - NAMES - OWN
     assert not given & (SANY | BUILT_IN | CONFIGURATION | OPERATORS)
     assert not [n for n in given if n.startswith(("WF_", "SF_"))]
     values = re.findall(r"^    (\w+) = \1$", config, re.M)
@@ -81,7 +81,7 @@ def test_module_names_do_not_shadow_standard_modules() -> None:
 def test_tlc_runs_it(by: int, tmp_path: Path) -> None:
     jar()
     instance = instance_with_roles(by)
-    result = found(instance, False)
+    result = native_result(instance, False)
     agree(result, run_tlc(instance, False, tmp_path))
 
 
@@ -91,5 +91,5 @@ def test_tlc_runs_a_protocol_of_any_name(name: str, tmp_path: Path) -> None:
     jar()
     text = f"protocol {name}\nvar named: 0..2 = 0\naction Up\n    named := min(named + 1, 2)\nterminal: true\ninstance {name}:\n"
     instance = bind(load_model(Source("protocol.spec", text)))
-    result = found(instance, False)
+    result = native_result(instance, False)
     agree(result, run_tlc(instance, False, tmp_path))

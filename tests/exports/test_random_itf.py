@@ -26,8 +26,8 @@ from models import attempted
 TOKEN = re.compile(r"\w+|->|<<|>>|\S")
 
 
-class Types:
-    """Reads a type: (constructor, parts …)."""
+class TypeParser:
+    """Parses a type in Apalache's notation into nested tuples (constructor, parts …)."""
 
     def __init__(self, text: str) -> None:
         self.tokens = TOKEN.findall(text)
@@ -37,12 +37,12 @@ class Types:
         assert wanted in (None, token)
         return token
 
-    def look(self, token: str) -> bool:
+    def next_is(self, token: str) -> bool:
         return bool(self.tokens) and self.tokens[0] == token
 
     def read(self) -> Any:
         first = self.simple()
-        if self.look("->"):
+        if self.next_is("->"):
             self.take()
             return "map", first, self.read()
         return first
@@ -56,16 +56,16 @@ class Types:
             self.take(")")
             return inner
         if token == "<<":
-            return "#tup", self.several(">>", self.read)
+            return "#tup", self.comma_separated(">>", self.read)
         if token == "{":
-            return "record", dict(self.several("}", self.field))
+            return "record", dict(self.comma_separated("}", self.field))
         self.take("(")
         inner = self.read()
         self.take(")")
         if token in ("Set", "Seq"):
             return token, inner
         variants = {token: inner}
-        if self.look("|"):
+        if self.next_is("|"):
             self.take()
             variants |= self.simple()[1]
         return "variant", variants
@@ -75,9 +75,9 @@ class Types:
         self.take(":")
         return name, self.read()
 
-    def several(self, end: str, each: Any) -> list[Any]:
+    def comma_separated(self, end: str, each: Any) -> list[Any]:
         out = [each()]
-        while self.look(","):
+        while self.next_is(","):
             self.take()
             out.append(each())
         self.take(end)
@@ -111,7 +111,7 @@ def fits(j: Any, t: Any) -> bool:
 
 
 def check_round_trip(seed: int) -> None:
-    """One behaviour of a random spec, written and read."""
+    """Writes one behaviour of a random spec as ITF, and checks the states read back and the types of their values."""
     try:
         text = attempted(random.Random(seed).randint)
         instance = bind(load_model(Source("random", text)))
@@ -120,7 +120,7 @@ def check_round_trip(seed: int) -> None:
     for trace in spectrace.simulate(instance, traces=1, depth=8, seed=seed, deadlock=False).traces:
         data = json.loads(json.dumps(to_itf(instance, trace)))
         assert states_from_itf(instance, data) == [trace.initial, *(s.state for s in trace.steps)], text
-        types = {n: Types(t).read() for n, t in data["#meta"]["varTypes"].items()}
+        types = {n: TypeParser(t).read() for n, t in data["#meta"]["varTypes"].items()}
         assert types.keys() == set(data["vars"])
         for state in data["states"]:
             assert [n for n, t in types.items() if not fits(state[n], t)] == [], text

@@ -33,7 +33,7 @@ SEED = int(os.environ.get("SPECTRACE_SEED", "0"))
 
 
 def explored(instance: Instance, symmetry: bool, deadlock: bool) -> Result | None:
-    """Our result, or None if there is nothing to compare: too large, or nothing ever happens."""
+    """Our result, or None if there is nothing to compare: too many states, fewer than two, or no symmetry to use."""
     exploration = Exploration(instance, symmetry, deadlock=deadlock)
     try:
         result = exploration.run(Limits(max_states=MAX_STATES))

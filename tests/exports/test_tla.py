@@ -33,7 +33,7 @@ from spectrace.checker.source import Source
 from spectrace.checker.verdict import Limits, Result, Verdict
 
 HERE = Path(__file__).parent
-MAX_TLC_COUNT = int(os.environ.get("SPECTRACE_WITNESS", "1000000"))  # states or orbits that TLC is asked to count
+MAX_TLC_COUNT = int(os.environ.get("SPECTRACE_WITNESS", "1000000"))  # the most states or orbits that TLC counts
 MAX_EXPLORED = max(MAX_TLC_COUNT, 1_000_000)
 MAX_TLC_STATES = int(os.environ.get("SPECTRACE_WITNESS_STATES", "5000"))  # up to this many, TLC also counts the states
 SHORT_RUN_STATES = 60_000  # up to this many states, the JVM's optimising compiler costs more time than it saves
@@ -57,7 +57,7 @@ class Tlc:
 
 
 def run_tlc(instance: Instance, symmetry: bool, folder: Path, deadlock: bool = True, states: int = 0) -> Tlc:
-    """Runs TLC on the exported instance, with one worker, breadth first.  states: about how many there are."""
+    """Runs TLC on the exported instance, with one worker, breadth first.  states: the expected number of states."""
     exporter = Exporter(instance, symmetry, deadlock)
     module, config = exporter.text()
     found = re.search(r"MODULE (\w+)", module)
@@ -104,7 +104,7 @@ def agree(result: Result, tlc: Tlc) -> None:
     assert tlc.steps == len(result.trace) + own_step
 
 
-def found(instance: Instance, symmetry: bool) -> Result:
+def native_result(instance: Instance, symmetry: bool) -> Result:
     """Our result, limited to MAX_EXPLORED states."""
     exploration = Exploration(instance, symmetry)
     try:
@@ -114,8 +114,8 @@ def found(instance: Instance, symmetry: bool) -> Result:
 
 
 def explored_both_ways(instance: Instance) -> tuple[Result | None, Result | None]:
-    """Our results with symmetry (None if there is none) and without, from the same machine code.  The second is None if the
-    states are too many for TLC, but certainly fewer than MAX_EXPLORED."""
+    """Our results with symmetry (None if there is none) and without, from the same machine code.  The second search is skipped
+    (None) if the number of orbits shows that there are more than MAX_TLC_STATES states and fewer than MAX_EXPLORED."""
     exploration = Exploration(instance)
     try:
         orbits = exploration.run(Limits(max_states=MAX_EXPLORED)) if exploration.symmetry else None
@@ -128,8 +128,8 @@ def explored_both_ways(instance: Instance) -> tuple[Result | None, Result | None
         exploration.close()
 
 
-def compare(instance: Instance, folder: Path, most: int = MAX_TLC_COUNT) -> None:
-    """Compares with TLC: counts of up to `most` states or orbits, refinements, and liveness."""
+def compare(instance: Instance, folder: Path, max_count: int = MAX_TLC_COUNT) -> None:
+    """Compares with TLC: counts of up to `max_count` states or orbits, refinements, and liveness."""
     if instance.temporal or instance.refinements:
         judged = spectrace.explore(instance, symmetry=False)
         exported = {t.name for t in instance.temporal if t.kind != "recoverable"} | {r.name for r in instance.refinements}
@@ -145,8 +145,8 @@ def compare(instance: Instance, folder: Path, most: int = MAX_TLC_COUNT) -> None
         pytest.skip(f"{MAX_EXPLORED:,} states or more: a larger SPECTRACE_WITNESS has TLC count them")
     counted = orbits or states
     assert counted is not None
-    if counted.distinct_states > max(most, MAX_TLC_STATES):
-        pytest.skip(f"more than {most:,}: a larger SPECTRACE_WITNESS has TLC count them")
+    if counted.distinct_states > max(max_count, MAX_TLC_STATES):
+        pytest.skip(f"more than {max_count:,}: a larger SPECTRACE_WITNESS has TLC count them")
     if orbits is not None:
         agree(orbits, run_tlc(instance, True, folder, states=orbits.distinct_states))
     if states is not None and (orbits is None or states.distinct_states <= MAX_TLC_STATES):
@@ -163,23 +163,21 @@ def largest_orbit(instance: Instance) -> int:
 INSTANCES = [(s, n) for s in shipped() for n in load(s).instances]
 
 
-def expected(spec: str) -> dict[str, int]:
-    """The orbits, or else states, in the `expect` of each instance of a spec.  tests/protocols/ checks these counts."""
+def expected_counts(spec: str) -> dict[str, int]:
+    """For each instance of a spec, the number of orbits, or else of states, in its `expect`.  tests/protocols/ checks them."""
     counts = {n: d.expect.counts for n, d in load(spec).instances.items() if d.expect}
     return {n: (c.get("orbits") or c["states"]).number for n, c in counts.items() if "states" in c or "orbits" in c}
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("spec", "name"), INSTANCES)
-def test_tlc_witnesses_the_shipped_instances(spec: str, name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_tlc_witnesses_the_shipped_instances(spec: str, name: str, tmp_path: Path) -> None:
     jar()
-    if name == next(iter(load(spec).instances)):
-        monkeypatch.undo()  # one instance of each spec is compiled as usual
-    sizes = expected(spec)
-    most = max(MAX_TLC_COUNT, MAX_TLC_STATES, min(sizes.values()))
-    if sizes.get(name, 0) > most and not load(spec).instances[name].asks:
-        pytest.skip(f"more than {most:,}: a larger SPECTRACE_WITNESS has TLC count them")
-    compare(spectrace.bind(spec, name), tmp_path, most)
+    sizes = expected_counts(spec)
+    max_count = max(MAX_TLC_COUNT, MAX_TLC_STATES, min(sizes.values()))
+    if sizes.get(name, 0) > max_count and not load(spec).instances[name].asks:
+        pytest.skip(f"more than {max_count:,}: a larger SPECTRACE_WITNESS has TLC count them")
+    compare(spectrace.bind(spec, name), tmp_path, max_count)
 
 
 FAULTY = """

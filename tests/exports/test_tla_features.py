@@ -35,7 +35,7 @@ GENERATED = {"endless", "in_set", "fits", "inject", "is", "project"}  # operator
 
 
 def parts(x: Any) -> Iterator[Any]:
-    """Everything in a tree."""
+    """A node and all its descendants."""
     yield x
     inside = x.values() if isinstance(x, dict) else x if isinstance(x, list | tuple) else ()
     if dataclasses.is_dataclass(x) and not isinstance(x, type):

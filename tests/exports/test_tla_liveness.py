@@ -37,9 +37,9 @@ def test_tlc_agrees_on_fairness(chunk: int, tmp_path: Path) -> None:
         if verdicts is None:
             continue
         instance = bind(load_model(Source("random", text)))
-        asked = [t for t in instance.temporal if t.kind != "recoverable"]  # TLA+ cannot express it
+        asked = [t for t in instance.temporal if t.kind != "recoverable"]  # TLA+ cannot express `recoverable`
         hold, others = ([t for t in asked if verdicts[t.name] == holds] for holds in (True, False))
-        if not hold or (others and number % 2):  # a run of TLC takes much longer than all the rest
+        if not hold or (others and number % 2):  # TLC is slow, so it runs only once for each spec
             hold, others = [], [others[number // 2 % len(others)]]
         tlc = run_tlc(replace(instance, temporal=tuple(hold or others)), False, tmp_path, deadlock=False)
         assert tlc.holds == bool(hold), f"{number}: {[t.name for t in hold or others]}\n{tlc.text[-1500:]}\n\n{text}"

@@ -23,9 +23,9 @@ instance much: most = 4000000000
 SMALL = {"START": "0", "ARGUMENT": "0..3", "RESULT": "min(x, 5)", "LITERAL": "2147483647"}
 
 
-def exporter(instance: str = "one", **other: str) -> Exporter:
+def exporter(instance: str = "one", **replacements: str) -> Exporter:
     text = SPEC
-    for word, said in (SMALL | other).items():
+    for word, said in (SMALL | replacements).items():
         text = text.replace(word, said)
     return Exporter(bind(load_model(Source("a/sizes.spec", text)), instance), symmetry=False, deadlock=True)
 

@@ -30,7 +30,7 @@ def test_tlc_agrees_on_refinements(chunk: int, fair: bool, tmp_path: Path) -> No
     for number in range(SEED * SPECS + chunk, (SEED + 1) * SPECS, CHUNKS):
         instance = load(tmp_path, *pair(number, fair))
         (r,) = instance.refinements
-        meant = violation(instance, r)
+        expected = violation(instance, r)
         tlc = run_tlc(instance, False, tmp_path, deadlock=False)
-        assert tlc.holds == (meant is None and neglected(instance, r) is None), f"{number}: {tlc.text[-1500:]}"
-        assert meant is None or tlc.steps == len(meant) - 1, f"{number}: {tlc.text[-1500:]}"
+        assert tlc.holds == (expected is None and neglected(instance, r) is None), f"{number}: {tlc.text[-1500:]}"
+        assert expected is None or tlc.steps == len(expected) - 1, f"{number}: {tlc.text[-1500:]}"

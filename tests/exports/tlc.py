@@ -12,8 +12,8 @@ from tempfile import TemporaryDirectory, mkdtemp
 
 import pytest
 
-RUNS = 100  # in one JVM: each leaves a thread behind, and with it TLC's classes
-SECONDS = 400
+RUNS_PER_JVM = 100  # each run leaks a thread, and with it TLC's classes
+TIMEOUT_SECONDS = 400
 JAVA = ["java", "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseSerialGC", "-XX:-UsePerfData"]
 # Short runs: classes are not verified each time, and only the quick compiler compiles them.
 SHORT = ["-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote", "-XX:TieredStopAtLevel=1"]
@@ -51,7 +51,7 @@ class Jvm:
         self.process, self.runs = None, 0
 
     def run(self, folder: Path, arguments: list[str]) -> str:
-        """What TLC prints."""
+        """Runs TLC with these arguments, and returns its output."""
         process = self.process = self.process or self.start()
         assert process.stdin and process.stdout
         (folder / "printed").write_text("")
@@ -59,10 +59,10 @@ class Jvm:
         answer = ""
         try:
             print(folder, *arguments, sep="\t", file=process.stdin, flush=True)
-            assert select.select([process.stdout], [], [], SECONDS)[0], f"TLC takes more than {SECONDS} seconds"
+            assert select.select([process.stdout], [], [], TIMEOUT_SECONDS)[0], f"TLC takes more than {TIMEOUT_SECONDS} seconds"
             answer = process.stdout.readline()  # empty if TLC exits the JVM
         finally:
-            if answer != "done\n" or self.runs == RUNS:
+            if answer != "done\n" or self.runs == RUNS_PER_JVM:
                 self.close()
         return (folder / "printed").read_text(encoding="utf-8")
 
@@ -71,7 +71,7 @@ JVMS = {True: Jvm(SHORT), False: Jvm([])}
 
 
 def printed(module: Path, *flags: str, short: bool = True) -> str:
-    """TLC's output for a module, with one worker."""
+    """Runs TLC on a module with one worker, and returns its output.  short: tune the JVM and TLC for few states."""
     own = mkdtemp(dir=module.parent)  # TLC names its folders by the current second, so runs could collide
     memory = ["-fpmem", "0.01"] if short else []
     return JVMS[short].run(module.parent, ["-metadir", own, "-workers", "1", "-nowarning", *memory, *flags, str(module)])

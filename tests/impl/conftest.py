@@ -18,7 +18,7 @@ from spectrace.impl.runtime.simulation.simulator import Simulation
 if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
     signal.signal(signal.SIGINT, signal.default_int_handler)
 
-EVERYTHING = "crash=1,partition=2,loss,duplicate,drift,delay"
+ALL_FAULTS = "crash=1,partition=2,loss,duplicate,drift,delay"
 
 
 @pytest.fixture(scope="session")
@@ -29,7 +29,7 @@ def simulate() -> Any:
         spec: str,
         instance: str | None = None,
         seed: int = 0,
-        faults: str = EVERYTHING,
+        faults: str = ALL_FAULTS,
         seconds: float = 5,
         nodes: int | None = None,
         sizes: dict[str, Any] | None = None,

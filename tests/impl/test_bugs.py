@@ -1,6 +1,6 @@
 """Each bug that can be put into the runtime is found by the listed checks, and nothing is found without a bug.
 
-"spec": the spec that follows the run step by step; "record": the validation of the record of an unchecked run;
+A check is "spec" (each step is compared with the spec during the run), "record" (the record of an unchecked run is validated),
 or the name of a property: an invariant of the spec, `Linearizable`, or a guarantee of the lock.
 """
 
@@ -68,7 +68,7 @@ CAUGHT: dict[str, tuple[Scenario, set[str]]] = {
     "clock_forwards": (LOCK, {"MutualExclusion"}),
     "new_number": (RAFT, {"Linearizable", "record"}),
 }
-SEEDS = 12  # tried until a bug is found
+SEEDS = 12  # the most seeds that are tried for one bug
 
 
 def test_every_bug_is_listed() -> None:
@@ -102,8 +102,8 @@ def validated_record(bug: str | None, scenario: Scenario, seed: int, file: Path)
     return {"record"} if validated(plan.nodes.instance.model, [Log(str(file))]).verdict == "reject" else set()
 
 
-def found(bug: str | None, scenario: Scenario, wanted: set[str], seeds: range, folder: Path) -> set[str]:
-    """The checks that find a bug with some seed.  Ends when all `wanted` ones have."""
+def checks_that_find(bug: str | None, scenario: Scenario, wanted: set[str], seeds: range, folder: Path) -> set[str]:
+    """The checks that find a bug with some seed.  Stops as soon as all `wanted` checks have found it."""
     out: set[str] = set()
     for seed in seeds:
         if wanted - {"record"} - out:
@@ -118,19 +118,19 @@ def found(bug: str | None, scenario: Scenario, wanted: set[str], seeds: range, f
 @pytest.mark.parametrize("bug", BUGS)
 def test_a_bug_is_found(bug: str, tmp_path: Path) -> None:
     scenario, wanted = CAUGHT[bug]
-    assert wanted <= found(bug, scenario, wanted, range(SEEDS), tmp_path)
+    assert wanted <= checks_that_find(bug, scenario, wanted, range(SEEDS), tmp_path)
 
 
 @pytest.mark.parametrize("scenario", [RAFT, ZAB, LOCK, LOSSY], ids=["raft", "zab", "lock", "lossy"])
 def test_without_a_bug_nothing_is_found(scenario: Scenario, tmp_path: Path) -> None:
-    assert found(None, scenario, {"record", "anything"}, range(1), tmp_path) == set()
+    assert checks_that_find(None, scenario, {"record", "anything"}, range(1), tmp_path) == set()
 
 
 @pytest.mark.slow
 @pytest.mark.skipif("SPECTRACE_LONG" not in os.environ, reason="takes very long: set SPECTRACE_LONG")
 @pytest.mark.parametrize("scenario", [RAFT, ZAB, LOCK, LOSSY], ids=["raft", "zab", "lock", "lossy"])
 def test_without_a_bug_nothing_is_ever_found(scenario: Scenario, tmp_path: Path) -> None:
-    assert found(None, scenario, {"record", "anything"}, range(100, 400), tmp_path) == set()
+    assert checks_that_find(None, scenario, {"record", "anything"}, range(100, 400), tmp_path) == set()
 
 
 def test_an_unknown_bug_is_refused() -> None:

@@ -36,7 +36,8 @@ class Nodes:
         (folder / "cluster.json").write_bytes(msgspec.json.encode(Cluster("s", None, [], None, endpoints)))
 
     def answer(self, name: str, session: str, number: int) -> Any:
-        """The reply of a node.  Only "replica" executes commands; sessions that began before `executed` have expired."""
+        """The reply of a node.  Request 0 asks how many commands have been executed, which only "replica" knows.  It refuses
+        sessions that began at a lower count as expired."""
         if not number:
             return (True, self.executed) if name == "replica" else ELSEWHERE
         self.asked.append(name)
@@ -57,7 +58,7 @@ class Nodes:
         return Handler
 
     def asked_for_a_request(self, session: Session) -> str:
-        """The nodes that are asked until one answers."""
+        """Sends a request, and returns the names of the nodes that the client asked, in order."""
         self.asked.clear()
         assert session.ask("put", "k", "v") == "ok"
         return " ".join(self.asked)

@@ -37,7 +37,7 @@ class Running:
         self.pids: dict[str, int] = {}
 
     def until(self, pattern: str) -> re.Match[str]:
-        """Reads the output up to a line that matches.  Without one, the test ends with its timeout."""
+        """Reads the output up to a line that matches.  If none comes, the test runs into its timeout."""
         assert self.process.stdout
         for line in self.process.stdout:
             self.note(line)
@@ -65,7 +65,7 @@ def running(name: str, folder: Path, *more: str) -> Iterator[Running]:
         found.process.kill()
 
 
-def survives(name: str, folder: Path) -> None:
+def assert_survives_leader_kill(name: str, folder: Path) -> None:
     """The leader is killed.  The cluster goes on with all data, and a lock is still held."""
     with running(name, folder) as cluster:
         leader = cluster.until(r"(\S+) leads$")[1]
@@ -85,13 +85,13 @@ def survives(name: str, folder: Path) -> None:
 
 
 def test_raft_survives_kill_9_of_its_leader(tmp_path: Path) -> None:
-    survives("raft", tmp_path)
+    assert_survives_leader_kill("raft", tmp_path)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [n for n in ORDERED if n != "raft"])
 def test_others_survive_kill_9_of_their_leader(name: str, tmp_path: Path) -> None:
-    survives(name, tmp_path)
+    assert_survives_leader_kill(name, tmp_path)
 
 
 def spectrace(capsys: Any, *argv: str) -> tuple[int, str]:

@@ -57,7 +57,7 @@ def test_costs_of_a_request(spec: str, messages: int, syncs: int) -> None:
 
 
 def test_time_without_service() -> None:
-    """Only the loss of the leader is noticed, and it takes at least the time until another one is elected."""
+    """Clients notice only if the leader stops: then nobody answers until another one is elected."""
     assert figures("raft", "node_stops")["silence"] < 15
     found = figures("raft", "leader_stops")
     assert 25 < found["silence"] < 300 and found["latency"] < 10 < found["latency_99"] and found["unanswered"] == 0
@@ -94,7 +94,7 @@ def test_what_a_spec_tolerates() -> None:
 
 @pytest.fixture
 def here(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Runs are made in this process."""
+    """Executes runs in this process instead of in workers."""
 
     def run(self: pool.Pool, tasks: Iterable[pool.Task]) -> Generator[tuple[str, Run, dict[str, Any]]]:
         yield from ((key, run, measured(self.models[run.source], run)) for key, run in tasks)
@@ -142,8 +142,8 @@ def test_mistakes(given: dict[str, Any], said: str) -> None:
 
 
 @pytest.fixture(scope="module")
-def own(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The protocol of the guide, and the file beside it."""
+def guide_spec(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """The path of the example spec of docs/guides/compare.md, with its .run.toml beside it."""
     blocks = re.findall(r"(?:^(?:    .*)?\n)+", (REPO / "docs/guides/compare.md").read_text(encoding="utf-8"), flags=re.M)
     texts = [textwrap.dedent(b).strip("\n") + "\n" for b in blocks]
     folder = tmp_path_factory.mktemp("own")
@@ -153,14 +153,14 @@ def own(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return spec
 
 
-def test_the_protocol_of_the_guide(own: Path) -> None:
+def test_the_protocol_of_the_guide(guide_spec: Path) -> None:
     """The figures are those in docs/guides/compare.md."""
-    assert not spectrace.load(own).warnings
-    model = spectrace.load(own)
+    assert not spectrace.load(guide_spec).warnings
+    model = spectrace.load(guide_spec)
     found = {c: measured(model, Run("compare", "", settings={"condition": c})) for c in ("one_client", "leader_stops")}
     assert (found["one_client"]["rounds"], found["one_client"]["messages"]) == (4, 4)
     assert found["leader_stops"]["unanswered"] == 1 and found["leader_stops"]["latency"] > 500
-    assert spectrace.run(own, clients=2, duration=3).outcome.counts["return"] > 50
+    assert spectrace.run(guide_spec, clients=2, duration=3).outcome.counts["return"] > 50
 
 
 @pytest.mark.parametrize(
@@ -174,9 +174,9 @@ def test_the_protocol_of_the_guide(own: Path) -> None:
         ("[timers", "fixed_leader.run.toml: not TOML"),
     ],
 )
-def test_mistakes_in_the_file_beside_a_spec(own: Path, tmp_path: Path, text: str, said: str) -> None:
-    spec = tmp_path / own.name
-    spec.write_text(own.read_text())
+def test_mistakes_in_the_file_beside_a_spec(guide_spec: Path, tmp_path: Path, text: str, said: str) -> None:
+    spec = tmp_path / guide_spec.name
+    spec.write_text(guide_spec.read_text())
     (tmp_path / "fixed_leader.run.toml").write_text(text)
     with pytest.raises(spectrace.Error, match=re.escape(said)):
         spectrace.compare(spec, condition="normal", seed=1)
@@ -191,9 +191,9 @@ def test_mistakes_in_the_file_beside_a_spec(own: Path, tmp_path: Path, text: str
         ("log[0:committed + 5]", "slice 0:5 of a sequence of length 0"),
     ],
 )
-def test_mistakes_in_what_is_decided(own: Path, tmp_path: Path, decided: str, said: str) -> None:
+def test_mistakes_in_what_is_decided(guide_spec: Path, tmp_path: Path, decided: str, said: str) -> None:
     spec = tmp_path / "b.spec"
-    spec.write_text(own.read_text().replace("decided() = log[0:committed]", f"decided() = {decided}"))
+    spec.write_text(guide_spec.read_text().replace("decided() = log[0:committed]", f"decided() = {decided}"))
     found = measured(spectrace.load(spec), Run("compare", "", settings={"nodes": 3}))
     assert found["verdict"] in ("error", "spec_fault") and said in found["message"]
 

@@ -20,11 +20,11 @@ from spectrace.impl.runtime.simulation.driver import Differs, Driver, paired
 
 
 def driven(
-    model: Any, instance: str | None = None, most: int = 100_000, **sizes: Any
+    model: Any, instance: str | None = None, max_states: int = 100_000, **sizes: Any
 ) -> tuple[Cover, set[tuple[str | None, str]]]:
-    """Runs behaviours that cover a spec.  Returns them, and the actions that they never take."""
+    """Runs behaviours that cover a spec.  Returns the cover, and (process, name) of the actions that it never takes."""
     whole, plan = paired(model, instance, sizes)
-    cover = covering(whole, most)
+    cover = covering(whole, max_states)
     assert sum(Driver(whole, plan).run(b) for b in cover.behaviours) >= len(cover.classes)
     return cover, {(a.process, a.name) for a in whole.actions} - {(p, a) for p, a, _ in cover.classes}
 
@@ -46,7 +46,8 @@ SMALL: list[tuple[str, str | None, dict[str, Any], int, set[str] | None]] = [
 
 @pytest.mark.parametrize(("name", "instance", "sizes", "classes", "never"), [x for x in SMALL if x[0] in shipped()])
 def test_nodes_do_what_the_spec_does(name: str, instance: str | None, sizes: Any, classes: int, never: set[str] | None) -> None:
-    """`classes`: pairs of an action and its branches that are covered at least.  `never`: actions that these sizes switch off."""
+    """classes: the least number of step classes (an action and the branches that it takes) to be covered.  never: the actions
+    that these sizes switch off; None if that is not checked."""
     cover, missing = driven(load(name), instance, **sizes)
     assert cover.whole and len(cover.classes) >= classes
     assert never is None or {a for _, a in missing} == never

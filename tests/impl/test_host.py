@@ -1,4 +1,4 @@
-"""Real nodes: TCP, SQLite, kill -9.  The tests wait for events; `LIMIT` ends only a broken run."""
+"""Real nodes: TCP, SQLite, kill -9.  The tests wait for events; `TIMEOUT` ends only a broken run."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ from spectrace.impl.runtime.records.record import Recorder
 from spectrace.impl.runtime.store.client import Session
 from spectrace.impl.runtime.wire import DECODER, ENCODER, pack, unpack
 
-LIMIT = 60.0  # seconds
+TIMEOUT = 60.0  # seconds
 
 
 def hosts(plan: Plan, folder: Path, lines: list[bytes]) -> dict[str, Host]:
@@ -57,7 +57,7 @@ def run_until(found: dict[str, Host], done: Callable[[], bool]) -> None:
 
     async def go() -> None:
         running = [asyncio.create_task(h.run()) for h in found.values()]
-        end = time.monotonic() + LIMIT
+        end = time.monotonic() + TIMEOUT
         while not done():
             assert time.monotonic() < end and not any(h.fault for h in found.values())
             await asyncio.sleep(0.01)
@@ -128,7 +128,7 @@ def test_a_killed_node_continues_from_its_disk(tmp_path: Path) -> None:
         return [x["state"]["ballot"] for x in lines if x.get("action") == "Begin"]
 
     def wait(n: int) -> None:
-        end = time.monotonic() + LIMIT
+        end = time.monotonic() + TIMEOUT
         while len(begun()) < n:
             assert time.monotonic() < end
             time.sleep(0.02)
@@ -277,7 +277,7 @@ def test_a_variable_at_the_limit_of_a_size_is_reported() -> None:
 
 
 def test_a_forgotten_session_is_replaced(tmp_path: Path) -> None:
-    """At a node that remembers one session.  Its record is accepted."""
+    """Two clients take turns at a replica that remembers only one session.  The record of the run is accepted."""
     plan, lines = make_plan(load("multi_paxos"), None, 1, {"slots": 16}), list[bytes]()
     found = hosts(plan, tmp_path, lines)
     replica = found["Replica1"]
@@ -288,7 +288,7 @@ def test_a_forgotten_session_is_replaced(tmp_path: Path) -> None:
     said: list[Any] = []
 
     def use() -> None:
-        one, other = Session(tmp_path, LIMIT), Session(tmp_path, LIMIT)
+        one, other = Session(tmp_path, TIMEOUT), Session(tmp_path, TIMEOUT)
         said.append([s.ask("cas", "k", *values) for s, *values in ((one, None, 1), (other, 1, 2), (one, 2, 3), (other, 3, 4))])
         said.append([one.session, other.session])
 
@@ -297,7 +297,7 @@ def test_a_forgotten_session_is_replaced(tmp_path: Path) -> None:
     run_until(found, lambda: not thread.is_alive())
     assert said[0] == [True] * 4
     one, other = map(began, said[1])
-    assert one >= 2 and other >= 4  # both are new sessions, after that many commands
+    assert one >= 2 and other >= 4  # both sessions were replaced; `began` counts the commands before a session
     record = tmp_path / "record.ndjson"
     record.write_bytes(b"".join(lines).replace(b'"sessions":10000', b'"sessions":1'))
     assert validated(load("multi_paxos"), [Log(str(record))]).verdict == "accept"

@@ -125,7 +125,7 @@ def linearizable(history: list[Operation]) -> bool:
 
 
 def effect(o: Operation, pairs: dict[str, Any]) -> tuple[Any, dict[str, Any]]:
-    """The answer, and the pairs after the operation."""
+    """The answer to an operation, and the key-value pairs after it."""
     match o.op, o.args:
         case "get", (k,):
             return pairs.get(k), pairs
@@ -176,11 +176,11 @@ FAULTS = "crash=2,partition=3,loss,duplicate,drift,delay"
 
 
 def checked_run(
-    name: str, seed: int, seconds: float, workload: Callable[[Client], Script] = store, watch: bool = True
+    name: str, seed: int, seconds: float, workload: Callable[[Client], Script] = store, follow_spec: bool = True
 ) -> Simulation:
-    """A run with clients and all faults, without a violation."""
+    """Simulates a cluster with clients and all faults, and asserts that nothing is violated."""
     plan = make_plan(load(name), None, 3)
-    shadow = Shadow(plan) if watch else None
+    shadow = Shadow(plan) if follow_spec else None
     simulation = Simulation(plan, seed, parse_faults(FAULTS), None, shadow, 3, workload)
     outcome = simulation.run(seconds)
     assert outcome.finding is None and outcome.fault is None, (seed, outcome.finding)
@@ -188,8 +188,8 @@ def checked_run(
 
 
 def answered(name: str, seed: int, seconds: float) -> int:
-    """The number of answers in a run, whose history is linearizable."""
-    history = [o for c in checked_run(name, seed, seconds, watch=seed < 2).clients for o in c.history]
+    """Asserts that the history of a run is linearizable, and returns its number of answers."""
+    history = [o for c in checked_run(name, seed, seconds, follow_spec=seed < 2).clients for o in c.history]
     assert linearizable(history), seed
     return sum(o.returned is not None for o in history)
 
@@ -202,7 +202,7 @@ def test_clients_see_one_store_whatever_fails(name: str) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ORDERED)
 def test_clients_always_see_one_store(name: str) -> None:
-    assert sum(checked_run(name, seed, 5, watch=seed < 110).monitor.clients[0].number for seed in range(100, 140)) > 60
+    assert sum(checked_run(name, seed, 5, follow_spec=seed < 110).monitor.clients[0].number for seed in range(100, 140)) > 60
 
 
 # ── transactions ─────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -223,16 +223,16 @@ def bank(client: Client) -> Script:
         yield client.rng.expovariate(20)
 
 
-def moved(simulation: Simulation) -> int:
+def transfers(simulation: Simulation) -> int:
     return sum(o.op == "txn" and o.result == [True, True] for c in simulation.clients for o in c.history)
 
 
 @pytest.mark.parametrize("name", ORDERED)
 def test_money_is_neither_made_nor_lost(name: str) -> None:
-    assert sum(moved(checked_run(name, seed, 4, bank, watch=False)) for seed in range(6)) > 5
+    assert sum(transfers(checked_run(name, seed, 4, bank, follow_spec=False)) for seed in range(6)) > 5
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ORDERED)
 def test_money_is_never_made_nor_lost(name: str) -> None:
-    assert sum(moved(checked_run(name, seed, 5, bank, watch=False)) for seed in range(100, 140)) > 24
+    assert sum(transfers(checked_run(name, seed, 5, bank, follow_spec=False)) for seed in range(100, 140)) > 24

@@ -104,11 +104,11 @@ def test_an_old_token_is_refused(world: World) -> None:
     assert world.do(write(first.token)) is False and world.do(write(2)) == [True]
 
 
-def grants(name: str, seed: int, seconds: float, watch: bool = True) -> int:
-    """The number of granted locks in a run with all faults, without a violation."""
+def grants(name: str, seed: int, seconds: float, follow_spec: bool = True) -> int:
+    """Asserts that a run with all faults violates nothing, and returns the number of granted locks."""
     plan = make_plan(load(name), None, 3)
     faults = parse_faults("crash=2,partition=3,loss,duplicate,drift,delay")
-    simulation = Simulation(plan, seed, faults, None, Shadow(plan) if watch else None, 3, lock)
+    simulation = Simulation(plan, seed, faults, None, Shadow(plan) if follow_spec else None, 3, lock)
     outcome = simulation.run(seconds)
     assert outcome.finding is None and outcome.fault is None, (seed, outcome.finding)
     return len(simulation.monitor.tokens)
@@ -116,10 +116,10 @@ def grants(name: str, seed: int, seconds: float, watch: bool = True) -> int:
 
 @pytest.mark.parametrize("name", ORDERED)
 def test_a_lock_has_one_holder(name: str) -> None:
-    assert sum(grants(name, seed, 4, watch=seed == 0) for seed in range(5)) > 5
+    assert sum(grants(name, seed, 4, follow_spec=seed == 0) for seed in range(5)) > 5
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ORDERED)
 def test_a_lock_always_has_one_holder(name: str) -> None:
-    assert sum(grants(name, seed, 6, watch=seed < 110) for seed in range(100, 140)) > 24
+    assert sum(grants(name, seed, 6, follow_spec=seed < 110) for seed in range(100, 140)) > 24

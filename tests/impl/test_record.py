@@ -27,7 +27,7 @@ from spectrace.impl.runtime.records.record import Recorder
 from spectrace.impl.runtime.simulation.faults import parse_faults
 from spectrace.impl.runtime.simulation.simulator import Simulation
 
-EVERYTHING = "crash=1,partition=2,loss,duplicate,drift,delay"
+ALL_FAULTS = "crash=1,partition=2,loss,duplicate,drift,delay"
 PROTOCOLS = [n for n in ("paxos", "multi_paxos", "zab", "raft", "two_phase_commit") if n in shipped()]
 TOLERATED_FAULTS = {"two_phase_commit": "loss,duplicate,partition=2,delay"}  # without crashes
 
@@ -39,7 +39,7 @@ def simulate(simulate: Any) -> Any:
 
 
 def recorded(simulate: Any, file: Path, name: str, seed: int, seconds: float = 2) -> list[dict[str, Any]]:
-    faults, clients = TOLERATED_FAULTS.get(name, EVERYTHING), 2 if protocol_of(name).service else 0
+    faults, clients = TOLERATED_FAULTS.get(name, ALL_FAULTS), 2 if protocol_of(name).service else 0
     outcome, raw, _ = simulate(name, faults=faults, seed=seed, seconds=seconds, clients=clients)
     assert outcome.finding is None and outcome.fault is None
     file.write_bytes(raw)
@@ -50,7 +50,7 @@ def validation(name: str, file: Path) -> Any:
     return validated(load(name), [Log(str(file))])
 
 
-def accepts(simulate: Any, tmp_path: Path, name: str, seeds: range) -> None:
+def assert_records_are_accepted(simulate: Any, tmp_path: Path, name: str, seeds: range) -> None:
     for seed in seeds:
         file = tmp_path / f"{seed}.ndjson"
         lines = recorded(simulate, file, name, seed)
@@ -61,13 +61,13 @@ def accepts(simulate: Any, tmp_path: Path, name: str, seeds: range) -> None:
 
 @pytest.mark.parametrize("name", PROTOCOLS)
 def test_records_are_accepted(simulate: Any, tmp_path: Path, name: str) -> None:
-    accepts(simulate, tmp_path, name, range(2))
+    assert_records_are_accepted(simulate, tmp_path, name, range(2))
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", PROTOCOLS)
 def test_records_are_always_accepted(simulate: Any, tmp_path: Path, name: str) -> None:
-    accepts(simulate, tmp_path, name, range(100, 140 if name != "multi_paxos" else 120))
+    assert_records_are_accepted(simulate, tmp_path, name, range(100, 140 if name != "multi_paxos" else 120))
 
 
 def test_a_single_raft_server_serves_clients(simulate: Any, tmp_path: Path) -> None:
@@ -115,7 +115,7 @@ def leaves(x: Any, path: tuple[Any, ...] = ()) -> Iterator[tuple[Any, ...]]:
         yield path
 
 
-def other(x: Any) -> Any:
+def different_value(x: Any) -> Any:
     return not x if isinstance(x, bool) else x + 1 if isinstance(x, int) else "x" + x if isinstance(x, str) else 0
 
 
@@ -124,7 +124,7 @@ def altered(line: dict[str, Any], path: tuple[Any, ...]) -> dict[str, Any]:
     inner = new
     for k in path[:-1]:
         inner = inner[k]
-    inner[path[-1]] = other(inner[path[-1]])
+    inner[path[-1]] = different_value(inner[path[-1]])
     return new  # type: ignore[no-any-return]
 
 
@@ -138,8 +138,10 @@ def test_an_altered_value_is_found(simulate: Any, tmp_path: Path, name: str) -> 
     """Any value of a step, except the time, ids of messages, and the first value of a clock."""
     lines = recorded(simulate, tmp_path / "good", name, 1, 2)
     rng = random.Random(name)
-    free = {"step": ("at", "n"), "start": ("at", "n", "clock"), "restart": ("at", "n", "clock")}
-    places = [(i, p) for i, x in enumerate(lines) for p in leaves(x) if p[0] not in free.get(x["event"], p) and p[-1] != "id"]
+    unchecked = {"step": ("at", "n"), "start": ("at", "n", "clock"), "restart": ("at", "n", "clock")}
+    places = [
+        (i, p) for i, x in enumerate(lines) for p in leaves(x) if p[0] not in unchecked.get(x["event"], p) and p[-1] != "id"
+    ]
     for i, path in rng.sample(places, 8):
         bad = [*lines[:i], altered(lines[i], path), *lines[i + 1 :]]
         found = validation(name, write(tmp_path / "bad", bad))
@@ -150,12 +152,12 @@ def test_an_altered_value_is_found(simulate: Any, tmp_path: Path, name: str) -> 
 Change = Callable[[list[dict[str, Any]]], list[dict[str, Any]]]
 
 
-def first(lines: list[dict[str, Any]], **wanted: Any) -> int:
+def first_index(lines: list[dict[str, Any]], **wanted: Any) -> int:
     return next(i for i, x in enumerate(lines) if all(x.get(k) == v for k, v in wanted.items()))
 
 
 def without_a_write(lines: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    at = first(lines, persisted=["promised"], action="on Prepare")
+    at = first_index(lines, persisted=["promised"], action="on Prepare")
     return lines[:at] + lines[at + 1 :]
 
 
@@ -172,14 +174,14 @@ def another_vote(lines: list[dict[str, Any]]) -> list[dict[str, Any]]:
     return [*lines[:at], {**lines[at], "state": state}, *lines[at + 1 :]]
 
 
-def twice(lines: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    at = first(lines, action="on Prepare")
+def handled_twice(lines: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    at = first_index(lines, action="on Prepare")
     again = {**lines[at], "clock": {**lines[at]["clock"], lines[at]["node"]: lines[at]["clock"][lines[at]["node"]] + 1}}
     return [*lines[: at + 1], again, *lines[at + 1 :]]
 
 
-def while_down(lines: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    at = first(lines, event="restart")
+def without_a_restart(lines: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    at = first_index(lines, event="restart")
     return lines[:at] + lines[at + 1 :]
 
 
@@ -189,8 +191,8 @@ def while_down(lines: list[dict[str, Any]]) -> list[dict[str, Any]]:
         (without_a_write, "message", "nobody has sent"),
         (forgetting, "state", "after the step in the spec, but none in the log"),
         (another_vote, "state", "`vote` is Vote("),
-        (twice, "behaviour", "`bal > promised` is false"),
-        (while_down, "behaviour", "does not run"),
+        (handled_twice, "behaviour", "`bal > promised` is false"),
+        (without_a_restart, "behaviour", "does not run"),
     ],
 )
 def test_reasons_for_a_rejection(simulate: Any, tmp_path: Path, change: Change, about: str, said: str) -> None:
@@ -204,7 +206,7 @@ def test_reasons_for_a_rejection(simulate: Any, tmp_path: Path, change: Change, 
 
 def test_a_missing_line_is_found(simulate: Any, tmp_path: Path) -> None:
     lines = recorded(simulate, tmp_path / "good", "paxos", 1, 2)
-    at = first(lines, event="lost")
+    at = first_index(lines, event="lost")
     found = validation("paxos", write(tmp_path / "bad", lines[:at] + lines[at + 1 :], renumber=False))
     assert found.rejected and "a line is missing" in found.rejected.reasons[0]
 
@@ -212,7 +214,7 @@ def test_a_missing_line_is_found(simulate: Any, tmp_path: Path) -> None:
 def test_a_node_can_crash_during_a_restart(simulate: Any, tmp_path: Path) -> None:
     """The restart was not committed, so it has no line."""
     lines = recorded(simulate, tmp_path / "good", "paxos", 1, 8)
-    at = first(lines, event="crash")
+    at = first_index(lines, event="crash")
     assert validation("paxos", write(tmp_path / "twice", [*lines[: at + 1], *lines[at:]])).verdict == "accept"
 
 
@@ -228,7 +230,7 @@ def test_a_broken_property_is_found_in_the_record(simulate: Any, tmp_path: Path)
     pytest.fail("no run violated Agreement")
 
 
-def caused(lines: list[dict[str, Any]], at: int, cause: Any) -> list[dict[str, Any]]:
+def with_cause(lines: list[dict[str, Any]], at: int, cause: Any) -> list[dict[str, Any]]:
     return [
         *lines[:at],
         {**{k: v for k, v in lines[at].items() if k != "cause"}, **({"cause": cause} if cause else {})},
@@ -239,20 +241,20 @@ def caused(lines: list[dict[str, Any]], at: int, cause: Any) -> list[dict[str, A
 def test_each_spontaneous_step_has_a_cause(simulate: Any, tmp_path: Path) -> None:
     """A timer, or an earlier request of a client."""
     lines = [json.loads(x) for x in simulate("raft", faults="", seconds=3, clients=2)[1].splitlines()]
-    timer, request, handler = (first(lines, action=a) for a in ("Timeout", "ClientRequest", "on RequestVote"))
+    timer, request, handler = (first_index(lines, action=a) for a in ("Timeout", "ClientRequest", "on RequestVote"))
     client, number = lines[request]["cause"]
     assert lines[timer]["cause"] == "timer" and "cause" not in lines[handler]
     assert any(x["event"] == "invoke" and (x["node"], x["number"]) == (client, number) for x in lines[:request])
     wrong = [(timer, None), (timer, [client, number]), (request, "timer"), (request, [client, number + 1]), (handler, "timer")]
     for at, cause in wrong:
-        found = validation("raft", write(tmp_path / "bad", caused(lines, at, cause)))
+        found = validation("raft", write(tmp_path / "bad", with_cause(lines, at, cause)))
         assert found.rejected and "cause" in found.rejected.reasons[0], (at, cause)
         assert found.place == f"{tmp_path / 'bad'}:{at + 1}"
 
 
-def line(lines: list[dict[str, Any]], **wanted: Any) -> int:
+def late_index(lines: list[dict[str, Any]], **wanted: Any) -> int:
     """The index of a matching line in the second half."""
-    return len(lines) // 2 + first(lines[len(lines) // 2 :], **wanted)
+    return len(lines) // 2 + first_index(lines[len(lines) // 2 :], **wanted)
 
 
 @pytest.mark.parametrize(
@@ -271,7 +273,7 @@ def test_requests_and_answers_are_compared_with_the_steps_of_nodes(
     simulate: Any, tmp_path: Path, wanted: dict[str, Any], change: dict[str, Any], said: str
 ) -> None:
     lines = [json.loads(x) for x in simulate("raft", faults="", seconds=2, clients=2)[1].splitlines()]
-    at = line(lines, **wanted)
+    at = late_index(lines, **wanted)
     found = validation("raft", write(tmp_path / "bad", [*lines[:at], {**lines[at], **change}, *lines[at + 1 :]]))
     assert found.rejected and found.rejected.about in ("client", "behaviour") and said in found.rejected.reasons[0], (
         found.rejected
@@ -280,7 +282,7 @@ def test_requests_and_answers_are_compared_with_the_steps_of_nodes(
 
 def test_an_answer_before_its_command_is_executed_is_rejected(simulate: Any, tmp_path: Path) -> None:
     lines = [json.loads(x) for x in simulate("raft", faults="", seconds=3, clients=1)[1].splitlines()]
-    back = line(lines, event="return")
+    back = late_index(lines, event="return")
     asked = max(i for i in range(back) if lines[i]["event"] == "invoke")
     early = {**lines[back], "at": lines[asked]["at"]}
     found = validation(
@@ -331,7 +333,7 @@ def test_other_logs_are_no_records() -> None:
 # ── real nodes ───────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-def real(name: str, folder: Path, seconds: float) -> None:
+def assert_real_run_is_accepted(name: str, folder: Path, seconds: float) -> None:
     """Validates the merged record of a real cluster, and the separate ones of its nodes."""
     plan = make_plan(load(name), None, None)
     summary = launch(plan, name, None, (), None, seconds, folder / "data", folder / "all.ndjson", False)
@@ -344,11 +346,11 @@ def real(name: str, folder: Path, seconds: float) -> None:
 
 
 def test_real_nodes_do_what_the_spec_says(tmp_path: Path) -> None:
-    real("paxos", tmp_path, 1)
+    assert_real_run_is_accepted("paxos", tmp_path, 1)
 
 
 @pytest.mark.slow
 @pytest.mark.skipif("SPECTRACE_LONG" not in os.environ, reason="takes very long: set SPECTRACE_LONG")
 @pytest.mark.parametrize("name", PROTOCOLS)
 def test_real_nodes_always_do_what_the_spec_says(tmp_path: Path, name: str) -> None:
-    real(name, tmp_path, 5)
+    assert_real_run_is_accepted(name, tmp_path, 5)

@@ -144,7 +144,7 @@ def test_foreign_modules_are_not_imported(tmp_path: Path) -> None:
 
 
 def kill_nodes(cluster: Running, folder: Path, seconds: float, seed: int) -> int:
-    """Kills random nodes while clients send requests; the number of kills."""
+    """Kills random nodes while clients send requests.  Returns the number of kills."""
     rng, end, kills = random.Random(seed), time.monotonic() + seconds, 0
     served = load(json.loads((folder / "cluster.json").read_bytes())["spec"]).name in ("raft", "zab", "multi_paxos")
 

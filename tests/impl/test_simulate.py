@@ -42,7 +42,7 @@ def test_paxos_without_bounds(simulate: Any) -> None:
 
 
 def test_leaders_are_replaced(simulate: Any) -> None:
-    """Only leaders crash.  Raft elects the next one after an election timeout, at the latest when that has failed a few times."""
+    """Only leaders crash.  A new one is elected after one election timeout, or after a few if elections fail."""
     outcome, _, _ = simulate("raft", faults="leader=1", seconds=20, nodes=3)
     assert outcome.finding is None and outcome.counts["crash"] >= len(outcome.leaderless) > 5
     assert min(outcome.leaderless) > 0.1 and max(outcome.leaderless) < 3
@@ -110,7 +110,7 @@ def test_another_seed_gives_another_record(simulate: Any) -> None:
 
 
 def test_acceptors_handle_a_long_log_of_a_new_leader() -> None:
-    """It proposes more entries at once than a node keeps unhandled messages."""
+    """The leader proposes more entries at once than the number of unhandled messages that a node always keeps."""
     plan = make_plan(load("multi_paxos"), None, 3, {"reported": 0})
     run, length = Simulation(plan, 1, parse_faults(""), clients=2), 1200
     entry = Rec("Entry", (None,))

@@ -107,7 +107,7 @@ class LoopWriter:
 
 
 def random_value(rng: random.Random, t: Type) -> Any:
-    """A random value of a type, small where it may be large."""
+    """A random value of a type.  Sequences are empty, and sets without a capacity have at most two elements."""
     match t:
         case MapOf(k, v):
             return Map((key, random_value(rng, v)) for key in values(k))
@@ -134,7 +134,7 @@ def outcomes(instance: Instance, state: dict[str, Any]) -> Counter[Any]:
     return found
 
 
-def check(seeds: range, monkeypatch: pytest.MonkeyPatch) -> int:
+def check_loops(seeds: range, monkeypatch: pytest.MonkeyPatch) -> int:
     """Tests the random loop of each seed.  Returns how many loops were accepted."""
     orders = random.Random(0)
 
@@ -168,9 +168,9 @@ def check(seeds: range, monkeypatch: pytest.MonkeyPatch) -> int:
 
 
 def test_any_order(monkeypatch: pytest.MonkeyPatch) -> None:
-    assert check(range(50), monkeypatch) > 7
+    assert check_loops(range(50), monkeypatch) > 7
 
 
 @pytest.mark.slow
 def test_any_order_of_many(monkeypatch: pytest.MonkeyPatch) -> None:
-    assert check(range(100, 1100), monkeypatch) > 140
+    assert check_loops(range(100, 1100), monkeypatch) > 140

@@ -161,7 +161,7 @@ def test_brackets() -> None:
         "(r with x = 1).x",
         "-(a + b)",
     ]
-    gone = {
+    rewritten = {
         "((a))": "a",
         "(a + b) + c": "a + b + c",
         "(a == b) and c": "a == b and c",
@@ -174,8 +174,8 @@ def test_brackets() -> None:
         "a & b + c": "(a & b) + c",
         "a - b & c": "a - (b & c)",
     }
-    gone |= added
-    for text, after in {**{k: k for k in kept}, **gone}.items():
+    rewritten |= added
+    for text, after in {**{k: k for k in kept}, **rewritten}.items():
         assert formatted(f"assume {text}\n") == f"assume {after}\n"
         assert not parse_all(Source("test.spec", f"assume {after}\n")).warnings
     assert all(parse_all(Source("test.spec", f"assume {text}\n")).warnings for text in added)

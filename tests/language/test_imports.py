@@ -75,7 +75,7 @@ def test_imports_do_not_collide(folder: Path) -> None:
     assert model.instances["other"].volatile == ("seen.items",)
     assert [a.name for a in model.actions] == ["See", "Both"]  # the module's actions are not imported
     result = spectrace.check(folder / "user.spec", symmetry=False)
-    assert result.verdict == "holds" and result.distinct_states == 3 * 7  # no push or one of 2 jobs; 0 to 2 of 2 jobs seen
+    assert result.verdict == "holds" and result.distinct_states == 3 * 7  # values of `jobs.items` times those of `seen.items`
 
 
 def test_modules_of_modules(folder: Path) -> None:

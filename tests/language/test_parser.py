@@ -38,17 +38,17 @@ TEXTS = [
 
 
 @cache
-def plain() -> Lark:
+def plain_lark() -> Lark:
     builder = Builder()
     methods = SimpleNamespace(**{name: getattr(builder, name) for name in dir(builder) if not name.startswith("_")})
     return Lark.__new__(Lark)._load(io.BytesIO(tables()), postlex=Layout(), transformer=methods)
 
 
-def placed(x: Any) -> Any:
-    """A tree with the spans that equality ignores."""
+def with_spans(x: Any) -> Any:
+    """A tree as nested lists that include the spans, which the equality of nodes ignores."""
     if isinstance(x, s.Node):
-        return type(x), [placed(getattr(x, f.name)) for f in fields(x)]
-    return (getattr(x, "span", None), [placed(part) for part in x]) if isinstance(x, list | tuple) else x
+        return type(x), [with_spans(getattr(x, f.name)) for f in fields(x)]
+    return (getattr(x, "span", None), [with_spans(part) for part in x]) if isinstance(x, list | tuple) else x
 
 
 def read(lark: Lark, text: str) -> list[Any]:
@@ -57,7 +57,7 @@ def read(lark: Lark, text: str) -> list[Any]:
     try:
         for t in lark.parse_interactive(text, "start").iter_parse():
             found.append((t.type, t.value, str(t), t.start_pos, t.end_pos, t.line, t.column, t.end_line, t.end_column))
-        found.append(placed(lark.parse(text, "start")))
+        found.append(with_spans(lark.parse(text, "start")))
     except UnexpectedInput as e:
         found += [type(e), e.line, e.column, getattr(e, "token", None), getattr(e, "token_history", None)]
     except BadIndent as e:
@@ -67,13 +67,13 @@ def read(lark: Lark, text: str) -> list[Any]:
 
 @pytest.mark.parametrize("text", TEXTS)
 def test_odd_texts(text: str) -> None:
-    assert read(parser(), text) == read(plain(), text)
+    assert read(parser(), text) == read(plain_lark(), text)
 
 
 @pytest.mark.parametrize("name", [n if n == "paxos" else pytest.param(n, marks=pytest.mark.slow) for n in sorted(shipped())])
 def test_shipped_specs(name: str) -> None:
     text = shipped()[name].read_text(encoding="utf-8")
-    assert read(parser(), text) == read(plain(), text)
+    assert read(parser(), text) == read(plain_lark(), text)
 
 
 def test_a_text_that_was_read_under_another_name() -> None:

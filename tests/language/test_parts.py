@@ -19,18 +19,18 @@ LARGE = [shipped()[name] for name in ("raft", "transaction", "zookeeper")]
 QUICK_SPECS = [shipped()["two_phase_commit"], *MISTAKES[::9]]
 
 
-def places(x: Any) -> Any:
-    """A tree with all its places, which the comparison of trees leaves out."""
+def with_spans(x: Any) -> Any:
+    """A tree as nested lists that include the spans, which the equality of nodes ignores."""
     if isinstance(x, list | tuple):
-        return [places(part) for part in x], getattr(x, "span", None)
-    return [type(x), *(places(getattr(x, f.name)) for f in fields(x))] if isinstance(x, Node) else x
+        return [with_spans(part) for part in x], getattr(x, "span", None)
+    return [type(x), *(with_spans(getattr(x, f.name)) for f in fields(x))] if isinstance(x, Node) else x
 
 
 def comparable(found: Parsed) -> Any:
     diagnostics = sorted(
         (d.code, d.message, d.span.line, d.span.column, d.hint or "") for d in (*found.problems, *found.warnings)
     )
-    return places(found.tree.decls), diagnostics, found.unparsed_names
+    return with_spans(found.tree.decls), diagnostics, found.unparsed_names
 
 
 @pytest.mark.parametrize(

@@ -32,7 +32,7 @@ texts = st.text("abc xyz,.()#:=", min_size=1, max_size=20)
 
 
 def node(cls, *parts):  # type: ignore[no-untyped-def]
-    """A node of this class from a strategy for each part."""
+    """A strategy for nodes of this class, given a strategy for each field."""
     return st.tuples(*parts).map(lambda xs: cls(HERE, *xs))
 
 
@@ -60,7 +60,7 @@ high_bounds = st.recursive(
 
 
 def begins_bare(e: s.Expr) -> bool:
-    """Would its text begin without a bracket?"""
+    """Would the formatted expression begin without a bracket?"""
     if not isinstance(e, s.Binary):
         return not isinstance(e, s.Unary) or not isinstance(e.operand, s.Binary)
     tight = not isinstance(e.left, s.Binary) or s.PRECEDENCE[e.left.op] >= s.PRECEDENCE[e.op]

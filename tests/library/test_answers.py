@@ -1,4 +1,4 @@
-"""What the functions of the library return: one shape, the text and JSON of the command, and names as they are printed."""
+"""Results of library functions: they share one interface, match the command's text and JSON, and use the printed names."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Arguments of the library are checked by their annotations, and errors of the system are an `Error`, too."""
+"""Arguments of the library are checked by their annotations, and errors of the operating system are an `Error`, too."""
 
 from __future__ import annotations
 
@@ -114,7 +114,7 @@ def test_faults_as_a_list() -> None:
 
 
 LONG = "x" * 300
-SYSTEM: dict[str, tuple[Callable[[], Any], int]] = {
+OS_ERRORS: dict[str, tuple[Callable[[], Any], int]] = {
     "the text of a spec": (lambda: s.check(f"protocol {LONG}\n"), errno.ENAMETOOLONG),
     "spec": (lambda: s.load(LONG), errno.ENAMETOOLONG),
     "test": (lambda: s.test(LONG), errno.ENAMETOOLONG),
@@ -125,9 +125,9 @@ SYSTEM: dict[str, tuple[Callable[[], Any], int]] = {
 }
 
 
-@pytest.mark.parametrize("case", SYSTEM)
-def test_an_error_of_the_system_is_both(case: str) -> None:
-    ask, number = SYSTEM[case]
+@pytest.mark.parametrize("case", OS_ERRORS)
+def test_an_os_error_is_both_a_mistake_and_an_oserror(case: str) -> None:
+    ask, number = OS_ERRORS[case]
     with pytest.raises(s.Mistake) as found:
         ask()
     for why in (found.value, pickle.loads(pickle.dumps(found.value))):

@@ -1,4 +1,4 @@
-"""The functions that make texts and files: the answers of their commands, and no output unless it is asked for."""
+"""Library functions that make texts and files give the same results as their commands, and write only if asked to."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def restore() -> None:
         Path(name).write_text(text, encoding="utf-8")
 
 
-SAME: dict[str, Callable[[], s.Answer]] = {
+CALLS_BY_COMMAND: dict[str, Callable[[], s.Answer]] = {
     "export lock.spec --to tla": lambda: s.export("lock.spec", "tla"),
     "export lock.spec --to tla -D Client=3 -o tlc": lambda: s.export(
         s.load("lock.spec"), "tla", sizes={"Client": 3}, output="tlc"
@@ -66,9 +66,9 @@ SAME: dict[str, Callable[[], s.Answer]] = {
 }
 
 
-@pytest.mark.parametrize("line", SAME)
+@pytest.mark.parametrize("line", CALLS_BY_COMMAND)
 def test_a_function_answers_and_writes_as_its_command(line: str, capsys: pytest.CaptureFixture[str]) -> None:
-    answer = pickle.loads(pickle.dumps(SAME[line]()))
+    answer = pickle.loads(pickle.dumps(CALLS_BY_COMMAND[line]()))
     assert capsys.readouterr() == ("", "")
     written = files()
     restore()

@@ -31,7 +31,7 @@ KEYWORDS = {
     "show --as": "form",
     "simulate --weight": "weights",
 }
-METHODS = {  # of the result; or another function
+METHODS = {  # flags that correspond to a method of the result, or to another function
     "--brief": spectrace.Answer.brief,
     "--html": spectrace.Answer.html,
     "--json": spectrace.Answer.data,

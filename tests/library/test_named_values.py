@@ -67,9 +67,9 @@ def test_values_are_still_tuples(spec):
 
 
 def test_reports_get_no_named_values(tmp_path, monkeypatch):
-    """With its other hash, a named identity would not be found among those of an engine."""
+    """A named identity hashes differently from an engine's identity, so it would not be found in the engine's sets and maps."""
     spec = tmp_path / "ping.spec"
-    spec.write_text("\n".join(line for line in SPEC.split("\n") if "votes" not in line))  # to copy a bag needs hashes
+    spec.write_text("\n".join(line for line in SPEC.split("\n") if "votes" not in line))  # copying a bag hashes items
     answers = [spectrace.check(spec, watch=["seen"], witnesses=["Asked"]), spectrace.simulate(spec), spectrace.run(spec)]
     for used in ("__eq__", "__hash__"):
         monkeypatch.setattr(named_values.NamedId, used, lambda *_: pytest.fail("a named identity was used"))

@@ -37,7 +37,7 @@ ON = "[pytest]\naddopts = -p spectrace.pytest_plugin --strict-markers\n"
 
 @pytest.fixture(scope="module", autouse=True)
 def imported() -> None:
-    """What a run imports, pytester forgets again, but NumPy can be imported only once."""
+    """Imports NumPy up front: pytester unloads the modules that a run imports, and NumPy cannot be imported twice."""
     spectrace.check("coffee_can", max_states=1)
 
 
@@ -105,7 +105,7 @@ def test_rejected(spectrace, tmp_path):
 
 
 def test_projects_that_do_not_switch_it_on(project: pytest.Pytester) -> None:
-    """An entry point would be loaded in each of them."""
+    """The plugin has no entry point, because pytest would load that in every project."""
     assert not [e for e in entry_points(group="pytest11") if e.value.startswith("spectrace")]
     text = (Path(__file__).parents[2] / "pyproject.toml").read_text()
     assert "pytest11" not in text

@@ -1,4 +1,4 @@
-"""What is wrong with `--ray` is told before anything starts."""
+"""`--ray` without a cluster: mistakes are reported before anything starts, and calls that crash or hang are handled."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ def test_an_instance_can_be_sent() -> None:
 
 
 class Ray:
-    """Runs calls one after the other when they are waited for; `hang` never ends."""
+    """A fake of the `ray` module.  A call runs when its result is fetched; a call of `hang` is never ready."""
 
     class exceptions:
         class RayError(Exception):

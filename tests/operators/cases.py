@@ -1,6 +1,6 @@
-"""What every row of the table is tried on: for each operator the types of its arguments (and its attribute).
+"""Test cases for the operator table: for each operator, the types of its arguments (and its attribute).
 
-Which of the proposed types a row takes is decided by the row's own type rule. A row that `ARGUMENTS` does not name is tried on
+Proposed types that the operator's type rule rejects are skipped. An operator that `ARGUMENTS` does not name is tested on
 types of every family.
 """
 
@@ -38,7 +38,7 @@ from . import domains
 from .domains import BAGS, INTS, MAPS, OPTIONS, RECORDS, SCALARS, SEQS, SETS, SLOTS, TUPLES, TYPES, UNIONS, pool
 
 Arguments = Iterator[tuple[tuple[Type, ...], Any]]
-ROWS, MORE = 24, 96  # combinations of arguments a case is tried on, and in slow tests
+ROWS, MORE = 24, 96  # combinations of argument values per case: in default tests, and in slow ones
 
 
 @dataclass(frozen=True)
@@ -50,7 +50,7 @@ class Case:
     vars: dict[str, Type]
 
     def rows(self, most: int = ROWS) -> list[dict[str, Any]]:
-        """All combinations of values, or so many of them."""
+        """All combinations of values of the variables, or `most` random ones if there are more."""
         pools = [pool(t) for t in self.vars.values()]
         size = 1
         for p in pools:
@@ -68,7 +68,7 @@ def _each(types: list[Type], attr: Any = None) -> Arguments:
 
 
 def _pairs(types: list[Type]) -> Arguments:
-    """Two of the same family: each with itself and with the next, which it may have nothing in common with."""
+    """Pairs each type of a family with itself and with the next one, which may be incompatible."""
     yield from (((a, types[(i + d) % len(types)]), None) for i, a in enumerate(types) for d in (0, 1))
 
 
@@ -76,7 +76,7 @@ def _ints(n: int = 2) -> Arguments:
     yield from ((ts, None) for ts in product(INTS, repeat=n))
 
 
-def _same() -> Arguments:
+def _comparable_pairs() -> Arguments:
     for family in (SCALARS, OPTIONS, RECORDS, TUPLES, UNIONS, SETS, SLOTS, SEQS, BAGS, MAPS):
         yield from _pairs(family)
     yield from (((t, Option(t)), None) for t in [*SCALARS, domains.PAIR, domains.LOG])
@@ -86,7 +86,7 @@ def _same() -> Arguments:
 
 
 def _elements(collections: list[Type]) -> Arguments:
-    """(something that may be in it, a collection)"""
+    """Pairs of the type of a candidate element and the type of a collection."""
     for c in collections:
         e = elem_type(c)
         yield (e, c), None
@@ -130,22 +130,22 @@ def _record_literals() -> Arguments:
     yield (domains.SIGNED, domains.VOTE, domains.NODE), domains.PROMISE
 
 
-def _fields(extra: bool) -> Arguments:
+def _fields(with_value: bool) -> Arguments:
     for r in RECORDS:
         assert isinstance(r, Record)
         for name, t in r.fields:
-            yield ((r, t) if extra else (r,)), name
-    if extra:
+            yield ((r, t) if with_value else (r,)), name
+    if with_value:
         yield (domains.VOTE, domains.SIGNED), "bal"
         yield (domains.LOG, domains.VOTE), "vote"
 
 
-def _items(extra: bool) -> Arguments:
+def _items(with_value: bool) -> Arguments:
     for t in TUPLES:
         assert isinstance(t, Tuple)
         for i, e in enumerate(t.elems):
-            yield ((t, e) if extra else (t,)), i
-    if extra:
+            yield ((t, e) if with_value else (t,)), i
+    if with_value:
         yield (domains.PAIR, domains.SMALL), 1
 
 
@@ -156,7 +156,7 @@ def _tuple_literals() -> Arguments:
 
 
 def _indexed() -> Arguments:
-    """(a map, its key), (a sequence, a number)"""
+    """Pairs of a map type and a key type, and of a sequence type and an index type."""
     for m in MAPS:
         assert isinstance(m, MapOf)
         yield (m, m.key), None
@@ -191,8 +191,8 @@ def _bag_elements() -> Arguments:
             yield (b, Option(domains.SMALL)), None
 
 
-def _fields_of_some() -> Arguments:
-    """A field that some or all of several records have."""
+def _union_fields() -> Arguments:
+    """Each union with each field that at least one of its records has."""
     for u in UNIONS:
         assert isinstance(u, Union)
         yield from (((u,), f) for f in dict.fromkeys(f for v in u.variants for f, _ in v.fields))
@@ -278,8 +278,8 @@ SETS_OF_SETS: list[Type] = [
 ]
 ARGUMENTS: dict[str, Callable[[], Arguments]] = {
     "not": lambda: _each([BOOL]),
-    **dict.fromkeys(("eq", "lt"), _same),
-    **dict.fromkeys(("ne", "gt", "le", "ge"), lambda: islice(_same(), 0, None, 3)),
+    **dict.fromkeys(("eq", "lt"), _comparable_pairs),
+    **dict.fromkeys(("ne", "gt", "le", "ge"), lambda: islice(_comparable_pairs(), 0, None, 3)),
     **dict.fromkeys(("add", "sub", "mul", "div", "mod", "span"), _ints),
     "neg": lambda: _each(list(INTS)),
     "member": lambda: _elements([*SETS, *SLOTS, *SEQS, *BAGS]),
@@ -298,7 +298,7 @@ ARGUMENTS: dict[str, Callable[[], Arguments]] = {
     "tuple": _tuple_literals,
     "item": lambda: _items(False),
     "with_item": lambda: _items(True),
-    "shape_field": _fields_of_some,
+    "shape_field": _union_fields,
     "fits": _fits,
     "inject": _injections,
     **dict.fromkeys(("is", "project"), _variants),
@@ -312,7 +312,7 @@ ARGUMENTS: dict[str, Callable[[], Arguments]] = {
     "bag_remove": _bag_elements,
 }
 NAMES = "abc"
-NOTHING = [
+EMPTY_LITERALS = [
     Const(Set(Unknown()), frozenset()),
     Const(Set(Set(Unknown())), frozenset([frozenset()])),
     Const(Seq(Unknown(), 0), ()),
@@ -322,7 +322,7 @@ COMBINATIONS = 24  # of types, for a row that `ARGUMENTS` does not name
 
 
 def _any_types(op: str) -> Arguments:
-    """The combinations of types that a row takes, or some of them."""
+    """The combinations of argument types that an operator accepts; a sample if there are more than COMBINATIONS."""
     row = TABLE[op]
     found = [types for types in product(TYPES, repeat=len(row.params)) if _takes(row, types)]
     some = found if len(found) <= COMBINATIONS else Random(op).sample(found, COMBINATIONS)
@@ -345,28 +345,28 @@ def cases(op: str) -> list[Case]:
         name = f"{op} {', '.join(map(show, types))} {of}".strip()
         for case in _variants_of(name, op, types, attr):
             out.setdefault(case.name, case)
-    for case in _of_nothing(op) if TABLE[op].call else ():
+    for case in _with_empty_literals(op) if TABLE[op].call else ():
         out.setdefault(case.name, case)
     return list(out.values())
 
 
-def _of_nothing(op: str) -> Iterator[Case]:
-    """Calls with literals whose element type nothing tells."""
-    for args in product(NOTHING, repeat=len(TABLE[op].params)):
+def _with_empty_literals(op: str) -> Iterator[Case]:
+    """Calls whose arguments are literals with an unknown element type, such as `{}` and `none`."""
+    for args in product(EMPTY_LITERALS, repeat=len(TABLE[op].params)):
         if _takes(TABLE[op], tuple(a.type for a in args)):
             e = build(op, args)
-            yield Case(f"{op} {', '.join(repr(a.value) for a in args)}", fit(e, _told(e.type)), {})
+            yield Case(f"{op} {', '.join(repr(a.value) for a in args)}", fit(e, _bool_for_unknown(e.type)), {})
 
 
-def _told(t: Type) -> Type:
-    """The type with bool where it says nothing, as the place where the value is stored would say it."""
+def _bool_for_unknown(t: Type) -> Type:
+    """The type with bool for an unknown element type.  In a spec, the variable that stores the value would supply the type."""
     match t:
         case Unknown():
             return BOOL
         case Set(e, cap):
-            return Set(_told(e), cap)
+            return Set(_bool_for_unknown(e), cap)
         case Seq(e, cap):
-            return Seq(_told(e), cap)
+            return Seq(_bool_for_unknown(e), cap)
     return t
 
 
@@ -391,7 +391,7 @@ def _literal(t: Type, v: Any) -> Const:
 
 
 def _constant_positions(n: int, name: str) -> list[tuple[int, ...]]:
-    """None; and then, for one in five, one after the other and all."""
+    """The choices of arguments to make constant: none, and for one case in five also each single one and all of them."""
     some = [(), *((i,) for i in range(n))] if n > 1 else [()]
     return [*some, tuple(range(n))] if n and Random(name).random() < 0.2 else some[:1]
 

@@ -1,7 +1,7 @@
 """Small types of every family, and for each type a short list of its values.
 
-The pools of parts are used in the pools of wholes, so that equal values, elements that are there and elements that are not, all
-occur.
+Compound values are built from the lists (pools) of their parts' types, so that comparisons and membership tests come out both
+true and false.
 """
 
 from __future__ import annotations
@@ -85,7 +85,7 @@ SLOTS: list[Type] = [
     Set(UNIONS[2], 2),
     Set(BagOf(COLOUR, 1), 2),
     Set(BagOf(Option(SIDE), 2), 2),
-    Set(NODE, 2),  # a mask all the same
+    Set(NODE, 2),  # stored as a mask despite its capacity
     Set(VOTE, 1),
 ]
 SEQS: list[Type] = [
@@ -134,24 +134,24 @@ MAPS: list[Type] = [
 ]
 TYPES: list[Type] = [*SCALARS, *OPTIONS, *RECORDS, *TUPLES, *UNIONS, *SETS, *SLOTS, *SEQS, *BAGS, *MAPS]
 
-FEW = 24
+POOL_SIZE = 24
 
 
 @cache
 def pool(t: Type) -> tuple[Value, ...]:
-    """All values of a small type, some of a large one: the first and extreme ones among them, always in the same order."""
-    if card(t) <= FEW:
+    """All values of a small type; for a large one, boundary values and then random ones.  The same in every run."""
+    if card(t) <= POOL_SIZE:
         return tuple(values(t))
-    found = dict.fromkeys([*_edges(t), *islice(_random(t, Random(repr(t))), 3 * FEW)])
-    return tuple(found)[:FEW]
+    found = dict.fromkeys([*_boundary_values(t), *islice(_random(t, Random(repr(t))), 3 * POOL_SIZE)])
+    return tuple(found)[:POOL_SIZE]
 
 
-def _edges(t: Type) -> list[Value]:
+def _boundary_values(t: Type) -> list[Value]:
     match t:
         case Int(int(lo), int(hi)):
             return sorted({lo, lo + 1, (lo + hi) // 2, hi - 1, hi})
         case Set(e, cap):
-            return [frozenset(), frozenset(pool(e)[: cap or FEW]), frozenset(pool(e)[-(cap or FEW) :])]  # type: ignore[misc]
+            return [frozenset(), frozenset(pool(e)[: cap or POOL_SIZE]), frozenset(pool(e)[-(cap or POOL_SIZE) :])]  # type: ignore[misc]
         case BagOf(e, int(cap)):
             return [Bag(), Bag({pool(e)[-1]: cap}), Bag({pool(e)[0]: 1})]
         case Seq(e, int(cap)):
@@ -163,14 +163,14 @@ def _edges(t: Type) -> list[Value]:
 
 def _random(t: Type, rng: Random) -> Iterator[Value]:
     while True:
-        yield one(t, rng)
+        yield random_value(t, rng)
 
 
-def one(t: Type, rng: Random) -> Any:
+def random_value(t: Type, rng: Random) -> Any:
     """A random value, made of values from the pools of the parts."""
 
     def of(e: Type) -> Value:
-        return rng.choice(pool(e)) if card(e) <= FEW or rng.random() < 0.7 else one(e, rng)
+        return rng.choice(pool(e)) if card(e) <= POOL_SIZE or rng.random() < 0.7 else random_value(e, rng)
 
     match t:
         case Int(int(lo), int(hi)):
@@ -185,7 +185,7 @@ def one(t: Type, rng: Random) -> Any:
             return tuple(map(of, es))
         case Set(e, cap):
             most = card(e) if cap is None else min(card(e), cap)  # type: ignore[type-var]
-            return frozenset(of(e) for _ in range(rng.randint(0, min(most, FEW))))  # type: ignore[arg-type]
+            return frozenset(of(e) for _ in range(rng.randint(0, min(most, POOL_SIZE))))  # type: ignore[arg-type]
         case BagOf(e, int(cap)):
             bag = Bag()
             for _ in range(rng.randint(0, cap)):

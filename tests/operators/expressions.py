@@ -34,13 +34,13 @@ KINDS: dict[str, dict[str, Type]] = {
 }
 STATE: dict[str, Type] = {name: t for kind in KINDS.values() for name, t in kind.items()}
 DEPTH = 5
-WIDEST = 40  # numbers with more possible values are not built upon
+MAX_INT_VALUES = 40  # a number with more possible values is replaced by a leaf
 
 Scope = dict[str, list[Local]]
 
 
 def expression(seed: int) -> Expr:
-    """The expression of this number: from shallow to deep."""
+    """The random expression of a seed.  Its depth is at most 1 + seed % DEPTH."""
     maker = Maker(Random(seed))
     return maker.make(maker.any_of(*KINDS), 1 + seed % DEPTH, {})
 
@@ -88,7 +88,7 @@ class Maker:
     # binders
 
     def domain(self, d: int, scope: Scope) -> tuple[Expr, Local, Scope]:
-        """A domain, its element, and the scope with it."""
+        """A collection to iterate over, a variable for its elements, and the scope extended by that variable."""
         kind = self.any_of("nodes", "ints", "bag", "all nodes", "all ints")
         e = apply("all", attr=NODE if "nodes" in kind else Int(-1, 1)) if kind.startswith("all") else self.make(kind, d, scope)
         x = Local(e.type.elem, fresh("x"))  # type: ignore[attr-defined]
@@ -119,7 +119,7 @@ class Maker:
         return SetOf(loose(body.type, cap), x.name, dom, self.make("bool", d, inner), body)
 
     def gathered(self, kind: str, d: int, scope: Scope) -> Expr:
-        """The union of sets, one for each element."""
+        """The union of one set for each element of a domain."""
         dom, x, inner = self.domain(min(d, 1), scope)
         if isinstance(dom.type, BagOf):
             return self.leaf(kind + "s", scope)
@@ -134,7 +134,7 @@ class Maker:
         return self.gathered("int", d, scope)
 
     def seq_joined(self, d: int, scope: Scope) -> Expr:
-        """One sequence for each number, in their order."""
+        """The concatenation of one sequence for each number of a domain, in ascending order."""
         q = self.make("seq", min(d, 1), scope)
         dom = self.any_of(build("indices", (q,)), apply("all", attr=Int(-1, 1)), build("span", (number(-1), number(1))))
         x = Local(elem_type(dom.type), fresh("x"))
@@ -154,7 +154,7 @@ class Maker:
         body = self.make("int", d, {**scope, "node": [*scope.get("node", []), k]})
         return Mapping(MapOf(NODE, body.type), k.name, body)
 
-    # operators: `op` of arguments of these kinds
+    # operators: `op` applies one of the named operators to random arguments of the given kinds
 
     def op(self, names: tuple[str, ...], kinds: tuple[str, ...], d: int, scope: Scope, attr: Any = None) -> Expr:
         return build(self.any_of(*names), tuple(self.make(k, d, scope) for k in kinds), attr)
@@ -284,5 +284,5 @@ class Maker:
 
 def _too_wide(t: Type) -> bool:
     if isinstance(t, Set | Seq | BagOf):
-        return card(t.elem) > 10 * WIDEST or (t.cap or 0) > 12  # type: ignore[operator]
-    return isinstance(t, Int) and card(t) > WIDEST
+        return card(t.elem) > 10 * MAX_INT_VALUES or (t.cap or 0) > 12  # type: ignore[operator]
+    return isinstance(t, Int) and card(t) > MAX_INT_VALUES

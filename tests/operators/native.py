@@ -32,7 +32,7 @@ class Batch:
     engine: Any = None
 
     def add(self, name: str, vars: dict[str, Type], defined: Expr, value: Expr) -> None:
-        """A function from rows of `vars` to rows of (is it defined?, the packed value)."""
+        """Adds a function that maps each row of `vars` to a flag for `defined` and the packed `value`."""
         fn = Fn(name, [("ptr noalias", "src"), ("ptr noalias", "out"), ("i64", "n")], "void", "nounwind")
         state = state_layout(vars)
         gen = Expressions(fn, self.module, state, Costs())
@@ -49,7 +49,7 @@ class Batch:
         self.functions.append(fn)
 
     def compile(self, optimised: bool) -> Batch:
-        """Machine code for what was added."""
+        """Compiles the functions that were added."""
         head = [DECLARATIONS, "declare i64 @llvm.umin.i64(i64, i64)"]
         ir = "\n".join([*head, *(f.text() for f in self.functions), *self.module.text()])
         self.engine = engine(compile_ir(ir, thorough=optimised))

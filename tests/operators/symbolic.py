@@ -1,7 +1,7 @@
 """Evaluates Boolean terms on many assignments at once: the truth value of a term is a column of bits, one for each row.
 
-The unknowns of a declared value get the bits that stand for a given plain value; parts that say nothing (the payload of none) get
-arbitrary ones.
+The unknowns of a symbolic value are set so that it equals a given plain value.  Unused parts, such as the payload of none, get
+arbitrary values.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ Node = tuple[int, int, list[int]]  # the address of a term, its operator, and th
 
 
 def unknowns(t: Type) -> int:
-    """How many bits an unknown value has, about."""
+    """Roughly how many Boolean unknowns a symbolic value of this type has."""
     match t:
         case Option(e):
             return 1 + unknowns(e)
@@ -34,7 +34,7 @@ def unknowns(t: Type) -> int:
             return 1 + sum(map(unknowns, children(t)))
         case Set(e, cap):
             if is_flat(t):
-                return card(e) if card(e) <= 64 else card(e) ** 2  # counting them takes so long
+                return card(e) if card(e) <= 64 else card(e) ** 2  # overstated: counting many bits is slow
             return cap * (cap + unknowns(e))  # type: ignore[operator]
         case BagOf(e, int(cap)) | Seq(e, int(cap)):
             return cap + cap * unknowns(e)
@@ -53,7 +53,7 @@ class Columns:
         self.rng = Random(n)
 
     def assign(self, t: Type, v: Any, xs: list[Value]) -> None:
-        """Lets a declared value be these plain values, row by row."""
+        """Sets the unknowns of the symbolic value `v` so that it equals xs[i] in row i."""
         match t:
             case Option(e):
                 self._bit(v.present, [x is not None for x in xs])
@@ -108,10 +108,10 @@ class Columns:
             self.known[term.ast.value] = int("".join("01"[x] for x in reversed(on)) or "0", 2)
 
     def column(self, term: Bit) -> int:
-        """In which rows is it true?"""
+        """A bit mask of the rows in which the term is true."""
         if isinstance(term, bool):
             return self.all if term else 0
-        found = self.known.get(term.ast.value)  # most are asked for many times
+        found = self.known.get(term.ast.value)  # most terms are asked for many times
         if found is None:
             self.kept.append(term)
             self.learn(in_order(term.ast.value, self.known))

@@ -8,9 +8,9 @@ from spectrace.checker.core.ir import Node
 
 from .cases import MORE, Case
 from .expressions import STATE, expression
-from .test_rows import hold_all
+from .test_rows import check_cases
 
-TOGETHER = 50  # expressions in one module of machine code
+BATCH_SIZE = 50  # expressions in one module of machine code
 
 
 def read_by(e: Node | tuple[object, ...]) -> set[str]:
@@ -28,12 +28,12 @@ def case(seed: int) -> Case:
     return Case(f"expression({seed}) = {e!r}", e, {n: t for n, t in STATE.items() if n in used})
 
 
-@pytest.mark.parametrize("start", range(0, 150, TOGETHER))
+@pytest.mark.parametrize("start", range(0, 150, BATCH_SIZE))
 def test_expressions(start: int) -> None:
-    hold_all([case(seed) for seed in range(start, start + TOGETHER)])
+    check_cases([case(seed) for seed in range(start, start + BATCH_SIZE)])
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("start", range(1000, 3_000, TOGETHER))
+@pytest.mark.parametrize("start", range(1000, 3_000, BATCH_SIZE))
 def test_many_expressions(start: int) -> None:
-    hold_all([case(seed) for seed in range(start, start + TOGETHER)], MORE)
+    check_cases([case(seed) for seed in range(start, start + BATCH_SIZE)], MORE)

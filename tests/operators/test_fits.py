@@ -1,4 +1,4 @@
-"""Fit, the one partial node that is no operator: a value as one of another type, or a fault where it is none."""
+"""`Fit` converts a value to another type, and faults if the value does not fit.  It is tested like an operator."""
 
 from __future__ import annotations
 
@@ -6,8 +6,8 @@ from spectrace.checker.core.ir import Fit, Read
 from spectrace.checker.core.types import show
 
 from .cases import FITS, Case
-from .test_rows import hold_all
+from .test_rows import check_cases
 
 
 def test_fit() -> None:
-    hold_all([Case(f"{show(a)} as {show(b)}", Fit(b, Read(a, "a")), {"a": a}) for a, b in FITS])
+    check_cases([Case(f"{show(a)} as {show(b)}", Fit(b, Read(a, "a")), {"a": a}) for a, b in FITS])

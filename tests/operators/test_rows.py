@@ -1,6 +1,6 @@
-"""Every row of the operator table, held against itself: meaning = expansion = machine code = Z3.
+"""For every row of the operator table, the meaning, the expansion, the machine code and the Z3 terms give the same values.
 
-What a row's `defined` says is held against where its meaning has no value, and its type rule against the values there are.
+A row's `defined` must be false exactly where its meaning faults, and every result must have the type that its rule gives.
 """
 
 from __future__ import annotations
@@ -36,30 +36,30 @@ MAX_UNKNOWNS = 800
 def test_row(op: str) -> None:
     tried = cases(op)
     assert tried, "no types for it"
-    hold_all(tried, optimised=False)
+    check_cases(tried, optimised=False)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("op", TABLE)
 def test_row_with_more_arguments(op: str) -> None:
-    hold_all(cases(op), MORE)
+    check_cases(cases(op), MORE)
 
 
-def hold_all(tried: list[Case], rows: int = ROWS, optimised: bool = True) -> None:
-    """All executions of some cases against their meaning; their machine code is one module."""
+def check_cases(tried: list[Case], rows: int = ROWS, optimised: bool = True) -> None:
+    """Compares the expansion, machine code and Z3 terms of each case with its meaning.  All are compiled as one module."""
     batch = Batch()
     lowered = [lower(c) for c in tried]
     for i, (c, (defined, value)) in enumerate(zip(tried, lowered, strict=True)):
-        with named(c):
+        with annotating_errors(c):
             batch.add(f"case{i}", c.vars, defined, value)
     batch.compile(optimised)
     for i, (c, (defined, value)) in enumerate(zip(tried, lowered, strict=True)):
-        with named(c):
-            hold(c, defined, value, batch, f"case{i}", c.rows(rows))
+        with annotating_errors(c):
+            check_case(c, defined, value, batch, f"case{i}", c.rows(rows))
 
 
 @contextmanager
-def named(case: Case) -> Iterator[None]:
+def annotating_errors(case: Case) -> Iterator[None]:
     """Adds the types of a case to an error from deep inside an engine."""
     try:
         yield
@@ -70,7 +70,7 @@ def named(case: Case) -> Iterator[None]:
 
 
 def lower(case: Case) -> tuple[Expr, Expr]:
-    """(is it defined?, its value), both total."""
+    """Two expressions that never fault: whether the case is defined, and its value."""
     defined: Expr = TRUE
     for check in reversed(LOWERING.checks(case.expr)):
         defined = check.cond if defined == TRUE else If(TRUE.type, check.cond, defined, FALSE)
@@ -79,7 +79,7 @@ def lower(case: Case) -> tuple[Expr, Expr]:
     return defined, LOWERING.total(case.expr)
 
 
-def hold(case: Case, defined: Expr, value: Expr, batch: Batch, function: str, rows: Rows) -> None:
+def check_case(case: Case, defined: Expr, value: Expr, batch: Batch, function: str, rows: Rows) -> None:
     expected = [meaning(case.expr, r) for r in rows]
     natively = batch.run(function, case.vars, value.type, rows)
     symbolic = symbolically(case, defined, value, rows)
@@ -97,7 +97,8 @@ def hold(case: Case, defined: Expr, value: Expr, batch: Batch, function: str, ro
 
 
 def symbolically(case: Case, defined: Expr, value: Expr, rows: list[dict[str, Any]]) -> list[Any]:
-    """For each row the value by Z3's terms, or NOT_DEFINED: of unknowns, if these are not too many, and of constants."""
+    """For each row, the value of the Z3 term, or NOT_DEFINED.  The first eight rows are also evaluated with constants in place
+    of unknowns; if there are too many unknowns, only these eight are returned."""
     constant = [by_constants(case, defined, value, r) for r in rows[:8]]
     if sum(map(unknowns, case.vars.values())) > MAX_UNKNOWNS:
         return constant
@@ -116,7 +117,7 @@ def symbolically(case: Case, defined: Expr, value: Expr, rows: list[dict[str, An
 
 @cache
 def declared(t: Type, name: str) -> tuple[Any, Any, list[Node]]:
-    """An unknown value, what says that it is one, and the nodes of that: many cases have the same."""
+    """A symbolic value, the constraint that makes it a value of its type, and that constraint's nodes.  Cases share them."""
     value, rule = Expressions({}).declare(t, name)
     return value, rule, [] if isinstance(rule, bool) else in_order(rule.ast.value)
 
@@ -132,7 +133,7 @@ def by_constants(case: Case, defined: Expr, value: Expr, row: dict[str, Any]) ->
 def meaning(e: Expr, row: dict[str, Any]) -> Any:
     world = World(None, row)
     if isinstance(e, Apply) and e.op == "project" and evaluate(e.args[0], {}, world).name != e.attr:
-        return NOT_DEFINED  # it stands behind an `is`, always
+        return NOT_DEFINED  # the lowering always guards `project` with an `is`
     try:
         return evaluate(e, {}, world)
     except Fault:

@@ -1,4 +1,4 @@
-"""Symbolic values by Z3 itself: an unknown value of a type has exactly the type's values, and constants are themselves."""
+"""Symbolic values, checked with Z3's solver: the models of an unknown are exactly its type's values; constants round-trip."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ def test_z3_finds_a_given_value(t: Type) -> None:
 
 
 def test_columns_agree_with_z3() -> None:
-    """The evaluation the other tests rely on, against Z3's own."""
+    """`Columns`, on which the other tests rely, evaluates terms as Z3 does."""
     rng, names = Random(1), [z3.Bool(f"p{i}") for i in range(4)]
     columns = Columns(16)
     for i, p in enumerate(names):

@@ -1,4 +1,4 @@
-"""The installed package beside packages and folders of others, which have some of the names that its own folders have."""
+"""The installed package works beside other packages and folders called `checker`, `impl` or `specs`."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def python(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture
 def repository(tmp_path: Path) -> Path:
-    """Somebody's repository, with folders and files of their own."""
+    """A user's repository whose modules have the names of ours or of the standard library's.  Importing one fails."""
     for name in ("checker/__init__.py", "impl/__init__.py", "specs/__init__.py", "types.py", "typing.py"):
         (tmp_path / name).parent.mkdir(exist_ok=True)
         (tmp_path / name).write_text(THEIRS)
@@ -32,7 +32,7 @@ def repository(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def said(command: list[object], folder: Path, **variables: str) -> subprocess.CompletedProcess[str]:
+def run_in(command: list[object], folder: Path, **variables: str) -> subprocess.CompletedProcess[str]:
     environment = {**installed.environment(), **variables}
     return subprocess.run([str(x) for x in command], cwd=folder, env=environment, capture_output=True, text=True, timeout=120)
 
@@ -42,7 +42,7 @@ def test_other_tests_run_the_checkout() -> None:
 
 
 def test_one_package(python: Path) -> None:
-    """Whatever is installed lies in `spectrace`, but for the file that answers `import checker`."""
+    """Whatever is installed lies in `spectrace`, except for the .pth file that makes `import checker` work."""
     with zipfile.ZipFile(next(python.parents[2].glob("*.whl"))) as wheel:
         names = wheel.namelist()
     tops = {name.split("/")[0] for name in names}
@@ -61,37 +61,37 @@ def test_one_package(python: Path) -> None:
 
 
 def test_the_manual_is_installed(python: Path, tmp_path: Path) -> None:
-    found = said([python.with_name("spectrace"), "docs", "prove"], tmp_path)
+    found = run_in([python.with_name("spectrace"), "docs", "prove"], tmp_path)
     assert found.stdout == (installed.ROOT / "docs" / "guides" / "prove.md").read_text(encoding="utf-8"), found.stderr
 
 
 def test_in_a_repository_with_such_folders(python: Path, repository: Path) -> None:
-    found = said([python.with_name("spectrace"), "check", "lock.spec"], repository)
+    found = run_in([python.with_name("spectrace"), "check", "lock.spec"], repository)
     assert found.returncode == 0 and "holds" in found.stdout, found.stderr
 
 
 def test_the_library_beside_a_file_called_types(python: Path, repository: Path) -> None:
     (repository / "typing.py").unlink()
     (repository / "program.py").write_text("import spectrace\nrun = spectrace.run\nprint(spectrace.check('lock.spec').verdict)\n")
-    found = said([python, "program.py"], repository)
+    found = run_in([python, "program.py"], repository)
     assert found.stdout == "holds\n", found.stderr
 
 
 def test_with_the_repository_on_the_path(python: Path, repository: Path) -> None:
-    """But for modules of the standard library: with such a name on PYTHONPATH no Python starts."""
+    """The files that shadow the standard library are removed first: with them on PYTHONPATH, Python does not start."""
     for name in ("types.py", "typing.py"):
         (repository / name).unlink()
     (repository / "numpy.py").write_text(THEIRS)
-    found = said([python.with_name("spectrace"), "check", "lock.spec"], repository, PYTHONPATH=".")
+    found = run_in([python.with_name("spectrace"), "check", "lock.spec"], repository, PYTHONPATH=".")
     assert found.returncode == 0 and "holds" in found.stdout, found.stderr
-    found = said(
+    found = run_in(
         [python.with_name("spectrace"), "run", "lock.spec", "--simulate", "--duration", "1s"], repository, PYTHONPATH="."
     )
     assert found.returncode == 0 and "nothing wrong seen" in found.stdout, found.stderr
 
 
 def test_beside_packages_of_these_names(tmp_path: Path, python: Path) -> None:
-    """Whichever is installed first, both stay whole."""
+    """Whichever is installed first, none overwrites the files of another."""
     (ours,) = python.parents[2].glob("*.whl")
     theirs = []
     for name in ("checker", "impl"):
@@ -109,12 +109,12 @@ def test_beside_packages_of_these_names(tmp_path: Path, python: Path) -> None:
         installed.install(other, *wheels)
     for other in (ours_first, theirs_first):
         program = "import checker, impl, spectrace; print(checker.mine, impl.mine, spectrace.load('lock.spec').name)"
-        found = said([other, "-W", "error", "-c", program], tmp_path)
+        found = run_in([other, "-W", "error", "-c", program], tmp_path)
         assert found.stdout == "checker impl lock\n", found.stderr
 
 
 def test_the_old_name(python: Path, tmp_path: Path) -> None:
-    """`import checker` is the library as long as nobody else has this name, and says how it is called now."""
+    """`import checker` gives the library, with a warning that names `spectrace`, unless another package has that name."""
     program = """
 import checker, spectrace
 from checker.conformance import EventLog
@@ -125,20 +125,20 @@ except AttributeError:
     print("no such thing")
 """
     (tmp_path / "program.py").write_text(program)
-    found = said([python, "program.py"], tmp_path)
+    found = run_in([python, "program.py"], tmp_path)
     assert found.stdout == "True True\nno such thing\n", found.stderr
     assert found.stderr.count("DeprecationWarning") == 1 and "import spectrace" in found.stderr and "program.py:2" in found.stderr
-    assert said([python, "-m", "checker", "--version"], tmp_path).stdout.startswith("spectrace ")
+    assert run_in([python, "-m", "checker", "--version"], tmp_path).stdout.startswith("spectrace ")
     (tmp_path / "checker" / "__pycache__").mkdir(parents=True)  # what an upgrade leaves of the old package
-    assert said([python, "program.py"], tmp_path).stdout == "True True\nno such thing\n"
+    assert run_in([python, "program.py"], tmp_path).stdout == "True True\nno such thing\n"
     (tmp_path / "checker" / "theirs.py").write_text("x = 1\n")
-    assert said([python, "-c", "import checker.theirs; print(checker.theirs.x)"], tmp_path).stdout == "1\n"
+    assert run_in([python, "-c", "import checker.theirs; print(checker.theirs.x)"], tmp_path).stdout == "1\n"
 
 
-def test_starting_python_costs_nothing(python: Path, tmp_path: Path) -> None:
-    """The file that answers `import checker` runs whenever Python starts."""
-    loaded = said([python, "-c", "import sys; print(*sys.modules)"], tmp_path).stdout.split()
+def test_starting_python_imports_little(python: Path, tmp_path: Path) -> None:
+    """The .pth file runs whenever Python starts, so it may import only two modules of ours."""
+    loaded = run_in([python, "-c", "import sys; print(*sys.modules)"], tmp_path).stdout.split()
     ours = {name for name in loaded if name.startswith("spectrace")}
-    without = said([python, "-S", "-c", "import sys, site; print(*sys.modules)"], tmp_path).stdout.split()
+    without = run_in([python, "-S", "-c", "import sys, site; print(*sys.modules)"], tmp_path).stdout.split()
     assert ours == {"spectrace", "spectrace.old_name"}
     assert {*loaded} - {*without} - ours <= {"sitecustomize", "usercustomize"}

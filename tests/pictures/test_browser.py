@@ -146,7 +146,7 @@ def test_five_hundred_steps(opened: Callable[..., Browser], chromium: Browser) -
 
 
 def test_print(opened: Callable[..., Browser], tmp_path: Path) -> None:
-    """The lanes are named on every page, and no step is cut."""
+    """A long behaviour is printed on several pages."""
     found = opened(behaviour(4, 80))
     found.paper(tmp_path / "page.pdf")
     assert (tmp_path / "page.pdf").read_bytes().count(b"/Type /Page\n") > 2

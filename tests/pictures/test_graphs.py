@@ -58,7 +58,7 @@ def test_steps_lead_at_most_one_layer_down() -> None:
 
 
 def test_states_that_look_alike_are_one_node() -> None:
-    """As many nodes as there are combinations of values in what the properties read."""
+    """A large graph has one node for each combination of values of the variables that the properties read."""
     found = Graph(spectrace.bind("two_phase_commit", "hasty"))
     small, whole = found.drawing(), found.drawing(whole=True)
     wanted = {s["rm_state"] for s in found.states.values()}

@@ -21,7 +21,7 @@ REJECTED = sorted(p for p in TRACES.glob("*/rejected/*") if p.parts[-3] != "reco
 
 
 def page_data(page: str) -> dict[str, Any]:
-    """The data of a page."""
+    """The JSON data that is embedded in a page."""
     found = json.loads(Page(page).scripts[0])
     assert isinstance(found, dict)
     return found
@@ -33,7 +33,7 @@ def test_a_rejected_log() -> None:
     steps = page_data(page)["steps"]
     assert [s["process"] for s in steps] == ["", "rm2", "rm3", "TM", "TM", "rm1", "TM", "TM", "rm2"]
     assert steps[-1]["label"].endswith("(line 9)") and steps[-1]["changes"] == []
-    assert steps[7]["arrows"] == steps[8]["arrows"] != []  # the commit that it answers with an abort
+    assert steps[7]["arrows"] == steps[8]["arrows"] != []  # the Commit message on which rm2 aborts
     rows = [a for t, a in Page(page).tags if t == "tr" and "data-n" in a]
     assert [r["class"] for r in rows] == [""] * 8 + ["wrong"]
     assert "committed in the spec, but aborted in the log" in page
@@ -57,7 +57,7 @@ def test_every_rejected_log(log: Path) -> None:
 # ── records ──
 
 
-def run(texts: tuple[str, ...] = ("x",)) -> list[dict[str, Any]]:
+def record_lines(texts: tuple[str, ...] = ("x",)) -> list[dict[str, Any]]:
     """The lines of a run of two nodes and a client."""
     a, b = f"A{texts[0]}", f"B{texts[-1]}"
     lines: list[dict[str, Any]] = [
@@ -82,7 +82,7 @@ def run(texts: tuple[str, ...] = ("x",)) -> list[dict[str, Any]]:
 
 
 def test_a_recorded_run() -> None:
-    b = of_record(run(), title="run")
+    b = of_record(record_lines(), title="run")
     assert b.lanes == ["Ax", "Bx", "c"]
     ways = [(a.sender, a.receiver, a.start, a.end, a.fate) for a in b.arrows]
     assert ways == [
@@ -95,7 +95,7 @@ def test_a_recorded_run() -> None:
 
 
 def test_a_long_run_is_drawn_from_its_end() -> None:
-    b = of_record(run(tuple(map(str, range(400)))), title="run")
+    b = of_record(record_lines(tuple(map(str, range(400)))), title="run")
     assert len(b.steps) == 500 and b.begin == "after 1,105 steps"
     assert dict(b.first)["v[B399]"] == "275"  # as it was before the first step that is drawn
     assert all(a.start is None or 0 < a.start <= 500 for a in b.arrows)
@@ -103,7 +103,7 @@ def test_a_long_run_is_drawn_from_its_end() -> None:
 
 def test_any_line_can_be_drawn() -> None:
     """Records come from files, so a field can have any JSON type."""
-    lines = run(HOSTILE_TEXTS)
+    lines = record_lines(HOSTILE_TEXTS)
     html(of_record(lines, title="run"))
     for wrong in (None, 3, "x", [], [[]], {}, {"a": []}):
         html(of_record([{k: wrong if k != "event" else v for k, v in d.items()} for d in lines[:9] + lines[-3:]], title="run"))

@@ -1,6 +1,7 @@
 """Every shipped spec in which values are committed, chosen, decided or acknowledged has a property that detects their loss.
 
 For each spec, LOST has a minimal instance in which a crash loses such a value, and the property that must then be violated.
+EXEMPT has the exceptions, each with its reason.
 """
 
 from __future__ import annotations

@@ -42,13 +42,14 @@ def instances() -> Iterator[object]:
 
 @cache
 def quick(name: str) -> set[str]:
-    """The first instance, which holds, and the first that does not.  A long spec compiles slowly, so it gets only the former."""
+    """The instances for the default tests: the first, which holds, and the first failing one that is not slow.  A long spec
+    compiles slowly, so it gets only the former."""
     first, *rest = model(name).instances.values()
     failing = [d for d in rest if d.expect and d.expect.verdict != "holds" and not d.slow]
-    return {first.name, *([] if long(name) else [d.name for d in failing[:1]])}
+    return {first.name, *([] if has_long_text(name) else [d.name for d in failing[:1]])}
 
 
-def long(name: str) -> bool:
+def has_long_text(name: str) -> bool:
     return len(model(name).source.text) > LONG_SPEC
 
 
@@ -147,12 +148,12 @@ def test_spec_holds_at_first_and_has_a_failing_variant(name: str) -> None:
 
 @pytest.mark.parametrize("name", NAMES)
 def test_counts_have_witnesses(name: str) -> None:
-    never = {p.name for p in model(name).properties if p.kind == "reachable"}  # no trace shows that nothing is reachable
-    never |= {t.name for t in model(name).temporal}  # these are checked after the search has found all states
+    need_all_states = {p.name for p in model(name).properties if p.kind == "reachable"}  # unreachability has no trace
+    need_all_states |= {t.name for t in model(name).temporal}  # liveness is checked after the whole search
     for d in model(name).instances.values():
         assert d.expect is not None
-        exhaustive = d.expect.verdict == "holds" or d.expect.property in never
-        mapped = d.expect.property in {r.name for r in model(name).refinements}  # has a trace and all states
+        exhaustive = d.expect.verdict == "holds" or d.expect.property in need_all_states
+        mapped = d.expect.property in {r.name for r in model(name).refinements}  # has a trace and state counts
         wanted = {"states", "orbits", "length"} if mapped else {"states", "orbits"} if exhaustive else {"length"}
         assert set(d.expect.counts) & wanted, d.name
         assert all(c.witness for c in d.expect.counts.values()), d.name
@@ -171,23 +172,25 @@ def test_readme_names_every_instance_and_count(name: str) -> None:
         assert not missing, f"{d.name}: {missing}"
 
 
-def large(name: str) -> bool:
+def mostly_slow(name: str) -> bool:
     """Are most instances of the spec slow?  Then the fast ones need not take every action."""
     slow = [d.slow for d in model(name).instances.values()]
     return 2 * sum(slow) > len(slow)
 
 
 def fired(name: str) -> Iterator[dict[str, int]]:
-    """How often each action happens: in instances that are explored anyway, in a few random walks, and then in the others."""
-    some = [d.name for d in model(name).instances.values() if not d.slow or large(name)]
-    yield from (explored(name, instance).reduced.fired for instance in some if instance in quick(name))
-    for instance in some:
+    """Yields how often each action fired, cheapest first: in the quick instances, in a few random walks, then in the rest."""
+    usable = [d.name for d in model(name).instances.values() if not d.slow or mostly_slow(name)]
+    yield from (explored(name, instance).reduced.fired for instance in usable if instance in quick(name))
+    for instance in usable:
         bound = spectrace.bind(name, instance)
         yield from (spectrace.simulate(bound, traces=1, depth=60, seed=seed).result.fired for seed in range(4))
-    yield from (explored(name, instance).reduced.fired for instance in some)
+    yield from (explored(name, instance).reduced.fired for instance in usable)
 
 
-@pytest.mark.parametrize("name", [pytest.param(n, marks=[pytest.mark.slow] if large(n) or long(n) else []) for n in NAMES])
+@pytest.mark.parametrize(
+    "name", [pytest.param(n, marks=[pytest.mark.slow] if mostly_slow(n) or has_long_text(n) else []) for n in NAMES]
+)
 def test_every_action_happens_in_some_instance(name: str) -> None:
     missing = {a.name for a in model(name).actions}
     for seen in fired(name):

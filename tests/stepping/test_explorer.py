@@ -92,11 +92,11 @@ def test_from_a_file(run: Explorer, tmp_path: Path) -> None:
     assert again.choices == run.choices
     assert spectrace.explorer("two_phase_commit", start=tmp_path / "run.itf.json", step=2).labels == run.labels[:2]
     with pytest.raises(spectrace.Mistake, match="step 7 of the behaviour is not possible: TM: DecideCommit"):
-        spectrace.explorer("two_phase_commit", "hasty", start=_without_the_end(run, tmp_path))
+        spectrace.explorer("two_phase_commit", "hasty", start=_with_a_wrong_last_state(run, tmp_path))
 
 
-def _without_the_end(run: Explorer, folder: Path) -> Path:
-    """A behaviour that ends in a state that its last step does not lead to."""
+def _with_a_wrong_last_state(run: Explorer, folder: Path) -> Path:
+    """Writes the behaviour as ITF, with a last state that its last step does not lead to."""
     text = run.itf().replace("done_commit", "done_abort")
     (folder / "other.itf.json").write_text(text)
     return folder / "other.itf.json"

@@ -23,7 +23,7 @@ def server() -> Iterator[Server]:
 
 
 def ask(server: Server, method: str, path: str, body: Any = None, **headers: str) -> tuple[int, str, dict[str, str]]:
-    """The status, text and headers of an answer.  headers: instead of those that the page sends; "" leaves one out."""
+    """The status, text and headers of an answer.  `headers` override those that the page sends; "" omits one."""
     given = {"Host": f"127.0.0.1:{server.server_port}", "X-Token": server.token} | {
         k.replace("_", "-"): v for k, v in headers.items()
     }

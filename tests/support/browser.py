@@ -19,7 +19,7 @@ KEYS = {"ArrowRight": 39, "ArrowLeft": 37, "ArrowDown": 40, "ArrowUp": 38, "Home
 
 
 class Browser:
-    """One browser with one page.  requests: the URLs that the page requested.  errors: the exceptions of its scripts."""
+    """One browser with one page.  requests: the URLs that the page requested.  errors: script exceptions and logged errors."""
 
     def __init__(self, folder: Path) -> None:
         assert CHROMIUM
@@ -104,7 +104,7 @@ class Browser:
             self.ask("Input.dispatchKeyEvent", type=kind, key=key, code=key, windowsVirtualKeyCode=code)
 
     def click(self, selector: str) -> None:
-        """Clicks into the middle of an element."""
+        """Clicks into the middle of an element, or of its first 300 pixels if it is wider."""
         find = f"document.querySelector({json.dumps(selector)})"
         self.run(f"{find}.scrollIntoView({{block: 'center'}})")
         at = self.run(f"{find}.getBoundingClientRect().toJSON()")

@@ -1,4 +1,4 @@
-"""Runs the command line as a subprocess, and holds the result of a command."""
+"""The arguments and environment that run the command line as a subprocess, and the result of a command."""
 
 from __future__ import annotations
 

@@ -67,7 +67,7 @@ class Editor:
         return self.process.wait(30), self.process.stderr.read().decode()
 
     def wait(self, method: str) -> dict[str, Any]:
-        """The next message of this kind that the server sends."""
+        """The parameters of the server's next message with this method."""
         while True:
             for i, found in enumerate(self.told):
                 if found.get("method") == method:
@@ -96,7 +96,7 @@ class File:
         self.editor.tell("textDocument/didChange", textDocument=document, contentChanges=changes)
 
     def at(self, text: str) -> dict[str, int]:
-        """The position of `|` in a piece of the text, in UTF-16."""
+        """The LSP position of the cursor.  text: an excerpt of the file with `|` at the cursor."""
         before = self.text[: self.text.index(text.replace("|", "")) + text.index("|")]
         line = before.rsplit("\n", 1)[-1]
         return {"line": before.count("\n"), "character": len(line.encode("utf-16-le")) // 2}

@@ -50,7 +50,7 @@ def is_fair(instance: Instance, trace: Trace, cycle: list[State]) -> bool:
 
 
 def is_false(instance: Instance, t: Temporal, env: dict, stem: list[State], cycle: list[State]) -> bool:
-    """Is the property false on this behaviour, for these values?"""
+    """Is the property false on the lasso of `stem` and `cycle`?  env: the values of its quantified variables."""
 
     def true(e: object, s: State) -> bool:
         return bool(evaluate(e, env, World(instance, s)))

@@ -34,7 +34,7 @@ def test_the_cost_of_a_commit(tmp_path: Path) -> None:
 
 
 def rows(name: str, folder: Path, sizes: dict[str, Any] | None = None, first: int = 9, **settings: Any) -> list[dict[str, Any]]:
-    """An experiment with fewer sizes or shorter runs, or only the first [[run]]s."""
+    """The result rows of a shortened experiment: only its `first` [[run]] tables, with `sizes` and `settings` overridden."""
     data = tomllib.loads((EXPERIMENTS / f"{name}.toml").read_text(encoding="utf-8"))
     data["run"] = data["run"][:first]
     for run in data["run"]:

@@ -16,7 +16,7 @@ from spectrace.checker.sweeps.plan import Plan, kind_of, read
 from spectrace.cli import app
 from spectrace.measured import MEASURED
 
-MANY = """\
+MANY_MISTAKES = """\
 tim_limit = "3s"
 measure = ["states", "orbit"]
 [[run]]
@@ -47,7 +47,7 @@ where = { verdct = "holds" }
 log = "z"
 name = "../a"
 """
-FOUND = """\
+EXPECTED_REPORT = """\
 20 mistakes
   s.toml:1: tim_limit: there is no such key (did you mean `time_limit`?)
   s.toml:2: measure: there is no column `orbit` (did you mean `orbits`?)
@@ -74,10 +74,10 @@ symmetry, deadlock, reduce, threads, max_states, max_depth, engine, witness, fau
 
 def test_all_mistakes_are_found_at_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
-    Path("s.toml").write_text(MANY)
+    Path("s.toml").write_text(MANY_MISTAKES)
     with pytest.raises(spectrace.Mistake) as why:
         read("s.toml")
-    assert why.value.text == FOUND
+    assert why.value.text == EXPECTED_REPORT
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""Records the logs of etcd's servers: some of them on loopback, whose leader is killed and started again.
+"""Records the logs of an etcd cluster on loopback, whose leader is killed and restarted several times.
 
     python traces/recorders/record_etcd.py FOLDER [--servers 3] [--kills 3]
     spectrace extract traces/raft_election/extract.toml FOLDER/*.log -o run.ndjson
@@ -19,14 +19,14 @@ from contextlib import suppress
 from pathlib import Path
 
 LEADER = re.compile(r"became leader at term (\d+)")
-SECONDS = 20.0  # until there is a leader
-FIRST, LAST = 20_000, 32_000  # ports that the system does not give to clients
+ELECTION_SECONDS = 20.0  # the longest wait for a leader
+FIRST_PORT, LAST_PORT = 20_000, 32_000  # below the system's ephemeral ports
 
 
 def free_ports(n: int) -> list[int]:
-    """Ports of loopback that nobody uses now."""
+    """n loopback ports that are free at the moment."""
     found: list[int] = []
-    for port in range(FIRST, LAST):
+    for port in range(FIRST_PORT, LAST_PORT):
         with socket.socket() as s, suppress(OSError):
             s.bind(("127.0.0.1", port))
             found.append(port)
@@ -61,14 +61,14 @@ class Cluster:
             self.running[name] = subprocess.Popen(["etcd", *(f"--{k}={v}" for k, v in options.items())], stderr=log)
 
     def leader(self, after: int) -> tuple[str, int]:
-        """The leader of a later term, and this term."""
-        end = time.monotonic() + SECONDS
+        """Waits for a leader of a term later than `after`; returns its name and its term."""
+        end = time.monotonic() + ELECTION_SECONDS
         while time.monotonic() < end:
             found = [(int(t), n) for n in self.running for t in LEADER.findall((self.folder / f"{n}.log").read_text())]
             if found and max(found)[0] > after:
                 return max(found)[::-1]
             time.sleep(0.1)
-        raise SystemExit(f"no leader after {SECONDS:g} s: see the logs in {self.folder}")
+        raise SystemExit(f"no leader after {ELECTION_SECONDS:g} s: see the logs in {self.folder}")
 
     def kill(self, name: str) -> None:
         server = self.running.pop(name)

@@ -2,10 +2,10 @@
 
     python traces/recorders/record_pysyncobj.py OUT.ndjson [--seconds 2] [--nodes 3] [--crashes 1] [--cuts 0] [--clients] …
 
-Nothing of the library is changed: its nodes get a transport of ours (an extension point) and are a subclass that notes
-assignments; the journal is wrapped.  One line is one step of one node: a tick, or the handling of one message.  `ops` is
-what it did, in its order; `post` the state after it.  traces/pysyncobj/binding.toml says what the lines mean.
-Needs pysyncobj and this repository's `spectrace.checker.conformance`, which needs nothing.
+The library is not changed: its nodes get our own transport (an extension point) and are of a subclass that records
+assignments; the journal is wrapped.  One line is one step of one node: a tick, or the handling of one message.  `ops` lists
+what the step did, in order; `post` is the state after it.  traces/pysyncobj/binding.toml says what the lines mean.
+Needs pysyncobj and this repository's `spectrace.checker.conformance`, which has no dependencies.
 """
 
 from __future__ import annotations
@@ -58,7 +58,7 @@ def message(m: dict[str, Any]) -> dict[str, Any]:
 
 
 def field(k: str, v: Any) -> Any:
-    """Bytes as their checksum; of a piece of a snapshot how long it is, and whether it is the first and the last."""
+    """A field of a message as JSON.  Bytes become their checksum, and a piece of a snapshot [length, is first, is last]."""
     if k == "entries":
         return [entry(e) for e in v]
     if k == "serialized" and v:
@@ -67,7 +67,7 @@ def field(k: str, v: Any) -> Any:
 
 
 class Journal:
-    """PySyncObj's journal, with every change noted."""
+    """PySyncObj's journal, with every change recorded in `ops`."""
 
     def __init__(self, inner: Any, ops: list[Any]) -> None:
         self.inner, self.ops = inner, ops
@@ -110,7 +110,7 @@ class Wire(Transport):  # type: ignore[misc]
 
 
 class Replica(SyncObj):  # type: ignore[misc]
-    """A node that notes what is assigned in a step."""
+    """A node that records changes of the WATCHED attributes in `ops`."""
 
     def __init__(self, member: Member, conf: SyncObjConf) -> None:
         self.__dict__["ops"] = member.ops
@@ -169,7 +169,7 @@ class Member:
     def crash(self) -> None:
         """Nothing is saved: what was not on disk is gone."""
         self.log.event("crash")
-        self.cluster.lost = [self.replica, *self.cluster.lost]  # never closed
+        self.cluster.crashed_replicas = [self.replica, *self.cluster.crashed_replicas]  # never closed
         self.replica = None
         for other in self.cluster.members.values():
             if other.replica:
@@ -186,7 +186,7 @@ class Member:
         return [log[i] for i in range(len(log))]
 
     def call(self, cid: int) -> None:
-        """A client's command, of which it wants to hear."""
+        """Submits a client's command, with a callback that records the answer."""
         self.log.event("client_call", cid=cid)
         self.replica.note(self.cluster.text(cid), callback=lambda _, err: self.ops.append(["client_ret", cid, err]))
 
@@ -209,7 +209,7 @@ class Member:
         return bool(ok)
 
     def tick(self) -> None:
-        """One tick; a line only if it did anything."""
+        """Runs one tick.  It is logged only if it did anything."""
         self.work("tick", lambda: self.replica.doTick(0.0))
 
     def receive(self, header: Any, m: dict[str, Any]) -> None:
@@ -226,7 +226,7 @@ class Member:
 
 
 class Cluster:
-    """The members, and the messages on their way, each pair's in order."""
+    """The members, and the messages in transit: a FIFO queue for each sender and receiver."""
 
     def __init__(
         self,
@@ -243,32 +243,32 @@ class Cluster:
         self.out, self.folder, self.rng = out, folder, random.Random(seed)
         self.names = [f"n{i + 1}" for i in range(nodes)]
         self.queues: dict[tuple[str, str], deque[Any]] = {}
-        self.lost: list[Any] = []
-        self.alone: set[str] = set()  # who is cut off from the others
+        self.crashed_replicas: list[Any] = []
+        self.isolated: set[str] = set()  # the members that are cut off from the others
         self.members: dict[str, Member] = {}
         for name in self.names:
             self.members[name] = Member(self, name)
 
     def text(self, n: int) -> str:
-        """A command; some are long, so that they are sent in pieces."""
+        """The text of command n.  With --long, every fourth is padded, so that it may be sent in pieces."""
         return f"command {n}".ljust(self.rng.randrange(self.long) if self.long and n % 4 == 0 else 0)
 
     def apart(self, a: str, b: str) -> bool:
-        return (a in self.alone) != (b in self.alone)
+        return (a in self.isolated) != (b in self.isolated)
 
     def up(self) -> list[Member]:
         return [m for m in self.members.values() if m.replica]
 
     def leader(self) -> Member | None:
-        return next((m for m in self.up() if m.get("raftState") == 2 and m.name not in self.alone), None)
+        return next((m for m in self.up() if m.get("raftState") == 2 and m.name not in self.isolated), None)
 
     def run(self, seconds: float, crashes: int, cuts: int, clients: bool) -> None:
-        """A leader with its followers; then crashes of leaders in their midst, and returns; leaders cut off, and joined again."""
+        """Runs the cluster.  At even intervals the leader crashes and restarts, or is cut off and reconnected."""
         started, n = time.monotonic(), 0
         faults = [self.crash] * crashes + [self.cut] * cuts
         self.rng.shuffle(faults)
         due = [(seconds * (0.4 + i) / max(1, len(faults)), fault) for i, fault in enumerate(faults)]
-        self.back: list[tuple[float, Any]] = []
+        self.recoveries: list[tuple[float, Any]] = []
         while (now := time.monotonic() - started) < seconds:
             for member in self.up():
                 member.tick()
@@ -283,21 +283,21 @@ class Cluster:
                     leader.replica.note(self.text(n))
             if due and now > due[0][0] and leader:
                 due.pop(0)[1](leader, now)
-            while self.back and now > self.back[0][0]:
-                self.back.pop(0)[1]()
+            while self.recoveries and now > self.recoveries[0][0]:
+                self.recoveries.pop(0)[1]()
             time.sleep(0.005)
 
     def crash(self, victim: Member, now: float) -> None:
         victim.crash()
         self.queues = {k: q for k, q in self.queues.items() if victim.name not in k}
-        self.back.append((now + 0.1, lambda: victim.start("restart")))
+        self.recoveries.append((now + 0.1, lambda: victim.start("restart")))
 
     def cut(self, victim: Member, now: float) -> None:
-        self.alone = {victim.name}
-        self.back.append((now + 0.8, self.alone.clear))
+        self.isolated = {victim.name}
+        self.recoveries.append((now + 0.8, self.isolated.clear))
 
     def deliver(self) -> None:
-        """Some of the messages on their way arrive."""
+        """Delivers a random number of messages from the head of each queue."""
         for (_, to), queue in self.rng.sample(sorted(self.queues.items(), key=lambda x: x[0]), len(self.queues)):
             for _ in range(self.rng.randint(0, len(queue))):
                 header, m = queue.popleft()

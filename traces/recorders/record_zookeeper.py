@@ -4,10 +4,16 @@
                                                        [--snap-count 10000]
     spectrace extract traces/zookeeper/extract.toml FOLDER/*.log -o run.ndjson
 
-A play is what happens, in order: `write N` (one after the other), `burst N` (all at once, from N clients), `kill WHO` and
-`pause WHO` (SIGKILL, SIGSTOP; WHO is a number, `leader`, `follower` or `all`), `start` (whoever is not running, or the one
-that is named, or `others`: all but the last that was killed) and `resume`, `wait SECONDS`.  `background N` writes N times
-while the play goes on.  A follower that is down while more than 500 transactions are written gets a snapshot.
+A play is a list of commands that run in order:
+
+    write N, burst N     N writes: one after the other, or all at once from N clients
+    background N         N writes while the play goes on
+    kill WHO, pause WHO  SIGKILL or SIGSTOP; WHO is a server's number, `leader`, `follower` or `all`
+    start [N | others]   starts all servers that are not running, only server N, or all but the one killed last
+    resume               continues all paused servers
+    wait SECONDS
+
+A follower that is down while more than 500 transactions are written gets a snapshot.
 Needs Java and the jar of ZooKeeper 3.8 (Debian: `zookeeper`, `libslf4j-java`, `liblog4j1.2-java`), and nothing else.
 """
 
@@ -30,7 +36,7 @@ JARS = [Path("/usr/share/java") / name for name in ("zookeeper.jar", "slf4j-log4
 MAIN = "org.apache.zookeeper.server.quorum.QuorumPeerMain"
 OPTIONS = ("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
 PLAY = "write 20; kill leader; write 20; start; write 5"
-# Below the ports that the system hands out: a server binds one of its ports only when it leads, and all again after a restart.
+# Below the system's ephemeral ports: a server binds one of its ports only when it leads, and all again after a restart.
 PORTS = range(20_000, 32_000)
 LOGGING = """log4j.rootLogger=WARN, TRACEFILE
 log4j.logger.org.apache.zookeeper.server.quorum=TRACE
@@ -60,7 +66,7 @@ def missing() -> str:
 
 
 def free_ports(n: int) -> list[int]:
-    """Ports of loopback that nobody uses now."""
+    """n loopback ports that are free at the moment."""
     ports: list[int] = []
     for port in random.SystemRandom().sample(PORTS, len(PORTS)):
         with suppress(OSError), socket.create_server(("127.0.0.1", port)):
@@ -96,7 +102,7 @@ class Client:
         return got
 
     def call(self, kind: int, body: bytes) -> int:
-        """One request; the error of its reply."""
+        """Sends a request, and returns the error code of its reply (0 for success)."""
         self.xid += 1
         self._send(struct.pack(">ii", self.xid, kind) + body)
         while True:
@@ -126,7 +132,7 @@ class Ensemble:
         self.port = {i: ports[3 * i - 3] for i in self.ids}
         self.running: dict[int, subprocess.Popen[bytes]] = {}
         self.paused: set[int] = set()
-        self.killed = 0
+        self.last_killed = 0
         lines = [f"server.{i}=127.0.0.1:{ports[3 * i - 2]}:{ports[3 * i - 1]}" for i in self.ids]
         for i in self.ids:
             home = folder / f"server{i}"
@@ -137,9 +143,9 @@ class Ensemble:
             (home / "log4j.properties").write_text(LOGGING.format(log=folder / f"zk{i}.log"))
 
     def start(self, only: str = "") -> None:
-        """Starts whoever does not run, or one of them; `others` are all but the last that was killed."""
+        """Starts the servers that are not running.  only: the number of one, or "others" for all but the one killed last."""
         for i in self.ids:
-            last = only == "others" and i == self.killed
+            last = only == "others" and i == self.last_killed
             if i not in self.running and only in ("", "others", str(i)) and not last:
                 home = self.folder / f"server{i}"
                 path = ":".join(map(str, [home, *JARS]))
@@ -148,7 +154,7 @@ class Ensemble:
 
     def kill(self, i: int) -> None:
         self.running.pop(i).kill()
-        self.killed = i
+        self.last_killed = i
         self.paused.discard(i)
         with (self.folder / f"zk{i}.log").open("a") as log:
             now = time.time()
@@ -165,7 +171,7 @@ class Ensemble:
         self.paused.clear()
 
     def who(self, name: str) -> list[int]:
-        """The running servers that a word of a play names."""
+        """The running servers for a WHO of a play.  A role gives at most one server."""
         if name.isdigit() or name == "all":
             return [i for i in self.running if name in ("all", str(i))]
         roles = {i: self.role(i) for i in self.running if i not in self.paused}
@@ -180,9 +186,9 @@ class Ensemble:
             return found[1].decode() if found else ""
         return ""
 
-    def write(self, n: int, patience: float = 40.0) -> None:
+    def write(self, n: int, timeout: float = 40.0) -> None:
         """Writes n times, through whichever server answers."""
-        end, client = time.monotonic() + patience, None
+        end, client = time.monotonic() + timeout, None
         while n and time.monotonic() < end:
             try:
                 client = client or Client(self.port[next(i for i in list(self.running) if i not in self.paused and self.role(i))])
@@ -203,7 +209,7 @@ class Ensemble:
 
 
 def play(ensemble: Ensemble, text: str) -> None:
-    """Plays a play."""
+    """Runs the commands of a play, which the docstring of this module lists."""
     threads = []
     for step in (part.split() for part in text.split(";") if part.strip()):
         word, arg = step[0], step[1] if len(step) > 1 else ""

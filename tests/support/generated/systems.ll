@@ -1,4 +1,4 @@
-; made from 316a16b3a3da7787799265fa8cb3dfdaea0900b7c1fae60678d560aa2243223d
+; made from ac854856c8b7cca36f73d812906db7ba372e2d31c130c1e7cd60bdb111197432
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @memory = common global [32 x i64] zeroinitializer
 define i64 @two_phase_expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
