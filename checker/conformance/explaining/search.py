@@ -21,7 +21,7 @@ from spectrace.checker.conformance.explaining.delivery import Delivery, with_dis
 from spectrace.checker.conformance.explaining.phrases import put
 from spectrace.checker.conformance.explaining.plans import Call, Item
 from spectrace.checker.conformance.explaining.rules import Comparison, DecodedEvent, EventRule, Rules, SilentRule
-from spectrace.checker.conformance.explaining.unlogged import after_unlogged_send, with_restart
+from spectrace.checker.conformance.explaining.unlogged import Explain, after_unlogged_send, with_restart
 from spectrace.checker.conformance.following.properties import Properties
 from spectrace.checker.conformance.following.steps import Machine, TooOpen, fault_text, lacks_room
 from spectrace.checker.core.meaning import Fault, Outcome, State
@@ -67,15 +67,18 @@ class Search:
         if self.order.slack is not None:
             frontier = self._resume_due(frontier, e)
         if not self.thorough:
-            found = [c for f in frontier if not f.waiting for c in self.explain(f, o)]
+            ready = [f for f in frontier if not f.waiting]  # `explain` would drop the events that wait
+            found = [c for f in ready for c in self.explain(f, o)]
             if found:
                 return self._distinct(found)
-            found = self._distinct([c for f in self.after_silent_steps(frontier, o, False) for c in self.explain(f, o)])
-            found = found or self._distinct(list(self._after_unlogged(frontier, o)))
+            found = self._distinct([c for f in self.after_silent_steps(ready, o, False) for c in self.explain(f, o)])
+            found = found or self._distinct(list(self._after_unlogged(ready, o)))
             if found or not self.reorders:
                 return found
         start = self.after_silent_steps(frontier, o, True) if self.rules.silent_rules else frontier
-        found = list(self._resumed(start, o))
+        found = list(self._resumed(start, o, self.explain))
+        if not found and self.rules.unlogged is not None:
+            found = list(self._resumed(start, o, lambda c, o: self._after_unlogged([c], o)))
         if self.reorders and not (self.lazy and found):
             found += [c for f in start for c in self._postponed(f, e, kind)]
         return self._distinct(found)
@@ -117,13 +120,13 @@ class Search:
             frontier = self._distinct([d for c, late in zip(frontier, due, strict=True) if late for d in self._resume_one(c)])
         return self._distinct(done)
 
-    def _resumed(self, frontier: list[Config], o: DecodedEvent) -> Iterator[Config]:
+    def _resumed(self, frontier: list[Config], o: DecodedEvent, explain: Explain) -> Iterator[Config]:
         """Explains an event, possibly after some of the waiting ones; those that cannot wait longer come first.  Duplicates are
         removed after each step, as the order of most events does not matter."""
         while frontier:
             for c in frontier:
                 if all(self.order.may_wait(w, o.event) for w, _ in c.waiting):
-                    for d in self.explain(replace(c, waiting=()), o):
+                    for d in explain(replace(c, waiting=()), o):
                         yield replace(d, waiting=c.waiting)
             frontier = self._distinct([d for c in frontier for d in self._resume_one(c)])
 
