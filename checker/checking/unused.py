@@ -6,7 +6,7 @@ import re
 import time
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
@@ -31,6 +31,7 @@ from spectrace.checker.limits import Limits
 from spectrace.checker.reduction.build import analysed
 from spectrace.checker.reduction.local import expressions, within
 from spectrace.checker.sizing.exploring import explore_with
+from spectrace.checker.source import Span
 
 MAX_STATES, SECONDS = 100_000, 60.0
 Node = tuple[str, ...]  # (variable,) or (message, field)
@@ -44,6 +45,7 @@ class Finding:
     name: str
     why: str
     line: int | None
+    file: str = ""  # the spec, or a module that it imports
 
 
 @dataclass
@@ -57,13 +59,12 @@ class Unused(Answer):
     verdict: str = "done"
 
     def lines(self) -> list[str]:
-        file = self.model.source.name
-        out = [f"{file}:{f.line}: {f.kind} {f.name} {f.why}" if f.line else f"{f.kind} {f.name} {f.why}" for f in self.found]
+        out = [(f"{f.file}:{f.line}: " if f.line else "") + f"{f.kind} {f.name} {f.why}" for f in self.found]
         out = out or [f"{self.model.name} needs all that it declares"]
         return out + ([f"not all states were looked at: {', '.join(self.partly)}"] if self.partly and self.found else [])
 
     def data(self) -> dict[str, Any]:
-        found = [{"kind": f.kind, "name": f.name, "why": f.why, "line": f.line} for f in self.found]
+        found = [{"kind": f.kind, "name": f.name, "why": f.why, "file": f.file, "line": f.line} for f in self.found]
         about = {"spec": self.model.name, "file": self.model.source.name}
         return {**about, "verdict": self.verdict, "unused": found, "incomplete": self.partly}
 
@@ -95,7 +96,8 @@ def unused(spec: str | Path | Model, *, time_limit: float | None = SECONDS) -> U
                 unseen.mark_reached(exploration, result.fired)
                 if result.stopped_by not in (None, "event"):
                     answer.partly.append(decl.name)
-    answer.found = sorted([*unseen.found(), *_unneeded_discards(model, end)], key=lambda f: f.line or 0)
+    findings = sorted([*unseen.found(), *_unneeded_discards(model, end)], key=lambda f: f.line or 0)
+    answer.found = [_in_its_file(model, f) for f in findings]
     return answer
 
 
@@ -152,6 +154,11 @@ class _Unseen:
         text = self.model.source.text
         found = re.search(rf"\benum\s+{re.escape(enum)}\b[^=]*=(?s:.*?)\b{re.escape(member)}\b", text)
         return text.count("\n", 0, found.end()) + 1 if found else None
+
+
+def _in_its_file(model: Model, f: Finding) -> Finding:
+    source, span = model.source.place(Span(f.line or 0, 1, f.line or 0, 1))
+    return replace(f, file=source.name, line=span.line or None)
 
 
 def _line(x: ir.Node) -> int | None:

@@ -26,6 +26,7 @@ from spectrace.checker.report.refinement import Impossible, broken_fairness, imp
 from spectrace.checker.report.stuck import Blocked, FaultReport, Stuck
 from spectrace.checker.report.trace import Plain
 from spectrace.checker.report.watch import Watched
+from spectrace.checker.source import LINES_PER_MODULE
 from spectrace.checker.verdict import Limits, Result, Verdict
 
 if TYPE_CHECKING:
@@ -276,7 +277,7 @@ class Report(Answer):
         if self.fault:
             return {
                 "where": self.fault.where,
-                "line": self.fault.span.line if self.fault.span else None,
+                "line": self.fault.span.line % LINES_PER_MODULE if self.fault.span else None,
                 "values": dict(self.fault.values),
             }
         return None
@@ -300,7 +301,7 @@ def expected(e: Expect | None) -> dict[str, Any] | None:
 def _reason_data(r: Reason) -> dict[str, Any]:
     """A reason as data, with its parts."""
     parts = [{"text": p.text, "value": p.truth, "values": dict(p.values), **_reason_data(p)} for p in r.parts]
-    return {"line": r.line, "bindings": [list(b) for b in r.bindings], "parts": parts}
+    return {"line": r.line and r.line % LINES_PER_MODULE, "bindings": [list(b) for b in r.bindings], "parts": parts}
 
 
 def _warning_text(w: Any) -> str:

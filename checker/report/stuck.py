@@ -131,7 +131,7 @@ def stopped_at(explainer: Explainer, s: ir.Stmt, stop: Stop) -> tuple[str, str]:
         places = [
             pair for e in operands(s.cond) if not isinstance(e, ir.Const) for pair in explainer.place(e, stop.env, stop.world)
         ]
-        return f"line {s.span.line}: it is not the next step", ", ".join(f"{n} = {v}" for n, v in places)
+        return f"line {line_name(s.span.line)}: it is not the next step", ", ".join(f"{n} = {v}" for n, v in places)
     reason = explainer.condition(s.cond, stop.env, stop.world)
     parts = list(reason.leaves())
     text = ", and ".join(f"`{p.text}` is {'true' if p.truth else 'false'}" for p in parts)

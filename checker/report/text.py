@@ -451,6 +451,7 @@ def _change(pad: str, path: str, old: str | None, new: str | None) -> Text:
 
 def caret(source: Source, span: Span, note: str = "") -> Lines:
     """A source line with a marked span."""
+    source, span = source.place(span)
     n = str(span.line)
     line = source.line(span.line)
     end = span.end_column if span.end_line == span.line else len(line) + 1

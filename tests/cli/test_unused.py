@@ -59,6 +59,7 @@ def test_what_no_instance_needs_is_listed_with_its_place(cli: Command, spare: Pa
         f"{spare}:26: discard on Ask discards nothing",
     ]
     found = cli("show", spare, "--unused", "--json").json
+    assert found["unused"][0].pop("file") == found["file"]
     assert found["unused"][0] == {"kind": "member", "name": "blue of Color", "why": "is never the value of anything", "line": 4}
 
 

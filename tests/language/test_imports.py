@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
@@ -165,3 +166,12 @@ def test_imported_names_in_standalone_expressions(folder: Path) -> None:
     (folder / "full.spec").write_text(USER + "invariant Empty: jobs.items == []\n")
     found = spectrace.check(folder / "full.spec", engine="python", watch=["len(jobs.items)"])
     assert found.property == "Empty" and "len(jobs.items)" in str(found)
+
+
+@pytest.mark.parametrize("body", ["x := m.half(x)", "x := 1\ninvariant I: m.small(x)", "m.wait(x)"])
+def test_reports_have_the_lines_of_a_module(tmp_path: Path, body: str) -> None:
+    module = "protocol m\nvar idle: bool = true\ndef half(k: 0..6) = 6 // k\ndef small(k: 0..6) = k < 1 or k > 5\n"
+    (tmp_path / "m.spec").write_text(module + "def wait(k: 0..6)\n    require k > 0\n")
+    (spec := tmp_path / "u.spec").write_text(f"protocol u\nimport m\nvar x: 0..6 = 0\naction A\n    {body}\ninstance one:\n")
+    for answer in (spectrace.check(spec), spectrace.unused(spec), spectrace.show(spec)):
+        assert not re.search(r"\b1000000\d\b", f"{answer} {answer.data()}")

@@ -320,7 +320,7 @@ def _free(e: ir.Expr, inside: frozenset[str]) -> Iterator[ir.Local]:
 
 def _slice(model: Model, span: Span) -> str:
     """The text at a place, as one line."""
-    lines = model.source.text.split("\n")[span.line - 1 : span.end_line]
+    lines = [model.source.line(n) for n in range(span.line, span.end_line + 1)]
     lines[-1] = lines[-1][: span.end_column - 1]
     lines[0] = lines[0][span.column - 1 :]
     return " ".join(x.partition("#")[0].strip() for x in lines)

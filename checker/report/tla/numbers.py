@@ -31,7 +31,10 @@ class Numbers:
 
     @property
     def place(self) -> str:
-        return f"{self.source.name}:{self.at.line}:{self.at.column}: " if self.at else f"{self.source.name}: "
+        if self.at is None:
+            return f"{self.source.name}: "
+        source, at = self.source.place(self.at)
+        return f"{source.name}:{at.line}:{at.column}: "
 
     def warn_of_overflow(self, e: Expr) -> None:
         """Warns of an operation that may overflow, unless an operand has that warning already."""
