@@ -42,6 +42,7 @@ CODES: dict[str, str] = {
     "E212": "recursive definition",
     "E213": "type without end",
     "E214": "unknown sort or quorum",
+    "E215": "unknown action",
     # E3: types
     "E301": "value of another type than declared",
     "E302": "operator does not take this",
@@ -55,6 +56,7 @@ CODES: dict[str, str] = {
     "E310": "capacity is missing",
     "E311": "not constant",
     "E313": "empty",
+    "E314": "not a record in a union of records",
     "E312": "quantified over a quorum where a type is needed",
     # E4: what may be read and written where
     "E401": "not local: read",

@@ -36,9 +36,9 @@ def replacing(path: Path, *, sync: bool = True) -> Iterator[BinaryIO]:
         sys.stdout.buffer.flush()
         return
     target = Path(os.path.realpath(path))  # write through a symlink instead of replacing it
-    old = _status(target)
+    old = _status(Path(path))  # a pipe has no real path
     if old is not None and not stat.S_ISREG(old.st_mode):  # /dev/stdout, a pipe
-        with target.open("wb") as file:
+        with open(path, "wb") as file:
             yield file
         return
     if old is not None and not os.access(target, os.W_OK):

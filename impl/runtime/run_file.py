@@ -133,7 +133,7 @@ class Table:
         self.file = TomlFile(str(Path(self.model.source.name).with_suffix(RUN_FILE)), self.text)
         self.data = self.file.data()
         self._known(self.data, KEYS, "key")
-        self.accepts = self._names("accepts", self.actions())[0] if "accepts" in self.data else None
+        self.accepts = next(iter(self._names("accepts", self.actions())), None)
         self.begins = self._names("begins", [a.name for a in self.model.actions])
 
     def actions(self) -> list[str]:

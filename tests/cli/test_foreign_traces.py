@@ -6,9 +6,12 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Callable
+from pathlib import Path
 from typing import Any
 
 import pytest
+
+import spectrace
 
 SPEC = (
     """protocol shelf
@@ -311,3 +314,9 @@ def test_written_traces_follow_the_format(cli: Any, tmp_path: Any) -> None:
     for state in data["states"]:
         assert state.keys() == {"#meta", *data["vars"]}
         look({k: v for k, v in state.items() if k != "#meta"})
+
+
+def test_a_sequence_with_an_item_that_is_no_state(tmp_path: Path) -> None:
+    (tmp_path / "trace.tla").write_text("<<[x |-> 0], 3>>")
+    with pytest.raises(spectrace.Mistake, match="is not a trace of TLC"):
+        spectrace.show(tmp_path / "trace.tla")

@@ -6,6 +6,7 @@ import signal
 import stat
 import subprocess
 import sys
+from pathlib import Path
 
 import pytest
 
@@ -86,3 +87,11 @@ def test_dash_is_standard_output(tmp_path, capfdbinary, monkeypatch):
     done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True)
     assert done.stdout == "a\nb"
     assert not list(tmp_path.iterdir())
+
+
+def test_a_pipe_is_written_to():
+    out, into = os.pipe()
+    replace(Path(f"/dev/fd/{into}"), "text")
+    assert os.read(out, 10) == b"text"
+    os.close(out)
+    os.close(into)

@@ -180,3 +180,10 @@ def test_the_counterexample_of_a_long_walk_is_shortened() -> None:
         instance_of(text.replace("        ", "", 1).replace("\n        ", "\n")), traces=50, depth=3000, seed=1
     )
     assert found.result.property == "Near" and len(found.result.trace) < len(found.traces[-1]) < 3000
+
+
+@pytest.mark.parametrize("rest", ["instance i:\n    bound 6 // (2 - x) > 0\n", "terminal: 6 // (2 - x) > 0\ninstance i:\n"])
+def test_a_fault_outside_actions_and_invariants(rest: str) -> None:
+    instance = instance_of("var x: 0..2 = 0\naction Up\n    require x < 2\n    x += 1\n" + rest)
+    native, python = (spectrace.simulate(instance, engine=engine).result for engine in ("native", "python"))
+    assert (python.verdict, python.message, python.place) == ("spec_fault", native.message, native.place)

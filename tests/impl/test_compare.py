@@ -209,3 +209,9 @@ def test_a_decision_that_is_no_log(tmp_path: Path) -> None:
 def test_a_spec_without_clients_is_compared_as_the_one_that_has_them() -> None:
     found = spectrace.compare("primary_backup", seed=1, condition="one_client", jobs=1)
     assert str(found).startswith("primary_backup (as pacifica)") and found.rows[0]["messages"] == 4
+
+
+def test_an_empty_list_names_no_action(guide_spec: Path, tmp_path: Path) -> None:
+    (spec := tmp_path / guide_spec.name).write_text(guide_spec.read_text())
+    (tmp_path / "fixed_leader.run.toml").write_text("accepts = []")
+    assert spectrace.run(spec, duration=0.1).verdict == "nothing_found"

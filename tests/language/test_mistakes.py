@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import contextlib
 import os
+import re
 from pathlib import Path
 
 import pytest
@@ -49,3 +50,8 @@ def test_every_mistake_is_found() -> None:
         marked = {n for n, line in enumerate(text, 1) if "#!" in line}
         said = {int(line.split(":")[-2]) for line in findings(path).splitlines() if line.strip().startswith("--> ")}
         assert said == marked, path.name
+
+
+def test_every_code_in_the_source_is_listed() -> None:
+    texts = [path.read_text(encoding="utf-8") for path in (Path(__file__).parents[2] / "checker").rglob("*.py")]
+    assert {code for text in texts for code in re.findall(r'"([EW]\d{3})"', text)} == set(CODES)

@@ -230,8 +230,10 @@ def play(ensemble: Ensemble, text: str) -> None:
             time.sleep(float(arg))
         elif word == "start":
             ensemble.start(arg)
-        else:
+        elif word == "resume":
             ensemble.resume()
+        else:
+            raise SystemExit(f"--play: there is no word `{word}`")
     for t in threads:
         t.join()
 

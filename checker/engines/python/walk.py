@@ -31,6 +31,7 @@ class Walker:
         self.initial = [s for s in listed if self._inside(s)] if len(listed) <= MAX_LISTED else None
         if self.initial is None and not any(self._inside(s) for s in initial_states(instance)):
             self.initial = []  # drawing states at random would never find one
+        self.asked = [p for p, _ in instance.asked()]
         self.fired = {a.name: 0 for a in instance.actions}
         self._taken = dict(self.fired)  # without stuttering steps
         self.witnesses: dict[str, int] = {}
@@ -74,7 +75,11 @@ class Walker:
             yield from (s for s in initial_states(self.instance, pick) if self._inside(s))
 
     def _inside(self, state: State) -> bool:
-        return self.instance.bound is None or bool(evaluate(self.instance.bound, {}, World(self.instance, state)))
+        """Is the state within the bound?  Yes if the bound faults: `_check_state` reports that."""
+        try:
+            return self.instance.bound is None or bool(evaluate(self.instance.bound, {}, World(self.instance, state)))
+        except Fault:
+            return True
 
     def _moves(self, state: State) -> list[Move] | Result:
         """The steps that a walk may take: they change the state, stay within the bound, and have a weight above 0.  A Result
@@ -96,16 +101,14 @@ class Walker:
     def _check_state(self, state: State, steps: int) -> Result | None:
         """The violation in a state, if any.  Also records witnesses of reachable properties."""
         world = World(self.instance, state)
-        for p in self.instance.properties:
-            if p.kind == "step":
-                continue
+        for p in self.asked:
             try:
                 true = bool(evaluate(p.expr, {}, world))
             except Fault as fault:
                 return self._fault_result(fault, f"{p.name}: ")
             if p.kind == "reachable" and true:
                 self.witnesses[p.name] = min(steps, self.witnesses.get(p.name, steps))
-            elif p.kind != "reachable" and not true:
+            elif p.kind in ("invariant", "lemma") and not true:
                 return Result(Verdict.VIOLATED, p.name)
         return None
 

@@ -35,9 +35,13 @@ def from_text(text: str, name: str) -> dict[str, Any]:
             return _counterexample(TlaReader(text, name, found.end()).value(), name)
         if STATE.search(text):
             return _printed(text, name)
-        return _trace([_record(s) for s in _items(TlaReader(text, name).value())])
+        value = TlaReader(text, name).value()
     except RecursionError:
         raise Mistake(f"{name} is nested too deep") from None
+    try:
+        return _trace([_record(s) for s in _items(value)])
+    except DECODING_ERRORS:
+        raise Mistake(f"{name} is not a trace of TLC: it has no list of states, each a record of the variables") from None
 
 
 def from_json(found: Any, name: str) -> dict[str, Any] | None:
