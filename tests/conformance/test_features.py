@@ -592,3 +592,13 @@ def test_the_id_of_a_broadcast_fixes_sender_and_receiver(
     assert (line(answer) if answer.exit else 0) == wrong
     if wrong and network == "set":  # in a bag, the spec's copies name their receivers
         assert ("was sent to b" if node == "c" else "was sent by a") in "\n".join(answer.lines(False))
+
+
+def test_coverage_of_a_message_with_two_handlers(tmp_path: Path) -> None:
+    process = "single process P\n    var x: 0..1 = 0\n    action Go\n        send M\n"
+    handlers = "    on M\n        require x == 0\n        x := 1\n    on M\n        require x == 1\n"
+    (tmp_path / "a.spec").write_text(f"protocol a\nnetwork set\nmessage M\n{process}{handlers}")
+    (tmp_path / "binding.toml").write_text("[[event]]\nwhen = 'go'\ndo = 'Go'\n[[event]]\ndo = 'on M'\n")
+    (tmp_path / "log.ndjson").write_text('{"go": true}\n{"go": false}\n')
+    data = spectrace.validate(tmp_path / "a.spec", tmp_path / "log.ndjson").data()["coverage"]
+    assert data["actions"] == {"Go": 1, "on M": 1} and [g["held"] for g in data["guards"].values()] == [1, 0]

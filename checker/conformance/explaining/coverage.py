@@ -23,8 +23,11 @@ class Coverage:
         self.comparisons = comparisons
 
     def actions(self) -> dict[str, int]:
-        taken = self.result.search.statistics.actions
-        return {base_name(a.name): taken.get(a.name, 0) for a in self.result.instance.actions}
+        """How often each action was taken.  The handlers of one message count together."""
+        taken, out = self.result.search.statistics.actions, dict[str, int]()
+        for name in dict.fromkeys(a.name for a in self.result.instance.actions):
+            out[base_name(name)] = out.get(base_name(name), 0) + taken.get(name, 0)
+        return out
 
     def guards(self) -> dict[str, tuple[int | None, int]]:
         """For each `require`, by location: the number of steps in which it held (None: unknown, as it is inside a branch), and
@@ -32,11 +35,11 @@ class Coverage:
         machine = getattr(self.result.search, "machine", None)
         if machine is None:
             return {}
-        taken, out = self.actions(), dict[str, tuple[int | None, int]]()
-        of = {id(s): base_name(a.name) for a in self.result.instance.actions for s in a.body}
+        taken, out = self.result.search.statistics.actions, dict[str, tuple[int | None, int]]()
+        steps = {id(s): taken.get(a.name, 0) for a in self.result.instance.actions for s in a.body}
         for i, node in enumerate(machine.compiled.module.sites):
             if isinstance(node, Require) and node.span:
-                held = taken.get(of.get(id(node), ""))
+                held = steps.get(id(node))
                 out[machine.text(node)] = held, machine.refusals[i] + out.get(machine.text(node), (0, 0))[1]
         return out
 
