@@ -406,7 +406,7 @@ def _explore_natively(
             result = abstract_fairness.judge(exploration, result, limits)
         if deepest and result.trace is None and result.distinct_states and threads == 1:
             result.trace = exploration.trace(result.distinct_states - 1)
-        if widening.is_narrow(result) and not reduce and not cluster and (levels := exploration.left()):
+        if widening.is_narrow(result) and not reduce and not cluster and (levels := exploration.finished_levels()):
             earlier.append(levels)
         return result
     finally:

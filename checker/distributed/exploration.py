@@ -43,7 +43,7 @@ class Distributed(Exploration):
     ) -> Outcome:
         if folder:
             self._held.callback(folder.hold())
-        saved = folder.read(self._places()) if folder else None
+        saved = folder.read(self._layout_hash()) if folder else None
         clock = Clock(time.perf_counter(), time.process_time(), self.end)
         if saved:
             initial = self._local_search(limits, threads, None)
@@ -100,7 +100,7 @@ class Distributed(Exploration):
         for me, place in enumerate(self.cluster.places):
             if not (folder.path / f"{me}-of-{owners}").exists():
                 raise Mistake(f"{place.name} does not reach {folder.path.resolve()}", "--save needs a folder that all share")
-        folder.write(SHARED, self._places(), {"sizes": sizes, "owners": owners, **vars(known)})
+        folder.write(SHARED, self._layout_hash(), {"sizes": sizes, "owners": owners, **vars(known)})
         tidy(folder.path, owners)
 
     def _result(self, o: Outcome) -> Result:

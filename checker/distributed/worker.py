@@ -63,7 +63,7 @@ class Part(Exploration):
     @property
     def places(self) -> str:
         """A hash of the state layout."""
-        return self._places()
+        return self._layout_hash()
 
     def share(self, folder: Folder, levels: int, worker: Worker, send: Send) -> Share:
         """Opens the share with the first `levels` levels in the folder.  Raises Unusable, OSError."""

@@ -52,7 +52,7 @@ def analysed(instance: Instance, strict: bool = False) -> Analysis:
     graphs = None
     while graphs is None:
         try:
-            graphs = explored(instance, list(isolated.values()), _unknown(instance, isolated.keys()))
+            graphs = explored(instance, list(isolated.values()), _foreign_kinds(instance, isolated.keys()))
         except TooMany as o:
             why.append(str(o))
             del isolated[o.process]
@@ -70,7 +70,7 @@ def analysed(instance: Instance, strict: bool = False) -> Analysis:
     return Analysis(classes, _refine_to_fixpoint(instance, classes, kinds), kinds, why)
 
 
-def _unknown(instance: Instance, isolated: Collection[str]) -> set[str]:
+def _foreign_kinds(instance: Instance, isolated: Collection[str]) -> set[str]:
     """The kinds of messages that can be forged, or sent by other steps than the own steps of the processes in `isolated`."""
     forgers = {p for p in instance.model.processes if f"byzantine {p}" in instance.vars}
     others = (a for a in instance.actions if a.process not in isolated or a.process in forgers or a.kind not in OWN_KINDS)

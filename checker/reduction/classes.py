@@ -76,7 +76,7 @@ class Classes:
             old = [-1] * (max(self.of) + 1)  # what has been sent in all states of a class
             for n, c in enumerate(self.of):
                 old[c] &= self.known[n]
-            steps = [frozenset(self._counted(n, old[c] | useless)) for n, c in enumerate(self.of)]
+            steps = [frozenset(self._non_stuttering(n, old[c] | useless)) for n, c in enumerate(self.of)]
             finer = _numbers(zip(self.of, steps, strict=True))
             if max(finer) == max(self.of):
                 break
@@ -86,7 +86,7 @@ class Classes:
         self.useful = self._receivable(after, [_received(mine[c]) for c in range(len(mine))])
         return max(self.of) > before
 
-    def _counted(self, n: int, old: Messages) -> Iterator[Step]:
+    def _non_stuttering(self, n: int, old: Messages) -> Iterator[Step]:
         """The non-stuttering steps from state n (all if strict), with classes as targets.  `old`: sends to ignore."""
         for name, received, sent, target in self.steps[n]:
             new, to = sent & ~old, self.of[target] if target >= 0 else -1

@@ -28,7 +28,7 @@ def advice(exploration: Exploration) -> str:
             found, _ = forgetting(instance)
             other = Exploration(instance, exploration.symmetry, False, forgetting=found)
             rows = next(search.states())[:SAMPLE]
-            left = other.merged(rows)
+            left = other.count_canonical(rows)
     except (Late, Full):
         return ""
     times = len(rows) / max(1, left)

@@ -174,7 +174,7 @@ class _Body:
         if isinstance(s, ir.Assign) and (variables[s.var].ghost or variables[s.var].hidden == "bound"):
             yield self._note(s)
             return
-        self._sure(s)
+        self._check_guard(s)
         seen = {v for e in expressions(s) for v in self.reader.others(e) if variables[v].hidden != "fault"}
         if isinstance(s, ir.IfStmt) and seen:  # the bound depends on all processes, so allow both branches
             yield self._note(s)
@@ -192,11 +192,11 @@ class _Body:
             case ir.ForAll():
                 yield replace(s, body=self.block(s.body))
                 for again in statements(s.body):
-                    self._sure(again)
+                    self._check_guard(again)
             case _:
                 yield s
 
-    def _sure(self, s: ir.Stmt) -> None:
+    def _check_guard(self, s: ir.Stmt) -> None:
         """Refuses a guard after a ghost assignment that may fault: the real action would fault before the guard can disable
         it."""
         if self.may_have_faulted and isinstance(s, ir.Require | ir.Choose):

@@ -99,9 +99,9 @@ def follow(instance: Instance, scenario: Scenario, limits: Limits | None = None,
 class FaultSkipping(Explorer):
     """An exploration that skips faulting steps and continues, whereas the native search stops at the first."""
 
-    def _find(self, kind: str, index: int, steps: int, state: Any, text: str = "", fault: Fault | None = None) -> None:
+    def _add_finding(self, kind: str, index: int, steps: int, state: Any, text: str = "", fault: Fault | None = None) -> None:
         if kind != "fault":
-            super()._find(kind, index, steps, state, text, fault)
+            super()._add_finding(kind, index, steps, state, text, fault)
 
 
 def python_search(product: Instance, limits: Limits) -> Search:

@@ -120,4 +120,4 @@ def test_only_the_newest_are_kept(folder: Path, monkeypatch: pytest.MonkeyPatch)
     for n in range(6):
         cache.write(str(n), b"code")
         os.utime(max(folder.iterdir(), key=lambda p: p.stat().st_mtime_ns), (n, n))
-    assert len(list(folder.iterdir())) == 3
+    assert [n for n in range(6) if cache.read(str(n))] == [3, 4, 5]

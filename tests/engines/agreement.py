@@ -40,10 +40,10 @@ class Oracle(Explorer):
             raise TooLarge
         super()._check_step(state, action, outcome)
 
-    def _find(self, *found: Any) -> None:
+    def _add_finding(self, *found: Any) -> None:
         if len(self.findings) > self.max_steps:
             raise TooLarge
-        super()._find(*found)
+        super()._add_finding(*found)
 
 
 @dataclass

@@ -56,16 +56,16 @@ def test_many_random_specs() -> None:
 def test_skipped_parts_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     """Three cases: no time to encode the actions, no time for the last states, no time at all."""
     instance = spectrace.bind("two_phase_commit", "three")
-    rules = Template._ruled
+    rules = Template._rules_and_faults
 
     def late(_: Template) -> Any:
         raise Late
 
-    monkeypatch.setattr(Template, "_ruled", property(late))
+    monkeypatch.setattr(Template, "_rules_and_faults", property(late))
     found = crosscheck(instance)
     assert (found.left_out, found.properties, found.actions, found.disagreements) == (True, 7, 0, [])
     assert "0 actions (the others take too long to write) in 80 reachable states" in str(found.lines(instance)[0])
-    monkeypatch.setattr(Template, "_ruled", rules)
+    monkeypatch.setattr(Template, "_rules_and_faults", rules)
     monkeypatch.setattr("spectrace.checker.engines.smt.judge.left", lambda end: 1.0 if next(asked) < 20 else late(end))
     asked = count()
     found = crosscheck(instance)

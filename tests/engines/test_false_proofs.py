@@ -103,8 +103,8 @@ def false_proof(seed: int, write=write) -> str | None:
         for k in (1, 2):
             attempt = Attempt(instance, Settings(k, deadlock=False))
             attempt.ask()
-            if k == 1 and attempt.proof.verdict is Verdict.HOLDS:
-                return f"induction: holds, not {said}"
+            if (k == 1 or len(result.trace) > k) and attempt.proof.verdict is Verdict.HOLDS:  # `ask` leaves out the base case
+                return f"{k}-induction: holds, not {said}"
     except TooLarge:
         return None
     return None

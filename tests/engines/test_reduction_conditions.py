@@ -142,8 +142,8 @@ def without(name: str) -> Callable[..., Any]:
     return lambda *args: replace(whole(*args), **{name: frozenset()})
 
 
-def without_sends(self: Classes, n: int, old: int, whole: Any = Classes._counted) -> Any:
-    """A replacement for `_counted` that ignores what steps send."""
+def without_sends(self: Classes, n: int, old: int, whole: Any = Classes._non_stuttering) -> Any:
+    """A replacement for `_non_stuttering` that ignores what steps send."""
     return ((name, received, 0, to) for name, received, _, to in whole(self, n, old) if to != self.of[n])
 
 
@@ -151,14 +151,14 @@ def without_sends(self: Classes, n: int, old: int, whole: Any = Classes._counted
     ("text", "place", "name", "other"),
     [
         pytest.param(GHOST, local._Body, "_note", lambda *_: ir.Require(TRUE), id="what ghosts are given"),
-        pytest.param(GHOST_WITHOUT_VALUE, local._Body, "_sure", lambda *_: None, id="faults before a `require`"),
+        pytest.param(GHOST_WITHOUT_VALUE, local._Body, "_check_guard", lambda *_: None, id="faults before a `require`"),
         pytest.param(ASKED, build, "surroundings", without("asked"), id="messages that somebody asks for"),
         pytest.param(READ_BY_OTHERS, build, "surroundings", without("visible"), id="variables that others read"),
         pytest.param(IN_PROPERTY, build, "surroundings", without("conditions"), id="variables in properties"),
-        pytest.param(SENT_BY_OTHERS, build, "_unknown", lambda *_: set(), id="messages of others"),
+        pytest.param(SENT_BY_OTHERS, build, "_foreign_kinds", lambda *_: set(), id="messages of others"),
         pytest.param(RESTART, local, "OWN_KINDS", ("action", "handler"), id="crashes"),
         pytest.param(DISCARDED, build, "_discarded", lambda _, graphs, __: [[None] * len(g.of) for g in graphs], id="discard"),
-        pytest.param(SENT, Classes, "_counted", without_sends, id="what a step sends"),
+        pytest.param(SENT, Classes, "_non_stuttering", without_sends, id="what a step sends"),
     ],
 )
 def test_each_condition_matters(text: str, place: Any, name: str, other: Any, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -183,7 +183,7 @@ class Exploration:
             earlier.levels.close()
         return found
 
-    def left(self) -> Earlier | None:
+    def finished_levels(self) -> Earlier | None:
         """The finished levels that this search leaves for one with more room; None if the states are not in memory.  They stay
         valid after `close`."""
         from spectrace.checker.engines.native.carry import Earlier
@@ -207,7 +207,7 @@ class Exploration:
         carried: Carried | None,
     ) -> SearchOutcome:
         """Searches in memory, and then from disk if that is necessary and allowed."""
-        places, better = self._places(), (self.compiled.worthwhile, self._improved)
+        places, better = self._layout_hash(), (self.compiled.worthwhile, self._improved)
         if folder:
             self._held.callback(folder.hold())
         saved = folder.read(places) if folder else None
@@ -268,7 +268,7 @@ class Exploration:
         from spectrace.checker.engines.native.searching.external import Clock, External
         from spectrace.checker.engines.native.searching.levels import Levels
 
-        levels = Levels(folder, self.compiled.layout.words, self._places(), saved)
+        levels = Levels(folder, self.compiled.layout.words, self._layout_hash(), saved)
         return External(*settings, levels, known, Clock(*self._began, self.end), *callbacks)
 
     def _from_disk(self, search: External) -> SearchOutcome:
@@ -284,7 +284,7 @@ class Exploration:
         self.compiled.improve()
         return self._kernel()
 
-    def _places(self) -> str:
+    def _layout_hash(self) -> str:
         """A hash of the state layout and of the version of canonical forms.  Saved states can be read only under the same
         hash."""
         layout, forms = self.compiled.layout, [CANONICAL_VERSION] if self.symmetry and not self.compiled.addresses["key"] else []
@@ -489,7 +489,7 @@ class Exploration:
             return None
         return self._replayed([*(r.tobytes() for r in self.search.path(found)), *map(self.row, states[1:])])
 
-    def merged(self, rows: NDArray[np.uint64]) -> int:
+    def count_canonical(self, rows: NDArray[np.uint64]) -> int:
         """The number of distinct canonical forms of these rows."""
         search = Search(self._kernel(), Limits())
         try:
@@ -534,7 +534,7 @@ class Exploration:
     def true_somewhere(self, conditions: list[Expr]) -> set[Expr]:
         """The conditions that are true in some state found."""
         assert self.search
-        return true_somewhere(self.search, self.program, conditions)
+        return true_somewhere(self.search, self.program, self.compiled.layout, conditions)
 
     def true_antecedents(self) -> int:
         """A mask with bit k set if antecedents[k] is true in some state found."""

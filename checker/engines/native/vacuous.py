@@ -11,6 +11,7 @@ from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Expr, If, Let, Quant, Require
 from spectrace.checker.core.lower import Lowering
 from spectrace.checker.core.operators.table import TRUE, apply
+from spectrace.checker.core.packing import StateLayout
 from spectrace.checker.core.program import Program
 from spectrace.checker.core.traversal import free
 from spectrace.checker.core.types import BOOL
@@ -77,12 +78,12 @@ def _guards(instance: Instance, name: str) -> Iterator[Guard]:
             yield Guard(s.span.line if s.span else None, possible)
 
 
-def true_somewhere(search: States, program: Program, conditions: list[Expr]) -> set[Expr]:
-    """The conditions that are true in some state found."""
+def true_somewhere(search: States, program: Program, places: StateLayout, conditions: list[Expr]) -> set[Expr]:
+    """The conditions that are true in some state found.  places: the layout of the rows, which a view shifts."""
     from spectrace.checker.engines.native.codegen.compile import compile_program
 
     state_only = replace(program, initial=(), actions=(), predicates=(), steps=(), bound=None)
-    compiled = compile_program(state_only, False, {"guards": conditions})
+    compiled = compile_program(state_only, False, {"guards": conditions}, places=places)
     hit = search.sweep(compiled.addresses["guards"], (1 << len(conditions)) - 1)
     return {cond for i, cond in enumerate(conditions) if hit >> i & 1}
 

@@ -205,7 +205,7 @@ class Variants:
 
     def _different(self, name: str, variant: Variant, rows: Iterable[bytes]) -> Iterator[bytes]:
         """Those of the rows whose successors by the function `name` differ between the original and the variant."""
-        old, new = (_Successors(v.compiled, name) for v in (self.original, variant))
+        old, new = (_Successors(v.compiled, name, len(v.program.actions)) for v in (self.original, variant))
         return (row for row in rows if old(row) - {row} != new(row) - {row})
 
     def close(self) -> None:
@@ -215,9 +215,9 @@ class Variants:
 class _Successors:
     """Calls `expand`, or the function of an action, for single states."""
 
-    def __init__(self, compiled: Compiled, name: str) -> None:
+    def __init__(self, compiled: Compiled, name: str, actions: int) -> None:
         self.function = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 5)(compiled.addresses[name])
-        self.words, self.event, self.stats = compiled.layout.words, np.zeros(4, np.int64), np.zeros(1 << 10, np.int64)
+        self.words, self.event, self.stats = compiled.layout.words, np.zeros(4, np.int64), np.zeros(max(1, actions), np.int64)
         self.given = self.stats.ctypes.data if name == "expand" else 0  # an action gets the number of successors so far
         self._make_room(first_cap(self.words))
 

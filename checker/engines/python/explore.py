@@ -116,7 +116,7 @@ class Explorer:
                 stuck = False
                 if outcome.state is None:
                     assert outcome.fault
-                    self._find("fault", 0, self.depth, (state, action, outcome), outcome.fault.text, outcome.fault)
+                    self._add_finding("fault", 0, self.depth, (state, action, outcome), outcome.fault.text, outcome.fault)
                     continue
                 self.transitions += 1
                 self.fired[action.name] += 1
@@ -128,7 +128,7 @@ class Explorer:
                 if self._visit(outcome.state, source, (action, outcome), self.depth + 1):
                     new.append(outcome.state)
         if stuck and self.deadlock and not self._true_or_faulting(self.instance.terminal, state):
-            self._find("deadlock", 0, self.depth, state)
+            self._add_finding("deadlock", 0, self.depth, state)
         return new
 
     def _visit(self, state: State, parent: Key | None, step: tuple[Transition, Outcome] | None, depth: int) -> bool:
@@ -142,10 +142,10 @@ class Explorer:
             try:
                 holds = evaluate(p.expr, {}, world)
             except Fault as fault:
-                self._find("fault", index, depth, state, f"{p.name}: {fault.text}", fault)
+                self._add_finding("fault", index, depth, state, f"{p.name}: {fault.text}", fault)
                 continue
             if p.kind in ("invariant", "lemma") and not holds:
-                self._find("invariant", index, depth, state)
+                self._add_finding("invariant", index, depth, state)
             if p.kind == "reachable" and holds:
                 self.witnesses.setdefault(p.name, (depth, k))
         return True
@@ -155,11 +155,11 @@ class Explorer:
         for i, p in enumerate(self.step_properties):
             try:
                 if not evaluate(p.expr, {}, world):
-                    self._find("step", i, self.depth + 1, (state, action, outcome))
+                    self._add_finding("step", i, self.depth + 1, (state, action, outcome))
             except Fault as fault:
-                self._find("fault", 2000 + i, self.depth, (state, action, outcome), f"{p.name}: {fault.text}", fault)
+                self._add_finding("fault", 2000 + i, self.depth, (state, action, outcome), f"{p.name}: {fault.text}", fault)
 
-    def _find(self, kind: str, index: int, steps: int, state: Any, text: str = "", fault: Fault | None = None) -> None:
+    def _add_finding(self, kind: str, index: int, steps: int, state: Any, text: str = "", fault: Fault | None = None) -> None:
         place = self.instance.model.place(fault.node) if fault else None
         self.findings.append(Finding(steps, Finding.RANKS[kind], index, state, text, place))
 

@@ -67,16 +67,16 @@ class Template:
     # rules, built on demand
 
     @cached_property
-    def _ruled(self) -> tuple[list[Rule], list[FaultRule]]:
+    def _rules_and_faults(self) -> tuple[list[Rule], list[FaultRule]]:
         return rules(self.program, self.pre.state)
 
     @property
     def rules(self) -> list[Rule]:
-        return self._ruled[0]
+        return self._rules_and_faults[0]
 
     @property
     def faults(self) -> list[FaultRule]:
-        return self._ruled[1]
+        return self._rules_and_faults[1]
 
     @cached_property
     def selectors(self) -> list[z3.BoolRef]:
