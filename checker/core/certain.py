@@ -1,12 +1,12 @@
 """Proves that checks cannot fail, so that the program can leave them out.
 
-Most specs exclude their possible faults: `l[i - 1]` stands under `0 < i` and `i <= len(l)`, or the type of `i` has that range.
+Most specs guard what could fault: `l[i - 1]` is evaluated only if `0 < i` and `i <= len(l)`, or the type of `i` has that range.
 Then the check follows from earlier conditions and the ranges of types by linear arithmetic.  It is proved by Fourier-Motzkin
 elimination: the assumptions and the negated check are reduced to a contradiction.  A check that cannot be proved remains in the
 program.
 
-Invariant: True means proved.  Integers are unbounded, as in `meaning`.  A `Fit` counts as the value inside: the check that the
-value fits comes first.
+Invariant: True means proved.  Integers are unbounded, as in `meaning`.  A `Fit` is treated as its operand, because its range is
+checked before the value is used.
 """
 
 from __future__ import annotations

@@ -12,7 +12,7 @@ from spectrace.checker.core.traversal import parts, rebuilt, rewrite
 from spectrace.checker.report.explain import snippet
 from spectrace.checker.source import Source, Span
 
-MOVED = {"lt": ("le",), "le": ("lt",), "gt": ("ge",), "ge": ("gt",), "eq": ("le", "ge")}
+OTHER_COMPARISONS = {"lt": ("le",), "le": ("lt",), "gt": ("ge",), "ge": ("gt",), "eq": ("le", "ge")}
 SIGNS = {"lt": "<", "le": "<=", "gt": ">", "ge": ">=", "eq": "=="}
 
 Block = tuple[ir.Stmt, ...]
@@ -80,9 +80,9 @@ class Editor:
         yield from self._inside(e)
 
     def _inside(self, e: ir.Expr) -> Iterator[tuple[ir.Expr, Edit]]:
-        if isinstance(e, ir.Apply) and e.op in MOVED and e.span:
+        if isinstance(e, ir.Apply) and e.op in OTHER_COMPARISONS and e.span:
             yield from self._smaller_quorum(e, e.span)
-            yield from self._moved(e, e.span)
+            yield from self._other_comparisons(e, e.span)
         for i, part in enumerate(parts(e)):
             changes = self._inside if _is_and(e) and _is_and(part) else self.expression
             yield from ((_with_part(e, i, new), edit) for new, edit in changes(part))
@@ -96,11 +96,11 @@ class Editor:
             args = tuple(_one_more(a, size) if i == greater else a for i, a in enumerate(e.args))
             yield replace(e, args=args), Edit("quorum", f"`{snippet(self.source, span)}` with a member less", span)
 
-    def _moved(self, e: ir.Apply, span: Span) -> Iterator[tuple[ir.Expr, Edit]]:
+    def _other_comparisons(self, e: ir.Apply, span: Span) -> Iterator[tuple[ir.Expr, Edit]]:
         left, right = (snippet(self.source, a.span) for a in e.args)
         if not left or not right or (e.op == "eq" and not all(isinstance(a.type, types.Int) for a in e.args)):
             return
-        for op in MOVED[e.op]:
+        for op in OTHER_COMPARISONS[e.op]:
             text = f"`{left} {SIGNS[op]} {right}` instead of `{left} {SIGNS[e.op]} {right}`"
             yield replace(e, op=op), Edit("comparison", text, span)
 

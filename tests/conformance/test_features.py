@@ -125,7 +125,7 @@ def recv(node: str, src: str, k: int, mid: int, **more: Any) -> dict[str, Any]:
 
 
 def line(answer: Answer) -> int:
-    """The number of the line at which the log is rejected.  Tests that give the expected number use 0 for an accepted log."""
+    """The number of the line at which the log is rejected."""
     assert answer.result.verdict == "reject" and answer.result.stopped
     return answer.result.stopped.event.lines[0].number
 
@@ -160,7 +160,7 @@ def test_two_messages_in_flight_cannot_share_an_id(run: Any, network: str) -> No
 @pytest.mark.parametrize("network", ["bag capacity 3", "fifo capacity 3"])
 def test_an_id_is_received_as_often_as_it_was_sent(run: Any, network: str) -> None:
     sent, got = tell("a", "b", 0, 7), recv("b", "a", 0, 7)
-    for lines, wrong in (
+    for lines, wrong in (  # wrong: the rejected line, or 0 if the log is accepted
         ([sent, got, got], 3),
         ([sent, sent, got, got], 0),
         ([sent, sent, got, got, got], 5),

@@ -24,6 +24,6 @@ def optimised_code(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPat
 @pytest.fixture(params=[True, False], ids=["pext", "shifts"])
 def extracts(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
     """Runs a test with the code for both kinds of processor: with fast bit extraction (BMI2) and without."""
-    if request.param and not machine.can_extract():
+    if request.param and not machine.has_bmi2():
         pytest.skip("this processor has no BMI2")
     monkeypatch.setattr(machine, "SLOW_BMI2", () if request.param else (llvm.get_host_cpu_name(),))

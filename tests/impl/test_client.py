@@ -36,8 +36,8 @@ class Nodes:
         (folder / "cluster.json").write_bytes(msgspec.json.encode(Cluster("s", None, [], None, endpoints)))
 
     def answer(self, name: str, session: str, number: int) -> Any:
-        """The reply of a node.  Request 0 asks how many commands have been executed, which only "replica" knows.  It refuses
-        sessions that began at a lower count as expired."""
+        """The reply of a node.  Request 0 asks how many commands have been executed, which only "replica" answers.  That node
+        refuses a session as expired if it began before `self.executed` commands had run."""
         if not number:
             return (True, self.executed) if name == "replica" else ELSEWHERE
         self.asked.append(name)

@@ -155,7 +155,7 @@ def test_a_folder_belongs_to_one_cluster(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("content", [b"", b"no database at all" * 100])
 def test_a_file_of_another_node_is_refused(content: bytes, tmp_path: Path) -> None:
-    """So is a file that is no database.  Other sizes are accepted."""
+    """A file that is no database is refused, too.  The same variables with other ranges or capacities are accepted."""
     path, types = tmp_path / "A.db", {"log": Seq(Int(0, 3), 4), "who": Option(Sort("P", 3))}
     path.write_bytes(content)
     if content:
@@ -237,7 +237,7 @@ TYPES: list[Type] = [
 @settings(deadline=None, max_examples=10)
 @given(st.lists(st.tuples(st.integers(0, 299), st.integers(0, 2), st.sampled_from(["set", "whole", "again"])), max_size=12))
 def test_a_map_on_disk_is_what_was_written_last(tmp_path_factory: Any, steps: list[tuple[int, int, str]]) -> None:
-    """Only changed pairs are written: after several changes, for a new map with the same content, and after a restart."""
+    """Only changed pairs are written: after two changes in a row, for a map built from scratch, and after a restart."""
     file = tmp_path_factory.mktemp("store") / "x.db"
     types: dict[str, Type] = {"votes": MapOf(Int(0, 299), Option(Tuple((Int(0, 299), Int(0, 2)))))}
     store, kept = Disk(file, types), Map((k, None) for k in range(300))

@@ -135,7 +135,7 @@ def write(file: Path, lines: list[dict[str, Any]], renumber: bool = True) -> Pat
 
 @pytest.mark.parametrize("name", PROTOCOLS)
 def test_an_altered_value_is_found(simulate: Any, tmp_path: Path, name: str) -> None:
-    """Any value of a step, except the time, ids of messages, and the first value of a clock."""
+    """Alters one value in a step, start or restart.  Never altered: `at`, `n`, ids of messages, the clock of a (re)start."""
     lines = recorded(simulate, tmp_path / "good", name, 1, 2)
     rng = random.Random(name)
     unchecked = {"step": ("at", "n"), "start": ("at", "n", "clock"), "restart": ("at", "n", "clock")}

@@ -44,8 +44,8 @@ class TooOpen(Exception):
 
 
 def lacks_room(fault: Fault) -> bool:
-    """Does a value only exceed a size that the spec leaves out?  That is a limit of this program, and no fault of the spec.
-    Compiled code does not set `needs`, so the types decide."""
+    """Is the fault only that a value outgrew a size that the spec leaves out?  That is a limit of this program.
+    Compiled code does not set `fault.needs`, so for its faults the types of the `Fit` are compared."""
     e = fault.node
     return bool(fault.needs) or (isinstance(e, Fit) and within(e.value.type, with_room(e.type, e.value.type)))
 

@@ -42,7 +42,7 @@ SHARED = ("initial", "check", "touched", "refine", "permute", "key")  # function
 class Observed:
     """The findings of a whole exploration.
 
-    false: the properties that are false somewhere, `reachable` ones without a witness, "deadlock" and "spec fault".  stopped: the
+    false: what failed: violated properties, `reachable` ones that were not reached, "deadlock" or "spec fault".  stopped: the
     limit that ended it early, if any."""
 
     states: int
@@ -61,7 +61,7 @@ class Variant(Exploration):
         vars(self).update(program=program, compiled=compiled)
 
     def look(self, limits: Limits) -> Observed:
-        """Explores all states, unless a deadlock, a fault or a false step ends the search."""
+        """Explores all states, unless a deadlock, a fault or a violated step property ends the search."""
         kernel = self._kernel()
         self.search = Search(replace(kernel, stop=0, watch=kernel.stop | kernel.watch), limits)
         found = self.search.run()
@@ -218,7 +218,8 @@ class _Successors:
     def __init__(self, compiled: Compiled, name: str, actions: int) -> None:
         self.function = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 5)(compiled.addresses[name])
         self.words, self.event, self.stats = compiled.layout.words, np.zeros(4, np.int64), np.zeros(max(1, actions), np.int64)
-        self.given = self.stats.ctypes.data if name == "expand" else 0  # an action gets the number of successors so far
+        # The fourth argument: `stats` for `expand`; for an action, the number of successors that are already written.
+        self.given = self.stats.ctypes.data if name == "expand" else 0
         self._make_room(first_cap(self.words))
 
     def _make_room(self, cap: int) -> None:

@@ -55,7 +55,7 @@ class Store:
         return (self._number(machine.pairs),) if not o.known or answer == o.answer else ()
 
     def hides(self, c: int, before: int) -> bool:
-        """Is the effect of an operation invisible if another one follows?  False is always correct, and only slower."""
+        """Is `before` unobservable right before `c`?  False is always correct, and only slower."""
         return False
 
     def _number(self, pairs: dict[str, Any]) -> int:

@@ -4,8 +4,8 @@ The compiler knows which bit of the state an atom like `sent Vote(a, b)` reads i
 shift if they are adjacent, else an instruction that extracts bits.  `not`, `and`, `or` and `implies` are operations on masks, and
 inner quantifiers are unrolled.  For a condition on a small part of the state, like `b <= ballot[a]`, the compiler evaluates the
 condition for each value of that part (with `meaning`), and the code selects among the results.
-Invariant: a mask has only bits of lanes.  A lane in which the condition is undefined has an arbitrary bit, never poison, and is
-masked out.  Constant masks are in the normal form of `signed`.
+Invariant: with n lanes, only the low n bits of a mask can be set.  A lane in which the condition is undefined has an arbitrary
+bit, never LLVM's `poison`, and is masked out.  Constant masks are in the normal form of `signed`.
 """
 
 from __future__ import annotations

@@ -30,18 +30,18 @@ def machine(opt: int = 2) -> Any:
     return _target().create_target_machine(cpu=name, features=features, opt=opt, codemodel="jitdefault")
 
 
-def can_extract() -> bool:
+def has_bmi2() -> bool:
     """Does this processor have instructions that extract and deposit bits (BMI2)?"""
     return "+bmi2" in _processor()[1].split(",")
 
 
 def extracts() -> bool:
     """Does this processor have BMI2, and is it fast there?"""
-    return can_extract() and _processor()[0] not in SLOW_BMI2
+    return has_bmi2() and _processor()[0] not in SLOW_BMI2
 
 
 def compile_ir(ir: str, thorough: bool = True) -> bytes:
-    """Object code for a module.  thorough: optimised; a draft takes a tenth of the time, and is half as fast."""
+    """Object code for a module.  Without `thorough` it compiles in a tenth of the time, and the code runs half as fast."""
     target = machine(2 if thorough else 0)
     module = llvm.parse_assembly(ir)
     module.verify()

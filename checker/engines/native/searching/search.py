@@ -8,7 +8,8 @@ Each thread owns a partition of the states, by their hash.  A level is explored 
 states of its partition, inserts the successors that belong there and puts the others into lanes; then each empties its incoming
 lanes.  A search starts with one partition, which is split when a level is wide enough for threads to pay.
 
-Up to that level a path follows the parents.  Later parents depend on the threads, so there a path takes the least predecessor.
+Up to that level a path follows the stored parents.  From there on the stored parent depends on the threads, so a path takes the
+predecessor with the least row.
 """
 
 from __future__ import annotations
@@ -328,7 +329,7 @@ class Search(States):
         return None if event[1] else rows
 
     def _initial(self) -> tuple[Rows | None, Cells]:
-        """The canonical initial states, maybe with duplicates, and the event that the spec reported.  If there are more than
+        """The canonical initial states, maybe with duplicates, and the event array of the spec's code.  If there are more than
         max_states, only some of them; None if time or memory ran out."""
         call = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 5)(self.kernel.initial)
         stats, cap, words = np.zeros_like(self._parts[0].stats), first_cap(self.kernel.words), self.kernel.words
@@ -535,7 +536,8 @@ class Search(States):
             parts[new_id % len(parts)].put_event(place, new_id // len(parts))
         witnesses = self._found.witnesses
         self._found.witnesses = {bit: (int(new_ids[state]), depth) for bit, (state, depth) in witnesses.items()}
-        parts[0].level_counters[:] = old.level_counters - old.counters  # with `_base_totals`: the counters after the last level
+        # `_base_totals` will include `old.counters`, which must not count twice.
+        parts[0].level_counters[:] = old.level_counters - old.counters
         self._base_totals = self._totals()
         if self._checkpoint:
             self._checkpoint.renumber(new_ids, self._ends[-2] if len(self._ends) > 1 else 0, self._ends[-1], len(parts))

@@ -124,7 +124,7 @@ class States:
             for part in self._parts:
                 part.use(self.kernel)
 
-    # -- for loops outside of the search
+    # -- used by code that loops over the states itself
 
     @property
     def partitions(self) -> list[Partition]:

@@ -34,11 +34,11 @@ def filtered(w: Theory, s: Sequence, keeps: Callable[[Any], F]) -> Sequence:
 
 
 def sorted_items(w: Theory, s: Sequence) -> Sequence:
-    """source(n, k): the position of item k of the first n items when they are sorted.  rank: its inverse."""
+    """source(n, k): the position in the sequence of the k-th smallest of its first n items.  rank: its inverse."""
     if s.items is None:
         return s
     i, j, n = (unknown(POSITION, name) for name in "ijn")
-    if not _is_term(s.at(i)):  # a cut or pick may denote no value, and then the items have no total order
+    if not _is_term(s.at(i)):  # a `Cut` or `Pick` (shapes.py) may denote no value, and then the items have no total order
         raise Refused("`sorted` of items that are found by a quantifier", "store the sequence in one step, sort it in the next")
     less = w.less(s.elem, s.at(i), s.at(j)).pos
     f = w.definitions.family("sorted", less, i, j)
