@@ -103,6 +103,14 @@ class NamedBag(Bag):
     def __contains__(self, x: object) -> bool:
         return self[x] > 0
 
+    def __hash__(self) -> int:
+        return super().__hash__()
+
+    def __eq__(self, other: object) -> bool:
+        """It is also equal to a dict of the counts."""
+        bag = Bag(other) if isinstance(other, dict) and all(isinstance(n, int) for n in other.values()) else other
+        return super().__eq__(bag) or Bag.__eq__(Copier().value(self), bag)
+
 
 def _is_called(value: Value, name: object) -> bool:
     """Does `name` denote this value?  An identity with a name of its own also keeps the numbered one: `alice` is `Client1`."""

@@ -16,6 +16,7 @@ from spectrace.checker.core.meaning import successors
 from spectrace.checker.engines.native.jit import compiled
 from spectrace.checker.engines.python.explore import Explorer, key
 from spectrace.checker.errors import BindError
+from spectrace.checker.report.named_values import unnamed
 from spectrace.checker.verdict import Limits, Verdict
 
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck), phases=[Phase.generate])
@@ -37,7 +38,7 @@ def compare(text: str) -> None:
         assert all(found.result.witnesses[name] >= n for name, n in whole.witnesses.items() if name in found.result.witnesses), (
             text
         )
-        for trace in found.traces[:3]:
+        for trace in map(unnamed, found.traces[:3]):
             assert all(key(state) in explorer.states for state in trace.states), text
             assert all(key(a) != key(b) for a, b in pairwise(trace.states)), text
             if len(trace) < 8 and instance.bound is None:  # a walk ends early only where no step changes the state

@@ -52,6 +52,7 @@ def test_values_equal_their_names(spec, again):
     assert state["seen"][b] == {a} and a in state["seen"][b] and b not in state["seen"][b] and state["seen"][b] != {b}
     assert state["quorums"][b].get(frozenset({a})) is True and state["quorums"][b][frozenset({b})] is False
     assert (state["votes"][b][a], state["votes"][b][b]) == (1, 0) and state["counts"][a] == {0: 0, 1: 0}
+    assert state["votes"] == {a: {}, b: {a: 1}} and state["votes"][b] != {a: 2}
     message = ping.received
     assert (message.entry.index, message.entry["by"], message.to, message["from"]) == (2, a, b, a)
     assert repr(message.entry) == f"Entry(index=2, by={a})" and ask.sent == (message,)
@@ -63,6 +64,7 @@ def test_values_are_still_tuples(spec):
     assert step.received["from"] == sender and sender in {("Node", 0), ("Node", 1)}
     assert step.state["holder"] == {me: sender, sender: None} and step.state["seen"][me] == {sender}
     assert sender in step.state["seen"][me] and step.state["votes"][me][sender] == 1
+    assert step.state["votes"][me] == {sender: 1}
     assert step.received.entry == ("Entry", (2, sender)) and dataclasses.asdict(step)["received"] == step.received
 
 
