@@ -129,7 +129,7 @@ def _questions(instance: Instance, asked: ProveArguments) -> dict[str, str]:
 
 
 def _questions_any_size(instance: Instance, asked: ProveArguments) -> dict[str, str]:
-    from spectrace.checker.proving.any_size import prepare
+    from spectrace.checker.proving.any_size import ATTEMPTS, prepare
     from spectrace.checker.proving.induction import ask_all, encoding, questions_of, stages
     from spectrace.checker.report.smt2 import files
 
@@ -138,7 +138,7 @@ def _questions_any_size(instance: Instance, asked: ProveArguments) -> dict[str, 
         proof, encoded = prepare(instance, settings)
     proof.settings = _with_time_limit(proof.settings)
     encoded.end = proof.settings.end
-    stages(proof, solve=lambda: ask_all(proof, encoded.ask))
+    stages(proof, solve=lambda: ask_all(proof, encoded.ask, late=ATTEMPTS))
     return files(f"{instance.model.name}, any sizes", questions_of(proof), proof.actions, encoded.written)
 
 

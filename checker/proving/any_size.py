@@ -27,9 +27,9 @@ from spectrace.checker.engines.smt.unbounded.small import Small
 from spectrace.checker.errors import BindError
 from spectrace.checker.proving.induction import Attempt, Proof, Settings, ask_all, counterexample, judge, start_timeout
 
-ATTEMPT_SECONDS, ATTEMPTS = 10.0, 12  # by default a query gets ATTEMPTS solver runs of at most ATTEMPT_SECONDS each
-SMALL_SECONDS = 30.0  # for the whole search for counterexamples at small sizes
+TIMEOUT, SMALL_SECONDS = 10.0, 30.0  # seconds: for one attempt at a query; for all counterexamples at small sizes
 SMALL_TIMEOUT = 5.0  # seconds for one query at a small size, and for the rest of that search after its first counterexample
+ATTEMPTS = 12  # a query may take this many time-outs, for all its cases and encodings
 MAX_SORT_SIZE = 4  # the largest size of a sort in the search for counterexamples
 
 
@@ -44,7 +44,7 @@ class AttemptAny(Attempt):
         if self.encoded.small is not None:
             self.encoded.small.end = self.proof.settings.end
         if self.encoded.may_start(start_timeout(self.proof.settings)):
-            ask_all(self.proof, self.encoded.ask, self.progress)
+            ask_all(self.proof, self.encoded.ask, self.progress, ATTEMPTS)
         else:
             self.proof.vacuous = NO_START
 
@@ -80,14 +80,12 @@ def _find_counterexample(proof: Proof, encoded: Unbounded) -> None:
 
 def prepare(instance: Instance, settings: Settings) -> tuple[Proof, Unbounded]:
     """A proof without answers yet, and its encoding.  Raises Refused."""
-    timeout = settings.timeout or ATTEMPTS * ATTEMPT_SECONDS
-    proof = Proof(instance, replace(settings, timeout=timeout, deadlock=False), None, [], [])  # type: ignore[arg-type]
+    settings = replace(settings, timeout=settings.timeout or TIMEOUT, deadlock=False)
+    proof = Proof(instance, settings, None, [], [])  # type: ignore[arg-type]
     decl = instance.model.instances.get(instance.name, InstanceDecl(instance.name))
     encoded = encode(instance.model, decl, proof.switches)
     proof.plan, proof.actions = encoded.plan, distinct(encoded.steps)
     encoded.end = settings.end
-    if not settings.timeout:
-        encoded.max_attempt = ATTEMPT_SECONDS
     encoded.small = Small(instance, proof.actions, {n: len(f.pos.sexpr()) for n, f in encoded.good.items()}, settings.end)
     proof.scope = tuple(encoded.scope())
     return proof, encoded
@@ -103,7 +101,6 @@ def _refuted(proof: Proof, encoded: Unbounded) -> Iterator[tuple[Instance, Query
     """Yields (instance, query, encoding of the instance, query in that encoding) for each query that a small instance refutes,
     the smallest instance first."""
     end, decided = time.perf_counter() + SMALL_SECONDS, True
-    timeout = min(proof.settings.timeout or SMALL_TIMEOUT, SMALL_TIMEOUT)
     for small in _small_instances(proof.instance):
         if time.perf_counter() > end or not _open_queries(proof):
             return
@@ -116,7 +113,7 @@ def _refuted(proof: Proof, encoded: Unbounded) -> Iterator[tuple[Instance, Query
             if time.perf_counter() > end:
                 return
             finite = _finite_query(q, encoded, induction)
-            status = induction.ask(finite, within(proof.settings.end, timeout)).status if finite else "proved"
+            status = induction.ask(finite, within(proof.settings.end, SMALL_TIMEOUT)).status if finite else "proved"
             decided &= status == "proved"
             if finite and status == "refuted":
                 yield small, q, induction, finite

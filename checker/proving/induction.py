@@ -33,7 +33,6 @@ from spectrace.checker.verdict import Limits, Result, Trace, Verdict
 
 CTI_SECONDS = 10.0
 FIRST_TIMEOUT = 2.0  # time-out of the first round: most queries need less
-TWO_ROUNDS_FROM = 10.0  # with a shorter time-out, a first round would take too much of it
 START_SHARE = 0.1  # the largest part of the time limit for asking whether there is an initial state
 KILLABLE_FROM = 20.0  # with fewer seconds left, compilation runs in a process that can be killed
 
@@ -253,41 +252,42 @@ def stages(proof: Proof, **works: Callable[[], None]) -> None:
         proof.cut_short()
 
 
-def ask_all(proof: Proof, ask: Ask, progress: Callable[[Answered], None] | None = None) -> None:
-    """Answers every query of the plan that has no answer yet, IMPLIED ones first.  A query may be asked in two rounds
-    (`_rounds`); its time-out is for both together."""
+def ask_all(proof: Proof, ask: Ask, progress: Callable[[Answered], None] | None = None, late: float = 1.0) -> None:
+    """Answers every query of the plan that has no answer yet, IMPLIED ones first.  late: how many time-outs a query may take."""
     settings, plan = proof.settings, proof.plan
     known = {a.query for a in proof.answered}
     asked = {q.target for q in known if q.kind == p.IMPLIED}
     for name in (n for n in plan.invariants if n not in asked):
         _record(proof, ask(plan.implied(name, proof.implied), within(settings.end, settings.timeout)), progress)
     queries = plan.rest(proof.implied)
-    spent = {q: 0.0 for q in queries if q not in known}  # the open queries, and their seconds in the first round
+    todo = [q for q in queries if q not in known]
     for seconds in _rounds(settings.timeout):
 
         def in_time(q: Query, _: float | None, seconds: float | None = seconds) -> Answered:
             try:
-                return ask(q, within(settings.end, seconds and seconds - min(spent[q], FIRST_TIMEOUT)))
+                return ask(q, within(settings.end, seconds))
             except Late:
                 return Answered(q, "unknown", 0.0)
 
-        limit = None if seconds is None else seconds * MAX_FACTOR
-        for a in answers(list(spent), in_time, settings.jobs, limit, settings.end, settings.memory):
+        limit = None if seconds is None else seconds * late * MAX_FACTOR
+        undecided = []
+        for a in answers(todo, in_time, settings.jobs, limit, settings.end, settings.memory):
             if a.status == "unknown" and seconds != settings.timeout:
-                spent[a.query] = a.seconds
+                undecided.append(a)
             else:
-                _record(proof, replace(a, seconds=a.seconds + spent.pop(a.query)), progress)
+                _record(proof, a, progress)
         if proof.status("refuted"):
+            for a in undecided:
+                _record(proof, a, progress)
             break
-    for q, used in spent.items():
-        _record(proof, Answered(q, "unknown", used), progress)
+        todo = [a.query for a in undecided]
     order = {q: i for i, q in enumerate(queries)}
     proof.answered.sort(key=lambda a: order.get(a.query, -1))
 
 
 def _rounds(timeout: float | None) -> list[float | None]:
-    """The time-outs of the rounds.  If a short first round refutes a query, the slow queries need not be answered."""
-    return [timeout] if timeout is not None and timeout < TWO_ROUNDS_FROM else [FIRST_TIMEOUT, timeout]
+    """The time-outs of the rounds.  A short first round may refute the proof, and then the slow queries are not needed."""
+    return [timeout] if timeout is not None and timeout <= FIRST_TIMEOUT else [FIRST_TIMEOUT, timeout]
 
 
 def questions_of(proof: Proof) -> list[Query]:

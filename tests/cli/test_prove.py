@@ -3,16 +3,12 @@
 from __future__ import annotations
 
 import signal
-import time
-from collections import Counter
-from types import SimpleNamespace
 
 import pytest
 import z3
 
 from spectrace.checker.deadline import Full, Late, interruptible
 from spectrace.checker.engines.smt.induction import Induction
-from spectrace.checker.engines.smt.plan import Answered
 from spectrace.checker.engines.smt.unbounded.induction import Unbounded
 from spectrace.checker.verdict import Limits
 
@@ -312,28 +308,18 @@ def test_what_was_proved_before_a_limit_is_shown(cli, monkeypatch, over, limit):
     assert found.code == 20 and statuses.count("proved") == 5 and set(statuses[5:]) == {"unknown"}
 
 
-@pytest.mark.parametrize("timeout", [3, 30])
-def test_all_attempts_at_a_query_count_against_its_timeout(prove, monkeypatch, timeout):
-    """The solver never answers, and each call advances a fake clock by its time-out."""
-    clock, spent, ask = [0.0], Counter(), Unbounded.ask
+@pytest.mark.parametrize(("flags", "seconds"), [(["--timeout", "3s"], 3), ([], 10)])
+def test_an_attempt_at_any_size_has_the_whole_timeout(prove, monkeypatch, flags, seconds):
+    """As in the release, whose proofs would be lost otherwise.  The solver answers only if it is given all of the time-out."""
+    check, given = Unbounded._check, set()
 
-    def no_answer(_, formulas, seconds, seed):
-        clock[0] += seconds
-        return z3.unknown
+    def slow(self, formulas, timeout, seed):
+        given.add(timeout)
+        return check(self, formulas, timeout, seed) if timeout >= seconds else z3.unknown
 
-    def timed(self, q, seconds):
-        before = clock[0]
-        status = ask(self, q, seconds).status
-        spent[q] += clock[0] - before
-        return Answered(q, status, clock[0] - before)
-
-    fake_time = SimpleNamespace(process_time=lambda: clock[0], perf_counter=time.perf_counter)
-    monkeypatch.setattr("spectrace.checker.engines.smt.timeouts.time", fake_time)
-    monkeypatch.setattr(Unbounded, "_check", no_answer)
-    monkeypatch.setattr(Unbounded, "ask", timed)
-    found = prove("append_register", "--unbounded", "--timeout", f"{timeout}s", "--json")
-    assert found.code == 20 and max(spent.values()) == pytest.approx(timeout, abs=0.01)
-    assert max(q["seconds"] for q in found.json["queries"]) == pytest.approx(timeout, abs=0.01)
+    monkeypatch.setattr(Unbounded, "_check", slow)
+    found = prove("append_register", "--unbounded", *flags, "--json")
+    assert (found.code, found.json["timeout"], max(given)) == (0, seconds, seconds)
 
 
 def test_an_interrupt_is_reported(cli, monkeypatch):

@@ -137,7 +137,3 @@ def want_type(ok: bool, wanted: str, given: types.Type, position: int | None = N
 
 def is_int(t: types.Type) -> bool:
     return isinstance(t, (types.Int, types.Unknown))
-
-
-def union_members(t: types.Union) -> tuple[str, ...]:
-    return tuple(v.name for v in t.variants)

@@ -7,32 +7,13 @@ longer time-out.
 from __future__ import annotations
 
 import time
-from math import inf
 from typing import Any
 
 import z3
 
 MIN_SHARE = 0.7  # a query that got less than this share of its time-out as processor time is repeated
 MAX_FACTOR = 4.0  # the elapsed time of both attempts is at most this multiple of the time-out
-MIN_TIMEOUT = 0.001  # seconds
 NO_TIMEOUT = 4294967295  # milliseconds
-
-
-class Budget:
-    """The processor time for a piece of work with several solver calls.  seconds: None is unlimited."""
-
-    def __init__(self, seconds: float | None) -> None:
-        self.seconds = inf if seconds is None else seconds
-        self._end = time.process_time() + self.seconds
-
-    @property
-    def spent(self) -> bool:
-        return time.process_time() >= self._end
-
-    def cap(self, seconds: float) -> float | None:
-        """The time-out for a call: `seconds`, or what is left if that is less.  None: unlimited."""
-        found = min(seconds, max(self._end - time.process_time(), MIN_TIMEOUT))
-        return None if found == inf else found
 
 
 def check(solver: z3.Solver, seconds: float | None, *assumed: Any, end: float | None = None) -> z3.CheckSatResult:
@@ -56,8 +37,8 @@ def _once(solver: z3.Solver, seconds: float | None, assumed: tuple[Any, ...]) ->
         if "keyboard" in why:
             raise KeyboardInterrupt
         if why not in ("timeout", "canceled"):  # the solver gave up for another reason
-            spent = inf
+            spent = float("inf")
     return answer, spent
 
 
-__all__ = ["Budget", "check"]
+__all__ = ["check"]

@@ -23,7 +23,6 @@ from spectrace.checker.deadline import Full, Late, left, until
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.plan import Answered, Query
 from spectrace.checker.engines.smt.terms import TooLarge
-from spectrace.checker.engines.smt.timeouts import Budget
 from spectrace.checker.engines.smt.unbounded.induction import Unbounded
 from spectrace.checker.errors import BindError
 from spectrace.checker.language.load import load_model
@@ -276,11 +275,10 @@ class Finder:
             left(self.end)
             where = proof.actions[q.action] if q.action is not None else ""
             few = _with_fewer_lemmas(q, proof, self.names, hints.get((q.kind, q.target, where)))
-            budget = Budget(proof.settings.timeout)
-            first = encoded.ask(few, budget.cap(budget.seconds / 2)) if few else None
+            first = encoded.ask(few, proof.settings.timeout) if few else None
             if first is not None and first.status == "proved":
                 return replace(first, query=q)
-            return encoded.ask(q, budget.cap(budget.seconds))
+            return encoded.ask(q, proof.settings.timeout)
 
         built = time.perf_counter()
         for name in proof.plan.invariants:

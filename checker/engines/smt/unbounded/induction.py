@@ -14,7 +14,6 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import product
-from math import inf
 from typing import Any
 
 import z3
@@ -27,7 +26,7 @@ from spectrace.checker.deadline import Late, within
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.direct import assume
 from spectrace.checker.engines.smt.plan import Answered, Plan, Query
-from spectrace.checker.engines.smt.timeouts import Budget, check
+from spectrace.checker.engines.smt.timeouts import check
 from spectrace.checker.engines.smt.unbounded import names
 from spectrace.checker.engines.smt.unbounded.claims import size_assumptions
 from spectrace.checker.engines.smt.unbounded.expr import Expressions, Theory
@@ -50,7 +49,6 @@ from spectrace.checker.engines.smt.unbounded.steps import Runner
 from spectrace.checker.engines.smt.unbounded.ways import ActionPath, Step, steps
 
 FIRST_TIMEOUT, SEEDS = 0.3, 4  # seconds for the first attempt; the number of random seeds to try
-LONG_SHARE = 1 / 3  # the part of a query's time-out for one long attempt
 TIMEOUT = 2.0  # seconds for each attempt at a query that is exported
 MAX_TERMS = 400  # the most key tuples at which the totality of a map is instantiated
 
@@ -65,7 +63,6 @@ class Unbounded:
     numbers: bool = False  # encode ordered types as whole numbers
     small: Small | None = None  # a small instance that is asked first
     end: float | None = None  # the deadline (time.perf_counter)
-    max_attempt: float = inf  # the most seconds for one attempt
     plan: Plan = field(init=False)
     steps: list[Step] = field(init=False)
 
@@ -243,31 +240,25 @@ class Unbounded:
         return not rules or bool(self._check([*self.formulas(rules), *self.everywhere], timeout, 0) != z3.unsat)
 
     def ask(self, q: Query, timeout: float | None = None) -> Answered:
-        """Answers one query, within `timeout` seconds for all its cases and attempts together."""
+        """Answers one query, within a few times `timeout` seconds for each of its cases."""
         started = time.perf_counter()
-        status = self._status(q, Budget(timeout))
+        status = self._status(q, timeout)
         return Answered(q, status, time.perf_counter() - started)
 
-    def _status(self, q: Query, budget: Budget) -> str:
+    def _status(self, q: Query, timeout: float | None) -> str:
         """One refuted case settles the query, so the later ones are not tried."""
-        long = min(budget.seconds * LONG_SHARE, self.max_attempt)
         left: list[list[F]] = []
         for case in self.cases(q):
-            if budget.spent:
-                return "unknown"
-            answer = self._check(self.formulas(case), budget.cap(FIRST_TIMEOUT), 0)
+            answer = self._check(self.formulas(case), FIRST_TIMEOUT, 0)
             if answer == z3.unsat:
                 continue
-            if q.kind == p.POSSIBLE and answer == z3.sat:
-                return "refuted"
-            if not left and self.small is not None and self.small.refutes(q, budget.cap(long)):
+            if (q.kind == p.POSSIBLE and answer == z3.sat) or (not left and self.small is not None and self.small.refutes(q)):
                 return "refuted"
             left.append(case)
-        needed = self.small.needed(q, budget.cap(long)) if left and self.small is not None else None
+        needed = self.small.needed(q) if left and self.small is not None else None
         status = "proved"
         for case in left:
-            found = "unknown" if budget.spent else self._decide(case, needed, q.kind, budget, long)
-            if found == "refuted":
+            if (found := self._decide(case, needed, timeout, q.kind)) == "refuted":
                 return found
             status = found if found == "unknown" else status
         return status
@@ -278,29 +269,25 @@ class Unbounded:
         asserted[-1:] = [deepen(f, constants(asserted)) for f in asserted[-1:]]
         return [*asserted, *self.local(asserted), *self.background(asserted)]
 
-    def _decide(self, case: list[F], needed: tuple[str, ...] | None, kind: str, budget: Budget, long: float) -> str:
+    def _decide(self, case: list[F], needed: tuple[str, ...] | None, timeout: float | None, kind: str) -> str:
         """The answer to one case, by several encodings and random seeds.  needed: the lemmas that sufficed in the small instance,
-        which are tried alone first.  long: the seconds of a long attempt."""
-
-        def attempt(formulas: list[Any], seconds: float, seed: int) -> Any:
-            return z3.unknown if budget.spent else self._check(formulas, budget.cap(seconds), seed)
-
-        short = long / 5
+        which are tried alone first.  timeout: the seconds of a long attempt."""
+        short = None if timeout is None else timeout / 5
         local_totality = self.formulas(case)
         if kind == p.POSSIBLE:
-            return _status_of(attempt(local_totality, long, 0))
+            return _status_of(self._check(local_totality, timeout, 0))
         if needed is not None:
             few = self.formulas(self._only(case, needed))
             for seed in range(SEEDS):
-                if attempt(few, short, seed) == z3.unsat:
+                if self._check(few, short, seed) == z3.unsat:
                     return "proved"
         everything = [*local_totality, *self.everywhere]
-        tries = [(local_totality, short, 0), (everything, short, 0), (local_totality, long, 1), (everything, long, 1)]
+        tries = [(local_totality, short, 0), (everything, short, 0), (local_totality, timeout, 1), (everything, timeout, 1)]
         found = z3.unknown
         for formulas, limit, seed in tries[:2] if kind == p.IMPLIED else tries:
             if formulas is local_totality and found == z3.sat:
                 continue
-            answer = attempt(formulas, limit, seed)
+            answer = self._check(formulas, limit, seed)
             if answer == z3.unsat or (answer == z3.sat and formulas is everything):
                 return _status_of(answer)
             found = z3.sat if answer == z3.sat else found
@@ -313,10 +300,8 @@ class Unbounded:
     def written(self, q: Query) -> Iterator[tuple[list[Any], str]]:
         """The formulas of each case of a query for export, with Z3's answer.  They have only the lemmas and totality axioms that
         are needed."""
-        needed = None
-        if self.small is not None and (self.end is None or time.perf_counter() < self.end):
-            with suppress(Late):
-                needed = self.small.needed(q)
+        late = self.end is not None and time.perf_counter() > self.end
+        needed = None if late or self.small is None else self.small.needed(q)
         for case in self.cases(q):
             few = self.formulas(case if needed is None else self._only(case, needed))
             everything = [*few, *self.everywhere]

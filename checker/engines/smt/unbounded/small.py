@@ -7,7 +7,6 @@ Invariant: this never proves a query.
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import cached_property
 
@@ -22,11 +21,10 @@ from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.induction import Induction
 from spectrace.checker.engines.smt.plan import Query
 from spectrace.checker.engines.smt.terms import TooLarge
-from spectrace.checker.engines.smt.timeouts import Budget
 from spectrace.checker.errors import BindError
 
 MAX_SORT_SIZE, MAX_PARAMETER = 3, 2  # largest sizes of sorts and of other parameters
-SECONDS = 2.0  # for a solver call
+SECONDS = 2.0  # for a query
 
 
 @dataclass
@@ -59,45 +57,39 @@ class Small:
         found = (i for i, a in enumerate(self.induction.instance.actions) if a.name == name)
         return next((replace(q, action=i) for i in found), None)
 
-    def refutes(self, q: Query, seconds: float | None) -> bool:
-        """Is a counterexample at this size found within `seconds`?"""
+    def refutes(self, q: Query) -> bool:
+        """Is there a counterexample at this size?"""
         small = self.at(q)
         return (
             self.induction is not None
             and small is not None
-            and self.induction.ask(small, within(self.end, min(seconds or SECONDS, SECONDS))).status == "refuted"
+            and self.induction.ask(small, within(self.end, SECONDS)).status == "refuted"
         )
 
-    def needed(self, q: Query, seconds: float | None = None) -> tuple[str, ...] | None:
+    def needed(self, q: Query) -> tuple[str, ...] | None:
         """The lemmas and invariants that the proof needs at this size; None: unknown.  Tries to leave out those with the greatest
-        weight first, for `seconds` in all."""
-        budget = Budget(seconds)
+        weight first."""
         small = self.at(q)
         if self.induction is None or small is None or q.kind not in (p.IMPLIED, p.PRESERVED, p.STEP, p.FAULT):
             return None
         given = q.given or (*self.induction.plan.lemmas, *self.induction.plan.invariants)
         solver, use = self.induction.fresh(), {n: z3.Bool(f"use {n}") for n in given}
+        solver.set("timeout", int((within(self.end, SECONDS) or SECONDS) * 1000))
         solver.add(self.induction.bare(small))
         solver.add([z3.Implies(use[n], self.induction.holds(n)) for n in given])
-
-        def core(names: list[str]) -> list[str] | None:
-            if budget.spent:
-                return None
-            solver.set("timeout", max(1, int((within(self.end, budget.cap(SECONDS)) or SECONDS) * 1000)))
-            if solver.check([use[n] for n in names]) != z3.unsat:
-                return None
-            found = {x.decl().name() for x in solver.unsat_core()}
-            return [n for n in names if use[n].decl().name() in found]
-
-        return _minimal_core(core, sorted(given, key=lambda n: -self.weight[n]))
+        return _minimal_core(solver, use, sorted(given, key=lambda n: -self.weight[n]))
 
 
-def _minimal_core(core: Callable[[list[str]], list[str] | None], names: list[str]) -> tuple[str, ...] | None:
-    """A minimal unsat core among `names`, or None.  core(names): an unsat core among these; None if the solver finds none."""
-    if core(names) is None:
+def _minimal_core(solver: z3.Solver, use: dict[str, z3.BoolRef], names: list[str]) -> tuple[str, ...] | None:
+    """A minimal unsat core among `names`; None if the solver does not answer unsat."""
+    if solver.check([use[n] for n in names]) != z3.unsat:
         return None
     kept = names
     for n in names:
-        if n in kept and (fewer := core([m for m in kept if m != n])) is not None:
-            kept = fewer
+        if n not in kept:
+            continue
+        fewer = [m for m in kept if m != n]
+        if solver.check([use[m] for m in fewer]) == z3.unsat:
+            core = {x.decl().name() for x in solver.unsat_core()}
+            kept = [m for m in fewer if use[m].decl().name() in core]
     return tuple(kept)
