@@ -268,10 +268,10 @@ def prove(
         assert spectrace.prove("two_phase_commit").verdict == "holds"
 
     method: "induction", "k-induction" (of `k` states) or "bmc" (counterexamples of up to `depth` steps).  unbounded: for any
-    sizes.  find_lemmas: look for the lemmas that the proof needs.  timeout: seconds for each attempt.  max_states: how many states
+    sizes.  find_lemmas: look for the lemmas that the proof needs.  timeout: seconds for each query.  max_states: how many states
     to explore to see whether a counterexample to induction is reachable.  show="epr": with `unbounded`, return the quantifier
-    graph instead of proving.  faults: as for `check`.  Raises what `bind` does, and Unable if the solver cannot represent the
-    instance."""
+    graph instead of proving.  faults: as for `check`.  With `unbounded`, `timeout` is for each attempt at a query.  Raises what
+    `bind` does, and Unable if the solver cannot represent the instance."""
     asked = _checked_arguments(
         ProveArguments(
             with_faults(model_of(spec), instance, faults) if faults else spec,
@@ -458,7 +458,7 @@ def command(
     k: Annotated[int, Option("--k", metavar="K", help="k-induction: how many good states come first.", min=1)] = 2,
     jobs: Annotated[int, Option("--jobs", metavar="N", help="How many processes.", min=1, max=64)] = 2,
     timeout: Annotated[
-        str | None, Option("--timeout", metavar="TIME", help="For each query (bmc: in all; --unbounded: each attempt): 30s.")
+        str | None, Option("--timeout", metavar="TIME", help="For each query (bmc: in all; --unbounded: each attempt): 30s, 2m.")
     ] = None,
     max_states: Annotated[
         int,
