@@ -208,3 +208,12 @@ class Unanswered(Error):
     """A request that got no answer in time, so its outcome is unknown."""
 
     exit, kind = Exit.UNKNOWN, "unanswered"
+
+
+class AuditError(Error):
+    """The reference interpreter refutes a `holds`: a bug in spectrace.  The text has the trace."""
+
+    exit, kind = Exit.DISAGREE, "disagreement"
+
+    reproducer: str | None = None
+    """The command that shows it again."""

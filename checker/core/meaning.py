@@ -14,6 +14,7 @@ from typing import Any
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.instance import Instance, Message, Transition
 from spectrace.checker.core.ir import Apply, Const, Fit, If, Let, Local, Quant, Read, Sent
+from spectrace.checker.core.meter import active_meter
 from spectrace.checker.core.operators import TABLE, Undefined
 from spectrace.checker.core.operators.logic import least_first
 from spectrace.checker.core.rooms import NO_ROOM, exceeded_rooms
@@ -51,6 +52,8 @@ def evaluate(e: ir.Expr, env: Env, world: World = EMPTY_WORLD) -> Value:
     if type(e) is Local:  # `match` would take twice as long
         return env[e.name]
     if type(e) is Apply:
+        if meter := active_meter():
+            meter.spend(1)
         meaning, args = TABLE[e.op].meaning, e.args
         try:
             if len(args) == 2:  # a call with a list of arguments takes much longer
@@ -89,7 +92,10 @@ def _each(args: tuple[ir.Expr, ...], env: Env, world: World) -> list[Value]:
 def _for_each(body: ir.Expr, name: str, elements: Iterable[Value], env: Env, world: World) -> list[Value]:
     """The value of `body` with each of the elements as `name`."""
     inner, found = env.copy(), []
+    meter = active_meter()
     for x in elements:
+        if meter:
+            meter.spend(1)
         inner[name] = x
         found.append(evaluate(body, inner, world))
     return found
@@ -259,7 +265,10 @@ def deliverable(world: World, m: Message, receiver: Value) -> list[Rec]:
 def _run(body: tuple[ir.Stmt, ...], env: Env, world: World, so_far: Outcome) -> Iterator[Outcome]:
     """Runs statements top to bottom, branching where there is a choice."""
     todo = [iter(body)]  # the rest of each open block, the innermost last
+    meter = active_meter()
     while todo:
+        if meter:
+            meter.spend(3)  # a statement takes as long as a few operators
         s = next(todo[-1], None)
         if s is None:
             todo.pop()
@@ -350,6 +359,8 @@ def _for_all(s: ir.ForAll, env: Env, world: World, so_far: Outcome) -> tuple[Wor
 
 def in_order(found: Any) -> Any:
     """The elements of a set in an order that is the same in every run."""
+    if meter := active_meter():
+        meter.spend(2 + len(found))
     return sorted(found, key=render) if len(found) > 1 else found
 
 

@@ -1,0 +1,1 @@
+"""Audits of `holds`: the reference interpreter tries to refute what an engine has concluded."""

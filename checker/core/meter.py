@@ -1,0 +1,42 @@
+"""Counts the work of the reference interpreter, so that it can be stopped at the same point in every run.
+
+A unit is one operator, one statement, or one element that is enumerated.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+
+
+class OutOfWork(Exception):
+    """The limit of a meter was reached."""
+
+
+class Meter:
+    """The work done so far, and the amount at which `OutOfWork` is raised."""
+
+    __slots__ = ("limit", "spent")
+
+    def __init__(self, limit: float) -> None:
+        self.limit = limit
+        self.spent = 0
+
+    def spend(self, units: int) -> None:
+        self.spent += units
+        if self.spent > self.limit:
+            raise OutOfWork
+
+    @contextmanager
+    def running(self) -> Iterator[None]:
+        """Counts the work that this thread does in the block."""
+        token = _ACTIVE.set(self)
+        try:
+            yield
+        finally:
+            _ACTIVE.reset(token)
+
+
+_ACTIVE: ContextVar[Meter | None] = ContextVar("meter", default=None)
+active_meter = _ACTIVE.get
