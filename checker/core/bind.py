@@ -191,7 +191,7 @@ class Assembly:
     def _initial(self, var: Var, decl: VarDecl) -> Var:
         env = {"self": var.type.key} if var.keyed and isinstance(var.type, types.MapOf) else {}
         cell = self.binder.type(decl.cell)
-        if decl.constant and not self.abstract:  # by symmetry, any identity will do
+        if decl.constant and not self.abstract:  # any identity will do; see symmetry.py
             return replace(var, init=self.binder.identity(decl), choice=False)
         e = self.binder.expr(decl.init, env)
         if var.choice:

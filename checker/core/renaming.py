@@ -49,6 +49,7 @@ def identities(v: Value) -> Iterator[Id]:
 def in_order(sorts: Mapping[str, int], seen: Iterable[Id]) -> dict[Id, Id]:
     """A renaming of all identities of these sorts that puts those in `seen` first, in that order."""
     names = dict[Id, Id]()
+    seen = list(seen)  # it is read once for each sort
     for sort, size in sorts.items():
         every = dict.fromkeys([*(x for x in seen if x.sort == sort), *(Id(sort, i) for i in range(size))])
         names |= {x: Id(sort, i) for i, x in enumerate(every)}
