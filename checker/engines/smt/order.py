@@ -2,7 +2,7 @@
 
 Permuting the identities of a sort gives a path of the same length with the same violations.  So it suffices to examine paths in
 which the identities of each sort are first chosen in ascending order.  Identities inside chosen sets and maps do not count, as
-they have no order.
+they have no order.  The identities of parameters cannot be permuted (core/symmetry.py), so they are in use from the start.
 """
 
 from __future__ import annotations
@@ -11,6 +11,7 @@ from functools import cached_property
 
 import z3
 
+from spectrace.checker.core.symmetry import fixed_identities
 from spectrace.checker.core.values import Id
 from spectrace.checker.engines.smt.bits import Bit, all_of, any_of, either, negation
 from spectrace.checker.engines.smt.template import Renaming, Template, term
@@ -39,8 +40,10 @@ class Order:
         return [z3.Bool(f"{at} {n} of {s} used") for s, n in self.counts]
 
     def start(self) -> list[z3.BoolRef]:
-        """In the first state, no identity has been used."""
-        return [z3.Not(b) for b in self._row(0)]
+        """In the first state, only the identities of parameters have been used."""
+        fixed = set(fixed_identities(self.template.program.instance).values())
+        bits = zip(self.counts, self._row(0), strict=True)
+        return [z3.Not(used) for (sort, n), used in bits if Id(sort, n - 1) not in fixed]
 
     def at(self, step: int) -> z3.BoolRef:
         """The constraint on step `step` of a path: each identity that it chooses is in use already, or the least unused one."""
