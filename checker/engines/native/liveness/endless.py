@@ -9,14 +9,15 @@ from functools import cached_property
 import numpy as np
 
 from spectrace.checker.core import ir
+from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.layout import Slot, layout
 from spectrace.checker.core.liveness import SHAPES, Env, cases
 from spectrace.checker.core.lower import Lowering
 from spectrace.checker.core.model import Temporal
 from spectrace.checker.core.packing import StateLayout, pack, state_layout
 from spectrace.checker.core.renaming import exchanges, orbits
+from spectrace.checker.core.symmetry import skip_symmetric
 from spectrace.checker.core.traversal import subst
-from spectrace.checker.core.values import Id
 from spectrace.checker.deadline import Full, Late, until
 from spectrace.checker.engines.endless import remaining_limits, settled, unfinished, violated
 from spectrace.checker.engines.native.jit.compiled import MAX_PREDICATES
@@ -135,7 +136,7 @@ class Judge:
         """Yields groups of valuations of the outer `forall`, each with its `moves`: how permutations map the valuations to each
         other (see kernels/cycles.py).  With symmetry a group is a whole orbit; without, one representative of an orbit."""
         if not self.exploration.symmetry:
-            yield from (([env], NO_MOVES) for env in representatives(t))
+            yield from (([env], NO_MOVES) for env in representatives(self.instance, t))
             return
         envs = {tuple(env.values()): env for env in cases(t)}
         found, numbers = exchanges(envs, self.edges.neighbours)
@@ -173,17 +174,9 @@ class Judge:
         return self.exploration.trace(edges.search_id(int(order[np.flatnonzero(marks[order] & g.ENDLESS == 0)[0]])))
 
 
-def representatives(t: Temporal) -> Iterator[Env]:
+def representatives(instance: Instance, t: Temporal) -> Iterator[Env]:
     """The valuations of the outer `forall`, up to renaming of identities: symmetric ones have the same verdict."""
-    for env in cases(t):
-        most: dict[str, int] = {}
-        for value in env.values():
-            if isinstance(value, Id):
-                if value.index > most.get(value.sort, -1) + 1:
-                    break
-                most[value.sort] = max(most.get(value.sort, -1), value.index)
-        else:
-            yield env
+    return skip_symmetric(instance, cases(t), key=lambda env: tuple(env.values()))
 
 
 __all__ = ["Judge", "judge"]
