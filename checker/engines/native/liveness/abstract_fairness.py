@@ -6,14 +6,15 @@ each distinct one.
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 import numpy as np
 
-from spectrace.checker.core.instance import Refinement
+from spectrace.checker.core.instance import Instance, Refinement
 from spectrace.checker.core.liveness import FairnessCondition
 from spectrace.checker.core.refinement import AbstractFairness
-from spectrace.checker.core.renaming import identities, in_order, renamed
+from spectrace.checker.core.symmetry import skip_symmetric
 from spectrace.checker.deadline import until
 from spectrace.checker.engines.endless import remaining_limits, settled, unfinished
 from spectrace.checker.engines.native.kernels import graph_fields as g
@@ -52,6 +53,12 @@ def judge(exploration: Exploration, result: Result, limits: Limits | None) -> Re
             plain.close()
 
 
+def representatives(instance: Instance, conditions: Iterable[FairnessCondition]) -> Iterator[FairnessCondition]:
+    """The conditions up to renaming of identities: symmetric ones have the same verdict."""
+    ordered = sorted(conditions, key=lambda p: p.order)
+    return skip_symmetric(instance, ordered, key=lambda p: (p.process, p.action, p.strong, p.given))
+
+
 class Fairness:
     """Checks the fairness of one abstract spec."""
 
@@ -71,16 +78,11 @@ class Fairness:
         possible = [self.conditions.possible(s) for s in self.states]
         steps = [divmod(int(x), len(self.states)) for x in self.pairs]
         met = [self.conditions.met(self.states[a], self.states[b]) if a != b else frozenset() for a, b in steps]
-        for p in sorted(filter(self._is_canonical, frozenset[FairnessCondition]().union(*possible)), key=lambda p: p.order):
+        for p in representatives(self.edges.instance, frozenset[FairnessCondition]().union(*possible)):
             trace = self._lasso(p, np.array([p in x for x in possible]), np.array([p in x for x in met], bool))
             if trace is not None:
                 return trace
         return None
-
-    def _is_canonical(self, p: FairnessCondition) -> bool:
-        """Is this the canonical one among conditions that are equal up to renaming?  Only that one needs checking."""
-        names = in_order(self.edges.instance.sorts, identities(p.given))
-        return bool(renamed(p.given, names) == p.given)
 
     def _lasso(self, p: FairnessCondition, possible: Any, met: Any) -> Trace | None:
         """A fair behaviour that violates the abstract fairness condition p by never taking a step that fulfils it.  possible: for
