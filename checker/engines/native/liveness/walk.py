@@ -14,7 +14,8 @@ import numpy as np
 from spectrace.checker.core.lasso import Lasso
 from spectrace.checker.core.liveness import FairnessCondition
 from spectrace.checker.core.meaning import State
-from spectrace.checker.core.renaming import identities, in_order, renamed
+from spectrace.checker.core.renaming import identities, renamed
+from spectrace.checker.core.symmetry import display_names
 from spectrace.checker.core.values import Id, Rec
 from spectrace.checker.engines.endless import behaviour
 from spectrace.checker.engines.native.liveness.edges import Edges
@@ -116,7 +117,7 @@ class Walk:
         if not self.edges.symmetric:
             return found
         seen = [x for s in found for x in identities((tuple(v for _, v in s.binders), s.received))]
-        names = in_order(self.edges.instance.sorts, seen)
+        names = display_names(self.edges.instance, found.initial, seen)
 
         def renamed_condition(p: FairnessCondition) -> FairnessCondition:
             return replace(p, given=renamed(p.given, names))
