@@ -16,6 +16,7 @@ from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import Fault, State
 from spectrace.checker.core.rooms import Room
+from spectrace.checker.core.symmetry import with_free_parameters
 from spectrace.checker.core.traversal import reads
 from spectrace.checker.core.types import MapOf, Sort, Type, card, children, values
 from spectrace.checker.core.values import Bag, Map, Rec, Sparse, Value
@@ -124,6 +125,7 @@ def _explorers(instance: Instance, p: Process, base: State) -> Iterator[_Process
 
 def _starts(instance: Instance, p: Process) -> list[State]:
     """The initial values of the variables of a process.  Raises TooMany."""
+    instance = with_free_parameters(instance)  # one process stands for all, and any may be a parameter
     names, todo = set[str](), list(p.variables)
     while todo:
         if (v := todo.pop()) not in names:
