@@ -2,6 +2,9 @@
 
 In the main thread an alarm signal raises `Late` or `Full` in the running Python code.  Native searches and solvers have their own
 time-outs; in other threads only those apply.  Blocks can be nested: all limits hold, with one timer.
+
+Where an exception would do harm or be swallowed, it is deferred: the alarm comes again shortly, and
+the end of the block raises what is still deferred.
 """
 
 from __future__ import annotations
@@ -12,15 +15,16 @@ import signal
 import sys
 import threading
 import time
-from collections.abc import Callable, Iterator
-from contextlib import AbstractContextManager, contextmanager, suppress
+from collections.abc import Iterator
+from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 from types import FrameType
 
 from spectrace.checker.exits import Error, Exit
 
-RETRY_SECONDS = 0.02  # until the next alarm, if this one could not raise its exception
+RETRY_SECONDS = 0.02  # until the next alarm, if the block goes on after its limit
+DEFER_SECONDS = 0.0005  # until the next alarm, if this one could not raise its exception
 MEMORY_INTERVAL = 0.05  # seconds between checks of the memory
 
 SWALLOWING = ("__del__", "cb")  # Python prints and ignores exceptions in these functions (`cb`: in importlib)
@@ -59,11 +63,11 @@ class BlockLimits:
 
     end: float | None
     memory: int | None
+    deferred: Late | Full | None = None
 
 
 ACTIVE_LIMITS: list[BlockLimits] = []  # the limits that hold now, the outermost first
-# Frame → exception to raise there once its call into a protected package returns
-DEFERRED: dict[FrameType, type[BaseException]] = {}
+DEFERRED_INTERRUPTS: list[KeyboardInterrupt] = []
 
 
 def left(end: float | None) -> float:
@@ -94,20 +98,34 @@ def limited(end: float | None, memory: int | None) -> Iterator[None]:
     if (end is None and memory is None) or not _can_set_alarms():
         yield
         return
-    watch, started = BlockLimits(end, memory), time.perf_counter()
-    foreign = (0.0, 0.0) if ACTIVE_LIMITS else signal.getitimer(signal.ITIMER_REAL)  # a timer of the calling program
+    watch = BlockLimits(end, memory)
+    with _handling_alarms():
+        ACTIVE_LIMITS.append(watch)
+        try:
+            _set_timer()
+            yield
+        finally:  # An alarm may come between any two lines.  It raises nothing here, because contextlib is protected.
+            ACTIVE_LIMITS.remove(watch)
+            _raise_deferred_interrupt()
+    if watch.deferred:
+        raise watch.deferred
+
+
+@contextmanager
+def _handling_alarms() -> Iterator[None]:
+    """Borrows the alarm signal and its timer from the calling program."""
+    started = time.perf_counter()
+    borrowed = signal.getsignal(signal.SIGALRM) is _on_alarm
+    delay, interval = (0.0, 0.0) if borrowed else signal.getitimer(signal.ITIMER_REAL)
     before = signal.signal(signal.SIGALRM, _on_alarm)
-    ACTIVE_LIMITS.append(watch)
     try:
-        _set_timer()
         yield
-    finally:  # An alarm may come between any two lines.  It raises nothing here, because contextlib is protected.
-        ACTIVE_LIMITS.remove(watch)
+    finally:
         _set_timer()  # first cancel the timer if no limit is left: the previous handler might kill the process
         signal.signal(signal.SIGALRM, before)
-        _cancel_deferred()
-        if foreign[0]:
-            signal.setitimer(signal.ITIMER_REAL, max(foreign[0] - (time.perf_counter() - started), 0.001), foreign[1])
+        if delay:
+            rest = delay - (time.perf_counter() - started)
+            signal.setitimer(signal.ITIMER_REAL, max(rest, 0.001), interval)
 
 
 @contextmanager
@@ -149,6 +167,8 @@ def _set_timer() -> None:
     waits = [w.end - time.perf_counter() for w in ACTIVE_LIMITS if w.end is not None]
     waits = [max(x, 0.0001) if x > 0 else RETRY_SECONDS for x in waits]
     waits += [MEMORY_INTERVAL for w in ACTIVE_LIMITS if w.memory is not None]
+    if DEFERRED_INTERRUPTS or any(w.deferred for w in ACTIVE_LIMITS):
+        waits.append(DEFER_SECONDS)
     signal.setitimer(signal.ITIMER_REAL, min(waits, default=0), RETRY_SECONDS)
 
 
@@ -159,72 +179,76 @@ def interruptible() -> Iterator[None]:
     if not main or signal.getsignal(signal.SIGINT) is not signal.default_int_handler:
         yield
         return
-    signal.signal(signal.SIGINT, _interrupt)
-    try:
-        yield
-    finally:
-        signal.signal(signal.SIGINT, signal.default_int_handler)
+
+    def interrupt(_: int, frame: FrameType | None) -> None:
+        if not _is_protected(frame, REFCOUNTING):
+            raise KeyboardInterrupt
+        if signal.getsignal(signal.SIGALRM) is not _on_alarm:
+            alarms.enter_context(_handling_alarms())
+        DEFERRED_INTERRUPTS.append(KeyboardInterrupt())
+        _set_timer()
+
+    with ExitStack() as alarms:
+        signal.signal(signal.SIGINT, interrupt)
+        try:
+            yield
+        finally:
+            signal.signal(signal.SIGINT, signal.default_int_handler)
+            _raise_deferred_interrupt()
+
+
+def _raise_deferred_interrupt() -> None:
+    if DEFERRED_INTERRUPTS:
+        DEFERRED_INTERRUPTS.clear()
+        raise KeyboardInterrupt
 
 
 def _on_alarm(_: int, frame: FrameType | None) -> None:
-    _set_timer()
-    if any(w.end is not None and w.end <= time.perf_counter() for w in ACTIVE_LIMITS):
-        _throw(frame, Late, PROTECTED)
-    elif (sizes := [w.memory for w in ACTIVE_LIMITS if w.memory is not None]) and held() > min(sizes):
-        _throw(frame, Full, PROTECTED)
+    if frame is not None and _is_in_handler(frame):
+        return
+    try:
+        if DEFERRED_INTERRUPTS and not _is_protected(frame, REFCOUNTING):
+            _raise_deferred_interrupt()
+        for limits in ACTIVE_LIMITS:
+            error = limits.deferred or _exceeded(limits)
+            limits.deferred = None
+            if error and not _is_protected(frame, PROTECTED):
+                raise error
+            limits.deferred = error
+    finally:
+        _set_timer()
 
 
-def _interrupt(_: int, frame: FrameType | None) -> None:
-    _throw(frame, KeyboardInterrupt, REFCOUNTING)
+def _exceeded(limits: BlockLimits) -> Late | Full | None:
+    if limits.end is not None and limits.end <= time.perf_counter():
+        return Late()
+    if limits.memory is not None and held() > limits.memory:
+        return Full()
+    return None
 
 
-def _throw(frame: FrameType | None, what: type[BaseException], protected: tuple[str, ...]) -> None:
-    """Raises an exception in the running code.
+def _is_in_handler(frame: FrameType) -> bool:
+    """Has this alarm interrupted the handler of the one before?"""
+    return any(caller.f_code is _on_alarm.__code__ for caller in _callers(frame))
 
-    Inside a protected package it could leave broken data, and in some functions it would be swallowed.  So there it is raised in
-    the caller, after the call has returned."""
-    caller: FrameType | None = None
-    inside = False
+
+def _is_protected(frame: FrameType | None, packages: tuple[str, ...]) -> bool:
+    """Could an exception here leave broken data in one of these packages, or be swallowed?"""
+    for caller in _callers(frame):
+        module = str(caller.f_globals.get("__name__"))
+        if module in packages or module.partition(".")[0] in packages or _swallows(caller):
+            return True
+    return False
+
+
+def _callers(frame: FrameType | None) -> Iterator[FrameType]:
+    """A frame and all frames that called it."""
     while frame is not None:
-        module = str(frame.f_globals.get("__name__"))
-        if module in protected or module.partition(".")[0] in protected or _swallows(frame):
-            caller, inside = frame.f_back, True
+        yield frame
         frame = frame.f_back
-    if not inside:
-        raise what
-    if caller is not None and sys.gettrace() in (None, _trace_nothing):
-        what = KeyboardInterrupt if DEFERRED.get(caller) is KeyboardInterrupt else what
-        DEFERRED[caller] = what
-        caller.f_trace, caller.f_trace_opcodes = _thrower(what), True
-        sys.settrace(_trace_nothing)
 
 
 def _swallows(frame: FrameType) -> bool:
     """Would Python print and ignore an exception of this function?  It also does so for callbacks of the garbage collector."""
     code = frame.f_code
     return code.co_name in SWALLOWING or any(getattr(callback, "__code__", None) is code for callback in gc.callbacks)
-
-
-def _cancel_deferred() -> None:
-    """Cancels deferred Late and Full exceptions when a limit's block ends.  A deferred Ctrl-C is still raised."""
-    for frame, what in list(DEFERRED.items()):
-        if what is not KeyboardInterrupt:
-            del DEFERRED[frame]
-            frame.f_trace = None
-    if not DEFERRED and sys.gettrace() is _trace_nothing:
-        sys.settrace(None)
-
-
-def _trace_nothing(*_: object) -> None:
-    """A trace function that ignores all frames.  Python needs one to call the trace function of a single frame."""
-
-
-def _thrower(what: type[BaseException]) -> Callable[[FrameType, str, object], None]:
-    def throw(frame: FrameType, _: str, __: object) -> None:
-        DEFERRED.pop(frame, None)
-        frame.f_trace = None
-        if not DEFERRED:
-            sys.settrace(None)
-        raise what
-
-    return throw
