@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.checker.errors import Mistake
 from spectrace.checker.exits import VERDICTS
+from spectrace.checker.thread_stack import deepen_methods
 
 if TYPE_CHECKING:
     from rich.text import Text
@@ -40,6 +41,10 @@ class Answer:
     verdict: str
     total: float = 0.0
     """Seconds that the whole request took."""
+
+    def __init_subclass__(cls) -> None:
+        """Reports are made on demand, after the library call has returned, and they evaluate the spec."""
+        deepen_methods(cls)
 
     @property
     def exit(self) -> int:

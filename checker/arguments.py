@@ -18,6 +18,7 @@ from types import NoneType, UnionType
 from typing import Annotated, Any, Literal, ParamSpec, TextIO, TypeVar, Union, get_args, get_origin
 
 from spectrace.checker.exits import Mistake, system_error
+from spectrace.checker.thread_stack import with_deep_stack
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -52,6 +53,7 @@ def checked(function: Callable[P, R]) -> Callable[P, R]:
     signature = cache(lambda: inspect.signature(function))
 
     @wraps(function)
+    @with_deep_stack
     def call(*args: P.args, **kwargs: P.kwargs) -> R:
         try:
             bound = signature().bind(*args, **kwargs)

@@ -12,6 +12,8 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
+from spectrace.checker.thread_stack import with_deep_stack
+
 if TYPE_CHECKING:
     from spectrace.checker.answer import Answer
     from spectrace.checker.checking.testing import Case
@@ -125,6 +127,7 @@ class InstanceTest(SpecTest):
         if declared.slow and not self.config.getoption("spectrace_slow"):
             self.add_marker(pytest.mark.skip(reason="slow: --spectrace-slow runs it"))
 
+    @with_deep_stack
     def runtest(self) -> None:
         from spectrace.checker.checking import testing
 

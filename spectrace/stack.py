@@ -8,13 +8,15 @@ the next power of two, and the calls below it use the rest.
 from collections.abc import Callable
 from typing import TypeVar
 
+from spectrace.checker.thread_stack import with_deep_stack
+
 T = TypeVar("T")
 WORDS = 1 << 16  # size of the large frame; about as many words remain free in its block.  Unused pages take no memory.
 
 
 def with_room(work: Callable[[], T]) -> T:
-    """Calls `work` from a large frame."""
-    return work()
+    """Calls `work` from a large frame, with enough depth for the passes over expressions."""
+    return with_deep_stack(work)()
 
 
 with_room.__code__ = with_room.__code__.replace(co_stacksize=WORDS)

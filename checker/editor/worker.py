@@ -12,11 +12,13 @@ from typing import Any
 from spectrace.checker.checking.api import check
 from spectrace.checker.checking.testing import case
 from spectrace.checker.editor.specs import Specs
+from spectrace.checker.thread_stack import with_deep_stack
 from spectrace.checker.verdict import Limits
 
 MAX_MEMORY = 2 << 30
 
 
+@with_deep_stack
 def main() -> None:
     """Answers one request."""
     answers, nothing = os.dup(1), os.open(os.devnull, os.O_WRONLY)

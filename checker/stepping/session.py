@@ -31,6 +31,7 @@ from spectrace.checker.report.stuck import Blocked, Stuck
 from spectrace.checker.report.trace import Plain, states_from_itf, to_itf
 from spectrace.checker.sizing.widening import unlimited
 from spectrace.checker.stepping.scenarios import follow
+from spectrace.checker.thread_stack import deepen_methods
 from spectrace.checker.verdict import Limits, State, Step, Trace
 
 MAX_LISTED = 2_000  # initial states, or steps from one state, that are listed
@@ -380,5 +381,7 @@ class Explorer:
         """For notebooks."""
         return framed(self.html())
 
+
+deepen_methods(Explorer)
 
 __all__ = ["Explorer", "Judged", "Move"]

@@ -15,6 +15,7 @@ from spectrace.checker.sweeps.kind import Row, Run
 from spectrace.checker.sweeps.pool import MEMORY_SHARE, Task, failed
 from spectrace.checker.sweeps.store import machine
 from spectrace.checker.sweeps.worker import measured
+from spectrace.checker.thread_stack import with_deep_stack
 
 
 class RemotePool:
@@ -31,6 +32,7 @@ class RemotePool:
             yield key, run, failed(found.seconds, found.late, found.why) if isinstance(found, Failure) else found
 
 
+@with_deep_stack
 def _measured(model: bytes, run: Run) -> Row:
     memory = run.max_memory or int(available_memory() * MEMORY_SHARE / (os.cpu_count() or 1))
     return {**measured(unpacked(model), replace(run, max_memory=memory)), "machine": machine()}

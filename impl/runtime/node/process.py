@@ -20,6 +20,7 @@ import msgspec
 from spectrace.checker.exits import Exit
 from spectrace.checker.failures import failure
 from spectrace.checker.settings import Mistake
+from spectrace.checker.thread_stack import with_deep_stack
 from spectrace.impl.runtime.folder import Cluster, plan_of, stored
 from spectrace.impl.runtime.node.disk import Disk, Unreadable
 from spectrace.impl.runtime.node.host import Host
@@ -76,6 +77,7 @@ def tell(data: dict[str, Any]) -> None:
         os.dup2(os.open(os.devnull, os.O_WRONLY), 1)
 
 
+@with_deep_stack
 def main() -> int:
     """Runs the node that the arguments name, and returns the exit code."""
     folder, name = Path(sys.argv[1]), sys.argv[2]
