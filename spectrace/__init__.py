@@ -39,7 +39,17 @@ if TYPE_CHECKING:
     from spectrace.checker.conformance.logs.event_log import EventLog
     from spectrace.checker.core.instance import Instance
     from spectrace.checker.core.model import Model
-    from spectrace.checker.errors import AssumptionFails, BindError, Diagnostic, Error, Mistake, SpecErrors, Unable, Unanswered
+    from spectrace.checker.errors import (
+        AssumptionFails,
+        AuditError,
+        BindError,
+        Diagnostic,
+        Error,
+        Mistake,
+        SpecErrors,
+        Unable,
+        Unanswered,
+    )
     from spectrace.checker.verdict import Limits, Progress, Result, Step, Trace, Verdict
     from spectrace.impl.commands.client import client
     from spectrace.impl.commands.compare import compare
@@ -50,6 +60,7 @@ __version__ = "0.2.0"
 _HOME = {  # name: the module that has it, imported when the name is first used
     "Answer": "checker.answer",
     "AssumptionFails": "checker.errors",
+    "AuditError": "checker.errors",
     "BindError": "checker.errors",
     "Diagnostic": "checker.errors",
     "Error": "checker.errors",
@@ -99,6 +110,7 @@ _HOME = {  # name: the module that has it, imported when the name is first used
 __all__ = [
     "Answer",
     "AssumptionFails",
+    "AuditError",
     "BindError",
     "Diagnostic",
     "Error",

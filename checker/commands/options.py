@@ -40,6 +40,10 @@ Witness = Annotated[str | None, Option("--witness", metavar="NAME", help="Show h
 MaxMemory = Annotated[str | None, Option("--max-memory", metavar="SIZE", help="Stop at this much memory: 500M, 4G.")]
 TimeLimit = Annotated[str | None, Option("--time-limit", metavar="TIME", help="Stop after this time: 30s, 2m, 1h.")]
 NoDeadlock = Annotated[bool, Option("--no-deadlock", help="A state without successors is fine.")]
+Audit = Annotated[
+    str | None,
+    Option("--audit", metavar="TIME", help="How long the reference interpreter tries to refute `holds`: 10s, `full` or `off`."),
+]
 
 Ray = Annotated[
     str | None, Option("--ray", metavar="ADDRESS", help="Use the machines of this Ray cluster; `local`: several processes here.")
