@@ -111,6 +111,8 @@ def _bug(why: BaseException) -> Failure:
 
         traceback.print_exception(why)
     text = f"a bug in spectrace: {type(why).__name__}: {why}".split("\n")[0]
+    if any(base.__name__ == "Disagreement" for base in type(why).__mro__):  # by name, as its module is slow to import
+        return Failure(Exit.DISAGREE, "disagreement", text, "please report it, with the spec and the command")
     return Failure(Exit.BUG, "internal", text, "please report it, with the spec; SPECTRACE_DEBUG=1 shows where it happened")
 
 

@@ -132,6 +132,26 @@ class Reported(Answer):
         return self._report.pictured()
 
 
+@dataclass(frozen=True)
+class AuditSummary:
+    """What the reference interpreter checked without finding anything against `holds`."""
+
+    states: int
+    """The number of different states, without symmetry."""
+    depth: int
+    """The most steps from an initial state."""
+    walks: int
+    """The number of random walks."""
+    sampled: int
+    """The number of stored states whose steps were all checked."""
+    complete: bool
+    """Were these all reachable states?"""
+    liveness: bool = False
+    """Were the verdicts on liveness and fairness compared, too?"""
+    stopped_by: str | None = None
+    """"time" or "memory" if a limit ended the audit before its budget was spent."""
+
+
 @dataclass
 class Result(Reported):
     """The outcome of exploring an instance.
@@ -181,6 +201,8 @@ class Result(Reported):
     reporter: Callable[[Any], Answer] | None = field(default=None, repr=False, compare=False)
     """Makes the report that the command prints."""
     viewed: bool = False
+    audit: AuditSummary | None = None
+    """What the audit of `holds` covered; None without one."""
 
     def __str__(self) -> str:
         return super().__str__() if self.reporter else repr(self)
@@ -224,4 +246,4 @@ class Finding:
         return self.steps, self.rank, self.index
 
 
-__all__ = ["Finding", "Limits", "Progress", "Result", "State", "Step", "Trace", "Verdict"]
+__all__ = ["AuditSummary", "Finding", "Limits", "Progress", "Result", "State", "Step", "Trace", "Verdict"]

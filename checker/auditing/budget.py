@@ -38,6 +38,12 @@ class Budget:
             return max(DEFAULT_SECONDS, DEFAULT_SHARE * audited_seconds) * UNITS_PER_SECOND
         return self.seconds * UNITS_PER_SECOND
 
+    def text(self) -> str | None:
+        """The value of `--audit` for this budget; None for the default."""
+        if self.seconds is None:
+            return None
+        return "full" if self.seconds == math.inf else f"{self.seconds:f}".rstrip("0").rstrip(".") + "s"
+
 
 def parse_budget(audit: bool | float | str) -> Budget | None:
     """The budget for the argument `audit`; None if audits are off.  Raises Mistake."""

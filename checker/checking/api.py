@@ -4,28 +4,25 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Literal
+from typing import TYPE_CHECKING, Literal
 
 from spectrace.checker import arguments
+from spectrace.checker.auditing.budget import parse_budget
+from spectrace.checker.checking.options import SearchOptions
 from spectrace.checker.deadline import Full, Late, left, limited, memory_limit
-from spectrace.checker.errors import Mistake
+from spectrace.checker.errors import AuditError, Mistake
 
 if TYPE_CHECKING:
     from spectrace.checker.answer import Answer
     from spectrace.checker.core.instance import Instance
     from spectrace.checker.core.model import Model
-    from spectrace.checker.distributed.cluster import Cluster
-    from spectrace.checker.engines.native.carry import Earlier
-    from spectrace.checker.engines.native.searching.checkpoint import Folder
     from spectrace.checker.report.crosscheck import CrossCheck
     from spectrace.checker.report.pictures.states import StateGraph
     from spectrace.checker.report.watch import Watched
     from spectrace.checker.verdict import Limits, Progress, Result
 
-ADVICE_AFTER_SECONDS = 10.0  # after a longer search, check whether `reduce` would help
 MAX_SORT_SIZE = 1 << 20  # maximum size of a sort: the engines enumerate its identities
 
 
@@ -129,6 +126,7 @@ def check(
     resume: str | Path | None = None,
     disk: str | Path | bool = False,
     ray: str | None = None,
+    audit: bool | float | str = True,
     progress: Callable[[Progress], None] | None = None,
 ) -> Result:
     """Explores every reachable state of an instance.
@@ -142,14 +140,17 @@ def check(
     every: go on after the first violation; `result.others` has a result for each other property that is false.  watch:
     expressions whose values the report shows along behaviours.  save: a folder for finished levels.  resume: such a folder, to
     continue its search.  disk: where the search continues when memory is full: a folder, or True for the cache.  ray: the address
-    of a Ray cluster whose machines share the states, or "local" for several processes on this machine.  Raises what `bind` does,
-    and Unable if the engine cannot represent the instance."""
+    of a Ray cluster whose machines share the states, or "local" for several processes on this machine.  audit: how long the
+    reference interpreter tries to refute `holds`: seconds, "full", or False.
+
+    Raises what `bind` does, Unable if the engine cannot represent the instance, and AuditError if the audit refutes `holds`."""
     from spectrace.checker.core.sizes import superfluous
     from spectrace.checker.verdict import Limits, Result, Verdict
 
     started = time.perf_counter()
     arguments.check_numbers(0, max_states=max_states, max_depth=max_depth, max_memory=max_memory)
     limits = Limits(max_states, max_depth, max_memory, time_limit)
+    budget = parse_budget(audit)
     try:
         bound, left = bind_within(spec, instance, sizes, limits, faults)
     except (Late, Full) as why:
@@ -157,26 +158,40 @@ def check(
     from spectrace.checker.report.watch import watched
 
     shown = watched(bound, watch) if watch else None  # before the search, so that errors show early
-    settings: dict[str, Any] = {
-        "symmetry": symmetry,
-        "reduce": reduce,
-        "threads": threads,
-        "engine": engine,
-        "ray": ray,
-        "progress": progress,
-    }
+    options = SearchOptions(
+        limits=left,
+        symmetry=symmetry,
+        reduce=reduce,
+        deadlock=deadlock,
+        threads=threads,
+        engine=engine,
+        witnesses=tuple(witnesses),
+        save=save,
+        resume=resume,
+        disk=disk,
+        ray=ray,
+        audit=budget,
+        progress=progress,
+    )
     end = None if left.time_limit is None else time.perf_counter() + left.time_limit
-    result = explore(bound, left, deadlock=deadlock, witnesses=witnesses, save=save, resume=resume, disk=disk, **settings)
-    assert isinstance(result.reporter, _Reporter)
-    bound = result.reporter.instance  # the search may have widened it
-    result.reporter = replace(result.reporter, limits=limits, watched=shown)
-    if every:
-        settings["disk"] = disk is not False  # the given folder may be in use by the first search
-        result.others = tuple(_further_violations(bound, result, replace(result.reporter, witnesses=()), end, settings))
+    try:
+        result = _explore(bound, options)
+        assert isinstance(result.reporter, _Reporter)
+        reporter = replace(result.reporter, limits=limits, watched=shown)
+        result.reporter = reporter
+        if every:
+            result.others = tuple(_further_violations(result, replace(reporter, witnesses=()), options, end))
+    except AuditError as error:
+        from spectrace.checker.auditing.disagreement import add_reproducer, instance_flags
+
+        flags = [*options.flags(), "--all"] if every else options.flags()
+        add_reproducer(error, ["check", *instance_flags(bound, sizes, faults), *flags])
+        raise
+    bound = reporter.instance  # the search may have widened it
     if crosscheck:
         from spectrace.checker.proving.crosscheck import crosscheck as compare
 
-        result.reporter = replace(result.reporter, cross=compare(bound))
+        result.reporter = replace(reporter, cross=compare(bound))
     former = [name for name in sizes or () if name in superfluous(bound.model)]
     result.warnings += [
         f"{bound.model.name} has no `{name}` any more: the checker makes the room that is needed" for name in former
@@ -185,20 +200,22 @@ def check(
     return result
 
 
-def _further_violations(
-    instance: Instance, first: Result, reporter: _Reporter, end: float | None, settings: dict[str, Any]
-) -> Iterator[Result]:
-    """The further violations: explores again without the properties known to be false, until nothing is found."""
-    limits, deadlock, found = reporter.limits, reporter.deadlock, first
-    while found.verdict in ("violated", "deadlock"):
-        if found.verdict == "deadlock":
-            deadlock = False
+def _further_violations(first: Result, reporter: _Reporter, options: SearchOptions, end: float | None) -> Iterator[Result]:
+    """Explores again without the properties known to be false, until nothing is found."""
+    instance = reporter.instance
+    disk = options.disk is not False  # the given folder may be in use by the first search
+    options = replace(options, witnesses=(), save=None, resume=None, disk=disk)
+    result = first
+    while result.verdict in ("violated", "deadlock"):
+        if result.verdict == "deadlock":
+            options = replace(options, deadlock=False)
         else:
-            instance = instance.without(str(found.property))
-        left_over = limits if end is None else replace(limits, time_limit=max(0.001, end - time.perf_counter()))
-        found = explore(instance, left_over, deadlock=deadlock, **settings)
-        if found.verdict != "holds":
-            yield found.with_(reporter=replace(reporter, instance=instance, deadlock=deadlock))
+            instance = instance.without(str(result.property))
+        if end is not None:
+            options = replace(options, limits=replace(options.limits, time_limit=max(0.001, end - time.perf_counter())))
+        result = _explore(instance, options)
+        if result.verdict != "holds":
+            yield result.with_(reporter=replace(reporter, instance=instance, deadlock=options.deadlock))
 
 
 @arguments.checked
@@ -237,6 +254,7 @@ def explore(
     resume: str | Path | None = None,
     disk: str | Path | bool = False,
     ray: str | None = None,
+    audit: bool | float | str = True,
     progress: Callable[[Progress], None] | None = None,
 ) -> Result:
     """Explores an instance that `bind` made, as `check` does.
@@ -244,57 +262,41 @@ def explore(
         spectrace.explore(spectrace.bind("paxos"), spectrace.Limits(max_states=1000))
 
     deepest: without a counterexample, `trace` is a shortest path to one of the farthest states (with one thread)."""
+    from spectrace.checker.verdict import Limits
+
+    options = SearchOptions(
+        limits=limits or Limits(),
+        symmetry=symmetry,
+        reduce=reduce,
+        deadlock=deadlock,
+        threads=threads,
+        engine=engine,
+        witnesses=tuple(witnesses),
+        deepest=deepest,
+        save=save,
+        resume=resume,
+        disk=disk,
+        ray=ray,
+        audit=parse_budget(audit),
+        progress=progress,
+    )
+    return _explore(instance, options)
+
+
+def _explore(instance: Instance, options: SearchOptions) -> Result:
+    """Searches, checks the scenarios, and prepares the report."""
+    from spectrace.checker.checking.search import run_search
     from spectrace.checker.report.names import Namer
-    from spectrace.checker.sizing import widening
-    from spectrace.checker.sizing.exploring import representable
-    from spectrace.checker.verdict import Limits, Result, Verdict
+    from spectrace.checker.verdict import Verdict
 
-    limits, names = limits or Limits(), tuple(witnesses)
-    arguments.check_numbers(1, threads=threads)
-    for name in names:
-        _check_witness(instance, name)
+    limits = options.limits
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
-    if ray is not None and (engine != "native" or reduce or not isinstance(disk, bool)):
-        raise Mistake("--ray does not go with --reduce, --disk or --engine python")
-    if instance.view:
-        _check_view(instance, reduce=reduce, ray=ray, save=save, resume=resume, disk=not isinstance(disk, bool))
-    fewer_threads, folder, place = bool(instance.view) and threads > 1, None, None
-    if instance.view:
-        threads, disk = 1, False
-    if resume is not None:
-        instance = widening.saved(instance, Path(resume))
-    if save is not None or resume is not None or disk is not False:
-        from spectrace.checker.checking.saving import folders_of
-
-        folder, place = folders_of(instance, save, resume, disk, engine == "native", reduce, symmetry, deadlock, ray is not None)
-
-    earlier: list[Earlier] = []
-
-    def explored(instance: Instance, limits: Limits, restarted: bool) -> Result:
-        if engine == "python":
-            return _explore_in_python(instance, limits, deadlock, deepest)
-        if folder and restarted and not earlier:  # the checkpoint has a narrower layout
-            folder.remove()
-        rooms = dict(instance.model.rooms)
-        used = folder and replace(folder, resumes=folder.resumes and not restarted, rooms=rooms, replaces=bool(earlier))
-        later = None if place is None else lambda: used or replace(place(), rooms=rooms)
-        try:
-            with representable():
-                return _explore_natively(
-                    instance, limits, symmetry, reduce, deadlock, threads, names, deepest, progress, used, later, cluster, earlier
-                )
-        except (Late, Full) as why:  # before the search began, as in the analysis for `reduce`
-            return Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=why.kind)
-
-    if engine == "python":
-        instance = widening.unlimited(instance)
-    with _connected(ray, threads) as cluster:
-        if cluster and end is not None:  # connecting may have taken a while
-            limits = replace(limits, time_limit=max(0.001, end - time.perf_counter()))
-        instance, result = widening.explored(instance, limits, explored, small=folder is None)
-    earlier.clear()
-    result.warnings += ["one thread was used: with a view, the counts would depend on the order of several"] * fewer_threads
-    reporter = _Reporter(instance, deadlock, threads, limits, names, end)
+    arguments.check_numbers(1, threads=options.threads)
+    for name in options.witnesses:
+        _check_witness(instance, name)
+    instance, result = run_search(instance, options, end)
+    threads = 1 if instance.view else options.threads
+    reporter = _Reporter(instance, options.deadlock, threads, limits, options.witnesses, end)
     if instance.scenarios and result.verdict == "holds":
         from spectrace.checker.stepping.scenarios import judge
 
@@ -305,112 +307,8 @@ def explore(
             result = result.with_(verdict=Verdict.UNKNOWN, stopped_by=why.kind)
     namer = Namer(instance)
     witnessed = {name: namer.trace(t) for name, t in result.witness_traces.items()}
-    return result.with_(trace=namer.trace(result.trace), witness_traces=witnessed, reporter=reporter)
-
-
-def _check_view(instance: Instance, **flags: object) -> None:
-    """Raises Mistake if any of `flags` is set: none of them can be combined with a view."""
-    if flag := next((name for name, given in flags.items() if given), None):
-        hint = "a search with a view runs in memory, in one thread, and merges nothing else"
-        raise Mistake(f"--{flag} does not go with the `view` of the instance {instance.name}", hint)
-
-
-def _connected(ray: str | None, threads: int) -> AbstractContextManager[Cluster | None]:
-    if ray is None:
-        return nullcontext()
-    from spectrace.checker.distributed.cluster import connected
-
-    return connected(ray, threads)
-
-
-def _explore_in_python(instance: Instance, limits: Limits, deadlock: bool, deepest: bool) -> Result:
-    from spectrace.checker.engines.python.explore import Explorer
-
-    explorer = Explorer(instance, limits, deadlock, viewed=True)
-    result = explorer.run()
-    if instance.refinements:
-        from spectrace.checker.engines.python import refinement
-
-        result = refinement.judge(instance, result, limits)
-    if instance.temporal and result.verdict == "holds":
-        from spectrace.checker.engines.python import endless
-
-        result = endless.judge(instance, result, limits)
-    if instance.refines_fairly and result.verdict == "holds":
-        from spectrace.checker.engines.python import refinement
-
-        result = refinement.judge_fairness(instance, result, limits)
-    last = list(explorer.states)[-1:]
-    return result.with_(trace=explorer.trace(last[0])) if deepest and last and result.trace is None else result
-
-
-def _explore_natively(
-    instance: Instance,
-    limits: Limits,
-    symmetry: bool,
-    reduce: bool,
-    deadlock: bool,
-    threads: int,
-    witnesses: tuple[str, ...],
-    deepest: bool,
-    progress: Callable[[Progress], None] | None,
-    folder: Folder | None,
-    disk: Callable[[], Folder] | None,
-    cluster: Cluster | None,
-    earlier: list[Earlier],
-) -> Result:
-    """earlier: an in/out list.  It holds the levels of the previous search if that ran out of room and they can be carried over,
-    and receives this search's levels in the same case."""
-    from spectrace.checker.engines.native.run import Exploration
-    from spectrace.checker.sizing import widening
-
-    if instance.refinements:
-        from spectrace.checker.engines.native import refinement
-
-        refinement.KERNELS.load()  # load now, outside the time limit
-    if reduce:
-        from spectrace.checker.reduction.explore import explored
-
-        exploration, result = explored(instance, limits, symmetry, deadlock, threads, progress, disk)
-    else:
-        exploration = Exploration(instance, symmetry, deadlock)
-        if cluster:
-            from spectrace.checker.distributed.exploration import Distributed
-
-            exploration = Distributed(instance, cluster, symmetry, deadlock)
-        if instance.view:
-            from spectrace.checker.engines.native.viewed import Viewed
-
-            exploration = Viewed(instance, symmetry, deadlock)
-        exploration.earlier = earlier.pop() if earlier else None
-        result = exploration.run(limits, threads, progress, folder, disk)
-    try:
-        if widening.is_narrow(result) and result.trace is None:  # not even the initial states fit
-            return result
-        if exploration.in_memory:
-            result.needed, result.growing = widening.used(exploration, result)
-        if not reduce and not instance.view and result.seconds["explore"] > ADVICE_AFTER_SECONDS:
-            from spectrace.checker.reduction.explore import advice
-
-            result.advice = advice(exploration)
-        result.witness_traces = {name: exploration.witness(name) for name in witnesses if name in result.witnesses}
-        if instance.refinements and exploration.in_memory:
-            result = refinement.judge(exploration, result, limits)
-        if instance.temporal and result.verdict == "holds":
-            from spectrace.checker.engines.native.liveness import endless
-
-            result = endless.judge(exploration, result)
-        if instance.refines_fairly and result.verdict == "holds":
-            from spectrace.checker.engines.native.liveness import abstract_fairness
-
-            result = abstract_fairness.judge(exploration, result, limits)
-        if deepest and result.trace is None and result.distinct_states and threads == 1:
-            result.trace = exploration.trace(result.distinct_states - 1)
-        if widening.is_narrow(result) and not reduce and not cluster and (levels := exploration.finished_levels()):
-            earlier.append(levels)
-        return result
-    finally:
-        exploration.close()
+    audit = result.audit if result.verdict == "holds" else None
+    return result.with_(trace=namer.trace(result.trace), witness_traces=witnessed, reporter=reporter, audit=audit)
 
 
 def _check_witness(instance: Instance, name: str) -> None:

@@ -16,35 +16,28 @@ from spectrace.checker.report import text as report
 from spectrace.checker.report.trace import Plain
 
 if TYPE_CHECKING:
+    from spectrace.checker.checking.options import SearchOptions
     from spectrace.checker.engines.native.searching.checkpoint import Folder
 
-Place = str | Path
 
-
-def folders_of(
-    instance: Instance,
-    save: Place | None,
-    resume: Place | None,
-    disk: Place | bool,
-    native: bool,
-    reduce: bool,
-    symmetry: bool,
-    deadlock: bool,
-    shared: bool = False,
-) -> tuple[Folder | None, Callable[[], Folder] | None]:
+def folders_of(instance: Instance, options: SearchOptions) -> tuple[Folder | None, Callable[[], Folder] | None]:
     """The checkpoint folder, and a function that returns the folder for spilling to disk.  Each is None if it is not wanted.
 
-    native: the native engine is used.  shared: the search runs on several machines.  Raises Mistake, Unusable.
+    Raises Mistake, Unusable.
     """
     from spectrace.checker.engines.native.searching.checkpoint import Folder
     from spectrace.checker.engines.native.searching.temporary import beside_the_cache
 
+    save = options.save
+    resume = options.resume
+    disk = options.disk
+    native = options.engine == "native"
     given = save if resume is None else resume
     if save is not None and resume is not None and Path(save) != Path(resume):
         raise Mistake("--save and --resume name different folders", "--resume FOLDER also saves there")
     if given is not None and not isinstance(disk, bool) and Path(given) != Path(disk):
         raise Mistake("--disk names another folder", "a search that is saved goes on from disk in the folder where it is saved")
-    if given is not None and (reduce or not native):
+    if given is not None and (options.reduce or not native):
         raise Mistake("only the search of the native engine, without --reduce, can be saved")
     if not native and not isinstance(disk, bool):
         raise Mistake("only the search of the native engine goes on from disk")
@@ -57,18 +50,20 @@ def folders_of(
         "instance": instance.name,
         **sizes,
         "faults": ", ".join(report.faults(instance)) or "none",
-        "symmetry": symmetry,
-        "deadlocks": deadlock,
+        "symmetry": options.symmetry,
+        "deadlocks": options.deadlock,
     }
     must_match = {"the text of the spec": hashlib.sha256(instance.model.source.whole.encode()).hexdigest()}
     version = import_module("spectrace").__version__
     if given is not None:
-        folder = Folder(Path(given), resume is not None, about, must_match, version, shared=shared)
+        folder = Folder(Path(given), resume is not None, about, must_match, version, shared=options.ray is not None)
         return folder, (lambda: folder) if disk else None
     if isinstance(disk, bool):
-        return None, lambda: replace(beside_the_cache(instance.model.name, about, must_match, version), resumable=not reduce)
+        return None, lambda: replace(
+            beside_the_cache(instance.model.name, about, must_match, version), resumable=not options.reduce
+        )
     place = Folder(
-        Path(disk), False, about, must_match, version, temporary=True, made=not Path(disk).exists(), resumable=not reduce
+        Path(disk), False, about, must_match, version, temporary=True, made=not Path(disk).exists(), resumable=not options.reduce
     )
     place.check_unused()
     place.hold()()  # lock and release, to fail now and not when memory is full

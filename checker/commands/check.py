@@ -36,6 +36,7 @@ def command(
     crosscheck: Annotated[
         bool, Option("--crosscheck", help="Let the solver judge a sample of the states, too: it must agree.")
     ] = False,
+    audit: options.Audit = None,
     every: Annotated[
         bool, Option("--all", help="Go on after the first violation, and show each property that is false.")
     ] = False,
@@ -56,8 +57,8 @@ def command(
 ) -> int:
     """Explore every reachable state of an instance.
 
-    Exit codes: 0 holds, 1 usage, 2 spec is wrong, 10 assumption fails, 11 deadlock, 12 violated, 20 unknown or a
-    limit was hit, 71 --crosscheck found that engines disagree, 75 spec fault, 130 interrupted."""
+    Exit codes: 0 holds, 1 usage, 2 spec is wrong, 10 assumption fails, 11 deadlock, 12 violated, 13 liveness violated,
+    20 unknown or a limit was hit, 71 the audit or --crosscheck contradicts the search, 75 spec fault, 130 interrupted."""
     max_bytes, seconds = options.limits(max_memory, time_limit)
     return options.answered(
         lambda progress: check(
@@ -75,6 +76,7 @@ def command(
             time_limit=seconds,
             witnesses=[witness] if witness else (),
             crosscheck=crosscheck,
+            audit=True if audit is None else audit,
             faults=faults or "",
             every=every,
             watch=watch or (),

@@ -25,6 +25,8 @@ from spectrace.checker.fast_dataclass import dataclass, replace
 State = dict[str, Value]
 Env = dict[str, Value]
 
+NETWORK_CAPACITY = "the capacity of the network"
+
 
 class Fault(Exception):
     """A partial operation outside its domain: a spec fault at `node`.  If `needs` is set, the spec is not at fault: a value needs
@@ -168,6 +170,8 @@ def _is_sent(e: ir.Sent, env: Env, world: World) -> bool:
     decl = world.instance.messages[e.message]
     asked = e.args + ((e.to,) if decl.to else ()) + ((e.sender,) if decl.sender else ())
     matching = in_network(World(world.instance, world.after or {}) if e.primed else world, e.message)
+    if meter := active_meter():
+        meter.spend(3 + len(matching) // 2)
     for i, a in enumerate(asked):
         if a is not None:
             wanted = evaluate(a, env, world)
@@ -195,7 +199,11 @@ def _put(s: ir.Send, world: World, m: Message, message: Rec) -> State:
 
 def capacity_node(s: ir.Stmt) -> ir.Fit:
     """A node for the fault that the network is full."""
-    return ir.Fit(types.BOOL, ir.Const(types.BOOL, True), "the capacity of the network", span=s.span)
+    return ir.Fit(types.BOOL, ir.Const(types.BOOL, True), NETWORK_CAPACITY, span=s.span)
+
+
+def is_network_full(fault: Fault) -> bool:
+    return isinstance(fault.node, ir.Fit) and fault.node.what == NETWORK_CAPACITY
 
 
 def take(world: World, m: Message, message: Rec) -> State:

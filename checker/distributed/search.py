@@ -14,6 +14,7 @@ from dataclasses import dataclass, field
 from typing import Any, Protocol
 
 import numpy as np
+from numpy.typing import NDArray
 
 from spectrace.checker.distributed.share import Found, Load, split_by_owner
 from spectrace.checker.engines.native.kernels import fields as k
@@ -21,6 +22,7 @@ from spectrace.checker.engines.native.searching.blockfile import packed, sort
 from spectrace.checker.engines.native.searching.external import Clock
 from spectrace.checker.engines.native.searching.findings import Findings, Known
 from spectrace.checker.engines.native.searching.partition import Cells, Kernel, Rows
+from spectrace.checker.engines.native.searching.sampling import sample_rows
 from spectrace.checker.engines.native.searching.search import PROGRESS_SECONDS, Outcome, memory_of, path_backwards
 from spectrace.checker.engines.native.searching.states import States
 from spectrace.checker.limits import Limits, Progress
@@ -291,6 +293,12 @@ class Spread(States):
         wanted = self._canonical(np.array(row, np.uint64).reshape(1, -1))[0]
         depths = [depth for depth in self._query("depth", wanted) if depth is not None]
         return self._new_id(wanted, depths[0]) if depths else None
+
+    def contains(self, rows: Rows) -> NDArray[np.bool_]:
+        return np.asarray(np.logical_or.reduce(self._query("contains", rows)))
+
+    def sample(self, count: int) -> Rows:
+        return sample_rows(self._query("sample", count), self.kernel.words, count)
 
     def states(self) -> Iterator[Rows]:
         for owner in range(self.shares.count):

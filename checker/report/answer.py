@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import time
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import asdict, dataclass, field
 from typing import TYPE_CHECKING, Any
 
 from rich.text import Text
@@ -17,6 +17,7 @@ from spectrace.checker.exits import VERDICTS, Exit
 from spectrace.checker.report import endless
 from spectrace.checker.report import text as report
 from spectrace.checker.report.advice import next_step
+from spectrace.checker.report.audit import audit_line
 from spectrace.checker.report.crosscheck import CrossCheck
 from spectrace.checker.report.expectations import problems
 from spectrace.checker.report.explain import Explainer, Reason
@@ -115,6 +116,7 @@ class Report(Answer):
         r, model = self.result, self.instance.model
         scope = report.Scope(self.deadlock, self.total)
         lines = report.verdict(self.instance, r, scope)
+        lines += [Text("  " + audit_line(self.instance, r.audit))] if r.audit else []
         lines += report.witnesses(r)
         if r.verdict is not Verdict.UNKNOWN:
             lines += report.expectation(self.instance.expect, self.problems, r)
@@ -263,6 +265,7 @@ class Report(Answer):
             "witness": plain.trace(r.witness_traces.get(self.witnesses[0]) if self.witnesses else None),
             "reason": self.reason_data(),
             "others": [r.data() for r in self.result.others],
+            "audit": asdict(r.audit) if r.audit else None,
             "crosscheck": self.cross.data(plain) if self.cross else None,
         }
 

@@ -15,6 +15,16 @@ class Seconds(msgspec.Struct, forbid_unknown_fields=True):
     total: float
 
 
+class Audit(msgspec.Struct, forbid_unknown_fields=True):
+    states: int
+    depth: int
+    walks: int
+    sampled: int
+    complete: bool
+    liveness: bool
+    stopped_by: str | None
+
+
 class Check(msgspec.Struct, forbid_unknown_fields=True):
     """Exactly what `check --json` prints."""
 
@@ -66,6 +76,7 @@ class Check(msgspec.Struct, forbid_unknown_fields=True):
     fairness: list[str]
     witness: list[dict[str, Any]] | None
     reason: dict[str, Any] | None
+    audit: Audit | None
     crosscheck: dict[str, Any] | None
 
 

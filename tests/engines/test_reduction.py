@@ -259,7 +259,7 @@ def test_liveness_disables_the_reduction() -> None:
 
 
 def test_a_long_search_says_what_merging_would_save(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.checker.checking.api.ADVICE_AFTER_SECONDS", 0.0)
+    monkeypatch.setattr("spectrace.checker.checking.search.ADVICE_AFTER_SECONDS", 0.0)
     monkeypatch.setattr("spectrace.checker.reduction.explore.ADVICE_SECONDS", 300.0)
     assert "--reduce would look at 4 times fewer states" in spectrace.check(load("paxos"), "four_acceptors").advice
     assert spectrace.check(load("two_phase_commit"), "three").advice == ""

@@ -19,6 +19,7 @@ from itertools import pairwise
 from typing import Any
 
 import numpy as np
+from numpy.typing import NDArray
 
 from spectrace.checker.engines.native.kernels import fields as k
 from spectrace.checker.engines.native.searching.blockfile import (
@@ -451,6 +452,14 @@ class External(States):
             if mark[0]:
                 return self._new_id(wanted[0], depth)
         return None
+
+    def contains(self, rows: Rows) -> NDArray[np.bool_]:
+        order = np.lexsort(rows.T[::-1])
+        marks = np.zeros(len(rows), np.uint8)
+        self.levels.file.mark(self.levels.index, np.ascontiguousarray(rows[order]), marks)
+        stored = np.empty(len(rows), np.bool_)
+        stored[order] = marks
+        return stored
 
     def states(self) -> Iterator[Rows]:
         for i in range(0, len(self.levels.index), self._blocks):

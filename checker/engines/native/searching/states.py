@@ -11,11 +11,13 @@ from contextlib import AbstractContextManager
 from itertools import accumulate, pairwise
 
 import numpy as np
+from numpy.typing import NDArray
 
 from spectrace.checker.deadline import Late, until
 from spectrace.checker.engines.native.searching.halt import Halt
 from spectrace.checker.engines.native.searching.memory import address_of
 from spectrace.checker.engines.native.searching.partition import FORGET_KERNELS, KERNELS, TABLE_KERNELS, Kernel, Partition, Rows
+from spectrace.checker.engines.native.searching.sampling import sample_rows
 
 SWEEP_ROWS = 1 << 20  # states between two checks of the limits
 
@@ -62,6 +64,16 @@ class States:
             if state >= 0:
                 return state * len(self._parts) + part.me
         return None
+
+    def contains(self, rows: Rows) -> NDArray[np.bool_]:
+        """For each of these canonical rows, whether it is stored."""
+        rows = np.ascontiguousarray(rows)
+        addresses = range(address_of(rows), address_of(rows) + rows.nbytes, rows.strides[0])
+        return np.array([any(TABLE_KERNELS.lookup(part.p, at) >= 0 for part in self._parts) for at in addresses], np.bool_)
+
+    def sample(self, count: int) -> Rows:
+        """Up to `count` stored states: the same for any number of threads, in memory and on disk."""
+        return sample_rows(self.states(), self.kernel.words, count)
 
     def states(self) -> Iterator[Rows]:
         """All stored states, as one view (n, words) per partition, each in breadth-first order."""

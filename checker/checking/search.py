@@ -1,0 +1,212 @@
+"""Runs the search of an instance: chooses the engine, widens capacities as needed, and audits `holds`."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable
+from contextlib import AbstractContextManager, nullcontext
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from spectrace.checker.deadline import Full, Late
+from spectrace.checker.errors import Mistake
+from spectrace.checker.sizing import widening
+from spectrace.checker.sizing.exploring import representable
+from spectrace.checker.verdict import Limits, Result, Verdict
+
+if TYPE_CHECKING:
+    from spectrace.checker.checking.options import SearchOptions
+    from spectrace.checker.core.instance import Instance
+    from spectrace.checker.distributed.cluster import Cluster
+    from spectrace.checker.engines.native.carry import Earlier
+    from spectrace.checker.engines.native.run import Exploration
+    from spectrace.checker.engines.native.searching.checkpoint import Folder
+
+ADVICE_AFTER_SECONDS = 10.0  # after a longer search, check whether `reduce` would help
+
+
+def run_search(instance: Instance, options: SearchOptions, end: float | None) -> tuple[Instance, Result]:
+    """The instance with the capacities that were needed, and the result.  `end` is the deadline."""
+    _reject_conflicts(instance, options)
+    warnings = []
+    if instance.view:
+        if options.threads > 1:
+            warnings.append("one thread was used: with a view, the counts would depend on the order of several")
+        options = replace(options, threads=1, disk=False)
+    if options.resume is not None:
+        instance = widening.saved(instance, Path(options.resume))
+    checkpoints = spill = None
+    if options.save is not None or options.resume is not None or options.disk is not False:
+        from spectrace.checker.checking.saving import folders_of
+
+        checkpoints, spill = folders_of(instance, options)
+
+    with _connect(options) as cluster:
+        limits = options.limits
+        if cluster and end is not None:  # connecting may have taken a while
+            limits = replace(limits, time_limit=max(0.001, end - time.perf_counter()))
+        attempt: widening.Explore
+        if options.engine == "python":
+            instance = widening.unlimited(instance)
+            attempt = PythonSearch(options).attempt
+        else:
+            attempt = NativeSearch(options, cluster, checkpoints, spill).attempt
+        instance, result = widening.explored(instance, limits, attempt, small=checkpoints is None)
+    result.warnings += warnings
+    return instance, result
+
+
+def _reject_conflicts(instance: Instance, options: SearchOptions) -> None:
+    """Raises Mistake for options that cannot be combined."""
+    names_disk = not isinstance(options.disk, bool)
+    if options.ray is not None and (options.engine != "native" or options.reduce or names_disk):
+        raise Mistake("--ray does not go with --reduce, --disk or --engine python")
+    if not instance.view:
+        return
+    flags = {"reduce": options.reduce, "ray": options.ray, "save": options.save, "resume": options.resume, "disk": names_disk}
+    for flag, given in flags.items():
+        if given:
+            hint = "a search with a view runs in memory, in one thread, and merges nothing else"
+            raise Mistake(f"--{flag} does not go with the `view` of the instance {instance.name}", hint)
+
+
+def _connect(options: SearchOptions) -> AbstractContextManager[Cluster | None]:
+    if options.ray is None:
+        return nullcontext()
+    from spectrace.checker.distributed.cluster import connected
+
+    return connected(options.ray, options.threads)
+
+
+class PythonSearch:
+    """A search by the reference interpreter, which needs no audit."""
+
+    def __init__(self, options: SearchOptions) -> None:
+        self.options = options
+
+    def attempt(self, instance: Instance, limits: Limits, _restarted: bool) -> Result:
+        from spectrace.checker.engines.python import endless, refinement
+        from spectrace.checker.engines.python.explore import Explorer
+
+        explorer = Explorer(instance, limits, self.options.deadlock, viewed=True)
+        result = explorer.run()
+        if instance.refinements:
+            result = refinement.judge(instance, result, limits)
+        if instance.temporal and result.verdict == "holds":
+            result = endless.judge(instance, result, limits)
+        if instance.refines_fairly and result.verdict == "holds":
+            result = refinement.judge_fairness(instance, result, limits)
+        if self.options.deepest and explorer.states and result.trace is None:
+            return result.with_(trace=explorer.trace(next(reversed(explorer.states))))
+        return result
+
+
+class NativeSearch:
+    """A search by machine code.  It makes another attempt whenever a capacity overflows."""
+
+    def __init__(
+        self, options: SearchOptions, cluster: Cluster | None, checkpoints: Folder | None, spill: Callable[[], Folder] | None
+    ) -> None:
+        """`spill` returns the folder in which the search continues when memory is full."""
+        self.options = options
+        self.cluster = cluster
+        self.checkpoints = checkpoints
+        self.spill = spill
+        self._earlier: Earlier | None = None  # the finished levels of the attempt that overflowed
+
+    def attempt(self, instance: Instance, limits: Limits, restarted: bool) -> Result:
+        try:
+            with representable():
+                exploration, result = self._explore(instance, limits, restarted)
+                try:
+                    return self._conclude(instance, exploration, result, limits)
+                finally:
+                    exploration.close()
+        except (Late, Full) as limit:  # before the search began, as in the analysis for `reduce`
+            return Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=limit.kind)
+
+    def _explore(self, instance: Instance, limits: Limits, restarted: bool) -> tuple[Exploration, Result]:
+        options = self.options
+        checkpoints, spill = self._folders(instance, restarted)
+        if instance.refinements:
+            from spectrace.checker.engines.native import refinement
+
+            refinement.KERNELS.load()  # load now, outside the time limit
+        if options.reduce:
+            from spectrace.checker.reduction.explore import explored
+
+            return explored(instance, limits, options.symmetry, options.deadlock, options.threads, options.progress, spill)
+        exploration = self._new_exploration(instance)
+        exploration.earlier = self._earlier
+        self._earlier = None
+        return exploration, exploration.run(limits, options.threads, options.progress, checkpoints, spill)
+
+    def _folders(self, instance: Instance, restarted: bool) -> tuple[Folder | None, Callable[[], Folder] | None]:
+        """The folders for an attempt with the capacities of this instance."""
+        rooms = dict(instance.model.rooms)
+        continues = self._earlier is not None
+        checkpoints = self.checkpoints
+        if checkpoints:
+            if restarted and not continues:  # the checkpoint has a narrower layout
+                checkpoints.remove()
+            checkpoints = replace(checkpoints, resumes=checkpoints.resumes and not restarted, rooms=rooms, replaces=continues)
+        spill = self.spill
+        if spill is None:
+            return checkpoints, None
+        return checkpoints, lambda: checkpoints or replace(spill(), rooms=rooms)
+
+    def _new_exploration(self, instance: Instance) -> Exploration:
+        from spectrace.checker.engines.native.run import Exploration
+
+        symmetry = self.options.symmetry
+        deadlock = self.options.deadlock
+        if instance.view:
+            from spectrace.checker.engines.native.viewed import Viewed
+
+            return Viewed(instance, symmetry, deadlock)
+        if self.cluster:
+            from spectrace.checker.distributed.exploration import Distributed
+
+            return Distributed(instance, self.cluster, symmetry, deadlock)
+        return Exploration(instance, symmetry, deadlock)
+
+    def _conclude(self, instance: Instance, exploration: Exploration, result: Result, limits: Limits) -> Result:
+        """Completes the result with everything that needs the stored states."""
+        options = self.options
+        if widening.is_narrow(result) and result.trace is None:  # not even the initial states fit
+            return result
+        if exploration.in_memory:
+            result.needed, result.growing = widening.used(exploration, result)
+        if not options.reduce and not instance.view and result.seconds["explore"] > ADVICE_AFTER_SECONDS:
+            from spectrace.checker.reduction.explore import advice
+
+            result.advice = advice(exploration)
+        result.witness_traces = {name: exploration.witness(name) for name in options.witnesses if name in result.witnesses}
+        result = _check_graph(instance, exploration, result, limits)
+        if options.audit and result.verdict == "holds":
+            from spectrace.checker.auditing.search import audit_search
+
+            result = audit_search(instance, exploration, result, options.audit, limits)
+        if options.deepest and result.trace is None and result.distinct_states and options.threads == 1:
+            result.trace = exploration.trace(result.distinct_states - 1)
+        if widening.is_narrow(result) and not options.reduce and not self.cluster:
+            self._earlier = exploration.finished_levels()
+        return result
+
+
+def _check_graph(instance: Instance, exploration: Exploration, result: Result, limits: Limits) -> Result:
+    """Checks the properties that need the state graph."""
+    if instance.refinements and exploration.in_memory:
+        from spectrace.checker.engines.native import refinement
+
+        result = refinement.judge(exploration, result, limits)
+    if instance.temporal and result.verdict == "holds":
+        from spectrace.checker.engines.native.liveness import endless
+
+        result = endless.judge(exploration, result)
+    if instance.refines_fairly and result.verdict == "holds":
+        from spectrace.checker.engines.native.liveness import abstract_fairness
+
+        result = abstract_fairness.judge(exploration, result, limits)
+    return result
