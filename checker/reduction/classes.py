@@ -30,7 +30,7 @@ class Classes:
         names: dict[Hashable, int] = {}
         self.steps: list[list[Step]] = [
             [
-                (names.setdefault((e.what, e.received), len(names)), self._mask((e.received,)), self._mask(e.sent), e.target)
+                (names.setdefault(e.label, len(names)), self._mask((e.received,)), self._mask(e.sent), e.target)
                 for e in edges
                 if strict or e.sent or e.target != n
             ]

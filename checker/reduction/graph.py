@@ -6,7 +6,7 @@ times.  This over-approximates the protocol, but leaves out messages that are ne
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import islice, product
 from typing import Any
@@ -21,10 +21,11 @@ from spectrace.checker.core.traversal import reads
 from spectrace.checker.core.types import MapOf, Sort, Type, card, children, values
 from spectrace.checker.core.values import Bag, Map, Rec, Sparse, Value
 from spectrace.checker.engines.python.compiled import Compiled, Step
+from spectrace.checker.reduction.effects import effect
 from spectrace.checker.reduction.local import Process
 from spectrace.checker.reduction.renaming import exchange
 
-Found = tuple[tuple[Any, ...], Rec | None, Iterable[Rec], State | None]
+Found = tuple[tuple[Any, ...], Rec | None, Sequence[Rec], State | None]
 MAX_LOCAL, MAX_CONTENTS, MAX_STEPS = 20_000, 4096, 150_000
 
 
@@ -35,7 +36,13 @@ class Edge:
     what: tuple[Any, ...]
     received: Rec | None
     sent: frozenset[Rec]
+    effect: Hashable  # what the set `sent` does not tell (effects.py)
     target: int  # -1: a spec fault
+
+    @property
+    def label(self) -> Hashable:
+        """What must be equal for the steps of two merged states, besides `sent` and the class of the target."""
+        return self.what, self.received, self.effect
 
 
 @dataclass
@@ -213,7 +220,8 @@ class _ProcessExplorer:
                     g.discarded[n][x] = answer
             found = dict[Edge, None]()
             for what, message, sent, after in self._steps(s, received, first < 0):
-                found[Edge(what, message, frozenset(sent), -1 if after is None else self._add(self._local(after)))] = None
+                target = -1 if after is None else self._add(self._local(after))
+                found[Edge(what, message, frozenset(sent), effect(self.instance, sent), target)] = None
             g.edges[n] += found
             fresh = {m for e in found for m in e.sent if m.name in self.instance.messages}
             send(fresh)
