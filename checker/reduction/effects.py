@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Hashable, Sequence
 
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.values import Rec
+from spectrace.checker.core.values import Rec, Value
 
 
 def effect(instance: Instance, sent: Sequence[Rec]) -> Hashable:
@@ -18,9 +18,20 @@ def effect(instance: Instance, sent: Sequence[Rec]) -> Hashable:
     messages = [m for m in sent if m.name in instance.messages]
     if instance.network == "set":
         return None
-    return count_copies(messages)
+    if instance.network == "bag":
+        return count_copies(messages)
+    return order_by_channel(messages)
 
 
 def count_copies(messages: Sequence[Rec]) -> Hashable:
     """How often each message is sent."""
     return frozenset(Counter(messages).items())
+
+
+def order_by_channel(messages: Sequence[Rec]) -> Hashable:
+    """The sequence of messages for each receiver in a fifo network."""
+    channels: dict[Value, tuple[Rec, ...]] = {}
+    for message in messages:
+        receiver = message.values[-2]
+        channels[receiver] = (*channels.get(receiver, ()), message)
+    return frozenset(channels.items())
