@@ -16,6 +16,11 @@ from spectrace.checker.core.values import Rec, Value
 def effect(instance: Instance, sent: Sequence[Rec]) -> Hashable:
     """The effect of a step that sends these messages and notes (local.py), in this order."""
     messages = [m for m in sent if m.name in instance.messages]
+    notes = [m for m in sent if m.name not in instance.messages]
+    return _network_effect(instance, messages), count_ghost_updates(notes)
+
+
+def _network_effect(instance: Instance, messages: Sequence[Rec]) -> Hashable:
     if instance.network == "set":
         return None
     if instance.network == "bag":
@@ -35,3 +40,9 @@ def order_by_channel(messages: Sequence[Rec]) -> Hashable:
         receiver = message.values[-2]
         channels[receiver] = (*channels.get(receiver, ()), message)
     return frozenset(channels.items())
+
+
+def count_ghost_updates(notes: Sequence[Rec]) -> Hashable:
+    """How often each assignment to a ghost runs with the same values.  A note names its statement, so
+    their order follows from the text."""
+    return frozenset(Counter(notes).items())
