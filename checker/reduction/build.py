@@ -74,7 +74,11 @@ def _foreign_kinds(instance: Instance, isolated: Collection[str]) -> set[str]:
     """The kinds of messages that can be forged, or sent by other steps than the own steps of the processes in `isolated`."""
     forgers = {p for p in instance.model.processes if f"byzantine {p}" in instance.vars}
     others = (a for a in instance.actions if a.process not in isolated or a.process in forgers or a.kind not in OWN_KINDS)
-    return {s.message for a in others for s in statements(a.body) if isinstance(s, ir.Send)}
+    bodies = [a.body for a in others]
+    # Forging follows the text of the spec, including what this instance never executes.
+    bodies += [a.body for a in instance.model.actions if a.process in forgers]
+    bodies += [instance.model.processes[p].on_restart for p in forgers]
+    return {s.message for body in bodies for s in statements(body) if isinstance(s, ir.Send)}
 
 
 def _refine_to_fixpoint(instance: Instance, graphs: list[Classes], kinds: frozenset[str]) -> list[dict[int, Local]]:
