@@ -82,9 +82,13 @@ class Reader:
         return None
 
     def owned(self, e: ir.Expr) -> Iterator[ir.Expr]:
-        """The subexpressions that read the process's own variables."""
+        """Expressions for what `e` reads of the process's own variables, also as part of those of all processes."""
         if self.own(e):
             yield e
+        elif isinstance(e, ir.Read) and isinstance(e.type, types.MapOf):
+            cell = apply("index", e, ir.Local(e.type.key, "self"))
+            if self.own(cell):
+                yield cell
         else:
             yield from (x for p in parts(e) for x in self.owned(p))
 
@@ -162,7 +166,9 @@ class _Body:
 
     def __init__(self, reader: Reader, action: Transition, notes: dict[str, Message]) -> None:
         self.reader, self.action, self.notes, self.total = reader, action, notes, TotalExpressions(reader.instance)
-        self.may_have_faulted = False  # may an earlier ghost assignment have faulted unseen?
+        self.may_have_faulted = ""  # an earlier statement whose fault the process in isolation would not see
+        conditions = [s.cond for s in statements(action.body) if isinstance(s, ir.IfStmt)]
+        self.branches_on_network = any(_reads_network(reader.instance, e) for e in conditions)
 
     def block(self, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, ...]:
         return tuple(x for s in body for x in self.statement(s))
@@ -175,13 +181,12 @@ class _Body:
             yield self._note(s)
             return
         self._check_guard(s)
-        seen = {v for e in expressions(s) for v in self.reader.others(e) if variables[v].hidden != "fault"}
-        if isinstance(s, ir.IfStmt) and seen:  # the bound depends on all processes, so allow both branches
-            yield self._note(s)
-            either = ir.Local(BOOL, fresh("inside"))
-            yield ir.Choose(either.name, BOOL, apply("all", attr=BOOL), TRUE)
-            yield ir.IfStmt(either, self.block(s.then), self.block(s.orelse), span=s.span)
+        seen = {v for e in expressions(s) for v in self.reader.others(e)}
+        if isinstance(s, ir.IfStmt) and seen:
+            yield from self._both_branches(s)
             return
+        if isinstance(s, ir.Require | ir.Assign):  # the guards and counters of faults: no step is lost without faults so far
+            seen = {v for v in seen if variables[v].hidden != "fault"}
         if seen:
             raise Obstacle(f"{name} reads `{min(seen)}`")
         if kinds := sorted(m for e in expressions(s) for m in asked(e)):
@@ -193,18 +198,38 @@ class _Body:
                 yield replace(s, body=self.block(s.body))
                 for again in statements(s.body):
                     self._check_guard(again)
+            case ir.Send():
+                yield s
+                if self.branches_on_network:  # it matters which messages are sent before the condition
+                    yield self._note(s)
+                if self.reader.instance.model.limited:
+                    self.may_have_faulted = "a `send` that may exceed a capacity"
             case _:
                 yield s
 
+    def _both_branches(self, s: ir.IfStmt) -> Iterator[ir.Stmt]:
+        """An `if` whose condition depends on the rest of the system, such as a bound: either branch may be taken.
+
+        The local values that the condition reads become choices, because a step that faults keeps its choices but not its notes.
+        """
+        note = self._note(s)
+        yield note
+        for value in note.args:
+            yield ir.Choose(fresh("read"), value.type, apply("set", value), TRUE)
+        either = ir.Local(BOOL, fresh("inside"))
+        yield ir.Choose(either.name, BOOL, apply("all", attr=BOOL), TRUE)
+        yield ir.IfStmt(either, self.block(s.then), self.block(s.orelse), span=s.span)
+
     def _check_guard(self, s: ir.Stmt) -> None:
-        """Refuses a guard after a ghost assignment that may fault: the real action would fault before the guard can disable
+        """Refuses a guard after a statement that may fault unseen: the real action would fault before the guard can disable
         it."""
         if self.may_have_faulted and isinstance(s, ir.Require | ir.Choose):
-            raise Obstacle(f"{self.action.name} has a `require` or `choose` after an assignment to a ghost that may fault")
+            raise Obstacle(f"{self.action.name} has a `require` or `choose` after {self.may_have_faulted}")
 
-    def _note(self, s: ir.Stmt) -> ir.Stmt:
+    def _note(self, s: ir.Stmt) -> ir.Send:
         """A note with the local values that the statement reads, not counting nested statements."""
-        self.may_have_faulted = self.may_have_faulted or any(self.total.uncertain(e) for e in expressions(s))
+        if any(self.total.uncertain(e) for e in expressions(s)) or self._may_index_sequence(s):
+            self.may_have_faulted = "an assignment to a ghost that may fault"
         found = dict.fromkeys(x for e in expressions(s) for x in self.reader.owned(e))
         for e in expressions(s):
             names = free(e) - {"", "self"}
@@ -214,6 +239,21 @@ class _Body:
         record = types.Record(name, tuple((str(i), e.type) for i, e in enumerate(values)))
         self.notes[name] = Message(name, record, record, None, None, "")
         return ir.Send(name, values, span=s.span)
+
+    def _may_index_sequence(self, s: ir.Stmt) -> bool:
+        """May the statement assign to an element of a sequence?  Its index can be out of range."""
+        if not isinstance(s, ir.Assign):
+            return False
+        outer = [self.reader.instance.vars[s.var].type]
+        for _ in s.path:
+            if any(isinstance(t, types.Seq) for t in outer):
+                return True
+            outer = [inner for t in outer for inner in types.children(t)]
+        return False
+
+
+def _reads_network(instance: Instance, e: ir.Expr) -> bool:
+    return bool(asked(e)) or any(instance.vars[v].hidden == "network" for v in reads(e))
 
 
 __all__ = ["Obstacle", "Process", "Surroundings", "process", "surroundings"]
