@@ -18,7 +18,7 @@ from spectrace.checker.core.meaning import Fault, State
 from spectrace.checker.core.rooms import Room
 from spectrace.checker.core.symmetry import with_free_parameters
 from spectrace.checker.core.traversal import reads
-from spectrace.checker.core.types import MapOf, Sort, Type, card, children, values
+from spectrace.checker.core.types import Sort, Type, card, children, values
 from spectrace.checker.core.values import Bag, Map, Rec, Sparse, Value
 from spectrace.checker.engines.python.compiled import Compiled, Step
 from spectrace.checker.reduction.effects import effect
@@ -120,13 +120,11 @@ def _explorers(instance: Instance, p: Process, base: State) -> Iterator[_Process
     actions = (*p.actions, *p.discards)
     compiled = Compiled(replace(instance, actions=actions, properties=(), temporal=(), bound=None, messages=messages), log=True)
     starts = _starts(instance, p)
-    if not p.keyed:
+    if p.identity is None:
         yield _ProcessExplorer(instance, Graph(p, [None]), compiled, base, starts)
         return
-    t = instance.vars[p.variables[0]].type
-    assert isinstance(t, MapOf)
-    every = list(values(t.key))
-    for identities in [every] if isinstance(t.key, Sort) else [[x] for x in every]:
+    every = list(values(p.identity))
+    for identities in [every] if isinstance(p.identity, Sort) else [[x] for x in every]:
         yield _ProcessExplorer(instance, Graph(p, identities), compiled, base, starts)
 
 

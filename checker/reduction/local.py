@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.bind import expression
-from spectrace.checker.core.instance import Instance, Message, Transition
+from spectrace.checker.core.instance import Instance, Message, Transition, Var
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh
 from spectrace.checker.core.total import TotalExpressions
 from spectrace.checker.core.traversal import assigned, free, parts, reads, statements
@@ -29,12 +29,16 @@ class Process:
 
     name: str
     variables: tuple[str, ...]
-    keyed: bool
+    identity: types.Type | None  # the type of `self`
     actions: tuple[Transition, ...]
     discards: tuple[Transition, ...]
     notes: dict[str, Message]
     visible: frozenset[str]
     conditions: tuple[ir.Expr, ...]
+
+    @property
+    def keyed(self) -> bool:
+        return self.identity is not None
 
 
 class Obstacle(Exception):
@@ -158,7 +162,16 @@ def process(instance: Instance, name: str, around: Surroundings) -> Process:
     names = frozenset(v.name for v in mine)
     conditions = tuple(e for e in around.conditions if reads(e) & names)
     visible = names & around.visible
-    return Process(name, tuple(v.name for v in mine), any(v.keyed for v in mine), actions, discards, notes, visible, conditions)
+    identity = _identity_type(mine, own)
+    return Process(name, tuple(v.name for v in mine), identity, actions, discards, notes, visible, conditions)
+
+
+def _identity_type(variables: list[Var], actions: list[Transition]) -> types.Type | None:
+    """The type of `self`; None for a single process, and for one with neither variables nor actions."""
+    for v in variables:
+        if v.keyed and isinstance(v.type, types.MapOf):
+            return v.type.key
+    return dict(actions[0].params).get("self") if actions else None
 
 
 class _Body:
