@@ -1,0 +1,84 @@
+"""An identity parameter is not interchangeable with the other identities of its sort, in any engine."""
+
+import pytest
+
+import spectrace
+from spectrace.checker.core.initial import initial_states
+
+RELAY = """protocol relay
+sort Host
+param source: Host
+param sink: Host
+var reached: set[Host] = {}
+fair action Reach(h: Host)
+    require h == source or h == sink
+    reached += {h}
+action Stray(h: Host)
+    require h != source and h != sink
+    reached += {h}
+terminal: true
+instance i: Host = 3
+"""
+EVERYONE = """protocol everyone
+sort Host
+var reached: set[Host] = {}
+fair action Reach(h: Host)
+    reached += {h}
+instance i: Host = 3
+"""
+ECHO = """protocol echo
+sort Host
+param source: Host
+param sink: Host
+message Ping
+process Host
+    var plain: bool = self != source and self != sink
+    var last: bool = self == sink
+    var listens: bool = false
+    var heard: bool = false
+    action Call
+        require plain
+        send Ping
+    action Listen
+        require last
+        listens := true
+    on Ping
+        heard := listens
+invariant Deaf: forall h: Host. not heard[h]
+instance i: Host = 3
+"""
+
+
+def written(tmp_path, text):
+    path = tmp_path / "spec.spec"
+    path.write_text(text)
+    return path
+
+
+@pytest.mark.parametrize("symmetry", [False, True])
+@pytest.mark.parametrize(
+    "claim",
+    [
+        "liveness L: forall h: Host. eventually h in reached",
+        "liveness L: forall a: Host, b: Host. eventually (a in reached or b in reached)",
+        "refines everyone",
+    ],
+)
+def test_fairness_of_the_parameters_says_nothing_of_the_others(tmp_path, claim, symmetry):
+    (tmp_path / "everyone.spec").write_text(EVERYONE)
+    path = written(tmp_path, f"{RELAY}{claim}\n")
+    result = spectrace.check(path, symmetry=symmetry)
+    assert result.verdict == "violated"
+    assert [dict(result.trace.initial)] == list(initial_states(spectrace.bind(path)))
+
+
+@pytest.mark.parametrize("method", ["bmc", "k-induction"])
+def test_a_path_may_begin_with_an_identity_that_no_parameter_has(tmp_path, method):
+    path = written(tmp_path, f"{RELAY}invariant Ends: forall h in reached. h == source or h == sink or source in reached\n")
+    assert spectrace.prove(path, method=method).verdict == "violated"
+
+
+@pytest.mark.parametrize("symmetry", [False, True])
+def test_reduce_knows_the_local_states_of_all_identities(tmp_path, symmetry):
+    result = spectrace.check(written(tmp_path, ECHO), reduce=True, symmetry=symmetry)
+    assert (result.verdict, len(result.trace)) == ("violated", 3)
