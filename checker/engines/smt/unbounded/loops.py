@@ -11,7 +11,7 @@ from typing import Any
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.traversal import reads, statements
-from spectrace.checker.core.types import MapOf, Set, Type
+from spectrace.checker.core.types import MapOf, Seq, Set, Type
 from spectrace.checker.core.uses import used
 from spectrace.checker.engines.smt.unbounded.expr import Env
 from spectrace.checker.engines.smt.unbounded.formula import (
@@ -22,7 +22,7 @@ from spectrace.checker.engines.smt.unbounded.formula import (
     implies,
     negation,
 )
-from spectrace.checker.engines.smt.unbounded.shapes import Members, Refused, Table, Value
+from spectrace.checker.engines.smt.unbounded.shapes import Members, Refused, Sequence, Table, Term, Value
 from spectrace.checker.engines.smt.unbounded.state import Pattern, empty
 from spectrace.checker.engines.smt.unbounded.ways import ActionPath
 from spectrace.checker.engines.smt.unbounded.writing import Writer, type_at
@@ -96,23 +96,31 @@ class Loops(Writer):
 
     def _assign_all(self, each: Each, b: ir.Assign, way: ActionPath) -> ActionPath:
         here, old, t = self._here(way), way.state[b.var], self.model.vars[b.var].type
-        assert isinstance(t, MapOf)
+        assert isinstance(t, MapOf | Seq)
         at = type_at(t, b.path)
+        cell_type = type_at(t, b.path[:1])
 
         def fine(k: Value) -> F:
             e = each.env(k)
             places = (here.defined(p, e) for p in b.path[1:] if isinstance(p, ir.Expr))
-            reached = self._indices_valid(old.at(k), t.val, b.path[1:], here, e)
+            reached = self._indices_valid(old, t, b.path, here, e)
             return all_of([*places, reached, here.defined(b.value, e), here.stored(at, here.value(b.value, e))])
 
         way = self._safe_all(each, way, fine)
 
-        def cell(k: Value) -> Value:
+        def cell(k: Value, before: Value) -> Value:
             e = each.env(k)
-            new = self._put(old.at(k), t.val, b.path[1:], here.fit(at, here.value(b.value, e)), here, e)
-            return self.w.merge(each.when(k), new, old.at(k))
+            new = self._put(before, cell_type, b.path[1:], here.fit(at, here.value(b.value, e)), here, e)
+            return self.w.merge(each.when(k), new, before)
 
-        return replace(way, state={**way.state, b.var: Table(t.key, cell)})
+        after: Value
+        if isinstance(t, MapOf):
+            after = Table(t.key, lambda k: cell(k, old.at(k)))
+        elif old.items is None:  # the sequence is empty
+            after = old
+        else:
+            after = Sequence(t.elem, old.length, lambda i: cell(Term(i), old.at(i)))
+        return replace(way, state={**way.state, b.var: after})
 
     def _gather(self, each: Each, b: ir.Assign, way: ActionPath) -> ActionPath:
         """Adds to a set, or removes from it, the elements of all iterations at once."""
