@@ -104,9 +104,9 @@ class Writer:
 
     def _sent(self, s: ir.Send, way: ActionPath, env: Env, old: Net) -> Net:
         """The network `old` with the message of this `send` added."""
-        here, d = self._here(way), self.model.messages[s.message]
+        here = self._here(way)
         fields = self.w.relations.fields(s.message)
-        given = [*s.args, *([s.to] if d.to else []), *([s.sender] if d.sender else [])]
+        given = self._field_expressions(s)
         values = [None if a is None else here.fit(t, here.value(a, env)) for a, (_, t) in zip(given, fields, strict=True)]
 
         def net(m: str, pattern: Pattern, xs: list[Any]) -> F:
@@ -116,9 +116,18 @@ class Writer:
         return net
 
     def _sendable(self, s: ir.Send, way: ActionPath, env: Env) -> F:
-        """The values fit the fields of the message."""
-        here, fields = self._here(way), self.model.messages[s.message].payload.fields
-        return all_of(here.given(t, a, env) for a, (_, t) in zip(s.args, fields, strict=True))
+        """The values fit the fields of the message, its receiver and its sender."""
+        here = self._here(way)
+        fields = self.w.relations.fields(s.message)
+        given = zip(self._field_expressions(s), fields, strict=True)
+        return all_of(here.given(t, a, env) for a, (_, t) in given if a is not None)
+
+    def _field_expressions(self, s: ir.Send) -> list[ir.Expr | None]:
+        """An expression for each field of the message's relation; None for a broadcast's receiver."""
+        declared = self.model.messages[s.message]
+        receiver = [s.to] if declared.to else []
+        sender = [s.sender] if declared.sender else []
+        return [*s.args, *receiver, *sender]
 
     def _matches(self, fields: list[tuple[str, Type]], values: list[Value], pattern: Pattern, xs: list[Any]) -> F:
         found, at = TRUE, 0
