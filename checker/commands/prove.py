@@ -20,7 +20,7 @@ from spectrace.checker.commands import options
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.types import Int
-from spectrace.checker.deadline import Late, interruptible, limited, memory_limit, until
+from spectrace.checker.deadline import Late, interruptible, limited, memory_limit, until, within
 from spectrace.checker.errors import BindError, Mistake, Unable
 from spectrace.checker.report import text as report
 from spectrace.checker.report.answer import Report
@@ -351,9 +351,12 @@ def _bound(asked: ProveArguments) -> Instance:
 
 
 def _inductive(asked: ProveArguments, instance: Instance) -> Inductive:
-    from spectrace.checker.proving.induction import Attempt, has_room, prove
+    from spectrace.checker.proving.induction import Attempt, encoding, has_room, prove, widen_for_initial_values
 
-    instance, enough = with_trial_rooms(instance)
+    with encoding(settings_of(asked)):
+        instance, enough = with_trial_rooms(instance)
+        if not enough:
+            instance = widen_for_initial_values(instance, within(asked.end, asked.timeout))
     found = _with_lemmas(asked, instance, Attempt) if asked.find_lemmas else Inductive(asked, prove(instance, settings_of(asked)))
     if not enough and found.proof.verdict is Verdict.HOLDS and not has_room(found.proof):
         found.proof.assumed = needed(instance, rooms_of(instance)) or list(rooms_of(instance))
@@ -391,11 +394,15 @@ def _with_lemmas(asked: ProveArguments, instance: Instance, attempt: type[Attemp
 
 
 def _any_size(asked: ProveArguments, instance: Instance) -> Inductive:
-    from spectrace.checker.proving.any_size import AttemptAny, prove_any
+    from spectrace.checker.proving.any_size import AttemptAny, prove_any, search_unread
 
     if asked.find_lemmas:
-        return reporting_refusals(instance, lambda: reporting_too_large(lambda: _with_lemmas(asked, instance, AttemptAny)))
-    return Inductive(asked, reporting_refusals(instance, lambda: prove_any(instance, settings_of(asked))))
+        result = reporting_refusals(instance, lambda: reporting_too_large(lambda: _with_lemmas(asked, instance, AttemptAny)))
+    else:
+        result = Inductive(asked, reporting_refusals(instance, lambda: prove_any(instance, settings_of(asked))))
+    if result.verdict is Verdict.HOLDS:
+        search_unread(result.proof)
+    return result
 
 
 def _quantifier_graph(asked: ProveArguments, instance: Instance) -> Epr:

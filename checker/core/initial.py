@@ -15,6 +15,10 @@ from spectrace.checker.errors import BindError
 Pick = Callable[[Var, Value, list[Value]], Iterable[Value]]
 
 
+class NoInitialValue(BindError):
+    """The initial value of a variable has an evaluation error."""
+
+
 class NoRoom(BindError):
     """An initial value exceeds a room (rooms.py), which is not a mistake in the spec.  `needs`: the required sizes."""
 
@@ -67,11 +71,11 @@ def _cell(instance: Instance, v: Var, me: Value, state: State) -> list[Value]:
 
 def no_value(instance: Instance, v: Var, why: str, needs: dict[str, int] | None = None) -> BindError:
     """The error that an initial value faults."""
-    error = (NoRoom if needs else BindError)(f"`{v.name}` has no initial value here: {why}", v.span)
+    error = (NoRoom if needs else NoInitialValue)(f"`{v.name}` has no initial value here: {why}", v.span)
     if isinstance(error, NoRoom):
         error.needs = needs or {}
     error.source = instance.model.source
     return error
 
 
-__all__ = ["NoRoom", "initial_states", "no_value"]
+__all__ = ["NoInitialValue", "NoRoom", "initial_states", "no_value"]

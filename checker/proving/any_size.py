@@ -8,28 +8,43 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from dataclasses import replace
-from itertools import product
+from itertools import islice, product
 from typing import Any
 
 from spectrace.checker.core.bind import bind
+from spectrace.checker.core.initial import NoInitialValue
 from spectrace.checker.core.instance import Instance
+from spectrace.checker.core.lower import lower
 from spectrace.checker.core.model import InstanceDecl
 from spectrace.checker.core.subtyping import TypeMismatch
 from spectrace.checker.core.types import Infinite, Int
 from spectrace.checker.deadline import within
 from spectrace.checker.engines.smt.cti import find
-from spectrace.checker.engines.smt.induction import Induction
-from spectrace.checker.engines.smt.plan import NO_START, POSSIBLE, Answered, Query, distinct
+from spectrace.checker.engines.smt.induction import FULL, Induction
+from spectrace.checker.engines.smt.plan import NO_START, POSSIBLE, START, Answered, Query, distinct
 from spectrace.checker.engines.smt.terms import TooLarge
-from spectrace.checker.engines.smt.unbounded.induction import Unbounded, encode
+from spectrace.checker.engines.smt.unbounded.induction import STEP_BOUND, Unbounded, encode, initial_value_name
 from spectrace.checker.engines.smt.unbounded.small import Small
 from spectrace.checker.errors import BindError
-from spectrace.checker.proving.induction import Attempt, Proof, Settings, ask_all, counterexample, judge, start_timeout
+from spectrace.checker.proving.induction import (
+    Attempt,
+    Proof,
+    Settings,
+    ask_all,
+    counterexample,
+    judge,
+    stages,
+    start_timeout,
+    widen_for_initial_values,
+)
+from spectrace.checker.proving.sizes import name_sizes, open_sizes, small_instances
 
 TIMEOUT, SMALL_SECONDS = 10.0, 30.0  # seconds: for one attempt at a query; for all counterexamples at small sizes
 SMALL_TIMEOUT = 5.0  # seconds for one query at a small size, and for the rest of that search after its first counterexample
 ATTEMPTS = 12  # a query may take this many time-outs, for all its cases and encodings
+START_INSTANCES = 40  # how many small instances are searched for an error in an initial value
 MAX_SORT_SIZE = 4  # the largest size of a sort in the search for counterexamples
 
 
@@ -43,6 +58,9 @@ class AttemptAny(Attempt):
         self.encoded.end = self.proof.settings.end
         if self.encoded.small is not None:
             self.encoded.small.end = self.proof.settings.end
+        self.ask_start(self.encoded.ask)
+        if _doubts_initial_values(self.proof):
+            _find_initial_error(self.proof)
         if self.encoded.may_start(start_timeout(self.proof.settings)):
             ask_all(self.proof, self.encoded.ask, self.progress, ATTEMPTS)
         else:
@@ -58,6 +76,45 @@ class AttemptAny(Attempt):
 def prove_any(instance: Instance, settings: Settings, progress: Callable[[Answered], None] | None = None) -> Proof:
     """Proves a model for any size.  Raises Refused."""
     return AttemptAny(instance, settings, progress).whole()
+
+
+def search_unread(proof: Proof) -> None:
+    """Explores the given instance if an expression that the proof had to leave out can have an error."""
+
+    def search() -> None:
+        partial = {x.name for x in lower(proof.instance).predicates if x.kind == "fault"}
+        if {STEP_BOUND, *partial}.isdisjoint(proof.unread):
+            return
+        report = counterexample(proof.instance, proof.settings)
+        if report and not report.result.message.endswith(FULL):
+            proof.found = report
+
+    if proof.unread:
+        stages(proof, explain=search)
+
+
+def _doubts_initial_values(proof: Proof) -> bool:
+    """Is it not proved that all initial values are free of errors?"""
+    if any(initial_value_name(name) in proof.unread for name in proof.instance.vars):
+        return True
+    return any(a.query.kind == START and a.status != "proved" for a in proof.answered)
+
+
+def _find_initial_error(proof: Proof) -> None:
+    """Raises the error of an initial value in the given instance or a small one, if there is one."""
+    given = proof.instance
+    _check_initial_values(given, proof.settings)
+    for small in islice(small_instances(given.model, given), START_INSTANCES):
+        try:
+            _check_initial_values(small, proof.settings)
+        except NoInitialValue as error:
+            name_sizes(error, given.model, open_sizes(small))
+            raise
+
+
+def _check_initial_values(instance: Instance, settings: Settings) -> None:
+    with suppress(TooLarge):
+        widen_for_initial_values(instance, within(settings.end, SMALL_TIMEOUT))
 
 
 def _find_counterexample(proof: Proof, encoded: Unbounded) -> None:
@@ -88,13 +145,14 @@ def prepare(instance: Instance, settings: Settings) -> tuple[Proof, Unbounded]:
     encoded.end = settings.end
     encoded.small = Small(instance, proof.actions, {n: len(f.pos.sexpr()) for n, f in encoded.good.items()}, settings.end)
     proof.scope = tuple(encoded.scope())
+    proof.unread = tuple(encoded.unread)
     return proof, encoded
 
 
 def _open_queries(proof: Proof) -> list[Query]:
-    """The queries that are neither proved nor refuted at a small size."""
+    """The queries that are neither proved nor refuted at a small size.  START has its own search."""
     found = [a.query for a in (*proof.status("refuted"), *proof.status("unknown"))]
-    return [q for q in found if q not in proof.confirmed]
+    return [q for q in found if q not in proof.confirmed and q.kind != START]
 
 
 def _refuted(proof: Proof, encoded: Unbounded) -> Iterator[tuple[Instance, Query, Induction, Query]]:

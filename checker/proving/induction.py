@@ -14,7 +14,9 @@ from dataclasses import dataclass, field, replace
 from multiprocessing import get_all_start_methods, get_context
 from typing import Any
 
+from spectrace.checker.core.initial import NoRoom
 from spectrace.checker.core.instance import Instance
+from spectrace.checker.core.lower import lower
 from spectrace.checker.core.switches import switched_off
 from spectrace.checker.core.types import Bool, Enum
 from spectrace.checker.deadline import Full, Late, left, paused, until, within
@@ -23,12 +25,14 @@ from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.bmc import check as bmc
 from spectrace.checker.engines.smt.cti import Cti, find, named
 from spectrace.checker.engines.smt.induction import FULL, Induction
+from spectrace.checker.engines.smt.initial import check_initial_values
 from spectrace.checker.engines.smt.plan import Answered, Plan, Query
 from spectrace.checker.engines.smt.solve import Ask, answers, ends_with
 from spectrace.checker.engines.smt.timeouts import MAX_FACTOR
 from spectrace.checker.errors import Unable
 from spectrace.checker.report.answer import Report
 from spectrace.checker.sizing.exploring import explore_with
+from spectrace.checker.sizing.widening import widened
 from spectrace.checker.verdict import Limits, Result, Trace, Verdict
 
 CTI_SECONDS = 10.0
@@ -83,6 +87,7 @@ class Proof:
     seconds: dict[str, float] = field(default_factory=dict)
     late: bool = False  # did the time limit end the proof?
     vacuous: str = ""  # the reason, if there is no initial state to prove anything about
+    unread: tuple[str, ...] = ()  # in a proof for any size, what is not proved to be free of errors
     assumed: list[str] = field(default_factory=list)  # sizes that the spec leaves out and that are only assumed to suffice
 
     def status(self, status: str) -> list[Answered]:
@@ -176,6 +181,13 @@ class Attempt:
         self.settle()
         return self.proof
 
+    def ask_start(self, ask: Ask) -> None:
+        """Asks whether initial values have errors.  This comes first, as an error may leave no state."""
+        query = Query(p.START)
+        settings = self.proof.settings
+        if self.proof.plan.start and all(a.query != query for a in self.proof.answered):
+            _record(self.proof, ask(query, within(settings.end, settings.timeout)), self.progress)
+
     # stages of the proof of an instance; AttemptAny overrides them
 
     def encode(self) -> None:
@@ -184,6 +196,7 @@ class Attempt:
 
     def solve(self) -> None:
         settings = self.proof.settings
+        self.ask_start(self.induction.ask)
         if not self.induction.may_start(start_timeout(settings)):
             self.proof.vacuous = p.NO_START
         elif not self.induction.may_start_in_bound(within(settings.end, settings.timeout)):
@@ -206,6 +219,17 @@ def prove(instance: Instance, settings: Settings, progress: Callable[[Answered],
 def start_timeout(settings: Settings) -> float:
     """The seconds for asking whether there is an initial state.  They are few, as a proof does not need the answer."""
     return min(FIRST_TIMEOUT, settings.timeout or FIRST_TIMEOUT, left(settings.end) * START_SHARE)
+
+
+def widen_for_initial_values(instance: Instance, timeout: float | None) -> Instance:
+    """The instance with capacities that hold all initial values.  Raises NoInitialValue."""
+    while True:
+        try:
+            check_initial_values(lower(instance), timeout)
+        except NoRoom as overflow:
+            instance = widened(instance, overflow.needs)
+        else:
+            return instance
 
 
 def has_room(proof: Proof) -> bool:

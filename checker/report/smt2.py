@@ -16,6 +16,7 @@ from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.plan import Query
 
 ASKED = {
+    p.START: "can an initial value run into a spec fault?",
     p.INITIALLY: "can {target} be false at the start?",
     p.IMPLIED: "can {target} be false where the others and the lemmas hold?",
     p.PRESERVED: "can {action} make {target} false?",

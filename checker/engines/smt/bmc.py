@@ -14,9 +14,11 @@ import z3
 
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.lower import lower
-from spectrace.checker.deadline import Full, Late, left, until
+from spectrace.checker.deadline import Full, Late, left, until, within
 from spectrace.checker.engines.replay import Disagreement, behaviour, faults, is_stuck, judged
 from spectrace.checker.engines.smt.bits import all_of, both, negation
+from spectrace.checker.engines.smt.cti import named
+from spectrace.checker.engines.smt.initial import check_initial_values
 from spectrace.checker.engines.smt.order import Order
 from spectrace.checker.engines.smt.plan import NO_START
 from spectrace.checker.engines.smt.template import Bad, Template, term
@@ -63,6 +65,8 @@ class Bmc:
         done, stopped, found, complete = -1, None, None, False
         try:
             with until(self.end):
+                if not check_initial_values(self.template.program, within(self.end, None)):
+                    raise Stopped
                 for n in range(depth + 1):
                     found = self._level(n)
                     if found or not self._sat():
@@ -201,7 +205,7 @@ class Bmc:
         """The result for a violation, confirmed by replay in `meaning`.  Raises Disagreement."""
         trace = behaviour(self.instance, f.states, f.actions)
         last = f.states[-1]
-        prop = next((p for p in self.instance.properties if p.name == f.bad.property), None)
+        prop = named(self.instance, f.bad.property)
         if f.bad.rank == "deadlock":
             agreed = is_stuck(self.instance, last)
             result = result.with_(verdict=Verdict.DEADLOCK, trace=trace)
@@ -229,7 +233,9 @@ def check(
     time_limit: float | None = None,
     progress: Callable[[Progress], None] | None = None,
 ) -> Result:
-    """Checks the behaviours of an instance of up to `depth` steps, within a time limit.  Raises Disagreement (a bug)."""
+    """Checks the behaviours of an instance of up to `depth` steps, within a time limit.
+
+    Raises BindError if an initial value has an error, and Disagreement (a bug)."""
     started = time.perf_counter()
     try:
         with until(None if time_limit is None else started + time_limit):

@@ -12,13 +12,14 @@ import time
 import z3
 
 from spectrace.checker.core.instance import Instance
+from spectrace.checker.core.ir import Let
 from spectrace.checker.core.model import Property
 from spectrace.checker.engines.replay import Disagreement, faults, is_stuck, judged, steps
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.cells import FACT
 from spectrace.checker.engines.smt.induction import Induction
 from spectrace.checker.engines.smt.plan import Query
-from spectrace.checker.fast_dataclass import dataclass
+from spectrace.checker.fast_dataclass import dataclass, replace
 from spectrace.checker.verdict import Trace
 
 
@@ -135,9 +136,17 @@ def _replayed(induction: Induction, cti: Cti) -> Cti:
 
 
 def named(instance: Instance, name: str | None) -> Property | None:
-    """The property of this name; `bound` and `terminal` count as properties."""
-    everything = [*instance.properties, *(x for x, _ in instance.asked())]
-    return next((x for x in everything if x.name == name), None)
+    """The property of this name; `bound` and `terminal` count as properties.
+
+    For a refinement it is an expression that has an error wherever one of its mappings has."""
+    parts = [x for x in instance.properties if x.name == name]
+    parts = parts or [x for x, _ in instance.asked() if x.name == name]
+    if not parts:
+        return None
+    expr = parts[-1].expr
+    for part in reversed(parts[:-1]):
+        expr = Let(expr.type, "#mapping", part.expr, expr)
+    return replace(parts[0], expr=expr)
 
 
 def _hypothesis(instance: Instance) -> list[Property]:

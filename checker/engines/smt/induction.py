@@ -20,7 +20,9 @@ from spectrace.checker.core.rooms import NO_ROOM
 from spectrace.checker.engines.smt import direct
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.bits import Bit, all_of, any_of, both, negation, same
+from spectrace.checker.engines.smt.initial import check_initial_values
 from spectrace.checker.engines.smt.plan import Answered, Plan, Query
+from spectrace.checker.engines.smt.rules import initial_faults
 from spectrace.checker.engines.smt.template import FaultRule, Template, term
 from spectrace.checker.engines.smt.timeouts import check
 
@@ -71,6 +73,8 @@ class Induction:
     def _condition(self, q: Query, hypothesis: z3.BoolRef) -> z3.BoolRef:
         t, last = self.template, self.k - 1
         match q.kind:
+            case p.START:
+                return term(any_of(path.guard for path in initial_faults(t.program)))
             case p.INITIALLY:
                 return z3.And(t.at(t.is_initial, 0), t.at(t.inside, 0), t.at(self._violation(q), 0))
             case p.IMPLIED:
@@ -168,8 +172,11 @@ class Induction:
         return solver
 
     def ask(self, q: Query, timeout: float | None = None) -> Answered:
-        """Answers one query, within `timeout` seconds."""
+        """Answers one query, within `timeout` seconds.  Raises BindError if START is refuted."""
         started = time.perf_counter()
+        if q.kind == p.START:  # without the background, which assumes that there is an initial state
+            defined = check_initial_values(self.template.program, timeout)
+            return Answered(q, "proved" if defined else "unknown", time.perf_counter() - started)
         if self.trivial(q):
             return Answered(q, "proved", 0.0)
         self._solver = self._solver or self.fresh()

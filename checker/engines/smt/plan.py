@@ -1,7 +1,7 @@
 """The queries of a proof by induction: one for each action and lemma.
 
 A query names what must be impossible, without an encoding.  Its hypothesis is all lemmas and invariants together, except for the
-kinds INITIALLY (none) and IMPLIED (those in `given`).
+kinds START and INITIALLY (none) and IMPLIED (those in `given`).
 """
 
 from __future__ import annotations
@@ -10,6 +10,7 @@ from collections import Counter
 from collections.abc import Sequence
 from typing import Protocol
 
+from spectrace.checker.core.ir import Check
 from spectrace.checker.core.program import Program
 from spectrace.checker.fast_dataclass import dataclass
 
@@ -23,6 +24,7 @@ INITIALLY, IMPLIED, PRESERVED, STEP, FAULT, DEFINED, DEADLOCK, POSSIBLE = (
     "deadlock",  # can all actions be disabled?
     "possible",  # can an action happen at all?  (the only query that should have a model)
 )
+START = "start"  # can an initial value have an evaluation error?
 NO_START, NO_START_IN_BOUND = "there is no initial state", "the bound excludes every initial state"  # as `check` says it
 
 
@@ -56,6 +58,7 @@ class Plan:
     partial: tuple[str, ...]
     actions: tuple[int, ...]
     deadlock: bool
+    start: bool = False  # whether an initial value has a partial operation
 
     def implied(self, invariant: str, before: frozenset[str]) -> Query:
         """The query whether the other lemmas and invariants, without those in `before`, imply this invariant.  If so, it needs no
@@ -69,7 +72,8 @@ class Plan:
     def rest(self, implied: frozenset[str]) -> list[Query]:
         """All queries except the IMPLIED ones, given the invariants that are implied."""
         names = [n for n in (*self.lemmas, *self.invariants) if n not in implied]
-        found = [Query(INITIALLY, n) for n in names]
+        found = [Query(START)] if self.start else []
+        found += [Query(INITIALLY, n) for n in names]
         found += [Query(PRESERVED, n, a) for n in names for a in self.actions]
         found += [Query(STEP, n, a) for n in self.steps for a in self.actions]
         found += [Query(FAULT, None, a) for a in self.actions]
@@ -106,5 +110,8 @@ def plan(program: Program, deadlock: bool) -> Plan:
         return tuple(p.name for p in program.instance.properties if p.kind == kind)
 
     judged = {*names("lemma"), *names("invariant")}
-    partial = tuple(p.name for p in program.predicates if p.kind == "fault" and p.name not in judged)
-    return Plan(names("lemma"), names("invariant"), names("step"), partial, tuple(range(len(program.actions))), deadlock)
+    faulting = [p.name for p in program.predicates if p.kind == "fault" and p.name not in judged]
+    partial = tuple(dict.fromkeys(faulting))  # a refinement has a predicate for each variable
+    actions = tuple(range(len(program.actions)))
+    start = any(isinstance(s, Check) for s in program.initial)
+    return Plan(names("lemma"), names("invariant"), names("step"), partial, actions, deadlock, start)

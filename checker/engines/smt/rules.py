@@ -13,7 +13,7 @@ from spectrace.checker.core.ir import Assign, Check, Choose, Expr, ForAll, IfStm
 from spectrace.checker.core.program import Program, Site
 from spectrace.checker.core.types import MapOf, Record, Seq, Type
 from spectrace.checker.core.values import Id, Rec, Value
-from spectrace.checker.engines.smt.bits import Bit, both, either, negation
+from spectrace.checker.engines.smt.bits import Bit, all_of, both, either, negation
 from spectrace.checker.engines.smt.expr import Env, Expressions
 from spectrace.checker.engines.smt.terms import Mask, Sym, TooLarge, chosen_of, is_flat, junk, known
 from spectrace.checker.fast_dataclass import dataclass
@@ -197,16 +197,21 @@ class _InitialRunner(Runner):
     """Runs the initial statements.  A choice becomes a solver variable instead of a fork, since processes choose
     independently."""
 
-    def __init__(self, vars: dict[str, Type]) -> None:
+    def __init__(self, vars: dict[str, Type], prefix: str = "start") -> None:
         super().__init__(vars)
+        self.prefix = prefix  # of the solver's variables
         self.rules: list[Bit] = []
+        self.failed: list[Path] = []  # the paths up to a Check that fails
 
     def _step(self, s: Stmt, path: Path) -> Iterator[Path]:
+        if isinstance(s, Check):
+            fails = negation(Expressions(path.state).value(s.cond, path.env))
+            self.failed.append(replace(path, guard=all_of([path.guard, *self.rules, fails])))
         if not isinstance(s, Choose):
             yield from super()._step(s, path)
             return
         here = Expressions(path.state)
-        unknown, rule = here.declare(s.type, f"start.{s.name}")
+        unknown, rule = here.declare(s.type, f"{self.prefix}.{s.name}")
         self.rules += [rule, here.set_member(unknown, here.value(s.domain, path.env))]
         yield replace(path, env={**path.env, s.name: unknown})
 
@@ -220,3 +225,13 @@ def initial(program: Program, body: Sequence[Stmt] | None = None) -> tuple[dict[
         return nothing, [False]
     (end,) = ends
     return end.state, [end.guard, *starter.rules]
+
+
+def initial_faults(program: Program) -> list[Path]:
+    """The ways in which an initial value has an error, each with the values chosen before it."""
+    if not any(isinstance(s, Check) for s in program.initial):
+        return []
+    runner = _InitialRunner(program.vars, "before a fault")
+    nothing = {v: junk(t) for v, t in program.vars.items()}
+    list(runner.run(program.initial, Path(True, nothing, {})))
+    return [path for path in runner.failed if path.guard is not False]

@@ -57,7 +57,7 @@ class AnySize:
 
     def goals(self) -> list[Query]:
         rest = self.encoded.plan.rest(frozenset(self.implied))
-        return [*self.implied.values(), *(q for q in rest if q.kind not in (p.POSSIBLE, p.INITIALLY))]
+        return [*self.implied.values(), *(q for q in rest if q.kind not in (p.POSSIBLE, p.START, p.INITIALLY))]
 
     def parts(self, t: Target) -> list[str]:
         return [""] if t.query else [INITIALLY, *self.actions]

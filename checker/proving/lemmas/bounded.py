@@ -40,7 +40,7 @@ class Bounded:
 
     def goals(self) -> list[Query]:
         rest = self.induction.plan.rest(frozenset())
-        return [q for q in rest if q.kind not in (p.POSSIBLE, p.INITIALLY) and not self.induction.trivial(q)]
+        return [q for q in rest if q.kind not in (p.POSSIBLE, p.START, p.INITIALLY) and not self.induction.trivial(q)]
 
     def parts(self, t: Target) -> list[str]:
         return [""] if t.query else list(self.actions)

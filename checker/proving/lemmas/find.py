@@ -296,7 +296,7 @@ def _with_fewer_lemmas(q: Query, proof: Proof, found: dict[str, Clause], wanted:
     """The query with only the `wanted` ones of the found lemmas as hypotheses.  This is sound: the hypotheses are a subset of
     those of the original query."""
     allowed = q.given if q.kind == p.IMPLIED else (*proof.plan.lemmas, *proof.plan.invariants)
-    if wanted is None or q.kind == p.INITIALLY:
+    if wanted is None or q.kind in (p.START, p.INITIALLY):
         return None
     given = tuple(n for n in allowed if n not in found or n in wanted or n == q.target)
     return replace(q, given=given) if given else None

@@ -18,6 +18,7 @@ from spectrace.checker.engines.smt.unbounded.formula import (
     both,
     choose,
     implies,
+    is_true,
     negation,
 )
 from spectrace.checker.engines.smt.unbounded.recursion import called
@@ -40,8 +41,7 @@ class Expressions(Evaluator):
             case ir.Const() | ir.Local() | ir.Read() | ir.Param():
                 return TRUE
             case ir.If():
-                c = self.formula(e.cond, env)
-                return both(self.defined(e.cond, env), choose(c, self.defined(e.then, env), self.defined(e.orelse, env)))
+                return both(self.defined(e.cond, env), self._defined_branch(e, env))
             case ir.Let():
                 inner = {**env, e.name: self.value(e.value, env)}
                 return both(self.defined(e.value, env), self.defined(e.body, inner))
@@ -65,6 +65,13 @@ class Expressions(Evaluator):
                 here = self._defined_op(e, env)
                 return all_of([*(self._defined(a, env) for a in e.args), here])
         return TRUE
+
+    def _defined_branch(self, e: ir.If, env: Env) -> F:
+        then = self.defined(e.then, env)
+        orelse = self.defined(e.orelse, env)
+        if is_true(then) and is_true(orelse):  # then the condition may be one that cannot be encoded
+            return TRUE
+        return choose(self.formula(e.cond, env), then, orelse)
 
     def _defined(self, e: ir.Expr, env: Env) -> F:
         return TRUE if isinstance(e, ir.Call) and e.name in self.w.model.quorums else self.defined(e, env)

@@ -18,10 +18,10 @@ from typing import Any
 
 import z3
 
-from spectrace.checker.core.ir import Assign
-from spectrace.checker.core.model import InstanceDecl, Model, Property, VarDecl
+from spectrace.checker.core.ir import Assign, Expr, Let, Quant
+from spectrace.checker.core.model import InstanceDecl, Model, Property, Temporal, VarDecl
 from spectrace.checker.core.traversal import statements
-from spectrace.checker.core.types import MapOf
+from spectrace.checker.core.types import BOOL, MapOf
 from spectrace.checker.deadline import Late, within
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.direct import assume
@@ -31,7 +31,9 @@ from spectrace.checker.engines.smt.unbounded import names
 from spectrace.checker.engines.smt.unbounded.claims import size_assumptions
 from spectrace.checker.engines.smt.unbounded.expr import Expressions, Theory
 from spectrace.checker.engines.smt.unbounded.formula import (
+    TRUE,
     F,
+    all_of,
     alternates,
     both,
     constants,
@@ -42,14 +44,17 @@ from spectrace.checker.engines.smt.unbounded.formula import (
     skolem,
     unknown,
 )
+from spectrace.checker.engines.smt.unbounded.initial import has_initial_value
+from spectrace.checker.engines.smt.unbounded.ranges import ordered_pairs
 from spectrace.checker.engines.smt.unbounded.shapes import NeedsNumbers, Refused, Table, Value
 from spectrace.checker.engines.smt.unbounded.small import Small
 from spectrace.checker.engines.smt.unbounded.state import Symbols, empty, of
 from spectrace.checker.engines.smt.unbounded.steps import Runner
-from spectrace.checker.engines.smt.unbounded.ways import ActionPath, Step, steps
+from spectrace.checker.engines.smt.unbounded.ways import ActionPath, Step, add, steps
 
 FIRST_TIMEOUT, SEEDS = 0.3, 4  # seconds for the first attempt; the number of random seeds to try
 TIMEOUT = 2.0  # seconds for each attempt at a query that is exported
+STEP_BOUND = "the bound of steps"  # its name in `Unbounded.unread`
 MAX_TERMS = 400  # the most key tuples at which the totality of a map is instantiated
 
 
@@ -82,11 +87,20 @@ class Unbounded:
         self.here = Expressions(self.w, self.state, self.net)
         self.props = {x.name: x for x in self.model.properties}
         self.defined, self.unread = self._partial()
-        self.plan = Plan(named("lemma"), named("invariant"), named("step"), tuple(self.defined), numbered, False)
+        self.start_faults: list[list[F]] = []  # the cases of the query START
+        self.initially = self._initially()
+        self.plan = Plan(
+            named("lemma"),
+            named("invariant"),
+            named("step"),
+            tuple(self.defined),
+            numbered,
+            deadlock=False,
+            start=bool(self.start_faults),
+        )
         self.ways = [self._ways(s) for s in self.steps]
         self._afterwards_cache: dict[tuple[str, int], F] = {}
         self.good = {n: self._good(self.props[n], self.here) for n in (*self.plan.lemmas, *self.plan.invariants)}
-        self.initially = self._initially()
         self.still = self._unwritten_conditions()
         self.assumed = list(self._assumptions()) if self.numbers else []
         for q in (*(self.plan.implied(n, frozenset()) for n in self.plan.invariants), *self.plan.rest(frozenset())):
@@ -105,10 +119,28 @@ class Unbounded:
 
     def _ways(self, step: Step) -> tuple[list[ActionPath], list[ActionPath]]:
         try:
-            return Runner(self.w, self.model, self.decl, self.state, self.net).ways(step)
+            ends, faults = Runner(self.w, self.model, self.decl, self.state, self.net).ways(step)
         except Refused as why:
             why.node = why.node or step
             raise
+        return ends, faults + self._step_bound_faults(ends)
+
+    def _step_bound_faults(self, ends: list[ActionPath]) -> list[ActionPath]:
+        """The paths after which a bound with primes has an error."""
+        if self.decl.steps is None:
+            return []
+        faults = []
+        for way in ends:
+            step = Expressions(self.w, self.state, self.net, (way.state, way.net))
+            try:
+                defined = step.defined(self.decl.steps, {})
+            except (Refused, NeedsNumbers):
+                if STEP_BOUND not in self.unread:
+                    self.unread.append(STEP_BOUND)
+                continue
+            if not is_true(defined):
+                faults.append(replace(way, guards=add(way.guards, negation(defined))))
+        return faults
 
     def _good(self, prop: Property, where: Expressions) -> F:
         """The property has a value, and is true."""
@@ -119,27 +151,27 @@ class Unbounded:
             raise
 
     def _partial(self) -> tuple[dict[str, F], list[str]]:
-        """The definedness conditions of the partial `reachable` properties, bound and `terminal`, and the names of those that
-        cannot be encoded."""
-        asked = [(x.name, x.expr) for x in self.model.properties if x.kind == "reachable"]
-        others = ("bound", self.decl.bound), ("terminal", self.model.terminal)
-        asked += [(name, expr) for name, expr in others if expr is not None]
+        """The definedness conditions of what `check` evaluates in every state, beside invariants
+        and lemmas, and the names of those that cannot be encoded."""
         found: dict[str, F] = {}
         unread: list[str] = []
-        for name, expr in asked:
+        for name, exprs in _evaluated_in_states(self.model, self.decl):
             try:
-                where = self.here.defined(expr, {})
+                where = all_of(self.here.defined(expr, {}) for expr in exprs)
                 found |= {} if is_true(where) else {name: where}
             except (Refused, NeedsNumbers):
                 unread.append(name)
         return found, unread
 
     def _initially(self) -> tuple[Expressions, list[F]]:
-        """The initial state, and the conditions on its choices."""
+        """The initial state, and the conditions on its choices.  Also fills `start_faults`."""
         state, rules = dict[str, Value](), []
         nothing = Expressions(self.w, state, empty)  # an initial value sees only the earlier variables
         for v in self.model.beginning:
             keyed = v.process is not None and self.model.processes[v.process].ident is not None
+            defined = self._has_value_at_start(v, keyed, nothing)
+            if not is_true(defined):
+                self.start_faults.append([*rules, negation(defined)])
             if v.choice:
                 state[v.name] = self.state[v.name]
                 rules.append(self._chosen(v.name, keyed, nothing))
@@ -150,6 +182,24 @@ class Unbounded:
             else:
                 state[v.name] = nothing.fit(v.cell, nothing.value(v.init, {}))
         return Expressions(self.w, state, empty), rules
+
+    def _has_value_at_start(self, v: VarDecl, keyed: bool, earlier: Expressions) -> F:
+        """The initial value of a variable has no error, given the values of the earlier ones."""
+        arbitrary = self.state[v.name]
+        try:
+            if not keyed:
+                return has_initial_value(earlier, v, {}, arbitrary)
+            assert isinstance(v.type, MapOf)
+            key = v.type.key
+
+            def has_value(k: Value) -> F:
+                defined = has_initial_value(earlier, v, {"self": k}, arbitrary.at(k))
+                return implies(self.w.fits(key, k), defined)
+
+            return self.w.for_all(key, has_value)
+        except Refused:
+            self.unread.append(initial_value_name(v.name))
+            return TRUE
 
     def _chosen(self, name: str, keyed: bool, nothing: Expressions) -> F:
         v = self.model.vars[name]
@@ -166,6 +216,8 @@ class Unbounded:
 
     def _assumptions(self) -> Iterator[Any]:
         """The assumptions about parameters.  Those that cannot be encoded are left out, which is sound."""
+        ranges = (self.w.at_most(low, high) for low, high in ordered_pairs(self.model))
+        yield from (known.pos for known in ranges if not is_true(known))
         for a in self.model.assumes:
             with suppress(Refused):
                 yield implies(self.here.defined(a.expr, {}), self.here.formula(a.expr, {})).pos
@@ -202,6 +254,8 @@ class Unbounded:
         """The query is proved if the formulas of each case are unsatisfiable."""
         good = [self.good[n] for n in q.given] if q.given else list(self.good.values())
         match q.kind:
+            case p.START:
+                yield from self.start_faults
             case p.INITIALLY:
                 where, rules = self.initially
                 yield [*rules, negation(self._good(self._target(q), where))]
@@ -265,9 +319,10 @@ class Unbounded:
 
     def formulas(self, case: list[F]) -> list[Any]:
         """The formulas of the first attempt: with Skolem constants, and totality only at these."""
+        start = any(f is fault[-1] for f in case for fault in self.start_faults)
         asserted = [skolem(f.pos) for f in case]
         asserted[-1:] = [deepen(f, constants(asserted)) for f in asserted[-1:]]
-        return [*asserted, *self.local(asserted), *self.background(asserted)]
+        return [*asserted, *self.local(asserted), *self.background(asserted, start)]
 
     def _decide(self, case: list[F], needed: tuple[str, ...] | None, timeout: float | None, kind: str) -> str:
         """The answer to one case, by several encodings and random seeds.  needed: the lemmas that sufficed in the small instance,
@@ -351,17 +406,20 @@ class Unbounded:
         enum = next((list(ms.values()) for s, ms in self.w.enums.values() if s == sort), None)
         return enum if enum is not None else found.get(sort.name(), [])
 
-    def background(self, asserted: Iterable[Any] = ()) -> list[Any]:
-        """The axioms that hold in every state, and those of the functions in what is asserted."""
+    def background(self, asserted: Iterable[Any] = (), start: bool = False) -> list[Any]:
+        """The axioms that hold in every state, and those of the functions in what is asserted.
+
+        `start`: for the query START, which must not assume that variables have initial values."""
+        still = [] if start else self.still
         return [
-            *self.w.definitions.axioms([*asserted, *self.assumed, *self.still]),
+            *self.w.definitions.axioms([*asserted, *self.assumed, *still]),
             *self.w.orders(),
             *self.w.quorum_axioms(),
             *self.symbols.axioms,
             *self.w.sequence_axioms(),
             *self.w.relations.axioms(),
             *self.assumed,
-            *self.still,
+            *still,
         ]
 
     @cached_property
@@ -397,6 +455,36 @@ class Unbounded:
         if self.unread:
             out.append(f"that {', '.join(self.unread)} has a value everywhere is not proved: it cannot be said without sizes")
         return out + size_assumptions(self.model, self.params)
+
+
+def initial_value_name(variable: str) -> str:
+    """The name of an initial value in `Unbounded.unread`."""
+    return f"the initial value of {variable}"
+
+
+def _evaluated_in_states(model: Model, decl: InstanceDecl) -> Iterator[tuple[str, list[Expr]]]:
+    """By name, the expressions that `check` evaluates in every state, beside invariants and lemmas."""
+    yield from ((x.name, [x.expr]) for x in model.properties if x.kind == "reachable")
+    if decl.bound is not None:
+        yield "bound", [decl.bound]
+    if model.terminal is not None:
+        yield "terminal", [model.terminal]
+    for temporal in model.temporal:
+        if model.checks(temporal.name, decl):
+            yield temporal.name, [_conditions(temporal)]
+    for refinement in model.refinements:
+        if model.checks(refinement.name, decl):
+            yield refinement.name, list(refinement.mapping.values())
+
+
+def _conditions(temporal: Temporal) -> Expr:
+    """An expression that has an error wherever a condition of a temporal property has one."""
+    expr = temporal.first
+    if temporal.then is not None:
+        expr = Let(BOOL, "#first", expr, temporal.then)
+    for name, domain in reversed(temporal.binders):
+        expr = Quant(BOOL, "forall", name, domain, expr)
+    return expr
 
 
 def _status_of(answer: Any) -> str:

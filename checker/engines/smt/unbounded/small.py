@@ -61,7 +61,8 @@ class Small:
         """Is there a counterexample at this size?"""
         small = self.at(q)
         return (
-            self.induction is not None
+            q.kind != p.START
+            and self.induction is not None
             and small is not None
             and self.induction.ask(small, within(self.end, SECONDS)).status == "refuted"
         )

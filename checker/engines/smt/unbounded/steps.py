@@ -20,6 +20,7 @@ from spectrace.checker.engines.smt.unbounded.formula import (
     negation,
     unknown,
 )
+from spectrace.checker.engines.smt.unbounded.initial import has_initial_value
 from spectrace.checker.engines.smt.unbounded.loops import Loops
 from spectrace.checker.engines.smt.unbounded.removal import Discarded, Kind
 from spectrace.checker.engines.smt.unbounded.shapes import Refused, Table, Value
@@ -205,11 +206,14 @@ class Runner(Loops):
         """Resets a variable; if its initial value is chosen, one path for each case of its type."""
         if not v.choice:
             here = self._here(way)
+            way = self._unless_fault(way, has_initial_value(here, v, way.env))
             yield self._with_value(v, way, here.fit(v.cell, here.value(v.init, way.env)))
             return
         for drawn in self._with_params(way, [(v.name + "#reset", v.cell)]):
             value = drawn.env[v.name + "#reset"]
-            inside = self._here(drawn)._inside(v.init, drawn.env)(value)
+            here = self._here(drawn)
+            drawn = self._unless_fault(drawn, has_initial_value(here, v, drawn.env, value))
+            inside = here._inside(v.init, drawn.env)(value)
             yield self._with_value(v, replace(drawn, guards=add(drawn.guards, inside)), value)
 
     def _with_value(self, v: VarDecl, way: ActionPath, value: Value) -> ActionPath:

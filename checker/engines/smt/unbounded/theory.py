@@ -94,6 +94,13 @@ class Theory(World):
     def bounds(self, t: types.Int) -> tuple[Any, Any]:
         return self._limit(t.lo), self._limit(t.hi)
 
+    def at_most(self, low: types.Bound, high: types.Bound) -> F:
+        """low <= high, for two bounds of types.  True if one is left out."""
+        terms = self._limit(low), self._limit(high)
+        if any(x is None for x in terms) or not any(z3.is_expr(x) for x in terms):
+            return TRUE
+        return same(terms[0] <= terms[1])
+
     def _limit(self, b: Any) -> Any:
         """A bound as a term.  One that is not linear in the parameters is an arbitrary number, the same at each occurrence."""
         match b:
