@@ -1,20 +1,26 @@
 """Finds short counterexamples to temporal properties: a lasso, which is a path to a state and a fair cycle from there.
 
 The state graph is given as a function: `steps(state)` yields the steps to other states, each with its target (None: outside the
-graph) and the fairness conditions (liveness.py) that it meets."""
+graph) and the fairness conditions (liveness.py) that it meets.
+
+Finding a shortest fair cycle is NP-hard.  So a greedy search gives a first lasso, and an exhaustive one then looks for a shorter
+one.  If that ends within MAX_EXHAUSTIVE_STEPS, the result is a shortest lasso."""
 
 from __future__ import annotations
 
+import heapq
 from collections import deque
 from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass
-from itertools import islice, pairwise
+from itertools import islice, pairwise, tee
 from operator import eq
+from typing import NamedTuple
 
 from spectrace.checker.core.liveness import FairnessCondition
 
-MAX_STEMS = 300  # the most stems for which a cycle is searched
-MAX_SEARCH_STEPS = 50_000  # stop looking for a shorter lasso after this many steps
+MAX_GREEDY_STEMS = 300  # the most stems for which the greedy search finds a cycle
+MAX_GREEDY_STEPS = 50_000  # the greedy search tries no further stem after this many steps
+MAX_EXHAUSTIVE_STEPS = 100_000  # the exhaustive search gives up after this many steps
 
 Steps = Callable[[int], Iterable[tuple[int | None, frozenset[FairnessCondition]]]]
 Walk = list[tuple[int, frozenset[FairnessCondition]]]  # the states of a path, each with the conditions that the step to it meets
@@ -29,6 +35,25 @@ class Lasso:
     stem: list[int]
     cycle: Walk
     fair: dict[FairnessCondition, tuple[str, int]]
+
+    @property
+    def length(self) -> int:
+        """The number of steps."""
+        return len(self.stem) - 1 + len(self.cycle)
+
+
+class Progress(NamedTuple):
+    """A path from the start of a cycle: its last state, and what it still lacks to be a counterexample."""
+
+    state: int
+    lacks_visit: bool
+    lacks_begin: bool
+    owed: frozenset[FairnessCondition]  # not taken, and enabled in all states (weak) or in some state (strong)
+    taken: frozenset[FairnessCondition]  # only the strong ones: a weak one is never owed again
+
+    @property
+    def is_complete(self) -> bool:
+        return not (self.lacks_visit or self.lacks_begin or self.owed)
 
 
 def shortest_paths(
@@ -70,19 +95,55 @@ def stems(
         yield [n for i, n in enumerate(states) if i == 0 or n != states[i - 1]]
 
 
-def least(stems: Iterable[list[int]], cycle: Callable[[int], Cycle]) -> Lasso | None:
-    """The shortest lasso found within MAX_STEMS and MAX_SEARCH_STEPS.  `stems` are sorted by length; `cycle` finds a cycle from
-    the last state of one.  None if there are no stems."""
+def least(
+    stems: Iterable[list[int]],
+    cycle: Callable[[int], Cycle],
+    early_stems: Iterable[list[int]] = (),
+    begins: Callable[[int], bool] | None = None,
+) -> Lasso | None:
+    """The shortest lasso that the searches find; None if there are no stems.  `cycle` gives the search for a cycle from the last
+    state of a stem.  `early_stems`: paths after which the counterexample has yet to begin, so that their cycle needs a state for
+    which `begins` is true.  Both kinds of stems are sorted by length."""
+    greedy_stems, stems = tee(stems)
+    best = _least_greedy(greedy_stems, cycle)
+    if best is None:
+        return None
+    begun = ((stem, None) for stem in stems)
+    early = ((stem, begins) for stem in early_stems)
+    steps_left = MAX_EXHAUSTIVE_STEPS
+    for stem, required in heapq.merge(begun, early, key=lambda pair: len(pair[0])):
+        max_cycle_length = best.length - len(stem)
+        if max_cycle_length < 0 or steps_left <= 0:
+            break
+        search = cycle(stem[-1])
+        if search.find_shortest(max_cycle_length, steps_left, required):
+            best = Lasso(stem, search.path, search.fair())
+        steps_left -= len(stem) + search.steps_examined
+    return best
+
+
+def _least_greedy(stems: Iterable[list[int]], cycle: Callable[[int], Cycle]) -> Lasso | None:
     best: Lasso | None = None
     steps_examined = 0
-    for stem in islice(stems, MAX_STEMS):
-        if best and (steps_examined > MAX_SEARCH_STEPS or len(stem) > len(best.stem) + len(best.cycle)):
+    for stem in islice(stems, MAX_GREEDY_STEMS):
+        if best and (steps_examined > MAX_GREEDY_STEPS or len(stem) > best.length):
             break
-        found = cycle(stem[-1])
-        steps_examined += found.steps_examined
-        if best is None or len(stem) + len(found.path) < len(best.stem) + len(best.cycle):
-            best = Lasso(stem, found.path, found.fair())
+        search = cycle(stem[-1])
+        search.find_greedily()
+        steps_examined += search.steps_examined
+        lasso = Lasso(stem, search.path, search.fair())
+        if best is None or lasso.length < best.length:
+            best = lasso
     return best
+
+
+def _path_to(last: Progress, before: dict[Progress, tuple[Progress, frozenset[FairnessCondition]]]) -> Walk:
+    path: Walk = []
+    while last in before:
+        previous, conditions = before[last]
+        path.append((last.state, conditions))
+        last = previous
+    return path[::-1]
 
 
 class Cycle:
@@ -104,6 +165,53 @@ class Cycle:
         self.inside, self.visits, self.steps, self.same = inside, visits, steps, same
         self.targets = targets or (lambda n: (target for target, _ in steps(n) if target is not None))
         self.start, self.path, self.steps_examined = start, list[tuple[int, frozenset[FairnessCondition]]](), 0
+        self._enabled: dict[int, frozenset[FairnessCondition]] = {}
+
+    def find_shortest(self, max_length: int, max_steps: int, begins: Callable[[int], bool] | None = None) -> bool:
+        """Sets `path` to a shortest fair cycle.  False if none has at most `max_length` steps, or if the search examined
+        `max_steps` steps.  `begins`: the cycle must have a state for which this is true, too."""
+        lacks_begin = begins is not None and not begins(self.start)
+        first = Progress(self.start, not self.visits(self.start), lacks_begin, self._possible(self.start), frozenset())
+        if first.is_complete:
+            return True
+        before: dict[Progress, tuple[Progress, frozenset[FairnessCondition]]] = {}
+        level = [first]
+        for _ in range(max_length):
+            following = []
+            for here in level:
+                if self.steps_examined > max_steps:
+                    return False
+                for there, conditions in self._advance(here, begins):
+                    if there == first or there in before:
+                        continue
+                    before[there] = here, conditions
+                    if there.is_complete and self.same(there.state, self.start):
+                        self.path = _path_to(there, before)
+                        return True
+                    following.append(there)
+            level = following
+        return False
+
+    def _advance(
+        self, here: Progress, begins: Callable[[int], bool] | None
+    ) -> Iterator[tuple[Progress, frozenset[FairnessCondition]]]:
+        """The progress after each step that stays inside, with the conditions that the step meets."""
+        for target, conditions in self.steps(here.state):
+            self.steps_examined += 1
+            if target is None or not self.inside(target):
+                continue
+            if target not in self._enabled:  # finding the steps of a new state is the main cost
+                self.steps_examined += sum(1 for _ in self.steps(target))
+            enabled = self._possible(target)
+            taken = here.taken | {p for p in conditions if p.strong}
+            owed = {p for p in here.owed - conditions if p.strong or p in enabled}
+            owed |= {p for p in enabled if p.strong and p not in taken}
+            lacks_visit = here.lacks_visit and not self.visits(target)
+            lacks_begin = here.lacks_begin and begins is not None and not begins(target)
+            yield Progress(target, lacks_visit, lacks_begin, frozenset(owed), taken), conditions
+
+    def find_greedily(self) -> None:
+        """Sets `path` to a fair cycle that always goes to the nearest step that it still needs."""
         while missing := self._missing():
             self._extend(missing)
             if not self._missing():
@@ -114,7 +222,9 @@ class Cycle:
         return [self.start, *(n for n, _ in self.path)]
 
     def _possible(self, n: int) -> frozenset[FairnessCondition]:
-        return frozenset(p for _, conditions in self.steps(n) for p in conditions)
+        if n not in self._enabled:
+            self._enabled[n] = frozenset(p for _, conditions in self.steps(n) for p in conditions)
+        return self._enabled[n]
 
     def _missing(self) -> list[Callable[[int, frozenset[FairnessCondition], int], bool]]:
         """The requirements that the path does not meet yet, each as a test: does a step (from, conditions, to) meet it?"""

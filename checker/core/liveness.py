@@ -112,6 +112,11 @@ class Shape:
     visits: Callable[[bool, bool], bool]
     initially: bool = False
 
+    @property
+    def may_begin_in_cycle(self) -> bool:
+        """Can a counterexample reach its cycle before it has begun?"""
+        return not self.initially and self.begins is not always
+
 
 def always(_: bool, __: bool) -> bool:
     return True

@@ -61,4 +61,10 @@ def lasso(instance: Instance, graph: liveness.Graph, t: Temporal, env: liveness.
         part = next(p for p in parts if start in p)
         return Cycle(start, part.__contains__, visits.__contains__, steps)
 
-    return least(stems(graph.initial, begins, stays, set().union(*parts), steps), cycle)
+    def targets(n: int) -> list[int]:
+        return [target for target, _ in steps(n) if target is not None]
+
+    ends = set[int]().union(*parts)
+    early_ends = ends if liveness.SHAPES[t.kind].may_begin_in_cycle else set()
+    early_stems = shortest_paths(graph.initial, targets, early_ends.__contains__)
+    return least(stems(graph.initial, begins, stays, ends, steps), cycle, early_stems, begins.__contains__)

@@ -148,7 +148,10 @@ class Judge:
 
     def _violation(self, t: Temporal) -> Trace | None:
         """A short counterexample."""
-        every = (self.lassos.find(self.marks(t, envs).reshape(-1), moves) for envs, moves in self.cases(t))
+        early = SHAPES[t.kind].may_begin_in_cycle
+        every = (
+            self.lassos.find(self.marks(t, envs).reshape(-1), moves, may_begin_in_cycle=early) for envs, moves in self.cases(t)
+        )
         found = [x for x in every if x is not None]
         if not found:
             return None

@@ -7,7 +7,7 @@ from functools import cached_property
 
 import numpy as np
 
-from spectrace.checker.core.lasso import MAX_STEMS, Cycle, Lasso, least
+from spectrace.checker.core.lasso import MAX_EXHAUSTIVE_STEPS, Cycle, Lasso, least
 from spectrace.checker.core.renaming import orbits
 from spectrace.checker.engines.native.kernels import graph_fields as g
 from spectrace.checker.engines.native.kernels.fields import NO_PARENT
@@ -26,12 +26,15 @@ class Lassos:
     def __init__(self, edges: Edges) -> None:
         self.edges, self.search = edges, edges.search
 
-    def find(self, marks: Array, moves: Array = NO_MOVES, left_out: Array | None = None) -> tuple[Lasso, Walk] | None:
+    def find(
+        self, marks: Array, moves: Array = NO_MOVES, left_out: Array | None = None, may_begin_in_cycle: bool = False
+    ) -> tuple[Lasso, Walk] | None:
         """A short lasso that starts in a node marked BEGINS, then stays in nodes marked STAYS, and visits a node marked VISITS
         infinitely often.
 
         `marks`: one for each node; modified in place.  `moves`: see kernels/cycles.py.  `left_out`: for each edge, whether the
         lasso must avoid it once it has begun.  Such an edge still counts as enabled for fairness.
+        `may_begin_in_cycle`: see `Shape`.
         """
         edges = self.edges
         targets = edges.targets if left_out is None else np.where(left_out, np.int32(-1), edges.targets)
@@ -42,8 +45,7 @@ class Lassos:
         walk = Walk(edges, targets, moves)
 
         def cycle(start: int) -> Cycle:
-            node = walk.node(start)
-            mine = None if marks[node] & g.STOPS else zone[node]
+            mine = zone[walk.node(start)]
             return Cycle(
                 start,
                 lambda n: bool(zone[walk.node(n)] == mine),
@@ -53,7 +55,9 @@ class Lassos:
                 walk.same,
             )
 
-        found = least(self._stems(marks, targets, moves, walk), cycle)
+        stems = self._stems(marks, targets, moves, walk)
+        early_stems = self._early_stems(marks, walk) if may_begin_in_cycle else ()
+        found = least(stems, cycle, early_stems, lambda n: bool(marks[walk.node(n)] & g.BEGINS))
         return None if found is None else (found, walk)
 
     # ── fair components ──
@@ -105,7 +109,7 @@ class Lassos:
         edges, n, cases = self.edges, len(marks), moves.shape[1]
         if not (marks & (g.STOPS | g.ENDLESS)).any():
             return
-        before, queue, found = np.zeros(n, np.int32), np.empty(n, np.int32), np.zeros(MAX_STEMS, np.int64)
+        before, queue, found = np.zeros(n, np.int32), np.empty(n, np.int32), np.zeros(MAX_EXHAUSTIVE_STEPS, np.int64)
         count = CYCLE_KERNELS.nearest(edges.ends, targets, edges.turns, moves, marks, *edges.order, before, queue, found)
         for end in found[:count]:
             node, way = int(end), list[int]()  # edges
@@ -115,15 +119,28 @@ class Lassos:
                     next(e for e in self._between(last // cases, node // cases, targets) if walk.node_after(last, e) == node)
                 )
                 node = last
-            state, case = divmod(node, cases)
-            while (parent := int(edges.parents[state])) != NO_PARENT:
-                way.append(next(self._between(parent, state, edges.targets)))
-                case = walk.case_before(way[-1], case)
-                state = parent
-            stem = [walk.begin(state, case)]
-            for edge in reversed(way):
-                stem.append(walk.after(stem[-1], edge))
-            yield stem
+            yield self._stem(node, way, walk)
+
+    def _early_stems(self, marks: Array, walk: Walk) -> Iterator[list[int]]:
+        """Shortest paths to the nodes that a fair behaviour can visit infinitely often, whatever they pass on the way."""
+        order, _ = self.edges.order
+        is_endless = marks.reshape(-1, walk.cases)[order] & g.ENDLESS
+        for position in np.flatnonzero(is_endless)[:MAX_EXHAUSTIVE_STEPS]:
+            rank, case = divmod(int(position), walk.cases)
+            yield self._stem(int(order[rank]) * walk.cases + case, [], walk)
+
+    def _stem(self, node: int, way: list[int], walk: Walk) -> list[int]:
+        """A shortest path to a node, continued by the edges of `way`, which lists the last one first."""
+        edges = self.edges
+        state, case = divmod(node, walk.cases)
+        while (parent := int(edges.parents[state])) != NO_PARENT:
+            way.append(next(self._between(parent, state, edges.targets)))
+            case = walk.case_before(way[-1], case)
+            state = parent
+        stem = [walk.begin(state, case)]
+        for edge in reversed(way):
+            stem.append(walk.after(stem[-1], edge))
+        return stem
 
     def _between(self, source: int, target: int, targets: Array) -> Iterator[int]:
         """The edges from one state to another."""
