@@ -13,6 +13,7 @@ from spectrace.checker.core.depth import BIND_DEPTH, at_most
 from spectrace.checker.core.discard import Discard, discarding
 from spectrace.checker.core.faults import Faults
 from spectrace.checker.core.hiding import hiding
+from spectrace.checker.core.initial import NoInitialValue
 from spectrace.checker.core.instance import Instance, Refinement, Transition, Var, as_filter, check_finite
 from spectrace.checker.core.meaning import Fault, evaluate
 from spectrace.checker.core.model import Expect, InstanceDecl, Model, Temporal, VarDecl
@@ -228,7 +229,7 @@ class Assembly:
         except Fault as f:
             if f.needs:
                 raise TooNarrow(f.needs) from None
-            raise BindError(f"`{decl.name}` has no initial value here: {f.text}", decl.span) from None
+            raise NoInitialValue(f"`{decl.name}` has no initial value here: {f.text}", decl.span) from None
 
 
 def _without_capacity(e: ir.Expr) -> ir.Expr:
