@@ -8,6 +8,7 @@ from spectrace.checker.core import ir, types
 from spectrace.checker.core.binder import Binder
 from spectrace.checker.core.meaning import render
 from spectrace.checker.core.model import InstanceDecl, Model
+from spectrace.checker.core.quorums import least_quorum_size
 from spectrace.checker.core.values import Value
 from spectrace.checker.errors import AssumptionFails, BindError
 from spectrace.checker.source import Span
@@ -122,8 +123,23 @@ def check_assumptions(b: Binder) -> None:
             _check_meeting(b, q.name, other, q.span)
 
 
+def _all_quorums(b: Binder, name: str) -> list[frozenset[Value]]:
+    quorums = b.closed(ir.Call(b.model.defs[name].body.type, name))
+    return sorted(quorums, key=lambda s: (len(s), sorted(s)))
+
+
+def _smallest_quorums(b: Binder, one: str, other: str) -> list[list[frozenset[Value]]] | None:
+    """Of two counted families, one smallest quorum each that overlap as little as possible."""
+    first_size = least_quorum_size(b, one)
+    second_size = least_quorum_size(b, other)
+    if first_size is None or second_size is None:
+        return None
+    identities = list(types.values(b.type(types.Sort(b.model.quorums[one].sort))))
+    return [[frozenset(identities[:first_size])], [frozenset(identities[::-1][:second_size])]]
+
+
 def _check_meeting(b: Binder, one: str, other: str, span: Span | None) -> None:
-    sets = [sorted(b.closed(ir.Call(b.model.defs[n].body.type, n)), key=lambda s: (len(s), sorted(s))) for n in (one, other)]
+    sets = _smallest_quorums(b, one, other) or [_all_quorums(b, one), _all_quorums(b, other)]
     for x in sets[0]:
         for y in sets[1]:
             if not x & y:

@@ -48,6 +48,19 @@ def premise(body: Expr) -> Expr:
     return body.cond if isinstance(body, If) and body.orelse == TRUE else TRUE
 
 
+def least_size(condition: Expr, name: str, most: int) -> int | None:
+    """The least size up to `most` with which the set `name` satisfies a condition.
+
+    None if there is none, if the condition depends on more than the size, or if it can fault."""
+    if not _depends_only_on_size(condition, name):
+        return None
+    try:
+        allowed = [k for k in range(most + 1) if evaluate(condition, {name: range(k)})]
+    except Fault:
+        return None
+    return min(allowed, default=None)
+
+
 def _sizes(condition: Expr, name: str, most: int) -> Iterator[int]:
     """The sizes up to `most` that the leading conjuncts of the condition allow for the set `name`."""
     about_size = []
@@ -80,4 +93,4 @@ def _depends_only_on_size(e: Expr, name: str) -> bool:
     return all(_depends_only_on_size(p, name) for p in parts(e))
 
 
-__all__ = ["premise", "sized_subsets"]
+__all__ = ["least_size", "premise", "sized_subsets"]

@@ -135,6 +135,8 @@ class Core:
         """Tries a spontaneous action; None if it is not enabled.  known: fixed values for some of its parameters."""
         action = self.process.spontaneous[name]
         for params in action.assignments(self.rng, known or {}, self._candidates):
+            if action.chooses and action.is_blocked_at_once(self.state, self.address.identity, params):
+                continue
             ready = self._run(action, self.state, params, None)
             if ready is not None:
                 self.refused_count = 0 if ready.changed else self.refused_count

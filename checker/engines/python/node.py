@@ -14,6 +14,7 @@ from __future__ import annotations
 import random
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import field
+from functools import cached_property
 from itertools import islice, product
 from typing import Any
 
@@ -67,6 +68,14 @@ class Blocked:
     node: Node
 
 
+class _ReachedChoice(Exception):
+    """An action got as far as a `choose`."""
+
+
+def _refuse_to_choose(*_: object) -> Value:
+    raise _ReachedChoice
+
+
 @dataclass(frozen=True)
 class LocalAction:
     """An action or handler of a process.  `durable`: the variables it may write that survive a crash.  `discards`: the `require`
@@ -80,7 +89,7 @@ class LocalAction:
     durable: frozenset[str] = frozenset()
     discards: Node | None = None
 
-    @property
+    @cached_property
     def params(self) -> tuple[tuple[str, Type], ...]:
         """Its parameters by their names in the spec, without `self`."""
         return tuple((base_name(n), t) for n, t in self.action.params if n != "self")
@@ -119,6 +128,14 @@ class LocalAction:
         mine = (me, *params) if self.action.params and self.action.params[0][0] == "self" else params
         result = self.run(state if state is not None else UnstartedState(), mine, fields, sender, None)
         return None if type(result) is int else Taken(self.action, result[0], tuple(Sending(*s) for s in result[1]))
+
+    def is_blocked_at_once(self, state: State, me: Value, params: tuple[Value, ...]) -> bool:
+        """Does a `require` stop this spontaneous action before its first choice?  Cheaper than `ways`."""
+        mine = (me, *params) if len(self.action.params) > len(params) else params
+        try:
+            return type(self.run(state, mine, (), None, _refuse_to_choose)) is int
+        except (_ReachedChoice, Fault):
+            return False
 
     def _outcome(self, result: Any, choices: tuple[tuple[str, Value], ...]) -> Taken | Blocked:
         if isinstance(result, int):
