@@ -120,6 +120,8 @@ class Sampler:
                     self._lengths.setdefault(name, set()).add(len(v))
                 elif len(seen) < MAX_VALUES:
                     seen.setdefault(repr(v), v)
+        if (every := self._all_fields(limit)) is not None:
+            return every
         out: dict[str, Mutant] = {}
         for _ in range(DRAWS_PER_MUTANT * limit if self.lines else 0):
             m = self._field(*self.random.choice(self.lines))
@@ -129,6 +131,19 @@ class Sampler:
                 break
         return list(out.values())
 
+    def _all_fields(self, limit: int) -> list[Mutant] | None:
+        """All changes of fields; None if there are more than `limit`."""
+        mutants: dict[str, Mutant] = {}
+        for f, i in self.lines:
+            for path, old in places(self.files[f][i].data):
+                indices = range(len(old)) if isinstance(old, list) else [0]
+                for new in (v for at in indices for v in self._alternatives(named(path), old, at)):
+                    mutant = Mutant("field", f, i, path, old, new)
+                    mutants[repr(mutant)] = mutant
+                    if len(mutants) > limit:
+                        return None
+        return list(mutants.values())
+
     def _field(self, f: int, i: int) -> Mutant | None:
         by_name: dict[str, list[tuple[Path, Any]]] = {}
         for path, v in places(self.files[f][i].data):
@@ -136,14 +151,15 @@ class Sampler:
         if not by_name:
             return None
         path, old = self.random.choice(by_name[self.random.choice(list(by_name))])
-        values = [v for v in self._alternatives(named(path), old) if v != old or type(v) is not type(old)]
+        at = self.random.randrange(len(old)) if isinstance(old, list) and old else 0
+        values = self._alternatives(named(path), old, at)
         return Mutant("field", f, i, path, old, self.random.choice(values)) if values else None
 
-    def _alternatives(self, field: str, old: Any) -> list[Any]:
+    def _alternatives(self, field: str, old: Any, i: int) -> list[Any]:
+        """Other values for a field.  i: the item that a list loses."""
         if old == []:
             return []
         if isinstance(old, list):
-            i = self.random.randrange(len(old))
             # A list that has the same length on every line stands for a tuple, so no item is removed
             return [old[:i] + old[i + 1 :]] if len(self._lengths[field]) > 1 else []
         if isinstance(old, bool):
