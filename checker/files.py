@@ -44,7 +44,7 @@ def replacing(path: Path, *, sync: bool = True) -> Iterator[BinaryIO]:
     if old is not None and not os.access(target, os.W_OK):
         raise PermissionError(errno.EACCES, os.strerror(errno.EACCES), str(path))
     try:
-        number, name = tempfile.mkstemp(dir=target.parent, prefix=f".{target.name[:100]}.")
+        number, name = _create_beside(target, 0o600 if old else 0o666)
     except OSError as why:
         if old is None or why.errno not in IN_PLACE:
             raise OSError(why.errno, why.strerror, str(path)) from None
@@ -56,7 +56,8 @@ def replacing(path: Path, *, sync: bool = True) -> Iterator[BinaryIO]:
         with os.fdopen(number, "wb") as file:
             yield file
             file.flush()
-            os.fchmod(file.fileno(), stat.S_IMODE(old.st_mode) if old else 0o666 & ~_umask())
+            if old is not None:
+                os.fchmod(file.fileno(), stat.S_IMODE(old.st_mode))
             if old is not None and (old.st_uid, old.st_gid) != (os.geteuid(), os.getegid()):
                 with contextlib.suppress(OSError):
                     os.fchown(file.fileno(), old.st_uid, old.st_gid)
@@ -119,7 +120,9 @@ def _status(path: Path) -> os.stat_result | None:
         return None
 
 
-def _umask() -> int:
-    mask = os.umask(0)
-    os.umask(mask)
-    return mask
+def _create_beside(target: Path, mode: int) -> tuple[int, Path]:
+    """Opens a new file in the folder of `target`.
+
+    The system applies the umask to `mode`.  Python can only read the umask by changing it for all threads."""
+    path = target.with_name(f".{target.name[:100]}.{os.urandom(8).hex()}")
+    return os.open(path, os.O_RDWR | os.O_CREAT | os.O_EXCL | os.O_CLOEXEC, mode), path

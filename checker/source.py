@@ -70,6 +70,9 @@ class Source:
     text: str
     imported: tuple[Source, ...] = field(default=(), compare=False, repr=False)
 
+    def __getstate__(self) -> dict[str, object]:
+        return vars(self).copy()  # another thread may add `lines` while this one pickles
+
     @cached_property
     def lines(self) -> list[str]:
         """The lines as the parser counts them."""

@@ -7,6 +7,7 @@ answers.  Both refer to sequences by identity, so the sequences are kept alive a
 
 from __future__ import annotations
 
+import threading
 from typing import Any
 
 Items = tuple[Any, ...]
@@ -18,15 +19,17 @@ MAX_ITEMS = 1 << 20  # about the most items in all recorded sequences
 
 RECENT_ANSWERS: dict[tuple[int, int], tuple[Items, Items, int]] = {}
 PREFIX_RECORDS: dict[int, tuple[Items, Items, int]] = {}
+_RECORDS_LOCK = threading.Lock()  # for writers
 
 
 def record_prefix(new: Items, old: Items, keep: int) -> None:
     """Records that the first `keep` items of a new sequence are those of an old one."""
     if type(new) is tuple and len(new) >= MIN_TRACKED_LENGTH:  # `Shared` sequences track their own prefix
-        while len(PREFIX_RECORDS) >= min(MAX_RECORDS, MAX_ITEMS // len(new) + 1):
-            del PREFIX_RECORDS[next(iter(PREFIX_RECORDS))]
-        PREFIX_RECORDS.pop(id(new), None)
-        PREFIX_RECORDS[id(new)] = new, old, keep
+        with _RECORDS_LOCK:
+            while len(PREFIX_RECORDS) >= min(MAX_RECORDS, MAX_ITEMS // len(new) + 1):
+                del PREFIX_RECORDS[next(iter(PREFIX_RECORDS))]
+            PREFIX_RECORDS.pop(id(new), None)
+            PREFIX_RECORDS[id(new)] = new, old, keep
 
 
 def common(a: Items, b: Items) -> int:
@@ -49,9 +52,10 @@ def _known_prefix(old: Items, new: Items) -> int:
     for _ in range(4):
         if new is old:
             return sure
-        if id(new) not in PREFIX_RECORDS:
+        record = PREFIX_RECORDS.get(id(new))
+        if record is None:
             return 0
-        _, new, keep = PREFIX_RECORDS[id(new)]
+        _, new, keep = record
         sure = min(sure, keep)
     return 0
 

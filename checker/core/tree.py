@@ -31,7 +31,7 @@ class Tree:
         setattr(self, name, result)  # accessing `__dict__` would slow the object down
 
     def __getstate__(self) -> dict[str, Any]:
-        found = self.__dict__
+        found = self.__dict__.copy()  # another thread may add a cached result meanwhile
         if len(found) == len(self.__dataclass_fields__):  # type: ignore[attr-defined]
             return found
         return {name: x for name, x in found.items() if name[0] != "_"}

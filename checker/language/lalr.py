@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import sys
+import threading
 from collections.abc import Callable
 from functools import lru_cache
 from operator import itemgetter
@@ -24,8 +25,8 @@ GRAMMAR = Path(__file__).with_name("grammar")
 START = ("start", "expr")
 
 
-class _Callbacks:
-    """Forwards the reductions of the shared parser to the Builder of the current parse."""
+class _Callbacks(threading.local):
+    """Forwards the reductions of the shared parser to the Builder of this thread's current parse."""
 
     def __init__(self) -> None:
         self.builder = Builder()

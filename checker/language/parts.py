@@ -57,11 +57,12 @@ FIRST_PARSES: dict[str, tuple[int, Part | None]] = {}  # by text: the line at wh
 
 
 def _first_parse(text: str, start: int) -> tuple[int, Part | None]:
-    if text not in FIRST_PARSES:
+    parsed = FIRST_PARSES.get(text)
+    if parsed is None:
         if len(FIRST_PARSES) >= CACHE_SIZE:
             FIRST_PARSES.clear()
-        FIRST_PARSES[text] = start, _read(start, text)
-    return FIRST_PARSES[text]
+        parsed = FIRST_PARSES[text] = start, _read(start, text)
+    return parsed
 
 
 def _read(start: int, text: str) -> Part | None:

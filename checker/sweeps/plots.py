@@ -5,6 +5,7 @@ from __future__ import annotations
 import io
 import math
 import re
+import threading
 from collections.abc import Iterable, Mapping, Sequence
 from importlib.util import find_spec
 from typing import Any
@@ -22,6 +23,7 @@ MAX_LABELS = 16  # tick labels on a categorical axis
 CHARACTERS_PER_CM = 4.5  # label characters per centimetre of width; above this, labels are slanted
 MAX_IN_PLOT = 8  # a legend with more entries is placed beside the plot
 DARKEST, LIGHTEST = 0.05, 0.8  # range used of the colour map viridis, whose lightness is monotonic
+_STYLE_LOCK = threading.Lock()  # matplotlib has one style for all threads
 STYLE: Any = {
     "font.size": 9,
     "font.family": "sans-serif",
@@ -60,7 +62,7 @@ def draw(plot: Plot, rows: Sequence[Row], ending: str) -> bytes:
     from matplotlib.figure import Figure as Canvas
 
     chosen = [row for row in rows if all(row.get(k) in _list(v) for k, v in plot.where.items())]
-    with rc_context(STYLE):
+    with _STYLE_LOCK, rc_context(STYLE):
         canvas = Canvas(figsize=(plot.width / 2.54, plot.height / 2.54), layout="constrained")
         FigureCanvasAgg(canvas)
         if plot.kind == "grid":

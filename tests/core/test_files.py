@@ -66,15 +66,13 @@ def test_devices_are_written_to(tmp_path):
 
 def test_a_file_in_a_read_only_folder_is_overwritten(tmp_path, monkeypatch):
     """Root can write to every folder, so the error is injected."""
-    import tempfile
-
     file = tmp_path / "a"
     file.write_text("a much longer old text")
 
-    def refused(**_):
+    def refused(*_):
         raise PermissionError(13, "Permission denied")
 
-    monkeypatch.setattr(tempfile, "mkstemp", refused)
+    monkeypatch.setattr("spectrace.checker.files._create_beside", refused)
     replace(file, "new")
     assert file.read_text() == "new"
     with pytest.raises(PermissionError):

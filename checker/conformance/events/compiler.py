@@ -11,12 +11,12 @@ from __future__ import annotations
 
 import ast
 import re
-import warnings
 from collections.abc import Callable, Iterable, Iterator
 from keyword import kwlist
 from typing import Any
 
 from spectrace.checker.conformance.events.regex import compile_pattern, short
+from spectrace.checker.python_code import without_syntax_warnings
 from spectrace.checker.settings import Mistake, nearest
 
 MAX_LENGTH, MAX_DEPTH = 20_000, 100  # characters of an expression; levels of nesting
@@ -47,8 +47,7 @@ def parsed(text: str) -> ast.expr:
     if len(text) > MAX_LENGTH:
         raise Mistake(f"`{short(text)}` has {len(text):,} letters, which is too long for an expression over fields")
     try:
-        with warnings.catch_warnings():
-            warnings.simplefilter("ignore")  # about `\d` in a string, or `is` with a number
+        with without_syntax_warnings():
             tree = ast.parse(_escaped(text.strip()), mode="eval").body
     except (SyntaxError, ValueError, RecursionError, MemoryError) as why:
         said = getattr(why, "msg", None) or str(why) or "it is nested too deep"
@@ -121,8 +120,7 @@ class Formula:
         made = ast.parse(f"lambda {LINE}: 0", mode="eval")
         made.body.body = self.body  # type: ignore[attr-defined]
         try:
-            with warnings.catch_warnings():
-                warnings.simplefilter("ignore")
+            with without_syntax_warnings():
                 return compile(ast.fix_missing_locations(made), "<binding>", "eval")
         except (RecursionError, MemoryError, SyntaxError, ValueError):
             raise Mistake(f"`{short(self.text)}` is too much for an expression over fields") from None

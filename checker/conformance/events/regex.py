@@ -24,9 +24,9 @@ class TooCostly(Exception):
     """An expression or a regular expression of a user's file costs too much on one line."""
 
 
-class Watchdog:
+class Watchdog(threading.local):
     """Stops a search that lasts for too many ticks of the timer.  Callers that search often set `number` and `pattern`
-    themselves."""
+    themselves.  Each thread has its own fields; the timer sees those of the main thread."""
 
     def __init__(self) -> None:
         self.number, self.pattern = 0, ""  # searches so far; the current pattern, empty between searches

@@ -12,6 +12,7 @@ not use the field here.  The first two are equivalent to the original; the third
 from __future__ import annotations
 
 import multiprocessing
+import threading
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
@@ -285,7 +286,9 @@ _shared_mutation: Mutation
 
 def run_mutants(mutation: Mutation, mutants: list[Mutant], jobs: int) -> Iterator[Outcome]:
     """All results, computed in several processes if that pays off."""
-    if jobs < 2 or len(mutants) < 2 * jobs or "fork" not in multiprocessing.get_all_start_methods():
+    # A forked process would wait forever for the locks that other threads hold now.
+    can_fork = "fork" in multiprocessing.get_all_start_methods() and threading.active_count() == 1
+    if jobs < 2 or len(mutants) < 2 * jobs or not can_fork:
         yield from mutation.outcomes(mutants)
         return
     global _shared_mutation

@@ -11,6 +11,7 @@ operator is defined: `lower` has put a Check before it.
 
 from __future__ import annotations
 
+import threading
 from collections.abc import Callable
 from typing import Any
 
@@ -97,21 +98,24 @@ def simple(e: Expr) -> bool:
 
 
 _fresh = 0
+_fresh_lock = threading.Lock()
 
 
 def fresh(base: str) -> str:
     """A binder name that occurs nowhere else."""
     global _fresh
-    _fresh += 1
-    return f"{base}#_{_fresh}"
+    with _fresh_lock:
+        _fresh += 1
+        return f"{base}#_{_fresh}"
 
 
 def names_made(at_least: int = 0) -> int:
     """The counter of fresh names, first raised to `at_least`.  Pass the counter of another process before using its expressions
     here, so that new names differ from those in them."""
     global _fresh
-    _fresh = max(_fresh, at_least)
-    return _fresh
+    with _fresh_lock:
+        _fresh = max(_fresh, at_least)
+        return _fresh
 
 
 def naming(args: tuple[Expr, ...], body: Callable[..., Expr]) -> Expr:

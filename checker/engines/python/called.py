@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import threading
 from collections.abc import Callable
 from typing import Any
 
@@ -36,9 +37,9 @@ class _Results(dict[Arguments, Value]):
         return found
 
 
-class Called:
+class Called(threading.local):
     """The compiled form of a Function.  names: the name in `space` of each compiled body, which takes the state, the results of
-    all definitions, and its arguments."""
+    all definitions, and its arguments.  Threads may share compiled code, and each has its own cache."""
 
     def __init__(self, function: Function, names: dict[str, str], space: dict[str, Any]) -> None:
         self.function, self.names, self.space = function, names, space

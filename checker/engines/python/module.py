@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import warnings
 from functools import lru_cache
 from types import CodeType
 from typing import Any
@@ -10,6 +9,7 @@ from typing import Any
 from spectrace.checker.core import ir
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.engines.python.library import LIBRARY
+from spectrace.checker.python_code import without_syntax_warnings
 
 INDENT = "    "
 
@@ -72,6 +72,5 @@ class Module:
 @lru_cache(maxsize=256)
 def _code(source: str, name: str) -> CodeType:
     """Cached, since several logs or seeds of one spec often need the same module."""
-    with warnings.catch_warnings():
-        warnings.simplefilter("ignore", SyntaxWarning)  # generated code may contain `3 is not None`
+    with without_syntax_warnings():
         return compile(source, f"<{name}>", "exec")

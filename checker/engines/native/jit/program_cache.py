@@ -16,6 +16,7 @@ from spectrace.checker.caching.origin import code_version, name_of
 from spectrace.checker.core.depth import READ_DEPTH, at_most
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Expr
+from spectrace.checker.core.operators.table import names_made
 from spectrace.checker.core.program import Program
 from spectrace.checker.engines.native.jit.compiled import Recipe
 from spectrace.checker.engines.native.jit.machine import machine_key
@@ -33,14 +34,19 @@ def read(instance: Instance, settings: object) -> Kept | None:
     """The cached data for an instance explored with these settings, if any."""
     name = _name(instance, settings)
     known = cache.read(name) if name else None
-    return _with_instance(instance, pickle.loads(known)) if known else None
+    if not known:
+        return None
+    kept, names = pickle.loads(known)
+    names_made(at_least=names)  # new names must differ from those in the program
+    return _with_instance(instance, kept)
 
 
 def write(instance: Instance, settings: object, found: Kept) -> None:
     if name := _name(instance, settings):
         with suppress(RecursionError), at_most(2 * READ_DEPTH):
             # The instance is kept elsewhere.
-            cache.write(name, pickle.dumps(_with_instance(None, found), pickle.HIGHEST_PROTOCOL))
+            entry = _with_instance(None, found), names_made()
+            cache.write(name, pickle.dumps(entry, pickle.HIGHEST_PROTOCOL))
 
 
 def _with_instance(instance: Any, found: Kept) -> Kept:

@@ -14,10 +14,9 @@ import os
 import re
 import subprocess
 import sys
+import threading
 from collections.abc import Callable
 from dataclasses import dataclass
-from functools import cache as cache_once
-from functools import cached_property
 from pathlib import Path
 from typing import Any
 
@@ -62,6 +61,8 @@ class Kernels:
 
     def __init__(self, source: Path) -> None:
         self._source = source
+        self._loaded: Any = None
+        self._lock = threading.Lock()
 
     def __getattr__(self, name: str) -> Callable[..., int]:
         """Arrays are passed as address and shape.  The GIL is released while a kernel runs."""
@@ -85,8 +86,15 @@ class Kernels:
             raise AttributeError(name)
         return found
 
-    @cached_property
+    @property
     def _engine(self) -> Any:
+        """Made once: the addresses in an engine are invalid as soon as another replaces it."""
+        if self._loaded is None:
+            with self._lock:
+                self._loaded = self._loaded or self._load_engine()
+        return self._loaded
+
+    def _load_engine(self) -> Any:
         made_from = hash_of(self._source)
         key = f"{self._source.stem} {made_from} {machine_key()}"
         engine = self._cached(key)
@@ -138,10 +146,14 @@ def by_numba(source: Path) -> str:
     return subprocess.run(command, env={**os.environ, **SETTINGS}, stdout=subprocess.PIPE, check=True).stdout.decode()
 
 
-@cache_once
+_KERNELS: dict[str, Kernels] = {}
+
+
 def kernels(module: str) -> Kernels:
     """The compiled kernels of a file of this package, by its name."""
-    return Kernels(HERE / f"{module}.py")
+    if module not in _KERNELS:  # threads that race here all get the same object
+        _KERNELS.setdefault(module, Kernels(HERE / f"{module}.py"))
+    return _KERNELS[module]
 
 
 __all__ = ["MADE_FROM", "Kernel", "Kernels", "by_numba", "generated", "generated_file", "hash_of", "kernel", "kernels"]
