@@ -251,12 +251,20 @@ class Finder:
 
     def _proof(self, search: Backward) -> Proof:
         """Proves the spec with the lemmas that were found."""
-        source = self.model.source
-        model = load_model(Source(source.name, "\n".join([source.text.rstrip("\n"), *self.found.lemmas, ""])))
-        instance = bind(model, self.instance.name, {**self.instance.sizes})
+        instance = bind(self._model_with_lemmas(), self.instance.name, {**self.instance.sizes})
         if not self.unbounded:
             return prove(instance, self.settings)
         return self._proof_for_any_size(instance, search)
+
+    def _model_with_lemmas(self) -> Model:
+        """The model with the found lemmas, as they are read from their text.
+
+        Nothing else is read again: the text lacks the faults and capacities of this request."""
+        source = self.model.source
+        text = "\n".join([source.text.rstrip("\n"), *self.found.lemmas, ""])
+        loaded = load_model(Source(source.name, text))
+        lemmas = [x for x in loaded.properties if x.name in self.names]
+        return replace(self.model, source=loaded.source, properties=(*self.model.properties, *lemmas))
 
     def _proof_for_any_size(self, instance: Instance, search: Backward) -> Proof:
         """The proof for any size.  Each query is first tried with only the lemmas that it needed during the search."""
