@@ -22,6 +22,7 @@ from spectrace.checker.core.model import Model
 from spectrace.checker.core.types import Int
 from spectrace.checker.deadline import Late, interruptible, limited, memory_limit, until, within
 from spectrace.checker.errors import BindError, Mistake, Unable
+from spectrace.checker.report import endless
 from spectrace.checker.report import text as report
 from spectrace.checker.report.answer import Report
 from spectrace.checker.report.names import Namer
@@ -124,7 +125,8 @@ class Bounded(Answer):
         scope = report.Scope(self.asked.deadlock)
         match r.verdict:
             case Verdict.HOLDS:
-                return f"{report.properties(i, scope)} — {self._all_behaviours()}"
+                safety = replace(i, temporal=(), refinements=(), scenarios=())
+                return f"{report.properties(safety, scope)} — {self._all_behaviours()}"
             case Verdict.VIOLATED if r.trace is None:
                 return f"{r.property} — {r.message}: {self._all_behaviours()}"
             case Verdict.UNKNOWN if r.stopped_by == "bound":
@@ -158,7 +160,7 @@ class Bounded(Answer):
             out.append("only within the bound of the instance")
         if r.verdict is Verdict.UNKNOWN and missing and r.stopped_by != "bound":
             out.append(f"not reached so far: {', '.join(missing)}")
-        return out
+        return out + endless.skipped_lines(i)
 
     def data(self) -> dict[str, Any]:
         r, plain = self.report.result, Plain(self.report.instance)
@@ -340,14 +342,15 @@ def instance_of(asked: ProveArguments) -> Instance:
 def _bound(asked: ProveArguments) -> Instance:
     """Binds the instance.  With --unbounded and a spec without instances, any valid sizes will do."""
     model = model_of(asked.spec)
-    if not asked.unbounded or model.instances:
+    declared = any(decl.span for decl in model.instances.values())  # --faults adds one without a place
+    if not asked.unbounded or declared:
         return bind(model, asked.instance, asked.sizes)
     numbers = (n for n, d in model.params.items() if isinstance(d.type, Int) and d.default is None)
     missing = [n for n in (*model.sorts, *numbers) if n not in asked.sizes]
     for size in FALLBACK_SIZES[:-1] if missing else ():
         with suppress(BindError):
-            return bind(model, None, {**asked.sizes, **dict.fromkeys(missing, size)})
-    return bind(model, None, {**asked.sizes, **dict.fromkeys(missing, FALLBACK_SIZES[-1])})
+            return bind(model, asked.instance, {**asked.sizes, **dict.fromkeys(missing, size)})
+    return bind(model, asked.instance, {**asked.sizes, **dict.fromkeys(missing, FALLBACK_SIZES[-1])})
 
 
 def _inductive(asked: ProveArguments, instance: Instance) -> Inductive:

@@ -203,7 +203,7 @@ def _finite_query(q: Query, encoded: Unbounded, induction: Induction) -> Query |
 
 
 def _small_instances(instance: Instance) -> Iterator[Instance]:
-    """The same model at small sizes, the smallest first."""
+    """The same model with the same switches at small sizes, the smallest first."""
     model = instance.model
     numbers = [n for n, d in model.params.items() if isinstance(d.type, Int)]
     choices: list[list[Any]] = [list(range(1, MAX_SORT_SIZE + 1)) for _ in model.sorts] + [
@@ -212,6 +212,6 @@ def _small_instances(instance: Instance) -> Iterator[Instance]:
     names = [*model.sorts, *numbers]
     for row in sorted(product(*choices), key=lambda r: (sum(r), max(r, default=0), r)):
         try:
-            yield bind(model, instance.name, dict(zip(names, row, strict=True)))
+            yield bind(model, instance.name, instance.sizes | dict(zip(names, row, strict=True)))
         except (BindError, TypeMismatch, Infinite):
             continue

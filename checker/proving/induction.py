@@ -110,6 +110,8 @@ class Proof:
         self.late = True
         known = {a.query for a in self.answered}
         self.answered += [Answered(q, "unknown", 0.0) for q in self.plan.rest(self.implied) if q not in known]
+        if self.settings.k > 1 and self.verdict is Verdict.HOLDS:  # the first k states are checked last
+            self.answered.append(Answered(Query(p.INITIALLY), "unknown", 0.0))
         if self.label is None:
             self.cti = self.step = self.shown = None
 

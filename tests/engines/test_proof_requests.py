@@ -1,0 +1,113 @@
+"""Every path through `prove` is about what was asked, and claims no more than it has shown."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+import spectrace
+from spectrace.checker.deadline import Late
+from spectrace.checker.proving import induction
+
+
+def write(folder: Path, text: str) -> Path:
+    path = folder / "sample.spec"
+    path.write_text("protocol sample\n" + text)
+    return path
+
+
+def prove(path: Path, **options: Any) -> Any:
+    """The proof alone, without an audit."""
+    return spectrace.prove(path, deadlock=False, jobs=1, **options)
+
+
+NEEDS_A_LEMMA = """
+single process Door
+    durable shut: bool = false
+    durable locked: bool = false
+    durable jammed: bool = false
+    var knocked: bool = false
+    action Lock
+        shut := true
+        locked := true
+    action Force
+        require locked and not shut
+        jammed := true
+invariant Works: not jammed
+"""
+
+
+@pytest.mark.parametrize("unbounded", [False, True])
+def test_found_lemmas_are_proved_with_the_added_faults(unbounded: bool, tmp_path: Path) -> None:
+    path = write(tmp_path, NEEDS_A_LEMMA)
+    result = prove(path, find_lemmas=True, unbounded=unbounded, faults="crash(Door)")
+    assert result.verdict == "holds" and result.data()["found_lemmas"]
+    assert "crash Door" in {query["action"] for query in result.data()["queries"]}
+
+
+def test_found_lemmas_are_proved_with_the_capacities_that_were_needed(tmp_path: Path) -> None:
+    counter = "var count: int = 0\naction Jump\n    count := 300\n"
+    result = prove(write(tmp_path, counter + NEEDS_A_LEMMA), find_lemmas=True)
+    assert result.verdict == "holds" and result.data()["found_lemmas"]
+    assert result.proof.instance.vars["count"].type.hi >= 300
+
+
+def test_faults_can_be_added_to_a_spec_without_instances(tmp_path: Path) -> None:
+    text = """
+sort Node
+process Node
+    var awake: bool = false
+    action Wake
+        awake := true
+step StaysAwake: forall n: Node. awake[n] implies awake'[n]
+"""
+    path = write(tmp_path, text)
+    assert prove(path, unbounded=True).verdict == "holds"
+    assert prove(path, unbounded=True, faults="crash(Node)").verdict == "violated"
+
+
+def test_counterexamples_at_small_sizes_keep_the_switches(tmp_path: Path) -> None:
+    text = """
+sort Node
+param careless: bool = false
+var inside: set[Node] = {}
+action Enter(n: Node)
+    require careless or inside == {}
+    inside += {n}
+invariant Alone: forall a, b in inside. a == b
+instance one: Node = 1
+"""
+    result = prove(write(tmp_path, text), sizes={"careless": True}, unbounded=True)
+    assert result.verdict == "violated"
+    assert result.data()["trace_sizes"] == {"Node": 2, "careless": True}
+
+
+def test_k_induction_is_unknown_if_there_was_no_time_for_its_base(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    text = "var x: 0..2 = 0\naction Up\n    require x == 0\n    x := 1\ninvariant Never: x != 1\n"
+    path = write(tmp_path, text)
+    assert prove(path, method="k-induction").verdict == "violated"
+
+    def run_out_of_time(*_: object) -> None:
+        raise Late
+
+    monkeypatch.setattr(induction, "bmc", run_out_of_time)
+    assert prove(path, method="k-induction", time_limit=600).verdict == "unknown"
+
+
+def test_bounded_model_checking_does_not_claim_liveness(tmp_path: Path) -> None:
+    text = """
+var done: bool = false
+action Finish
+    done := true
+invariant Typed: done or not done
+liveness Ends: eventually done
+scenario twice
+    expect done
+instance one: expect holds
+"""
+    _, claim, *rest = str(prove(write(tmp_path, text), method="bmc")).splitlines()
+    assert claim.startswith("holds: Typed — ")
+    assert any("not looked at: Ends" in line for line in rest)
+    assert any("not looked at: twice" in line for line in rest)
