@@ -118,7 +118,11 @@ class Bmc:
         goes = z3.And(t.at(t.changes, 0), t.at(t.inside, 1))
         bad = {b: z3.And(goes, t.at(b.when, 1)) for b in self.bad_states}
         bad |= {b: t.at(both(b.when, t.moves), 0) for b in self.bad_steps}
-        while bad and (answer := solver.check(z3.Or(list(bad.values())))) != z3.unsat:
+        while bad:
+            solver.add(z3.Or(list(bad.values())))  # implies the disjunctions before it
+            answer = solver.check()
+            if answer == z3.unsat:
+                break
             if answer == z3.unknown:
                 return
             model = solver.model()
