@@ -19,6 +19,7 @@ from spectrace.checker.commands import options
 from spectrace.checker.commands.prove import ProveArguments, instance_of, reporting_refusals, reporting_too_large, settings_of
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
+from spectrace.checker.engines.smt.lock import using_z3
 from spectrace.checker.report.answer import Report
 from spectrace.checker.report.document import Document, file_of, printed
 from spectrace.checker.report.pictures.states import StateGraph
@@ -94,10 +95,11 @@ def itf(instance: Instance, witness: str | None = None) -> Files:
 def questions(asked: ProveArguments) -> dict[str, str]:
     """The queries of a proof by induction as SMT-LIB scripts, by file name.  Each records Z3's answer within the limits.  Raises
     what `prove` does."""
-    instance = instance_of(asked)
-    if asked.unbounded:
-        return reporting_refusals(instance, lambda: _questions_any_size(instance, asked))
-    return reporting_too_large(lambda: _questions(instance, asked))
+    with using_z3(asked.end):
+        instance = instance_of(asked)
+        if asked.unbounded:
+            return reporting_refusals(instance, lambda: _questions_any_size(instance, asked))
+        return reporting_too_large(lambda: _questions(instance, asked))
 
 
 def _with_time_limit(settings: Settings) -> Settings:

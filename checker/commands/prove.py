@@ -21,6 +21,7 @@ from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.types import Int
 from spectrace.checker.deadline import Late, interruptible, limited, memory_limit, until, within
+from spectrace.checker.engines.smt.lock import using_z3
 from spectrace.checker.errors import BindError, Mistake, Unable
 from spectrace.checker.report import endless
 from spectrace.checker.report import text as report
@@ -321,11 +322,12 @@ def _checked_arguments(asked: ProveArguments) -> ProveArguments:
 
 @contextmanager
 def _solving(asked: ProveArguments) -> Iterator[None]:
-    """Ctrl-C and the memory limit also end solver calls in the block."""
-    from spectrace.checker.engines.smt.solve import interrupted_beyond
+    """Reserves the solver for this thread.  Ctrl-C and the memory limit also end its calls in the block."""
+    with interruptible(), using_z3(asked.end):
+        from spectrace.checker.engines.smt.solve import interrupted_beyond
 
-    with interruptible(), limited(None, memory_limit(asked.max_memory)), interrupted_beyond(asked.max_memory):
-        yield
+        with limited(None, memory_limit(asked.max_memory)), interrupted_beyond(asked.max_memory):
+            yield
 
 
 FALLBACK_SIZES = (2, 1, 3, 0)  # tried for sorts and parameters without a value

@@ -9,6 +9,7 @@ import time
 
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.deadline import Late, left, until
+from spectrace.checker.engines.smt.lock import using_z3
 from spectrace.checker.errors import Unable
 from spectrace.checker.report import text as report
 from spectrace.checker.report.crosscheck import CrossCheck
@@ -22,6 +23,11 @@ SECONDS = 10.0  # for the whole comparison
 
 def crosscheck(instance: Instance) -> CrossCheck:
     """Compares the engines on a sample of the reachable states."""
+    with using_z3():
+        return _crosscheck(instance)
+
+
+def _crosscheck(instance: Instance) -> CrossCheck:
     from spectrace.checker.engines.smt.terms import TooLarge
 
     started = time.perf_counter()

@@ -7,6 +7,7 @@ property holds only if all its queries are proved.
 from __future__ import annotations
 
 import os
+import threading
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
@@ -389,6 +390,8 @@ def precompile(instance: Instance, settings: Settings) -> None:
     """If little time is left, compiles an instance in a process that can be killed, to fill the cache.  Raises Late."""
     if settings.end is None or settings.end - time.perf_counter() > KILLABLE_FROM or "fork" not in get_all_start_methods():
         return
+    if any(not t.daemon and t is not threading.current_thread() for t in threading.enumerate()):
+        return  # a child could inherit the compiler's lock from a thread that it does not have
     import spectrace.checker.engines.native.run  # noqa: F401  imported once, not in every child
 
     child = get_context("fork").Process(target=_compile, args=(instance, settings.deadlock, os.getpid()), daemon=True)

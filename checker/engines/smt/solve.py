@@ -121,12 +121,16 @@ def interrupted_beyond(memory: int | None) -> Iterator[None]:
             if held() > (most or 0):
                 z3.main_ctx().interrupt()
 
-    if most is not None:
-        threading.Thread(target=watch, daemon=True).start()
+    if most is None:
+        yield
+        return
+    watcher = threading.Thread(target=watch, daemon=True)
+    watcher.start()
     try:
         yield
     finally:
         over.set()
+        watcher.join()  # it must not interrupt the next proof
 
 
 def ends_with(parent: int, memory: int | None = None) -> None:

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from rich.text import Text
 
 from spectrace.checker.language.format import format_text
-from spectrace.checker.proving.lemmas.find import Found
 from spectrace.checker.report import text as report
 from spectrace.checker.source import Source
+
+if TYPE_CHECKING:  # importing it makes Z3 terms, and a report is written without the lock on Z3
+    from spectrace.checker.proving.lemmas.find import Found
 
 
 def lines(found: Found) -> report.Lines:

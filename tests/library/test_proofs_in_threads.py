@@ -1,0 +1,71 @@
+"""Functions that use Z3 can be called from several threads."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+import threading
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+
+import spectrace
+from spectrace.checker.deadline import Late
+from spectrace.checker.engines.smt.lock import using_z3
+
+PROGRAM = """
+import gc
+import threading
+from concurrent.futures import ThreadPoolExecutor
+
+import spectrace
+
+calls = [
+    lambda: spectrace.prove("peterson", method="bmc", depth=5).verdict,
+    lambda: spectrace.prove("lock_server").data()["verdict"],
+    lambda: spectrace.prove("two_phase_commit", unbounded=True, jobs=1).verdict,
+    lambda: spectrace.prove("two_phase_commit", method="k-induction", max_memory=1 << 32).verdict,
+    lambda: bool(spectrace.export("two_phase_commit", to="smt2").files),
+]
+done = threading.Event()
+
+
+def collect_garbage():
+    while not done.wait(0.1):
+        gc.collect()
+
+
+collector = threading.Thread(target=collect_garbage, daemon=True)
+collector.start()
+with ThreadPoolExecutor(len(calls)) as pool:
+    print(*pool.map(lambda call: call(), calls))
+done.set()
+collector.join()
+"""
+
+
+@pytest.mark.slow
+def test_proofs_in_several_threads_give_their_own_verdicts() -> None:
+    """In a new process, so that the imports race, too, and a crash ends only this test."""
+    ran = subprocess.run([sys.executable, "-c", PROGRAM], capture_output=True, text=True, check=False)
+    assert (ran.returncode, ran.stdout) == (0, "unknown holds holds holds True\n"), ran.stderr
+
+
+def test_the_time_limit_ends_the_wait_for_another_proof() -> None:
+    started = threading.Event()
+    finish = threading.Event()
+
+    def occupy() -> None:
+        with using_z3():
+            started.set()
+            finish.wait()
+
+    with ThreadPoolExecutor(1) as pool:
+        pool.submit(occupy)
+        started.wait()
+        try:
+            with pytest.raises(Late):
+                spectrace.prove("two_phase_commit", time_limit=0.05)
+        finally:
+            finish.set()
+    assert spectrace.prove("two_phase_commit", jobs=1).verdict == "holds"
