@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 
+from spectrace.checker.core.bounds import is_within_bound
 from spectrace.checker.core.instance import Instance, Refinement
-from spectrace.checker.core.meaning import World, evaluate
-from spectrace.checker.core.operators.table import TRUE
 from spectrace.checker.core.refinement import allowed, mapped
 from spectrace.checker.core.rooms import NO_ROOM, TooNarrow
 from spectrace.checker.deadline import Full, Late
@@ -56,10 +55,10 @@ def violated(result: Result, r: Refinement, trace: Trace) -> Result:
 
 def wrong_step(instance: Instance, r: Refinement, way: Trace) -> Trace:
     """Extends the trace by a step that the abstract spec does not allow.  Raises Disagreement."""
-    before, bound = way.states[-1], instance.bound or TRUE
+    before = way.states[-1]
     image = mapped(instance, r, before)
     for action, outcome in outcomes(instance, before):
-        if outcome.state is None or not evaluate(bound, {}, World(instance, outcome.state)):
+        if outcome.state is None or not is_within_bound(instance, outcome.state):
             continue
         if not allowed(r, image, mapped(instance, r, outcome.state)):
             return Trace(way.initial, (*way.steps, as_step(action, outcome)))

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from spectrace.checker.core.bounds import restore_oversized
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.meaning import Fault, Outcome, World, evaluate, render, successors
@@ -27,7 +28,8 @@ def outcomes(instance: Instance, state: State) -> Iterator[tuple[Transition, Out
 
 def as_step(action: Transition, outcome: Outcome) -> Step:
     assert outcome.state is not None
-    return Step(action.name, action.kind, action.process, outcome.choices, outcome.received, outcome.sent, outcome.state)
+    state = restore_oversized(outcome.state)
+    return Step(action.name, action.kind, action.process, outcome.choices, outcome.received, outcome.sent, state)
 
 
 def step(instance: Instance, before: State, after: State, action: int | None = None) -> Step:

@@ -13,6 +13,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
+from spectrace.checker.core.bounds import is_within_bound
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import Expr, Sent
@@ -120,8 +121,8 @@ class Graph:
 
     def _add(self, state: State) -> bool:
         """Adds a state.  True if it is new and within the bound."""
-        bound, k = self.instance.bound, key(state)
-        if k in self.states or (bound is not None and not evaluate(bound, {}, World(self.instance, state))):
+        k = key(state)
+        if k in self.states or not is_within_bound(self.instance, state):
             return False
         if len(self.states) == self.most:
             raise self._too_many()

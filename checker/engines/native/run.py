@@ -22,6 +22,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.checker.core.binder import work
+from spectrace.checker.core.bounds import UNFINISHED
 from spectrace.checker.core.forgetting import Forgetting
 from spectrace.checker.core.initial import NoRoom, initial_states, no_value
 from spectrace.checker.core.instance import Instance
@@ -288,7 +289,10 @@ class Exploration:
         """A hash of the state layout and of the version of canonical forms.  Saved states can be read only under the same
         hash."""
         layout, forms = self.compiled.layout, [CANONICAL_VERSION] if self.symmetry and not self.compiled.addresses["key"] else []
-        return hashlib.sha256(repr((layout.words, layout.slots, layout.types, *forms)).encode()).hexdigest()
+        # This flag is 0 in every stored state, so rows without it are the same.
+        slots = {name: slot for name, slot in layout.slots.items() if name != UNFINISHED}
+        types = {name: t for name, t in layout.types.items() if name != UNFINISHED}
+        return hashlib.sha256(repr((layout.words, slots, types, *forms)).encode()).hexdigest()
 
     @cached_property
     def _tables(self) -> Tables | None:

@@ -11,11 +11,12 @@ from collections import Counter
 from typing import Any
 
 from spectrace.checker.core import view
+from spectrace.checker.core.bounds import is_within_bound
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
-from spectrace.checker.core.ir import Expr
 from spectrace.checker.core.meaning import Fault, Outcome, State, World, evaluate, successors
 from spectrace.checker.deadline import Full, Late, limited, memory_limit
+from spectrace.checker.engines.replay import as_step
 from spectrace.checker.verdict import Finding, Limits, Result, Step, Trace, Verdict
 
 Key = frozenset[tuple[str, Any]]
@@ -74,7 +75,7 @@ class Explorer:
         """Explores all levels.  Returns the limit that was reached, if any."""
         frontier: list[State] = []
         for s in initial_states(self.instance):
-            inside = self._inside(s)
+            inside = is_within_bound(self.instance, s)
             self.excluded += not inside
             if inside and self._visit(s, None, None, 0):
                 frontier.append(s)
@@ -97,13 +98,10 @@ class Explorer:
     def _has_max_states(self) -> bool:
         return self.limits.max_states is not None and len(self.states) >= self.limits.max_states
 
-    def _inside(self, state: State) -> bool:
-        return self.instance.bound is None or self._true_or_faulting(self.instance.bound, state)
-
-    def _true_or_faulting(self, e: Expr, state: State) -> bool:
-        """The value of the bound or `terminal`, true if it faults: `_visit` reports the fault."""
+    def _is_terminal(self, state: State) -> bool:
+        """The value of `terminal`, true if it faults: `_visit` reports the fault."""
         try:
-            return bool(evaluate(e, {}, World(self.instance, state)))
+            return bool(evaluate(self.instance.terminal, {}, World(self.instance, state)))
         except Fault:
             return True
 
@@ -122,12 +120,12 @@ class Explorer:
                 self.fired[action.name] += 1
                 if self.step_properties:
                     self._check_step(state, action, outcome)
-                if not self._inside(outcome.state):
+                if not is_within_bound(self.instance, outcome.state):
                     self.cut += 1
                     continue
                 if self._visit(outcome.state, source, (action, outcome), self.depth + 1):
                     new.append(outcome.state)
-        if stuck and self.deadlock and not self._true_or_faulting(self.instance.terminal, state):
+        if stuck and self.deadlock and not self._is_terminal(state):
             self._add_finding("deadlock", 0, self.depth, state)
         return new
 
@@ -203,14 +201,9 @@ class Explorer:
         return Trace(state, tuple(reversed(steps)))
 
 
-def as_step(action: Transition, outcome: Outcome) -> Step:
-    assert outcome.state is not None
-    return Step(action.name, action.kind, action.process, outcome.choices, outcome.received, outcome.sent, outcome.state)
-
-
 def explore(instance: Instance, limits: Limits | None = None, deadlock: bool = True) -> Result:
     """Explores an instance with the reference engine."""
     return Explorer(instance, limits, deadlock).run()
 
 
-__all__ = ["Explorer", "explore"]
+__all__ = ["Explorer", "as_step", "explore"]

@@ -10,6 +10,7 @@ import random
 from collections.abc import Iterator, Mapping
 from itertools import islice
 
+from spectrace.checker.core.bounds import is_within_bound
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition, Var
 from spectrace.checker.core.meaning import Fault, Outcome, State, World, evaluate, successors
@@ -28,8 +29,8 @@ class Walker:
         self.instance, self.deadlock, self.weights = instance, deadlock, weights or {}
         self.random = random.Random(seed)
         listed = list(islice(initial_states(instance), MAX_LISTED + 1))
-        self.initial = [s for s in listed if self._inside(s)] if len(listed) <= MAX_LISTED else None
-        if self.initial is None and not any(self._inside(s) for s in initial_states(instance)):
+        self.initial = [s for s in listed if is_within_bound(self.instance, s)] if len(listed) <= MAX_LISTED else None
+        if self.initial is None and not any(is_within_bound(self.instance, s) for s in initial_states(instance)):
             self.initial = []  # drawing states at random would never find one
         self.asked = [p for p, _ in instance.asked()]
         self.fired = {a.name: 0 for a in instance.actions}
@@ -43,8 +44,15 @@ class Walker:
         found = self._check_state(state, 0)
         while not found and len(steps) < depth:
             moves = self._moves(state)
-            if isinstance(moves, Result) or not moves:
-                found = moves if isinstance(moves, Result) else None
+            if isinstance(moves, Result):
+                found = moves
+                break
+            if untaken := self._check_untaken(state, moves):
+                step, found = untaken
+                steps.append(step)
+                break
+            moves = [move for move in moves if self._may_take(state, move)]
+            if not moves:
                 break
             action, outcome = self._choose_move(moves)
             assert outcome.state is not None
@@ -72,18 +80,10 @@ class Walker:
             return [self.random.choice(found)] if found else []
 
         while True:
-            yield from (s for s in initial_states(self.instance, pick) if self._inside(s))
-
-    def _inside(self, state: State) -> bool:
-        """Is the state within the bound?  Yes if the bound faults: `_check_state` reports that."""
-        try:
-            return self.instance.bound is None or bool(evaluate(self.instance.bound, {}, World(self.instance, state)))
-        except Fault:
-            return True
+            yield from (s for s in initial_states(self.instance, pick) if is_within_bound(self.instance, s))
 
     def _moves(self, state: State) -> list[Move] | Result:
-        """The steps that a walk may take: they change the state, stay within the bound, and have a weight above 0.  A Result
-        instead if any step faults, or if there is a deadlock."""
+        """All steps from a state.  A Result instead if any step faults, or if there is a deadlock."""
         moves = [(a, o) for a in self.instance.actions for o in successors(self.instance, a, state)]
         for a in {a.name for a, o in moves if o.state == state}:
             self.fired[a] = self.fired[a] or 1  # a stuttering step counts as fired, but is never chosen
@@ -92,11 +92,27 @@ class Walker:
             return self._fault_result(fault)
         if not moves and self.deadlock and not evaluate(self.instance.terminal, {}, World(self.instance, state)):
             return Result(Verdict.DEADLOCK)
-        return [
-            (a, o)
-            for a, o in moves
-            if o.state is not None and o.state != state and self.weights.get(a.name, 1.0) and self._inside(o.state)
-        ]
+        return moves
+
+    def _may_take(self, state: State, move: Move) -> bool:
+        """Does the step change the state, stay within the bound, and have a weight above 0?"""
+        action, outcome = move
+        assert outcome.state is not None
+        if outcome.state == state or not self.weights.get(action.name, 1.0):
+            return False
+        return is_within_bound(self.instance, outcome.state)
+
+    def _check_untaken(self, state: State, moves: list[Move]) -> tuple[Step, Result] | None:
+        """A violation of a step property by a step that no walk takes, such as a cut one."""
+        if not any(p.kind == "step" for p in self.instance.properties):
+            return None
+        for action, outcome in moves:
+            assert outcome.state is not None
+            if self._may_take(state, (action, outcome)):
+                continue
+            if violation := self._check_step(state, outcome.state):
+                return as_step(action, outcome), violation
+        return None
 
     def _check_state(self, state: State, steps: int) -> Result | None:
         """The violation in a state, if any.  Also records witnesses of reachable properties."""

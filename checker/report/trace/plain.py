@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from spectrace.checker.core.bounds import BEYOND
+from spectrace.checker.core.bounds import describes_cut
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.values import REST, Bag, Id, Map, Rec, Sparse, Value
 from spectrace.checker.report.display import Display, natural
@@ -43,7 +43,7 @@ class Plain:
         return {"message": r.name, **fields} if r.name in self.instance.messages else fields
 
     def state(self, s: State) -> dict[str, Any]:
-        return {n: self.value(v) for n, v in s.items() if n != BEYOND}  # BEYOND is false in every state of a trace
+        return {n: self.value(v) for n, v in s.items() if not describes_cut(n)}
 
     def step(self, n: int, step: Step, before: State) -> dict[str, Any]:
         return {

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from spectrace.checker.core.bounds import BEYOND
+from spectrace.checker.core.bounds import describes_cut
 from spectrace.checker.core.instance import Instance
+from spectrace.checker.core.meaning import evaluate
 from spectrace.checker.core.types import Set, Sort
 from spectrace.checker.report.trace.values import Itf
 from spectrace.checker.settings import Mistake, nearest
@@ -23,7 +24,7 @@ def states_from_itf(instance: Instance, data: dict[str, Any]) -> list[State]:
     _check_constants(instance, itf, {c: states[0][c] for c in constants if states and c in states[0]})
     known = names_in(instance, data)
     fixed = {c: states[0][c] for c in constants if c in instance.vars and c in states[0]} if states else {}
-    within_bound = {BEYOND: False} if BEYOND in instance.vars else {}  # traces omit BEYOND, as it is always false there
+    within_bound = {n: evaluate(v.init, {}) for n, v in instance.vars.items() if describes_cut(n)}  # traces omit these
     out: list[State] = []
     for n, state in enumerate(states):
         own = fixed | {known[k]: v for k, v in state.items() if k in known}
@@ -106,7 +107,7 @@ def _exported_names(instance: Instance, names: list[str]) -> dict[str, str]:
     from spectrace.checker.report.tla.words import OWN_VARS
 
     vars = {v: k for k, v in Naming(instance).vars.items()}
-    own = dict.fromkeys([*OWN_VARS, identifier(BEYOND)], "")
+    own = dict.fromkeys([*OWN_VARS, *map(identifier, filter(describes_cut, instance.vars))], "")
     return own | vars if vars.keys() <= set(names) else {}
 
 

@@ -9,7 +9,7 @@ from typing import Any
 
 import msgspec
 
-from spectrace.checker.core.bounds import BEYOND
+from spectrace.checker.core.bounds import describes_cut
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.types import BagOf, Bool, Int, MapOf, Option, Record, Seq, Set, Tuple, Type, Union, is_vast
 from spectrace.checker.report.display import Display
@@ -80,7 +80,7 @@ def to_itf(instance: Instance, t: Trace, description: str = "", why: Sequence[st
         sent = [display.sent(m) for m in s.sent]
         about = {"index": n, "action": s.action, "label": display.label(s, states[n - 1]), "sent": sent}
         metas.append({**about, "event": msgspec.to_builtins(e)})
-    types = {v.name: v.type for v in instance.vars.values() if v.name != BEYOND}  # BEYOND is false in every state of a trace
+    types = {v.name: v.type for v in instance.vars.values() if not describes_cut(v.name)}
     rows = [
         {"#meta": m, **{n: itf.encode(types[n], v) for n, v in s.items() if n in types}}
         for m, s in zip(metas, states, strict=True)
