@@ -1,0 +1,21 @@
+"""Checks the properties of the whole state graph with the reference interpreter."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from spectrace.checker.core.instance import Instance
+from spectrace.checker.engines.order import check_state_graph
+from spectrace.checker.engines.python import endless, refinement
+from spectrace.checker.verdict import Limits, Result
+
+
+def check_graph(instance: Instance, result: Result, limits: Limits | None = None) -> Result:
+    """The result of a search, updated by the checks of refinements and temporal properties."""
+    return check_state_graph(
+        instance,
+        result,
+        refinement=partial(refinement.judge, instance, limits=limits),
+        liveness=partial(endless.judge, instance, limits=limits),
+        fairness=partial(refinement.judge_fairness, instance, limits=limits),
+    )
