@@ -26,6 +26,7 @@ from spectrace.checker.core.rooms import (
     NO_ROOM,
     UNLIMITED_ROOMS,
     UPPER_PREFIX,
+    has_rooms,
     record_needs,
     rooms_in,
     wider,
@@ -147,8 +148,15 @@ def _rebound_and_cached(instance: Instance, rooms: Rooms) -> Instance:
 def unlimited(instance: Instance) -> Instance:
     """The same instance with ample room, for code that steps by the definition and does not pack states."""
     # A scenario may call a recursive definition that nothing else calls.
-    limited = rooms_of(instance) or recursive(instance.model.defs)
+    limited = _has_open_sizes(instance) or recursive(instance.model.defs)
     return rebound(instance, UNLIMITED_ROOMS) if limited and instance.model.rooms != UNLIMITED_ROOMS else instance
+
+
+def _has_open_sizes(instance: Instance) -> bool:
+    """Does a variable, a record or an abstract spec leave out a size?"""
+    if rooms_of(instance) or any(map(has_rooms, instance.records.values())):
+        return True
+    return any(_has_open_sizes(r.abstract) for r in instance.refinements)
 
 
 def stored(instance: Instance, state: State | None = None) -> Instance:
@@ -249,8 +257,11 @@ def _nearly_full(instance: Instance, used: Rooms) -> dict[str, int]:
 
 def _hit_trial_limit(result: Result, limits: Limits) -> bool:
     """Did a search end at TRIAL, before the given limits?"""
+    assert TRIAL.max_states is not None
+    # A refinement is also checked after a limit; its violation then replaces `stopped_by`.
+    stopped_by = "states" if result.distinct_states >= TRIAL.max_states else result.stopped_by
     ends = {"states": (limits.max_states, TRIAL.max_states), "memory": (limits.max_memory, TRIAL.max_memory)}
-    given, of_trial = ends.get(result.stopped_by or "", (0, 0))
+    given, of_trial = ends.get(stopped_by or "", (0, 0))
     return of_trial is not None and (given is None or given > of_trial)
 
 
