@@ -18,8 +18,9 @@ from spectrace.checker.answer import Answer, styled
 from spectrace.checker.checking.api import bind_within, model_of
 from spectrace.checker.checking.instances import binding
 from spectrace.checker.commands import options
+from spectrace.checker.core.hiding import hiding
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.model import Model
+from spectrace.checker.core.model import Model, Scenario
 from spectrace.checker.exits import Exit
 from spectrace.checker.report import text as report
 from spectrace.checker.report.names import Namer
@@ -97,7 +98,8 @@ def outcome(f: Following) -> report.Lines:
     colour = report.DOUBT if f.status == "unknown" else report.GOOD if f.expected else report.BAD
     said = [] if f.expected or f.status == "unknown" or not f.scenario.name else [Text("  the spec says otherwise", report.DOUBT)]
     head = Text.assemble((f"{f.status}:", colour), f" {name}{claim}")
-    return [head, *said, Text(f"  {report.count(f.states, 'state')} looked at", report.DIM)]
+    broken = [Text.assemble(("  violated:", report.BAD), f" {v.message}") for v in f.violations]
+    return [head, *said, *broken, Text(f"  {report.count(f.states, 'state')} looked at", report.DIM)]
 
 
 def _data(i: Instance, f: Following) -> dict[str, Any]:
@@ -113,6 +115,7 @@ def _data(i: Instance, f: Following) -> dict[str, Any]:
         "message": f.message,
         "step": f.at + 1 if f.status == "impossible" else None,
         "why": f.why or None,
+        "violations": [{"property": v.property, "step": v.step, "message": v.message} for v in f.violations],
         "states": f.states,
         "stopped_by": f.stopped_by,
         "trace": Plain(i).trace(f.trace),
@@ -159,10 +162,18 @@ def scenario(
     found = []
     for x in chosen:
         for name in [instance] if instance or not x.instances else x.instances:
-            bound, rest = bind_within(model, name, sizes, limits, faults)
+            bound, rest = bind_within(_with_ghosts_of(x, model, name), name, sizes, limits, faults)
             with binding(model, bool(sizes or instance)):
                 found.append((bound, follow(bound, x, rest)))
     return Scenarios(found, time.perf_counter() - started)
+
+
+def _with_ghosts_of(scenario: Scenario, model: Model, instance: str | None) -> Model:
+    """The model, in which the instance hides nothing if the scenario reads what it hides."""
+    decl = model.instances.get(instance or next(iter(model.instances), ""))
+    if decl is None or any(s is scenario for s in hiding(model, decl.hidden).scenarios):
+        return model
+    return replace(model, instances={**model.instances, decl.name: replace(decl, hidden=())})
 
 
 def lines_of(steps: str | Sequence[str]) -> str:

@@ -24,8 +24,9 @@ from spectrace.checker.fast_dataclass import dataclass, replace
 LINES = "lines followed"  # the hidden variable
 FOLLOWS = "follows#scenario"  # the name of the choice whether a step counts as the next line
 GOAL = "goal"
-MAX_LINES = 60  # each line needs a `reachable` property, and the number of these is limited
-
+MATCHED = f"{LINES} choices "  # before a name: how many of the line's values for it a step has chosen
+MAX_LINES = 60  # the most lines of a scenario
+COUNTER = types.Int(0, 255)  # the type of the MATCHED variables
 
 Cases = list[tuple[ir.Expr, tuple[tuple[str, ir.Expr], ...]]]  # pairs of a case and the conditions on choices that apply in it
 
@@ -41,16 +42,24 @@ class Line:
 @dataclass(frozen=True)
 class Candidate:
     """A transition that matches a line if `conds` hold of its parameters and message, and `where` of its choices.  `where`: pairs
-    of the name of a choice and a condition."""
+    of the name of a choice and a condition.  `wanted`: for each name that a step may choose less or
+    more often than once, the values that it must choose, in this order."""
 
     action: Transition
     conds: tuple[ir.Expr, ...]
     where: tuple[tuple[str, ir.Expr], ...] = ()
+    wanted: tuple[tuple[str, tuple[ir.Expr, ...]], ...] = ()
+
+    @property
+    def counters(self) -> State:
+        """The variables that `alone` needs beside those of the instance, with their values."""
+        return {MATCHED + name: 0 for name, _ in self.wanted}
 
     def alone(self) -> Transition:
         """The transition restricted to the steps that match the line.  The added conditions have no source span."""
         head = [ir.Require(c) for c in self.conds]
-        return replace(self.action, body=(*head, *_restrict_choices(self.action.body, [(TRUE, self.where)])))
+        body = _restrict_choices(self.action.body, [(TRUE, self.where)])
+        return replace(self.action, body=(*head, *_require_choices(body, TRUE, self)))
 
 
 def lines(instance: Instance, scenario: Scenario) -> tuple[Line, ...]:
@@ -84,6 +93,8 @@ def following(instance: Instance, found: tuple[Line, ...], start: State | None =
         for name, v in instance.vars.items():
             variables[name] = replace(v, init=ir.Const(v.type, start[name]), choice=False, keyed=False)
     variables[LINES] = hidden_var(LINES, count.type, 0, "scenario")
+    for _, (_, candidate) in candidates:
+        variables |= {name: hidden_var(name, COUNTER, 0, "scenario") for name in candidate.counters}
     named = set(instance.model.sorts) if start is not None else {s for line in found for s in _named_sorts(line.event)}
     watched = [Property("reachable", str(k), apply("eq", count, number(k))) for k in range(1, n)]
     return replace(
@@ -122,6 +133,8 @@ def _restricted(
     taken = _any(_all([here[k], *w.conds]) for k, w in mine)
     head.append(ir.Require(ir.If(types.BOOL, follows, taken, at_dots) if loose else taken))
     body = _restrict_choices(a.body, [(_all([follows, here[k]]), w.where) for k, w in mine])
+    for k, candidate in mine:
+        body = _require_choices(body, _all([follows, here[k]]), candidate)
     up = ir.Fit(count.type, apply("add", count, number(1)))
     end = _set_counter(count, ir.If(count.type, follows, up, count) if loose else up)
     receive = max((w.action.receive for _, w in mine), key=lambda r: bool(r and r.sender))
@@ -160,6 +173,35 @@ def _restrict_choices(body: tuple[ir.Stmt, ...], cases: Cases) -> tuple[ir.Stmt,
     return tuple(out)
 
 
+def _require_choices(body: tuple[ir.Stmt, ...], case: ir.Expr, candidate: Candidate) -> tuple[ir.Stmt, ...]:
+    """The statements, which in this case yield only the steps that choose the wanted values."""
+    for name, values in candidate.wanted:
+        counter = ir.Read(COUNTER, MATCHED + name)
+        has_all = ir.If(types.BOOL, case, apply("eq", counter, number(len(values))), TRUE)
+        reset = ir.Assign(counter.var, (), ir.Const(COUNTER, 0))
+        body = (*_count_choices(body, case, name, values), ir.Require(has_all), reset)
+    return body
+
+
+def _count_choices(body: tuple[ir.Stmt, ...], case: ir.Expr, name: str, values: tuple[ir.Expr, ...]) -> tuple[ir.Stmt, ...]:
+    """The statements, where a choice of the next wanted value advances the counter of its name."""
+    counter = ir.Read(COUNTER, MATCHED + name)
+    counting: list[ir.Stmt] = []
+    for s in body:
+        if isinstance(s, ir.IfStmt):
+            then = _count_choices(s.then, case, name, values)
+            orelse = _count_choices(s.orelse, case, name, values)
+            counting.append(replace(s, then=then, orelse=orelse))
+            continue
+        counting.append(s)
+        if isinstance(s, ir.Choose) and ir.base_name(s.name) == name:
+            for i, value in reversed(list(enumerate(values))):  # backwards, so that it advances once
+                is_next = [case, apply("eq", counter, number(i)), equal(ir.Local(s.type, s.name), value)]
+                advance = ir.Assign(counter.var, (), ir.Const(COUNTER, i + 1))
+                counting.append(ir.IfStmt(_all(is_next), (advance,), ()))
+    return tuple(counting)
+
+
 def equal(a: ir.Expr, b: ir.Expr) -> ir.Expr:
     """Are they the same value?  Values of different types never are."""
     try:
@@ -180,27 +222,35 @@ def ways_of(instance: Instance, e: Event) -> Iterator[tuple[int, Candidate]]:
         match e.kind:
             case "action" if a.kind == "action" and ir.base_name(a.name) == e.name:
                 params = [ir.Local(t, n) for n, t in a.params if n != "self"]
-                found = Candidate(
-                    a, (*_identity_conditions(e, a), *(equal(params[at], v) for at, v in e.given)), _choice_conditions(e, a)
-                )
+                found = _candidate(e, a, (*_identity_conditions(e, a), *(equal(params[at], v) for at, v in e.given)))
             case "handler" if not e.forged and a.kind == "handler" and a.receive and a.receive.message == e.name:
                 found = _handler(instance, e, a)
             case "handler" | "byzantine" if e.forged and a.kind == "byzantine" and a.name.split()[2] == e.name:
                 found = _forged(instance, e, a)
             case "crash" | "stop" if a.kind == e.kind:
-                found = Candidate(a, _identity_conditions(e, a), _choice_conditions(e, a))
+                found = _candidate(e, a, _identity_conditions(e, a))
             case "loss" | "duplication" if a.kind == e.kind:
                 found = _network_fault(instance, e, a)
         if found:
             yield i, found
 
 
-def _choice_conditions(e: Event, a: Transition) -> tuple[tuple[str, ir.Expr], ...]:
-    """The conditions that a line puts on the choices of a transition."""
-    found = [s for s in statements(a.body) if isinstance(s, ir.Choose)]
-    return tuple(
-        (s.name, equal(ir.Local(s.type, s.name), v)) for name, v in e.chosen for s in found if ir.base_name(s.name) == name
-    )
+def _candidate(e: Event, a: Transition, conds: tuple[ir.Expr, ...]) -> Candidate:
+    """The transition with these conditions, and with those that the line puts on its choices."""
+    where = []
+    wanted = []
+    for name in dict.fromkeys(name for name, _ in e.chosen):
+        values = tuple(value for other, value in e.chosen if other == name)
+        if not types.member(len(values), COUNTER):
+            raise BindError(f"this gives {len(values)} values for `{name}`, and {COUNTER.hi} are the most", e.span)
+        choices = [s for s in statements(a.body) if isinstance(s, ir.Choose) and ir.base_name(s.name) == name]
+        is_single = len(choices) == len(values) == 1
+        if is_single:
+            choice = choices[0]
+            where.append((choice.name, equal(ir.Local(choice.type, choice.name), values[0])))
+        if not is_single or choices[0] not in a.body:
+            wanted.append((name, values))
+    return Candidate(a, conds, tuple(where), tuple(wanted))
 
 
 def _identity_conditions(e: Event, a: Transition) -> tuple[ir.Expr, ...]:
@@ -216,7 +266,7 @@ def _handler(instance: Instance, e: Event, a: Transition) -> Candidate:
     if e.sender is not None and m.sender is not None:
         receive = receive if receive.sender else replace(receive, sender="from#scenario")
         conds.append(equal(ir.Local(m.sender, str(receive.sender)), e.sender))
-    return Candidate(replace(a, receive=receive), tuple(conds), _choice_conditions(e, a))
+    return _candidate(e, replace(a, receive=receive), tuple(conds))
 
 
 def _forged(instance: Instance, e: Event, a: Transition) -> Candidate:
@@ -228,7 +278,7 @@ def _forged(instance: Instance, e: Event, a: Transition) -> Candidate:
     for end in (e.to, e.sender):
         if end is not None and first > 0 and params[first - 1].name != "self":
             conds.append(equal(params[first - 1], end))
-    return Candidate(a, tuple(conds), _choice_conditions(e, a))
+    return _candidate(e, a, tuple(conds))
 
 
 def _network_fault(instance: Instance, e: Event, a: Transition) -> Candidate | None:

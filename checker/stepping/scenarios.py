@@ -12,14 +12,17 @@ from spectrace.checker.core import ir
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import Fault, World, evaluate
 from spectrace.checker.core.model import Scenario
+from spectrace.checker.core.rooms import UNLIMITED_ROOMS
 from spectrace.checker.core.scenario import LINES, Candidate, Line, following, lines, ways_of
+from spectrace.checker.core.traversal import reads
 from spectrace.checker.deadline import Late, until
 from spectrace.checker.engines.python.explore import Explorer
 from spectrace.checker.report.display import Display
 from spectrace.checker.report.explain import Explainer, snippet
 from spectrace.checker.report.stuck import Stop, stopped_at, stops
 from spectrace.checker.sizing.exploring import explore_with
-from spectrace.checker.sizing.widening import needs, stored, unlimited, widened
+from spectrace.checker.sizing.widening import is_narrow, needs, rebound, stored, unlimited, widened
+from spectrace.checker.stepping.violations import Violation, find_violations
 from spectrace.checker.verdict import Limits, Result, State, Step, Trace, Verdict
 
 COMPILED_FROM = 300  # states that the Python engine explores before compiling pays off
@@ -48,6 +51,7 @@ class Following:
     cut: bool = False
     states: int = 0
     stopped_by: str | None = None
+    violations: tuple[Violation, ...] = ()  # the properties that fail along the trace
 
     @property
     def expected(self) -> bool:
@@ -72,7 +76,23 @@ class Following:
 
 def follow(instance: Instance, scenario: Scenario, limits: Limits | None = None, start: State | None = None) -> Following:
     """Looks for a shortest behaviour that follows a scenario.  start: where it begins.  Raises BindError, Unable."""
-    limits = limits or Limits()
+    try:
+        return _follow(instance, scenario, limits or Limits(), start)
+    except _Overflow as overflow:
+        if overflow.is_final:
+            return Following(scenario, "unknown", text="a value grows without end", stopped_by="size")
+        return follow(rebound(instance, UNLIMITED_ROOMS), scenario, limits, start)
+
+
+class _Overflow(Exception):
+    """A value exceeded a capacity that the checker has guessed, so its step may well be possible."""
+
+    def __init__(self, instance: Instance) -> None:
+        super().__init__()
+        self.is_final = instance.model.rooms == UNLIMITED_ROOMS
+
+
+def _follow(instance: Instance, scenario: Scenario, limits: Limits, start: State | None) -> Following:
     began = time.perf_counter()
     narrow, instance = stored(instance, start), unlimited(instance)
     todo = lines(instance, scenario)
@@ -97,10 +117,11 @@ def follow(instance: Instance, scenario: Scenario, limits: Limits | None = None,
 
 
 class FaultSkipping(Explorer):
-    """An exploration that skips faulting steps and continues, whereas the native search stops at the first."""
+    """An exploration that skips faulting steps and continues, whereas the native search stops at the first.
+    It does stop where a value exceeds a guessed capacity."""
 
     def _add_finding(self, kind: str, index: int, steps: int, state: Any, text: str = "", fault: Fault | None = None) -> None:
-        if kind != "fault":
+        if kind != "fault" or (fault and fault.needs):
             super()._add_finding(kind, index, steps, state, text, fault)
 
 
@@ -124,9 +145,11 @@ class Search:
 def _outcome_of(instance: Instance, scenario: Scenario, todo: tuple[Line, ...], search: Search) -> Following:
     """The outcome in terms of the spec."""
     r = search.result
+    if is_narrow(r):
+        raise _Overflow(instance)
     found = Following(scenario, "unknown", states=r.distinct_states, stopped_by=r.stopped_by)
     if r.verdict is Verdict.VIOLATED and r.trace:
-        return replace(found, status="possible", trace=plain(r.trace), stopped_by=None)
+        return _with_trace(instance, replace(found, status="possible", stopped_by=None), plain(r.trace))
     if r.verdict is Verdict.UNKNOWN and r.stopped_by:
         return replace(found, text=f"stopped after {r.distinct_states:,} states")
     if _no_start(r):
@@ -139,7 +162,12 @@ def _outcome_of(instance: Instance, scenario: Scenario, todo: tuple[Line, ...], 
     # A condition that never holds has no single reason.
     why = nearest.why if nearest and not (event.cond and todo[at].loose) else ""
     cut = bool(r.cut or r.excluded)
-    return replace(found, status="impossible", trace=trace, at=at, text=text, why=why, loose=todo[at].loose, cut=cut)
+    found = replace(found, status="impossible", at=at, text=text, why=why, loose=todo[at].loose, cut=cut)
+    return found if trace is None else _with_trace(instance, found, trace)
+
+
+def _with_trace(instance: Instance, outcome: Following, trace: Trace) -> Following:
+    return replace(outcome, trace=trace, violations=find_violations(instance, trace))
 
 
 def _no_start(r: Result) -> bool:
@@ -154,6 +182,10 @@ def judge(instance: Instance, result: Result, limits: Limits) -> Result:
         if f.status == "unknown":
             why = f.stopped_by or "event"
             return result.with_(verdict=Verdict.UNKNOWN, stopped_by=why, message=f"the scenario {scenario.name}: {f.message}")
+        if violation := next((v for v in f.violations if not v.is_fault), None):  # a view can hide it
+            assert f.trace is not None
+            trace = Trace(f.trace.initial, f.trace.steps[: violation.step])
+            return result.with_(verdict=Verdict.VIOLATED, property=violation.property, trace=trace, stopped_by="event")
         if not f.expected:
             text = f.message + ("" if scenario.possible else ", and the spec says that they are not")
             return result.with_(verdict=Verdict.VIOLATED, property=scenario.name, message=text, trace=f.trace, stopped_by="event")
@@ -179,7 +211,7 @@ def plain(t: Trace) -> Trace:
 
 
 def _plain(state: State) -> State:
-    return {n: v for n, v in state.items() if n != LINES}
+    return {n: v for n, v in state.items() if not n.startswith(LINES)}
 
 
 # ── why not ──────────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -228,7 +260,7 @@ class Blame:
         found: Obstacle | None = None
         ways = [w for _, w in ways_of(self.instance, event)]
         for way in ways:
-            for _, stop in stops(self.instance, way.alone(), state):
+            for _, stop in stops(self.instance, way.alone(), state | way.counters):
                 if stop.kind != "done":
                     here = self._stopped(way, stop, state, n)
                     found = here if found is None or here > found else found
@@ -240,6 +272,8 @@ class Blame:
             return Obstacle((0, 0, 0), n, self._no_match_text(way, state))
         if stop.fault:
             return Obstacle((0, 1, 0), n, f"it runs into a fault: {stop.fault.text}")
+        if isinstance(s, ir.Require) and reads(s.cond) & way.counters.keys():
+            return Obstacle((3, 0, 0), n, "the step does not make this choice")
         if s is None or s.span is None:
             return Obstacle((1, 0, 0), n, "it has stopped, is Byzantine, or the budget of the fault is used up")
         return Obstacle((2, s.span.line, s.span.column), n, self._statement_text(stop))

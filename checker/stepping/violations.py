@@ -1,0 +1,72 @@
+"""Finds the properties that a given behaviour violates."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from spectrace.checker.core.bounds import describes_cut
+from spectrace.checker.core.instance import Instance, Refinement
+from spectrace.checker.core.meaning import Fault, State, evaluate
+from spectrace.checker.core.model import Property
+from spectrace.checker.core.refinement import allowed, mapped
+from spectrace.checker.engines.replay import judged
+from spectrace.checker.verdict import Trace
+
+
+@dataclass(frozen=True)
+class Violation:
+    """A property that fails in a behaviour."""
+
+    property: str
+    step: int  # the number of steps up to its first failure
+    message: str
+    is_fault: bool = False  # it has no value there
+
+
+def find_violations(instance: Instance, trace: Trace) -> tuple[Violation, ...]:
+    """The invariants, step properties and refinements that fail, each once, the earliest first."""
+    first: dict[str, Violation] = {}
+    # A search with smaller capacities may have done without these variables.
+    uncut = {name: evaluate(v.init, {}) for name, v in instance.vars.items() if describes_cut(name)}
+    before = None
+    for step, shown in enumerate(trace.states):
+        state = uncut | shown
+        for violation in _violations_at(instance, before, state, step):
+            first.setdefault(violation.property, violation)
+        before = state
+    return tuple(first.values())
+
+
+def _violations_at(instance: Instance, before: State | None, state: State, step: int) -> Iterator[Violation]:
+    where = f"after step {step}" if step else "in the initial state"
+    for prop in instance.properties:
+        if prop.kind in ("invariant", "lemma"):
+            yield from _failure(prop, judged(instance, prop, state), step, where)
+    for prop in instance.properties:
+        if prop.kind == "step" and before is not None:
+            yield from _failure(prop, judged(instance, prop, before, state), step, f"in step {step}")
+    for refinement in instance.refinements:
+        yield from _refinement_failure(instance, refinement, before, state, step)
+
+
+def _failure(prop: Property, value: bool | Fault, step: int, where: str) -> Iterator[Violation]:
+    if isinstance(value, Fault):
+        yield Violation(prop.name, step, f"{prop.name} has no value {where}: {value.text}", is_fault=True)
+    elif not value:
+        yield Violation(prop.name, step, f"{prop.name} is false {where}")
+
+
+def _refinement_failure(
+    instance: Instance, refinement: Refinement, before: State | None, state: State, step: int
+) -> Iterator[Violation]:
+    name = refinement.name
+    what = f"step {step}" if step else "the initial state"
+    try:
+        source = None if before is None else mapped(instance, refinement, before)
+        target = mapped(instance, refinement, state)
+    except Fault as fault:
+        yield Violation(name, step, f"the mapping to {name} has no value at {what}: {fault.text}", is_fault=True)
+        return
+    if not allowed(refinement, source, target):
+        yield Violation(name, step, f"{name} does not allow {what}")
