@@ -43,7 +43,8 @@ class Actions:
 
     def _fair(self, a: Action) -> tuple[Fairness, ...]:
         """The fairness of an action: as the instance declares it, else as the action does."""
-        selectors = [("process", a.process), ("on", a.receive.message) if a.receive else ("action", a.name)]
+        own = ("on", a.receive.message) if a.receive else ("action", a.name)
+        selectors = [("process", a.process), ("steps", a.steps), own]
         declared = [fair for kind, name, fair in self.decl.fair if (kind, name) in selectors]
         last = max((i for i, fair in enumerate(declared) if fair is None), default=-1)
         return tuple(f for f in declared[last + 1 :] if f) if declared else a.fair

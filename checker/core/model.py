@@ -111,6 +111,7 @@ class Action(Node):
     receive: Receive | None = None
     fair: tuple[Fairness, ...] = ()
     drawn: int = 0  # the number of quorum parameters; they are the first choices of the body
+    steps: str | None = None  # the name of the `steps` block that it belongs to
 
 
 @dataclass(frozen=True)
@@ -207,7 +208,8 @@ class InstanceDecl(Node):
     bound: Expr | None = None
     expect: Expect | None = None
     slow: bool = False
-    fair: tuple[tuple[str, str, Fairness | None], ...] = ()  # ("action", "on" or "process", its name, its fairness or None)
+    # ("action", "on", "steps" or "process", its name, its fairness or None)
+    fair: tuple[tuple[str, str, Fairness | None], ...] = ()
     asks: tuple[str, ...] = ()  # the on-request temporal properties and refinements that this instance checks
     steps: Expr | None = None  # the bound of steps, over the states before and after
     network: str | None = None  # overrides the spec's kind of network

@@ -297,10 +297,11 @@ class Instances:
             )
 
     def _fair(self, item: s.FairItem) -> list[tuple[str, str, m.Fairness | None]]:
-        """An instance's override of the fairness of an action, a handler, or all actions of a process."""
+        """An instance's override of the fairness of an action, a handler, a process or a `steps` block."""
         name = item.name.name
         names = self.names
-        kinds: dict[str, Collection[str]] = {"process": names.processes, "steps": names.steps, "action": self.actions}
+        steps = dict.fromkeys(names.steps.values())
+        kinds: dict[str, Collection[str]] = {"process": names.processes, "steps": steps, "action": self.actions}
         if item.handler:
             kinds = {"on": names.messages}
         kind = next((k for k, known in kinds.items() if name in known), None)
@@ -314,7 +315,7 @@ class Instances:
             self.names.uses.refer(other, places[0])
         self._refer(item.name, places[0] if places else None)
         fair = m.Fairness(item.fair.strong, item.fair.joint) if item.fair else None
-        return [(k, n, fair) for k, n in (self.names.steps[name] if kind == "steps" else [(kind, name)])]
+        return [(kind, name, fair)]
 
     # ── expectations ──
 

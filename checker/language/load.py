@@ -27,7 +27,7 @@ from spectrace.checker.language.resolve import Resolver, each
 from spectrace.checker.language.scenarios import IdentityNames, Scenarios
 from spectrace.checker.language.scope import TRUE, LocalName, Scope, element
 from spectrace.checker.language.statements import Statements
-from spectrace.checker.language.steps import desugar_awaits, desugar_steps, steps_by_name
+from spectrace.checker.language.steps import desugar_awaits, desugar_steps, steps_by_span
 from spectrace.checker.language.typenames import TypeReader
 from spectrace.checker.language.unused import warn_unused
 from spectrace.checker.source import Source, Span
@@ -99,7 +99,7 @@ class Loader:
         self.tree, self.source, self.report = desugar_steps(tree, report), report.source, report
         self.resolver = Resolver(self.tree, self.source, report)
         self.names: Names = self.resolver.resolve()
-        self.names.steps = steps_by_name(tree)
+        self.names.steps = steps_by_span(tree)
         self.names.global_actions = {d.name.name: d for d in each(self.tree, s.ActionDecl)}
         self.types = self.resolver.types
         self.actions: list[m.Action] = []
@@ -357,7 +357,8 @@ class Loader:
         body = (*choices, *self._statements(infer, d.body))
         owner = process.name if process else None
         fair, drawn = _fair(d.fair), len(choices)
-        self.actions.append(m.Action(d.name.name, tuple(params), body, owner, None, fair, drawn, span=d.name.span))
+        action = m.Action(d.name.name, tuple(params), body, owner, None, fair, drawn, span=d.name.span)
+        self.actions.append(replace(action, steps=self.names.steps.get(d.span)))
 
     def _handler(self, h: s.Handler, process: Process) -> None:
         self.report.at = h.message.span
@@ -377,7 +378,8 @@ class Loader:
             before = sum(p is process for p, _ in msg.handlers[:-1])
             name = f"on {msg.name}" + (f"#{before + 1}" if before else "")
             receive = m.Receive(msg.name, tuple(fields), sender.name if sender else None, discard)
-            self.actions.append(m.Action(name, (), body, process.name, receive, _fair(h.fair), span=h.message.span))
+            action = m.Action(name, (), body, process.name, receive, _fair(h.fair), span=h.message.span)
+            self.actions.append(replace(action, steps=self.names.steps.get(h.span)))
 
     def _discard(self, infer: Infer, h: s.Handler) -> tuple[ir.Expr | None, tuple[ir.Stmt, ...]]:
         """The `discard` condition of a handler, if any, and its body, which then starts with the negated condition as a guard."""

@@ -234,9 +234,7 @@ class Names:
     properties: dict[str, Span] = field(default_factory=dict)  # where they are declared
     global_actions: dict[str, s.ActionDecl] = field(default_factory=dict)  # those outside of any process
     actions: dict[str, list[Span]] = field(default_factory=dict)  # action name → its declarations
-
-    # by the name of a `steps` block: its steps, as ("action" or "on", name)
-    steps: dict[str, list[tuple[str, str]]] = field(default_factory=dict)
+    steps: dict[Span, str] = field(default_factory=dict)  # see `steps_by_span`
 
     def fresh(self, name: str) -> str:
         """A binder name that occurs once in the model."""

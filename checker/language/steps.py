@@ -76,13 +76,14 @@ def desugar_steps(tree: s.File, report: Report) -> s.File:
     return replace(tree, decls=decls)
 
 
-def steps_by_name(tree: s.File) -> dict[str, list[tuple[str, str]]]:
-    """For each `steps` block, by its name: its steps, as ("action" or "on", name)."""
-    found = {}
-    for d in (x for owner in tree.decls for x in _members(owner) if isinstance(x, s.StepsDecl)):
-        steps = [x for x in nodes(d.body) if isinstance(x, s.ActionDecl | s.Handler)]
-        found[d.name.name] = [("action" if isinstance(x, s.ActionDecl) else "on", _ident(x).name) for x in steps]
-    return found
+def steps_by_span(tree: s.File) -> dict[Span, str]:
+    """The name of the `steps` block that each step and program counter belongs to, by its span."""
+    blocks = (d for owner in tree.decls for d in _members(owner) if isinstance(d, s.StepsDecl))
+    names: dict[Span, str] = {}
+    for block in blocks:
+        steps = [x for x in nodes(block.body) if isinstance(x, s.ActionDecl | s.Handler)]
+        names |= {x.span: block.name.name for x in (block, *steps)}
+    return names
 
 
 def _desugared(
@@ -328,4 +329,4 @@ def _ident(x: s.ActionDecl | s.Handler) -> s.Ident:
     return x.name if isinstance(x, s.ActionDecl) else x.message
 
 
-__all__ = ["desugar_awaits", "desugar_steps", "steps_by_name"]
+__all__ = ["desugar_awaits", "desugar_steps", "steps_by_span"]
