@@ -24,7 +24,8 @@ class Commute:
     """The checks of the loops of one protocol."""
 
     def __init__(self, names: Names) -> None:
-        self.report, self.network = names.report, names.network
+        self.report = names.report
+        self.fifo = "fifo" in names.networks
         self.user_name = {v.key: v.name for v in names.all_vars()}
         self.types = {v.key: v.cell if v.keyed else v.type for v in names.all_vars()}
         self.defs = {d.key: d for d in names.all_defs()}
@@ -66,7 +67,7 @@ class Commute:
                     self._error(st, "`require` in the body of a `for`", "`require` before the `for`, with a quantifier")
                 case ir.Choose():
                     self._error(st, "`choose` in the body of a `for`", "`choose` outside the `for`")
-                case ir.Send() if self.network == "fifo" and not (isinstance(st.to, ir.Local) and st.to.name == loop.name):
+                case ir.Send() if self.fifo and not (isinstance(st.to, ir.Local) and st.to.name == loop.name):
                     what = "the order of these messages in the channel would depend on the order of the runs"
                     self._error(st, what, f"`send … to {name}`")
         self._messages(loop, inside)

@@ -126,7 +126,7 @@ class Loader:
         self._flows()
         properties, terminal = self._properties()
         assumes = tuple(self._assume(d) for d in each(self.tree, s.AssumeDecl))
-        messages = self._messages()
+        messages = Network(names, self.types).declare()
         sorts = tuple(n for n, t in names.types.items() if isinstance(t, Sort) and names.symbols[n].kind == "sort")
         temporal = self._temporal()
         kinds = {p.name: p.kind for p in properties}
@@ -195,17 +195,6 @@ class Loader:
         return m.Network(
             self.names.network, ir.Const(INT, cap, span=decl.capacity.span) if isinstance(cap, int) else cap, span=decl.span
         )
-
-    def _messages(self) -> dict[str, m.MessageDecl]:
-        """The messages, which must suit the networks of all instances."""
-        names, warnings = self.names, len(self.report.warnings)
-        own = names.network
-        for item in (x for d in each(self.tree, s.InstanceDecl) for x in d.items if isinstance(x, s.NetworkItem)):
-            names.network = item.kind.name
-            Network(names, self.types).declare()
-        names.network = own
-        del self.report.warnings[warnings:]
-        return Network(names, self.types).declare()
 
     def _variable(self, v: Variable) -> m.VarDecl:
         d, p = v.decl, v.process
@@ -478,6 +467,7 @@ def parse_steps(model: m.Model, text: str, given: IdentityNames, name: str = "<s
         report = loader.names.report = loader.types.report = Report(whole, unparsed_names)
         reader = Scenarios(loader.names, loader.types, model.actions, _restarts(model), model.messages, {})
         reader.given = given
+        reader.networks = {model.network.kind}
         events = tuple(reader.event(e) for d in tree.decls if isinstance(d, s.ScenarioDecl) for e in d.events)
     if errors := [*problems, *report.errors]:
         moved = (replace(d.span, line=d.span.line - first, end_line=d.span.end_line - first) for d in errors)

@@ -228,6 +228,7 @@ class Names:
     processes: dict[str, Process] = field(default_factory=dict)
     messages: dict[str, Message] = field(default_factory=dict)
     network: str = "set"
+    networks: list[str] = field(default_factory=list)  # the spec's kind, then those of instances
     counter: int = 0
     busy: list[Definition] = field(default_factory=list)  # definitions whose bodies are being typed
     uses: Uses = field(default_factory=Uses)

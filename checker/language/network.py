@@ -15,7 +15,7 @@ from spectrace.checker.source import Span
 
 
 class Network:
-    """Checks the messages of one file and builds their declarations."""
+    """Checks the messages of one file and builds their declarations, which suit all its networks."""
 
     def __init__(self, names: Names, types: TypeReader) -> None:
         self.names, self.types, self.report = names, types, names.report
@@ -25,9 +25,10 @@ class Network:
 
     def _message(self, msg: Message) -> m.MessageDecl:
         to, sender = self._addressee(msg), self._sender(msg)
-        if self.names.network != "set":
-            self._one_receiver(msg)
-        if self.names.network == "fifo":
+        for kind in self.names.networks:
+            if kind != "set":
+                self._one_receiver(msg, kind)
+        if "fifo" in self.names.networks:
             for site in [x for x in msg.sends if x.process is None]:
                 self.report.error(
                     "E414",
@@ -98,13 +99,10 @@ class Network:
     # ── from ──
 
     def _sender(self, msg: Message) -> Type | None:
-        """The identity type of the sender, if it is recorded: because the spec uses `from`, or a fifo channel needs it."""
+        """The identity type of the sender, if the spec asks for it with `from`."""
         asked = [h.sender.span for _, h in msg.handlers if h.sender] + [x.sender[1] for x in msg.sent_sites if x.sender]
         kinds = {site.process.name if site.process else "": site for site in msg.sends}
-        if asked:
-            return self._asked_sender(msg, asked[0], kinds)
-        only = next(iter(kinds.values())).process if len(kinds) == 1 else None
-        return only.ident if only and self.names.network == "fifo" else None
+        return self._asked_sender(msg, asked[0], kinds) if asked else None
 
     def _asked_sender(self, msg: Message, asked: Span, kinds: dict[str, SendSite]) -> Type | None:
         """The sender's identity type for a message used with `from`.  Exactly one kind of process must send it."""
@@ -140,8 +138,8 @@ class Network:
 
     # ── receivers ──
 
-    def _one_receiver(self, msg: Message) -> None:
-        kind, who = self.names.network, list(dict.fromkeys(p.name for p, _ in msg.handlers))
+    def _one_receiver(self, msg: Message, kind: str) -> None:
+        who = list(dict.fromkeys(p.name for p, _ in msg.handlers))
         if len(who) > 1:
             self.report.error(
                 "E415",
@@ -162,7 +160,7 @@ class Network:
         name = msg.decl.name
         if not msg.sends:
             self.report.warning("W604", f"nobody sends `{msg.name}`", name.span)
-        elif not msg.handlers and not msg.sent_sites and self.names.network == "set":
+        elif not msg.handlers and not msg.sent_sites and self.names.networks == ["set"]:
             self.report.warning("W605", f"nobody handles `{msg.name}` or asks whether it was sent", name.span)
 
 

@@ -173,6 +173,9 @@ class Resolver:
         self._distinct([a.name for a in each(self.tree, s.ActionDecl)], "action")
         for n in each(self.tree, s.NetworkDecl):
             self._network(n)
+        items = (x for d in each(self.tree, s.InstanceDecl) for x in d.items)
+        kinds = [x.kind.name for x in items if isinstance(x, s.NetworkItem)]
+        self.names.networks = [k for k in dict.fromkeys([self.names.network, *kinds]) if k in NETWORKS]
 
     def _network(self, d: s.NetworkDecl) -> None:
         if d.kind.name not in NETWORKS:

@@ -85,6 +85,7 @@ class Scenarios:
         self.names, self.types, self.report = names, types, names.report
         self.actions, self.restarts, self.messages, self.instances = list(actions), restarts, messages, instances
         self.given: IdentityNames = {}
+        self.networks = {names.network}  # of the instances that the current scenario is about
 
     def read(self, d: s.ScenarioDecl) -> m.Scenario:
         self.report.at = d.span
@@ -95,6 +96,8 @@ class Scenarios:
                 self.names.uses.refer(i.span, at)
         where = [i.name for i in d.instances if i.name in self.instances] or list(self.instances)[:1]
         self.given = self.instances[where[0]].names if where else {}
+        own = self.names.network
+        self.networks = {self.instances[name].network or own for name in where} or {own}
         events = tuple(map(self.event, d.events))
         return m.Scenario(d.name.name, events, d.possible, tuple(where), span=d.name.span)
 
@@ -237,7 +240,7 @@ class Scenarios:
         given = self._given(e, e.name, known.fields)
         chosen = self._chosen(e, [x for a in handlers for x in _choices(a.body)])
         to, sender = self._endpoint(e.to), self._endpoint(e.sender)
-        if e.sender and not e.forged and sender is not None and self.names.network != "fifo" and self._sender(name) is None:
+        if e.sender and not e.forged and sender is not None and self.networks != {"fifo"} and self._sender(name) is None:
             text = f"in this network nobody can tell who has sent `{name}`"
             self.report.error("E413", text, e.sender.span, "the message without `from`")
         return m.Event(e.kind, name, process, identity, given, to, sender, e.forged, chosen, span=e.span)
