@@ -149,8 +149,10 @@ class Guard(Conditions):
         if receive.sender:
             names[receive.sender] = "from"
         found = subst(found, {local: apply("field", r, attr=f) for local, f in names.items()})
-        if m.to is not None and self.binder.model.processes[self.action.process].ident is not None:
-            found = both(build("eq", (apply("field", r, attr="to"), ir.Local(m.to, "self"))), found)
+        ident = self.binder.model.processes[self.action.process].ident
+        if m.to is not None and ident is not None:
+            me = ir.Local(self.binder.type(ident), "self")
+            found = both(build("eq", (apply("field", r, attr="to"), me)), found)
         for w, (f, _) in reversed(list(zip(wanted, m.payload.fields, strict=False))):
             found = both(build("eq", (apply("field", r, attr=f), w)), found) if w is not None else found
         return both(apply("is", x, attr=m.name), found) if isinstance(x.type, types.Union) else found

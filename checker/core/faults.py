@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import reduce
 from itertools import combinations
 
 from spectrace.checker.core import ir, types
@@ -9,7 +10,7 @@ from spectrace.checker.core.actions import Actions
 from spectrace.checker.core.instance import Message, Transition, hidden_var
 from spectrace.checker.core.model import Action, Fault
 from spectrace.checker.core.network import MASK_LIMIT
-from spectrace.checker.core.operators.table import TRUE, apply, number
+from spectrace.checker.core.operators.table import TRUE, apply, either, number
 from spectrace.checker.core.rooms import Room
 from spectrace.checker.core.subtyping import card_of, trim
 from spectrace.checker.core.traversal import statements
@@ -124,12 +125,22 @@ class Faults:
         to = ir.Local(m.to, "to#byzantine") if m.to else None
         sender = me if m.sender else None
         body: list[ir.Stmt] = [byzantine, ir.Require(apply("not", ir.Sent(types.BOOL, m.name, fields, to, sender)))]
+        if to:
+            body += self._address_guard(m, to)
         t = self.variables[m.var].type
         if isinstance(t, types.Set) and isinstance(t.cap, int) and not isinstance(t.cap, Room) and t.cap < card_of(t.elem):
             body.append(ir.Require(apply("lt", apply("len", ir.Read(t, m.var)), number(t.cap))))
         body.append(ir.Send(m.name, fields, to, sender, span=f.span))
         params = (*own, *((x.name, x.type) for x in (*([to] if to else []), *fields)))
         return Transition(f"byzantine {f.target} {m.name}", params, tuple(body), f.target, None, "byzantine", span=f.span)
+
+    def _address_guard(self, m: Message, to: ir.Local) -> list[ir.Stmt]:
+        """The condition that `to` is no number in a gap between the ranges of the handlers."""
+        handlers = (self.model.processes[p] for p in self.model.handlers.get(m.name, ()))
+        ranges = dict.fromkeys(self.binder.type(p.identities) for p in handlers)
+        if not ranges or to.type in ranges:
+            return []
+        return [ir.Require(reduce(either, (ir.Apply(types.BOOL, "fits", (to,), t) for t in ranges)))]
 
     def _handle_forged(self, f: Fault, name: str, m: Message, a: Action) -> Transition:
         """A handler receives a message with any content from a Byzantine process."""

@@ -14,6 +14,7 @@ from spectrace.checker.core.instance import Instance, Message, Transition
 from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.operators.table import TRUE, apply, both, fresh, number
 from spectrace.checker.core.program import Predicate, Program, ProgramAction, Site, StepCheck
+from spectrace.checker.core.subtyping import within
 from spectrace.checker.core.total import TotalExpressions
 from spectrace.checker.core.traversal import assigned, statements
 from spectrace.checker.core.typed import elem, fit
@@ -203,9 +204,12 @@ class Lowering(TotalExpressions):
             names.append((a.receive.sender, "from"))
         params = dict(a.params)
         addressed = m.to is not None and "self" in params
-        if addressed:
-            names.append(("self", "to"))
         out: list[ir.Stmt] = [ir.LetStmt(n, apply("field", message, attr=f)) for n, f in names]
+        if addressed:
+            to = apply("field", message, attr="to")
+            if not within(to.type, params["self"]):  # it may be for a process of another range
+                out.append(ir.Require(self.total(ir.Apply(BOOL, "fits", (to,), params["self"]))))
+            out.append(ir.LetStmt("self", fit(to, params["self"])))
         return out + [_choose_any(n, t) for n, t in a.params if not (addressed and n == "self")]
 
     def _receive_from_fifo(self, a: Transition, m: Message, net: ir.Read) -> tuple[list[ir.Stmt], ir.Local]:

@@ -74,7 +74,7 @@ class Network:
         receiver: Value = None
         if self.model.network.kind != "set":
             if not (to or handlers):
-                raise BindError("a message that nobody handles cannot be sent over this network")
+                raise BindError("a message that nobody handles cannot be sent over this network", d.span)
             to = to or self.model.processes[handlers[0]].identities
         if self.model.network.kind == "fifo":
             sender = sender or self._sender(name)
@@ -115,12 +115,18 @@ class Network:
 
     def _channels(self, infos: dict[str, Message], capacity: int) -> dict[str, Message]:
         """Declares the queues: one variable for each pair of a sending and a receiving process type."""
-        pairs: dict[tuple[types.Type, types.Type], list[Message]] = {}
+        # Types do not tell processes apart: two kinds of process can have the same identities.
+        pairs: dict[tuple[str, str], list[Message]] = {}
         for m in infos.values():
-            assert m.sender and m.to
-            pairs.setdefault((m.sender, m.to), []).append(m)
-        for (s, r), ms in pairs.items():
+            sender = min(self.senders.get(m.name, ()), default="")
+            receiver = min(self.model.handlers.get(m.name, ()), default="")
+            pairs.setdefault((sender, receiver), []).append(m)
+        for processes, ms in pairs.items():
+            s, r = ms[0].sender, ms[0].to
+            assert s and r
             var = "network" if len(pairs) == 1 else f"network {types.show(s)} {types.show(r)}"
+            if var in self.variables:
+                var = " ".join((var, "of", *processes))
             t = types.MapOf(s, types.MapOf(r, types.Seq(types.Union(tuple(m.full for m in ms)), capacity)))
             self.variables[var] = hidden_var(var, t, _empty_channels(t), "network")
             infos |= {m.name: replace(m, var=var) for m in ms}

@@ -13,6 +13,7 @@ from spectrace.checker.core import model as m
 from spectrace.checker.core.types import BOOL, INT, Set, Sort, Type, Unknown
 from spectrace.checker.errors import Diagnostic, SpecErrors
 from spectrace.checker.language import syntax as s
+from spectrace.checker.language.addresses import check_gaps, ranges_of
 from spectrace.checker.language.commute import Commute
 from spectrace.checker.language.flow import Flow
 from spectrace.checker.language.imports import Imports, Read, read_file
@@ -124,6 +125,7 @@ class Loader:
         for decl in self.tree.decls:
             self._bodies(decl)
         self._flows()
+        self._check_addresses()
         properties, terminal = self._properties()
         assumes = tuple(self._assume(d) for d in each(self.tree, s.AssumeDecl))
         messages = Network(names, self.types).declare()
@@ -424,6 +426,12 @@ class Loader:
             flow.check(body)
         self.actions = [a if (b := loops.checked(a.body)) is a.body else replace(a, body=b) for a in self.actions]
         self.restarts = {name: loops.checked(body) for name, body in self.restarts.items()}
+
+    def _check_addresses(self) -> None:
+        names = self.names
+        if len(ranges_of(names.processes.values())) > 1:
+            self.actions = [replace(a, body=check_gaps(names, a.body)) for a in self.actions]
+            self.restarts = {p: check_gaps(names, body) for p, body in self.restarts.items()}
 
 
 def _fair(f: s.Fairness | None) -> tuple[m.Fairness, ...]:

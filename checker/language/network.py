@@ -8,6 +8,7 @@ from __future__ import annotations
 from spectrace.checker.core import ir
 from spectrace.checker.core import model as m
 from spectrace.checker.core.types import INT, Int, Record, Type, Unknown
+from spectrace.checker.language.addresses import enclose, ranges_of
 from spectrace.checker.language.names import Message, Names, SendSite
 from spectrace.checker.language.typenames import TypeReader
 from spectrace.checker.language.wording import describe
@@ -94,7 +95,14 @@ class Network:
         everyone = [p.ident for p in self.names.processes.values() if p.ident is not None]
         if not msg.handlers and not any(same_identity_kind(t, site.to) for t in everyone):
             self.report.error("E416", f"no process has identities of type `{describe(site.to)}`", at, "the identity of a process")
-        return idents[0] if idents else site.to
+        if not isinstance(site.to, Int):
+            return idents[0] if idents else site.to
+        if ranges := ranges_of(p for p, _ in msg.handlers):
+            return enclose(ranges)
+        ranges = ranges_of(self.names.processes.values())  # nobody handles it
+        if not ranges or (site.to in ranges and all(x.to == site.to for x in msg.sends)):
+            return site.to
+        return enclose(ranges)
 
     # ── from ──
 
