@@ -8,6 +8,7 @@ from spectrace.checker.core.discard import Discard
 from spectrace.checker.core.instance import Transition, Var, check_finite, dependent
 from spectrace.checker.core.model import Action, Fairness, InstanceDecl
 from spectrace.checker.core.operators.table import apply
+from spectrace.checker.core.restart import restart_of
 
 
 class Actions:
@@ -66,6 +67,17 @@ class Actions:
     def begin(self, process: str, me: ir.Expr, durable: bool = True) -> list[ir.Stmt]:
         """The statements that initialize the variables of the process `me`; if not `durable`, only those that a crash resets."""
         own = [v for v in self.variables.values() if v.process == process and (durable or not v.durable)]
+        return self._initialize({v.name for v in own}, me)
+
+    def restart(self, process: str) -> tuple[ir.Stmt, ...]:
+        """The statements that reset the volatile variables of a process and run `on restart`."""
+        params, me = self.process_identity(process)
+        restart = restart_of(self.model, self.decl, process)
+        reset = {v.name for v in restart.reset}
+        return (*self._initialize(reset, me), *self.binder.block(restart.body, dict(params)))
+
+    def _initialize(self, names: set[str], me: ir.Expr) -> list[ir.Stmt]:
+        own = [v for v in self.variables.values() if v.name in names]
         return [s for v in dependent(own) for s in v.begin(me if v.keyed else None, f"{v.name}#reset")]
 
     def discards(self) -> list[Discard]:

@@ -75,10 +75,8 @@ class Faults:
         params, me = self.actions.process_identity(f.target)
         within_budget, count = self._budget_statements(name, n)
         alive = self.actions.running_guards(f.target, me)
-        body: list[ir.Stmt] = [*alive, within_budget, count, *self.actions.begin(f.target, me, durable=False)]
-        env = dict(params)
-        restart = self.binder.block(self.model.processes[f.target].on_restart, env)
-        return Transition(f"crash {f.target}", params, (*body, *restart), f.target, None, "crash", span=f.span)
+        body = (*alive, within_budget, count, *self.actions.restart(f.target))
+        return Transition(f"crash {f.target}", params, body, f.target, None, "crash", span=f.span)
 
     def _stop(self, f: Fault, name: str, n: int) -> Transition:
         assert f.target

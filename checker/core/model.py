@@ -42,6 +42,7 @@ class VarDecl(Node):
     ghost: bool = False
     after: tuple[str, ...] = ()
     constant: bool = False  # a `param` of a sort: one fixed identity
+    counter: bool = False  # the program counter of a `steps` block
 
 
 @dataclass(frozen=True)
@@ -215,6 +216,12 @@ class InstanceDecl(Node):
     network: str | None = None  # overrides the spec's kind of network
     hidden: tuple[str, ...] = ()  # ghosts that are left out of the state
     view: tuple[Expr, ...] = ()  # if not empty, `check` identifies states by these expressions
+
+    def keeps(self, v: VarDecl) -> bool:
+        """Does the variable survive a crash in this instance?"""
+        if v.process is None or v.ghost or v.name in self.durable:
+            return True
+        return v.durable and v.name not in self.volatile
 
 
 @dataclass(frozen=True)

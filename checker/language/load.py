@@ -202,9 +202,10 @@ class Loader:
         d, p = v.decl, v.process
         init = initial_value(self.infer("process" if p else "action", p), v)
         process, durable = p.name if p else None, d.kind == "durable"
-        return m.VarDecl(
+        declared = m.VarDecl(
             v.key, v.type, v.cell, init, d.choice, process, durable, v.ghost, v.after, d.kind == "param", span=d.name.span
         )
+        return replace(declared, counter=d.span in self.names.steps)
 
     def _quorums(self) -> tuple[dict[str, m.Quorum], dict[str, m.Def]]:
         quorums, defs = {}, {}
