@@ -7,6 +7,7 @@ from spectrace.checker.core.binder import Binder
 from spectrace.checker.core.discard import Discard
 from spectrace.checker.core.instance import Transition, Var, check_finite, dependent
 from spectrace.checker.core.model import Action, Fairness, InstanceDecl
+from spectrace.checker.core.network import limit_messages
 from spectrace.checker.core.operators.table import apply
 from spectrace.checker.core.restart import restart_of
 
@@ -39,8 +40,11 @@ class Actions:
         for _, t in params:
             check_finite(t, ir.Node(span=a.span))
         kind = "handler" if a.receive else "action"
-        body = (*head, *self.binder.block(a.body, env))
+        body = (*head, *self._bind_block(a.body, env))
         return Transition(a.name, tuple(params), body, a.process, a.receive, kind, self._fair(a), a.drawn, span=a.span)
+
+    def _bind_block(self, body: tuple[ir.Stmt, ...], env: dict[str, types.Type]) -> tuple[ir.Stmt, ...]:
+        return limit_messages(self.binder, self.binder.block(body, env))
 
     def _fair(self, a: Action) -> tuple[Fairness, ...]:
         """The fairness of an action: as the instance declares it, else as the action does."""
@@ -74,7 +78,7 @@ class Actions:
         params, me = self.process_identity(process)
         restart = restart_of(self.model, self.decl, process)
         reset = {v.name for v in restart.reset}
-        return (*self._initialize(reset, me), *self.binder.block(restart.body, dict(params)))
+        return (*self._initialize(reset, me), *self._bind_block(restart.body, dict(params)))
 
     def _initialize(self, names: set[str], me: ir.Expr) -> list[ir.Stmt]:
         own = [v for v in self.variables.values() if v.name in names]

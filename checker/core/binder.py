@@ -39,6 +39,7 @@ class Binder:
         self.model, self.sizes, self.sorts = model, sizes, sorts or {}
         self.vars: dict[str, types.Type] = {}
         self.messages: dict[str, Message] = {}
+        self.message_limit: int | None = None  # see `network.limit_messages`
         self._types: dict[types.Type, types.Type] = {}
         self._bodies: dict[tuple[str, tuple[types.Type, ...]], ir.Expr] = {}
         self.unfolding = Unfolding(self, model.defs)

@@ -9,7 +9,7 @@ from spectrace.checker.core import ir, types
 from spectrace.checker.core.actions import Actions
 from spectrace.checker.core.instance import Message, Transition, hidden_var
 from spectrace.checker.core.model import Action, Fault
-from spectrace.checker.core.network import MASK_LIMIT
+from spectrace.checker.core.network import MASK_LIMIT, count_messages
 from spectrace.checker.core.operators.table import TRUE, apply, either, number
 from spectrace.checker.core.rooms import Room
 from spectrace.checker.core.subtyping import card_of, trim
@@ -31,7 +31,7 @@ class Faults:
     def declare(self) -> None:
         """Adds the variables that count faults or hold the faulty processes."""
         for f in self.declared:
-            name, n = _variable(f), self._budget(f)
+            name, n = self._variable(f), self._budget(f)
             if f.kind in ("stop", "byzantine"):
                 assert f.target
                 t: types.Type = trim(self.binder.type(self.model.processes[f.target].identities), None)
@@ -47,13 +47,18 @@ class Faults:
         return [a for f in self.declared for a in self._fault(f)]
 
     def _fault(self, f: Fault) -> list[Transition]:
-        name, n = _variable(f), self._budget(f)
+        name, n = self._variable(f), self._budget(f)
         if f.kind in ("crash", "stop"):
             assert f.target
             return [self._crash(f, name, n) if f.kind == "crash" else self._stop(f, name, n)]
         if f.kind == "byzantine":
             return self._byzantine(f, name)
         return self._message_faults(f, name, n)
+
+    def _variable(self, f: Fault) -> str:
+        """The name of the variable of a fault; a spec may have its own `losses`."""
+        name = f"{VARIABLES[f.kind]} {f.target}" if f.target else VARIABLES[f.kind]
+        return f"{name} in the network" if name in self.model.vars else name
 
     def _budget(self, f: Fault) -> int:
         n = self.binder.closed(f.budget)
@@ -128,6 +133,8 @@ class Faults:
         t = self.variables[m.var].type
         if isinstance(t, types.Set) and isinstance(t.cap, int) and not isinstance(t.cap, Room) and t.cap < card_of(t.elem):
             body.append(ir.Require(apply("lt", apply("len", ir.Read(t, m.var)), number(t.cap))))
+        if (limit := self.binder.message_limit) is not None:
+            body.append(ir.Require(apply("lt", count_messages(self.binder), number(limit))))
         body.append(ir.Send(m.name, fields, to, sender, span=f.span))
         params = (*own, *((x.name, x.type) for x in (*([to] if to else []), *fields)))
         return Transition(f"byzantine {f.target} {m.name}", params, tuple(body), f.target, None, "byzantine", span=f.span)
@@ -219,7 +226,3 @@ def _subsets(t: types.Type, n: int) -> ir.Const:
     """All sets of type t with at most n elements."""
     found = frozenset(frozenset(c) for k in range(n + 1) for c in combinations(types.values(elem_type(t)), k))
     return ir.Const(types.Set(t), found)
-
-
-def _variable(f: Fault) -> str:
-    return f"{VARIABLES[f.kind]} {f.target}" if f.target else VARIABLES[f.kind]

@@ -59,8 +59,7 @@ class MessageDecl(Node):
 
 @dataclass(frozen=True)
 class Network(Node):
-    """kind: "set" | "bag" | "fifo".  `capacity`: of the bag, of each fifo channel, or of the set for messages that are too large
-    for a bit mask."""
+    """kind: "set" | "bag" | "fifo".  `capacity`: of the set, the bag, or each fifo channel."""
 
     kind: str = "set"
     capacity: Expr | None = None

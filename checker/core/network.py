@@ -11,9 +11,11 @@ from functools import cached_property
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.binder import Binder
 from spectrace.checker.core.instance import Message, Var, check_finite, hidden_var
-from spectrace.checker.core.rooms import MAX_UNSIZED_SET, room
-from spectrace.checker.core.subtyping import trim
+from spectrace.checker.core.operators.table import fresh
+from spectrace.checker.core.rooms import DEFAULT_KEY, MAX_UNSIZED_SET, UNLIMITED_ROOMS, room
+from spectrace.checker.core.subtyping import max_elements, trim
 from spectrace.checker.core.traversal import statements
+from spectrace.checker.core.typed import fit
 from spectrace.checker.core.values import Bag, Map, Value
 from spectrace.checker.errors import BindError
 from spectrace.checker.fast_dataclass import replace
@@ -27,6 +29,7 @@ class Network:
 
     def __init__(self, binder: Binder, variables: dict[str, Var]) -> None:
         self.binder, self.model, self.variables = binder, binder.model, variables
+        self.name = "network of messages" if "network" in self.model.vars else "network"
 
     def declare(self) -> dict[str, Message]:
         """Adds the variables.  Returns the message types by name."""
@@ -55,13 +58,17 @@ class Network:
         return infos
 
     def _shared(self, infos: dict[str, Message], large: list[str], capacity: int | None) -> None:
-        """Declares one variable for all message types that are too large for a bit mask."""
-        if not large:
-            return
-        u = types.Union(tuple(infos[n].full for n in large))
-        self.variables["network"] = hidden_var("network", types.Set(u, capacity), frozenset(), "network")
-        for name in large:
-            infos[name] = replace(infos[name], var="network")
+        """Declares one variable for all message types that are too large for a bit mask.  Limits the
+        sum of all variables if their types alone do not keep it within the capacity."""
+        if large:
+            u = types.Union(tuple(infos[n].full for n in large))
+            self.variables[self.name] = hidden_var(self.name, types.Set(u, capacity), frozenset(), "network")
+            for name in large:
+                infos[name] = replace(infos[name], var=self.name)
+        if capacity is not None and capacity < UNLIMITED_ROOMS[DEFAULT_KEY]:
+            variables = {m.var for m in infos.values()}
+            if sum(max_elements(self.variables[v].type) for v in variables) > capacity:
+                self.binder.message_limit = capacity
 
     def _message(self, name: str) -> Message:
         """The type of a message, with the sender and receiver if the network keeps them."""
@@ -110,8 +117,8 @@ class Network:
     def _bag(self, infos: dict[str, Message], capacity: int) -> dict[str, Message]:
         """Declares one bag for all messages."""
         u = types.Union(tuple(m.full for m in infos.values()))
-        self.variables["network"] = hidden_var("network", types.BagOf(u, capacity), Bag(), "network")
-        return {n: replace(m, var="network") for n, m in infos.items()}
+        self.variables[self.name] = hidden_var(self.name, types.BagOf(u, capacity), Bag(), "network")
+        return {n: replace(m, var=self.name) for n, m in infos.items()}
 
     def _channels(self, infos: dict[str, Message], capacity: int) -> dict[str, Message]:
         """Declares the queues: one variable for each pair of a sending and a receiving process type."""
@@ -124,13 +131,37 @@ class Network:
         for processes, ms in pairs.items():
             s, r = ms[0].sender, ms[0].to
             assert s and r
-            var = "network" if len(pairs) == 1 else f"network {types.show(s)} {types.show(r)}"
+            var = self.name if len(pairs) == 1 else f"network {types.show(s)} {types.show(r)}"
             if var in self.variables:
                 var = " ".join((var, "of", *processes))
             t = types.MapOf(s, types.MapOf(r, types.Seq(types.Union(tuple(m.full for m in ms)), capacity)))
             self.variables[var] = hidden_var(var, t, _empty_channels(t), "network")
             infos |= {m.name: replace(m, var=var) for m in ms}
         return infos
+
+
+def limit_messages(binder: Binder, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, ...]:
+    """The statements, in which a `send` faults if the variables of a set network together hold more
+    messages than its capacity."""
+    if binder.message_limit is None:
+        return body
+    out: list[ir.Stmt] = []
+    for s in body:
+        if isinstance(s, ir.IfStmt):
+            s = replace(s, then=limit_messages(binder, s.then), orelse=limit_messages(binder, s.orelse))
+        elif isinstance(s, ir.ForAll):
+            s = replace(s, body=limit_messages(binder, s.body))
+        out.append(s)
+        if isinstance(s, ir.Send):
+            allowed = types.Int(0, binder.message_limit)
+            count = fit(count_messages(binder), allowed, "the capacity of the network", s.span)
+            out.append(ir.LetStmt(fresh("messages"), count, span=s.span))
+    return tuple(out)
+
+
+def count_messages(binder: Binder) -> ir.Expr:
+    """The number of messages in the network."""
+    return binder.expr(ir.InFlight(types.INT), {})
 
 
 def _empty_channels(t: types.Type) -> Map:
