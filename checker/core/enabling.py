@@ -89,7 +89,8 @@ class Conditions(ABC):
 
     @abstractmethod
     def unread(self, s: ir.Stmt, rest: tuple[ir.Stmt, ...]) -> None:
-        """Raises if `rest` reads what the loop or `send` s changes: such effects are not tracked."""
+        """Raises if a condition in `rest` may depend on what the loop or `send` s changes: such
+        effects are not tracked."""
 
 
 class Guard(Conditions):
@@ -193,13 +194,25 @@ class Guard(Conditions):
     def unread(self, s: ir.Stmt, rest: tuple[ir.Stmt, ...]) -> None:
         sent = {x.message for x in statements((s,)) if isinstance(x, ir.Send)}
         written = assigned((s,)) | {self.binder.messages[m].var for m in sent}
-        for x in statements(rest):
-            for e in (y for y in vars(x).values() if isinstance(y, ir.Expr)):
-                if reads(e) & written or tested_messages(e) & sent:
-                    what = "a `for`" if isinstance(s, ir.ForAll) else "a `send`"
-                    name = ir.base_name(self.action.name)
-                    why = f"whether `{name}` is enabled cannot be told: {what} in it changes what this needs"
-                    raise BindError(why, x.span, "conditions before that")
+        later = list(statements(rest))
+        while not isinstance(later[-1], ir.Require | ir.Choose):
+            later.pop()
+        for x in later:
+            if not any(reads(e) & written or tested_messages(e) & sent for e in _operands(x)):
+                continue
+            if isinstance(x, ir.Assign):  # its new value is not known either
+                written.add(x.var)
+            elif not isinstance(x, ir.ForAll | ir.Send):  # `block` calls `unread` for these, too
+                what = "a `for`" if isinstance(s, ir.ForAll) else "a `send`"
+                name = ir.base_name(self.action.name)
+                why = f"whether `{name}` is enabled cannot be told: {what} in it changes what this needs"
+                raise BindError(why, x.span, "conditions before that")
+
+
+def _operands(s: ir.Stmt) -> list[ir.Expr]:
+    """The expressions of a statement, including the indices of an assignment."""
+    values = [*vars(s).values(), *(s.path if isinstance(s, ir.Assign) else ())]
+    return [x for x in values if isinstance(x, ir.Expr)]
 
 
 def tested_messages(e: ir.Expr) -> set[str]:
