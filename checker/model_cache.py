@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pickle
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import lru_cache
 from hashlib import sha256
@@ -14,7 +14,8 @@ from spectrace.checker.caching import cache
 from spectrace.checker.caching.origin import code_version, give_name
 from spectrace.checker.core.depth import READ_DEPTH, at_most
 from spectrace.checker.core.operators.table import names_made
-from spectrace.checker.library import abstract_spec, read
+from spectrace.checker.errors import Mistake
+from spectrace.checker.library import abstract_spec, module, read
 
 if TYPE_CHECKING:
     from spectrace.checker.core.instance import Instance
@@ -83,13 +84,14 @@ def _cached_model(source: Source) -> Model:
 
 
 def _is_current(model: Model) -> bool:
-    """Are the abstract specs and the modules of a cached model unchanged on disk?"""
-    for module in model.source.imported:
-        if not Path(module.name).is_file() or read(module.name) != module:
-            return False
-    for r in model.refinements:
-        path = abstract_spec(model.source.name, r.written)
-        if path is None or not path.is_file() or read(str(path)) != r.spec.source or not _is_current(r.spec):
+    """Does every `import` and `refines` behind a cached model still lead to the same file and text?"""
+    for dependency in model.dependencies:
+        find = module if dependency.word == "import" else abstract_spec
+        path = find(dependency.user, dependency.written)
+        try:
+            if path is None or read(str(path)) != dependency.source:
+                return False
+        except Mistake:  # loading reports it, with its place
             return False
     return True
 
@@ -107,16 +109,9 @@ def instance_of(
     if found is None or not _is_current(found.model):
         found = bind()
         _write(name, found)
-    give_name(found, sha256("\0".join((name, *_dependency_texts(found.model))).encode()).hexdigest())
+    files = [f"{d.source.name}\0{d.source.text}" for d in found.model.dependencies]
+    give_name(found, sha256("\0".join((name, *files)).encode()).hexdigest())
     return found
-
-
-def _dependency_texts(model: Model) -> Iterator[str]:
-    """The texts of a model's modules and abstract specs, recursively."""
-    yield from (module.text for module in model.source.imported)
-    for r in model.refinements:
-        yield r.spec.source.text
-        yield from _dependency_texts(r.spec)
 
 
 __all__ = ["instance_of", "model_of", "pickled", "unpickled"]

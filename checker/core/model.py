@@ -271,6 +271,17 @@ class Scenario(Node):
 
 
 @dataclass(frozen=True)
+class Dependency:
+    """A file that was read for a model.  `word`: "import" or "refines", which the spec in the file
+    `user` says with the name `written`.  `source`: what that name led to."""
+
+    word: str
+    user: str
+    written: str
+    source: Source
+
+
+@dataclass(frozen=True)
 class Model:
     """One protocol, resolved."""
 
@@ -296,6 +307,8 @@ class Model:
     refinements: tuple[Refinement, ...] = ()
     scenarios: tuple[Scenario, ...] = ()
     rooms: Mapping[str, int] = field(default_factory=dict)  # for the sizes that the text leaves out (core/rooms.py)
+    # all other files that were read for it, also those of its modules and abstract specs
+    dependencies: tuple[Dependency, ...] = field(default=(), compare=False)
 
     def __repr__(self) -> str:
         return f"<Model {self.name} with the instances {', '.join(self.instances) or '(none)'}>"

@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.checker import library
+from spectrace.checker.core.model import Dependency
 from spectrace.checker.errors import Mistake
 from spectrace.checker.fast_dataclass import replace
 from spectrace.checker.language import syntax as s
@@ -42,6 +43,7 @@ class Imports:
         self.known = list(source.imported)  # the modules' texts, if a model is being reloaded
         self.found: list[Source] = []
         self.written: list[str] = []  # each module's name as written in its `import`
+        self.dependencies: list[Dependency] = []
         self._own: _Qualified | None = None  # rewrites `queue.items` for the imports of the outermost file
 
     def expanded(self, tree: s.File) -> s.File:
@@ -108,6 +110,7 @@ class Imports:
             self.report.unparsed_names |= {d.called}
             return []
         self.found.append(source)
+        self.dependencies.append(Dependency("import", file, d.written, source))
         self.written.append(d.written)
         down = LINES_PER_MODULE * len(self.found)
         self.report.source = replace(self.report.source, imported=tuple(self.found))

@@ -175,7 +175,14 @@ class Loader:
             temporal=temporal,
             refinements=refined,
             scenarios=declared_scenarios,
+            dependencies=tuple(self._dependencies(refined)),
         )
+
+    def _dependencies(self, refinements: tuple[m.Refinement, ...]) -> Iterator[m.Dependency]:
+        yield from self.imports.dependencies
+        for r in refinements:
+            yield m.Dependency("refines", self.source.name, r.written, r.spec.source)
+            yield from r.spec.dependencies
 
     # ── declarations with expressions ──
 
