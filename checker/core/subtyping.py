@@ -22,6 +22,20 @@ class TypeMismatch(Exception):
         self.span: Span | None = None
 
 
+def same_declaration(a: types.Type, b: types.Type) -> bool:
+    """Are these the same sort, enum or record?  A name alone does not tell, since two specs can
+    declare it, and engines store members and fields by position.  The types of fields are compared
+    by the caller, like the elements of sets."""
+    match a, b:
+        case types.Record(n, fs), types.Record(m, gs):
+            return n == m and [name for name, _ in fs] == [name for name, _ in gs]
+        case types.Enum(), types.Enum():
+            return a == b
+        case types.Sort(n, _), types.Sort(m, _):
+            return n == m
+    return False
+
+
 def join(a: types.Type, b: types.Type) -> types.Type:
     """The smallest type that has all values of both.  Raises TypeMismatch."""
     if a is b or a == b:
@@ -45,6 +59,8 @@ def join(a: types.Type, b: types.Type) -> types.Type:
         case types.MapOf(k1, v1), types.MapOf(k2, v2) if k1 == k2:
             return types.MapOf(k1, join(v1, v2))
         case types.Record(n, fs), types.Record(m, gs) if n == m:
+            if not same_declaration(a, b):
+                raise TypeMismatch(f"two records are called {n}")
             return types.Record(n, tuple((f, join(t, u)) for (f, t), (_, u) in zip(fs, gs, strict=True)))
         case types.Union() | types.Record(), types.Union() | types.Record():
             own, other = ({r.name: r for r in variants(t)} for t in (a, b))
@@ -113,13 +129,18 @@ def fits(a: types.Type, b: types.Type) -> bool:
             return len(xs) == len(ys) and all(map(fits, xs, ys))
         case types.MapOf(k1, v1), types.MapOf(k2, v2):
             return fits(k1, k2) and fits(v1, v2)
-        case types.Record(n, _), types.Record(m, _):
-            return n == m
+        case types.Record(), types.Record():
+            return same_declaration(a, b) and all(map(fits, types.children(a), types.children(b)))
         case (types.Union(), types.Union() | types.Record()) | (types.Record(), types.Union()):
-            return bool({r.name for r in variants(a)} & {r.name for r in variants(b)})
-        case (types.Enum(n, _), types.Enum(m, _)) | (types.Sort(n, _), types.Sort(m, _)):
-            return n == m
-    return False
+            pairs = _common_variants(a, b)
+            return bool(pairs) and all(fits(x, y) for x, y in pairs)
+    return same_declaration(a, b)
+
+
+def _common_variants(a: types.Type, b: types.Type) -> list[tuple[types.Record, types.Record]]:
+    """The pairs of records of one name that values of a and b can be."""
+    into = {r.name: r for r in variants(b)}
+    return [(r, into[r.name]) for r in variants(a) if r.name in into]
 
 
 def ordered(t: types.Type) -> bool:
@@ -229,8 +250,8 @@ def within(a: types.Type, b: types.Type) -> bool:
             return all(map(within, xs, ys))
         case types.MapOf(k1, v1), types.MapOf(k2, v2):
             return k1 == k2 and within(v1, v2)
-        case types.Record(n, fs), types.Record(m, gs):
-            return n == m and all(within(f, g) for (_, f), (_, g) in zip(fs, gs, strict=True))
+        case types.Record(), types.Record():
+            return same_declaration(a, b) and all(map(within, types.children(a), types.children(b)))
         case (types.Union(), types.Union() | types.Record()) | (types.Record(), types.Union()):
             into = {r.name: r for r in variants(b)}
             return all(r.name in into and within(r, into[r.name]) for r in variants(a))
@@ -247,8 +268,13 @@ def check_keys(a: types.Type, b: types.Type, span: Span | None) -> None:
         case _, types.Option(y) if not isinstance(a, types.Option):
             check_keys(a, y, span)
         case (types.MapOf() | types.Option() | types.Tuple() | types.Set() | types.Seq() | types.BagOf(), _):
-            for x, y in zip(types.children(a), types.children(b)):  # the fields of a record were checked when it was made
+            for x, y in zip(types.children(a), types.children(b)):
                 check_keys(x, y, span)
+        case types.Record() | types.Union(), _:
+            for own, other in _common_variants(a, b):
+                if own != other:  # as declared by two specs
+                    for x, y in zip(types.children(own), types.children(other)):
+                        check_keys(x, y, span)
 
 
 def _size_at_most(t: types.Set, cap: Any) -> bool:

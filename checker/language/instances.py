@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterator
 
 from spectrace.checker.core import ir
 from spectrace.checker.core import model as m
+from spectrace.checker.core.subtyping import same_declaration
 from spectrace.checker.core.types import BOOL, INT, Bool, Enum, Int, Type, Unknown
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.imports import nodes
@@ -381,7 +382,7 @@ def value_of(infer: Infer, e: s.Expr, name: str, t: Type) -> ir.Expr:
     alike = (Int, Bool, Enum)
     same = next((type(t) is k and isinstance(found.type, k) for k in alike if isinstance(t, k)), True)
     if isinstance(t, Enum) and isinstance(found.type, Enum):
-        same = t.name == found.type.name
+        same = same_declaration(t, found.type)
     if not same and not isinstance(found.type, Unknown):
         infer.report.error(
             "E503", f"{name} is of type `{describe(t)}`, but this is of type `{describe(found.type)}`", e.span, f"`{describe(t)}`"

@@ -1,7 +1,7 @@
 """`refines`: loads the abstract spec and reads the mapping of its sorts, parameters and variables.
 
 A mapping expression is typed in the scope of a property, and may also name the types of the abstract spec.  If both specs declare
-an enum member or record of the same name, the expected type decides which is meant.
+an enum member or record of the same name, the expected type decides which is meant, and a value of this spec's type is converted.
 """
 
 from __future__ import annotations
@@ -19,12 +19,15 @@ from spectrace.checker.core.traversal import rewrite
 from spectrace.checker.core.types import INT, Enum, Type
 from spectrace.checker.errors import Mistake, SpecErrors
 from spectrace.checker.language import syntax as s
+from spectrace.checker.language.conversion import CannotConvert, Converter, find_clash
+from spectrace.checker.language.imports import nodes
 from spectrace.checker.language.infer import Infer
 from spectrace.checker.language.instances import value_of
 from spectrace.checker.language.names import Names, Symbol, nearest
-from spectrace.checker.language.scope import Scope
+from spectrace.checker.language.scope import Scope, retype
 from spectrace.checker.language.typenames import TypeReader
 from spectrace.checker.language.uses import NOWHERE, ExternalDecl
+from spectrace.checker.source import Span
 
 Load = Callable[[Path, tuple[Path, ...]], m.Model]  # loads an abstract spec, given the chain of specs that refine it
 
@@ -136,6 +139,10 @@ class Mapping:
                 self.report.error("E204", f"`{name}` is a sort", line.value.span, "the name of a sort or type")
         elif found is None:
             self.unmapped.append(name)
+        elif clash := find_clash(found, self.spec.types):
+            text = f"`{name}` holds the record `{clash}`, and {self.d.name.name} has another `{clash}`"
+            at = line.value.span if line else self.d.spec.span
+            self.report.error("E201", text, at, "another name for one of the records")
         return found or types.Unknown()
 
     def _param(self, name: str, p: m.ParamDecl) -> None:
@@ -143,7 +150,8 @@ class Mapping:
         if line or name in self.names.params:
             e = line.value if line else s.Name(self.d.spec.span, name)
             infer = MappingTyping(self.names, self.reader, Scope("constant", what="the value of a parameter"))
-            infer.expected = dict(expected_types(e, p.type))
+            infer.expect(e, p.type)
+            infer.partial = True  # only the value that an instance gives must be a member
             self.params[name] = value_of(infer, e, f"`{name}`", p.type)
         elif p.default is None:
             self.unmapped.append(name)
@@ -157,7 +165,7 @@ class Mapping:
             self.unmapped.append(name)
             return ir.Const(types.Unknown(), None)
         infer = MappingTyping(self.extended, TypeReader(self.extended, self.reader.decls), Scope("property"))
-        infer.expected = dict(expected_types(e, t))
+        infer.expect(e, t)
         found = infer.expr(e) if has_unknown(t) else infer.fitted(e, t, f"`{name}` of {self.d.name.name}")
         self.names.counter = self.extended.counter
         return found
@@ -204,17 +212,40 @@ class Mapping:
 
 
 class MappingTyping(Infer):
-    """Types an expression in which the nodes in `expected` denote enum members or records of the abstract spec."""
+    """Types an expression whose value has a type of the abstract spec."""
 
-    expected: dict[int, Type]
+    expected: dict[int, Type]  # see `expected_types`
+    partial: bool  # see `Converter`
+
+    def expect(self, e: s.Expr, t: Type) -> None:
+        """Prepares to type `e` as a value of t."""
+        self.expected = dict(expected_types(e, t))
+        self.partial = any(isinstance(x, s.Ternary) for x in nodes(e))
 
     def expr(self, e: s.Expr) -> ir.Expr:
         t = self.expected.get(id(e))
-        if isinstance(e, s.Name) and t and e.name not in self.scope.locals:
-            self.names.uses.refer(e.place, ExternalDecl("", e.name))
-            return ir.Const(t, e.name, span=e.span)
-        if not isinstance(e, s.Call) or t is None:
+        if t is None:
             return super().expr(e)
+        if isinstance(e, s.Name) and isinstance(t, Enum) and e.name in t.members:
+            if e.name not in self.scope.locals:
+                self.names.uses.refer(e.place, ExternalDecl("", e.name))
+                return ir.Const(t, e.name, span=e.span)
+        elif isinstance(e, s.Call) and isinstance(t, types.Record) and e.name.name == t.name:
+            return self._abstract_record(e, t)
+        return self._convert(super().expr(e), t, e.span)
+
+    def fit(self, found: ir.Expr, t: Type, what: str, span: Span) -> ir.Expr:
+        return super().fit(self._convert(retype(found, t), t, span), t, what, span)
+
+    def _convert(self, value: ir.Expr, t: Type, span: Span) -> ir.Expr:
+        try:
+            return Converter(self.names.fresh, span, self.partial).convert(value, t)
+        except CannotConvert as why:
+            hint = "write out the abstract value, from the parts of this one"
+            self.report.error("E301", f"the types of the two specs differ: {why}", span, None, hint)
+            return self.placeholder(span)
+
+    def _abstract_record(self, e: s.Call, t: types.Record) -> ir.Expr:
         found = self.record(e, t)
         self.names.uses.refer(e.name.span, ExternalDecl("", e.name.name))
         for a in e.args:
@@ -229,13 +260,11 @@ def has_unknown(t: Type) -> bool:
 
 
 def expected_types(e: s.Expr, t: Type) -> Iterator[tuple[int, Type]]:
-    """Pushes the expected type t into `e`.  Yields id(node) and type for each enum member and record constructor that forms part
-    of the value."""
+    """Pushes the expected type t into `e`.  Yields id(node) and type for each record constructor and each
+    innermost expression that forms part of the value."""
     match e, t:
         case _, types.Option(inner):
             yield from expected_types(e, inner)
-        case s.Name(), Enum(_, members) if e.name in members:
-            yield id(e), t
         case s.Call(), types.Record(name, fields) if e.name.name == name:
             yield id(e), t
             for i, a in enumerate(e.args):
@@ -254,3 +283,5 @@ def expected_types(e: s.Expr, t: Type) -> Iterator[tuple[int, Type]]:
         case s.TupleOf(), types.Tuple(inners):
             for x, inner in zip(e.items, inners, strict=False):
                 yield from expected_types(x, inner)
+        case _:
+            yield id(e), t
