@@ -7,7 +7,7 @@ layout.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import field
 from typing import Any
 
@@ -15,9 +15,9 @@ from spectrace.checker.core import ir
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import Env, Fault, World, evaluate
 from spectrace.checker.core.operators.table import FALSE, TRUE
-from spectrace.checker.core.traversal import free
+from spectrace.checker.core.traversal import free, parts
 from spectrace.checker.core.values import Value
-from spectrace.checker.fast_dataclass import dataclass
+from spectrace.checker.fast_dataclass import dataclass, replace
 from spectrace.checker.report.display import Display, natural
 from spectrace.checker.source import Source, Span
 from spectrace.checker.verdict import Trace
@@ -58,20 +58,25 @@ def snippet(source: Source, span: Span | None) -> str:
 
 @dataclass(frozen=True)
 class Scene:
-    """The context of a condition: the values of names, the state, and the (name, value) pairs that were already shown."""
+    """The context of a condition: the values of names, the state, and the (name, value) pairs that were already shown.
+
+    `whole`: calls and quantifiers are quoted as a whole.  `inside`: this is the inside of one that
+    is, so its bound names mean nothing to the reader."""
 
     env: Env
     world: World
     shown: frozenset[tuple[str, str]] = frozenset()
+    whole: bool = False
+    inside: bool = False
 
     def value(self, e: ir.Expr) -> Value:
         return evaluate(e, self.env, self.world)
 
     def with_name(self, name: str, value: Value) -> Scene:
-        return Scene({**self.env, name: value}, self.world, self.shown)
+        return replace(self, env={**self.env, name: value})
 
     def with_shown(self, pair: tuple[str, str]) -> Scene:
-        return Scene(self.env, self.world, self.shown | {pair})
+        return replace(self, shown=self.shown | {pair})
 
 
 class Explainer:
@@ -93,14 +98,21 @@ class Explainer:
         return reason
 
     def condition(self, e: ir.Expr, env: Env, world: World) -> Reason:
-        """Why a condition is false."""
+        """Why a condition is false.  Its leaves and their values can be listed side by side: no text
+        stands for two things, as a parameter would in two calls of its definition."""
         reason = Reason(snippet(self.source, e.span), False)
         self.why(e, Scene(env, world), False, reason)
+        outer = [(ir.base_name(name), self.display.value(value)) for name, value in env.items()]
+        if _is_ambiguous(reason, outer):
+            reason = Reason(reason.text, False)
+            self.why(e, Scene(env, world, whole=True), False, reason)
         return reason
 
     def why(self, e: ir.Expr, scene: Scene, truth: bool, out: Reason) -> None:
         """Adds the parts that give `e` the value `truth`."""
         match e:
+            case ir.Let() | ir.Quant() if scene.whole and e.span:
+                out.parts.append(self._whole(e, scene, truth))
             case ir.Let() if e.span:
                 self._definition(e, scene, truth, out)
             case ir.Let():
@@ -125,7 +137,7 @@ class Explainer:
         while isinstance(body, ir.Let) and body.span == e.span:
             env[body.name] = evaluate(body.value, env, scene.world)
             body = body.body
-        self.why(body, Scene(env, scene.world, scene.shown), truth, inner)
+        self.why(body, replace(scene, env=env), truth, inner)
         out.parts.append(inner)
 
     def _element(self, e: ir.Quant, scene: Scene, truth: bool, out: Reason) -> None:
@@ -136,9 +148,35 @@ class Explainer:
         out.bindings.append(pair)
         self.why(e.body, scene.with_name(e.name, found).with_shown(pair), truth, out)
 
+    def _whole(self, e: ir.Expr, scene: Scene, truth: bool) -> Reason:
+        """A call or a quantifier as one leaf, with its free names and the state that decides it."""
+        inner = Reason("", truth)
+        self.why(e, replace(scene, whole=False, inside=True), truth, inner)
+        names = (x for x in _names(e, free(e)) if x.name != "self")
+        values = [pair for x in names for pair in self.value(x, scene.env, scene.world)]
+        values += [pair for leaf in inner.leaves() for pair in leaf.values]
+        return Reason(self._quote(e), truth, e.span.line if e.span else None, tuple(dict.fromkeys(values)))
+
     def _leaf(self, e: ir.Expr, scene: Scene, truth: bool) -> Reason:
-        values = tuple(pair for pair in self.values(e, scene.env, scene.world) if pair not in scene.shown)
-        return Reason(snippet(self.source, e.span), truth, e.span.line if e.span else None, values)
+        pairs = self._state_values(e, scene) if scene.inside else self.values(e, scene.env, scene.world)
+        values = tuple(pair for pair in pairs if pair not in scene.shown)
+        return Reason(self._quote(e), truth, e.span.line if e.span else None, values)
+
+    def _state_values(self, e: ir.Expr, scene: Scene) -> Iterable[tuple[str, str]]:
+        """The values of those operands that can be written without bound names."""
+        for operand in operands(e):
+            for x in leaves(operand) or [operand]:
+                if free(x) - {""}:
+                    yield from self.place(x, scene.env, scene.world)
+                else:
+                    yield from self.value(x, scene.env, scene.world)
+
+    def _quote(self, e: ir.Expr) -> str:
+        """The text of an expression, with a prime if it stands inside of something that has one."""
+        text = snippet(self.source, e.span)
+        if not text or "'" in text or text.endswith("…") or not _is_primed(e):
+            return text
+        return f"{text}'" if text.isidentifier() else f"({text})'"
 
     def place(self, e: ir.Expr, env: Env, world: World) -> Iterator[tuple[str, str]]:
         """A variable, or a cell of one, and its value."""
@@ -155,7 +193,7 @@ class Explainer:
 
     def value(self, e: ir.Expr, env: Env, world: World) -> Iterator[tuple[str, str]]:
         """An expression and its value, unless the text is already the value."""
-        text = ir.base_name(e.name) if isinstance(e, ir.Local) else snippet(self.source, e.span)
+        text = ir.base_name(e.name) if isinstance(e, ir.Local) else self._quote(e)
         try:
             found = evaluate(e, env, world)
         except (Fault, KeyError):
@@ -163,6 +201,27 @@ class Explainer:
         value = self.display.value(found, e.type)
         if text and text != value and not (isinstance(found, frozenset) and _words(text) == _words(value)):
             yield text, value
+
+
+def _is_ambiguous(reason: Reason, outer: list[tuple[str, str]]) -> bool:
+    """Does a text stand for two things among the parts of a reason, or for something else than
+    among the names and values `outer` around it?"""
+    texts = [leaf.text for leaf in reason.leaves()]
+    if len(set(texts)) < len(texts):
+        return True
+    known = dict(outer)
+    todo = [reason]
+    while todo:
+        part = todo.pop()
+        todo += part.parts
+        for text, value in (*part.bindings, *part.values):
+            if known.setdefault(text, value) != value:
+                return True
+    return False
+
+
+def _is_primed(e: ir.Expr) -> bool:
+    return getattr(e, "primed", False) or any(map(_is_primed, parts(e)))
 
 
 def _words(text: str) -> list[str]:
