@@ -261,7 +261,7 @@ def within(a: types.Type, b: types.Type) -> bool:
 def check_keys(a: types.Type, b: types.Type, span: Span | None) -> None:
     """Raises TypeMismatch if a map in type a has other keys than the corresponding map in b: a conversion cannot change keys."""
     match a, b:
-        case types.MapOf(k1, _), types.MapOf(k2, _) if not (within(k1, k2) and within(k2, k1)):
+        case types.MapOf(k1, _), types.MapOf(k2, _) if not _same_keys(k1, k2):
             why = TypeMismatch(f"this map has the keys {types.show(k1)}, and it must have {types.show(k2)}")
             why.span = span
             raise why
@@ -275,6 +275,16 @@ def check_keys(a: types.Type, b: types.Type, span: Span | None) -> None:
                 if own != other:  # as declared by two specs
                     for x, y in zip(types.children(own), types.children(other)):
                         check_keys(x, y, span)
+
+
+def _same_keys(a: types.Type, b: types.Type) -> bool:
+    """Do the types have the same values in the same order?  Engines store a map by position."""
+    return within(a, b) and within(b, a) and _variant_order(a) == _variant_order(b)
+
+
+def _variant_order(t: types.Type) -> list[str]:
+    own = [r.name for r in variants(t)]
+    return own + [name for part in types.children(t) for name in _variant_order(part)]
 
 
 def _size_at_most(t: types.Set, cap: Any) -> bool:
