@@ -103,7 +103,7 @@ class Explainer:
         reason = Reason(snippet(self.source, e.span), False)
         self.why(e, Scene(env, world), False, reason)
         outer = [(ir.base_name(name), self.display.value(value)) for name, value in env.items()]
-        if _is_ambiguous(reason, outer):
+        if _is_ambiguous(reason, outer) or _mentions(reason, _rebound(e, env)):
             reason = Reason(reason.text, False)
             self.why(e, Scene(env, world, whole=True), False, reason)
         return reason
@@ -218,6 +218,25 @@ def _is_ambiguous(reason: Reason, outer: list[tuple[str, str]]) -> bool:
             if known.setdefault(text, value) != value:
                 return True
     return False
+
+
+def _rebound(e: ir.Expr, env: Env) -> set[str]:
+    """The names of `env` that a call in `e` has as parameters for other values."""
+    outer = {ir.base_name(name) for name in env}
+    names: set[str] = set()
+    todo = [e]
+    while todo:
+        x = todo.pop()
+        todo += parts(x)
+        if isinstance(x, ir.Let) and (name := ir.base_name(x.name)) in outer:
+            given = _without_fit(x.value)
+            if not isinstance(given, ir.Local) or ir.base_name(given.name) != name:
+                names.add(name)
+    return names
+
+
+def _mentions(reason: Reason, names: set[str]) -> bool:
+    return any(names.intersection(_words(leaf.text)) for leaf in reason.leaves())
 
 
 def _is_primed(e: ir.Expr) -> bool:
