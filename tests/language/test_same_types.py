@@ -73,7 +73,7 @@ def test_other_differences_are_located_errors(tmp_path: Path, abstract: str, con
 def test_maps_inside_records_need_the_same_keys(tmp_path: Path) -> None:
     text = "type K = {}\nrecord T(m: map K -> bool)\nvar x: T = T({{k: k == 1 for k in K}})\n"
     write(tmp_path, text.format("0..1"), "upper")
-    with pytest.raises(BindError, match="this map has the keys 1..2"):
+    with pytest.raises(BindError, match=r"this map has the keys 1\.\.2"):
         spectrace.bind(write(tmp_path, text.format("1..2") + "refines upper\n"))
 
 
@@ -114,7 +114,7 @@ def test_a_sort_cannot_bring_a_second_record_of_one_name(tmp_path: Path) -> None
 def test_an_imported_type_is_not_the_importers(tmp_path: Path) -> None:
     write(tmp_path, "enum T = a, b\nvar x: T = a\n", "part")
     text = "enum T = b, a\nimport part\nvar y: T = b\naction Go\n    part.x := y\n"
-    with pytest.raises(SpecErrors, match="is of type `part.T`, but this is of type `T`"):
+    with pytest.raises(SpecErrors, match=r"is of type `part\.T`, but this is of type `T`"):
         spectrace.load(write(tmp_path, text))
 
 
