@@ -17,6 +17,7 @@ from spectrace.checker.core.instance import Message
 from spectrace.checker.core.meaning import Fault, evaluate
 from spectrace.checker.core.model import Def, Model, VarDecl
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh, number
+from spectrace.checker.core.quorums import counted
 from spectrace.checker.core.recursion import Unfolding, inlined
 from spectrace.checker.core.rooms import Open, TooNarrow, has_rooms, room, room_for_set, with_room
 from spectrace.checker.core.subsets import premise, sized_subsets
@@ -103,7 +104,7 @@ class Binder:
 
     def expr(self, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
         """The expression, typed for this instance; `env` types the locals."""
-        out = self._expr(e, env)
+        out = self._expr(counted(self, e) if self.model.quorums else e, env)
         if getattr(e, "primed", False):  # prime the reads of the inlined expression, too
             out = rewrite(out, lambda x: replace(x, primed=True) if isinstance(x, ir.Read | ir.Sent) else x)
         if out.span is None and e.span is not None:

@@ -313,6 +313,9 @@ class Model:
     def __repr__(self) -> str:
         return f"<Model {self.name} with the instances {', '.join(self.instances) or '(none)'}>"
 
+    def __getstate__(self) -> dict[str, Any]:
+        return vars(self).copy()  # another thread may add a cached property while this one pickles
+
     @cached_property
     def handlers(self) -> dict[str, list[str]]:
         """The processes that handle each message."""
