@@ -12,10 +12,11 @@ from dataclasses import field
 from typing import Any
 
 from spectrace.checker.core import ir
+from spectrace.checker.core.bounds import describes_cut
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import Env, Fault, World, evaluate
 from spectrace.checker.core.operators.table import FALSE, TRUE
-from spectrace.checker.core.traversal import free, parts
+from spectrace.checker.core.traversal import free, parts, reads
 from spectrace.checker.core.values import Value
 from spectrace.checker.fast_dataclass import dataclass, replace
 from spectrace.checker.report.display import Display, natural
@@ -121,6 +122,8 @@ class Explainer:
                 self.why(e.value, scene, truth, out)
             case ir.Apply(op="not") if e.args[0].span != e.span:  # otherwise `x not in S`
                 self.why(e.args[0], scene, not truth, out)
+            case ir.If() if e.span is None and any(map(describes_cut, reads(e.cond))):  # see core/cuts.py
+                self.why(e.then if scene.value(e.cond) else e.orelse, scene, truth, out)
             case ir.If() if not _is_membership(e):
                 for part, value in _deciding(e, bool(scene.value(e.cond)), truth):
                     self.why(part, scene, value, out)
