@@ -147,7 +147,12 @@ def broken(instance: Instance, r: Refinement, cycle: list[State]) -> list[Fairne
 
 def neglected(instance: Instance, r: Refinement) -> FairnessViolation | None:
     """A fairness condition of the abstract protocol that some fair behaviour breaks, if there is one."""
-    concrete, fairness = graph(instance), AbstractFairness(r)
+    return next(fairness_violations(instance, r, graph(instance)), None)
+
+
+def fairness_violations(instance: Instance, r: Refinement, concrete: Graph) -> Iterator[FairnessViolation]:
+    """The fairness conditions of the abstract protocol that fair behaviours of this graph break."""
+    fairness = AbstractFairness(r)
     images = [mapped(instance, r, s) for s in concrete.states]
     possible = [fairness.possible(s) for s in images]
     for p in sorted(frozenset[FairnessCondition]().union(*possible), key=lambda p: p.order):
@@ -163,5 +168,4 @@ def neglected(instance: Instance, r: Refinement) -> FairnessViolation | None:
         everything = set(range(len(images)))
         parts = list(fair_components(everything if p.strong else enabled, without, enabled))
         if parts:
-            return FairnessViolation(p, concrete, without, parts, enabled)
-    return None
+            yield FairnessViolation(p, concrete, without, parts, enabled)

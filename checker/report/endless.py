@@ -13,6 +13,7 @@ from spectrace.checker.core.meaning import successors
 from spectrace.checker.core.model import Fairness, InstanceDecl
 from spectrace.checker.core.values import Rec
 from spectrace.checker.report.display import Display
+from spectrace.checker.report.fairness_hint import ActionName, can_be_fairer, helpful_actions
 from spectrace.checker.verdict import Result, Trace
 
 
@@ -57,15 +58,13 @@ def why_fair(instance: Instance, t: Trace) -> list[str]:
     return lines
 
 
-def excluding_fairness(instance: Instance, t: Trace) -> list[str]:
+def excluding_fairness(instance: Instance, t: Trace) -> dict[ActionName, str]:
     """The fairness declarations that would exclude this behaviour: of actions that are enabled on the cycle but never taken."""
     assert t.loop is not None
     states = [t.initial, *(s.state for s in t.steps)]
     cycle = list(pairwise(states[t.loop :])) or [(states[-1], states[-1])]
-    found = []
-    for a in instance.actions:
-        if a.kind not in ("action", "handler") or any(f.strong for f in a.fair):
-            continue
+    found = {}
+    for a in filter(can_be_fairer, instance.actions):
         weak = replace(a, fair=(Fairness(),))
         steps = [
             [(conditions_met(instance, weak, o), o.state) for o in successors(instance, a, s) if o.state not in (None, s)]
@@ -73,10 +72,10 @@ def excluding_fairness(instance: Instance, t: Trace) -> list[str]:
         ]
         taken = {p for row, (_, after) in zip(steps, cycle, strict=True) for met, state in row if state == after for p in met}
         possible = [{p for met, _ in row for p in met} - taken for row in steps]
-        if set.intersection(*possible) and not a.fair:
-            found.append(f"fair {_declared(a)}")
-        elif set.union(*possible) - set.intersection(*possible):
-            found.append(f"strongly fair {_declared(a)}")
+        if set.intersection(*possible):
+            found[a.process, a.name] = f"fair {_declared(a)}"
+        elif set.union(*possible):
+            found[a.process, a.name] = f"strongly fair {_declared(a)}"
     return found
 
 
@@ -110,5 +109,7 @@ def explained(instance: Instance, r: Result) -> Iterator[str]:
     fair = why_fair(instance, t)
     yield "This behaviour is fair:" if fair else "No fairness forbids this behaviour."
     yield from (f"    {line}" for line in fair)
-    if more := excluding_fairness(instance, t):
+    excluding = excluding_fairness(instance, t)
+    helpful = helpful_actions(instance, str(r.property), t, excluding) if excluding else set()
+    if more := dict.fromkeys(text for action, text in excluding.items() if action in helpful):
         yield f"{' or '.join(f'`{x}`' for x in more)} would exclude it."
