@@ -1,15 +1,15 @@
-"""Data that commit 42a3710 wrote: records, and folders of clusters that were stopped or killed.  Every later version reads them.
+"""Records, and folders of clusters that were stopped or killed, as releases wrote them.  Every later version reads them.
 
-They name their spec and do not have its text, so these tests also fail when a shipped spec, or what a cluster needs beside it,
-changes without the old text being used."""
+Those of 0.1.0 (version 0) name their spec and do not have its text, so these tests also fail when a shipped spec, or what a
+cluster needs beside it, changes without the old text being used.  Names that begin with `v1_` are those of 0.2.0 (version 1)."""
 
 from __future__ import annotations
 
 import json
-import tarfile
 from pathlib import Path
 
 import pytest
+from archives import DATA, unpack
 
 from spectrace import load
 from spectrace.checker.conformance.logs.lines import Log
@@ -18,29 +18,23 @@ from spectrace.checker.conformance.records.versions import reread, texts_of_form
 from spectrace.impl.runtime.cluster import launch
 from spectrace.impl.runtime.plan import make_plan
 
-DATA = Path(__file__).parent / "data"
 FORGET = ("lock_server", "two_phase_commit")  # their instances have no crashes, so what a restart forgets may violate a property
+QUICK_FOLDERS = ("killed_raft", "v1_raft")
 RECORDS = sorted((DATA / "records").glob("*.gz"))
 FOLDERS = sorted(p.name.removesuffix(".tar.xz") for p in (DATA / "folders").glob("*.tar.xz"))
 
 
 @pytest.mark.parametrize("path", RECORDS, ids=lambda p: p.name.removesuffix(".ndjson.gz"))
 def test_records_are_accepted(path: Path) -> None:
-    name = path.name.removesuffix(".ndjson.gz").removeprefix("real_")
+    name = path.name.removesuffix(".ndjson.gz").removeprefix("real_").removeprefix("v1_")
     found = validated(load(name), [Log(str(path))])
     assert found.verdict == "accept", (found.place, found.rejected)
 
 
-def unpacked(name: str, where: Path) -> Path:
-    with tarfile.open(DATA / "folders" / f"{name}.tar.xz") as tar:
-        safely = {"filter": "data"} if hasattr(tarfile, "data_filter") else {}  # from Python 3.11.4 on
-        tar.extractall(where, **safely)
-    return where / name
-
-
 def goes_on(name: str, where: Path) -> None:
     """A cluster starts again with what is on its disks, and what it then does is what the spec does."""
-    folder, spec = unpacked(name, where), name.removeprefix("killed_")
+    folder = unpack("folders", name, where)
+    spec = name.removeprefix("killed_").removeprefix("v1_")
     about = json.loads((folder / "cluster.json").read_bytes())
     plan = make_plan(load(spec), about["instance"], about["nodes"])
     said: list[str] = []
@@ -53,13 +47,13 @@ def goes_on(name: str, where: Path) -> None:
     assert result.verdict == "accept" or broken, (result.place, result.rejected)
 
 
-@pytest.mark.parametrize("name", ["killed_raft"])
+@pytest.mark.parametrize("name", QUICK_FOLDERS)
 def test_a_folder_goes_on(name: str, tmp_path: Path) -> None:
     goes_on(name, tmp_path)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", [n for n in FOLDERS if n != "killed_raft"])
+@pytest.mark.parametrize("name", [n for n in FOLDERS if n not in QUICK_FOLDERS])
 def test_the_other_folders_go_on(name: str, tmp_path: Path) -> None:
     goes_on(name, tmp_path)
 

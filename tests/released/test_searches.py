@@ -1,0 +1,80 @@
+"""Searches and sweeps that 0.2.0 saved continue, with the results that it gave for uninterrupted runs."""
+
+import json
+import sqlite3
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+from archives import unpack
+
+import spectrace
+from spectrace.checker.distributed.copies import repartitioned
+
+SPECS = Path(__file__).parent / "specs"
+
+# name: the format, the request, and the verdict with the numbers of states and transitions
+SEARCHES = {
+    "symmetric": (1, {"spec": "commit.spec", "sizes": {"RM": 4}}, ("holds", 166, 868)),
+    "violated": (1, {"spec": "commit.spec", "instance": "hasty"}, ("violated", 33, 96)),
+    "bag": (1, {"spec": "words.spec"}, ("holds", 21, 38)),
+    "fifo_liveness": (1, {"spec": "relay.spec"}, ("holds", 25, 45)),
+    "grown": (1, {"spec": "climb.spec"}, ("holds", 201, 200)),
+    "disk": (2, {"spec": "commit.spec", "sizes": {"RM": 6}, "symmetry": False}, ("holds", 50816, 402305)),
+    "machines": (3, {"spec": "commit.spec", "sizes": {"RM": 5}, "symmetry": False, "ray": "local"}, ("holds", 8832, 58145)),
+}
+
+
+def manifest(folder):
+    return json.loads((folder / "checkpoint.json").read_text())
+
+
+def resume_in_two_steps(name, where):
+    """The first step saves one more level in the new format; the second resumes from that."""
+    old_format, request, expected = SEARCHES[name]
+    folder = unpack("searches", name, where)
+    saved = manifest(folder)
+    assert saved["format"] == old_format
+    depth = len(saved["search"].get("ends") or saved["search"]["sizes"])
+    request = {**request, "spec": SPECS / request["spec"], "resume": folder}
+    result = spectrace.check(**request, max_depth=depth)
+    assert any("without checksums" in warning for warning in result.warnings)
+    if result.verdict == "unknown":
+        assert manifest(folder)["format"] == old_format + 3
+        result = spectrace.check(**request)
+        assert not any("checksums" in warning for warning in result.warnings)
+    assert (result.verdict, result.distinct_states, result.transitions) == expected
+
+
+@pytest.mark.parametrize("name", [name for name in SEARCHES if name != "machines"])
+def test_a_saved_search_resumes(name, tmp_path):
+    resume_in_two_steps(name, tmp_path)
+
+
+@pytest.mark.slow
+def test_a_search_of_several_machines_resumes(tmp_path):
+    pytest.importorskip("ray")
+    resume_in_two_steps("machines", tmp_path)
+
+
+def test_the_shares_of_several_machines_are_read_whole(tmp_path):
+    folder = unpack("searches", "machines", tmp_path)
+    saved = manifest(folder)
+    sizes = saved["search"]["sizes"]
+    layout = saved["same"]["the way that states are stored"]
+    levels = repartitioned(folder, 2, 1, layout, len(sizes), 0, 1)
+    assert [sum(map(len, level)) for level in levels] == sizes
+
+
+def test_a_sweep_finds_its_runs_in_the_store(tmp_path):
+    store = unpack("sweeps", "growth.sqlite", tmp_path)
+
+    def stored_runs():
+        with closing(sqlite3.connect(store)) as database:
+            return sorted(database.execute("SELECT key, started, figures FROM runs"))
+
+    before = stored_runs()
+    rows = spectrace.sweep(SPECS / "growth.toml", store=store, jobs=1)
+    assert [row["orbits"] for row in rows if row.get("orbits")] == [12, 34, 80]
+    assert len(before) == 7
+    assert stored_runs() == before  # none was run again
