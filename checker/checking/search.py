@@ -35,7 +35,11 @@ def run_search(instance: Instance, options: SearchOptions, end: float | None) ->
             warnings.append("one thread was used: with a view, the counts would depend on the order of several")
         options = replace(options, threads=1, disk=False)
     if options.resume is not None:
+        from spectrace.checker.engines.native.searching.checkpoint import lacks_checksums
+
         instance = widening.saved(instance, Path(options.resume))
+        if lacks_checksums(Path(options.resume)):
+            warnings.append(f"{options.resume} was saved without checksums, so damage to its files could go unnoticed")
     checkpoints = spill = None
     if options.save is not None or options.resume is not None or options.disk is not False:
         from spectrace.checker.checking.saving import folders_of

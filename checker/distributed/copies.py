@@ -45,6 +45,10 @@ class Copy:
                 flush(new.fileno())
         replace(self.path / MANIFEST, (source / MANIFEST).read_bytes())
 
+    def verify(self, words: int, places: str, count: int) -> None:
+        """Raises Unusable, naming the file of the copy, if its first `count` levels are damaged."""
+        reopened(_folder(self.path), words, places, count).close()
+
     def fetch(self, target: Path) -> None:
         """Copies all files to `target`.  Raises OSError."""
         for name in (*APPEND_ONLY, MANIFEST):

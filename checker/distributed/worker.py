@@ -116,12 +116,13 @@ class Worker:
         """Takes the levels from the copies."""
         if not self.copy or not self.task.copies:
             raise Unusable(f"there is no folder {path}")
+        words, places = self.exploration.compiled.layout.words, self.exploration.places
         if before == self.task.owners:
+            self.copy.verify(words, places, levels)
             self.copy.fetch(folder.path)
             self.share = self.exploration.share(folder, levels, self, self._send)
             return str(folder.path)
         self.share = self.exploration.share(folder, 0, self, self._send)
-        words, places = self.exploration.compiled.layout.words, self.exploration.places
         if stopped := self.share.take(repartitioned(self.task.copies, before, words, places, levels, self.me, self.task.owners)):
             raise Unusable(f"the levels in {self.task.copies} could not be read: {stopped}")
         return str(folder.path)

@@ -8,13 +8,14 @@ last row, its offset in the file, its size in bytes, and its number of rows.
 import numpy as np
 from numba import njit
 
-from .block_fields import BYTES, DIGITS, OFFSET, ROWS, SHORT_RUN
+from .block_fields import BYTES, CHECKSUM_SHIFT, DIGITS, OFFSET, ROWS, SHORT_RUN, SIZE_MASK
 from .instructions import get, load, put, store
 from .kernel_code import kernel
 from .table import CALLED, INLINED, copy, differ, less
 from .unaligned import bytes_of, get_byte, get_word, put_byte, put_word
 
 ONE, ZERO = np.uint64(1), np.uint64(0)
+MULTIPLIER = np.uint64(0x9E3779B97F4A7C15)
 MERGE_RATIO = 16  # up to this ratio of new rows to stored ones, both lists are merged; above it, each stored row is searched
 
 
@@ -223,6 +224,36 @@ def unpack(data, start, index, blocks, words, out):
         unpack_block(data + load(index + 2 * width, OFFSET) - start, size, words, out + n * width)
         n, index = n + size, index + 2 * width + 24
     return n
+
+
+@njit(**INLINED)
+def mix(checksum, word):
+    product = (checksum ^ word) * MULTIPLIER
+    return product ^ product >> np.uint64(32)
+
+
+@njit(**CALLED)
+def checksum_of(block, size):
+    checksum = np.uint64(size)
+    for word in range(size // 8):
+        checksum = mix(checksum, get_word(block + 8 * word))
+    for byte in range(size // 8 * 8, size):
+        checksum = mix(checksum, np.uint64(get_byte(block + byte)))
+    return np.int64(mix(checksum, ONE) >> np.uint64(CHECKSUM_SHIFT))
+
+
+@kernel("int64(int64, int64, int64, int64, int64, int64)")
+def checksums(data, start, index, blocks, words, update):
+    """Counts the blocks that differ from their checksums; `update` sets these in the index.  `data`: as for `unpack`."""
+    different = 0
+    for block in range(blocks):
+        entry = index + block * (16 * words + 24) + 16 * words
+        size = load(entry, BYTES) & SIZE_MASK
+        expected = size | checksum_of(data + load(entry, OFFSET) - start, size) << CHECKSUM_SHIFT
+        different += np.int64(load(entry, BYTES) != expected)
+        if update:
+            store(entry, BYTES, expected)
+    return different
 
 
 @kernel("int64(int64, int64, int64, int64, int64, int64)")

@@ -1,6 +1,7 @@
 """Append-only files of sorted rows, in blocks that can be read independently (see kernels/blocks.py).
 
-Invariant: an index that `put` returned stays valid.  Several threads may read and add at the same time.
+Invariant: an index that `put` returned stays valid.  Several threads may read and add at the same time.  The index has
+a checksum of each block, which is verified whenever the block is read.
 """
 
 from __future__ import annotations
@@ -18,6 +19,7 @@ from numpy.typing import NDArray
 
 from spectrace.checker.engines.native.kernels import block_fields as b
 from spectrace.checker.engines.native.kernels.kernel_code import kernels
+from spectrace.checker.engines.native.searching.checksums import damaged
 from spectrace.checker.engines.native.searching.memory import address_of
 from spectrace.checker.engines.native.searching.partition import Rows
 
@@ -82,7 +84,16 @@ def packed(rows: Rows) -> tuple[NDArray[np.uint8], Index]:
     index = np.empty((-(-n // most), 2 * words + 3), np.uint64)
     data = np.empty(n * words * 8 + n * words // 2 + len(index) + PADDING, np.uint8)
     size = BLOCK_KERNELS.pack(address_of(rows), n, words, most, address_of(data), address_of(index)) + PADDING
+    BLOCK_KERNELS.checksums(address_of(data), 0, address_of(index), len(index), words, True)
+    data[size - PADDING : size] = 0
     return data[:size], index
+
+
+def without_checksums(index: Index) -> Index:
+    """A copy of an index as it is stored in a file."""
+    stored = index.copy()
+    stored[:, b.BYTES - 3] &= np.uint64(b.SIZE_MASK)
+    return stored
 
 
 class BlockFile:
@@ -138,10 +149,26 @@ class BlockFile:
                 address_of(data), start, address_of(some), len(some), self.words, *given, marks, address_of(room)
             )
 
+    def add_checksums(self, index: Index) -> None:
+        """Completes an index that was read from a file.  Raises OSError, Unusable."""
+        for data, start, some in self._unverified_spans(index):
+            BLOCK_KERNELS.checksums(address_of(data), start, address_of(some), len(some), self.words, True)
+
+    def verify(self, index: Index) -> None:
+        """Raises Unusable if one of these blocks is damaged."""
+        for _ in self._spans(index):
+            pass
+
     def _spans(self, index: Index) -> Iterator[tuple[NDArray[np.uint8], int, Index]]:
         """Reads nearby blocks together.  Yields the bytes, their offset in the file, and the index of their blocks."""
+        for data, start, some in self._unverified_spans(index):
+            if BLOCK_KERNELS.checksums(address_of(data), start, address_of(some), len(some), self.words, False):
+                raise damaged(self.path)
+            yield data, start, some
+
+    def _unverified_spans(self, index: Index) -> Iterator[tuple[NDArray[np.uint8], int, Index]]:
         starts = index[:, 2 * self.words + b.OFFSET].astype(np.int64)
-        ends = starts + index[:, 2 * self.words + b.BYTES].astype(np.int64)
+        ends = starts + (index[:, 2 * self.words + b.BYTES].astype(np.int64) & b.SIZE_MASK)
         apart = (starts[1:] < ends[:-1]) | (starts[1:] > ends[:-1] + MAX_GAP)
         first = 0
         for last in (*(np.flatnonzero(apart) + 1).tolist(), len(index)):
@@ -156,7 +183,7 @@ class BlockFile:
         while start + len(data) < end:
             more = os.pread(self._file, end - start - len(data), start + len(data))
             if not more:
-                raise OSError(f"{self.path} is shorter than it was")
+                raise damaged(self.path, "it is shorter than it was")
             data += more
         return np.frombuffer(data, np.uint8)
 
@@ -169,4 +196,16 @@ class BlockFile:
         os.close(self._file)
 
 
-__all__ = ["BLOCK_KERNELS", "BlockFile", "Index", "block_rows", "count_less", "merged", "open_file", "packed", "sort", "write"]
+__all__ = [
+    "BLOCK_KERNELS",
+    "BlockFile",
+    "Index",
+    "block_rows",
+    "count_less",
+    "merged",
+    "open_file",
+    "packed",
+    "sort",
+    "without_checksums",
+    "write",
+]

@@ -1,8 +1,8 @@
 """Finished levels of a search in a folder, so that a later search can resume from them.
 
 Files: `states`, the rows, level by level; `parents`, the number of each row's parent; and `checkpoint.json`, which records how
-much of both is valid.  The first two are append-only; the third is replaced atomically after they have been synced.  So
-however the search ends, the folder holds the last levels that were committed.
+much of both is valid, and their checksums.  The first two are append-only; the third is replaced atomically after they
+have been synced.  So however the search ends, the folder holds the last levels that were committed.
 """
 
 from __future__ import annotations
@@ -11,6 +11,7 @@ import fcntl
 import json
 import os
 import time
+import zlib
 from collections import deque
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
@@ -24,13 +25,14 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from spectrace.checker.engines.native.searching.checksums import Unusable, checksum_of_json, damaged, verify_file
 from spectrace.checker.engines.native.searching.findings import Known
 from spectrace.checker.engines.native.searching.partition import Partition, Rows
-from spectrace.checker.exits import Error
 from spectrace.checker.files import flush, replace
 
 # The formats of a checkpoint: states in the order found; sorted (levels.py); spread over several machines.
-FORMAT, SORTED, SHARED = FORMATS = 1, 2, 3
+FORMAT, SORTED, SHARED = FORMATS = 4, 5, 6
+WITHOUT_CHECKSUMS = {1: FORMAT, 2: SORTED, 3: SHARED}  # earlier formats, which differ in nothing else
 NEW_SUFFIX = ".new"  # suffix of files that will replace those of a search with less room
 FILES = ("checkpoint.json", "states", "parents", "states.new", "parents.new", "sorted", "index", "runs", "received", "lock")
 LOCK_CONTENT = b"spectrace\n"  # content of the file `lock`: shows that spectrace wrote the FILES in this folder
@@ -51,15 +53,12 @@ class Saved:
     cut: int = 0
     outside: int = 0
     witnesses: dict[int, tuple[int, int]] = field(default_factory=dict)
+    checksums: dict[str, int] = field(default_factory=dict)  # of the valid part of each file
 
     @staticmethod
     def of(search: dict[str, Any]) -> Saved:
         """The inverse of `vars`."""
         return Saved(**{**search, "witnesses": {which: (state, depth) for which, (state, depth) in search["witnesses"].items()}})
-
-
-class Unusable(Error):
-    """A folder in which this search can neither begin nor resume."""
 
 
 @dataclass(frozen=True)
@@ -96,20 +95,19 @@ class Folder:
             self.check_unused()
             return None
         try:
-            data = json.loads(self.file.read_text(encoding="utf-8"))
-            version, about, known, search = (data[name] for name in ("format", "about", "same", "search"))
+            data = _read_manifest(self.file)
+            version = WITHOUT_CHECKSUMS.get(data["format"], data["format"])
+            about, known, search = (data[name] for name in ("about", "same", "search"))
             search["witnesses"] = {int(which): witness for which, witness in search["witnesses"].items()}
         except FileNotFoundError:
             begun = (self.path / "states").exists()
             hint = "it ended before the first levels were saved" if begun else "--save FOLDER makes one"
             raise Unusable(f"{self.path} holds no saved search", hint) from None
         except (ValueError, KeyError, TypeError, AttributeError):
-            raise Unusable(f"{self.file} is damaged") from None
-        if version in FORMATS and (version == SHARED) != self.shared:
+            raise damaged(self.file, "it cannot be read") from None
+        if (version == SHARED) != self.shared:
             where = ("one machine", "without --ray") if self.shared else ("several machines", "with --ray")
             raise Unusable(f"{self.path} was saved by a search on {where[0]}", f"it goes on {where[1]}")
-        if version not in FORMATS:
-            raise Unusable(f"{self.path} was saved in format {version}", f"spectrace {data.get('version')} can go on with it")
         for name in dict.fromkeys([*about, *self.about]):
             old, new = about.get(name), self.about.get(name)
             if old != new:
@@ -167,16 +165,35 @@ class Folder:
     def write(self, version: int, places: str, search: dict[str, Any]) -> None:
         """Replaces checkpoint.json.  Raises OSError."""
         data = {"format": version, "version": self.version, "about": self.about, "same": self._same(places), "search": search}
-        replace(self.file, json.dumps({**data, "rooms": self.rooms}))
+        data["rooms"] = self.rooms
+        replace(self.file, json.dumps({**data, "checksum": checksum_of_json(data)}))
 
     def _same(self, places: str) -> dict[str, str]:
         return {**self.same, "the way that states are stored": places}
 
 
+def _read_manifest(file: Path) -> dict[str, Any]:
+    """The content of checkpoint.json.  Raises Unusable, OSError, and the errors of malformed data."""
+    data: dict[str, Any] = json.loads(file.read_text(encoding="utf-8"))
+    version = data["format"]
+    if version not in FORMATS and version not in WITHOUT_CHECKSUMS:
+        raise Unusable(f"{file} is in format {version}, which is unknown", f"spectrace {data.get('version')} can go on with it")
+    if (version in FORMATS or "checksum" in data) and data["checksum"] != checksum_of_json(data):
+        raise damaged(file)
+    return data
+
+
+def lacks_checksums(path: Path) -> bool:
+    """Is the search in this folder saved in a format without checksums?"""
+    with suppress(Unusable, OSError, ValueError, LookupError, TypeError):
+        return _read_manifest(path / "checkpoint.json")["format"] in WITHOUT_CHECKSUMS
+    return False
+
+
 def saved_rooms(path: Path) -> dict[str, Any]:
     """The `rooms` of the search that is saved in a folder; empty if they cannot be read, which `Folder.read` reports."""
-    with suppress(OSError, ValueError, LookupError, TypeError):
-        return dict(json.loads((path / "checkpoint.json").read_text(encoding="utf-8"))["rooms"])
+    with suppress(Unusable, OSError, ValueError, LookupError, TypeError):
+        return dict(_read_manifest(path / "checkpoint.json")["rooms"])
     return {}
 
 
@@ -211,11 +228,15 @@ class Checkpoint:
         self._last, self._pause = time.perf_counter(), FIRST_SAVE_SECONDS
         names = [folder.path / (name + NEW_SUFFIX * folder.replaces) for name in ("states", "parents")]
         self._new = names if folder.replaces else []
+        sizes = {"states": self.written * 8 * words, "parents": self.written * 4}
+        self._checksums = dict.fromkeys(sizes, 0)
+        if saved:
+            self._checksums = {
+                name: verify_file(folder.path / name, size, saved.checksums.get(name)) for name, size in sizes.items()
+            }
         self._files = [open(name, "r+b" if saved else "wb") for name in names]  # noqa: SIM115
-        for file, width in zip(self._files, (8 * words, 4), strict=True):
-            if os.fstat(file.fileno()).st_size < self.written * width:
-                raise Unusable(f"{file.name} is shorter than it was", "it was changed, or copied incompletely")
-            file.seek(self.written * width)
+        for file, size in zip(self._files, sizes.values(), strict=True):
+            file.seek(size)
         self._writer, self._broken = ThreadPoolExecutor(1), False
         self._todo: deque[Future[None]] = deque()
 
@@ -299,8 +320,10 @@ class Checkpoint:
         self._append(rows, found)
 
     def _append(self, rows: Rows, parents: Ids) -> None:
-        for file, data in zip(self._files, (rows, parents), strict=True):
-            file.write(np.ascontiguousarray(data).data)
+        for name, file, array in zip(self._checksums, self._files, (rows, parents), strict=True):
+            data = np.ascontiguousarray(array).data
+            file.write(data)
+            self._checksums[name] = zlib.crc32(data, self._checksums[name])
 
     def commit(self, ends: list[int], known: Known) -> None:
         """Makes the written levels valid, with the counters at the end of the last one.  Raises OSError."""
@@ -316,6 +339,7 @@ class Checkpoint:
             self.committed = False
             self.folder.file.unlink(missing_ok=True)
             os.replace(name := self._new.pop(), name.with_suffix(""))
+        saved.checksums = dict(self._checksums)
         self.folder.write(FORMAT, self.places, vars(saved))
         self.committed = True
         self._last = time.perf_counter()
@@ -350,4 +374,4 @@ def _setting_text(name: str, value: Any) -> str:
     return f"{name} = {str(value).lower() if isinstance(value, bool) else value}"
 
 
-__all__ = ["Checkpoint", "Folder", "Saved", "Unusable", "saved_rooms"]
+__all__ = ["Checkpoint", "Folder", "Saved", "Unusable", "lacks_checksums", "saved_rooms"]

@@ -1,20 +1,22 @@
 """The finished levels of a search on disk, each sorted, and the checkpoint to resume from.
 
 Files: `sorted`, the states in blocks; `index`, the index of these blocks; and `checkpoint.json`, which records how much of both
-is valid.  The first two are append-only; the third is replaced atomically after they have been synced.
+is valid, and their checksums.  The first two are append-only; the third is replaced atomically after they have been synced.
 """
 
 from __future__ import annotations
 
 import os
 import time
+import zlib
 from typing import Any
 
 import numpy as np
 
 from spectrace.checker.engines.native.kernels import block_fields as b
-from spectrace.checker.engines.native.searching.blockfile import BlockFile, Index, open_file, write
-from spectrace.checker.engines.native.searching.checkpoint import SORTED, Folder, Unusable
+from spectrace.checker.engines.native.searching.blockfile import BlockFile, Index, block_rows, open_file, without_checksums, write
+from spectrace.checker.engines.native.searching.checkpoint import SORTED, Folder
+from spectrace.checker.engines.native.searching.checksums import checksum_of_file, damaged, verify_file
 from spectrace.checker.files import flush
 
 SYNC_SHARE = 0.05  # fraction of the time that may be spent on syncing to disk
@@ -32,17 +34,33 @@ class Levels:
         self._count = self._saved = self._ends[-1] if saved else 0
         self._index = np.empty((FIRST_BLOCKS + self._count, 2 * words + 3), np.uint64)
         folder.path.mkdir(parents=True, exist_ok=True)
-        path = folder.path / "index"
-        if saved:
-            found = np.fromfile(path, np.uint64, self._count * self._index.shape[1])
-            if len(found) < self._count * self._index.shape[1] or (folder.path / "sorted").stat().st_size < saved["bytes"]:
-                raise Unusable(f"{folder.path} is not complete", "it was changed, or copied incompletely")
-            self._index[: self._count] = found.reshape(-1, self._index.shape[1])
-        self._index_file = open_file(path)
         self._bytes = saved["bytes"] if saved else 0  # size of the finished levels in the file
+        self._committed_bytes = self._bytes
+        self._file_checksum = 0  # of the committed bytes of `sorted`
+        self._index_checksums: list[int] = []  # of each level's part of `index`
+        if saved:
+            self._load(saved.get("checksums", {}))
+        self._index_file = open_file(folder.path / "index")
         self.file = BlockFile(folder.path / "sorted", words, self._bytes, folder.spare)
+        self.file.add_checksums(self.index)
         self.committed = saved is not None  # can a later search resume from here?
         self._last, self._pause = time.perf_counter(), 0.0
+
+    def _load(self, checksums: dict[str, Any]) -> None:
+        """Reads the index, and verifies both files if their format has checksums.  Raises Unusable, OSError."""
+        path = self.folder.path / "index"
+        entries = np.fromfile(path, np.uint64, self.index.size)
+        if entries.size < self.index.size:
+            raise damaged(path, "it is shorter than it was")
+        self.index[:] = entries.reshape(self.index.shape)
+        self._index_checksums = [zlib.crc32(self.level(number).tobytes()) for number in range(len(self.sizes))]
+        if checksums and checksums["index"][: len(self.sizes)] != self._index_checksums:
+            raise damaged(path)
+        offsets, sizes, rows = self.index[:, 2 * self.words :].T
+        is_outside = (offsets > self._bytes) | (sizes > self._bytes - offsets)
+        if is_outside.any() or (rows > block_rows(self.words)).any() or rows.sum() != self.distinct:
+            raise damaged(path, "it does not describe the saved levels")
+        self._file_checksum = verify_file(self.folder.path / "sorted", self._bytes, checksums.get("sorted"))
 
     @property
     def index(self) -> Index:
@@ -72,6 +90,7 @@ class Levels:
         self._count += len(index)
         self._ends.append(self._count)
         self.sizes.append(int(index[:, 2 * self.words + b.ROWS].sum()))
+        self._index_checksums.append(zlib.crc32(without_checksums(index).tobytes()))
         self._bytes = self.file.size
 
     def due(self) -> bool:
@@ -82,11 +101,15 @@ class Levels:
         """Writes a checkpoint with all levels and the search's own data.  Raises OSError."""
         began = time.perf_counter()
         new = self._index[self._saved : self._count]
-        write(self._index_file, new, self._saved * self._index[0].nbytes)
+        write(self._index_file, without_checksums(new), self._saved * self._index[0].nbytes)
         flush(self.file.descriptor)
         flush(self._index_file)
+        self.file.verify(new)
+        self._file_checksum = checksum_of_file(self.file.path, self._committed_bytes, self._bytes, self._file_checksum)
+        self._committed_bytes = self._bytes
         self._saved = self._count
-        known = {"sizes": self.sizes, "blocks": self._ends, "bytes": self._bytes}
+        checksums = {"index": self._index_checksums, "sorted": self._file_checksum}
+        known = {"sizes": self.sizes, "blocks": self._ends, "bytes": self._bytes, "checksums": checksums}
         self.folder.write(SORTED, self.places, {**known, **search})
         self.committed = True
         for name in ("states", "parents"):  # left by the in-memory search that this one continues

@@ -1,4 +1,4 @@
-; made from 3faf1024cbf0fbcef1773a56ff6a74ce9781236702df65ec18e830db0104e7f6
+; made from 0234eee6a53296262fbac28238b20c57fa102a213e6984675bae0f28287a9c1f
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = shl nsw i64 %3, 3
@@ -1136,6 +1136,90 @@ define i64 @unpack(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
 30:
   %31 = phi i64 [ 0, %6 ], [ %27, %13 ]
   ret i64 %31
+}
+define i64 @checksums(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
+  %7 = icmp slt i64 %3, 1
+  br i1 %7, label %75, label %8
+8:
+  %9 = shl nsw i64 %4, 4
+  %10 = add nsw i64 %9, 24
+  %11 = add i64 %9, %2
+  %12 = sub i64 %0, %1
+  %13 = icmp eq i64 %5, 0
+  br label %17
+14:
+  store i64 %71, ptr %24, align 8
+  br label %15
+15:
+  %16 = icmp eq i64 %20, %3
+  br i1 %16, label %75, label %17
+17:
+  %18 = phi i64 [ 0, %8 ], [ %74, %15 ]
+  %19 = phi i64 [ 0, %8 ], [ %20, %15 ]
+  %20 = add nuw nsw i64 %19, 1
+  %21 = mul nsw i64 %19, %10
+  %22 = add i64 %11, %21
+  %23 = add i64 %22, 8
+  %24 = inttoptr i64 %23 to ptr
+  %25 = load i64, ptr %24, align 8
+  %26 = and i64 %25, 4294967295
+  %27 = inttoptr i64 %22 to ptr
+  %28 = load i64, ptr %27, align 8
+  %29 = add i64 %28, %12
+  %30 = lshr i64 %26, 3
+  %31 = icmp eq i64 %30, 0
+  br i1 %31, label %45, label %32
+32:
+  %33 = phi i64 [ %43, %32 ], [ %26, %17 ]
+  %34 = phi i64 [ %35, %32 ], [ 0, %17 ]
+  %35 = add nuw nsw i64 %34, 1
+  %36 = shl nsw i64 %34, 3
+  %37 = add nsw i64 %36, %29
+  %38 = inttoptr i64 %37 to ptr
+  %39 = load i64, ptr %38, align 1
+  %40 = xor i64 %39, %33
+  %41 = mul i64 %40, -7046029254386353131
+  %42 = lshr i64 %41, 32
+  %43 = xor i64 %42, %41
+  %44 = icmp eq i64 %35, %30
+  br i1 %44, label %45, label %32
+45:
+  %46 = phi i64 [ %26, %17 ], [ %43, %32 ]
+  %47 = and i64 %25, 7
+  %48 = icmp eq i64 %47, 0
+  br i1 %48, label %66, label %49
+49:
+  %50 = and i64 %25, 4294967288
+  br label %51
+51:
+  %52 = phi i64 [ %64, %51 ], [ %46, %49 ]
+  %53 = phi i64 [ %55, %51 ], [ %47, %49 ]
+  %54 = phi i64 [ %56, %51 ], [ %50, %49 ]
+  %55 = add nsw i64 %53, -1
+  %56 = add nuw nsw i64 %54, 1
+  %57 = add nsw i64 %54, %29
+  %58 = inttoptr i64 %57 to ptr
+  %59 = load i8, ptr %58, align 1
+  %60 = zext i8 %59 to i64
+  %61 = xor i64 %52, %60
+  %62 = mul i64 %61, -7046029254386353131
+  %63 = lshr i64 %62, 32
+  %64 = xor i64 %63, %62
+  %65 = icmp samesign ugt i64 %53, 1
+  br i1 %65, label %51, label %66
+66:
+  %67 = phi i64 [ %46, %45 ], [ %64, %51 ]
+  %68 = xor i64 %67, 1
+  %69 = mul i64 %68, -7046029254386353131
+  %70 = and i64 %69, -4294967296
+  %71 = or disjoint i64 %70, %26
+  %72 = icmp ne i64 %25, %71
+  %73 = zext i1 %72 to i64
+  %74 = add nuw nsw i64 %18, %73
+  br i1 %13, label %15, label %14
+75:
+  %76 = phi i64 [ 0, %6 ], [ %74, %15 ]
+  ret i64 %76
 }
 define i64 @candidate_blocks(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = shl nsw i64 %2, 3
