@@ -73,13 +73,13 @@ def test_damage_during_a_search_from_disk_is_noticed(tmp_path, monkeypatch):
     expand = External._expand
 
     def damage_and_expand(search, level):
-        if level == 10:
+        if level == 14:
             flip(search.levels.file.path, int(search.levels.level(level)[0, -3]) + 40, 3)
         expand(search, level)
 
     monkeypatch.setattr(External, "_expand", damage_and_expand)
     with pytest.raises(spectrace.Error, match="sorted is damaged"):
-        spectrace.check(**REQUEST, max_memory=1 << 20, disk=tmp_path / "levels")
+        spectrace.check(**REQUEST, max_memory=1 << 21, disk=tmp_path / "levels")
 
 
 @pytest.mark.parametrize("words", [1, 3])
