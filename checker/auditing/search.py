@@ -73,7 +73,10 @@ class SearchAudit(ReferenceSearch):
                 suppress(OutOfWork),
                 self.meter.running(),
             ):
-                self._run_viewed() if self.result.viewed else self._run_phases()
+                if self.result.viewed:
+                    self._run_viewed()
+                else:
+                    self._run_phases()
         except (Late, Full) as limit:
             self._stopped_by = limit.kind
         try:
@@ -177,20 +180,17 @@ class SearchAudit(ReferenceSearch):
         self._require_witnesses("in every reachable state")
         if not (self.instance.temporal or self.instance.refines_fairly):
             return
-        from spectrace.checker.engines.python import endless, refinement
+        from spectrace.checker.engines.python.graph_checks import check_graph
 
         self.meter.limit = self.meter.spent + FINISHING_FACTOR * self.units
-        verdict = Result(Verdict.HOLDS, cut=self.result.cut, excluded=self.result.excluded)
-        if self.instance.temporal:
-            verdict = endless.judge(self.instance, verdict)
-        if self.instance.refines_fairly and verdict.verdict is Verdict.HOLDS:
-            verdict = refinement.judge_fairness(self.instance, verdict)
+        verdict = check_graph(self.instance, Result(Verdict.HOLDS, cut=self.result.cut, excluded=self.result.excluded))
         if verdict.verdict is Verdict.VIOLATED:
             raise Refuted(f"{verdict.property} is violated", verdict.trace)
         if verdict.stopped_by == "interrupt":
             raise KeyboardInterrupt
         self._liveness = verdict.verdict is Verdict.HOLDS
-        self._stopped_by = verdict.stopped_by
+        if verdict.stopped_by in ("time", "memory"):
+            self._stopped_by = verdict.stopped_by
 
     def _compare_counts(self) -> None:
         result = self.result

@@ -286,6 +286,7 @@ def explore(
 def _explore(instance: Instance, options: SearchOptions) -> Result:
     """Searches, checks the scenarios, and prepares the report."""
     from spectrace.checker.checking.search import run_search
+    from spectrace.checker.engines.order import nothing_failed
     from spectrace.checker.report.names import Namer
     from spectrace.checker.verdict import Verdict
 
@@ -297,7 +298,7 @@ def _explore(instance: Instance, options: SearchOptions) -> Result:
     instance, result = run_search(instance, options, end)
     threads = 1 if instance.view else options.threads
     reporter = _Reporter(instance, options.deadlock, threads, limits, options.witnesses, end)
-    if instance.scenarios and result.verdict == "holds":
+    if instance.scenarios and nothing_failed(result):
         from spectrace.checker.stepping.scenarios import judge
 
         try:

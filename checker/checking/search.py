@@ -90,17 +90,11 @@ class PythonSearch:
         self.options = options
 
     def attempt(self, instance: Instance, limits: Limits, _restarted: bool) -> Result:
-        from spectrace.checker.engines.python import endless, refinement
         from spectrace.checker.engines.python.explore import Explorer
+        from spectrace.checker.engines.python.graph_checks import check_graph
 
         explorer = Explorer(instance, limits, self.options.deadlock, viewed=True)
-        result = explorer.run()
-        if instance.refinements:
-            result = refinement.judge(instance, result, limits)
-        if instance.temporal and result.verdict == "holds":
-            result = endless.judge(instance, result, limits)
-        if instance.refines_fairly and result.verdict == "holds":
-            result = refinement.judge_fairness(instance, result, limits)
+        result = check_graph(instance, explorer.run(), limits)
         if self.options.deepest and explorer.states and result.trace is None:
             return result.with_(trace=explorer.trace(next(reversed(explorer.states))))
         return result
@@ -177,6 +171,8 @@ class NativeSearch:
 
     def _conclude(self, instance: Instance, exploration: Exploration, result: Result, limits: Limits) -> Result:
         """Completes the result with everything that needs the stored states."""
+        from spectrace.checker.engines.native.graph_checks import check_graph
+
         options = self.options
         if widening.is_narrow(result) and result.trace is None:  # not even the initial states fit
             return result
@@ -187,7 +183,7 @@ class NativeSearch:
 
             result.advice = advice(exploration)
         result.witness_traces = {name: exploration.witness(name) for name in options.witnesses if name in result.witnesses}
-        result = _check_graph(instance, exploration, result, limits)
+        result = check_graph(exploration, result, limits)
         if options.audit and result.verdict == "holds":
             from spectrace.checker.auditing.search import audit_search
 
@@ -197,20 +193,3 @@ class NativeSearch:
         if widening.is_narrow(result) and not options.reduce and not self.cluster:
             self._earlier = exploration.finished_levels()
         return result
-
-
-def _check_graph(instance: Instance, exploration: Exploration, result: Result, limits: Limits) -> Result:
-    """Checks the properties that need the state graph."""
-    if instance.refinements and exploration.in_memory:
-        from spectrace.checker.engines.native import refinement
-
-        result = refinement.judge(exploration, result, limits)
-    if instance.temporal and result.verdict == "holds":
-        from spectrace.checker.engines.native.liveness import endless
-
-        result = endless.judge(exploration, result)
-    if instance.refines_fairly and result.verdict == "holds":
-        from spectrace.checker.engines.native.liveness import abstract_fairness
-
-        result = abstract_fairness.judge(exploration, result, limits)
-    return result
