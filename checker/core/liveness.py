@@ -61,7 +61,16 @@ class Graph:
 
 def graph(instance: Instance) -> Graph:
     """The state graph of an instance."""
-    found, number = Graph(), dict[frozenset[tuple[str, Value]], int]()
+    found = Graph()
+    for _ in expand(instance, found, initial_states(instance)):
+        pass
+    return found
+
+
+def expand(instance: Instance, found: Graph, initial: Iterable[State]) -> Iterator[int]:
+    """Fills a graph that has no steps yet, starting with the states that it has.  Yields the number of
+    each state once its steps are known."""
+    number = {frozenset(s.items()): at for at, s in enumerate(found.states)}
 
     def inside(s: State) -> bool:
         return instance.bound is None or bool(evaluate(instance.bound, {}, World(instance, s)))
@@ -72,7 +81,7 @@ def graph(instance: Instance) -> Graph:
             found.states.append(s)
         return at
 
-    found.initial = list(dict.fromkeys(add(s) for s in initial_states(instance) if inside(s)))
+    found.initial = list(dict.fromkeys(add(s) for s in initial if inside(s)))
     for state in found.states:  # `add` appends to this list
         steps = [(a, o) for a in instance.actions for o in successors(instance, a, state) if o.state is not None]
         found.steps.append(
@@ -82,7 +91,7 @@ def graph(instance: Instance) -> Graph:
                 if o.state is not None and o.state != state
             ]
         )
-    return found
+        yield len(found.steps) - 1
 
 
 # ── temporal properties ──────────────────────────────────────────────────────────────────────────────────────────────
@@ -146,22 +155,34 @@ def reachable_from(start: Iterable[int], following: Callable[[int], Iterable[int
 
 
 def components(nodes: set[int], graph: Graph) -> Iterator[set[int]]:
-    """The strongly connected components of the subgraph with these nodes."""
+    """The strongly connected components of the subgraph with these nodes (Kosaraju's algorithm)."""
     before: dict[int, set[int]] = {n: set() for n in nodes}
     after: dict[int, set[int]] = {n: {t for t, _, _ in graph.steps[n] if t in nodes and t is not None} for n in nodes}
     for n in nodes:
         for t in after[n]:
             before[t].add(n)
-    todo = [set(nodes)]
+    remaining = set(nodes)
+    for n in reversed(_postorder(after)):
+        if n in remaining:
+            part = reachable_from([n], lambda m: before[m] & remaining)
+            remaining.difference_update(part)
+            yield part
+
+
+def _postorder(after: dict[int, set[int]]) -> list[int]:
+    """The nodes in the order in which a depth-first search finishes them."""
+    finished: list[int] = []
+    seen: set[int] = set()
+    todo = [(n, False) for n in after]
     while todo:
-        part = todo.pop()
-        if not part:
-            continue
-        one = next(iter(part))
-        ahead = reachable_from([one], lambda n, part=part: after[n] & part)  # type: ignore[misc]
-        behind = reachable_from([one], lambda n, part=part: before[n] & part)  # type: ignore[misc]
-        yield ahead & behind
-        todo += [ahead - behind, behind - ahead, part - ahead - behind]
+        n, is_finished = todo.pop()
+        if is_finished:
+            finished.append(n)
+        elif n not in seen:
+            seen.add(n)
+            todo.append((n, True))
+            todo += [(target, False) for target in after[n]]
+    return finished
 
 
 def fair_components(nodes: set[int], graph: Graph, visits: set[int]) -> Iterator[set[int]]:
