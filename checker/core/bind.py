@@ -7,8 +7,7 @@ from collections.abc import Iterator
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.actions import Actions
 from spectrace.checker.core.binder import Binder, is_all, most_listed, work
-from spectrace.checker.core.bounds import cutting_overflows
-from spectrace.checker.core.cuts import cutting_steps
+from spectrace.checker.core.cuts import add_cuts
 from spectrace.checker.core.depth import BIND_DEPTH, at_most
 from spectrace.checker.core.discard import Discard, discarding
 from spectrace.checker.core.faults import Faults
@@ -113,8 +112,7 @@ class Assembly:
             scenarios=() if self.overridden else tuple(s for s in m.scenarios if self.decl.name in s.instances),
             view=tuple(b.expr(e, {}) for e in self.decl.view),
         )
-        instance = cutting_overflows(instance, b, self.decl.bound) if self.decl.bound else instance
-        instance = cutting_steps(instance, b.expr(self.decl.steps, {})) if self.decl.steps else instance
+        instance = add_cuts(instance, b, self.decl)
         return replace(instance, depths={room.name: int(room) for room in b.unfolding.depths.values()})
 
     # hooks that LocalAssembly overrides

@@ -35,6 +35,7 @@ def hiding(m: Model, ghosts: Iterable[str]) -> Model:
         properties=tuple(p for p in m.properties if reads_nothing_hidden(p.expr)),
         temporal=tuple(t for t in m.temporal if reads_nothing_hidden(t.first, t.then, *(domain for _, domain in t.binders))),
         refinements=tuple(r for r in m.refinements if reads_nothing_hidden(*r.mapping.values())),
+        scenarios=tuple(s for s in m.scenarios if reads_nothing_hidden(*(e.cond for e in s.events))),
     )
 
 

@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import field
 
+from spectrace.checker.core.bounds import is_within_bound
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.meaning import Outcome, State, World, evaluate, successors
@@ -73,7 +74,7 @@ def expand(instance: Instance, found: Graph, initial: Iterable[State]) -> Iterat
     number = {frozenset(s.items()): at for at, s in enumerate(found.states)}
 
     def inside(s: State) -> bool:
-        return instance.bound is None or bool(evaluate(instance.bound, {}, World(instance, s)))
+        return is_within_bound(instance, s)
 
     def add(s: State) -> int:
         at = number.setdefault(frozenset(s.items()), len(found.states))
@@ -222,12 +223,16 @@ def violation(instance: Instance, g: Graph, t: Temporal, env: Env) -> tuple[set[
 
 
 def lost(instance: Instance, g: Graph, t: Temporal) -> list[int]:
-    """The states from which the protocol cannot reach a state in which a `recoverable` property is true."""
+    """The states from which the protocol cannot reach a state in which a `recoverable` property is true.
+    The way may lead through a cut step, so a state that can reach one is not lost."""
     back: list[set[int]] = [set() for _ in g.states]
+    leaving: list[int] = []
     for n, steps in enumerate(g.steps):
         for target, _, own in steps:
             if own and target is not None:
                 back[target].add(n)
+            elif own:
+                leaving.append(n)
     good = [n for n, s in enumerate(g.states) if evaluate(t.first, {}, World(instance, s))]
-    can_recover = reachable_from(good, lambda n: back[n])
+    can_recover = reachable_from(good + leaving, lambda n: back[n])
     return [n for n in range(len(g.states)) if n not in can_recover]

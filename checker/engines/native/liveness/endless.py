@@ -169,6 +169,8 @@ class Judge:
     def _unrecoverable(self, t: Temporal) -> Trace | None:
         """A shortest behaviour to a state from which the condition of the `recoverable` property is unreachable."""
         edges, marks = self._own_edges, self.marks(t, [{}]).reshape(-1)
+        cut_steps = np.flatnonzero(edges.targets < 0)  # the way back may lead through one
+        marks[np.searchsorted(edges.ends, cut_steps, "right") - 1] |= g.VISITS
         starts, sources = np.zeros(edges.count + 1, np.int64), np.empty(len(edges.targets), np.int32)
         queue = np.empty(edges.count, np.int32)
         if GRAPH_KERNELS.mark_reaching(edges.ends, edges.targets, marks, starts, sources, queue) == edges.count:
