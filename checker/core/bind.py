@@ -182,7 +182,7 @@ class Assembly:
 
     def _declare(self, v: VarDecl) -> None:
         keyed = v.process is not None and self.model.processes[v.process].ident is not None
-        durable = v.process is None or v.ghost or (v.durable and v.name not in self.decl.volatile) or v.name in self.decl.durable
+        durable = self.decl.keeps(v)
         t = self.binder.type(v.type)
         check_finite(t, v)
         self.variables[v.name] = Var(v.name, t, v.init, v.choice, keyed, v.process, durable, v.ghost, span=v.span)

@@ -124,10 +124,8 @@ class LocalAssembly(Assembly):
         return Transition(f"start {process}", params, tuple(self.actions.begin(process, me)), process, None, "start")
 
     def _restart(self, process: str) -> Transition:
-        params, me = self.actions.process_identity(process)
-        body = self.actions.begin(process, me, durable=False)
-        again = self.binder.block(self.model.processes[process].on_restart, dict(params))
-        return Transition(f"restart {process}", params, (*body, *again), process, None, "restart")
+        params, _ = self.actions.process_identity(process)
+        return Transition(f"restart {process}", params, self.actions.restart(process), process, None, "restart")
 
 
 __all__ = ["IN_FLIGHT", "NotRunnable", "bind_local", "discards", "obstacles"]
