@@ -15,6 +15,7 @@ from spectrace.checker.core.meaning import State
 from spectrace.checker.core.model import Event, Property, Scenario
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, both, either, number
 from spectrace.checker.core.subtyping import TypeMismatch
+from spectrace.checker.core.symmetry import with_free_parameters
 from spectrace.checker.core.traversal import parts, statements
 from spectrace.checker.core.typed import build
 from spectrace.checker.core.values import Id, Value
@@ -88,7 +89,8 @@ def following(instance: Instance, found: tuple[Line, ...], start: State | None =
         if line.event.cond is not None:
             body = (ir.Require(apply("eq", count, number(k))), ir.Require(line.event.cond), _set_counter(count, number(k + 1)))
             actions.append(Transition("expect", (), body, kind="expect"))
-    variables = dict(instance.vars)
+    # A line may give any name to the identity of a parameter.
+    variables = dict(with_free_parameters(instance).vars)
     if start is not None:
         for name, v in instance.vars.items():
             variables[name] = replace(v, init=ir.Const(v.type, start[name]), choice=False, keyed=False)

@@ -33,8 +33,10 @@ from spectrace.checker.core.meaning import State
 from spectrace.checker.core.operators.table import TRUE, apply
 from spectrace.checker.core.packing import StateLayout, state_layout
 from spectrace.checker.core.program import Program, Site, StepCheck
+from spectrace.checker.core.renaming import renamed
 from spectrace.checker.core.rooms import NO_ROOM
 from spectrace.checker.core.switches import switched_off
+from spectrace.checker.core.symmetry import display_names
 from spectrace.checker.core.traversal import rewrite
 from spectrace.checker.core.types import BOOL, MapOf, Type, children, is_vast
 from spectrace.checker.deadline import Full, Late, held, left, limited, until
@@ -482,7 +484,11 @@ class Exploration:
         quick = sum(work(v.init) for v in self.instance.vars.values()) < MAX_INITIAL
         some = initial if vast else islice(initial, MAX_INITIAL if quick else 0)
         found = next((s for s in some if self.row(s) == row), None)
-        return found or self.compiled.layout.unpack([int(w) for w in np.frombuffer(row, np.uint64)])
+        if found is not None:
+            return found
+        state = self.compiled.layout.unpack([int(w) for w in np.frombuffer(row, np.uint64)])
+        names = display_names(self.instance, state)  # the canonical form may have renamed the identity parameters
+        return {name: renamed(value, names) for name, value in state.items()}
 
     def way_through(self, states: list[State]) -> Trace | None:
         """A shortest behaviour to the first of these states, continued through the others; None if the search has not found the
