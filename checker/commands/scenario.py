@@ -151,7 +151,7 @@ def scenario(
         from spectrace.checker.language.load import parse_steps
 
         bound, rest = bind_within(model, instance, sizes, limits, faults)
-        more, one = parse_steps(model, text, bound.names)
+        more, one = parse_steps(replace(model, network=bound.model.network), text, bound.names)
         with binding(more, False):
             bound = replace(bound, model=replace(bound.model, source=more.source))
             return Scenarios([(bound, follow(bound, one, rest))], time.perf_counter() - started)

@@ -313,6 +313,10 @@ def _network_fault(instance: Instance, e: Event, a: Transition) -> Candidate | N
 
 def _event(instance: Instance, e: Event) -> Event:
     """The line with values of this instance."""
+    if e.sender is not None and not e.forged and instance.messages[e.name].sender is None:
+        is_single = isinstance(e.sender, ir.Const) and e.sender.value in instance.model.processes
+        if not is_single:
+            raise BindError(f"in the network of {instance.name} nobody can tell who has sent `{e.name}`", e.span)
 
     def value(x: ir.Expr | None) -> ir.Expr | None:
         if x is None:
