@@ -23,7 +23,7 @@ def representable() -> Iterator[None]:
     try:
         yield
     except Exception as why:
-        if type(why).__name__ in ("TooWide", "Unsupported"):  # by name, since their modules are slow to import
+        if type(why).__name__ == "TooWide":  # by name, since its module is slow to import
             raise Unable(f"the native engine cannot represent this instance: {why}", PYTHON_ENGINE_HINT) from why
         raise
 

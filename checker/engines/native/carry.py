@@ -14,6 +14,7 @@ from spectrace.checker.engines.native.codegen.conversions import Conversions
 from spectrace.checker.engines.native.codegen.emit import Bit, Fn
 from spectrace.checker.engines.native.codegen.module import Module
 from spectrace.checker.engines.native.codegen.operands import Mem, Val
+from spectrace.checker.engines.native.codegen.property_bits import merge_properties
 from spectrace.checker.engines.native.codegen.standalone import text_of
 from spectrace.checker.engines.native.jit.machine import extracts
 from spectrace.checker.engines.native.jit.objects import load
@@ -37,8 +38,9 @@ class Earlier:
         saved = self.levels.saved
         if saved.transitions < MIN_TRANSITIONS or [a.name for a in program.actions] != [a.name for a in self.program.actions]:
             return None
-        bits = {(p.kind, p.name): bit for bit, p in enumerate(program.predicates)}  # fault predicates depend on the rooms
-        old = self.program.predicates
+        # Fault predicates depend on the rooms.
+        bits = {(p.kind, p.name): bit for bit, p in enumerate(merge_properties(program).predicates)}
+        old = merge_properties(self.program).predicates
         witnesses = {bits[old[bit].kind, old[bit].name]: found for bit, found in saved.witnesses.items()}
         engine, _ = load(_conversion(self.layout, layout), draft=saved.ends[-1] < OPTIMISE_FROM_STATES)
         return Carried(self.levels, replace(saved, witnesses=witnesses), engine.get_function_address("convert"), engine)

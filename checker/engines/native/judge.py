@@ -10,6 +10,7 @@ import numpy as np
 
 from spectrace.checker.core.lower import lower
 from spectrace.checker.engines.native.codegen.compile import compile_program
+from spectrace.checker.engines.native.codegen.property_bits import has_shared_bits
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.verdict import State
 
@@ -38,10 +39,14 @@ class Judge:
         self._check = ctypes.CFUNCTYPE(word, pointer, pointer, word)(exploration.compiled.addresses["check"])
         self._expand = ctypes.CFUNCTYPE(word, pointer, pointer, word, pointer, pointer)(self.compiled.addresses["expand"])
         self._room = FIRST_ROOM
+        self._shared_bits = exploration.shared_bits if has_shared_bits(program) else None
 
     def __call__(self, state: State) -> Judged:
         row = np.array(self.compiled.layout.pack(state), dtype=np.uint64)
-        hits = self._check(row.ctypes.data, None, (1 << self.predicates) - 1)
+        if self._shared_bits:
+            hits = sum(1 << k for k in self._shared_bits.true_predicates(range(self.predicates), row))
+        else:
+            hits = self._check(row.ctypes.data, None, (1 << self.predicates) - 1)
         counts, event = np.zeros(max(1, self.actions), np.int64), np.zeros(4, np.int64)
         while True:
             out = np.zeros((self._room + 1, len(row)), np.uint64)  # successors that do not fit overwrite the last row

@@ -8,7 +8,7 @@ from __future__ import annotations
 import ctypes
 import math
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property
 from typing import Any
@@ -19,6 +19,12 @@ from numpy.typing import NDArray
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import State
 from spectrace.checker.deadline import Late, held, limited, until
+from spectrace.checker.engines.native.codegen.property_bits import (
+    has_shared_bits,
+    in_words,
+    predicate_bits,
+    predicates_without_bit,
+)
 from spectrace.checker.engines.native.jit.compiled import Compiled
 from spectrace.checker.engines.native.kernels import random_fields as k
 from spectrace.checker.engines.native.kernels.kernel_code import kernels
@@ -76,17 +82,21 @@ class Walker(Exploration):
 
     def explore(self, number: int, limits: Limits) -> tuple[Result, int]:
         """Runs `number` walks, stopping early at a finding or a limit.  Returns the result and the number of walks run.
-        Raises TooWide, Unsupported, Late, Full."""
+        Raises TooWide, Late, Full."""
         end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
         with limited(end, None if limits.max_memory is None else limits.max_memory + held()):
             result = Result(Verdict.UNKNOWN, exhaustive=False, fired={a.name: 0 for a in self.program.actions})
             if not len(self.initial):
                 return result, 0
             loop = Loop(self, 0)
+            watchers = [Watcher(self, word) for word in in_words(predicates_without_bit(self.program))]
         KERNELS.load()  # now, not within the time limit
         halt, status = Halt(), k.DONE
         halt.others |= set(self.compiled.halts)
         loop.q[k.HALT] = address_of(halt.cell)
+        for watcher in watchers:
+            watcher.q[k.HALT] = address_of(halt.cell)
+            halt.others |= set(watcher.code.halts)
         began = time.perf_counter()
         with halt(end):
             while status == k.DONE and loop.q[k.WALK] < number:
@@ -101,6 +111,8 @@ class Walker(Exploration):
                 status = loop.run(min(number, walked + min(walked + 1, CHUNK)))
                 if halt.cell[0] and self.compiled.halts:  # the last results of the spec's functions are invalid
                     loop.restore(kept)
+                for watcher in watchers:
+                    watcher.catch_up(loop)
                 if halt.cell[0]:
                     status = k.HALTED
         if status == k.HALTED:
@@ -109,13 +121,17 @@ class Walker(Exploration):
             result.fired[a.name] += int(n)
         for a, ever in zip(self.program.actions, loop.buffers[k.STATS_UNION], strict=False):
             result.fired[a.name] = result.fired[a.name] or int(ever >> 32 != 0)  # a step that changes nothing counts as fired
-        least = zip(self.program.predicates, loop.buffers[k.LEAST_STEPS], strict=False)
-        result.witnesses = {p.name: int(n) for p, n in least if n < NEVER}
+        least = loop.least_steps([members[0] for members in predicate_bits(self.program)])
+        for watcher in watchers:
+            least |= watcher.least_steps(watcher.predicates)
+        result.witnesses = {self.program.predicates[index].name: steps for index, steps in least.items()}
         result.transitions, result.depth = int(loop.q[k.STEPS]), int(loop.q[k.LONGEST])
         walk, at = int(loop.q[k.WALK]), int(loop.q[k.AT])
         if status in EVENTS:
-            finding = self._finding(Event(EVENTS[status], int(loop.q[k.WHICH]), walk, at))
-            result = self._shorter(self._report(result, finding))
+            event = Event(EVENTS[status], int(loop.q[k.WHICH]), walk, at)
+            if has_shared_bits(self.program):
+                event = self.shared_bits.identify(event, self.last_row(walk))
+            result = self._shorter(self._report(result, self._finding(event)))
         return result, walk + (at >= 0)
 
     # behaviours
@@ -236,6 +252,11 @@ class Loop:
                 return out[: n * self.words].reshape(n, self.words)
             self._room(2 * n)
 
+    def least_steps(self, predicates: Sequence[int]) -> dict[int, int]:
+        """The fewest steps to each predicate that was reached.  predicates: the index for each bit."""
+        least = zip(predicates, self.buffers[k.LEAST_STEPS], strict=False)
+        return {index: int(steps) for index, steps in least if steps < NEVER}
+
     def results(self) -> tuple[NDArray[Any], ...]:
         """A copy of the counters, for `restore`."""
         return self.q.copy(), *(self.buffers[field].copy() for field in RESULT_FIELDS)
@@ -243,6 +264,26 @@ class Loop:
     def restore(self, kept: tuple[NDArray[Any], ...]) -> None:
         for array, before in zip((self.q, *(self.buffers[field] for field in RESULT_FIELDS)), kept, strict=True):
             array[:] = before
+
+
+class Watcher(Loop):
+    """Takes the same walks again, to look for `reachable` properties that have no bit in the kernel."""
+
+    def __init__(self, walker: Walker, predicates: Sequence[int]) -> None:
+        super().__init__(walker, 0)
+        self.predicates = predicates
+        self.code = walker.shared_bits.compile_predicates(predicates)
+        self.use(self.code)
+        self.q[k.STOP] = 0
+        self.q[k.WATCH] = (1 << len(predicates)) - 1
+
+    def catch_up(self, leader: Loop) -> None:
+        """Runs the walks that the other loop has finished."""
+        self.q[k.EXPAND] = leader.q[k.EXPAND]
+        kept = self.results()
+        self.run(int(leader.q[k.WALK]))
+        if ctypes.c_int64.from_address(int(self.q[k.HALT])).value:  # the last results are invalid
+            self.restore(kept)
 
 
 __all__ = ["Walker"]

@@ -33,6 +33,7 @@ from spectrace.checker.core.meaning import State
 from spectrace.checker.core.operators.table import TRUE, apply
 from spectrace.checker.core.packing import StateLayout, state_layout
 from spectrace.checker.core.program import Program, Site, StepCheck
+from spectrace.checker.core.ranks import BOUND_RANK, STEP_RANK
 from spectrace.checker.core.renaming import renamed
 from spectrace.checker.core.rooms import NO_ROOM
 from spectrace.checker.core.switches import switched_off
@@ -40,6 +41,13 @@ from spectrace.checker.core.symmetry import display_names
 from spectrace.checker.core.traversal import rewrite
 from spectrace.checker.core.types import BOOL, MapOf, Type, children, is_vast
 from spectrace.checker.deadline import Full, Late, held, left, limited, until
+from spectrace.checker.engines.native.codegen.property_bits import (
+    has_shared_bits,
+    in_words,
+    merge_properties,
+    predicate_bits,
+    step_bits,
+)
 from spectrace.checker.engines.native.codegen.shortcuts import ALL, Shortcuts
 from spectrace.checker.engines.native.forget_tables import Tables
 from spectrace.checker.engines.native.jit import program_cache
@@ -60,8 +68,10 @@ from spectrace.checker.verdict import Finding, Limits, Progress, Result, Step, T
 if TYPE_CHECKING:
     from spectrace.checker.engines.native.carry import Earlier
     from spectrace.checker.engines.native.searching.external import External
+    from spectrace.checker.engines.native.shared_bits import SharedBits
 
 MAX_INITIAL = 10_000  # initial states that are searched for the first state of a trace
+MIN_REPETITION_BYTES = 1 << 24  # the least memory for a search that is repeated beside the first one
 
 
 class Exploration:
@@ -114,7 +124,7 @@ class Exploration:
 
     @cached_property
     def compiled(self) -> Compiled:
-        """The machine code.  Raises TooWide, Unsupported."""
+        """The machine code.  Raises TooWide."""
         started, symmetry = time.perf_counter(), self.symmetry
 
         def write() -> list[str]:  # keeps this value of `symmetry`; the attribute may be switched off between two runs
@@ -133,11 +143,11 @@ class Exploration:
         from spectrace.checker.engines.native.codegen.compile import prepare
 
         symmetry = self.symmetry if symmetry is None else symmetry
-        extra = {"antecedents": [e for _, e in self.antecedents]} if self.antecedents else {}
+        extra = {f"antecedents{i}": [e for _, e in word] for i, word in enumerate(in_words(self.antecedents))}
         if self.inexact_deadlocks:
             extra["terminal"] = [self.program.terminal]
         if self.forgetting and not self.forgetting.exact and self.program.steps:
-            extra["idle"] = [_false_of_no_change(p) for p in self.program.steps]
+            extra["idle"] = [_false_of_no_change(p) for p in merge_properties(self.program).steps]
         try:
             return prepare(self.program, symmetry, extra, self.shortcuts, self._state_layout(), self.walking, draft)
         except TooWide as why:
@@ -158,7 +168,7 @@ class Exploration:
         disk: Callable[[], Folder] | None = None,
     ) -> Result:
         """Explores; the result has traces and warnings.  folder: where finished levels are saved.  disk: gives the folder in
-        which the search continues when memory is full.  Raises TooWide, Unsupported, Unusable."""
+        which the search continues when memory is full.  Raises TooWide, Unusable."""
         self.limits = limits = limits or Limits()
         started = time.perf_counter()
         self.end = None if limits.time_limit is None else started + limits.time_limit
@@ -173,11 +183,36 @@ class Exploration:
             return Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=why, symmetry=self.symmetry, seconds=seconds)
         bounds = replace(limits, time_limit=rest)
         try:
-            self.outcome = self._searched(bounds, threads, progress, folder, disk, carried)
+            outcome = self._searched(bounds, threads, progress, folder, disk, carried)
+            self.outcome = self.identify_properties(outcome, bounds, threads)
         except BaseException:
             self._held.close()
             raise
         return self._result(self.outcome)
+
+    @cached_property
+    def shared_bits(self) -> SharedBits:
+        from spectrace.checker.engines.native.shared_bits import SharedBits
+
+        return SharedBits(self.program, self.compiled.layout)
+
+    def identify_properties(self, outcome: SearchOutcome, limits: Limits, threads: int = 1) -> SearchOutcome:
+        """The outcome of the search with indices of the program's properties in place of the kernel's
+        bits.  limits: those that the search had."""
+        if not has_shared_bits(self.program):
+            return outcome
+        from spectrace.checker.engines.native.shared_bits import Repetitions
+
+        assert self.search
+        if limits.max_memory is not None:
+            limits = replace(limits, max_memory=max(limits.max_memory - self.search.used_bytes, MIN_REPETITION_BYTES))
+        end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit - outcome.seconds
+
+        def repeat(kernel: Kernel, max_depth: int | None) -> Search:
+            seconds = None if end is None else max(0.0, end - time.perf_counter())
+            return self._search(kernel, replace(limits, max_depth=max_depth, time_limit=seconds), threads)
+
+        return Repetitions(self.shared_bits, self.search, repeat).resolve(outcome)
 
     def _carried(self) -> Carried | None:
         earlier, self.earlier = self.earlier, None
@@ -301,7 +336,8 @@ class Exploration:
         return Tables(self.instance, self.compiled.layout, self.forgetting) if self.forgetting else None
 
     def _kernel(self) -> Kernel:
-        at, predicates = self.compiled.addresses, self.program.predicates
+        at = self.compiled.addresses
+        predicates = [self.program.predicates[members[0]] for members in predicate_bits(self.program)]
         stop = sum(1 << k for k, p in enumerate(predicates) if p.kind != "reachable")
         watch = sum(1 << k for k, p in enumerate(predicates) if p.kind == "reachable")
         symmetric: Any = {k: at[k] for k in ("refine", "permute", "key")} if self.symmetry else {}
@@ -376,7 +412,7 @@ class Exploration:
         if e.kind == "fault":
             site = self.compiled.sites[e.which]
             asked = (i for i, p in enumerate(self.program.steps) if site in [Site(c.fault, c.span) for c in p.checks])
-            index = next((2000 + i for i in asked), 0)
+            index = next((STEP_RANK + i for i in asked), 0)
             return Finding(e.depth, Finding.RANKS["fault"], index, e.state_id, site.text, self._file_and_line(site.span))
         return Finding(e.depth, Finding.RANKS["deadlock"], 0, e.state_id)
 
@@ -434,13 +470,13 @@ class Exploration:
         return result.with_(verdict=Verdict.SPEC_FAULT, message=text, place=place, trace=Trace(trace.initial, trace.steps, text))
 
     def _faults(self, state: State, index: int) -> list[tuple[str, str]]:
-        """The text and place of each spec fault in a state.  index: that of a `Finding`; 0 for actions, 2000 + i for step
+        """The text and place of each spec fault in a state.  index: that of a `Finding`; 0 for actions, STEP_RANK + i for step
         property i, otherwise a state property."""
         if index == 0:
             return faults(self.instance, state)
-        if 2000 <= index < 3000:
+        if STEP_RANK <= index < BOUND_RANK:
             steps = [p for p in self.instance.properties if p.kind == "step"]
-            return faults(self.instance, state, steps[index - 2000])
+            return faults(self.instance, state, steps[index - STEP_RANK])
         return faults(self.instance, state, next(p for p, at in self.instance.asked() if at == index))
 
     # behaviours
@@ -512,7 +548,7 @@ class Exploration:
         step, and a state whose only steps are such is no deadlock.  depth: the last level in which to look for such states."""
         assert self.search
         at = self.compiled.addresses
-        if "idle" in at and self.search.sweep(at["idle"], (1 << len(self.program.steps)) - 1):
+        if "idle" in at and self.search.sweep(at["idle"], (1 << len(step_bits(self.program))) - 1):
             return True
         return self.inexact_deadlocks and self.search.has_stuck(at["terminal"], depth)
 
@@ -549,7 +585,11 @@ class Exploration:
     def true_antecedents(self) -> int:
         """A mask with bit k set if antecedents[k] is true in some state found."""
         assert self.search
-        return self.search.sweep(self.compiled.addresses["antecedents"], (1 << len(self.antecedents)) - 1)
+        mask = first = 0
+        for i, word in enumerate(in_words(self.antecedents)):
+            mask |= self.search.sweep(self.compiled.addresses[f"antecedents{i}"], (1 << len(word)) - 1) << first
+            first += len(word)
+        return mask
 
     def close(self) -> None:
         """Frees the memory, and releases the folders."""
@@ -587,7 +627,7 @@ def explore(
     deadlock: bool = True,
     progress: Callable[[Progress], None] | None = None,
 ) -> Result:
-    """Explores an instance natively.  Raises TooWide, Unsupported."""
+    """Explores an instance natively.  Raises TooWide."""
     exploration = Exploration(instance, symmetry, deadlock)
     try:
         result = exploration.run(limits, threads, progress)

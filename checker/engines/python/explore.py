@@ -15,6 +15,7 @@ from spectrace.checker.core.bounds import is_within_bound
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.meaning import Fault, Outcome, State, World, evaluate, successors
+from spectrace.checker.core.ranks import STEP_RANK
 from spectrace.checker.deadline import Full, Late, limited, memory_limit
 from spectrace.checker.engines.replay import as_step
 from spectrace.checker.verdict import Finding, Limits, Result, Step, Trace, Verdict
@@ -155,7 +156,7 @@ class Explorer:
                 if not evaluate(p.expr, {}, world):
                     self._add_finding("step", i, self.depth + 1, (state, action, outcome))
             except Fault as fault:
-                self._add_finding("fault", 2000 + i, self.depth, (state, action, outcome), f"{p.name}: {fault.text}", fault)
+                self._add_finding("fault", STEP_RANK + i, self.depth, (state, action, outcome), f"{p.name}: {fault.text}", fault)
 
     def _add_finding(self, kind: str, index: int, steps: int, state: Any, text: str = "", fault: Fault | None = None) -> None:
         place = self.instance.model.place(fault.node) if fault else None

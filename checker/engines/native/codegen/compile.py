@@ -20,12 +20,13 @@ from spectrace.checker.engines.native.codegen.expressions import Expressions
 from spectrace.checker.engines.native.codegen.filters import settled
 from spectrace.checker.engines.native.codegen.module import Module
 from spectrace.checker.engines.native.codegen.predicates import Predicates
+from spectrace.checker.engines.native.codegen.property_bits import merge_properties
 from spectrace.checker.engines.native.codegen.shortcuts import ALL, Shortcuts
 from spectrace.checker.engines.native.codegen.signatures import Signatures
 from spectrace.checker.engines.native.codegen.standalone import text_of
 from spectrace.checker.engines.native.codegen.symmetry import Symmetry, unary
 from spectrace.checker.engines.native.codegen.unaffected import affected
-from spectrace.checker.engines.native.jit.compiled import IMPROVED, MAX_PREDICATES, Compiled, Recipe
+from spectrace.checker.engines.native.jit.compiled import IMPROVED, Compiled, Recipe
 from spectrace.checker.engines.native.jit.machine import extracts
 from spectrace.checker.engines.native.jit.objects import load, name_of
 
@@ -46,10 +47,6 @@ SUSPECTS = [("ptr noalias nocapture readonly", "rows"), ("i64", "n"), ("i64", "w
 MEMO = ("ptr noalias", "memo")
 
 
-class Unsupported(Exception):
-    """The program has more properties than a kernel supports."""
-
-
 class Compiler:
     """Builds the modules of one program: one for the search and, with symmetry, one for canonical forms.  Thus runs with and
     without symmetry share the cached search module, which is the larger one."""
@@ -63,6 +60,7 @@ class Compiler:
         draft: bool = False,
     ) -> None:
         """places: a state layout to use instead of the default.  draft: the code will not be optimised."""
+        program = merge_properties(program)
         self.program, self.module = program, Module(extracts=extracts(), shortcuts=shortcuts, draft=draft)
         self.layout = places or state_layout(program.vars)
         self.costs, self.draft = Costs(draft=draft), draft
@@ -76,8 +74,6 @@ class Compiler:
     def build(self) -> list[str]:
         """The modules as LLVM IR."""
         p = self.program
-        if len(p.predicates) > MAX_PREDICATES or len(p.steps) > MAX_PREDICATES:
-            raise Unsupported(f"more than {MAX_PREDICATES} properties")
         if step_costs(p.steps, self.costs) > STEP_BUDGET:
             self._judge()
         lines = self._check("check", [q.expr for q in p.predicates])
@@ -294,7 +290,7 @@ def compile_program(
     places: StateLayout | None = None,
     seconds: float = 0.0,
 ) -> Compiled:
-    """Machine code for a program.  `seconds`: its expected running time, if known.  Raises TooWide, Unsupported."""
+    """Machine code for a program.  `seconds`: its expected running time, if known.  Raises TooWide."""
     recipe, modules = prepare(program, symmetry, extra, shortcuts, places, draft=True)
     drafted = recipe.drafted(seconds)
 
@@ -315,7 +311,7 @@ def prepare(
     draft: bool = False,
 ) -> tuple[Recipe, list[str]]:
     """The modules of a program as LLVM IR.  `extra`: more functions like `check`, by name; `places`: a state layout to use
-    instead of the default; `draft`: the modules will not be optimised.  Raises TooWide, Unsupported.
+    instead of the default; `draft`: the modules will not be optimised.  Raises TooWide.
 
     `walking`: for random walks.  `expand` leaves out successors that equal their source, and sets the statistics of each action
     instead of adding to them: the lower 32 bits count its successors, the upper ones those that were left out."""
