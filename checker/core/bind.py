@@ -39,7 +39,8 @@ def bind(
     """The instance of this name (default: the first).  `overrides`: other sizes and parameters; the counts that the spec expects
     then no longer apply.  `largest`: a sort with more identities is refused.  Raises BindError, AssumptionFails."""
     decl = declaration(model, name)
-    model = hiding(model.carried(decl), decl.hidden)
+    whole = model.carried(decl)
+    model = hiding(whole, decl.hidden)
     try:
         with at_most(BIND_DEPTH):
             sizes = sizes_of(model, decl, overrides or {})
@@ -50,9 +51,10 @@ def bind(
                     raise BindError(text, given.span if given else None)
             binder = Binder(model, sizes)
             check_assumptions(binder)
-            return Assembly(binder, decl, bool(overrides)).instance()
+            instance = Assembly(binder, decl, bool(overrides)).instance()
+            return instance if model is whole else replace(instance, unhidden=whole)
     except TooNarrow as why:
-        return bind(replace(model, rooms=wider(model.rooms, why.needs)), name, overrides, largest)
+        return bind(replace(whole, rooms=wider(model.rooms, why.needs)), name, overrides, largest)
     except TypeMismatch as why:
         raise BindError(str(why), why.span) from None
     except RecursionError:

@@ -1,18 +1,26 @@
 """`hide g` in an instance: the protocol without this ghost, and without the properties that read it.
 
 No step depends on a ghost, so the remaining states are exactly the projections of those of the full protocol.
+
+Fairness is the exception: a step that changes only a hidden ghost counts as taken in the full protocol,
+and is stuttering here.  So a counterexample to liveness is one of the full protocol, but `holds` has to
+be confirmed (checking/hidden_ghosts.py).
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import replace
 
 from spectrace.checker.core import ir
-from spectrace.checker.core.model import Model
-from spectrace.checker.core.traversal import without
+from spectrace.checker.core.model import Model, VarDecl
+from spectrace.checker.core.operators.table import FALSE, apply
+from spectrace.checker.core.traversal import statements, without
+from spectrace.checker.core.types import BOOL
 from spectrace.checker.core.uses import used
 from spectrace.checker.errors import BindError
+
+TOGGLE = "a hidden ghost has changed"  # the name of a ghost that stands for the hidden ones
 
 
 def hiding(m: Model, ghosts: Iterable[str]) -> Model:
@@ -39,9 +47,32 @@ def hiding(m: Model, ghosts: Iterable[str]) -> Model:
     )
 
 
+def with_toggle(m: Model, actions: Collection[int]) -> Model:
+    """The model in which every step of the actions with these indices changes the state."""
+    toggle = VarDecl(TOGGLE, BOOL, BOOL, FALSE, ghost=True)
+    flip = ir.Assign(TOGGLE, (), apply("not", ir.Read(BOOL, TOGGLE)))
+    changed = [replace(a, body=(*a.body, flip)) if i in actions else a for i, a in enumerate(m.actions)]
+    return replace(m, vars={**m.vars, TOGGLE: toggle}, actions=tuple(changed))
+
+
+def with_dependencies(m: Model, names: Iterable[str]) -> set[str]:
+    """These ghosts, and the ghosts from which their values are computed."""
+    bodies = [a.body for a in m.actions] + [p.on_restart for p in m.processes.values()]
+    assignments = [s for body in bodies for s in statements(body) if isinstance(s, ir.Assign)]
+    needed = set(names)
+    todo = list(needed)
+    while todo:
+        name = todo.pop()
+        sources = used(m, m.vars[name].init, *(s for s in assignments if s.var == name))
+        ghosts = {x.var for x in sources if isinstance(x, ir.Read) and m.vars[x.var].ghost}
+        todo += ghosts - needed
+        needed |= ghosts
+    return needed
+
+
 def is_hidden(name: str, at: ir.Node) -> BindError:
     """The error that something reads a hidden ghost."""
     return BindError(f"this reads `{name}`, which the instance hides", at.span, "a ghost that depends on it can be hidden, too")
 
 
-__all__ = ["hiding", "is_hidden"]
+__all__ = ["hiding", "is_hidden", "with_dependencies", "with_toggle"]

@@ -143,6 +143,7 @@ class Instance:
     scenarios: tuple[Scenario, ...] = ()
     depths: dict[str, int] = field(default_factory=dict)  # the rooms for the depth of recursive definitions
     view: tuple[ir.Expr, ...] = ()  # if not empty, `check` identifies states by these expressions (view.py)
+    unhidden: Model | None = None  # if the instance hides ghosts: the model that still has them (hiding.py)
 
     def __repr__(self) -> str:
         sizes = ", ".join(f"{n} = {v}" for n, v in self.sizes.items())
