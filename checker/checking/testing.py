@@ -15,7 +15,7 @@ from spectrace.checker.checking.api import bind, explore, load
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Expect, InstanceDecl, Model
 from spectrace.checker.deadline import Full, Late, left, limited, memory_limit
-from spectrace.checker.errors import Diagnostic, Mistake, SpecErrors
+from spectrace.checker.errors import AuditError, Diagnostic, Mistake, SpecErrors
 from spectrace.checker.failures import failure
 from spectrace.checker.report import text as report
 from spectrace.checker.report.answer import Report
@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
 ProgressCallback = Callable[[Progress], None]
 MIN_STATES_TO_REDUCE = 1 << 18  # from this many states on, `reduce` pays off
-NOT_IN_JSON = ("interrupted", "diagnostics", "steps")  # fields of a Case
+NOT_IN_JSON = ("interrupted", "refuted", "diagnostics", "steps")  # fields of a Case
 
 
 @dataclass
@@ -60,6 +60,7 @@ class Case:
     diagnostics: list[Diagnostic] = field(default_factory=list)
     steps: list[tuple[str, int | None]] = field(default_factory=list)
     view: str | None = None
+    refuted: bool = False  # the audit contradicts the search
 
     @property
     def title(self) -> str:
@@ -195,6 +196,11 @@ def case(
     except (Late, Full) as why:
         if found.status != "FAIL":
             found.status, found.found, found.problems = "unknown", "unknown", [failure(why).message]
+    except AuditError as error:
+        summary, *found.counterexample = error.text.splitlines()
+        found.status = "FAIL"
+        found.problems = [summary]
+        found.refuted = True
     except Exception as why:  # the other instances are still tested
         found.status, found.problems = "FAIL", [failure(why).message]
     found.seconds = time.perf_counter() - started

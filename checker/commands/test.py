@@ -47,6 +47,8 @@ class Tests(Answer):
 
     @property
     def exit(self) -> int:
+        if any(case.refuted for case in self.cases):
+            return Exit.DISAGREE
         codes = {"interrupted": Exit.INTERRUPTED, "unexpected": Exit.USAGE, "unknown": Exit.UNKNOWN}
         return codes.get(self.verdict, Exit.OK)
 

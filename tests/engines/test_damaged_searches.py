@@ -18,6 +18,12 @@ SAVES = {
 }
 
 
+@pytest.fixture(autouse=True)
+def compiled():
+    """Reading and compiling the spec must not count against the small memory limit."""
+    spectrace.check(**REQUEST, max_depth=1)
+
+
 def flip(path, at, bit):
     data = bytearray(path.read_bytes())
     data[at] ^= 1 << bit
@@ -77,9 +83,10 @@ def test_damage_during_a_search_from_disk_is_noticed(tmp_path, monkeypatch):
             flip(search.levels.file.path, int(search.levels.level(level)[0, -3]) + 40, 3)
         expand(search, level)
 
+    spectrace.check(**REQUEST, **SAVES["disk"][0], save=tmp_path)
     monkeypatch.setattr(External, "_expand", damage_and_expand)
     with pytest.raises(spectrace.Error, match="sorted is damaged"):
-        spectrace.check(**REQUEST, max_memory=1 << 21, disk=tmp_path / "levels")
+        spectrace.check(**REQUEST, resume=tmp_path)
 
 
 @pytest.mark.parametrize("words", [1, 3])

@@ -1,0 +1,333 @@
+"""The audit of `check`: what it covers, and that it stops a wrong `holds` when a bug is put into the engine."""
+
+import shlex
+from dataclasses import replace
+from textwrap import dedent
+
+import numpy as np
+import pytest
+
+import spectrace
+from spectrace.checker.auditing import search as audit_search
+from spectrace.checker.auditing.budget import Budget, parse_budget
+from spectrace.checker.engines.native import run
+from spectrace.checker.engines.native.liveness import abstract_fairness, endless
+from spectrace.checker.engines.native.searching.sampling import sample_rows
+from spectrace.checker.reduction import effects, graph
+from spectrace.cli import run as run_command
+
+
+@pytest.fixture
+def write(tmp_path):
+    def write_spec(text):
+        text = dedent(text).lstrip()
+        path = tmp_path / f"{text.split()[1]}.spec"
+        path.write_text(text)
+        return path
+
+    return write_spec
+
+
+@pytest.fixture
+def miscompile(monkeypatch):
+    """Makes the native engine run a changed instance, as a bug in lowering would.  Nothing wrong is cached."""
+
+    def install(change):
+        lower = run.lower
+        monkeypatch.setattr(run, "lower", lambda instance, *rest: lower(change(instance), *rest))
+        monkeypatch.setattr(run.program_cache, "read", lambda *_: None)
+        monkeypatch.setattr(run.program_cache, "write", lambda *_: None)
+
+    return install
+
+
+def without_action(name):
+    return lambda instance: replace(instance, actions=tuple(a for a in instance.actions if a.name != name))
+
+
+def assert_stopped(spec, finding, **options):
+    """The search alone says `holds`; with the audit there is an error that names the finding."""
+    assert spectrace.check(spec, audit=False, **options).verdict == "holds"
+    with pytest.raises(spectrace.AuditError, match=finding) as refusal:
+        spectrace.check(spec, **options)
+    assert refusal.value.exit == 71
+    return refusal.value
+
+
+# What is covered
+
+
+def test_a_small_instance_is_audited_completely():
+    result = spectrace.check("two_phase_commit", sizes={"RM": 2})
+    assert (result.distinct_states, result.audit.states, result.audit.complete) == (34, 56, True)
+    assert [line for line in result.lines() if "audit" in line] == [
+        "  audited: the reference interpreter agrees on all 56 states"
+    ]
+
+
+def test_a_large_instance_is_audited_in_three_ways():
+    audit = spectrace.check("two_phase_commit", sizes={"RM": 6}).audit
+    assert not audit.complete
+    assert audit.walks > 0 and audit.sampled > 0 and audit.depth > 5
+
+
+def test_the_audit_is_the_same_for_threads_and_disk(monkeypatch, tmp_path):
+    monkeypatch.setattr("spectrace.checker.engines.native.searching.search.PARALLEL_LEVEL", 6)
+    request = {"spec": "two_phase_commit", "sizes": {"RM": 6}, "symmetry": False}
+    expected = spectrace.check(**request).audit
+    assert spectrace.check(**request, threads=3).audit == expected
+    spectrace.check(**request, max_memory=1 << 20, disk=True, save=tmp_path)
+    assert (tmp_path / "sorted").exists()
+    assert spectrace.check(**request, resume=tmp_path).audit == expected
+
+
+def test_the_budget_can_be_raised_or_switched_off():
+    def audit(budget):
+        return spectrace.check("two_phase_commit", audit=budget).audit
+
+    assert audit(False) is None
+    assert audit("10ms").states < audit(True).states < audit("full").states == 288
+
+
+def test_a_long_search_gets_a_longer_audit(monkeypatch):
+    short = spectrace.check("two_phase_commit", sizes={"RM": 5}).audit
+    monkeypatch.setattr(audit_search, "SECONDS_PER_TRANSITION", 2e-3)
+    assert spectrace.check("two_phase_commit", sizes={"RM": 5}).audit.states > 2 * short.states
+
+
+@pytest.mark.parametrize(
+    ("given", "budget"),
+    [("off", None), ("0", None), ("0s", None), (0, None), ("2m", Budget(120)), (1.5, Budget(1.5)), (True, Budget())],
+)
+def test_values_of_the_option(given, budget):
+    assert parse_budget(given) == budget
+
+
+@pytest.mark.parametrize("given", ["lots", "", "-1", -1, float("nan")])
+def test_wrong_values_of_the_option(given):
+    with pytest.raises(spectrace.Mistake, match="--audit"):
+        spectrace.check("die_hard", audit=given)
+
+
+def test_only_holds_of_the_native_engine_is_audited():
+    assert spectrace.check("two_phase_commit", "hasty").audit is None
+    assert spectrace.check("two_phase_commit", max_states=5).audit is None
+    assert spectrace.check("two_phase_commit", sizes={"RM": 1}, engine="python").audit is None
+
+
+def test_an_expensive_state_ends_the_audit_and_not_the_check(write):
+    spec = write("""
+        protocol heavy
+        var x: 0..1 = 0
+        action Up
+            x := 1
+        invariant Sum: forall a, b, c: 0..99. a + b + c + x != 1000 - x * a
+        instance i:
+        """)
+    result = spectrace.check(spec)
+    assert result.verdict == "holds"
+    assert any(line.startswith("  not audited") for line in result.lines())
+
+
+def test_a_view_that_hides_a_violation_gets_a_warning(write):
+    spec = write("""
+        protocol blurred
+        var x: 0..3 = 0
+        action Up
+            x := min(x + 1, 3)
+        invariant Low: x < 3
+        instance i:
+            view x > 0
+        """)
+    result = spectrace.check(spec)
+    assert (result.verdict, result.exhaustive) == ("holds", False)
+    assert "the view hides a violation: without it, Low is false" in result.warnings
+
+
+def test_a_sample_does_not_depend_on_the_order_of_the_rows():
+    rows = np.unique(np.random.default_rng(1).integers(0, 50, (100_000, 3)).astype(np.uint64), axis=0)
+    shuffled = np.random.default_rng(2).permutation(rows)
+    sample = sample_rows([rows], 3, 40)
+    assert len(np.unique(sample, axis=0)) == 40
+    assert np.array_equal(sample, sample_rows(np.array_split(shuffled, 7), 3, 40))
+
+
+# Bugs in the compiled code
+
+DIAL = """
+    protocol dial
+    var x: 0..4 = 0
+    action Up
+        require x < 2
+        x += 1
+    {more}
+    instance i:
+    """
+
+
+@pytest.mark.parametrize(
+    ("more", "finding"),
+    [
+        ("action Lost\n        x := 4\n    terminal: true", "the search has not explored"),
+        ("action Lost\n        x := 0\n    terminal: true", "there are 5 transitions, not 2"),
+        ("action Lost\n        x := 4\n    invariant Low: x < 4\n    terminal: true", "Low is false"),
+        ("action Lost\n        x := 0\n    step Rises: x' > x\n    terminal: true", "Rises is false of the last step"),
+        ("action Lost\n        x := x + 3\n    terminal: true", "Lost has a spec fault"),
+        ("action Lost\n        require x == 0\n        x := 4\n    terminal: x == 2", "there is a deadlock"),
+    ],
+)
+def test_a_lost_action(write, miscompile, more, finding):
+    miscompile(without_action("Lost"))
+    assert_stopped(write(DIAL.format(more=more)), finding)
+
+
+def test_a_lost_action_deep_in_a_large_instance(write, miscompile):
+    """Neither the breadth-first search nor a walk comes this far: only the sample of stored states does."""
+    spec = write("""
+        protocol deep
+        var x: 0..50000 = 0
+        var lost: bool = false
+        action Up
+            require x < 50000
+            x += 1
+        action Lost
+            require x > 30000
+            lost := true
+        terminal: true
+        instance i:
+        """)
+    miscompile(without_action("Lost"))
+    assert "from this stored state" in assert_stopped(spec, "the search has not explored").text
+
+
+def test_a_lost_overflow(write, miscompile):
+    spec = write("""
+        protocol narrow
+        var x: int = 0
+        action Lost
+            x := 100000
+        terminal: true
+        instance i:
+        """)
+    miscompile(without_action("Lost"))
+    assert_stopped(spec, "`x` exceeds the capacity", deadlock=False)
+
+
+def test_the_command_prints_a_reproducer(write, miscompile, capsys):
+    spec = write(DIAL.format(more="param n: int = 3\n    action Lost\n        x := n\n    terminal: true"))
+    miscompile(without_action("Lost"))
+    error = assert_stopped(spec, "1  Lost", sizes={"n": 4}, deadlock=False)
+    assert run_command(shlex.split(error.reproducer)[1:]) == 71
+    out, err = capsys.readouterr()
+    assert not out
+    assert error.reproducer in err and "x: 0 → 4" in err
+    assert spectrace.test(spec).exit == 71
+
+
+# Bugs that have occurred, put back one at a time
+
+SENDER = """
+    protocol sender
+    network {network}
+    message Note(v: 0..1)
+    ghost spent: 0..3 = 0
+    single process Writer
+        var mode: 0..1 in 0..1
+        var over: bool = false
+        action Write
+            require not over
+            over := true
+            {body}
+    single process Reader
+        var seen: seq[0..1, 2] = []
+        on Note(v)
+            seen := seen + [v]
+    invariant Claim: {claim}
+    terminal: true
+    instance i:
+    """
+
+
+@pytest.mark.parametrize(
+    ("forgotten", "network", "body", "claim"),
+    [
+        ("count_copies", "bag", "for _k in 0..mode\n                send Note(0)", "len(seen) < 2"),
+        ("order_by_channel", "fifo", "send Note(mode)\n            send Note(1 - mode)", "seen != [1, 0]"),
+        ("count_ghost_updates", "bag", "for _k in 0..mode\n                spent += 1", "spent < 2"),
+    ],
+)
+def test_a_reduction_that_forgets_an_effect(write, monkeypatch, forgotten, network, body, claim):
+    spec = write(SENDER.format(network=network, body=body, claim=claim))
+    assert spectrace.check(spec, reduce=True).verdict == "violated"
+    monkeypatch.setattr(effects, forgotten, lambda _: None)
+    assert_stopped(spec, "Claim is false", reduce=True)
+
+
+def test_a_reduction_that_takes_every_process_for_the_parameter(write, monkeypatch):
+    spec = write("""
+        protocol chief
+        sort Member
+        param boss: Member
+        message Report
+        process Member
+            var leads: bool = self == boss
+            var listening: bool = false
+            var informed: bool = false
+            action Listen
+                require leads
+                listening := true
+            action Speak
+                require not leads
+                send Report
+            on Report
+                require listening
+                informed := true
+        invariant Uninformed: not informed[boss]
+        terminal: true
+        instance i: Member = 2
+        """)
+    assert spectrace.check(spec, reduce=True).verdict == "violated"
+    monkeypatch.setattr(graph, "with_free_parameters", lambda instance: instance)
+    assert_stopped(spec, "Uninformed is false", reduce=True)
+
+
+VISITS = """
+    protocol {name}
+    sort Town
+    {parameter}
+    var visited: set[Town] = {{}}
+    fair action Visit{visit}
+    {claim}
+    terminal: true
+    instance i: Town = 3
+    """
+
+
+def first_only(_instance, items, key):
+    return list(items)[:1]
+
+
+def home_only(write, claim):
+    return write(VISITS.format(name="trips", parameter="param home: Town", visit="\n        visited += {home}", claim=claim))
+
+
+def test_liveness_that_is_checked_for_the_parameter_only(write, monkeypatch):
+    spec = home_only(write, "liveness Everywhere: forall t: Town. eventually t in visited")
+    assert spectrace.check(spec, symmetry=False).verdict == "violated"
+    monkeypatch.setattr(endless, "skip_symmetric", first_only)
+    assert_stopped(spec, "Everywhere is violated", symmetry=False)
+
+
+def test_abstract_fairness_that_is_checked_for_the_parameter_only(write, monkeypatch):
+    write(VISITS.format(name="tour", parameter="", visit="(t: Town)\n        visited += {t}", claim=""))
+    spec = home_only(write, "refines tour")
+    assert spectrace.check(spec).verdict == "violated"
+    monkeypatch.setattr(abstract_fairness, "skip_symmetric", first_only)
+    assert_stopped(spec, "tour is violated")
+
+
+def test_a_refinement_that_is_not_checked(write, monkeypatch):
+    write(VISITS.format(name="tour", parameter="", visit="\n        visited := Town", claim="").replace("fair ", ""))
+    spec = home_only(write, "refines tour")
+    monkeypatch.setattr("spectrace.checker.engines.native.refinement.judge", lambda _exploration, result, *_, **__: result)
+    assert_stopped(spec, "tour does not allow the last step")
