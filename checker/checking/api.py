@@ -285,7 +285,7 @@ def explore(
 
 def _explore(instance: Instance, options: SearchOptions) -> Result:
     """Searches, checks the scenarios, and prepares the report."""
-    from spectrace.checker.checking.search import run_search
+    from spectrace.checker.checking.hidden_ghosts import search_and_confirm
     from spectrace.checker.engines.order import nothing_failed
     from spectrace.checker.report.names import Namer
     from spectrace.checker.verdict import Verdict
@@ -295,7 +295,7 @@ def _explore(instance: Instance, options: SearchOptions) -> Result:
     arguments.check_numbers(1, threads=options.threads)
     for name in options.witnesses:
         _check_witness(instance, name)
-    instance, result = run_search(instance, options, end)
+    instance, result = search_and_confirm(instance, options, end)
     threads = 1 if instance.view else options.threads
     reporter = _Reporter(instance, options.deadlock, threads, limits, options.witnesses, end)
     if instance.scenarios and nothing_failed(result):
