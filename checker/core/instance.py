@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import field, replace
 from functools import cached_property
 
-from spectrace.checker.core import ir, types
+from spectrace.checker.core import ir, ranks, types
 from spectrace.checker.core.model import Expect, Fairness, Model, Property, Receive, Scenario, Temporal
 from spectrace.checker.core.operators.table import TRUE
 from spectrace.checker.core.traversal import reads, subst
@@ -184,19 +184,19 @@ class Instance:
 
     def asked(self) -> Iterator[tuple[Property, int]]:
         """The properties that are evaluated in every state, each with its rank.  Of several spec faults at the same depth the one
-        of lowest rank is reported (an action has rank 0, step property i has 2000 + i).  The bound, `terminal` and the conditions
+        of lowest rank is reported (ranks.py).  The bound, `terminal` and the conditions
         of temporal properties and the mappings of refinements are included because they can fault."""
-        for first, kinds in ((1, ("invariant", "lemma")), (1000, ("reachable",))):
+        for first, kinds in ((ranks.INVARIANT_RANK, ("invariant", "lemma")), (ranks.REACHABLE_RANK, ("reachable",))):
             for i, p in enumerate(p for p in self.properties if p.kind in kinds):
                 yield p, first + i
         if self.bound is not None:
-            yield Property("bound", "bound", self.bound), 3000
-        yield Property("terminal", "terminal", self.terminal), 3001
+            yield Property("bound", "bound", self.bound), ranks.BOUND_RANK
+        yield Property("terminal", "terminal", self.terminal), ranks.TERMINAL_RANK
         for i, t in enumerate(self.temporal):
-            yield Property("temporal", t.name, _conditions(t)), 4000 + i
+            yield Property("temporal", t.name, _conditions(t)), ranks.TEMPORAL_RANK + i
         mapped = [(r.name, e) for r in self.refinements for e in r.mapping.values()]
         for i, (name, e) in enumerate(mapped):
-            yield Property("temporal", name, e), 5000 + i
+            yield Property("temporal", name, e), ranks.MAPPING_RANK + i
 
 
 def _conditions(t: Temporal) -> ir.Expr:

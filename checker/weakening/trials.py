@@ -40,7 +40,7 @@ class Trial:
 
 class Trials:
     """Tries changes of an instance.  max_states: the limit for each changed instance.  end: the deadline.  Raises Late,
-    KeyboardInterrupt, TooWide, Unsupported, and Mistake if there is no initial state."""
+    KeyboardInterrupt, TooWide, and Mistake if there is no initial state."""
 
     def __init__(
         self, instance: Instance, sizes: Mapping[str, Size], deadlock: bool, max_states: int | None, end: float | None

@@ -64,7 +64,7 @@ class Variant(Exploration):
         """Explores all states, unless a deadlock, a fault or a violated step property ends the search."""
         kernel = self._kernel()
         self.search = Search(replace(kernel, stop=0, watch=kernel.stop | kernel.watch), limits)
-        found = self.search.run()
+        found = self.identify_properties(self.search.run(), limits)
         if found.stopped_by == "interrupt":
             raise KeyboardInterrupt
         if found.stopped_by == "time":
@@ -147,7 +147,7 @@ def _exported(text: str) -> str:
 
 
 class Variants:
-    """The original, and what its variants share with it.  Raises TooWide, Unsupported."""
+    """The original, and what its variants share with it.  Raises TooWide."""
 
     def __init__(self, instance: Instance, deadlock: bool = True) -> None:
         self.instance, self.deadlock = instance, deadlock
