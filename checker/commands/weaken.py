@@ -200,6 +200,8 @@ def _check_original(instance: Instance, seen: Observed) -> None:
         holding = next((d.name for d in others if d.expect is None or d.expect.verdict == "holds"), None)
         hint = f"take one that holds: -i {holding}" if holding else "weaken takes an instance that holds"
         raise Mistake(f"{name} does not hold ({', '.join(seen.false)}), so no change can be noticed", hint)
+    if seen.stopped == "bound":
+        raise Mistake(f"{name} has no verdict, as its bound cuts steps that liveness may need", "take another instance with -i")
     if seen.stopped:
         raise Mistake(f"{name} has more than {seen.states:,} states", "take a smaller instance with -i or -D, or --max-states")
 

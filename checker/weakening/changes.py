@@ -10,10 +10,12 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.model import Def, InstanceDecl, Model
+from spectrace.checker.core.enabling import actions_named
+from spectrace.checker.core.model import Action, Def, InstanceDecl, Model
 from spectrace.checker.core.operators.table import apply, fresh
 from spectrace.checker.core.traversal import parts, rewrite
 from spectrace.checker.core.typed import build
+from spectrace.checker.core.uses import used
 from spectrace.checker.source import LINES_PER_MODULE
 from spectrace.checker.weakening.edits import Block, Edit, Editor, mapped
 
@@ -34,7 +36,8 @@ class Change:
 
     where: the action, definition or process.  actions: the indices of the declared actions that may have changed.  faults: may
     the crash actions have changed?  claims: the spec with the quorum changed everywhere, to check its claims that quorums
-    intersect."""
+    intersect.  conditions: may properties, the bound or other actions have changed, because they ask
+    whether a changed action is `enabled`?"""
 
     edit: Edit
     where: str
@@ -42,6 +45,7 @@ class Change:
     actions: frozenset[int] = frozenset()
     faults: bool = False
     claims: Model | None = None
+    conditions: bool = False
 
 
 def changes(model: Model, instance: InstanceDecl) -> list[Change]:
@@ -51,7 +55,35 @@ def changes(model: Model, instance: InstanceDecl) -> list[Change]:
     order = list(KINDS)
     # Only the spec's own text, not imported or generated code.
     found = [c for c in found if c.edit.span.line < LINES_PER_MODULE and not c.edit.span.empty]
+    asked = _asked_actions(model, instance)
+    found = [replace(c, conditions=True) if c.actions & asked else c for c in found]
     return sorted(found, key=lambda c: (order.index(c.edit.kind), c.edit.span.line, c.edit.span.column))
+
+
+def _asked_actions(model: Model, instance: InstanceDecl) -> set[int]:
+    """The indices of the actions that some `enabled` refers to."""
+    nodes: list[ir.Node | None] = [model.terminal, instance.bound, instance.steps, *instance.view]
+    nodes += [d.body for d in model.defs.values()]
+    nodes += [v.init for v in model.vars.values()]
+    nodes += [p.expr for p in model.properties]
+    nodes += [e for t in model.temporal for e in (t.first, t.then)]
+    nodes += [e for r in model.refinements for e in r.mapping.values()]
+    nodes += [s for a in model.actions for s in a.body]
+    nodes += [s for p in model.processes.values() for s in p.on_restart]
+    questions = [x for x in used(model, *filter(None, nodes)) if isinstance(x, ir.Enabled)]
+    named = {id(a) for question in questions for a in actions_named(model, question)}
+    return {i for i, a in enumerate(model.actions) if id(a) in named}
+
+
+def _with_body(action: Action, body: Block) -> Action:
+    """The action with another body.  A `discard` is both its first guard and a condition for the network."""
+    if action.receive is None or action.receive.discard is None:
+        return replace(action, body=body)
+    discard = None
+    if body and isinstance(body[0], ir.Require) and body[0].span == action.body[0].span:
+        assert isinstance(body[0].cond, ir.Apply)
+        (discard,) = body[0].cond.args
+    return replace(action, body=body, receive=replace(action.receive, discard=discard))
 
 
 class _Spec:
@@ -64,8 +96,15 @@ class _Spec:
         for i, a in enumerate(self.model.actions):
             where = f"{a.process}: {a.name}" if a.process else a.name
             for body, edit in self.editor.block(a.body):
-                changed = (*self.model.actions[:i], replace(a, body=body), *self.model.actions[i + 1 :])
-                yield Change(edit, where, replace(self.model, actions=changed), frozenset((i,)))
+                changed = (*self.model.actions[:i], _with_body(a, body), *self.model.actions[i + 1 :])
+                if changed[i].receive == a.receive:
+                    yield Change(edit, where, replace(self.model, actions=changed), frozenset((i,)))
+                else:
+                    yield self._discarding(Change(edit, where, replace(self.model, actions=changed)))
+
+    def _discarding(self, change: Change) -> Change:
+        """A change of a `discard`, which any step may carry out."""
+        return replace(change, actions=frozenset(range(len(self.model.actions))), faults=True)
 
     def restarts(self) -> Iterator[Change]:
         """Changes of what a process does after a crash."""
@@ -86,7 +125,7 @@ class _Spec:
 
     def definitions(self) -> Iterator[Change]:
         for d in self.model.defs.values():
-            if d.name not in self.model.quorums and self._users(d):
+            if d.name not in self.model.quorums and self._is_used(d):
                 for body, edit in self.editor.expression(d.body):
                     yield self._redefined(edit, d, body)
 
@@ -94,7 +133,7 @@ class _Spec:
         claimed = any(q.meets for q in self.model.quorums.values())
         for q in self.model.quorums.values():
             d = self.model.defs[q.name]
-            if q.span and self._users(d):
+            if q.span and self._is_used(d):
                 body = _with_smaller(d.body)
                 change = self._redefined(Edit("quorum", f"each `{q.name}` may lack a member", q.span), d, body)
                 claims = replace(self.model, defs={**self.model.defs, d.name: replace(d, body=body)})
@@ -107,9 +146,18 @@ class _Spec:
         """The definitions that each action uses, directly or not."""
         return [_used(a.body, self.model.defs) for a in self.model.actions]
 
+    @cached_property
+    def _restart_calls(self) -> set[str]:
+        """The definitions that `on restart` uses, if the instance has crashes."""
+        crashing = {f.target for f in self.instance.faults if f.kind == "crash"}
+        return _used(tuple(s for p in self.model.processes.values() if p.name in crashing for s in p.on_restart), self.model.defs)
+
+    def _is_used(self, d: Def) -> bool:
+        return bool(self._users(d)) or d.name in self._restart_calls
+
     def _users(self, d: Def) -> frozenset[int]:
         """The indices of the actions that use a definition."""
-        return frozenset(i for i, used in enumerate(self._calls) if d.name in used)
+        return frozenset(i for i, calls in enumerate(self._calls) if d.name in calls)
 
     def _redefined(self, edit: Edit, d: Def, body: ir.Expr) -> Change:
         """The spec whose actions use a changed definition.  Actions call copies of all definitions, since any of them may call
@@ -120,8 +168,16 @@ class _Spec:
 
         m, changed = self.model, {**self.model.defs, d.name: replace(d, body=body)}
         copies = {f"{n}#changed": replace(x, name=f"{n}#changed", body=rewrite(x.body, call)) for n, x in changed.items()}
-        actions = tuple(replace(a, body=mapped(a.body, lambda e: rewrite(e, call))) for a in m.actions)
-        return Change(edit, d.name, replace(m, defs={**m.defs, **copies}, actions=actions), self._users(d))
+
+        def calling_copies(block: Block) -> Block:
+            return mapped(block, lambda e: rewrite(e, call))
+
+        actions = tuple(_with_body(a, calling_copies(a.body)) for a in m.actions)
+        processes = {name: replace(p, on_restart=calling_copies(p.on_restart)) for name, p in m.processes.items()}
+        model = replace(m, defs={**m.defs, **copies}, actions=actions, processes=processes)
+        change = Change(edit, d.name, model, self._users(d), faults=d.name in self._restart_calls)
+        guards = tuple(a.body[0] for a in m.actions if a.receive and a.receive.discard is not None)
+        return self._discarding(change) if d.name in _used(guards, m.defs) else change
 
 
 def _used(body: Block, defs: dict[str, Def]) -> set[str]:

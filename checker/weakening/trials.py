@@ -17,7 +17,7 @@ from spectrace.checker.report.display import Display
 from spectrace.checker.settings import Size
 from spectrace.checker.sizing.exploring import explore_with
 from spectrace.checker.stepping.scenarios import follow
-from spectrace.checker.verdict import Limits, Verdict
+from spectrace.checker.verdict import Limits, Result, Verdict
 from spectrace.checker.weakening.changes import Change
 
 
@@ -51,7 +51,7 @@ class Trials:
         if self.original.stopped == "size":
             self.variants.close()
             with explore_with(instance, self._limits(), deadlock) as (exploration, _):
-                self.instance = instance = exploration.instance
+                self.instance = instance = replace(exploration.instance, unhidden=instance.unhidden)
             self.variants = Variants(instance, deadlock)
             self.original = self.variants.original.look(self._limits())
         if not self.original.false and not self.original.stopped:
@@ -70,13 +70,15 @@ class Trials:
     def _check_other_properties(self, instance: Instance, seen: Observed) -> None:
         """Also checks liveness, refinements and scenarios, and adds their violations to `seen`."""
         if not instance.temporal and not instance.refinements:
-            found = (follow(instance, s, self._limits()) for s in instance.scenarios)
+            found = [follow(instance, s, self._limits()) for s in instance.scenarios]
             seen.false += [f.scenario.name for f in found if f.status != "unknown" and not f.expected]
+            seen.stopped = next((f.stopped_by or "event" for f in found if f.status == "unknown"), None)
             return
         result = explore(instance, self._limits(), deadlock=self.deadlock)
-        if result.verdict is Verdict.VIOLATED and result.property:
-            seen.false.append(result.property)
-        seen.stopped = result.stopped_by if result.verdict is Verdict.UNKNOWN else None
+        if result.verdict is Verdict.UNKNOWN:
+            seen.stopped = result.stopped_by
+        elif result.verdict is not Verdict.HOLDS:
+            seen.false.append(_failure_name(result))
 
     def run(self, change: Change) -> Trial:
         """Tries one change."""
@@ -90,8 +92,11 @@ class Trials:
             return Trial(change, "noticed", ["no such instance"])
         if not self.variants.fits(instance):
             return self._from_scratch(change, instance)
-        changed = change.actions | self._always | (self._faults if change.faults else frozenset())
-        variant = self.variants.variant(instance, changed)
+        if change.conditions:
+            variant = self.variants.recompiled(instance)
+        else:
+            changed = change.actions | self._always | (self._faults if change.faults else frozenset())
+            variant = self.variants.variant(instance, changed)
         try:
             return self._judged(change, variant)
         finally:
@@ -103,12 +108,15 @@ class Trials:
             return Trial(change, "noticed", seen.false)
         if seen.stopped:
             return Trial(change, "undecided")
+        # Even with the same steps: fairness and scenarios also depend on which action takes them.
+        self._check_other_properties(variant.instance, seen)
+        if seen.stopped == "interrupt":
+            raise KeyboardInterrupt
+        if seen.false or seen.stopped:
+            return Trial(change, "noticed" if seen.false else "undecided", seen.false)
         new, less = self.variants.first_new(variant), self.variants.misses(variant)
         if new is None and not less and self.variants.same_steps(variant):
             return Trial(change, "same")
-        self._check_other_properties(variant.instance, seen)
-        if seen.false or seen.stopped:
-            return Trial(change, "noticed" if seen.false else "undecided", seen.false)
         return Trial(change, "unnoticed", [], new is not None, less, [] if new is None else _labels(variant, new))
 
     def _from_scratch(self, change: Change, instance: Instance) -> Trial:
@@ -118,11 +126,15 @@ class Trials:
             return Trial(change, "undecided")
         if result.verdict is Verdict.HOLDS:
             return Trial(change, "unnoticed", less=True)
-        names = {Verdict.DEADLOCK: "deadlock", Verdict.SPEC_FAULT: "spec fault"}
-        return Trial(change, "noticed", [names.get(result.verdict) or str(result.property)])
+        return Trial(change, "noticed", [_failure_name(result)])
 
     def close(self) -> None:
         self.variants.close()
+
+
+def _failure_name(result: Result) -> str:
+    names = {Verdict.DEADLOCK: "deadlock", Verdict.SPEC_FAULT: "spec fault"}
+    return names.get(result.verdict) or str(result.property)
 
 
 def _labels(variant: Variant, state: int) -> list[str]:

@@ -2,7 +2,7 @@
 
 For each variant only the changed actions are compiled, without optimisation, which takes milliseconds: small state spaces need
 no fast code.  The other functions are those of the original, called by their addresses.  So the state layout, the properties
-and the initial states must be those of the original.
+and the initial states must be those of the original; a variant with other properties is compiled as a whole.
 """
 
 from __future__ import annotations
@@ -187,6 +187,12 @@ class Variants:
         new = {n: engine.get_function_address(n) for n in ("expand", *(f"act{i}" for i in changed))}
         compiled = self._compiled(functions, {**self.compiled.addresses, **new}, [engine, *self.compiled.engines])
         return Variant(instance, self.deadlock, program, compiled, frozenset(changed))
+
+    def recompiled(self, instance: Instance) -> Variant:
+        """The variant for an instance that `fits` and shares no code with the original, as its properties differ, too."""
+        variant = Variants(instance, self.deadlock).original
+        variant.changed = frozenset(range(len(instance.actions)))
+        return variant
 
     def first_new(self, variant: Variant) -> int | None:
         """The number of the first state that the variant reaches and the original does not."""
