@@ -75,7 +75,6 @@ def run_plan(
             for done, (key, run, found) in enumerate(results, count - len(missing) + 1):
                 store.add(key, run, names[run.source], found, shlex.join(words(run)))
                 report(done, count, title(run))
-        store.commit()
         stored = store.rows(plan.runs)
     answer = Sweep(rows_of([stored[key] for key in plan.runs]), plan, len(missing))
     answer.total = time.perf_counter() - started

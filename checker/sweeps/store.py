@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import contextlib
+import fcntl
 import json
 import os
 import platform
 import sqlite3
-import time
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from importlib import import_module
 from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
@@ -42,33 +42,38 @@ COLUMNS = {
     "machine": "TEXT",
     "repeated_by": "TEXT",  # the command line that reproduces this run
 }
-COMMIT_INTERVAL = 0.2  # seconds
 
 
 class Store:
-    """The stored runs.  `add` commits at most once per COMMIT_INTERVAL, so a sweep that is killed loses those added since."""
+    """The stored runs.  Each is committed when it is added, so a sweep that is killed loses none."""
 
     def __init__(self, path: Path | None) -> None:
         """path: None keeps the runs in memory.  Raises Mistake."""
-        self.path, self._committed, self._lock = path, time.monotonic(), None
-        try:
+        self.path = path
+        with self._reporting_errors("use", "--store names another file"), contextlib.ExitStack() as held:
             if path is not None:
-                self._lock = _locked(path)
+                held.enter_context(_locked(path))
+                os.close(os.open(path, os.O_RDWR | os.O_CREAT, 0o666))  # SQLite would not say why it fails
             self.base = sqlite3.connect(":memory:" if path is None else path, isolation_level=None, timeout=30)
+            held.callback(self.base.close)
             self._prepare()
-        except (sqlite3.Error, OSError) as why:
-            self._unlock()
-            text = why.strerror if isinstance(why, OSError) and why.strerror else str(why)
-            raise Mistake(f"cannot use {path}: {text.lower()}", "--store names another file") from None
+            self._held = held.pop_all()
         self.versions, self.machine = versions(), machine()
 
     def __enter__(self) -> Store:
         return self
 
     def __exit__(self, kind: type[BaseException] | None, why: BaseException | None, trace: TracebackType | None) -> None:
-        self.commit()
-        self.base.close()
-        self._unlock()
+        self._held.close()
+
+    @contextlib.contextmanager
+    def _reporting_errors(self, verb: str, hint: str) -> Iterator[None]:
+        """Turns errors of SQLite and of the system into Mistakes."""
+        try:
+            yield
+        except (sqlite3.Error, OSError) as why:
+            text = why.strerror if isinstance(why, OSError) and why.strerror else str(why)
+            raise Mistake(f"cannot {verb} {self.path}: {text.lower()}", hint) from None
 
     def _prepare(self) -> None:
         (found,) = self.base.execute("PRAGMA user_version").fetchone()
@@ -82,24 +87,19 @@ class Store:
             self.base.execute(f"PRAGMA user_version = {FORMAT}")
             self.base.execute("COMMIT")
 
-    def _unlock(self) -> None:
-        if self._lock is not None:
-            os.close(self._lock)
-            self._lock = None
-
     def rows(self, keys: Iterable[str]) -> dict[str, Row]:
         """The stored runs with these keys."""
         wanted, found = set(keys), {}
-        for values in self.base.execute(f"SELECT {', '.join(COLUMNS)} FROM runs"):
+        with self._reporting_errors("read", "--store names another file"):
+            stored = self.base.execute(f"SELECT {', '.join(COLUMNS)} FROM runs").fetchall()
+        for values in stored:
             row = dict(zip(COLUMNS, values, strict=True))
             if row["key"] in wanted:
                 found[row["key"]] = row | {name: json.loads(row[name]) for name in ("sizes", "settings", "figures")}
         return found
 
     def add(self, key: str, run: Run, spec: str, found: Row, repeated_by: str) -> None:
-        """Stores a finished run."""
-        if not self.base.in_transaction:
-            self.base.execute("BEGIN IMMEDIATE")
+        """Stores a finished run.  Raises Mistake."""
         figures = {name: value for name, value in found.items() if name not in COLUMNS}
         row = {
             **{name: found.get(name) for name in ("verdict", "property", "message", "stopped_by", "exit", "seconds", "started")},
@@ -120,14 +120,9 @@ class Store:
             "repeated_by": repeated_by,
         }
         names = ", ".join(f":{name}" for name in COLUMNS)
-        self.base.execute(f"INSERT OR REPLACE INTO runs ({', '.join(COLUMNS)}) VALUES ({names})", row)
-        if time.monotonic() - self._committed > COMMIT_INTERVAL:
-            self.commit()
-
-    def commit(self) -> None:
-        if self.base.in_transaction:
-            self.base.execute("COMMIT")
-        self._committed = time.monotonic()
+        hint = "the runs before this one are kept; once there is space, the same command resumes"
+        with self._reporting_errors("write", hint):
+            self.base.execute(f"INSERT OR REPLACE INTO runs ({', '.join(COLUMNS)}) VALUES ({names})", row)
 
 
 def is_done(run: Run, row: Row | None, retry: bool) -> bool:
@@ -141,20 +136,31 @@ def is_done(run: Run, row: Row | None, retry: bool) -> bool:
     return before is None or (limit is not None and limit <= before)
 
 
-def _locked(path: Path) -> int:
-    """Opens and locks the file against other sweeps.  Keep the descriptor open as long as the database: closing it would drop
-    SQLite's locks."""
-    number = os.open(path, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o666)
-    try:
-        import fcntl
+@contextlib.contextmanager
+def _locked(path: Path) -> Iterator[None]:
+    """Locks a store against other sweeps, by a file beside it that exists meanwhile.
 
+    On macOS, BSD and NFS a lock on the database itself would block SQLite's own locks."""
+    store = Path(os.path.realpath(path))
+    lock = store.parent / f".{store.name[:200]}.lock"
+    with contextlib.ExitStack() as held:
+        # In a read-only folder, or without locks, only SQLite protects the store.
+        with contextlib.suppress(OSError):
+            while not _try_lock(lock, held):
+                held.close()
+            held.callback(lock.unlink, missing_ok=True)
+        yield
+
+
+def _try_lock(lock: Path, held: contextlib.ExitStack) -> bool:
+    """Locks a file until `held` closes.  False if its last owner has deleted it meanwhile."""
+    number = os.open(lock, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW, 0o666)
+    held.callback(os.close, number)
+    try:
         fcntl.flock(number, fcntl.LOCK_EX | fcntl.LOCK_NB)
     except BlockingIOError:
-        os.close(number)
         raise sqlite3.OperationalError("another sweep is writing to it") from None
-    except OSError:  # a file system without locks
-        pass
-    return number
+    return lock.exists() and os.path.samestat(os.fstat(number), lock.stat())
 
 
 def versions() -> str:
