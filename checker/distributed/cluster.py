@@ -10,8 +10,9 @@ import os
 import shutil
 import socket
 import tempfile
+import threading
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from importlib import import_module
 from typing import Any
@@ -25,8 +26,10 @@ MIN_WORKERS = 2  # minimum number of workers in a private cluster
 STORE_BYTES = 256 << 20  # bytes in the object store of a private cluster
 CONNECT_SECONDS = 10.0  # timeout for connecting to a cluster
 READY_SECONDS = 60.0  # timeout for its machines to respond
+MAX_FOLDER_BYTES = 39  # Ray adds 64 for its sockets, whose paths have at most 103 on macOS
 RAY_MISSING = Mistake("Ray is not installed", "python -m pip install 'spectrace[ray]'")
 DISABLED_METHODS = ("start_api_server", "start_monitor")  # the dashboard with its reports, and the autoscaler
+_CONNECTION_LOCK = threading.RLock()  # a process has one connection to Ray, so threads take turns
 
 
 @dataclass(frozen=True)
@@ -63,17 +66,29 @@ class Cluster:
 def connected(address: str, workers: int) -> Iterator[Cluster]:
     """Connects to HOST:PORT, or with `local` starts a private cluster of `workers` workers (at least 2).  Raises Mistake."""
     ray, workers = _ray(address), max(MIN_WORKERS, workers)
-    if ray.is_initialized():  # by the program that calls the library
-        yield _checked(ray, 0)
-        return
-    folder = tempfile.mkdtemp(prefix="spectrace-ray-") if address == LOCAL else None
-    try:
-        _start(ray, address, workers, folder)
-        yield _checked(ray, workers if folder else 0)
-    finally:
-        ray.shutdown()
-        if folder:
-            shutil.rmtree(folder, ignore_errors=True)
+    with _CONNECTION_LOCK:
+        if ray.is_initialized():  # by the program that calls the library
+            yield _checked(ray, 0)
+            return
+        folder = _short_folder() if address == LOCAL else None
+        try:
+            _start(ray, address, workers, folder)
+            yield _checked(ray, workers if folder else 0)
+        finally:
+            ray.shutdown()
+            if folder:
+                shutil.rmtree(folder, ignore_errors=True)
+
+
+def _short_folder() -> str:
+    """Makes a temporary folder with a path that is short enough for Ray's sockets.  Raises Mistake."""
+    for parent in (tempfile.gettempdir(), "/tmp", "/var/tmp"):
+        with suppress(OSError):
+            folder = tempfile.mkdtemp(prefix="spectrace-ray-", dir=parent)
+            if len(os.fsencode(folder)) <= MAX_FOLDER_BYTES:
+                return folder
+            os.rmdir(folder)
+    raise Mistake("Ray needs a temporary folder with a short path", "set TMPDIR to a folder of at most 16 characters")
 
 
 def _start(ray: Any, address: str, workers: int, folder: str | None) -> None:

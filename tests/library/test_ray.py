@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import socket
 import sys
+import tempfile
 from functools import partial
+from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
@@ -16,7 +18,7 @@ from spectrace import Mistake
 from spectrace.checker.distributed import calls
 from spectrace.checker.distributed.__main__ import main
 from spectrace.checker.distributed.calls import Call, Calls
-from spectrace.checker.distributed.cluster import Cluster
+from spectrace.checker.distributed.cluster import Cluster, _short_folder
 from spectrace.checker.distributed.sent import unpacked
 from spectrace.checker.distributed.worker import Task
 from spectrace.checker.engines.native.run import Exploration
@@ -98,3 +100,13 @@ def test_calls_that_crash_or_hang(monkeypatch: pytest.MonkeyPatch) -> None:
     assert (found["a"], found["d"]) == (1, 2)
     assert not found["b"].late and "killed" in found["b"].why
     assert found["c"].late and len(ray.ended) == 1
+
+
+def test_the_sockets_of_ray_fit_with_a_long_tmpdir(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    long = tmp_path / "folders" / "zz" / "zyxvpxvq6csfxvn_n0000000000000"
+    long.mkdir(parents=True)
+    monkeypatch.setattr(tempfile, "tempdir", str(long))
+    folder = Path(_short_folder())
+    folder.rmdir()
+    path = folder / "session_2030-12-31_23-59-59_999999_4194304" / "sockets" / "plasma_store"
+    assert len(str(path)) <= 103 and not any(long.iterdir())
