@@ -6,6 +6,7 @@ come from another origin, and must carry the token from the page's address.
 
 from __future__ import annotations
 
+import re
 import secrets
 import threading
 from collections.abc import Callable
@@ -115,11 +116,19 @@ class Handler(BaseHTTPRequestHandler):
         """Raises Refused unless host, origin and token are this server's."""
         host, origin = self.headers.get("Host", ""), self.headers.get("Origin")
         if host not in self.server.hosts:
-            raise Refused(HTTPStatus.MISDIRECTED_REQUEST, "this server has another name")
+            raise Refused(HTTPStatus.MISDIRECTED_REQUEST, self.misdirected(host))
         if origin not in (None, *(f"http://{name}" for name in self.server.hosts)):
             raise Refused(HTTPStatus.FORBIDDEN, "other pages may not ask")
         if not secrets.compare_digest(token.encode(), self.server.token.encode()):
             raise Refused(HTTPStatus.FORBIDDEN, "the address lacks its token: take the one that `spectrace explore` has printed")
+
+    def misdirected(self, host: str) -> str:
+        """What to do about a request for another host or port, as a forwarded port makes them."""
+        own = self.server.server_port
+        text = f"this server answers only as {HOST}:{own}; forward the same port: ssh -L {own}:{HOST}:{own}"
+        if forwarded := re.fullmatch(r"(?:localhost|127\.0\.0\.1):([0-9]{1,5})", host):
+            text += f", or start `spectrace explore` with --port {forwarded[1]} and forward that"
+        return text
 
     def get(self) -> tuple[str, bytes]:
         url = urlsplit(self.path)

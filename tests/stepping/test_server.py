@@ -101,3 +101,8 @@ def test_a_request_that_is_too_long(server: Server) -> None:
 def test_a_port_that_is_taken(server: Server) -> None:
     with pytest.raises(spectrace.Mistake, match=f"--port {server.server_port}"):
         Server(server.run, "", server.server_port)
+
+
+def test_a_forwarded_port_of_another_number(server: Server) -> None:
+    status, text, _ = ask(server, "GET", f"/?token={server.token}", Host="localhost:81")
+    assert status == 421 and f"ssh -L {server.server_port}:" in text and "--port 81" in text
