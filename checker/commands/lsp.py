@@ -24,5 +24,4 @@ def command(
         if why.name not in ("pygls", "lsprotocol"):
             raise
         raise Mistake("the language server needs pygls", "python -m pip install 'spectrace[lsp]'") from None
-    serve(seconds)
-    return 0
+    return serve(seconds)

@@ -78,6 +78,8 @@ class Server(LanguageServer):
         self.verdicts = Verdicts(self.specs, seconds, self.show_verdicts)
         self.uris: dict[str, str] = {}  # of open files, by path
         self.pending_diagnostics: dict[str, asyncio.TimerHandle] = {}
+        self.was_shut_down = False
+        self.exit_code = 0
 
     def report_server_error(self, error: Exception, source: Any) -> None:
         """Reports errors on stderr only, since the connection to the editor may be what failed."""
@@ -227,14 +229,15 @@ def formatted(document: Document) -> list[lsp.TextEdit]:
 # ── requests ──
 
 
-def serve(seconds: float) -> None:
-    """Answers an editor on stdin and stdout until it ends."""
+def serve(seconds: float) -> int:
+    """Answers an editor on stdin and stdout until it ends.  Returns the exit code."""
     server = Server(seconds)
     register(server)
     logging.getLogger("pygls.protocol.json_rpc").addFilter(is_worth_logging)
     answers = os.fdopen(os.dup(1), "wb")
     os.dup2(2, 1)  # keeps stray prints out of the protocol stream
     server.start_io(stdout=answers)
+    return server.exit_code
 
 
 def is_worth_logging(record: logging.LogRecord) -> bool:
@@ -258,7 +261,8 @@ def register(server: Server) -> None:
 
     @feature(lsp.TEXT_DOCUMENT_DID_CHANGE)
     def did_change(params: lsp.DidChangeTextDocumentParams) -> None:
-        server.changed(params.text_document.uri, params.content_changes[-1].text)
+        if params.content_changes:
+            server.changed(params.text_document.uri, params.content_changes[-1].text)
 
     @feature(lsp.TEXT_DOCUMENT_DID_SAVE)
     def did_save(params: lsp.DidSaveTextDocumentParams) -> None:
@@ -270,10 +274,12 @@ def register(server: Server) -> None:
 
     @feature(lsp.SHUTDOWN)
     def shutdown(*_: Any) -> None:
+        server.was_shut_down = True
         server.end()
 
     @feature(lsp.EXIT)
     def leave(*_: Any) -> None:
+        server.exit_code = 0 if server.was_shut_down else 1  # as the protocol says
         server.end()
 
     @feature(lsp.TEXT_DOCUMENT_HOVER)
