@@ -10,17 +10,19 @@ import os
 import subprocess
 import sys
 from importlib import import_module
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import TYPE_CHECKING, Annotated, Any, cast
 
 from typer import Option
 
 from spectrace.checker.errors import Mistake
+from spectrace.checker.exits import VERDICTS, Exit
 from spectrace.checker.settings import duration
 
 if TYPE_CHECKING:
     from mcp.server.mcpserver import MCPServer
 
 MAX_LINES = 400  # maximum lines of an explanation
+RESULT_CODES = {*VERDICTS.values(), Exit.NEVER}  # any other exit code is an error
 ABOUT = """Checks specs of distributed protocols.  Call `guide` before you write one: the language is neither Python nor TLA+.
 
 - A `spec` is the path of a file, the name of a shipped protocol, or the whole text of a spec.
@@ -39,11 +41,11 @@ main()
 def server(seconds: str = "60s") -> MCPServer[Any]:
     """The server with its tools.  seconds: the time limit of each answer."""
     from anyio import run_process
-    from mcp.server.mcpserver import MCPServer
 
     from spectrace.checker.commands.guide import guide as language_guide
+    from spectrace.checker.commands.mcp_server import StrictServer, error_result
 
-    found = MCPServer("spectrace", instructions=ABOUT, version=import_module("spectrace").__version__, log_level="WARNING")
+    found = StrictServer("spectrace", instructions=ABOUT, version=import_module("spectrace").__version__, log_level="WARNING")
     limit = ["--time-limit", seconds]
 
     async def run(command: str, spec: str, *more: str, flags: list[str]) -> subprocess.CompletedProcess[bytes]:
@@ -67,6 +69,8 @@ def server(seconds: str = "60s") -> MCPServer[Any]:
         data: dict[str, Any] = (
             json.loads(done.stdout) if done.stdout else {"exit": done.returncode, "error": done.stderr.decode()}
         )
+        if done.returncode not in RESULT_CODES or ("error" in data and "verdict" not in data):
+            return cast(dict[str, Any], error_result(json.dumps(data, indent=2, ensure_ascii=False), data))
         return data
 
     def instance_flags(instance: str, sizes: dict[str, int | bool | str] | None, faults: str = "") -> list[str]:
@@ -89,7 +93,10 @@ def server(seconds: str = "60s") -> MCPServer[Any]:
         """A counterexample with all that each step changes and sends, and why the property is false at its end."""
         done = await run("check", spec, flags=[*instance_flags(instance, sizes, faults), *limit])
         lines = (done.stdout + done.stderr).decode().splitlines()
-        return "\n".join(lines[:MAX_LINES] + [f"… {len(lines) - MAX_LINES} lines left out"] * (len(lines) > MAX_LINES))
+        text = "\n".join(lines[:MAX_LINES] + [f"… {len(lines) - MAX_LINES} lines left out"] * (len(lines) > MAX_LINES))
+        if done.returncode not in RESULT_CODES or text.startswith("error:"):
+            return cast(str, error_result(text, {"result": text}))
+        return text
 
     @found.tool()
     async def scenario(
@@ -101,11 +108,15 @@ def server(seconds: str = "60s") -> MCPServer[Any]:
         return await answer("scenario", spec, *steps, flags=instance_flags(instance, sizes, faults))
 
     @found.tool()
-    async def prove(spec: str, instance: str = "", unbounded: bool = False) -> dict[str, Any]:
+    async def prove(
+        spec: str, instance: str = "", unbounded: bool = False, sizes: dict[str, int | bool | str] | None = None, faults: str = ""
+    ) -> dict[str, Any]:
         """Prove the properties of an instance by induction, without exploring it; unbounded: for every size.
 
-        A property that is `not inductive` may still hold: it needs a `lemma`."""
-        return await answer("prove", spec, flags=[*instance_flags(instance, None), *(["--unbounded"] if unbounded else [])])
+        A property that is `not inductive` may still hold: it needs a `lemma`.  sizes, faults: as for `check`."""
+        return await answer(
+            "prove", spec, flags=[*instance_flags(instance, sizes, faults), *(["--unbounded"] if unbounded else [])]
+        )
 
     @found.tool()
     async def validate(spec: str, traces: list[str], binding: str = "", instance: str = "") -> dict[str, Any]:

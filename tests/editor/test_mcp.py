@@ -40,8 +40,16 @@ def test_tools() -> None:
             assert tools == {"check", "explain", "scenario", "prove", "validate", "guide"}
             found = await ask("check", spec=SPEC + "instance one:\n    expect violates Small\n")
             assert found["verdict"] == "violated" and "2  Up" in found["lines"]
-            found = await ask("check", spec=SPEC.replace("n < 3", "n <> 3"))
-            assert found["error"]["diagnostics"][0]["fix"] == "!="
+            failed = await client.call_tool("check", {"spec": SPEC.replace("n < 3", "n <> 3")})
+            assert failed.is_error and failed.structured_content["error"]["diagnostics"][0]["fix"] == "!="
+            failed = await client.call_tool("explain", {"spec": "no_such_spec"})
+            assert failed.is_error and "no_such_spec" in failed.content[0].text
+            failed = await client.call_tool("check", {"spec": "lock_server", "size": {"Client": 5}})
+            assert failed.is_error and "did you mean `sizes`?" in failed.content[0].text
+            assert (await client.call_tool("guide", {"topic": "networks"})).is_error
+            assert all(t.input_schema["additionalProperties"] is False for t in (await client.list_tools()).tools)
+            found = await ask("prove", spec="two_phase_commit", sizes={"RM": 2})
+            assert "RM = 2" in found["lines"][0]
             found = await ask("scenario", spec=SPEC + "instance one:\n", steps=["Up", "...", "expect n == 3", "Up"])
             assert found["verdict"] == "impossible" and "n < 3" in "".join(found["lines"])
             assert (await ask("prove", spec="lock_server", instance="fenced"))["verdict"] == "holds"
