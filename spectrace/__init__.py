@@ -164,6 +164,10 @@ if not TYPE_CHECKING:  # a type checker that sees `__getattr__` accepts every na
         if name in _HOME:
             import importlib
 
+            from spectrace.system import USE_WSL, is_supported
+
+            if name.islower() and not is_supported():  # classes work: a program there can write an EventLog
+                raise __getattr__("Mistake")(USE_WSL)
             found = globals()[name] = getattr(importlib.import_module(f"spectrace.{_HOME[name]}"), name)
             return found
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")

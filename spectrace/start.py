@@ -15,12 +15,16 @@ import gc  # noqa: E402
 import signal  # noqa: E402
 from typing import NoReturn  # noqa: E402
 
+from spectrace.system import USE_WSL, is_supported  # noqa: E402
+
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # NumPy starts threads for linear algebra, which nothing here uses
 gc.set_threshold(400_000, 5, 100)  # collect rarely: syntax trees of hundreds of thousands of objects are long-lived
 
 
 def main() -> NoReturn:
     """Runs the command line and exits."""
+    if not is_supported():
+        sys.exit(f"error: {USE_WSL}")
     signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})  # `spectrace.cli.run` unblocks it
     from spectrace.cli import main as rest
 

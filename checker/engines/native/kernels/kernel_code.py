@@ -119,7 +119,7 @@ def hash_of(source: Path) -> str:
     todo = [source]
     for path in todo:
         if path not in texts:
-            texts[path] = path.read_bytes()
+            texts[path] = path.read_bytes().replace(b"\r\n", b"\n")  # a checkout may have either
             names = [name.decode() for name in IMPORT.findall(texts[path]) if name not in NOT_COMPILED]
             todo += [file for name in names for folder in (path.parent, HERE) if (file := folder / f"{name}.py").exists()]
     return hashlib.sha256(b"\0".join(texts.values())).hexdigest()
