@@ -10,6 +10,7 @@ import builtins
 import inspect
 import os
 import reprlib
+import sys
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cache, wraps
 from math import isnan
@@ -25,7 +26,11 @@ R = TypeVar("R")
 
 MAX_COUNT = 1 << 62  # more than any count in a run reaches
 MAX_SECONDS = 1e9  # cap on times, so that they fit into timers
+MIN_INTERVAL = 1e-6  # seconds between events that repeat; below it, simulated time hardly advances
 MAX_THREADS = 64
+MAX_NODES = 10_000  # of one kind in a cluster
+MAX_CLIENTS = 100_000
+MAX_INDUCTION_STEPS = 10_000  # the k of k-induction
 
 
 class WrongArgument(Mistake, ValueError, TypeError):
@@ -48,7 +53,8 @@ def checked(function: Callable[P, R]) -> Callable[P, R]:
     """Decorates a public function, so that a mistake of its caller raises an `Error`.
 
     Each argument is converted to the type of its annotation (see `_convert`), or raises WrongArgument.  `None` stands for the
-    default, unless that is True or the annotation allows None.  An OSError becomes an `Error` that is still an OSError.
+    default, unless that is True or the annotation allows None.  An OSError becomes an `Error` that is still an OSError,
+    and so does a Mistake that was raised in its place or `from` it.
     Annotations are only evaluated for arguments that differ from their defaults."""
     signature = cache(lambda: inspect.signature(function))
 
@@ -63,10 +69,18 @@ def checked(function: Callable[P, R]) -> Callable[P, R]:
             raise WrongArgument(f"{function.__qualname__}(): {why}", hint) from None
         for name, value in bound.arguments.items():
             bound.arguments[name] = _argument(function, bound.signature.parameters, name, value)
+        callers_error = sys.exception()
         try:
             return function(*bound.args, **bound.kwargs)
+        except Mistake as why:
+            cause = why.__cause__ or (why.__context__ if why.__suppress_context__ else None)
+            if type(why) is not Mistake or not isinstance(cause, OSError) or cause is callers_error:
+                raise
+            error = system_error(cause, why.text, why.hint)
+            error.kind = why.kind
+            raise error.with_traceback(why.__traceback__) from None
         except OSError as why:
-            if isinstance(why, Mistake) or why.errno is None:  # without errno it is not from a system call
+            if why.errno is None:  # it is not from a system call
                 raise
             raise system_error(why) from why
 
@@ -250,7 +264,8 @@ def check_numbers(least: int, most: int | None = None, **given: int | None) -> N
     for name, value in given.items():
         if value is not None and (value < least or (most is not None and value > most)):
             range_ = f"x>={least}" if most is None else f"{least}<=x<={most}"
-            raise WrongArgument(f"invalid value for '{_flag(name)}': {value} is not in the range {range_}")
+            shown = value if abs(value) < 10**100 else "a number of more than 100 digits"
+            raise WrongArgument(f"invalid value for '{_flag(name)}': {shown} is not in the range {range_}")
 
 
 def check_choices(known: Iterable[str], **given: str) -> None:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import errno
+import os
 from enum import IntEnum
 from functools import cache
 
@@ -81,6 +83,12 @@ def system_error(why: OSError, text: str | None = None, hint: str | None = None)
     found = _system_class(builtin)(text or f"{file}{(why.strerror or str(why)).lower()}", hint)
     found.errno, found.strerror, found.filename = why.errno, why.strerror, why.filename
     return found
+
+
+def not_a_file(path: str) -> OSError:
+    """The error of reading a path that is missing or a folder: the cause of a Mistake about it."""
+    number = errno.EISDIR if os.path.isdir(path) else errno.ENOENT
+    return OSError(number, os.strerror(number), path)
 
 
 @cache

@@ -331,8 +331,9 @@ def _tables(given: Any) -> list[dict[str, Any]]:
 def _flattened(given: Any) -> Iterator[Any]:
     """The values in `given`, with lists and ranges such as "1..5" expanded.  Yields a Mistake in place of an invalid range."""
     if isinstance(given, list | tuple | range | set):
-        if isinstance(given, range) and len(given) > MAX_RUNS:
-            yield Mistake(f"{len(given):,} values, and {MAX_RUNS:,} runs are the most")
+        if isinstance(given, range) and given[MAX_RUNS:]:
+            count = (given[-1] - given[0]) // given.step + 1  # `len` fails for a huge range
+            yield Mistake(f"{count:,} values, and {MAX_RUNS:,} runs are the most")
             return
         for item in given:
             yield from _flattened(item)

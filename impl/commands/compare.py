@@ -57,7 +57,7 @@ def compare(
     each gives one run under each condition.  condition: the conditions to measure, named as for `--condition` (default: all).
     sizes: values of sorts and parameters, for the protocols that have them.  jobs: how many runs at the same time (default: one
     for each core).  store: a SQLite file that keeps the runs.  progress: as for `sweep`.  Raises Mistake."""
-    arguments.check_numbers(1, nodes=nodes)
+    arguments.check_numbers(1, arguments.MAX_NODES, nodes=nodes)
     arguments.check_numbers(1, arguments.MAX_THREADS, jobs=jobs)
     conditions = [condition] if isinstance(condition, str) else list(condition)
     plan = plan_of([str(p) for p in protocols], instance, nodes, seed, conditions, sizes or {})
@@ -175,7 +175,7 @@ def command(
     Figures are means over seeds.  A difference is claimed only if the runs support it.  Exit codes: 0 every run has a row,
     whatever its verdict; 1 usage; 130 interrupted."""
     conditions = [name for name in map(str.strip, condition.split(",")) if name]
-    seeds = int(seed) if seed.strip().isdecimal() else seed
+    seeds = int(seed) if seed.strip().isdecimal() and len(seed) < 100 else seed
     plan = plan_of(protocols, instance, nodes, seeds, conditions, defined(define or ()))
     go_on = "the same command goes on there" if store else "with --store FILE it goes on there"
     return answered(plan, lambda bar: _run(plan, jobs, store, bar), output, json, go_on)

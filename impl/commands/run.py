@@ -31,6 +31,7 @@ def planned(model: Model, instance: str | None, nodes: int | None, sizes: Mappin
     from spectrace.checker.engines.python.module import NotLocal, TooLarge
     from spectrace.impl.runtime.plan import make_plan
 
+    arguments.check_numbers(1, arguments.MAX_NODES, nodes=nodes)
     given = checked(model, sizes)
     try:
         with binding(model, bool(given)):
@@ -77,8 +78,8 @@ def run(
     from spectrace.impl.runtime.simulation.shadow import Shadow
     from spectrace.impl.runtime.timers import with_timers
 
-    arguments.check_numbers(1, nodes=nodes)
-    arguments.check_numbers(0, seed=seed, clients=clients)
+    arguments.check_numbers(0, seed=seed)
+    arguments.check_numbers(0, arguments.MAX_CLIENTS, clients=clients)
     arguments.check_choices(WORKLOADS, workload=workload)
     seconds, injected, simulator = arguments.seconds(duration=duration), faults_of(faults), simulation(bug)
     assert seconds

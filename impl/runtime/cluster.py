@@ -31,6 +31,7 @@ from spectrace.impl.runtime.records.merge import merged
 STOP_TIMEOUT = 10.0  # seconds until a node that does not stop is killed
 RESTART_DELAY = 1.0  # seconds until a killed node is started again
 POLL_INTERVAL = 0.2  # seconds
+MAX_PROCESSES = 256  # all run on this machine
 
 # The process of a node imports modules from where this process does, never from the working directory.
 NODE_PROGRAM = """
@@ -214,6 +215,9 @@ def launch(
     """Runs a cluster for `seconds` (None: forever), or until a spec fault or Ctrl-C, and returns a summary.  `data`: the folder
     of the cluster (None: a temporary one).  `record`: a file for the merged records.  `whole`: record all variables in each step.
     `most`: limit of each node's record in bytes; None: no records."""
+    if len(plan.addresses) > MAX_PROCESSES:
+        text = f"{len(plan.addresses):,} nodes, and a real cluster has at most {MAX_PROCESSES} processes"
+        raise Mistake(text, "--simulate runs more")
     if record:
         check_writable(record)
     with contextlib.ExitStack() as stack:

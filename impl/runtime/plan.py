@@ -10,6 +10,7 @@ from dataclasses import field
 from functools import lru_cache
 from typing import Any
 
+from spectrace.checker.arguments import MAX_NODES
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.local import bind_local
 from spectrace.checker.core.meaning import render
@@ -118,6 +119,15 @@ def size_of(ident: Any, model: Model) -> str | None:
     return used[0] if len(used) == 1 else None
 
 
+def _check_node_counts(model: Model, sizes: dict[str, Any]) -> None:
+    """Raises Mistake if a size asks for more nodes than one machine can hold."""
+    for process in model.processes.values():
+        name = size_of(process.ident, model)
+        count = sizes.get(name) if name else None
+        if isinstance(count, int) and count > MAX_NODES:
+            raise Mistake(f"{name} = {count:,}: a cluster has at most {MAX_NODES:,} nodes of a kind")
+
+
 def clients_of(model: Model, protocol: Protocol) -> set[str]:
     """The processes that are clients."""
     return {p.name for p in model.processes.values() if protocol.clients and size_of(p.ident, model) == protocol.clients}
@@ -142,7 +152,9 @@ def make_plan(
     """A cluster with `nodes` nodes of each process (None: as in the instance), and `clients` nodes of each client process (0:
     like the others).  Raises BindError, TooLarge, NotLocal, Mistake."""
     protocol = protocol_for(model, text_of(model))
-    plan = plan_for(model, protocol, instance, {**sizes_for(model, nodes, protocol, clients), **(overrides or {})})
+    sizes = {**sizes_for(model, nodes, protocol, clients), **(overrides or {})}
+    _check_node_counts(model, sizes)
+    plan = plan_for(model, protocol, instance, sizes)
     for p in plan.nodes.processes.values():
         if clients and p.name in plan.clients:
             continue

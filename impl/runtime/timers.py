@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
+from spectrace.checker.arguments import MIN_INTERVAL
 from spectrace.checker.settings import MAX_SECONDS, Mistake, duration, nearest
 from spectrace.impl.runtime.plan import Plan
 
@@ -57,6 +58,8 @@ def _bounds(name: str, times: Bounds | float) -> Bounds:
     low, high = pair
     if not 0 < low <= high <= MAX_SECONDS:
         raise Mistake(f"--timers {name}: {low:g} to {high:g} seconds", "the delays are longer than nothing, the shortest first")
+    if high < MIN_INTERVAL:
+        raise Mistake(f"--timers {name}: {high:g} seconds", "a timer takes at least a microsecond")
     return float(low), float(high)
 
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
+from spectrace.checker.arguments import MIN_INTERVAL
 from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.settings import Mistake, nearest
 
@@ -71,8 +72,9 @@ def faults_of(given: Mapping[str, float | None] | Iterable[str]) -> Faults:
         rate = DEFAULTS[name] if number is None else number
         if isinstance(rate, bool) or not isinstance(rate, int | float):
             raise Mistake(f"--faults {item}: `{number}` is not a number", f"for example {name}={DEFAULTS[name]}")
-        limit = 1.0 if name in PROBABILITIES else 1e9
-        if not 0 <= rate <= limit or (name == "loss" and rate == 1.0):
+        limit = 1.0 if name in (*PROBABILITIES, "drift") else 1e9
+        too_often = name in ("crash", "leader") and 0 < rate < MIN_INTERVAL
+        if not 0 <= rate <= limit or (name == "loss" and rate == 1.0) or too_often:
             raise Mistake(f"--faults {item}: out of range", f"for example {name}={DEFAULTS[name]}")
         found = replace(found, **{name: rate})
     return found
