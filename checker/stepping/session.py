@@ -15,6 +15,7 @@ import msgspec
 
 from spectrace.checker import arguments
 from spectrace.checker.answer import framed
+from spectrace.checker.core.bounds import is_within_bound
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import Fault, World, evaluate
@@ -157,13 +158,12 @@ class Explorer:
             return Move(self.display.label(step, before), fault=o.fault.text)
         step = as_step(action, o)
         quiet = action.kind in ("loss", "duplication")
-        bound = self.instance.bound
         return Move(
             self.display.label(step, before),
             () if quiet else tuple(self.display.changes(before, o.state)),
             () if quiet or action.kind == "byzantine" else tuple(map(self.display.sent, o.sent)),
             step,
-            beyond=bound is not None and not self._true_or_undefined(bound, o.state),
+            beyond=not is_within_bound(self.instance, o.state),
         )
 
     def _true_or_undefined(self, e: Any, state: State) -> bool:
