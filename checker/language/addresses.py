@@ -51,18 +51,22 @@ def check_gaps(names: Names, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, ...]:
             case ir.ForAll():
                 stmt = replace(stmt, body=check_gaps(names, stmt.body))
             case ir.Send(to=ir.Expr(type=Int()) as to):
-                ranges = ranges_of(p for p, _ in names.messages[stmt.message].handlers)
+                handlers = [p for p, _ in names.messages[stmt.message].handlers]
+                ranges = ranges_of(handlers)
                 if len({(r.lo, r.hi) for r in ranges}) > 1 and to.type not in ranges:
-                    stmt = replace(stmt, to=_fit_one_of(to, ranges, names.fresh("to")))
+                    stmt = replace(stmt, to=_fit_one_of(to, handlers, names.fresh("to")))
         checked.append(stmt)
     return tuple(checked)
 
 
-def _fit_one_of(to: ir.Expr, ranges: list[Int], name: str) -> ir.Expr:
-    """`to` if it lies in one of the ranges, else a fault."""
+def _fit_one_of(to: ir.Expr, processes: list[Process], name: str) -> ir.Expr:
+    """`to` if it is the identity of one of the processes, else a fault."""
+    ranges = ranges_of(processes)
+    kinds = dict.fromkeys(p.name for p in reversed(processes))
+    what = "the identities of " + ", nor those of ".join(kinds)
     address = ir.Local(to.type, name, span=to.span)
     whole: Type = enclose(ranges)
-    checked: ir.Expr = ir.Fit(ranges[-1], address, "to", span=to.span)
+    checked: ir.Expr = ir.Fit(ranges[-1], address, what, span=to.span)
     for t in ranges[:-1]:
         inside = ir.Apply(BOOL, "member", (address, ir.Apply(Set(t), "all", (), t)))
         checked = ir.If(whole, inside, ir.Fit(t, address, "to", span=to.span), checked)

@@ -481,7 +481,7 @@ def parse_steps(model: m.Model, text: str, given: IdentityNames, name: str = "<s
         tree, problems, unparsed_names = recover(part)
         loader = Loader(read_once(model.source).tree, model.source, Report(model.source))
         report = loader.names.report = loader.types.report = Report(whole, unparsed_names)
-        reader = Scenarios(loader.names, loader.types, model.actions, _restarts(model), model.messages, {})
+        reader = Scenarios(loader.names, loader.types, model.actions, _restarts(model), model.messages, model.instances)
         reader.given = given
         reader.networks = {model.network.kind}
         events = tuple(reader.event(e) for d in tree.decls if isinstance(d, s.ScenarioDecl) for e in d.events)

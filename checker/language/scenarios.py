@@ -6,7 +6,7 @@ and a name that the instance gives to an identity is that identity.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from functools import partial
 from types import MappingProxyType
 
@@ -118,15 +118,17 @@ class Scenarios:
             case "action":
                 return self._action(e)
             case "crash" | "stop":
-                process, identity = self._who(e.who)
+                faults = (f for i in self.instances.values() for f in i.faults)
+                process, identity = self._who(e.who, {f.target for f in faults if f.kind == e.kind})
                 chosen = self._chosen(e, [x for name in self._possible_processes(process) for x in self._crash_choices(name)])
                 return made(e.kind, process=process, identity=identity, chosen=chosen)
         return self._message(e)
 
     # ── who ──
 
-    def _who(self, w: s.Who | None) -> tuple[str | None, ir.Expr | None]:
-        """The kind of process and its identity; None where unspecified."""
+    def _who(self, w: s.Who | None, able: Collection[str | None], unique: bool = True) -> tuple[str | None, ir.Expr | None]:
+        """The kind of process and its identity; None where unspecified.  Several kinds can have the
+        same identities: then it is one of those in `able`, which must be the only one if `unique`."""
         if w is None or w.name.name == ANY:
             return None, None
         name, processes = w.name.name, self.names.processes
@@ -141,10 +143,13 @@ class Scenarios:
                 return name, ir.Const(types.INT, w.number, span=w.span)
         elif (found := self.infer().identity(name)) or name in self.names.members:
             t = Sort(found.sort) if found else self.names.members[name]
-            of = next((p.name for p in processes.values() if p.ident == t), None)
-            if of:
+            kinds = [p.name for p in processes.values() if p.ident == t]
+            kinds = [kind for kind in kinds if kind in able] or kinds
+            if unique and len(kinds) > 1:
+                self.report.error("E205", f"`{name}` is an identity of {' and of '.join(kinds)}", w.span, "`_`")
+            if kinds:
                 self.infer().refer(w.name.span, found) if found else self.names.use(name, w.name.span)
-                return of, ir.Const(t, found or name, span=w.span)
+                return kinds[0], ir.Const(t, found or name, span=w.span)
         self._report_unknown_process(w)
         return None, None
 
@@ -173,8 +178,8 @@ class Scenarios:
 
     def _action(self, e: s.Event) -> m.Event:
         assert e.name
-        process, identity = self._who(e.who)
         named = [a for a in self.actions if not a.receive and a.name == e.name.name]
+        process, identity = self._who(e.who, {a.process for a in named})
         found = [a for a in named if process in (None, a.process)]
         if not found:
             self._no_action(e, e.name, process, named)
@@ -221,8 +226,10 @@ class Scenarios:
 
     def _message(self, e: s.Event) -> m.Event:
         assert e.name
-        process, identity = self._who(e.who)
         name, known = e.name.name, self.names.messages.get(e.name.name)
+        senders = self._senders(name)
+        receivers = {a.process for a in self.actions if a.receive and a.receive.message == name}
+        process, identity = self._who(e.who, receivers if e.kind == "handler" else senders)
         if known is None:
             actions = [a for a in self.actions if not a.receive and a.name == name]
             if actions:
@@ -239,7 +246,8 @@ class Scenarios:
             )
         given = self._given(e, e.name, known.fields)
         chosen = self._chosen(e, [x for a in handlers for x in _choices(a.body)])
-        to, sender = self._endpoint(e.to), self._endpoint(e.sender)
+        to = self._endpoint(e.to, receivers, f"receive `{name}`")
+        sender = self._endpoint(e.sender, senders, f"send `{name}`")
         if e.sender and not e.forged and sender is not None and self.networks != {"fifo"} and self._sender(name) is None:
             text = f"in this network nobody can tell who has sent `{name}`"
             self.report.error("E413", text, e.sender.span, "the message without `from`")
@@ -248,9 +256,17 @@ class Scenarios:
     def _sender(self, name: str) -> Type | None:
         return self.messages[name].sender if name in self.messages else None
 
-    def _endpoint(self, w: s.Who | None) -> ir.Expr | None:
-        """A process as the sender or receiver of a message."""
-        process, identity = self._who(w)
+    def _senders(self, message: str) -> set[str | None]:
+        bodies = [*((a.process, a.body) for a in self.actions), *self.restarts.items()]
+        sends = ((p, x) for p, body in bodies for x in statements(body) if isinstance(x, ir.Send))
+        return {p for p, send in sends if send.message == message}
+
+    def _endpoint(self, w: s.Who | None, able: set[str | None], role: str) -> ir.Expr | None:
+        """A process as the sender or receiver of a message.  Only its identity is compared later,
+        which another kind of process can have, too.  So its kind must be among those in `able`."""
+        process, identity = self._who(w, able, unique=False)
+        if w and process and able and process not in able:
+            self.report.error("E416", f"{process} does not {role}", w.span, "a process that does")
         if identity is not None or process is None:
             return identity
         return ir.Const(Enum(process, (process,)), process, span=w.span if w else None)

@@ -8,6 +8,7 @@ import pytest
 from written import check_both, summarize, write
 
 import spectrace
+from spectrace.checker.errors import SpecErrors
 
 CROSSING = """
 {types}
@@ -51,6 +52,20 @@ def test_equal_identities_share_no_channels(tmp_path: Path, types: str, sizes: s
     assert summarize(spectrace.check(equal, symmetry=False)) == summarize(spectrace.check(apart))
 
 
+def test_a_scenario_names_the_right_kind_of_process(tmp_path: Path) -> None:
+    file = write(tmp_path, CROSSING.format(types="type Low = 0..1\ntype High = 0..1", sizes=""))
+    assert spectrace.scenario(file, ["Low 0: Say", "High 1 receives Up from Low 0"]).exit == 0
+    with pytest.raises(SpecErrors, match="High does not send `Up`"):
+        spectrace.scenario(file, ["Low 0: Say", "High 1 receives Up from High 0"])
+
+
+def test_a_scenario_finds_the_kind_of_process_by_its_step(tmp_path: Path) -> None:
+    file = write(tmp_path, CROSSING.format(types="sort Low\ntype High = Low", sizes="Low = 2, "))
+    assert spectrace.scenario(file, ["Low1: Tell", "Low2 receives Down from Low1"]).exit == 0
+    with pytest.raises(SpecErrors, match="an identity of Low and of High"):
+        spectrace.scenario(file, ["Low1 crashes"], faults="crash(Low), crash(High)")
+
+
 CALLS = """
 param n: int = 2
 type Front = {front}
@@ -88,7 +103,7 @@ def test_a_message_reaches_the_handlers_that_have_its_address(tmp_path: Path, fr
 def test_an_address_of_nobody_is_a_fault(tmp_path: Path, number: int) -> None:
     file = write(tmp_path, CALLS.format(front="0..1", back="4..5", numbers=f"{{{number}}}"))
     result = check_both(file)
-    assert (result.verdict, result.message) == ("spec_fault", f"{number} does not fit to")
+    assert (result.verdict, result.message) == ("spec_fault", f"{number} does not fit the identities of Back, nor those of Front")
 
 
 def test_a_byzantine_process_sends_to_existing_addresses(tmp_path: Path) -> None:
