@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from spectrace.checker.core import ir
 from spectrace.checker.core import model as m
+from spectrace.checker.core.subtyping import same_declaration
 from spectrace.checker.core.types import INT, Int, Record, Type, Unknown
 from spectrace.checker.language.addresses import enclose, ranges_of
 from spectrace.checker.language.names import Message, Names, SendSite
@@ -176,4 +177,4 @@ def same_identity_kind(a: Type | None, b: Type | None) -> bool:
     """Are these identities of one kind, as far as is known?  All numbers are alike here."""
     if a is None or b is None or isinstance(a, Unknown) or isinstance(b, Unknown):
         return True
-    return (isinstance(a, Int) and isinstance(b, Int)) or describe(a) == describe(b)
+    return (isinstance(a, Int) and isinstance(b, Int)) or a == b or same_declaration(a, b)
