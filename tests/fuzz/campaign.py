@@ -1,0 +1,140 @@
+"""Long runs.  Each seed has a process of its own, so that a hang or a signal is a finding, too."""
+
+from __future__ import annotations
+
+import gc
+import multiprocessing
+import os
+import tempfile
+from collections import Counter
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, field
+from functools import partial
+from pathlib import Path
+from typing import TypeVar
+
+import spectrace
+from fuzz import pairs, thresholds
+from fuzz.cases import Case, Report
+from fuzz.shrinking import shrink
+from fuzz.tree import Switches
+from fuzz.trials import Trial
+
+T = TypeVar("T")
+HANG_SECONDS = 300
+HANG = "no result in five minutes"
+ENDED = "the process ends with code"
+
+
+class Died(Exception):
+    """A child process has ended without a result."""
+
+
+def _in_child(work: Callable[[], T]) -> T:
+    """Raises Died."""
+    context = multiprocessing.get_context("fork")
+    receiver, sender = context.Pipe(duplex=False)
+    child = context.Process(target=lambda: sender.send(work()))
+    child.start()
+    sender.close()
+    try:
+        if not receiver.poll(HANG_SECONDS):
+            raise Died(HANG)
+        return receiver.recv()
+    except EOFError:
+        child.join()
+        raise Died(f"{ENDED} {child.exitcode}") from None
+    finally:
+        child.kill()
+        child.join()
+        receiver.close()
+
+
+def _run_isolated(case: Case, trial: Trial, shrinking: Switches = frozenset()) -> Report:
+    case.workspace.folders += 1000  # a child's own count is lost with it
+    try:
+        return _in_child(partial(case.run, trial, shrinking))
+    except Died as died:
+        rendered = case.spec.render((trial.base ^ trial.flips) | shrinking)
+        return Report(trial, kind=str(died), texts=rendered.files)
+
+
+def _run_case(case: Case) -> list[Report]:
+    try:
+        return _in_child(lambda: [case.run(trial) for trial in case.trials])
+    except Died:
+        return [_run_isolated(case, trial) for trial in case.trials]
+
+
+def warm_up() -> None:
+    """Loads the modules and kernels that every child would otherwise load again."""
+    for options in ({}, {"reduce": True}, {"engine": "python"}, {"instance": "atomic"}, {"instance": "undecided"}):
+        str(spectrace.check("two_phase_commit", sizes={"RM": 2}, **options))
+    for options in ({}, {"method": "bmc", "depth": 1}, {"unbounded": True}):
+        str(spectrace.prove("two_phase_commit", sizes={"RM": 1}, jobs=1, **options))
+    with thresholds.lowered(thresholds.THREADS):  # imports all modules that have thresholds
+        gc.freeze()
+
+
+def cpu_seconds() -> float:
+    return sum(os.times()[:4])
+
+
+@dataclass
+class Campaign:
+    output: Path
+    command: str  # the start of the command that repeats a seed
+    shrunk: int = 5  # how many findings of each kind are shrunk
+    specs: int = 0
+    trials: Counter[str] = field(default_factory=Counter)
+    findings: Counter[str] = field(default_factory=Counter)
+    covered: set[pairs.Pair] = field(default_factory=set)
+
+    def run(self, seeds: Iterable[int], cpu_budget: float) -> None:
+        end = cpu_seconds() + cpu_budget
+        for seed in seeds:
+            if cpu_seconds() >= end:
+                break
+            with tempfile.TemporaryDirectory() as folder:
+                self._run_seed(Case(seed, Path(folder)))
+            if self.specs % 50 == 0:
+                print(f"seed {seed}: {self.summary()}", flush=True)
+
+    def _run_seed(self, case: Case) -> None:
+        self.specs += 1
+        reports = _run_case(case)
+        for report in reports:
+            self.trials[report.trial.command] += bool(report.features)
+            self.covered |= pairs.pairs_of(report.features)
+        for report in {r.kind: r for r in reports if r.kind}.values():
+            self.findings[report.kind] += 1
+            if self.findings[report.kind] <= self.shrunk and report.kind != HANG:
+                report = _shrink_in_child(case, report)
+            self._write(case, report)
+
+    def _write(self, case: Case, report: Report) -> None:
+        folder = self.output / f"{case.seed}-{report.trial.seed}"
+        for name, text in report.texts.items():
+            (folder / name).parent.mkdir(parents=True, exist_ok=True)
+            (folder / name).write_text(text, encoding="utf-8")
+        folder.mkdir(parents=True, exist_ok=True)
+        repeat = f"{self.command} --seeds {case.seed}:{case.seed + 1}"
+        lines = [report.kind, str(report.trial), repeat, "", *report.calls, "", report.detail]
+        (folder / "finding.txt").write_text("\n".join(lines) + "\n", encoding="utf-8")
+        print(f"{folder}: {report.kind} ({report.trial})", flush=True)
+
+    def summary(self) -> str:
+        return (
+            f"{self.specs:,} specs, {self.trials.total():,} trials, {self.findings.total():,} findings,"
+            f" {len(self.covered & pairs.possible_pairs()):,} pairs, {cpu_seconds():,.0f} s of CPU"
+        )
+
+
+def _shrink_in_child(case: Case, report: Report) -> Report:
+    if report.kind.startswith(ENDED):
+        return shrink(case, report, partial(_run_isolated, case))
+    case.workspace.folders += 1000
+    try:
+        return _in_child(partial(shrink, case, report, case.run))
+    except Died:
+        return report

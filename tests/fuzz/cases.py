@@ -1,0 +1,113 @@
+"""A case: the spec of one seed, and the trials that are drawn for it."""
+
+from __future__ import annotations
+
+import random
+from dataclasses import dataclass, field
+from pathlib import Path
+
+import spectrace
+from fuzz import laws, pairs
+from fuzz.checking import CheckTrial
+from fuzz.generator import generate
+from fuzz.product import Finding, Workspace
+from fuzz.proving import verify_proof
+from fuzz.survey import Survey, TooLarge
+from fuzz.tree import REWRITES, Spec, Switches
+from fuzz.trials import COMMANDS, MODES, PROOFS, Run, Skipped, Trial
+from fuzz.weakening import verify_weakening
+
+TRIALS = 8  # for each spec
+ONE_WAY = {"abstract types reordered", "step as bound"}  # the reference never gets these texts
+
+
+@dataclass
+class Report:
+    """What came of a trial.  Without features, it did not apply to the spec."""
+
+    trial: Trial
+    features: set[str] = field(default_factory=set)
+    kind: str = ""  # of the finding, if there is one
+    detail: str = ""
+    calls: list[str] = field(default_factory=list)
+    texts: dict[str, str] = field(default_factory=dict)
+
+
+class Case:
+    def __init__(self, seed: int, folder: Path) -> None:
+        self.seed = seed
+        self.workspace = Workspace(folder)
+        self.spec = generate(seed, self.workspace)
+        self.removals = self.spec.number_lines()
+        self.trials = _draw_trials(random.Random(f"trials {seed}"), self.spec)
+
+    def run(self, trial: Trial, shrinking: Switches = frozenset()) -> Report:
+        self.workspace.calls = []
+        self.workspace.texts = {}
+        run = Run(self.spec, trial, self.workspace, shrinking)
+        report = Report(trial, calls=self.workspace.calls, texts=self.workspace.texts)
+        try:
+            accepted = _verify(run)
+        except (Skipped, TooLarge, spectrace.SpecErrors, spectrace.BindError):
+            return report  # a condition that the trial adds may be one that the language refuses
+        except Finding as finding:
+            report.kind = finding.kind
+            report.detail = finding.detail
+            return report
+        if accepted:
+            base = run.base_text()
+            text = run.text()
+            flips = {x for x in trial.flips if self.spec.render(run.switches ^ {x}) != text}
+            report.features = {trial.command, *run.modes, *flips, *pairs.language_features(base, text)}
+        return report
+
+
+def _verify(run: Run) -> bool:
+    """Returns whether the spec was accepted.  Raises Finding, Skipped and TooLarge."""
+    survey = _survey(run)
+    command = run.trial.command
+    if command == "check":
+        CheckTrial(run, survey).verify()
+    elif command in PROOFS:
+        verify_proof(run)
+    elif survey is None:
+        raise Skipped
+    elif command == "weaken":
+        verify_weakening(run)
+    else:
+        laws.VERIFIERS[command](run, survey)
+    return survey is not None
+
+
+def _survey(run: Run) -> Survey | None:
+    """None if the reference refuses the spec."""
+    try:
+        return run.workspace.survey(run.base_text())
+    except TooLarge:
+        raise
+    except Exception:
+        if run.workspace.reference(run.base_text()).verdict != "refused":  # reports a crash
+            raise
+        return None
+
+
+def _draw_trials(rng: random.Random, spec: Spec) -> list[Trial]:
+    allowed = [name for name in REWRITES if name not in spec.forbidden]
+    base = frozenset(name for name in allowed if name not in ONE_WAY and rng.random() < 0.25)
+    text = spec.render(base)
+    effective = [name for name in allowed if spec.render(base ^ {name}) != text]
+    trials = []
+    for _ in range(TRIALS):
+        (command,) = rng.choices(list(COMMANDS), list(COMMANDS.values()))
+        wanted = [name for name, mode in MODES.items() if rng.randrange(100) < mode.percent]
+        if rng.random() < 0.65:
+            wanted += [name for name in effective if rng.random() < 0.35]
+        rng.shuffle(wanted)
+        chosen = [command]
+        for name in wanted:
+            if not any(pairs.reason_against(name, other) for other in chosen):
+                chosen.append(name)
+        modes = frozenset(chosen).intersection(MODES)
+        flips = frozenset(chosen).intersection(REWRITES)
+        trials.append(Trial(command, modes, base, flips, rng.getrandbits(32)))
+    return trials

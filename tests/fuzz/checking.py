@@ -1,0 +1,228 @@
+"""Trials of `check`: any text in any mode must give the result of the reference interpreter."""
+
+from __future__ import annotations
+
+import re
+from contextlib import nullcontext
+from pathlib import Path
+
+import spectrace
+from fuzz import scenarios
+from fuzz.product import Finding, Outcome, has_audit, outcome_of
+from fuzz.survey import Survey
+from fuzz.thresholds import memory_full_after
+from fuzz.tree import MAIN, SAFETY_ONLY, Rendered
+from fuzz.trials import Run, Skipped, describe, mismatch
+
+PROPERTY = r"(?:invariant|lemma|step|reachable|liveness|recoverable) \w+:"
+SCENARIO = "Story"
+
+
+def probe(run: Run, text: Rendered, conditions: list[str]) -> tuple[Survey, list[int]]:
+    """The survey of a text, and the states in which each condition is true."""
+    lines = [f"reachable Probe{i}: {condition}" for i, condition in enumerate(conditions)]
+    survey = run.workspace.survey(text.with_declarations(*lines))
+    return survey, [survey.where(f"Probe{i}") for i in range(len(conditions))]
+
+
+class CheckTrial:
+    def __init__(self, run: Run, survey: Survey | None) -> None:
+        """survey: that of the base text; None if the spec is refused."""
+        self.run = run
+        self.modes = run.modes
+        self.workspace = run.workspace
+        self.survey = survey
+        if self.modes & {"view", "disk"}:
+            run.common |= {SAFETY_ONLY}
+        self.base = run.base_text()
+        self.text = run.text()
+        self.merges_states = "reduce" in self.modes
+        self.hidden = ""  # the ghost that the instance hides
+        self.wrong_scenario = False
+
+    def verify(self) -> None:
+        """Raises Finding or Skipped."""
+        options = {"deadlock": "no deadlock" not in self.modes}
+        if "all violations" in self.modes:
+            options["every"] = True
+        if self.survey is None:
+            self.modes -= {"hide", "scenario", "view", "witness", "watch"}
+        unchanged = self.text
+        if "hide" in self.modes:
+            self._hide()
+        expected = self.workspace.reference(self.base, **options)
+        if "step as bound" in self.run.trial.flips and "Always" in str(_violations(expected)):
+            raise Skipped
+        if "scenario" in self.modes:
+            self._add_scenario(unchanged, expected)
+        if "view" in self.modes:
+            self._add_view(unchanged)
+        self._compare(expected, self._check(options, expected))
+
+    # changes of the text
+
+    def _hide(self) -> None:
+        """The reference keeps the ghost, and loses only the properties that read it."""
+        spec = self.run.spec
+        ghost = self.run.rng("hide").choice(spec.ghosts) if spec.ghosts else "no ghost"
+        name = spec.phrase(ghost, self.run.base_switches)
+        base = self.base.without_lines(rf"{PROPERTY}.*\b{name}\b.*")
+        still_read = re.search(rf"(?m)^(terminal:|    bound|    seen =).*\b{name}\b", base.text)
+        still_asked = "asks" in base.text and base.text != self.base.text
+        if still_read or still_asked or f"ghost {name}:" not in base.text:
+            self.modes.remove("hide")
+            return
+        if "step as bound" in self.run.trial.flips:
+            raise Skipped
+        self.base = base
+        self.hidden = spec.phrase(ghost, self.run.switches)
+        self.text = self.text.with_item(f"hide {self.hidden}")
+        self.merges_states = True
+
+    def _add_scenario(self, unchanged: Rendered, expected: Outcome) -> None:
+        rng = self.run.rng("scenario")
+        conditions = []
+        if self.run.spec.conditions and rng.random() < 0.5:
+            conditions = [self.run.spec.phrase(rng.choice(self.run.spec.conditions), self.run.switches)]
+        # Scenarios are looked at last.  With other sizes they are not checked.
+        if expected.verdict != "holds" or self.text.sizes or "abstract types reordered" in self.run.switches:
+            self.modes.remove("scenario")
+            return
+        survey, truth = probe(self.run, unchanged, conditions)
+        lines = scenarios.draw_lines(rng, survey, conditions[0] if conditions else None)
+        if not lines:
+            self.modes.remove("scenario")
+            return
+        possible = scenarios.is_possible(lines, survey, truth[0] if truth else 0)
+        self.wrong_scenario = rng.random() < 0.3
+        word = "scenario" if possible != self.wrong_scenario else "impossible scenario"
+        head = f"{word} {SCENARIO}" + rng.choice(["", " in main"])
+        self.text = self.text.with_declarations(head, *(f"    {line}" for line in lines))
+        if self.hidden and re.search(rf"\b{self.hidden}\b", "".join(conditions)):
+            self.wrong_scenario = False  # it is not checked
+
+    def _add_view(self, unchanged: Rendered) -> None:
+        """A view of all variables but the ghosts that nothing reads, so it loses no behaviour."""
+        variables = self.workspace.survey(unchanged).instance.vars.values()
+        readers = "".join(re.findall(rf"(?m)^(?:{PROPERTY}|terminal:|    bound).*\n", self.text.text))
+        names = []
+        for variable in variables:
+            unread = variable.ghost and not re.search(rf"\b{variable.name}\b", readers)
+            self.merges_states |= unread
+            if not (variable.hidden or unread or variable.name == self.hidden):
+                names.append(variable.name)
+        self.text = self.text.with_item(f"view {', '.join(names or ['true'])}")
+
+    # running
+
+    def _options(self, expected: Outcome) -> dict[str, object]:
+        rng = self.run.rng("options")
+        self.modes -= {"witness"} if not expected.witnesses else set()
+        self.modes -= {"watch"} if not self.run.spec.conditions or self.hidden else set()
+        self.modes -= {"audit"} if not has_audit(spectrace.check) else set()
+        watched = self.run.spec.phrase(rng.choice(self.run.spec.conditions or [""]), self.run.switches)
+        by_mode = {
+            "reduce": {"reduce": True},
+            "threads": {"threads": rng.choice([2, 3])},
+            "python engine": {"engine": "python"},
+            "witness": {"witnesses": sorted(expected.witnesses)},
+            "watch": {"watch": [watched]},
+            "crosscheck": {"crosscheck": True},
+            "audit": {"audit": True},
+            "disk": {"disk": True, "max_memory": 1 << 26},
+            "state limit": {"max_states": rng.randint(1, 20)},
+        }
+        options: dict[str, object] = {"symmetry": "symmetry" in self.modes}
+        for mode in sorted(self.modes):
+            options |= by_mode.get(mode, {})
+        return options
+
+    def _check(self, shared_options: dict[str, object], expected: Outcome) -> Outcome:
+        options = shared_options | self._options(expected)
+        rng = self.run.rng("levels")
+        full = memory_full_after(rng.randint(0, 2)) if "disk" in self.modes else nullcontext()
+        with self.run.lowered(), full:
+            path = self._write_after_other_files() if "edited files" in self.modes else None
+            path = path or self.workspace.write(self.text)
+            if "resume" in self.modes:
+                folder = path.parent / "saved"
+                first = options | {"save": folder, "max_depth": rng.randint(1, 3), "every": False}
+                outcome = self.workspace.check(self.text, path, **first)
+                if outcome.verdict == "unknown" and outcome.result.stopped_by == "depth":
+                    options["resume"] = folder
+            return self.workspace.check(self.text, path, **options)
+
+    def _write_after_other_files(self) -> Path | None:
+        """Checks the spec with other modules, or without its own, so that the cache has seen it."""
+        others = [name for name in self.text.files if name != MAIN]
+        if not others:
+            self.modes.remove("edited files")
+            return None
+        files = {name: text.replace("require ", "require not true and ") for name, text in self.text.files.items()}
+        files[MAIN] = self.text.text
+        if self.run.rng("files").random() < 0.5:
+            files.pop("queue.spec", None)  # the shipped module takes its place
+        earlier = Rendered(files, self.text.faults, self.text.sizes)
+        path = self.workspace.write(earlier)
+        self.workspace.check(earlier, path, symmetry="symmetry" in self.modes)
+        self.workspace.calls.append("# the files of the next call replace those of the last one")
+        return self.workspace.write(self.text, path.parent)
+
+    # comparing
+
+    def _compare(self, expected: Outcome, actual: Outcome) -> None:
+        if actual.verdict == "refused" and "abstract types reordered" in self.run.switches:
+            return  # types of one name that differ may be an error
+        if "state limit" in self.modes:  # which violation is met first depends on the order
+            if (actual.verdict == "holds") != (expected.verdict == "holds" and not self.wrong_scenario):
+                if actual.verdict not in ("unknown", "refused"):
+                    raise mismatch("verdict under a limit", expected, actual)
+            return
+        if self.wrong_scenario:
+            if describe(actual) != f"violated {SCENARIO}":
+                raise mismatch("a scenario that is not as the spec says", expected, actual)
+            return
+        missing_witness = expected.verdict == "violated" and expected.result.trace is None
+        if "view" in self.modes and missing_witness and actual.verdict == "unknown":
+            return
+        if actual.verdict != expected.verdict:
+            raise mismatch("verdict", expected, actual)
+        if actual.property != expected.property:
+            raise mismatch("property", expected, actual)
+        if actual.length != expected.length:
+            raise mismatch("length of the counterexample", expected, actual)
+        if expected.verdict == "refused":
+            return
+        if "all violations" in self.modes and not self.modes & {"scenario", "view"}:
+            if _violations(actual) != _violations(expected):
+                raise mismatch("further violations", expected, actual)
+        if expected.verdict == "holds":
+            self._compare_witnesses(expected, actual)
+        if not self.merges_states:
+            self._compare_counts(expected, actual)
+
+    def _compare_witnesses(self, expected: Outcome, actual: Outcome) -> None:
+        if actual.witnesses != expected.witnesses:
+            raise mismatch("witnesses", expected, actual)
+        for name in expected.witnesses if "witness" in self.modes else ():
+            if len(actual.result.witness_traces[name]) != expected.witnesses[name]:
+                raise mismatch("length of a witness", expected, actual)
+
+    def _compare_counts(self, expected: Outcome, actual: Outcome) -> None:
+        counts = dict(expected.counts)
+        if expected.property == "abstract":  # a refinement may be checked during or after the search
+            return
+        if actual.result.symmetry:
+            counts = {"depth": counts["depth"]}
+            if self.survey and expected.counts["states"] == len(self.survey.states):
+                counts["states"] = self.survey.count_orbits()
+        elif "initial choice" in self.run.trial.flips:
+            counts = {"depth": counts["depth"]}
+        for name, count in counts.items():
+            if actual.counts[name] != count:
+                raise Finding(f"count of {name}", f"{actual.counts[name]}, not {count}\n{actual.message}")
+
+
+def _violations(outcome: Outcome) -> list[str]:
+    others = outcome.result.others if outcome.result else ()
+    return [describe(outcome), *(describe(outcome_of(other)) for other in others)]

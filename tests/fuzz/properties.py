@@ -1,0 +1,153 @@
+"""Sharp properties, derived from the state graph: one lost or invented state changes a verdict."""
+
+from __future__ import annotations
+
+from fuzz.atoms import EACH, Atom
+from fuzz.expressions import Scope
+from fuzz.protocols import Protocol
+from fuzz.survey import Survey
+from fuzz.tree import SAFETY_ONLY, Line, only, together
+
+CANDIDATES = 30  # random conjunctions, of which the rarest is taken
+
+
+class Properties:
+    def __init__(self, protocol: Protocol, survey: Survey, atoms: list[Atom]) -> None:
+        self.protocol = protocol
+        self.spec = protocol.spec
+        self.rng = protocol.rng
+        self.chance = protocol.chance
+        self.survey = survey
+        self.atoms = [a for a in atoms if a.states not in (0, survey.everything)] or atoms
+
+    def _add(self, word: str, text: str) -> None:
+        self.spec.properties.append(Line(f"{word} {self.spec.fresh(word.capitalize())}: {text}"))
+
+    def _add_temporal(self, word: str, text: str) -> None:
+        name = self.spec.fresh(word.capitalize())
+        self.spec.properties.append(only(SAFETY_ONLY, False, Line(f"{word} {name}: {text}")))
+        if self.chance(10):
+            self.spec.instance.body.append(only(SAFETY_ONLY, False, Line(f"asks {name}")))
+
+    def _literal(self) -> Atom:
+        atom = self.rng.choice(self.atoms)
+        return self._negated(atom) if self.chance(40) else atom
+
+    def _negated(self, atom: Atom) -> Atom:
+        return Atom(f"(not {atom.text})", self.survey.everything & ~atom.states)
+
+    def _conjunction(self, most: int) -> Atom:
+        parts = [self._literal() for _ in range(self.rng.randint(1, most))]
+        states = self.survey.everything
+        for part in parts:
+            states &= part.states
+        texts = dict.fromkeys(self.spec.simplifiable(part.text, "true") for part in parts)
+        return Atom(f"({' and '.join(texts)})", states)
+
+    def _rare(self) -> Atom:
+        """A condition that is reached late, and in few states."""
+        candidates = [self._conjunction(self.rng.choice([1, 2, 3])) for _ in range(CANDIDATES)]
+        reached = [c for c in candidates if c.states] or [Atom("true", self.survey.everything)]
+        return max(reached, key=lambda c: (self.survey.depth_of(c.states), -c.states.bit_count()))
+
+    def _unreached(self) -> list[Atom]:
+        candidates = [self._conjunction(3) for _ in range(CANDIDATES)]
+        return [c for c in candidates if not c.states]
+
+    # safety
+
+    def rare_violation(self) -> None:
+        self._add("invariant", f"not {self._rare().text}")
+
+    def tight_invariant(self) -> None:
+        if unreached := self._unreached()[: self.rng.randint(1, 4)]:
+            word = self.rng.choice(["invariant", "invariant", "lemma"])
+            self._add(word, " and ".join(f"not {c.text}" for c in unreached))
+
+    def witness(self) -> None:
+        unreached = self._unreached() if self.chance(10) else []
+        self._add("reachable", (unreached[0] if unreached else self._rare()).text)
+
+    def _changes(self) -> list[tuple[str, int | None]]:
+        """Step conditions, each with the position of the first arc that makes it false."""
+        changes = []
+        for _ in range(CANDIDATES):
+            before = self._conjunction(2)
+            after = self._literal()
+            if before.states and "enabled" not in before.text + after.text:
+                arcs = enumerate(self.survey.arcs)
+                breaking = (i for i, (s, t) in arcs if before.states >> s & ~after.states >> t & 1)
+                changes.append((f"{before.text} implies ({after.text})'", next(breaking, None)))
+        return changes
+
+    def rare_step(self) -> None:
+        if broken := [change for change in self._changes() if change[1] is not None]:
+            self._add("step", max(broken, key=lambda change: change[1])[0])
+
+    def true_step(self) -> None:
+        """A step property that holds.  As a bound it must cut nothing."""
+        true = [text for text, position in self._changes() if position is None]
+        about_network = [text for text in true if "sent " in text or "in_flight" in text]
+        if not true:
+            return
+        text = self.rng.choice(about_network or true)
+        step = only("step as bound", False, Line(f"step Always: {text}", keep=True))
+        self.spec.properties.append(step)
+        self.spec.bounds.append(only("step as bound", True, Line(text, keep=True)))
+        if self.survey.is_cut or self.survey.has_fault:
+            self.spec.forbidden.add("step as bound")
+
+    def progress(self) -> None:
+        """A step property that notices a step in which nothing happens."""
+        variables = list(dict.fromkeys(a.variable.text for a in self.atoms if a.variable))
+        if variables:
+            self._add("step", " or ".join(f"{v}' != {v}" for v in variables))
+
+    def risky(self) -> None:
+        """A property, a bound or `terminal` that may have no value."""
+        owner = self.rng.choice(self.protocol.owners)
+        primed = self.chance(30)
+        suffix = "'" * primed + f"[{EACH}]" * bool(owner.identity)
+        scope = Scope(tuple(v._replace(text=v.text + suffix) for v in owner.variables), risky=True)
+        text = f"{self.protocol.expressions.condition(scope)} or true"
+        if owner.identity:
+            text = f"forall {EACH}: {owner.name}. {text}"
+        if self.chance(50):
+            self.spec.bounds.append(Line(text))
+        else:
+            self._add("step" if primed else "invariant", text)
+
+    def bound(self) -> None:
+        self.spec.bounds.append(Line(f"not {self._rare().text}"))
+        self.spec.forbidden.add("step as bound")
+
+    def terminal(self) -> None:
+        text = self.rng.choice(["true"] * 8 + [self._literal().text, ""])
+        if text:
+            self.spec.properties.append(together(Line(f"terminal: {text}")))
+
+    # liveness
+
+    def _goal(self) -> Atom:
+        """Mostly a condition that fair behaviours may come to, so that fairness decides."""
+        final = self.survey.final
+        literals = [self._literal() for _ in range(CANDIDATES)]
+        goals = [a for a in literals if a.states & final == final and ~a.states & self.survey.initial]
+        return self.rng.choice(goals if goals and self.chance(80) else literals)
+
+    def liveness(self) -> None:
+        goal = self._goal().text
+        prefix = ""
+        open_atoms = [atom for atom in self.atoms if atom.subject]
+        if open_atoms and self.chance(40):
+            final = self.survey.final
+            atom = self.rng.choice([a for a in open_atoms if a.states & final == final] or open_atoms)
+            prefix = f"forall who0: {atom.subject.text}. "
+            goal = atom.open_text.replace(EACH, "who0")
+        trigger = self._literal().text
+        forms = ["eventually"] * 3 + ["always eventually", "eventually always"]
+        forms += [f"{trigger} leads_to", f"{trigger} leads_to always"]
+        self._add_temporal("liveness", f"{prefix}{self.rng.choice(forms)} {goal}")
+
+    def recoverable(self) -> None:
+        self._add_temporal("recoverable", self.rng.choice([self._goal(), self._literal()]).text)

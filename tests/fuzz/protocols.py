@@ -1,0 +1,345 @@
+"""Random protocols: processes, messages, actions, fairness and faults, but no properties."""
+
+from __future__ import annotations
+
+import random
+from dataclasses import dataclass, replace
+
+from fuzz import control
+from fuzz import datatypes as dt
+from fuzz.control import Step
+from fuzz.datatypes import BOOL, NUMBER, WIDE_NUMBER, Type
+from fuzz.declarations import Declarations
+from fuzz.expressions import Expressions, Scope, Value
+from fuzz.statements import Context, Message, Owner
+from fuzz.tree import Line, Spec, either, only, together
+
+NETWORK_CAPACITY = 8  # a spec is used only if its network never holds so many messages
+NETWORKS = ("set", "bag", "fifo")
+FAIRNESS = {"fair": 6, "strongly fair": 2, "jointly fair": 1, "jointly strongly fair": 0.5, "": 3}
+COUNTER = "program counter"
+
+
+@dataclass
+class Action:
+    """What `enabled` can ask about."""
+
+    name: str
+    arguments: list[Type]
+
+
+@dataclass
+class Promise:
+    """A line that may begin with fairness.  targets: how an instance can refer to it."""
+
+    line: Line
+    targets: tuple[str, ...]
+    fairness: str
+    steps: str = ""  # the `steps` that it is translated from
+
+
+class Protocol:
+    """Draws a protocol into `spec`."""
+
+    def __init__(self, rng: random.Random, fair: bool) -> None:
+        self.rng = rng
+        self.spec = Spec()
+        self.expressions = Expressions(rng, self.spec)
+        self.chance = self.expressions.chance
+        self.expressions.plain = self.chance(40)
+        self.declarations = Declarations(self.expressions)
+        self.statements = self.declarations.statements
+        self.fair = fair
+        self.risky = self.chance(15)
+        self.network = rng.choice(NETWORKS)
+        self.overridden_network = rng.choice([kind for kind in NETWORKS if kind != self.network])
+        self.owners = self._processes() if self.chance(62) else [Owner(line=self.spec.declarations)]
+        self.ghosts: list[Value] = []
+        self.actions: list[Action] = []
+        self.promises: list[Promise] = []
+        self.handled_in_steps: set[str] = set()
+        self.steps_name = self.spec.declare("order")
+        if self.declarations.sorts and self.chance(35):
+            self.declarations.identity_parameters(may_be_variables=not self.has_processes)
+        self.messages = self._messages() if self.has_processes and self.chance(85) else []
+        self._faults()
+        self._ghosts()
+        for owner in self.owners:
+            self._state(owner)
+        for owner in self.owners:
+            self._behaviour(owner)
+        self._fairness()
+        if self.overridden_network == "fifo" and self.statements.sends_in_no_order:
+            self.spec.forbidden.add("network in instance")
+
+    @property
+    def has_processes(self) -> bool:
+        return bool(self.owners[0].name)
+
+    # processes and messages
+
+    def _processes(self) -> list[Owner]:
+        sorts = list(self.declarations.sorts)
+        kinds = self.rng.choice([["sort", "single"]] * 3 + [["rank"], ["rank", "enum", "sort"]])
+        owners = []
+        for _ in range(self.rng.choice([1, 2, 2, 2, 3])):
+            kind = self.rng.choice(kinds)
+            identity = None
+            if kind == "sort" and sorts:
+                identity = sorts.pop(0)
+            elif kind == "rank":
+                identity = self.declarations.rank(self.rng.randint(1, 2))
+            elif kind == "enum":
+                identity = self.declarations.enum()
+            name = identity.name if identity else self.spec.declare("Single")
+            line = Line(f"process {name}" if identity else f"single process {name}", unordered=True)
+            self.spec.add(line)
+            owners.append(Owner(name, identity, line))
+        return owners
+
+    def _messages(self) -> list[Message]:
+        messages = []
+        for _ in range(self.rng.choice([1, 1, 2, 2, 3])):
+            sender = self.rng.choice(self.owners)
+            receiver = self.rng.choice([*self.owners, *(o for o in self.owners if o is not sender)])
+            fields = [self.declarations.element_type() for _ in range(self.rng.choice([0, 1, 1, 2]))]
+            addressed = receiver.identity is not None and self.chance(50)
+            message = Message(self.spec.declare("M"), fields, sender, receiver, addressed)
+            self._second_receiver(message)
+            text = message.applied([f"{self.spec.declare('f')}: {t.text}" for t in fields])
+            if self.network == "set" and self.chance(15):
+                text += either("capacity left out", f" capacity {NETWORK_CAPACITY}", "")
+            self.spec.add(Line(f"message {text}"))
+            messages.append(message)
+        capacity = ""
+        if self.chance(35):
+            capacity = either("capacity left out", f" capacity {NETWORK_CAPACITY}", "")
+        kind = either("network in instance", self.network, self.overridden_network)
+        self.spec.add(Line(f"network {kind}{capacity}", keep=True))
+        setting = Line(f"network {self.network}", keep=True)
+        self.spec.instance.body.append(only("network in instance", True, setting))
+        return messages
+
+    def _second_receiver(self, message: Message) -> None:
+        """In a set network, several kinds of process may handle a message."""
+        others = [owner for owner in self.owners if owner is not message.receiver]
+        if message.addressed:
+            both = [(o, message.receiver) for o in others]
+            others = [a for a, b in both if _is_rank(a.identity) and _is_rank(b.identity)]
+        if self.network == "set" and others and self.chance(35):
+            message.second_receiver = self.rng.choice(others)
+            self.spec.forbidden.add("network in instance")
+            if message.addressed:  # an address means the same number in both ranges
+                self.spec.forbidden.add("ranges shifted")
+
+    def _faults(self) -> None:
+        self.crashing: list[Owner] = []
+        if not self.has_processes or not self.chance(45):
+            return
+        owner = self.rng.choice(self.owners)
+        kinds = [f"crash({owner.name})"] * 4 + [f"stop({owner.name})"]
+        if self.messages:
+            message = self.rng.choice(self.messages)
+            kinds.append(f"byzantine({message.sender.name})")
+            if self.network != "set":
+                target = self.rng.choice(["", f"({message.name})"])
+                kinds += [f"loss{target}", f"duplication{target}"]
+        for kind in dict.fromkeys(self.rng.choices(kinds, k=self.rng.choice([1, 1, 2]))):
+            self.spec.faults.append(Line(f"fault {kind} <= {self.rng.choice([1, 1, 1, 2])}"))
+            if kind.startswith("crash"):
+                self.crashing.append(owner)
+        self.spec.instance.body.append(only("faults by flag", False, *self.spec.faults))
+
+    # state
+
+    def _ghosts(self) -> None:
+        sets = [dt.set_of(sort) for sort in self.declarations.sorts]
+        for _ in range(self.rng.choice([0, 0, 0, 1, 1, 2])):
+            t = self.rng.choice([BOOL, BOOL, NUMBER, WIDE_NUMBER, WIDE_NUMBER, *sets])
+            line, ghost = self.declarations.variable("ghost", t, Scope())
+            self.spec.add(line)
+            self.ghosts.append(ghost)
+            self.spec.ghosts.append(ghost.text)
+
+    def _state(self, owner: Owner) -> None:
+        """The variables, modules and definitions of an owner."""
+        own = [Value("self", owner.identity)] if owner.identity else []
+        owner.scope = Scope((*self.declarations.constants, *own))
+        most = 2 if len(self.owners) > 1 else 3
+        for _ in range(self.rng.randint(1 if owner.name else 2, most)):
+            word = "durable" if owner in self.crashing and self.chance(45) else "var"
+            t = BOOL if self.chance(25) else self.declarations.variable_type()
+            scope = replace(owner.scope, risky=self.risky and self.chance(50))
+            line, variable = self.declarations.variable(word, t, scope)
+            owner.line.body.append(line)
+            owner.scope = owner.scope.plus(variable)
+            owner.variables.append(variable)
+            if owner in self.crashing and self.chance(10):
+                opposite = "volatile" if word == "durable" else "durable"
+                self.spec.instance.body.append(Line(f"{opposite} {variable.text}"))
+        if self.declarations.sorts and not self.spec.other_files and self.chance(10):
+            owner.line.body.append(self.declarations.module(owner))
+        if self.chance(20):
+            owner.line.body.append(self.declarations.definition(owner))
+        if self.chance(6):
+            owner.line.body.append(self.declarations.recursive_definition(owner))
+        if self.chance(20):
+            owner.line.body.append(self.statements.procedure(owner))
+
+    # behaviour
+
+    def _behaviour(self, owner: Owner) -> None:
+        steps = [self._sender(owner, m) for m in self.messages if m.sender is owner]
+        steps += [self._handler(owner, m) for m in self.messages if owner in (m.receiver, m.second_receiver)]
+        if self.chance(25):
+            self._steps(owner)
+        least = 0 if steps else 2
+        steps += [self._action(owner) for _ in range(self.rng.randint(least, least + 1))]
+        if self.chance(8):
+            steps.append(self._counting_action(owner))
+        for step in steps:
+            line = Line(control.head_of(step, []), step.body)
+            owner.line.body.append(line)
+            target = step.head.split("(")[0].split(" from ")[0].removeprefix("action ")
+            self.promises.append(Promise(line, (owner.name, target), self._draw_fairness()))
+        if owner in self.crashing and self.chance(60):
+            context = Context(owner.scope, owner.variables, may_block=False)
+            body = [*self.statements.block(context, 1), *owner.restart]
+            owner.line.body.append(Line("on restart", body))
+
+    def _context(self, owner: Owner, *more: Value) -> Context:
+        scope = replace(owner.scope, risky=self.risky and self.chance(50)).plus(*more)
+        context = Context(scope, owner.variables, self.ghosts, procedures=owner.procedures)
+        context.ordered_network = self.network == "fifo"
+        return context
+
+    def _action_head(self, owner: Owner, shared: list[Value]) -> tuple[Step, Context]:
+        name = self.spec.declare("A")
+        parameters = []
+        if self.chance(20 if owner.name else 50):
+            parameters.append(Value(self.spec.fresh("p"), self.rng.choice(self.declarations.keys)))
+        process = [owner.identity] if owner.identity else []
+        self.actions.append(Action(name, [*process, *(p.type for p in (*shared, *parameters))]))
+        step = Step(f"action {name}", [f"{p.text}: {p.type.text}" for p in parameters], [])
+        return step, self._context(owner, *shared, *parameters)
+
+    def _action(self, owner: Owner, *shared: Value) -> Step:
+        step, context = self._action_head(owner, list(shared))
+        if self.chance(35):
+            step.body += self.statements.require(context)
+        step.body += self.statements.block(context, self.rng.choice([1, 1, 2, 3]))
+        return step
+
+    def _sender(self, owner: Owner, message: Message) -> Step:
+        """An action that sends.  It happens once or twice, so that the network stays finite."""
+        step, context = self._action_head(owner, [])
+        context.messages = [m for m in self.messages if m.sender is owner]
+        if self.network != "set" or self.chance(50):
+            fuel = self.spec.declare("fuel")
+            owner.line.body.append(Line(f"var {fuel}: 0..2 = {self.rng.choice([1, 1, 2])}"))
+            step.body.append(together(Line(f"require {fuel} > 0"), Line(f"{fuel} -= 1")))
+        if self.chance(25):
+            step.body += self.statements.require(context)
+        step.body += self.statements.send(context, message)
+        if self.chance(60):
+            step.body += self.statements.block(context, 1)
+        return step
+
+    def _handler(self, owner: Owner, message: Message, in_steps: bool = False) -> Step:
+        fields = [Value(self.spec.fresh("m"), t) for t in message.fields]
+        head = f"on {message.applied([field.text for field in fields])}"
+        if message.sender.identity and self.chance(35):
+            fields.append(Value(self.spec.fresh("m"), message.sender.identity))
+            head += f" from {fields[-1].text}"
+        context = self._context(owner, *fields)
+        later = self.messages[self.messages.index(message) + 1 :]
+        context.messages = [m for m in later if m.sender is owner]
+        body = []
+        if self.network == "set" and not in_steps and self.chance(15):
+            body.append(Line(f"discard {self.expressions.condition(context.scope.safe())}"))
+            self.spec.forbidden.add("network in instance")
+        if self.chance(20):
+            body += self.statements.require(context)
+        body += self.statements.remember(context, fields)
+        return Step(head, [], body)
+
+    def _counting_action(self, owner: Owner) -> Step:
+        """An action that only the bound of the instance stops."""
+        name = self.spec.declare("n")
+        t = either("capacity left out", "0..2", "int")
+        owner.line.body.append(Line(f"var {name}: {t} = 0"))
+        owner.observed.append(Value(name, NUMBER))
+        step = self._action(owner)
+        step.body.append(Line(f"{name} += 1"))
+        bound = f"forall b0: {owner.name}. {name}[b0] <= 2" if owner.identity else f"{name} <= 2"
+        self.spec.bounds.append(Line(bound))
+        return step
+
+    def _steps(self, owner: Owner) -> None:
+        name = self.steps_name if self.chance(60) else self.spec.declare("order")
+        shared = []
+        if not owner.name and self.declarations.sorts and self.chance(50):
+            shared.append(Value(self.spec.fresh("p"), self.declarations.sorts[0]))
+        unhandled = [m for m in self.messages if m.receiver is owner]
+
+        def make_step() -> Step:
+            if unhandled and self.chance(50):
+                message = unhandled.pop()
+                self.handled_in_steps.add(f"on {message.name}")
+                return self._handler(owner, message, in_steps=True)
+            return self._action(owner, *shared)
+
+        flow = control.Flow(self.expressions, owner.scope.plus(*shared), make_step)
+        stages = flow.draw()
+        durable = "durable " if owner in self.crashing and self.chance(30) else ""
+        parameters = [f"{p.text}: {p.type.text}" for p in shared]
+        head = f"{durable}steps {name}" + "".join(f"({p})" for p in parameters)
+        block = Line(head, control.write_stages(stages), keep=True)
+
+        first = control.first_label(stages)
+        t = f"0..{len(flow.steps)}"
+        counter = name
+        for p in shared:
+            t = f"map {p.type.text} -> {t}"
+            first = f"{{{p.text}: {first} for {p.text} in {p.type.text}}}"
+            counter = f"{name}[{p.text}]"
+        declaration = Line(f"{durable or 'var '}{name}: {t} = {first}", keep=True)
+        actions = control.write_actions(stages, counter, parameters)
+        plain = only(COUNTER, True, declaration, *actions)
+        owner.line.body.append(together(only(COUNTER, False, block), plain))
+        if not durable:  # the conditions before the first step see what the restart has done
+            owner.restart.append(only(COUNTER, True, Line(f"{name} := {first}", keep=True)))
+
+        fairness = self._draw_fairness()
+        self.promises.append(Promise(block, (owner.name, name), fairness))
+        self.promises += [Promise(line, (owner.name, name), fairness, name) for line in actions]
+
+    # fairness
+
+    def _draw_fairness(self) -> str:
+        if not self.fair:
+            return ""
+        return self.rng.choices(list(FAIRNESS), list(FAIRNESS.values()))[0]
+
+    def _fairness(self) -> None:
+        """Writes the fairness of all actions.  That of one target may come from the instance."""
+        targets = [t for promise in self.promises for t in promise.targets if t]
+        targets = [t for t in targets if t not in self.handled_in_steps]
+        target = self.rng.choice(targets) if self.fair else None
+        override = self.rng.choice(["", self._draw_fairness()])
+        for promise in self.promises:
+            prefix = f"{promise.fairness} ".lstrip()
+            if target in promise.targets:
+                effective = f"{override} ".lstrip()
+                declared = prefix if override or prefix else "fair "
+                translated = promise.steps == target
+                prefix = effective if translated else either("fairness in instance", effective, declared)
+            promise.line.text = prefix + promise.line.text
+        if target:
+            item = only("fairness in instance", True, Line(f"{override or 'unfair'} {target}", keep=True))
+            is_steps = any(promise.steps == target for promise in self.promises)
+            self.spec.instance.body.append(only(COUNTER, False, item) if is_steps else item)
+
+
+def _is_rank(t: Type | None) -> bool:
+    return t is not None and t.kind == "rank"

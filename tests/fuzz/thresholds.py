@@ -1,0 +1,119 @@
+"""Lowers thresholds of the product, so that small specs take the code paths of large ones."""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from dataclasses import replace
+from importlib import import_module
+from unittest.mock import patch
+
+from spectrace import Limits
+from spectrace.checker.engines.native.run import Exploration
+from spectrace.checker.engines.native.searching.search import Search
+
+Values = dict[str, object]  # by module and name, below spectrace.checker
+
+SEARCH = "engines.native.searching"
+CODE = "engines.native.codegen"
+
+THREADS: Values = {f"{SEARCH}.search.PARALLEL_LEVEL": 2, f"{SEARCH}.external.PARALLEL_LEVEL": 2}
+DISK: Values = {
+    f"{SEARCH}.blockfile.BLOCK_ROWS": 8,
+    f"{SEARCH}.external.CHUNK": 64,
+    f"{SEARCH}.external.MERGE_STATES": 100,
+    f"{SEARCH}.partition.FIRST_CAP": 64,
+    f"{SEARCH}.partition.MAX_IDS": 3000,
+}
+GROWING: Values = {
+    "core.rooms.FIRST_ELEMENTS": 1,
+    "core.rooms.FIRST_MAGNITUDE": 1,
+    "core.rooms.FIRST_DEPTH": 1,
+}
+OPTIMISED: Values = {
+    "engines.native.jit.compiled.SECONDS_PER_LINE": 0.0,
+    f"{CODE}.lanes.DRAFT_SPLITS": 1000,
+    "engines.native.viewed.IMPROVED_AFTER": 0.0,
+}
+# The values of a group belong together.  A trial takes a random half of the groups.
+GROUPS: list[Values] = [
+    THREADS,
+    {f"{SEARCH}.search.ROUND_TRANSITIONS": 16},
+    {f"{SEARCH}.partition.FIRST_CAP": 2},
+    {f"{SEARCH}.partition.FIRST_BITS": 1, f"{SEARCH}.partition.HELD_ENTRIES": 0},
+    {f"{SEARCH}.checkpoint.FIRST_SAVE_SECONDS": 0.0, f"{SEARCH}.checkpoint.CHUNK": 5},
+    {f"{SEARCH}.search.RESTORE_CHUNK": 3, f"{SEARCH}.finished.PIECE_BYTES": 400},
+    {"engines.native.carry.MIN_TRANSITIONS": 0},
+    {"engines.native.liveness.survey.FIRST_CAP": 1, "engines.native.liveness.survey.FIRST_ROOM": 1},
+    {"engines.native.judge.FIRST_ROOM": 1},
+    {"sizing.widening.TRIAL": Limits(max_states=5, max_memory=1 << 28)},
+    {"sizing.trial.SIZING_LIMITS": Limits(max_states=3)},
+    {"sizing.usage.CHUNK": 4},
+    {"stepping.scenarios.COMPILED_FROM": 0},
+    {"core.rooms.MAX_UNSIZED_SET": 2, "core.network.MAX_UNSIZED_SET": 2},
+    {"core.binder.FOLD_LIMIT": 0},
+    {"core.bind.MAX_BUILD_COST": 0},
+    {"core.pieces.MAX_ELEMENTS": 1},
+    {"core.layout.TABLE_LIMIT": 1, f"{CODE}.ranks.LISTED_RANKS": 1},
+    {"core.values.MIN_TRACKED_KEYS": 1, "core.sequences.MIN_TRACKED_LENGTH": 1},
+    {f"{CODE}.costs.{name}_BUDGET": 0 for name in ("EXPR", "QUORUM", "PREDICATE", "ACTION")},
+    {f"{CODE}.symmetry.MAX_UNROLLED": 1, f"{CODE}.signatures.MAX_PAIRS": 0},
+    {f"{CODE}.emit.UNROLLED_WORDS": 0},
+    {f"{CODE}.domains.MAX_BUILT_SET": 1},
+    {f"{CODE}.filters.STRAIGHT_LINES": 0, f"{CODE}.filters.MAX_SCALAR_SLOTS": 0},
+    {f"{CODE}.filter_tables.MIN_LINES": 0, f"{CODE}.receivers.UNDIVIDED_BITS": 0},
+    {f"{CODE}.memos.MIN_COST": 0, f"{CODE}.memos.SCREEN_LINES": 0, f"{CODE}.memos.MAX_KEY_SHARE": 1},
+    {f"{CODE}.predicates.{name}": 0 for name in ("ALWAYS_LINES", "STRAIGHT_LINES", "SPLIT_COST")},
+    {f"{CODE}.rounds.INTERRUPTIBLE": 1},
+    {"reduction.representatives.MAX_RENAMED": 0},
+    {"engines.smt.terms.MASK_DOMAIN": 1},
+    {"engines.smt.cells.MAX_CASES": 2},
+    {"proving.lemmas.find.MAX_STATES": 10, "proving.lemmas.find.MAX_OTHER_STATES": 5},
+]
+
+
+def draw_thresholds(rng: random.Random) -> Values:
+    return {name: value for group in GROUPS if rng.random() < 0.5 for name, value in group.items()}
+
+
+def locate(name: str) -> tuple[object, str]:
+    module, _, attribute = name.rpartition(".")
+    return import_module(f"spectrace.checker.{module}"), attribute
+
+
+@contextmanager
+def lowered(values: Values) -> Iterator[None]:
+    """A threshold that an earlier release does not have is skipped."""
+    for group in GROUPS if values else ():  # no module may copy a lowered value when it is imported
+        for name in group:
+            locate(name)
+    with ExitStack() as patches:
+        for name, value in values.items():
+            module, attribute = locate(name)
+            if hasattr(module, attribute):
+                patches.enter_context(patch.object(module, attribute, value))
+        yield
+
+
+@contextmanager
+def memory_full_after(depth: int) -> Iterator[None]:
+    """A search that may continue from disk does so after this level."""
+    search_all = Exploration._searched
+    run = Search.run
+
+    def run_until_full(search: Search) -> object:
+        limits = search.limits
+        if limits.max_depth is not None and limits.max_depth <= depth:
+            return run(search)
+        search.limits = replace(limits, max_depth=depth)
+        outcome = run(search)
+        search.limits = limits
+        return replace(outcome, stopped_by="memory") if outcome.stopped_by == "depth" else outcome
+
+    def search(exploration: Exploration, limits, threads, progress, folder, disk, *rest) -> object:
+        with patch.object(Search, "run", run_until_full if disk else run):
+            return search_all(exploration, limits, threads, progress, folder, disk, *rest)
+
+    with patch.object(Exploration, "_searched", search):
+        yield

@@ -1,0 +1,43 @@
+"""Checks random specs until the seeds or the CPU time are used up.  See fuzz/README.md."""
+
+import argparse
+import os
+import sys
+import tempfile
+from pathlib import Path
+
+
+def parse_arguments() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--seeds", default="0:1000", metavar="FIRST:END", help="END is excluded")
+    parser.add_argument("--cpu", type=float, default=float("inf"), metavar="SECONDS")
+    parser.add_argument("--output", type=Path, default=Path("findings"), metavar="FOLDER")
+    parser.add_argument("--shrink", type=int, default=5, metavar="N", help="findings of each kind")
+    parser.add_argument("--reasons", action="store_true", help="list the incompatible pairs, too")
+    return parser.parse_args()
+
+
+def run(arguments: argparse.Namespace) -> int:
+    from fuzz import pairs
+    from fuzz.campaign import Campaign, warm_up
+
+    first, end = map(int, arguments.seeds.split(":"))
+    campaign = Campaign(arguments.output, f"python {sys.argv[0]}", arguments.shrink)
+    warm_up()
+    try:
+        campaign.run(range(first, end), arguments.cpu)
+    except KeyboardInterrupt:
+        print("interrupted")
+    print("\n".join(pairs.report(campaign.covered, arguments.reasons)))
+    print("trials:", ", ".join(f"{count:,} {name}" for name, count in campaign.trials.most_common()))
+    for kind, count in campaign.findings.most_common():
+        print(f"{count:5} {kind}")
+    print(campaign.summary())
+    return bool(campaign.findings)
+
+
+if __name__ == "__main__":
+    os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
+    with tempfile.TemporaryDirectory() as cache:  # thousands of specs would flush the user's cache
+        os.environ["SPECTRACE_CACHE_DIR"] = cache
+        sys.exit(run(parse_arguments()))
