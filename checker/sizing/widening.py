@@ -7,6 +7,7 @@ is cheap.  After a later overflow, the finished levels are carried over (engines
 from __future__ import annotations
 
 import json
+import re
 import time
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
@@ -37,6 +38,7 @@ from spectrace.checker.verdict import Limits, Result, State, Verdict
 
 if TYPE_CHECKING:
     from spectrace.checker.core.instance import Instance
+    from spectrace.checker.core.model import Model
     from spectrace.checker.engines.native.run import Exploration
     from spectrace.checker.source import Source
 
@@ -149,7 +151,12 @@ def unlimited(instance: Instance) -> Instance:
     """The same instance with ample room, for code that steps by the definition and does not pack states."""
     # A scenario may call a recursive definition that nothing else calls.
     limited = _has_open_sizes(instance) or recursive(instance.model.defs)
-    return rebound(instance, UNLIMITED_ROOMS) if limited and instance.model.rooms != UNLIMITED_ROOMS else instance
+    if not limited or instance.model.rooms == UNLIMITED_ROOMS:
+        return instance
+    asked: BindArguments | None = vars(instance).get("_asked")
+    if asked and asked.bind and name_of(instance):
+        return asked.with_rooms(UNLIMITED_ROOMS)  # cached, as every audit needs it
+    return rebound(instance, UNLIMITED_ROOMS)
 
 
 def _has_open_sizes(instance: Instance) -> bool:
@@ -278,5 +285,25 @@ def saved(instance: Instance, folder: Path) -> Instance:
     """The instance with the rooms of the search that is saved in `folder`."""
     from spectrace.checker.engines.native.searching.checkpoint import saved_rooms
 
-    rooms = {name: n for name, n in saved_rooms(folder).items() if type(n) is int and abs(n) <= MAX_MAGNITUDE}
+    paths = {Path(name).name: name for name in _source_names(instance.model)}
+    rooms = {}
+    for name, n in saved_rooms(folder).items():
+        if type(n) is int and abs(n) <= MAX_MAGNITUDE:
+            rooms[_relocate(name, paths)] = n
     return instance if rooms == instance.model.rooms else _rebound_and_cached(instance, rooms)
+
+
+def _source_names(model: Model) -> Iterator[str]:
+    for refinement in model.refinements:
+        yield from _source_names(refinement.spec)
+    for source in (*model.source.imported, model.source):
+        yield source.name
+
+
+def _relocate(name: str, paths: Mapping[str, str]) -> str:
+    """The name of a capacity contains the path of its spec, which may have been spelled otherwise when it was saved."""
+    parts = re.fullmatch(rf"({LOWER_PREFIX}|{UPPER_PREFIX}|)(.+)(:\d+:\d+)", name)
+    if not parts:
+        return name
+    prefix, path, position = parts.groups()
+    return prefix + paths.get(Path(path).name, path) + position
