@@ -1,0 +1,209 @@
+"""Which steps a bound cuts, and what the properties see of them, in every engine."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from textwrap import dedent
+
+import pytest
+
+import spectrace
+from spectrace import Result
+
+
+def write(folder: Path, text: str, name: str = "cut") -> Path:
+    path = folder / f"{name}.spec"
+    path.write_text(f"protocol {name}\n{dedent(text)}")
+    return path
+
+
+def summary(result: Result) -> tuple[object, ...]:
+    length = None if result.trace is None else len(result.trace)
+    return result.verdict, result.property, length, result.distinct_states, result.cut
+
+
+def check(path: Path) -> Result:
+    """The result of the native engine, which must be that of the reference engine."""
+    result = spectrace.check(path, symmetry=False)
+    assert summary(result) == summary(spectrace.check(path, engine="python"))
+    return result
+
+
+JOBS = """
+    sort Worker
+    network {network}
+    message Job(size: 1..2)
+    message Done
+    single process Boss
+        var given: 0..2 = 0
+        var finished: 0..2 = 0
+        action Give(w: Worker)
+            require given < 2
+            given += 1
+            send Job(given) to w
+        on Done
+            finished += 1
+    process Worker
+        var load: 0..3 = 0
+        on Job(size)
+            load += size
+            send Done
+    terminal: true
+    {property}
+    instance i: Worker = 2
+        {bound}
+"""
+RECEIVED_WAS_THERE = [
+    "forall w: Worker. load'[w] == load[w] or sent Job(load'[w] - load[w]) to w",
+    "finished' == finished or (sent Done and in_flight' == in_flight - 1)",
+]
+
+
+@pytest.mark.parametrize("network", ["fifo", "bag"])
+def test_the_state_before_a_step_has_the_received_message(tmp_path: Path, network: str) -> None:
+    condition = " and ".join(f"({part})" for part in RECEIVED_WAS_THERE)
+    asked = write(tmp_path, JOBS.format(network=network, property=f"step Was: {condition}", bound=""), "asked")
+    bounded = write(tmp_path, JOBS.format(network=network, property="", bound=f"bound {condition}"))
+    plain, result = check(asked), check(bounded)
+    assert (plain.verdict, result.verdict) == ("holds", "holds")
+    assert (result.cut, result.distinct_states) == (0, plain.distinct_states)
+    assert spectrace.simulate(asked, traces=20, seed=1).result.verdict == "unknown"
+
+
+@pytest.mark.parametrize("network", ["fifo", "bag"])
+def test_a_bound_can_cut_exactly_the_steps_that_receive(tmp_path: Path, network: str) -> None:
+    result = check(write(tmp_path, JOBS.format(network=network, property="", bound="bound in_flight' >= in_flight")))
+    assert result.cut == result.fired["on Done"] > 0
+
+
+def test_a_scenario_under_a_bound_that_reads_a_channel(tmp_path: Path) -> None:
+    scenario = "scenario served\n        Boss: Give\n        _ receives Job(1)\n        Boss receives Done"
+    path = write(tmp_path, JOBS.format(network="fifo", property=scenario, bound="bound sent Done or finished' == finished"))
+    assert spectrace.check(path, max_memory=1 << 28).verdict == "holds"
+
+
+# The declaration with a place for the type, the types that overflow and that do not, the statement, and the value.
+STORES = {
+    "number": ("var v: {} = 0", "0..2", "int", "v += 1", "v{}"),
+    "cell": ("var v: map bool -> {} = {{b: 0 for b in bool}}", "0..2", "int", "v[true] += 1", "v{}[true]"),
+    "field": ("record R(n: {})\nvar v: R = R(0)", "0..2", "int", "v.n += 1", "v{}.n"),
+    "sequence": ("var v: {} = []", "seq[bool, 2]", "seq[bool]", "v := v + [true]", "len(v{})"),
+}
+
+
+@pytest.mark.parametrize(
+    ("store", "bound"),
+    [("number", "{0} <= 2"), ("number", "{1} <= 2"), ("cell", "{0} <= 2"), ("field", "{0} <= 2"), ("sequence", "{1} < 3")],
+)
+def test_step_properties_see_a_value_that_overflows(tmp_path: Path, store: str, bound: str) -> None:
+    declaration, narrow, wide, statement, value = STORES[store]
+    before, after = value.format(""), value.format("'")
+    text = f"""
+action Step
+    {statement}
+step Rises: {after} == {before} + 1
+step Low: {after} < 3
+instance i:
+    bound {bound.format(before, after)}
+"""
+    result = check(write(tmp_path, declaration.format(narrow) + text))
+    twin = spectrace.check(write(tmp_path, declaration.format(wide) + text, "twin"), engine="python")
+    assert summary(result) == summary(twin) == ("violated", "Low", 3, 3, 1)
+    assert result.data()["trace"] == twin.data()["trace"]
+    assert [part["text"] for part in result.data()["reason"]["parts"]] == [f"{after} < 3"]
+
+
+COPY = """
+    var n: 0..2 = 0
+    var copy: 0..3 = 0
+    action Count
+        n += 1
+        {rest}
+    step Follows: copy' >= n'
+    instance i:
+        bound n <= 2
+"""
+
+
+@pytest.mark.parametrize(
+    "rest",
+    ["copy := n", "require n > copy\n        copy += 1", "copy += 1 // (n - copy)", "copy += 1"],
+    ids=["copied", "required", "divided", "independent"],
+)
+def test_a_step_does_not_go_on_with_the_old_value(tmp_path: Path, rest: str) -> None:
+    path = write(tmp_path, COPY.format(rest=rest))
+    assert summary(check(path)) == ("holds", None, None, 3, 1)
+    assert spectrace.prove(path, method="bmc", depth=4).verdict != "violated"
+
+
+def test_a_later_guard_on_other_variables_still_disables_the_step(tmp_path: Path) -> None:
+    result = check(write(tmp_path, COPY.format(rest="require copy < 2\n        copy += 1")))
+    assert (result.verdict, result.cut) == ("deadlock", 0)
+
+
+def test_an_overflow_in_a_loop(tmp_path: Path) -> None:
+    text = """
+        sort Node
+        var clock: map Node -> 0..2 = {n: 0 for n in Node}
+        action One(n: Node)
+            clock[n] += 1
+        action All
+            for n in Node
+                clock[n] += 1
+        step Ticks: exists n: Node. clock'[n] > clock[n]
+        instance i: Node = 2
+            bound forall n: Node. clock[n] <= 2
+    """
+    assert summary(check(write(tmp_path, text))) == ("holds", None, None, 9, 11)
+
+
+def test_a_definition_that_cannot_take_the_value_is_no_fault(tmp_path: Path) -> None:
+    text = """
+        type Level = 0..2
+        var level: Level = 0
+        def is_set(l: Level) = l > 0
+        action Raise
+            level += 1
+        step Set: is_set(level')
+        instance i:
+            bound level <= 2
+    """
+    assert check(write(tmp_path, text)).verdict == "holds"
+
+
+@pytest.mark.parametrize("engine", ["native", "python"])
+def test_random_walks_check_cut_steps(tmp_path: Path, engine: str) -> None:
+    text = """
+        var n: 0..5 = 0
+        action Count
+            n += 1
+        step Low: n' < 3
+        instance i:
+            bound n <= 2
+    """
+    result = spectrace.simulate(write(tmp_path, text), traces=1, seed=0, engine=engine).result
+    assert (result.property, len(result.trace)) == ("Low", 3)
+
+
+RING = """
+    var at: 0..4 = 0
+    var trapped: bool = false
+    action Next
+        require not trapped
+        at := (at + 1) % 5
+    action Trap
+        require {trap} and at == 2
+        trapped := true
+    recoverable Start: at == 0
+    terminal: true
+    instance i:
+        bound {bound}
+"""
+
+
+@pytest.mark.parametrize("bound", ["at < 4", "at' >= at"])
+def test_the_way_back_may_lead_through_a_cut_step(tmp_path: Path, bound: str) -> None:
+    result = check(write(tmp_path, RING.format(trap="false", bound=bound)))
+    assert (result.verdict, result.stopped_by) == ("unknown", "bound")
+    result = check(write(tmp_path, RING.format(trap="true", bound=bound)))
+    assert (result.property, len(result.trace)) == ("Start", 3)
