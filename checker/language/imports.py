@@ -198,7 +198,21 @@ class Imports:
             self._error("E704", text, at, ", ".join(f"`{n} = …`" for n in left))
         # The given values use these names, so a local name of the module that equals one is renamed.
         clash = {n.name for v in values.values() for n in nodes(v) if isinstance(n, s.Name)}
+        constants = {x.name.name for x in tree.decls if isinstance(x, s.ParamDecl)}
+        for name, param in params.items():
+            used = {n.name for n in nodes(values[name]) if isinstance(n, s.Name)}
+            if isinstance(param.type, s.Range) and name not in left and used <= constants:
+                kept.append(_range_assumption(param, param.type))
         return [*ranges, *_Module(names, values, clash).copy(kept)]
+
+
+def _range_assumption(param: s.ParamDecl, t: s.Range) -> s.AssumeDecl:
+    """The assumption that a parameter lies in its range: its declaration is not imported."""
+    at = param.span
+    value = s.Name(at, param.name.name)
+    above = s.Binary(at, "<=", t.low, value, at)
+    below = s.Binary(at, "<=", value, t.high, at)
+    return s.AssumeDecl(at, s.Binary(at, "and", above, below, at))
 
 
 def _is_import(d: s.Decl) -> bool:

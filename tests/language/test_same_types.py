@@ -8,7 +8,7 @@ import pytest
 from written import check_both, write
 
 import spectrace
-from spectrace.checker.errors import BindError, SpecErrors
+from spectrace.checker.errors import AssumptionFails, BindError, SpecErrors
 
 ABSTRACT_TYPES = """
 enum Color = red, amber, green
@@ -132,3 +132,11 @@ invariant Kept: second[A(true)]
 """
     with pytest.raises(BindError, match="this map has the keys A or B"):
         spectrace.bind(write(tmp_path, text))
+
+
+def test_an_imported_parameter_keeps_its_range(tmp_path: Path) -> None:
+    write(tmp_path, "param slots: 1..3\nvar free: 0..9 = slots\n", "part")
+    file = write(tmp_path, "param n: int = 2\nimport part\n    slots = n + 1\n")
+    assert spectrace.bind(file).sizes == {"n": 2}
+    with pytest.raises(AssumptionFails, match="param slots"):
+        spectrace.bind(file, sizes={"n": 3})
