@@ -18,7 +18,7 @@ from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
 
-from spectrace.checker.exits import system_error
+from spectrace.checker.exits import not_a_file, system_error
 from spectrace.checker.files import replace
 from spectrace.checker.settings import Mistake, nearest
 from spectrace.checker.source import Source, decoded
@@ -83,14 +83,15 @@ def find(spec: str) -> Path:
     if _is_text(spec):
         raise Mistake(*TEXT_FOR_PATH)
     if path.is_symlink() and not path.exists():
-        raise Mistake(f"{spec} is a link to {path.readlink()}, which is not there")
+        raise Mistake(f"{spec} is a link to {path.readlink()}, which is not there") from not_a_file(spec)
     known = shipped()
     if found := known.get(spec) or modules().get(spec):
         return found
     if path.is_dir():
         inside = specs_in(path)
-        raise Mistake(f"{spec} is a directory", f"it has {', '.join(p.name for p in inside)}" if inside else None)
-    raise Mistake(f"no file and no shipped protocol is called `{spec}`", _hint(spec, path, known))
+        hint = f"it has {', '.join(p.name for p in inside)}" if inside else None
+        raise Mistake(f"{spec} is a directory", hint) from not_a_file(spec)
+    raise Mistake(f"no file and no shipped protocol is called `{spec}`", _hint(spec, path, known)) from not_a_file(spec)
 
 
 def _is_text(spec: str) -> bool:
