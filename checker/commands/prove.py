@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass, field, replace
+from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, Literal, TypeVar
 
@@ -14,6 +14,7 @@ from typer import Option
 
 from spectrace.checker import arguments
 from spectrace.checker.answer import Answer, styled
+from spectrace.checker.auditing.budget import Budget, parse_budget
 from spectrace.checker.checking.api import bind, model_of
 from spectrace.checker.checking.instances import with_faults
 from spectrace.checker.commands import options
@@ -22,7 +23,7 @@ from spectrace.checker.core.model import Model
 from spectrace.checker.core.types import Int
 from spectrace.checker.deadline import Late, interruptible, limited, memory_limit, until, within
 from spectrace.checker.engines.smt.lock import using_z3
-from spectrace.checker.errors import BindError, Mistake, Unable
+from spectrace.checker.errors import AuditError, BindError, Mistake, Unable
 from spectrace.checker.report import endless
 from spectrace.checker.report import text as report
 from spectrace.checker.report.answer import Report
@@ -35,6 +36,7 @@ from spectrace.checker.sizing.widening import explored, rooms_of
 from spectrace.checker.verdict import Limits, Progress, Trace, Verdict
 
 if TYPE_CHECKING:
+    from spectrace.checker.proving.audit import Claim, ProofAudit
     from spectrace.checker.proving.induction import Attempt, Proof, Settings
     from spectrace.checker.proving.lemmas.find import Found
     from spectrace.checker.report.epr import Epr
@@ -70,13 +72,31 @@ class ProveArguments:
         """The end of the time limit, by `time.perf_counter`."""
         return None if self.time_limit is None else self.started + self.time_limit
 
+    def flags(self) -> list[str]:
+        """The flags of the command that decide what is proved, and how."""
+        words = []
+        if self.method == "bmc":
+            words += ["--method", "bmc", "--depth", str(self.depth)]
+        if self.method == "k-induction":
+            words += ["--method", "k-induction", "--k", str(self.k)]
+        if self.unbounded:
+            words.append("--unbounded")
+        if self.find_lemmas:
+            words.append("--find-lemmas")
+        if not self.deadlock:
+            words.append("--no-deadlock")
+        if self.timeout is not None:
+            words += ["--timeout", f"{self.timeout:g}s"]
+        return words
+
 
 @dataclass
 class Bounded(Answer):
-    """The answer of bounded model checking."""
+    """The answer of bounded model checking.  audit: what the reference interpreter has confirmed."""
 
     asked: ProveArguments
     report: Report
+    audit: ProofAudit | None = None
 
     @property
     def verdict(self) -> Verdict:  # type: ignore[override]
@@ -115,6 +135,7 @@ class Bounded(Answer):
                 f"solved in {report.seconds(seconds['explore'])}, bounded model checking"
             )
         )
+        lines += [Text("  " + self.audit.line())] if self.audit else []
         lines += report.witnesses(r)
         if r.trace is not None:
             lines += [Text(""), *report.trace(i, r.trace)]
@@ -180,6 +201,7 @@ class Bounded(Answer):
             "seconds": {"encode": r.seconds["compile"], "solve": r.seconds["explore"], "total": self.total},
             "trace": plain.trace(r.trace),
             "reason": self.report.explain().reason_data(),
+            "audit": asdict(self.audit) if self.audit else None,
         }
 
 
@@ -205,11 +227,13 @@ def _common_data(i: Instance, asked: ProveArguments) -> dict[str, Any]:
 
 @dataclass
 class Inductive(Answer):
-    """The answer of a proof by induction.  found: the result of the search for lemmas, with `find_lemmas`."""
+    """The answer of a proof by induction.  found: the result of the search for lemmas, with `find_lemmas`.
+    audit: what the reference interpreter has confirmed of `holds`."""
 
     asked: ProveArguments
     proof: Proof
     found: Found | None = None
+    audit: ProofAudit | None = None
 
     @property
     def verdict(self) -> Verdict:  # type: ignore[override]
@@ -232,7 +256,8 @@ class Inductive(Answer):
         from spectrace.checker.proving.lemmas.report import lines as lemma_lines
         from spectrace.checker.proving.report import lines
 
-        return styled(lines(self.proof, self.total) + (lemma_lines(self.found) if self.found else []))
+        audited = [self.audit.line()] if self.audit else []
+        return styled(lines(self.proof, self.total, audited) + (lemma_lines(self.found) if self.found else []))
 
     def data(self) -> dict[str, Any]:
         from spectrace.checker.proving.lemmas.report import data as lemma_data
@@ -242,6 +267,7 @@ class Inductive(Answer):
             **_common_data(self.proof.instance, self.asked),
             **data(self.proof, self.total),
             **(lemma_data(self.found) if self.found else {}),
+            "audit": asdict(self.audit) if self.audit else None,
         }
 
 
@@ -265,6 +291,7 @@ def prove(
     show: Literal["epr"] | None = None,
     faults: str | Sequence[str] = "",
     progress: Callable[[Progress], None] | None = None,
+    audit: bool | float | str = True,
 ) -> Inductive | Bounded | Epr:
     """Proves an instance with a solver, without exploring it.
 
@@ -273,8 +300,11 @@ def prove(
     method: "induction", "k-induction" (of `k` states) or "bmc" (counterexamples of up to `depth` steps).  unbounded: for any
     sizes.  find_lemmas: look for the lemmas that the proof needs.  timeout: seconds for each query.  max_states: how many states
     to explore to see whether a counterexample to induction is reachable.  show="epr": with `unbounded`, return the quantifier
-    graph instead of proving.  faults: as for `check`.  With `unbounded`, `timeout` is for each attempt at a query.  Raises what
-    `bind` does, and Unable if the solver cannot represent the instance."""
+    graph instead of proving.  faults, audit: as for `check`.  With `unbounded`, `timeout` is for each attempt at a query.
+
+    Raises what `bind` does, Unable if the solver cannot represent the instance, and AuditError if the audit refutes the
+    result."""
+    budget = parse_budget(audit)
     asked = _checked_arguments(
         ProveArguments(
             with_faults(model_of(spec), instance, faults) if faults else spec,
@@ -302,8 +332,54 @@ def prove(
             found = reporting_too_large(lambda: _bounded(asked, bound, progress))
         else:
             found = _any_size(asked, bound) if asked.unbounded else reporting_too_large(lambda: _inductive(asked, bound))
+    if budget and isinstance(found, Inductive | Bounded):
+        found.audit = _audit(found, bound, budget, faults)
     found.total = time.perf_counter() - asked.started
     return found
+
+
+def _audit(result: Inductive | Bounded, requested: Instance, budget: Budget, faults: str | Sequence[str]) -> ProofAudit | None:
+    """Audits what a result claims; None if it claims nothing.  Raises AuditError."""
+    from spectrace.checker.auditing.disagreement import add_reproducer, instance_flags
+    from spectrace.checker.proving.audit import audit_claim
+
+    asked = result.asked
+    claim = _claim(result, requested)
+    if claim is None:
+        return None
+    try:
+        with interruptible():
+            return audit_claim(claim, budget, asked.end, asked.max_memory)
+    except AuditError as error:
+        flags = [
+            *instance_flags(requested, asked.sizes, faults),
+            *asked.flags(),
+        ]
+        if text := budget.text():
+            flags += ["--audit", text]
+        add_reproducer(error, ["prove", *flags])
+        raise
+
+
+def _claim(result: Inductive | Bounded, requested: Instance) -> Claim | None:
+    """What a result says cannot happen: in any trace, or in those up to the depth that was checked."""
+    from spectrace.checker.proving.audit import Claim
+
+    asked = result.asked
+    if isinstance(result, Bounded):
+        checked = result.report.result
+        queries = (checked.depth + 1) * len(requested.actions)
+        if checked.verdict is Verdict.HOLDS:
+            return Claim(requested, queries, asked.deadlock)
+        if checked.verdict is Verdict.UNKNOWN and checked.stopped_by in ("depth", "bound") and checked.depth >= 0:
+            return Claim(requested, queries, asked.deadlock, max_depth=checked.depth)
+        return None
+    if result.verdict is not Verdict.HOLDS:
+        return None
+    queries = len(result.proof.answered) + (result.found.tried.bad if result.found else 0)
+    if asked.unbounded:
+        return Claim(requested, queries, any_size=True, unread=result.proof.unread)
+    return Claim(requested, queries, asked.deadlock)
 
 
 def _checked_arguments(asked: ProveArguments) -> ProveArguments:
@@ -487,6 +563,7 @@ def command(
         Option("--show", metavar="epr", help="epr: do not prove; print the quantifier graph, its cycles, what would break them."),
     ] = None,
     no_deadlock: options.NoDeadlock = False,
+    audit: options.Audit = None,
     brief: options.Brief = False,
     json: options.Json = False,
 ) -> int:
@@ -494,7 +571,7 @@ def command(
 
     induction: what holds at the start and is kept by every action; `lemma` declarations help.  bmc: counterexamples
     of up to --depth steps.  Exit codes: those of check; 15 not inductive; 20 also if no counterexample has up to
-    --depth steps, or the solver left something open."""
+    --depth steps, or the solver left something open; 71 the audit contradicts the proof."""
     max_bytes, seconds = options.limits(max_memory, time_limit)
     sizes, per_query = defined(define or ()), duration(timeout) if timeout else None
     return options.answered(
@@ -516,6 +593,7 @@ def command(
             show=show,  # type: ignore[arg-type]
             faults=faults or "",
             progress=progress,
+            audit=True if audit is None else audit,
         ),
         json,
         brief=brief,

@@ -23,9 +23,9 @@ from spectrace.checker.core.types import Infinite, Int
 from spectrace.checker.deadline import within
 from spectrace.checker.engines.smt.cti import find
 from spectrace.checker.engines.smt.induction import FULL, Induction
-from spectrace.checker.engines.smt.plan import NO_START, POSSIBLE, START, Answered, Query, distinct
+from spectrace.checker.engines.smt.plan import NO_START, POSSIBLE, START, STEP_BOUND, Answered, Query, distinct
 from spectrace.checker.engines.smt.terms import TooLarge
-from spectrace.checker.engines.smt.unbounded.induction import STEP_BOUND, Unbounded, encode, initial_value_name
+from spectrace.checker.engines.smt.unbounded.induction import Unbounded, encode, initial_value_name
 from spectrace.checker.engines.smt.unbounded.small import Small
 from spectrace.checker.errors import BindError
 from spectrace.checker.proving.induction import (

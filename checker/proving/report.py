@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Any
 
 from rich.text import Text
@@ -27,11 +27,11 @@ COLOURS = {Verdict.HOLDS: report.GOOD, Verdict.UNKNOWN: report.DOUBT}
 WORDS = {Verdict.NOT_INDUCTIVE: "not inductive", Verdict.SPEC_FAULT: "spec fault"}
 
 
-def lines(proof: Proof, total: float) -> report.Lines:
-    """The report as text."""
+def lines(proof: Proof, total: float, audited: Sequence[str] = ()) -> report.Lines:
+    """The report as text.  audited: the line about the audit, if there was one."""
     word = WORDS.get(proof.verdict, proof.verdict.value)
     out = [_title(proof), Text.assemble((f"{word}:", COLOURS.get(proof.verdict, report.BAD)), " " + claim(proof))]
-    out += [Text("  " + line) for line in (*_scope(proof), _cost(proof, total))]
+    out += [Text("  " + line) for line in (*_scope(proof), _cost(proof, total), *audited)]
     out += [] if proof.vacuous else [Text(""), *_table(proof)]
     out += report.warnings(f"action {a} cannot happen where the lemmas and invariants hold" for a in proof.impossible)
     if proof.found and proof.found.result.trace is not None:

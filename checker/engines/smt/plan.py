@@ -25,6 +25,7 @@ INITIALLY, IMPLIED, PRESERVED, STEP, FAULT, DEFINED, DEADLOCK, POSSIBLE = (
     "possible",  # can an action happen at all?  (the only query that should have a model)
 )
 START = "start"  # can an initial value have an evaluation error?
+STEP_BOUND = "the bound of steps"  # the name of a bound with primes, which is no property
 NO_START, NO_START_IN_BOUND = "there is no initial state", "the bound excludes every initial state"  # as `check` says it
 
 

@@ -25,7 +25,7 @@ from spectrace.checker.core.types import BOOL, MapOf
 from spectrace.checker.deadline import Late, within
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.direct import assume
-from spectrace.checker.engines.smt.plan import Answered, Plan, Query
+from spectrace.checker.engines.smt.plan import STEP_BOUND, Answered, Plan, Query
 from spectrace.checker.engines.smt.timeouts import check
 from spectrace.checker.engines.smt.unbounded import names
 from spectrace.checker.engines.smt.unbounded.claims import size_assumptions
@@ -54,7 +54,6 @@ from spectrace.checker.engines.smt.unbounded.ways import ActionPath, Step, add, 
 
 FIRST_TIMEOUT, SEEDS = 0.3, 4  # seconds for the first attempt; the number of random seeds to try
 TIMEOUT = 2.0  # seconds for each attempt at a query that is exported
-STEP_BOUND = "the bound of steps"  # its name in `Unbounded.unread`
 MAX_TERMS = 400  # the most key tuples at which the totality of a map is instantiated
 
 
