@@ -59,6 +59,11 @@ var boss: Node? = none
 var team: set[Node] in subsets(Node) where the(boss) in team
 instance two: Node = 2
 """,
+    "in the condition on a chosen map": """
+type Table = map bool -> 0..1
+var marks: seq[bool, 2] = [true]
+var table: Table in {t for t in Table if marks[t[true]]}
+""",
     "in a value that cannot be encoded for any size": """
 sort Node
 process Node

@@ -164,7 +164,8 @@ class Unbounded:
 
     def _initially(self) -> tuple[Expressions, list[F]]:
         """The initial state, and the conditions on its choices.  Also fills `start_faults`."""
-        state, rules = dict[str, Value](), []
+        state: dict[str, Value] = {}
+        rules: list[F] = []
         nothing = Expressions(self.w, state, empty)  # an initial value sees only the earlier variables
         for v in self.model.beginning:
             keyed = v.process is not None and self.model.processes[v.process].ident is not None

@@ -5,7 +5,7 @@ from __future__ import annotations
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.model import VarDecl
 from spectrace.checker.engines.smt.unbounded.expr import Env, Expressions
-from spectrace.checker.engines.smt.unbounded.formula import TRUE, F, all_of, both, implies
+from spectrace.checker.engines.smt.unbounded.formula import F, all_of, both, implies
 from spectrace.checker.engines.smt.unbounded.shapes import Value
 
 
@@ -26,9 +26,19 @@ def _choices_defined(here: Expressions, choices: ir.Expr, cell: types.Type, env:
             condition = here.defined(choices.where, {**env, name: candidate})
             domain = _choices_defined(here, choices.domain, cell, env, candidate)
             return both(domain, implies(is_offered, condition))
-        case ir.Fit(value=ir.Apply(op="all", attr=offered)) if offered == cell:
-            return TRUE
+        case ir.Fit(value=offered) if _is_part_of(offered, cell):
+            return _choices_defined(here, offered, cell, env, candidate)
         case ir.Fit(value=ir.Apply(op="set" | "subsets", args=args)):
             # All subsets of a set fit if the set itself does.
             return all_of(both(here.defined(a, env), here.given(cell, a, env)) for a in args)
     return here.defined(choices, env)
+
+
+def _is_part_of(choices: ir.Expr, cell: types.Type) -> bool:
+    """Are these all values of the type, or those that satisfy a condition?  Then they fit it."""
+    match choices:
+        case ir.SetOf(body=ir.Local(name=name)) if name == choices.name:
+            return _is_part_of(choices.domain, cell)
+        case ir.Apply(op="all", attr=offered):
+            return bool(offered == cell)
+    return False
