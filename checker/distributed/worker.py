@@ -25,6 +25,7 @@ from spectrace.checker.engines.native.searching.memory import available_memory
 from spectrace.checker.engines.native.searching.partition import Rows
 from spectrace.checker.engines.native.searching.temporary import beside_the_cache
 from spectrace.checker.errors import Error, Mistake
+from spectrace.checker.thread_stack import with_deep_stack
 
 MEMORY_SHARE = 0.85  # the fraction of a machine's available memory that its workers use, if no limit is given
 MIN_MEMORY = 256 << 20
@@ -78,6 +79,7 @@ class Part(Exploration):
 class Worker:
     """An actor.  `open` makes its share."""
 
+    @with_deep_stack
     def __init__(self, task: Task, me: int, place: Place) -> None:
         import ray
 
@@ -96,6 +98,7 @@ class Worker:
         self.epoch = 0
         self.sent: deque[Any] = deque()
 
+    @with_deep_stack
     def open(self, path: str | None, levels: int, before: int) -> str:
         """Opens the share with the first `levels` levels in `path` or, if that is gone, in the copies saved by `before`
         shares.  Returns the path of its folder.  Raises Unusable, OSError."""
@@ -131,6 +134,7 @@ class Worker:
         """Sets the peers and starts a new epoch.  Packets from earlier epochs are dropped."""
         self.peers, self.epoch, self.sent = peers, epoch, deque()
 
+    @with_deep_stack
     def step(self, name: str, *args: Any) -> Any:
         """Calls a method of the share."""
         found = getattr(self.share, name)(*args)
@@ -165,6 +169,7 @@ class Worker:
         if self.share:
             self.share.halt()
 
+    @with_deep_stack
     def ask(self, question: str, *args: Any) -> Any:
         """Calls a method of the exploration."""
         return getattr(self.exploration, question)(*args)
