@@ -116,7 +116,7 @@ def sarif(found: Sequence[Case]) -> str:
 
     all_findings = list(findings(found))
     texts = {rule: text for rule, _, text in OUTCOMES.values()} | CODES
-    rules = [{"id": rule, "shortDescription": {"text": texts[rule]}} for rule in dict.fromkeys(f.rule for f in all_findings)]
+    rules = [{"id": rule, "shortDescription": _message(texts[rule])} for rule in dict.fromkeys(f.rule for f in all_findings)]
     log = {
         "$schema": "https://json.schemastore.org/sarif-2.1.0.json",
         "version": "2.1.0",
@@ -132,16 +132,21 @@ def sarif(found: Sequence[Case]) -> str:
 
 
 def _result(f: Finding) -> dict[str, Any]:
-    result: dict[str, Any] = {"ruleId": f.rule, "level": f.level, "message": {"text": printable(f"{f.title}: {f.text}")}}
+    result: dict[str, Any] = {"ruleId": f.rule, "level": f.level, "message": _message(f"{f.title}: {f.text}")}
     if f.file:
         result["locations"] = [_location(f.file, f.span)]
     if f.steps and f.file:
         steps = [
-            {"location": {**_location(f.file, Span(line, 1, line, 1) if line else None), "message": {"text": printable(label)}}}
+            {"location": {**_location(f.file, Span(line, 1, line, 1) if line else None), "message": _message(label)}}
             for label, line in f.steps
         ]
         result["codeFlows"] = [{"threadFlows": [{"locations": steps}]}]
     return result
+
+
+def _message(text: str) -> dict[str, str]:
+    """A SARIF message.  Single braces would be placeholders (section 3.11.5)."""
+    return {"text": printable(text).replace("{", "{{").replace("}", "}}")}
 
 
 def _location(file: str, span: Span | None) -> dict[str, Any]:
