@@ -19,11 +19,14 @@ from spectrace.checker.checking.instances import binding
 from spectrace.checker.commands import options
 from spectrace.checker.conformance.events.expressions import MISSING
 from spectrace.checker.conformance.logs.lines import Log
+from spectrace.checker.conformance.objects import doubts
 from spectrace.checker.conformance.objects.clock import length_of
-from spectrace.checker.conformance.objects.histories import History, Operation, canonical, read
+from spectrace.checker.conformance.objects.fields import meant
+from spectrace.checker.conformance.objects.histories import History, Operation, are_transactions, read
+from spectrace.checker.conformance.objects.json_values import canonical, value_text
 from spectrace.checker.conformance.objects.linearize import Found, Link, Part, steps
 from spectrace.checker.conformance.objects.queue import without_unobserved
-from spectrace.checker.conformance.objects.spec_object import OBJECTS, SpecObject, has_operation, meant, named
+from spectrace.checker.conformance.objects.spec_object import OBJECTS, SpecObject, has_operation, named
 from spectrace.checker.conformance.objects.store import NAME, Store, components
 from spectrace.checker.conformance.objects.transactions import kind
 from spectrace.checker.core.model import Model
@@ -131,9 +134,11 @@ class Witness:
 
 
 class HistoryAnswer(Answer):
-    """The answer for a history.  verdict: "accept" (it is linearizable), "reject", or "inconclusive" (a limit was reached).
+    """The answer for a history.  verdict: "accept" (it is linearizable), "reject", or "inconclusive" (a limit was reached,
+    or the history has no known outcome or order).
 
-    max_states: None if the time limit ended the search."""
+    max_states: None if the time limit ended the search.  reason: why the history is too weak for "accept", if it is.
+    warnings: what else limits the verdict."""
 
     def __init__(
         self,
@@ -153,6 +158,10 @@ class HistoryAnswer(Answer):
         self.object: SpecObject | Store = parts[self.bad[0]].object if self.bad else obj  # type: ignore[assignment]
         self.names = ", ".join(dict.fromkeys(p.object.name for p in parts.values())) or obj.name  # type: ignore[attr-defined]
         self.witness = self._witness(self.bad[0]) if self.verdict == "reject" else None
+        self.reason = doubts.why_vacuous(history) if self.verdict == "accept" else None
+        if self.reason:
+            self.verdict = "inconclusive"
+        self.warnings = list(doubts.warnings(history, self.verdict))
 
     # ── the witness ──
 
@@ -281,6 +290,8 @@ class HistoryAnswer(Answer):
                 {"key": self._key(p), "operations": len(p.operations), **_counts(self.found.get(k))}
                 for k, p in self.parts.items()
             ],
+            "reason": self.reason,
+            "warnings": self.warnings,
             "seconds": round(self.seconds, 3),
             "witness": {n: getattr(self.witness, n) for n in Witness.__dataclass_fields__} if self.witness else None,
         }
@@ -288,6 +299,9 @@ class HistoryAnswer(Answer):
     # ── text ──
 
     def lines(self) -> list[str]:
+        return [*self._verdict_lines(), *(self._cut(f"warning: {text}") for text in self.warnings)]
+
+    def _verdict_lines(self) -> list[str]:
         h, w = self.history, self.witness
         configurations = sum(f.configurations for f in self.found.values())
         keys = f" on {len(self.parts):,} keys" if len(self.parts) > 1 else ""
@@ -297,6 +311,8 @@ class HistoryAnswer(Answer):
             return [self._cut(x) for x in [f"REJECT  {self._place(w)}", counts, *self._witness_lines(w)]]
         if self.verdict == "accept":
             return [f"ACCEPT  {h.name}: linearizable, by {self.names}", counts]
+        if self.reason:
+            return [f"INCONCLUSIVE  {h.name}: {self.reason}", counts]
         where = _where(self._key(self.parts[self.bad[0]]))
         why = "the time was over" if self.max_states is None else f"more than {self.max_states:,} configurations"
         return [f"INCONCLUSIVE  {h.name}: {why}{where}", counts]
@@ -363,7 +379,7 @@ def _where(key: Any) -> str:
 
 
 def _json(x: Any) -> str:
-    return msgspec.json.encode(x).decode() if x is not MISSING else "missing"
+    return value_text(x) if x is not MISSING else "missing"
 
 
 def _matching_object(operations: list[Operation]) -> str | None:
@@ -384,6 +400,9 @@ def _objects_of(
     operations: list[Operation], spec: str | Path | Model | None, instance: str | None, whole: bool, initial: Initial
 ) -> list[tuple[SpecObject | Store, dict[str, list[Operation]]]]:
     """The objects, each with its operations on each key, or on each group of keys that transactions connect."""
+    if spec in (None, NAME) and are_transactions(operations):
+        for o in operations:
+            o.f = o.f if kind(o.f) == "txn" else "txn"
     spec = spec or _matching_object(operations)
     if spec == NAME:
         store = Store(operations, initial.everywhere, initial.keys)
@@ -462,7 +481,7 @@ def linearizable(
     initial_values, skew = Initial.of_json(initial, any_initial), _seconds(uncertainty)
     try:
         with until(end):
-            read_history = read([Log(name) for name in names], whole, skew)
+            read_history = read([Log(name) for name in names], whole, skew, initial_values.values)
             objects = _objects_of(read_history.operations, object, instance, whole, initial_values)
             parts = {k: part for obj, groups in objects for k, part in _parts(obj, groups, initial_values).items()}
     except Late:
@@ -537,7 +556,8 @@ def command(
 ) -> int:
     """Is a history of clients linearizable?
 
-    Exit codes: 0 accepted, 1 usage, a history that cannot be read, 14 rejected, 20 inconclusive: a bound was hit."""
+    Exit codes: 0 accepted, 1 usage, a history that cannot be read, 14 rejected, 20 inconclusive: a bound was hit, or no
+    outcome or order is known."""
     is_stdout(html, json)  # rejects `--html -` with --json before the work starts
     seconds = duration(time_limit) if time_limit else None
     answer = linearizable(

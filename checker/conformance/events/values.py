@@ -8,14 +8,17 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
+from decimal import Decimal
 from typing import Any
 
+from spectrace.checker.conformance.logs.tables import ROUNDED
 from spectrace.checker.core import types
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.values import REST, Bag, Id, Map, Rec, Sparse, Value
 from spectrace.checker.settings import Mistake, nearest
 
 NUMBER = re.compile(r"-?\d{1,400}", re.ASCII)  # some programs write numbers as strings
+DECIMAL = re.compile(r"-?\d{1,400}(\.\d{1,400})?([eE][+-]?\d\d?)?", re.ASCII)
 
 
 class Unreadable(Exception):
@@ -109,6 +112,8 @@ class Decoder:
                 return int(j)
             case types.Int() if isinstance(j, str) and NUMBER.fullmatch(j):
                 return int(j)
+            case types.Int() if isinstance(j, str) and _is_whole_number(j):
+                return int(Decimal(j))
             case types.Enum(_, members):
                 if j in members:
                     return j
@@ -169,6 +174,13 @@ class Decoder:
                     return Map(found)
                 raise Unreadable(f"{_shown(j)} should have each {types.show(k)} as a key")
         raise Unreadable(f"{_shown(j)} is no {types.show(t)}")
+
+
+def _is_whole_number(text: str) -> bool:
+    """Is this an integer in another notation, as `12.00` or `1e3`?  1.79801E+18 is a rounded one."""
+    if not DECIMAL.fullmatch(text) or ROUNDED.fullmatch(text):
+        return False
+    return Decimal(text) == int(Decimal(text))
 
 
 def _names(instance: Instance, sort: str) -> list[str]:

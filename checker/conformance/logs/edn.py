@@ -1,15 +1,19 @@
 """Jepsen histories: EDN (history.edn: a series or a vector of maps), and the columns of history.txt.
 
 EDN becomes JSON: keywords and symbols become strings without the colon; lists, vectors and sets become lists; tags are dropped.
-Each form comes with its line number.
+The members of a set are sorted.  Each form comes with its line number.
 """
 
 from __future__ import annotations
 
 import json
+import math
 import re
 from collections.abc import Iterator
+from decimal import Decimal
 from typing import Any
+
+from spectrace.checker.conformance.logs.times import parse_float
 
 TOKEN = re.compile(
     r"""(?P<space>[\s,]+|;[^\n]*) | (?P<discard>\#_) | (?P<open>\#\{|[\[({]) | (?P<close>[\])}]) | (?P<text>"(?:[^"\\]|\\.)*") """
@@ -19,6 +23,7 @@ TOKEN = re.compile(
 NUMBER = re.compile(r"[-+]?\d+[NM]?$|[-+]?\d+/\d+$|[-+]?\d*\.?\d+(?:[eE][-+]?\d+)?M?$")
 WORDS = {"nil": None, "true": True, "false": False}
 COLUMNS = re.compile(r"(?:^|.*?\s)(\S+)\s+:(invoke|ok|fail|info)\s+:(\S+)(?:\s+(.*))?$")
+OTHER_TYPE = re.compile(r"(?:^|.*?\s)(\d+)\s+:(\S+)\s+:(\S+)(?:\s+(.*))?$")  # for the reader to refuse
 
 
 MAX_DIGITS = 4300  # digits; `int` refuses more
@@ -44,9 +49,12 @@ def forms(text: str) -> Iterator[tuple[int, Any]]:
 def columns(text: str) -> Iterator[tuple[int, Any]]:
     """Parses lines of the form `process  :type  :f  value`, ignoring any logger prefix."""
     for n, line in enumerate(text.split("\n"), 1):
-        m = COLUMNS.match(line)
+        m = COLUMNS.match(line) or OTHER_TYPE.match(line)
         if m:
-            rest = [x for _, x in _items(_tokens(m[4] or ""), None)]
+            try:
+                rest = [x for _, x in _items(_tokens(m[4] or ""), None)]
+            except NotEdn as why:
+                raise NotEdn(n, str(why)) from None
             value = plain(rest[0]) if rest else None
             yield n, {"process": _atom(m[1]), "type": m[2], "f": m[3], "value": value}
 
@@ -106,7 +114,7 @@ def _form(line: int, kind: str, text: str, tokens: Iterator[tuple[int, str, str]
     match kind:
         case "text":
             try:
-                return json.loads(text.replace("\n", "\\n"))
+                return json.loads(text, strict=False)
             except ValueError:
                 return text[1:-1]
         case "char":
@@ -116,11 +124,16 @@ def _form(line: int, kind: str, text: str, tokens: Iterator[tuple[int, str, str]
         case "special":  # ##NaN, ##Inf
             return text[2:]
     items = list(_items(tokens, {"{": "}", "#{": "}", "[": "]", "(": ")"}[text]))
+    if text == "#{":
+        items.sort(key=lambda item: json.dumps(plain(item[1]), sort_keys=True))
     if text != "{":
         return _List(items)
     if len(items) % 2:
         raise NotEdn(line, "a map has a key without a value")
-    return {str(plain(k)): v for (_, k), (_, v) in zip(items[::2], items[1::2], strict=True)}
+    pairs = {str(plain(k)): v for (_, k), (_, v) in zip(items[::2], items[1::2], strict=True)}
+    if 2 * len(pairs) < len(items):
+        raise NotEdn(line, "two keys of a map have the same name")
+    return pairs
 
 
 def _atom(text: str) -> Any:
@@ -128,5 +141,11 @@ def _atom(text: str) -> Any:
         return WORDS[text]
     if NUMBER.match(text) and len(text) < MAX_DIGITS:
         digits = text.rstrip("NM")
-        return int(digits) if re.fullmatch(r"[-+]?\d+", digits) else digits if "/" in digits else float(digits)
+        if re.fullmatch(r"[-+]?\d+", digits):
+            return int(digits)
+        if "/" in digits or not math.isfinite(float(digits)):
+            return digits
+        if text.endswith("M") and Decimal(repr(float(digits))) != Decimal(digits):
+            return digits
+        return parse_float(digits)
     return text.lstrip(":")

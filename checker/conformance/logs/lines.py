@@ -21,11 +21,13 @@ from typing import Any, BinaryIO, ClassVar
 import msgspec
 
 from spectrace.checker.conformance.logs.encodings import DAMAGED, LATIN, encoding_of, unpacked
-from spectrace.checker.conformance.logs.layouts import FRAME, array, frame, literal, separator, table
+from spectrace.checker.conformance.logs.layouts import FRAME, array, frame, literal
+from spectrace.checker.conformance.logs.tables import Table, log_rows, read_table
 from spectrace.checker.settings import Mistake
 
 Raw = bytes
 BOM = b"\xef\xbb\xbf"  # UTF-8 byte order mark
+WORKBOOKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")  # the first bytes of .xlsx, .ods and .xls
 DECODER = msgspec.json.Decoder()
 POLL_SECONDS = 0.1  # seconds between two reads of a log that is followed
 
@@ -57,7 +59,7 @@ class Log:
     def __init__(self, name: str) -> None:
         self.follow, self.interrupted = False, False  # wait for more lines at the end; the user has interrupted the wait
         self.at = 0
-        self.columns: list[str] = []  # of a table, once it is read
+        self.decoder: msgspec.json.Decoder[Any] = DECODER
         self.truncated_line = 0  # number of a truncated last line: the writer was killed
         self.name = "<stdin>" if name == "-" else name
         self.path = self._spooled() if name == "-" else Path(name)
@@ -85,6 +87,13 @@ class Log:
             raise Mistake(f"{self.name}: it begins as {known.upper()}, but later bytes are not") from None
         except DAMAGED as why:
             raise Mistake(f"{self.name}: {_reason(why)}") from None
+
+    def table(self) -> Table | None:
+        """The content as a table (CSV); None if it is not one.  Raises Mistake."""
+        data = self.bytes()
+        if data.startswith(WORKBOOKS):
+            raise Mistake(f"{self.name}: this is a workbook or an archive", "save the table as CSV")
+        return read_table(data.decode("utf-8", LATIN), self.name)
 
     def _rows(self, f: BinaryIO) -> Iterator[Raw]:
         """The raw lines.  If the log is followed, waits until a line is complete."""
@@ -131,7 +140,7 @@ class Log:
                     if raw.isspace() or not raw:
                         continue
                     try:
-                        data = _decoded(raw)
+                        data = decode_line(raw, self.decoder)
                     except msgspec.DecodeError:
                         if number == 1 or raw.endswith(b"\n"):
                             raise
@@ -157,14 +166,11 @@ class Log:
         if start.startswith("["):
             data = self.bytes()
             try:
-                return iter(list(array(data)))
+                return iter(list(array(data, self.decoder)))
             except msgspec.DecodeError:
                 return None
-        first = start.split("\n")[0]
-        if not (mark := separator(first)):
-            return None
-        self.columns = [x.strip().strip('"') for x in first.split(mark) if x.strip()]
-        return table(self.bytes().decode("utf-8", LATIN), mark, self.name)
+        table = self.table()
+        return None if table is None else log_rows(table)
 
     def _line(self, number: int, data: Any) -> Line:
         if type(data) is not dict:
@@ -181,15 +187,17 @@ class Log:
             return "`spectrace extract` leaves out lines that are no events: see `spectrace docs extract`"
         with self.open() as f:
             first = f.readline(1000).strip()
+        if first.startswith(b"```"):
+            return "remove the code fence around the log"
         if first.startswith((b"{", b"[")):
             return "a log has one object a line; `jq -c .` writes one that is spread over several lines so"
         return "`spectrace extract` converts text logs: see `spectrace docs extract`"
 
 
-def _decoded(raw: Raw) -> Any:
+def decode_line(raw: Raw, decoder: msgspec.json.Decoder[Any] = DECODER) -> Any:
     """Decodes a line.  Also accepts NaN, Infinity and printed Python dicts, which some programs write instead of JSON."""
     try:
-        return DECODER.decode(raw)
+        return decoder.decode(raw)
     except msgspec.DecodeError:
         if raw.startswith(b"{'") and isinstance(found := literal(raw.decode(errors="replace").strip()), dict):
             return found

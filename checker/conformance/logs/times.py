@@ -6,12 +6,13 @@ from __future__ import annotations
 import math
 import re
 from datetime import UTC, datetime, timedelta, timezone, tzinfo
+from decimal import Decimal
 from typing import Any
 
 from spectrace.checker.settings import Mistake
 
 UNITS = {"s": 0, "ms": 3, "us": 6, "µs": 6, "ns": 9}
-NUMBER = re.compile(r"[+-]?\d+(\.\d+)?", re.ASCII)
+NUMBER = re.compile(r"[+-]?\d+(\.\d+)?(e[+-]?\d\d?)?", re.ASCII)
 MAX_SECONDS = 1e11  # a larger number is in a smaller unit
 DAY = 86_400.0
 DEFAULT_YEAR = 1972  # for dates without a year; a leap year
@@ -27,6 +28,35 @@ USUAL_FORMATS = (
     "%H:%M:%S",
 )
 UTC_ENDS = re.compile(r"(?: ?(?:UTC|GMT)| ([+-]\d\d:?(?:\d\d)?)(?: [A-Z]{3,4})?)(?: m=[+-][\d.]+)?$")
+BELOW_MICROSECONDS = re.compile(r":\d\d[.,]\d{6}(\d{1,12})")
+FLOAT_LETTERS = 16  # a float keeps all digits of a number that is written with at most so many
+
+
+class WrittenFloat(float):
+    """A float with its text, which may have more digits."""
+
+    text: str
+
+
+def parse_float(text: str) -> float:
+    """A number that may be a time, and then needs all its digits."""
+    if len(text) <= FLOAT_LETTERS and "e" not in text.lower():
+        return float(text)
+    number = WrittenFloat(text)
+    number.text = text
+    return number
+
+
+def below_microseconds(text: str) -> Decimal:
+    """The seconds in the digits of a date that `datetime` drops."""
+    digits = BELOW_MICROSECONDS.search(text)
+    return Decimal(f"0.000000{digits[1]}") if digits else Decimal(0)
+
+
+def tiebreak(x: Any) -> Decimal:
+    """Orders times that are written alike, and are equal when read as seconds in a float."""
+    text = str(x).strip()
+    return Decimal(text) if NUMBER.fullmatch(text) else below_microseconds(text)
 
 
 def date(text: str) -> datetime | None:
@@ -79,7 +109,7 @@ class Times:
             return None
         if self.places is None:
             self.places = next((p for p in (0, 3, 6) if abs(float(x)) < MAX_SECONDS * 10**p), 9)
-        if isinstance(x, float) or "." in str(x):
+        if isinstance(x, float) or "." in str(x) or "e" in str(x):
             return round(float(x) / 10.0**self.places, 6)
         return round(int(x) / 10.0**self.places, 6)
 

@@ -6,10 +6,12 @@ Names are compared in lower case with `_` between words, and without a unit or `
 from __future__ import annotations
 
 import re
+from functools import lru_cache
 from typing import Any
 
 from spectrace.checker.conformance.events.expressions import MISSING
 from spectrace.checker.conformance.logs.lines import Line
+from spectrace.checker.conformance.objects.json_values import is_nan
 from spectrace.checker.settings import Mistake
 
 NAMES = ("f", "op", "op_type", "operation", "method", "name", "action", "func", "fn", "function", "command", "cmd")
@@ -59,38 +61,124 @@ END |= dict.fromkeys(
 )  # with these outcomes, the operation may have taken effect
 OUTCOMES = ("type", "status", "outcome")
 ERRORS = ("error", "err", "exception")
+KEYWORDS = {*NAMES, *KINDS, *OUTCOMES, *CLIENTS}  # fields whose values are words, not data
+OTHER_FIELDS = {*KEYS, *CALL_IDS, *ARGUMENTS, *ANSWERS, *CHANGED, *OLD, *NEW, *ERRORS, *KEYWORDS}
+
+PLACEHOLDERS = {"null", "nil", "<nil>", "(nil)", "<null>", "(null)", "none", "undefined"}
+PLACEHOLDERS |= {"na", "n/a", "#n/a", "<na>", "nan", "nat", "\\n", "-"}  # in lower case
+NO_ERROR = {"", "0", "false", "no", "ok", "success", "no error"}
+TRUTH = dict.fromkeys(("true", "t", "yes", "y", "1"), True)
+TRUTH |= dict.fromkeys(("false", "f", "no", "n", "0"), False)
+
+SYNONYMS = (  # the first name of each row is an action of a shipped object
+    ("read", "get", "r", "fetch", "load", "members", "smembers"),
+    ("write", "put", "set", "w", "store", "save"),
+    ("cas", "compareandset", "compareandswap"),
+    ("acquire", "lock", "trylock"),
+    ("release", "unlock"),
+    ("enqueue", "push", "offer", "rpush", "send", "publish"),
+    ("dequeue", "pop", "poll", "lpop", "receive", "consume"),
+    ("add", "sadd", "insert"),
+    ("add", "incr", "incrby", "inc", "increment"),
+    ("increment", "incr", "inc"),
+    ("decrement", "decr", "dec"),
+    ("remove", "srem", "delete", "discard"),
+    ("contains", "sismember", "has"),
+)
+
+
+def action_key(name: str) -> str:
+    """The name of an action or parameter, however its words are joined."""
+    return name.lower().replace("_", "").replace("-", "")
+
+
+@lru_cache(maxsize=1024)
+def meant(f: str) -> tuple[str, ...]:
+    """The names of actions that an operation can mean."""
+    name = action_key(f)
+    return tuple(dict.fromkeys([name, *(n for names in SYNONYMS if name in names for n in names)]))
+
+
+def is_operation(f: Any) -> bool:
+    """Is this the name of an operation of a shipped object?"""
+    return isinstance(f, str) and (len(meant(f)) > 1 or action_key(f) in ("append", "txn"))
 
 
 def normalized(d: dict[str, Any]) -> dict[str, Any]:
-    """Normalizes keys: EDN's `:read` loses the colon, also in values; Go's `ClientId` becomes lower case; a known key loses its
-    unit, as in `startTimeMs`."""
-    if any(k not in KNOWN and _known(k) != k for k in d):
-        d = {_known(k): v for k, v in d.items()}
-    if not any(k[:1] == ":" or k[:1].isupper() or (type(v) is str and v[:1] == ":") for k, v in d.items()):
-        return d
-    short = {k.lstrip(":"): v[1:] if type(v) is str and v[:1] == ":" else v for k, v in d.items()}
-    return {k.lower() if k[:1].isupper() else k: v for k, v in short.items()}
+    """A line or an envelope with the usual names of its fields.  Keywords lose EDN's colon."""
+    result = {}
+    for key, value in d.items():
+        name = field_name(key)
+        is_keyword = type(value) is str and name in KEYWORDS
+        result[name] = value.strip().removeprefix(":") if is_keyword else value
+    return result
 
 
 def _snake_case(key: str) -> str:
-    return re.sub(r"(?<=[a-z])(?=[A-Z])", "_", key).lower()
+    words = re.sub(r"(?<=[a-z])(?=[A-Z])", "_", key).lower()
+    return re.sub(r"[\s:()\[\]_-]+", "_", words).strip("_")
 
 
-def _known(key: str) -> str:
-    """`clientId` as `client_id`, `startTimeMs` as `start`, if that is a key of a history."""
+@lru_cache(maxsize=4096)
+def field_name(key: str) -> str:
+    """`ClientId` as `client_id`, `Start time (ms)` as `start`, if that is a field of a history."""
+    if key.startswith("_"):
+        return key
     words = _snake_case(key)
+    if words in OTHER_FIELDS:
+        return words
     plain = UNIT.sub("", words).rstrip("_")
-    return next((x for x in (words, plain, re.sub(r"_(time|ts|at)$", "", plain)) if x in KNOWN), key)
+    for name in (words, plain, re.sub(r"_(time|timestamp|ts|at)$", "", plain)):
+        if name in KNOWN:
+            return name
+    return key.lower() if key[:1].isupper() else key.lstrip(":")
 
 
 def unit_of(key: str) -> dict[str, int]:
     """{known name of the key: decimal places of its unit}, as {"start": 3} for `start_ms`; empty if the key has no unit."""
     found = UNIT.search(_snake_case(key))
-    return {_known(key): UNITS[found[0]]} if found else {}
+    return {field_name(key): UNITS[found[0]]} if found else {}
 
 
 def first(d: dict[str, Any], names: tuple[str, ...], default: Any = None) -> Any:
     return next((d[n] for n in names if n in d), default)
+
+
+def first_name(d: dict[str, Any], names: tuple[str, ...]) -> str | None:
+    return next((n for n in names if n in d), None)
+
+
+def is_placeholder(x: Any) -> bool:
+    """Is this what some tool writes where it has no value?"""
+    return x is None or is_nan(x) or (isinstance(x, str) and x.strip().lower() in PLACEHOLDERS)
+
+
+def is_blank(x: Any) -> bool:
+    return is_placeholder(x) or (isinstance(x, str) and not x.strip())
+
+
+def is_error(x: Any) -> bool:
+    """Does this value of a field `error` report one?"""
+    if not x or is_placeholder(x):
+        return False
+    return not isinstance(x, str) or x.strip().lower() not in NO_ERROR
+
+
+def truth(x: Any) -> bool | None:
+    """True or false, however it is written; None for anything else."""
+    if isinstance(x, str):
+        return TRUTH.get(x.strip().lower())
+    return bool(x) if x in (0, 1) else None
+
+
+def old_and_new(given: Any) -> Any:
+    """The argument of a `cas` as [old, new], if it is an object that names both."""
+    if isinstance(given, dict):
+        parts = normalized(given)
+        pair = [first(parts, OLD, MISSING), first(parts, NEW, MISSING)]
+        if MISSING not in pair:
+            return pair
+    return given
 
 
 def outcome(said: Any) -> str | None:
@@ -126,7 +214,7 @@ def unread(rows: list[dict[str, Any]]) -> list[str]:
 def outcome_of(d: dict[str, Any], line: Line) -> str:
     """ok, fail, or info if it is unknown whether an answered operation took effect.  Raises Mistake."""
     for name in OUTCOMES:
-        if (said := d.get(name)) in (None, ""):
+        if is_blank(said := d.get(name)):
             continue
         found = outcome(said)
         if found in ("fail", "info") or said == "ok":
@@ -134,4 +222,9 @@ def outcome_of(d: dict[str, Any], line: Line) -> str:
         if found is None and name != "type":
             known = ", ".join(dict.fromkeys(END))
             raise Mistake(f"{line.place}: `{name}` is {said!r:.60}, which is no outcome of an operation", f"there are {known}")
-    return "info" if d.get("ok") is False or any(d.get(n) for n in ERRORS) else "ok"
+    if not is_blank(said := d.get("ok")):
+        if truth(said) is None and outcome(said) is None:
+            raise Mistake(f"{line.place}: `ok` is {said!r:.60}, which is neither true nor false")
+        if not truth(said) and outcome(said) != "ok":
+            return "info"
+    return "info" if any(is_error(d.get(n)) for n in ERRORS) else "ok"

@@ -14,20 +14,23 @@ Invariant: `call` and `ret` of an Operation are positions in one total order of 
 from __future__ import annotations
 
 import re
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 import msgspec
 
 from spectrace.checker.conformance.events.expressions import MISSING, key_of
 from spectrace.checker.conformance.logs.edn import NotEdn, columns, forms, plain
-from spectrace.checker.conformance.logs.layouts import separator
 from spectrace.checker.conformance.logs.lines import Line, Log
-from spectrace.checker.conformance.objects.clock import Clock, interval, is_time
+from spectrace.checker.conformance.logs.times import parse_float
+from spectrace.checker.conformance.objects.cells import table_lines
+from spectrace.checker.conformance.objects.clock import Clock, check_not_rounded, interval, is_time
+from spectrace.checker.conformance.objects.envelopes import SoleField, WrittenObjects, content, resolve_sole_fields
 from spectrace.checker.conformance.objects.fields import (
     ANSWERS,
+    ARGUMENTS,
     BEGIN,
     CALL_IDS,
     CHANGED,
@@ -38,19 +41,28 @@ from spectrace.checker.conformance.objects.fields import (
     NAMES,
     STAMPS,
     arguments,
+    field_name,
     first,
+    first_name,
+    is_blank,
+    is_operation,
+    meant,
     normalized,
     outcome,
     outcome_of,
+    truth,
     unit_of,
     unread,
 )
+from spectrace.checker.conformance.objects.json_values import canonical, is_nan, value_text
 from spectrace.checker.conformance.objects.transactions import kind, micro, transaction
 from spectrace.checker.settings import Mistake, nearest
 
 CODES = ("get", "put", "append")  # the numbers of operations in Porcupine's key-value store
+CHANGING = {"write", "append", "cas", "enqueue", "add", "remove", "acquire", "release"}
 NEVER = 1 << 62
-MAX_EXACT = 1 << 53  # floats are exact up to here
+EXACT_TIMES = msgspec.json.Decoder(float_hook=parse_float)
+EDN_START = re.compile(rb"(?:\s|;[^\n]*\n)*+(?:[{\[(]|#[_\w.:/-]*\s*[{\[(#])")
 HINT = "`spectrace docs linearizable` explains histories"
 
 
@@ -71,6 +83,7 @@ class Operation:
     done: Line | None = None
     failed: bool = False
     changed: Any = MISSING  # whether it changed anything, if a separate field says so
+    envelope: dict[str, Any] | None = None  # the object from which `answer` was taken
 
     @property
     def known(self) -> bool:
@@ -88,37 +101,49 @@ class History:
     ignored: int = 0
     several: bool = False  # it was read from several files
     unread: tuple[str, ...] = ()  # fields that could be keys, if no operation has one
+    order_lost: bool = False  # only the uncertainty of the clocks makes all operations overlap
+    warnings: list[str] = field(default_factory=list)
 
     @property
     def unknown(self) -> int:
         return sum(not o.known for o in self.operations)
 
 
-def read(logs: Log | Sequence[Log], whole: bool = False, uncertainty: float = 0.0) -> History:
+def read(logs: Log | Sequence[Log], whole: bool = False, uncertainty: float = 0.0, initial: Sequence[Any] = ()) -> History:
     """Reads a history from one or more files.  `whole`: do not split pairs into key and value.  `uncertainty`: the maximum clock
-    skew between clients, in seconds.  Raises Mistake."""
+    skew between clients, in seconds.  `initial`: the values that the object holds at first.  Raises Mistake."""
     logs = [logs] if isinstance(logs, Log) else logs
-    name, several = ", ".join(log.name for log in logs), len(logs) > 1
-    units = dict[str, int]()
+    try:
+        return _read(logs, whole, uncertainty, initial)
+    except RecursionError:
+        raise Mistake(f"{', '.join(log.name for log in logs)}: nested too deep") from None
+
+
+def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequence[Any]) -> History:
+    name = ", ".join(log.name for log in logs)
+    history = History(name, [], several=len(logs) > 1)
+    units: dict[str, dict[str, int]] = defaultdict(dict)
     lines = list[Line]()
     for log in logs:
         found = list(_lines(log))
         if not found:
             raise Mistake(f"{log.name}: there are no lines in it", HINT)
+        if log.truncated_line:
+            history.warnings.append(f"{log.name}:{log.truncated_line} is cut off, and was left out")
         for key in dict.fromkeys(k for x in found for k in x.data):
-            units |= unit_of(key)
+            units[log.name] |= unit_of(key)
         lines += found
     for line in lines:
         line.data = normalized(line.data)
     clock = Clock(units, uncertainty)
-    empty, names = History(name, [], several=several), interval(lines)
-    history = _read_complete(empty, lines, names, clock) if names else _read_events(empty, lines, clock)
+    names = interval(lines)
+    spans = _read_complete(history, lines, names, clock) if names else _read_events(history, lines, clock)
+    _read_values(spans, initial)
+    _rank(history, spans, clock.margin)
     if not history.operations and not history.failed:
         fields = ", ".join(f"`{k}`" for k in lines[0].data)
         shapes = "a line has `op`, `start` and `end`; or `op` and `type`, which is `invoke` or `ok`"
         raise Mistake(f"{name}: there is no operation in it", f"{shapes}.  The first one has {fields or 'no fields'}")
-    for o in history.operations:
-        o.key, o.given, o.answer = canonical(o.key), canonical(o.given), canonical(o.answer)
     if not whole:
         _split(history.operations)
     if all(o.key is None for o in history.operations):
@@ -130,30 +155,25 @@ def _lines(log: Log) -> Iterator[Line]:
     """The objects in a file, with their places."""
     data = log.bytes()
     first = data.lstrip()[:1]
+    log.decoder = EXACT_TIMES
     if first in (b"{", b"[") and not _is_json(data) and not data.lstrip().startswith(b"{'"):
         yield from _edn(log, data)
     elif first == b"[":
         yield from _array(log, data)
-    elif first in (b"{", b"") or separator(data[:4096].decode(errors="replace").split("\n")[0]):
+    elif first in (b"{", b""):
         lines = list(log)
         whole = len(lines) == 1 and not any(n in lines[0].data for n in CLIENTS)
         inside = [v for v in lines[0].data.values() if _objects(v)] if whole else []
         if len(inside) == 1:  # `{"history": [...]}`
             yield from (Line(log.name, n, x) for n, x in enumerate(inside[0], 1))
         else:
-            empty = dict.fromkeys(log.columns)  # an empty cell of a table is null
-            yield from (Line(x.file, x.number, empty | x.data) for x in lines) if empty else lines
+            yield from lines
+    elif not EDN_START.match(data) and (table := log.table()):
+        yield from table_lines(table)
+    elif first == b"`":
+        raise Mistake(f"{log.name}: it begins with a code fence", "remove the lines with ```")
     else:
         yield from _edn(log, data)
-
-
-def canonical(x: Any) -> Any:
-    """JSON in which equal numbers are written alike: 1.0 becomes 1."""
-    if isinstance(x, float) and x.is_integer() and abs(x) < MAX_EXACT:
-        return int(x)
-    if isinstance(x, list):
-        return [canonical(y) for y in x]
-    return {k: canonical(v) for k, v in x.items()} if isinstance(x, dict) else x
 
 
 def _objects(x: Any) -> bool:
@@ -167,7 +187,7 @@ def _is_json(data: bytes) -> bool:
 
 def _array(log: Log, data: bytes) -> Iterator[Line]:
     try:
-        items = msgspec.json.decode(data)
+        items = EXACT_TIMES.decode(data)
     except msgspec.DecodeError as why:
         raise Mistake(f"{log.name}: not JSON: {why}") from None
     except RecursionError:
@@ -210,18 +230,24 @@ def _event_kind(d: dict[str, Any]) -> str | None:
     return kind.lower() if isinstance(kind, str) else None
 
 
-def _positions(lines: list[Line], clock: Clock, several: bool) -> list[int]:
+def _positions(out: History, lines: list[Line], clock: Clock) -> list[int]:
     """The position of each line in real time.  That is its timestamp with several files, with clock skew, or if the timestamps
     are out of order and no `index` orders the lines.  Otherwise it is the position in the file."""
     kinds = {*BEGIN, *END}
     events = [x for x in lines if _event_kind(x.data) in kinds]
     stamp = next((s for s in STAMPS if all(is_time(x.data.get(s)) for x in events)), "")
-    if events and not stamp and (several or clock.uncertainty):
+    if events and not stamp and (out.several or clock.uncertainty):
         raise Mistake(f"{events[0].place}: calls and answers of several clocks or files need a time each (`time`)", HINT)
+    if not any("index" in x.data or "number" in x.data for x in events):
+        for line in events:
+            check_not_rounded(line, stamp)
+        if not stamp and (partial := next((s for s in STAMPS for x in events if s in x.data), "")):
+            line = next(x for x in events if not is_time(x.data.get(partial)))
+            out.warnings.append(f"{line.place}: `{partial}` is no time, so the order of the lines was used")
     times = {id(x): clock.read(x, stamp) or 0 for x in events} if stamp else {}
     if clock.uncertainty and events:
         clock.check_unit(events[0], stamp)
-    elif not several and _is_ordered(list(times.values()), events):
+    elif not out.several and _is_ordered(list(times.values()), events):
         return list(range(len(lines)))
     return [times.get(id(x), 0) for x in lines]
 
@@ -240,11 +266,12 @@ def _call_id_field(lines: list[Line]) -> str:
     return ""
 
 
-def _read_events(out: History, lines: list[Line], clock: Clock) -> History:
+def _read_events(out: History, lines: list[Line], clock: Clock) -> list[Span]:
     open_: dict[Any, Span] = {}
     spans: list[Span] = []
     id_field = _call_id_field(lines)
-    for n, line in zip(_positions(lines, clock, out.several), lines, strict=True):
+    called = {key_of(first(x.data, NAMES)) for x in lines if _event_kind(x.data) in BEGIN} - {MISSING}
+    for n, line in zip(_positions(out, lines, clock), lines, strict=True):
         d = line.data
         kind, who = _event_kind(d), first(d, (*CLIENTS, "node"))
         if (
@@ -258,6 +285,11 @@ def _read_events(out: History, lines: list[Line], clock: Clock) -> History:
                 raise Mistake(
                     f"{line.place}: `{kind}` is no kind of event", nearest(kind, known) or f"there are {', '.join(known)}"
                 )
+            is_client = first(d, CLIENTS) not in (None, "nemesis")
+            if is_client and key_of(first(d, NAMES)) in called:
+                said = value_text(first(d, KINDS))
+                hint = "`type` is `invoke`, `ok`, `fail` or `info`"
+                raise Mistake(f"{line.place}: {said} is no kind of event", hint)
             out.ignored += 1
             continue
         pair = d["id"] if "id" in d and "type" not in d else (str(who), str(d["number"])) if "number" in d else who
@@ -270,13 +302,28 @@ def _read_events(out: History, lines: list[Line], clock: Clock) -> History:
             span = open_.pop(pair)
             if n < span.begin:
                 raise Mistake(f"{line.place}: this answer comes before its call, at {span.operation.at.place}")
+            _check_same_operation(span.operation, line)
             status = outcome_of(d, line) if END[kind] == "ok" else END[kind]
             span.answered(d, line, status, n)
         elif END[kind] == "info":  # Jepsen reports other things as `info`, too
             out.ignored += 1
         else:
             raise Mistake(f"{line.place}: process {pair} gets an answer without a call", HINT)
-    return _ranked(out, spans, clock.margin)
+    return spans
+
+
+def _check_same_operation(o: Operation, answer: Line) -> None:
+    """Raises Mistake if an answer names another operation or key than its call."""
+    for names in (NAMES, KEYS):
+        name = first_name(o.at.data, names) or ""
+        asked = o.at.data.get(name)
+        said = answer.data.get(name)
+        if is_blank(asked) or is_blank(said) or asked == said:
+            continue
+        if names is NAMES and (not is_operation(said) or meant(said)[0] in meant(o.f)):
+            continue
+        what = f"this answer has `{name}` {said!r:.60}, but its call at {o.at.place} has {asked!r:.60}"
+        raise Mistake(f"{answer.place}: {what}", "calls of one client that overlap need an `id` each")
 
 
 def _operation(d: dict[str, Any], line: Line, who: Any) -> Operation:
@@ -287,6 +334,9 @@ def _operation(d: dict[str, Any], line: Line, who: Any) -> Operation:
         f = "txn"
     if not isinstance(f, str):
         fields = ", ".join(f"`{k}`" for k in d)
+        if name := first_name(d, NAMES):
+            hint = "each line is a call; a table has no rows of units, totals or notes"
+            raise Mistake(f"{line.place}: `{name}` is {value_text(f):.60}, which names no operation", hint)
         raise Mistake(
             f"{line.place}: this call does not name its operation (`f`)",
             f"`op`, `operation` or `method` would; there are {fields}",
@@ -296,33 +346,57 @@ def _operation(d: dict[str, Any], line: Line, who: Any) -> Operation:
 
 def _name_key_and_argument(d: dict[str, Any]) -> tuple[Any, Any, Any]:
     """The operation that is called, its key and its argument."""
-    given = d.get("input", MISSING)
-    if given is MISSING and isinstance(d.get("value"), dict) and any(n in d["value"] for n in (*NAMES, "Op")):
-        given = d["value"]
     f, key = first(d, NAMES), first(d, KEYS)
+    is_named = f is not None
     if f is None and isinstance(said := d.get("type"), str) and outcome(said) is None and said.lower() not in BEGIN:
         f = said
+        is_named = is_operation(f)
+    given = d.get("input", MISSING)
+    if given is MISSING and isinstance(value := d.get("value"), dict):
+        inner = first(normalized(value), NAMES)
+        if inner is not None and (not is_named or (is_operation(inner) and not is_operation(f))):
+            given = value
     if isinstance(given, dict):
-        given = normalized(given)
-        names = NAMES if any(n in given for n in NAMES) else ("type", "kind")
-        rest = {k: v for k, v in given.items() if k not in (*names, *KEYS)}
-        return first(given, names, f), first(given, KEYS, key), next(iter(rest.values())) if len(rest) == 1 else rest or None
+        return _open_input(given, f, key, is_named)
     if "number" in d and isinstance(d.get("args"), list) and d["args"] and kind(f) != "txn":  # `spectrace run`
         key, *more = d["args"]
         return f, key, more[0] if len(more) == 1 else more or None
     return f, key, arguments(d, kind(f) == "cas")
 
 
+def _open_input(given: dict[str, Any], f: Any, key: Any, is_named: bool) -> tuple[Any, Any, Any]:
+    """The operation, key and argument of an input object.  `f`, `key`: what the line itself says.
+
+    A field such as `name` or `path` belongs to the argument if the line has that information."""
+    parts = normalized(given)
+    taken = set[str]()
+    name = first_name(parts, (*NAMES, "type", "kind"))
+    if name and (not is_named or parts[name] == f or (is_operation(parts[name]) and not is_operation(f))):
+        f = parts[name]
+        taken.add(name)
+    name = first_name(parts, KEYS)
+    if name and (taken or key is None or parts[name] == key):
+        key = parts[name]
+        taken.add(name)
+    rest = {k: v for k, v in given.items() if field_name(k) not in taken}
+    if len(rest) != 1:
+        return f, key, rest if rest or not taken else None
+    ((name, value),) = rest.items()
+    return f, key, value if field_name(name) in ARGUMENTS else SoleField(rest)
+
+
 # ── operations with two times ──
 
 
-def _read_complete(out: History, lines: list[Line], names: tuple[str, str, str], clock: Clock) -> History:
+def _read_complete(out: History, lines: list[Line], names: tuple[str, str, str], clock: Clock) -> list[Span]:
     call, back, length = names
     spans: list[Span] = []
     for line in lines:
-        if (call or back) not in line.data:
+        is_call = (call or back) in line.data or _looks_like_a_call(line.data, names)
+        if not is_call or first(line.data, CLIENTS) == "nemesis":
             out.ignored += 1
             continue
+        check_not_rounded(line, call or back)
         begin, end = (clock.read(line, t) if t else None for t in (call, back))
         clock.check_unit(line, call or back)
         took = clock.length(line, length) if length else None
@@ -336,7 +410,13 @@ def _read_complete(out: History, lines: list[Line], names: tuple[str, str, str],
         if end is not None and end < span.begin:
             raise Mistake(f"{line.place}: it returns before it is called")
         spans.append(span)
-    return _ranked(out, spans, clock.margin)
+    return spans
+
+
+def _looks_like_a_call(d: dict[str, Any], times: tuple[str, ...]) -> bool:
+    """Is a line an operation, though it lacks the time of its call?"""
+    f, _, _ = _name_key_and_argument(d)
+    return is_operation(f) or (f is not None and any(name in d for name in times))
 
 
 @dataclass
@@ -346,40 +426,111 @@ class Span:
     operation: Operation
     begin: int
     end: int | None = None
+    status: str = "info"  # "ok", "fail", or "info" for an unknown outcome
 
     def answered(self, d: dict[str, Any], line: Line, status: str, end: int | None) -> None:
         o = self.operation
-        o.failed = status == "fail"
-        o.done, o.answer, o.changed = line, _answer(d), first(d, CHANGED, MISSING)
+        o.done = line
+        o.answer = first(d, (*ANSWERS, "value"), None if "number" in d else MISSING)
         o.explicit = any(x in d for x in ANSWERS)
-        self.end = end if status == "ok" and not _is_unknown(d) else None
+        o.changed = next((d[name] for name in CHANGED if not is_blank(d.get(name))), MISSING)
+        self.end = end
+        self.set_status(status)
+
+    def set_status(self, status: str) -> None:
+        self.status = status
+        self.operation.failed = status == "fail"
+        if status != "ok":
+            self.end = None
 
 
-def _ranked(out: History, spans: list[Span], margin: int) -> History:
-    """Fills the history with the operations that did not fail, their times replaced by ranks.  `margin`: the nanoseconds by
-    which the interval of each operation is widened at both ends."""
+def _rank(out: History, spans: list[Span], margin: int) -> None:
+    """Fills the history with the operations that did not fail, their times replaced by ranks.  `margin`: the ticks by which the
+    interval of each operation is widened at both ends."""
     out.failed = sum(s.operation.failed for s in spans)
     spans = [s for s in spans if not s.operation.failed]
-    times = sorted({s.begin - margin for s in spans} | {s.end + margin for s in spans if s.end is not None})
+    ends = [s.end for s in spans if s.end is not None]
+    out.order_lost = bool(ends) and 0 < max(s.begin for s in spans) - min(ends) <= 2 * margin
+    times = sorted({s.begin - margin for s in spans} | {end + margin for end in ends})
     rank = {t: 2 * i for i, t in enumerate(times)}
     for s in spans:
         s.operation.call = rank[s.begin - margin]
         s.operation.ret = NEVER if s.end is None else rank[s.end + margin] + 1
     out.operations = sorted((s.operation for s in spans), key=lambda o: o.call)
-    return out
 
 
-def _answer(d: dict[str, Any]) -> Any:
-    found = first(d, (*ANSWERS, "value"), MISSING)
-    if isinstance(found, dict):
-        found = normalized(found)
-        return first(found, ("value", "result", "ok"), MISSING)
-    return None if found is MISSING and "number" in d else found
+# ── arguments and results ──
 
 
-def _is_unknown(d: dict[str, Any]) -> bool:
-    found = d.get("output")
-    return isinstance(found, dict) and bool(found.get("unknown"))
+def _read_values(spans: list[Span], initial: Sequence[Any]) -> None:
+    """Decides what arguments and results stand for, which depends on what the history writes.
+
+    Raises Mistake."""
+    operations = [s.operation for s in spans]
+    given = resolve_sole_fields([o.given for o in operations], [o.answer for o in operations])
+    for o, argument in zip(operations, given, strict=True):
+        o.key = canonical(o.key)
+        o.given = canonical(argument)
+        o.answer = canonical(o.answer)
+    written = [*(o.given for o in operations if "read" not in meant(o.f)), *initial]
+    answered = [s for s in spans if s.status == "ok"]
+    _read_outcome_words(answered, written)
+    _read_success_flags(answered)
+    objects = WrittenObjects(written)
+    writes_nan = any(map(is_nan, written))
+    by_name: dict[tuple[str, str], list[Operation]] = defaultdict(list)
+    for span in answered:
+        o = span.operation
+        if is_nan(o.answer) and not writes_nan:
+            o.answer = None  # as pandas writes a missing value
+        if objects.says_unknown(o.answer):
+            span.set_status("info")
+        elif span.status == "ok" and o.answer is not MISSING:
+            by_name[o.at.file, o.f].append(o)
+    for group in by_name.values():
+        if objects.are_envelopes([o.answer for o in group]):
+            for o in group:
+                o.envelope = o.answer
+                o.answer = None if o.envelope is None else content(o.envelope)
+    for span in answered:
+        o = span.operation
+        has_result = o.answer and (o.explicit or o.given in (None, MISSING) or "read" in meant(o.f))
+        if span.status == "ok" and span.end is None and has_result:
+            hint = "give the time, or say with `status` that the outcome is unknown"
+            raise Mistake(f"{o.at.place}: `{o.f}` has a result, but no time at which it returned", hint)
+
+
+def _read_outcome_words(spans: list[Span], written: list[Any]) -> None:
+    """Takes results such as `timeout` for outcomes, where they cannot be values."""
+    parts = (x for value in written for x in (value if isinstance(value, list) else [value]))
+    texts = {x for x in parts if isinstance(x, str)}
+
+    def outcome_in(o: Operation) -> str | None:
+        is_word = o.explicit and isinstance(o.answer, str) and o.answer not in texts
+        return outcome(o.answer.strip().removeprefix(":")) if is_word else None
+
+    # If all reads have such a result, and a `value` beside it, that is what they have read.
+    reads = [s.operation for s in spans if "read" in meant(s.operation.f)]
+    reads_have_values = all(outcome_in(o) and o.done and "value" in o.done.data for o in reads)
+    for span in spans:
+        o = span.operation
+        status = outcome_in(o)
+        if status is None:
+            continue
+        if "read" in meant(o.f) and reads_have_values and o.done:
+            o.answer = canonical(o.done.data["value"])
+            span.set_status(status)
+        elif not CHANGING.isdisjoint(meant(o.f)):
+            span.set_status(status)
+
+
+def _read_success_flags(spans: list[Span]) -> None:
+    """A write with `success: false` has an unknown outcome, if other writes have `true` there."""
+    writes = [s for s in spans if s.status == "ok" and kind(s.operation.f) in ("w", "append")]
+    if any(truth(s.operation.changed) for s in writes):
+        for span in writes:
+            if truth(span.operation.changed) is False:
+                span.set_status("info")
 
 
 # ── keys ──
@@ -389,14 +540,23 @@ def _split(operations: list[Operation]) -> None:
     """Splits [key, value] if all arguments are such pairs (Jepsen's independent keys)."""
     if any(kind(o.f) == "txn" and (micro(o.given) or transaction("txn", o.given)) for o in operations):
         return
+    if are_transactions(operations):
+        return
     if any(o.key is not None or not isinstance(o.given, list) or len(o.given) != 2 for o in operations):
         return
     if all(kind(o.f) == "cas" for o in operations) and not all(_is_key(o.given[0]) and _is_pair(o.given[1]) for o in operations):
         return  # [old, new], and not [key, [old, new]]
     for o in operations:
         o.key, o.given = o.given
-        if isinstance(o.answer, list) and len(o.answer) == 2:
+        if isinstance(o.answer, list) and len(o.answer) == 2 and o.answer[0] == o.key:
             o.answer = o.answer[1]
+
+
+def are_transactions(operations: list[Operation]) -> bool:
+    """Are all arguments lists of micro-operations, whatever the operations are called?"""
+    if not all(o.key is None and micro(o.given) for o in operations):
+        return False
+    return any(o.given for o in operations)
 
 
 def _is_key(x: Any) -> bool:

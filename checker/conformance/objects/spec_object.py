@@ -21,7 +21,10 @@ from spectrace.checker.conformance.following.clauses import reads_at
 from spectrace.checker.conformance.following.properties import expressions
 from spectrace.checker.conformance.following.start import start_states
 from spectrace.checker.conformance.following.steps import TooOpen, fault_text, lacks_room
+from spectrace.checker.conformance.objects import results
+from spectrace.checker.conformance.objects.fields import action_key, meant, old_and_new
 from spectrace.checker.conformance.objects.histories import Operation
+from spectrace.checker.conformance.objects.json_values import canonical, objects_in, value_text
 from spectrace.checker.conformance.objects.queue import Queue
 from spectrace.checker.conformance.objects.single_value import OTHER, NamedValues, Overwriting, SingleValue
 from spectrace.checker.core.bind import bind
@@ -30,29 +33,13 @@ from spectrace.checker.core.ir import Assign, Choose, Node, Require, base_name
 from spectrace.checker.core.meaning import Fault, State
 from spectrace.checker.core.model import InstanceDecl, Model
 from spectrace.checker.core.rooms import UNLIMITED_ROOMS
-from spectrace.checker.core.types import Bool, Int, Option, Seq, Set, Sort, Tuple, Type, card
-from spectrace.checker.core.values import Id, Value
+from spectrace.checker.core.types import Bool, Int, MapOf, Option, Record, Seq, Set, Sort, Tuple, Type, card
+from spectrace.checker.core.values import REST, Id, Rec, Value
 from spectrace.checker.engines.python.compiled import Compiled
 from spectrace.checker.report.trace import Plain
 from spectrace.checker.settings import Mistake, nearest
 
-SYNONYMS = (  # the first name of each row is an action of a shipped object
-    ("read", "get", "r", "fetch", "load", "members", "smembers"),
-    ("write", "put", "set", "w", "store", "save"),
-    ("cas", "compareandset", "compareandswap"),
-    ("acquire", "lock", "trylock"),
-    ("release", "unlock"),
-    ("enqueue", "push", "offer", "rpush", "send", "publish"),
-    ("dequeue", "pop", "poll", "lpop", "receive", "consume"),
-    ("add", "sadd", "insert"),
-    ("add", "incr", "incrby", "inc", "increment"),
-    ("increment", "incr", "inc"),
-    ("decrement", "decr", "dec"),
-    ("remove", "srem", "delete", "discard"),
-    ("contains", "sismember", "has"),
-)
 OBJECTS = ("register", "mutex", "append_register", "counter", "element_set", "fifo_queue")  # in the order in which they are tried
-DONE = ("ok", "done", "success")  # answers that only acknowledge
 ARGUMENT_HINT = "`value`, `arg`, `args` or `input` would"
 NUMBER = re.compile(r"-?(0|[1-9]\d{0,17})", re.ASCII)
 MAX_SHOWN = 60  # characters of a text that are shown
@@ -70,17 +57,31 @@ class SpecObject:
             hint = "its operations are global actions; `register` is one, see `spectrace docs linearizable`"
             raise Mistake(f"{model.name} is no sequential object", hint)
         self.ids: dict[str, int] = {}  # a value of the history, as `named` writes it → the index of its identity
-        self.written_texts = {x for x in (*(o.given for o in operations), *initial) if isinstance(x, str) and x}
-        self._pattern = self._splitter(model)
+        written = [*(o.given for o in operations), *initial]
+        self.written = {value_text(x) for x in written}
+        self.written_texts = {str(x) for x in written if _is_text(x) and x != ""}
+        self.argument_objects = {value_text(x) for o in operations for x in objects_in([o.given, o.answer])}
+        self.result_fields = {k for o in operations if not results.is_echo(o) for x in objects_in(o.answer) for k in x}
+        # The operations whose lines have real results in the field of the argument.
+        self.answering = {o.f for o in operations if o.known and _has_implicit_result(o)}
+        self.has_sequences = any(isinstance(t, Seq) for a in model.actions for _, t in a.params)
+        self._pattern = self._splitter()
         uses = any(base_name(n) == "process" for a in model.actions for n, _ in a.params)
+        parameters = {base_name(n) for a in model.actions for n, _ in a.params} - {"process", "result"}
+        has_structures = model.name not in OBJECTS
         for o in operations:
             for x in (o.given, o.answer, o.process if uses else MISSING):
                 self._collect(x)
+            if o.given is MISSING:
+                for name in parameters.intersection(o.at.data):
+                    self._collect(canonical(o.at.data[name]))
+            if o.envelope and has_structures:
+                self._collect(o.envelope)
         for x in initial:
             self._collect(x)
         self.instance = self._bind_instance(instance)
         self.compiled = Compiled(replace(self.instance, properties=(), bound=None))
-        self.actions = {_key(a.name): a for a in self.instance.actions}
+        self.actions = {action_key(a.name): a for a in self.instance.actions}
         self.plain, self.decoder = Plain(self.instance), Decoder(self.instance, {})
         self.shown = [n for n, v in self.instance.vars.items() if not v.ghost and not v.hidden]
         self.texts = False  # the history writes sequences as texts
@@ -95,18 +96,19 @@ class SpecObject:
         self.is_queue = False  # first in, first out: see `Queue`
         self.initial = [self._number(s) for s in start_states(self.instance)]
         every = [x for o in operations for x in (o.given, o.answer)]
-        longest = 2 * sum(len(x) if isinstance(x, list | str) else 1 for x in (*every, *initial))
+        longest = 2 * sum(map(_length, (*every, *initial)))
         self.single_value = SingleValue.of(self.instance, self.shown, longest)
         if self.single_value:
             calls = [self.calls[self.operation(o)] for o in operations]
             self.named = NamedValues(self.single_value, calls, {a.name for a in self.instance.actions if self._overwrites(a)})
 
-    def _splitter(self, model: Model) -> re.Pattern[str]:
+    def _splitter(self) -> re.Pattern[str]:
         """The pattern that splits texts: into the pieces that operations wrote or appended, if no piece is a prefix of another
         (so the split is unique); otherwise into characters."""
         every = sorted(self.written_texts)
-        lists = any(isinstance(t, Seq) for a in model.actions for _, t in a.params)
-        if lists and any(b.startswith(a) for a, b in pairwise(every)):
+        if not self.has_sequences:
+            every = []
+        if any(b.startswith(a) for a, b in pairwise(every)):
             self.written_texts = set()
             return re.compile(".", re.DOTALL)
         return re.compile("|".join(map(re.escape, every)) or r"\b\B")
@@ -127,8 +129,10 @@ class SpecObject:
         if x is MISSING:
             return
         self.ids.setdefault(named(x), len(self.ids))
-        if isinstance(x, str) and self._pattern.flags & re.DOTALL:
-            for c in x:
+        if isinstance(x, float) and self.has_sequences:
+            self.ids.setdefault(named(str(x)), len(self.ids))
+        if _is_text(x) and self._pattern.flags & re.DOTALL:
+            for c in str(x):
                 self.ids.setdefault(named(c), len(self.ids))
         for y in x if isinstance(x, list) else x.values() if isinstance(x, dict) else ():
             self._collect(y)
@@ -144,13 +148,11 @@ class SpecObject:
         known = {n: self._read(o, t, o.process) for n, t in own} | self._arguments(o, wanted)
         result = self._result(action)
         if result is not None and o.known:
-            answer = self._answered(o, bool(wanted), result)
-            if answer is MISSING and not o.explicit and not wanted and self.changes_nothing(action):
-                fields = ", ".join(f"`{k}`" for k in (o.done or o.at).data)
-                hint = f"`result`, `value` or `output` would; there are {fields}"
-                raise Mistake(f"{(o.done or o.at).place}: no field says what `{o.f}` was answered", hint)
+            answer = self._answered(o, action, bool(wanted), result)
             if answer is not MISSING:
                 known["result"] = self._read(o, result, answer)
+        elif o.known:
+            results.check_acknowledged(o, self.written)
         elif (
             isinstance(result, Type)
             and card(result) > MAX_ANSWERS
@@ -181,21 +183,41 @@ class SpecObject:
             return {}
         given = o.given
         if given is MISSING:  # parameters may be fields of the line
-            given = {n: o.at.data[n] for n, _ in wanted if n in o.at.data}
+            given = {n: canonical(o.at.data[n]) for n, _ in wanted if n in o.at.data}
             if len(given) < len(wanted):
                 fields = ", ".join(f"`{k}`" for k in o.at.data)
                 asks = ", ".join(n for n, _ in wanted)
                 raise Mistake(
                     f"{o.at.place}: no field says what `{o.f}` asks for ({asks})", f"{ARGUMENT_HINT}; there are {fields}"
                 )
-        if len(wanted) == 1 and not (isinstance(given, dict) and wanted[0][0] in given):
-            return {wanted[0][0]: self._read(o, wanted[0][1], given)}
-        if isinstance(given, dict):
-            given = [given[n] for n, _ in wanted] if all(n in given for n, _ in wanted) else list(given.values())
+            given = list(given.values())
+        elif len(wanted) == 1:
+            given = [self._sole_argument(given, *wanted[0])]
+        elif isinstance(given, dict):
+            given = _by_position(o, [n for n, _ in wanted])
         if not isinstance(given, list) or len(given) != len(wanted):
             asks = ", ".join(n for n, _ in wanted)
-            raise Mistake(f"{o.at.place}: `{o.f}` asks for {len(wanted)} values ({asks}), not for {_text(given)}")
+            raise Mistake(f"{o.at.place}: `{o.f}` asks for {len(wanted)} values ({asks}), not for {value_text(given)}")
         return {n: self._read(o, t, x) for (n, t), x in zip(wanted, given, strict=True)}
+
+    def _sole_argument(self, given: Any, name: str, t: Type) -> Any:
+        """The argument of an action with one parameter: an object may be it, or name it."""
+        if not isinstance(given, dict) or self.model.name in OBJECTS:
+            return given
+        field = next((k for k in given if action_key(k) == action_key(name)), None)
+        if field is None or field in self.result_fields or self._is_structure(t, given):
+            return given
+        return given[field]
+
+    def _is_structure(self, t: Type, x: Any) -> bool:
+        """Is a value a record or a map of this type?"""
+        if not isinstance(t.elem if isinstance(t, Option) else t, Record | MapOf):
+            return False
+        try:
+            self._value(t, x)
+        except Unreadable:
+            return False
+        return True
 
     def _result(self, action: Transition) -> Type | None:
         """The type of an action's answer."""
@@ -207,20 +229,27 @@ class SpecObject:
     def _is_parameter(self, action: Transition) -> bool:
         return any(base_name(n) == "result" for n, _ in action.params)
 
-    def _answered(self, o: Operation, asks: bool, t: Type) -> Any:
-        """The answer in the history, or MISSING.  If an operation has no answer, Jepsen echoes its argument; a bool result is
-        then true, as false would have been logged as a failure."""
-        if isinstance(t, Bool) and not o.explicit and isinstance(o.changed, bool):
-            return o.changed
-        if isinstance(t, Bool | Int) and isinstance(o.answer, str) and o.answer.lower() in DONE:
-            return True if isinstance(t, Bool) else MISSING
-        if isinstance(t, Bool) and not o.explicit and o.answer in (None, MISSING):
-            return True
-        if isinstance(t, Int) and o.answer is None:
-            return MISSING
-        if o.explicit or not asks or (o.answer is not MISSING and _text(o.answer) != _text(o.given)):
-            return o.answer
-        return True if isinstance(t, Bool) else MISSING
+    def _answered(self, o: Operation, action: Transition, asks: bool, t: Type) -> Any:
+        """The result of an operation that returned.  Raises Mistake.
+
+        It is MISSING only for an update that could return a number, and is merely acknowledged."""
+        if o.envelope is not None and self._is_structure(t, o.envelope):
+            return o.envelope
+        is_update = not self.changes_nothing(action)
+        is_echo = asks and results.is_echo(o)
+        is_absent = o.answer is MISSING or (is_echo and o.done is o.at)
+        if isinstance(t, Bool):
+            if is_absent and not is_update and o.changed is MISSING:
+                raise results.missing_result(o)
+            return results.succeeded(o)
+        if isinstance(t, Int) and is_update:
+            if is_absent or o.answer is None or results.is_acknowledgement(o.answer):
+                return MISSING
+            if is_echo and o.f not in self.answering:
+                return MISSING
+        if is_absent:
+            raise results.missing_result(o)
+        return o.answer
 
     def _read(self, o: Operation, t: Type, j: Any) -> Value:
         try:
@@ -240,13 +269,17 @@ class SpecObject:
                 return bool(j)
             case Int() if isinstance(j, bool):
                 return int(j)
-            case Seq(Sort(), _) if isinstance(j, str):
+            case Seq(Sort(), _) if _is_text(j) or j is None:  # in a table, 12 and null are texts, too
                 self.texts = True
-                return self._pieces(t.elem, j)
+                return self._pieces(t.elem, "" if j is None else str(j))
             case Seq(e, _) if isinstance(j, list):
                 return tuple(self._value(e, x) for x in j)
             case Tuple(es) if isinstance(j, list) and len(j) == len(es):
                 return tuple(self._value(e, x) for e, x in zip(es, j, strict=True))
+            case Record(name, parts) if isinstance(j, dict) and all(n in j for n, _ in parts):
+                return Rec(name, tuple(self._value(e, j[n]) for n, e in parts))
+            case MapOf(Int(), _) if isinstance(j, dict) and not all(map(NUMBER.fullmatch, j.keys() - {REST})):
+                raise Unreadable(f"{value_text(j):.60} has keys that are no numbers")
         return self.decoder.read(t, j)
 
     def _pieces(self, t: Type, text: str) -> Value:
@@ -283,6 +316,8 @@ class SpecObject:
     def starting(self, value: Any) -> list[int]:
         """The initial states with this value.  Raises Mistake."""
         given = value if isinstance(value, dict) and value.keys() == set(self.shown) else None
+        if len(self.shown) == 1 and value_text(value) in self.argument_objects:
+            given = None  # a value of the history, whose field has the name of the variable
         if given is None and len(self.shown) != 1:
             names = ", ".join(self.shown)
             raise Mistake(f"--initial: {self.name} has {len(self.shown)} variables", f"an object gives each its value: {names}")
@@ -300,7 +335,7 @@ class SpecObject:
         if self.single_value is None or self.single_value.text:
             raise Mistake(f"--any-initial is for registers and locks, not for {self.name}", "--initial says what there was")
         held = self.instance.vars[self.single_value.name].type
-        found = [self.initial, *(self._holding(held, x) for o in operations for x in _scalars([o.given, o.answer, o.process]))]
+        found = [self.initial, *(self._holding(held, x) for o in operations for x in _values_of(o))]
         return list(dict.fromkeys(s for states in found for s in states))
 
     def _holding(self, t: Type, x: Any) -> list[int]:
@@ -386,17 +421,54 @@ class SpecObject:
         """A value as the history writes it."""
         found = self.plain.value(v)
         if self.texts and isinstance(found, list):  # pieces of a text
-            found = _text("".join(map(msgspec.json.decode, found)))
+            found = value_text("".join(str(msgspec.json.decode(piece)) for piece in found))
             return found if len(found) <= MAX_SHOWN else f"{found[: MAX_SHOWN // 2]} … {found[-MAX_SHOWN // 2 :]}"
-        return found if isinstance(found, str) else _text(found)
+        return found if isinstance(found, str) else value_text(found)
 
 
-def _scalars(x: Any) -> Iterator[Any]:
-    if isinstance(x, list):
-        for y in x:
-            yield from _scalars(y)
-    elif x is not MISSING:
+def _values_of(o: Operation) -> Iterator[Any]:
+    for x in (o.given, o.answer, o.process):
+        yield from _parts(x)
+
+
+def _parts(x: Any) -> Iterator[Any]:
+    """A value and all its parts."""
+    if x is not MISSING:
         yield x
+    if isinstance(x, list | dict):
+        for y in x.values() if isinstance(x, dict) else x:
+            yield from _parts(y)
+
+
+def _is_text(x: Any) -> bool:
+    """Can a value be a text?  A table does not say whether 12 is one."""
+    return type(x) in (str, int, float)
+
+
+def _length(x: Any) -> int:
+    """A bound on the length of a value as a sequence."""
+    if isinstance(x, list):
+        return len(x)
+    return len(str(x)) if _is_text(x) else 1
+
+
+def _has_implicit_result(o: Operation) -> bool:
+    return not o.explicit and type(o.answer) is int and not results.is_echo(o)
+
+
+def _by_position(o: Operation, names: list[str]) -> list[Any]:
+    """The fields of an argument in the order of the parameters.  Raises Mistake."""
+    fields = {action_key(k): v for k, v in o.given.items()}
+    keys = [action_key(name) for name in names]
+    if all(key in fields for key in keys):
+        return [fields[key] for key in keys]
+    if "cas" in meant(o.f) and isinstance(pair := old_and_new(o.given), list):
+        return pair
+    for position, key in enumerate(fields):
+        if key in keys and keys.index(key) != position:
+            what = f"`{o.f}` asks for {', '.join(names)}, not for {value_text(o.given):.60}"
+            raise Mistake(f"{o.at.place}: {what}", "name all fields like the parameters")
+    return list(o.given.values())
 
 
 def _chooses(body: tuple[Node, ...]) -> Iterator[Choose]:
@@ -407,25 +479,11 @@ def _chooses(body: tuple[Node, ...]) -> Iterator[Choose]:
             yield from _chooses(getattr(s, part, ()))
 
 
-def _key(name: str) -> str:
-    return name.lower().replace("_", "").replace("-", "")
-
-
-def _text(x: Any) -> str:
-    return msgspec.json.encode(x).decode() if x is not MISSING else ""
-
-
 def named(x: Any) -> str:
     """A value as the name of an identity.  A numeric string equals its number, since many stores answer with strings."""
-    return x if isinstance(x, str) and NUMBER.fullmatch(x) else _text(x)
-
-
-def meant(f: str) -> list[str]:
-    """The names of actions that an operation can mean."""
-    name = _key(f)
-    return list(dict.fromkeys([name, *(n for names in SYNONYMS if name in names for n in names)]))
+    return x if isinstance(x, str) and NUMBER.fullmatch(x) else value_text(x)
 
 
 def has_operation(model: Model, f: str) -> bool:
     """Does an object have an operation of this name, or of a synonym?"""
-    return not {_key(a.name) for a in model.actions}.isdisjoint(meant(f))
+    return not {action_key(a.name) for a in model.actions}.isdisjoint(meant(f))

@@ -16,7 +16,10 @@ from typing import Any
 import msgspec
 
 from spectrace.checker.conformance.events.expressions import MISSING
+from spectrace.checker.conformance.objects.fields import old_and_new
 from spectrace.checker.conformance.objects.histories import Operation
+from spectrace.checker.conformance.objects.json_values import value_text
+from spectrace.checker.conformance.objects.results import check_acknowledged, missing_result, place_of, succeeded
 from spectrace.checker.conformance.objects.transactions import Txn, kind, micro, transaction
 from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.settings import Mistake
@@ -53,6 +56,7 @@ class Store:
         self.calls: list[Call] = []
         self.known: list[dict[int, tuple[int, ...]]] = []
         self.shown_keys: list[int] = []
+        self.arguments = {value_text(o.given) for o in operations if kind(o.f) != "txn"}
         self.call_of = {id(o): self._call(o) for o in operations}
         self.read, self.items = set[tuple[int, int]](), set[tuple[int, int]]()
         self.keys_of_failed_conditions: set[int] = set()
@@ -185,13 +189,23 @@ class Store:
             return None, nothing
         if t.expects and a is False:
             return False, nothing
-        if kind(o.f) == "r":
-            return True, nothing if a is MISSING else (self._value(a),)
-        if kind(o.f) != "txn" or a is MISSING or a is None:
+        if kind(o.f) == "cas":
+            return succeeded(o), nothing
+        if kind(o.f) in ("w", "append"):
+            check_acknowledged(o, self.arguments)
             return True, nothing
-        if not isinstance(a, list) or len(a) != len(t.steps):
-            raise Mistake(f"{o.done.place if o.done else o.at.place}: {_text(a)} is no answer to {_text(o.given)}", FORMS_HINT)
+        if kind(o.f) == "r":
+            if a is MISSING:
+                raise missing_result(o)
+            return True, (self._value(a),)
+        if a is MISSING or a is None:
+            if any(k == "r" for k, _, _ in t.steps):
+                raise missing_result(o)
+            return True, nothing
         filled = micro(a) if micro(o.given) else None
+        is_other = filled is not None and _without_reads(filled) != _without_reads(t)
+        if not isinstance(a, list) or len(a) != len(t.steps) or is_other:
+            raise Mistake(f"{place_of(o)}: {_text(a)} is no answer to {_text(o.given)}", FORMS_HINT)
         read = [v for _, _, v in filled.steps] if filled else a
         return True, tuple(self._value(v) if k == "r" else None for (k, _, _), v in zip(t.steps, read, strict=True))
 
@@ -290,7 +304,7 @@ class Store:
         return f"{o.f}({', '.join(parts)})" + (" → false" if call.done is False else "")
 
     def _value_text(self, v: int) -> str:
-        return _text(self._plain(v))
+        return msgspec.json.encode(self._plain(v)).decode()
 
     def _plain(self, v: int) -> Any:
         items: list[Any] = []
@@ -319,6 +333,11 @@ def components(store: Store, operations: list[Operation]) -> list[list[Operation
     return list(out.values())
 
 
+def _without_reads(t: Txn) -> list[tuple[str, Any, Any]]:
+    """The steps of a transaction without the values that were read."""
+    return [(k, key, None if k == "r" else value) for k, key, value in t.steps]
+
+
 def _kinds(o: Operation) -> list[str]:
     found = _transaction_of(o)
     return [k for k, _, _ in found.steps] if found else []
@@ -331,14 +350,15 @@ def _transaction_of(o: Operation) -> Txn | None:
         case "r":
             return transaction("r", [o.key])
         case "cas":
-            return transaction("cas", [o.key, *o.given]) if isinstance(o.given, list) else None
+            pair = old_and_new(o.given)
+            return transaction("cas", [o.key, *pair]) if isinstance(pair, list) else None
         case "w" | "append":
             return transaction(o.f, [o.key, o.given]) if o.given is not MISSING else None
     return None
 
 
 def _text(x: Any) -> str:
-    return "nothing" if x is MISSING else msgspec.json.encode(x).decode()
+    return "nothing" if x is MISSING else value_text(x)
 
 
 __all__ = ["NAME", "Store", "components"]
