@@ -12,14 +12,18 @@ from typer import Argument
 from spectrace.checker import arguments, library
 from spectrace.checker.commands import options
 from spectrace.checker.report.document import Document, file_of, printed
-from spectrace.checker.report.output import is_stdout
+from spectrace.checker.report.output import is_stdout, say
 
 
 @dataclass(kw_only=True)
 class Extracted(Document):
-    """events: one for each line of `text` but the first, which is a header."""
+    """events: one for each line of `text` but the first, which is a header.  counts: the lines that were read and left out,
+    and the events of each rule.  warnings: what may have been lost.  summary: both as lines of text."""
 
     events: list[dict[str, Any]] = field(repr=False)
+    counts: dict[str, Any] = field(default_factory=dict, repr=False)
+    warnings: list[str] = field(default_factory=list, repr=False)
+    summary: list[str] = field(default_factory=list, repr=False)
 
 
 @arguments.checked
@@ -32,14 +36,26 @@ def extract(rules: str | Path, logs: str | Path | Sequence[str | Path], *, outpu
     rules: a TOML file that says how lines look and what they are.  logs: one for each node.  output: the file to write, which is
     compressed if its name ends in `.gz`.  Raises Mistake."""
     from spectrace.checker.conformance.events import extract as extraction
+    from spectrace.checker.conformance.events.extract_report import Report
 
     names, file = arguments.paths(logs=logs), file_of(output)
-    header, *events = extraction.extract(extraction.read_rules(rules), [Path(name) for name in names])
+    report = Report(extraction.read_rules(rules))
+    header, *events = extraction.extract(report.rules, [Path(name) for name in names], report)
     content = extraction.packed([header, *events], "")
     if file:
         library.write(file, extraction.packed([header, *events], file.name) if file.name.endswith(".gz") else content)
     details = {"rules": str(rules), "logs": names, "file": str(file) if file else None, "events": len(events)}
-    return Extracted(content.decode(), details, [f"{file}: {len(events):,} events"] if file else None, events=events)
+    counts = report.counts()
+    warnings = report.warnings()
+    return Extracted(
+        content.decode(),
+        {**details, "counts": counts, "warnings": warnings},
+        [f"{file}: {len(events):,} events"] if file else None,
+        events=events,
+        counts=counts,
+        warnings=warnings,
+        summary=report.summary(),
+    )
 
 
 # ── on the command line ──
@@ -53,6 +69,11 @@ def command(
 ) -> int:
     """Make a log that `validate` can read from text logs, by regular expressions.
 
-    Without -o the events go to standard output, one JSON object a line."""
+    Without -o the events go to standard output, one JSON object a line.  The count for each rule, and warnings, go to
+    standard error."""
     is_stdout(output, json)  # rejects `-o -` with --json before the work starts
-    return printed(extract(rules, logs, output=output), json)
+    extracted = extract(rules, logs, output=output)
+    code = printed(extracted, json)
+    if not json:
+        say(extracted.summary, aside=True)
+    return code

@@ -1,7 +1,7 @@
 """Extracts events from text logs, by the regular expressions in a TOML file (`extract_rules`); written as NDJSON for `validate`.
 
 Each log belongs to one node and is in order.  Between logs, messages come before their receipts; otherwise time decides.
-Invariant: the result is never empty; `mismatch` explains why no line is an event.
+Invariant: the result is never empty; `mismatch` explains why no line is an event.  `Report` counts whatever is left out.
 """
 
 from __future__ import annotations
@@ -13,18 +13,23 @@ import os
 import re
 from collections import defaultdict, deque
 from collections.abc import Iterator
-from copy import deepcopy
 from dataclasses import dataclass, field
+from decimal import Decimal
+from functools import cached_property
+from itertools import pairwise
 from pathlib import Path
 from typing import Any
 
 from spectrace.checker.conformance.events.expressions import MISSING, Costly, key_of
+from spectrace.checker.conformance.events.extract_report import Report
 from spectrace.checker.conformance.events.extract_rules import Rule, Rules, read_rules
-from spectrace.checker.conformance.events.line_groups import LineGroups, as_text, lookup
+from spectrace.checker.conformance.events.line_groups import LineGroups, PlainLine, as_text, lookup
 from spectrace.checker.conformance.events.mismatch import Mismatch
 from spectrace.checker.conformance.events.regex import WATCHDOG, TooCostly, limited_searches
+from spectrace.checker.conformance.events.text_records import Record, Records
 from spectrace.checker.conformance.logs.encodings import DAMAGED, text_of
 from spectrace.checker.conformance.logs.lines import Log
+from spectrace.checker.conformance.logs.times import tiebreak
 from spectrace.checker.settings import Mistake
 
 ROTATED = re.compile(r"(?P<log>.+?)(?:\.(?P<n>\d{1,4})|[-.](?P<date>\d{4}-?\d\d-?\d\d[\d_T-]*))(?:\.(?:gz|bz2|xz|zst))?")
@@ -33,21 +38,29 @@ ROTATED = re.compile(r"(?P<log>.+?)(?:\.(?P<n>\d{1,4})|[-.](?P<date>\d{4}-?\d\d-
 @dataclass
 class ExtractedEvent:
     """An event with its fields and time.  `after`: the event that sent the message it receives.  `done`: it has its place in the
-    merged order."""
+    merged order.  `written_time`: its time with all digits, as the log has it."""
 
     fields: dict[str, Any]
     time: float
     after: ExtractedEvent | None = None
     done: bool = field(default=False)
+    written_time: Any = None
+
+    @cached_property
+    def moment(self) -> tuple[float, Decimal]:
+        """The key by which events are ordered in time."""
+        return self.time, tiebreak(self.written_time)
 
 
-def extract(rules: Rules, paths: list[Path]) -> Iterator[dict[str, Any]]:
-    """The events of some logs in one order, after a header line.  `-` is standard input.  Raises Mistake."""
+def extract(rules: Rules, paths: list[Path], report: Report | None = None) -> Iterator[dict[str, Any]]:
+    """The events of some logs in one order, after a header line.  `-` is standard input.  `report`: gets the counts and warnings.
+    Raises Mistake."""
+    report = report or Report(rules)
     names = _log_names(paths)
-    readers = [_LogReader(rules, path, name) for path, name in zip(paths, names, strict=True)]
+    readers = [_LogReader(rules, path, name, report) for path, name in zip(paths, names, strict=True)]
     with limited_searches():
-        logs = [[e for r in pieces for e in r.events()] for pieces in _rotated(readers)]
-        if not any(r.lines for r in readers):
+        logs = [_events_of(pieces, report) for pieces in _rotated(readers)]
+        if not report.lines:
             raise Mistake(f"there is nothing in {', '.join(names)}")
         if not any(logs):
             raise Mismatch(rules, [(r.name, r.sample) for r in readers]).mistake()
@@ -56,6 +69,19 @@ def extract(rules: Rules, paths: list[Path]) -> Iterator[dict[str, Any]]:
     yield {"i": 1, "ev": "meta", **rules.meta, "nodes": nodes}
     for i, e in enumerate(_merged(logs), 2):
         yield {"i": i, **e.fields}
+
+
+def _events_of(pieces: list[_LogReader], report: Report) -> list[ExtractedEvent]:
+    """The events of one log.  Those of `each` are sorted by time: batches have no order."""
+    events = [event for reader in pieces for event in reader.events()]
+    if not events:
+        report.empty_logs.append(pieces[-1].name)
+    if report.rules.each is not None and all(e.written_time is not None for e in events):
+        return sorted(events, key=lambda e: e.moment)
+    for before, event in pairwise(events):
+        if event.time < before.time:
+            report.note("events that are earlier than the one before, and stay after it", event.fields["at"])
+    return events
 
 
 def _log_names(paths: list[Path]) -> list[str]:
@@ -85,36 +111,63 @@ def _rotated(readers: list[_LogReader]) -> list[list[_LogReader]]:
 class _LogReader:
     """One log while it is read."""
 
-    def __init__(self, rules: Rules, path: Path, name: str) -> None:
+    def __init__(self, rules: Rules, path: Path, name: str, report: Report) -> None:
         self.rules, self.path, self.name = rules, path, name
+        self.report = report
         self.main_log = path  # for a rotated file: the log that it belongs to
         self.groups = LineGroups(rules)
         self.kinds = [(r, [(part, p.search, p.pattern) for part, p in r.match]) for r in rules.events]
         self.known: dict[str, Any] = defaultdict(dict)  # tables filled by `learn`
-        self.lines, self.time = 0, 0.0
+        self.time = 0.0
         self.sample: list[tuple[int, str]] = []  # the first lines, for `mismatch`
 
     def events(self) -> Iterator[ExtractedEvent]:
         named = self._file_groups()
-        for number, text in enumerate(self._text(), 1):
-            if not text or text.isspace():
-                continue
-            self.lines += 1
-            if self.lines <= 200:
-                self.sample.append((number, text))
-            WATCHDOG.number += 1
-            try:
-                for groups in self.groups.all(text, {**self.known, **named}):
-                    if (found := self._event(number, groups)) is not None:
-                        yield found
-            except (TooCostly, Costly) as why:
-                raise Mistake(f"{self.name}:{number}: {self._pattern_place()}{why}") from None
-            finally:
+        records = Records(self.rules)
+        try:
+            for record in records.read(self._text()):
+                self.report.lines += record.lines
+                if len(self.sample) < 200:
+                    self.sample.append((record.number, record.text))
+                yield from self._record_events(record, {**self.known, **named})
                 WATCHDOG.pattern = ""
+        except (TooCostly, Costly) as why:
+            raise Mistake(f"{self.name}:{records.number}: {self._pattern_place()}{why}") from None
+        finally:
+            WATCHDOG.pattern = ""
 
-    def _event(self, number: int, groups: dict[str, Any]) -> ExtractedEvent | None:
-        """The event in a line, if there is one."""
-        for rule, parts in self.kinds:
+    def _record_events(self, record: Record, known: dict[str, Any]) -> Iterator[ExtractedEvent]:
+        """The events in a record.  What is left out is counted."""
+        place = f"{self.name}:{record.number}"
+        objects = [] if record.groups is None else self.groups.objects(known | record.groups)
+        if record.groups is not None and self.groups.has_broken_json:
+            self.report.note("lines with JSON that cannot be read", place)
+        if not objects:
+            self.report.unreadable.add(place, record.lines)
+        is_used = False
+        for groups in objects:
+            applicable = self._find_rule(groups, place)
+            if applicable is None:
+                self.report.unmatched.add(place)
+                continue
+            is_used = True
+            index, fields = applicable
+            self.report.matches[index] += 1
+            if event := self._apply_rule(self.rules.events[index], fields, groups, place):
+                yield event
+        if is_used or (trimmed := record.text.strip()) == record.text:
+            return
+        if any(self._find_rule(groups) for groups in self.groups.all(trimmed, known)):
+            self.report.note("lines that match only without the spaces around them", place)
+
+    def _find_rule(self, groups: dict[str, Any], place: str = "") -> tuple[int, dict[str, Any]] | None:
+        """The index of the first rule that applies, and the groups with those of its patterns.
+
+        `place`: the line, if conditions without a value are to be reported."""
+        is_text = type(groups) is PlainLine
+        for index, (rule, parts) in enumerate(self.kinds):
+            if is_text and not rule.reads_text:
+                continue
             fields = dict(groups)
             for part, search, pattern in parts:
                 WATCHDOG.pattern = pattern
@@ -122,11 +175,14 @@ class _LogReader:
                     break
                 fields.update({k: v for k, v in found.groupdict().items() if v is not None})
             else:
-                if rule.when(fields):
-                    return self._apply_rule(rule, fields, groups, number)
+                holds = rule.when(fields)
+                if holds:
+                    return index, fields
+                if holds is MISSING and place:
+                    self.report.note(f"{self.rules.place_of(rule)}: lines for which `when` has no value", place)
         return None
 
-    def _apply_rule(self, rule: Rule, fields: dict[str, Any], groups: dict[str, Any], number: int) -> ExtractedEvent | None:
+    def _apply_rule(self, rule: Rule, fields: dict[str, Any], groups: dict[str, Any], place: str) -> ExtractedEvent | None:
         """Stores what the rule learns from a line, and returns the event; None if the rule gives no fields."""
         given = {k: _copied(g(fields)) for k, g in (self.rules.give | rule.give).items()} if rule.give else {}
         for table, key, value in [(t, key_of(k(fields)), _copied(v(fields))) for t, (k, v) in rule.learn.items()]:
@@ -135,21 +191,39 @@ class _LogReader:
             return None
         if str(self.path) == "-" and "node" in given and given["node"] in (None, MISSING):
             raise Mistake("standard input has no name, and `node` is made of it", "give the log as a file")
-        time = {} if self.rules.time is None else {"ts": self._time(groups, number)}
-        kept = {k: v for k, v in given.items() if v is not MISSING}
-        return ExtractedEvent({**time, **kept, "at": f"{self.name}:{number}"}, self.time)
+        event = ExtractedEvent({}, self.time)
+        if self.rules.time is not None:
+            self._set_time(event, fields, groups, place)
+        for name, value in given.items():
+            if _has_missing(value):
+                self.report.note(f"{self.rules.place_of(rule)}: events in which `{name}` has no value", place)
+            elif name == "at":
+                self.report.note("events whose `at` is replaced by their file and line", place)
+            else:
+                event.fields[name] = value
+        event.fields["at"] = place
+        return event
 
-    def _time(self, groups: dict[str, Any], number: int) -> float:
+    def _set_time(self, event: ExtractedEvent, fields: dict[str, Any], groups: dict[str, Any], place: str) -> None:
+        """Gives an event the time of its line, or else that of the event before.  Raises Mistake."""
         rules = self.rules
         assert rules.time is not None
+        is_text = type(groups) is PlainLine
         said = rules.time(groups)
-        found = self.time if said is MISSING and not rules.line else rules.times.after(said, self.time)
-        if found is None:
+        if said is MISSING and (is_text or rules.line) and (rules.has_time_key or "time" in fields):
+            said = rules.time(fields)  # a group of the rule's own patterns
+        if said is MISSING and not rules.line:
+            if not is_text or rules.has_time_key:
+                event.fields["ts"] = self.time
+                self.report.note("events without a time, which get that of the event before", place)
+            return
+        seconds = rules.times.after(said, self.time)
+        if seconds is None:
             how = f"as `time_format` says: {rules.times.format}" if rules.times.format else "of a kind that is known"
             hint = "`time` is the group, or an expression over groups; `time_format` how it is written"
-            raise Mistake(f"{self.name}:{number}: `{said}` is no time {how}", hint)
-        self.time = found
-        return found
+            raise Mistake(f"{place}: `{said}` is no time {how}", hint)
+        self.time = event.time = event.fields["ts"] = seconds
+        event.written_time = said
 
     def _file_groups(self) -> dict[str, Any]:
         """The groups that `file` matches in the file's name, or else in its path with one folder, two folders, and so on."""
@@ -177,7 +251,18 @@ class _LogReader:
 
 def _copied(x: Any) -> Any:
     """A copy that later lines do not change."""
-    return deepcopy(x) if isinstance(x, dict) else [_copied(y) for y in x] if isinstance(x, list) else x
+    if isinstance(x, set):
+        x = sorted(x, key=repr)
+    if isinstance(x, dict):
+        return {k: _copied(v) for k, v in x.items()}
+    return [_copied(y) for y in x] if isinstance(x, list | tuple) else x
+
+
+def _has_missing(x: Any) -> bool:
+    """Is a value missing, or a part of it, or is it no JSON?"""
+    if isinstance(x, dict):
+        return any(k is MISSING or isinstance(k, tuple) or _has_missing(v) for k, v in x.items())
+    return any(map(_has_missing, x)) if isinstance(x, list) else x is MISSING
 
 
 def _pair_messages(rules: Rules, events: list[ExtractedEvent]) -> None:
@@ -185,9 +270,9 @@ def _pair_messages(rules: Rules, events: list[ExtractedEvent]) -> None:
     n = 0
     for pair in rules.pairs:
         sent: dict[Any, deque[ExtractedEvent]] = defaultdict(deque)
-        for e in sorted((e for e in events if pair.send(e.fields)), key=lambda e: e.time):
+        for e in sorted((e for e in events if pair.send(e.fields)), key=lambda e: e.moment):
             sent[key_of(pair.sent(e.fields))].append(e)
-        for e in sorted((e for e in events if pair.receive(e.fields)), key=lambda e: e.time):
+        for e in sorted((e for e in events if pair.receive(e.fields)), key=lambda e: e.moment):
             queue = sent[key_of(pair.received(e.fields))]
             if queue and queue[0].time <= e.time:
                 e.after = queue.popleft()
@@ -199,7 +284,7 @@ def _merged(logs: list[list[ExtractedEvent]]) -> Iterator[ExtractedEvent]:
     """Merges the logs: each keeps its own order, sends come before their receives, and otherwise time decides."""
     queues = [deque(events) for events in logs]
     while any(queues):
-        heads = [(q[0].time, n) for n, q in enumerate(queues) if q]
+        heads = [(q[0].moment, n) for n, q in enumerate(queues) if q]
         heapq.heapify(heads)
         able = [n for _, n in sorted(heads) if (e := queues[n][0]).after is None or e.after.done]
         e = queues[able[0] if able else sorted(heads)[0][1]].popleft()

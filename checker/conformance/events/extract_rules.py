@@ -7,10 +7,12 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass
+from functools import cached_property
 from pathlib import Path
 from typing import Any
 
 from spectrace.checker.conformance.events.expressions import MISSING, Getter, Reader
+from spectrace.checker.conformance.events.extract_names import check_names, names_in, rule_expressions
 from spectrace.checker.conformance.events.regex import compile_pattern
 from spectrace.checker.conformance.events.toml_file import TomlFile, read_toml
 from spectrace.checker.conformance.logs.times import AnyTimes
@@ -34,19 +36,22 @@ KEYS = (
 )
 Pattern = re.Pattern[str]
 TIMES = ("time", "ts", "timestamp", "@timestamp", "t", "asctime", "datetime", "eventTime", "__REALTIME_TIMESTAMP")
+PATTERN_PART = re.compile(r"\[\^\]?(?:\\.|[^\]\\])*\]|\\.|\n", re.DOTALL)  # a negated class, an escape, a line break
+GROUP = "group of any pattern"
 
 
 @dataclass
 class Rule:
     """One kind of event.  `match`: groups of a line, each with a pattern that it must contain.  `give`: the fields of the event.
     `learn`: what is stored for later lines, as table → (key, value).  `when`: a further condition.  `at`: its line in the
-    file."""
+    file.  `reads_text`: it also applies to whole lines that are not JSON."""
 
     match: list[tuple[str, Pattern]]
     give: dict[str, Getter]
     learn: dict[str, tuple[Getter, Getter]]
     when: Getter
     at: int = 0
+    reads_text: bool = False
 
 
 @dataclass
@@ -86,6 +91,19 @@ class Rules:
     @property
     def name(self) -> str:
         return self.source.file
+
+    @cached_property
+    def has_time_key(self) -> bool:
+        return "time" in self.source.data()
+
+    def place_of(self, rule: Rule) -> str:
+        return f"{self.name}:{rule.at}" if rule.at else self.name
+
+
+def spans_lines(pattern: Pattern) -> bool:
+    """Does a pattern ask for a line break?  `[^\\n]` does not."""
+    parts = PATTERN_PART.findall(pattern.pattern)
+    return "\\n" in parts or ("\n" in parts and not pattern.flags & re.VERBOSE)
 
 
 class _File:
@@ -168,12 +186,14 @@ class _File:
                 "it needs an [[event]], which says which lines are events", None, "see `spectrace docs extract`"
             )
         line = self.patterns(self.data["line"], "line") if "line" in self.data else []
+        line = [re.compile(p.pattern, re.MULTILINE) if spans_lines(p) else p for p in line]
         logfmt = self.names("logfmt", [])
         json = self.names("json", [] if line or logfmt else ["line"])
         timeless = "time" not in self.data and not json + logfmt and not any("time" in p.groupindex for p in line)
         time = self.reader.read(self.text("time", "time")) if "time" in self.data or not json + logfmt else _usual_time
         pairs = self.data.get("pair", [])
-        return Rules(
+        pairs = pairs if isinstance(pairs, list) else [pairs]
+        rules = Rules(
             self.source,
             line,
             json,
@@ -186,8 +206,40 @@ class _File:
             self.table(self.data, "meta"),
             self.getters(self.data, "give"),
             [self.rule(r, self.heads[i] if i < len(self.heads) else 0) for i, r in enumerate(events)],
-            [self.pair(p) for p in (pairs if isinstance(pairs, list) else [pairs])],
+            [self.pair(p) for p in pairs],
         )
+        self.check_groups(rules)
+        self.check_pairs(rules, pairs)
+        return rules
+
+    def check_groups(self, rules: Rules) -> None:
+        """Raises Mistake for a name that is no group, and marks the rules that read whole lines."""
+        of_line = {name for p in (*rules.line, rules.file) for name in p.groupindex}
+        of_line |= {table for rule in rules.events for table in rule.learn}
+        if not rules.line:
+            of_line.add("line")
+        known = of_line | {name for rule in rules.events for _, p in rule.match for name in p.groupindex}
+        common = list(self.table(self.data, "give").values())
+        is_complete = not (rules.json or rules.logfmt or rules.each)  # no fields come from the log
+        is_whole_line = self.data.keys().isdisjoint(("line", "json", "logfmt", "each"))
+        for rule, data in zip(rules.events, self.data["event"], strict=True):
+            expressions = [*common, *rule_expressions(data), self.data.get("time")]
+            matched = {part.split(".")[0] for part, _ in rule.match}
+            if is_complete:
+                check_names(self.source, matched, of_line, rule.at, "group of `line` or `file`")
+                for expression in expressions:
+                    check_names(self.source, names_in(expression, self.reader), known, expression, GROUP)
+            elif is_whole_line:
+                used = matched if "line" in matched else matched.union(*(names_in(x, self.reader) for x in expressions))
+                rule.reads_text = "line" in used and used <= known
+
+    def check_pairs(self, rules: Rules, pairs: list[dict[str, Any]]) -> None:
+        """Raises Mistake if a [[pair]] reads a field that no event has."""
+        given = {"ts", "at", "mid", *rules.give, *(name for rule in rules.events for name in rule.give)}
+        reader = Reader()
+        for pair in pairs:
+            for expression in pair.values():
+                check_names(self.source, names_in(expression, reader), given, expression, "field of any event")
 
     def encoding(self) -> str | None:
         name = self.text("encoding", "")

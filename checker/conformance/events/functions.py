@@ -6,6 +6,7 @@ one line raises TooCostly.  Nothing here reads attributes, so expressions only e
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Callable
 from functools import lru_cache
@@ -72,6 +73,7 @@ class Budget:
             "get": lambda x, default: default if x is MISSING else x,
             "matches": _matches,
             "split": self.charged(_split),
+            "json": self.charged(_json),
             "keys": self.charged(list),
             "enumerate": self.charged(lambda x: list(enumerate(x))),
             "zip": self.zip,
@@ -172,6 +174,12 @@ def _split(text: Any, by: Any) -> list[str]:
     if not isinstance(text, str):
         raise TypeError
     return text.split(by)
+
+
+def _json(text: Any) -> Any:
+    if not isinstance(text, str):
+        raise TypeError
+    return json.loads(text)
 
 
 @lru_cache(1000)

@@ -11,9 +11,14 @@ import msgspec
 from spectrace.checker.conformance.events.expressions import MISSING, Fields, get
 from spectrace.checker.conformance.events.extract_rules import Rules
 from spectrace.checker.conformance.events.regex import WATCHDOG
+from spectrace.checker.conformance.logs.lines import decode_line
 
 PAIR = re.compile(r'([\w.@/-]+)=("(?:[^"\\]|\\.)*"|[^\s"]*)')
 COLOUR = re.compile(r"\x1b\[[0-9;]*m")
+
+
+class PlainLine(dict[str, Any]):
+    """The groups of a line that is not JSON, for rules that read the whole line."""
 
 
 class LineGroups:
@@ -22,34 +27,46 @@ class LineGroups:
     def __init__(self, rules: Rules) -> None:
         self.rules = rules
         self.line_patterns = [(p.match, p.pattern) for p in rules.line]
+        self.reads_text = any(rule.reads_text for rule in rules.events)
+        self.has_broken_json = False  # in the last line
 
     def all(self, text: str, known: Fields) -> Iterator[Fields]:
         """The groups of each object in a line, merged over `known`; nothing if the line does not match."""
-        if "\x1b" in text:
-            text = COLOUR.sub("", text)
+        if (groups := self.split(text)) is not None:
+            yield from self.objects({**known, **groups})
+
+    def split(self, text: str) -> Fields | None:
+        """The groups of `line` in a text; None if no pattern matches."""
+        if not self.line_patterns:
+            return {"line": text}
         for match, pattern in self.line_patterns:
             WATCHDOG.pattern = pattern
             if (found := match(text)) is not None:
-                groups = {**known, **found.groupdict()}
-                break
-        else:
-            if self.line_patterns:
-                return
-            groups = {**known, "line": text}
+                WATCHDOG.pattern = ""
+                return found.groupdict()
+        WATCHDOG.pattern = ""
+        return None
+
+    def objects(self, groups: Fields) -> list[Fields]:
+        """The groups of a line with the fields of each object in it."""
         if not self._add_fields(groups):
-            return
+            return [PlainLine(groups)] if self.reads_text else []
         if self.rules.each is None:
-            yield groups
-            return
-        found = self.rules.each(groups)
-        for x in found if isinstance(found, list) else []:
-            yield {**groups, **x} if isinstance(x, dict) else {**groups, "item": x}
+            return [groups]
+        items = self.rules.each(groups)
+        if not isinstance(items, list):
+            return []
+        return [{**groups, **x} if isinstance(x, dict) else {**groups, "item": x} for x in items]
 
     def _add_fields(self, groups: Fields) -> bool:
         """Parses the groups that hold JSON or logfmt and adds their fields.  False if the line needs such fields and has none."""
         added = not self.rules.json and not self.rules.logfmt
+        self.has_broken_json = False
         for name in self.rules.json:
             fields = _object(lookup(groups, name))
+            if fields is None:
+                self.has_broken_json = True
+                continue
             groups.update(fields)
             added |= bool(fields)
         for name in self.rules.logfmt:
@@ -74,16 +91,17 @@ def as_text(x: Any) -> str:
     return x if isinstance(x, str) else "" if x is None or x is MISSING else msgspec.json.encode(x).decode()
 
 
-def _object(x: Any) -> Fields:
+def _object(x: Any) -> Fields | None:
+    """The fields of a JSON object; None if a text only begins like one."""
     if isinstance(x, dict):
         return x
     text = x.strip() if isinstance(x, str) else ""
     if not text.startswith("{"):
         return {}
     try:
-        return msgspec.json.decode(text, type=dict[str, Any])
+        return dict(decode_line(text.encode()))
     except (msgspec.DecodeError, RecursionError):
-        return {}
+        return None
 
 
 def _value(text: str) -> str:

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from spectrace.checker.conformance.events.expressions import Fields
-from spectrace.checker.conformance.events.extract_rules import Pattern, Rules
+from spectrace.checker.conformance.events.extract_rules import Pattern, Rules, spans_lines
 from spectrace.checker.conformance.events.line_groups import LineGroups, as_text, lookup
 from spectrace.checker.conformance.events.regex import TooCostly, search, short
 from spectrace.checker.settings import Mistake
@@ -96,7 +96,7 @@ def fit(pattern: Pattern, text: str, anchored: bool) -> Fit:
         mid = (low + high) // 2
         end, open_ = places[mid]
         try:
-            part = re.compile(pattern.pattern[:end] + ")" * open_)
+            part = re.compile(pattern.pattern[:end] + ")" * open_, pattern.flags)
             found = search(part, text, anchored)
         except (re.error, TooCostly, OverflowError, RecursionError):
             found = None
@@ -109,6 +109,7 @@ def fit(pattern: Pattern, text: str, anchored: bool) -> Fit:
 
 
 def _start(text: str) -> str:
+    text = text.replace("\n", "\\n")
     return text if len(text) <= MAX_SHOWN else text[: MAX_SHOWN - 2] + " …"
 
 
@@ -132,7 +133,11 @@ class Mismatch:
             hint = f"it is `{short(text)}`; `line` says how a line of text looks"
             return Mistake(f"{at}: no line has fields in {'logfmt' if self.rules.logfmt else 'JSON'}{where}", hint)
         if not matched:
-            fits = [(fit(p, text, True), p, at, text) for at, text in self.lines[:MAX_LINES] for p in self.rules.line]
+            fits = [
+                (fit(p, self._text_from(index) if spans_lines(p) else text, True), p, at, text)
+                for index, (at, text) in enumerate(self.lines[:MAX_LINES])
+                for p in self.rules.line
+            ]
             best, pattern, at, text = max(fits, key=lambda x: x[0])  # the first one wins a tie
             place = self.rules.source.mistake("", pattern.pattern).text.rstrip(": ")
             return Mistake(
@@ -142,6 +147,10 @@ class Mismatch:
         tries = [x for at, text, m in matched[:MAX_LINES] for x in self._rule_fits(at, text, m)]
         _, _, described, at, text = max(tries, key=lambda x: x[:2])
         return Mistake(f"{at}: no line is an event.  This one comes closest: {described}", f"it is `{short(text)}`")
+
+    def _text_from(self, index: int) -> str:
+        """A line and those after it."""
+        return "\n".join(text for _, text in self.lines[index : index + MAX_LINES])
 
     def _rule_fits(self, at: str, text: str, groups: Fields) -> Iterator[tuple[int, int, str, str, str]]:
         """For each rule: how many parts of a line match, how far the first failing part matches, an explanation, and the line."""
