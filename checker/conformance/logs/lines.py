@@ -14,15 +14,17 @@ import sys
 import tempfile
 import time
 from collections.abc import Iterator
+from contextvars import ContextVar
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, BinaryIO, ClassVar
+from typing import Any, BinaryIO
 
 import msgspec
 
 from spectrace.checker.conformance.logs.encodings import DAMAGED, LATIN, encoding_of, unpacked
 from spectrace.checker.conformance.logs.layouts import FRAME, array, frame, literal
 from spectrace.checker.conformance.logs.tables import Table, log_rows, read_table
+from spectrace.checker.exits import not_a_file
 from spectrace.checker.settings import Mistake
 
 Raw = bytes
@@ -51,10 +53,23 @@ def wait_for(name: str) -> None:
         time.sleep(POLL_SECONDS)
 
 
-class Log:
-    """A log that can be read several times.  `latest`: the log that was read last; `at`: its last line number."""
+_LATEST_LOG: ContextVar[Log | None] = ContextVar("latest_log", default=None)
 
-    latest: ClassVar[Log | None] = None
+
+class _LogType(type):
+    """Gives each thread its own `Log.latest`."""
+
+    @property
+    def latest(cls) -> Log | None:
+        return _LATEST_LOG.get()
+
+    @latest.setter
+    def latest(cls, log: Log | None) -> None:
+        _LATEST_LOG.set(log)
+
+
+class Log(metaclass=_LogType):
+    """A log that can be read several times.  `latest`: the log that was read last; `at`: its last line number."""
 
     def __init__(self, name: str) -> None:
         self.follow, self.interrupted = False, False  # wait for more lines at the end; the user has interrupted the wait
@@ -65,7 +80,9 @@ class Log:
         self.path = self._spooled() if name == "-" else Path(name)
         if not self.path.is_file():
             what = "is a directory" if self.path.is_dir() else "no such file"
-            raise Mistake(f"{name}: {what}", "a trace is an NDJSON file (compressed, too), an ITF file, or `-`")
+            raise Mistake(f"{name}: {what}", "a trace is an NDJSON file (compressed, too), an ITF file, or `-`") from not_a_file(
+                name
+            )
 
     def _spooled(self) -> Path:
         self.spool = tempfile.NamedTemporaryFile(prefix="spectrace-")  # noqa: SIM115  # lives as long as this object
