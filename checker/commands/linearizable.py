@@ -416,7 +416,7 @@ def _objects_of(
         return [(_object(spec or OBJECTS[0], operations, instance, initial), groups)]
     by_object: dict[str, dict[str, list[Operation]]] = {}  # each key is an object of its own, perhaps of another kind
     for k, group in groups.items():
-        by_object.setdefault(_matching_object(group) or _raise_no_object(group), {})[k] = group
+        by_object.setdefault(_matching_object(group) or _object_by_names(group), {})[k] = group
     return [(_object(n, [o for g in gs.values() for o in g], instance, initial), gs) for n, gs in by_object.items()]
 
 
@@ -428,9 +428,12 @@ def _object(spec: str | Path | Model, operations: list[Operation], instance: str
     return obj
 
 
-def _raise_no_object(operations: list[Operation]) -> str:
-    """Raises the Mistake that no shipped object has these operations."""
+def _object_by_names(operations: list[Operation]) -> str:
+    """The first shipped object that has these operations, whatever their results.  Raises Mistake."""
     names = list(dict.fromkeys(o.f for o in operations))
+    for name in OBJECTS:
+        if all(has_operation(load(name), f) for f in names):
+            return name
     new = next((o for o in operations if not any(has_operation(load(n), o.f) for n in OBJECTS)), operations[0])
     told = ", ".join(f"`{n}`" for n in ([new.f] if new.f in names and new is not operations[0] else names))
     hint = "--object takes a spec whose global actions are the operations, see `spectrace docs linearizable`"
