@@ -18,6 +18,7 @@ import time
 from collections.abc import Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
 from dataclasses import dataclass
+from inspect import CO_GENERATOR
 from pathlib import Path
 from types import FrameType
 
@@ -27,10 +28,16 @@ RETRY_SECONDS = 0.02  # until the next alarm, if the block goes on after its lim
 DEFER_SECONDS = 0.0005  # until the next alarm, if this one could not raise its exception
 MEMORY_INTERVAL = 0.05  # seconds between checks of the memory
 
-SWALLOWING = ("__del__", "cb")  # Python prints and ignores exceptions in these functions (`cb`: in importlib)
+# Python ignores exceptions in these functions (`cb`: in importlib), or wraps them in another.
+SWALLOWING = ("__del__", "cb", "__set_name__")
 REFCOUNTING = ("z3", "llvmlite", "spectrace.checker.engines.smt.direct")  # these do reference counting of C objects
 # Never raise inside these packages.  Python also ignores exceptions in the callbacks of weak references.
-PROTECTED = (*REFCOUNTING, "threading", "multiprocessing", "concurrent", "contextlib", "weakref", "_weakrefset")
+# A module whose import has failed may be impossible to import again.
+PROTECTED = (
+    *REFCOUNTING,
+    *("threading", "multiprocessing", "concurrent", "contextlib", "weakref", "_weakrefset"),
+    *("importlib", "_frozen_importlib", "_frozen_importlib_external"),
+)
 
 
 class Late(Error):
@@ -63,6 +70,7 @@ class BlockLimits:
 
     end: float | None
     memory: int | None
+    owner: FrameType | None  # the function that the block is in
     deferred: Late | Full | None = None
 
 
@@ -98,7 +106,7 @@ def limited(end: float | None, memory: int | None) -> Iterator[None]:
     if (end is None and memory is None) or not _can_set_alarms():
         yield
         return
-    watch = BlockLimits(end, memory)
+    watch = BlockLimits(end, memory, _owner_of_block())
     with _handling_alarms():
         ACTIVE_LIMITS.append(watch)
         try:
@@ -109,6 +117,15 @@ def limited(end: float | None, memory: int | None) -> Iterator[None]:
             _raise_deferred_interrupt()
     if watch.deferred:
         raise watch.deferred
+
+
+def _owner_of_block() -> FrameType | None:
+    """The innermost frame that stays on the stack while a block that is being entered runs."""
+    for frame in _callers(sys._getframe(1)):
+        is_generator = frame.f_code.co_flags & CO_GENERATOR
+        if not is_generator and frame.f_globals.get("__name__") != "contextlib":
+            return frame
+    return None
 
 
 @contextmanager
@@ -212,7 +229,7 @@ def _on_alarm(_: int, frame: FrameType | None) -> None:
         for limits in ACTIVE_LIMITS:
             error = limits.deferred or _exceeded(limits)
             limits.deferred = None
-            if error and not _is_protected(frame, PROTECTED):
+            if error and not _is_protected(frame, PROTECTED, limits.owner):
                 raise error
             limits.deferred = error
     finally:
@@ -232,9 +249,13 @@ def _is_in_handler(frame: FrameType) -> bool:
     return any(caller.f_code is _on_alarm.__code__ for caller in _callers(frame))
 
 
-def _is_protected(frame: FrameType | None, packages: tuple[str, ...]) -> bool:
-    """Could an exception here leave broken data in one of these packages, or be swallowed?"""
+def _is_protected(frame: FrameType | None, packages: tuple[str, ...], owner: FrameType | None = None) -> bool:
+    """Could an exception here leave broken data in one of these packages, or be swallowed?
+
+    The callers of `owner` do not count: the program may call the library during an import."""
     for caller in _callers(frame):
+        if caller is owner:
+            break
         module = str(caller.f_globals.get("__name__"))
         if module in packages or module.partition(".")[0] in packages or _swallows(caller):
             return True
