@@ -7,6 +7,8 @@ import signal
 import sys
 import time
 import weakref
+from importlib import import_module
+from pathlib import Path
 
 import pytest
 
@@ -175,3 +177,46 @@ def test_the_timer_of_the_caller_is_restored() -> None:
         signal.setitimer(signal.ITIMER_REAL, 0)
         signal.signal(signal.SIGALRM, before)
     assert 0.2 <= alarms[0] - started < 10
+
+
+EXPIRING_MODULE = """
+import signal
+from spectrace.checker import deadline
+
+deadline.ACTIVE_LIMITS[-1].end = 0.0
+signal.raise_signal(signal.SIGALRM)
+complete = True
+"""
+LIMITED_MODULE = """
+import time
+from spectrace.checker.deadline import until
+
+with until(time.perf_counter() + 0.01):
+    while True:
+        pass
+"""
+
+
+def test_an_import_is_finished_first(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    (tmp_path / "expiring.py").write_text(EXPIRING_MODULE)
+    monkeypatch.syspath_prepend(tmp_path)
+    with pytest.raises(Late), until(time.perf_counter() + 1000):
+        import_module("expiring")
+    assert sys.modules.pop("expiring").complete
+
+
+def test_a_block_in_a_module_that_is_being_imported(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    (tmp_path / "limited_module.py").write_text(LIMITED_MODULE)
+    monkeypatch.syspath_prepend(tmp_path)
+    with pytest.raises(Late):
+        import_module("limited_module")
+
+
+def test_not_wrapped_while_a_class_is_made() -> None:
+    class Descriptor:
+        def __set_name__(self, *_: object) -> None:
+            deadline.ACTIVE_LIMITS[-1].end = 0.0
+            signal.raise_signal(signal.SIGALRM)
+
+    with pytest.raises(Late), until(time.perf_counter() + 1000):
+        type("Made", (), {"field": Descriptor()})
