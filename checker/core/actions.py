@@ -68,10 +68,10 @@ class Actions:
         faulty = [v for fault in ("stopped", "byzantine") if (v := self.variables.get(f"{fault} {process}"))]
         return [ir.Require(apply("not", apply("in_set", me, ir.Read(v.type, v.name)))) for v in faulty]
 
-    def begin(self, process: str, me: ir.Expr, durable: bool = True) -> list[ir.Stmt]:
-        """The statements that initialize the variables of the process `me`; if not `durable`, only those that a crash resets."""
-        own = [v for v in self.variables.values() if v.process == process and (durable or not v.durable)]
-        return self._initialize({v.name for v in own}, me)
+    def begin(self, process: str, me: ir.Expr) -> list[ir.Stmt]:
+        """The statements that initialize the variables of the process `me`."""
+        own = {v.name for v in self.variables.values() if v.process == process}
+        return self._initialize(own, me)
 
     def restart(self, process: str) -> tuple[ir.Stmt, ...]:
         """The statements that reset the volatile variables of a process and run `on restart`."""

@@ -145,7 +145,8 @@ class Faults:
         ranges = dict.fromkeys(self.binder.type(p.identities) for p in handlers)
         if not ranges or to.type in ranges:
             return []
-        return [ir.Require(reduce(either, (ir.Apply(types.BOOL, "fits", (to,), t) for t in ranges)))]
+        tests: list[ir.Expr] = [ir.Apply(types.BOOL, "fits", (to,), t) for t in ranges]
+        return [ir.Require(reduce(either, tests))]
 
     def _handle_forged(self, f: Fault, name: str, m: Message, a: Action) -> Transition:
         """A handler receives a message with any content from a Byzantine process."""
