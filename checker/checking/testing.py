@@ -22,6 +22,7 @@ from spectrace.checker.report.answer import Report
 from spectrace.checker.report.display import Display
 from spectrace.checker.report.expectations import problems, verdict_of
 from spectrace.checker.report.named_values import unnamed
+from spectrace.checker.thread_stack import with_deep_stack
 from spectrace.checker.verdict import Limits, Progress, Result, Verdict
 
 if TYPE_CHECKING:
@@ -129,6 +130,7 @@ def _remote_cases(
             next_to_yield += 1
 
 
+@with_deep_stack
 def _remote_case(model: bytes, instance: str, slow: bool, threads: int, limits: Limits) -> Case:
     from spectrace.checker.distributed.sent import unpacked
 
