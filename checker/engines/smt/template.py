@@ -14,6 +14,7 @@ import z3
 from z3.z3core import Z3_substitute
 
 from spectrace.checker.core.program import Predicate, Program, Site, StepCheck
+from spectrace.checker.core.ranks import STEP_RANK
 from spectrace.checker.engines.smt.always import always
 from spectrace.checker.engines.smt.bits import Bit, all_of, any_of, both, either, negation, same
 from spectrace.checker.engines.smt.cells import Row, unknown
@@ -153,7 +154,7 @@ class Template:
         for i, s in enumerate(self.program.steps):
             defined, faults = self._checked(s)
             found.append(Bad("step", i, both(defined, negation(self._step.value(s.expr, {}))), s.name))
-            found += [Bad("fault", 2000 + i, bit, s.name, site) for bit, site in faults]
+            found += [Bad("fault", STEP_RANK + i, bit, s.name, site) for bit, site in faults]
         return found
 
     def _checked(self, s: StepCheck) -> tuple[Bit, list[tuple[Bit, Site]]]:
