@@ -8,6 +8,8 @@ from __future__ import annotations
 import time
 
 from spectrace.checker.core.instance import Instance
+from spectrace.checker.core.renaming import renamed
+from spectrace.checker.core.symmetry import display_names, fixed_identities
 from spectrace.checker.deadline import Late, left, until
 from spectrace.checker.engines.smt.lock import using_z3
 from spectrace.checker.errors import Unable
@@ -69,7 +71,7 @@ def _compare(instance: Instance, found: CrossCheck, end: float) -> None:
         for state in states:
             by_native = native(state)
             try:
-                by_solver = solver(state, end)
+                by_solver = solver(_with_fixed_parameters(instance, state), end)
             except NotAState:
                 found.states += 1
                 found.disagreements.append(("a reachable state is none to the solver", state))
@@ -82,6 +84,14 @@ def _compare(instance: Instance, found: CrossCheck, end: float) -> None:
                 for action, a, b in zip(program.actions, by_native.enabled, by_solver.enabled, strict=True):
                     _note(found, f"{action.name} is enabled", a, b, state)
                 _note(found, "some action runs into a spec fault", by_native.faulty, by_solver.faulty, state)
+
+
+def _with_fixed_parameters(instance: Instance, state: State) -> State:
+    """A stored state is canonical, so an identity parameter may have another identity there."""
+    if not fixed_identities(instance):
+        return state
+    names = display_names(instance, state)
+    return {variable: renamed(value, names) for variable, value in state.items()}
 
 
 def _note(found: CrossCheck, what: str, native: bool, solver: bool, state: State) -> None:

@@ -36,6 +36,16 @@ def compare(text: str) -> None:
     assert not found.disagreements, f"{found.disagreements[0]}\n\n{text}"
 
 
+def test_stored_states_are_compared_with_their_identity_parameters() -> None:
+    instance = instance_of(
+        "protocol relay\nsort Node\nparam first: Node\nparam second: Node\nvar lit: set[Node] = {}\n"
+        "action Light(n: Node)\n    require n != second\n    lit += {n}\n"
+        "invariant Dark: second not in lit\ninstance three: Node = 3\n"
+    )
+    result = crosscheck(instance)
+    assert result.states and not result.disagreements
+
+
 @settings(COMMON, max_examples=5, derandomize=True, phases=[Phase.generate])
 @given(specs())
 def test_random_specs(text: str) -> None:
