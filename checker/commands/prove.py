@@ -385,7 +385,8 @@ def _claim(result: Inductive | Bounded, requested: Instance) -> Claim | None:
 def _checked_arguments(asked: ProveArguments) -> ProveArguments:
     """Checks the arguments.  Raises Mistake."""
     arguments.check_numbers(0, depth=asked.depth)
-    arguments.check_numbers(1, k=asked.k, max_states=asked.max_states, max_memory=asked.max_memory)
+    arguments.check_numbers(1, arguments.MAX_INDUCTION_STEPS, k=asked.k)
+    arguments.check_numbers(1, max_states=asked.max_states, max_memory=asked.max_memory)
     arguments.check_numbers(1, arguments.MAX_THREADS, jobs=asked.jobs)
     for flag, given in (("--unbounded", asked.unbounded), ("--find-lemmas", asked.find_lemmas)):
         if given and asked.method != "induction":
