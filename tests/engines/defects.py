@@ -55,7 +55,7 @@ ANY_SIZE = {
     "a remainder goes round once at most": Defect(
         728, ((arithmetic, "_remainder", lambda x, y: z3.If(z3.And(x >= 0, x < y), x, x - y)),)
     ),
-    "all survives a crash": Defect(2, ((Runner, "durable", lambda *_: True),)),
+    "all survives a crash": Defect(2, ((Runner, "durable", lambda *_: True), (Runner, "_reset", lambda _, __, way: [way]))),
     "every number fits": Defect(9, ((Theory, "in_range", lambda *_: TRUE),)),
     "every position is inside": Defect(185, ((Expressions, "within_sequence", lambda *_: TRUE),)),
 }

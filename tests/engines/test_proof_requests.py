@@ -111,3 +111,42 @@ instance one: expect holds
     assert claim.startswith("holds: Typed — ")
     assert any("not looked at: Ends" in line for line in rest)
     assert any("not looked at: twice" in line for line in rest)
+
+
+def test_the_first_condition_of_steps_follows_on_restart_at_any_size(tmp_path: Path) -> None:
+    text = """
+single process Disk
+    durable dirty: bool = false
+    on restart
+        dirty := true
+    steps boot
+        if dirty
+            action Repair
+                pass
+        action Mount
+            pass
+step RepairsFirst: not dirty and dirty' implies boot' == Repair
+"""
+    assert prove(write(tmp_path, text), unbounded=True, faults="crash(Disk)").verdict == "holds"
+
+
+@pytest.mark.parametrize(("claim", "verdict"), [("not low[0]", "holds"), ("not high[2]", "violated")])
+def test_processes_over_different_ranges_share_addresses_at_any_size(claim: str, verdict: str, tmp_path: Path) -> None:
+    text = f"""
+type Low = 0..1
+type High = 1..2
+message Ping
+process Low
+    var low: bool = false
+    on Ping
+        low := true
+process High
+    var high: bool = false
+    action Call
+        send Ping to self
+    on Ping
+        high := true
+lemma Addressed: not sent Ping to 0
+invariant Claim: {claim}
+"""
+    assert prove(write(tmp_path, text), unbounded=True).verdict == verdict

@@ -11,6 +11,7 @@ from dataclasses import replace
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.model import Action, VarDecl
+from spectrace.checker.core.restart import restart_of
 from spectrace.checker.core.types import Type
 from spectrace.checker.engines.smt.unbounded.formula import (
     F,
@@ -88,7 +89,9 @@ class Runner(Loops):
         asked = [(n, t) for n, (_, t) in zip(names, fields, strict=True) if n != "self"]
         for got in self._with_params(way, asked):
             me = got.env.get("self")
-            vs = [got.env.get(n, me) for n in names]
+            if me is not None and d.to is not None:  # addresses may span the ranges of several processes
+                _, me = self.w.narrowed(d.to, me)
+            vs = [me if n == "self" else got.env[n] for n in names]
             got = replace(got, guards=add(got.guards, self._in_network(r.message, vs)))
             yield got
             if self.model.network.kind != "set":
@@ -192,15 +195,14 @@ class Runner(Loops):
         """Resets volatile variables, then restarts the process."""
         assert step.process
         ways = list(self._with_params(ActionPath((), self.state, self.net, {}), self._self(step.process)))
-        for v in self.model.beginning:
-            if v.process == step.process and not self.durable(v):
-                ways = [after for way in ways for after in self._reset(v, way)]
+        restart = restart_of(self.model, self.decl, step.process)
+        for v in restart.reset:
+            ways = [after for way in ways for after in self._reset(v, way)]
         for way in ways:
-            yield from self.run(self.model.processes[step.process].on_restart, way)
+            yield from self.run(restart.body, way)
 
     def durable(self, v: VarDecl) -> bool:
-        d = self.decl
-        return v.process is None or v.ghost or (v.durable and v.name not in d.volatile) or v.name in d.durable
+        return self.decl.keeps(v)
 
     def _reset(self, v: VarDecl, way: ActionPath) -> Iterator[ActionPath]:
         """Resets a variable; if its initial value is chosen, one path for each case of its type."""
