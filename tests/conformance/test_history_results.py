@@ -172,6 +172,12 @@ def test_micro_operations_under_other_names(check: Any, seen: Any, verdict: str)
     assert check(rows).verdict == check(rows, "transactions").verdict == verdict
 
 
+def test_indented_json_and_old_line_ends(check: Any) -> None:
+    rows = in_turn(PUT, op("get", result=5))
+    assert check(json.dumps({"history": rows}, indent=2)).verdict == "reject"
+    assert check("0 :invoke :put 4\r0 :ok :put 4\r0 :invoke :get nil\r0 :ok :get 5\r").verdict == "reject"
+
+
 # ── tables ──
 
 
@@ -185,6 +191,8 @@ def test_placeholders_and_spellings_in_tables(check: Any) -> None:
     assert verdict("put,3,", "get,,3.0") == "accept"
     assert verdict("put,3,", "put,3.0,", "get,,3") == "reject"
     assert verdict("get,,", "append,1,", "append,23,", "get,,123") == "accept"
+    assert verdict("append,1.0,", "append,5,", "get,,1.05") == "accept"
+    assert verdict(f"append,{10**30},", f"get,,{10**30}") == "accept"
     assert verdict("append,1,", "append,23,", "get,,231") == "reject"
     with pytest.raises(Mistake, match=r"h:2: `Value` is 4.20001E\+15: a spreadsheet has rounded"):
         verdict("put,4.20001E+15,")

@@ -195,7 +195,7 @@ class _LogReader:
         if self.rules.time is not None:
             self._set_time(event, fields, groups, place)
         for name, value in given.items():
-            if _has_missing(value):
+            if type(value) is not str and _has_missing(value):
                 self.report.note(f"{self.rules.place_of(rule)}: events in which `{name}` has no value", place)
             elif name == "at":
                 self.report.note("events whose `at` is replaced by their file and line", place)
@@ -251,6 +251,8 @@ class _LogReader:
 
 def _copied(x: Any) -> Any:
     """A copy that later lines do not change."""
+    if type(x) in (str, int):
+        return x
     if isinstance(x, set):
         x = sorted(x, key=repr)
     if isinstance(x, dict):
@@ -282,6 +284,9 @@ def _pair_messages(rules: Rules, events: list[ExtractedEvent]) -> None:
 
 def _merged(logs: list[list[ExtractedEvent]]) -> Iterator[ExtractedEvent]:
     """Merges the logs: each keeps its own order, sends come before their receives, and otherwise time decides."""
+    if len(logs) == 1:
+        yield from logs[0]
+        return
     queues = [deque(events) for events in logs]
     while any(queues):
         heads = [(q[0].moment, n) for n, q in enumerate(queues) if q]

@@ -74,6 +74,7 @@ class Log(metaclass=_LogType):
     def __init__(self, name: str) -> None:
         self.follow, self.interrupted = False, False  # wait for more lines at the end; the user has interrupted the wait
         self.at = 0
+        self.table_rows: list[tuple[int, Any]] | None = None  # kept for the next pass
         self.decoder: msgspec.json.Decoder[Any] = DECODER
         self.truncated_line = 0  # number of a truncated last line: the writer was killed
         self.name = "<stdin>" if name == "-" else name
@@ -186,8 +187,11 @@ class Log(metaclass=_LogType):
                 return iter(list(array(data, self.decoder)))
             except msgspec.DecodeError:
                 return None
-        table = self.table()
-        return None if table is None else log_rows(table)
+        if self.table_rows is None:
+            if (table := self.table()) is None:
+                return None
+            self.table_rows = list(log_rows(table))
+        return ((number, dict(row)) for number, row in self.table_rows)
 
     def _line(self, number: int, data: Any) -> Line:
         if type(data) is not dict:

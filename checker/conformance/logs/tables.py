@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import math
 import re
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
@@ -75,10 +75,13 @@ def read_table(text: str, name: str) -> Table | None:
             continue
         if len(cells) == 1 and cells[0].strip() == "```":  # the end of a code fence
             continue
-        if is_padded or _has_space_after_separators(cells):
+        joined = "".join(cells)
+        if is_padded or (" " in joined and _has_space_after_separators(cells)):
             cells = [cell.strip() for cell in cells]
-        texts = [_unquote(cell) for cell in cells]
-        if _width(texts):
+        texts = [_unquote(cell) for cell in cells] if '"' in joined else cells
+        if len(texts) == len(columns) and all(columns) and texts[0].strip():  # the usual row
+            rows.append((line, dict(zip(columns, texts, strict=True))))
+        elif _width(texts):
             _check_named(texts, columns, f"{name}:{line}", header.line)
             rows.append((line, {c: x for c, x in zip(columns, texts, strict=False) if c}))
     return Table(name, header.separator, [c for c in columns if c], rows)
@@ -206,17 +209,14 @@ def cell_value(text: str) -> Any:
 
 def log_rows(table: Table) -> Iterator[Row]:
     """The rows as lines of a log.  An empty cell is a missing field."""
-    columns: dict[str, set[str]] = defaultdict(set)
-    for _, row in table.rows:
-        for column, text in row.items():
-            columns[column].add(text.strip())
-    numbers = _formatted_numbers([texts - {""} for texts in columns.values()])
+    columns = [{row.get(column, "") for _, row in table.rows} for column in table.columns]
+    numbers = _formatted_numbers([set(map(str.strip, texts)) - {""} for texts in columns])
+    values: dict[str, Any] = {}
+    for text in set().union(*columns):
+        if word := text.strip():
+            values[text] = numbers[word] if word in numbers else cell_value(text)
     for line, row in table.rows:
-        fields = {}
-        for column, text in row.items():
-            if word := text.strip():
-                fields[column] = numbers[word] if word in numbers else cell_value(text)
-        yield line, fields
+        yield line, {column: values[text] for column, text in row.items() if text in values}
 
 
 def _formatted_numbers(columns: list[set[str]]) -> dict[str, float]:

@@ -29,9 +29,12 @@ def table_lines(table: Table) -> Iterator[Line]:
     names = {column: fields.field_name(column) for column in table.columns}
     texts = _cells_that_stay_text(table, names)
     decimal_comma = _has_decimal_commas(table, names)
+    holds_texts = _appends_texts(table, names)
     for number, row in table.rows:
         data: dict[str, Any] = dict.fromkeys(table.columns)
         for column, cell in row.items():
+            if not cell:
+                continue
             name = names[column]
             if name in COMPARED and ROUNDED.fullmatch(cell):
                 what = f"`{column}` is {cell}: a spreadsheet has rounded it"
@@ -40,9 +43,19 @@ def table_lines(table: Table) -> Iterator[Line]:
                 cell = cell.replace(",", ".")
             if cell in texts and name in COMPARED:
                 data[column] = cell
-            elif cell and not (name in VALUES and fields.is_placeholder(cell)):
-                data[column] = cell_value(cell)
+            elif not (name in VALUES and fields.is_placeholder(cell)):
+                value = cell_value(cell)
+                is_piece = holds_texts and name in VALUES and isinstance(value, int | float)
+                data[column] = cell if is_piece else value
         yield Line(table.name, number, data)
+
+
+def _appends_texts(table: Table, names: dict[str, str]) -> bool:
+    """Does the history append to texts?  Then `1.0` and `true` are pieces of one."""
+    operations = [column for column in table.columns if names[column] in fields.NAMES]
+    if not any(row.get(c, "").lower() == "append" for _, row in table.rows for c in operations):
+        return False
+    return not any(cell.startswith("[") for _, row in table.rows for cell in row.values())
 
 
 def _has_decimal_commas(table: Table, names: dict[str, str]) -> bool:

@@ -18,7 +18,7 @@ from spectrace.checker.settings import Mistake
 NUMBER = re.compile(r"-?\d{1,30}(\.\d{1,30})?(e[+-]?\d\d?)?", re.ASCII | re.IGNORECASE)
 DURATION = re.compile(r"([0-9]+(?:\.[0-9]+)?) ?([a-zµ]+)")
 MAX_SECONDS = 10**11  # a larger time without a unit is taken as milliseconds, microseconds or nanoseconds
-SINCE_1970 = 10**9, 10**10  # seconds in this range are taken as Unix time: 2001 to 2286
+UNIX_SECONDS = range(10**9, 10**10)  # seconds in this range are taken as Unix time: 2001 to 2286
 UNIT_HINT = "a name can have a unit, as `start_ms` or `duration_us`"
 TICK_PLACES = 18  # decimal places of a tick, in seconds
 EXACT = Context(prec=100)
@@ -44,12 +44,12 @@ class Clock:
     def read(self, line: Line, name: str) -> int | None:
         """The time in a field; None if there is none.  Raises Mistake."""
         x = line.data.get(name)
-        if is_blank(x) or (isinstance(x, float) and not math.isfinite(x)):
-            return None
         if (number := _number(x)) is not None:
             self._check_notation(line, name, "absolute")
             places = self.units[line.file].get(name)
-            return _scaled(number, self._unit(number) if places is None else places)
+            return _scaled(number, self._unit(int(number)) if places is None else places)
+        if is_blank(x) or isinstance(x, float):  # an infinite time is none
+            return None
         if isinstance(x, str) and (parsed := _parse_date(x.strip())):
             moment, notation = parsed
             self._check_notation(line, name, notation)
@@ -70,10 +70,12 @@ class Clock:
         what = f"`{name}` is {line.data[name]!r:.60}, and {why}"
         raise Mistake(f"{line.place}: {what}", "write all times alike, as in 2026-03-04T10:00:01Z")
 
-    def _unit(self, x: int | Decimal) -> int:
+    def _unit(self, x: int) -> int:
         """The unit of the first number, or of this one if both are Unix times."""
+        if self.places is not None and (not self.dated or x // 10**self.places in UNIX_SECONDS):
+            return self.places
         places = next((p for p in (0, 3, 6) if abs(x) < MAX_SECONDS * 10**p), 9)
-        is_unix_time = SINCE_1970[0] * 10**places < x < SINCE_1970[1] * 10**places
+        is_unix_time = x // 10**places in UNIX_SECONDS
         if self.places is None:
             self.places = places
             self.dated = is_unix_time
@@ -102,10 +104,10 @@ class Clock:
 def check_not_rounded(line: Line, name: str) -> None:
     """Raises Mistake for a time such as 1.79801E+18, whose last digits are lost."""
     x = line.data.get(name)
-    if not isinstance(x, str | float) or not isinstance(number := _number(x), Decimal):
-        return
     text = x.text if isinstance(x, WrittenFloat) else str(x)
-    has_few_digits = "e" in text.lower() and len(number.as_tuple().digits) < ROUNDED_DIGITS
+    if "e" not in text.lower() or not isinstance(number := _number(x), Decimal):
+        return
+    has_few_digits = len(number.as_tuple().digits) < ROUNDED_DIGITS
     if has_few_digits and number >= ROUNDED_FROM:
         what = f"`{name}` is {text}: a spreadsheet has rounded the times, and their order is lost"
         raise Mistake(f"{line.place}: {what}", ROUNDED_HINT)

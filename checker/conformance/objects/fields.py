@@ -141,7 +141,10 @@ def unit_of(key: str) -> dict[str, int]:
 
 
 def first(d: dict[str, Any], names: tuple[str, ...], default: Any = None) -> Any:
-    return next((d[n] for n in names if n in d), default)
+    for name in names:
+        if name in d:
+            return d[name]
+    return default
 
 
 def first_name(d: dict[str, Any], names: tuple[str, ...]) -> str | None:
@@ -214,7 +217,7 @@ def unread(rows: list[dict[str, Any]]) -> list[str]:
 def outcome_of(d: dict[str, Any], line: Line) -> str:
     """ok, fail, or info if it is unknown whether an answered operation took effect.  Raises Mistake."""
     for name in OUTCOMES:
-        if is_blank(said := d.get(name)):
+        if name not in d or is_blank(said := d[name]):
             continue
         found = outcome(said)
         if found in ("fail", "info") or said == "ok":
@@ -227,4 +230,4 @@ def outcome_of(d: dict[str, Any], line: Line) -> str:
             raise Mistake(f"{line.place}: `ok` is {said!r:.60}, which is neither true nor false")
         if not truth(said) and outcome(said) != "ok":
             return "info"
-    return "info" if any(is_error(d.get(n)) for n in ERRORS) else "ok"
+    return "info" if any(is_error(d[n]) for n in ERRORS if n in d) else "ok"

@@ -23,6 +23,7 @@ import msgspec
 
 from spectrace.checker.conformance.events.expressions import MISSING, key_of
 from spectrace.checker.conformance.logs.edn import NotEdn, columns, forms, plain
+from spectrace.checker.conformance.logs.layouts import FRAME
 from spectrace.checker.conformance.logs.lines import Line, Log
 from spectrace.checker.conformance.logs.times import parse_float
 from spectrace.checker.conformance.objects.cells import table_lines
@@ -161,7 +162,7 @@ def _lines(log: Log) -> Iterator[Line]:
     elif first == b"[":
         yield from _array(log, data)
     elif first in (b"{", b""):
-        lines = list(log)
+        lines = _indented_object(log, data) or list(log)
         whole = len(lines) == 1 and not any(n in lines[0].data for n in CLIENTS)
         inside = [v for v in lines[0].data.values() if _objects(v)] if whole else []
         if len(inside) == 1:  # `{"history": [...]}`
@@ -174,6 +175,17 @@ def _lines(log: Log) -> Iterator[Line]:
         raise Mistake(f"{log.name}: it begins with a code fence", "remove the lines with ```")
     else:
         yield from _edn(log, data)
+
+
+def _indented_object(log: Log, data: bytes) -> list[Line]:
+    """The only line of a file that is one object over several lines, with a list of objects."""
+    if not re.match(rb"\s*\{[ \t]*[\r\n]", data) or FRAME.match(data):
+        return []
+    try:
+        whole = EXACT_TIMES.decode(data)
+    except msgspec.DecodeError:
+        return []
+    return [Line(log.name, 1, whole)] if any(map(_objects, whole.values())) else []
 
 
 def _objects(x: Any) -> bool:
@@ -200,7 +212,7 @@ def _array(log: Log, data: bytes) -> Iterator[Line]:
 
 def _edn(log: Log, data: bytes) -> Iterator[Line]:
     try:
-        text = data.decode()
+        text = re.sub(r"\r\n?", "\n", data.decode())
         found = (
             [(n, plain(x)) for n, x in forms(text)]
             if data.lstrip()[:1] in (b"{", b"[", b"(", b"#", b";")
@@ -433,7 +445,7 @@ class Span:
         o.done = line
         o.answer = first(d, (*ANSWERS, "value"), None if "number" in d else MISSING)
         o.explicit = any(x in d for x in ANSWERS)
-        o.changed = next((d[name] for name in CHANGED if not is_blank(d.get(name))), MISSING)
+        o.changed = next((d[name] for name in CHANGED if name in d and not is_blank(d[name])), MISSING)
         self.end = end
         self.set_status(status)
 

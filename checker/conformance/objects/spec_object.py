@@ -129,7 +129,7 @@ class SpecObject:
         if x is MISSING:
             return
         self.ids.setdefault(named(x), len(self.ids))
-        if isinstance(x, float) and self.has_sequences:
+        if self.has_sequences and _is_text(x):
             self.ids.setdefault(named(str(x)), len(self.ids))
         if _is_text(x) and self._pattern.flags & re.DOTALL:
             for c in str(x):
