@@ -147,6 +147,7 @@ class Attempt:
     settings: Settings
     progress: Callable[[Answered], None] | None = None
     proof: Proof = field(init=False)
+    asked: bool = field(default=False, init=False)  # `proof` may exist earlier, without any query
 
     def ask(self) -> bool:
         """Answers the queries within the time limit.  False if there was no time to encode them.  Raises TooLarge."""
@@ -156,6 +157,7 @@ class Attempt:
                 self.encode()
         except Late:
             return False
+        self.asked = True
         self.proof.seconds = {"encode": time.perf_counter() - started, "solve": 0.0, "explain": 0.0}
         stages(self.proof, solve=self.solve)
         return True
@@ -168,7 +170,7 @@ class Attempt:
 
     def finish(self, end: float | None) -> Proof:
         """Answers the remaining queries, then examines counterexamples.  Raises Unable, and Disagreement (a bug)."""
-        if not hasattr(self, "proof"):
+        if not self.asked:
             self.settings = replace(self.settings, end=end)
             if not self.ask():
                 raise no_time()

@@ -16,6 +16,8 @@ METHODS: dict[str, dict[str, Any]] = {
     "bmc": {"method": "bmc"},
     "unbounded": {"unbounded": True},
 }
+# k-induction is made of the other two, so it needs no place in the quick run.
+EACH_METHOD = ["induction", pytest.param("k-induction", marks=pytest.mark.slow), "bmc", "unbounded"]
 
 
 def write(folder: Path, text: str) -> Path:
@@ -74,7 +76,7 @@ instance two: Node = 2
 }
 
 
-@pytest.mark.parametrize("method", METHODS)
+@pytest.mark.parametrize("method", EACH_METHOD)
 @pytest.mark.parametrize("case", BAD_STARTS)
 def test_an_error_in_an_initial_value_is_that_of_check(case: str, method: str, tmp_path: Path) -> None:
     path = write(tmp_path, BAD_STARTS[case])
@@ -85,7 +87,7 @@ def test_an_error_in_an_initial_value_is_that_of_check(case: str, method: str, t
     assert (raised.value.place, raised.value.exit) == (expected.value.place, 2)
 
 
-@pytest.mark.parametrize("method", METHODS)
+@pytest.mark.parametrize("method", EACH_METHOD)
 def test_a_condition_on_an_earlier_choice_protects_an_initial_value(method: str, tmp_path: Path) -> None:
     text = "var low: 0..3 in 0..3 where low < 3\nvar high: 0..3 = low + 1\ninvariant Above: low < high\n"
     assert prove(write(tmp_path, text), **METHODS[method]).verdict == "holds"
@@ -202,7 +204,7 @@ action Raise
 }
 
 
-@pytest.mark.parametrize("method", METHODS)
+@pytest.mark.parametrize("method", EACH_METHOD)
 @pytest.mark.parametrize("case", FAULTS)
 def test_a_spec_fault_of_check_is_found(case: str, method: str, tmp_path: Path) -> None:
     path = write(tmp_path, FAULTS[case])

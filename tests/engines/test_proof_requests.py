@@ -10,6 +10,7 @@ import pytest
 import spectrace
 from spectrace.checker.deadline import Late
 from spectrace.checker.proving import induction
+from spectrace.checker.proving.any_size import AttemptAny
 
 
 def write(folder: Path, text: str) -> Path:
@@ -94,6 +95,21 @@ def test_k_induction_is_unknown_if_there_was_no_time_for_its_base(tmp_path: Path
 
     monkeypatch.setattr(induction, "bmc", run_out_of_time)
     assert prove(path, method="k-induction", time_limit=600).verdict == "unknown"
+
+
+def test_a_proof_whose_encoding_was_cut_short_asks_its_queries_later(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    text = "var x: bool = false\naction Set\n    x := true\ninvariant Never: not x\n"
+    attempt = AttemptAny(spectrace.bind(write(tmp_path, text)), induction.Settings())
+    encode = attempt.encode
+
+    def encode_too_late() -> None:
+        encode()
+        raise Late
+
+    with monkeypatch.context() as patch:
+        patch.setattr(attempt, "encode", encode_too_late)
+        assert not attempt.ask()
+    assert attempt.finish(None).verdict == "violated"
 
 
 def test_bounded_model_checking_does_not_claim_liveness(tmp_path: Path) -> None:
