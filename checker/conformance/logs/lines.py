@@ -74,6 +74,7 @@ class Log(metaclass=_LogType):
     def __init__(self, name: str) -> None:
         self.follow, self.interrupted = False, False  # wait for more lines at the end; the user has interrupted the wait
         self.at = 0
+        self.columns: list[str] = []  # of a table, once it is read
         self.table_rows: list[tuple[int, Any]] | None = None  # kept for the next pass
         self.decoder: msgspec.json.Decoder[Any] = DECODER
         self.truncated_line = 0  # number of a truncated last line: the writer was killed
@@ -190,6 +191,7 @@ class Log(metaclass=_LogType):
         if self.table_rows is None:
             if (table := self.table()) is None:
                 return None
+            self.columns = table.columns
             self.table_rows = list(log_rows(table))
         return ((number, dict(row)) for number, row in self.table_rows)
 
