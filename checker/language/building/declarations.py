@@ -256,7 +256,8 @@ class Declarations(Children):
         )
 
     def who(self, c: list[Any]) -> s.Who:
-        return s.Who(span_over(c), self.ident(c[0]), int(c[1]) if len(c) > 1 else None)
+        number = "".join(c[1:])  # with its sign
+        return s.Who(span_over(c), self.ident(c[0]), int(number) if number else None)
 
     def target(self, c: list[Any]) -> Endpoint:
         return Endpoint(span_over(c), str(c[0]), c[-1], len(c) > 2)
