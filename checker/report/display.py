@@ -221,11 +221,18 @@ class Display:
         return tuple(n for n, _ in action.params if n != "self") if action else ()
 
     def transition(self, step: Step) -> Transition | None:
-        """The transition of the instance that a step belongs to."""
-        return next(
-            (a for a in self.instance.actions if (a.name, a.process, a.kind) == (step.action, step.process, step.kind)),
-            None,
-        )
+        """The transition of the instance that a step belongs to.  The handlers of one message have
+        one name, but the names that they bind differ."""
+        wanted = (step.action, step.process, step.kind)
+        candidates = [a for a in self.instance.actions if (a.name, a.process, a.kind) == wanted]
+        if len(candidates) > 1:
+            bound = {name for name, _ in step.binders}
+            for action in candidates:
+                params = {name for name, _ in action.params}
+                chosen = {s.name for s in statements(action.body) if isinstance(s, Choose)}
+                if params <= bound <= params | chosen:
+                    return action
+        return candidates[0] if candidates else None
 
     def _arguments(self, step: Step, params: tuple[str, ...]) -> str:
         """`(v1)` for parameters, `, choosing b = 2` for choices in the body."""
