@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from fuzz.datatypes import BOOL, Type
 from fuzz.expressions import Impossible, Scope, Value
@@ -23,6 +23,7 @@ class Atom:
     literal: str = ""
     subject: Type | None = None  # the atom is `exists EACH: subject. open_text`
     open_text: str = ""
+    source: str = ""  # the only variable that it reads
 
 
 def draw_atoms(protocol: Protocol) -> list[Atom]:
@@ -59,7 +60,11 @@ def _of_owner(protocol: Protocol, owner: Owner) -> Iterator[Atom]:
         yield Atom(protocol.expressions.condition(Scope(scope.values, definitions), 2))
 
 
-def _of_variable(protocol: Protocol, variable: Value, process: Type | None) -> Iterator[Atom]:
+def _of_variable(protocol: Protocol, variable: Value, process: Type | None) -> list[Atom]:
+    return [replace(atom, source=variable.text) for atom in _on_values(protocol, variable, process)]
+
+
+def _on_values(protocol: Protocol, variable: Value, process: Type | None) -> Iterator[Atom]:
     name, t = variable
     if t.literals and not process:
         yield from (Atom(f"({name} == {x})", variable=variable, literal=x) for x in t.literals)
@@ -67,7 +72,7 @@ def _of_variable(protocol: Protocol, variable: Value, process: Type | None) -> I
     subject = process or _sort_in(t)
     scope = Scope((variable, *protocol.declarations.identities))
     literals = t.item.literals if t.kind == "option" else t.literals
-    texts = [f"({name} == {x})" for x in protocol.rng.sample(literals, min(2, len(literals)))]
+    texts = [f"({name} == {x})" for x in protocol.rng.sample(literals, min(3, len(literals)))]
     if subject:
         scope = scope.plus(Value(EACH, subject))
     if subject and t.kind in ("set", "seq") and t.item == subject:

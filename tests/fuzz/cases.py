@@ -13,7 +13,7 @@ from fuzz.generator import generate
 from fuzz.product import Finding, Workspace
 from fuzz.proving import verify_proof
 from fuzz.survey import Survey, TooLarge
-from fuzz.tree import REWRITES, Spec, Switches
+from fuzz.tree import REWRITES, Rendered, Spec, Switches
 from fuzz.trials import COMMANDS, MODES, PROOFS, Run, Skipped, Trial
 from fuzz.weakening import verify_weakening
 
@@ -91,14 +91,29 @@ def _survey(run: Run) -> Survey | None:
         return None
 
 
+def _weigh_commands(spec: Spec, text: Rendered) -> dict[str, float]:
+    """A command is drawn more often where it can show more, and never where it cannot apply."""
+    features = pairs.language_features(text)
+    weights: dict[str, float] = dict(COMMANDS)
+    if spec.about_faults:
+        weights["induction"] *= 8
+    if features & {"enabled", "fairness"}:
+        weights["weaken"] *= 2
+    weights["law of bounds"] *= 3 * ("bound" in features)
+    weights["law of fewer properties"] *= 3 if "bound" in features else 0.5
+    weights["law of capacity"] *= 2 * bool(features & {"set network", "bag network"})
+    return weights
+
+
 def _draw_trials(rng: random.Random, spec: Spec) -> list[Trial]:
     allowed = [name for name in REWRITES if name not in spec.forbidden]
     base = frozenset(name for name in allowed if name not in ONE_WAY and rng.random() < 0.25)
     text = spec.render(base)
     effective = [name for name in allowed if spec.render(base ^ {name}) != text]
+    weights = _weigh_commands(spec, text)
     trials = []
     for _ in range(TRIALS):
-        (command,) = rng.choices(list(COMMANDS), list(COMMANDS.values()))
+        (command,) = rng.choices(list(weights), list(weights.values()))
         wanted = [name for name, mode in MODES.items() if rng.randrange(100) < mode.percent]
         if rng.random() < 0.65:
             wanted += [name for name in effective if rng.random() < 0.35]

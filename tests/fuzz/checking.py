@@ -21,7 +21,7 @@ SCENARIO = "Story"
 def probe(run: Run, text: Rendered, conditions: list[str]) -> tuple[Survey, list[int]]:
     """The survey of a text, and the states in which each condition is true."""
     lines = [f"reachable Probe{i}: {condition}" for i, condition in enumerate(conditions)]
-    survey = run.workspace.survey(text.with_declarations(*lines))
+    survey = run.workspace.survey(text.with_declarations(*lines), any_names=True)
     return survey, [survey.where(f"Probe{i}") for i in range(len(conditions))]
 
 
@@ -32,7 +32,8 @@ class CheckTrial:
         self.modes = run.modes
         self.workspace = run.workspace
         self.survey = survey
-        if self.modes & {"view", "disk"}:
+        reduces = "reduce" in self.modes and run.rng("reduce").random() < 0.8  # or it would not
+        if reduces or self.modes & {"view", "disk"}:
             run.common |= {SAFETY_ONLY}
         self.base = run.base_text()
         self.text = run.text()
@@ -58,6 +59,8 @@ class CheckTrial:
         if "view" in self.modes:
             self._add_view(unchanged)
         self._compare(expected, self._check(options, expected))
+        if self.survey and "fairness in instance" in self.run.switches | self.run.base_switches:
+            self._compare_fairness(unchanged)
 
     # changes of the text
 
@@ -174,9 +177,9 @@ class CheckTrial:
         if actual.verdict == "refused" and "abstract types reordered" in self.run.switches:
             return  # types of one name that differ may be an error
         if "state limit" in self.modes:  # which violation is met first depends on the order
-            if (actual.verdict == "holds") != (expected.verdict == "holds" and not self.wrong_scenario):
-                if actual.verdict not in ("unknown", "refused"):
-                    raise mismatch("verdict under a limit", expected, actual)
+            holds = expected.verdict == "holds" and not self.wrong_scenario
+            if actual.verdict != "unknown" and (actual.verdict == "holds") != holds:
+                raise mismatch("verdict under a limit", expected, actual)
             return
         if self.wrong_scenario:
             if describe(actual) != f"violated {SCENARIO}":
@@ -193,13 +196,19 @@ class CheckTrial:
             raise mismatch("length of the counterexample", expected, actual)
         if expected.verdict == "refused":
             return
-        if "all violations" in self.modes and not self.modes & {"scenario", "view"}:
-            if _violations(actual) != _violations(expected):
-                raise mismatch("further violations", expected, actual)
+        if not self.modes & {"scenario", "view"} and _violations(actual) != _violations(expected):
+            raise mismatch("further violations", expected, actual)
         if expected.verdict == "holds":
             self._compare_witnesses(expected, actual)
         if not self.merges_states:
             self._compare_counts(expected, actual)
+
+    def _compare_fairness(self, text: Rendered) -> None:
+        """Few properties depend on the fairness of any one action, so it is compared directly."""
+        instances = (self.survey.instance, self.workspace.survey(text).instance)
+        expected, actual = (sorted(repr(a.fair) for a in x.actions if a.fair) for x in instances)
+        if actual != expected:
+            raise Finding("the fair actions differ", f"{actual}, not {expected}")
 
     def _compare_witnesses(self, expected: Outcome, actual: Outcome) -> None:
         if actual.witnesses != expected.witnesses:

@@ -48,7 +48,8 @@ class Declarations:
             return NUMBER
         top = self.spec.declare("top")
         name = self.spec.declare("Num")
-        self.spec.add(Line(f"param {top}: int"), Line(f"type {name} = 0..{top}"))
+        upper = self.rng.choice([top, top, f"({top} + 1) - 1"])
+        self.spec.add(Line(f"param {top}: int"), Line(f"type {name} = 0..{upper}"))
         if self.chance(60):
             self.spec.add(Line(f"assume {top} >= 2"))
         self._size(top, 2)
@@ -111,7 +112,7 @@ class Declarations:
 
     def rank(self, size: int) -> Type:
         name = self.spec.declare("Rank")
-        t = dt.rank(name, size, self.rng.choice([0, 0, 1, 2]), self.rng.choice([-2, 0, 3, 7, 200]))
+        t = dt.rank(name, size, self.rng.choice([0, 0, 0, 1, 2]), self.rng.choice([-2, 0, 3, 7, 200]))
         self.spec.add(Line(f"type {name} = {t.literals[0]}..{t.literals[-1]}"))
         return t
 
@@ -158,7 +159,7 @@ class Declarations:
             return f"= {{{name}k: none for {name}k in {t.parts[0].text}}}"
         if t.kind == "bag" or (t.empty and self.chance(65)):
             return f"= {t.empty}"
-        if t.literals and self.chance(15):
+        if t.literals and self.expressions.often("initial states", 10) and not scope.risky:
             domain = f"in {{{', '.join(self.rng.choices(t.literals, k=2))}}}"
             if self.chance(30):
                 condition = self.expressions.condition(scope.plus(Value(name, t)))

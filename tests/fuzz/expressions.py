@@ -73,10 +73,17 @@ class Expressions:
         self.rng = rng
         self.spec = spec
         self.quorums: list[tuple[str, Type]] = []  # each with its sort
+        self.stressed: dict[str, bool] = {}
         self.plain = False  # keep to what a proof for any size can encode
 
     def chance(self, percent: int) -> bool:
         return self.rng.randrange(100) < percent
+
+    def often(self, feature: str, percent: int) -> bool:
+        """Like `chance`, but some specs have very much of a feature (swarm testing)."""
+        if feature not in self.stressed:
+            self.stressed[feature] = self.chance(15)
+        return self.chance(85 if self.stressed[feature] else percent)
 
     def stored(self, t: Type, scope: Scope, depth: int = 1) -> str:
         """An expression for a place whose type is known, so that it may be an empty literal."""

@@ -13,14 +13,15 @@ from fuzz.survey import TooLarge
 from fuzz.tree import Line, Spec
 
 MIN_STATES = 6  # smaller protocols are mostly drawn again
-FOCUS = {"safety": 5, "liveness": 3, "refinement": 2}
+FOCUS = {"safety": 9, "spec faults": 3, "liveness": 5, "refinement": 3}
 
 
 def generate(seed: int, workspace: Workspace) -> Spec:
     rng = random.Random(seed)
     (focus,) = rng.choices(list(FOCUS), list(FOCUS.values()))
     while True:
-        protocol = Protocol(rng, fair=focus != "safety" and rng.random() < 0.85)
+        fair = focus in ("liveness", "refinement") and rng.random() < 0.85
+        protocol = Protocol(rng, fair, risky=focus == "spec faults")
         try:
             if _complete(protocol, focus, workspace):
                 return protocol.spec
@@ -40,18 +41,33 @@ def _complete(protocol: Protocol, focus: str, workspace: Workspace) -> bool:
     except TooLarge:
         raise
     except Exception:  # a refusal must be the same for every text; the trials report a crash
+        spec.about_faults = bool(protocol.risk)
         return True
     spec.properties = []
     if protocol.messages and survey.where("Full"):
         return False
-    if not survey.states or (len(survey.states) < MIN_STATES and protocol.chance(85)):
+    if not survey.states:
+        return False
+    if protocol.risk in ("", "property"):
+        if len(survey.states) < MIN_STATES and protocol.chance(85):
+            return False
+    elif not survey.has_fault and protocol.chance(85):
         return False
     for i, atom in enumerate(atoms):
         atom.states = survey.where(f"Atom{i}")
     properties = Properties(protocol, survey, atoms)
     spec.conditions = [atom.text for atom in properties.atoms]
+    if focus == "spec faults":  # with nothing else to prove, a proof must find the fault
+        spec.about_faults = True
+        if protocol.risk == "property":
+            properties.risky()
+        properties.terminal()
+        return True
+    if focus == "safety" and protocol.chance(60):
+        properties.narrow()
+        properties.witnesses()
     _add_safety(properties, focus == "safety")
-    if focus == "liveness" or (focus == "refinement" and protocol.chance(25)):
+    if focus == "liveness" or (focus == "refinement" and protocol.chance(35)):
         for _ in range(protocol.rng.choice([1, 1, 2])):
             protocol.rng.choice([properties.liveness] * 3 + [properties.recoverable])()
     if focus == "refinement":
@@ -62,13 +78,12 @@ def _complete(protocol: Protocol, focus: str, workspace: Workspace) -> bool:
 def _add_safety(properties: Properties, may_be_violated: bool) -> None:
     chance = properties.chance
     percents = {
-        properties.rare_violation: 45 if may_be_violated else 12,
+        properties.rare_violation: 35 if may_be_violated else 12,
         properties.rare_step: 12 if may_be_violated else 3,
-        properties.progress: 5 if may_be_violated else 0,
+        properties.progress: 25 if properties.spec.bounds else 2,
         properties.tight_invariant: 40,
-        properties.true_step: 25,
+        properties.true_step: 30,
         properties.witness: 35,
-        properties.risky: 40 if properties.protocol.risky else 0,
         properties.bound: 10 if may_be_violated else 20,
         properties.terminal: 100,
     }

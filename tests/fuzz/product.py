@@ -65,11 +65,12 @@ class Workspace:
             (folder / name).write_text(text, encoding="utf-8")
         return folder / MAIN
 
-    def survey(self, rendered: Rendered) -> Survey:
+    def survey(self, rendered: Rendered, any_names: bool = False) -> Survey:
         """Raises TooLarge, and the errors of the spec."""
-        key = repr(rendered)
+        key = repr((rendered, any_names))
         if key not in self._surveys:
-            self._surveys[key] = Survey(self.write(rendered), rendered.faults, rendered.sizes)
+            path = self.write(rendered)
+            self._surveys[key] = Survey(path, rendered.faults, rendered.sizes, any_names)
         return self._surveys[key]
 
     def reference(self, rendered: Rendered, **options: object) -> Outcome:

@@ -20,6 +20,12 @@ class Properties:
         self.survey = survey
         self.atoms = [a for a in atoms if a.states not in (0, survey.everything)] or atoms
 
+    def narrow(self) -> None:
+        """From now on, properties read one or two variables, which leaves much for --reduce."""
+        sources = sorted({atom.source for atom in self.atoms if atom.source})
+        kept = self.rng.sample(sources, min(len(sources), self.rng.choice([1, 1, 2])))
+        self.atoms = [atom for atom in self.atoms if atom.source in kept] or self.atoms
+
     def _add(self, word: str, text: str) -> None:
         self.spec.properties.append(Line(f"{word} {self.spec.fresh(word.capitalize())}: {text}"))
 
@@ -68,17 +74,36 @@ class Properties:
         unreached = self._unreached() if self.chance(10) else []
         self._add("reachable", (unreached[0] if unreached else self._rare()).text)
 
+    def witnesses(self) -> None:
+        """Each must be reached after the same number of steps in every mode."""
+        candidates = {c.states: c for c in (self._conjunction(2) for _ in range(CANDIDATES))}
+        for states in [x for x in candidates if x and not x & self.survey.initial][:6]:
+            self._add("reachable", candidates[states].text)
+
     def _changes(self) -> list[tuple[str, int | None]]:
         """Step conditions, each with the position of the first arc that makes it false."""
         changes = []
         for _ in range(CANDIDATES):
             before = self._conjunction(2)
             after = self._literal()
-            if before.states and "enabled" not in before.text + after.text:
+            if self.chance(40):  # the condition for a change, rather than its effect
+                changes += self._guarded_change(after, self._literal())
+                continue
+            varies = after.states not in (0, self.survey.everything)  # a constant takes no prime
+            if before.states and varies and "enabled" not in before.text + after.text:
                 arcs = enumerate(self.survey.arcs)
                 breaking = (i for i, (s, t) in arcs if before.states >> s & ~after.states >> t & 1)
                 changes.append((f"{before.text} implies ({after.text})'", next(breaking, None)))
         return changes
+
+    def _guarded_change(self, changing: Atom, guard: Atom) -> list[tuple[str, int | None]]:
+        if changing.states in (0, self.survey.everything) or "enabled" in changing.text + guard.text:
+            return []
+        arcs = enumerate(self.survey.arcs)
+        rises = ((i, s) for i, (s, t) in arcs if ~changing.states >> s & changing.states >> t & 1)
+        breaking = (i for i, s in rises if not guard.states >> s & 1)
+        text = f"{changing.text} or not ({changing.text})' or {guard.text}"
+        return [(text, next(breaking, None))]
 
     def rare_step(self) -> None:
         if broken := [change for change in self._changes() if change[1] is not None]:
@@ -106,7 +131,7 @@ class Properties:
     def risky(self) -> None:
         """A property, a bound or `terminal` that may have no value."""
         owner = self.rng.choice(self.protocol.owners)
-        primed = self.chance(30)
+        primed = self.chance(50)
         suffix = "'" * primed + f"[{EACH}]" * bool(owner.identity)
         scope = Scope(tuple(v._replace(text=v.text + suffix) for v in owner.variables), risky=True)
         text = f"{self.protocol.expressions.condition(scope)} or true"
@@ -139,7 +164,7 @@ class Properties:
         goal = self._goal().text
         prefix = ""
         open_atoms = [atom for atom in self.atoms if atom.subject]
-        if open_atoms and self.chance(40):
+        if open_atoms and self.chance(55):
             final = self.survey.final
             atom = self.rng.choice([a for a in open_atoms if a.states & final == final] or open_atoms)
             prefix = f"forall who0: {atom.subject.text}. "

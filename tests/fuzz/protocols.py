@@ -18,6 +18,7 @@ NETWORK_CAPACITY = 8  # a spec is used only if its network never holds so many m
 NETWORKS = ("set", "bag", "fifo")
 FAIRNESS = {"fair": 6, "strongly fair": 2, "jointly fair": 1, "jointly strongly fair": 0.5, "": 3}
 COUNTER = "program counter"
+RISKS = ("initial value", "restart", "action", "address", "property")  # where a spec fault may be
 
 
 @dataclass
@@ -41,19 +42,22 @@ class Promise:
 class Protocol:
     """Draws a protocol into `spec`."""
 
-    def __init__(self, rng: random.Random, fair: bool) -> None:
+    def __init__(self, rng: random.Random, fair: bool, risky: bool = False) -> None:
         self.rng = rng
         self.spec = Spec()
         self.expressions = Expressions(rng, self.spec)
         self.chance = self.expressions.chance
-        self.expressions.plain = self.chance(40)
+        self.often = self.expressions.often
+        self.risk = rng.choice(RISKS) if risky else ""
+        self.expressions.plain = self.chance(80 if risky else 35)
         self.declarations = Declarations(self.expressions)
         self.statements = self.declarations.statements
         self.fair = fair
-        self.risky = self.chance(15)
         self.network = rng.choice(NETWORKS)
         self.overridden_network = rng.choice([kind for kind in NETWORKS if kind != self.network])
-        self.owners = self._processes() if self.chance(62) else [Owner(line=self.spec.declarations)]
+        self.owners = (
+            self._processes() if self.risk in ("restart", "address") or self.chance(66) else [Owner(line=self.spec.declarations)]
+        )
         self.ghosts: list[Value] = []
         self.actions: list[Action] = []
         self.promises: list[Promise] = []
@@ -80,7 +84,10 @@ class Protocol:
 
     def _processes(self) -> list[Owner]:
         sorts = list(self.declarations.sorts)
-        kinds = self.rng.choice([["sort", "single"]] * 3 + [["rank"], ["rank", "enum", "sort"]])
+        kinds = self.rng.choice([["sort", "single"]] * 4 + [["rank"], ["rank"], ["rank", "enum", "sort"]])
+        if self.risk == "address":
+            kinds = ["rank"]
+        size = self.rng.randint(1, 2)
         owners = []
         for _ in range(self.rng.choice([1, 2, 2, 2, 3])):
             kind = self.rng.choice(kinds)
@@ -88,7 +95,7 @@ class Protocol:
             if kind == "sort" and sorts:
                 identity = sorts.pop(0)
             elif kind == "rank":
-                identity = self.declarations.rank(self.rng.randint(1, 2))
+                identity = self.declarations.rank(size)
             elif kind == "enum":
                 identity = self.declarations.enum()
             name = identity.name if identity else self.spec.declare("Single")
@@ -103,7 +110,7 @@ class Protocol:
             sender = self.rng.choice(self.owners)
             receiver = self.rng.choice([*self.owners, *(o for o in self.owners if o is not sender)])
             fields = [self.declarations.element_type() for _ in range(self.rng.choice([0, 1, 1, 2]))]
-            addressed = receiver.identity is not None and self.chance(50)
+            addressed = receiver.identity is not None and (self.risk == "address" or self.chance(50))
             message = Message(self.spec.declare("M"), fields, sender, receiver, addressed)
             self._second_receiver(message)
             text = message.applied([f"{self.spec.declare('f')}: {t.text}" for t in fields])
@@ -126,7 +133,7 @@ class Protocol:
         if message.addressed:
             both = [(o, message.receiver) for o in others]
             others = [a for a, b in both if _is_rank(a.identity) and _is_rank(b.identity)]
-        if self.network == "set" and others and self.chance(35):
+        if self.network == "set" and others and self.often("several receivers", 35):
             message.second_receiver = self.rng.choice(others)
             self.spec.forbidden.add("network in instance")
             if message.addressed:  # an address means the same number in both ranges
@@ -134,7 +141,7 @@ class Protocol:
 
     def _faults(self) -> None:
         self.crashing: list[Owner] = []
-        if not self.has_processes or not self.chance(45):
+        if not self.has_processes or not (self.risk == "restart" or self.chance(45)):
             return
         owner = self.rng.choice(self.owners)
         kinds = [f"crash({owner.name})"] * 4 + [f"stop({owner.name})"]
@@ -144,6 +151,8 @@ class Protocol:
             if self.network != "set":
                 target = self.rng.choice(["", f"({message.name})"])
                 kinds += [f"loss{target}", f"duplication{target}"]
+        if self.risk == "restart":
+            kinds = kinds[:1]
         for kind in dict.fromkeys(self.rng.choices(kinds, k=self.rng.choice([1, 1, 2]))):
             self.spec.faults.append(Line(f"fault {kind} <= {self.rng.choice([1, 1, 1, 2])}"))
             if kind.startswith("crash"):
@@ -166,10 +175,14 @@ class Protocol:
         own = [Value("self", owner.identity)] if owner.identity else []
         owner.scope = Scope((*self.declarations.constants, *own))
         most = 2 if len(self.owners) > 1 else 3
-        for _ in range(self.rng.randint(1 if owner.name else 2, most)):
+        for _ in range(self.rng.randint(1 if owner.name and not self.risk else 2, most)):
             word = "durable" if owner in self.crashing and self.chance(45) else "var"
             t = BOOL if self.chance(25) else self.declarations.variable_type()
-            scope = replace(owner.scope, risky=self.risky and self.chance(50))
+            scope = owner.scope
+            if self.risk in ("initial value", "restart") and owner.variables:
+                scope = replace(scope, risky=True)
+                first = owner.variables[0].type
+                t = first.item if first.kind in ("option", "seq", "set") else first
             line, variable = self.declarations.variable(word, t, scope)
             owner.line.body.append(line)
             owner.scope = owner.scope.plus(variable)
@@ -191,11 +204,11 @@ class Protocol:
     def _behaviour(self, owner: Owner) -> None:
         steps = [self._sender(owner, m) for m in self.messages if m.sender is owner]
         steps += [self._handler(owner, m) for m in self.messages if owner in (m.receiver, m.second_receiver)]
-        if self.chance(25):
+        if self.often("steps", 20):
             self._steps(owner)
         least = 0 if steps else 2
         steps += [self._action(owner) for _ in range(self.rng.randint(least, least + 1))]
-        if self.chance(8):
+        if self.often("bound", 2):
             steps.append(self._counting_action(owner))
         for step in steps:
             line = Line(control.head_of(step, []), step.body)
@@ -208,8 +221,9 @@ class Protocol:
             owner.line.body.append(Line("on restart", body))
 
     def _context(self, owner: Owner, *more: Value) -> Context:
-        scope = replace(owner.scope, risky=self.risky and self.chance(50)).plus(*more)
+        scope = replace(owner.scope, risky=self.risk == "action").plus(*more)
         context = Context(scope, owner.variables, self.ghosts, procedures=owner.procedures)
+        context.risky_addresses = self.risk == "address"
         context.ordered_network = self.network == "fifo"
         return context
 
@@ -241,7 +255,9 @@ class Protocol:
         if self.chance(25):
             step.body += self.statements.require(context)
         step.body += self.statements.send(context, message)
-        if self.chance(60):
+        if self.often("several sends", 20):
+            step.body += self.statements.send_more(context)
+        elif self.chance(50):
             step.body += self.statements.block(context, 1)
         return step
 
@@ -258,7 +274,7 @@ class Protocol:
         if self.network == "set" and not in_steps and self.chance(15):
             body.append(Line(f"discard {self.expressions.condition(context.scope.safe())}"))
             self.spec.forbidden.add("network in instance")
-        if self.chance(20):
+        if self.often("guarded handlers", 15):
             body += self.statements.require(context)
         body += self.statements.remember(context, fields)
         return Step(head, [], body)
@@ -276,7 +292,7 @@ class Protocol:
         return step
 
     def _steps(self, owner: Owner) -> None:
-        name = self.steps_name if self.chance(60) else self.spec.declare("order")
+        name = self.steps_name if self.chance(70) else self.spec.declare("order")
         shared = []
         if not owner.name and self.declarations.sorts and self.chance(50):
             shared.append(Value(self.spec.fresh("p"), self.declarations.sorts[0]))
@@ -325,6 +341,7 @@ class Protocol:
         """Writes the fairness of all actions.  That of one target may come from the instance."""
         targets = [t for promise in self.promises for t in promise.targets if t]
         targets = [t for t in targets if t not in self.handled_in_steps]
+        targets += [promise.steps for promise in self.promises if promise.steps] * 2
         target = self.rng.choice(targets) if self.fair else None
         override = self.rng.choice(["", self._draw_fairness()])
         for promise in self.promises:

@@ -13,13 +13,16 @@ EXPECT = "expect "
 
 def draw_lines(rng: random.Random, survey: Survey, condition: str | None) -> list[str]:
     """A path of the graph, with gaps, and often with one step that is taken from elsewhere."""
+    if not survey.states:
+        return []
     state = rng.randrange(survey.initial.bit_length())
     lines = []
     for _ in range(rng.randint(1, 4)):
         leaving = [i for i, e in enumerate(survey.edges) if e.source == state and e.target is not None]
         if not leaving:
             break
-        edge = rng.choice(leaving)
+        faults = [i for i in leaving if survey.edges[i].action.kind not in ("action", "handler")]
+        edge = rng.choice(faults if faults and rng.random() < 0.3 else leaving)
         state = survey.edges[edge].target
         lines.append(survey.labels[edge])
     if lines and rng.random() < 0.5:

@@ -57,6 +57,7 @@ class Context:
     assigned: set[str] = field(default_factory=set)
     may_block: bool = True
     ordered_network: bool = False
+    risky_addresses: bool = False
 
     def branch(self) -> Context:
         return replace(self, assigned=set(self.assigned))
@@ -80,7 +81,7 @@ class Statements:
             self.require: 1 * context.may_block,
             self.let: 0.5,
             self.branch: 2 * depth,
-            self.loop: 2,
+            self.loop: 6 if self.expressions.often("loops", 0) else 2,
             self.call: 6 * bool(context.procedures),
             self.send: 3 * bool(context.messages),
         }
@@ -232,7 +233,7 @@ class Statements:
             scope = context.scope.plus(Value(element, receiver))
             send = f"send {self._content(message, scope)} to {element}"
             return [Line(f"for {element} in {receiver.text}", [Line(send)])]
-        if context.ordered_network and self.chance(70):  # the others are to be refused
+        if context.ordered_network and self.chance(50):  # the others are to be refused
             raise Impossible
         self.sends_in_no_order = True
         domain, item = self._domain(context.scope, ("set",))
@@ -254,8 +255,16 @@ class Statements:
                 lines.append(Line(f"choose {local.text} in {t.text}"))
         text = f"send {self._content(message, context.scope)}"
         if receiver:
-            text += f" to {self.expressions.draw(receiver, context.scope, context.scope.risky)}"
+            scope = replace(context.scope, risky=context.risky_addresses)
+            text += f" to {self.expressions.draw(receiver, scope, int(scope.risky))}"
         return [*lines, Line(text)]
+
+    def send_more(self, context: Context) -> list[Line]:
+        """How much a step sends, and in which order, may depend on the state."""
+        if self.chance(50):
+            return self.send(context)
+        condition = self.expressions.condition(Scope(tuple(context.variables)))
+        return [Line(f"if {condition}", self.send(context.branch()))]
 
     def call(self, context: Context) -> list[Line]:
         procedure = self.rng.choice(context.procedures)

@@ -40,6 +40,7 @@ class Survey:
     path: Path
     faults: list[str]
     sizes: dict[str, int]
+    any_names: bool = False  # identity parameters may be any identities, as in a scenario
 
     def __post_init__(self) -> None:
         model = spectrace.load(self.path)
@@ -52,7 +53,8 @@ class Survey:
         self.has_fault = False
         self._numbers: dict[object, int] = {}
         for state in initial_states(self.instance):
-            self._visit(state, 0)
+            for permutation in renamings(self.instance.sorts) if self.any_names else [None]:
+                self._visit(_renamed(state, permutation) if permutation else state, 0)
         for number, state in enumerate(self.states):  # the list grows
             self._expand(number, state)
 
@@ -136,5 +138,9 @@ class Survey:
         for state in self.states:
             if key(state) not in seen:
                 orbits += 1
-                seen |= {key({v: renamed(x, p) for v, x in state.items()}) for p in permutations}
+                seen |= {key(_renamed(state, p)) for p in permutations}
         return orbits
+
+
+def _renamed(state: dict, permutation: dict) -> dict:
+    return {name: renamed(value, permutation) for name, value in state.items()}

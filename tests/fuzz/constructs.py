@@ -1,0 +1,146 @@
+"""What the grammar, the operator table and the commands have, and which of it the generator draws.
+
+When one of them gains something, test_complete.py fails until it is listed here, and the slow
+test in test_random_specs.py fails until it is really drawn.
+"""
+
+from __future__ import annotations
+
+import dataclasses
+import typing
+from collections.abc import Callable, Iterable
+from functools import cache
+
+from lark import Lark, Token
+
+from spectrace.checker.core import ir
+from spectrace.checker.language.lalr import GRAMMAR
+from spectrace.checker.language.layout import Layout
+
+# Rules of the grammar, its keywords and signs in quotes, and its other terminals.
+SYNTAX = """
+ENABLED FIELD GAP NAME NUMBER STEPS STRING action acts anything arguments asks assign assume binder
+block bound branch call choose choosing collection condition crashes define either enabled enum fair
+fairness fault field fields flat forges generator group guard handler high import_ index instance
+invoked keyword let list_of literal liveness loop low map_type mapping member message name named
+network network_fault network_item number option_type param paren pass_ prime process property_
+protocol quantified quorum range_type receives record refines reset restart run scenario send sent
+set_of setting slice_ sort source stages start step_await step_either step_if step_jump step_while
+steps stops target temporal ternary tuple_type typedef update variable view who with_
+"!=" "%" "&" "'" "(" ")" "*" "+" "+=" "," "-" "-=" "->" "." ".." "//" ":" ":=" "<" "<=" "=" "==" ">"
+">=" "?" "Byzantine" "[" "]" "action" "always" "and" "as" "asks" "assume" "await" "bag" "bound"
+"break" "capacity" "choose" "choosing" "continue" "crashes" "def" "discard" "duplicates" "durable"
+"either" "elif" "else" "enum" "eventually" "exists" "expect" "fair" "false" "fault" "for" "forall"
+"from" "ghost" "good" "hide" "if" "implies" "import" "impossible" "in" "instance" "invariant"
+"jointly" "leads_to" "lemma" "let" "liveness" "loses" "map" "meets" "message" "network" "none" "not"
+"of" "on" "or" "param" "pass" "process" "protocol" "quorum" "reachable" "receives" "record"
+"recoverable" "refines" "require" "restart" "restarts" "scenario" "self" "send" "sends" "sent" "seq"
+"set" "single" "sort" "step" "stops" "strongly" "subset" "terminal" "the" "to" "true" "type"
+"unfair" "var" "view" "volatile" "where" "while" "with" "{" "|" "}"
+"""
+DRAWN_SYNTAX = set(SYNTAX.split())
+ONLY_FOR_TEST = "only `spectrace test` reads it"
+UNDRAWN_SYNTAX = {
+    "expectation": ONLY_FOR_TEST,
+    "count": ONLY_FOR_TEST,
+    '"by"': ONLY_FOR_TEST,
+    "slow": ONLY_FOR_TEST,
+    '"slow"': ONLY_FOR_TEST,
+}
+
+OPERATORS = """
+not eq ne lt gt le ge add sub mul div mod neg abs min2 max2 member union inter diff subset len set
+all minset maxset subsets union_of intersection_of only range span record field shape_field
+with_field tuple item with_item the index with_index keys values elems indices last reversed sorted
+enumerate zip starts_with seq concat slice count bag_add bag_remove
+"""
+DRAWN_OPERATORS = set(OPERATORS.split())
+NOT_WRITTEN = "binding or lowering makes it; no spec can write it"
+UNDRAWN_OPERATORS = dict.fromkeys(["in_set", "endless", "fits", "inject", "is", "project"], NOT_WRITTEN)
+
+OUTPUT = "it changes the form of the report, and every trial makes its text and its data"
+OTHER_FLAGS = {  # those of `check` and `prove` that no mode stands for
+    "-D": "the rewrite `sizes by flag`",
+    "--faults": "the rewrite `faults by flag`",
+    "--method": "each method is a command of the trials",
+    "--depth": "every trial of bmc sets it",
+    "--k": "every trial of k-induction sets it",
+    "--instance": "a generated spec has one instance, and the rewrites move items into it",
+    "--time-limit": "every proof has one; for `check` the result would depend on the clock",
+    "--timeout": "the result would depend on the clock",
+    "--ray": "a cluster takes seconds to start; tests/engines/test_spread.py compares the search",
+    "--show": "it prints a graph and gives no verdict",
+    "--html": OUTPUT,
+    "--brief": OUTPUT,
+    "--json": OUTPUT,
+}
+
+
+@cache
+def _parser() -> Lark:
+    text = "\n".join(path.read_text(encoding="utf-8") for path in sorted(GRAMMAR.glob("*.lark")))
+    return Lark(text, parser="lalr", keep_all_tokens=True, maybe_placeholders=False, postlex=Layout())
+
+
+@cache
+def _terminal_names() -> dict[str, str]:
+    names = {}
+    for terminal in _parser().terminals:
+        if terminal.name not in _parser().ignore_tokens and not terminal.name.startswith("_NL"):
+            is_literal = terminal.pattern.type == "str"
+            names[terminal.name] = f'"{terminal.pattern.value}"' if is_literal else terminal.name
+    return names
+
+
+def syntax_of_grammar() -> set[str]:
+    """A rule that only chooses among others is no construct."""
+    names = set(_terminal_names().values())
+    for rule in _parser().rules:
+        name = str(rule.alias or rule.origin.name)
+        passes_on = rule.options.expand1 and not rule.alias and len(rule.expansion) == 1
+        if not name.startswith("_") and not passes_on:
+            names.add(name)
+    return names
+
+
+def syntax_in(text: str) -> set[str]:
+    tree = _parser().parse(text)
+    tokens = {token.type for token in tree.scan_values(lambda value: isinstance(value, Token))}
+    terminals = {name for terminal, name in _terminal_names().items() if terminal in tokens}
+    return terminals | {str(subtree.data) for subtree in tree.iter_subtrees()}
+
+
+def operators_in(model: object) -> set[str]:
+    """The rows of the operator table that a loaded spec uses."""
+    operators = set()
+    pending = [model]
+    visited = set()
+    while pending:
+        node = pending.pop()
+        if id(node) in visited:
+            continue
+        visited.add(id(node))
+        if isinstance(node, ir.Apply):
+            operators.add(node.op)
+        pending += _children(node)
+    return operators
+
+
+def _children(node: object) -> Iterable[object]:
+    if isinstance(node, dict):
+        return node.values()
+    if isinstance(node, tuple | list):
+        return node
+    if dataclasses.is_dataclass(node):
+        return [getattr(node, field.name) for field in dataclasses.fields(node)]
+    return ()
+
+
+def flags_of(command: Callable) -> set[str]:
+    """The flags of a function of the command line, each in its first spelling."""
+    flags = set()
+    for annotation in typing.get_type_hints(command, include_extras=True).values():
+        for option in getattr(annotation, "__metadata__", ()):
+            if isinstance(option.default, str):  # in an annotation, typer keeps the flag there
+                flags.add(option.default)
+    return flags
