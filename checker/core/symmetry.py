@@ -34,16 +34,8 @@ def fixed_identities(instance: Instance) -> dict[str, Id]:
     return fixed
 
 
-def interchangeable(instance: Instance) -> dict[str, list[Id]]:
-    """For each sort, the identities that a renaming may permute: those that no parameter has."""
-    fixed = set(fixed_identities(instance).values())
-    return {
-        sort: [Id(sort, index) for index in range(size) if Id(sort, index) not in fixed] for sort, size in instance.sorts.items()
-    }
-
-
 def skip_symmetric(instance: Instance, items: Iterable[T], key: Callable[[T], Value]) -> Iterator[T]:
-    """The items, without those whose key is an earlier key with interchangeable identities renamed.
+    """The items, without those whose key is an earlier key up to a renaming that fixes the parameters.
 
     At least one item of each orbit remains.  There may be more if identities occur in sets."""
     fixed = sorted(fixed_identities(instance).values(), key=lambda identity: identity.index)
@@ -82,4 +74,4 @@ def _free_parameter(instance: Instance, name: str) -> Var:
     return replace(var, init=choices, choice=True)
 
 
-__all__ = ["display_names", "fixed_identities", "interchangeable", "skip_symmetric", "with_free_parameters"]
+__all__ = ["display_names", "fixed_identities", "skip_symmetric", "with_free_parameters"]

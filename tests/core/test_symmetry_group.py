@@ -26,10 +26,9 @@ def chain(tmp_path):
     return spectrace.bind(path)
 
 
-def test_parameters_are_not_interchangeable(tmp_path):
+def test_parameters_have_the_first_identities(tmp_path):
     instance = chain(tmp_path)
     assert symmetry.fixed_identities(instance) == {"head": SERVERS[0], "tail": SERVERS[1]}
-    assert symmetry.interchangeable(instance) == {"Server": SERVERS[2:], "Client": [Id("Client", 0), Id("Client", 1)]}
 
 
 def test_one_pair_of_each_orbit_remains(tmp_path):

@@ -4,6 +4,7 @@ import pytest
 
 import spectrace
 from spectrace.checker.core.initial import initial_states
+from spectrace.checker.engines.native import run
 
 RELAY = """protocol relay
 sort Host
@@ -82,3 +83,16 @@ def test_a_path_may_begin_with_an_identity_that_no_parameter_has(tmp_path, metho
 def test_reduce_knows_the_local_states_of_all_identities(tmp_path, symmetry):
     result = spectrace.check(written(tmp_path, ECHO), reduce=True, symmetry=symmetry)
     assert (result.verdict, len(result.trace)) == ("violated", 3)
+
+
+def test_a_scenario_may_give_a_parameter_any_name(tmp_path):
+    path = written(tmp_path, RELAY)
+    assert spectrace.scenario(path, ["Stray(Host1)", "Reach(Host3)"]).verdict == "possible"
+    assert spectrace.scenario(path, ["expect source == Host1", "Stray(Host1)"]).verdict == "impossible"
+    assert spectrace.scenario(path, ["Stray(Host1)", "Stray(Host2)"]).verdict == "impossible"
+
+
+def test_a_trace_that_begins_with_a_stored_state_has_the_parameters_in_place(tmp_path, monkeypatch):
+    monkeypatch.setattr(run, "MAX_INITIAL", 0)  # as if there were too many initial states to search them
+    path = written(tmp_path, f"{RELAY}invariant Few: len(reached) < 3\n")
+    assert [dict(spectrace.check(path).trace.initial)] == list(initial_states(spectrace.bind(path)))
