@@ -15,14 +15,16 @@ from spectrace.checker.core.values import Rec, Value
 
 def effect(instance: Instance, sent: Sequence[Rec]) -> Hashable:
     """The effect of a step that sends these messages and notes (local.py), in this order."""
-    messages = [m for m in sent if m.name in instance.messages]
+    if not sent:  # most steps
+        return None, None
     notes = [m for m in sent if m.name not in instance.messages]
-    return _network_effect(instance, messages), count_ghost_updates(notes)
+    return _network_effect(instance, sent), count_ghost_updates(notes) if notes else None
 
 
-def _network_effect(instance: Instance, messages: Sequence[Rec]) -> Hashable:
+def _network_effect(instance: Instance, sent: Sequence[Rec]) -> Hashable:
     if instance.network == "set":
         return None
+    messages = [m for m in sent if m.name in instance.messages]
     if instance.network == "bag":
         return count_copies(messages)
     return order_by_channel(messages)

@@ -178,7 +178,9 @@ class _ProcessExplorer:
 
     def _local(self, s: State) -> Local:
         p, me = self.graph.process, self.graph.me
-        return tuple(s[v][me] if p.keyed else s[v] for v in p.variables)
+        if p.keyed:
+            return tuple([s[v][me] for v in p.variables])
+        return tuple([s[v] for v in p.variables])
 
     def _add(self, x: Local) -> int:
         g = self.graph
@@ -209,7 +211,7 @@ class _ProcessExplorer:
             new, self.received[n] = True, last
             s = dict(self.base)
             for v, x in zip(g.process.variables, state, strict=True):
-                s[v] = s[v].set(g.me, x) if g.process.keyed else x
+                s[v] = s[v].set(g.me, x) if self.own else x
             elements = sum(_elements(x) for v, x in zip(g.process.variables, state, strict=True) if v in self.growing)
             self.weight = 1 + elements * elements // 4
             received = self.inbox[max(first, 0) : last]
