@@ -20,6 +20,13 @@ from spectrace.checker.engines.native.run import Exploration
 QUICK_SEEDS = range(5)
 SLOW_SEEDS = range(100, 140)
 MAX_DRAFTS = 3000
+ITEMS_OF_MODES = {"view", '"view"', '"hide"'}  # the modes of these names add them to the instance
+SCENARIO_WORDS = {
+    *("scenario", "acts", "anything", "choosing", "condition", "crashes", "forges", "network_fault"),
+    *("receives", "source", "stops", "target", "who", "GAP", '"scenario"', '"impossible"', '"expect"'),
+    *('"Byzantine"', '"choosing"', '"crashes"', '"duplicates"', '"good"', '"loses"', '"receives"'),
+    *('"restarts"', '"sends"', '"stops"', '"the"'),
+}
 
 
 def run_seed(seed, folder):
@@ -75,11 +82,12 @@ def test_random_specs_cover_most_pairs(tmp_path):
 @pytest.mark.slow
 def test_all_listed_constructs_are_really_drawn(tmp_path):
     """Most come from whole cases.  The rare ones come from drafts of protocols, which are cheaper."""
-    syntax = set(constructs.DRAWN_SYNTAX)
+    syntax = constructs.DRAWN_SYNTAX - ITEMS_OF_MODES
     operators = set(constructs.DRAWN_OPERATORS)
     workspace = Workspace(tmp_path / "drafts")
     for seed in range(MAX_DRAFTS):
         if not syntax and not operators:
+            print(f"all were drawn after {seed} specs")
             break
         rng = random.Random(seed)
         whole = bool(syntax - SCENARIO_WORDS) and seed % 4 == 0
@@ -92,17 +100,7 @@ def test_all_listed_constructs_are_really_drawn(tmp_path):
                 lines = scenarios.draw_lines(rng, workspace.survey(text), "true")
                 body = [f"    {line}" for line in lines or ["..."]]
                 syntax -= constructs.syntax_in(text.with_declarations("impossible scenario s", *body).text)
-        syntax -= ITEMS_OF_MODES
     assert (syntax, operators) == (set(), set())
-
-
-ITEMS_OF_MODES = {"view", '"view"', '"hide"'}  # the modes of these names add them to the instance
-SCENARIO_WORDS = {
-    *("scenario", "acts", "anything", "choosing", "condition", "crashes", "forges", "network_fault"),
-    *("receives", "source", "stops", "target", "who", "GAP", '"scenario"', '"impossible"', '"expect"'),
-    *('"Byzantine"', '"choosing"', '"crashes"', '"duplicates"', '"good"', '"loses"', '"receives"'),
-    *('"restarts"', '"sends"', '"stops"', '"the"'),
-}
 
 
 def draft(rng):

@@ -15,6 +15,8 @@ from dataclasses import dataclass, field
 
 from engines.open_specs import WORDS
 
+from spectrace.checker.core.operators import CALLS
+
 Switches = frozenset[str]
 
 REWRITES = {
@@ -39,7 +41,7 @@ REWRITES = {
 SAFETY_ONLY = "safety only"  # a switch that leaves out liveness, `recoverable` and refinement
 MAIN = "main.spec"
 INNERMOST_CHOICE = re.compile("«([^«»¦]*)¦([^«»¦]*)¦([^«»¦]*)»")
-BUILT_IN = {"abs", "union", "intersection"}
+BUILT_IN = {*CALLS, "set", "seq", "int", "bool"}
 
 
 def either(switch: str, off: str, on: str) -> str:
@@ -184,7 +186,7 @@ class Spec:
 
     def _renaming(self) -> dict[str, str]:
         """New names in another alphabetical order.  They are words of SMT-LIB and of encodings."""
-        words = sorted({word.lower() for word in WORDS} - BUILT_IN - {"set", "seq", "int", "bool"})
+        words = sorted({word.lower() for word in WORDS} - BUILT_IN)
         random.Random(len(self.names)).shuffle(words)
         renaming = {}
         for i, name in enumerate(self.names):
