@@ -97,11 +97,12 @@ def following(instance: Instance, found: tuple[Line, ...], start: State | None =
     variables[LINES] = hidden_var(LINES, count.type, 0, "scenario")
     for _, (_, candidate) in candidates:
         variables |= {name: hidden_var(name, COUNTER, 0, "scenario") for name in candidate.counters}
-    named = set(instance.model.sorts) if start is not None else {s for line in found for s in _named_sorts(line.event)}
+    # Canonical forms rename all sorts or none.
+    is_symmetric = start is None and not any(_named_sorts(line.event) for line in found)
     watched = [Property("reachable", str(k), apply("eq", count, number(k))) for k in range(1, n)]
     return replace(
         instance,
-        model=replace(instance.model, sorts=tuple(s for s in instance.model.sorts if s not in named)),  # the symmetric sorts
+        model=replace(instance.model, sorts=instance.model.sorts if is_symmetric else ()),
         vars=variables,
         actions=tuple(actions),
         properties=(Property("invariant", GOAL, apply("ne", count, number(n))), *watched),

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 import spectrace
+from spectrace.checker.stepping import scenarios
 
 
 def write(folder: Path, text: str) -> Path:
@@ -118,3 +119,16 @@ def test_a_scenario_that_reads_a_hidden_ghost(tmp_path: Path) -> None:
     path = write(tmp_path, TANK + text)
     assert spectrace.check(path).verdict == "holds"
     assert spectrace.scenario(path).verdict == "impossible"
+
+
+def test_a_line_names_an_identity_of_one_of_two_sorts(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(scenarios, "COMPILED_FROM", 1)
+    text = """
+sort Key, Door
+var key: Key in Key
+var door: Door in Door
+action Take(k: Key)
+    key := k
+instance i: Key = 2, Door = 3
+"""
+    assert spectrace.scenario(write(tmp_path, text), ["Take(Key2)", "expect key == Key2"]).verdict == "possible"
