@@ -35,6 +35,12 @@ if hasattr(providers, "is_local_module_file"):
     providers.is_local_module_file = lambda _: False
 
 
+def pytest_configure(config: pytest.Config) -> None:
+    from rotation import Rotation
+
+    config.pluginmanager.register(Rotation())
+
+
 def pytest_runtest_setup(item: pytest.Item) -> None:
     """Random tests try the same examples each time, so that a new failure comes from a change and not from chance.  With
     SPECTRACE_RANDOM they try others."""

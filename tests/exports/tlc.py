@@ -50,8 +50,8 @@ class Jvm:
             self.temporary.cleanup()
         self.process, self.runs = None, 0
 
-    def run(self, folder: Path, arguments: list[str]) -> str:
-        """Runs TLC with these arguments, and returns its output."""
+    def run(self, folder: Path, arguments: list[str], seconds: float) -> str:
+        """Runs TLC with these arguments, and returns its output.  Raises TimeoutError."""
         process = self.process = self.process or self.start()
         assert process.stdin and process.stdout
         (folder / "printed").write_text("")
@@ -59,7 +59,8 @@ class Jvm:
         answer = ""
         try:
             print(folder, *arguments, sep="\t", file=process.stdin, flush=True)
-            assert select.select([process.stdout], [], [], TIMEOUT_SECONDS)[0], f"TLC takes more than {TIMEOUT_SECONDS} seconds"
+            if not select.select([process.stdout], [], [], seconds)[0]:
+                raise TimeoutError(f"TLC takes more than {seconds:.0f} seconds")
             answer = process.stdout.readline()  # empty if TLC exits the JVM
         finally:
             if answer != "done\n" or self.runs == RUNS_PER_JVM:
@@ -70,8 +71,8 @@ class Jvm:
 JVMS = {True: Jvm(SHORT), False: Jvm([])}
 
 
-def printed(module: Path, *flags: str, short: bool = True) -> str:
+def printed(module: Path, *flags: str, short: bool = True, seconds: float = TIMEOUT_SECONDS) -> str:
     """Runs TLC on a module with one worker, and returns its output.  short: tune the JVM and TLC for few states."""
     own = mkdtemp(dir=module.parent)  # TLC names its folders by the current second, so runs could collide
     memory = ["-fpmem", "0.01"] if short else []
-    return JVMS[short].run(module.parent, ["-metadir", own, "-workers", "1", "-nowarning", *memory, *flags, str(module)])
+    return JVMS[short].run(module.parent, ["-metadir", own, "-workers", "1", "-nowarning", *memory, *flags, str(module)], seconds)

@@ -6,7 +6,6 @@ or the name of a property: an invariant of the spec, `Linearizable`, or a guaran
 
 from __future__ import annotations
 
-import os
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
@@ -127,10 +126,11 @@ def test_without_a_bug_nothing_is_found(scenario: Scenario, tmp_path: Path) -> N
 
 
 @pytest.mark.slow
-@pytest.mark.skipif("SPECTRACE_LONG" not in os.environ, reason="takes very long: set SPECTRACE_LONG")
+@pytest.mark.rotating(seconds=30)
+@pytest.mark.parametrize("first_seed", range(100, 400, 30))
 @pytest.mark.parametrize("scenario", [RAFT, ZAB, LOCK, LOSSY], ids=["raft", "zab", "lock", "lossy"])
-def test_without_a_bug_nothing_is_ever_found(scenario: Scenario, tmp_path: Path) -> None:
-    assert checks_that_find(None, scenario, {"record", "anything"}, range(100, 400), tmp_path) == set()
+def test_without_a_bug_nothing_is_ever_found(scenario: Scenario, first_seed: int, tmp_path: Path) -> None:
+    assert checks_that_find(None, scenario, {"record", "anything"}, range(first_seed, first_seed + 30), tmp_path) == set()
 
 
 def test_an_unknown_bug_is_refused() -> None:
