@@ -36,7 +36,7 @@ def verify_enabled(run: Run, survey: Survey) -> None:
 
 def verify_capacity(run: Run, survey: Survey) -> None:
     """A capacity is enough if and only if the network never holds more."""
-    text = run.text()
+    text = run.spec.render(run.switches - {"network in instance"})
     inexact = re.search("discard|byzantine|duplication", text.text + str(text.faults))
     if inexact or survey.has_fault or survey.is_cut or not survey.instance.messages:
         raise Skipped

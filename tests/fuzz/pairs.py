@@ -86,6 +86,7 @@ INCOMPATIBLE: list[tuple[Iterable[str], Iterable[str], str]] = [
     (["scenario"], ["sizes by flag"], "with other sizes a scenario is not checked"),
     (["hide"], ["watch"], "the watched expression might read the hidden ghost"),
     (["hide"], ["step as bound"], "a hidden ghost ends a step property, but cannot end a bound"),
+    (["law of capacity"], ["network in instance"], "the network of an instance has no capacity"),
     (["weaken"], ["faults by flag"], "`weaken` has no --faults"),
     (["weaken"], ["procedure", "procedure inlined"], "its changes are made in the inlined text"),
     (
