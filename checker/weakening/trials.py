@@ -73,12 +73,14 @@ class Trials:
             found = [follow(instance, s, self._limits()) for s in instance.scenarios]
             seen.false += [f.scenario.name for f in found if f.status != "unknown" and not f.expected]
             seen.stopped = next((f.stopped_by or "event" for f in found if f.status == "unknown"), None)
-            return
-        result = explore(instance, self._limits(), deadlock=self.deadlock)
-        if result.verdict is Verdict.UNKNOWN:
-            seen.stopped = result.stopped_by
-        elif result.verdict is not Verdict.HOLDS:
-            seen.false.append(_failure_name(result))
+        else:
+            result = explore(instance, self._limits(), deadlock=self.deadlock)
+            if result.verdict is Verdict.UNKNOWN:
+                seen.stopped = result.stopped_by
+            elif result.verdict is not Verdict.HOLDS:
+                seen.false.append(_failure_name(result))
+        if seen.stopped == "interrupt":
+            raise KeyboardInterrupt
 
     def run(self, change: Change) -> Trial:
         """Tries one change."""
@@ -110,8 +112,6 @@ class Trials:
             return Trial(change, "undecided")
         # Even with the same steps: fairness and scenarios also depend on which action takes them.
         self._check_other_properties(variant.instance, seen)
-        if seen.stopped == "interrupt":
-            raise KeyboardInterrupt
         if seen.false or seen.stopped:
             return Trial(change, "noticed" if seen.false else "undecided", seen.false)
         new, less = self.variants.first_new(variant), self.variants.misses(variant)
