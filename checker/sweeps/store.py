@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import threading
+import time
 import contextlib
 import fcntl
 import json
@@ -42,19 +44,30 @@ COLUMNS = {
     "machine": "TEXT",
     "repeated_by": "TEXT",  # the command line that reproduces this run
 }
+FREE_COMMIT_SECONDS = 1.0  # commits may take this long in all, and beyond that
+COMMIT_SHARE = 0.05  # this fraction of the time
+COMMIT_DELAY = 0.2  # seconds until a postponed commit
 
 
 class Store:
-    """The stored runs.  Each is committed when it is added, so a sweep that is killed loses none."""
+    """The stored runs.  Each is committed when it is added, so a sweep that is killed loses none.
+
+    Only if runs end so fast that commits would slow the sweep down, a timer commits them together."""
 
     def __init__(self, path: Path | None) -> None:
         """path: None keeps the runs in memory.  Raises Mistake."""
         self.path = path
+        self._opened = time.monotonic()
+        self._commit_seconds = 0.0
+        self._pending: list[Row] = []
+        self._timer: threading.Timer | None = None
+        self._failed = False
+        self._base_lock = threading.RLock()
         with self._reporting_errors("use", "--store names another file"), contextlib.ExitStack() as held:
             if path is not None:
                 held.enter_context(_locked(path))
                 os.close(os.open(path, os.O_RDWR | os.O_CREAT, 0o666))  # SQLite would not say why it fails
-            self.base = sqlite3.connect(":memory:" if path is None else path, isolation_level=None, timeout=30)
+            self.base = sqlite3.connect(":memory:" if path is None else path, isolation_level=None, timeout=30, check_same_thread=False)
             held.callback(self.base.close)
             self._prepare()
             self._held = held.pop_all()
@@ -64,7 +77,8 @@ class Store:
         return self
 
     def __exit__(self, kind: type[BaseException] | None, why: BaseException | None, trace: TracebackType | None) -> None:
-        self._held.close()
+        with self._base_lock, self._held:
+            self.commit()
 
     @contextlib.contextmanager
     def _reporting_errors(self, verb: str, hint: str) -> Iterator[None]:
@@ -90,7 +104,8 @@ class Store:
     def rows(self, keys: Iterable[str]) -> dict[str, Row]:
         """The stored runs with these keys."""
         wanted, found = set(keys), {}
-        with self._reporting_errors("read", "--store names another file"):
+        with self._base_lock, self._reporting_errors("read", "--store names another file"):
+            self.commit()
             stored = self.base.execute(f"SELECT {', '.join(COLUMNS)} FROM runs").fetchall()
         for values in stored:
             row = dict(zip(COLUMNS, values, strict=True))
@@ -119,10 +134,38 @@ class Store:
             "machine": found.get("machine", self.machine),
             "repeated_by": repeated_by,
         }
-        names = ", ".join(f":{name}" for name in COLUMNS)
-        hint = "the runs before this one are kept; once there is space, the same command resumes"
-        with self._reporting_errors("write", hint):
-            self.base.execute(f"INSERT OR REPLACE INTO runs ({', '.join(COLUMNS)}) VALUES ({names})", row)
+        with self._base_lock:
+            self._pending.append(row)
+            allowed = FREE_COMMIT_SECONDS + COMMIT_SHARE * (time.monotonic() - self._opened)
+            if self._commit_seconds < allowed or self._failed:
+                self.commit()
+            elif self._timer is None:
+                self._timer = threading.Timer(COMMIT_DELAY, self._commit_later)
+                self._timer.start()
+
+    def commit(self) -> None:
+        """Writes the pending runs.  Raises Mistake."""
+        with self._base_lock:
+            if self._timer is not None:
+                self._timer.cancel()
+                self._timer = None
+            if not self._pending:
+                return
+            started = time.monotonic()
+            names = ", ".join(f":{name}" for name in COLUMNS)
+            insert = f"INSERT OR REPLACE INTO runs ({', '.join(COLUMNS)}) VALUES ({names})"
+            hint = "the stored runs are kept; once there is space, the same command resumes"
+            with self._reporting_errors("write", hint), self.base:
+                self.base.execute("BEGIN IMMEDIATE")
+                self.base.executemany(insert, self._pending)
+            self._pending.clear()
+            self._commit_seconds += time.monotonic() - started
+
+    def _commit_later(self) -> None:
+        try:
+            self.commit()
+        except Mistake:
+            self._failed = True  # the next `add` tries again, and reports it
 
 
 def is_done(run: Run, row: Row | None, retry: bool) -> bool:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import time
+from spectrace.checker.sweeps.kind import Run
 import fcntl
 import sqlite3
 import struct
@@ -23,11 +25,23 @@ def count_rows(store: Path) -> int:
         return int(base.execute("SELECT count(*) FROM runs").fetchone()[0])
 
 
-def test_a_row_is_stored_before_it_is_reported(tmp_path: Path) -> None:
+def test_a_row_is_stored_before_it_is_reported(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("spectrace.checker.sweeps.store.FREE_COMMIT_SECONDS", 1e9)
     store = tmp_path / "runs.sqlite"
     seen = []
     spectrace.sweep(RUNS, jobs=1, store=store, progress=lambda *_: seen.append(count_rows(store)))
     assert seen == list(range(7)) and list(tmp_path.iterdir()) == [store]
+
+
+def test_a_postponed_row_needs_no_later_one(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("spectrace.checker.sweeps.store.FREE_COMMIT_SECONDS", -1e9)
+    path = tmp_path / "runs.sqlite"
+    with Store(path) as store:
+        store.add("first", Run("check", "a"), "a", {}, "")
+        while not count_rows(path):
+            time.sleep(0.05)
+        store.add("second", Run("check", "a"), "a", {}, "")
+    assert count_rows(path) == 2
 
 
 @pytest.mark.skipif(not hasattr(fcntl, "F_OFD_SETLK"), reason="imitates BSD on Linux")
