@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-import threading
-import time
 import contextlib
 import fcntl
 import json
 import os
 import platform
 import sqlite3
+import threading
+import time
 from collections.abc import Iterable, Iterator
 from importlib import import_module
 from importlib.metadata import PackageNotFoundError, version
@@ -67,7 +67,9 @@ class Store:
             if path is not None:
                 held.enter_context(_locked(path))
                 os.close(os.open(path, os.O_RDWR | os.O_CREAT, 0o666))  # SQLite would not say why it fails
-            self.base = sqlite3.connect(":memory:" if path is None else path, isolation_level=None, timeout=30, check_same_thread=False)
+            self.base = sqlite3.connect(
+                ":memory:" if path is None else path, isolation_level=None, timeout=30, check_same_thread=False
+            )
             held.callback(self.base.close)
             self._prepare()
             self._held = held.pop_all()

@@ -26,9 +26,9 @@ from spectrace.checker.errors import AssumptionFails
 from spectrace.checker.failures import failure
 from spectrace.checker.model_cache import model_of
 from spectrace.checker.source import Source
+from spectrace.checker.stack import with_room
 from spectrace.checker.sweeps.kind import Row, Run
 from spectrace.checker.sweeps.plan import kind_of
-from spectrace.checker.stack import with_room
 
 
 def main() -> None:

@@ -2,19 +2,19 @@
 
 from __future__ import annotations
 
-import time
-from spectrace.checker.sweeps.kind import Run
 import fcntl
 import sqlite3
 import struct
 import subprocess
 import sys
+import time
 from contextlib import closing
 from pathlib import Path
 
 import pytest
 
 import spectrace
+from spectrace.checker.sweeps.kind import Run
 from spectrace.checker.sweeps.store import Store
 
 RUNS = {"run": {"spec": "two_phase_commit", "engine": "python", "sizes": {"RM": 1}, "repeat": 6}}
