@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import Fault, State, World, evaluate
+from spectrace.checker.core.values import Value
 
 BEYOND = "beyond the bound"
 UNFINISHED = f"{BEYOND} unfinished"  # the cut step ended early, so its next state is unknown
@@ -29,11 +30,30 @@ def describes_cut(variable: str) -> bool:
     return variable.startswith(BEYOND)
 
 
+def describes_overflow(variable: str) -> bool:
+    """Is this one of those that only step properties read?  All their bits are 0 within the bound."""
+    return describes_cut(variable) and variable != BEYOND
+
+
 def restore_oversized(state: State) -> State:
     """The state after a cut step as a trace shows it: with the values that did not fit."""
     if not state.get(BEYOND):
         return state
-    oversized = {
-        name.removeprefix(OVERSIZED): values[0] for name, values in state.items() if name.startswith(OVERSIZED) and values
-    }
-    return state | oversized
+    shown = dict(state)
+    for variable, (oversized,) in _overflows(state):
+        shown[variable] = oversized
+        shown[OVERSIZED + variable] = oversized, state[variable]  # for `undo_restore`
+    return shown
+
+
+def undo_restore(shown: State) -> State:
+    """A state of a trace as the engines have it, so that all its values fit their types."""
+    state = dict(shown)
+    for variable, (oversized, stored) in _overflows(shown):
+        state[variable] = stored
+        state[OVERSIZED + variable] = (oversized,)
+    return state
+
+
+def _overflows(state: State) -> list[tuple[str, Value]]:
+    return [(name.removeprefix(OVERSIZED), held) for name, held in state.items() if name.startswith(OVERSIZED) and held]

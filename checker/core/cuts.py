@@ -19,6 +19,7 @@ from functools import reduce
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.binder import Binder
 from spectrace.checker.core.bounds import BEYOND, OVERSIZED, UNFINISHED
+from spectrace.checker.core.certain import Known
 from spectrace.checker.core.instance import Instance, Transition, hidden_var
 from spectrace.checker.core.model import InstanceDecl, Property
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, both, fresh, number
@@ -158,19 +159,33 @@ class _Overflows:
 
     def cut_body(self, body: Block, before: _StateBefore) -> Block:
         """The body of an action, with its overflows cut."""
-        return self._block(body, before, _Path())
+        if not self.bounded & assigned(body):
+            return body
+        return self._block(body, before, _Path(), Known())
 
-    def _block(self, body: Block, before: _StateBefore, path: _Path) -> Block:
+    def _block(self, body: Block, before: _StateBefore, path: _Path, known: Known) -> Block:
         rewritten: list[ir.Stmt] = []
         for i, statement in enumerate(body):
             if path.may_be_cut and (path.may_have_ended or self._uses(statement, path.assigned)):
                 inner = _Path()
-                rest = self._block(body[i:], before, inner)
+                rest = self._block(body[i:], before, inner, known)
                 path.merge(inner)
                 path.may_have_ended = True
                 return (*rewritten, self._unless_cut(rest))
-            rewritten.append(self._statement(statement, before, path))
+            rewritten.append(self._statement(statement, before, path, known))
+            if isinstance(statement, ir.Require) and self.bounded & assigned(body[i:]):
+                known = self._assuming(known, statement.cond, True)
+            known.forget(assigned((statement,)))
         return tuple(rewritten)
+
+    def _assuming(self, known: Known, condition: ir.Expr, truth: bool) -> Known:
+        """The facts with one more, unless it is about the network, which a `send` changes."""
+        networks = {m.var for m in self.instance.messages.values()}
+        asks_sent = any(isinstance(n, ir.Sent) for n in used(self.instance.model, condition))
+        more = known.copy()
+        if not asks_sent and not reads(condition) & networks:
+            more.learn(condition, truth)
+        return more
 
     def _uses(self, statement: ir.Stmt, variables: set[str]) -> bool:
         nodes = used(self.instance.model, statement)
@@ -185,17 +200,17 @@ class _Overflows:
         self.end_early = True
         return (ir.Assign(UNFINISHED, (), TRUE),)
 
-    def _statement(self, statement: ir.Stmt, before: _StateBefore, path: _Path) -> ir.Stmt:
+    def _statement(self, statement: ir.Stmt, before: _StateBefore, path: _Path, known: Known) -> ir.Stmt:
         match statement:
             case ir.IfStmt():
                 other = path.copy()
-                then = self._block(statement.then, before, path)
-                orelse = self._block(statement.orelse, before, other)
+                then = self._block(statement.then, before, path, self._assuming(known, statement.cond, True))
+                orelse = self._block(statement.orelse, before, other, self._assuming(known, statement.cond, False))
                 path.merge(other)
                 return replace(statement, then=then, orelse=orelse)
             case ir.ForAll():
                 inner = _Path()
-                body = self._block(statement.body, before, inner)
+                body = self._block(statement.body, before, inner, Known())
                 if inner.may_be_cut:
                     # Runs have no order, so the step is unfinished whichever of them overflows.
                     body = (ir.IfStmt(IS_CUT, (), body), self._unless_cut(()))
@@ -204,12 +219,12 @@ class _Overflows:
                 return replace(statement, body=body)
             case ir.Assign() if statement.var in self.bounded:
                 path.assigned.add(statement.var)
-                guarded = self._assignment(statement, before)
+                guarded = self._assignment(statement, before, known)
                 path.may_be_cut |= guarded is not statement
                 return guarded
         return statement
 
-    def _assignment(self, assign: ir.Assign, before: _StateBefore) -> ir.Stmt:
+    def _assignment(self, assign: ir.Assign, before: _StateBefore, known: Known) -> ir.Stmt:
         """The assignment, which instead cuts the step if the value overflows outside the bound."""
         if not isinstance(assign.value, ir.Fit):
             return assign
@@ -218,17 +233,19 @@ class _Overflows:
         if within(value.type, declared):
             return assign
         old = ir.Read(self.binder.vars[assign.var], assign.var)
-        if not _is_replaceable(old.type, assign.path):
+        if not _is_variable_or_cell(old.type, assign.path):
             return assign
         self.occur = True
+        if known.implies(ir.Apply(types.BOOL, "fits", (value,), declared)):
+            return assign  # BEYOND stays, since the layout of saved searches has it
         new = ir.Local(value.type, fresh("new"))
         whole = _replace_at(old, assign.path, new)
         fits = ir.Apply(types.BOOL, "fits", (new,), declared)
         stays = ir.If(types.BOOL, fits, TRUE, self._bound_with(assign.var, whole, before))
         cut: Block = (CUT,)
         if assign.var in self.observed:
-            known = self.wide_types.get(assign.var, old.type)
-            self.wide_types[assign.var] = join(known, whole.type)
+            widest = self.wide_types.get(assign.var, old.type)
+            self.wide_types[assign.var] = join(widest, whole.type)
             oversized = apply("seq", ir.Let(whole.type, new.name, value, whole))
             cut = (ir.Assign(OVERSIZED + assign.var, (), oversized), CUT)
         condition = ir.Let(types.BOOL, new.name, value, stays, span=assign.span)
@@ -345,29 +362,18 @@ def _changes(variable: str) -> ir.Expr:
     return apply("ne", ir.Read(types.BOOL, variable, True), ir.Read(types.BOOL, variable))
 
 
-def _is_replaceable(t: types.Type, path: tuple[ir.Expr | str, ...]) -> bool:
-    """Does the path lead through records, maps and sequences only?"""
-    if not path:
-        return True
-    if isinstance(t, types.Record):
-        return _is_replaceable(dict(t.fields)[str(path[0])], path[1:])
-    if isinstance(t, types.MapOf):
-        return _is_replaceable(t.val, path[1:])
-    return isinstance(t, types.Seq) and _is_replaceable(t.elem, path[1:])
+def _is_variable_or_cell(t: types.Type, path: tuple[ir.Expr | str, ...]) -> bool:
+    """Does the path name the whole variable, or one cell of a map?"""
+    return not path or (len(path) == 1 and isinstance(t, types.MapOf))
 
 
 def _replace_at(old: ir.Expr, path: tuple[ir.Expr | str, ...], new: ir.Expr) -> ir.Expr:
-    """`old` with a new value at the end of a path, and a type that is wide enough for it."""
+    """`old` with a new value at the end of a path of keys, and a type that is wide enough for it."""
     if not path:
         return new
     key = path[0]
-    if isinstance(key, ir.Expr):
-        return build("with_index", (old, key, _replace_at(build("index", (old, key)), path[1:], new)))
-    assert isinstance(old.type, types.Record)
-    fields = {name: apply("field", old, attr=name) for name, _ in old.type.fields}
-    fields[key] = _replace_at(fields[key], path[1:], new)
-    wide = types.Record(old.type.name, tuple((name, e.type) for name, e in fields.items()))
-    return build("record", tuple(fields.values()), wide)
+    assert isinstance(key, ir.Expr)
+    return build("with_index", (old, key, _replace_at(build("index", (old, key)), path[1:], new)))
 
 
 def _map_assignments(body: Block, change: Callable[[ir.Assign], ir.Assign]) -> Block:

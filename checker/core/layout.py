@@ -8,6 +8,7 @@ variables.
 
 from __future__ import annotations
 
+from collections.abc import Container
 from functools import cache
 
 from spectrace.checker.core.tree import memoized_in_tree
@@ -219,9 +220,10 @@ def size(t: Type | int) -> tuple[int, int]:
     return inner.bits, inner.words
 
 
-def place(parts: list[Type | int], whole_words: bool = False) -> tuple[int, int, tuple[Slot, ...]]:
+def place(parts: list[Type | int], whole_words: bool = False, last: Container[int] = ()) -> tuple[int, int, tuple[Slot, ...]]:
     """(bits, words, slots) for the parts of a value.  They share one word if they fit.  Otherwise they are placed first-fit, the
-    largest first, and no narrow part spans two words.  `whole_words`: they are always placed first-fit."""
+    largest first, and no narrow part spans two words.  `whole_words`: they are always placed first-fit.
+    `last`: the indices of parts that are placed after all others."""
     sizes = [size(p) for p in parts]
     if sum(b for b, _ in sizes) <= WORD and not whole_words:
         slots, at = [], 0
@@ -231,7 +233,7 @@ def place(parts: list[Type | int], whole_words: bool = False) -> tuple[int, int,
         return at, 1, tuple(slots)
     found: dict[int, Slot] = {}
     used: list[int] = []
-    for i in sorted(range(len(parts)), key=lambda i: -sizes[i][0]):
+    for i in sorted(range(len(parts)), key=lambda i: (i in last, -sizes[i][0])):
         bits, words = sizes[i]
         if bits > WORD:
             if len(used) + words > MAX_WORDS:

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Iterator
 from functools import lru_cache, partial
 from typing import Any
 
+from spectrace.checker.core.bounds import describes_overflow
 from spectrace.checker.core.layout import WORD, Slot, TooWide, is_number, layout, place, table, tabled
 from spectrace.checker.core.tree import memoized_in_tree
 from spectrace.checker.core.types import (
@@ -318,5 +319,7 @@ class StateLayout:
 
 def state_layout(types: dict[str, Type]) -> StateLayout:
     """The layout of a state with these variables.  Raises TooWide."""
-    _, words, slots = place(list(types.values()), whole_words=True)
+    # These must not move the others: searches that were saved without them stay valid.
+    last = {i for i, name in enumerate(types) if describes_overflow(name)}
+    _, words, slots = place(list(types.values()), whole_words=True, last=last)
     return StateLayout(words, dict(zip(types, slots, strict=True)), dict(types))

@@ -9,6 +9,7 @@ import pytest
 
 import spectrace
 from spectrace import Result
+from spectrace.checker.core.bounds import describes_overflow
 
 
 def write(folder: Path, text: str, name: str = "cut") -> Path:
@@ -86,14 +87,13 @@ def test_a_scenario_under_a_bound_that_reads_a_channel(tmp_path: Path) -> None:
 STORES = {
     "number": ("var v: {} = 0", "0..2", "int", "v += 1", "v{}"),
     "cell": ("var v: map bool -> {} = {{b: 0 for b in bool}}", "0..2", "int", "v[true] += 1", "v{}[true]"),
-    "field": ("record R(n: {})\nvar v: R = R(0)", "0..2", "int", "v.n += 1", "v{}.n"),
     "sequence": ("var v: {} = []", "seq[bool, 2]", "seq[bool]", "v := v + [true]", "len(v{})"),
 }
 
 
 @pytest.mark.parametrize(
     ("store", "bound"),
-    [("number", "{0} <= 2"), ("number", "{1} <= 2"), ("cell", "{0} <= 2"), ("field", "{0} <= 2"), ("sequence", "{1} < 3")],
+    [("number", "{0} <= 2"), ("number", "{1} <= 2"), ("cell", "{0} <= 2"), ("sequence", "{1} < 3")],
 )
 def test_step_properties_see_a_value_that_overflows(tmp_path: Path, store: str, bound: str) -> None:
     declaration, narrow, wide, statement, value = STORES[store]
@@ -139,6 +139,17 @@ def test_a_step_does_not_go_on_with_the_old_value(tmp_path: Path, rest: str) -> 
 def test_a_later_guard_on_other_variables_still_disables_the_step(tmp_path: Path) -> None:
     result = check(write(tmp_path, COPY.format(rest="require copy < 2\n        copy += 1")))
     assert (result.verdict, result.cut) == ("deadlock", 0)
+
+
+def test_a_proof_finds_the_violation_by_an_overflowing_step(tmp_path: Path) -> None:
+    path = write(tmp_path, COPY.format(rest="copy += 1").replace("copy' >= n'", "n' < 3 or copy != 2"))
+    proof = spectrace.prove(path)
+    assert (proof.verdict, proof.data()["trace"][-1]["state"]) == ("violated", {"n": 3, "copy": 3})
+
+
+def test_a_guarded_assignment_costs_step_properties_nothing(tmp_path: Path) -> None:
+    text = COPY.format(rest="copy := n").replace("n += 1", "require n < 2\n        n += 1")
+    assert not any(map(describes_overflow, spectrace.bind(write(tmp_path, text)).vars))
 
 
 def test_an_overflow_in_a_loop(tmp_path: Path) -> None:

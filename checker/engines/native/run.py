@@ -22,7 +22,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.checker.core.binder import work
-from spectrace.checker.core.bounds import UNFINISHED
+from spectrace.checker.core.bounds import describes_overflow, undo_restore
 from spectrace.checker.core.forgetting import Forgetting
 from spectrace.checker.core.initial import NoRoom, initial_states, no_value
 from spectrace.checker.core.instance import Instance
@@ -39,7 +39,7 @@ from spectrace.checker.core.rooms import NO_ROOM
 from spectrace.checker.core.switches import switched_off
 from spectrace.checker.core.symmetry import display_names
 from spectrace.checker.core.traversal import rewrite
-from spectrace.checker.core.types import BOOL, MapOf, Type, children, is_vast
+from spectrace.checker.core.types import BOOL, MapOf, Type, children, is_vast, sorts_in
 from spectrace.checker.deadline import Full, Late, held, left, limited, until
 from spectrace.checker.engines.native.codegen.property_bits import (
     has_shared_bits,
@@ -326,9 +326,10 @@ class Exploration:
         """A hash of the state layout and of the version of canonical forms.  Saved states can be read only under the same
         hash."""
         layout, forms = self.compiled.layout, [CANONICAL_VERSION] if self.symmetry and not self.compiled.addresses["key"] else []
-        # This flag is 0 in every stored state, so rows without it are the same.
-        slots = {name: slot for name, slot in layout.slots.items() if name != UNFINISHED}
-        types = {name: t for name, t in layout.types.items() if name != UNFINISHED}
+        # Rows are the same without these variables, unless identities in them affect canonical forms.
+        unused = {name for name, t in layout.types.items() if describes_overflow(name) and not (self.symmetry and sorts_in(t))}
+        slots = {name: slot for name, slot in layout.slots.items() if name not in unused}
+        types = {name: t for name, t in layout.types.items() if name not in unused}
         return hashlib.sha256(repr((layout.words, slots, types, *forms)).encode()).hexdigest()
 
     @cached_property
@@ -533,7 +534,8 @@ class Exploration:
         found = self.search.find(np.array(self.compiled.layout.pack(states[0]), dtype=np.uint64))
         if found is None:
             return None
-        return self._replayed([*(r.tobytes() for r in self.search.path(found)), *map(self.row, states[1:])])
+        later = [self.row(undo_restore(state)) for state in states[1:]]
+        return self._replayed([*(r.tobytes() for r in self.search.path(found)), *later])
 
     def count_canonical(self, rows: NDArray[np.uint64]) -> int:
         """The number of distinct canonical forms of these rows."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from spectrace.checker.core.bounds import describes_cut
+from spectrace.checker.core.bounds import BEYOND, describes_cut
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import evaluate
 from spectrace.checker.core.types import Set, Sort
@@ -107,7 +107,8 @@ def _exported_names(instance: Instance, names: list[str]) -> dict[str, str]:
     from spectrace.checker.report.tla.words import OWN_VARS
 
     vars = {v: k for k, v in Naming(instance).vars.items()}
-    own = dict.fromkeys([*OWN_VARS, *map(identifier, filter(describes_cut, instance.vars))], "")
+    of_cuts = [name for name in names if name.startswith(identifier(BEYOND))]  # `instance` may have no bound
+    own = dict.fromkeys([*OWN_VARS, *of_cuts], "")
     return own | vars if vars.keys() <= set(names) else {}
 
 

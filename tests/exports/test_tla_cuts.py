@@ -1,0 +1,33 @@
+"""TLC on the export of a step that overflows, and its trace read back."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from test_tla import compare
+from tlc import jar
+
+import spectrace
+
+SPEC = """protocol gauge
+var level: 0..2 = 0
+var seen: 0..2 = 0
+action Raise
+    level += 1
+action Note
+    level += 1
+    seen := level
+step Low: level' <= {most}
+instance i:
+    bound level <= 2
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("most", [2, 3])
+def test_tlc_sees_the_value_that_overflows(most: int, tmp_path: Path) -> None:
+    jar()
+    path = tmp_path / "gauge.spec"
+    path.write_text(SPEC.format(most=most))
+    compare(spectrace.bind(path), tmp_path)
