@@ -31,7 +31,7 @@ from spectrace.checker.conformance.logs.lines import Log, wait_for
 from spectrace.checker.conformance.records import record
 from spectrace.checker.conformance.records.record import is_record, validated
 from spectrace.checker.core.model import Model
-from spectrace.checker.deadline import Full, Late, limited
+from spectrace.checker.deadline import Full, Late, limited, memory_limit
 from spectrace.checker.errors import Mistake
 from spectrace.checker.exits import Exit
 from spectrace.checker.report.output import is_stdout
@@ -324,7 +324,7 @@ def validate(
     started = time.perf_counter()
     Log.latest = None
     try:
-        with limited(None if seconds is None else started + seconds, max_memory), limited_searches():
+        with limited(None if seconds is None else started + seconds, memory_limit(max_memory)), limited_searches():
             found = _validated(spec, names, binding, instance, follow)
             found.total = time.perf_counter() - started
             return found

@@ -50,7 +50,7 @@ def after_line(model: Model, file: str, line: int | None, binding: str | Path | 
                 raise Mistake(f"nothing explains line {number} of {file}", f"--from {file}:{last} begins before it")
             break
         frontier, last = found, number
-    states = list({frozenset(c.state.items()): dict(c.state) for c in frontier}.values())
+    states = list({frozenset(c.state.items()): dict(c.state) for c in frontier if c.waiting == frontier[0].waiting}.values())
     return Explorer(validation.instance, states, _start_text(log, last, rejected))
 
 

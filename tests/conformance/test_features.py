@@ -178,7 +178,7 @@ def test_a_duplicated_message_is_received_twice(run: Any, network: str) -> None:
     doubled = {"network": network, "faults": '["duplication"]'}
     assert run([sent, got, got], IDS, RULES, twice, **doubled).exit == 0
     assert line(run([sent, got, got, got], IDS, RULES, twice, **doubled)) == 4
-    assert line(run([sent, got, got], IDS, RULES, **doubled)) == 3, "no line and no silent step doubles it"
+    assert run([sent, got, got, got], IDS, RULES, **doubled).exit == 0, "no rule limits the copies"
     other = [up("a", 1), tell("a", "b", 1, 7), recv("b", "a", 1, 7)]
     assert run([sent, got, *other], IDS, RULES, twice, **doubled).exit == 0
     assert line(run([sent, *other], IDS, RULES, twice, **doubled)) == 3
@@ -403,7 +403,8 @@ def test_merge_orders_concurrent_events_by_time(run: Any) -> None:
     order = "[order]\nby = 'clock'\nmerge = true\n"
     for logs in (files, files[::-1]):
         assert run(logs, RULES, order).exit == 0
-    assert run(files, RULES, order.replace("true", "false")).exit == 14
+    assert run(files, RULES, order.replace("true", "false")).exit == 0  # the clocks leave it open
+    assert run([[{**files[0][0], "ts": 1.0}], files[1]], RULES, order).exit == 14
     later = [[{**files[0][0], "ts": 1.0, "vc": {"a": 1, "b": 1}}], files[1]]
     assert run(later, RULES, order).exit == 0  # clocks come first
 

@@ -201,7 +201,7 @@ def test_reasons_for_a_rejection(simulate: Any, tmp_path: Path, change: Change, 
     answer = validate("paxos", [str(file)], None, None)
     assert isinstance(answer, RecordAnswer) and answer.exit == 14
     why = answer.data()["diagnosis"]
-    assert why["about"] in (about, "order") and (said in why["reasons"][0] or why["about"] == "order"), why["reasons"]
+    assert why["about"] == about and said in why["reasons"][0], why
 
 
 def test_a_missing_line_is_found(simulate: Any, tmp_path: Path) -> None:

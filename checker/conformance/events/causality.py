@@ -35,7 +35,7 @@ class CausalOrder:
         self.waiting, self.read = 0, 0  # how many events are queued, and how many were ever added
         self.last: dict[str, int] = {}  # node → its own count in its last event
         self.clocks: dict[str, dict[str, int]] = {}
-        self.ids: set[Any] = set()  # by pairs: the ids of messages that were sent
+        self.ids: set[Any] = set()  # the ids of messages that were sent
         self.message_clocks: dict[Any, dict[str, int]] = {}  # by clock: the clock of each message in flight
         self.queues: dict[Any, deque[Event]] = {}
         self.ready: Heap = []  # events that can be next, by time
@@ -43,6 +43,9 @@ class CausalOrder:
         self.for_id: dict[Any, list[Event]] = defaultdict(list)  # events that wait for a message
         self.for_count: dict[str, Heap] = defaultdict(list)  # events that wait for a node's clock to reach a count
         self.own: dict[str, Heap] = defaultdict(list)  # the queued events of each node, by their own count
+        self.skipped_counts: dict[str, int] = {}  # node → the count up to which it was not waited for
+        self.skipped_ids: set[Any] = set()  # messages that were not waited for
+        self.misordered = False  # an event was taken before its cause, which was added later
 
     def waits(self, key: Any) -> bool:
         """Is there an event in this queue?"""
@@ -58,6 +61,22 @@ class CausalOrder:
             heappush(self.own[str(e.node)], (e.clock[str(e.node)], e.seq, e))
         if len(queue) == 1:
             self._add_head(e)
+        if self.skipped_counts or self.skipped_ids:
+            self.misordered |= self._was_skipped(e)
+
+    def note_skipped_causes(self, e: Event) -> None:
+        """Remembers what an event waits for, as it is taken although more events are to come."""
+        if self.by == "pairs" and self.received:
+            self.skipped_ids.add(self.received(e.data))
+        for node, count in e.clock.items():
+            if node != str(e.node):
+                self.skipped_counts[node] = max(count, self.skipped_counts.get(node, count))
+
+    def _was_skipped(self, e: Event) -> bool:
+        if self.by == "pairs" and self.sent:
+            return not self.skipped_ids.isdisjoint(self.sent(e.data))
+        node = str(e.node)
+        return node in e.clock and node in self.skipped_counts and e.clock[node] <= self.skipped_counts[node]
 
     def _add_head(self, e: Event) -> None:
         heappush(self.heads, (e.seq, e.seq, e))
@@ -106,14 +125,21 @@ class CausalOrder:
             e.clock_error = e.clock_error or _clock_behind(e.clock, self.clocks.get(node, {}), "as before")
         self.last[node], self.clocks[node] = count, e.clock
         if self.sent and self.received:
-            mid = self.received(e.data)
-            e.clock_error = e.clock_error or _clock_behind(
-                e.clock, self.message_clocks.pop(mid, {}), "as where the message was sent"
-            )
-            self.message_clocks.update(dict.fromkeys(self.sent(e.data), e.clock))
+            self._check_message_clock(e, self.received(e.data))
+            e.sent_ids = tuple(self.sent(e.data))
+            for mid in e.sent_ids:  # of several sends of one id, a receipt need only know the first
+                if mid not in self.ids:
+                    self.ids.add(mid)
+                    self.message_clocks[mid] = e.clock
         waiting = self.for_count.get(node)
         while waiting and waiting[0][0] <= count:
             self._register(heappop(waiting)[2])
+
+    def _check_message_clock(self, e: Event, mid: Any) -> None:
+        sent_at = self.message_clocks.pop(mid, {})
+        e.clock_error = e.clock_error or _clock_behind(e.clock, sent_at, "as where the message was sent")
+        if mid is not MISSING and mid not in self.ids:
+            e.unsent_id = mid
 
     def first(self) -> Event | None:
         """The next event that is ready: the earliest, if there are times, else the one that was read first."""
@@ -147,6 +173,37 @@ class CausalOrder:
         """A queued event that happened before e."""
         before = (_top(self.own[n]) for n, k in e.clock.items() if n != str(e.node) and self._is_queued(n, k))
         return min(((f.seq, f.place) for f in before if f), default=(0, None))[1]
+
+
+class PairClocks:
+    """Gives vector clocks to events that are ordered by pairs.  `shared_ids`: collects the ids that
+    several nodes send.  These order nothing, as it is unknown which send was received."""
+
+    def __init__(self, sent: Callable[[Fields], list[Any]], received: Getter, shared_ids: set[Any]) -> None:
+        self.sent = sent
+        self.received = received
+        self.shared_ids = shared_ids
+        self.clocks: dict[str, dict[str, int]] = {}  # node → the clock of its last event
+        self.first_sends: dict[Any, tuple[str, dict[str, int]]] = {}  # id → sender and clock
+
+    def stamp(self, e: Event) -> Event:
+        """Sets the clock of the next event."""
+        if e.node is None:
+            return e
+        node = str(e.node)
+        clock = dict(self.clocks.get(node, {}))
+        message_id = self.received(e.data)
+        if message_id in self.first_sends and message_id not in self.shared_ids:
+            for other, count in self.first_sends[message_id][1].items():
+                clock[other] = max(count, clock.get(other, 0))
+        clock[node] = clock.get(node, 0) + 1
+        for message_id in self.sent(e.data):
+            sender, _ = self.first_sends.setdefault(message_id, (node, clock))
+            if sender != node:
+                self.shared_ids.add(message_id)
+        e.clock = clock
+        self.clocks[node] = clock
+        return e
 
 
 def _top(heap: Heap) -> Event | None:

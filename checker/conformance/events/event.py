@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
+from math import inf
 from typing import Any
 
 from spectrace.checker.conformance.events.binding import Binding
@@ -24,7 +25,10 @@ class Event:
     time: float = 0.0
     clock_error: str = ""  # how it contradicts its vector clock
     conflict: str = ""  # how it contradicts another event
-    fixed: bool = False  # it cannot be postponed past later events
+    source: int = 0  # the number of its file
+    deadline: float = inf  # only events up to this time may have overtaken it
+    sent_ids: tuple[Any, ...] = ()  # with clocks: of the messages that it sends
+    unsent_id: Any = MISSING  # with clocks: it receives this id, but its clock knows no event that sends it
     queue: Any = None  # the queue where it waits for its turn
     finished: bool = False  # it has left its queue
     log_truncated: bool = False  # its clock counts an event that no log has: a log is truncated

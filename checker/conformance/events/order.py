@@ -1,29 +1,32 @@
 """Puts the events of a log in one order that agrees with what is known of it: one linear extension of a partial order.
 
-`Ordering.events` streams such an order.  `may_wait(e, f)` says whether e, which came first, may also happen after f, so that the
-search can try other orders.
+`Ordering.events` streams such an order.  `may_wait(e, f)` says whether e, which came first, may also happen after f.  It
+defines the partial order: an order of the events is possible if it reverses only such pairs.
 """
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from math import inf, ulp
 from typing import Any
 
 from spectrace.checker.conformance.events.binding import Binding
-from spectrace.checker.conformance.events.causality import CausalOrder
+from spectrace.checker.conformance.events.causality import CausalOrder, PairClocks
 from spectrace.checker.conformance.events.event import Event, Grouping, hashable
 from spectrace.checker.conformance.events.expressions import MISSING, Fields, Getter, Reader, key_of
-from spectrace.checker.conformance.logs.lines import Line
+from spectrace.checker.conformance.logs.lines import Line, Log
 from spectrace.checker.conformance.logs.times import Times
 from spectrace.checker.settings import Mistake
 
+DECIMAL = re.compile(r"-?\d+(\.\d+)?", re.ASCII)
 MAX_READ_AHEAD = 20_000  # events read ahead to find the next one
 
 
 class Ordering:
-    """The order of events as the binding defines it."""
+    """The order of events as the binding defines it, for a number of `files`."""
 
-    def __init__(self, binding: Binding, reader: Reader) -> None:
+    def __init__(self, binding: Binding, reader: Reader, files: int = 1) -> None:
         self.binding, self.kind = binding, binding.order.by
         if self.kind not in ("file", "clock", "time", "pairs"):
             raise binding.mistake(f"the order is by file, clock, time or pairs, not by `{self.kind}`", self.kind)
@@ -34,7 +37,14 @@ class Ordering:
         self.grouping, self.agreement = Grouping(binding, reader), Agreement(binding, reader)
         self.times = Times()
         self.by_time = False  # timestamps order the events that clocks leave concurrent
-        self.slack: float | None = None  # the largest step back in time between events; None: unknown
+        self.ignore = [reader.read(x) for x in binding.ignore]
+        merges = binding.order.merge and (self.kind == "file" or (self.kind == "clock" and not binding.order.shuffled))
+        self.only_ties = merges  # the only open order is that of equal times in different files
+        self.reorders = files > 1 if merges else self.kind != "file"  # other orders may be possible
+        self.shared_ids: set[Any] = set()  # by pairs: ids that several nodes send, as far as is known
+        self.max_read_ahead: float = MAX_READ_AHEAD
+        self.gave_up_waiting = False  # an event was yielded without its cause, which may come later
+        self.misordered = False  # such a cause did come later
         self.gaps: list[str] = []  # places where a node's clock skips a line
         self.forgets = False  # a restarted node may have forgotten the clocks of others
         self.sent: Callable[[Fields], list[Any]] | None = None
@@ -42,38 +52,61 @@ class Ordering:
         if self.kind == "pairs" and not (binding.send.id and binding.receive.id):
             raise binding.mistake("an order by pairs needs the `id` of [send] and of [receive]", "pairs")
         if self.kind in ("pairs", "clock") and binding.send.id and binding.receive.id:
-            self.sent, self.received = _ids(binding, reader)
+            self.sent, self.received = message_ids(binding, reader)
 
     def events(self, logs: Sequence[Iterable[Line]]) -> Iterator[Event]:
         """All events in one linear extension of the order."""
         merge = self.binding.order.merge and len(logs) > 1
         timed = self.kind == "time" or (merge and self.kind == "file")
         self.by_time = merge and self.kind == "clock" and not self.binding.order.shuffled
-        streams = [self._events_of(log, timed) for log in logs]
+        streams = [self._events_of(log, n, timed, len(logs) > 1) for n, log in enumerate(logs)]
         ordered = self._merged(streams, timed) if timed or self.kind != "file" else (e for s in streams for e in s)
-        ids: set[Any] = set()
+        if self.kind == "time":
+            ordered = self._with_deadlines(ordered)
+        elif self.kind == "pairs" and self.sent and self.received:
+            ordered = map(PairClocks(self.sent, self.received, self.shared_ids).stamp, ordered)
         statements: Statements = {}
         for n, e in enumerate(ordered):
             e.seq = n
             e.conflict = self.agreement.conflict(e, statements)
-            if self.kind == "time":
-                ids.add(key_of(self.sent_id(e.data)))
-                got = key_of(self.received_id(e.data))
-                e.fixed = not self.loose(e.data) or (got is not MISSING and got not in ids)
+            if self.only_ties:
+                e.deadline = e.time
             yield e
 
-    def _events_of(self, log: Iterable[Line], timed: bool) -> Iterator[Event]:
-        """The events of one log, with their nodes, clocks and times."""
-        last = 0.0
+    def _events_of(self, log: Iterable[Line], source: int, timed: bool, merged: bool) -> Iterator[Event]:
+        """The events of one log, with their nodes, clocks and times.  An ignored event needs neither."""
+        last = -inf
         for e in self.grouping.events(log):
             e.node = hashable(self.node(e.data))
-            if self.kind == "clock":
-                e.clock = self._clock_of(e)
-                if self.by_time and (t := self._seconds(e)) is not None:
-                    last = t
-                e.time = last
-            elif timed:
-                e.time = last = self._time_of(e, last)
+            e.source = source
+            try:
+                if self.kind == "clock":
+                    e.clock = self._clock_of(e)
+                # The time of an ignored line must not hold back the lines after it in a merge.
+                if (timed or self.by_time) and not (merged and self.is_ignored(e)):
+                    last = self._time_of(e, last, log)
+            except Mistake:
+                if not self.is_ignored(e):
+                    raise
+            e.time = last if timed or self.by_time else 0.0
+            yield e
+
+    def is_ignored(self, e: Event) -> bool:
+        return any(condition(e.data) for condition in self.ignore)
+
+    def _with_deadlines(self, events: Iterator[Event]) -> Iterator[Event]:
+        """Sets how late each event may have happened.  One that is not `loose` may only be as late
+        as the last loose event of its node, which it has to follow."""
+        sent_ids: set[Any] = set()
+        deadlines: dict[Any, float] = {}
+        for e in events:
+            sent_ids.add(key_of(self.sent_id(e.data)))
+            received_id = key_of(self.received_id(e.data))
+            is_loose = self.loose(e.data) and (received_id is MISSING or received_id in sent_ids)
+            own_deadline = _add_uncertainty(e.time, self.binding.order.uncertainty)
+            if is_loose and not self.is_ignored(e):
+                deadlines[e.node] = own_deadline
+            e.deadline = min(own_deadline, deadlines.get(e.node, -inf))
             yield e
 
     def _clock_of(self, e: Event) -> dict[str, int]:
@@ -86,10 +119,10 @@ class Ordering:
             raise Mistake(f"{e.place}: the vector clock has nothing for `{e.node}` itself")
         return clock
 
-    def _time_of(self, e: Event, last: float) -> float:
+    def _time_of(self, e: Event, last: float, log: Iterable[Line]) -> float:
         """The time of an event.  An event of no node, such as a header, may have none: then it has that of its predecessor."""
-        t = self._seconds(e)
-        if t is None and e.node is None and self.time(e.data) is MISSING:
+        t = self._seconds(e, is_table=isinstance(log, Log) and bool(log.columns))
+        if t is None and (self.by_time or (e.node is None and self.time(e.data) is MISSING)):
             return last
         if t is None:
             raise Mistake(
@@ -97,9 +130,11 @@ class Ordering:
             )
         return t
 
-    def _seconds(self, e: Event) -> float | None:
+    def _seconds(self, e: Event, is_table: bool) -> float | None:
         """The time of an event, if it has one: a number as it is, a date in seconds."""
         t = self.time(e.data)
+        if is_table and isinstance(t, str) and DECIMAL.fullmatch(t):  # `1.50` beside `1.5`
+            return float(t)
         if isinstance(t, str):
             return self.times.read(t)
         return t if isinstance(t, int | float) and t == t else None
@@ -117,7 +152,7 @@ class Ordering:
                     if not causal.waits(n) and (found := next(s, None)) is not None:
                         causal.add(found, n)
             e = causal.first()
-            while e is None and live and causal.waiting < MAX_READ_AHEAD:
+            while e is None and live and causal.waiting < self.max_read_ahead:
                 for n, s in list(live):
                     found = next(s, None)
                     if found is None:
@@ -129,31 +164,31 @@ class Ordering:
                 e = causal.forced()
                 if e is None:
                     return
+                if live:
+                    self.gave_up_waiting = True
+                    causal.note_skipped_causes(e)
             causal.take(e)
+            self.misordered = causal.misordered
             yield e
 
     def may_wait(self, e: Event, f: Event) -> bool:
         """May e, which was yielded before f, happen after f?"""
-        if self.kind == "file" or e.node is None or f.node is None or e.node == f.node:
+        if not self.reorders or f.time > e.deadline or e.unsent_id in f.sent_ids:
             return False
-        if self.kind == "time":
-            return f.time - e.time <= self.binding.order.uncertainty
-        return self.kind == "pairs" or not e.clock or f.clock.get(str(e.node), 0) < e.clock[str(e.node)]
+        if e.node is None or f.node is None:
+            if self.kind == "time" or e.source == f.source:
+                return False
+        elif e.node == f.node or (self.only_ties and e.source == f.source):
+            return False
+        return not e.clock or f.clock.get(str(e.node), -inf) < e.clock[str(e.node)]
 
-    def is_due(self, e: Event, f: Event) -> bool:
-        """Must e have happened before all events from f on?"""
-        return self.slack is not None and f.time - e.time > self.binding.order.uncertainty + self.slack
 
-    def disorder(self, logs: Sequence[Iterable[Line]]) -> float:
-        """The largest step back in time: the most by which the time of an event lies before that of one yielded earlier."""
-        last = worst = 0.0
-        for e in self.events(logs):
-            worst, last = max(worst, last - e.time), max(last, e.time)
-        return worst
-
-    def may_follow(self, e: Event, f: Event) -> bool:
-        """May f be postponed while e is postponed?  Within one node, only if f lies within the uncertainty of e."""
-        return e.node != f.node or (self.kind == "time" and f.time - e.time <= self.binding.order.uncertainty)
+def _add_uncertainty(time: float, uncertainty: float) -> float:
+    """The sum, rounded up, so that 1.002 is within 0.002 of 1.0.  Whole numbers stay exact."""
+    if type(time) is int and float(uncertainty).is_integer():
+        return time + int(uncertainty)
+    latest = time + uncertainty
+    return latest + ulp(latest) if uncertainty and time != -inf else latest
 
 
 Statements = dict[tuple[int, Any], tuple[Any, str]]  # (rule, key) → field and place
@@ -190,7 +225,7 @@ def _by_time(streams: list[Iterator[Event]]) -> Iterator[Event]:
     yield from heapq.merge(*streams, key=lambda e: e.time)
 
 
-def _ids(binding: Binding, reader: Reader) -> tuple[Callable[[Fields], list[Any]], Getter]:
+def message_ids(binding: Binding, reader: Reader) -> tuple[Callable[[Fields], list[Any]], Getter]:
     """The ids that an event sends, and the one that it receives, as functions."""
     s, r = binding.send, binding.receive
     each, one, got, when = reader.read(s.each), reader.read(s.id), reader.read(r.id), reader.read(r.when)

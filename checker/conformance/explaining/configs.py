@@ -3,17 +3,31 @@
 from __future__ import annotations
 
 from dataclasses import field
+from functools import cached_property
 from typing import Any
 
-from spectrace.checker.conformance.events.event import Event
+from spectrace.checker.conformance.explaining.footprints import Footprint
 from spectrace.checker.conformance.explaining.in_flight import InFlight
 from spectrace.checker.conformance.explaining.plans import Call
-from spectrace.checker.conformance.explaining.rules import DecodedEvent, EventRule
+from spectrace.checker.conformance.explaining.rules import DecodedEvent
 from spectrace.checker.core.meaning import State
 from spectrace.checker.core.values import Rec
 from spectrace.checker.fast_dataclass import dataclass
 
-Waiting = tuple[tuple[Event, EventRule], ...]
+
+@dataclass(eq=False, slots=True)
+class Pending:
+    """An event that was read and may happen later.  Other pending events are named by `number`."""
+
+    decoded: DecodedEvent
+    number: int
+    horizon: float = 0  # the position of the last event for which it is worth waiting
+    footprint: Footprint | None = None  # None: it may depend on any event
+    predecessors: set[int] = field(default_factory=set)  # must happen before it
+    dependents: set[int] = field(default_factory=set)  # may have to wait for it
+
+
+Waiting = tuple[Pending, ...]  # in the order in which they were read
 
 
 @dataclass(frozen=True, eq=False)
@@ -28,6 +42,13 @@ class KilledProcess:
     restart: DecodedEvent
     after: State | None
     sent_ids: frozenset[Any] = frozenset()  # ids of messages that its last step is known to have sent
+    stepped: State | None = None  # the state after its last step, unless the restart came directly after that
+
+    @cached_property
+    def key(self) -> Any:
+        """Equal for two records that explain the same later messages."""
+        states = (self.state, self.after, self.stepped)
+        return self.restart.event.seq, self.sent_ids, *(None if s is None else tuple(s.values()) for s in states)
 
 
 @dataclass(slots=True)
@@ -39,6 +60,7 @@ class Config:
     used: tuple[int, ...]  # for each [[silent]] rule, how many steps were taken by it
     waiting: Waiting = ()  # events that were postponed
     killed: tuple[KilledProcess, ...] = ()  # processes whose last step may have left no line
+    consumed: tuple[Rec, ...] = ()  # messages that such steps took from a bag, under whichever id
 
 
 @dataclass(slots=True)
@@ -50,6 +72,7 @@ class Progress:
     taken: bool = False  # one of the steps has received a message
     actions: tuple[str, ...] = ()
     discarded: tuple[Rec, ...] = ()
+    received: tuple[Rec, ...] = ()
 
 
 @dataclass

@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from functools import cached_property
 from typing import Any
 
 from spectrace.checker.conformance.events.expressions import MISSING
 from spectrace.checker.conformance.explaining.configs import Config, Note, Progress
-from spectrace.checker.conformance.explaining.in_flight import Discarded, ExtraCopy, InFlight, MessagesById
+from spectrace.checker.conformance.explaining.duplicates import Duplicates
+from spectrace.checker.conformance.explaining.in_flight import Delivered, Discarded, ExtraCopy, InFlight, MessagesById
 from spectrace.checker.conformance.explaining.matchings import matchings
-from spectrace.checker.conformance.explaining.messages import AddressedMessage, Identities, Received, SentLine
+from spectrace.checker.conformance.explaining.messages import AddressedMessage, Identities, Pattern, Received, SentLine
 from spectrace.checker.conformance.explaining.plans import Call
-from spectrace.checker.conformance.explaining.rules import DecodedEvent, Rules
+from spectrace.checker.conformance.explaining.rules import DecodedEvent, Rules, calls_in
 from spectrace.checker.conformance.following.steps import Machine
+from spectrace.checker.core.instance import Message
 from spectrace.checker.core.meaning import State, in_order
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.settings import Mistake
@@ -25,7 +28,9 @@ class Delivery:
         self.rules, self.machine, self.note = rules, machine, note
         self.instance, self.binding = machine.instance, rules.binding
         self.set_network = self.instance.network == "set"
-        self.duplicates = any(a.kind == "duplication" for a in self.instance.actions)  # if so, only the state tracks the copies
+        self.duplicates = any(c.action.kind == "duplication" for c in rules.calls())  # if so, only the state tracks the copies
+        self.inferred: Duplicates | None = None  # duplicates that no rule of the binding makes
+        self.needs_network = False  # a step received without an id, which needs the network in the state
 
     def fits(self, c: Config, o: DecodedEvent) -> bool:
         """Is the received message in flight, with this content and between these processes?  If the network is part of the state,
@@ -35,9 +40,11 @@ class Delivery:
         if r.open or r.id is MISSING:
             return True
         m = c.in_flight.get(r.id)
-        if self.machine.network_outside and (m is None or not any(x.fits(m) for x in r.patterns)):
-            self.note(Note("received", c, what=(r, m)))
+        if self.machine.network_outside and (m is None or not any(x.fits(m) for x in r.patterns) or _is_consumed(c, m)):
+            self.note(Note("received", c, what=(r, m, None)))
             return False
+        if m is None and self.inferred:
+            m = c.in_flight.get(Delivered("id", r.id))
         if not isinstance(m, AddressedMessage):
             return True
         to = m.to if m.to and me is not None and me not in m.to else None
@@ -48,12 +55,12 @@ class Delivery:
 
     def receivable(
         self, c: Config, p: Progress, call: Call, args: dict[str, Value], o: DecodedEvent, quiet: bool
-    ) -> Iterator[Rec | None]:
-        """The messages that a step can receive; None for an action without a message.  `quiet`: the step left no line, so it need
-        not receive the message of the event."""
+    ) -> Iterator[tuple[Rec | None, State]]:
+        """The messages that a step can receive (None for an action without a message), each with the state in which it does.
+        `quiet`: the step left no line, so it need not receive the message of the event."""
         action = call.action
         if action.receive is None:
-            yield None
+            yield None, p.state
             return
         decl, me = self.instance.messages[action.receive.message], args.get("self")
         r = None if quiet else o.received
@@ -64,19 +71,57 @@ class Delivery:
             return
         there = None if r is None or not r.open else self._completions(c, p, decl, patterns, me)
         if r and r.open and not there:
-            yield from self._from_outside(decl, patterns, me, o)
+            yield from ((m, self.machine.with_message(p.state, m)) for m in self._from_outside(decl, patterns, me, o))
             return
-        receiver_at = len(decl.payload.fields)
-        found = [
-            m
-            for m in there or self.in_flight(c, p, decl, r.id if r else MISSING, me, patterns)
-            if m.name == decl.name
-            and (not decl.to or me is None or m.values[receiver_at] == me)
-            and (not r or any(x.fits(m) for x in patterns))
-        ]
-        yield from in_order(found)
+        mid = r.id if r else MISSING
+        if mid is MISSING and self.machine.network_outside and not (r and r.open) and call not in self.unlogged_calls:
+            self.needs_network = True
+        found = [m for m in there or self.in_flight(c, p, decl, mid, me, patterns) if matches(m, decl, me, patterns)]
+        if c.consumed:
+            found = [m for m in found if not _is_consumed(c, m)]
+        if r and r.open:
+            yield from ((m, self.machine.with_message(p.state, m)) for m in in_order(found))
+        else:
+            yield from ((m, p.state) for m in in_order(found))
+            if self.inferred:
+                by_id = mid if self.rules.messages.paired else MISSING
+                for m in self.inferred.candidates(c, p, decl, by_id, patterns):
+                    if m not in found and matches(m, decl, me, patterns):
+                        states = self.inferred.with_copy(p.state, m)
+                        found += [m] if states else []
+                        yield from ((m, state) for state in states)
         if not found:
-            self.note(Note("received", c, call, p.state, (r, c.in_flight.get(r.id) if r and r.id is not MISSING else None)))
+            self.note(Note("received", c, call, p.state, (r, None if mid is MISSING else c.in_flight.get(mid), me)))
+
+    @cached_property
+    def unlogged_calls(self) -> frozenset[Call]:
+        return frozenset(calls_in(self.rules.unlogged.plans if self.rules.unlogged else ()))
+
+    def with_traffic(self, messages: InFlight, p: Progress) -> InFlight:
+        """Remembers the messages that steps discarded, and those that may arrive again."""
+        if p.discarded:
+            messages = messages.changed({Discarded(m): m for m in p.discarded})
+        if self.inferred and p.received:
+            messages = messages.changed(self.inferred.entries(p.received))
+        return messages
+
+    def wants_discarded(self, c: Config, state: State, call: Call, args: dict[str, Value], r: Received | None) -> bool:
+        """Could a handler use a message that has left the network as useless?  In another order of
+        the events it might have stayed."""
+        if call.action.receive is None or id(call.action) not in self.machine.discard_guards:
+            return False
+        decl = self.instance.messages[call.action.receive.message]
+        patterns = r.patterns if r else []
+        exact = c.in_flight.get(r.id) if r else None
+        if exact is None and len(patterns) == 1:
+            exact = patterns[0].whole()
+        candidates = [exact] if exact is not None else [m for _, m in c.in_flight.items()]
+        return any(
+            c.in_flight.get(Discarded(m)) is not None
+            and matches(m, decl, args.get("self"), patterns)
+            and not self.machine.discards(call.action, self.with_receiver(args, m), m, state)
+            for m in candidates
+        )
 
     def in_flight(self, c: Config, p: Progress, decl: Any, mid: Any, me: Value, patterns: list[Any]) -> Any:
         """The messages in flight that can be received."""
@@ -128,14 +173,8 @@ class Delivery:
             found = [m for _, m in c.in_flight.items()]
             if not self.machine.network_outside:  # it is still there for other receivers
                 found += state[decl.var]
-        receiver_at = len(decl.payload.fields)
-        for m in found:
-            fits = (
-                m.name == decl.name
-                and (not decl.to or me is None or m.values[receiver_at] == me)
-                and any(x.fits(m) for x in patterns)
-            )
-            if fits and self.machine.discards(call.action, self.with_receiver(args, m), m, state):
+        for m in found if patterns else ():
+            if matches(m, decl, me, patterns) and self.machine.discards(call.action, self.with_receiver(args, m), m, state):
                 return m
         return None
 
@@ -176,6 +215,8 @@ class Delivery:
 
     def _updated(self, messages: InFlight, add: MessagesById, gone: Any) -> InFlight:
         """The messages in flight after some were sent and one was received."""
+        if self.inferred and gone is not MISSING and (received := messages.get(gone)) is not None:
+            messages = messages.changed({Delivered("id", gone): received})
         leaves = gone is not MISSING and gone not in add and messages.get(gone) is not None
         if self.set_network or self.duplicates:
             return messages.changed(add) if add else messages
@@ -202,6 +243,15 @@ class Delivery:
             self.note(Note("sent", c, None, p.state, (o.sent, [m for m, n in p.sent.items() for _ in range(n)])))
 
 
-def with_discarded(messages: InFlight, p: Progress) -> InFlight:
-    """Adds discarded messages to those in flight."""
-    return messages.changed({Discarded(m): m for m in p.discarded}) if p.discarded else messages
+def matches(m: Rec, decl: Message, receiver: Value, patterns: list[Pattern]) -> bool:
+    """Is it such a message, for this receiver (None: any), as one of the patterns (if any) says?"""
+    if m.name != decl.name:
+        return False
+    if decl.to and receiver is not None and m.values[len(decl.payload.fields)] != receiver:
+        return False
+    return not patterns or any(x.fits(m) for x in patterns)
+
+
+def _is_consumed(c: Config, m: Rec) -> bool:
+    """Have steps that left no line taken all copies of this message?"""
+    return m in c.consumed and c.consumed.count(m) >= sum(x == m for _, x in c.in_flight.items())

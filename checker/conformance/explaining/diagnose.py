@@ -7,14 +7,16 @@ changes of the log are tried: a line removed, two lines swapped, a step that lef
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass, field
-from itertools import chain
+from itertools import chain, islice
 from typing import Any
 
 from spectrace.checker.conformance.events.event import Event
-from spectrace.checker.conformance.events.expressions import MISSING
 from spectrace.checker.conformance.explaining.configs import Config, Note
+from spectrace.checker.conformance.explaining.history import message_history
 from spectrace.checker.conformance.explaining.reasons import Reasons
+from spectrace.checker.conformance.explaining.rules import EventRule, calls_in, without_names
 from spectrace.checker.conformance.explaining.search import Search
 from spectrace.checker.conformance.explaining.validate import Result, Stopped
 from spectrace.checker.conformance.logs.lines import Log
@@ -22,7 +24,10 @@ from spectrace.checker.settings import Mistake
 
 MAX_STATES = 4  # configurations that a diagnosis starts from
 MAX_CANDIDATES = 6
-LATER_EVENTS = 6  # a remedy counts if it also explains this many later events
+LATER_EVENTS = 12  # a remedy counts if it also explains this many later events
+
+RuledEvent = tuple[Event, EventRule]
+Events = list[RuledEvent]
 
 
 @dataclass
@@ -47,13 +52,6 @@ class Diagnosis:
     expected: dict[str, Any] = field(default_factory=dict)
 
 
-class NoProperties:
-    """Stands in for the properties when they are not to be checked."""
-
-    def breach(self, *_: object) -> None:
-        return None
-
-
 class Diagnoser:
     """Diagnoses one rejection."""
 
@@ -66,35 +64,44 @@ class Diagnoser:
 
     def diagnose(self) -> Diagnosis:
         s = self.stopped
+        self.search.all_orders = None  # what a single order explains is explained
+        self.search.checks_properties = True
+        reads_as = self.reasons.reads_as(s.event, s.kind)
         notes, broken = self._reasons()
         remedies = list(self._remedies())
-        related, order = self._related()
-        about = "property" if broken else "order" if order or s.event.clock_error or any(r[1] for r in remedies) else "behaviour"
+        history = message_history(self.search, self.logs, s)
+        self.reasons.history = history
+        is_early = history.is_sent_later and any(n.kind == "received" for n in notes)
+        if broken:
+            about = "property"
+        elif is_early or s.event.clock_error or any(concerns_order for _, concerns_order in remedies):
+            about = "order"
+        else:
+            about = "behaviour"
         reasons, different = self.reasons.describe(notes, s, MAX_CANDIDATES)
         if broken:
             reasons, _ = self.reasons.describe(broken, s, MAX_CANDIDATES)
         return Diagnosis(
             s.event.place,
             dict(s.event.lines[0].data),
-            self.reasons.reads_as(s.event, s.kind),
+            reads_as,
             about,
             reasons,
             different,
             self.reasons.enabled(self.configs[0], s.event),
             self._last_events(),
-            related,
+            history.lines(),
             [r[0] for r in remedies],
             next((n.what[0].property.name for n in broken), None),
         )
 
     def _reasons(self) -> tuple[list[Note], list[Note]]:
         """Why steps do not explain the event; and the properties violated by steps that would."""
-        saved = self.search.properties, self.search.start_violates
-        self.search.properties, self.search.start_violates = NoProperties(), False  # type: ignore[assignment]
+        self.search.checks_properties = False
         try:
             notes, found = self._notes()
         finally:
-            self.search.properties, self.search.start_violates = saved
+            self.search.checks_properties = True
         if not found:
             return notes, []
         broken = [n for n in self._notes()[0] if n.kind == "property"]
@@ -102,29 +109,33 @@ class Diagnoser:
 
     def _notes(self) -> tuple[list[Note], list[Config]]:
         """Reruns the search on the rejected event.  Returns the notes on failing steps, and the configurations reached."""
-        self.search.notes, e = [], self.stopped.event
+        notes = self.search.notes = []
         try:
-            found = self._try(self.configs, e)
-            return self.search.notes, [c for c in found if all(w is not e for w, _ in c.waiting)]
+            return notes, self._happen(self.configs, [(self.stopped.event, self.stopped.kind)])
         finally:
             self.search.notes = None
 
-    def _try(self, configs: list[Config], e: Event) -> list[Config]:
-        """The configurations that explain an event; none if it cannot be read."""
-        try:
-            kind = self.search.rules.kind(e)
-            return self.search.advance(configs, e, kind) if kind else configs
-        except Mistake:
-            return []
+    def _happen(self, configs: list[Config], events: Events) -> list[Config]:
+        """The configurations after these events in this very order; none if one cannot be read."""
+        with suppress(Mistake):
+            for e, kind in events:
+                o = self.search.decode(configs, e, kind) if configs else None
+                configs = self.search.happen(configs, o) if o else []
+            return configs
+        return []
 
-    def _follow(self, configs: list[Config], events: list[Event]) -> int:
-        """How many of these events are explained in a row; 0 if the rejected event still waits at the end."""
-        for n, e in enumerate(events):
-            configs = self._try(configs, e)
-            if not configs:
-                return n
-        explained = any(all(e is not self.stopped.event for e, _ in c.waiting) for c in configs)
-        return len(events) if explained else 0
+    def _explains(self, configs: list[Config], first: Events, later: Events) -> bool:
+        """Do the `first` events happen in this order, and then the next of the `later` ones in an
+        order that the log allows?"""
+        configs = self._happen(configs, first)
+        needed = {e.seq for e, _ in later[:LATER_EVENTS]}
+        with suppress(Mistake):
+            for n, (e, kind) in enumerate(later):
+                if not configs or (n >= LATER_EVENTS and not _waits_for(configs[0], needed)):
+                    break
+                configs = self.search.advance(configs, e, kind)
+            return bool(configs) and not _waits_for(configs[0], needed)
+        return False
 
     # ── context ──
 
@@ -134,58 +145,66 @@ class Diagnoser:
         own = [p for p in self.stopped.past if node is None or p.event.node == node]
         return [self.reasons.past(p.event, p.kind) for p in own[-3:]]
 
-    def _related(self) -> tuple[list[str], bool]:
-        """A text that says which line sends the received message, and whether that line comes after the one that receives it."""
-        m = self.search.rules.messages
-        got = m.received(self.stopped.event) if m.id else None
-        if got is None or got.id is MISSING or not m.sends:
-            return [], False
-        for log in self.logs:
-            for line in log:
-                sent = m.sent(Event([line], line.data)) or []
-                if any(x.id == got.id for x in sent):
-                    late = line.file == self.stopped.event.lines[0].file and line.number > self.stopped.event.lines[0].number
-                    return [f"{line.place} sends it ({got.id})" + (", after it is received here" if late else "")], late
-        return [f"no line of the log sends it ({got.id})"], False
-
     # ── remedies ──
 
     def _remedies(self) -> Iterator[tuple[str, bool]]:
         """Pairs: what would explain the event, and whether that concerns the order."""
-        e, after = self.stopped.event, [f for f, _ in self.stopped.ahead]
-        tests = [self._swapped(e, after), self._earlier(e), self._missing(e, after), self._dropped(e, after)]
-        found = [x for t in tests for x in list(t)[:2]]
+        event = self.stopped.event, self.stopped.kind
+        after = self.stopped.ahead
+        tests = [self._swapped, self._earlier, self._freed, self._missing, self._dropped]
+        found = [x for test in tests for x in islice(test(event, after), 2)]
         yield from found[:4]
 
-    def _swapped(self, e: Event, after: list[Event]) -> Iterator[tuple[str, bool]]:
+    def _swapped(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
         """Tries to move one of the later events before the rejected one."""
-        for i, f in enumerate(after[:8]):
-            rest = [*after[:i], *after[i + 1 :]]
-            if self._follow(self.configs, [f, e, *rest[:LATER_EVENTS]]) >= 2 + min(LATER_EVENTS, len(rest)):
-                yield f"{f.place} happening before it", _on_other_nodes(f, [e, *after[:i]])
+        for i, (f, kind) in enumerate(after[:8]):
+            if self._explains(self.configs, [(f, kind), event], [*after[:i], *after[i + 1 :]]):
+                yield f"{f.place} happening before it", _on_other_nodes(f, [event[0], *(e for e, _ in after[:i])])
                 return
 
-    def _earlier(self, e: Event) -> Iterator[tuple[str, bool]]:
+    def _earlier(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
         """Tries to move the rejected event before some of the earlier ones."""
         past = self.stopped.past
         for i in range(1, min(8, len(past)) + 1):
-            between = [p.event for p in past[-i:]]
-            if self._follow(past[-i].before[:MAX_STATES], [e, *between]) == i + 1:
-                yield f"this happening before {between[0].place}", _on_other_nodes(e, between)
+            between = [(p.event, p.kind) for p in past[-i:]]
+            start = [c for c in past[-i].before if not c.waiting][:MAX_STATES]
+            if self._explains(start, [event, *between], self.stopped.later):
+                yield f"this happening before {between[0][0].place}", _on_other_nodes(event[0], [e for e, _ in between])
                 return
 
-    def _missing(self, e: Event, after: list[Event]) -> Iterator[tuple[str, bool]]:
+    def _freed(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
+        """Tries silent steps with other arguments than [names] gives them."""
+        for rule in self.search.rules.silent_rules:
+            names = sorted({name for call in calls_in([rule.plan]) for name in call.named})
+            if not names:
+                continue
+            declared = rule.plan
+            rule.plan = without_names(declared, names)
+            try:
+                helps = self._explains(self.configs, [event], after)
+            finally:
+                rule.plan = declared
+            if helps:
+                arguments = ", ".join(f'{name} = "missing"' for name in names)
+                text = f"a silent step {rule.silent.do} with other arguments than [names] reads from this line"
+                yield f"{text}: `args = {{ {arguments} }}` allows any", False
+
+    def _missing(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
         """Tries a step that left no line."""
-        ways = chain(self.reasons.steps(self.configs[0], e), self.reasons.faults(self.configs[0], e))
-        for label, config in ways:
-            broken = self.stopped.search.properties.breach(self.configs[0].state, config.state)
-            if broken is None and self._follow([config], [e, *after[:LATER_EVENTS]]) >= 1 + min(LATER_EVENTS, len(after)):
+        start = self.configs[0]
+        for label, config in chain(self.reasons.steps(start, event[0]), self.reasons.faults(start, event[0])):
+            broken = self.stopped.search.properties.breach(start.state, config.state)
+            if broken is None and self._explains([config], [event], after):
                 yield f"a step before it that left no line: {label}", False
 
-    def _dropped(self, e: Event, after: list[Event]) -> Iterator[tuple[str, bool]]:
+    def _dropped(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
         """Tries to leave out the rejected event."""
-        if len(after) >= 2 and self._follow(self.configs, after[: 2 * LATER_EVENTS]) >= min(2 * LATER_EVENTS, len(after)):
-            yield f"this line not being there: the next {min(2 * LATER_EVENTS, len(after))} are explained without it", False
+        if len(after) >= 2 and self._explains(self.configs, [], after):
+            yield f"this line not being there: the next {min(LATER_EVENTS, len(after))} are explained without it", False
+
+
+def _waits_for(c: Config, positions: set[int]) -> bool:
+    return any(w.decoded.event.seq in positions for w in c.waiting)
 
 
 def _on_other_nodes(e: Event, others: list[Event]) -> bool:

@@ -32,6 +32,15 @@ class Discarded:
     message: Rec
 
 
+@dataclass(frozen=True, slots=True)
+class Delivered:
+    """Stands for a message that was received and may arrive again as a duplicate.  `by`: "id",
+    "content", or "channel" for the last message of a fifo channel."""
+
+    by: str
+    key: Any
+
+
 class InFlight:
     """id → message.  Immutable.  `_sum` is the sum of the hashes of all pairs."""
 

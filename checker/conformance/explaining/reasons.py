@@ -10,6 +10,9 @@ from typing import Any
 from spectrace.checker.conformance.events.event import Event
 from spectrace.checker.conformance.events.expressions import MISSING
 from spectrace.checker.conformance.explaining.configs import Config, Note, Progress
+from spectrace.checker.conformance.explaining.delivery import matches
+from spectrace.checker.conformance.explaining.history import MessageHistory
+from spectrace.checker.conformance.explaining.messages import Pattern
 from spectrace.checker.conformance.explaining.phrases import overlap
 from spectrace.checker.conformance.explaining.plans import Call
 from spectrace.checker.conformance.explaining.rules import Comparison, EventRule
@@ -18,9 +21,9 @@ from spectrace.checker.conformance.explaining.validate import Stopped
 from spectrace.checker.conformance.following.steps import Machine, TooOpen, fault_text
 from spectrace.checker.core import model as m
 from spectrace.checker.core.bind import bind
-from spectrace.checker.core.instance import Instance, Transition
+from spectrace.checker.core.instance import Instance, Message, Transition
 from spectrace.checker.core.ir import Const, base_name
-from spectrace.checker.core.meaning import Fault, State, World, in_order, take
+from spectrace.checker.core.meaning import Fault, State, World, in_network, in_order, take
 from spectrace.checker.core.types import INT, Type, member, values
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.errors import BindError
@@ -55,6 +58,7 @@ class Reasons:
         self.search, self.instance, self.machine = search, instance or search.instance, search.machine
         self.display, self.explainer = Display(self.instance), Explainer(self.instance)
         self.source = self.instance.model.source
+        self.history = MessageHistory()
 
     def describe(self, notes: list[Note], s: Stopped, limit: int) -> tuple[list[str], list[dict[str, Any]]]:
         """At most `limit` distinct reasons, best first; and the values that differ, as data."""
@@ -67,8 +71,6 @@ class Reasons:
                 lines = []
             for line in lines:
                 rows.setdefault(line, RANK.index(n.kind) if n.kind in RANK else len(RANK))
-        if s.left:
-            rows["it had to wait for other events, and none of the orders that are possible explains it"] = -1
         best = sorted(rows, key=rows.__getitem__)
         unique = {(d["expression"], d["when"], str(d["spec"])): d for d in different}
         return best[:limit], list(unique.values())[:limit]
@@ -82,7 +84,7 @@ class Reasons:
             case "fault" if n.call:
                 yield f"{self._label(n.call, n.what[0])}: {fault_text(self.instance, n.what[2])}"
             case "received":
-                yield self._received(n)
+                yield from self._received(n)
             case "astray":
                 yield self._astray(n)
             case "sent":
@@ -155,21 +157,52 @@ class Reasons:
             for env in self._params(rest, given):
                 yield {name: v, **env}
 
-    def _received(self, n: Note) -> str:
-        r, known = n.what
+    def _received(self, n: Note) -> Iterator[str]:
+        """Why a handler, or the event as a whole, has no message to receive."""
+        r, known, me = n.what
         who = f"{self._label(n.call, {})}: " if n.call else ""
-        if r is None:
-            return f"{who}there is no such message"
-        useless = self.search.delivery.discarded_message(n.config, n.state, n.call, {}, r) if n.call and n.state else None
-        if useless is not None and n.call:
-            guard = self.machine.discard_guards[id(n.call.action)].span
-            why = f"`{self.source.line(guard.line).strip()}` (line {line_name(guard.line)})" if guard else "`discard`"
-            return f"{who}{self.display.message(useless)} was thrown away, as its receiver has no use for it: {why}"
-        if known is None:
-            named = f" with the id {r.id}" if r.id is not MISSING else ""
-            return f"{who}no message {self._pattern(r.patterns[0])}{named} is on its way here"
-        there = self.display.message(known)
-        return f"{who}the message {r.id} on its way is {there}, but the log says {self._pattern(r.patterns[0])}"
+        decl = self.instance.messages[n.call.action.receive.message] if n.call and n.call.action.receive else None
+        patterns = [x for x in r.patterns if decl is None or x.message is decl] if r else []
+        if r is not None and n.call and n.state:
+            useless = self.search.delivery.discarded_message(n.config, n.state, n.call, {}, r)
+            if useless is not None and decl and matches(useless, decl, me, patterns):
+                guard = self.machine.discard_guards[id(n.call.action)].span
+                why = f"`{self.source.line(guard.line).strip()}` (line {line_name(guard.line)})" if guard else "`discard`"
+                yield f"{who}{self.display.message(useless)} was thrown away, as its receiver has no use for it: {why}"
+                return
+        has_id = r is not None and r.id is not MISSING and self.search.rules.messages.paired
+        if has_id and known is not None and not any(x.fits(known) for x in r.patterns):
+            said = " or ".join(map(self._pattern, r.patterns))
+            yield f"{who}the id {r.id} is that of {self.display.message(known)}, but the log says {said}"
+        elif has_id and known is not None and decl and not matches(known, decl, me, patterns):
+            if known.name == decl.name:  # otherwise the handler of that message gives the reason
+                yield f"{who}the message {r.id}, {self.display.message(known)}, is not for {self.value(me)}"
+        elif (known is not None or not has_id) and decl and (queued := self._queued(n, decl, me, patterns, known)):
+            yield f"{who}{self.display.message(queued)} is on its way, but not the first in its channel"
+        elif has_id and self.history.received_at and self.instance.network != "set":
+            yield f"the message {r.id} was already received at {self.history.received_at}, and {self._no_duplicate()}"
+        elif has_id and known is not None:
+            yield f"the message {r.id}, {self.display.message(known)}, is no longer on its way"
+        elif has_id:
+            kind = f" {self._pattern(r.patterns[0])}" if len(r.patterns) == 1 else ""
+            yield f"{who if kind else ''}no message{kind} with the id {r.id} is on its way here"
+        else:
+            assert decl
+            yield f"{who}no message {self._pattern(patterns[0]) if patterns else decl.name} is on its way here"
+
+    def _queued(self, n: Note, decl: Message, me: Value, patterns: list[Pattern], known: Rec | None) -> Rec | None:
+        """A message in a fifo channel that a handler could receive if it were the first."""
+        if self.instance.network != "fifo" or n.state is None:
+            return None
+        messages = in_network(World(self.instance, n.state), decl.name)
+        return next((x for x in messages if known in (None, x) and matches(x, decl, me, patterns)), None)
+
+    def _no_duplicate(self) -> str:
+        if any(a.kind == "duplication" for a in self.instance.actions):
+            if self.search.delivery.duplicates:
+                return "no step that the binding allows has made another copy"
+            return "the faults of the instance allow no further copy here"
+        return 'the network makes no copies (`faults = ["duplication"]` in the binding allows them)'
 
     def _astray(self, n: Note) -> str:
         r, m, to, sender = n.what
@@ -182,7 +215,7 @@ class Reasons:
     def _sent(self, n: Note) -> str:
         lines, sent = n.what
         spec = ", ".join(self.display.sent(m) for m in sent) or "nothing"
-        log = ", ".join(self._pattern(x.patterns[0]) for x in lines) or "nothing"
+        log = ", ".join(" or ".join(map(self._pattern, x.patterns)) for x in lines) or "nothing"
         ids = [x.id for x in lines if x.id is not MISSING]
         twice = next((f", where the id {i} is that of several" for i in ids if ids.count(i) > 1), "")
         return f"the step sends {spec} in the spec, but {log} in the log{twice}"
@@ -294,11 +327,11 @@ class Reasons:
                 step = Step(action.name, action.kind, action.process, o.choices, message, o.sent, state)
                 gone = (
                     None
-                    if message is None or self.search.delivery.set_network
+                    if message is None or self.search.delivery.set_network or not machine.network_outside
                     else next((k for k, m in c.in_flight.items() if m == message), None)
                 )
                 in_flight = c.in_flight if gone is None else c.in_flight.changed({}, gone)
-                yield self.display.label(step, c.state), Config(state, in_flight, c.used)
+                yield self.display.label(step, c.state), replace(c, state=state, in_flight=in_flight)
                 if count >= 8:
                     return
         except TooOpen:

@@ -7,8 +7,8 @@ before the first line is read.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable
-from dataclasses import field
+from collections.abc import Iterable, Iterator
+from dataclasses import field, replace
 from typing import Any
 
 from spectrace.checker.conformance.events.binding import Binding, Rule, SilentSteps, Texts, UnloggedSteps
@@ -17,7 +17,7 @@ from spectrace.checker.conformance.events.expressions import MISSING, Fields, Ge
 from spectrace.checker.conformance.explaining.messages import Messages, Received, SentLine
 from spectrace.checker.conformance.explaining.phrases import Path, PhraseReader
 from spectrace.checker.conformance.explaining.plans import Call, Item, Planner
-from spectrace.checker.core.instance import Instance
+from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import Expr
 from spectrace.checker.core.types import Type
 from spectrace.checker.core.values import Rec, Value
@@ -69,11 +69,13 @@ class EventRule:
 
 @dataclass
 class SilentRule:
-    """A [[silent]] of the binding, compiled."""
+    """A [[silent]] of the binding, compiled.  Any process may take the steps of `plan`; in
+    `own_plan` it is the process of the next event."""
 
     silent: SilentSteps
     when: Getter
     plan: list[Item]
+    own_plan: list[Item]
 
 
 @dataclass(frozen=True)
@@ -99,10 +101,27 @@ class DecodedEvent:
     sets: list[tuple[Setting, Value]]
     args: dict[Any, list[dict[str, Value]]] = field(default_factory=dict)  # a cache: call → its arguments in each round
     line_counts: dict[Rec, int] = field(default_factory=dict)  # message → how many lines may report it
+    late: bool = False  # it sets the initial state of a node that has already taken a step
 
 
 def _actions(plans: list[list[Item]]) -> set[str]:
-    return {c.action.name for plan in plans for item in plan for c in item.calls}
+    return {c.action.name for c in calls_in(plans)}
+
+
+def calls_in(plans: Iterable[list[Item]]) -> Iterator[Call]:
+    return (call for plan in plans for item in plan for call in item.calls)
+
+
+def without_names(plan: list[Item], names: Iterable[str]) -> list[Item]:
+    """The plan in which these parameters do not take their values from [names]."""
+    freed = set(names)
+    if not any(freed.intersection(call.named) for call in calls_in([plan])):
+        return plan
+
+    def free(call: Call) -> Call:
+        return replace(call, named=tuple(name for name in call.named if name not in freed))
+
+    return [replace(item, calls=tuple(map(free, item.calls))) for item in plan]
 
 
 class Rules:
@@ -141,7 +160,24 @@ class Rules:
     def _silent_rule(self, s: SilentSteps) -> SilentRule:
         if not s.do:
             raise self.binding.mistake("[[silent]] needs `do`: the steps that leave no line", s.at)
-        return SilentRule(s, self.reader.read(s.when), self.planner.plan(s.do, s.args, s.at))
+        own_plan = self.planner.plan(s.do, s.args, s.at)
+        return SilentRule(s, self.reader.read(s.when), without_names(own_plan, ["self"]), own_plan)
+
+    def add_silent_rule(self, actions: list[Transition]) -> None:
+        """Lets one of these actions happen silently before each event."""
+        plan = [Item(tuple(Call(action, {}, ()) for action in actions))]
+        steps = SilentSteps(" | ".join(dict.fromkeys(action.name for action in actions)))
+        self.silent_rules.append(SilentRule(steps, self.reader.read(steps.when), plan, plan))
+
+    def calls(self) -> Iterator[Call]:
+        """All calls of all rules."""
+        yield from calls_in(plan for kind in self.kinds for plan in kind.plans)
+        yield from calls_in(rule.plan for rule in self.silent_rules)
+        yield from calls_in(self.unlogged.plans if self.unlogged else ())
+
+    def is_restart(self, e: Event) -> bool:
+        """May a last step that left no line have come before this event?"""
+        return self.unlogged is not None and bool(self.unlogged.when(e.data))
 
     def _unlogged(self, s: UnloggedSteps) -> Unlogged:
         texts = [s.do] if isinstance(s.do, str) else s.do

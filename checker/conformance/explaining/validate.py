@@ -1,6 +1,7 @@
 """Validates a log against a spec with a binding.  The verdict is accept, reject with a diagnosis, or inconclusive at a limit.
 
-The log is streamed, and read again if the cheap search rejects it.  Only the frontier and the last events are kept.
+The cheap search streams the log, and keeps only the frontier and the last events.  If it fails, the log is read again by a
+complete search.  The verdict is reject only if no limit has cut that search.
 """
 
 from __future__ import annotations
@@ -8,8 +9,9 @@ from __future__ import annotations
 import time
 from collections import deque
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import islice
+from math import inf
 from pathlib import Path
 from typing import Any
 
@@ -18,9 +20,12 @@ from spectrace.checker.conformance.events.event import Event
 from spectrace.checker.conformance.events.expressions import Reader
 from spectrace.checker.conformance.events.order import Ordering
 from spectrace.checker.conformance.events.toml_file import TomlFile, read_toml
+from spectrace.checker.conformance.explaining import footprints
 from spectrace.checker.conformance.explaining.configs import Config
+from spectrace.checker.conformance.explaining.duplicates import Duplicates
 from spectrace.checker.conformance.explaining.in_flight import InFlight
 from spectrace.checker.conformance.explaining.instance import instance_for
+from spectrace.checker.conformance.explaining.lookahead import Lookahead
 from spectrace.checker.conformance.explaining.rules import EventRule, Rules
 from spectrace.checker.conformance.explaining.search import Search
 from spectrace.checker.conformance.following.layered import layered
@@ -30,6 +35,7 @@ from spectrace.checker.conformance.following.steps import Machine
 from spectrace.checker.conformance.logs.lines import Log
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
+from spectrace.checker.core.symmetry import with_free_parameters
 from spectrace.checker.exits import VERDICTS
 from spectrace.checker.language import Phrases
 from spectrace.checker.library import shipped_binding
@@ -51,15 +57,15 @@ class PastEvent:
 @dataclass
 class Stopped:
     """Where the search stopped: the event that nothing explains, the configurations `before` it, and the events before (`past`)
-    and after it (`ahead`)."""
+    and after it (`later`) as they were read.  `ahead`: the next events that have not happened in these configurations."""
 
     event: Event
     kind: EventRule
     before: list[Config]
     past: list[PastEvent]
     ahead: list[tuple[Event, EventRule]]
+    later: list[tuple[Event, EventRule]]
     search: Search
-    left: bool = False  # the log ended with waiting events that no order explains
 
 
 @dataclass
@@ -99,7 +105,9 @@ class Validation:
     def __init__(self, model: Model, binding: Binding, logs: list[Log], instance: str | None = None) -> None:
         self.reader = Reader(binding.fields, binding)
         self.binding, self.logs = binding, logs
-        self.slack: float | None = None
+        self.following = False
+        self.shared_ids: set[Any] = set()
+        self.unexplained: set[int] = set()  # positions of the events on which the last search failed
         self.outside = True  # may messages be kept outside of the states?
         self.instance = instance_for(model, binding, logs, self.reader, instance)
         self.phrases = Phrases(self.instance.model)
@@ -116,81 +124,155 @@ class Validation:
         """The verdict.  With `follow`, waits for more lines until the log is rejected or the user interrupts.  Raises Mistake for
         an unreadable log or binding."""
         self.following = follow
-        self.follow(follow)
+        started = time.perf_counter()
         result = self._search(False)
-        search, verdict = result.search, result.verdict
-        if verdict != "accept" and search.reorders and not follow:
-            self.slack = Ordering(self.binding, self.reader).disorder(self.logs)  # a limit for how long events wait
-        if verdict == "reject" and (result.rules.silent_rules or (search.reorders and not search.lazy)):
-            self.follow(self.following)
-            result = self._search(True)
-        elif self.slack is not None:
-            result = self._search(False)
+        if result.search.order.misordered or (result.verdict != "accept" and not _is_final(result.search)):
+            result = self._search_completely(result)
+        result.seconds = time.perf_counter() - started
         return result
+
+    def _search_completely(self, first: Result) -> Result:
+        """The verdict of a complete search, after the cheap one has failed."""
+        while True:
+            lookahead = self._lookahead(None)
+            if not (
+                first.rules.silent_rules or first.search.reorders or lookahead.restarts or first.search.order.gave_up_waiting
+            ):
+                return first
+            growing = self._is_growing()
+            result = self._search(True, lookahead)
+            doubt = result.search.first_doubt
+            if result.verdict == "reject" and doubt is not None and (result.search.reorders or lookahead.restarts):
+                result = self._search_with_properties(doubt)
+            if not growing or result.stopped is None or result.search.refuted:
+                return result
+            if self._is_growing() and not result.search.is_past_lookahead():
+                return result
+
+    def _search_with_properties(self, doubt: int) -> Result:
+        """Tries the orders that differ only for properties.  These are many, so the properties are
+        first checked only from the position of the first violation on.  That can only accept more."""
+        result = self._search(True, self._lookahead(doubt))
+        if result.verdict == "accept" and doubt > 0:
+            return self._search(True, self._lookahead(0))
+        return result
+
+    def _is_growing(self) -> bool:
+        return self.following and not any(log.interrupted for log in self.logs)
+
+    def _lookahead(self, checked_from: int | None) -> Lookahead:
+        self.follow(False)
+        search = self.search(True)
+        search.order.max_read_ahead = inf
+        lookahead = Lookahead(search.rules, search.order, checked_from)
+        lookahead.read(self.logs)
+        if search.order.shared_ids != self.shared_ids:  # they were not known when their first sends were read
+            self.shared_ids = search.order.shared_ids
+            return self._lookahead(checked_from)
+        return lookahead
 
     def search(self, thorough: bool) -> Search:
         """A search from the beginning."""
         rules = Rules(self.binding, self.instance, self.reader, self.phrases)
-        network_is_read = reads_network(self.instance, self.binding.skip)
-        duplicates = any(a.kind == "duplication" for a in self.instance.actions)
-        network_outside = (
-            self.outside and rules.messages.paired and self.instance.network != "fifo" and not network_is_read and not duplicates
+        called = {call.action.kind for call in rules.calls()}
+        duplications = [a for a in self.instance.actions if a.kind == "duplication"]
+        outside = self.outside and rules.messages.paired and self.instance.network != "fifo"
+        network_is_read = bool(outside or duplications) and (
+            reads_network(self.instance, self.binding.skip) or footprints.reads_network(rules)
         )
-        machine = Machine(self.instance, network_outside)
-        properties = Properties(machine, self.binding.skip)
-        order = Ordering(self.binding, self.reader)
-        order.slack = self.slack
-        return Search(rules, machine, properties, order, thorough)
+        infers_duplicates = bool(duplications) and "duplication" not in called
+        if infers_duplicates and network_is_read:  # then it matters when the copy is made
+            rules.add_silent_rule(duplications)
+        machine = Machine(self.instance, outside and not (network_is_read or duplications or "loss" in called))
+        order = Ordering(self.binding, self.reader, len(self.logs))
+        order.shared_ids = set(self.shared_ids)
+        search = Search(rules, machine, Properties(machine, self.binding.skip), order, thorough)
+        if infers_duplicates and not network_is_read:
+            search.delivery.inferred = Duplicates(machine, duplications)
+        return search
 
-    def _search(self, thorough: bool) -> Result:
+    def _search(self, thorough: bool, lookahead: Lookahead | None = None) -> Result:
         search = self.search(thorough)
-        result = Result("accept", self.instance, self.binding, search.rules, search, thorough=thorough)
-        started = time.perf_counter()
-        try:
-            return self._explain_events(search, result)
-        finally:
-            result.seconds = time.perf_counter() - started
+        if lookahead:
+            search.look_ahead(lookahead, self._is_growing(), self.unexplained)
+            if not self._is_growing():
+                search.order.max_read_ahead = inf
+        self.follow(self.following)
+        result = self._explain_events(
+            search, Result("accept", self.instance, self.binding, search.rules, search, thorough=thorough)
+        )
+        if search.delivery.needs_network:
+            self.outside = False
+            return self._search(thorough, lookahead)
+        self.unexplained = set(search.failures.by_position)
+        return result
 
     def _explain_events(self, search: Search, result: Result) -> Result:
         """Explains all events in turn."""
-        frontier, past = self.start(search), deque[PastEvent](maxlen=DIAGNOSIS_EVENTS)
+        frontier = self.start(search)
+        past = deque[PastEvent]()
         events = self.events(search, result)
-        last: tuple[Event, EventRule] | None = None
         for e, kind in events:
             found = search.advance(frontier, e, kind)
+            if search.delivery.needs_network:
+                return result
+            past.append(PastEvent(e, kind, frontier))
             if not found:
                 self.follow(False)
-                ahead = list(islice(_readable(events), READ_AHEAD))
-                stopped = _postponed_cause(Stopped(e, kind, frontier, list(past), ahead, search))
-                result.explained -= len(past) - len(stopped.past)
-                return self._rejected(result, stopped)
-            past.append(PastEvent(e, kind, frontier))
+                return self._rejected(result, list(past), list(islice(_readable(events), READ_AHEAD)))
+            first_open = search.failures.first_open if search.reorders else e.seq
+            while len(past) > DIAGNOSIS_EVENTS and past[DIAGNOSIS_EVENTS].event.seq <= first_open:
+                past.popleft()
             if not kind.sets:
-                search.acted.add(e.node)
+                search.acted.setdefault(e.node, e.seq)
             kind.seen += 1
             result.explained += 1
-            frontier, last = found, (e, kind)
-        done = search.frontier = search.finish(frontier)
-        if not done and last:
-            waits = frontier[0].waiting[0]
-            return self._rejected(result, Stopped(*waits, frontier, list(past), [], search, left=True))
-        result.explanations = len(done)
+            frontier = found
+        search.frontier = search.finish(frontier)
+        if not search.frontier:
+            result.explained -= 1
+            return self._rejected(result, list(past), [])
+        result.explanations = len(search.frontier)
         return result
 
-    def _rejected(self, result: Result, stopped: Stopped) -> Result:
-        stopped.search.frontier = stopped.before
-        result.verdict, result.stopped, result.explanations = "reject", stopped, len(stopped.before)
-        if stopped.search.statistics.cut:
-            result.verdict, result.why = "inconclusive", stopped.search.statistics.cut
+    def _rejected(self, result: Result, read: list[PastEvent], unread: list[tuple[Event, EventRule]]) -> Result:
+        """`read`: the last events; all but one of them are counted as explained so far."""
+        search = result.search
+        last = read[-1]
+        cause = None if search.refuted else search.failures.cause()
+        if cause is None:
+            configs = [c for c in last.before if c.waiting == last.before[0].waiting]
+            event, kind, position = last.event, last.kind, last.event.seq
+        else:
+            configs = cause.configs
+            event, kind, position = cause.decoded.event, cause.decoded.kind, cause.position
+        past = [p for p in read if p.event.seq < event.seq]
+        ahead = [(w.decoded.event, w.decoded.kind) for w in configs[0].waiting]
+        ahead += [(p.event, p.kind) for p in read if p.event.seq > position]
+        search.frontier = [replace(c, waiting=()) for c in configs]
+        later = [(p.event, p.kind) for p in read if p.event.seq > event.seq]
+        result.stopped = Stopped(event, kind, search.frontier, past, ahead + unread, later + unread, search)
+        result.explained -= len(read) - 1 - len(past)
+        result.explanations = len(configs)
+        if search.statistics.cut and not search.refuted:
+            result.verdict = "inconclusive"
+            result.why = search.statistics.cut
+        else:
+            result.verdict = "reject"
         return result
 
     def start(self, search: Search) -> list[Config]:
-        """The configurations before the first event."""
+        """The configurations before the first event.  An identity parameter may be any identity."""
         used = (0,) * len(search.rules.silent_rules)
-        states = islice(start_states(self.instance), self.binding.states + 1)
+        limit = self.binding.states
+        states = list(islice(start_states(with_free_parameters(self.instance)), limit + 1))
+        if len(states) > limit:
+            text = f"{self.instance.model.name} has more than {limit:,} initial states here"
+            states = list(islice(start_states(self.instance), limit + 1))
+            if len(states) > limit:
+                raise Mistake(text)
+            search.statistics.cut = f"{text}, so its parameters were taken to be the first identities"
         found = [Config(layered(s), InFlight(), used) for s in states]
-        if len(found) > self.binding.states:
-            raise Mistake(f"{self.instance.model.name} has more than {self.binding.states:,} initial states here")
         valid = [c for c in found if search.properties.breach(None, c.state) is None]
         search.start_violates = not valid
         return valid or found
@@ -208,14 +290,13 @@ class Validation:
             raise Mistake(f"{', '.join(log.name for log in self.logs)}: there are no lines in it")
 
 
-def _postponed_cause(s: Stopped) -> Stopped:
-    """The first event that all explanations had to postpone, if there is one: it is the real cause of the rejection."""
-    waits = [{e.seq for e, _ in c.waiting} for c in s.before]
-    at = next((i for i, p in enumerate(s.past) if all(p.event.seq in w for w in waits)), None)
-    if at is None:
-        return s
-    p, later = s.past[at], [(p.event, p.kind) for p in s.past[at + 1 :]]
-    return Stopped(p.event, p.kind, p.before, s.past[:at], [*later, (s.event, s.kind), *s.ahead], s.search)
+def _is_final(search: Search) -> bool:
+    """Would a complete search stop where this cheap one did?"""
+    if search.order.gave_up_waiting:
+        return False
+    if search.refuted and (not search.reorders or search.failures.first_open >= search.position):
+        return True
+    return not (search.rules.silent_rules or search.reorders or search.rules.unlogged)
 
 
 def _paths(data: dict[str, Any]) -> Iterator[str]:

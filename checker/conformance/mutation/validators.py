@@ -13,6 +13,7 @@ from typing import Any, Protocol
 from spectrace.checker.conformance.events.event import Event
 from spectrace.checker.conformance.events.order import Ordering
 from spectrace.checker.conformance.explaining.configs import Config
+from spectrace.checker.conformance.explaining.failures import Failures
 from spectrace.checker.conformance.explaining.rules import DecodedEvent, Rules
 from spectrace.checker.conformance.explaining.search import Search
 from spectrace.checker.conformance.explaining.validate import Validation
@@ -66,10 +67,11 @@ class LogValidator:
 
     def copy(self) -> LogValidator:
         self.search.statistics.cut = ""
+        self.search.failures = Failures()
         return LogValidator(self.search, self.frontier, self.acted)
 
     def take(self, e: Event) -> bool:
-        self.search.acted = set(self.acted)
+        self.search.acted = dict.fromkeys(self.acted, -1)
         try:
             kind = self.search.rules.kind(e)
             if kind is None:
@@ -108,7 +110,9 @@ class LogValidator:
 
 
 def _frontier_key(frontier: Iterable[Config]) -> set[Any]:
-    return {(tuple(c.state.values()), c.in_flight, c.used, tuple(id(e.lines[0]) for e, _ in c.waiting)) for c in frontier}
+    return {
+        (tuple(c.state.values()), c.in_flight, c.used, tuple(id(w.decoded.event.lines[0]) for w in c.waiting)) for c in frontier
+    }
 
 
 def _contents(rules: Rules, o: DecodedEvent) -> Any:

@@ -1,0 +1,219 @@
+"""`validate` agrees with brute force on random specs, bindings and logs, and what it says of a rejection is true.
+
+`SPECTRACE_LOG_SEEDS=1000:3000` runs the slow test on other specs.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+from collections import Counter
+from dataclasses import replace
+from itertools import combinations
+from pathlib import Path
+from random import Random
+from typing import Any
+
+import pytest
+
+from spectrace.checker.commands.validate import validate
+from spectrace.checker.conformance.events.binding import parse
+from spectrace.checker.core.meaning import World, deliverable, in_network
+
+from .brute_force import BruteForce, order_of
+from .drawn_logs import Line, Setup, draw_files, draw_setup, draw_spec, identity
+
+LOGS_PER_SPEC = 8
+FEATURES = ["silent", "unlogged", "files", "root", "duplication", "invariant", "ids", "shared"]
+ORDERS = ["file", "time", "lazy", "clock", "pairs"]
+NETWORKS = ["set", "bag", "fifo"]
+
+
+class Case:
+    """One log, validated and solved by brute force."""
+
+    def __init__(self, setup: Setup, files: list[list[Line]], folder: Path) -> None:
+        self.setup = setup
+        self.files = files
+        self.by_place: dict[str, Line] = {}
+        paths = [str(folder / f"{i}.ndjson") for i in range(len(files))]
+        for path, file in zip(paths, files, strict=True):
+            Path(path).write_text("".join(json.dumps(line) + "\n" for line in file))
+            self.by_place |= {f"{path}:{number}": line for number, line in enumerate(file, 1)}
+        self.lines = [line for line in self.by_place.values() if line["ev"] != "banner"]
+        self.before = order_of(setup, files)
+        self.answer: Any = validate(setup.spec.model, paths, parse(setup.toml()))
+        self.strict = self.brute_force()
+        # Each receipt of an id that no line sends may have a last step of its own.
+        self.lenient = setup.ids and bool(setup.unlogged)
+
+    def __str__(self) -> str:
+        logs = "\n\n".join("\n".join(map(json.dumps, file)) for file in self.files)
+        return "\n".join([self.setup.spec.text, self.setup.toml(), logs, *self.answer.lines()])
+
+    def brute_force(self, **changes: Any) -> BruteForce:
+        return replace(BruteForce(self.setup, self.lines, self.before, self.setup.spec.instance), **changes)
+
+    def check_verdict(self) -> None:
+        if self.strict.explains():
+            assert self.answer.verdict == "accept"
+        elif self.answer.verdict == "accept":
+            assert self.lenient and self.brute_force(lenient=True).explains()
+        else:
+            assert self.answer.verdict == "reject"
+
+    def check_diagnosis(self, seen: Counter[str]) -> None:
+        diagnosis = self.answer.diagnosis
+        line = self.by_place[diagnosis.place]
+        earlier = {p.event.data["n"] for p in self.answer.result.stopped.past}
+        assert self.answer.result.explained == len(earlier)
+        assert not self.brute_force().explains(earlier | {line["n"]})
+        if self.setup.order == "file" and not self.setup.merge:
+            assert self.brute_force(lenient=self.lenient).explains(earlier)
+        if (line["n"], line["n"]) in self.before:
+            assert self.setup.order == "clock"
+            return
+        if diagnosis.about == "order":
+            assert any("happening before" in x for x in diagnosis.remedies) or "after it is received" in diagnosis.related[0]
+        seen[diagnosis.about] += 1
+        assert diagnosis.reasons
+        witness = self.strict
+        if self.lenient:
+            witness = self.brute_force(lenient=True)
+            witness.explains({-1})
+        for text in diagnosis.reasons:
+            seen[self._check_reason(text, line, witness)] += 1
+        for text in diagnosis.related:
+            seen[self._check_related(text, line)] += 1
+        for text in diagnosis.remedies:
+            seen[self._check_remedy(text, line)] += 1
+
+    def _check_reason(self, text: str, line: Line, witness: BruteForce) -> str:
+        """A reason has to be true at some point where the line can be next.  Returns its kind."""
+        points = witness.attempts[line["n"]]
+        me = identity(line["node"])
+        worlds = [World(witness.instance, witness.state(point)) for point in points]
+        if said := re.match(r"after the step `(\w).*` is (\d) in the spec, but (\d) in the log", text):
+            states = (witness.state(after) for point in points for after in witness.after_line(point, line, compares=False))
+            values = {state["g"] if said[1] == "g" else state[said[1]][me] for state in states}
+            assert int(said[2]) in values and line[said[1]] == int(said[3]) != int(said[2])
+            return "differs"
+        if said := re.search(r"the (?:invariant|step) (\w+) .* is false after it", text):
+            assert self.answer.diagnosis.about == "property"
+            assert self.brute_force(checks_properties=False, lenient=self.lenient).explains({line["n"]})
+            return "property"
+        if said := re.search(r"no message .*with the id (\d+) is on its way", text):
+            assert any(all(message_id != int(said[1]) for message_id, _ in point.ids) for point in points)
+            return "unknown id"
+        if said := re.search(r"no message (\w).* is on its way here", text):
+            assert any(not any(witness.fits(m, line) for m in in_network(world, said[1])) for world in worlds)
+            return "no message"
+        if said := re.search(r": (\w).* is on its way, but not the first in its channel", text):
+            decl = witness.instance.messages[said[1]]
+            queued = (set(in_network(world, said[1])) - set(deliverable(world, decl, me)) for world in worlds)
+            assert any(witness.fits(m, line) for messages in queued for m in messages)
+            return "not first"
+        if said := re.search(r"the message (\d+) was already received at (\S+), and", text):
+            other = self.by_place[said[2]]
+            assert other is not line and other["id"] == line["id"] == int(said[1])
+            assert ("faults = [" in text) == ("duplication" not in self.setup.spec.features)
+            return "received twice"
+        if re.search(r"but the log says|is not for|another receives it", text):
+            named = {m for point in points for message_id, m in point.ids if message_id == line["id"]}
+            senders = {x["node"] for x in self.lines if any(m["id"] == line["id"] for m in x.get("sent", ()))}
+            assert any(not witness.fits(m, line) for m in named) or senders != {line.get("src")}
+            return "other message"
+        if "is no longer on its way" in text:
+            assert any(not witness.copies(point, m) for point in points for key, m in point.ids if key == line["id"])
+            return "gone"
+        if said := re.search(r"the step sends (.*) in the spec, but (.*) in the log", text):
+            assert said[1] != said[2] and (said[2] == "nothing") == (not line["sent"])
+            return "sends"
+        if said := re.search(r"the id (\d+) is that of .* and cannot be that of", text):
+            assert sum(m["id"] == int(said[1]) for x in self.lines for m in x.get("sent", ())) > 1 or self.lenient
+            return "id twice"
+        if "was thrown away" in text:
+            assert any(
+                m.values[0] < w.state["d"][me] for p, w in zip(points, worlds, strict=True) for m in p.ever_sent if m.name == "M"
+            )
+            return "discarded"
+        said = re.match(r"(?:Node\.)?((?:on |crash )?\w+)(?:\(.*?\))?: .*(is false|is true|used up|not possible)", text)
+        assert said, text
+        assert said[1] in self.setup.plans.get(line["ev"], "on M, on N")
+        return "guard"
+
+    def _check_related(self, text: str, line: Line) -> str:
+        senders = [x for x in self.lines if any(m["id"] == line["id"] for m in x.get("sent", ()))]
+        if text.startswith("no line"):
+            assert not senders
+            return "never sent"
+        sender = self.by_place[text.split()[0]]
+        assert sender in senders
+        if "after it is received" in text:
+            assert not self._can_precede(sender["n"], line["n"])
+        return "sent"
+
+    def _can_precede(self, first: int, second: int) -> bool:
+        later = {second}
+        for _ in self.lines:
+            later |= {b for a, b in self.before if a in later}
+        return first not in later
+
+    def _check_remedy(self, text: str, line: Line) -> str:
+        """The whole log has to be explained with the change."""
+        n = line["n"]
+        if said := re.fullmatch(r"this happening before (\S+)|(\S+) happening before it", text):
+            first, second = (n, self.by_place[said[1]]["n"]) if said[1] else (self.by_place[said[2]]["n"], n)
+            before = {pair for pair in self.before if pair[1] != first} | {(first, second)}
+            assert self.brute_force(before=before, lenient=self.lenient).explains()
+            return "swap"
+        if text.startswith("this line not being there"):
+            lines = [x for x in self.lines if x is not line]
+            before = {pair for pair in self.before if n not in pair}
+            assert self.brute_force(lines=lines, before=before, lenient=self.lenient).explains()
+            return "drop"
+        assert text.startswith("a step before it that left no line"), text
+        spec = self.setup.spec
+        faults = list(spec.faults)
+        if spec.network != "set" and "loss" not in spec.features:
+            faults.append("loss <= 1")
+        assert self.brute_force(instance=spec.bind(faults), extra_step_before=n, lenient=self.lenient).explains()
+        return "step"
+
+
+def compare(seed: int, folder: Path, seen: Counter[Any]) -> None:
+    rng = Random(seed)
+    spec = draw_spec(rng)
+    for _ in range(LOGS_PER_SPEC):
+        setup = draw_setup(rng, spec)
+        case = Case(setup, draw_files(rng, setup), folder)
+        try:
+            case.check_verdict()
+            if case.answer.verdict == "reject":
+                case.check_diagnosis(seen)
+        except AssertionError as error:
+            error.add_note(f"seed {seed}\n{case}")
+            raise
+        seen[case.answer.verdict, case.answer.result.thorough] += 1
+        seen.update(map(frozenset, combinations(setup.features(), 2)))
+
+
+def test_validate_agrees_with_brute_force(tmp_path: Path) -> None:
+    seen: Counter[Any] = Counter()
+    for seed in range(10):
+        compare(seed, tmp_path, seen)
+    assert seen["accept", False] and seen["accept", True] and seen["reject", True]
+
+
+@pytest.mark.slow
+def test_validate_agrees_with_brute_force_on_every_pair_of_features(tmp_path: Path) -> None:
+    first, last = map(int, os.environ.get("SPECTRACE_LOG_SEEDS", "10:100").split(":"))
+    seen: Counter[Any] = Counter()
+    for seed in range(first, last):
+        compare(seed, tmp_path, seen)
+    pairs = [*combinations(FEATURES, 2), *((a, b) for a in FEATURES + NETWORKS for b in ORDERS)]
+    pairs += [(a, b) for a in FEATURES for b in NETWORKS if (a, b) != ("duplication", "set")]
+    assert [pair for pair in pairs if not seen[frozenset(pair)]] == []
+    texts = ["order", "property", "differs", "unknown id", "no message", "received twice", "guard", "swap", "drop", "step"]
+    assert [kind for kind in texts if not seen[kind]] == []
