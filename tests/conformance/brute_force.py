@@ -64,15 +64,13 @@ class Point(NamedTuple):
 
 @dataclass
 class BruteForce:
-    """`lenient`: after a kill, an unknown id may be any message.  `extra_step_before`: one step of
-    any kind may come before this line."""
+    """`extra_step_before`: one step of any kind may come before this line."""
 
     setup: Setup
     lines: list[Line]
     before: Before
     instance: Instance
     checks_properties: bool = True
-    lenient: bool = False
     extra_step_before: int | None = None
     attempts: dict[int, list[Point]] = field(default_factory=dict)  # where each line was tried
     steps: dict[Any, list[Outcome]] = field(default_factory=dict)
@@ -152,11 +150,16 @@ class BruteForce:
         for node in self._about_to_restart(point):
             for name in self.setup.unlogged:
                 for after, outcome in self._steps(point, name, node):
-                    ids = _with(after.ids, [(UNLOGGED, m) for m in outcome.sent] if self.setup.ids else [])
+                    sent = [(UNLOGGED, m) for m in outcome.sent for _ in range(self._ids_of(m))]
+                    ids = _with(after.ids, sent if self.setup.ids else [])
                     yield after._replace(ids=ids, killed=point.killed | {node}), runs
         if self.extra_step_before == line["n"] and not point.has_extra_step:
             for name in {action.name.split("#")[0] for action in self.instance.actions}:
                 yield from ((after._replace(has_extra_step=True), runs) for after, _ in self._steps(point, name, None))
+
+    def _ids_of(self, message: Rec) -> int:
+        """A broadcast in a set network may have an id for each receiver."""
+        return 1 if self.instance.messages[message.name].to else len(self.setup.spec.nodes)
 
     def _duplications(self, point: Point) -> Iterator[Point]:
         for after, _ in self._steps(point, "duplication", None):
@@ -216,11 +219,10 @@ class BruteForce:
         return all(fields.get(name, value) == value for name, value in said.items())
 
     def _receipts(self, point: Point, line: Line) -> Iterator[tuple[Point, tuple[Rec, ...]]]:
-        for start in (point, *self._conjure(point, line)):
-            for name in HANDLERS:
-                for after, outcome in self._steps(start, name, line["node"]):
-                    if self.fits(outcome.received, line):
-                        yield from ((p, outcome.sent) for p in self._with_received_id(after, line, outcome.received))
+        for name in HANDLERS:
+            for after, outcome in self._steps(point, name, line["node"]):
+                if self.fits(outcome.received, line):
+                    yield from ((p, outcome.sent) for p in self._with_received_id(after, line, outcome.received))
         durable = self.state(point)["d"][identity(line["node"])]
         for message in point.ever_sent:
             if message.name == "M" and message.values[0] < durable and self.fits(message, line):
@@ -237,27 +239,6 @@ class BruteForce:
             if not self.is_set and not self.declares_duplicates:
                 ids.remove((line["id"], message))
             yield point._replace(ids=_with((), ids))
-
-    def _conjure(self, point: Point, line: Line) -> Iterator[Point]:
-        """The points at which the message of a line has appeared from nowhere."""
-        if not self.lenient or "id" not in line or all(other["ev"] != "restart" for other in self.lines):
-            return
-        state = self.state(point)
-        nodes = list(map(identity, self.setup.spec.nodes))
-        decl = self.instance.messages[line["msg"]["type"]]
-        contents: list[tuple[Any, ...]] = [()]
-        for name, _ in decl.full.fields:
-            contents = [(*values, value) for values in contents for value in ((0, 1) if name == "v" else nodes)]
-        for message in (Rec(decl.name, values) for values in contents):
-            network = state[decl.var]
-            if self.instance.network == "fifo":
-                to, sender = message.values[-2:]
-                network = network.set(sender, network[sender].set(to, (message, *network[sender][to])))
-            else:
-                network = network | {message} if self.is_set else network.add(message)
-            ids = _with(point.ids, [(line["id"], message)])
-            yield point._replace(ids=ids)
-            yield point._replace(values=tuple({**state, decl.var: network}.values()), ids=ids)
 
     def _with_sent_ids(self, point: Point, line: Line, sent: tuple[Rec, ...]) -> Iterator[tuple[tuple[Any, Rec], ...]]:
         if "sent" not in line:

@@ -45,8 +45,6 @@ class Case:
         self.before = order_of(setup, files)
         self.answer: Any = validate(setup.spec.model, paths, parse(setup.toml()))
         self.strict = self.brute_force()
-        # Each receipt of an id that no line sends may have a last step of its own.
-        self.lenient = setup.ids and bool(setup.unlogged)
 
     def __str__(self) -> str:
         logs = "\n\n".join("\n".join(map(json.dumps, file)) for file in self.files)
@@ -56,12 +54,7 @@ class Case:
         return replace(BruteForce(self.setup, self.lines, self.before, self.setup.spec.instance), **changes)
 
     def check_verdict(self) -> None:
-        if self.strict.explains():
-            assert self.answer.verdict == "accept"
-        elif self.answer.verdict == "accept":
-            assert self.lenient and self.brute_force(lenient=True).explains()
-        else:
-            assert self.answer.verdict == "reject"
+        assert self.answer.verdict == ("accept" if self.strict.explains() else "reject")
 
     def check_diagnosis(self, seen: Counter[str]) -> None:
         diagnosis = self.answer.diagnosis
@@ -70,7 +63,7 @@ class Case:
         assert self.answer.result.explained == len(earlier)
         assert not self.brute_force().explains(earlier | {line["n"]})
         if self.setup.order == "file" and not self.setup.merge:
-            assert self.brute_force(lenient=self.lenient).explains(earlier)
+            assert self.brute_force().explains(earlier)
         if (line["n"], line["n"]) in self.before:
             assert self.setup.order == "clock"
             return
@@ -78,12 +71,8 @@ class Case:
             assert any("happening before" in x for x in diagnosis.remedies) or "after it is received" in diagnosis.related[0]
         seen[diagnosis.about] += 1
         assert diagnosis.reasons
-        witness = self.strict
-        if self.lenient:
-            witness = self.brute_force(lenient=True)
-            witness.explains({-1})
         for text in diagnosis.reasons:
-            seen[self._check_reason(text, line, witness)] += 1
+            seen[self._check_reason(text, line, self.strict)] += 1
         for text in diagnosis.related:
             seen[self._check_related(text, line)] += 1
         for text in diagnosis.remedies:
@@ -101,7 +90,7 @@ class Case:
             return "differs"
         if said := re.search(r"the (?:invariant|step) (\w+) .* is false after it", text):
             assert self.answer.diagnosis.about == "property"
-            assert self.brute_force(checks_properties=False, lenient=self.lenient).explains({line["n"]})
+            assert self.brute_force(checks_properties=False).explains({line["n"]})
             return "property"
         if said := re.search(r"no message .*with the id (\d+) is on its way", text):
             assert any(all(message_id != int(said[1]) for message_id, _ in point.ids) for point in points)
@@ -131,7 +120,7 @@ class Case:
             assert said[1] != said[2] and (said[2] == "nothing") == (not line["sent"])
             return "sends"
         if said := re.search(r"the id (\d+) is that of .* and cannot be that of", text):
-            assert sum(m["id"] == int(said[1]) for x in self.lines for m in x.get("sent", ())) > 1 or self.lenient
+            assert sum(m["id"] == int(said[1]) for x in self.lines for m in x.get("sent", ())) > 1 or self.setup.unlogged
             return "id twice"
         if "was thrown away" in text:
             assert any(
@@ -166,19 +155,19 @@ class Case:
         if said := re.fullmatch(r"this happening before (\S+)|(\S+) happening before it", text):
             first, second = (n, self.by_place[said[1]]["n"]) if said[1] else (self.by_place[said[2]]["n"], n)
             before = {pair for pair in self.before if pair[1] != first} | {(first, second)}
-            assert self.brute_force(before=before, lenient=self.lenient).explains()
+            assert self.brute_force(before=before).explains()
             return "swap"
         if text.startswith("this line not being there"):
             lines = [x for x in self.lines if x is not line]
             before = {pair for pair in self.before if n not in pair}
-            assert self.brute_force(lines=lines, before=before, lenient=self.lenient).explains()
+            assert self.brute_force(lines=lines, before=before).explains()
             return "drop"
         assert text.startswith("a step before it that left no line"), text
         spec = self.setup.spec
         faults = list(spec.faults)
         if spec.network != "set" and "loss" not in spec.features:
             faults.append("loss <= 1")
-        assert self.brute_force(instance=spec.bind(faults), extra_step_before=n, lenient=self.lenient).explains()
+        assert self.brute_force(instance=spec.bind(faults), extra_step_before=n).explains()
         return "step"
 
 

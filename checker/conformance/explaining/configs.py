@@ -43,12 +43,13 @@ class KilledProcess:
     after: State | None
     sent_ids: frozenset[Any] = frozenset()  # ids of messages that its last step is known to have sent
     stepped: State | None = None  # the state after its last step, unless the restart came directly after that
+    sent: tuple[Rec, ...] | None = None  # in place of the states: the messages of its last step that have no id yet
 
     @cached_property
     def key(self) -> Any:
         """Equal for two records that explain the same later messages."""
         states = (self.state, self.after, self.stepped)
-        return self.restart.event.seq, self.sent_ids, *(None if s is None else tuple(s.values()) for s in states)
+        return self.restart.event.seq, self.sent_ids, self.sent, *(None if s is None else tuple(s.values()) for s in states)
 
 
 @dataclass(slots=True)

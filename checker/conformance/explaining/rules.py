@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import field, replace
+from functools import cached_property
 from typing import Any
 
 from spectrace.checker.conformance.events.binding import Binding, Rule, SilentSteps, Texts, UnloggedSteps
@@ -19,6 +20,7 @@ from spectrace.checker.conformance.explaining.phrases import Path, PhraseReader
 from spectrace.checker.conformance.explaining.plans import Call, Item, Planner
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import Expr
+from spectrace.checker.core.meaning import State
 from spectrace.checker.core.types import Type
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.fast_dataclass import dataclass
@@ -85,6 +87,12 @@ class Unlogged:
     when: Getter
     plans: list[list[Item]]
 
+    @cached_property
+    def reads_fields(self) -> bool:
+        """Do the steps depend on more of a line than its process?"""
+        has_counts = any(item.count for plan in self.plans for item in plan)
+        return has_counts or any(call.args.keys() - {"self"} for call in calls_in(self.plans))
+
 
 @dataclass
 class DecodedEvent:
@@ -101,6 +109,7 @@ class DecodedEvent:
     sets: list[tuple[Setting, Value]]
     args: dict[Any, list[dict[str, Value]]] = field(default_factory=dict)  # a cache: call → its arguments in each round
     line_counts: dict[Rec, int] = field(default_factory=dict)  # message → how many lines may report it
+    last_messages: dict[Any, dict[Rec, State]] = field(default_factory=dict)  # a cache: what killed processes can have sent
     late: bool = False  # it sets the initial state of a node that has already taken a step
 
 

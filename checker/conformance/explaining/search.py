@@ -29,13 +29,14 @@ from spectrace.checker.conformance.explaining.unlogged import (
     after_unlogged_send,
     last_step_before,
     with_bare_last_step,
+    with_bare_restart,
     with_last_step,
     with_restart,
-    without_last_step,
 )
 from spectrace.checker.conformance.following.properties import Properties
 from spectrace.checker.conformance.following.steps import Machine, TooOpen, fault_text, lacks_room
 from spectrace.checker.core.meaning import Fault, Outcome, State
+from spectrace.checker.core.types import card
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.fast_dataclass import replace
 from spectrace.checker.settings import Mistake
@@ -218,8 +219,23 @@ class Search:
             for p in self._run_quietly(c, plan, restart):
                 in_flight = self.delivery.with_traffic(c.in_flight, p)
                 consumed = c.consumed + p.received if consumes else ()
-                killed = with_last_step(c, restart, p.state) if self.expects_unsent_ids else with_bare_last_step(c, restart)
+                if self._keeps_last_states():
+                    killed = with_last_step(c, restart, p.state)
+                else:
+                    sent = self._with_all_ids(p.sent) if self.expects_unsent_ids else ()
+                    killed = with_bare_last_step(c, restart, sent)
                 yield Config(p.state, in_flight, c.used, c.waiting, killed, consumed)
+
+    def _keeps_last_states(self) -> bool:
+        return self.expects_unsent_ids and self.rules.unlogged is not None and self.rules.unlogged.reads_fields
+
+    def _with_all_ids(self, sent: dict[Rec, int]) -> tuple[Rec, ...]:
+        """Each message as often as it can have an id.  In a set network, a broadcast may have one for each receiver."""
+        copies = Counter(sent)
+        for m in sent if self.delivery.set_network else ():
+            if not self.instance.messages[m.name].to:
+                copies[m] *= sum(map(card, self.rules.messages.receiver_types[m.name])) or 1
+        return tuple(copies.elements())
 
     def _restarts(self, configs: list[Config], o: DecodedEvent) -> list[DecodedEvent]:
         """The restarts whose last steps are to be tried before an event.  Those of other processes
@@ -267,10 +283,10 @@ class Search:
         """All ways in which an event can have happened in a configuration."""
         if not self.rules.is_restart(o.event):
             yield from self._explain(c, o)
-        elif self.expects_unsent_ids:
+        elif self._keeps_last_states():
             yield from (replace(d, killed=with_restart(c, o, d.state)) for d in self._explain(c, o))
         else:
-            yield from (replace(d, killed=without_last_step(c, o)) for d in self._explain(c, o))
+            yield from (replace(d, killed=with_bare_restart(c, o)) for d in self._explain(c, o))
 
     def _explain(self, c: Config, o: DecodedEvent) -> Iterator[Config]:
         if o.sets:

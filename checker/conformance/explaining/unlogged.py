@@ -4,7 +4,8 @@ A process writes its line after a step.  If it is killed before that, others may
 restarts from what the step stored.  `[unlogged]` of a binding says which event follows such a step (`when`), and which steps it
 may have been (`do`).  The search takes at most one such step between the last line of a process and its restart.
 
-The step may depend on fields of the line that receives its message.  So where an id is received that is not in flight, a step
+A message of that step gets its id when it is received.  If the steps have arguments, these may be fields of the line that
+receives the message.  Then the states around the restart are kept.  Where an id is received that is not in flight, a step
 must exist that sends this message in the sender's last state, and after which the sender restarts as its log says.
 """
 
@@ -12,6 +13,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from dataclasses import replace
+from typing import Any
 
 from spectrace.checker.conformance.events.event import Event
 from spectrace.checker.conformance.events.expressions import MISSING
@@ -20,6 +22,7 @@ from spectrace.checker.conformance.explaining.in_flight import InFlight
 from spectrace.checker.conformance.explaining.plans import Item
 from spectrace.checker.conformance.explaining.rules import DecodedEvent, Unlogged
 from spectrace.checker.core.meaning import State
+from spectrace.checker.core.values import Rec
 
 Steps = Callable[[Config, list[Item], DecodedEvent], Iterator[Progress]]
 Explain = Callable[[Config, DecodedEvent], Iterator[Config]]
@@ -35,13 +38,14 @@ def with_last_step(c: Config, restart: DecodedEvent, stepped: State) -> tuple[Ki
     return (*c.killed, KilledProcess(restart.event.node, c.state, c.in_flight, c.used, restart, None, stepped=stepped))
 
 
-def with_bare_last_step(c: Config, restart: DecodedEvent) -> tuple[KilledProcess, ...]:
-    """The same where no message will ask for the states, which would only keep configurations apart."""
-    return (*c.killed, KilledProcess(restart.event.node, {}, InFlight(), (), restart, None))
+def with_bare_last_step(c: Config, restart: DecodedEvent, sent: tuple[Rec, ...]) -> tuple[KilledProcess, ...]:
+    """The same with the messages of the step in place of the states, which keep more configurations apart."""
+    return (*c.killed, KilledProcess(restart.event.node, {}, InFlight(), (), restart, None, sent=sent))
 
 
-def without_last_step(c: Config, restart: DecodedEvent) -> tuple[KilledProcess, ...]:
-    return tuple(g for g in c.killed if g.restart.event.seq != restart.event.seq)
+def with_bare_restart(c: Config, restart: DecodedEvent) -> tuple[KilledProcess, ...]:
+    """The killed processes after a restart.  Its record stays while it has messages."""
+    return tuple(g for g in c.killed if g.sent or g.restart.event.seq != restart.event.seq)
 
 
 def with_restart(c: Config, o: DecodedEvent, after: State) -> tuple[KilledProcess, ...]:
@@ -63,14 +67,16 @@ def after_unlogged_send(
     if r is None or r.id is MISSING or c.in_flight.get(r.id) is not None:
         return
     for i, g in enumerate([*c.killed, *_senders_with_truncated_log(c, o)]):
-        if r.id in g.sent_ids or _is_after_restart(o.event, g):
+        if r.id in g.sent_ids:
             continue
-        candidates = {
-            m: p.state
-            for p in _last_steps(c, g, o, unlogged, run_plan, explain)
-            for m in p.sent
-            if any(x.fits(m) for x in r.patterns)
-        }
+        if g.sent is not None:
+            yield from _with_id(c, i, r.id, [m for m in dict.fromkeys(g.sent) if any(x.fits(m) for x in r.patterns)])
+            continue
+        candidates = o.last_messages.get(g.key)
+        if candidates is None:
+            steps = _last_steps(c, g, o, unlogged, run_plan, explain)
+            candidates = {m: p.state for p in steps for m in p.sent if any(x.fits(m) for x in r.patterns)}
+            o.last_messages[g.key] = candidates
         updated = replace(g, sent_ids=g.sent_ids | {r.id})
         killed = (*c.killed[:i], updated, *c.killed[i + 1 :])
         # If the network is part of the state, the step has to put the message there.
@@ -80,19 +86,26 @@ def after_unlogged_send(
             yield replace(c, state=state, in_flight=c.in_flight.changed({r.id: m}), killed=killed)
 
 
-def _is_after_restart(e: Event, g: KilledProcess) -> bool:
-    """Does the event's clock count steps of this process after its restart?"""
-    n = str(g.node)
-    return n in g.restart.event.clock and e.clock.get(n, 0) > g.restart.event.clock[n]
+def _with_id(c: Config, i: int, message_id: Any, messages: list[Rec]) -> Iterator[Config]:
+    """The configurations in which one of the messages of killed process i has this id."""
+    killed = c.killed[i]
+    for m in messages:
+        rest = list(killed.sent or ())
+        rest.remove(m)
+        updated = (*c.killed[:i], replace(killed, sent=tuple(rest)), *c.killed[i + 1 :])
+        yield replace(c, in_flight=c.in_flight.changed({message_id: m}), killed=updated)
 
 
 def _last_steps(
     c: Config, g: KilledProcess, o: DecodedEvent, unlogged: Unlogged, run_plan: Steps, explain: Explain
 ) -> Iterator[Progress]:
-    """The unlogged steps that a killed process may have taken last: those after which its restart leads to the same state."""
+    """The unlogged steps that a killed process may have taken last: those that send the event's message, and after which its restart leads to the same state."""
+    assert o.received
     then = replace(c, state=g.state, in_flight=g.in_flight, used=g.used, killed=(), consumed=())
     for plan in unlogged.plans:
         for p in run_plan(then, plan, replace(g.restart, event=_merged(g.restart.event, o.event), args={})):
+            if not any(x.fits(m) for m in p.sent for x in o.received.patterns):
+                continue
             if g.after is None or g.stepped is not None:
                 fits = g.stepped is None or p.state == g.stepped
             else:
@@ -111,6 +124,6 @@ def _senders_with_truncated_log(c: Config, o: DecodedEvent) -> Iterator[KilledPr
     assert o.received
     senders = {p.known.get(len(p.message.full.fields) - 1) for p in o.received.patterns if p.message.sender}
     for sender in senders - {None} if o.event.log_truncated else ():
-        if not any(g.after is None and g.restart.env.get("self") == sender for g in c.killed):
+        if not any(g.after is None and g.sent is None and g.restart.env.get("self") == sender for g in c.killed):
             dead = replace(o, event=replace(o.event, data={}), env={"self": sender}, received=None, args={})
             yield KilledProcess(sender, c.state, c.in_flight, c.used, dead, None)
