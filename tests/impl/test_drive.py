@@ -64,7 +64,7 @@ LARGE = [
 
 
 @pytest.mark.slow
-@pytest.mark.rotating(seconds=90)
+@pytest.mark.rotating(seconds=45)
 @pytest.mark.parametrize(("name", "instance", "sizes"), [x for x in LARGE if x[0] in shipped()])
 def test_nodes_do_what_large_instances_do(name: str, instance: str | None, sizes: Any) -> None:
     cover, _ = driven(load(name), instance, 60_000, **sizes)
