@@ -6,11 +6,11 @@ import enum
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import Any, ClassVar, overload
+from typing import Any, ClassVar, NamedTuple, overload
 
 from spectrace.checker.answer import Answer, framed
 from spectrace.checker.arguments import WrongArgument
-from spectrace.checker.core.ir import base_name
+from spectrace.checker.core.ir import ErrorKind, base_name
 from spectrace.checker.core.liveness import FairnessCondition
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.exits import VERDICTS
@@ -203,12 +203,20 @@ class Result(Reported):
     viewed: bool = False
     audit: AuditSummary | None = None
     """What the audit of `holds` covered; None without one."""
+    error_kind: ErrorKind | None = field(default=None, repr=False)
+    """The kind of evaluation error, if the verdict is `spec_fault`."""
 
     def __str__(self) -> str:
         return super().__str__() if self.reporter else repr(self)
 
     def with_(self, **changes: Any) -> Result:
         return replace(self, **changes)
+
+    def with_error(self, error: LocatedError, trace: Trace | None = None) -> Result:
+        """The result for an evaluation error in the step after `trace`."""
+        if trace is not None:
+            trace = Trace(trace.initial, trace.steps, error.text)
+        return self.with_(verdict=Verdict.SPEC_FAULT, message=error.text, place=error.place, error_kind=error.kind, trace=trace)
 
     def concluded(self, reachable: Iterable[str]) -> Result:
         """The result of a search without findings.  `reachable`: the properties that need a witness."""
@@ -225,6 +233,14 @@ class Result(Reported):
         return self.with_(verdict=Verdict.HOLDS)
 
 
+class LocatedError(NamedTuple):
+    """An evaluation error as it is reported."""
+
+    text: str
+    place: str | None
+    kind: ErrorKind | None
+
+
 @dataclass(frozen=True)
 class Finding:
     """An error that a search found.
@@ -238,6 +254,7 @@ class Finding:
     state: Any
     text: str = ""
     place: str | None = None
+    error_kind: ErrorKind | None = None
 
     RANKS: ClassVar[dict[str, int]] = {"invariant": 0, "step": 1, "fault": 2, "deadlock": 3}
 
@@ -246,4 +263,4 @@ class Finding:
         return self.steps, self.rank, self.index
 
 
-__all__ = ["AuditSummary", "Finding", "Limits", "Progress", "Result", "State", "Step", "Trace", "Verdict"]
+__all__ = ["AuditSummary", "Finding", "Limits", "LocatedError", "Progress", "Result", "State", "Step", "Trace", "Verdict"]

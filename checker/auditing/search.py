@@ -14,7 +14,8 @@ from spectrace.checker.auditing.budget import Budget, deadline
 from spectrace.checker.auditing.disagreement import disagreement
 from spectrace.checker.auditing.reference import Path, ReferenceSearch, Refuted
 from spectrace.checker.auditing.stored import StoredStates
-from spectrace.checker.core.meaning import Fault, is_network_full
+from spectrace.checker.core.ir import ErrorKind
+from spectrace.checker.core.meaning import Fault
 from spectrace.checker.core.meter import Meter, OutOfWork
 from spectrace.checker.deadline import Full, Late, limited, memory_limit
 from spectrace.checker.sizing import widening
@@ -110,7 +111,7 @@ class SearchAudit(ReferenceSearch):
 
     def on_error(self, path: Path, action: Transition, error: Fault) -> None:
         # The reduction drops useless messages, so they do not count against a declared capacity.
-        if not (self.result.reduced and is_network_full(error)):
+        if not (self.result.reduced and error.kind is ErrorKind.NETWORK_FULL):
             super().on_error(path, action, error)
 
     def _run_phases(self) -> None:

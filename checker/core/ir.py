@@ -13,12 +13,26 @@ A quantifier faults if its body faults for any element, so no order of evaluatio
 from __future__ import annotations
 
 from dataclasses import field
+from enum import Enum, auto
 from typing import Any
 
 from spectrace.checker.core.tree import Tree
 from spectrace.checker.core.types import Type
 from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.source import Span
+
+NETWORK_CAPACITY = "the capacity of the network"  # the target of a `Fit` that limits the network
+
+
+class ErrorKind(Enum):
+    """Why an evaluation failed, as far as engines and reports must tell errors apart."""
+
+    UNDEFINED = auto()
+    """An operator is applied outside its domain, or a value does not fit its declared type."""
+    NETWORK_FULL = auto()
+    """The declared capacity of the network is exceeded."""
+    OVERFLOW = auto()
+    """A capacity that the checker has guessed is exceeded, which is no error of the spec."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -160,6 +174,10 @@ class Fit(Expr):
     value: Expr
     what: str = ""
 
+    @property
+    def error_kind(self) -> ErrorKind:
+        return ErrorKind.NETWORK_FULL if self.what == NETWORK_CAPACITY else ErrorKind.UNDEFINED
+
 
 @dataclass(frozen=True)
 class Sent(Expr):
@@ -220,6 +238,7 @@ class Check(Stmt):
 
     cond: Expr
     fault: str
+    kind: ErrorKind = ErrorKind.UNDEFINED
 
 
 @dataclass(frozen=True)

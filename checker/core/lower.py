@@ -158,7 +158,7 @@ class Lowering(TotalExpressions):
         else:
             assert isinstance(t, Set)
             new = apply("union", net, apply("set", self._inject(m, message, t.elem)))
-        assign = ir.Assign(m.var, path, fit(new, t, "the capacity of the network", s.span), span=s.span)
+        assign = ir.Assign(m.var, path, fit(new, t, ir.NETWORK_CAPACITY, s.span), span=s.span)
         yield from self.checks(assign.value)
         yield replace(assign, value=self.total(assign.value))
 
@@ -268,7 +268,7 @@ def _defined(low: Lowering, e: ir.Expr) -> tuple[ir.Expr, Site | None]:
     defined: ir.Expr = TRUE
     for c in checks:
         defined = c.cond if defined == TRUE else both(defined, c.cond)
-    return defined, Site(checks[0].fault, checks[0].span) if checks else None
+    return defined, Site.of(checks[0]) if checks else None
 
 
 def _predicates(low: Lowering, instance: Instance) -> Iterator[Predicate]:

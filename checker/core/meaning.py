@@ -25,8 +25,6 @@ from spectrace.checker.fast_dataclass import dataclass, replace
 State = dict[str, Value]
 Env = dict[str, Value]
 
-NETWORK_CAPACITY = "the capacity of the network"
-
 
 class Fault(Exception):
     """A partial operation outside its domain: a spec fault at `node`.  If `needs` is set, the spec is not at fault: a value needs
@@ -35,6 +33,16 @@ class Fault(Exception):
     def __init__(self, node: ir.Node, text: str, needs: dict[str, int] | None = None) -> None:
         super().__init__(text)
         self.node, self.text, self.needs = node, text, needs
+
+    @property
+    def kind(self) -> ir.ErrorKind:
+        if self.needs:
+            return ir.ErrorKind.OVERFLOW
+        if isinstance(self.node, ir.Fit):
+            return self.node.error_kind
+        if isinstance(self.node, ir.Check):
+            return self.node.kind
+        return ir.ErrorKind.UNDEFINED
 
 
 @dataclass(frozen=True)
@@ -199,11 +207,7 @@ def _put(s: ir.Send, world: World, m: Message, message: Rec) -> State:
 
 def capacity_node(s: ir.Stmt) -> ir.Fit:
     """A node for the fault that the network is full."""
-    return ir.Fit(types.BOOL, ir.Const(types.BOOL, True), NETWORK_CAPACITY, span=s.span)
-
-
-def is_network_full(fault: Fault) -> bool:
-    return isinstance(fault.node, ir.Fit) and fault.node.what == NETWORK_CAPACITY
+    return ir.Fit(types.BOOL, ir.Const(types.BOOL, True), ir.NETWORK_CAPACITY, span=s.span)
 
 
 def take(world: World, m: Message, message: Rec) -> State:

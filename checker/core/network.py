@@ -154,7 +154,7 @@ def limit_messages(binder: Binder, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, 
         out.append(s)
         if isinstance(s, ir.Send):
             allowed = types.Int(0, binder.message_limit)
-            count = fit(count_messages(binder), allowed, "the capacity of the network", s.span)
+            count = fit(count_messages(binder), allowed, ir.NETWORK_CAPACITY, s.span)
             out.append(ir.LetStmt(fresh("messages"), count, span=s.span))
     return tuple(out)
 

@@ -16,6 +16,11 @@ class Site:
 
     text: str
     span: Span | None
+    kind: ir.ErrorKind = ir.ErrorKind.UNDEFINED
+
+    @staticmethod
+    def of(check: ir.Check) -> Site:
+        return Site(check.fault, check.span, check.kind)
 
 
 @dataclass(frozen=True)

@@ -95,11 +95,15 @@ class TotalExpressions:
 
     def _fit_checks(self, e: ir.Fit) -> list[ir.Check]:
         """The checks that the value fits its type.  The last one is for the rooms (rooms.py); exports do not need it."""
-        given, texts = e.value.type, {with_room(e.type, e.value.type): "the value does not fit"}
+        errors = {with_room(e.type, e.value.type): ("the value does not fit", e.error_kind)}
         if self.expand and has_rooms(e.type):
-            texts.setdefault(e.type, NO_ROOM)  # with equal rooms, the spec fault takes precedence
-        checks = {t: f"{text} {e.what}".rstrip() for t, text in texts.items() if not within(given, t)}
-        return [ir.Check(ir.Apply(BOOL, "fits", (self.total(e.value),), t), text, span=e.span) for t, text in checks.items()]
+            errors.setdefault(e.type, (NO_ROOM, ir.ErrorKind.OVERFLOW))  # with equal types, the spec fault takes precedence
+        checks = []
+        for t, (text, kind) in errors.items():
+            if not within(e.value.type, t):
+                fits = ir.Apply(BOOL, "fits", (self.total(e.value),), t)
+                checks.append(ir.Check(fits, f"{text} {e.what}".rstrip(), kind, span=e.span))
+        return checks
 
     def uncertain(self, e: ir.Expr) -> tuple[ir.Check, ...]:
         """The checks of a condition, without those that cannot fail."""

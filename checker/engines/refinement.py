@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable
 
 from spectrace.checker.core.bounds import is_within_bound
 from spectrace.checker.core.instance import Instance, Refinement
+from spectrace.checker.core.ir import ErrorKind
 from spectrace.checker.core.refinement import allowed, mapped
 from spectrace.checker.core.rooms import NO_ROOM, TooNarrow
 from spectrace.checker.deadline import Full, Late
@@ -35,7 +36,12 @@ def checked(refinements: Iterable[Refinement], result: Result, check: Callable[[
     try:
         return check()
     except TooNarrow as narrow:  # see checker/sizing/widening.py
-        return result.with_(verdict=Verdict.SPEC_FAULT, message=f"{NO_ROOM} a step of the abstract spec", growing=narrow.needs)
+        return result.with_(
+            verdict=Verdict.SPEC_FAULT,
+            message=f"{NO_ROOM} a step of the abstract spec",
+            error_kind=ErrorKind.OVERFLOW,
+            growing=narrow.needs,
+        )
     except Late:
         why = "time"
     except Full:

@@ -12,7 +12,7 @@ from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.meaning import Fault, Outcome, World, evaluate, render, successors
 from spectrace.checker.core.model import Property
-from spectrace.checker.verdict import State, Step, Trace
+from spectrace.checker.verdict import LocatedError, State, Step, Trace
 
 
 class Disagreement(AssertionError):
@@ -71,15 +71,15 @@ def judged(instance: Instance, prop: Property, state: State, after: State | None
         return fault
 
 
-def faults(instance: Instance, state: State, prop: Property | None = None) -> list[tuple[str, str]]:
-    """Text and place of the spec faults in a state: of a property, or of the actions."""
+def faults(instance: Instance, state: State, prop: Property | None = None) -> list[LocatedError]:
+    """The spec faults in a state: of a property, or of the actions."""
     if prop is None:
         found = [(o.fault.text, o.fault) for _, o in outcomes(instance, state) if o.fault]
     else:
         after = [o.state for _, o in outcomes(instance, state) if o.state is not None] if prop.kind == "step" else [None]
         asked = (judged(instance, prop, state, s) for s in after)
         found = [(f"{prop.name}: {x.text}", x) for x in asked if isinstance(x, Fault)]
-    return [(text, instance.model.place(x.node)) for text, x in found]
+    return [LocatedError(text, instance.model.place(x.node), x.kind) for text, x in found]
 
 
 def is_stuck(instance: Instance, state: State) -> bool:

@@ -16,13 +16,14 @@ from typing import Any
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.initial import NoInitialValue
 from spectrace.checker.core.instance import Instance
+from spectrace.checker.core.ir import ErrorKind
 from spectrace.checker.core.lower import lower
 from spectrace.checker.core.model import InstanceDecl
 from spectrace.checker.core.subtyping import TypeMismatch
 from spectrace.checker.core.types import Infinite, Int
 from spectrace.checker.deadline import within
 from spectrace.checker.engines.smt.cti import find
-from spectrace.checker.engines.smt.induction import FULL, Induction
+from spectrace.checker.engines.smt.induction import Induction
 from spectrace.checker.engines.smt.plan import NO_START, POSSIBLE, START, STEP_BOUND, Answered, Query, distinct
 from spectrace.checker.engines.smt.terms import TooLarge
 from spectrace.checker.engines.smt.unbounded.induction import Unbounded, encode, initial_value_name
@@ -86,7 +87,7 @@ def search_unread(proof: Proof) -> None:
         if {STEP_BOUND, *partial}.isdisjoint(proof.unread):
             return
         report = counterexample(proof.instance, proof.settings)
-        if report and not report.result.message.endswith(FULL):
+        if report and report.result.error_kind is not ErrorKind.NETWORK_FULL:
             proof.found = report
 
     if proof.unread:

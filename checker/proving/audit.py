@@ -17,7 +17,8 @@ from spectrace.checker.auditing.disagreement import disagreement
 from spectrace.checker.auditing.reference import Path, ReferenceSearch, Refuted
 from spectrace.checker.core.initial import NoInitialValue
 from spectrace.checker.core.instance import Instance, Transition
-from spectrace.checker.core.meaning import Fault, is_network_full
+from spectrace.checker.core.ir import ErrorKind
+from spectrace.checker.core.meaning import Fault
 from spectrace.checker.core.meter import Meter, OutOfWork
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.rooms import UNLIMITED_ROOMS
@@ -152,7 +153,7 @@ class ClaimSearch(ReferenceSearch):
 
     def on_error(self, path: Path, action: Transition, error: Fault) -> None:
         # A proof for any size says that it ignores the capacity of the network.
-        if not (self.claim.any_size and is_network_full(error)):
+        if not (self.claim.any_size and error.kind is ErrorKind.NETWORK_FULL):
             super().on_error(path, action, error)
 
 

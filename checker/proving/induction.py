@@ -17,6 +17,7 @@ from typing import Any
 
 from spectrace.checker.core.initial import NoRoom
 from spectrace.checker.core.instance import Instance
+from spectrace.checker.core.ir import ErrorKind
 from spectrace.checker.core.lower import lower
 from spectrace.checker.core.switches import switched_off
 from spectrace.checker.core.types import Bool, Enum
@@ -25,7 +26,7 @@ from spectrace.checker.engines.replay import judged
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.bmc import check as bmc
 from spectrace.checker.engines.smt.cti import Cti, find, named
-from spectrace.checker.engines.smt.induction import FULL, Induction
+from spectrace.checker.engines.smt.induction import Induction
 from spectrace.checker.engines.smt.initial import check_initial_values
 from spectrace.checker.engines.smt.plan import Answered, Plan, Query
 from spectrace.checker.engines.smt.solve import Ask, answers, ends_with
@@ -34,7 +35,7 @@ from spectrace.checker.errors import Unable
 from spectrace.checker.report.answer import Report
 from spectrace.checker.sizing.exploring import explore_with
 from spectrace.checker.sizing.widening import widened
-from spectrace.checker.verdict import Limits, Result, Trace, Verdict
+from spectrace.checker.verdict import Limits, LocatedError, Result, Trace, Verdict
 
 CTI_SECONDS = 10.0
 FIRST_TIMEOUT = 2.0  # time-out of the first round: most queries need less
@@ -361,7 +362,7 @@ def judge(proof: Proof) -> None:
         proof.found, proof.label = proof.step, Label(True, 1)
         return
     label, real = _label(proof.where, proof.cti, settings, proof.scope is None)
-    if proof.shown and real and real.verdict is Verdict.SPEC_FAULT and real.message.endswith(FULL):
+    if proof.shown and real and real.error_kind is ErrorKind.NETWORK_FULL:
         real = None  # proofs for any size ignore full networks
     if real:
         proof.found = _explained(proof, real)
@@ -372,16 +373,15 @@ def _result(instance: Instance, cti: Cti) -> Result:
     """A counterexample to induction as a Result, like those of `check`."""
     if cti.query.kind == p.DEADLOCK:
         return Result(Verdict.DEADLOCK, engine="smt", trace=cti.trace)
-    text, place = cti.fault or ("", None)
+    error = cti.fault or LocatedError("", None, None)
     prop = named(instance, cti.query.target)
     if prop:
         states = [cti.trace.initial, *(s.state for s in cti.trace.steps)]
         said = judged(instance, prop, *(states[-2:] if prop.kind == "step" else states[-1:]))
         if isinstance(said, bool):
             return Result(Verdict.VIOLATED, prop.name, engine="smt", trace=cti.trace)
-        text, place = f"{prop.name}: {said.text}", instance.model.place(said.node)
-    trace = Trace(cti.trace.initial, cti.trace.steps, text)
-    return Result(Verdict.SPEC_FAULT, message=text, place=place, engine="smt", trace=trace)
+        error = LocatedError(f"{prop.name}: {said.text}", instance.model.place(said.node), said.kind)
+    return Result(Verdict.SPEC_FAULT, engine="smt").with_error(error, cti.trace)
 
 
 def _explained(proof: Proof, result: Result) -> Report:

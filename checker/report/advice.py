@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from spectrace.checker.core.instance import Instance
+from spectrace.checker.core.ir import ErrorKind
 from spectrace.checker.library import as_argument
 from spectrace.checker.report.needed import endless
 from spectrace.checker.verdict import Result, Verdict
@@ -11,16 +12,15 @@ LIMITS = ("states", "depth", "memory", "time")
 
 
 def next_step(instance: Instance, r: Result) -> str | None:
-    """A hint for a deadlock, for a full network or collection, and for a search that a limit ended."""
+    """A hint for a deadlock, for a full network, and for a search that a limit ended."""
     model = instance.model
     match r.verdict:
         case Verdict.DEADLOCK if model.terminal is None:
             return "if the protocol may stop here, say in which states: `terminal: EXPR`"
         case Verdict.DEADLOCK:
             return "`terminal` is false here; if the protocol may stop in such states, too, it should say so"
-        case Verdict.SPEC_FAULT if "capacity" in r.message:
-            of_network = "capacity of the network" in r.message and model.network.span is not None
-            place = f" (line {model.network.span.line})" if of_network and model.network.span else ""
+        case Verdict.SPEC_FAULT if r.error_kind is ErrorKind.NETWORK_FULL:
+            place = f" (line {model.network.span.line})" if model.network.span else ""
             return f"raise the capacity{place}, or let the instance end earlier, with `bound EXPR`"
         case Verdict.UNKNOWN if r.growing and (hint := endless(instance, r.growing)):
             return hint

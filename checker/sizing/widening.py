@@ -19,6 +19,7 @@ from spectrace.checker import model_cache
 from spectrace.checker.caching import cache
 from spectrace.checker.caching.origin import code_version, name_of
 from spectrace.checker.core.initial import NoRoom
+from spectrace.checker.core.ir import ErrorKind
 from spectrace.checker.core.meaning import Fault, World, evaluate
 from spectrace.checker.core.recursion import recursive
 from spectrace.checker.core.rooms import (
@@ -52,7 +53,7 @@ def rooms_of(instance: Instance) -> dict[str, int]:
 
 def is_narrow(result: Result) -> bool:
     """Did the search end because a value overflowed its room?"""
-    return result.verdict is Verdict.SPEC_FAULT and NO_ROOM in result.message
+    return result.verdict is Verdict.SPEC_FAULT and result.error_kind is ErrorKind.OVERFLOW
 
 
 def needs(instance: Instance, result: Result) -> dict[str, int]:
@@ -225,7 +226,9 @@ def explored(instance: Instance, limits: Limits, explore: Explore, small: bool =
         try:
             result = explore(instance, _capped(limits, TRIAL) if first else limits, again)
         except NoRoom as why:
-            result = Result(Verdict.SPEC_FAULT, message=f"{NO_ROOM} an initial value", growing=why.needs)
+            result = Result(
+                Verdict.SPEC_FAULT, message=f"{NO_ROOM} an initial value", error_kind=ErrorKind.OVERFLOW, growing=why.needs
+            )
         again = True
         if end is not None:
             limits = replace(limits, time_limit=max(end - time.perf_counter(), 0.0))

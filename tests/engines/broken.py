@@ -20,7 +20,7 @@ from spectrace.checker.core.binder import Binder
 from spectrace.checker.core.bounds import BEYOND
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
-from spectrace.checker.core.ir import Expr
+from spectrace.checker.core.ir import ErrorKind, Expr
 from spectrace.checker.core.meaning import Fault, State, World, evaluate, in_network, successors
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.subtyping import TypeMismatch
@@ -41,7 +41,6 @@ from spectrace.checker.core.types import (
     card,
 )
 from spectrace.checker.engines.python.explore import key
-from spectrace.checker.engines.smt.induction import FULL
 from spectrace.checker.engines.smt.unbounded import names, sequences
 from spectrace.checker.engines.smt.unbounded.formula import (
     FALSE,
@@ -95,7 +94,7 @@ def _outcomes(instance: Instance, a: Transition, state: State) -> Iterator[State
     """The successors by an action; None for a fault.  Leaves out the faults of a full network, and steps that the bound cuts."""
     for o in successors(instance, a, state):
         cut = o.state is not None and o.state.get(BEYOND)
-        if not cut and (o.fault is None or not o.fault.text.endswith(FULL)):
+        if not cut and (o.fault is None or o.fault.kind is not ErrorKind.NETWORK_FULL):
             yield o.state
 
 

@@ -18,12 +18,12 @@ from rich_specs import write_rich
 
 from spectrace.checker.checking.api import explore
 from spectrace.checker.core.instance import Instance
+from spectrace.checker.core.ir import ErrorKind
 from spectrace.checker.core.model import Model
-from spectrace.checker.core.rooms import NO_ROOM, UNLIMITED_ROOMS
+from spectrace.checker.core.rooms import UNLIMITED_ROOMS
 from spectrace.checker.engines.python.explore import Explorer
 from spectrace.checker.engines.replay import Disagreement
 from spectrace.checker.engines.smt.bmc import check as bmc
-from spectrace.checker.engines.smt.induction import FULL
 from spectrace.checker.engines.smt.terms import TooLarge
 from spectrace.checker.engines.smt.unbounded.induction import encode
 from spectrace.checker.engines.smt.unbounded.shapes import Refused
@@ -77,7 +77,7 @@ def violated_instance(seed: int, write) -> tuple[Instance, Result] | None:
     for _ in range(len(model.properties)):
         for instance in instances(model, [*spec.sorts, *spec.numbers], rng, 3):
             result = Explorer(instance, Limits(max_states=MAX_STATES), deadlock=False).run()
-            if result.trace is not None and not result.message.endswith(FULL) and NO_ROOM not in result.message:
+            if result.trace is not None and result.error_kind not in (ErrorKind.NETWORK_FULL, ErrorKind.OVERFLOW):
                 break
         else:
             return None

@@ -26,7 +26,7 @@ from spectrace.checker.core.bounds import describes_overflow, undo_restore
 from spectrace.checker.core.forgetting import Forgetting
 from spectrace.checker.core.initial import NoRoom, initial_states, no_value
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.ir import Expr, If, Read
+from spectrace.checker.core.ir import ErrorKind, Expr, If, Read
 from spectrace.checker.core.layout import TooWide
 from spectrace.checker.core.lower import lower
 from spectrace.checker.core.meaning import State
@@ -35,7 +35,6 @@ from spectrace.checker.core.packing import StateLayout, state_layout
 from spectrace.checker.core.program import Program, Site, StepCheck
 from spectrace.checker.core.ranks import BOUND_RANK, STEP_RANK
 from spectrace.checker.core.renaming import renamed
-from spectrace.checker.core.rooms import NO_ROOM
 from spectrace.checker.core.switches import switched_off
 from spectrace.checker.core.symmetry import display_names
 from spectrace.checker.core.traversal import rewrite
@@ -63,7 +62,7 @@ from spectrace.checker.engines.native.vacuous import Guard, antecedents, false_g
 from spectrace.checker.engines.replay import as_step, faults, judged, outcomes
 from spectrace.checker.errors import BindError
 from spectrace.checker.source import line_name
-from spectrace.checker.verdict import Finding, Limits, Progress, Result, Step, Trace, Verdict
+from spectrace.checker.verdict import Finding, Limits, LocatedError, Progress, Result, Step, Trace, Verdict
 
 if TYPE_CHECKING:
     from spectrace.checker.engines.native.carry import Earlier
@@ -383,12 +382,14 @@ class Exploration:
         elif o.stopped_by == "memory" and self._graph_property:
             result.message = f"{self._graph_property} is asked of all states at once, so they have to fit"
         if site := next((self.compiled.sites[e.which] for e in o.events if e.state_id < 0), None):
-            if NO_ROOM not in site.text:
+            if site.kind is not ErrorKind.OVERFLOW:
                 raise self._initial_fault(site)
-            return result.with_(verdict=Verdict.SPEC_FAULT, message=site.text, growing=self._initial_rooms())
+            return result.with_(
+                verdict=Verdict.SPEC_FAULT, message=site.text, error_kind=site.kind, growing=self._initial_rooms()
+            )
         found = [self._finding(e) for e in o.events]
-        if found:
-            return self._report(result, min(found, key=lambda f: (NO_ROOM not in f.text, f.key)))  # lack of room comes first
+        if found:  # an overflow comes first
+            return self._report(result, min(found, key=lambda f: (f.error_kind is not ErrorKind.OVERFLOW, f.key)))
         if o.exhausted and o.distinct and not self.forgetting:  # reduction might falsify the warnings
             with suppress(Late), until(self.end):
                 result.warnings = self.warnings(result)
@@ -407,14 +408,16 @@ class Exploration:
             if p.kind == "invariant":
                 return Finding(e.depth, Finding.RANKS["invariant"], p.index, e.state_id)
             text = f"{p.name}: {p.site.text if p.site else ''}"
-            return Finding(e.depth, Finding.RANKS["fault"], p.index, e.state_id, text, place)
+            return Finding(e.depth, Finding.RANKS["fault"], p.index, e.state_id, text, place, p.site.kind if p.site else None)
         if e.kind == "step":
             return Finding(e.depth + 1, Finding.RANKS["step"], e.which, e.state_id)
         if e.kind == "fault":
             site = self.compiled.sites[e.which]
-            asked = (i for i, p in enumerate(self.program.steps) if site in [Site(c.fault, c.span) for c in p.checks])
+            asked = (i for i, p in enumerate(self.program.steps) if site in [Site.of(c) for c in p.checks])
             index = next((STEP_RANK + i for i in asked), 0)
-            return Finding(e.depth, Finding.RANKS["fault"], index, e.state_id, site.text, self._file_and_line(site.span))
+            return Finding(
+                e.depth, Finding.RANKS["fault"], index, e.state_id, site.text, self._file_and_line(site.span), site.kind
+            )
         return Finding(e.depth, Finding.RANKS["deadlock"], 0, e.state_id)
 
     def _file_and_line(self, span: Any) -> str:
@@ -422,9 +425,9 @@ class Exploration:
         return f"{name}:{span.line}" if span else name
 
     def _report(self, result: Result, f: Finding) -> Result:
-        if NO_ROOM in f.text:  # no trace is shown: the search will continue with more room
+        if f.error_kind is ErrorKind.OVERFLOW:  # no trace is shown: the search will continue with more room
             found = Trace(self.compiled.layout.unpack([int(w) for w in self.last_row(f.state)]))
-            return result.with_(verdict=Verdict.SPEC_FAULT, message=f.text, place=f.place, trace=found)
+            return result.with_(verdict=Verdict.SPEC_FAULT, message=f.text, place=f.place, error_kind=f.error_kind, trace=found)
         trace = self.trace(f.state)
         if f.rank == Finding.RANKS["deadlock"]:
             return result.with_(verdict=Verdict.DEADLOCK, trace=trace)
@@ -465,13 +468,14 @@ class Exploration:
 
     def _faulty(self, result: Result, trace: Trace, last: State, f: Finding) -> Result:
         """The result for a spec fault, with the definition's message, which shows the values involved."""
-        found = self._faults(last, f.index)
-        same = [x for x in found if NO_ROOM in x[0]] or [x for x in found if x[1] == f.place] or found  # lack of room comes first
-        text, place = same[0] if same else (f.text, f.place)
-        return result.with_(verdict=Verdict.SPEC_FAULT, message=text, place=place, trace=Trace(trace.initial, trace.steps, text))
+        errors = self._faults(last, f.index)
+        overflows = [error for error in errors if error.kind is ErrorKind.OVERFLOW]
+        same_place = [error for error in errors if error.place == f.place]
+        candidates = [*overflows, *same_place, *errors, LocatedError(f.text, f.place, f.error_kind)]
+        return result.with_error(candidates[0], trace)
 
-    def _faults(self, state: State, index: int) -> list[tuple[str, str]]:
-        """The text and place of each spec fault in a state.  index: that of a `Finding`; 0 for actions, STEP_RANK + i for step
+    def _faults(self, state: State, index: int) -> list[LocatedError]:
+        """The spec faults in a state.  index: that of a `Finding`; 0 for actions, STEP_RANK + i for step
         property i, otherwise a state property."""
         if index == 0:
             return faults(self.instance, state)

@@ -17,11 +17,11 @@ from typing import Any
 import numpy as np
 
 from spectrace.checker.core.instance import Instance
+from spectrace.checker.core.ir import ErrorKind
 from spectrace.checker.core.lower import Lowering, lower
 from spectrace.checker.core.meaning import Fault, World, evaluate
 from spectrace.checker.core.packing import StateLayout
 from spectrace.checker.core.program import Program, Site
-from spectrace.checker.core.rooms import NO_ROOM
 from spectrace.checker.deadline import Late
 from spectrace.checker.engines.native.codegen.compile import Compiler
 from spectrace.checker.engines.native.codegen.costs import STEP_BUDGET, step_costs
@@ -85,9 +85,9 @@ class Variant(Exploration):
         if event.kind != "fault":
             return False
         if event.state_id < 0:  # in an initial value
-            return NO_ROOM in self.compiled.sites[event.which].text
+            return self.compiled.sites[event.which].kind is ErrorKind.OVERFLOW
         found = faults(self.instance, self.compiled.layout.unpack([int(w) for w in self.last_row(event.state_id)]))
-        return bool(found) and all(NO_ROOM in text for text, _ in found)
+        return bool(found) and all(error.kind is ErrorKind.OVERFLOW for error in found)
 
     def _property_lacks_room(self, state_id: int) -> bool:
         """Does a property fault in this state only for lack of room?"""

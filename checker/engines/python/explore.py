@@ -18,7 +18,7 @@ from spectrace.checker.core.meaning import Fault, Outcome, State, World, evaluat
 from spectrace.checker.core.ranks import STEP_RANK
 from spectrace.checker.deadline import Full, Late, limited, memory_limit
 from spectrace.checker.engines.replay import as_step
-from spectrace.checker.verdict import Finding, Limits, Result, Step, Trace, Verdict
+from spectrace.checker.verdict import Finding, Limits, LocatedError, Result, Step, Trace, Verdict
 
 Key = frozenset[tuple[str, Any]]
 
@@ -160,7 +160,7 @@ class Explorer:
 
     def _add_finding(self, kind: str, index: int, steps: int, state: Any, text: str = "", fault: Fault | None = None) -> None:
         place = self.instance.model.place(fault.node) if fault else None
-        self.findings.append(Finding(steps, Finding.RANKS[kind], index, state, text, place))
+        self.findings.append(Finding(steps, Finding.RANKS[kind], index, state, text, place, fault.kind if fault else None))
 
     # the result
 
@@ -188,8 +188,7 @@ class Explorer:
             _, action, outcome = f.state
             trace = Trace(trace.initial, (*trace.steps, as_step(action, outcome)))
             return result.with_(verdict=Verdict.VIOLATED, property=self.step_properties[f.index].name, trace=trace)
-        trace = Trace(trace.initial, trace.steps, f.text)
-        return result.with_(verdict=Verdict.SPEC_FAULT, message=f.text, place=f.place, trace=trace)
+        return result.with_error(LocatedError(f.text, f.place, f.error_kind), trace)
 
     def trace(self, k: Key) -> Trace:
         """A shortest behaviour that leads to a state."""

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.instance import Message
-from spectrace.checker.core.meaning import render
+from spectrace.checker.core.meaning import capacity_node, render
 from spectrace.checker.core.operators.table import TRUE
 from spectrace.checker.engines.python.expressions import Expressions
 from spectrace.checker.engines.python.lines import NAME
@@ -175,13 +175,9 @@ class Writer(Expressions):
 
     def _check_capacity(self, s: ir.Send, net: str, t: types.Type, x: str) -> None:
         """Checks the capacity of the network."""
-        full = f"fault({self.module.keep(_capacity(s), 'N')}, f'{{render({net})}} does not fit the capacity of the network')"
+        full = f"fault({self.module.keep(capacity_node(s), 'N')}, f'{{render({net})}} does not fit {ir.NETWORK_CAPACITY}')"
         self.module.space["render"] = render
         if isinstance(t, types.MapOf) and isinstance(t.val, types.MapOf) and isinstance(t.val.val, types.Seq):
             self.fail(f"len({net}[{x}.values[-1]][{x}.values[-2]]) <= {t.val.val.cap}", full)
         elif isinstance(t, types.Set | types.BagOf) and t.cap is not None:
             self.fail(f"len({net}) <= {t.cap}", full)
-
-
-def _capacity(s: ir.Stmt) -> ir.Node:
-    return ir.Node(span=s.span)

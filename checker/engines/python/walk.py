@@ -139,7 +139,9 @@ class Walker:
         return None
 
     def _fault_result(self, fault: Fault, where: str = "") -> Result:
-        return Result(Verdict.SPEC_FAULT, message=where + fault.text, place=self.instance.model.place(fault.node))
+        return Result(
+            Verdict.SPEC_FAULT, message=where + fault.text, place=self.instance.model.place(fault.node), error_kind=fault.kind
+        )
 
 
 def without_loops(trace: Trace) -> Trace:

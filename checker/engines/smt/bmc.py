@@ -217,9 +217,9 @@ class Bmc:
             found = faults(self.instance, last, prop)
             agreed = bool(found)
             place = self.instance.model.place(f.bad.site) if f.bad.site and f.bad.site.span else None  # type: ignore[arg-type]
-            text, place = next((x for x in found if x[1] == place), (found or [("", "")])[0])
-            trace = Trace(trace.initial, trace.steps, text)
-            result = result.with_(verdict=Verdict.SPEC_FAULT, message=text, place=place, trace=trace)
+            same_place = [error for error in found if error.place == place]
+            if found:
+                result = result.with_error((same_place or found)[0], trace)
         else:
             assert prop
             states = [last] if prop.kind != "step" else f.states[-2:]

@@ -20,7 +20,7 @@ from spectrace.checker.engines.smt.cells import FACT
 from spectrace.checker.engines.smt.induction import Induction
 from spectrace.checker.engines.smt.plan import Query
 from spectrace.checker.fast_dataclass import dataclass, replace
-from spectrace.checker.verdict import Trace
+from spectrace.checker.verdict import LocatedError, Trace
 
 
 @dataclass(frozen=True)
@@ -30,7 +30,7 @@ class Cti:
     query: Query
     trace: Trace
     minimal: bool
-    fault: tuple[str, str] | None = None  # text and place of a spec fault
+    fault: LocatedError | None = None
 
 
 class Minimiser:

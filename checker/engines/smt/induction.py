@@ -15,8 +15,8 @@ from itertools import combinations
 import z3
 
 from spectrace.checker.core.instance import Instance
+from spectrace.checker.core.ir import ErrorKind
 from spectrace.checker.core.lower import lower
-from spectrace.checker.core.rooms import NO_ROOM
 from spectrace.checker.engines.smt import direct
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.bits import Bit, all_of, any_of, both, negation, same
@@ -25,8 +25,6 @@ from spectrace.checker.engines.smt.plan import Answered, Plan, Query
 from spectrace.checker.engines.smt.rules import initial_faults
 from spectrace.checker.engines.smt.template import FaultRule, Template, term
 from spectrace.checker.engines.smt.timeouts import check
-
-FULL = "the capacity of the network"  # the suffix of the fault message for a full network (core/lower.py)
 
 
 class Induction:
@@ -134,8 +132,10 @@ class Induction:
 
     def faults(self, q: Query) -> Iterator[FaultRule]:
         """The ways in which an action runs into a spec fault."""
-        faults = (f for f in self.template.faults if f.action == q.action and not (self.roomy and NO_ROOM in f.site.text))
-        return (f for f in faults if self.full or not f.site.text.endswith(FULL))
+        faults = (
+            f for f in self.template.faults if f.action == q.action and not (self.roomy and f.site.kind is ErrorKind.OVERFLOW)
+        )
+        return (f for f in faults if self.full or f.site.kind is not ErrorKind.NETWORK_FULL)
 
     def trivial(self, q: Query) -> bool:
         """Is the query proved without the solver?"""
@@ -161,7 +161,7 @@ class Induction:
     def has_room(self, timeout: float | None = None) -> bool:
         """Do the lemmas and invariants imply that no step exceeds a size that the spec leaves out?"""
         t = self.template
-        beyond = t.at(any_of(f.guard for f in t.faults if NO_ROOM in f.site.text), self.k - 1)
+        beyond = t.at(any_of(f.guard for f in t.faults if f.site.kind is ErrorKind.OVERFLOW), self.k - 1)
         solver = self.fresh()
         solver.add(self.hypothesis(), beyond)
         return bool(check(solver, timeout or None) == z3.unsat)

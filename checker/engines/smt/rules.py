@@ -99,7 +99,7 @@ class Runner:
 
     def _fault(self, guard: Bit, s: Check) -> None:
         if guard is not False:
-            self.faults.append((guard, Site(s.fault, s.span)))
+            self.faults.append((guard, Site.of(s)))
 
     def _assign(self, s: Assign, path: Path, here: Expressions) -> Path:
         value = here.value(s.value, path.env)

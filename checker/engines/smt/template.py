@@ -163,7 +163,7 @@ class Template:
         faults = []
         for c in s.checks:
             cond: Bit = self._step.value(c.cond, {})
-            faults.append((both(defined, negation(cond)), Site(c.fault, c.span)))
+            faults.append((both(defined, negation(cond)), Site.of(c)))
             defined = both(defined, cond)
         return defined, faults
 

@@ -103,7 +103,7 @@ class Actions(Expressions):
         bad, go = self.fn.fresh("fault"), self.fn.fresh("go")
         self.branch(s.cond, go, bad, env)
         self.fn.label(bad)
-        self._fault(Site(s.fault, s.span))
+        self._fault(Site.of(s))
         self.fn.jump(fail)
         self.fn.label(go)
 

@@ -273,7 +273,7 @@ def _increments(fn: Fn, totals: list[Any]) -> list[Any]:
 def _sites(p: Program) -> Iterator[Site]:
     """The places where a step or an initial value can fault."""
     for body in (p.initial, *(a.body for a in p.actions), *(s.checks for s in p.steps)):
-        yield from (Site(s.fault, s.span) for s in statements(body) if isinstance(s, Check))
+        yield from (Site.of(s) for s in statements(body) if isinstance(s, Check))
 
 
 def _sharing_condition(exprs: list[Expr], k: int) -> If | None:
