@@ -220,10 +220,10 @@ class Declarations:
         take = [Line("require items != [] and items[0] == entry"), Line("items := items[1:]")]
         lines = [Line(f"var items: seq[{written}, {room}] = []", keep=True)]
         if self.chance(40):
-            declaration, variable = self.variable("var", self.rng.choice([BOOL, NUMBER]), Scope())
-            lines.append(declaration)
             quorums = self.expressions.quorums
             self.expressions.quorums = []  # the module cannot see them
+            declaration, variable = self.variable("var", self.rng.choice([BOOL, NUMBER]), Scope())
+            lines.append(declaration)
             put += self.statements.assign(Context(Scope((variable,)), [variable]))
             self.expressions.quorums = quorums
         lines.append(Line(f"def put(entry: {written})", put, keep=True))

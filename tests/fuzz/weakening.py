@@ -42,6 +42,9 @@ def _without_statement(text: Rendered, change: dict) -> Rendered | None:
     quoted = change["change"].removeprefix("without `").rstrip("`… ")
     if not statement.startswith(quoted) or re.match("await|discard", statement):
         return None
+    heads = re.findall(r"(?m)^ *(?:\w+ )*?(def|action|on) ", "".join(lines[: change["line"]]))
+    if heads[-1] == "def":  # of an inlined module, and changed for one of its callers only
+        return None
     lines[change["line"] - 1] = line.replace(statement, "pass")
     return text.with_text("".join(lines))
 
