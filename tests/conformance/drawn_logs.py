@@ -218,8 +218,9 @@ def draw_setup(rng: Random, spec: Spec) -> Setup:
     for action in rng.sample(hidden, rng.choice([0, 0, 1, 1, 2])):
         only_before = rng.choice([None, None, None, "recv", "C"])
         own_node = action not in ("loss", "duplication") and rng.random() < 0.4
-        setup.silent.append(Silent(action, rng.randint(1, 2), rng.randint(1, 3), only_before, own_node))
+        setup.silent.append(Silent(action, rng.randint(1, 2), rng.randint(1, 2), only_before, own_node))
     if rng.random() < 0.3:
+        del setup.silent[1:]  # both together are too much for brute force
         setup.unlogged = rng.sample([*ACTIONS, "on M"], 2)
     return setup
 

@@ -84,7 +84,8 @@ class Case:
         me = identity(line["node"])
         worlds = [World(witness.instance, witness.state(point)) for point in points]
         if said := re.match(r"after the step `(\w).*` is (\d) in the spec, but (\d) in the log", text):
-            states = (witness.state(after) for point in points for after in witness.after_line(point, line, compares=False))
+            unchecked = self.brute_force(checks_properties=False)  # the step may violate a property as well
+            states = (witness.state(after) for point in points for after in unchecked.after_line(point, line, compares=False))
             values = {state["g"] if said[1] == "g" else state[said[1]][me] for state in states}
             assert int(said[2]) in values and line[said[1]] == int(said[3]) != int(said[2])
             return "differs"

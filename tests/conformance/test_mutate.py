@@ -103,7 +103,9 @@ def test_a_changed_time_counts_as_read(tmp_path: Path) -> None:
     log = tmp_path / "log.ndjson"
     log.write_text("".join(json.dumps({**r, "ts": n}) + "\n" for n, r in enumerate(rows)))
     outcomes = mutate("two_phase_commit", [str(log)], str(binding), kinds=["field"], limit=200, seed=0, jobs=1).outcomes
-    assert "same" in {o.is_ for o in outcomes if o.mutant.field == "ts"}  # not "unread": an invalid time would be noticed
+    of_times = [o for o in outcomes if o.mutant.field == "ts"]
+    assert {o.is_ for o in of_times if o.mutant.at > 0} == {"explained"}
+    assert {o.is_ for o in of_times if o.mutant.at == 0} == {"unread"}  # the header is ignored, and needs no time
 
 
 def test_rows_keep_their_length_and_lists_do_not() -> None:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import os
 import random
 from collections.abc import Callable, Iterator
 from functools import cache
@@ -350,7 +349,7 @@ def test_real_nodes_do_what_the_spec_says(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.skipif("SPECTRACE_LONG" not in os.environ, reason="takes very long: set SPECTRACE_LONG")
+@pytest.mark.rotating(seconds=20)
 @pytest.mark.parametrize("name", PROTOCOLS)
 def test_real_nodes_always_do_what_the_spec_says(tmp_path: Path, name: str) -> None:
     assert_real_run_is_accepted(name, tmp_path, 5)

@@ -16,7 +16,7 @@ from spectrace.checker.conformance.events.event import Event
 from spectrace.checker.conformance.explaining.configs import Config, Note
 from spectrace.checker.conformance.explaining.history import message_history
 from spectrace.checker.conformance.explaining.reasons import Reasons
-from spectrace.checker.conformance.explaining.rules import EventRule, calls_in, without_names
+from spectrace.checker.conformance.explaining.rules import DecodedEvent, EventRule, calls_in, without_names
 from spectrace.checker.conformance.explaining.search import Search
 from spectrace.checker.conformance.explaining.validate import Result, Stopped
 from spectrace.checker.conformance.logs.lines import Log
@@ -60,12 +60,14 @@ class Diagnoser:
         self.result, self.stopped, self.logs = result, result.stopped, logs
         self.search: Search = result.stopped.search
         self.reasons = Reasons(self.search)
+        self.decoded: dict[int, DecodedEvent] = {}  # by position, for the sake of their caches
         self.configs = self.stopped.before[:MAX_STATES]
 
     def diagnose(self) -> Diagnosis:
         s = self.stopped
         self.search.all_orders = None  # what a single order explains is explained
         self.search.checks_properties = True
+        self.search.replay_end = max(e.seq for e, _ in [(s.event, s.kind), *s.later])
         reads_as = self.reasons.reads_as(s.event, s.kind)
         notes, broken = self._reasons()
         remedies = list(self._remedies())
@@ -109,7 +111,9 @@ class Diagnoser:
 
     def _notes(self) -> tuple[list[Note], list[Config]]:
         """Reruns the search on the rejected event.  Returns the notes on failing steps, and the configurations reached."""
-        notes = self.search.notes = []
+        notes: list[Note] = []
+        self.search.notes = notes
+        self.search.replay_left = {e.seq for e, _ in self.stopped.ahead}
         try:
             return notes, self._happen(self.configs, [(self.stopped.event, self.stopped.kind)])
         finally:
@@ -120,13 +124,16 @@ class Diagnoser:
         with suppress(Mistake):
             for e, kind in events:
                 o = self.search.decode(configs, e, kind) if configs else None
-                configs = self.search.happen(configs, o) if o else []
+                if o is None:
+                    return []
+                configs = self.search.happen(configs, self.decoded.setdefault(e.seq, o))
             return configs
         return []
 
     def _explains(self, configs: list[Config], first: Events, later: Events) -> bool:
         """Do the `first` events happen in this order, and then the next of the `later` ones in an
         order that the log allows?"""
+        self.search.replay_left = {e.seq for e, _ in [*first, *later]}
         configs = self._happen(configs, first)
         needed = {e.seq for e, _ in later[:LATER_EVENTS]}
         with suppress(Mistake):

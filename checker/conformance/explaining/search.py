@@ -65,10 +65,13 @@ class Search:
         self.delivery = Delivery(rules, machine, self._note)
         self.reorders = order.reorders
         self.position = -1  # of the event that was read last
+        self.replay_end = -1  # a diagnosis replays the events up to here, in other orders
+        self.replay_left: set[int] = set()  # the positions of those that it has not read yet
         self.failures = Failures()
         self.refuted = False  # the event that was read last is wrong in every order and state
         self.lookahead: Lookahead | None = None
         self.checks_properties = True
+        self.can_start_again = False  # if this search fails, a complete one follows
         self.expects_unsent_ids = rules.messages.paired  # a receipt may need the last step of a killed process
         self.first_doubt: int | None = None  # where something that footprints leave out first refused a step
         self.greedy_order = GreedyOrder(self)
@@ -112,6 +115,7 @@ class Search:
     def decode(self, frontier: list[Config], e: Event, kind: EventRule) -> DecodedEvent | None:
         """Reads the next event.  None if it contradicts other lines or the types of the spec."""
         self.position = e.seq
+        self.replay_left.discard(e.seq)
         try:
             o = self.rules.decode(e, kind)
         except Foreign as why:
@@ -227,7 +231,9 @@ class Search:
                 yield Config(p.state, in_flight, c.used, c.waiting, killed, consumed)
 
     def _keeps_last_states(self) -> bool:
-        return self.expects_unsent_ids and self.rules.unlogged is not None and self.rules.unlogged.reads_fields
+        if not self.expects_unsent_ids or self.rules.unlogged is None:
+            return False
+        return self.rules.unlogged.reads_fields or not self.can_start_again
 
     def _with_all_ids(self, sent: dict[Rec, int]) -> tuple[Rec, ...]:
         """Each message as often as it can have an id.  In a set network, a broadcast may have one for each receiver."""
@@ -244,7 +250,7 @@ class Search:
         if self.lookahead is None or not self.lookahead.restarts:
             return own
         waiting = {w.decoded.event.seq for w in configs[0].waiting}
-        coming = self.lookahead.coming_restarts(self.position, waiting | {o.event.seq})
+        coming = self.lookahead.coming_restarts(max(self.position, self.replay_end), waiting | self.replay_left | {o.event.seq})
         others = [restart for restart in coming if restart.decoded.event.node != o.event.node]
         if not others:
             return own

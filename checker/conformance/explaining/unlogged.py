@@ -99,7 +99,8 @@ def _with_id(c: Config, i: int, message_id: Any, messages: list[Rec]) -> Iterato
 def _last_steps(
     c: Config, g: KilledProcess, o: DecodedEvent, unlogged: Unlogged, run_plan: Steps, explain: Explain
 ) -> Iterator[Progress]:
-    """The unlogged steps that a killed process may have taken last: those that send the event's message, and after which its restart leads to the same state."""
+    """The unlogged steps that a killed process may have taken last: those that send the event's message,
+    and after which its restart leads to the same state."""
     assert o.received
     then = replace(c, state=g.state, in_flight=g.in_flight, used=g.used, killed=(), consumed=())
     for plan in unlogged.plans:

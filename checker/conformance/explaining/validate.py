@@ -193,6 +193,7 @@ class Validation:
 
     def _search(self, thorough: bool, lookahead: Lookahead | None = None) -> Result:
         search = self.search(thorough)
+        search.can_start_again = True
         if lookahead:
             search.look_ahead(lookahead, self._is_growing(), self.unexplained)
             if not self._is_growing():
