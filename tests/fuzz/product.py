@@ -84,6 +84,7 @@ class Workspace:
 
     def check(self, rendered: Rendered, path: Path | None = None, **options: object) -> Outcome:
         options.setdefault("max_states", 5000)  # a bug may make a small instance infinite
+        options.setdefault("max_memory", 1 << 29)  # or a single state huge
         return self.run(spectrace.check, rendered, path, **options)
 
     def record(self, command: str, rendered: Rendered, options: dict[str, object]) -> None:
