@@ -111,7 +111,10 @@ class Assembly:
             records=self._records(),
             temporal=tuple(self._temporal(t) for t in m.temporal if self._is_checked(t.name)),
             refinements=tuple(self.refinements(fair)),
-            scenarios=() if self.overridden else tuple(s for s in m.scenarios if self.decl.name in s.instances),
+            # A scenario is about no instance only in a spec that declares none.
+            scenarios=()
+            if self.overridden
+            else tuple(s for s in m.scenarios if not s.instances or self.decl.name in s.instances),
             view=tuple(b.expr(e, {}) for e in self.decl.view),
         )
         instance = add_cuts(instance, b, self.decl)

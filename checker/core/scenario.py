@@ -182,7 +182,8 @@ def _require_choices(body: tuple[ir.Stmt, ...], case: ir.Expr, candidate: Candid
         counter = ir.Read(COUNTER, MATCHED + name)
         has_all = ir.If(types.BOOL, case, apply("eq", counter, number(len(values))), TRUE)
         reset = ir.Assign(counter.var, (), ir.Const(COUNTER, 0))
-        body = (*_count_choices(body, case, name, values), ir.Require(has_all), reset)
+        # Other lines for this action share the counter, and are tested after this one.
+        body = (*_count_choices(body, case, name, values), ir.Require(has_all), ir.IfStmt(case, (reset,), ()))
     return body
 
 

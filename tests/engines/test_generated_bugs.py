@@ -49,3 +49,27 @@ instance i: fault byzantine(Buyer) <= 1
 """,
     )
     assert "Seller receives Bid(1) from Byzantine Buyer" in str(spectrace.check(spec, deadlock=False))
+
+
+def test_two_lines_of_a_scenario_choose_in_one_action(tmp_path):
+    spec = write(
+        tmp_path,
+        """
+var total: 0..3 = 0
+action Add
+    if total < 2
+        choose step_size in 1..2
+        total += step_size
+terminal: true
+impossible scenario twice
+    Add, choosing step_size = 1
+    Add, choosing step_size = 2
+""",
+    )
+    result = spectrace.check(spec)
+    assert (result.verdict, result.property) == ("violated", "twice")
+
+
+def test_a_spec_without_an_instance_has_its_scenarios_checked(tmp_path):
+    spec = write(tmp_path, "action Idle\n    pass\nimpossible scenario never\n    Idle\n")
+    assert spectrace.check(spec).property == "never"
